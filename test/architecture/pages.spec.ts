@@ -14,6 +14,7 @@ import { apiPage, type ApiDocument } from '../support/api-page.js';
 import { cliPage } from '../support/cli-page.js';
 import { commandsPage } from '../support/commands-page.js';
 import { racePage, type RaceTables } from '../support/race-page.js';
+import { reasonsPage, reasonsSchema } from '../support/reasons-page.js';
 import { settingsPage } from '../support/settings-page.js';
 import { changesPage, faultPage, retentionPage } from '../support/table-pages.js';
 import { readSettings } from './settings.js';
@@ -38,6 +39,8 @@ const pages: Record<string, () => string> = {
   'docs/reference/cli.md': () => cliPage(commands),
   'docs/reference/commands.md': () => commandsPage(commandGroups),
   'docs/reference/fault-matrix.md': () => faultPage(faultMatrix, notCaused),
+  'docs/reference/reasons.md': reasonsPage,
+  'apps/gateway/src/openapi/features/reasons.yaml': reasonsSchema,
   'docs/reference/retention.md': () => retentionPage(retention),
   'docs/reference/settings.md': () => settingsPage(readSettings(), switches),
   'docs/reference/sale-changes.md': () => changesPage(allTerms),

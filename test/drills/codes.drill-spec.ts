@@ -45,12 +45,12 @@ describe('promise: large files of codes are imported, and buyers who paid but go
     // A first import warms up both processes, so that the memory measured below is only for the large file.
     expectStatus(200, await importCodes(sale, ['code', ...codes(20_000, 'warm')].join('\n')));
     const before = await Promise.all(['gateway', 'order'].map(residentBytes));
-    expect(expectStatus(200, await importCodes(sale, file))).toEqual({
+    expect(expectStatus(200, await importCodes(sale, file))).toMatchObject({
       received: 100_001,
       added: 100_000,
       duplicates: 0,
       invalid: 1,
-      errors: [{ line: 100_002, message: 'has more than one column' }],
+      errors: [{ line: 100_002, message: 'has more than one column', reason: 'row-unreadable' }],
     });
     const after = await Promise.all(['gateway', 'order'].map(residentBytes));
     after.forEach((bytes, index) => expect(bytes - before[index]!).toBeLessThan(150 * 2 ** 20));

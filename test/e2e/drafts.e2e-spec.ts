@@ -41,9 +41,15 @@ describe('promise: merchants can correct a sale as often as they need, without l
     expectStatus(204, await merchant('DELETE', `/${deleted.id}`));
     expect(await importCode(draft, 0, `next-${run}`)).toMatchObject({ added: 1, duplicates: 0 });
     const without = `/${draft.id}?dryRun=true`;
-    expect(expectStatus(200, await merchant('PATCH', without, { items: draft.items.slice(1) })).warnings).toEqual([
-      { check: 'lost-data', detail: expect.stringMatching(/50 € .* \(row 1\) .* 2 imported codes/) },
-    ]);
+    expect(expectStatus(200, await merchant('PATCH', without, { items: draft.items.slice(1) })).warnings).toMatchObject(
+      [
+        {
+          check: 'lost-data',
+          detail: expect.stringMatching(/50 € .* \(row 1\) .* 2 imported codes/),
+          reason: 'codes-removed',
+        },
+      ],
+    );
     expectStatus(200, await merchant('PATCH', `/${draft.id}`, { items: draft.items.toReversed() }));
     expect((await move('merchant', draft, 'submit')).warnings).toEqual([]);
     await move('approver', draft, 'approve');
@@ -79,7 +85,7 @@ describe('promise: merchants can correct a sale as often as they need, without l
       expectStatus(patched, await merchant('PATCH', `/${draft.id}`, sale));
     };
     await sendBack('DRAFT', 200);
-    expect((await move('merchant', draft, 'submit')).warnings).toEqual([
+    expect((await move('merchant', draft, 'submit')).warnings).toMatchObject([
       { check: 'codes', detail: expect.stringContaining(draft.items[0]!.skuId) },
     ]);
     await sendBack('SUBMITTED', 409);

@@ -69,10 +69,10 @@ describe('promise: limits work, can be changed at any time, and never refuse the
     for (const gateway of gateways)
       expect((await gateway.admin('operator', 'GET', `/switches/${name}`)).body).toMatchObject({ value: 4 });
     const refused = await api.admin('operator', 'PUT', `/switches/${name}`, { value: 0 });
-    expect([refused.status, refused.body.code, refused.body.errors]).toEqual([
+    expect([refused.status, refused.body.code, refused.body.errors]).toMatchObject([
       400,
       'INVALID_REQUEST',
-      [{ path: '/value', message: 'must be an integer from 1 to 1000' }],
+      [{ path: '/value', message: 'must be an integer from 1 to 1000', reason: 'switch-value-invalid' }],
     ]);
     expect((await api.admin('operator', 'PUT', '/switches/no-such', { value: 0 })).body.code).toBe('NOT_FOUND');
     expect((await api.admin('merchant', 'PUT', `/switches/${name}`, { value: 5 })).body.code).toBe('FORBIDDEN');

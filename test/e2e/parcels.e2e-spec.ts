@@ -71,9 +71,14 @@ describe('promise: of a parcel and a refund, only one wins, and the buyer is tol
     expect(shipped).not.toHaveProperty('warnings');
     expect(shipped.errors).toEqual(
       expect.arrayContaining([
-        { line: 5, message: expect.stringMatching(/refunded/) },
-        { line: 6, message: expect.stringMatching(/no paid order/) },
-        { line: 7, message: expect.stringMatching(/spreadsheet has changed/) },
+        { line: 5, message: expect.stringMatching(/refunded/), reason: expect.stringMatching(/^parcel-order-re/) },
+        { line: 6, message: expect.stringMatching(/no paid order/), reason: 'parcel-order-unknown' },
+        {
+          line: 7,
+          message: expect.stringMatching(/spreadsheet has changed/),
+          reason: 'row-unreadable',
+          params: expect.any(Object),
+        },
       ]),
     );
     expect(expectStatus(200, await upload())).toMatchObject({ added: 0, duplicates: 2, invalid: 3 });
@@ -95,7 +100,9 @@ describe('promise: of a parcel and a refund, only one wins, and the buyer is tol
       const { rows } = await sql.query('SELECT tell_at FROM fulfilment.parcel WHERE rid = $1', [one.id]);
       expect(rows).toEqual([{ tell_at: null }]);
     });
-    expect((await step('undo', one.id)).errors).toEqual([{ line: 1, message: expect.stringMatching(/was told/) }]);
+    expect((await step('undo', one.id)).errors).toMatchObject([
+      { line: 1, message: expect.stringMatching(/was told/), reason: 'undo-too-late' },
+    ]);
     const other = await api.call('POST', '/v1/admin/parcels?step=delivered', {
       token: api.as('m-other', 'merchant'),
       body: { parcels: [{ orderId: one.id }] },
@@ -118,6 +125,8 @@ describe('promise: of a parcel and a refund, only one wins, and the buyer is tol
       }),
     );
     expect((await shipped.buyer.reservation(shipped.id)).body.state).toBe('PAID');
-    expect((await step('shipped', open.id)).errors).toEqual([{ line: 1, message: expect.stringMatching(/refunded/) }]);
+    expect((await step('shipped', open.id)).errors).toMatchObject([
+      { line: 1, message: expect.stringMatching(/refunded/) },
+    ]);
   });
 });

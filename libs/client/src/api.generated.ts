@@ -1540,6 +1540,8 @@ export interface components {
             check: string;
             /** @description In words, with SKU and row. */
             detail: string;
+            reason?: components["schemas"]["ErrorReason"];
+            params?: components["schemas"]["ErrorParams"];
         };
         SaleItem: {
             id: components["schemas"]["Id"];
@@ -1736,6 +1738,9 @@ export interface components {
                 detail: string;
                 /** @description A problem that does not prevent the arming. */
                 warning?: string;
+                /** @description The key of `warning`, or else of `detail`. It is `passed` if the check has found nothing. */
+                reason?: components["schemas"]["ErrorReason"];
+                params?: components["schemas"]["ErrorParams"];
             }[];
         };
         CodeShortageList: {
@@ -1837,6 +1842,7 @@ export interface components {
             errors: components["schemas"]["LineErrors"];
             ignored?: components["schemas"]["IgnoredColumns"];
             warnings?: components["schemas"]["UploadWarnings"];
+            warningReasons?: components["schemas"]["UploadWarningReasons"];
             /** @description Where the duplicates are already. Absent if there are none. */
             places?: {
                 saleId: components["schemas"]["Id"];
@@ -2111,6 +2117,7 @@ export interface components {
             errors: components["schemas"]["LineErrors"];
             ignored?: components["schemas"]["IgnoredColumns"];
             warnings?: components["schemas"]["UploadWarnings"];
+            warningReasons?: components["schemas"]["UploadWarningReasons"];
             rows?: {
                 line: number;
                 orderId: components["schemas"]["Id"];
@@ -2121,6 +2128,8 @@ export interface components {
                 message?: string;
                 /** @description What to check although it has moved, in the same form. */
                 warning?: string;
+                reason?: components["schemas"]["ErrorReason"];
+                params?: components["schemas"]["ErrorParams"];
             }[];
         };
         Parcel: {
@@ -2908,6 +2917,7 @@ export interface components {
             errors?: components["schemas"]["LineErrors"];
             ignored?: components["schemas"]["IgnoredColumns"];
             warnings?: components["schemas"]["UploadWarnings"];
+            warningReasons?: components["schemas"]["UploadWarningReasons"];
         };
         AudienceCodes: {
             codes: {
@@ -2926,6 +2936,7 @@ export interface components {
             errors?: components["schemas"]["LineErrors"];
             ignored?: components["schemas"]["IgnoredColumns"];
             warnings?: components["schemas"]["UploadWarnings"];
+            warningReasons?: components["schemas"]["UploadWarningReasons"];
         };
         BlockRequest: {
             reason?: string;
@@ -3477,24 +3488,22 @@ export interface components {
         IgnoredColumns: string[];
         /** @description What you should check, although the values were stored. Absent if there is nothing. */
         UploadWarnings: string[];
+        /** @description The keys of `warnings`, in the same order. */
+        UploadWarningReasons: {
+            reason: components["schemas"]["ErrorReason"];
+            params?: components["schemas"]["ErrorParams"];
+        }[];
         /** @description The first 100 lines that could not be read. */
         LineErrors: {
             line: number;
             message: string;
+            reason?: components["schemas"]["ErrorReason"];
+            params?: components["schemas"]["ErrorParams"];
         }[];
         /** @description With `order-open`: the first 100 paid orders that still owe goods, or have unused vouchers. */
         UnfinishedOrders: components["schemas"]["Id"][];
         /** @enum {string} */
         Code: "INVALID_REQUEST" | "UNAUTHENTICATED" | "BAD_SIGNATURE" | "FORBIDDEN" | "ENTRY_TOKEN_INVALID" | "CHALLENGE_FAILED" | "BUYER_BLOCKED" | "NOT_ELIGIBLE" | "NOT_FOUND" | "SALE_NOT_FOUND" | "ITEM_NOT_FOUND" | "METHOD_NOT_ALLOWED" | "SOLD_OUT" | "NOT_SOLD_OUT" | "NO_WISHES" | "LIMIT_REACHED" | "SALE_PAUSED" | "SALE_ENDED" | "INSUFFICIENT_STOCK" | "INVALID_TRANSITION" | "PAYLOAD_TOO_LARGE" | "UNSUPPORTED_MEDIA_TYPE" | "IDEMPOTENCY_KEY_REUSED" | "SALE_NOT_OPEN" | "RATE_LIMITED" | "INTERNAL" | "OVERLOADED" | "UNAVAILABLE" | "OUTCOME_UNKNOWN";
-        /**
-         * @description A stable key for the English sentence beside it. Later releases add keys, and during an update the key may be absent: then show the sentence.
-         * @example too-many-webhooks
-         */
-        ErrorReason: string;
-        /** @description The values in the sentence, by the names that its `reason` has. Absent if it has none. */
-        ErrorParams: {
-            [key: string]: unknown;
-        };
         /** @description RFC 9457. Programs should use `code` and `reason`, which never change, and not `detail`. */
         Problem: {
             /** @description Ends with the code. */
@@ -3587,6 +3596,15 @@ export interface components {
             reservationId: components["schemas"]["Id"];
             /** Format: uri-reference */
             statusUrl: string;
+        };
+        /**
+         * @description A stable key for the English sentence beside it. `x-reasons` lists the keys with the names of their parameters, and `docs/reference/reasons.md` explains them. Later releases add keys, and during an update the key may be absent: then show the sentence.
+         * @example too-many-webhooks
+         */
+        ErrorReason: string;
+        /** @description The values in the sentence, by the names that its `reason` has. Absent if it has none. */
+        ErrorParams: {
+            [key: string]: unknown;
         };
     };
     responses: never;

@@ -59,9 +59,11 @@ export function refuse(code: ProblemCode, cause: Cause, extra?: Record<string, u
 }
 
 /** One of the `errors` of a request. `path` is a JSON pointer into the body, or starts with `/path`, `/query` or `/headers`. */
-export interface FieldError extends Pick<Refusal, 'reason' | 'params'> {
+export interface FieldError {
   path: string;
   message: string;
+  reason: string;
+  params?: Record<string, unknown>;
 }
 
 export const fieldError = (path: string, cause: Cause): FieldError => ({

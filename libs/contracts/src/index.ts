@@ -31,6 +31,7 @@ export * from './raffle.js';
 export * from './raffle-proof.js';
 export * from './reasons/reason.js';
 export * from './recipient.js';
+export * from './refund-reasons.js';
 export * from './rehearsal.js';
 export * from './requests.js';
 export * from './sale-state.js';

@@ -69,8 +69,8 @@ export const notificationMutants: readonly Mutant[] = [
     name: 'checks-green-without-alerts',
     guard: 'the checks before a sale warn if alerts reach no channel',
     file: 'apps/promotion/src/sale/preflight/alerts-row.ts',
-    find: '{ warning: detail }',
-    replace: '{}',
+    find: "delivery === 'works'",
+    replace: 'delivery !== null',
     test: { path: 'apps/promotion/src/sale/preflight/alerts-row.spec.ts', name: 'pass with a warning' },
   },
   {

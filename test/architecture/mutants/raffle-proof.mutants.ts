@@ -168,7 +168,7 @@ export const raffleProofMutants: readonly Mutant[] = [
     name: 'raffle-approved-without-round',
     guard: 'a raffle has its round from the approval',
     file: 'apps/promotion/src/sale/sale.controller.ts',
-    find: "refuse('UNAVAILABLE', noDrawTerms)",
+    find: "refuse('UNAVAILABLE', 'draw-round-unavailable')",
     replace: 'accept(approved)',
     test: { path: 'apps/promotion/src/sale/sale-terms.int-spec.ts', name: 'is fixed by the approval' },
   },

@@ -10,7 +10,7 @@ export const resultMutants: readonly Mutant[] = [
     name: 'result-blames-first-item',
     guard: 'an attempt that is refused unread counts for no item',
     file: `${tallies}.ts`,
-    find: ' || detail === nothingLeft',
+    find: " || reason === 'sale-sold-out'",
     replace: '',
     test: { path: `${tallies}.spec.ts`, name: 'only the attempts that asked for it' },
   },

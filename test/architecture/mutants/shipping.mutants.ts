@@ -57,8 +57,8 @@ export const shippingMutants: readonly Mutant[] = [
     name: 'fee-at-pickup',
     guard: 'buyers who collect their goods pay no shipping',
     file: 'apps/promotion/src/sale/judge/sale-faults.ts',
-    find: "if (payment === 'at-pickup') return [{ path: '/shipping'",
-    replace: "if (payment === 'online') return [{ path: '/shipping'",
+    find: "if (payment === 'at-pickup') return [fieldError('/shipping'",
+    replace: "if (payment === 'online') return [fieldError('/shipping'",
     test: { path: terms, name: 'are refused at' },
   },
   {

@@ -3,13 +3,15 @@ import type { Page } from 'playwright-core';
 /** An answer of the fake gateway: a value, or a function of the request for answers that change. */
 export type GivenAnswer = object | ((request: { method: string; query: URLSearchParams; body: any }) => object);
 
-/** A refusal, such as `refused(409, 'INVALID_TRANSITION', { state: 'OPEN' })`. */
+/** A refusal, such as `refused(409, 'INVALID_TRANSITION', { state: 'OPEN' })`. Its reason is a general one, unless `members` has another. */
 export const refused = (status: number, code: string, members: object = {}): object => ({
   [refusalStatus]: status,
   code,
   type: `urn:floodgate:problem:${code}`,
   title: code,
   detail: 'This is what the gateway says.',
+  reason: 'internal-error',
+  requestId: 'req-1',
   ...members,
 });
 export const refusalStatus = Symbol('status of a refusal');

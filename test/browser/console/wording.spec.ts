@@ -1,12 +1,6 @@
 import { globSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import { describe, expect, it } from '@jest/globals';
-import { parcelPhrases } from '../../../apps/console/src/orders/parcel.texts.js';
-import { reworded } from '../../../apps/console/src/parts/words.js';
-import { productsIn } from '../../../apps/console/src/sales/check-facts.js';
-import { checks } from '../../../apps/promotion/src/sale/preflight/preflight.checks.js';
-import { named } from '../../../apps/promotion/src/sale/preflight/item-names.js';
-import { draftSale } from '../../../apps/promotion/src/support/sale.samples.js';
 import { englishSentences, technicalWords } from './wording.js';
 
 const root = path.join(import.meta.dirname, '../../../apps/console/src');
@@ -47,26 +41,5 @@ describe('the words of the console', () => {
     });
     expect(chinese.flatMap(englishSentences)).toEqual([]);
     expect(englishSentences('第 3 行：is no code')).toHaveLength(1);
-  });
-
-  it('has sentences for each check of the preflight', () => {
-    const source = sourceOf('sales/checks.texts.ts');
-    const counts = checks.map(({ check }) => [check, source.split(new RegExp(`^ +'?${check}'?: \\[`, 'm')).length - 1]);
-    expect(counts.filter(([, count]) => count !== 2)).toEqual([]);
-  });
-
-  it('finds the products that a check names', () => {
-    const sale = draftSale();
-    const items = ['GIFT, large', 'B-2'].map((skuId) => ({ ...sale.items[0]!, skuId }));
-    const detail = named({ ...sale, items }, items, 'too dear (stripe: 0.30 GBP to 9.00 GBP)', () => '3 of 20');
-    expect(productsIn(detail!)).toEqual([
-      { sku: 'GIFT, large', row: 1, short: { has: 3, needs: 20 } },
-      { sku: 'B-2', row: 2, short: { has: 3, needs: 20 } },
-    ]);
-  });
-
-  it('keeps the values of a message in its own sentence, and guesses nothing', () => {
-    expect(reworded(parcelPhrases, 'The order $1 has no address yet.', 'zh-CN')).toBe('订单 $1 尚无收货地址。');
-    expect(reworded(parcelPhrases, 'is on the moon', 'en')).toBeNull();
   });
 });

@@ -147,7 +147,12 @@ describe("a buyer's withdrawal", () => {
     const parcels = [{ rid }, { rid: other.rid }];
     expect(await client().ask('move-parcels', { actor, step: 'shipped', parcels })).toEqual({
       ok: true,
-      value: { results: [{ result: 'moved', warning: 'has an open withdrawal of its buyer' }, { result: 'moved' }] },
+      value: {
+        results: [
+          { result: 'moved', warning: 'has an open withdrawal of its buyer', reason: 'parcel-buyer-withdrew' },
+          { result: 'moved' },
+        ],
+      },
     });
   });
 

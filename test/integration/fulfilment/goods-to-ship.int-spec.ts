@@ -147,8 +147,12 @@ it('an order without an address is named or held back, and its buyer can give th
     patienceMs,
   );
   const text = 'has no address yet';
-  expect(await move('shipped', { rid }, { needsAddress: true })).toEqual({ result: 'refused', message: text });
-  expect(await move('packed', { rid })).toEqual({ result: 'moved', warning: text });
+  expect(await move('shipped', { rid }, { needsAddress: true })).toEqual({
+    result: 'refused',
+    message: text,
+    reason: 'parcel-has-no-address',
+  });
+  expect(await move('packed', { rid })).toEqual({ result: 'moved', warning: text, reason: 'parcel-has-no-address' });
   const give = () => client.ask('set-recipient', { rid, recipient: { name: 'Ann' }, isReplaceable: false });
   expect([await give(), await give()]).toMatchObject([{ ok: true }, { ok: false }]);
 });

@@ -5,14 +5,13 @@ import type { Place } from '../frame/place.js';
 import { useAction } from '../parts/action.js';
 import { Fault } from '../parts/fault.js';
 import { Input } from '../parts/field.js';
-import { PlatformText } from '../parts/platform-text.js';
+import { ReasonText, uploadWarnings } from '../reasons/reason.js';
 import { Question, rowList } from '../spreadsheet/columns/question.js';
 import { courierRows, type CourierRows } from '../spreadsheet/lists/courier-rows.js';
 import { ListFile, useList } from '../spreadsheet/lists/list-file.js';
 import { courierLayout } from '../spreadsheet/lists/list-layouts.js';
 import { bodyOf, listTable, type ListTable } from '../spreadsheet/lists/list-table.js';
 import { useCourierTexts } from './courier.texts.js';
-import { parcelPhrases } from './parcel.texts.js';
 import { noteDone, type ParcelRow } from './parcels.js';
 import { ResultTable } from './results.js';
 import { UndoBar } from './undo-bar.js';
@@ -161,9 +160,9 @@ function Outcome({ moved, onShip }: { moved: Outcomes; onShip: () => void }): JS
           .filter(Boolean)
           .join(' ')}
       </p>
-      {moved.warnings?.map((warning) => (
-        <div key={warning} class="notice">
-          <PlatformText text={warning} phrases={parcelPhrases} />
+      {uploadWarnings(moved).map((warning) => (
+        <div key={warning.english} class="notice">
+          <ReasonText {...warning} />
         </div>
       ))}
       <ResultTable rows={moved.rows} withLines isPreview={moved.isPreview} />
@@ -176,6 +175,6 @@ function allRows({ rows = [], errors }: Moved, { rowOf }: ListTable): ParcelRow[
   const known = new Set(rows.map(({ line }) => line));
   const unread = errors
     .filter(({ line }) => !known.has(line))
-    .map(({ line, message }): ParcelRow => ({ line, message, orderId: '', trackingNumber: null, result: 'refused' }));
+    .map((error): ParcelRow => ({ ...error, orderId: '', trackingNumber: null, result: 'refused' }));
   return [...rows, ...unread].map((row) => ({ ...row, line: rowOf(row.line) }));
 }

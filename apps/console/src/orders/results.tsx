@@ -2,9 +2,8 @@ import { orderNumber } from '@floodgate/client';
 import type { JSX } from 'preact';
 import { Dialog } from '../parts/confirm.js';
 import { Submit } from '../parts/form.js';
-import { PlatformText } from '../parts/platform-text.js';
+import { ReasonText } from '../reasons/reason.js';
 import { useOrdersTexts } from './orders.texts.js';
-import { parcelPhrases } from './parcel.texts.js';
 import type { ParcelRow } from './parcels.js';
 
 /** More rows would only make the page slow. Refused ones come first. */
@@ -35,21 +34,21 @@ export function ResultTable({
           </tr>
         </thead>
         <tbody>
-          {sorted.slice(0, shownMax).map(({ line, orderId, trackingNumber, result, message, warning }) => (
+          {sorted.slice(0, shownMax).map(({ line, orderId, trackingNumber, result, message, warning, ...keyed }) => (
             <tr key={`${line} ${orderId}`}>
               {withLines && <td>{line}</td>}
               <td title={orderId}>{orderId && orderNumber(orderId)}</td>
               {withLines && <td>{trackingNumber}</td>}
               <td class={result}>
                 {result === 'refused' ? (
-                  <PlatformText text={message ?? ''} phrases={parcelPhrases} />
+                  <ReasonText of={keyed} english={message ?? ''} />
                 ) : isPreview && result === 'moved' ? (
                   t.canShip
                 ) : (
                   t[result]
                 )}
                 {warning && ' · '}
-                {warning && <PlatformText text={warning} phrases={parcelPhrases} />}
+                {warning && <ReasonText of={keyed} english={warning} />}
               </td>
             </tr>
           ))}

@@ -38,9 +38,10 @@ it('the history of an order is told in words, oldest first', () => {
   expect(storyOf(order, 'zh-CN')).toHaveLength(10);
 });
 
-it('a refund by the platform has its reason in words', () => {
-  const refunds = [{ ...order.refunds[0]!, reason: 'out-of-inventory' }];
-  expect(storyOf({ ...order, refunds }, 'en').map(({ text }) => text)).toContain(
-    'Refund of €49.90 started: out of stock',
-  );
+it.each([
+  ['out-of-inventory', 'out of stock'],
+  ['captured while the order was CLOSED', 'the payment came too late'],
+])('a refund by the platform has its reason in words: %s', (reason, words) => {
+  const refunds = [{ ...order.refunds[0]!, reason }];
+  expect(storyOf({ ...order, refunds }, 'en').map(({ text }) => text)).toContain(`Refund of €49.90 started: ${words}`);
 });

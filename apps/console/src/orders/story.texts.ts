@@ -1,7 +1,6 @@
 import { formatMoney, type Language, type Money, type ReservationItem } from '@floodgate/client';
-import { reworded } from '../parts/words.js';
 import { itemsOf, type Order } from './order.js';
-import { refundReasons } from './refund-reasons.texts.js';
+import { refundReasonText } from './refund-reasons.texts.js';
 
 export interface StoryEvent {
   at: string;
@@ -129,7 +128,7 @@ export function storyOf(order: Order, language: Language): StoryEvent[] {
       ],
     ),
     ...order.refunds.flatMap(({ amount, reason, createdAt, madeAt }): [string | null, string][] => [
-      [createdAt, t.refunding(money(amount), reworded(refundReasons, reason, language) ?? reason)],
+      [createdAt, t.refunding(money(amount), refundReasonText(reason, language))],
       [madeAt, t.refunded(money(amount))],
     ]),
     [

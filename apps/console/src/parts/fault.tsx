@@ -1,11 +1,11 @@
-import type { Refusal } from '@floodgate/client';
+import type { Refusal, Schemas } from '@floodgate/client';
 import type { JSX } from 'preact';
 import { logInAgain } from '../frame/login.js';
+import { fieldName } from '../reasons/field-names.texts.js';
+import { isGeneral, reasonText } from '../reasons/reason-text.js';
 import { faultTexts, usePartsTexts } from './parts.texts.js';
-import { platformPhrases, refusalPhrases, useFieldNames } from './platform.texts.js';
 import { Technical } from './technical.js';
 import { useLanguage } from './values.js';
-import { reworded } from './words.js';
 
 interface Props {
   fault: Refusal | null;
@@ -22,12 +22,16 @@ export function Fault({ fault, onRetry }: Props): JSX.Element | null {
   if (!fault) return null;
   const isRead = onRetry !== undefined && (fault.status === 0 || fault.status >= 500);
   const errors = 'errors' in fault ? fault.errors.slice(0, errorsMax) : [];
-  const sentence = reworded(refusalPhrases, fault.detail, language) ?? faultTexts[language][fault.code] ?? t.other;
+  const own = reasonText(fault, language);
+  const sentence = own ?? faultTexts[language][fault.code] ?? t.other;
+  // A gateway of another release may send no key, or an unknown one. Then only its English says what is wrong.
+  const isUntranslated = fault.requestId !== undefined && own === null && !isGeneral(fault) && errors.length === 0;
   const said = errors.length > 0 ? errors.map(({ path, message }) => `${path} ${message}`.trim()) : [fault.detail];
   return (
     <div class="notice fault" role="alert">
       <p>{isRead ? t.noRead : sentence}</p>
-      <FieldErrors errors={errors} />
+      {isUntranslated && !isRead && <p lang="en">{fault.detail}</p>}
+      <FieldErrors errors={own === null ? errors : errors.filter(({ reason }) => reason !== fault.reason)} />
       {/* Without an answer from the gateway, the detail is only the browser's. */}
       {fault.status !== 0 && <Technical text={[...said, fault.code, fault.requestId].filter(Boolean).join('\n')} />}
       {fault.code === 'UNAUTHENTICATED' ? (
@@ -40,16 +44,17 @@ export function Fault({ fault, onRetry }: Props): JSX.Element | null {
 }
 
 /** `/items/2/price/amount` reads as `Products 3 › Price › Amount`. Parts without a name are left out. */
-function FieldErrors({ errors }: { errors: readonly { path: string; message: string }[] }): JSX.Element | null {
+function FieldErrors({ errors }: { errors: Schemas['InvalidRequestProblem']['errors'] }): JSX.Element | null {
   const t = usePartsTexts();
-  const names = useFieldNames();
   const language = useLanguage();
-  const lines = errors.flatMap(({ path, message }) => {
-    const place = [...path.matchAll(/\/([a-z]\w*)(?:\/(\d+))?/gi)]
-      .filter(([, name]) => Object.hasOwn(names, name!))
-      .map(([, name, at]) => (at ? `${names[name!]} ${Number(at) + 1}` : names[name!]))
+  const lines = errors.flatMap((error) => {
+    const place = [...error.path.matchAll(/\/([a-z]\w*)(?:\/(\d+))?/gi)]
+      .flatMap(([, name, at]) => {
+        const label = fieldName(name!, language);
+        return label === null ? [] : [at ? `${label} ${Number(at) + 1}` : label];
+      })
       .join(' › ');
-    const sentence = reworded(platformPhrases, message, language);
+    const sentence = reasonText(error, language) ?? (isGeneral(error) ? null : error.message);
     return place ? [t.inField(place, sentence ?? t.checkThis)] : (sentence ?? []);
   });
   if (lines.length === 0) return null;

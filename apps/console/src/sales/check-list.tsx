@@ -1,13 +1,9 @@
 import type { Schemas } from '@floodgate/client';
 import type { JSX } from 'preact';
-import { platformPhrases } from '../parts/platform.texts.js';
 import { Technical } from '../parts/technical.js';
-import { useLanguage } from '../parts/values.js';
-import { reworded } from '../parts/words.js';
-import { isUnchecked, productsIn } from './check-facts.js';
+import { ReasonText } from '../reasons/reason.js';
 import './check-list.css';
 import { useCheckTexts } from './checks.texts.js';
-import { raffleWarnings } from './raffle/raffle.texts.js';
 
 /** A row of the preflight. A warning of a sale is one with `ok` and `warning`. */
 export type CheckRow = Schemas['Preflight']['rows'][number];
@@ -27,26 +23,17 @@ export function CheckList({ rows }: { rows: readonly CheckRow[] }): JSX.Element 
 }
 
 function Check({ row }: { row: CheckRow }): JSX.Element {
-  const t = useCheckTexts();
-  const language = useLanguage();
+  const passed: Partial<Record<string, string>> = useCheckTexts().passed;
   const state = stateOf(row);
-  const said = row.warning ?? row.detail;
-  const [good, bad, warned = bad] = t.checks[row.check] ?? t.other;
-  const products = productsIn(said).map(({ sku, row: line, short }) =>
-    short ? t.short(sku, short.has, short.needs) : t.product(sku, line),
-  );
-  const explained: Record<string, string | null> = {
-    'lost-data': reworded(platformPhrases, said, language),
-    features: raffleWarnings.flatMap((phrase) => reworded([phrase], said, language) ?? []).join(' '),
-  };
-  const more = explained[row.check] ?? products.join(t.comma);
   return (
     <li class={`is-${state}`}>
       <span aria-hidden="true">{state === 'good' ? '✓' : '!'}</span>
       <div>
-        <b>{state === 'bad' && isUnchecked(said) ? t.notChecked : { good, bad, warned }[state]}</b>
-        {more && <small>{said.includes(', …') ? `${more} …` : more}</small>}
-        {state !== 'good' && <Technical text={`${row.check}: ${said}`} />}
+        {state === 'good' ? (
+          (passed[row.check] ?? <span lang="en">{row.detail}</span>)
+        ) : (
+          <ReasonText of={row} english={row.warning ?? row.detail} />
+        )}
       </div>
     </li>
   );

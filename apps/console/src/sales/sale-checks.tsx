@@ -20,7 +20,7 @@ export function SaleChecks({ sale, isChecked }: { sale: Schemas['Sale']; isCheck
   // The checks are newer than the warnings, except for those about what they do not look at.
   const warned = useWarnings(sale)
     .filter(({ check }) => !rows.some((row) => row.check === check))
-    .map(({ check, detail }): CheckRow => ({ check, detail, ok: true, warning: detail }));
+    .map((warning): CheckRow => ({ ...warning, ok: true, warning: warning.detail }));
   if (!value && warned.length === 0) return <Fault fault={fault} onRetry={reload} />;
   const bad = [...rows.filter((row) => stateOf(row) !== 'good'), ...warned];
   const fine = rows.filter((row) => stateOf(row) === 'good');
@@ -40,6 +40,19 @@ export function SaleChecks({ sale, isChecked }: { sale: Schemas['Sale']; isCheck
         <CheckList rows={fine} />
       </details>
     </section>
+  );
+}
+
+/** What the checks have found, such as missing voucher codes, for a dialog that approves or publishes the sale. */
+export function CheckWarnings({ saleId }: { saleId: string }): JSX.Element {
+  const { value, fault, reload } = useAnswer('getPreflight', { path: { id: saleId } });
+  // The row `arming` only repeats the others, and alerts are no matter of this sale.
+  const found = value?.rows.filter((row) => stateOf(row) !== 'good' && !['arming', 'alerts'].includes(row.check)) ?? [];
+  return (
+    <div aria-live="polite" aria-busy={!value && !fault}>
+      {found.length > 0 && <CheckList rows={found} />}
+      <Fault fault={fault} onRetry={reload} />
+    </div>
   );
 }
 

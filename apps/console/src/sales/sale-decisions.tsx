@@ -9,6 +9,7 @@ import { Field } from '../parts/field.js';
 import { timeText, useLanguage } from '../parts/values.js';
 import { Approvers } from './publish/approvers.js';
 import { useRaffleTexts } from './raffle/raffle.texts.js';
+import { CheckWarnings } from './sale-checks.js';
 import { useSalesTexts } from './sales.texts.js';
 import { ChangeTable } from './terms/change-table.js';
 
@@ -50,6 +51,7 @@ export function Approval({ sale, me }: Props): JSX.Element {
       <div class="row">
         <Confirm title={t.approveTitle(sale.title)} action={t.approve} isPrimary onConfirm={approve} done={t.approved}>
           <Consequence sale={sale} />
+          <CheckWarnings saleId={sale.id} />
         </Confirm>
         <Confirm title={t.rejectTitle(sale.title)} action={t.reject} onConfirm={reject} done={t.rejected}>
           <Field label={t.reason}>

@@ -3,7 +3,7 @@ import { may } from '../frame/may.js';
 import type { Me } from '../frame/page.js';
 import { addressOf } from '../frame/place.js';
 import { timeText, useLanguage } from '../parts/values.js';
-import { useCheckTexts } from '../sales/checks.texts.js';
+import { reasonText } from '../reasons/reason-text.js';
 import { useOutlookTexts } from '../sales/outlook.texts.js';
 import { useStartTexts } from './start.texts.js';
 import type { Task } from './tasks.js';
@@ -63,7 +63,6 @@ function useTitle(task: Task): string {
 function useDetail(task: Task): string {
   const t = useStartTexts();
   const { newOpening, noRandomness } = useTaskTexts();
-  const { checks, other } = useCheckTexts();
   const { consequence } = useOutlookTexts();
   const language = useLanguage();
   if ('count' in task) return task.since ? t.since(timeText(task.since, language)) : '';
@@ -77,6 +76,6 @@ function useDetail(task: Task): string {
     return typeof moved === 'string' ? `${opens} · ${newOpening(timeText(moved, language))}` : opens;
   }
   const reasons =
-    task.kind === 'not-ready' ? task.checks.map(({ check }) => (checks[check] ?? other)[1]) : [rejectionReason];
+    task.kind === 'not-ready' ? task.checks.map((row) => reasonText(row, language) ?? row.detail) : [rejectionReason];
   return [...reasons, opens].filter(Boolean).join(' · ');
 }

@@ -1,4 +1,4 @@
-import type { Ask, MovedParcelView } from '@floodgate/contracts';
+import { keyOf, whyOf, type Ask, type Cause, type MovedParcelView, type PlainReason } from '@floodgate/contracts';
 import type { Parcels } from './parcel.js';
 import { advanced, firstLeaving, isShipped, moveAll } from './parcel.steps.js';
 import type { DeliveredOrder } from './parcel.store.js';
@@ -13,17 +13,13 @@ export interface MovedOrders {
   leaving: Map<string, number>;
 }
 
-const stateTexts: Readonly<Record<string, string>> = {
-  REFUNDING: 'is being refunded',
-  RELEASED: 'was refunded or cancelled',
-  WITHDRAWN: 'belongs to a sale that was withdrawn, so it is being refunded',
-  HANDED_OVER: 'was handed over to its buyer',
-  NOTHING_OWED: 'has no goods left to ship, because they were refunded',
+const stateReasons: Readonly<Record<string, PlainReason>> = {
+  REFUNDING: 'parcel-order-refunding',
+  RELEASED: 'parcel-order-released',
+  WITHDRAWN: 'parcel-sale-withdrawn',
+  HANDED_OVER: 'parcel-handed-over',
+  NOTHING_OWED: 'parcel-has-no-goods',
 };
-const noAddress = 'has no address yet';
-const noNumber = 'has no tracking number, but other rows have one: to ship it without, use the option `untracked`';
-const buyerWithdrew = 'has an open withdrawal of its buyer';
-const heldBack = `${buyerWithdrew}: settle it, or ship the order with the option \`despiteWithdrawal\``;
 
 /**
  * Does the step in memory.
@@ -45,29 +41,35 @@ export function moveOrders(
   const nowMs = Date.now();
   const resultOf = (wish: (typeof wishes)[number]): MovedParcelView => {
     const order = found.get(wish.rid);
-    if (!order) return { result: 'refused', message: 'is no paid order of yours' };
+    if (!order) return refused('parcel-order-unknown');
     const parcels = changed.get(wish.rid) ?? order.parcels;
     const moved = moveAll(parcels, { ...wish, step }, nowMs);
     if (moved === 'unchanged') return { result: 'unchanged' };
-    if ('fault' in moved) return { result: 'refused', message: moved.fault };
+    if ('fault' in moved) return refused(moved.fault);
     // A parcel that is on its way can be corrected and can arrive, whatever has become of its order.
     const number = firstLeaving(parcels, moved.parcels);
     const isSending = number !== undefined || advanced(parcels, moved.parcels).some(([, state]) => state === 'packed');
     if (isSending && withheld.has(order.rid))
-      return { result: 'refused', message: stateTexts[withheld.get(order.rid) ?? ''] ?? 'is not paid' };
+      return refused(stateReasons[withheld.get(order.rid) ?? ''] ?? 'parcel-order-unpaid');
     const isWithdrawn = withdrawn.includes(order.rid);
-    if (holdsWithdrawn && isWithdrawn && isSending && !isShipped(parcels))
-      return { result: 'refused', message: heldBack };
+    if (holdsWithdrawn && isWithdrawn && isSending && !isShipped(parcels)) return refused('parcel-held-back');
     if (needsNumber && number !== undefined && !moved.parcels.get(number)?.trackingNumber)
-      return { result: 'refused', message: noNumber };
+      return refused('tracking-number-missing');
     const lacksAddress = isSending && order.awaitsAddress;
-    if (lacksAddress && needsAddress) return { result: 'refused', message: noAddress };
+    if (lacksAddress && needsAddress) return refused('parcel-has-no-address');
     changed.set(order.rid, moved.parcels);
     if (isSending) sending.add(order);
     if (number !== undefined && !leaving.has(order.rid)) leaving.set(order.rid, number);
-    if (isWithdrawn || withdrawnLate.includes(order.rid)) return { result: 'moved', warning: buyerWithdrew };
-    return { result: 'moved', ...(lacksAddress && { warning: noAddress }) };
+    if (isWithdrawn || withdrawnLate.includes(order.rid)) return warned('parcel-buyer-withdrew');
+    return lacksAddress ? warned('parcel-has-no-address') : { result: 'moved' };
   };
   const results = wishes.map(resultOf);
   return { results, changed, sending: [...sending], leaving };
 }
+
+const refused = (cause: Cause): MovedParcelView => ({
+  result: 'refused',
+  message: whyOf(cause).message,
+  ...keyOf(cause),
+});
+const warned = (reason: PlainReason): MovedParcelView => ({ result: 'moved', warning: whyOf(reason).message, reason });

@@ -1,4 +1,5 @@
 import { describe, expect, it } from '@jest/globals';
+import { whyOf } from '@floodgate/contracts';
 import { cellOf } from './parcel-cell.js';
 import type { Parcel, Parcels, Wish } from './parcel.js';
 import { eventsOf, isDelivered, isShipped, move, moveAll, undoMs } from './parcel.steps.js';
@@ -9,7 +10,8 @@ function after(...steps: (Wish | Wish['step'])[]): string {
   let result = 'open';
   steps.forEach((wish, minute) => {
     const moved = move(parcel, typeof wish === 'string' ? { step: wish } : wish, minute * 60_000);
-    result = moved === 'unchanged' ? moved : 'fault' in moved ? moved.fault : (moved.parcel?.state ?? 'open');
+    result =
+      moved === 'unchanged' ? moved : 'fault' in moved ? whyOf(moved.fault).message : (moved.parcel?.state ?? 'open');
     if (typeof moved === 'object' && 'parcel' in moved) parcel = moved.parcel;
   });
   return result;
@@ -48,7 +50,7 @@ describe('the parcels of an order', () => {
       const given = typeof wish === 'string' ? { trackingNumber: wish } : wish;
       const moved = moveAll(parcels, { step: 'shipped', ...given }, 0);
       if (moved === 'unchanged') continue;
-      if ('fault' in moved) ({ fault } = moved);
+      if ('fault' in moved) fault = whyOf(moved.fault).message;
       else ({ parcels } = moved);
     }
     return fault ? [fault] : [...parcels.values()].map(({ trackingNumber, state }) => `${trackingNumber} ${state}`);

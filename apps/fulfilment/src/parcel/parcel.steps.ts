@@ -1,8 +1,9 @@
+import { because, type Cause } from '@floodgate/contracts';
 import { wishesIn } from './parcel-cell.js';
 import type { Parcel, Parcels, Wish } from './parcel.js';
 
 interface Fault {
-  fault: string;
+  fault: Cause;
 }
 /** The parcel after the step (null: none), `unchanged`, or why the step is impossible. */
 export type Moved = { parcel: Parcel | null } | 'unchanged' | Fault;
@@ -78,10 +79,10 @@ function meantBy(parcels: Parcels, { parcel, trackingNumber, isFurther = false }
   const numbers = [...parcels.keys()].sort((a, b) => a - b);
   const next = (numbers.at(-1) ?? 0) + 1;
   const add = (): number[] | Fault =>
-    next > parcelNumberMax ? { fault: `has ${parcelNumberMax} parcels, which is the most` } : [next];
+    next > parcelNumberMax ? { fault: because('too-many-parcels', { max: parcelNumberMax }) } : [next];
   if (parcel) {
     if (parcel === next) return add();
-    return parcel < next ? [parcel] : { fault: `has no parcel ${next} yet, so it cannot have a parcel ${parcel}` };
+    return parcel < next ? [parcel] : { fault: because('parcel-number-skipped', { next, parcel }) };
   }
   if (numbers.length === 0) return [1];
   if (!trackingNumber) return numbers;
@@ -90,9 +91,7 @@ function meantBy(parcels: Parcels, { parcel, trackingNumber, isFurther = false }
   const unnamed = numbers.find((one) => parcels.get(one)!.trackingNumber === null);
   if (unnamed !== undefined && (!isFurther || parcels.get(unnamed)!.state === 'packed')) return [unnamed];
   if (isFurther) return add();
-  return numbers.length === 1
-    ? numbers
-    : { fault: `has ${numbers.length} parcels with other tracking numbers: say which parcel is meant` };
+  return numbers.length === 1 ? numbers : { fault: because('parcel-ambiguous', { count: numbers.length }) };
 }
 
 export const isShipped = (parcels: Parcels): boolean => [...parcels.values()].some(({ state }) => state !== 'packed');
@@ -110,7 +109,8 @@ export function move(now: Parcel | null, { step, carrier, trackingNumber }: Wish
     const isSame = next.carrier === now.carrier && next.trackingNumber === now.trackingNumber;
     if (isSame && (now.state === step || step === 'shipped')) return 'unchanged';
     // A wrong number can be corrected, and the buyer is told the new one.
-    if (now.state !== step || step === 'packed') return { fault: `is ${now.state} already` };
+    if (now.state !== step || step === 'packed')
+      return { fault: because('parcel-moved-already', { state: now.state }) };
   }
   const { before: _before, ...previous } = now ?? nothing;
   return {
@@ -126,8 +126,8 @@ export function move(now: Parcel | null, { step, carrier, trackingNumber }: Wish
 }
 
 function undo(now: Parcel | null, nowMs: number): Moved {
-  if (!now) return { fault: 'is not packed, so there is nothing to undo' };
+  if (!now) return { fault: 'nothing-to-undo' };
   if (now.state !== 'packed' && (now.tellAt === null || Date.parse(now.tellAt) <= nowMs))
-    return { fault: `is ${now.state} for more than five minutes, and the buyer was told` };
+    return { fault: because('undo-too-late', { state: now.state }) };
   return { parcel: now.before && 'state' in now.before ? (now.before as Parcel) : null };
 }

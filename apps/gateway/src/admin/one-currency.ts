@@ -1,3 +1,4 @@
+import { because, fieldError } from '@floodgate/contracts';
 import type { Fault } from '../http/fault.js';
 
 interface Priced {
@@ -13,9 +14,8 @@ export function oneCurrency(body: { items?: unknown } | null): Fault[] {
   return items.flatMap((item, index) =>
     (['price', 'listPrice'] as const)
       .filter((field) => typeof item?.[field]?.currency === 'string' && item[field].currency !== currency)
-      .map((field) => ({
-        path: `/items/${index}/${field}/currency`,
-        message: `must be ${String(currency)}, the sale's currency`,
-      })),
+      .map((field) =>
+        fieldError(`/items/${index}/${field}/currency`, because('currency-differs', { currency: String(currency) })),
+      ),
   );
 }

@@ -33,7 +33,11 @@ describe('a SKU in a path', () => {
   it.each(['x'.repeat(101), 'a\nb', ' '])('is refused: %j', async (skuId) => {
     const asked = client.count('get-inventory');
     expect((await get(skuId)).json.errors).toEqual([
-      { path: '/path/skuId', message: 'must have 1 to 100 characters, without control characters' },
+      {
+        path: '/path/skuId',
+        message: 'must have 1 to 100 characters, without control characters',
+        reason: 'sku-invalid',
+      },
     ]);
     expect(client.count('get-inventory')).toBe(asked);
   });

@@ -1,5 +1,13 @@
 import { Controller } from '@nestjs/common';
-import { hasRight, refuse, refuseStockChange, type Actor, type Refusal } from '@floodgate/contracts';
+import {
+  because,
+  fieldError,
+  hasRight,
+  refuse,
+  refuseStockChange,
+  type Actor,
+  type Refusal,
+} from '@floodgate/contracts';
 import { PlatformClock } from '../board/platform-clock.js';
 import { SaleCatalogue } from '../board/sale-catalogue.js';
 import type { Fault } from '../http/fault.js';
@@ -12,7 +20,7 @@ const unitsMax = 2 ** 31 - 1;
 function checkDelta(body: { delta?: unknown } | null): Fault[] {
   const delta = body?.delta;
   if (typeof delta !== 'number' || (delta !== 0 && Math.abs(delta) <= unitsMax)) return [];
-  return [{ path: '/delta', message: delta === 0 ? 'must not be 0' : `must be between -${unitsMax} and ${unitsMax}` }];
+  return [fieldError('/delta', delta === 0 ? 'zero-not-allowed' : because('delta-out-of-range', { max: unitsMax }))];
 }
 
 @Controller()

@@ -1,5 +1,1 @@
-/** One error in a request. `path` is a JSON pointer into the body, or starts with `/path`, `/query` or `/headers`. */
-export interface Fault {
-  path: string;
-  message: string;
-}
+export type { FieldError as Fault } from '@floodgate/contracts';

@@ -1,4 +1,5 @@
 import { isUtf8 } from 'node:buffer';
+import { because, fieldError } from '@floodgate/contracts';
 import type { Fault } from './fault.js';
 import { syntaxFault } from './json-syntax.js';
 import { encodingOf, lineAt, replacement } from './text-encoding.js';
@@ -27,13 +28,17 @@ export function readJsonBody(raw: Buffer): JsonBody {
   const text = encoding ? new TextDecoder(encoding).decode(raw) : raw.toString('utf8');
   if (!encoding?.startsWith('utf-16') && !isUtf8(raw)) {
     const line = lineAt(text, text.indexOf(replacement));
-    return { raw, value: undefined, faults: [{ path: '', message: `is not valid UTF-8 in line ${line}` }] };
+    return { raw, value: undefined, faults: [fieldError('', because('body-not-utf8', { line }))] };
   }
   try {
     const value: unknown = JSON.parse(text);
     return { raw, value, faults: isSuspicious(text) ? findUnstorable(value) : [] };
   } catch {
-    return { raw, value: undefined, faults: [{ path: '', message: syntaxFault(text) }] };
+    return {
+      raw,
+      value: undefined,
+      faults: [fieldError('', because('body-not-json', { problem: syntaxFault(text) }))],
+    };
   }
 }
 
@@ -50,12 +55,11 @@ function findUnstorable(root: unknown): Fault[] {
   const waiting: { path: string; value: unknown }[] = [{ path: '', value: root }];
   for (let next = waiting.pop(); next; next = waiting.pop()) {
     const { path, value } = next;
-    if (typeof value === 'string' && !isStorable(value))
-      faults.push({ path, message: 'must be text without null characters or broken surrogates' });
+    if (typeof value === 'string' && !isStorable(value)) faults.push(fieldError(path, 'text-unstorable'));
     if (typeof value !== 'object' || value === null) continue;
     for (const [key, member] of Object.entries(value)) {
       const at = `${path.length > 512 ? '' : path}/${key.replaceAll('~', '~0').replaceAll('/', '~1')}`;
-      if (forbiddenKeys.has(key)) faults.push({ path: at, message: 'is not a known field' });
+      if (forbiddenKeys.has(key)) faults.push(fieldError(at, 'unknown-field'));
       waiting.push({ path: at, value: member });
     }
   }

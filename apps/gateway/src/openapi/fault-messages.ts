@@ -1,4 +1,4 @@
-import { skuRule } from '@floodgate/contracts';
+import { because, fieldError, type Cause } from '@floodgate/contracts';
 import type { ErrorObject } from 'ajv';
 import type { Fault } from '../http/fault.js';
 import { textRules, type TextRule } from './text-rules.js';
@@ -8,13 +8,13 @@ const faultsMax = 500;
 
 /** Translates Ajv's errors into the contract's messages, one per place. */
 export function toFaults(errors: readonly ErrorObject[]): Fault[] {
-  const faults = new Map<string, string>();
+  const faults = new Map<string, Cause>();
   for (const error of withoutBranches(errors)) {
     const path = error.instancePath + memberOf(error);
-    if (!faults.has(path)) faults.set(path, messageOf(error));
+    if (!faults.has(path)) faults.set(path, violation(error));
     if (faults.size >= faultsMax) break;
   }
-  return [...faults].map(([path, message]) => ({ path, message }));
+  return [...faults].map(([path, cause]) => fieldError(path, cause));
 }
 
 /** For a value that matches no branch of a `oneOf`, reports the errors inside the branches, if any. */
@@ -35,57 +35,57 @@ function memberOf(error: ErrorObject): string {
   return typeof name === 'string' ? `/${name.replaceAll('~', '~0').replaceAll('/', '~1')}` : '';
 }
 
-/** The message for each keyword of a schema that a value can violate. */
-const messages: Partial<Record<string, (schema: Record<string, unknown>) => string>> = {
-  required: () => 'is missing',
-  additionalProperties: () => 'is not a known field',
-  type: typeMessage,
-  minimum: numberMessage,
-  maximum: numberMessage,
-  minLength: (schema) => lengthMessage(schema, 'character'),
-  maxLength: (schema) => lengthMessage(schema, 'character'),
-  minItems: (schema) => lengthMessage(schema, 'item'),
-  maxItems: (schema) => lengthMessage(schema, 'item'),
-  enum: (schema) => `must be one of ${(schema['enum'] as unknown[]).join(', ')}`,
-  format: (schema) => ('x-utc' in schema ? timeMessage : `must be a valid ${String(schema['format'])}`),
-  pattern: patternMessage,
-  oneOf: () => 'fits none of the allowed forms',
-  anyOf: () => 'fits none of the allowed forms',
-  'x-utc': () => timeMessage,
-  'x-sku': () => skuRule,
-  'x-text': (schema) => textRules[schema['x-text'] as TextRule].message,
+type Schema = Record<string, unknown>;
+
+/** The reason for each keyword of a schema that a value can violate. */
+const causes: Partial<Record<string, (schema: Schema) => Cause>> = {
+  required: () => 'required',
+  additionalProperties: () => 'unknown-field',
+  type: wrongType,
+  minimum: wrongNumber,
+  maximum: wrongNumber,
+  minLength: wrongLength,
+  maxLength: wrongLength,
+  minItems: wrongCount,
+  maxItems: wrongCount,
+  enum: notAllowed,
+  format: (schema) =>
+    'x-utc' in schema ? 'time-needs-offset' : because('format-wrong', { format: String(schema['format']) }),
+  pattern: ({ format, pattern }) =>
+    format === 'date-time' ? 'time-not-utc' : because('pattern-mismatch', { pattern: String(pattern) }),
+  oneOf: () => 'no-form-fits',
+  anyOf: () => 'no-form-fits',
+  'x-utc': () => 'time-needs-offset',
+  'x-sku': () => 'sku-invalid',
+  'x-text': (schema) => textRules[schema['x-text'] as TextRule].reason,
 };
 
-const messageOf = ({ keyword, parentSchema, message }: ErrorObject): string =>
-  messages[keyword]?.(parentSchema ?? {}) ?? message ?? 'is not valid';
+const violation = ({ keyword, parentSchema, message = 'is not valid' }: ErrorObject): Cause =>
+  causes[keyword]?.(parentSchema ?? {}) ?? because('value-invalid', { problem: message });
 
-function typeMessage(schema: Record<string, unknown>): string {
+function wrongType(schema: Schema): Cause {
   const types = [schema['type']].flat().map(String);
-  if (types.includes('integer')) return numberMessage(schema);
-  if (Array.isArray(schema['enum'])) return `must be one of ${schema['enum'].join(', ')}`;
-  return `must be ${types.map((type) => (type === 'null' ? 'null' : `${/^[aio]/.test(type) ? 'an' : 'a'} ${type}`)).join(' or ')}`;
+  if (types.includes('integer')) return wrongNumber(schema);
+  return Array.isArray(schema['enum']) ? notAllowed(schema) : because('type-wrong', { types });
 }
 
-function numberMessage({ minimum, maximum, type }: Record<string, unknown>): string {
-  const orNull = [type].flat().includes('null') ? ' or null' : '';
-  if (minimum !== undefined && maximum !== undefined)
-    return `must be an integer from ${Number(minimum)} to ${Number(maximum)}${orNull}`;
-  if (minimum !== undefined) return `must be an integer of at least ${Number(minimum)}${orNull}`;
-  return `must be an integer${orNull}`;
+function notAllowed(schema: Schema): Cause {
+  return because('value-not-allowed', { allowed: schema['enum'] as unknown[] });
 }
 
-function lengthMessage(schema: Record<string, unknown>, unit: 'character' | 'item'): string {
-  const least = schema[unit === 'item' ? 'minItems' : 'minLength'];
-  const most = schema[unit === 'item' ? 'maxItems' : 'maxLength'];
-  if (least !== undefined && most !== undefined) return `must have ${Number(least)} to ${Number(most)} ${unit}s`;
-  if (least !== undefined)
-    return Number(least) === 1 ? 'must not be empty' : `must have at least ${Number(least)} ${unit}s`;
-  return `must have at most ${Number(most)} ${unit}s`;
+function wrongNumber({ minimum, maximum, type }: Schema): Cause {
+  return because('integer-needed', { ...bounds(minimum, maximum), orNull: [type].flat().includes('null') });
 }
 
-const timeMessage = 'must be a time with its offset from UTC, such as 2026-11-27T10:00:00Z';
-
-function patternMessage(schema: Record<string, unknown>): string {
-  if (schema['format'] === 'date-time') return 'must be an RFC 3339 time in UTC with milliseconds';
-  return `must match ${String(schema['pattern'])}`;
+function wrongLength({ minLength, maxLength }: Schema): Cause {
+  return because('text-length', bounds(minLength, maxLength));
 }
+
+function wrongCount({ minItems, maxItems }: Schema): Cause {
+  return because('list-length', bounds(minItems, maxItems));
+}
+
+const bounds = (min: unknown, max: unknown): { min?: number; max?: number } => ({
+  ...(min !== undefined && { min: Number(min) }),
+  ...(max !== undefined && { max: Number(max) }),
+});

@@ -1,7 +1,7 @@
 import { Ajv2020, type ValidateFunction } from 'ajv/dist/2020.js';
 import type { DataValidationCxt } from 'ajv/dist/types/index.js';
 import formatsPlugin from 'ajv-formats';
-import { asciiAccountOf, skuSchema } from '@floodgate/contracts';
+import { asciiAccountOf, because, fieldError, skuSchema } from '@floodgate/contracts';
 import type { IncomingCall } from '../http/incoming.js';
 import type { Fault } from '../http/fault.js';
 import { toFaults } from './fault-messages.js';
@@ -91,8 +91,8 @@ export function compileRequest(
     if (options.raw || body instanceof StreamedBody) return [];
     if (body && body.faults.length > 0) return body.faults;
     const value = body?.value;
-    if (!checkBody) return value === undefined || isEmptyObject(value) ? [] : [{ path: '', message: 'must be empty' }];
-    if (value === undefined) return operation.body?.required ? [{ path: '', message: 'is missing' }] : [];
+    if (!checkBody) return value === undefined || isEmptyObject(value) ? [] : [fieldError('', 'body-not-empty')];
+    if (value === undefined) return operation.body?.required ? [fieldError('', 'required')] : [];
     return [...checkBody(value), ...(options.rule ? options.rule(value as never) : [])];
   };
   return (request) => {
@@ -156,7 +156,7 @@ function unknownQueries(parameters: readonly Parameter[], request: IncomingCall)
   const names = parameters.map(({ name }) => name);
   return Object.keys(request.query as object)
     .filter((name) => !names.includes(name))
-    .map((name) => ({ path: `/query/${name}`, message: `is not known here; this list knows ${names.join(', ')}` }));
+    .map((name) => fieldError(`/query/${name}`, because('query-unknown', { known: names })));
 }
 
 /** Converts query texts that are exactly a number, a boolean or a list. The schema refuses all others. */
@@ -199,15 +199,14 @@ function repeatedHeaders(parameters: readonly Parameter[], request: IncomingCall
       ({ name }) =>
         request.raw.rawHeaders.filter((word, index) => index % 2 === 0 && word.toLowerCase() === name).length > 1,
     )
-    .map(({ name }) => ({ path: `/headers/${name}`, message: 'must be given once' }));
+    .map(({ name }) => fieldError(`/headers/${name}`, 'header-repeated'));
 }
 
 function unstorable(place: string, values: Record<string, unknown>): Fault[] {
   const faults: Fault[] = [];
   for (const name in values) {
     const value = values[name];
-    if (typeof value === 'string' && !isStorable(value))
-      faults.push({ path: `/${place}/${name}`, message: 'must be text without null characters' });
+    if (typeof value === 'string' && !isStorable(value)) faults.push(fieldError(`/${place}/${name}`, 'null-character'));
   }
   return faults;
 }

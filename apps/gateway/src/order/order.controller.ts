@@ -1,5 +1,12 @@
 import { Controller } from '@nestjs/common';
-import { accept, refuse, saleOfReservation, type Answer as AnswerOf, type Refusal } from '@floodgate/contracts';
+import {
+  accept,
+  fieldError,
+  refuse,
+  saleOfReservation,
+  type Answer as AnswerOf,
+  type Refusal,
+} from '@floodgate/contracts';
 import { SaleCatalogue } from '../board/sale-catalogue.js';
 import type { Fault } from '../http/fault.js';
 import { MailAddresses } from '../identity/mail-addresses.js';
@@ -14,7 +21,7 @@ import { ReservationReader, type Held } from '../status/reservation-reader.js';
  */
 const returnAddress = (body: { returnUrl?: unknown } | null): Fault[] =>
   typeof body?.returnUrl === 'string' && !URL.canParse(body.returnUrl)
-    ? [{ path: '/returnUrl', message: 'must be a complete address, such as https://shop.example/paid' }]
+    ? [fieldError('/returnUrl', 'return-url-incomplete')]
     : [];
 
 /** A buyer's orders: shows, pays and cancels them. An order has the id of its reservation. */

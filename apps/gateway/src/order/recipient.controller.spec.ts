@@ -88,7 +88,9 @@ describe('the recipient of an order', () => {
 
   it.each(['EU', 'UN', 'ZZ', 'SU', 'DD', 'de', 'constructor'])('is refused with the country %s', async (country) => {
     const { json } = await put(orderIn('address'), { ...address, country }, 'shop', 'merchant');
-    expect(json.errors).toEqual([{ path: '/country', message: expect.stringContaining('code of a country') }]);
+    expect(json.errors).toEqual([
+      { path: '/country', message: expect.stringContaining('code of a country'), reason: 'country-invalid' },
+    ]);
     expect(client.count('set-recipient')).toBe(0);
   });
 
@@ -120,7 +122,12 @@ describe('the recipient of an order', () => {
       ['shop', 'merchant'],
     ])
       expect((await put(goods, address, ...who)).json.errors).toEqual([
-        { path: '/country', message: 'this sale does not ship to Germany, only to GB, IE' },
+        {
+          path: '/country',
+          message: 'this sale does not ship to Germany, only to GB, IE',
+          reason: 'country-not-served',
+          params: { country: 'DE', served: ['GB', 'IE'] },
+        },
       ]);
     expect((await put(goods, { ...address, country: undefined })).json.errors).toMatchObject([{ path: '/country' }]);
     expect(client.count('set-recipient')).toBe(0);

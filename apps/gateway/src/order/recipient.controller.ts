@@ -2,7 +2,7 @@ import { Controller } from '@nestjs/common';
 import {
   accept,
   because,
-  countryName,
+  fieldError,
   hasRight,
   isTaxedByCountry,
   refuse,
@@ -148,21 +148,17 @@ export class RecipientController {
 
 /** What the sale needs, and the recipient lacks. */
 function missingFields({ mail, phone, lines, city, country }: Recipient, asked: RecipientKind): Fault[] {
-  if (asked === 'contact')
-    return (mail ?? phone) ? [] : [{ path: '/mail', message: 'is missing: this sale needs it, or a phone number' }];
+  if (asked === 'contact') return (mail ?? phone) ? [] : [fieldError('/mail', 'contact-needed')];
   if (asked === 'none') return [];
   return Object.entries({ lines, city, country })
     .filter(([, value]) => value === undefined)
-    .map(([field]) => ({ path: `/${field}`, message: 'is missing: this sale needs an address' }));
+    .map(([field]) => fieldError(`/${field}`, 'address-needed'));
 }
 
 function unservedCountry({ country, lines }: Recipient, served: readonly string[] | null): Fault[] {
   if (served === null || (country ? served.includes(country) : !lines)) return [];
-  const only = `only to ${served.join(', ')}`;
-  const message = country
-    ? `this sale does not ship to ${countryName(country, 'en')}, ${only}`
-    : `is missing: this sale ships ${only}`;
-  return [{ path: '/country', message }];
+  const why = country ? because('country-not-served', { country, served }) : because('country-needed', { served });
+  return [fieldError('/country', why)];
 }
 
 const notFound = (): Refusal => refuse('NOT_FOUND', 'order-not-found');

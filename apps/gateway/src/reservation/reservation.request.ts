@@ -1,4 +1,4 @@
-import type { ItemQuantity } from '@floodgate/contracts';
+import { fieldError, type ItemQuantity } from '@floodgate/contracts';
 import { DirectRoute } from '../direct/direct.route.js';
 import type { Fault } from '../http/fault.js';
 
@@ -12,7 +12,7 @@ export function itemsOnce(body: { items?: unknown } | null): Fault[] {
       seen.add(itemId);
       return [];
     }
-    return [{ path: `/items/${index}/itemId`, message: 'stands twice' }];
+    return [fieldError(`/items/${index}/itemId`, 'item-repeated')];
   });
 }
 

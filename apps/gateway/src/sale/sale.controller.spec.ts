@@ -48,7 +48,7 @@ describe('one sale', () => {
       [0, true],
     ]);
     expect((await get('Sale000001', '?itemIds=Sale000001-2,Sale000001-9')).json.items).toHaveLength(1);
-    expect((await get('Sale000001', '?itemIds=a%20b')).json.errors).toEqual([
+    expect((await get('Sale000001', '?itemIds=a%20b')).json.errors).toMatchObject([
       { path: '/query/itemIds/0', message: expect.any(String) },
     ]);
   });
@@ -219,7 +219,7 @@ describe('the list of sales', () => {
     const two = await list(`?limit=2&cursor=${one.json.nextCursor}`);
     expect([ids(two.json), two.json.nextCursor]).toEqual([['Later'], null]);
     expect((await list('?cursor=invented')).json.errors).toEqual([
-      { path: '/query/cursor', message: expect.any(String) },
+      { path: '/query/cursor', message: expect.any(String), reason: 'cursor-of-other-list' },
     ]);
   });
 

@@ -219,7 +219,11 @@ describe('a body', () => {
     'of a sale must not have a time that is unclear: %s',
     async (time) => {
       expect((await patchTime(time)).json.errors).toEqual([
-        { path: '/opensAt', message: 'must be a time with its offset from UTC, such as 2026-11-27T10:00:00Z' },
+        {
+          path: '/opensAt',
+          message: 'must be a time with its offset from UTC, such as 2026-11-27T10:00:00Z',
+          reason: 'time-needs-offset',
+        },
       ]);
     },
   );

@@ -40,12 +40,16 @@ describe('a header', () => {
   it('Idempotency-Key that is missing or given twice is refused', async () => {
     const post = { method: 'POST' as const, url: `/v1/sales/${sale.saleId}/reservations`, payload: withItem({}) };
     const missing = await gateway.app.inject({ ...post, headers: bearer('buyer-1', 'buyer') });
-    expect(missing.json().errors).toEqual([{ path: '/headers/idempotency-key', message: 'is missing' }]);
+    expect(missing.json().errors).toEqual([
+      { path: '/headers/idempotency-key', message: 'is missing', reason: 'required' },
+    ]);
     const twice = await gateway.app.inject({
       ...post,
       headers: { ...bearer('buyer-1', 'buyer'), 'idempotency-key': ['a', 'b'] as never },
     });
-    expect(twice.json().errors).toEqual([{ path: '/headers/idempotency-key', message: 'must be given once' }]);
+    expect(twice.json().errors).toEqual([
+      { path: '/headers/idempotency-key', message: 'must be given once', reason: 'header-repeated' },
+    ]);
   });
 
   it('x-request-id is kept if it is valid, otherwise replaced', async () => {
@@ -123,10 +127,11 @@ describe('a list for staff', () => {
     callOperation(gateway.app, id, { path: { id: 'x' }, query, headers: bearer('me', 'auditor') });
 
   it('refuses a filter that it does not know, and names those that it knows', async () => {
-    expect((await list('listSaleOrders', '?sku=x&limit=5')).json.errors).toEqual([
+    expect((await list('listSaleOrders', '?sku=x&limit=5')).json.errors).toMatchObject([
       {
         path: '/query/sku',
         message: 'is not known here; this list knows state, accountId, id, reference, limit, cursor',
+        reason: 'query-unknown',
       },
     ]);
     expect(faultsOf(await list('listSaleOrders', '?state=SOLD'))).toEqual(['INVALID_REQUEST', '/query/state']);

@@ -1,6 +1,7 @@
-import { accept, idSchema, textSchema, type Outcome } from '@floodgate/contracts';
+import { accept, because, fieldError, idSchema, textSchema, type Outcome } from '@floodgate/contracts';
 import { z } from 'zod';
-import { faultsOf, invalid } from '../sale/draft/sale-input.js';
+import { invalid } from '../sale/draft/sale-input.js';
+import { faultsOf } from '../sale/draft/schema-faults.js';
 import type { Fault } from '../sale/draft/sale-input.schema.js';
 
 /** Enough for a day with a session every quarter of an hour. */
@@ -30,21 +31,18 @@ export function readActivity(raw: unknown): Outcome<ActivityInput> {
 
 function crossFaults({ saleIds, copyOf, sessions }: ActivityInput): Fault[] {
   const faults: Fault[] = saleIds.flatMap((saleId, at) =>
-    saleIds.indexOf(saleId) < at ? [{ path: `/saleIds/${at}`, message: 'is in the list already' }] : [],
+    saleIds.indexOf(saleId) < at ? [fieldError(`/saleIds/${at}`, 'session-repeated')] : [],
   );
-  if (copyOf === undefined && sessions.length > 0)
-    faults.push({ path: '/copyOf', message: 'must name the sale to copy for the sessions' });
-  else if (copyOf !== undefined && sessions.length === 0)
-    faults.push({ path: '/sessions', message: 'must have the times of the copies' });
-  else if (saleIds.length + sessions.length === 0)
-    faults.push({ path: '/saleIds', message: 'must have a sale, unless there are copyOf and sessions' });
+  if (copyOf === undefined && sessions.length > 0) faults.push(fieldError('/copyOf', 'copy-of-needed'));
+  else if (copyOf !== undefined && sessions.length === 0) faults.push(fieldError('/sessions', 'session-times-needed'));
+  else if (saleIds.length + sessions.length === 0) faults.push(fieldError('/saleIds', 'sessions-needed'));
   if (saleIds.length + sessions.length > sessionsMax)
-    faults.push({ path: '/sessions', message: `an activity has at most ${sessionsMax} sales` });
+    faults.push(fieldError('/sessions', because('too-many-sessions', { max: sessionsMax })));
   return faults;
 }
 
 /** A fault of a copy, as a fault of its times in `sessions`. */
-export const faultOfSession = ({ path, message }: Fault, at: number): Fault =>
+export const faultOfSession = ({ path, ...fault }: Fault, at: number): Fault =>
   ['/opensAt', '/closesAt', '/collectBy'].includes(path)
-    ? { path: `/sessions/${at}${path}`, message }
-    : { path: `/sessions/${at}`, message: `${path}: ${message}` };
+    ? { path: `/sessions/${at}${path}`, ...fault }
+    : { path: `/sessions/${at}`, ...fault, message: `${path}: ${fault.message}` };

@@ -1,6 +1,7 @@
 import {
   accept,
   because,
+  fieldError,
   hasRight,
   isRaffle,
   refuseField,
@@ -16,7 +17,6 @@ import { LostData } from '../sale/draft/lost-data.js';
 import { copiedContent, newDraft } from '../sale/draft/new-draft.js';
 import { invalid } from '../sale/draft/sale-input.js';
 import type { Fault } from '../sale/draft/sale-input.schema.js';
-import { noSession } from '../sale/judge/raffle-faults.js';
 import { pictureWarnings } from '../sale/pictures.js';
 import type { Sale } from '../sale/sale.js';
 import { newSaleId } from '../sale/sale-id.js';
@@ -85,7 +85,7 @@ export class ActivityController {
     const original = await this.sales.find(copyOf);
     if (!original || !isOwner(original, actor))
       return refuseField('/copyOf', because('sale-to-copy-not-found', { saleId: copyOf }));
-    if (isRaffle(original)) return invalid([{ path: '/copyOf', message: noSession }]);
+    if (isRaffle(original)) return invalid([fieldError('/copyOf', 'raffle-as-session')]);
     const faults: Fault[] = [];
     const sales: Sale[] = [];
     for (const [at, times] of sessions.entries()) {

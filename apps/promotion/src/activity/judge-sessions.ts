@@ -1,12 +1,14 @@
 import {
   accept,
   because,
+  fieldError,
   isRaffle,
   refuse,
   saleStateAt,
   type Activity,
   type Actor,
   type Ask,
+  type Cause,
   type Outcome,
   type Refusal,
   type StoredSaleState,
@@ -14,7 +16,6 @@ import {
 import { isoTime } from '@floodgate/platform';
 import { invalid } from '../sale/draft/sale-input.js';
 import { faultsOfSale, judgeSale, textOf } from '../sale/judge/judge-sale.js';
-import { noSession } from '../sale/judge/raffle-faults.js';
 import type { Sale } from '../sale/sale.js';
 import { isInReach, isOwner, judgeAction, type Changes } from '../sale/sale.transitions.js';
 import type { ActivityInput } from './activity-input.js';
@@ -38,34 +39,36 @@ export function judgeMembers(
   nowMs: number,
 ): Refusal | null {
   const faults = saleIds.flatMap((saleId, at) => {
-    const message = whyNot(
+    const cause = whyNot(
       drafts.find(({ id }) => id === saleId),
       actor,
       nowMs,
     );
-    return message === null ? [] : [{ path: `/saleIds/${at}`, message }];
+    return cause === null ? [] : [fieldError(`/saleIds/${at}`, cause)];
   });
   const size = sizeOf([...drafts, ...copies]);
   if (size > sizeMax)
-    faults.push({
-      path: copies.length > 0 ? '/sessions' : '/saleIds',
-      message: `the sales have ${size} items and accounts in audiences together, and an activity at most ${sizeMax}`,
-    });
+    faults.push(
+      fieldError(copies.length > 0 ? '/sessions' : '/saleIds', because('activity-too-large', { size, max: sizeMax })),
+    );
   const sessions = [...drafts, ...copies].map((sale) => ({ ...sale, activity }));
   const faulty = activity.oneSessionPerBuyer && sessions.find((sale) => faultsOfSale(sale, sessions).length > 0);
   if (faulty) {
-    const message = `the session at ${isoTime(faulty.opensAtMs)}: ${textOf(faultsOfSale(faulty, sessions)[0]!)}`;
-    faults.push({ path: '/oneSessionPerBuyer', message });
+    const cause = because('session-has-errors', {
+      opensAt: isoTime(faulty.opensAtMs),
+      problem: textOf(faultsOfSale(faulty, sessions)[0]!),
+    });
+    faults.push(fieldError('/oneSessionPerBuyer', cause));
   }
   return faults.length > 0 ? invalid(faults) : null;
 }
 
-function whyNot(sale: Sale | undefined, actor: Actor, nowMs: number): string | null {
-  if (!sale || !isOwner(sale, actor)) return 'is no sale of this merchant';
-  if (isRaffle(sale)) return noSession;
-  if (sale.activity) return `belongs to the activity ${sale.activity.id} already`;
+function whyNot(sale: Sale | undefined, actor: Actor, nowMs: number): Cause | null {
+  if (!sale || !isOwner(sale, actor)) return 'session-not-found';
+  if (isRaffle(sale)) return 'raffle-as-session';
+  if (sale.activity) return because('session-in-other-activity', { activityId: sale.activity.id });
   const state = saleStateAt(sale, nowMs);
-  return concerned.submit.includes(sale.state) ? null : `is ${state}, and only a draft or a rejected sale can join`;
+  return concerned.submit.includes(sale.state) ? null : because('session-not-a-draft', { state });
 }
 
 type ActivityAction = Ask<'move-activity'>['action'];

@@ -1,4 +1,4 @@
-import { pictureNamePattern, type Refusal, type Shop } from '@floodgate/contracts';
+import { fieldError, pictureNamePattern, type Refusal, type Shop } from '@floodgate/contracts';
 import type { Transaction } from '@floodgate/platform';
 import { applied } from '../sale/change/changed-fields.js';
 import { invalid } from '../sale/draft/sale-input.js';
@@ -80,8 +80,7 @@ export async function refuseMissingPictures(tx: Queries, change: UseChange): Pro
     [namesOf(added), change.merchantId],
   );
   const missing = without(added, stored);
-  const message = 'is no picture of this shop: it was never uploaded, or was removed. Upload it';
-  return missing.length > 0 ? invalid(missing.map(({ path }) => ({ path, message }))) : null;
+  return missing.length > 0 ? invalid(missing.map(({ path }) => fieldError(path, 'picture-not-uploaded'))) : null;
 }
 
 /** Call it in the transaction that writes the change. */

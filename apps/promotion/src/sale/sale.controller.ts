@@ -18,7 +18,7 @@ import { Answers, Jobs } from '@floodgate/platform';
 import { SelfPublisherStore } from '../staff/self-publisher.store.js';
 import { changeRules } from './change/change-sale.js';
 import { PreflightFacts } from './preflight/preflight.facts.js';
-import { preflight, warnings } from './preflight/preflight.js';
+import { preflight, visibleChecks, warnings } from './preflight/preflight.js';
 import { ifSeen, notFound } from './draft/edit-sale.js';
 import { pictureWarnings } from './pictures.js';
 import { isPublic } from './sale-news.js';
@@ -91,7 +91,9 @@ export class SaleController {
   @Answers('preflight-sale')
   async preflight({ actor, saleId, nowMs }: Ask<'preflight-sale'>): Promise<Answer<'preflight-sale'>> {
     const found = await this.findFor(actor, saleId);
-    return found.ok ? accept(preflight(found.value, await this.facts.gather(found.value, 'person'), nowMs)) : found;
+    if (!found.ok) return found;
+    const facts = await this.facts.gather(found.value, 'person');
+    return accept(visibleChecks(actor, preflight(found.value, facts, nowMs)));
   }
 
   @Answers('get-change-rules')

@@ -1,3 +1,4 @@
+import { because, fieldError, type Cause } from '@floodgate/contracts';
 import type { Fault, SaleInput } from './draft/sale-input.schema.js';
 import type { SaleItem } from './sale.js';
 
@@ -68,37 +69,35 @@ type Variant = { index: number; limit: number | null } & Record<
   string
 >;
 
-const faultAt = (index: number, field: keyof Item, message: string): Fault[] => [
-  { path: `/items/${index}/${field}`, message },
+const faultAt = (index: number, field: keyof Item, cause: Cause): Fault[] => [
+  fieldError(`/items/${index}/${field}`, cause),
 ];
 
 function itemFaults({ title, product, options }: Item, index: number): Fault[] {
   const names = options?.map(({ name }) => name) ?? [];
-  if (!product && names.length > 0) return faultAt(index, 'product', 'is missing: the item has options');
-  if (!product) return title === undefined ? faultAt(index, 'title', 'is missing') : [];
-  if (names.length === 0) return faultAt(index, 'options', 'are missing: the item has a product');
-  return new Set(names).size < names.length ? faultAt(index, 'options', 'must have different names') : [];
+  if (!product && names.length > 0) return faultAt(index, 'product', 'product-needed');
+  if (!product) return title === undefined ? faultAt(index, 'title', 'required') : [];
+  if (names.length === 0) return faultAt(index, 'options', 'options-needed');
+  return new Set(names).size < names.length ? faultAt(index, 'options', 'option-names-repeated') : [];
 }
 
 function productFaults(variants: readonly Variant[]): Fault[] {
   const surplus = variants[variantsMax];
-  if (surplus) return faultAt(surplus.index, 'product', `can have at most ${variantsMax} variants`);
+  if (surplus) return faultAt(surplus.index, 'product', because('too-many-variants', { max: variantsMax }));
   return variants.flatMap(({ index, names, values, title, limit }, place) => {
     const earlier = variants.slice(0, place);
     const [first] = earlier;
     if (first && names !== first.names)
-      return faultAt(index, 'options', `must have the names ${first.names} in this order, like SKU ${first.skuId}`);
+      return faultAt(index, 'options', because('option-names-differ', { names: first.names, skuId: first.skuId }));
     if (first && limit !== first.limit)
       return faultAt(
         index,
         'productLimit',
-        `must be the same for all variants of a product: SKU ${first.skuId} has ${first.limit ?? 'none'}`,
+        because('product-limit-differs', { skuId: first.skuId, limit: first.limit }),
       );
     const twin = earlier.find((other) => other.names === names && other.values === values);
-    if (twin) return faultAt(index, 'options', `are the same as those of SKU ${twin.skuId}`);
+    if (twin) return faultAt(index, 'options', because('options-repeated', { skuId: twin.skuId }));
     const namesake = earlier.find((other) => other.title === title);
-    return namesake
-      ? faultAt(index, 'title', `is the same as that of SKU ${namesake.skuId}: name the variant, or leave it out`)
-      : [];
+    return namesake ? faultAt(index, 'title', because('title-repeated', { skuId: namesake.skuId })) : [];
   });
 }

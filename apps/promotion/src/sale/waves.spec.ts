@@ -84,7 +84,7 @@ describe('waves', () => {
       'must be RFC 3339, UTC, with milliseconds',
     ],
   ])('are refused if there is %s; the error names item and wave', (_what, waves, quota, path, message) => {
-    expect(faultsOf(body(waves, quota))).toEqual([{ path, message }]);
+    expect(faultsOf(body(waves, quota))).toMatchObject([{ path, message, reason: expect.any(String) }]);
   });
 
   it('are accepted exactly if each comes in time, whatever their number and units', () => {

@@ -1,4 +1,4 @@
-import { unitsOfWaves, type SaleItemView } from '@floodgate/contracts';
+import { because, fieldError, unitsOfWaves, type Cause, type SaleItemView } from '@floodgate/contracts';
 import type { Fault, SaleInput } from './draft/sale-input.schema.js';
 
 type WaveView = NonNullable<SaleItemView['waves']>[number];
@@ -30,23 +30,22 @@ export function waveFaults(
   const before = new Map(stored.map((item) => [item.skuId, item]));
   return items.flatMap((item, index) => {
     const path = `/items/${index}`;
-    if (!item.waves?.length)
-      return item.quota === undefined
-        ? [{ path: `${path}/quota`, message: 'must be given, or follow from waves' }]
-        : [];
+    if (!item.waves?.length) return item.quota === undefined ? [fieldError(`${path}/quota`, 'quota-needed')] : [];
     const sum = unitsOfWaves(item.waves);
     const known = before.get(item.skuId);
     const isStored = known !== undefined && known.quota === item.quota && unitsText(known) === unitsText(item);
     const isWrong = item.quota !== undefined && item.quota !== sum && !isStored;
     return [
       ...(isWrong
-        ? [{ path: `${path}/quota`, message: `is ${item.quota}, but the waves of ${item.skuId} have ${sum} units` }]
+        ? [fieldError(`${path}/quota`, because('waves-sum-differs', { quota: item.quota!, skuId: item.skuId, sum }))]
         : []),
       ...item.waves.flatMap(({ at }, wave) => {
-        const fault = timeFault(Date.parse(at), { opensAt, closesAt }, item.waves?.[wave - 1]?.at);
-        return fault
-          ? [{ path: `${path}/waves/${wave}/at`, message: `wave ${wave + 1} of ${item.skuId} ${fault}` }]
-          : [];
+        const fault = timeFault(
+          { wave: wave + 1, skuId: item.skuId, atMs: Date.parse(at) },
+          { opensAt, closesAt },
+          item.waves?.[wave - 1]?.at,
+        );
+        return fault ? [fieldError(`${path}/waves/${wave}/at`, fault)] : [];
       }),
     ];
   });
@@ -54,12 +53,16 @@ export function waveFaults(
 
 const unitsText = ({ waves }: SaleInput['items'][number]): string => String(waves?.map(({ units }) => units));
 
-function timeFault(atMs: number, { opensAt, closesAt }: Partial<SaleInput>, before?: string): string | null {
+function timeFault(
+  { wave, skuId, atMs }: { wave: number; skuId: string; atMs: number },
+  { opensAt, closesAt }: Partial<SaleInput>,
+  before?: string,
+): Cause | null {
   const seconds = apartMs / 1_000;
-  if (opensAt && atMs < Date.parse(opensAt)) return `must not come before the opening at ${opensAt}`;
+  if (opensAt && atMs < Date.parse(opensAt)) return because('wave-before-opening', { wave, skuId, opensAt });
   if (closesAt && atMs > Date.parse(closesAt) - apartMs)
-    return `must come at least ${seconds} s before the closing at ${closesAt}`;
+    return because('wave-too-late', { wave, skuId, seconds, closesAt });
   return before && atMs < Date.parse(before) + apartMs
-    ? `must come at least ${seconds} s after the wave before it, at ${before}`
+    ? because('waves-too-close', { wave, skuId, seconds, before })
     : null;
 }

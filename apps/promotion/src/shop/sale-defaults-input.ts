@@ -1,6 +1,7 @@
 import { accept, itemTerms, saleTerms, type Outcome, type SaleDefaults } from '@floodgate/contracts';
 import { z } from 'zod';
-import { faultsOf, invalid } from '../sale/draft/sale-input.js';
+import { invalid } from '../sale/draft/sale-input.js';
+import { faultsOf } from '../sale/draft/schema-faults.js';
 import { saleFaults } from '../sale/judge/sale-faults.js';
 
 /** Each field has the schema of its term, so a sale accepts whatever its defaults accept. */

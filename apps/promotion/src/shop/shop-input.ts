@@ -1,8 +1,9 @@
 import {
   accept,
+  because,
   correctedCountry,
   countryCodes,
-  countryFault,
+  fieldError,
   isCountry,
   pageSchema,
   parseTypedMailAddress,
@@ -10,24 +11,26 @@ import {
   shopChoices,
   termsTextLengthMax,
   textSchema,
+  zodRule,
   type Outcome,
   type ShopProfile,
 } from '@floodgate/contracts';
 import { z } from 'zod';
-import { faultsOf, invalid } from '../sale/draft/sale-input.js';
+import { invalid } from '../sale/draft/sale-input.js';
+import { faultsOf } from '../sale/draft/schema-faults.js';
 
 const color = z.string().regex(/^#[0-9a-f]{6}$/i, 'must be a colour such as #0a7d4f');
 const countries = z
-  .array(z.string().refine(isCountry, countryFault))
+  .array(z.string().refine(isCountry, zodRule('country-invalid')))
   .max(countryCodes.length)
   .transform((codes) => [...new Set(codes.map(correctedCountry))]);
 const mailAddress = z
   .string()
   .transform((text) => parseTypedMailAddress(text))
-  .refine((address) => address !== null, 'must be one mail address, such as help@shop.example');
+  .refine((address) => address !== null, zodRule('reply-address-invalid'));
 const termsText = textSchema(termsTextLengthMax)
-  .refine((text) => text.trim() !== '', 'must not be blank')
-  .refine((text) => !/[^\P{Cc}\t\r\n]/u.test(text), 'must have no control characters except line breaks and tabs');
+  .refine((text) => text.trim() !== '', zodRule('blank'))
+  .refine((text) => !/[^\P{Cc}\t\r\n]/u.test(text), zodRule('control-characters'));
 
 const shopInputSchema = z.strictObject({
   name: textSchema(100),
@@ -46,7 +49,7 @@ const shopInputSchema = z.strictObject({
   privacyUrl: pageSchema.nullish(),
   termsUrl: pageSchema.nullish(),
   termsVersion: textSchema(100)
-    .refine((text) => !/\p{Cc}/u.test(text), 'must be one line of text')
+    .refine((text) => !/\p{Cc}/u.test(text), zodRule('line-needed'))
     .nullish(),
   termsText: termsText.nullish(),
   replyTo: mailAddress.nullish(),
@@ -59,7 +62,7 @@ export function readShop(raw: unknown): Outcome<ShopProfile> {
   if (!parsed.success) return invalid(parsed.error.issues.flatMap(faultsOf));
   const needsTerms = (['termsVersion', 'termsText'] as const).find((field) => parsed.data[field]);
   if (needsTerms && !parsed.data.termsUrl)
-    return invalid([{ path: '/termsUrl', message: `is needed with ${needsTerms}` }]);
+    return invalid([fieldError('/termsUrl', because('terms-url-needed', { field: needsTerms }))]);
   const given = Object.entries(parsed.data).filter(([, value]) => value !== null && value !== undefined);
   return accept(Object.fromEntries(given) as unknown as ShopProfile);
 }

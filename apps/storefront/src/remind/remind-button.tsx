@@ -20,7 +20,7 @@ export function RemindButton({ logins, saleId, account }: Props): JSX.Element {
   const dialog = useLater(hasSheet, () => import('../look/login-dialog.js'));
   const textOf = (one: Refusal): string => {
     if (one.code !== 'INVALID_TRANSITION') return refusalText(one, language);
-    return 'reason' in one && one.reason === 'no-address' ? t.noAddress : t.tooLate;
+    return one.reason === 'no-address' ? t.noAddress : t.tooLate;
   };
   return (
     <>

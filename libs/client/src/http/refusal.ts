@@ -37,6 +37,10 @@ export type Refusal = {
     code: Code;
     /** An English sentence for programmers. For buyers, use `refusalText`. */
     detail: string;
+    /** A stable key for `detail`. It is absent if the refusal is the client's own, or comes from an earlier release. */
+    reason?: string;
+    /** The values in `detail`. */
+    params?: Record<string, unknown>;
     /** The HTTP status; 0 if there was no answer. */
     status: number;
     /** How long to wait before the same request, if the server said so. */

@@ -1537,6 +1537,8 @@ export interface Schemas {
         check: string;
         /** @description In words, with SKU and row. */
         detail: string;
+        reason?: Schemas["ErrorReason"];
+        params?: Schemas["ErrorParams"];
     };
     SaleItem: {
         id: Schemas["Id"];
@@ -1733,6 +1735,9 @@ export interface Schemas {
             detail: string;
             /** @description A problem that does not prevent the arming. */
             warning?: string;
+            /** @description The key of `warning`, or else of `detail`. It is `passed` if the check has found nothing. */
+            reason?: Schemas["ErrorReason"];
+            params?: Schemas["ErrorParams"];
         }[];
     };
     CodeShortageList: {
@@ -1834,6 +1839,7 @@ export interface Schemas {
         errors: Schemas["LineErrors"];
         ignored?: Schemas["IgnoredColumns"];
         warnings?: Schemas["UploadWarnings"];
+        warningReasons?: Schemas["UploadWarningReasons"];
         /** @description Where the duplicates are already. Absent if there are none. */
         places?: {
             saleId: Schemas["Id"];
@@ -2108,6 +2114,7 @@ export interface Schemas {
         errors: Schemas["LineErrors"];
         ignored?: Schemas["IgnoredColumns"];
         warnings?: Schemas["UploadWarnings"];
+        warningReasons?: Schemas["UploadWarningReasons"];
         rows?: {
             line: number;
             orderId: Schemas["Id"];
@@ -2118,6 +2125,8 @@ export interface Schemas {
             message?: string;
             /** @description What to check although it has moved, in the same form. */
             warning?: string;
+            reason?: Schemas["ErrorReason"];
+            params?: Schemas["ErrorParams"];
         }[];
     };
     Parcel: {
@@ -2905,6 +2914,7 @@ export interface Schemas {
         errors?: Schemas["LineErrors"];
         ignored?: Schemas["IgnoredColumns"];
         warnings?: Schemas["UploadWarnings"];
+        warningReasons?: Schemas["UploadWarningReasons"];
     };
     AudienceCodes: {
         codes: {
@@ -2923,6 +2933,7 @@ export interface Schemas {
         errors?: Schemas["LineErrors"];
         ignored?: Schemas["IgnoredColumns"];
         warnings?: Schemas["UploadWarnings"];
+        warningReasons?: Schemas["UploadWarningReasons"];
     };
     BlockRequest: {
         reason?: string;
@@ -3474,24 +3485,22 @@ export interface Schemas {
     IgnoredColumns: string[];
     /** @description What you should check, although the values were stored. Absent if there is nothing. */
     UploadWarnings: string[];
+    /** @description The keys of `warnings`, in the same order. */
+    UploadWarningReasons: {
+        reason: Schemas["ErrorReason"];
+        params?: Schemas["ErrorParams"];
+    }[];
     /** @description The first 100 lines that could not be read. */
     LineErrors: {
         line: number;
         message: string;
+        reason?: Schemas["ErrorReason"];
+        params?: Schemas["ErrorParams"];
     }[];
     /** @description With `order-open`: the first 100 paid orders that still owe goods, or have unused vouchers. */
     UnfinishedOrders: Schemas["Id"][];
     /** @enum {string} */
     Code: "INVALID_REQUEST" | "UNAUTHENTICATED" | "BAD_SIGNATURE" | "FORBIDDEN" | "ENTRY_TOKEN_INVALID" | "CHALLENGE_FAILED" | "BUYER_BLOCKED" | "NOT_ELIGIBLE" | "NOT_FOUND" | "SALE_NOT_FOUND" | "ITEM_NOT_FOUND" | "METHOD_NOT_ALLOWED" | "SOLD_OUT" | "NOT_SOLD_OUT" | "NO_WISHES" | "LIMIT_REACHED" | "SALE_PAUSED" | "SALE_ENDED" | "INSUFFICIENT_STOCK" | "INVALID_TRANSITION" | "PAYLOAD_TOO_LARGE" | "UNSUPPORTED_MEDIA_TYPE" | "IDEMPOTENCY_KEY_REUSED" | "SALE_NOT_OPEN" | "RATE_LIMITED" | "INTERNAL" | "OVERLOADED" | "UNAVAILABLE" | "OUTCOME_UNKNOWN";
-    /**
-     * @description A stable key for the English sentence beside it. Later releases add keys, and during an update the key may be absent: then show the sentence.
-     * @example too-many-webhooks
-     */
-    ErrorReason: string;
-    /** @description The values in the sentence, by the names that its `reason` has. Absent if it has none. */
-    ErrorParams: {
-        [key: string]: unknown;
-    };
     /** @description RFC 9457. Programs should use `code` and `reason`, which never change, and not `detail`. */
     Problem: {
         /** @description Ends with the code. */
@@ -3584,6 +3593,15 @@ export interface Schemas {
         reservationId: Schemas["Id"];
         /** Format: uri-reference */
         statusUrl: string;
+    };
+    /**
+     * @description A stable key for the English sentence beside it. `x-reasons` lists the keys with the names of their parameters, and `docs/reference/reasons.md` explains them. Later releases add keys, and during an update the key may be absent: then show the sentence.
+     * @example too-many-webhooks
+     */
+    ErrorReason: string;
+    /** @description The values in the sentence, by the names that its `reason` has. Absent if it has none. */
+    ErrorParams: {
+        [key: string]: unknown;
     };
 }
 export interface Operations {

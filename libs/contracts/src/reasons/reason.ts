@@ -3,7 +3,10 @@ import { buyerReasons } from './general/buying.js';
 import { missingReasons } from './general/missing.js';
 import { requestReasons } from './general/requests.js';
 import { unavailableReasons } from './general/unavailable.js';
+import { checkReasons } from './specific/checks.js';
+import { fieldReasons } from './specific/fields.js';
 import { orderReasons } from './specific/orders.js';
+import { rowReasons } from './specific/rows.js';
 import { saleReasons } from './specific/sales.js';
 import { settingReasons } from './specific/settings.js';
 
@@ -11,10 +14,45 @@ import { settingReasons } from './specific/settings.js';
 export const generalReasons = { ...requestReasons, ...buyerReasons, ...missingReasons, ...unavailableReasons };
 
 /** The console must have a text for each of these. */
-export const specificReasons = { ...saleReasons, ...orderReasons, ...settingReasons };
+export const specificReasons = {
+  ...saleReasons,
+  ...orderReasons,
+  ...settingReasons,
+  ...fieldReasons,
+  ...rowReasons,
+  ...checkReasons,
+};
 
 /** Every `reason` of the API, with its parameters and its English sentence. A released key keeps its meaning and its parameters. */
 export const reasons = { ...generalReasons, ...specificReasons };
+
+export { checkReasons, fieldReasons, orderReasons, rowReasons, saleReasons, settingReasons };
+export { countryList, providerText, type ProviderResult, type RaffleDoubts } from './check-sentences.js';
+export type { AmountRange, Cost, NamedItem, NamedItems } from './named-items.js';
+
+/** The rows of the preflight. */
+export type CheckName =
+  | 'window'
+  | 'quotas'
+  | 'distinct-skus'
+  | 'prices'
+  | 'payments'
+  | 'payment-providers'
+  | 'limits'
+  | 'features'
+  | 'address'
+  | 'tax'
+  | 'codes'
+  | 'audience'
+  | 'inventory'
+  | 'broker'
+  | 'redis'
+  | 'clocks'
+  | 'loaded-stock'
+  | 'alerts'
+  | 'mail'
+  | 'bulk-mail'
+  | 'arming';
 
 export type Reason = keyof typeof reasons;
 export type SpecificReason = keyof typeof specificReasons;
@@ -55,3 +93,6 @@ export function keyOf(cause: Cause): Pick<Why, 'reason' | 'params'> {
   const { reason, params } = whyOf(cause);
   return params ? { reason, params } : { reason };
 }
+
+/** The options of a rule of a zod schema, such as `.refine(isDate, zodRule('date-invalid'))`. */
+export const zodRule = (reason: PlainReason) => ({ error: whyOf(reason).message, params: { reason } });

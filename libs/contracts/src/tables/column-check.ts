@@ -1,3 +1,4 @@
+import { because, type Why } from '../reasons/reason.js';
 import { certain, date, notes, unusual, type Damage, type DamageKind } from './damage.js';
 
 /** Matches most values. Only dates are damaged values of this form. */
@@ -98,17 +99,13 @@ export class ColumnCheck {
   }
 
   /** What a person should check, although the values were accepted. */
-  get warnings(): string[] {
+  get warnings(): Why[] {
     const { name, unlike, lookalikes } = this;
     const isMixed = unlike.count > Math.max(1, this.values * unlikeShareMax);
     return [
-      unlike.count > 0 &&
-        !isMixed &&
-        `Nearly all values in the column \`${name}\` look alike, but not those in these lines: ${unlike.text}. Are they values?`,
-      lookalikes.count > 0 &&
-        `The column \`${name}\` has characters that look like others, such as a long dash instead of \`-\`, in these lines: ${lookalikes.text}. Can people type them?`,
-      (this.zeros ?? 0) >= zerosMin &&
-        `Every long number in the column \`${name}\` ends in zeros after its first ${digitsKept} digits. Has a spreadsheet rounded them? Then format the column as text, and enter the values again.`,
+      unlike.count > 0 && !isMixed && because('values-unlike-others', { column: name, lines: unlike.text }),
+      lookalikes.count > 0 && because('values-have-lookalikes', { column: name, lines: lookalikes.text }),
+      (this.zeros ?? 0) >= zerosMin && because('values-rounded', { column: name, digits: digitsKept }),
     ].filter((warning) => warning !== false);
   }
 

@@ -1,6 +1,7 @@
 import { z } from 'zod';
+import { zodRule } from '../reasons/reason.js';
 import { accountSchema } from '../account.js';
-import { correctedCountry, countryFault, isCountry } from '../address/countries.js';
+import { correctedCountry, isCountry } from '../address/countries.js';
 import { currencyDecimals } from '../money.js';
 import { isShownPicture } from '../pictures.js';
 import type { Shipping } from '../shipping.js';
@@ -35,7 +36,7 @@ export const textSchema = (lengthMax: number) =>
     .string()
     .min(1)
     .max(lengthMax)
-    .refine((value) => value.isWellFormed() && !value.includes('\u0000'), 'contains characters that are not text');
+    .refine((value) => value.isWellFormed() && !value.includes('\u0000'), zodRule('not-text'));
 
 export const text = (lengthMax: number) => plain(textSchema(lengthMax), z.string());
 
@@ -47,7 +48,7 @@ export const itemTitle = { ...text(500), input: textSchema(500).optional() };
 
 /** Variants are matched by such texts, and a page cannot show a space at their ends. */
 const label = (lengthMax: number) =>
-  textSchema(lengthMax).refine((value) => value === value.trim(), 'must not begin or end with a space');
+  textSchema(lengthMax).refine((value) => value === value.trim(), zodRule('space-at-end'));
 
 // With these limits, a title that is made of the product and its options has less than 500 characters.
 export const product = readAs(label(200).nullish(), z.string().optional(), (given) => given ?? undefined);
@@ -62,15 +63,12 @@ export const urlSchema = textSchema(2_048);
 /** The address of a web page that buyers open. */
 export const pageSchema = urlSchema.refine(
   (url) => URL.canParse(url) && new URL(url).protocol === 'https:',
-  'must begin with https://',
+  zodRule('https-needed'),
 );
 export const optionalPage = readAs(pageSchema.nullish(), z.string().optional(), (given) => given ?? undefined);
 
 /** A picture in a field that released versions did not have. They accept any text as `imageUrl`, so that one is only warned about. */
-export const pictureSchema = urlSchema.refine(
-  isShownPicture,
-  "must begin with https://, or be a path on the platform's host",
-);
+export const pictureSchema = urlSchema.refine(isShownPicture, zodRule('picture-url-invalid'));
 
 export const pictures = (countMax: number) =>
   readAs(z.array(pictureSchema).max(countMax).nullish(), z.array(z.string()).optional(), (given) =>
@@ -83,7 +81,7 @@ const timestamp = z
     error: 'must be RFC 3339, UTC, with milliseconds',
     abort: true,
   })
-  .refine(isDate, 'is no date since 1970');
+  .refine(isDate, zodRule('date-invalid'));
 const timeText = (ms: number): string => new Date(ms).toISOString();
 
 /** The name of such a term ends in `Ms`. The API has it without this ending. */
@@ -99,7 +97,7 @@ export const optionalTime = {
 // integer in JavaScript.
 const money = z.strictObject({
   amount: z.int().min(0).max(1e12),
-  currency: z.string().refine((code) => currencyDecimals.has(code), 'must be a currency of ISO 4217, for example EUR'),
+  currency: z.string().refine((code) => currencyDecimals.has(code), zodRule('currency-unknown')),
 });
 type Money = z.infer<typeof money>;
 
@@ -112,16 +110,14 @@ export const taxRateSchema = z
   .number()
   .min(0)
   .max(100)
-  .refine((rate) => Number(rate.toFixed(3)) === rate, 'must have at most three decimals');
+  .refine((rate) => Number(rate.toFixed(3)) === rate, zodRule('too-many-decimals'));
 export const taxRate = readAs(taxRateSchema.nullish(), z.number().optional(), (given) => given ?? undefined);
 
-const country = z.string().refine(isCountry, countryFault);
+const country = z.string().refine(isCountry, zodRule('country-invalid'));
 const givenCountryTaxRate = z.strictObject({ country, insteadOf: taxRateSchema, taxRate: taxRateSchema });
 const givenShipping = z.strictObject({
   fee: money,
-  freeFrom: money
-    .refine(({ amount }) => amount > 0, 'must be more than 0: for free shipping, set the fee to 0')
-    .nullish(),
+  freeFrom: money.refine(({ amount }) => amount > 0, zodRule('free-from-zero')).nullish(),
   countries: z.array(country).min(1).max(300).nullish(),
   taxRate: taxRateSchema.optional(),
   countryTaxRates: z.array(givenCountryTaxRate).max(300).optional(),

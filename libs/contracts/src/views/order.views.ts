@@ -36,8 +36,8 @@ export type ParcelView = Schema<'Parcel'>;
 
 /** What became of one parcel in a request. `unchanged`: it was there already. */
 export type MovedParcelView =
-  | { result: 'moved' | 'unchanged'; warning?: string }
-  | { result: 'refused'; message: string };
+  | { result: 'moved' | 'unchanged'; warning?: string; reason?: string }
+  | { result: 'refused'; message: string; reason?: string; params?: Record<string, unknown> };
 
 /** `since`: the earlier export whose orders are left out unless they have changed. */
 export type OrderExportView = Schema<'OrderExport'>;

@@ -30,7 +30,15 @@ const answers = {
   'GET /v1/sales/S1/stock': { items: [{ remaining: 3_412 }] },
   'GET /v1/admin/sales/S2/preflight': {
     ok: false,
-    rows: [{ check: 'codes', ok: false, detail: '120 codes are missing for the voucher "Spa day".' }],
+    rows: [
+      {
+        check: 'codes',
+        ok: false,
+        detail: '120 codes are missing for the voucher "Spa day".',
+        reason: 'codes-missing',
+        params: { missing: 120, count: 1, items: [{ skuId: 'SPA-DAY', row: 4, has: 0, needs: 120 }] },
+      },
+    ],
   },
   'GET /v1/admin/orders': ({ query }: { query: URLSearchParams }) =>
     query.get('delivery') === 'open'

@@ -137,7 +137,13 @@ export const scenes: Scenes = {
         ok: false,
         rows: [
           { check: 'window', ok: true, detail: 'opens on Friday' },
-          { check: 'codes', ok: false, detail: '12 units of Gift card have no code' },
+          {
+            check: 'codes',
+            ok: false,
+            detail: '12 units of Gift card have no code',
+            reason: 'codes-missing',
+            params: { missing: 12, count: 1, items: [{ skuId: 'GIFT-10', row: 4, has: 8, needs: 20 }] },
+          },
         ],
       },
     },
@@ -155,6 +161,7 @@ export const scenes: Scenes = {
             ok: true,
             warning: 'Alerts reach no channel: operators have not added one.',
             detail: 'Alerts reach no channel: operators have not added one.',
+            reason: 'alerts-have-no-channel',
           },
         ],
       },

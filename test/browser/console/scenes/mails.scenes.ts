@@ -73,7 +73,12 @@ export const scenes: Scenes = {
   },
   'too-many-tests': {
     ...testing(
-      refused(429, 'RATE_LIMITED', { detail: 'Test mails go to at most 5 addresses in 24 hours.', retryAfterMs: 8e7 }),
+      refused(429, 'RATE_LIMITED', {
+        detail: 'Test mails go to at most 5 addresses in 24 hours.',
+        reason: 'too-many-test-addresses',
+        params: { max: 5 },
+        retryAfterMs: 8e7,
+      }),
       'text',
     ),
     shows: '.test-mail [role=alert] p:has-text("24")',

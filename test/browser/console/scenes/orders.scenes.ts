@@ -102,7 +102,9 @@ const moved = ({ body, query }: { body: any; query: URLSearchParams }): object =
   const parcels: { orderId: string }[] = body?.parcels ?? some.map(({ id }) => ({ orderId: id }));
   const rows = parcels.map(({ orderId }, at) => ({
     ...{ line: at + 2, orderId, trackingNumber: `0034043416109400000${at}` },
-    ...(at === 3 ? { result: 'refused', message: 'is being refunded' } : { result: 'moved' }),
+    ...(at === 3
+      ? { result: 'refused', message: 'is being refunded', reason: 'parcel-order-refunding' }
+      : { result: 'moved' }),
   }));
   const invalid = rows.length > 3 ? 1 : 0;
   return {
@@ -290,7 +292,7 @@ export const scenes: Scenes = {
       ...answers,
       'POST /v1/admin/parcels': ({ query }) => {
         const result = query.has('needsAddress')
-          ? { result: 'refused', message: 'has no address yet' }
+          ? { result: 'refused', message: 'has no address yet', reason: 'parcel-has-no-address' }
           : { result: 'moved' };
         return { rows: [{ line: 1, orderId: some[2]!.id, trackingNumber: null, ...result }] };
       },

@@ -66,7 +66,7 @@ const connections = {
     },
     'GET /v1/admin/partners': { items: [{ ...partner, warning: 'storeId is missing' }] },
     'PUT /v1/admin/partners/deals': refused(400, 'INVALID_REQUEST', {
-      errors: [{ path: '/path/name', message: 'belongs to another merchant' }],
+      errors: [{ path: '/path/name', message: 'belongs to another merchant', reason: 'partner-name-taken' }],
     }),
   },
 };

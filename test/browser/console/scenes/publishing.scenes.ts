@@ -5,7 +5,10 @@ import { sale, scenes as sales } from './sales.scenes.js';
 const nothing = { items: [], nextCursor: null };
 const draft = sales['draft']!;
 const path = '/v1/admin/sales/autumn';
-const checks = (ok: boolean) => ({ ok, rows: [{ check: 'quotas', ok, detail: 'every quota is 0' }] });
+const checks = (ok: boolean) => ({
+  ok,
+  rows: [{ check: 'quotas', ok, detail: 'every quota is 0', reason: ok ? 'passed' : 'no-units' }],
+});
 
 /** A draft of a merchant who publishes alone. Only the version on the page can be published. */
 function ownDraft(isReady: boolean) {

@@ -78,14 +78,28 @@ const preflight = {
   rows: [
     { check: 'window', ok: true, detail: 'Opens at 2026-11-27T10:00:00.000Z.' },
     { check: 'prices', ok: true, detail: 'From 0.99 EUR to 49.90 EUR, none above its list price.' },
-    { check: 'codes', ok: false, detail: '45 codes are missing: FS-0004 (row 4: 5 for 50 units).' },
-    { check: 'redis', ok: false, detail: 'Redis: appendonly is off.' },
+    {
+      check: 'codes',
+      ok: false,
+      detail: '45 codes are missing: FS-0004 (row 4: 5 for 50 units).',
+      reason: 'codes-missing',
+      params: { missing: 45, count: 1, items: [{ skuId: 'FS-0004', row: 4, has: 5, needs: 50 }] },
+    },
+    {
+      check: 'redis',
+      ok: false,
+      detail: 'Redis: appendonly is off.',
+      reason: 'server-not-ready',
+      params: { problem: 'Redis: appendonly is off.' },
+    },
+    { check: 'limits', ok: true, detail: 'Without limit.', warning: 'No limit.', reason: 'no-purchase-limit' },
     { check: 'arming', ok: true, detail: 'Will be armed at once when approved.' },
     {
       check: 'alerts',
       ok: true,
       warning: 'Alerts reach no channel: operators have not added one.',
       detail: 'Alerts reach no channel: operators have not added one.',
+      reason: 'alerts-have-no-channel',
     },
   ],
 };
@@ -153,6 +167,13 @@ export const scenes: Scenes = {
     at: '#/sales/autumn',
     answers: ofSale({ state: 'SUBMITTED', submittedBy: 'bob' }),
     shows: '.changes .list tr >> text=FS-0004',
+  },
+  'approval-dialog': {
+    roles: ['approver'],
+    at: '#/sales/autumn',
+    answers: ofSale({ state: 'SUBMITTED', submittedBy: 'bob' }),
+    act: (page) => page.locator('.decision .primary').click(),
+    shows: 'dialog .check-list >> text=FS-0004',
   },
   reminders: {
     roles: ['merchant'],
@@ -222,8 +243,13 @@ export const scenes: Scenes = {
       ...ofSale(),
       'PATCH /v1/admin/sales/autumn': refused(400, 'INVALID_REQUEST', {
         errors: [
-          { path: '/closesAt', message: 'must be after opensAt' },
-          { path: '/items/1/waves/0/at', message: 'wave 1 of FS-0002 is not in the window' },
+          { path: '/closesAt', message: 'must be after opensAt', reason: 'before-opening' },
+          {
+            path: '/items/1/waves/0/at',
+            message: 'wave 1 of FS-0002 is not in the window',
+            reason: 'wave-before-opening',
+            params: { wave: 1, skuId: 'FS-0002' },
+          },
         ],
       }),
     },

@@ -46,7 +46,7 @@ export const scenes: Scenes = {
     answers: {
       ...answers,
       'PUT /v1/admin/staff/cy%40lantern': refused(400, 'INVALID_REQUEST', {
-        errors: [{ path: '/path/email', message: 'no' }],
+        errors: [{ path: '/path/email', message: 'no', reason: 'operator-in-settings' }],
       }),
     },
     act: (page) => add(page, 'cy@lantern'),

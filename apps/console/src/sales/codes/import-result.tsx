@@ -1,7 +1,7 @@
 import type { Schemas } from '@floodgate/client';
 import type { JSX } from 'preact';
 import { addressOf } from '../../frame/place.js';
-import { PlatformText } from '../../parts/platform-text.js';
+import { ReasonText, uploadWarnings } from '../../reasons/reason.js';
 import { useOutlookTexts } from '../outlook.texts.js';
 import { useSalesTexts } from '../sales.texts.js';
 
@@ -17,9 +17,9 @@ export function ImportResult({ result, saleId }: { result: Schemas['CodeImport']
       <p>{t.codesAdded(result.added, result.duplicates)}</p>
       {result.invalid > 0 && <p>{t.codesInvalid(result.invalid)}</p>}
       <ul>
-        {result.errors.slice(0, shownMax).map(({ line, message }) => (
+        {result.errors.slice(0, shownMax).map(({ line, message, ...keyed }) => (
           <li key={line}>
-            {t.line(line)} <PlatformText text={message} />
+            {t.line(line)} <ReasonText of={keyed} english={message} />
           </li>
         ))}
         {unnamed > 0 && <li>{more.moreRows(unnamed)}</li>}
@@ -30,9 +30,9 @@ export function ImportResult({ result, saleId }: { result: Schemas['CodeImport']
           </li>
         ))}
         {result.ignored && <li>{more.ignored(result.ignored.join(more.comma))}</li>}
-        {result.warnings?.map((warning) => (
-          <li key={warning}>
-            <PlatformText text={warning} />
+        {uploadWarnings(result).map((warning) => (
+          <li key={warning.english}>
+            <ReasonText {...warning} />
           </li>
         ))}
       </ul>

@@ -9,7 +9,7 @@ import { Fault } from '../../parts/fault.js';
 import { useFirstFault } from '../../parts/first-fault.js';
 import { Submit } from '../../parts/form.js';
 import { say } from '../../parts/notice.js';
-import { PlatformText } from '../../parts/platform-text.js';
+import { ReasonText } from '../../reasons/reason.js';
 import { useIsUploading } from '../../pictures/use-upload.js';
 import { blocks } from '../../spreadsheet/products/check.js';
 import { cardsAtOnce, ProductCards } from '../products/product-cards.js';
@@ -163,8 +163,8 @@ function Losses({
   return (
     <Dialog title={t.loses} onClose={forget}>
       {losses.map((loss) => (
-        <div key={loss}>
-          <PlatformText text={loss} otherwise={t.loses} />
+        <div key={loss.detail}>
+          <ReasonText of={loss} english={loss.detail} />
         </div>
       ))}
       <Submit action={t.saveAnyway} isDangerous onClick={onAgree} />

@@ -1,7 +1,5 @@
 import { formatCount } from '@floodgate/client';
 import { textsOf } from '@floodgate/pages';
-import { platformPhrases } from '../../parts/platform.texts.js';
-import { reworded } from '../../parts/words.js';
 import type { CellFault } from '../../spreadsheet/products/check.js';
 import type { FaultKind } from '../../spreadsheet/products/fault-kind.js';
 import type { FormFault } from '../terms/form-field.js';
@@ -33,7 +31,7 @@ const en: Texts = {
     'other-currency': (currency) => `is in ${currency}, which is not the sale’s currency`,
     'below-price': () => 'is lower than the price',
     'no-picture': () => 'must start with https://, or buyers cannot see the picture',
-    refused: (said) => reworded(platformPhrases, String(said), 'en') ?? 'is not valid',
+    refused: (said) => String(said) || 'is not valid',
     changed: () => 'was changed by the spreadsheet: type the full number',
     empty: () => 'is missing',
     error: () => 'is a spreadsheet error',
@@ -92,7 +90,7 @@ const zh: Texts = {
     'other-currency': (currency) => `是 ${currency}，与活动货币不同`,
     'below-price': () => '低于售价',
     'no-picture': () => '必须以 https:// 开头，否则图片无法显示',
-    refused: (said) => reworded(platformPhrases, String(said), 'zh-CN') ?? '无效',
+    refused: (said) => String(said) || '无效',
     changed: () => '已被表格软件改变，请重新输入完整数字',
     empty: () => '未填写',
     error: () => '是表格的错误值',

@@ -1,5 +1,6 @@
-import type { Refusal } from '@floodgate/client';
+import type { Language, Refusal } from '@floodgate/client';
 import { useMemo } from 'preact/hooks';
+import { isGeneral, reasonText } from '../../reasons/reason-text.js';
 import { check, type CellFault, type Checked } from '../../spreadsheet/products/check.js';
 import { fields, type Field } from '../../spreadsheet/products/product-columns.js';
 import type { ProductRow } from '../../spreadsheet/products/product-rows.js';
@@ -29,15 +30,16 @@ export function useChecked(assortment: Assortment, refused: readonly RefusedCell
 }
 
 /** The cells that a refusal names, such as `/items/17/title`. */
-export function refusedCells(refusal: Refusal, { rows, checked }: CheckedRows): RefusedCell[] {
+export function refusedCells(refusal: Refusal, { rows, checked }: CheckedRows, language: Language): RefusedCell[] {
   const errors = 'errors' in refusal ? refusal.errors : [];
   const numbers = [...checked.products.keys()];
-  return errors.flatMap(({ path, message }) => {
+  return errors.flatMap(({ path, message, ...keyed }) => {
     const [, at, name] = /^\/items\/(\d+)\/(\w+)/.exec(path) ?? [];
     const row = numbers[Number(at)];
     if (row === undefined || !(fields as readonly string[]).includes(name!)) return [];
     const field = name as Field;
     const value = rows.find(({ number }) => number === row)?.values[field];
-    return { row, field, kind: 'refused' as const, detail: message, value };
+    const detail = reasonText(keyed, language) ?? (isGeneral(keyed) ? '' : message);
+    return { row, field, kind: 'refused' as const, detail, value };
   });
 }

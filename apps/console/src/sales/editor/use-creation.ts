@@ -2,6 +2,7 @@ import { useStoredState } from '@floodgate/pages';
 import { useState } from 'preact/hooks';
 import type { PageProps } from '../../frame/page.js';
 import { useAction, type Action } from '../../parts/action.js';
+import { useLanguage } from '../../parts/values.js';
 import { say } from '../../parts/notice.js';
 import { blocks } from '../../spreadsheet/products/check.js';
 import { keepWarnings } from '../sale-warnings.js';
@@ -44,6 +45,7 @@ export interface Creation extends Pick<Action, 'isBusy' | 'fault'> {
 export function useCreation({ assortment, form }: NewSale, { me, place }: PageProps, onDone: () => void): Creation {
   const t = useEditorTexts();
   const { run, isBusy, fault } = useAction();
+  const language = useLanguage();
   const [refused, setRefused] = useState<ReturnType<typeof refusedCells>>([]);
   const [wasTried, setTried] = useState(false);
   const list = useChecked(assortment, refused);
@@ -58,7 +60,7 @@ export function useCreation({ assortment, form }: NewSale, { me, place }: PagePr
     const body = { ...fieldsOf(form), merchantId: me.merchantId, items };
     const answer = keepWarnings(await run('createSale', { body }));
     if (!answer.ok) {
-      const cells = refusedCells(answer, list);
+      const cells = refusedCells(answer, list, language);
       setRefused(cells);
       return cells.length > 0 ? 'products' : 'refused';
     }

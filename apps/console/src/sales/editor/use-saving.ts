@@ -13,7 +13,7 @@ export interface Saving {
   fault: Refusal | null;
   conflict: Conflict | null;
   /** Data that the change would remove, such as imported codes. Somebody must agree first. */
-  losses: readonly string[];
+  losses: readonly Schemas['SaleWarning'][];
   /** @param newest the version to which the change is applied. @returns the saved sale, or null if something is in the way */
   save: (newest: Sale, isSure?: boolean) => Promise<Sale | null>;
   forget: () => void;
@@ -23,7 +23,7 @@ export interface Saving {
 export function useSaving(edit: SaleEdit, products: readonly Product[]): Saving {
   const { run, isBusy, fault, forget } = useAction();
   const [conflict, setConflict] = useState<Conflict | null>(null);
-  const [losses, setLosses] = useState<readonly string[]>([]);
+  const [losses, setLosses] = useState<Saving['losses']>([]);
   const path = { id: edit.opened.id };
   const save: Saving['save'] = async (newest, isSure = false) => {
     setConflict(null);
@@ -33,7 +33,7 @@ export function useSaving(edit: SaleEdit, products: readonly Product[]): Saving 
       run('updateSale', { path, query: { dryRun, version: newest.version }, body: patch });
     const tried = isSure || !patch.items ? null : await send(true);
     const lost = tried?.ok ? (tried.value.warnings ?? []).filter(({ check }) => check === 'lost-data') : [];
-    if (lost.length > 0) setLosses(lost.map(({ detail }) => detail));
+    if (lost.length > 0) setLosses(lost);
     if (lost.length > 0) return null;
     const answer = tried && !tried.ok ? tried : keepWarnings(await send());
     if (answer.ok) return answer.value;

@@ -1,6 +1,6 @@
 import { formatCount as n } from '@floodgate/client';
 import { textsOf } from '@floodgate/pages';
-import { counted, type Phrase } from '../../parts/words.js';
+import { counted } from '../../parts/words.js';
 import type { Stage } from './raffle-stage.js';
 
 /** What a raffle does, and what happens next. */
@@ -33,20 +33,6 @@ const stagesChinese: Stages = {
   over: () => ['抽签活动已结束', '商品不再顺延。'],
   undrawn: () => ['活动已结束，未进行抽签', '无人中签。'],
 };
-
-/** The warnings that the checks of a sale have for a raffle. */
-export const raffleWarnings: readonly Phrase[] = [
-  [
-    /No beacon is configured/,
-    'The platform has no source of public random numbers. It could know the result in advance, so the draw cannot be proven.',
-    '平台未配置公开随机数来源。平台有可能预先知道结果，因此开奖无法获得证明。',
-  ],
-  [
-    /closes before the first winners must pay/,
-    'It ends too early for unpaid units to go to the next numbers.',
-    '结束时间过早，未付款的商品无法顺延。',
-  ],
-];
 
 export const useRaffleTexts = textsOf({
   en: {

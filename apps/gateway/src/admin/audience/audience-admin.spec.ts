@@ -30,7 +30,9 @@ describe('a file with an audience', () => {
       added: 25_000,
       duplicates: 0,
       invalid: 1,
-      errors: [{ line: 2, message: 'is no account id: 1 to 255 printable ASCII characters' }],
+      errors: [
+        { line: 2, message: 'is no account id: 1 to 255 printable ASCII characters', reason: 'account-invalid' },
+      ],
       ignored: ['Name'],
     });
     expect(client.bodies('add-audience').flatMap((chunk) => chunk.accounts)).toEqual(accounts);

@@ -2,13 +2,14 @@ import {
   accountSchema,
   asciiAccountOf,
   audienceChunkMax,
+  because,
   type Actor,
   type Outcome,
   type Refusal,
 } from '@floodgate/contracts';
 import type { Services } from '../../services.js';
-import type { Column, Read } from '@floodgate/contracts/tables';
-import type { Chunk, UploadedList } from '../uploads/upload.js';
+import type { Column } from '@floodgate/contracts/tables';
+import type { Chunk, Read, UploadedList } from '../uploads/upload.js';
 
 export interface Added {
   added: number;
@@ -37,9 +38,7 @@ export class AccountList implements UploadedList<string> {
 
   read([text = '']: readonly string[]): Read<string> {
     const account = asciiAccountOf(text);
-    return accountSchema.safeParse(account).success
-      ? { value: account }
-      : { fault: 'is no account id: 1 to 255 printable ASCII characters' };
+    return accountSchema.safeParse(account).success ? { value: account } : { fault: 'account-invalid' };
   }
 
   async store({ items }: Pick<Chunk<string>, 'items'>): Promise<Added | Refusal> {
@@ -72,9 +71,8 @@ export class EntryCodeList implements UploadedList<EntryCode> {
 
   read([code = '', uses = '']: readonly string[]): Read<EntryCode> {
     const count = uses === '' ? 1 : Number(uses);
-    if (code.length < 8 || code.length > 100 || /\p{C}/u.test(code))
-      return { fault: 'is no entry code: 8 to 100 printable characters' };
-    if (count < 1 || count > usesMax) return { fault: `must have 1 to ${usesMax} uses` };
+    if (code.length < 8 || code.length > 100 || /\p{C}/u.test(code)) return { fault: 'invitation-code-invalid' };
+    if (count < 1 || count > usesMax) return { fault: because('uses-out-of-range', { max: usesMax }) };
     return { value: { code, uses: count } };
   }
 

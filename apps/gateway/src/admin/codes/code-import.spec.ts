@@ -55,10 +55,20 @@ describe('an import of codes', () => {
       duplicates: 1,
       invalid: 4,
       errors: [
-        { line: 6, message: 'has more than one column' },
-        { line: 7, message: 'has a quote that is not closed' },
-        { line: 8, message: 'is no code: 1 to 200 printable characters' },
-        { line: 9, message: 'is no code: 1 to 200 printable characters' },
+        {
+          line: 6,
+          message: 'has more than one column',
+          reason: 'row-unreadable',
+          params: { problem: 'has more than one column' },
+        },
+        {
+          line: 7,
+          message: 'has a quote that is not closed',
+          reason: 'row-unreadable',
+          params: { problem: 'has a quote that is not closed' },
+        },
+        { line: 8, message: 'is no code: 1 to 200 printable characters', reason: 'code-invalid' },
+        { line: 9, message: 'is no code: 1 to 200 printable characters', reason: 'code-invalid' },
       ],
     });
     expect([...pool]).toEqual(['a', 'b', 'e']);

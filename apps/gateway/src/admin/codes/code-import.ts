@@ -1,6 +1,7 @@
 import { randomUUID } from 'node:crypto';
 import { setTimeout as wait } from 'node:timers/promises';
 import {
+  because,
   codeSchema,
   codeWithPin,
   importChunkMax,
@@ -8,10 +9,11 @@ import {
   type CodePlace,
   type ImportedCode,
   type Refusal,
+  type Why,
 } from '@floodgate/contracts';
 import { isRefusal, Services } from '../../services.js';
-import { codeHeadings, pinWords, type Column, type Read } from '@floodgate/contracts/tables';
-import type { Chunk, UploadedList } from '../uploads/upload.js';
+import { codeHeadings, pinWords, type Column } from '@floodgate/contracts/tables';
+import type { Chunk, Read, UploadedList } from '../uploads/upload.js';
 
 export type ImportTarget = Omit<Ask<'import-codes'>, 'importId' | 'chunk' | 'codes'>;
 
@@ -48,22 +50,15 @@ export class CodeImport implements UploadedList<ImportedCode> {
     this.columns = pin === undefined ? [code] : [code, { name: 'pin', title: pin }];
   }
 
-  warningsAbout(ignored: readonly string[]): string[] {
+  warningsAbout(ignored: readonly string[]): Why[] {
     const pins = this.columns.length === 1 ? ignored.find((name) => pinWords.test(name)) : undefined;
-    return pins === undefined
-      ? []
-      : [
-          `Buyers will not get the column \`${pins}\`. If they need it, remove these codes, and import them with the option \`pin\`.`,
-        ];
+    return pins === undefined ? [] : [because('pin-column-ignored', { column: pins })];
   }
 
   read([code = '', pin]: readonly string[]): Read<ImportedCode> {
-    if (!plainCode.test(code) && !codeSchema.safeParse(code).success)
-      return { fault: 'is no code: 1 to 200 printable characters' };
+    if (!plainCode.test(code) && !codeSchema.safeParse(code).success) return { fault: 'code-invalid' };
     if (pin === undefined) return { value: code };
-    return codeSchema.safeParse(codeWithPin(code, pin)).success
-      ? { value: { code, pin } }
-      : { fault: 'has no PIN of printable characters, or more than 200 characters together with it' };
+    return codeSchema.safeParse(codeWithPin(code, pin)).success ? { value: { code, pin } } : { fault: 'pin-invalid' };
   }
 
   async store({ number, items, lines }: Chunk<ImportedCode>): Promise<{ added: number; duplicates: number } | Refusal> {

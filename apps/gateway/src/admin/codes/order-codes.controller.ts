@@ -1,5 +1,5 @@
 import { Controller } from '@nestjs/common';
-import { codeSchema, codeText, refuse, saleOfReservation } from '@floodgate/contracts';
+import { codeSchema, codeText, fieldError, refuse, saleOfReservation } from '@floodgate/contracts';
 import type { Fault } from '../../http/fault.js';
 import { Operation, withReplayHeader, type Answer, type Call } from '../../openapi/operation.decorator.js';
 import { Services } from '../../services.js';
@@ -11,9 +11,7 @@ function checkCodes(body: { codes?: unknown } | null): Fault[] {
 }
 
 const checkCode = (code: unknown, path: string): Fault[] =>
-  typeof code !== 'string' || codeSchema.safeParse(codeText(code)).success
-    ? []
-    : [{ path, message: 'is no code: 1 to 200 printable characters' }];
+  typeof code !== 'string' || codeSchema.safeParse(codeText(code)).success ? [] : [fieldError(path, 'code-invalid')];
 
 /** Codes of orders. Their merchant redeems them, operators replace them. */
 @Controller()

@@ -43,7 +43,10 @@ describe("a courier's file", () => {
 
   it('leaves out voided labels', async () => {
     const { errors } = await ship(`Order,Tracking number,Status\n${one},A1,Cancelled\n${one},A2,Shipped`);
-    expect([errors, numbers()]).toEqual([[{ line: 2, message: expect.stringMatching('voided') }], ['A2']]);
+    expect([errors, numbers()]).toMatchObject([
+      [{ line: 2, message: expect.stringMatching('voided'), reason: 'row-unreadable' }],
+      ['A2'],
+    ]);
   });
 
   it('needs a tracking number in each row if some have one, unless the merchant says otherwise', async () => {

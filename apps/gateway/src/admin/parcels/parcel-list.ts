@@ -1,9 +1,9 @@
-import { parcelsMax, type Actor, type Refusal } from '@floodgate/contracts';
+import { because, parcelsMax, whyOf, type Actor, type Refusal, type Why } from '@floodgate/contracts';
 import { isRefusal, type Services } from '../../services.js';
 import type { QueryOf, Schemas } from '@floodgate/contracts/api';
-import { isVoided, parcelHeadings, trackingWords, type Column, type Read } from '@floodgate/contracts/tables';
+import { isVoided, parcelHeadings, trackingWords, type Column } from '@floodgate/contracts/tables';
 import type { RowFault } from '../uploads/table-reader.js';
-import type { Chunk, Stored, UploadedList } from '../uploads/upload.js';
+import type { Chunk, Read, Stored, UploadedList } from '../uploads/upload.js';
 import { findOrders } from './named-orders.js';
 
 export interface ParcelInput {
@@ -43,7 +43,7 @@ export class ParcelList implements UploadedList<ParcelInput> {
 
   /** The results of the first rows, if they are wanted. */
   readonly rows: ParcelRow[] = [];
-  private readonly warned = new Map<string, string>();
+  private readonly warned = new Map<string, Why>();
   private unnamedWarnings = 0;
   /** Whether a row of the file that was read so far has a tracking number. */
   private hasNumbers = false;
@@ -68,32 +68,30 @@ export class ParcelList implements UploadedList<ParcelInput> {
   readonly rowFault: RowFault = (names, cells) =>
     this.options.step !== 'undo' && isVoided(names, cells) ? 'is a label that was voided: it is left out' : null;
 
-  warningsAbout(ignored: readonly string[]): string[] {
-    const name = this.hasNumbers ? undefined : ignored.find((one) => trackingWords.test(one));
-    return name === undefined
-      ? []
-      : [
-          `No tracking numbers were read. If the column \`${name}\` has them, send the file again with the option \`tracking\`.`,
-        ];
-  }
+  /** Numbers of orders are random. Wrong ones are refused, so a warning about those that look unlike the others would only confuse. */
+  readonly unjudgedColumn = 'order';
 
-  /** The orders that have made the step, but need a look. */
-  get warnings(): string[] {
-    const named = [...this.warned].map(([orderId, warning]) => `The order ${orderId} ${warning}.`);
-    return this.unnamedWarnings > 0 ? [...named, `Further rows with such a warning: ${this.unnamedWarnings}.`] : named;
+  /** Also names the orders that have made the step, but need a look. */
+  warningsAbout(ignored: readonly string[]): Why[] {
+    const column = this.hasNumbers ? undefined : ignored.find((one) => trackingWords.test(one));
+    return [
+      ...(column === undefined ? [] : [because('tracking-column-ignored', { column })]),
+      ...this.warned.values(),
+      ...(this.unnamedWarnings > 0 ? [because('more-row-warnings', { count: this.unnamedWarnings })] : []),
+    ];
   }
 
   read([orderId = '', cell = '', carrier = '']: readonly string[]): Read<ParcelInput> {
     // A cell can list several tracking numbers, also one on each line.
     const trackingNumber = cell.replaceAll(/[\r\n]+/g, ', ');
-    if (!orderName.test(orderId)) return { fault: `is no number of an order` };
+    if (!orderName.test(orderId)) return { fault: 'order-name-invalid' };
     for (const [name, text] of Object.entries({ 'tracking number': trackingNumber, carrier }))
       if (
         text.length > cellMax ||
         text.split(/[,;] ?/).some(({ length }) => length > parcelTextMax) ||
         /\p{Cc}/u.test(text)
       )
-        return { fault: `the ${name} must have at most ${parcelTextMax} printable characters` };
+        return { fault: because('parcel-text-invalid', { field: name, max: parcelTextMax }) };
     this.hasNumbers ||= trackingNumber !== '';
     return {
       value: { orderId, trackingNumber: trackingNumber || undefined, carrier: carrier || this.options.carrier },
@@ -110,14 +108,16 @@ export class ParcelList implements UploadedList<ParcelInput> {
     const named = items.map((item, at) => ({ ...item, line: lines[at]!, order: orders[at]! }));
     const found = named.flatMap(({ order, ...item }) => ('rid' in order ? [{ ...item, orderId: order.rid }] : []));
     const unknown = named.flatMap(({ order, orderId, line }) =>
-      'fault' in order ? [{ line, message: `the order ${orderId} ${order.fault}` }] : [],
+      'fault' in order
+        ? [{ line, message: `the order ${orderId} ${whyOf(order.fault).message}`, reason: order.fault }]
+        : [],
     );
     const rows = await this.move(found);
     if (isRefusal(rows)) return rows;
     if (this.options.rows) this.rows.push(...rows.slice(0, rowsMax - this.rows.length));
-    for (const { orderId, warning } of rows) {
+    for (const { orderId, warning, reason } of rows) {
       if (warning === undefined) continue;
-      if (this.warned.size < warningsMax) this.warned.set(orderId, warning);
+      if (this.warned.size < warningsMax) this.warned.set(orderId, orderWarning(orderId, warning, reason));
       else this.unnamedWarnings++;
     }
     const countOf = (result: ParcelRow['result']): number => rows.filter((row) => row.result === result).length;
@@ -125,8 +125,17 @@ export class ParcelList implements UploadedList<ParcelInput> {
       added: countOf('moved'),
       duplicates: countOf('unchanged'),
       errors: [
-        ...rows.flatMap(({ line, orderId, message }) =>
-          message === undefined ? [] : [{ line, message: `the order ${orderId} ${message}` }],
+        ...rows.flatMap(({ line, orderId, message, reason, params }) =>
+          message === undefined
+            ? []
+            : [
+                {
+                  line,
+                  message: `the order ${orderId} ${message}`,
+                  ...(reason && { reason }),
+                  ...(params && { params }),
+                },
+              ],
         ),
         ...unknown,
       ],
@@ -166,4 +175,11 @@ export class ParcelList implements UploadedList<ParcelInput> {
     if (this.named.size > rememberedMax) this.named.delete(this.named.values().next().value!);
     return false;
   }
+}
+
+/** The warning of a row, as a sentence that names its order. @param reason absent if a service of an earlier release has warned */
+function orderWarning(orderId: string, problem: string, reason: string | undefined): Why {
+  if (reason === 'parcel-has-no-address') return because('moved-without-address', { orderId });
+  if (reason === 'parcel-buyer-withdrew') return because('moved-despite-withdrawal', { orderId });
+  return because('moved-with-warning', { orderId, problem });
 }

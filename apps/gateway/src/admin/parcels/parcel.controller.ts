@@ -1,4 +1,4 @@
-import { accept, type Outcome, type UploadView } from '@floodgate/contracts';
+import { accept, type UploadView } from '@floodgate/contracts';
 import { Controller } from '@nestjs/common';
 import { streamedBody } from '../../http/streamed-body.js';
 import { Operation, type Answer, type Call } from '../../openapi/operation.decorator.js';
@@ -25,23 +25,8 @@ export class ParcelController {
     const holdsWithdrawn = Boolean(file) && !options.despiteWithdrawal;
     const list = new ParcelList(this.services, actor, { ...options, holdsWithdrawn });
     const withCarrier = (parcel: ParcelInput) => ({ carrier: options.carrier, ...parcel });
-    const moved = file
-      ? withoutGuesses(await this.uploads.run(list, file))
-      : await storeAll(list, body.parcels.map(withCarrier));
+    const moved = file ? await this.uploads.run(list, file) : await storeAll(list, body.parcels.map(withCarrier));
     if (!moved.ok) return moved;
-    const warnings = [...(moved.value.warnings ?? []), ...list.warnings];
-    return accept({
-      ...moved.value,
-      ...(warnings.length > 0 && { warnings }),
-      ...(options.rows && { rows: list.rows }),
-    });
+    return accept({ ...moved.value, ...(options.rows && { rows: list.rows }) });
   }
-}
-
-/** Numbers of orders are random. Wrong ones are refused, so a warning about those that look unlike the others would only confuse. */
-function withoutGuesses(moved: Outcome<UploadView>): Outcome<UploadView> {
-  if (!moved.ok) return moved;
-  const { warnings = [], ...view } = moved.value;
-  const others = warnings.filter((warning) => !warning.includes('`order`'));
-  return accept({ ...view, ...(others.length > 0 && { warnings: others }) });
 }

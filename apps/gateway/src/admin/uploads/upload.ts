@@ -1,12 +1,26 @@
-import { accept, because, refuseField, type Outcome, type Refusal, type UploadView } from '@floodgate/contracts';
+import {
+  accept,
+  because,
+  keyOf,
+  refuseField,
+  whyOf,
+  type Cause,
+  type Outcome,
+  type Refusal,
+  type UploadView,
+  type Why,
+} from '@floodgate/contracts';
 import { isRefusal } from '../../services.js';
 import type { StreamedBody } from '../../http/streamed-body.js';
-import type { Column, Read } from '@floodgate/contracts/tables';
+import type { Column } from '@floodgate/contracts/tables';
 import { JsonReader } from './json-reader.js';
 import type { ListReader } from './list-reader.js';
 import { TableReader, type RowFault } from './table-reader.js';
 import { UploadedText } from './uploaded-text.js';
 import { ValueReader, type ReadEntry } from './value-reader.js';
+
+/** An item of a list, or why its row is refused. */
+export type Read<Item> = { value: Item } | { fault: Cause };
 
 export interface Chunk<Item> {
   /** Counts from 0. */
@@ -27,8 +41,10 @@ export interface Stored {
 export interface UploadedList<Item> {
   readonly columns: readonly [Column, ...Column[]];
   readonly rowFault?: RowFault;
-  /** What the merchant should know about the columns that were not used. */
-  warningsAbout?(ignored: readonly string[]): string[];
+  /** A column whose values get no warning for their look. */
+  readonly unjudgedColumn?: string;
+  /** What the merchant should know at the end, for example about the columns that were not used. */
+  warningsAbout?(ignored: readonly string[]): Why[];
   /** Makes an item of the columns' values. */
   read(values: readonly string[]): Read<Item>;
   readonly chunkMax: number;
@@ -76,10 +92,11 @@ export class Upload<Item> {
     await this.store(1);
     await Promise.all(this.inFlight);
     const ignored = [...this.reader.ignored].slice(0, ignoredMax).map((name) => name.slice(0, ignoredMax));
-    const warnings = [...this.values.warnings, ...(this.list.warningsAbout?.(ignored) ?? [])];
+    const ofValues = this.values.warnings.filter(({ params }) => params?.['column'] !== this.list.unjudgedColumn);
+    const warnings = [...ofValues, ...(this.list.warningsAbout?.(ignored) ?? [])];
     this.view.errors.sort((a, b) => a.line - b.line);
     if (this.failure) return this.failure;
-    return accept({ ...this.view, ...(ignored.length > 0 && { ignored }), ...(warnings.length > 0 && { warnings }) });
+    return accept({ ...this.view, ...(ignored.length > 0 && { ignored }), ...warningMembers(warnings) });
   }
 
   private async take(text: string, isLast: boolean): Promise<void> {
@@ -95,7 +112,8 @@ export class Upload<Item> {
 
   private add(entry: ReadEntry): void {
     this.view.received++;
-    const read = 'fault' in entry ? entry : this.list.read(entry.values);
+    const read =
+      'fault' in entry ? { fault: because('row-unreadable', { problem: entry.fault }) } : this.list.read(entry.values);
     if ('value' in read) {
       if ('values' in entry) this.values.compare(entry.values, entry.line);
       this.items.push(read.value);
@@ -103,7 +121,8 @@ export class Upload<Item> {
       return;
     }
     this.view.invalid++;
-    if (this.view.errors.length < errorsMax) this.view.errors.push({ line: entry.line, message: read.fault });
+    if (this.view.errors.length < errorsMax)
+      this.view.errors.push({ line: entry.line, message: whyOf(read.fault).message, ...keyOf(read.fault) });
   }
 
   /**
@@ -126,6 +145,12 @@ export class Upload<Item> {
   }
 }
 
+/** The sentences, and their keys in the same order. */
+const warningMembers = (warnings: readonly Why[]): Pick<UploadView, 'warnings' | 'warningReasons'> =>
+  warnings.length === 0
+    ? {}
+    : { warnings: warnings.map(({ detail }) => detail), warningReasons: warnings.map((why) => keyOf(why)) };
+
 /** Stores a list that came as JSON, one chunk after the other. The lines of its items are their positions. */
 export async function storeAll<Item>(list: UploadedList<Item>, all: readonly Item[]): Promise<Outcome<UploadView>> {
   const view: UploadView = { received: all.length, added: 0, duplicates: 0, invalid: 0, errors: [] };
@@ -135,7 +160,7 @@ export async function storeAll<Item>(list: UploadedList<Item>, all: readonly Ite
     if (isRefusal(stored)) return stored;
     count(view, stored);
   }
-  return accept(view);
+  return accept({ ...view, ...warningMembers(list.warningsAbout?.([]) ?? []) });
 }
 
 function count(view: UploadView, { added, duplicates, errors = [] }: Stored): void {

@@ -9,7 +9,10 @@ function judged(values: readonly string[]): { faults: (string | null)[]; warning
     true,
   );
   for (const entry of read) if ('values' in entry) reader.compare(entry.values, entry.line);
-  return { faults: read.map((entry) => ('fault' in entry ? entry.fault : null)), warnings: reader.warnings };
+  return {
+    faults: read.map((entry) => ('fault' in entry ? entry.fault : null)),
+    warnings: reader.warnings.map(({ detail }) => detail),
+  };
 }
 const faultsOf = (values: readonly string[]) => judged(values).faults;
 

@@ -1,3 +1,4 @@
+import type { Why } from '@floodgate/contracts';
 import {
   cellText,
   type Column,
@@ -40,7 +41,7 @@ export class ValueReader {
   }
 
   /** What the merchant should check, although the values were accepted. */
-  get warnings(): string[] {
+  get warnings(): Why[] {
     return this.checks.flatMap((check) => check.warnings);
   }
 

@@ -84,7 +84,7 @@ paths:
     get:
       operationId: getPreflight
       summary: The checks before a sale is armed
-      description: Runs all checks now. They are explained in `docs/operate/staff.md#preflight`.
+      description: Runs all checks now. They are explained in `docs/operate/staff.md#preflight`. Only operators get the check `alerts`.
       x-roles: [merchant, approver, operator, auditor]
       x-rights: [manage-sales]
       parameters: [{ $ref: 'common.yaml#/components/parameters/AdminSaleId' }]
@@ -151,3 +151,7 @@ components:
               ok: { type: boolean }
               detail: { type: string }
               warning: { type: string, description: A problem that does not prevent the arming. }
+              reason:
+                $ref: 'reasons.yaml#/components/schemas/ErrorReason'
+                description: The key of `warning`, or else of `detail`. It is `passed` if the check has found nothing.
+              params: { $ref: 'reasons.yaml#/components/schemas/ErrorParams' }

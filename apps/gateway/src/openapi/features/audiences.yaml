@@ -133,6 +133,7 @@ components:
         errors: { $ref: 'common.yaml#/components/schemas/LineErrors' }
         ignored: { $ref: 'common.yaml#/components/schemas/IgnoredColumns' }
         warnings: { $ref: 'common.yaml#/components/schemas/UploadWarnings' }
+        warningReasons: { $ref: 'common.yaml#/components/schemas/UploadWarningReasons' }
     AudienceCodes:
       type: object
       required: [codes]
@@ -160,6 +161,7 @@ components:
         errors: { $ref: 'common.yaml#/components/schemas/LineErrors' }
         ignored: { $ref: 'common.yaml#/components/schemas/IgnoredColumns' }
         warnings: { $ref: 'common.yaml#/components/schemas/UploadWarnings' }
+        warningReasons: { $ref: 'common.yaml#/components/schemas/UploadWarningReasons' }
     BlockRequest:
       type: object
       properties:

@@ -209,6 +209,7 @@ components:
         errors: { $ref: 'common.yaml#/components/schemas/LineErrors' }
         ignored: { $ref: 'common.yaml#/components/schemas/IgnoredColumns' }
         warnings: { $ref: 'common.yaml#/components/schemas/UploadWarnings' }
+        warningReasons: { $ref: 'common.yaml#/components/schemas/UploadWarningReasons' }
         places:
           type: array
           description: Where the duplicates are already. Absent if there are none.

@@ -176,6 +176,15 @@ components:
       type: array
       items: { type: string }
       description: What you should check, although the values were stored. Absent if there is nothing.
+    UploadWarningReasons:
+      type: array
+      description: The keys of `warnings`, in the same order.
+      items:
+        type: object
+        required: [reason]
+        properties:
+          reason: { $ref: 'reasons.yaml#/components/schemas/ErrorReason' }
+          params: { $ref: 'reasons.yaml#/components/schemas/ErrorParams' }
     LineErrors:
       type: array
       maxItems: 100
@@ -183,4 +192,8 @@ components:
       items:
         type: object
         required: [line, message]
-        properties: { line: { type: integer }, message: { type: string } }
+        properties:
+          line: { type: integer }
+          message: { type: string }
+          reason: { $ref: 'reasons.yaml#/components/schemas/ErrorReason' }
+          params: { $ref: 'reasons.yaml#/components/schemas/ErrorParams' }

@@ -223,6 +223,7 @@ components:
         errors: { $ref: 'common.yaml#/components/schemas/LineErrors' }
         ignored: { $ref: 'common.yaml#/components/schemas/IgnoredColumns' }
         warnings: { $ref: 'common.yaml#/components/schemas/UploadWarnings' }
+        warningReasons: { $ref: 'common.yaml#/components/schemas/UploadWarningReasons' }
         rows:
           type: array
           maxItems: 5000
@@ -236,6 +237,8 @@ components:
               result: { type: string, enum: [moved, unchanged, refused] }
               message: { type: string, description: 'Why it was refused, as the end of a sentence about the order.' }
               warning: { type: string, description: 'What to check although it has moved, in the same form.' }
+              reason: { $ref: 'reasons.yaml#/components/schemas/ErrorReason' }
+              params: { $ref: 'reasons.yaml#/components/schemas/ErrorParams' }
     Parcel:
       type: object
       required: [number, state, carrier, trackingNumber, packedAt, shippedAt, deliveredAt]

@@ -295,17 +295,6 @@ components:
         - OVERLOADED
         - UNAVAILABLE
         - OUTCOME_UNKNOWN
-    ErrorReason:
-      type: string
-      pattern: '^[a-z0-9]+(-[a-z0-9]+)*$'
-      examples: [too-many-webhooks]
-      description: >-
-        A stable key for the English sentence beside it. Later releases add keys, and during an update the key may be absent: then show
-        the sentence.
-    ErrorParams:
-      type: object
-      additionalProperties: true
-      description: The values in the sentence, by the names that its `reason` has. Absent if it has none.
     Problem:
       type: object
       required: [type, title, status, detail, code, requestId]
@@ -315,8 +304,8 @@ components:
         status: { type: integer, minimum: 400, maximum: 599 }
         detail: { type: string }
         code: { $ref: '#/components/schemas/Code' }
-        reason: { $ref: '#/components/schemas/ErrorReason' }
-        params: { $ref: '#/components/schemas/ErrorParams' }
+        reason: { $ref: 'reasons.yaml#/components/schemas/ErrorReason' }
+        params: { $ref: 'reasons.yaml#/components/schemas/ErrorParams' }
         requestId: { type: string }
       description: RFC 9457. Programs should use `code` and `reason`, which never change, and not `detail`.
     InvalidRequestProblem:
@@ -337,8 +326,8 @@ components:
                 properties:
                   path: { type: string, examples: [/items/0/quantity, /headers/idempotency-key] }
                   message: { type: string }
-                  reason: { $ref: '#/components/schemas/ErrorReason' }
-                  params: { $ref: '#/components/schemas/ErrorParams' }
+                  reason: { $ref: 'reasons.yaml#/components/schemas/ErrorReason' }
+                  params: { $ref: 'reasons.yaml#/components/schemas/ErrorParams' }
     InvalidTransitionProblem:
       allOf:
         - { $ref: '#/components/schemas/Problem' }

@@ -580,6 +580,8 @@ components:
       properties:
         check: { type: string, description: 'A check of the preflight, `pictures` or `lost-data`.' }
         detail: { type: string, description: 'In words, with SKU and row.' }
+        reason: { $ref: 'reasons.yaml#/components/schemas/ErrorReason' }
+        params: { $ref: 'reasons.yaml#/components/schemas/ErrorParams' }
     SaleItem:
       type: object
       required: [id, skuId, title, kind, price, quota]

@@ -1,4 +1,4 @@
-import type { ItemQuantity } from '@floodgate/contracts';
+import { storedRefundReasons, type ItemQuantity } from '@floodgate/contracts';
 import { failuresBefore, numberOfProviderRefund, type RefundKey } from '@floodgate/payment-providers';
 import { neverSql, numbers, stateIs, texts, type Transaction } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
@@ -39,8 +39,9 @@ export interface KnownRefund {
   isFailed: boolean;
 }
 
+const atProviderSql = `'${storedRefundReasons['refunded-at-provider']}'`;
 /** Refunds that staff may have made in the provider's dashboard. */
-const byHandSql = `reason = 'made at the provider' OR failures > 0`;
+const byHandSql = `reason = ${atProviderSql} OR failures > 0`;
 
 const sum = (refunds: readonly KnownRefund[]): number => refunds.reduce((total, { amount }) => total + amount, 0);
 
@@ -90,7 +91,7 @@ export class NoteRefunds {
     });
     await tx.query({
       name: 'refund-made-unasked',
-      text: `${refundRestSql(`'made at the provider'`, 'DONE', `payment p JOIN ${moneySql} WHERE p.payment_id = ANY($1)`)} ON CONFLICT DO NOTHING`,
+      text: `${refundRestSql(atProviderSql, 'DONE', `payment p JOIN ${moneySql} WHERE p.payment_id = ANY($1)`)} ON CONFLICT DO NOTHING`,
       values: [values[0]],
     });
     const parts = Map.groupBy(
@@ -150,7 +151,7 @@ export class NoteRefunds {
     const next = refunds.reduce((highest, { number }) => Math.max(highest, number + 1), 0);
     const added = await tx.query<ReturnedPart>(
       `INSERT INTO refund (payment_id, number, sale_id, rid, amount, currency, reason, state, is_part)
-       SELECT payment_id, $2, sale_id, rid, $3, currency, 'made at the provider', 'DONE', true FROM payment WHERE payment_id = $1 RETURNING ${columns}`,
+       SELECT payment_id, $2, sale_id, rid, $3, currency, ${atProviderSql}, 'DONE', true FROM payment WHERE payment_id = $1 RETURNING ${columns}`,
       [paymentId, next, unasked],
     );
     return { requested: made, unrequested: added[0] };

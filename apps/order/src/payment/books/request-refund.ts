@@ -1,3 +1,4 @@
+import { storedRefundReasons } from '@floodgate/contracts';
 import type { RefundKey } from '@floodgate/payment-providers';
 import { Database, texts, type Transaction } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
@@ -45,7 +46,7 @@ export class RequestRefund {
     const money = (await readPayingPayments(tx, [order])).get(order.rid)!;
     const amount = Math.min(money.amount, money.taken) - order.amount;
     if (amount <= 0) return;
-    const reason = 'the price was lowered before the payment arrived';
+    const reason = storedRefundReasons['price-lowered'];
     await this.refunds.requestPart(tx, money.paymentId, { amount, items: null, isLast: false }, reason);
   }
 

@@ -1,3 +1,4 @@
+import { storedRefundReasons } from '@floodgate/contracts';
 import type { Transaction } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
 import { IdempotencyKeyStore } from '../../purchase/idempotency/idempotency-key.store.js';
@@ -56,7 +57,7 @@ export class LateMoneyBooks {
   async giveBack(tx: Transaction, late: Reacquisition, standing: PaymentStanding, reason: string): Promise<'refunded'> {
     await this.rows.finish(tx, late.paymentId, reason);
     if (standing.state === 'CAPTURED')
-      await this.refunds.request(tx, late.saleId, [late], `captured late, not reacquired: ${reason}`);
+      await this.refunds.request(tx, late.saleId, [late], storedRefundReasons['paid-late'] + reason);
     return 'refunded';
   }
 }

@@ -1,3 +1,4 @@
+import { storedRefundReasons } from '@floodgate/contracts';
 import { refundIdOf } from '@floodgate/payment-providers';
 import type { Transaction } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
@@ -131,7 +132,7 @@ export class PaymentEffects {
   private async giveBack(tx: Transaction, saleId: string, payments: Standings): Promise<void> {
     const states = Map.groupBy(payments, ({ orderState, orderReason }) => raceStateOf(orderState, orderReason));
     for (const [state, group] of states)
-      await this.refunds.request(tx, saleId, group, `captured while the order was ${state}`);
+      await this.refunds.request(tx, saleId, group, storedRefundReasons['paid-after-end'] + state);
   }
 }
 

@@ -1,4 +1,4 @@
-import { accept, because, refuse, type Outcome, type View, type Why } from '@floodgate/contracts';
+import { accept, because, fieldError, refuse, type Outcome, type View, type Why } from '@floodgate/contracts';
 import { BusyError, Database, type Transaction } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
 import { AdminActs } from '../../common/admin-acts.js';
@@ -205,7 +205,7 @@ export class InventoryStore {
     const merchants = await this.merchants(from, skuId);
     if (merchants.length <= 1) return accept(merchants[0] ?? unknownMerchant);
     return refuse('INVALID_REQUEST', because('sku-of-several-merchants', { merchants: merchants.length, skuId }), {
-      errors: [{ path: '/query/merchantId', message: `must be one of ${merchants.slice(0, 20).join(', ')}` }],
+      errors: [fieldError('/query/merchantId', because('value-not-allowed', { allowed: merchants.slice(0, 20) }))],
     });
   }
 

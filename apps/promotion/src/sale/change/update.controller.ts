@@ -1,13 +1,4 @@
-import {
-  accept,
-  because,
-  hasRight,
-  refuseField,
-  type Answer,
-  type Ask,
-  type Outcome,
-  type Refusal,
-} from '@floodgate/contracts';
+import { accept, hasRight, refuseField, type Answer, type Ask, type Outcome, type Refusal } from '@floodgate/contracts';
 import { Answers } from '@floodgate/platform';
 import { Controller, Inject } from '@nestjs/common';
 import { SelfPublisherStore } from '../../staff/self-publisher.store.js';
@@ -105,7 +96,7 @@ export class UpdateController {
     if (!sale.isCopied || !proposal?.changes.some(({ field }) => field === 'items.price')) return null;
     const wanted = { ...sale, ...applied(sale, proposal.changes) };
     const { stock } = await this.facts.ofSale(wanted);
-    const message = unpayable(wanted, stock?.amounts ?? null);
-    return message ? refuseField('/items', because('prices-unpayable', { problem: message })) : null;
+    const why = unpayable(wanted, stock?.amounts ?? null);
+    return why && refuseField('/items', why);
   }
 }

@@ -73,8 +73,13 @@ describe('an item of a draft', () => {
     expect(await preview(draft.id, { items: [star] })).toMatchObject({ items: [{}], warnings: [warning] });
     expect(await shown(draft.id)).toEqual(draft);
     expect((await patch(draft.id, { items: [gift, star] })).warnings).toEqual([]);
-    expect((await patch(draft.id, { items: [star] })).warnings).toEqual([
-      { ...warning, detail: expect.stringContaining('(row 1)') },
+    expect((await patch(draft.id, { items: [star] })).warnings).toMatchObject([
+      {
+        ...warning,
+        detail: expect.stringContaining('(row 1)'),
+        reason: 'codes-removed',
+        params: { row: 1, codes: 120 },
+      },
     ]);
   });
 });
@@ -188,7 +193,12 @@ describe('a sale that a client sends back exactly as it was returned', () => {
     expect(await counts()).toEqual({ accounts: 4, codes: 1 });
     const { warnings } = await patch(id, { audience: null });
     expect(warnings).toEqual([
-      { check: 'lost-data', detail: expect.stringContaining('4 accounts and 1 presale codes') },
+      {
+        check: 'lost-data',
+        detail: expect.stringContaining('4 accounts and 1 presale codes'),
+        reason: 'audience-removed',
+        params: { accounts: 4, codes: 1 },
+      },
     ]);
     expect(await counts()).toEqual({ accounts: 0, codes: 0 });
   });

@@ -1,6 +1,7 @@
 import { Injectable } from '@nestjs/common';
-import type { SaleWarning } from '@floodgate/contracts';
+import { because, type Cause, type SaleWarning } from '@floodgate/contracts';
 import { AudienceMembers } from '../../audience/audience.members.js';
+import { warningOf } from '../preflight/check-rows.js';
 import { placeOf } from '../preflight/item-names.js';
 import { idOfItem, type Sale } from '../sale.js';
 import { DraftCodes } from './draft-codes.js';
@@ -18,7 +19,7 @@ export class LostData {
 
   async warnings(before: Sale, after: Sale): Promise<SaleWarning[]> {
     const lost = await Promise.all([this.codes(before, after), this.audience(before, after)]);
-    return lost.flat().map((detail) => ({ check: 'lost-data', detail }));
+    return lost.flat().map((cause) => warningOf('lost-data', cause));
   }
 
   /** Uploaded accounts and codes are stored only as hashes with the secret of their sale, so a copy of the sale does not have them. */
@@ -27,29 +28,26 @@ export class LostData {
     const { accounts, codes } = await this.members.count(id);
     const uploaded = accounts - new Set(audience.accounts).size;
     if (uploaded <= 0 && codes === 0) return [];
-    const detail = `Upload the audience again: ${Math.max(0, uploaded)} uploaded accounts and ${codes} presale codes are not copied.`;
-    return [{ check: 'lost-data', detail }];
+    const why = because('audience-not-copied', { accounts: Math.max(0, uploaded), codes });
+    return [warningOf('lost-data', why)];
   }
 
-  private async codes(before: Sale, after: Sale): Promise<string[]> {
+  private async codes(before: Sale, after: Sale): Promise<Cause[]> {
     const kept = new Set(after.items.map(({ number }) => number));
     const removed = before.items.filter(({ number }) => !kept.has(number));
     if (removed.length === 0) return [];
     const counts = await this.draftCodes.count(before);
-    if (!counts) return ['Imported codes of the removed items cannot be counted: the order service does not answer.'];
+    if (!counts) return ['removed-codes-uncounted'];
     return removed.flatMap((item) => {
       const codes = counts.get(idOfItem(before, item)) ?? 0;
-      const name = placeOf(before, item);
-      return codes === 0
-        ? []
-        : [`${name} is removed, with ${codes} imported codes. If you add this SKU again, it has them again.`];
+      return codes === 0 ? [] : [because('codes-removed', { ...placeOf(before, item), codes })];
     });
   }
 
-  private async audience(before: Sale, after: Sale): Promise<string[]> {
+  private async audience(before: Sale, after: Sale): Promise<Cause[]> {
     if (!before.audience || after.audience) return [];
     const { accounts, codes } = await this.members.count(before.id);
     if (accounts + codes === 0) return [];
-    return [`The audience is removed, with ${accounts} accounts and ${codes} presale codes. Everybody may buy.`];
+    return [because('audience-removed', { accounts, codes })];
   }
 }

@@ -1,4 +1,11 @@
-import { inputShape, itemTerms, saleTerms, type SaleItemView, type SaleSummaryView } from '@floodgate/contracts';
+import {
+  inputShape,
+  itemTerms,
+  saleTerms,
+  type FieldError,
+  type SaleItemView,
+  type SaleSummaryView,
+} from '@floodgate/contracts';
 import { z } from 'zod';
 
 const itemFields = inputShape(itemTerms);
@@ -45,8 +52,4 @@ const ignoredInSale = {
 export const saleInputSchema = z.strictObject({ ...saleFields, ...ignoredInSale });
 export type SaleInput = z.infer<typeof saleInputSchema>;
 
-export interface Fault {
-  /** JSON pointer into the body. */
-  path: string;
-  message: string;
-}
+export type Fault = FieldError;

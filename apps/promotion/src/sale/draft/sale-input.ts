@@ -17,6 +17,7 @@ import {
 } from '@floodgate/contracts';
 import { z } from 'zod';
 import { saleInputSchema, type Fault, type SaleInput } from './sale-input.schema.js';
+import { faultsOf } from './schema-faults.js';
 import type { Sale, SaleContent } from '../sale.js';
 import { termsOf } from '../sale.view.js';
 import { saleFaults } from '../judge/sale-faults.js';
@@ -125,16 +126,6 @@ function wellFormedPart(raw: unknown): Partial<SaleInput> {
 
 export const invalid = (faults: readonly Fault[]): Refusal =>
   refuse('INVALID_REQUEST', summary(faults), { errors: faults });
-
-export function faultsOf(issue: z.core.$ZodIssue): Fault[] {
-  const path = pointer(issue.path);
-  if (issue.code === 'unrecognized_keys')
-    return issue.keys.map((key) => ({ path: path + pointer([key]), message: 'is not a field of the contract' }));
-  return [{ path, message: issue.message }];
-}
-
-const pointer = (path: readonly PropertyKey[]): string =>
-  path.map((step) => `/${String(step).replaceAll('~', '~0').replaceAll('/', '~1')}`).join('');
 
 const summary = (faults: readonly Fault[]): Why =>
   faults.length === 1

@@ -54,7 +54,7 @@ describe('the terms of shipping', () => {
 
   it('cause a warning if the sale asks for no address', () => {
     const shipping = { fee: gbp(390), freeFrom: null, countries: null };
-    expect(addressWarning(draftSale({ shipping, recipient: 'contact' }))).toContain(
+    expect(addressWarning(draftSale({ shipping, recipient: 'contact' }))?.detail).toContain(
       'does not ask buyers for an address',
     );
     expect(addressWarning(draftSale({ shipping, recipient: 'address' }))).toBeNull();
@@ -69,7 +69,7 @@ describe('the terms of shipping', () => {
   ])('to %j with the rates %j cause the warning "%s"', (countries, countryTaxRates, warning) => {
     const items = draftSale().items.map((item) => ({ ...item, taxRate: 20 }));
     const sale = draftSale({ items, shipping: { fee: gbp(390), freeFrom: null, countries, countryTaxRates } });
-    expect((taxWarning(sale) ?? '').split(' If a country')[0]).toBe(warning);
+    expect((taxWarning(sale)?.detail ?? '').split(' If a country')[0]).toBe(warning);
   });
 
   it('count when the prices are compared with what providers take', () => {
@@ -82,7 +82,7 @@ describe('the terms of shipping', () => {
     expect([withFee(0), withFee(30), withFee(29)]).toEqual([
       null,
       null,
-      expect.stringContaining('0.29 GBP with shipping'),
+      expect.objectContaining({ detail: expect.stringContaining('0.29 GBP with shipping') }),
     ]);
   });
 });

@@ -1,4 +1,4 @@
-import { apiName, correctedCountry, namesOf, saleTerms } from '@floodgate/contracts';
+import { apiName, because, correctedCountry, fieldError, namesOf, saleTerms } from '@floodgate/contracts';
 import { isoTime } from '@floodgate/platform';
 import type { Fault, SaleInput } from '../draft/sale-input.schema.js';
 import type { Sale } from '../sale.js';
@@ -30,12 +30,12 @@ export function saleFaults(
 ): Fault[] {
   const faults: Fault[] = [];
   if (sale.merchantId !== undefined && sale.merchantId !== merchantId)
-    faults.push({ path: '/merchantId', message: 'must be the account that asks' });
+    faults.push(fieldError('/merchantId', 'merchant-differs'));
   if (sale.opensAt && sale.closesAt && Date.parse(sale.closesAt) <= Date.parse(sale.opensAt))
-    faults.push({ path: '/closesAt', message: 'must be after opensAt' });
+    faults.push(fieldError('/closesAt', 'before-opening'));
   // Orders, payments and the ledger have the approved currency.
   if (currency !== undefined && sale.items?.some(({ price }) => price.currency !== currency))
-    faults.push({ path: '/items', message: `the currency of an approved sale cannot change: it is ${currency}` });
+    faults.push(fieldError('/items', because('currency-fixed', { currency })));
   return [
     ...faults,
     ...raffleFaults(sale, isSession),
@@ -50,29 +50,30 @@ export function saleFaults(
 }
 
 /** Orders keep their units until then, and the sale stays in Redis for as long. */
-const collectLaterMaxMs = 90 * 86_400_000;
+const collectLaterMaxDays = 90;
+const collectLaterMaxMs = collectLaterMaxDays * 86_400_000;
 
 function pickupFaults({ payment, collectBy, opensAt, closesAt, items = [] }: Partial<SaleInput>): Fault[] {
   if (payment !== 'at-pickup')
-    return collectBy === undefined ? [] : [{ path: '/collectBy', message: 'needs `payment: "at-pickup"`' }];
+    return collectBy === undefined ? [] : [fieldError('/collectBy', 'collect-by-needs-pickup')];
   const faults = items.flatMap(({ kind }, index): Fault[] =>
-    kind === 'goods' ? [] : [{ path: `/items/${index}/kind`, message: 'must be goods: codes are paid online' }],
+    kind === 'goods' ? [] : [fieldError(`/items/${index}/kind`, 'pickup-needs-goods')],
   );
-  if (collectBy === undefined) return [...faults, { path: '/collectBy', message: 'is missing: payment is at pickup' }];
+  if (collectBy === undefined) return [...faults, fieldError('/collectBy', 'collect-by-needed')];
   const atMs = Date.parse(collectBy);
-  if (opensAt && atMs <= Date.parse(opensAt)) faults.push({ path: '/collectBy', message: 'must be after opensAt' });
+  if (opensAt && atMs <= Date.parse(opensAt)) faults.push(fieldError('/collectBy', 'before-opening'));
   if (closesAt && atMs > Date.parse(closesAt) + collectLaterMaxMs)
-    faults.push({ path: '/collectBy', message: 'must be at most 90 days after closesAt' });
+    faults.push(fieldError('/collectBy', because('collect-by-too-late', { maxDays: collectLaterMaxDays })));
   return faults;
 }
 
 function shippingFaults({ shipping, payment, items }: Partial<SaleInput>): Fault[] {
   if (!shipping) return [];
-  if (payment === 'at-pickup') return [{ path: '/shipping', message: 'must be null: buyers collect their goods' }];
+  if (payment === 'at-pickup') return [fieldError('/shipping', 'pickup-has-shipping')];
   const currency = items?.[0]?.price.currency ?? shipping.fee.currency;
   return (['fee', 'freeFrom'] as const)
     .filter((name) => shipping[name] && shipping[name].currency !== currency)
-    .map((name) => ({ path: `/shipping/${name}/currency`, message: `a sale has one currency: ${currency}` }));
+    .map((name) => fieldError(`/shipping/${name}/currency`, because('second-currency', { currency })));
 }
 
 function countryRateFaults({ shipping }: Partial<SaleInput>): Fault[] {
@@ -81,9 +82,9 @@ function countryRateFaults({ shipping }: Partial<SaleInput>): Fault[] {
   return (shipping?.countryTaxRates ?? []).flatMap((rate, index): Fault[] => {
     const path = `/shipping/countryTaxRates/${index}/country`;
     const country = correctedCountry(rate.country);
-    if (served && !served.includes(country)) return [{ path, message: 'must be one of the countries of delivery' }];
+    if (served && !served.includes(country)) return [fieldError(path, 'rate-country-not-served')];
     const key = `${country} ${rate.insteadOf}`;
-    if (seen.has(key)) return [{ path, message: `already has a rate instead of ${rate.insteadOf}%` }];
+    if (seen.has(key)) return [fieldError(path, because('country-rate-repeated', { insteadOf: rate.insteadOf }))];
     seen.add(key);
     return [];
   });
@@ -94,12 +95,12 @@ function itemFaults(items: SaleInput['items']): Fault[] {
   const skus = new Set<string>();
   const currency = items[0]?.price.currency;
   items.forEach((item, index) => {
-    if (skus.has(item.skuId)) faults.push({ path: `/items/${index}/skuId`, message: 'stands in this sale already' });
+    if (skus.has(item.skuId)) faults.push(fieldError(`/items/${index}/skuId`, 'sku-repeated'));
     skus.add(item.skuId);
     for (const name of ['price', 'listPrice'] as const) {
       const given = item[name]?.currency;
-      if (given && given !== currency)
-        faults.push({ path: `/items/${index}/${name}/currency`, message: `a sale has one currency: ${currency}` });
+      if (given && currency && given !== currency)
+        faults.push(fieldError(`/items/${index}/${name}/currency`, because('second-currency', { currency })));
     }
   });
   return faults;
@@ -109,22 +110,23 @@ function itemFaults(items: SaleInput['items']): Fault[] {
 const pauseMinMs = 60_000;
 
 function sessionFaults(sale: Partial<SaleInput>, others: readonly Sale[]): Fault[] {
-  const because = 'because the activity allows each buyer one session';
   const given: Record<string, unknown> = sale;
   const faults = namesOf(saleTerms).flatMap((term): Fault[] => {
     const [{ sessions }, name] = [saleTerms[term], apiName(term)];
     return sessions === 'any' || given[name] === undefined || given[name] === sessions.only
       ? []
-      : [{ path: `/${name}`, message: `must be ${JSON.stringify(sessions.only)}, ${because}` }];
+      : [fieldError(`/${name}`, because('session-setting-fixed', { value: JSON.stringify(sessions.only) }))];
   });
   const [opensAtMs, closesAtMs] = [Date.parse(sale.opensAt ?? ''), Date.parse(sale.closesAt ?? '')];
   for (const other of others) {
     const endsAtMs = Math.min(other.closesAtMs, other.endedAtMs ?? Infinity);
     if (!other.neverOpened && opensAtMs < endsAtMs + pauseMinMs && other.opensAtMs < closesAtMs + pauseMinMs)
-      faults.push({
-        path: other.opensAtMs <= opensAtMs ? '/opensAt' : '/closesAt',
-        message: `needs a minute between this session and the one at ${isoTime(other.opensAtMs)}, ${because}`,
-      });
+      faults.push(
+        fieldError(
+          other.opensAtMs <= opensAtMs ? '/opensAt' : '/closesAt',
+          because('sessions-too-close', { otherOpensAt: isoTime(other.opensAtMs) }),
+        ),
+      );
   }
   return faults;
 }

@@ -2,7 +2,7 @@ import { expect, it } from '@jest/globals';
 import type { AlertDelivery } from '@floodgate/contracts';
 import { draftSale } from '../../support/sale.samples.js';
 import { soundFacts } from '../../support/sound-facts.js';
-import { preflight } from './preflight.js';
+import { preflight, visibleChecks } from './preflight.js';
 
 function checked(alerts: AlertDelivery | null): { ok: boolean; warnings: string[] } {
   const sale = draftSale();
@@ -16,3 +16,13 @@ it.each(['no-channel', 'channels-fail', 'no-watchdog', null] as const)(
 );
 
 it('the checks have no warning if alerts arrive', () => expect(checked('works')).toEqual({ ok: true, warnings: [] }));
+
+it('only operators get the row, because only they can add a channel', () => {
+  const sale = draftSale();
+  const view = preflight(sale, soundFacts(sale, { alerts: 'no-channel' }), sale.opensAtMs);
+  const reasonsFor = (role: string) =>
+    visibleChecks({ accountId: 'ann', roles: [role] }, view)
+      .rows.filter(({ warning }) => warning)
+      .map(({ reason }) => reason);
+  expect(['merchant', 'approver', 'operator'].map(reasonsFor)).toEqual([[], [], ['alerts-have-no-channel']]);
+});

@@ -1,19 +1,17 @@
-import type { AlertDelivery, PreflightView } from '@floodgate/contracts';
+import type { AlertDelivery, PlainReason } from '@floodgate/contracts';
+import { passedRow, type Row } from './check-rows.js';
 
-const details: Record<AlertDelivery, string> = {
-  works: 'Alerts reach a channel of the team.',
-  'no-channel': 'Alerts reach no channel: operators have not added one.',
-  'channels-fail': 'Alerts reach no channel: each has refused its last message.',
-  'no-watchdog': 'Alerts reach no channel: nothing arrives from Alertmanager.',
+const warnings: Record<Exclude<AlertDelivery, 'works'>, PlainReason> = {
+  'no-channel': 'alerts-have-no-channel',
+  'channels-fail': 'alert-channels-fail',
+  'no-watchdog': 'alertmanager-silent',
 };
 
 /**
  * Whether the team would hear of a fault during the sale. It is only a warning, because a broken chat must not prevent an opening.
  * @param delivery null if the notification service does not answer
  */
-export function alertsRow(delivery: AlertDelivery | null): PreflightView['rows'][number] {
-  const detail = delivery
-    ? details[delivery]
-    : 'Alerts may reach no channel: the notification service does not answer.';
-  return { check: 'alerts', ok: true, detail, ...(delivery === 'works' ? {} : { warning: detail }) };
+export function alertsRow(delivery: AlertDelivery | null): Row {
+  if (delivery === 'works') return passedRow('alerts', 'Alerts reach a channel of the team.');
+  return passedRow('alerts', null, delivery ? warnings[delivery] : 'alerts-unchecked');
 }

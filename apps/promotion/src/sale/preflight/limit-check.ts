@@ -1,5 +1,14 @@
 import { isDeepStrictEqual } from 'node:util';
-import { itemLimitOf, productLimitsOf, type ProductLimit, type StockCheck } from '@floodgate/contracts';
+import {
+  because,
+  isRaffle,
+  isRehearsal,
+  itemLimitOf,
+  productLimitsOf,
+  type Cause,
+  type ProductLimit,
+  type StockCheck,
+} from '@floodgate/contracts';
 import { idOfItem, type Sale } from '../sale.js';
 import { named } from './item-names.js';
 
@@ -7,20 +16,27 @@ import { named } from './item-names.js';
  * Compares the limits of the sale with those in the order service's copy, which are enforced. Before the first arming there is no copy to
  * compare.
  */
-export function limitFault(sale: Sale, stock: StockCheck | null): string | null {
+export function limitFault(sale: Sale, stock: StockCheck | null): Cause | null {
   const copy = stock?.copy;
   if (!copy) return null;
   const { perAccount = null, perIp = null, unpaidReservations = null } = sale.limits;
   if (copy.perAccount !== perAccount || copy.perIp !== perIp || (copy.unpaidMax ?? null) !== unpaidReservations)
-    return 'The limits of the sale are not those that would be enforced.';
-  if (!isDeepStrictEqual(copy.productLimits ?? [], limitsOfProducts(sale)))
-    return 'The limits of the products are not those that would be enforced.';
+    return 'sale-limits-not-enforced';
+  if (!isDeepStrictEqual(copy.productLimits ?? [], limitsOfProducts(sale))) return 'product-limits-not-enforced';
   const enforced = new Map(copy.items.map((item) => [item.itemId, item.perAccount]));
-  return named(
+  const items = named(
     sale,
     sale.items.filter((item) => enforced.get(idOfItem(sale, item)) !== itemLimitOf(item)),
-    'with another limit than would be enforced',
   );
+  return items && because('item-limits-not-enforced', items);
+}
+
+/** A raffle needs no limit, because each entry is for one unit. */
+export function limitWarning(sale: Sale): Cause | null {
+  const { perAccount, perIp } = sale.limits;
+  const isLimited =
+    Boolean(perAccount ?? perIp) || sale.items.some((item) => Boolean(item.perAccount ?? item.productLimit));
+  return isLimited || isRaffle(sale) || isRehearsal(sale.id) ? null : 'no-purchase-limit';
 }
 
 export function enforcedLimits(sale: Sale): string {

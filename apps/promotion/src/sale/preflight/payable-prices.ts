@@ -1,4 +1,13 @@
-import { chargeName, chargesOf, moneyText, priceOf, type ProviderAmounts } from '@floodgate/contracts';
+import {
+  because,
+  chargeName,
+  chargesOf,
+  priceOf,
+  type AmountRange,
+  type Cost,
+  type ProviderAmounts,
+  type Why,
+} from '@floodgate/contracts';
 import type { Sale, SaleItem } from '../sale.js';
 import { named } from './item-names.js';
 
@@ -19,43 +28,36 @@ function takes({ min, max, step }: ProviderAmounts, sale: Sale, item: SaleItem):
   return cost === 0 || (cost >= min && cost <= max && cost % step === 0 && item.price.amount % step === 0);
 }
 
-function costText(sale: Sale, item: SaleItem): string {
+function costFigures(sale: Sale, item: SaleItem): Cost {
   const price = priceOfOne(sale, item);
   const names = chargesOf(price).flatMap(({ kind, amount }) => (amount > 0 ? [chargeName(kind)] : []));
-  const cost = moneyText({ ...item.price, amount: price.amount });
-  return names.length === 0 ? cost : `${cost} with ${names.join(' and ')}`;
+  return { cost: { ...item.price, amount: price.amount }, charges: names };
 }
 
 /** If buyers pay when they collect the goods, the shop takes the money itself. */
 export const isPaidOnline = ({ collectByMs }: Sale): boolean => collectByMs === null;
 
-/** Returns a sentence that names the items whose price no provider accepts, or null if there are none. */
-export const unpayable = (sale: Sale, amounts: Amounts): string | null =>
-  amounts === null || !isPaidOnline(sale)
-    ? null
-    : named(
-        sale,
-        sale.items.filter((item) => costOf(sale, item) > 0 && !amounts.some((range) => takes(range, sale, item))),
-        `at a price that no payment provider takes${rangesOf(amounts, sale)}`,
-        (item) => costText(sale, item),
-      );
-
-/** Returns a sentence that names the items whose price only some providers accept, or null if there are none. */
-export const partlyPayable = (sale: Sale, amounts: Amounts): string | null =>
-  (isPaidOnline(sale) ? (amounts ?? []) : [])
-    .flatMap((range) => {
-      const refused = sale.items.filter((item) => !takes(range, sale, item));
-      const fault = `at a price that ${range.provider} does not take${rangesOf([range], sale)}`;
-      return named(sale, refused, fault, (item) => costText(sale, item)) ?? [];
-    })
-    .join(' ') || null;
-
-/** For example ` (stripe: 0.30 GBP to 999999.99 GBP)`. */
-function rangesOf(amounts: readonly ProviderAmounts[], { items }: Sale): string {
-  const money = (amount: number): string => moneyText({ amount, currency: items[0]!.price.currency });
-  const ranges = amounts.map(
-    ({ provider, min, max, step }) =>
-      `${provider}: ${money(min)} to ${money(max)}${step === 1 ? '' : `, in steps of ${money(step)}`}`,
+/** Names the items whose price no provider accepts. Null if there are none. */
+export function unpayable(sale: Sale, amounts: Amounts): Why | null {
+  if (amounts === null || !isPaidOnline(sale)) return null;
+  const refused = sale.items.filter(
+    (item) => costOf(sale, item) > 0 && !amounts.some((range) => takes(range, sale, item)),
   );
-  return ranges.length === 0 ? '' : ` (${ranges.join('; ')})`;
+  const items = named(sale, refused, (item) => costFigures(sale, item));
+  return items && because('prices-unpayable', { ...items, ranges: amounts.map((range) => rangeOf(range, sale)) });
+}
+
+/** Names the items whose price only some providers accept. Null if there are none. */
+export function partlyPayable(sale: Sale, amounts: Amounts): Why | null {
+  const providers = (isPaidOnline(sale) ? (amounts ?? []) : []).flatMap((range) => {
+    const refused = sale.items.filter((item) => !takes(range, sale, item));
+    const items = named(sale, refused, (item) => costFigures(sale, item));
+    return items ? [{ ...items, range: rangeOf(range, sale) }] : [];
+  });
+  return providers.length > 0 ? because('prices-partly-payable', { providers }) : null;
+}
+
+function rangeOf({ provider, min, max, step }: ProviderAmounts, { items }: Sale): AmountRange {
+  const money = (amount: number) => ({ amount, currency: items[0]!.price.currency });
+  return { provider, min: money(min), max: money(max), step: money(step) };
 }

@@ -1,17 +1,25 @@
-import { laterWaves, moneyText, unitsOfWaves } from '@floodgate/contracts';
+import {
+  because,
+  laterWaves,
+  moneyText,
+  unitsOfWaves,
+  type Cause,
+  type CheckName,
+  type Why,
+} from '@floodgate/contracts';
 import { isoTime } from '@floodgate/platform';
 import type { ClockReading, Facts } from './preflight.facts.js';
 import { idOfItem, type Sale, type SaleItem } from '../sale.js';
 import { addressNote, addressWarning, taxNote, taxWarning } from './delivery-checks.js';
-import { enforcedLimits, limitFault } from './limit-check.js';
-import { named, placeOf } from './item-names.js';
+import { enforcedLimits, limitFault, limitWarning } from './limit-check.js';
+import { named } from './item-names.js';
 import { partlyPayable, unpayable } from './payable-prices.js';
 import { providerResults, uncheckedProviders } from './provider-checks.js';
 import { modeNote, raffleFault, raffleWarning } from './raffle-check.js';
 import { unlikelyDate } from './unlikely-date.js';
 
 export interface Check {
-  check: string;
+  check: CheckName;
   /**
    * `before`: checked before the sale is loaded into Redis, which a failure prevents. `loaded`: checked after that. A failure then prevents
    * arming.
@@ -19,11 +27,13 @@ export interface Check {
   when: 'before' | 'loaded';
   /** `platform`: only operators can repair a fault, so merchants get no warning about it when they submit a sale. */
   about?: 'platform';
-  /** `fault` returns a description of the fault, or null. `fine` describes the result if there is no fault. */
-  fault: (sale: Sale, facts: Facts, nowMs: number) => string | null;
+  /** `fault` returns the reason why the check fails, or null. `fine` describes the result if there is no fault. */
+  fault: (sale: Sale, facts: Facts, nowMs: number) => Cause | null;
   fine: (sale: Sale, facts: Facts, nowMs: number) => string;
   /** A problem that the merchant should know about, although the sale can be armed. Null if there is none. */
-  warning?: (sale: Sale, facts: Facts, nowMs: number) => string | null;
+  warning?: (sale: Sale, facts: Facts, nowMs: number) => Cause | null;
+  /** The warning is about a choice that many merchants make on purpose, so the answer to a submission does not have it. */
+  isAdvice?: true;
 }
 
 /**
@@ -38,7 +48,7 @@ export const checks: readonly Check[] = [
     check: 'window',
     when: 'before',
     fault: (sale, _facts, nowMs) =>
-      nowMs >= sale.closesAtMs ? `The window closed at ${isoTime(sale.closesAtMs)}.` : null,
+      nowMs >= sale.closesAtMs ? because('window-closed', { closesAt: isoTime(sale.closesAtMs) }) : null,
     fine: (sale, _facts, nowMs) =>
       nowMs < sale.opensAtMs
         ? `Opens at ${isoTime(sale.opensAtMs)}.`
@@ -48,7 +58,7 @@ export const checks: readonly Check[] = [
   {
     check: 'quotas',
     when: 'before',
-    fault: (sale) => (unitsOf(sale) === 0 ? 'There is nothing to sell: every quota is 0.' : null),
+    fault: (sale) => (unitsOf(sale) === 0 ? 'no-units' : null),
     fine: (sale) =>
       `${unitsOf(sale)} units of ${sale.items.length} items${noteOn(
         sale.items.filter((item) => item.quota === 0),
@@ -58,19 +68,13 @@ export const checks: readonly Check[] = [
   {
     check: 'distinct-skus',
     when: 'before',
-    fault: (sale) => named(sale, repeated(sale.items), 'offered twice'),
+    fault: (sale) => about('skus-repeated', sale, repeated(sale.items)),
     fine: ({ items }) => `${items.length} different SKUs.`,
   },
   {
     check: 'prices',
     when: 'before',
-    fault: (sale) =>
-      named(
-        sale,
-        sale.items.filter((item) => item.listPrice && item.listPrice.amount < item.price.amount),
-        'dearer than the list price',
-        ({ price, listPrice }) => `${moneyText(price)} instead of ${moneyText(listPrice ?? price)}`,
-      ),
+    fault: priceFault,
     fine: ({ items }) => `${priceRange(items)}, none above its list price.`,
   },
   {
@@ -93,6 +97,8 @@ export const checks: readonly Check[] = [
     when: 'before',
     fault: (sale, { stock }) => limitFault(sale, stock),
     fine: enforcedLimits,
+    warning: limitWarning,
+    isAdvice: true,
   },
   {
     check: 'features',
@@ -118,8 +124,7 @@ export const checks: readonly Check[] = [
   {
     check: 'audience',
     when: 'before',
-    fault: (_sale, { audienceEmpty }) =>
-      audienceEmpty ? 'Nobody may buy: the audience has no accounts and no codes.' : null,
+    fault: (_sale, { audienceEmpty }) => (audienceEmpty ? 'audience-empty' : null),
     fine: ({ audience }) => (audience ? 'Somebody is in the audience, or can come by a code.' : 'For everybody.'),
   },
   {
@@ -132,15 +137,14 @@ export const checks: readonly Check[] = [
     check: 'broker',
     when: 'before',
     about: 'platform',
-    fault: (_sale, { brokerFaults }) =>
-      brokerFaults === null ? 'The broker does not answer.' : brokerFaults.slice(0, 3).join(' ') || null,
+    fault: (_sale, { brokerFaults }) => serverFault(brokerFault(brokerFaults)),
     fine: () => 'Every queue stands as declared.',
   },
   {
     check: 'redis',
     when: 'before',
     about: 'platform',
-    fault: (_sale, { redis }) => redisFault(redis),
+    fault: (_sale, { redis }) => (redis ? serverFault(redisFault(redis)) : silent('seckill')),
     fine: (_sale, { redis }) =>
       redis?.aofEnabled === false
         ? 'Nothing is evicted. There is no append-only file, which REDIS_AOF_REQUIRED=false accepts.'
@@ -150,11 +154,7 @@ export const checks: readonly Check[] = [
     check: 'clocks',
     when: 'before',
     about: 'platform',
-    fault: (_sale, { clocks }) => {
-      const apartMs = skewMs(clocks);
-      if (apartMs === null) return 'The clocks cannot be compared: seckill does not answer.';
-      return apartMs > skewMaxMs ? `The clocks of Redis and Postgres are ${Math.round(apartMs)} ms apart.` : null;
-    },
+    fault: (_sale, { clocks }) => serverFault(clockFault(clocks)),
     fine: (_sale, { clocks }) => `Redis and Postgres agree within ${skewMaxMs} ms${ownClockNote(clocks.redis)}.`,
   },
   {
@@ -168,7 +168,25 @@ export const checks: readonly Check[] = [
 
 type Stock = NonNullable<Facts['stock']>;
 
-const silent = (service: string): string => `The ${service} service does not answer.`;
+const silent = (service: string): Why => because('check-unanswered', { service });
+const serverFault = (problem: string | null): Why | null =>
+  problem === null ? null : because('server-not-ready', { problem });
+
+function about(
+  reason: 'skus-repeated' | 'vouchers-without-codes' | 'stock-not-loaded',
+  sale: Sale,
+  faulty: readonly SaleItem[],
+): Why | null {
+  const items = named(sale, faulty);
+  return items && because(reason, items);
+}
+
+function priceFault(sale: Sale): Why | null {
+  const dearer = sale.items.filter((item) => item.listPrice && item.listPrice.amount < item.price.amount);
+  const items = named(sale, dearer, ({ price, listPrice }) => ({ price, listPrice: listPrice ?? price }));
+  return items && because('prices-above-list', items);
+}
+
 const unitsOf = (sale: Sale): number => sale.items.reduce((sum, item) => sum + item.quota, 0);
 const laterNote = ({ items, opensAtMs }: Sale): string => {
   const later = items.flatMap(({ waves }) => laterWaves(waves));
@@ -179,10 +197,12 @@ const laterNote = ({ items, opensAtMs }: Sale): string => {
 };
 const vouchersOf = (sale: Sale): SaleItem[] => sale.items.filter((item) => item.kind === 'voucher');
 
-function codeFault(sale: Sale, { stock }: Facts): string | null {
+function codeFault(sale: Sale, { stock }: Facts): Why | null {
   if (vouchersOf(sale).length === 0) return null;
   if (!stock) return silent('order');
-  return sale.codes === 'all' ? missingCodes(sale, stock) : named(sale, shortOfCodes(sale, stock, 1), 'without a code');
+  return sale.codes === 'all'
+    ? missingCodes(sale, stock)
+    : about('vouchers-without-codes', sale, shortOfCodes(sale, stock, 1));
 }
 
 /** Vouchers with too few codes. A voucher needs a code for every unit, but at most `enough` codes. */
@@ -196,31 +216,37 @@ function codeCounts(sale: Sale, { codes }: Stock): (item: SaleItem) => number {
   return (item) => imported.get(idOfItem(sale, item)) ?? 0;
 }
 
-/** Returns a sentence with the number of missing codes, in total and for the first few items. Null if there is a code for every unit. */
-function missingCodes(sale: Sale, stock: Stock): string | null {
+/** The number of missing codes, in total and for the first few items. Null if there is a code for every unit. */
+function missingCodes(sale: Sale, stock: Stock): Why | null {
   const short = shortOfCodes(sale, stock);
-  if (short.length === 0) return null;
   const codesOf = codeCounts(sale, stock);
   const missing = short.reduce((sum, item) => sum + item.quota - codesOf(item), 0);
-  const shown = short.slice(0, 5).map((item) => placeOf(sale, item, `${codesOf(item)} for ${item.quota} units`));
-  return `${missing} ${missing === 1 ? 'code is' : 'codes are'} missing: ${shown.join(', ')}${short.length > 5 ? ', …' : ''}.`;
+  const items = named(sale, short, (item) => ({ has: codesOf(item), needs: item.quota }), 5);
+  return items && because('codes-missing', { missing, ...items });
 }
 
 /** Checks that the inventory covers the unsold units. Sold units are already subtracted from it. */
-function stockFault(sale: Sale, { inventory, copy }: Stock): string | null {
+function stockFault(sale: Sale, { inventory, copy }: Stock): Why | null {
   const free = new Map(inventory.map((row) => [row.skuId, row.free]));
   const unsold = new Map(copy?.items.map((item) => [item.itemId, item.free]));
   const forSale = (item: SaleItem): number => unsold.get(idOfItem(sale, item)) ?? item.quota;
-  return named(
-    sale,
-    sale.items.filter((item) => (free.get(item.skuId) ?? Infinity) < forSale(item)),
-    'with less real stock than units for sale',
-    (item) => `${free.get(item.skuId)} of ${forSale(item)}`,
-  );
+  const short = sale.items.filter((item) => (free.get(item.skuId) ?? Infinity) < forSale(item));
+  const items = named(sale, short, (item) => ({ has: free.get(item.skuId)!, needs: forSale(item) }));
+  return items && because('inventory-too-small', items);
+}
+
+function brokerFault(faults: Facts['brokerFaults']): string | null {
+  return faults === null ? 'The broker does not answer.' : faults.slice(0, 3).join(' ') || null;
+}
+
+function clockFault(clocks: Facts['clocks']): string | null {
+  const apartMs = skewMs(clocks);
+  if (apartMs === null) return 'The clocks cannot be compared: seckill does not answer.';
+  return apartMs > skewMaxMs ? `The clocks of Redis and Postgres are ${Math.round(apartMs)} ms apart.` : null;
 }
 
 function redisFault(redis: Facts['redis']): string | null {
-  if (!redis) return silent('seckill');
+  if (!redis) return silent('seckill').detail;
   const faults = [
     ...(redis.role === 'master' ? [] : [`it is a ${redis.role}`]),
     ...(redis.loading ? ['it is still loading its data'] : []),
@@ -262,7 +288,7 @@ function ownClockNote(redis: ClockReading | null): string {
  * Right after loading, Redis must have exactly the units that Postgres allotted. After the first reservations it may have fewer; `floodgate
  * reconcile` compares the details.
  */
-function loadedFault(sale: Sale, { lanes, stock }: Facts): string | null {
+function loadedFault(sale: Sale, { lanes, stock }: Facts): Why | null {
   if (lanes === null) return silent('seckill');
   if (lanes.length === 0) return null;
   if (!stock?.copy) return silent('order');
@@ -271,13 +297,13 @@ function loadedFault(sale: Sale, { lanes, stock }: Facts): string | null {
   for (const lane of lanes)
     for (const item of lane.stock) available.set(item.itemId, (available.get(item.itemId) ?? 0) + item.available);
   const allotted = new Map(stock.copy.items.map((item) => [item.itemId, item.allotment]));
-  return named(
+  return about(
+    'stock-not-loaded',
     sale,
     sale.items.filter((item) => {
       const [loaded = 0, quota = 0] = [available.get(idOfItem(sale, item)), allotted.get(idOfItem(sale, item))];
       return reserved ? loaded > quota : loaded !== quota;
     }),
-    'of which Redis has not loaded what was allotted',
   );
 }
 

@@ -1,4 +1,5 @@
 import { describe, expect, it } from '@jest/globals';
+import { checkReasons } from '@floodgate/contracts';
 import { soundFacts } from '../../support/sound-facts.js';
 import { checks } from './preflight.checks.js';
 import { preflight, warnings } from './preflight.js';
@@ -36,7 +37,7 @@ describe('the checklist before arming', () => {
         const sale = draftSale(changes);
         const rows = preflight(sale, soundFacts(sale, facts(sale)), beforeMs).rows.filter((row) => !row.ok);
         expect(rows.map((row) => row.check)).toEqual([check]);
-        expect(rows[0]?.detail).not.toBe('');
+        expect(Object.keys(checkReasons)).toContain(rows[0]?.reason);
       }
     },
   );
@@ -77,11 +78,32 @@ describe('the checklist before arming', () => {
     const missing = '1 code is missing: 21730 (row 1: 499 for 500 units).';
     expect(codesRow(null, 499)).toMatchObject({
       row: { ok: true, detail: expect.stringContaining('fewer codes than units') },
-      warning: missing,
+      warning: { detail: missing, params: { missing: 1, items: [{ skuId: '21730', row: 1, has: 499, needs: 500 }] } },
     });
     expect(codesRow('all', 499)).toMatchObject({ row: { ok: false, detail: missing } });
     expect(codesRow('all', 500)).toMatchObject({ row: { ok: true }, warning: null });
     expect(codesRow(null, 501)).toMatchObject({ row: { ok: true }, warning: null });
+  });
+
+  it('warns of a race without any purchase limit, but not in the answer to its submission', () => {
+    const item = { ...draftSale().items[0]!, perAccount: null };
+    const open = draftSale({ limits: {}, items: [item] });
+    const reasonOf = (changes: Partial<Sale>) => {
+      const sale = { ...open, ...changes };
+      const stock = { ...soundFacts(sale).stock!, copy: null };
+      return preflight(sale, soundFacts(sale, { stock }), beforeMs).rows.find(({ check }) => check === 'limits')
+        ?.reason;
+    };
+    expect(reasonOf({})).toBe('no-purchase-limit');
+    const limited: Partial<Sale>[] = [
+      { limits: { perAccount: 1 } },
+      { limits: { perIp: 5 } },
+      { items: [{ ...item, perAccount: 1 }] },
+      { items: [{ ...item, productLimit: 1 }] },
+      { mode: 'lottery', entriesCloseAtMs: open.opensAtMs + 1 },
+    ];
+    expect(limited.map(reasonOf)).toEqual(limited.map(() => 'passed'));
+    expect(warnings(open, soundFacts(open), beforeMs)).toEqual([]);
   });
 
   it('passes free items, with or without other items', () => {
@@ -142,7 +164,7 @@ describe('the warnings at the submission', () => {
     ['opened a year too early', { opensAtMs: opensAtMs - year }, 'The opening was 364 days ago'],
     ['closes a year too late', { closesAtMs: closesAtMs + year }, 'Stays open for 365 days'],
   ])('ask about the year of a sale that %s', (_, times, detail) => {
-    expect(warnings(draftSale(times), soundFacts(draftSale(times)), beforeMs)).toEqual([
+    expect(warnings(draftSale(times), soundFacts(draftSale(times)), beforeMs)).toMatchObject([
       { check: 'window', detail: expect.stringContaining(detail) },
     ]);
   });

@@ -1,7 +1,8 @@
-import { saleStateAt, type PreflightView, type SaleWarning } from '@floodgate/contracts';
+import { because, hasRight, saleStateAt, type Actor, type PreflightView, type SaleWarning } from '@floodgate/contracts';
 import { isoTime } from '@floodgate/platform';
 import { armLeadMs } from '../arming/arm-time.js';
 import { alertsRow } from './alerts-row.js';
+import { failedRow, passedRow, warningOf } from './check-rows.js';
 import { mailRows } from './mail-rows.js';
 import { checks, type Check } from './preflight.checks.js';
 import type { Facts, SaleFacts } from './preflight.facts.js';
@@ -11,9 +12,8 @@ import type { Sale } from '../sale.js';
 function rowsOf(some: readonly Check[], sale: Sale, facts: Facts, nowMs: number): PreflightView['rows'] {
   return some.map(({ check, fault, fine, warning }) => {
     const found = fault(sale, facts, nowMs);
-    if (found !== null) return { check, ok: false, detail: found };
-    const warned = warning?.(sale, facts, nowMs);
-    return { check, ok: true, detail: fine(sale, facts, nowMs), ...(warned ? { warning: warned } : {}) };
+    if (found !== null) return failedRow(check, found);
+    return passedRow(check, fine(sale, facts, nowMs), warning?.(sale, facts, nowMs));
   });
 }
 
@@ -26,10 +26,16 @@ export function preflight(sale: Sale, facts: Facts, nowMs: number): PreflightVie
     ...rowsOf(checks, sale, facts, nowMs),
     alertsRow(facts.alerts),
     ...mailRows(sale, facts.mail),
-    { check: 'arming', ok: sale.armError === null, detail: sale.armError ?? armingNote(sale, nowMs) },
+    sale.armError === null
+      ? passedRow('arming', armingNote(sale, nowMs))
+      : failedRow('arming', because('arming-failed', { problem: sale.armError })),
   ];
   return { ok: rows.every((row) => row.ok), rows };
 }
+
+/** Only operators can add a channel for alerts, so only they get that row. */
+export const visibleChecks = (actor: Actor, view: PreflightView): PreflightView =>
+  hasRight(actor, 'operate') ? view : { ...view, rows: view.rows.filter(({ check }) => check !== 'alerts') };
 
 /** Stands for the data that only the platform's checks need. It is not collected for warnings. */
 const unasked = {
@@ -49,9 +55,9 @@ export function warnings(sale: Sale, ofSale: SaleFacts, nowMs: number): SaleWarn
   const facts = { ...unasked, ...ofSale };
   return checks
     .filter(({ when, about }) => when === 'before' && about !== 'platform')
-    .flatMap(({ check, fault, warning }) => {
-      const detail = fault(sale, facts, nowMs) ?? warning?.(sale, facts, nowMs);
-      return detail ? [{ check, detail }] : [];
+    .flatMap(({ check, fault, warning, isAdvice }) => {
+      const cause = fault(sale, facts, nowMs) ?? (isAdvice ? null : warning?.(sale, facts, nowMs));
+      return cause ? [warningOf(check, cause)] : [];
     });
 }
 

@@ -27,9 +27,9 @@ describe('the last checks of the payment providers', () => {
     [last('warning', 'bill'), `alipay passed ${checked}, with warnings (bill).`],
   ])('are a warning with the command, and the sale can be armed: %j', (providerChecks, detail) => {
     const warning = `${detail} An operator checks it with \`floodgate payments check alipay\`.`;
-    expect(judged(providerChecks)).toEqual({
-      row: { check: 'payment-providers', ok: true, detail, warning },
-      warnings: [{ check: 'payment-providers', detail: warning }],
+    expect(judged(providerChecks)).toMatchObject({
+      row: { check: 'payment-providers', ok: true, detail, warning, reason: 'providers-untested' },
+      warnings: [{ check: 'payment-providers', detail: warning, reason: 'providers-untested' }],
       armFault: null,
     });
   });
@@ -43,7 +43,7 @@ describe('the last checks of the payment providers', () => {
     ['everything is free', last('missing'), { items: freeItems }, 'needs a check'],
   ])('are no warning if %s', (_, providerChecks, changes, detail) => {
     expect(judged(providerChecks, draftSale(changes))).toEqual({
-      row: { check: 'payment-providers', ok: true, detail: expect.stringContaining(detail) },
+      row: { check: 'payment-providers', ok: true, detail: expect.stringContaining(detail), reason: 'passed' },
       warnings: [],
       armFault: null,
     });

@@ -1,3 +1,4 @@
+import { because, type Why } from '@floodgate/contracts';
 import { isoTime } from '@floodgate/platform';
 import type { Sale } from '../sale.js';
 
@@ -9,14 +10,13 @@ const plannedMaxMs = 180 * dayMs;
 export function unlikelyDate(
   { opensAtMs, closesAtMs }: Pick<Sale, 'opensAtMs' | 'closesAtMs'>,
   nowMs: number,
-): string | null {
+): Why | null {
   const fromNow = Math.round((opensAtMs - nowMs) / dayMs);
   if (opensAtMs - nowMs > plannedMaxMs)
-    return `Opens in ${fromNow} days, at ${isoTime(opensAtMs)}: is that the right year?`;
-  if (nowMs - opensAtMs > dayMs)
-    return `The opening was ${-fromNow} days ago, at ${isoTime(opensAtMs)}: is that the right date?`;
+    return because('opening-far-ahead', { days: fromNow, opensAt: isoTime(opensAtMs) });
+  if (nowMs - opensAtMs > dayMs) return because('opening-long-ago', { days: -fromNow, opensAt: isoTime(opensAtMs) });
   const lengthMs = closesAtMs - Math.max(nowMs, opensAtMs);
   return lengthMs > plannedMaxMs
-    ? `Stays open for ${Math.round(lengthMs / dayMs)} days, until ${isoTime(closesAtMs)}: is that the right year?`
+    ? because('sale-very-long', { days: Math.round(lengthMs / dayMs), closesAt: isoTime(closesAtMs) })
     : null;
 }

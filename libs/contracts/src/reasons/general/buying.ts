@@ -65,4 +65,5 @@ export const buyerReasons = {
   'too-late': 'The sale opens within a minute, has opened, or will not open.',
   rehearsal: 'A rehearsal has no reminders.',
   'sale-sold-out': 'Nothing is left.',
+  'item-repeated': 'stands twice',
 } satisfies Catalogue;

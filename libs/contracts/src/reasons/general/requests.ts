@@ -147,4 +147,39 @@ export const requestReasons = {
   'sale-codes-owed': 'A paid order waits for its codes.',
   'export-outdated':
     'Give the certificate of an export that has the present records. Export the sale again, and keep that export.',
+  'unknown-field': 'is not a known field',
+  'value-not-allowed': withParams(
+    { allowed: ['race', 'lottery'] as readonly unknown[] },
+    ({ allowed }) => `must be one of ${allowed.join(', ')}`,
+  ),
+  'type-wrong': withParams(
+    { types: ['string', 'null'] },
+    ({ types }) =>
+      `must be ${types.map((type) => (type === 'null' ? 'null' : `${/^[aio]/.test(type) ? 'an' : 'a'} ${type}`)).join(' or ')}`,
+  ),
+  'format-wrong': withParams({ format: 'uri' }, ({ format }) => `must be a valid ${format}`),
+  'pattern-mismatch': withParams({ pattern: '^[a-z]+$' }, ({ pattern }) => `must match ${pattern}`),
+  'value-invalid': withParams({ problem: 'must be a multiple of 5' }, ({ problem }) => problem),
+  'no-form-fits': 'fits none of the allowed forms',
+  'time-needs-offset': 'must be a time with its offset from UTC, such as 2026-11-27T10:00:00Z',
+  'time-not-utc': 'must be an RFC 3339 time in UTC with milliseconds',
+  'body-not-empty': 'must be empty',
+  'query-unknown': withParams(
+    { known: ['state', 'cursor'] },
+    ({ known }) => `is not known here; this list knows ${known.join(', ')}`,
+  ),
+  'header-repeated': 'must be given once',
+  'null-character': 'must be text without null characters',
+  'body-not-utf8': withParams({ line: 3 }, ({ line }) => `is not valid UTF-8 in line ${line}`),
+  'text-unstorable': 'must be text without null characters or broken surrogates',
+  'body-not-json': withParams(
+    { problem: 'is not valid JSON in line 1, column 9: it ends too early' },
+    ({ problem }) => `${problem}`,
+  ),
+  'return-url-incomplete': 'must be a complete address, such as https://shop.example/paid',
+  'code-of-other-order': 'does not belong to this order',
+  'field-not-in-contract': 'is not a field of the contract',
+  'merchant-differs': 'must be the account that asks',
+  'copy-of-needed': 'must name the sale to copy for the sessions',
+  passed: 'The check has found nothing.',
 } satisfies Catalogue;

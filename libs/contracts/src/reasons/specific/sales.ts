@@ -117,7 +117,6 @@ export const saleReasons = {
   ),
   'raffle-payment-window-fixed':
     "The time to pay cannot be shortened any more: the raffle's entries have closed, and its entrants count on it.",
-  'prices-unpayable': withParams({ problem: 'x' }, ({ problem }) => `${problem}`),
   'sale-changed': withParams(
     { version: 4, seenVersion: 3 },
     ({ version, seenVersion }) =>

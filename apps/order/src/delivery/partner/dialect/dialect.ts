@@ -1,4 +1,4 @@
-import { because, refuse, type Money, type Outcome, type Refusal, type View } from '@floodgate/contracts';
+import { because, fieldError, refuse, type Money, type Outcome, type Refusal, type View } from '@floodgate/contracts';
 import { parseJson } from '@floodgate/payment-providers';
 import type { OutboundClient } from '@floodgate/platform';
 import { z } from 'zod';
@@ -119,10 +119,9 @@ export function readBody<T>(
   // As text, so that a wrong byte in a field that we do not read refuses no order.
   const read = schema.safeParse(parseJson(body.toString('utf8')));
   if (read.success) return translate(read.data);
-  const errors = read.error.issues.map(({ path, message }) => ({
-    path: path.map((part) => `/${String(part)}`).join(''),
-    message,
-  }));
+  const errors = read.error.issues.map(({ path, message }) =>
+    fieldError(path.map((part) => `/${String(part)}`).join(''), because('value-invalid', { problem: message })),
+  );
   return refuse(
     'INVALID_REQUEST',
     because('partner-call-invalid', { path: errors[0]!.path || 'The body', problem: errors[0]!.message }),

@@ -1,5 +1,5 @@
 import { createHash } from 'node:crypto';
-import { codeText, refuse, type Refusal, type View } from '@floodgate/contracts';
+import { codeText, fieldError, refuse, type Refusal, type View } from '@floodgate/contracts';
 import type { AliasedCode, RefundCall } from '../dialect/dialect.js';
 import { isAllReturned, isIn, isReturned, reasonOf, type PartnerOrder, type Voucher } from './partner-order.js';
 
@@ -77,7 +77,7 @@ export function afterRefund(order: PartnerOrder, call: RefundCall): Change {
     call.codes?.map((text) => issued.find((one) => one.codes.some(({ code }) => isSame(code, text)))) ?? issued;
   const unknown = named.indexOf(undefined);
   if (unknown >= 0) {
-    const errors = [{ path: `/codes/${unknown}`, message: 'does not belong to this order' }];
+    const errors = [fieldError(`/codes/${unknown}`, 'code-of-other-order')];
     return { refusal: refuse('NOT_FOUND', 'code-not-in-order', { errors }) };
   }
   if (order.state === 'FAILED') return {};

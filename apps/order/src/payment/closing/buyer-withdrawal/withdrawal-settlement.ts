@@ -1,4 +1,11 @@
-import { keptOf, type Ask, type ItemQuantity, type OrderLineView, type Refusal } from '@floodgate/contracts';
+import {
+  keptOf,
+  storedRefundReasons,
+  type Ask,
+  type ItemQuantity,
+  type OrderLineView,
+  type Refusal,
+} from '@floodgate/contracts';
 import type { Transaction } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
 import { readPayingPayments } from '../../../purchase/money/paying-payment.js';
@@ -31,7 +38,7 @@ export interface Due {
   left: number;
 }
 
-const reason = 'the buyer withdrew from the purchase';
+const reason = storedRefundReasons['buyer-withdrew'];
 
 /** Settles the withdrawals of buyers, and credits other refunds to them. Call its methods under the lane's lock. */
 @Injectable()

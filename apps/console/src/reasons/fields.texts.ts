@@ -1,0 +1,160 @@
+import type { fieldReasons } from '@floodgate/contracts/reasons';
+import type { Pair, ReasonTable } from './reason-table.js';
+
+const required: Pair = ['This is required.', '此项必填。'];
+const repeated: Pair = ['This was already added.', '此项已添加。'];
+const mailAddress: Pair = ['Enter a valid email address.', '请输入有效的邮箱地址。'];
+const https: Pair = ['Enter a link that starts with https://', '请输入以 https:// 开头的链接。'];
+const unusable: Pair = ['Remove the invisible characters from this text.', '请删除文字中的不可见字符。'];
+const currencyOfSale = ({ currency }: { currency: string }): Pair => [
+  `Use the sale’s currency, ${currency}.`,
+  `请使用活动的币种 ${currency}。`,
+];
+
+export const fieldTexts: ReasonTable<typeof fieldReasons> = {
+  // Any value.
+  required,
+  blank: required,
+  'integer-needed': ({ min, max }, f) => {
+    if (min === undefined) return ['Enter a whole number.', '请输入整数。'];
+    return max === undefined
+      ? [`Enter a whole number, ${f.count(min)} or more.`, `请输入不小于 ${f.count(min)} 的整数。`]
+      : [
+          `Enter a whole number from ${f.count(min)} to ${f.count(max)}.`,
+          `请输入 ${f.count(min)} 至 ${f.count(max)} 之间的整数。`,
+        ];
+  },
+  'number-too-small': ({ min }, f) => [`Enter ${f.count(min)} or more.`, `不能小于 ${f.count(min)}。`],
+  'number-too-large': ({ max }, f) => [`Enter ${f.count(max)} or less.`, `不能大于 ${f.count(max)}。`],
+  'zero-not-allowed': ['Enter a number other than 0.', '不能为 0。'],
+  'delta-out-of-range': ({ max }, f) => [`Enter ${f.count(max)} or less.`, `不能大于 ${f.count(max)}。`],
+  'too-many-decimals': ['Use up to three decimals.', '最多三位小数。'],
+  'text-length': ({ min, max }, f) => {
+    if (max === undefined) return min === 1 ? required : [`Use ${min} characters or more.`, `至少 ${min} 个字符。`];
+    return min === undefined
+      ? [`Use ${f.count(max)} characters or fewer.`, `最多 ${f.count(max)} 个字符。`]
+      : [`Use ${min} to ${f.count(max)} characters.`, `请输入 ${min} 至 ${f.count(max)} 个字符。`];
+  },
+  'list-length': ({ min, max }, f) => {
+    if (max === undefined) return [`Add at least ${min}.`, `至少 ${min} 项。`];
+    return min === undefined
+      ? [`Add no more than ${f.count(max)}.`, `最多 ${f.count(max)} 项。`]
+      : [`Add ${min} to ${f.count(max)}.`, `须有 ${min} 至 ${f.count(max)} 项。`];
+  },
+  'line-needed': ['Use one line of text.', '只能填写一行文字。'],
+  'not-text': unusable,
+  'control-characters': unusable,
+  'space-at-end': ['Remove the spaces at the start and the end.', '请删除首尾的空格。'],
+  'mail-address-invalid': mailAddress,
+  'reply-address-invalid': mailAddress,
+  'https-needed': https,
+  'picture-url-invalid': https,
+  'picture-not-uploaded': ['This picture was removed. Upload it again.', '此图片已删除，请重新上传。'],
+  'terms-url-needed': () => [
+    'Add a link to your terms, or remove their text and version.',
+    '请填写条款链接，或删除条款内容和版本。',
+  ],
+
+  // Money, shipping and addresses.
+  'currency-unknown': ['Enter a currency code, such as EUR.', '请输入币种代码，例如 CNY。'],
+  'currency-differs': currencyOfSale,
+  'currency-fixed': currencyOfSale,
+  'second-currency': currencyOfSale,
+  'free-from-zero': ['Enter more than 0. For free shipping, set the fee to 0.', '须大于 0。如需包邮，请将运费设为 0。'],
+  'country-invalid': ['Choose a country or region from the list.', '请从列表中选择国家或地区。'],
+  'country-needed': () => required,
+  'country-not-served': ({ country }, f) => [
+    `This sale does not ship to ${f.country(country)}.`,
+    `此活动不配送至${f.country(country)}。`,
+  ],
+  'rate-country-not-served': ['Choose a country that you ship to.', '请选择配送范围内的国家或地区。'],
+  'country-rate-repeated': ({ insteadOf }) => [
+    `This country already has a rate instead of ${insteadOf}%.`,
+    `此国家或地区已有替代 ${insteadOf}% 的税率。`,
+  ],
+  'address-needed': required,
+  'contact-needed': ['Enter an email address or a phone number.', '请填写邮箱或电话。'],
+
+  // Times, pickup and raffles.
+  'date-invalid': ['Enter a valid date.', '请输入有效的日期。'],
+  'before-opening': ['Choose a time after the sale opens.', '须晚于活动开始时间。'],
+  'after-closing': ['Choose a time before the sale closes.', '须早于活动结束时间。'],
+  'before-entries-close': ['Choose a time after entries close.', '须晚于报名截止时间。'],
+  'collect-by-needed': required,
+  'collect-by-needs-pickup': ['This is only for sales that are paid at pickup.', '仅适用于到店付款的活动。'],
+  'collect-by-too-late': ({ maxDays }) => [
+    `Choose a time within ${maxDays} days after the sale closes.`,
+    `须在活动结束后 ${maxDays} 天内。`,
+  ],
+  'pickup-needs-goods': ['Vouchers cannot be paid at pickup.', '兑换券不能到店付款。'],
+  'pickup-has-shipping': ['Pickup orders cannot have shipping.', '自提订单不能设置配送。'],
+  'only-for-raffle': ['This is only for raffles.', '仅适用于抽签活动。'],
+  'needed-for-raffle': required,
+  'raffle-setting-fixed': () => ['A raffle cannot have this setting.', '抽签活动不支持此设置。'],
+
+  // Products and waves.
+  'sku-repeated': ['This SKU is used twice.', '此 SKU 重复。'],
+  'quota-needed': required,
+  'product-needed': ['Enter the product that this variant belongs to.', '请填写此规格所属的商品。'],
+  'options-needed': ['Enter a size, colour or other option for this variant.', '请填写此规格的尺码、颜色或其他选项。'],
+  'option-names-repeated': ['Give each option its own name.', '各选项的名称不能相同。'],
+  'option-names-differ': ({ skuId }) => [
+    `Use the same options as ${skuId}, in the same order.`,
+    `选项及其顺序须与 ${skuId} 相同。`,
+  ],
+  'options-repeated': ({ skuId }) => [
+    `Buyers cannot tell this variant from ${skuId}.`,
+    `买家无法区分此规格与 ${skuId}。`,
+  ],
+  'title-repeated': ({ skuId }) => [`${skuId} has the same name.`, `与 ${skuId} 的名称相同。`],
+  'too-many-variants': ({ max }) => [`A product can have up to ${max} variants.`, `每种商品最多 ${max} 个规格。`],
+  'product-limit-differs': ({ skuId }) => [
+    `Use the same product limit as ${skuId}.`,
+    `商品限购数量须与 ${skuId} 相同。`,
+  ],
+  'waves-sum-differs': ({ skuId, quota, sum }, f) => [
+    `${skuId} has ${f.count(quota)} units, but its waves have ${f.count(sum)}.`,
+    `${skuId} 共 ${f.count(quota)} 件，但各批合计 ${f.count(sum)} 件。`,
+  ],
+  'wave-before-opening': ({ wave, skuId }) => [
+    `Wave ${wave} of ${skuId} comes before the sale opens.`,
+    `${skuId} 的第 ${wave} 批早于活动开始时间。`,
+  ],
+  'wave-too-late': ({ wave, skuId, seconds }) => [
+    `Wave ${wave} of ${skuId} must come at least ${seconds} seconds before the sale closes.`,
+    `${skuId} 的第 ${wave} 批须至少早于活动结束 ${seconds} 秒。`,
+  ],
+  'waves-too-close': ({ wave, skuId, seconds }) => [
+    `Wave ${wave} of ${skuId} must come at least ${seconds} seconds after the one before.`,
+    `${skuId} 的第 ${wave} 批须与上一批至少间隔 ${seconds} 秒。`,
+  ],
+
+  // Sessions.
+  'raffle-as-session': ['A session cannot be a raffle.', '场次不能使用抽签。'],
+  'sessions-too-close': () => ['Leave at least a minute between sessions.', '场次之间须至少间隔一分钟。'],
+  'session-setting-fixed': () => [
+    'This setting is not possible with one session per buyer.',
+    '每位买家限一个场次时不支持此设置。',
+  ],
+  'session-has-errors': ({ opensAt }, f) => [
+    `The session on ${f.time(opensAt)} is too close to another, or has a setting that is not possible with one session per buyer.`,
+    `${f.time(opensAt)} 的场次与其他场次间隔过短，或其设置不支持每位买家限一个场次。`,
+  ],
+  'session-not-found': ['This sale no longer exists.', '此活动已不存在。'],
+  'session-repeated': repeated,
+  'session-in-other-activity': () => [
+    'This sale is already a session of another series.',
+    '此活动已是其他系列的场次。',
+  ],
+  'session-not-a-draft': () => [
+    'Only a draft or a rejected sale can become a session.',
+    '只有草稿或被驳回的活动可以成为场次。',
+  ],
+  'session-times-needed': ['Add the times of at least one session.', '请至少添加一个场次的时间。'],
+  'sessions-needed': ['Add at least one session.', '请至少添加一个场次。'],
+  'too-many-sessions': ({ max }) => [`Add no more than ${max} sessions.`, `最多 ${max} 个场次。`],
+  'activity-too-large': ({ max }, f) => [
+    `All sessions together can have up to ${f.count(max)} products and invited accounts.`,
+    `所有场次的商品和受邀账号合计不能超过 ${f.count(max)} 个。`,
+  ],
+};

@@ -1,0 +1,84 @@
+import { orderNumber } from '@floodgate/client';
+import type { rowReasons } from '@floodgate/contracts/reasons';
+import type { ReasonTable } from './reason-table.js';
+
+export const rowTexts: ReasonTable<typeof rowReasons> = {
+  // Any file.
+  'row-unreadable': () => ['This row could not be read.', '无法读取此行。'],
+  'values-unlike-others': ({ lines }) => [
+    `Check these rows, which look unlike the others: ${lines}`,
+    `以下各行与其他行格式不同，请核对：${lines}`,
+  ],
+  'values-have-lookalikes': ({ lines }) => [
+    `These rows have characters that are hard to type, such as a long dash: ${lines}`,
+    `以下各行含有不易输入的字符（如长破折号）：${lines}`,
+  ],
+  'values-rounded': ({ digits }) => [
+    `All long numbers end in zeros after ${digits} digits. If your spreadsheet rounded them, format the column as text and enter them again.`,
+    `所有长数字在第 ${digits} 位之后都是 0。如被表格软件取整，请将该列设为文本后重新输入。`,
+  ],
+
+  // Codes and audiences.
+  'code-invalid': ['A code must have 1 to 200 characters.', '兑换码须为 1 至 200 个字符。'],
+  'pin-invalid': ['The PIN is missing, invalid or too long.', '密码缺失、无效或过长。'],
+  'pin-column-ignored': ({ column }) => [
+    `The column “${column}” was not imported, so buyers will not see it.`,
+    `“${column}”列未导入，买家不会看到。`,
+  ],
+  'account-invalid': ['This is not a valid account.', '不是有效账号。'],
+  'invitation-code-invalid': ['An invitation code must have 8 to 100 characters.', '邀请码须为 8 至 100 个字符。'],
+  'uses-out-of-range': ({ max }, f) => [
+    `A code can be used 1 to ${f.count(max)} times.`,
+    `可用次数须为 1 至 ${f.count(max)}。`,
+  ],
+
+  // The result of a parcel, which stands in a table.
+  'parcel-order-unknown': ['No paid order found', '未找到已付款订单'],
+  'order-name-invalid': ['Invalid order number', '订单号无效'],
+  'order-name-ambiguous': ['Matches several orders. Use the order ID.', '对应多个订单，请改用订单 ID'],
+  'parcel-order-unpaid': ['Unpaid', '未付款'],
+  'parcel-order-refunding': ['Refund in progress', '正在退款'],
+  'parcel-order-released': ['Refunded or cancelled', '已退款或取消'],
+  'parcel-sale-withdrawn': ['The sale was withdrawn', '所属活动已撤回，正在退款'],
+  'parcel-handed-over': ['Already picked up', '买家已取货'],
+  'parcel-has-no-goods': ['All items were refunded', '商品已退款，无需发货'],
+  'parcel-has-no-address': ['No shipping address', '尚无收货地址'],
+  'parcel-buyer-withdrew': ['The buyer withdrew. Review the order.', '买家已撤销购买，请打开订单处理'],
+  'parcel-held-back': ['The buyer withdrew. Review the order.', '买家已撤销购买，请打开订单处理'],
+  'tracking-number-missing': ['No tracking number', '缺少运单号'],
+  'parcel-moved-already': ({ state }) => {
+    if (state === 'packed') return ['Already packed', '已打包'];
+    return state === 'shipped' ? ['Already shipped', '已发货'] : ['Already delivered', '已送达'];
+  },
+  'nothing-to-undo': ['Not packed, so there is nothing to undo', '未打包，无可撤销'],
+  'undo-too-late': () => ['Too late to undo: the buyer was notified', '已超过五分钟，买家已收到通知'],
+  'parcel-ambiguous': () => ['Has several parcels. Open the order to edit one.', '已有多个包裹，请指明是哪一个'],
+  'parcel-number-skipped': ({ next }) => [`Add parcel ${next} first`, `请先添加第 ${next} 个包裹`],
+  'too-many-parcels': () => ['Cannot have more parcels', '包裹数量已达上限'],
+  'parcel-text-invalid': ({ max }) => [
+    `Carrier and tracking number can have up to ${max} characters`,
+    `快递公司和运单号最多 ${max} 个字符`,
+  ],
+
+  // Warnings about a courier's file.
+  'tracking-column-ignored': ({ column }) => [
+    `No tracking numbers were found. If they are in “${column}”, choose that column.`,
+    `未找到运单号。如果在“${column}”列中，请选择该列。`,
+  ],
+  'moved-without-address': ({ orderId }) => [
+    `Order ${orderNumber(orderId)} has no shipping address.`,
+    `订单 ${orderNumber(orderId)} 尚无收货地址。`,
+  ],
+  'moved-despite-withdrawal': ({ orderId }) => [
+    `The buyer withdrew from order ${orderNumber(orderId)}.`,
+    `买家已撤销订单 ${orderNumber(orderId)} 的购买。`,
+  ],
+  'moved-with-warning': ({ orderId }) => [
+    `Review order ${orderNumber(orderId)}.`,
+    `请检查订单 ${orderNumber(orderId)}。`,
+  ],
+  'more-row-warnings': ({ count }, f) => [
+    `More rows with a warning: ${f.count(count)}`,
+    `另有 ${f.count(count)} 行存在此类问题`,
+  ],
+};

@@ -1,0 +1,140 @@
+import { moneyText } from '../../money.js';
+import {
+  mailRoomText,
+  providerText,
+  raffleText,
+  taxText,
+  type MailRoom,
+  type ProviderResult,
+  type RaffleDoubts,
+  type TaxDoubts,
+} from '../check-sentences.js';
+import { sampleMoney, sampleTime, withParams, type Catalogue } from '../entry.js';
+import { costText, itemList, itemSentence, rangesText, sampleItems } from '../named-items.js';
+
+const sampleCosts = sampleItems({ cost: sampleMoney, charges: ['shipping'] });
+const euros = (amount: number) => ({ amount, currency: 'EUR' });
+const sampleRange = { provider: 'wallet', min: euros(50), max: euros(1_000), step: euros(1) };
+
+/** What the checks of a sale have found. */
+export const checkReasons = {
+  'skus-repeated': withParams(sampleItems({}), (named) => itemSentence(named, 'offered twice')),
+  'prices-above-list': withParams(
+    sampleItems({ price: sampleMoney, listPrice: { ...sampleMoney, amount: 990 } }),
+    (named) =>
+      itemSentence(
+        named,
+        'dearer than the list price',
+        ({ price, listPrice }) => `${moneyText(price)} instead of ${moneyText(listPrice)}`,
+      ),
+  ),
+  'vouchers-without-codes': withParams(sampleItems({}), (named) => itemSentence(named, 'without a code')),
+  'inventory-too-small': withParams(sampleItems({ has: 5, needs: 20 }), (named) =>
+    itemSentence(named, 'with less real stock than units for sale', ({ has, needs }) => `${has} of ${needs}`),
+  ),
+  'stock-not-loaded': withParams(sampleItems({}), (named) =>
+    itemSentence(named, 'of which Redis has not loaded what was allotted'),
+  ),
+  'item-limits-not-enforced': withParams(sampleItems({}), (named) =>
+    itemSentence(named, 'with another limit than would be enforced'),
+  ),
+  'pictures-hidden': withParams(sampleItems({}), (named) =>
+    itemSentence(named, 'with a picture that buyers will not see: its address must begin with https://'),
+  ),
+  'codes-missing': withParams(
+    { missing: 15, ...sampleItems({ has: 5, needs: 20 }) },
+    (named) =>
+      `${named.missing} ${named.missing === 1 ? 'code is' : 'codes are'} missing: ${itemList(named, ({ has, needs }) => `${has} for ${needs} units`)}.`,
+  ),
+  'prices-unpayable': withParams({ ...sampleCosts, ranges: [sampleRange] }, (named) =>
+    itemSentence(named, `at a price that no payment provider takes${rangesText(named.ranges)}`, costText),
+  ),
+  'prices-partly-payable': withParams({ providers: [{ ...sampleCosts, range: sampleRange }] }, ({ providers }) =>
+    providers
+      .map((named) =>
+        itemSentence(
+          named,
+          `at a price that ${named.range.provider} does not take${rangesText([named.range])}`,
+          costText,
+        ),
+      )
+      .join(' '),
+  ),
+  'providers-untested': withParams<{ providers: ProviderResult[] }>(
+    { providers: [{ provider: 'stripe', result: 'missing', problems: [], checkedAt: null }] },
+    ({ providers }) =>
+      providers
+        .map(
+          (last) => `${providerText(last)} An operator checks it with \`floodgate payments check ${last.provider}\`.`,
+        )
+        .join(' '),
+  ),
+  'raffle-doubtful': withParams<RaffleDoubts>({ unprovable: 'no-witness', endsEarly: true }, raffleText),
+  'tax-rates-doubtful': withParams<TaxDoubts>(
+    { shared: [{ rate: 19, countries: ['DE', 'AT'], hasExceptions: false }], unused: [7] },
+    taxText,
+  ),
+  'bulk-mail-too-slow': withParams<MailRoom>(
+    { reminders: { room: 500, needed: 800 }, results: { room: 500, needed: 900 } },
+    mailRoomText,
+  ),
+  'no-purchase-limit': 'Neither the sale nor any item has a limit, so one buyer can buy all units.',
+  'check-unanswered': withParams({ service: 'order' }, ({ service }) => `The ${service} service does not answer.`),
+  'server-not-ready': withParams({ problem: 'Redis: it is still loading its data.' }, ({ problem }) => problem),
+  'arming-failed': withParams(
+    { problem: 'Preflight: quotas: There is nothing to sell: every quota is 0.' },
+    ({ problem }) => problem,
+  ),
+  'audience-not-copied': withParams(
+    { accounts: 120, codes: 30 },
+    ({ accounts, codes }) =>
+      `Upload the audience again: ${accounts} uploaded accounts and ${codes} presale codes are not copied.`,
+  ),
+  'removed-codes-uncounted':
+    'Imported codes of the removed items cannot be counted: the order service does not answer.',
+  'audience-removed': withParams(
+    { accounts: 120, codes: 30 },
+    ({ accounts, codes }) =>
+      `The audience is removed, with ${accounts} accounts and ${codes} presale codes. Everybody may buy.`,
+  ),
+  'codes-removed': withParams(
+    { skuId: 'GIFT-10', row: 2, codes: 50 },
+    ({ skuId, row, codes }) =>
+      `${skuId} (row ${row}) is removed, with ${codes} imported codes. If you add this SKU again, it has them again.`,
+  ),
+  'opening-far-ahead': withParams(
+    { days: 366, opensAt: sampleTime },
+    ({ days, opensAt }) => `Opens in ${days} days, at ${opensAt}: is that the right year?`,
+  ),
+  'opening-long-ago': withParams(
+    { days: 364, opensAt: sampleTime },
+    ({ days, opensAt }) => `The opening was ${days} days ago, at ${opensAt}: is that the right date?`,
+  ),
+  'sale-very-long': withParams(
+    { days: 365, closesAt: sampleTime },
+    ({ days, closesAt }) => `Stays open for ${days} days, until ${closesAt}: is that the right year?`,
+  ),
+  'entries-closed-already': withParams(
+    { entriesCloseAt: sampleTime },
+    ({ entriesCloseAt }) => `Nobody could enter this raffle: its entries closed at ${entriesCloseAt}.`,
+  ),
+  'draw-after-closing': withParams(
+    { drawAt: sampleTime, closesAt: sampleTime },
+    ({ drawAt, closesAt }) =>
+      `Nobody could win this raffle: it is drawn at ${drawAt}, and the sale closes at ${closesAt}.`,
+  ),
+  'address-not-asked':
+    'This sale ships goods, but does not ask buyers for an address. Set `recipient` to `address`, unless your shop collects it.',
+  'sale-limits-not-enforced': 'The limits of the sale are not those that would be enforced.',
+  'product-limits-not-enforced': 'The limits of the products are not those that would be enforced.',
+  'alerts-have-no-channel': 'Alerts reach no channel: operators have not added one.',
+  'alert-channels-fail': 'Alerts reach no channel: each has refused its last message.',
+  'alertmanager-silent': 'Alerts reach no channel: nothing arrives from Alertmanager.',
+  'alerts-unchecked': 'Alerts may reach no channel: the notification service does not answer.',
+  'terms-without-mail':
+    'The shop has terms, but this platform sends no mail to buyers: they get no confirmation of an order or of a withdrawal. Operators set SMTP_URL and BUYER_MAIL.',
+  'mails-wait': 'A mail server takes no mails at the moment, so mails wait.',
+  'window-closed': withParams({ closesAt: sampleTime }, ({ closesAt }) => `The window closed at ${closesAt}.`),
+  'no-units': 'There is nothing to sell: every quota is 0.',
+  'audience-empty': 'Nobody may buy: the audience has no accounts and no codes.',
+} satisfies Catalogue;
