@@ -1,14 +1,11 @@
 import { z } from 'zod';
+import { skuCharactersMax, skuRule } from './sku-rule.js';
 
-/** The most characters of a SKU. Shop systems do not need more. */
-export const skuCharactersMax = 100;
+export { skuCharactersMax, skuRule };
 
 /** Characters that people cannot see: controls, lone surrogates, line separators, and marks that reverse the text after them. */
 const invisible = String.raw`\p{Cc}\p{Cs}\p{Zl}\p{Zp}\p{Bidi_Control}\u{200B}\u{2060}\u{FEFF}`;
 const pattern = new RegExp(String.raw`^(?!\s)[^${invisible}]{1,${skuCharactersMax}}(?<!\s)$`, 'u');
-
-/** The rule of {@link skuSchema}, as the end of a sentence. */
-export const skuRule = `must have 1 to ${skuCharactersMax} characters, without control characters`;
 
 /**
  * A shop's own name for a product, with any visible characters. Blanks at its ends are removed, and it is in Unicode NFC, so that the same

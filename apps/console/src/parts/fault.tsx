@@ -1,8 +1,7 @@
 import type { Refusal, Schemas } from '@floodgate/client';
 import type { JSX } from 'preact';
 import { logInAgain } from '../frame/login.js';
-import { fieldName } from '../reasons/field-names.texts.js';
-import { isGeneral, reasonText } from '../reasons/reason-text.js';
+import { useReasonTexts, type ReasonTexts } from '../reasons/use-reason-texts.js';
 import { faultTexts, usePartsTexts } from './parts.texts.js';
 import { Technical } from './technical.js';
 import { useLanguage } from './values.js';
@@ -19,19 +18,24 @@ const errorsMax = 8;
 export function Fault({ fault, onRetry }: Props): JSX.Element | null {
   const t = usePartsTexts();
   const language = useLanguage();
-  if (!fault) return null;
-  const isRead = onRetry !== undefined && (fault.status === 0 || fault.status >= 500);
+  const isRead = fault !== null && onRetry !== undefined && (fault.status === 0 || fault.status >= 500);
+  const isExplained = fault?.requestId !== undefined && !isRead;
+  const texts = useReasonTexts(isExplained);
+  if (!fault || texts === 'loading') return null;
   const errors = 'errors' in fault ? fault.errors.slice(0, errorsMax) : [];
-  const own = reasonText(fault, language);
+  const own = texts?.reasonText(fault, language) ?? null;
   const sentence = own ?? faultTexts[language][fault.code] ?? t.other;
   // A gateway of another release may send no key, or an unknown one. Then only its English says what is wrong.
-  const isUntranslated = fault.requestId !== undefined && own === null && !isGeneral(fault) && errors.length === 0;
+  const isUntranslated = isExplained && own === null && !texts?.isGeneral(fault) && errors.length === 0;
   const said = errors.length > 0 ? errors.map(({ path, message }) => `${path} ${message}`.trim()) : [fault.detail];
   return (
     <div class="notice fault" role="alert">
       <p>{isRead ? t.noRead : sentence}</p>
-      {isUntranslated && !isRead && <p lang="en">{fault.detail}</p>}
-      <FieldErrors errors={own === null ? errors : errors.filter(({ reason }) => reason !== fault.reason)} />
+      {isUntranslated && <p lang="en">{fault.detail}</p>}
+      <FieldErrors
+        texts={texts}
+        errors={own === null ? errors : errors.filter(({ reason }) => reason !== fault.reason)}
+      />
       {/* Without an answer from the gateway, the detail is only the browser's. */}
       {fault.status !== 0 && <Technical text={[...said, fault.code, fault.requestId].filter(Boolean).join('\n')} />}
       {fault.code === 'UNAUTHENTICATED' ? (
@@ -43,18 +47,23 @@ export function Fault({ fault, onRetry }: Props): JSX.Element | null {
   );
 }
 
+interface FieldErrorsProps {
+  errors: Schemas['InvalidRequestProblem']['errors'];
+  texts: ReasonTexts | null;
+}
+
 /** `/items/2/price/amount` reads as `Products 3 › Price › Amount`. Parts without a name are left out. */
-function FieldErrors({ errors }: { errors: Schemas['InvalidRequestProblem']['errors'] }): JSX.Element | null {
+function FieldErrors({ errors, texts }: FieldErrorsProps): JSX.Element | null {
   const t = usePartsTexts();
   const language = useLanguage();
   const lines = errors.flatMap((error) => {
     const place = [...error.path.matchAll(/\/([a-z]\w*)(?:\/(\d+))?/gi)]
       .flatMap(([, name, at]) => {
-        const label = fieldName(name!, language);
+        const label = texts?.fieldName(name!, language) ?? null;
         return label === null ? [] : [at ? `${label} ${Number(at) + 1}` : label];
       })
       .join(' › ');
-    const sentence = reasonText(error, language) ?? (isGeneral(error) ? null : error.message);
+    const sentence = texts?.reasonText(error, language) ?? (texts?.isGeneral(error) ? null : error.message);
     return place ? [t.inField(place, sentence ?? t.checkThis)] : (sentence ?? []);
   });
   if (lines.length === 0) return null;

@@ -10,6 +10,8 @@ import { rowTexts } from './rows.texts.js';
 import { saleTexts } from './sales.texts.js';
 import { settingTexts } from './settings.texts.js';
 
+export { fieldName };
+
 /** What the API sends beside an English sentence. A service of an earlier release sends neither member. */
 export interface Keyed {
   reason?: string | undefined;

@@ -3,7 +3,7 @@ import { may } from '../frame/may.js';
 import type { Me } from '../frame/page.js';
 import { addressOf } from '../frame/place.js';
 import { timeText, useLanguage } from '../parts/values.js';
-import { reasonText } from '../reasons/reason-text.js';
+import { useReasonTexts } from '../reasons/use-reason-texts.js';
 import { useOutlookTexts } from '../sales/outlook.texts.js';
 import { useStartTexts } from './start.texts.js';
 import type { Task } from './tasks.js';
@@ -63,6 +63,7 @@ function useTitle(task: Task): string {
 function useDetail(task: Task): string {
   const t = useStartTexts();
   const { newOpening, noRandomness } = useTaskTexts();
+  const texts = useReasonTexts(task.kind === 'not-ready');
   const { consequence } = useOutlookTexts();
   const language = useLanguage();
   if ('count' in task) return task.since ? t.since(timeText(task.since, language)) : '';
@@ -75,7 +76,10 @@ function useDetail(task: Task): string {
     const moved = proposal?.changes.find(({ field }) => field === 'opensAt')?.to;
     return typeof moved === 'string' ? `${opens} · ${newOpening(timeText(moved, language))}` : opens;
   }
+  if (texts === 'loading') return opens;
   const reasons =
-    task.kind === 'not-ready' ? task.checks.map((row) => reasonText(row, language) ?? row.detail) : [rejectionReason];
+    task.kind === 'not-ready'
+      ? task.checks.map((row) => texts?.reasonText(row, language) ?? row.detail)
+      : [rejectionReason];
   return [...reasons, opens].filter(Boolean).join(' · ');
 }

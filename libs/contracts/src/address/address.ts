@@ -8,7 +8,6 @@ export {
   addressFormatOf,
   correctedCountry,
   countryCodes,
-  countryFault,
   countryName,
   isCountry,
   withCorrectedCountry,

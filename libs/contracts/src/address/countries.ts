@@ -10,8 +10,6 @@ export const correctedCountry = (code: string): string => (code === 'UK' ? 'GB' 
 
 export const isCountry = (code: string): boolean => Object.hasOwn(addressFormats, correctedCountry(code));
 
-export const countryFault = 'must be the code of a country with two letters (ISO 3166-1), such as DE';
-
 /** For an address whose country is not known. */
 const anyFormat: AddressFormat = { layout: '%N|%A|%Z %C|%S', required: 'AC' };
 

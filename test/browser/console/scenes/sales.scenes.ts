@@ -94,13 +94,6 @@ const preflight = {
     },
     { check: 'limits', ok: true, detail: 'Without limit.', warning: 'No limit.', reason: 'no-purchase-limit' },
     { check: 'arming', ok: true, detail: 'Will be armed at once when approved.' },
-    {
-      check: 'alerts',
-      ok: true,
-      warning: 'Alerts reach no channel: operators have not added one.',
-      detail: 'Alerts reach no channel: operators have not added one.',
-      reason: 'alerts-have-no-channel',
-    },
   ],
 };
 const changes = {
@@ -174,6 +167,16 @@ export const scenes: Scenes = {
     answers: ofSale({ state: 'SUBMITTED', submittedBy: 'bob' }),
     act: (page) => page.locator('.decision .primary').click(),
     shows: 'dialog .check-list >> text=FS-0004',
+  },
+  'unknown-reason': {
+    roles: ['operator'],
+    at: '#/sales/autumn',
+    answers: {
+      ...ofSale(),
+      'GET /v1/admin/sales/autumn/preflight': refused(409, 'INVALID_TRANSITION', { reason: 'of-a-later-release' }),
+    },
+    shows: '.fault p[lang=en] >> text=what the gateway says',
+    expectedErrors: /409/,
   },
   reminders: {
     roles: ['merchant'],

@@ -1,5 +1,7 @@
-import { countryFault, countryName } from '../../address/countries.js';
 import { sampleId, sampleTime, withParams, type Catalogue } from '../entry.js';
+
+/** Not `countryName`, which would bring the address formats of all countries into the console's texts. */
+const englishName = (country: string): string => new Intl.DisplayNames('en', { type: 'region' }).of(country) ?? country;
 
 /** At least one of the bounds is given. */
 type Length = { min?: number; max?: number };
@@ -26,7 +28,7 @@ export const fieldReasons = {
   'list-length': withParams<Length>({ min: 1, max: 100 }, (length) => lengthText(length, 'items')),
   'line-needed': 'must be one line of text',
   'mail-address-invalid': 'must be a mail address',
-  'country-invalid': countryFault,
+  'country-invalid': 'must be the code of a country with two letters (ISO 3166-1), such as DE',
   'currency-differs': withParams({ currency: 'EUR' }, ({ currency }) => `must be ${currency}, the sale's currency`),
   'zero-not-allowed': 'must not be 0',
   'delta-out-of-range': withParams({ max: 2_147_483_647 }, ({ max }) => `must be between -${max} and ${max}`),
@@ -34,7 +36,7 @@ export const fieldReasons = {
   'address-needed': 'is missing: this sale needs an address',
   'country-not-served': withParams(
     { country: 'FR', served: ['DE', 'AT'] as readonly string[] },
-    ({ country, served }) => `this sale does not ship to ${countryName(country, 'en')}, only to ${served.join(', ')}`,
+    ({ country, served }) => `this sale does not ship to ${englishName(country)}, only to ${served.join(', ')}`,
   ),
   'country-needed': withParams(
     { served: ['DE', 'AT'] as readonly string[] },

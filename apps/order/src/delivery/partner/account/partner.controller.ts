@@ -4,7 +4,6 @@ import {
   merchantFor,
   refuse,
   refuseField,
-  skuRule,
   skuSchema,
   type Answer,
   type Ask,
