@@ -3,7 +3,7 @@ import type { Cell, Sheet, SheetRow, Workbook } from '../sheet.js';
 import { findHeader, headerAt, rowsAboveMax, scoreOf, type Header } from './header.js';
 import { joinHeadings } from './heading-rows.js';
 import type { Layout } from './layout.js';
-import { joinSheets, listSheets } from './sheets.js';
+import { joinSheets, listSheets, notesOf } from './sheets.js';
 
 /** A file, and what the merchant has said about it. It is stored as JSON, so that it survives a reload. */
 export interface OpenedFile<Field extends string> {
@@ -100,7 +100,9 @@ export interface FileReview extends Review {
   lists: readonly number[];
   /** Sheets without such a list. */
   otherSheets: readonly Sheet[];
-  /** Names the unused columns and the other sheets in `ignored`. */
+  /** Titles and notes beside the rows that may change what the rows mean. */
+  notes: readonly string[];
+  /** Names the unused columns, the notes and the other sheets in `ignored`. */
   ignorable: readonly string[];
 }
 
@@ -114,11 +116,14 @@ export function reviewOf<Field extends string>(layout: Layout<Field>, file: Open
   const lists = listSheets(layout, sheets, file.sheet);
   const otherSheets = sheets.filter((_, at) => !lists.includes(at));
   const columns = reviewColumns(layout.others, sheetOf(file), file.header, file.picks ?? {}, widthOf(file));
+  const { isTerm } = layout.others;
+  const notes = isTerm ? [...new Set(notesOf(sheetOf(file), file.header.at))].filter(isTerm) : [];
   const ignorable = [
+    ...notes.map((note) => `note ${note}`),
     ...columns.unused.map(({ at }) => `column ${at}`),
     ...otherSheets.map(({ name }) => `sheet ${name}`),
   ];
-  const review = { ...columns, lists: lists.length > 1 ? lists : [], otherSheets, ignorable };
+  const review = { ...columns, lists: lists.length > 1 ? lists : [], otherSheets, notes, ignorable };
   reviews.set(file, review);
   return review;
 }

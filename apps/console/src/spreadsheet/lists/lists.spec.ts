@@ -75,6 +75,13 @@ describe('a file of a courier', () => {
     (rest) => expect(isSettled(courierLayout, open(courierLayout, `Order,AWB,${rest}`))).toBe(false),
   );
 
+  it('with a number for the return asks which number counts', () => {
+    const file = open(courierLayout, 'courier-dhl.csv');
+    expect(file.header.questions).toMatchObject([{ field: 'tracking', columns: [0, 7], isOpen: true }]);
+    const shipped = [1, 2, 3, 4, 6].map((end) => `0034043416109401590${end}`);
+    expect(sorted(withColumn(courierLayout, file, 'tracking', 0))).toEqual({ shipped, voided: [6], asked: [] });
+  });
+
   it('with an unknown heading asks which column has the tracking numbers', () => {
     const file = open(courierLayout, 'courier-unknown-tracking-heading.csv');
     expect(file.header.questions).toMatchObject([{ field: 'tracking', columns: [1], isOpen: true }]);

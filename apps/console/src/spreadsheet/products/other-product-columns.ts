@@ -24,15 +24,23 @@ const harmless = `
   .trim()
   .split(/\s+/);
 
+/** Notes with a percentage, an amount, a pack or a period. A title such as `Price list 2031` has none of them. */
+const terms = [
+  /\d\s*[%％折]|\p{Sc}\s*\d|\d\s*(?:\p{Sc}|元|[A-Z]{3}\b)/u,
+  /\b(?:per|pro|je|packs?|cases? of|dozen|minimum|mindest\w*|discount\w*|rabatt\w*|half price|reserv\w*)\b|每|起订|满减|预留/i,
+  /\b(?:valid|until|expir\w*|gültig)\b|\b(?:bis|ab|from)\b.*\d|有效期|截止|生效/i,
+];
+
 export const otherColumns: OtherColumns = {
   asksAboutAll: true,
   harmless: new RegExp(`^(?:${harmless.join('|')})\\s*(?:[(（].*)?$`, 'i'),
   isUnderstood: (column) => hasCurrencies(column) || hasDiscounts(column),
+  isTerm: (note) => [...terms, otherColumns.dropped].some((words) => words.test(note)),
   changesOthers: /^(?:discount|rabatt|nachlass|折扣|优惠)\W*(?:amount|betrag|金额)?\W*$|pack|reserv|surcharge|箱规/i,
   neverFilters: /tax|vat|steuer|mwst|税|unit|einheit|单位/i,
   kept: /^(?:active|published|live|enabled|available|in stock|on sale|for sale|aktiv|veröffentlicht|lieferbar|verfügbar|auf lager|在售|出售中|销售中|已?上架|正常|有货)$/i,
   dropped:
-    /\b(?:draft|archived|unpublished|unlisted|private|hidden|inactive|disabled|deleted|discontinued|unavailable|external|grouped|sold out|out of stock|not for sale|do not sell|entwurf|archiviert|inaktiv|deaktiviert|ausverkauft|ausgelistet|eingestellt|gesperrt|nicht (?:lieferbar|verkaufen))\b|草稿|下架|停售|停产|归档|售罄|缺货|仓库中|已删除|非卖/i,
+    /\b(?:draft|archived?|unpublished|unlisted|private|hidden|inactive|disabled|deleted|discontinued|unavailable|external|grouped|sold out|out of stock|not for sale|do not sell|entwurf|archiv(?:iert)?|inaktiv|deaktiviert|ausverkauft|ausgelistet|eingestellt|gesperrt|nicht (?:lieferbar|verkaufen))\b|草稿|下架|停售|停产|归档|售罄|缺货|仓库中|已删除|非卖/i,
   keepsIf:
     /^(?:is )?(?:active|published|enabled|visible|available|in stock|for sale|sell|online|aktiv|veröffentlicht|sichtbar|lieferbar|verfügbar|(?:是否)?(?:上架|在售|启用)|已发布)\W*$/i,
   dropsIf:

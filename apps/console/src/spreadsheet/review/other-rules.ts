@@ -6,6 +6,8 @@ export interface OtherColumns extends StatusWords {
   isUnderstood?: (column: { head: string; samples: readonly string[] }) => boolean;
   /** Any column can change a price or units. In other lists, a column can only say which rows count. */
   asksAboutAll?: true;
+  /** Whether a title or a note beside the rows may change what they mean. */
+  isTerm?: (note: string) => boolean;
   /** Headings of columns that may matter, but never say which rows count. */
   neverFilters?: RegExp;
   /** Headings of columns that change other ones. They still matter after the merchant has chosen another column for a field. */

@@ -34,7 +34,7 @@ export function SheetQuestion<Field extends string>({ layout, file, onChange }: 
   );
 }
 
-/** Asks about hidden rows, and about each column and sheet that the reader cannot use. */
+/** Asks about hidden rows, and about each column, note and sheet that the reader cannot use. */
 export function ReviewQuestions<Field extends string>(props: Props<Field>): JSX.Element {
   const { layout, file, onChange } = props;
   const t = useReviewTexts();
@@ -93,6 +93,7 @@ function UnusedQuestion<Field extends string>({ layout, file, onChange }: Props<
   if (review.ignorable.length === 0) return null;
   const facts = [
     ...review.unused.map(({ head, at, samples }) => ({ name: head || words.column(at + 1), values: samples })),
+    ...review.notes.map((note, at) => ({ name: t.note(at + 1), values: [note] })),
     ...review.otherSheets.map(({ name, rows }) => ({
       name: t.sheet(name),
       values: rows.slice(0, examplesShown).map(({ cells }) => cells.map(shownText).join(' ').trim()),

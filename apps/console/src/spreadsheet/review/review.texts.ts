@@ -28,13 +28,14 @@ export const useReviewTexts = textsOf({
     unusedHint: 'Check that nothing here changes a price, a quantity or what is imported.',
     correctHint: 'Choose the meaning of the column in the table below, or correct the file and choose it again.',
     sheet: (name: string) => `Sheet “${name}”`,
+    note: (number: number) => `Note ${number}`,
     goOnWithout: 'Yes, leave it out',
     matters: 'No, it matters',
     hints: (rows: string, count: number) => `Read as part of the headings: ${count === 1 ? 'row' : 'rows'} ${rows}`,
     sizes: (sizes: readonly string[]) =>
       `The columns ${sizes.join(', ')} are sizes. Each filled cell becomes a variant.`,
     leftOut: (rows: number) =>
-      `${counted(rows, 'row of the file is', 'rows of the file are')} left out. See the step “Columns”.`,
+      `${counted(rows, 'row of the file is', 'rows of the file are')} left out. Go back to the columns to change this.`,
   },
   'zh-CN': {
     sheets: '要导入哪些工作表？',
@@ -55,10 +56,11 @@ export const useReviewTexts = textsOf({
     unusedHint: '请确认这些内容不影响价格、数量或导入范围。',
     correctHint: '请在下方表格中选择该列的含义，或修改文件后重新选择。',
     sheet: (name) => `工作表“${name}”`,
+    note: (number) => `备注 ${number}`,
     goOnWithout: '可以，不导入',
     matters: '不可以，有影响',
     hints: (rows) => `第 ${rows} 行是列名的说明，不导入。`,
     sizes: (sizes) => `${sizes.join('、')} 这几列是尺码，每个有内容的单元格将成为一个规格。`,
-    leftOut: (rows) => `文件中有 ${formatCount(rows)} 行未导入，详见“列”这一步。`,
+    leftOut: (rows) => `文件中有 ${formatCount(rows)} 行未导入，可返回列设置修改。`,
   },
 });
