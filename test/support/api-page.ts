@@ -38,7 +38,7 @@ const features: Readonly<Record<string, RegExp>> = {
   Reminders: /\/reminder/,
   'Orders and payments': /^\/v1\/(orders|payments)/,
   Accounts: /^\/v1\/(login|me|dev)/,
-  Sales: /^\/v1\/admin\/(sales|shop|pictures)/,
+  Sales: /^\/v1\/admin\/(sales|products|shop|pictures)/,
   Activities: /^\/v1\/admin\/activities/,
   Raffles: /\/raffle\b/,
   'Stock and audiences': /^\/v1\/admin\/(inventory|.*\/(stock|audience))/,

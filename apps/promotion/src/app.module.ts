@@ -96,6 +96,7 @@ import { ShopController } from './shop/shop.controller.js';
 import { ShopEntity } from './shop/shop.entity.js';
 import { ShopStore } from './shop/shop.store.js';
 import { SaleWords } from './sale/search/sale-words.store.js';
+import { EarlierProductsController } from './sale/search/earlier-products.controller.js';
 import { SearchController } from './sale/search/search.controller.js';
 import { SelfPublisherStore } from './staff/self-publisher.store.js';
 import { SelfPublishingController } from './staff/self-publishing.controller.js';
@@ -205,6 +206,7 @@ export class AppModule {
         StaffController,
         SelfPublishingController,
         SearchController,
+        EarlierProductsController,
         CopyController,
         ActivityController,
         ApprovalController,

@@ -1353,6 +1353,7 @@ export interface components {
             activityId?: components["schemas"]["SetByPlatform"];
             activityTitle?: components["schemas"]["SetByPlatform"];
             itemCount?: components["schemas"]["SetByPlatform"];
+            productCount?: components["schemas"]["SetByPlatform"];
             units?: components["schemas"]["SetByPlatform"];
         };
         SaleCopyRequest: {
@@ -1406,6 +1407,7 @@ export interface components {
             activityId?: components["schemas"]["SetByPlatform"];
             activityTitle?: components["schemas"]["SetByPlatform"];
             itemCount?: components["schemas"]["SetByPlatform"];
+            productCount?: components["schemas"]["SetByPlatform"];
             units?: components["schemas"]["SetByPlatform"];
         };
         /**
@@ -1616,6 +1618,8 @@ export interface components {
             proposal?: components["schemas"]["SaleProposal"];
             /** @description Only in a brief list. */
             itemCount?: number;
+            /** @description Only in a brief list. The variants of a product count as one. */
+            productCount?: number;
             /** @description The sum of all quotas, only in a brief list. */
             units?: number;
             /** @description Why an approver rejected the sale. Null after the next submission. */
@@ -1624,6 +1628,16 @@ export interface components {
         SalePage: {
             items: components["schemas"]["SaleSummary"][];
             nextCursor: components["schemas"]["NextCursor"];
+        };
+        EarlierProductList: {
+            items: components["schemas"]["EarlierProduct"][];
+        };
+        EarlierProduct: {
+            name: string;
+            saleId: components["schemas"]["Id"];
+            saleTitle: string;
+            /** @description Its items in that sale. A product without options has one. */
+            variants: components["schemas"]["SaleItem"][];
         };
         /**
          * @description The percentage of tax that the price includes, with at most three decimals.

@@ -137,4 +137,28 @@ export const sheetMutants: readonly Mutant[] = [
     replace: 'this.orders.named(names, null)',
     test: named,
   },
+  {
+    name: 'note-in-a-file-is-passed-over',
+    guard: 'a note that may change prices or units is asked about',
+    file: 'apps/console/src/spreadsheet/columns/opened-file.ts',
+    find: '...notes.map((note) => `note ${note}`),',
+    replace: '',
+    test: hard('can have a note above'),
+  },
+  {
+    name: 'earlier-price-changes-its-currency',
+    guard: 'a product of an earlier sale does not keep its amount in another currency',
+    file: 'apps/console/src/sales/products/used-again.ts',
+    find: 'currency !== own &&',
+    replace: "currency === '' &&",
+    test: { path: 'apps/console/src/sales/editor/sale-start.spec.ts', name: 'loses its price' },
+  },
+  {
+    name: 'products-of-another-merchant-are-found',
+    guard: 'a merchant finds only the products of its own sales',
+    file: 'apps/promotion/src/sale/search/earlier-products.controller.ts',
+    find: 'page({ merchantId, nowMs }',
+    replace: 'page({ merchantId: merchantId && null, nowMs }',
+    test: { path: 'apps/promotion/src/sale/sale.controller.int-spec.ts', name: 'found only by their merchant' },
+  },
 ];

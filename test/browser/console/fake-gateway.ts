@@ -40,6 +40,7 @@ export function fakeGateway({
     'POST /v1/dev/login': () => ({ token: tokenOf('ann'), expiresAt: new Date(Date.now() + 3.6e6).toISOString() }),
     'GET /v1/admin/code-shortages': { items: [] },
     'GET /v1/admin/approvers': { listed: ['cy@shop.example', 'di@shop.example'], earlier: [] },
+    'GET /v1/admin/products': { items: [] },
     'GET /v1/admin/webhooks': { items: [] },
     ...answers,
   } as Readonly<Record<string, NonNullable<Scene['answers']>[string]>>;

@@ -68,7 +68,7 @@ const written: Record<string, Row> = {
     `joinAudience createChallenge createEntryToken listSaleReservations createReservation getWish createWish deleteWish
     getMe listMyReservations listMyOrders getMessageSettings setMessageSettings getShop saveShop createApiKey
     getSaleDefaults saveSaleDefaults getApprovers
-    listPictures uploadPicture getUnpaidReservations getReminder setReminder deleteReminder
+    listEarlierProducts listPictures uploadPicture getUnpaidReservations getReminder setReminder deleteReminder
     getRaffleEntry getRaffleEntryPath listMyRaffleEntries enterRaffle withdrawRaffleEntry logOutEverywhere`,
   ),
 

@@ -1,10 +1,10 @@
 import { useLayoutEffect } from 'preact/hooks';
 
 /** After each failed attempt to save a long form, its first field with a fault gets the focus, clear of the bars at the edges. */
-export function useFirstFault(tries: number): void {
+export function useFirstFault(attempt: number | string): void {
   useLayoutEffect(() => {
     const field = document.querySelector<HTMLElement>('main [aria-invalid]');
     field?.focus({ preventScroll: true });
     field?.scrollIntoView({ block: 'center' });
-  }, [tries]);
+  }, [attempt]);
 }

@@ -1,12 +1,13 @@
 import type { Schemas } from '@floodgate/client';
 import type { JSX } from 'preact';
 import { Facts, type FactRow } from '../parts/facts.js';
-import { Time } from '../parts/values.js';
+import { useLanguage } from '../parts/values.js';
 import { smallSizeOf } from '../pictures/thumbnail.js';
 import './outlook.css';
 import { useOutlookTexts } from './outlook.texts.js';
-import { fieldNames, isIn } from './terms/sale-form.js';
-import { formFields } from './terms/terms.js';
+import { fieldNames, hasField } from './terms/sale-form.js';
+import { shippingText } from './terms/shipping-field.js';
+import { formFields, kindOf } from './terms/terms.js';
 import { useTermTexts } from './terms/terms.texts.js';
 
 type Sale = Schemas['Sale'];
@@ -43,16 +44,18 @@ export function SaleContent({ sale }: { sale: Sale }): JSX.Element {
 function useSettings(sale: Sale): FactRow[] {
   const t = useOutlookTexts();
   const { form, facts, fields } = useTermTexts();
+  const language = useLanguage();
+  const type = { mode: sale.mode, kind: kindOf(sale) };
   const rows = fieldNames.flatMap((name): FactRow[] => {
-    const { input, fact, read, onlyFor } = formFields[name];
-    if (fact || !isIn(sale.mode, name) || (onlyFor && !sale.items.some(({ kind }) => kind === onlyFor))) return [];
+    const { input, fact, read } = formFields[name];
+    if (fact || !hasField(type, name)) return [];
     const value = read(sale);
     if (typeof value === 'boolean') return [[form[name].label, value ? t.yes : t.no]];
     return input === 'count' && typeof value === 'string' ? [[form[name].label, value || facts.noLimit]] : [];
   });
   return [
     [t.payment, t.payments[sale.payment ?? 'online']],
-    [fields.collectBy, sale.collectBy ? <Time key="collect" iso={sale.collectBy} /> : null],
+    [fields.shipping, sale.shipping ? shippingText(sale.shipping, language) : null],
     ...rows,
   ];
 }

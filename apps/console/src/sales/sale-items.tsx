@@ -1,4 +1,5 @@
 import { formatCount, type Schemas } from '@floodgate/client';
+import { productCountOf } from '@floodgate/contracts/products';
 import type { JSX } from 'preact';
 import { useState } from 'preact/hooks';
 import { List } from '../parts/list.js';
@@ -10,6 +11,7 @@ import { taxRateText } from '../spreadsheet/tax-rate.js';
 import { AddCodes } from './add-codes.js';
 import type { Shortage } from './code-shortage.js';
 import { useOutlookTexts } from './outlook.texts.js';
+import { useProductTexts } from './products/products.texts.js';
 import { ItemContent } from './sale-content.js';
 import { useSalesTexts } from './sales.texts.js';
 import { useTaxTexts } from './tax.texts.js';
@@ -35,6 +37,8 @@ export function SaleItems({ sale, mayAddCodes, shortages }: Props): JSX.Element 
   const [count, setCount] = useState(rowsAtFirst);
   const [voucher, setVoucher] = useState<Schemas['SaleItem'] | null>(null);
   const { items } = sale;
+  const { variantCount } = useProductTexts();
+  const variants = items.filter(({ product }) => product).length;
   const hasOldPrices = items.some(({ listPrice }) => listPrice);
   const hasRates = items.some(({ taxRate }) => taxRate !== undefined);
   const hasLimits = items.some(({ perAccount, productLimit }) => perAccount || productLimit);
@@ -44,7 +48,11 @@ export function SaleItems({ sale, mayAddCodes, shortages }: Props): JSX.Element 
   return (
     <section class="sale-items" aria-label={t.products}>
       <h2>
-        {t.products} <small>{formatCount(items.length)}</small>
+        {t.products}{' '}
+        <small>
+          {formatCount(productCountOf(items))}
+          {variants > 0 && ` · ${variantCount(variants)}`}
+        </small>
       </h2>
       <List
         title={t.products}

@@ -57,6 +57,12 @@ export const forwardedOperations: { [N in OperationName]?: Forwarding<Timed<N>> 
     ...(query.opensFrom && { opensFromMs: timeIn(query.opensFrom) }),
     ...(query.opensUntil && { opensUntilMs: timeIn(query.opensUntil) }),
   })),
+  listEarlierProducts: ask('list-earlier-products', ({ actor, nowMs, query }) => ({
+    actor,
+    nowMs,
+    search: query.search ?? '',
+    kind: query.kind ?? null,
+  })),
   getAdminSale: ask('get-sale', saleIn),
   getPreflight: ask('preflight-sale', saleIn),
   getChangeRules: ask('get-change-rules', saleIn),

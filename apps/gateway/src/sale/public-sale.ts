@@ -1,4 +1,5 @@
 import { isShownPicture, publicTerms, unitsAtOpening, type SaleDocument } from '@floodgate/contracts';
+import { productCountOf } from '@floodgate/contracts/products';
 import { isoTime } from '@floodgate/platform';
 import { nextUnits, nextUnitsOf } from '../board/next-units.js';
 import type { LaneSnapshot } from '../board/lane-snapshot.js';
@@ -107,7 +108,7 @@ export function offerOf(document: SaleDocument): Offer {
 
 function newOffer({ items, imageUrls, merchantId, shop, currency }: SaleDocument) {
   const pictures = [...(imageUrls ?? []), ...items.flatMap(({ imageUrl }) => imageUrl ?? [])];
-  const productCount = new Set(items.map((item) => item.product ?? item)).size;
+  const productCount = productCountOf(items);
   return {
     merchantId,
     shop,

@@ -304,3 +304,50 @@ describe('the audit log', () => {
     }
   });
 });
+
+describe('the products of earlier sales', () => {
+  const own: Actor = { accountId: 'reuser', roles: ['merchant'] };
+  const price = (amount: number) => ({ amount, currency: 'GBP' });
+  const shoe = (amount: number) =>
+    ['41', '42'].map((value) => ({
+      skuId: `TR-${value}`,
+      title: `Trail Runner (${value})`,
+      product: 'Trail Runner',
+      options: [{ name: 'Size', value }],
+      price: price(amount),
+      quota: 5,
+      kind: 'goods' as const,
+    }));
+  const card = { skuId: 'GIFT', title: '礼品卡', price: price(500), quota: 1, kind: 'voucher' as const };
+  const find = async (actor: Actor, search: string, kind: 'goods' | null = null) => {
+    const found = await client.ask('list-earlier-products', { actor, nowMs: 0, search, kind });
+    return found.ok
+      ? found.value.items.map(({ name, variants }) => [name, ...variants.map((one) => one.price.amount)])
+      : found.code;
+  };
+  beforeAll(async () => {
+    for (const items of [[...shoe(9_900), card], shoe(8_900)]) {
+      const made = await client.ask('create-sale', {
+        actor: own,
+        input: saleInput({ merchantId: own.accountId, items }),
+      });
+      if (!made.ok) throw new Error(made.detail);
+    }
+  });
+
+  it('are found once each, as their newest sale has them, by parts of titles and SKUs', async () => {
+    const newest = ['Trail Runner', 8_900, 8_900];
+    expect(await find(own, '')).toEqual([newest, ['礼品卡', 500]]);
+    expect(await find(own, 'RUN tr-42')).toEqual([newest]);
+    expect([await find(own, '品'), await find(own, '品', 'goods')]).toEqual([[['礼品卡', 500]], []]);
+  });
+
+  it('are found only by their merchant', async () => {
+    expect([await find(merchant, 'Trail Runner'), await find(operator, '')]).toEqual([[], 'FORBIDDEN']);
+  });
+
+  it('count with all their variants as one in a brief list', async () => {
+    const page = await client.ask('list-sales', { actor: own, nowMs: 0, limit: 9, cursor: null, brief: true });
+    expect(page).toMatchObject({ value: { items: [{ productCount: 1 }, { itemCount: 3, productCount: 2 }] } });
+  });
+});

@@ -8,6 +8,7 @@ import {
   type SaleSummaryView,
   type SaleView,
 } from '@floodgate/contracts';
+import { productCountOf } from '@floodgate/contracts/products';
 import { isoTime } from '@floodgate/platform';
 import { proposalView } from './change/proposal.view.js';
 import { currencyOf, idOfItem, type Sale, type SaleContent } from './sale.js';
@@ -44,11 +45,16 @@ export const termsOf = (sale: SaleContent) => ({
   payment: sale.collectByMs === null ? ('online' as const) : ('at-pickup' as const),
 });
 
-/** The sale in a brief list: its items are only counted. They have only their quotas here, so a proposal cannot compare them. */
+/** The sale in a brief list: its items are only counted. They have only their quotas and products here, so a proposal cannot compare them. */
 export function briefView(sale: Sale, nowMs: number): SaleSummaryView {
   const { items } = sale;
   const { items: _none, ...view } = saleView({ ...sale, items: [] }, nowMs);
-  return { ...view, itemCount: items.length, units: items.reduce((sum, { quota }) => sum + quota, 0) };
+  return {
+    ...view,
+    itemCount: items.length,
+    productCount: productCountOf(items),
+    units: items.reduce((sum, { quota }) => sum + quota, 0),
+  };
 }
 
 /** The data that other services need to sell the sale, including the secret. It must be sent only to services of the platform. */

@@ -1350,6 +1350,7 @@ export interface Schemas {
         activityId?: Schemas["SetByPlatform"];
         activityTitle?: Schemas["SetByPlatform"];
         itemCount?: Schemas["SetByPlatform"];
+        productCount?: Schemas["SetByPlatform"];
         units?: Schemas["SetByPlatform"];
     };
     SaleCopyRequest: {
@@ -1403,6 +1404,7 @@ export interface Schemas {
         activityId?: Schemas["SetByPlatform"];
         activityTitle?: Schemas["SetByPlatform"];
         itemCount?: Schemas["SetByPlatform"];
+        productCount?: Schemas["SetByPlatform"];
         units?: Schemas["SetByPlatform"];
     };
     /**
@@ -1613,6 +1615,8 @@ export interface Schemas {
         proposal?: Schemas["SaleProposal"];
         /** @description Only in a brief list. */
         itemCount?: number;
+        /** @description Only in a brief list. The variants of a product count as one. */
+        productCount?: number;
         /** @description The sum of all quotas, only in a brief list. */
         units?: number;
         /** @description Why an approver rejected the sale. Null after the next submission. */
@@ -1621,6 +1625,16 @@ export interface Schemas {
     SalePage: {
         items: Schemas["SaleSummary"][];
         nextCursor: Schemas["NextCursor"];
+    };
+    EarlierProductList: {
+        items: Schemas["EarlierProduct"][];
+    };
+    EarlierProduct: {
+        name: string;
+        saleId: Schemas["Id"];
+        saleTitle: string;
+        /** @description Its items in that sale. A product without options has one. */
+        variants: Schemas["SaleItem"][];
     };
     /**
      * @description The percentage of tax that the price includes, with at most three decimals.
@@ -4397,6 +4411,17 @@ export interface Operations {
         answer: Schemas["Sale"];
         /** @constant */
         answerName: "Sale";
+    };
+    listEarlierProducts: {
+        input: {
+            query?: {
+                search?: string;
+                kind?: Schemas["ItemKind"];
+            };
+        };
+        answer: Schemas["EarlierProductList"];
+        /** @constant */
+        answerName: "EarlierProductList";
     };
     createActivity: {
         input: {

@@ -105,6 +105,12 @@ export const saleRequests = {
   /** One sale that the public may see, however long ago it has ended. */
   'get-published': toPromotion({ saleId }).checkedAnswer({ sale: saleDocumentSchema.nullable() }),
   /** Ids of at most {@link foundMax} public sales that have all these words in their texts or SKUs, by opening time. */
+  'list-earlier-products': toPromotion({
+    actor,
+    nowMs,
+    search: z.string().max(200),
+    kind: z.enum(['goods', 'voucher']).nullable(),
+  }).outcome<View.Schema<'EarlierProductList'>>(),
   'search-sales': toPromotion({ text: z.string().max(200), merchantId: accountId.nullable() }).checkedAnswer({
     saleIds: z.array(z.string()),
   }),

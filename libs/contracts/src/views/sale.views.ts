@@ -14,6 +14,8 @@ export interface SaleView extends Always<'Sale', TermWithDefault> {
 export interface SaleSummaryView extends Omit<SaleView, 'items'> {
   items?: SaleItemView[];
   itemCount?: number;
+  /** The variants of a product count as one. */
+  productCount?: number;
   /** The sum of all quotas. */
   units?: number;
 }

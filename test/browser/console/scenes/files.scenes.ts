@@ -15,7 +15,7 @@ const type = (page: Page, text: string): Promise<void> =>
 const answer = (page: Page, about: string, value: string): Promise<void> =>
   page.locator(`[data-about=${about}] [value="${value}"][type=radio]`).check();
 const next = (page: Page): Promise<void> => page.locator('.next .primary').click();
-const newSale = sales['new-file']!;
+const newSale = { ...sales['new-kind']!, at: '#/sales/new/file' };
 
 /** The body of the request that a click sends. */
 async function sentBy(page: Page, selector: string): Promise<[query: string, body: string | null]> {
@@ -112,7 +112,8 @@ export const scenes: Scenes = {
     shows: 'dialog [data-about=pin].is-open',
   },
   audience: {
-    ...sales['typed']!,
+    ...newSale,
+    at: '#/sales/new/checkout',
     act: async (page) => {
       await page.locator('.sale-fields summary').last().click();
       await page.locator('[name=hasAudience]').check();

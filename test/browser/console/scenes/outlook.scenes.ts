@@ -80,10 +80,12 @@ export const scenes: Scenes = {
     },
     act: async (page) => {
       await page.locator('.change-rules').waitFor();
-      expect(await page.locator('input[name=perAccount]').isDisabled()).toBe(true);
-      expect(await page.locator('input[name=title]').isDisabled()).toBe(false);
       expect(await page.locator('input[name="product quota"]:disabled').count()).toBe(sale.items.length);
       expect(await page.locator('.remove-product').count()).toBe(0);
+      await page.locator('[data-step=details]').click();
+      expect(await page.locator('input[name=title]').isDisabled()).toBe(false);
+      await page.locator('[data-step=checkout]').click();
+      expect(await page.locator('input[name=perAccount]').isDisabled()).toBe(true);
     },
     shows: '.change-rules',
   },

@@ -49,12 +49,16 @@ const other = { ...sale.items[1], id: 'other' };
 export const scenes: Scenes = {
   form: {
     roles: ['merchant'],
-    at: '#/sales/new/typed',
+    at: '#/sales/new/details',
     answers,
     act: async (page) => {
       await page.locator('[name=opensAt]').fill('2031-03-03T10:00');
+      await page.locator('[data-step=kind]').click();
       await page.locator('[name=mode]').last().check();
+      await page.locator('[data-step=details]').click();
       expect(await page.locator('[name=closesAt]').inputValue()).toBe('2031-03-08T10:00');
+      await page.locator('[data-step=checkout]').click();
+      await page.locator('[name=paymentHours]').waitFor();
       // A race has four more: the audience, the waitlist, late payments and declined payments.
       expect(await page.locator('.sale-fields details .check').count()).toBe(1);
     },

@@ -143,7 +143,6 @@ const assortment = ['Preisliste Herbst', 'Artikelnummer;Titel;Preis (EUR);UVP;Me
 const choose = (page: Page, name: string, text: string): Promise<void> =>
   page.locator('.drop input[type=file]').setInputFiles({ name, mimeType: 'text/csv', buffer: Buffer.from(text) });
 const next = (page: Page): Promise<void> => page.locator('.next .primary').click();
-const good = 'SKU;Title;Price;Units\na;Kettle;49,90 €;5\nb;Cup;1.000,00 €;12\n';
 
 export const scenes: Scenes = {
   list: { roles: ['merchant'], at: '#/sales', answers: sales, shows: '.list tbody tr:nth-child(4) .amount' },
@@ -193,24 +192,24 @@ export const scenes: Scenes = {
     }),
     shows: '.changes .primary',
   },
-  'new-file': { roles: ['merchant'], at: '#/sales/new', answers: sales, shows: '.earlier li >> nth=4' },
+  'new-kind': { roles: ['merchant'], at: '#/sales/new', answers: sales, shows: '.earlier li' },
   'new-refused': {
     roles: ['merchant'],
-    at: '#/sales/new',
+    at: '#/sales/new/file',
     answers: sales,
     act: (page) => choose(page, 'a.csv', '%PDF-1.7'),
     shows: '.drop .fault',
   },
   'new-columns': {
     roles: ['merchant'],
-    at: '#/sales/new',
+    at: '#/sales/new/file',
     answers: sales,
     act: (page) => choose(page, 'herbst.csv', assortment),
     shows: '.preview .used >> nth=4',
   },
   'new-check': {
     roles: ['merchant'],
-    at: '#/sales/new',
+    at: '#/sales/new/file',
     answers: sales,
     // The keyboard reaches the last of 300 faults, and corrects one.
     act: async (page) => {
@@ -226,22 +225,9 @@ export const scenes: Scenes = {
     },
     shows: '.cell .fault',
   },
-  'new-sale': {
-    roles: ['merchant'],
-    at: '#/sales/new',
-    answers: sales,
-    act: async (page) => {
-      await choose(page, 'list.csv', good);
-      await next(page);
-      await next(page);
-      await next(page);
-    },
-    shows: '.field .fault >> nth=2',
-  },
-  typed: { roles: ['merchant'], at: '#/sales/new/typed', answers: sales, shows: '.product-card' },
   invalid: {
     roles: ['merchant'],
-    at: '#/sales/autumn/edit',
+    at: '#/sales/autumn/edit/details',
     answers: {
       ...ofSale(),
       'PATCH /v1/admin/sales/autumn': refused(400, 'INVALID_REQUEST', {
@@ -266,7 +252,7 @@ export const scenes: Scenes = {
   },
   conflict: {
     roles: ['merchant'],
-    at: '#/sales/autumn/edit',
+    at: '#/sales/autumn/edit/details',
     answers: {
       ...ofSale(),
       'PATCH /v1/admin/sales/autumn': refused(409, 'INVALID_TRANSITION', { state: 'DRAFT' }),

@@ -9,7 +9,7 @@ const order = { ...plain, amount: eur(5_480), shipping: eur(490), money };
 export const scenes: Scenes = {
   editor: {
     roles: ['merchant'],
-    at: '#/sales/new/typed',
+    at: '#/sales/new/checkout',
     answers: { 'GET /v1/admin/sales': pageOf([]) },
     act: async (page) => {
       await page.locator('.shipping-fields input').check();

@@ -3,7 +3,7 @@ import { expectStatus } from '../../../support/api.js';
 import type { Stage } from './stage.js';
 
 /** A workbook as merchants have it: a note above the header, German headings, and numbers with formats. */
-function workbook(products: number): Buffer {
+export function workbook(products: number): Buffer {
   const rows = Array.from({ length: products }, (_, at) => [at + 1, `Kettle ${at + 1}`, 49.9, 62.38, 5]);
   const sheet = utils.aoa_to_sheet([['Herbst'], ['Artikelnummer', 'Titel', 'Preis', 'UVP', 'Menge'], ...rows]);
   for (let row = 3; row < products + 3; row++) {
@@ -22,7 +22,7 @@ function localTime(ms: number): string {
 /** A spreadsheet of products becomes a sale, and a second person approves it. */
 export async function salesWalk(stage: Stage, products: number): Promise<void> {
   const title = `Autumn ${stage.platform.namespace}`;
-  const merchant = await stage.as('merchant', '#/sales/new');
+  const merchant = await stage.as('merchant', '#/sales/new/file');
   const mimeType = 'application/vnd.openxmlformats-officedocument.spreadsheetml.sheet';
   await merchant.locator('.drop input').setInputFiles({ name: 'herbst.xlsx', mimeType, buffer: workbook(products) });
   await merchant.getByRole('button', { name: 'Continue' }).click();
@@ -33,6 +33,7 @@ export async function salesWalk(stage: Stage, products: number): Promise<void> {
   await merchant.getByLabel('Title').fill(title);
   await merchant.getByLabel('Opens').fill(localTime(Date.now() + 1_800_000));
   await merchant.getByLabel('Closes').fill(localTime(Date.now() + 3_600_000));
+  await merchant.getByRole('button', { name: 'Continue' }).click();
   await merchant.getByLabel('nothing').check();
   await stage.picture(merchant, 'sale-form');
   await merchant.getByRole('button', { name: 'Create the draft' }).click();

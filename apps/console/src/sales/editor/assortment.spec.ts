@@ -42,8 +42,10 @@ it('a changed product keeps its waves only if they still have all its units', ()
   const waves = [{ at: '2030-01-01T10:00:00.000Z', units: 5 }];
   const known: SaleItem = { id: 'x-1', skuId: 'a', title: 'A', kind: 'voucher', price, quota: 5, waves };
   const product = { skuId: 'a', title: 'B', price, listPrice: null, quota: 5, perAccount: null, imageUrl: null };
-  const [same, more, other] = itemsFrom([product, { ...product, quota: 6 }, { ...product, skuId: 'b' }], 'goods', [
-    known,
-  ]);
+  const [same, more, other] = itemsFrom(
+    [product, { ...product, quota: 6 }, { ...product, skuId: 'b' }],
+    { kind: 'goods' },
+    [known],
+  );
   expect([same?.waves, more?.waves, same?.kind, other?.kind]).toEqual([waves, undefined, 'voucher', 'goods']);
 });

@@ -1,4 +1,5 @@
 import type { Money, Schemas } from '@floodgate/client';
+import { productCountOf } from '@floodgate/contracts/products';
 import { amountText } from '@floodgate/contracts/tables';
 import { isSettled, openBook, sheetOf, type OpenedFile } from '../../spreadsheet/columns/opened-file.js';
 import { productLimitOf, type Product } from '../../spreadsheet/products/check.js';
@@ -58,7 +59,8 @@ export function withFile(assortment: Assortment, file: ProductFile): Assortment 
       ...noRules,
       currency,
       quota: base.rules.quota,
-      ...(base.rules.taxRate && { taxRate: base.rules.taxRate }),
+      ...(base.rules.taxRate !== undefined && { taxRate: base.rules.taxRate }),
+      ...(base.rules.productLimit !== undefined && { productLimit: base.rules.productLimit }),
     },
   };
 }
@@ -130,7 +132,7 @@ export function resultOf(items: readonly Product[]): SaleResult | null {
   const [lowest, highest] = [prices[0], prices.at(-1)];
   if (!lowest || !highest) return null;
   return {
-    products: new Set(items.map((item) => item.product ?? item)).size,
+    products: productCountOf(items),
     variants: items.filter(({ product }) => product !== undefined).length,
     units: items.reduce((sum, { quota }) => sum + quota, 0),
     ...{ lowest, highest },
@@ -179,16 +181,27 @@ export function rowsOfItems(items: readonly SaleItem[]): ProductRow[] {
   }));
 }
 
-/** The items that the API gets. What the rows do not have, such as waves and delivery notes, stays as it is in the sale. */
+/** What the form of a sale says about its items. */
+export type ItemTerms = Pick<SaleItem, 'kind'> & { deliveryNote?: string | null };
+
+/**
+ * The items that the API gets. What the rows do not have, such as waves and delivery notes, stays as it is in the sale.
+ * @param terms of the items that are new
+ */
 export function itemsFrom(
   products: readonly Product[],
-  kind: SaleItem['kind'],
+  terms: ItemTerms,
   present: readonly SaleItem[] = [],
 ): Schemas['SaleItemInput'][] {
   const known = new Map(present.map((item) => [item.skuId, item]));
   return products.map((product) => {
     const before = known.get(product.skuId);
-    const { id: _id, stockVersion: _version, waves, ...item } = before ?? { kind };
+    const {
+      id: _id,
+      stockVersion: _version,
+      waves,
+      ...item
+    }: Partial<Omit<SaleItem, keyof ItemTerms>> & ItemTerms = before ?? terms;
     const changed = {
       ...{ ...item, description: null, taxRate: null },
       ...(before?.product && { product: null, options: null }),

@@ -10,6 +10,7 @@ import { useReviewTexts } from '../../spreadsheet/review/review.texts.js';
 import { resultOf, type Assortment, type AssortmentChange } from './assortment.js';
 import { CellQuestions } from './cell-questions.js';
 import { useEditorTexts } from './editor.texts.js';
+import { LimitField } from './limit-field.js';
 import { ProductTable } from './product-table.js';
 import { useQuestionTexts } from './question.texts.js';
 import { TaxField } from './tax-field.js';
@@ -48,7 +49,10 @@ export function CheckStep({ assortment, rows, checked, onChange }: Props): JSX.E
       />
       {checked.leftOut.length > 0 && <p class="notice">{t.leftOut(rowList(checked.leftOut.map(placeOf)))}</p>}
       {unpicked > 0 && <p class="notice">{more.leftOut(unpicked)}</p>}
-      <TaxField {...{ assortment, onChange }} />
+      <div class="for-all">
+        <TaxField {...{ assortment, onChange }} />
+        {assortment.file && <LimitField {...{ assortment, onChange }} />}
+      </div>
       <ProductTable {...{ assortment, rows, onChange }} checked={shown} />
     </>
   );

@@ -20,14 +20,18 @@ import { useTermTexts, wordFor } from '../terms/terms.texts.js';
 import { commonTaxRate, noAssortment, rowsOfItems, type AssortmentChange } from './assortment.js';
 import { CheckStep } from './check-step.js';
 import { useEditorTexts } from './editor.texts.js';
-import { changedFields, formFaults, formOf } from '../terms/sale-form.js';
+import { changedFields, faultsIn, formFaults, formOf } from '../terms/sale-form.js';
 import { isItemsChanged, type Conflict, type SaleEdit } from './sale-edit.js';
 import { SaleFields } from '../terms/sale-fields.js';
+import { Steps, type Step } from './steps.js';
 import { useChecked } from './use-checked.js';
 import { useNewest } from './use-newest.js';
 import { useSaving, type Saving } from './use-saving.js';
 
 type Sale = Schemas['Sale'];
+
+/** A sale keeps its kind. */
+const steps = ['products', 'details', 'checkout'] as const satisfies Step[];
 
 const unchanged = (sale: Sale): SaleEdit => ({
   opened: sale,
@@ -72,10 +76,15 @@ function Editor({ place, edit, isTouched, onChange }: EditorProps): JSX.Element 
   const { rows, checked } = useChecked(assortment);
   const saving = useSaving(edit, [...checked.products.values()]);
   const [tries, setTries] = useState(0);
-  useFirstFault(tries);
+  const step = steps.find((one) => one === place.parts[2]) ?? 'products';
+  useFirstFault(`${step} ${tries}`);
   const wasTried = tries > 0;
   const faults = formFaults(form, Date.now(), Date.parse(opened.opensAt) < Date.now());
-  const isReady = Object.keys(faults).length === 0 && !checked.faults.some(blocks) && checked.products.size > 0;
+  const areProductsWrong = checked.faults.some(blocks) || checked.products.size === 0;
+  const wrong = steps.filter((one) =>
+    one === 'products' ? areProductsWrong : Object.keys(faultsIn(one, faults)).length > 0,
+  );
+  const isReady = wrong.length === 0;
   const isChanged = isItemsChanged(edit) || (isReady && Object.keys(changedFields(formOf(opened), form)).length > 0);
   const update = useNewest<SaleEdit | null>(isTouched ? edit : null, onChange);
   const change = (next: AssortmentChange): void =>
@@ -89,7 +98,7 @@ function Editor({ place, edit, isTouched, onChange }: EditorProps): JSX.Element 
   };
   const save = async (newest: Sale, isSure = false): Promise<void> => {
     setTries(tries + 1);
-    if (!isReady) return;
+    if (!isReady) return place.go([opened.id, 'edit', wrong.includes(step) ? step : wrong[0]!]);
     const saved = await saving.save(newest, isSure);
     if (!saved) return;
     say(saved.proposal ? t.savedToApprove : t.saved);
@@ -109,44 +118,57 @@ function Editor({ place, edit, isTouched, onChange }: EditorProps): JSX.Element 
         <ConflictNotice conflict={saving.conflict} onKeep={(theirs) => void save(theirs)} onDrop={leave} />
       )}
       <ChangeRulesNotice />
-      <SaleFields
-        values={form}
-        faults={wasTried ? faults : {}}
-        isNew={false}
-        onChange={(next) => onChange({ ...edit, form: next })}
-      />
-      <Products {...{ assortment, rows, checked, wasTried }} onChange={change} />
+      <Steps shown={steps} current={step} linkOf={(one) => place.link([opened.id, 'edit', one])} />
+      {step === 'products' ? (
+        <Products {...{ assortment, rows, checked, wasTried }} onChange={change} />
+      ) : (
+        <SaleFields
+          step={step}
+          values={form}
+          faults={wasTried ? faults : {}}
+          isNew={false}
+          onChange={(next) => onChange({ ...edit, form: next })}
+        />
+      )}
       <Fault fault={saving.fault} />
       {wasTried && !isReady && <p class="fault">{t.notReady}</p>}
-      <div class="row next">
-        <button
-          class="primary"
-          disabled={useIsUploading() || (!isChanged && isReady)}
-          aria-busy={saving.isBusy}
-          onClick={() => void save(opened)}
-        >
-          {t.save}
-        </button>
-        {!isChanged && isReady && <small>{t.nothingChanged}</small>}
-      </div>
+      <Save isUnchanged={!isChanged && isReady} isBusy={saving.isBusy} onClick={() => void save(opened)} />
       <Losses {...saving} onAgree={() => void save(opened, true)} />
     </>
   );
 }
 
+function Save({
+  isUnchanged,
+  isBusy,
+  onClick,
+}: {
+  isUnchanged: boolean;
+  isBusy: boolean;
+  onClick: () => void;
+}): JSX.Element {
+  const t = useEditorTexts();
+  return (
+    <div class="row next">
+      <button class="primary" disabled={useIsUploading() || isUnchanged} aria-busy={isBusy} onClick={onClick}>
+        {t.save}
+      </button>
+      {isUnchanged && <small>{t.nothingChanged}</small>}
+    </div>
+  );
+}
+
 /** A few products are cards, and many are a table. */
 function Products({ wasTried, ...list }: Parameters<typeof ProductCards>[0]): JSX.Element {
-  const t = useEditorTexts();
   const words = useProductTexts();
   const [isTable, setTable] = useState(() => productsOf(list.rows).size > cardsAtOnce);
   return (
     <>
-      <div class="head">
-        <h2>{t.products}</h2>
+      <p>
         <button class="link" onClick={() => setTable(!isTable)}>
           {isTable ? words.asCards : words.asTable}
         </button>
-      </div>
+      </p>
       {isTable ? <CheckStep {...list} /> : <ProductCards {...list} wasTried={wasTried} />}
     </>
   );

@@ -195,6 +195,30 @@ describe('rows', () => {
     expect(imported(`Name,Price,Qty,${head}\nMug,5,1,${good}\nCap,5,1,${bad}`, answers).sold).toEqual(['Mug 500 × 1']);
   });
 
+  it('can repeat the cell above them with a ditto mark', () => {
+    const { sold } = imported('Name,Size,Price,Qty\nTee,S,5,1\n〃,M,dto.,2\n同上,L,6,3');
+    expect(sold).toEqual(['Tee (S) 500 × 1', 'Tee (M) 500 × 2', 'Tee (L) 600 × 3']);
+  });
+
+  it('that add up others are no products, unless only their name says so', () => {
+    const list = 'Name,Price,Qty\nMug,5,10\nCup,6,5\nTotal kitchen,11,15\nSoap,2,4\nTotal Care,3,4';
+    expect(imported(list).sold).toEqual(['Mug 500 × 10', 'Cup 600 × 5', 'Soap 200 × 4', 'Total Care 300 × 4']);
+  });
+
+  it.each([
+    ['Price list valid until 31.12.2024', ['unused']],
+    ['Prices per pack of 6', ['unused']],
+    ['20% off during the drop', ['unused']],
+    ['NOT FOR SALE: samples', ['unused']],
+    ['全场8折', ['unused']],
+    ['Preisliste Herbst 2031', []],
+  ])('can have a note above, between or below them: %s', (note, open) => {
+    for (const at of [0, 2, 3]) {
+      const lines = ['Name,Price,Qty', 'Mug,5,1', 'Cap,6,2'].toSpliced(at, 0, note);
+      expect(importBook(bookOf(lines.join('\n'))).open).toEqual(open);
+    }
+  });
+
   it('that are hidden are asked about', () => {
     const book = bookOf('Name,Price,Qty\nMug,€5,1\nCap,€5,1');
     const assortment = opened('list', { ...book, sheets: [{ ...book.sheets[0]!, hidden: [3] }] });

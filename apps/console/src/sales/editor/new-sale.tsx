@@ -1,138 +1,118 @@
+import type { Schemas } from '@floodgate/client';
 import type { JSX } from 'preact';
-import { useRef } from 'preact/hooks';
+import { useState } from 'preact/hooks';
 import type { PageProps } from '../../frame/page.js';
 import { Fault } from '../../parts/fault.js';
+import { useFirstFault } from '../../parts/first-fault.js';
 import { say } from '../../parts/notice.js';
 import { useIsUploading } from '../../pictures/use-upload.js';
-import { openFile } from '../../spreadsheet/open-file.js';
-import type { Encoding, Workbook } from '../../spreadsheet/sheet.js';
-import { isMapped, noAssortment, opened, type Assortment } from './assortment.js';
-import { BuyersView } from './buyers-view.js';
-import { CheckStep, Result } from './check-step.js';
-import { ProductColumns } from './columns-step.js';
-import { useEditorTexts } from './editor.texts.js';
-import { FileStep } from './file-step.js';
-import { OtherWays } from './other-ways.js';
-import { emptyForm } from '../terms/sale-form.js';
+import { useSaleDefaults } from '../../shop/use-sale-defaults.js';
 import { SaleFields } from '../terms/sale-fields.js';
-import { useCreation, useNewSale, type Creation, type NewSale } from './use-creation.js';
+import { faultsIn } from '../terms/sale-form.js';
+import { isMapped, type Assortment } from './assortment.js';
+import { EarlierSales } from './earlier-sales.js';
+import { useEditorTexts } from './editor.texts.js';
+import { ProductsStep, type ProductsPage } from './products-step.js';
+import { Steps, steps, type Step } from './steps.js';
+import { useCreation, type Creation } from './use-creation.js';
+import { useNewSale } from './use-new-sale.js';
 
-const steps = ['file', 'columns', 'check', 'sale'] as const;
-type Step = (typeof steps)[number];
-const nothing: NewSale = { assortment: noAssortment, form: emptyForm };
+type Page = Step | ProductsPage;
 
-/** From a spreadsheet to a draft, in four steps. What was typed survives a reload. */
+/** A new sale in four short steps. It starts from the shop's defaults, and what was typed survives a reload. */
 export function NewSalePage(props: PageProps): JSX.Element {
+  const { value: defaults, fault, reload } = useSaleDefaults(props.me);
+  return defaults ? <NewSale {...props} defaults={defaults} /> : <Fault fault={fault} onRetry={reload} />;
+}
+
+function NewSale({ defaults, ...props }: PageProps & { defaults: Schemas['SaleDefaults'] }): JSX.Element {
   const { me, place } = props;
   const t = useEditorTexts();
-  const [sale, setSale, change] = useNewSale(`console imported sale ${me.accountId}`, nothing);
-  const source = useRef<File | null>(null);
-  const { assortment } = sale;
-  const { file } = assortment;
-  const creation = useCreation(sale, props, () => setSale(nothing));
-  const wanted: Step = (file && steps.find((one) => one === place.parts[1])) || 'file';
-  // No link leads past an open question.
-  const step = wanted === 'file' || isMapped(assortment) ? wanted : 'columns';
-  const go = (next: Step): void => place.go(['new', next]);
-  const open = (name: string, book: Workbook, opening: File | null): void => {
-    source.current = opening;
-    change(opened(name, book));
-    go('columns');
+  const sale = useNewSale(me, defaults);
+  const { form, assortment } = sale;
+  const creation = useCreation(sale, props, sale.clear);
+  /** The steps that somebody wanted to leave with faults, once for each attempt. */
+  const [tried, setTried] = useState<readonly Step[]>([]);
+  const page = pageOf(place.parts[1], assortment);
+  const step = steps.find((one) => one === page) ?? 'products';
+  const wasTried = tried.includes(step);
+  useFirstFault(`${page} ${tried.length}`);
+  const go = (next: Page): void => place.go(['new', next]);
+  const isReady = (one: Step): boolean =>
+    one === 'products' ? creation.areProductsReady : Object.keys(faultsIn(one, creation.formFaults)).length === 0;
+  const correct = (one: Step): void => {
+    setTried([...tried, one]);
+    go(one);
   };
-  const readAgain = async (encoding: Encoding): Promise<void> => {
-    const book = await openFile(source.current!, { encoding });
-    if (typeof book !== 'string') change(opened(file!.name, book));
+  const next = async (): Promise<void> => {
+    if (page === 'columns') return go('check');
+    const following = steps[steps.indexOf(step) + 1];
+    const wrong = (following ? [step] : steps).find((one) => !isReady(one));
+    if (wrong) correct(wrong);
+    else if (following) go(following);
+    else if ((await creation.create()) === 'products') correct('products');
   };
   const restart = (): void => {
-    setSale(nothing);
-    go('file');
-    say(t.discarded, { undo: () => setSale(sale) });
+    const undo = sale.clear();
+    setTried([]);
+    go('kind');
+    say(t.discarded, { undo });
   };
   return (
     <>
       <div class="head">
         <h1>{t.newSale}</h1>
-        {file && (
+        {sale.isTouched && (
           <button class="link" onClick={restart}>
             {t.discard}
           </button>
         )}
       </div>
-      <Steps current={step} mayGo={file !== null} linkOf={(one) => place.link(['new', one])} />
-      {step === 'file' && (
-        <>
-          <FileStep onOpen={open} />
-          <OtherWays {...props} />
-        </>
+      <Steps shown={steps} current={step} linkOf={(one) => place.link(['new', one])} />
+      {page === 'kind' || page === 'details' || page === 'checkout' ? (
+        <SaleFields step={page} values={form} faults={wasTried ? creation.formFaults : {}} onChange={sale.setForm} />
+      ) : (
+        <ProductsStep {...props} {...{ page, sale, wasTried }} list={creation.list} />
       )}
-      {step === 'columns' && file && (
-        <ProductColumns
-          {...{ assortment, file }}
-          onChange={change}
-          onEncoding={source.current && ((encoding) => void readAgain(encoding))}
-        />
-      )}
-      {step === 'check' && <CheckStep assortment={assortment} {...creation.list} onChange={change} />}
-      {step === 'check' && <BuyersView me={me} checked={creation.list.checked} />}
-      {step === 'sale' && <Result checked={creation.list.checked} />}
-      {step === 'sale' && (
-        <SaleFields values={sale.form} faults={creation.formFaults} onChange={(form) => setSale({ ...sale, form })} />
-      )}
-      {step !== 'file' && <Next {...{ step, go, creation, assortment }} />}
+      {wasTried && !isReady(step) && page !== 'file' && <p class="fault">{t.notReady}</p>}
+      {page !== 'file' && <Next {...{ page, creation, assortment }} onClick={() => void next()} />}
+      {page === 'kind' && <EarlierSales {...props} />}
     </>
   );
 }
 
-interface StepsProps {
-  current: Step;
-  mayGo: boolean;
-  linkOf: (step: Step) => string;
-}
-
-function Steps({ current, mayGo, linkOf }: StepsProps): JSX.Element {
-  const t = useEditorTexts();
-  return (
-    <ol class="steps" aria-label={t.stepsTitle}>
-      {steps.map((step) => (
-        <li key={step} aria-current={step === current ? 'step' : undefined}>
-          {mayGo && step !== current ? <a href={linkOf(step)}>{t.steps[step]}</a> : <span>{t.steps[step]}</span>}
-        </li>
-      ))}
-    </ol>
-  );
+/** The page for a part of the address. No link leads past an open question about a file. */
+function pageOf(part: string | undefined, assortment: Assortment): Page {
+  if (part === 'file') return part;
+  const isOfFile = part === 'columns' || part === 'check';
+  const wanted = isOfFile ? 'products' : (steps.find((one) => one === part) ?? 'kind');
+  if (wanted === 'kind' || assortment.file === null) return wanted;
+  if (part === 'columns' || !isMapped(assortment)) return 'columns';
+  return wanted === 'products' ? 'check' : wanted;
 }
 
 interface NextProps {
-  step: Step;
-  go: (step: Step) => void;
+  page: Page;
   creation: Creation;
   assortment: Assortment;
+  onClick: () => void;
 }
 
 /** The way to the next step, or why it is too early. */
-function Next({ step, go, creation, assortment }: NextProps): JSX.Element {
+function Next({ page, creation, assortment, onClick }: NextProps): JSX.Element {
   const t = useEditorTexts();
-  const isAsking = step === 'columns' || creation.list.checked.faults.some(({ kind }) => kind === 'asked');
-  const isReady = step === 'columns' ? isMapped(assortment) : step === 'sale' || creation.areProductsReady;
-  const next = async (): Promise<void> => {
-    if (step !== 'sale') return go(steps[steps.indexOf(step) + 1]!);
-    if ((await creation.create()) === 'products') go('check');
-  };
+  const isLast = page === 'checkout';
+  const isAsking = page === 'columns' || creation.list.checked.faults.some(({ kind }) => kind === 'asked');
+  const isBlocked = page === 'columns' ? !isMapped(assortment) : page === 'check' && !creation.areProductsReady;
   return (
     <>
-      {step === 'sale' && <Fault fault={creation.fault} />}
-      {step === 'sale' && Object.keys(creation.formFaults).length > 0 && <p class="fault">{t.notReady}</p>}
+      {isLast && <Fault fault={creation.fault} />}
       <div class="row next">
-        <button
-          class="primary"
-          disabled={useIsUploading() || !isReady}
-          aria-busy={creation.isBusy}
-          onClick={() => void next()}
-        >
-          {step === 'sale' ? t.create : t.next}
+        <button class="primary" disabled={useIsUploading() || isBlocked} aria-busy={creation.isBusy} onClick={onClick}>
+          {isLast ? t.create : t.next}
         </button>
-        {!isReady && <small>{isAsking ? t.answerFirst : t.correctFirst}</small>}
-        {step === 'sale' && <small class="promise">{t.createHint}</small>}
+        {isBlocked && <small>{isAsking ? t.answerFirst : t.correctFirst}</small>}
+        {isLast && <small class="promise">{t.createHint}</small>}
       </div>
     </>
   );

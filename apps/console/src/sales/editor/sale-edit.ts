@@ -2,7 +2,7 @@ import type { Schemas } from '@floodgate/client';
 import type { Product } from '../../spreadsheet/products/check.js';
 import { commonTaxRate, itemsFrom, rowsOfItems, type Assortment, type SaleItem } from './assortment.js';
 import { mergeItems } from './merge-items.js';
-import { changedFields, formOf } from '../terms/sale-form.js';
+import { changedFields, formOf, itemTermsOf } from '../terms/sale-form.js';
 import type { FormValues } from '../terms/terms.js';
 
 type Sale = Schemas['Sale'];
@@ -23,7 +23,11 @@ export interface Conflict {
   both: string[];
 }
 
-export const isItemsChanged = ({ opened, assortment: { edits, removed, rows, rules } }: SaleEdit): boolean =>
+const isNoteChanged = (opened: Sale, form: FormValues): boolean =>
+  itemTermsOf(form).deliveryNote !== itemTermsOf(formOf(opened)).deliveryNote;
+
+export const isItemsChanged = ({ opened, form, assortment: { edits, removed, rows, rules } }: SaleEdit): boolean =>
+  isNoteChanged(opened, form) ||
   Object.keys(edits).length > 0 ||
   removed.length > 0 ||
   JSON.stringify(rows) !== JSON.stringify(rowsOfItems(opened.items)) ||
@@ -37,7 +41,9 @@ export function patchOf(edit: SaleEdit, products: readonly Product[], newest: Sa
   const { opened, form } = edit;
   const fields = changedFields(formOf(opened), form);
   if (!isItemsChanged(edit)) return fields;
-  const mine = itemsFrom(products, form.kind, opened.items);
+  const terms = itemTermsOf(form);
+  const note = isNoteChanged(opened, form) && { deliveryNote: terms.deliveryNote ?? null };
+  const mine = itemsFrom(products, terms, opened.items).map((item) => ({ ...item, ...note }));
   return { ...fields, items: mergeItems(inputsOf(opened.items), mine, inputsOf(newest.items)) };
 }
 

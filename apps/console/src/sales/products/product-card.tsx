@@ -3,11 +3,12 @@ import { Field, Input } from '../../parts/field.js';
 import { PictureField } from '../../pictures/picture-field.js';
 import { picturesIn, picturesMax } from '../../spreadsheet/products/check.js';
 import { optionFields, type Field as Column } from '../../spreadsheet/products/product-columns.js';
+import { ColourPictures } from './colour-pictures.js';
 import { OptionFields } from './option-fields.js';
 import { useFixed } from '../terms/fixed-fields.js';
 import { useProductTexts } from './products.texts.js';
-import { VariantList, type ProductProps } from './variant-list.js';
-import { optionNamesOf, typedIn, valuesOf, withText } from './variant-rows.js';
+import { isCommonFault, VariantList, type ProductProps } from './variant-list.js';
+import { colourOptionOf, optionNamesOf, typedIn, valuesOf, withText } from './variant-rows.js';
 
 interface Props extends ProductProps {
   /** Whether the sale has a tax rate, from which this product may differ. */
@@ -22,13 +23,18 @@ export function ProductCard({ hasTax, onRemove, ...props }: Props): JSX.Element 
   const fixed = useFixed();
   const first = variants[0]!;
   const hasVariants = optionNamesOf(variants).some((_, option) => valuesOf(variants, option).length > 0);
+  const colours = colourOptionOf(variants);
   const title = typedIn(first, 'title');
   // The check takes a product that has the name of another for a variant without options.
   const isTaken = !hasVariants && faultOf(variants, optionFields) !== undefined;
   const field = (name: Column, placeholder = '') => {
     const isSame = variants.every((row) => typedIn(row, name) === typedIn(first, name));
+    // A wrong price of some variants is shown beside them.
+    const isOwn = name === 'price' || name === 'listPrice' ? isCommonFault(variants, name, faultOf) : isSame;
     return {
-      ...{ name: `product ${name}`, autocomplete: 'off', fault: isSame ? faultOf(variants, [name]) : null },
+      name: `product ${name}`,
+      autocomplete: 'off',
+      fault: isOwn ? faultOf(variants, [name]) : null,
       ...(isSame ? { value: typedIn(first, name), placeholder } : { value: '', placeholder: t.varies }),
       disabled: fixed.item(name),
       onText: (text: string) => onChange(variants.map((row) => withText(row, name, text))),
@@ -40,13 +46,15 @@ export function ProductCard({ hasTax, onRemove, ...props }: Props): JSX.Element 
   return (
     <div class="card product-card" role="group" aria-label={title || t.newProduct}>
       <Input {...field('title')} {...(isTaken && { fault: t.faults.repeated })} label={t.name} />
-      <PictureField
-        label={t.pictures}
-        fault={faultOf([first], ['imageUrl'])}
-        urls={picturesIn(first)}
-        countMax={picturesMax}
-        onChange={(urls) => setShared('imageUrl', urls.join(' '))}
-      />
+      {colours === null && (
+        <PictureField
+          label={t.pictures}
+          fault={faultOf([first], ['imageUrl'])}
+          urls={picturesIn(first)}
+          countMax={picturesMax}
+          onChange={(urls) => setShared('imageUrl', urls.join(' '))}
+        />
+      )}
       <Field label={t.description} fault={faultOf([first], ['description'])}>
         <textarea
           name="product description"
@@ -56,7 +64,7 @@ export function ProductCard({ hasTax, onRemove, ...props }: Props): JSX.Element 
       </Field>
       <div class="numbers">
         <Input {...field('price')} label={t.price(currency)} inputMode="decimal" />
-        <Input {...field('listPrice', t.optional)} label={t.oldPrice} hint={t.oldPriceHint} inputMode="decimal" />
+        <Input {...field('listPrice', t.optional)} label={t.oldPrice} inputMode="decimal" />
         {!hasVariants && <Input {...field('quota')} label={t.units} inputMode="numeric" />}
         <Input
           {...field('perAccount', t.noLimit)}
@@ -67,7 +75,9 @@ export function ProductCard({ hasTax, onRemove, ...props }: Props): JSX.Element 
         {!hasVariants && <Input {...field('skuId', skus.get(first.number) || t.optional)} label={t.sku} />}
         {hasTax && <Input {...field('taxRate', t.optional)} label={t.taxRate} />}
       </div>
+      {variants.some((row) => typedIn(row, 'listPrice') !== '') && <small>{t.oldPriceHint}</small>}
       {!fixed.item('skuId') && <OptionFields {...{ variants, onChange }} />}
+      {colours !== null && <ColourPictures {...props} option={colours} />}
       {hasVariants && <VariantList {...props} />}
       {!fixed.item('skuId') && (
         <button class="link remove-product" onClick={onRemove}>

@@ -2,6 +2,7 @@ import './products.css';
 import type { JSX } from 'preact';
 import { useState } from 'preact/hooks';
 import { say } from '../../parts/notice.js';
+import type { CellFault } from '../../spreadsheet/products/check.js';
 import type { ProductRow } from '../../spreadsheet/products/product-rows.js';
 import { typedRows, type Assortment, type AssortmentChange } from '../editor/assortment.js';
 import { CellQuestions } from '../editor/cell-questions.js';
@@ -13,7 +14,7 @@ import { ProductCard } from './product-card.js';
 import { useFixed } from '../terms/fixed-fields.js';
 import { useProductTexts } from './products.texts.js';
 import type { FaultOf } from './variant-list.js';
-import { cardOf, productsOf, withProduct, type Variants } from './variant-rows.js';
+import { newCardOf, productsOf, withProduct, type Variants } from './variant-rows.js';
 
 /** So many products are shown at first. A sale with more opens as a table. */
 export const cardsAtOnce = 20;
@@ -22,6 +23,8 @@ interface Props extends CheckedRows {
   assortment: Assortment;
   /** Whether somebody wanted to save, so that empty fields are faults. */
   wasTried: boolean;
+  /** What an added product starts with. */
+  newProduct?: ProductRow['values'];
   onChange: (change: AssortmentChange) => void;
 }
 
@@ -30,22 +33,19 @@ const changed = (assortment: Assortment, card: number, variants: Variants): Asso
   ...{ rows: withProduct(typedRows(assortment), card, variants), edits: {}, removed: [] },
 });
 
-const newCard = ({ rows }: Assortment): number => Math.max(0, ...rows.flatMap((row) => [row.number, cardOf(row)])) + 1;
-
 /** The products of a sale that has no file, each with its pictures and variants. */
-export function ProductCards({ assortment, rows, checked, wasTried, onChange }: Props): JSX.Element {
+export function ProductCards({ assortment, rows, checked, wasTried, newProduct = {}, onChange }: Props): JSX.Element {
   const t = useProductTexts();
   const words = useFaultTexts();
   const [shown, setShown] = useState(cardsAtOnce);
   const products = [...productsOf(typedRows(assortment))];
   const skus = new Map(rows.map(({ number, values }) => [number, String(values.skuId ?? '')]));
+  const faultsByRow = new Map<number, CellFault[]>();
+  for (const fault of checked.faults) faultsByRow.set(fault.row, [...(faultsByRow.get(fault.row) ?? []), fault]);
   const faultOf: FaultOf = (variants, fields) => {
-    const found = checked.faults.find(
-      ({ row, field, kind }) =>
-        fields.includes(field) &&
-        variants.some(({ number }) => number === row) &&
-        (kind !== 'missing' || (wasTried && field !== 'skuId')),
-    );
+    const found = variants
+      .flatMap(({ number }) => faultsByRow.get(number) ?? [])
+      .find(({ field, kind }) => fields.includes(field) && (kind !== 'missing' || (wasTried && field !== 'skuId')));
     return found && (t.faults[found.kind] ?? words.cells[found.kind](found.detail ?? ''));
   };
   const hasTax = Boolean(assortment.rules.taxRate) || rows.some(({ values }) => values.taxRate);
@@ -54,7 +54,7 @@ export function ProductCards({ assortment, rows, checked, wasTried, onChange }: 
   const add = (variants: readonly Omit<ProductRow, 'number'>[]) => (newest: Assortment) =>
     changed(
       newest,
-      newCard(newest),
+      newCardOf(newest.rows),
       variants.map((row) => ({ ...row, number: 0 })),
     );
   return (
@@ -77,7 +77,7 @@ export function ProductCards({ assortment, rows, checked, wasTried, onChange }: 
           <button
             onClick={() => {
               setShown(Math.max(shown, products.length + 1));
-              onChange(add([{ values: {} }])(assortment));
+              onChange(add([{ values: newProduct }])(assortment));
             }}
           >
             {t.add}

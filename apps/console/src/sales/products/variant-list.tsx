@@ -8,7 +8,7 @@ import type { ProductRow } from '../../spreadsheet/products/product-rows.js';
 import { optionsOf } from '../../spreadsheet/products/variants.js';
 import { useFixed } from '../terms/fixed-fields.js';
 import { useProductTexts } from './products.texts.js';
-import { typedIn, withText, type Variants } from './variant-rows.js';
+import { colourOptionOf, typedIn, withText, type Variants } from './variant-rows.js';
 
 /** What is wrong in one of these fields of these rows. */
 export type FaultOf = (variants: Variants, fields: readonly Field[]) => string | undefined;
@@ -22,26 +22,39 @@ export interface ProductProps {
   onChange: (variants: Variants) => void;
 }
 
+/** Whether all variants have the same wrong text in a field of their product. The product shows that fault once. */
+export const isCommonFault = (variants: Variants, field: Field, faultOf: FaultOf): boolean =>
+  variants.every((row) => typedIn(row, field) === typedIn(variants[0], field) && faultOf([row], [field]) !== undefined);
+
 /** The units of each variant, and what else it has of its own. */
 export function VariantList(props: ProductProps): JSX.Element {
   const t = useProductTexts();
+  const { variants } = props;
+  const common: Field[] = (['price', 'listPrice'] as const).filter((field) =>
+    isCommonFault(variants, field, props.faultOf),
+  );
+  const faultOf: FaultOf = (rows, fields) =>
+    props.faultOf(
+      rows,
+      fields.filter((field) => !common.includes(field)),
+    );
+  const hasPictures = colourOptionOf(variants) === null;
   return (
     <ul class="variant-list" aria-label={t.variants}>
-      {props.variants.map((row) => (
-        <Variant key={row.number} row={row} {...props} />
+      {variants.map((row) => (
+        <Variant key={row.number} {...props} {...{ row, faultOf, hasPictures }} />
       ))}
     </ul>
   );
 }
 
-function Variant({
-  row,
-  variants,
-  currency,
-  skus,
-  faultOf,
-  onChange,
-}: ProductProps & { row: ProductRow }): JSX.Element {
+interface VariantProps extends ProductProps {
+  row: ProductRow;
+  /** False if the pictures are set by colour. */
+  hasPictures: boolean;
+}
+
+function Variant({ row, hasPictures, variants, currency, skus, faultOf, onChange }: VariantProps): JSX.Element {
   const t = useProductTexts();
   const fixed = useFixed();
   const [isWanted, setWanted] = useState(false);
@@ -68,18 +81,21 @@ function Variant({
           {isOpen ? t.less : t.details}
         </button>
         {isOpen && (
-          <div class="variant-details">
+          // It stays open while somebody corrects the fault that has opened it.
+          <div class="variant-details" onFocusIn={() => setWanted(true)}>
             <div class="numbers">
               <Input {...input('listPrice')} label={t.oldPrice} inputMode="decimal" />
               <Input {...input('variantLimit')} label={t.variantLimit} placeholder={t.noLimit} inputMode="numeric" />
               <Input {...input('skuId')} label={t.sku} placeholder={skus.get(row.number)} />
             </div>
-            <PictureField
-              label={t.ownPictures}
-              urls={picturesIn(row)}
-              countMax={picturesMax}
-              onChange={(urls) => set('imageUrl', urls.join(' '))}
-            />
+            {hasPictures && (
+              <PictureField
+                label={t.ownPictures}
+                urls={picturesIn(row)}
+                countMax={picturesMax}
+                onChange={(urls) => set('imageUrl', urls.join(' '))}
+              />
+            )}
             {variants.length > 1 && !fixed.item('skuId') && (
               <button class="link" onClick={() => onChange(variants.filter((one) => one !== row))}>
                 {t.removeVariant}

@@ -7,12 +7,12 @@ import { withText, withValues, type Variants } from './variant-rows.js';
 const checked = (variants: Variants) =>
   check(rowsOf({ ...noAssortment, rows: withProduct([], 1, variants) }), { currency: 'EUR', mark: null, quota: null });
 const items = (variants: Variants, present: SaleItem[] = []) =>
-  itemsFrom([...checked(variants).products.values()], 'goods', present);
+  itemsFrom([...checked(variants).products.values()], { kind: 'goods' }, present);
 
 const values = { title: 'Trail Runner', price: '89', quota: '5', imageUrl: '/pictures/a.jpg /pictures/b.jpg' };
 const shoe = withOptionNames([{ number: 0, values }], ['Size', 'Colour']);
 const stocked = (variants: Variants): Variants => variants.map((row) => withText(row, 'quota', '2'));
-const four = stocked(withValues(withValues(shoe, 0, ['41', '42', '41'])!, 1, ['Red', 'Blue'])!);
+const four = stocked(withValues(withValues(shoe, 0, ['41', '42', '41'])!, 1, ['Red', 'Blue', 'red'])!);
 
 describe('a typed product', () => {
   it('has a variant for each combination, with its pictures and a SKU made from its name', () => {
@@ -48,6 +48,11 @@ describe('a typed product', () => {
     const many = Array.from({ length: 124 }, (_, at) => `c${at}`);
     expect(withValues(four, 1, many.slice(1))).toHaveLength(250);
     expect(withValues(four, 1, many)).toBeNull();
+  });
+
+  it('has one value for Red and red, also if a table has both', () => {
+    const rows = four.map((row, at) => (at === 1 ? withText(row, 'option2', 'red') : row));
+    expect(items(rows)).toEqual(items(four));
   });
 
   it('may have half sizes', () => {

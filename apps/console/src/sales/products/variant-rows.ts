@@ -1,6 +1,6 @@
 import { optionFields, type Field } from '../../spreadsheet/products/product-columns.js';
 import type { ProductRow } from '../../spreadsheet/products/product-rows.js';
-import { variantsMax } from '../../spreadsheet/products/variants.js';
+import { lookOf, variantsMax } from '../../spreadsheet/products/variants.js';
 import { shownText } from '../../spreadsheet/sheet.js';
 
 /** The rows of one product: one for each variant, and at least one. A new row has the number 0 until it is put into its list. */
@@ -15,6 +15,8 @@ export function typedIn(row: ProductRow | undefined, field: Field): string {
 
 /** A row that was added in the table is a product of its own. */
 export const cardOf = (row: ProductRow): number => row.card ?? -row.number;
+export const newCardOf = (rows: readonly ProductRow[]): number =>
+  Math.max(0, ...rows.flatMap((row) => [row.number, cardOf(row)])) + 1;
 export const optionNamesOf = (variants: Variants): readonly string[] => variants[0]?.optionNames ?? [];
 
 export const withText = (row: ProductRow, field: Field, text: string): ProductRow => ({
@@ -43,6 +45,18 @@ export function withProduct(rows: readonly ProductRow[], card: number, variants:
 export const valuesOf = (variants: Variants, option: number): string[] =>
   [...new Set(variants.map((row) => typedIn(row, optionFields[option]!)))].filter(Boolean);
 
+const colourName = /colou?r|farbe|couleur|kleur|kolor|цвет|色|カラー/i;
+
+/** The option that has a product's colours, if there are several. */
+export function colourOptionOf(variants: Variants): number | null {
+  const option = optionNamesOf(variants).findIndex((name) => colourName.test(name));
+  return option >= 0 && valuesOf(variants, option).length > 1 ? option : null;
+}
+
+/** Whether nothing was typed into this product. Its limit may be the shop's default. */
+export const isBlank = ({ values: { perAccount: _limit, ...others } }: ProductRow): boolean =>
+  Object.values(others).every((cell) => cell === '');
+
 /** Reads `41, 42, 43` as three values, and `42,5` as one. */
 export const splitValues = (text: string): string[] =>
   text.split(/[，、;；]|(?<!\d),|,(?!5\b)/).flatMap((value) => value.trim() || []);
@@ -63,7 +77,7 @@ export function withValues(variants: Variants, option: number, values: readonly 
   let rows = variants;
   for (const value of values) {
     const known = valuesOf(rows, option);
-    if (known.includes(value)) continue;
+    if (known.some((one) => lookOf(one) === lookOf(value))) continue;
     const added = withoutTwins(rows, option).map((row) => ({
       ...row,
       number: 0,

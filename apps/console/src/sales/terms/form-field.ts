@@ -7,12 +7,19 @@ export type Sale = Schemas['Sale'];
 export type Terms = Omit<Schemas['SaleInput'], 'items' | 'merchantId'>;
 type Term = keyof Terms & keyof Sale;
 
+/** How buyers get what a sale sells. Only the API makes `mixed` sales, which have goods and vouchers. */
+export type SaleKind = 'goods' | 'pickup' | 'voucher' | 'mixed';
+/** The steps of the editor that show fields. */
+export type FormStep = 'kind' | 'details' | 'checkout';
+
 export type FormFault =
   | 'missing'
   | 'past'
   | 'before-opening'
   | 'entries-before-opening'
   | 'before-draw'
+  | 'before-orders'
+  | 'long-after-closing'
   | 'no-hours'
   | 'no-number'
   | 'over-hundred'
@@ -22,12 +29,14 @@ export type FormFault =
 /** Everything that the console knows about one field of a sale, besides its texts. `Value` is what people type or choose. */
 export interface FormField<Value> {
   /** Counts that follow each other stand side by side, and so do the times of the period. */
-  input: 'line' | 'lines' | 'count' | 'period' | 'choice' | 'switch' | 'shipping' | 'audience';
+  input: 'line' | 'lines' | 'count' | 'period' | 'time' | 'choice' | 'switch' | 'shipping' | 'audience';
   attributes?: { maxLength?: number; class?: string; spellcheck?: boolean };
+  /** Absent: `checkout`. */
+  step?: FormStep;
   /** Most merchants never change it, so it is behind "More settings". */
   isRare?: boolean;
-  /** The form has it only for sales of this kind, or only for new sales. */
-  onlyFor?: Schemas['SaleItem']['kind'] | 'new';
+  /** Only sales of these kinds have it. The others send its empty value. */
+  kinds?: readonly SaleKind[];
   /** Only sales of this mode have it. The others send `otherwise`, if there is such a value. */
   only?: { mode: Sale['mode']; otherwise?: Value };
   /** Its value in a new sale. */
@@ -36,8 +45,8 @@ export interface FormField<Value> {
   /** @param value has no fault. @param before what the fields above it send */
   send: (value: Value, before: Partial<Terms>) => Partial<Terms>;
   fault?: (value: Value) => FormFault | null;
-  /** Its row on the page of a sale, which approvers read. */
-  fact?: (sale: Sale, texts: TermTexts['facts'], language: Language) => [name: string, value: string | number];
+  /** Its row on the page of a sale, which approvers read. With the value null, the sale has no such row. */
+  fact?: (sale: Sale, texts: TermTexts['facts'], language: Language) => [name: string, value: string | number | null];
 }
 
 /** Gives the functions of a field the type of its empty value. */
@@ -60,6 +69,7 @@ export const isTime = (name: string): name is TimeName => timeNames.some((time) 
 /** One of the sale's times. */
 export const periodEnd = (term: TimeName): FormField<string> => ({
   input: 'period',
+  step: 'details',
   empty: '',
   read: ({ [term]: iso }) => (iso ? localTime(iso) : ''),
   send: (local) => (local ? { [term]: isoOf(local) } : {}),

@@ -7,9 +7,9 @@ import { useFaultTexts } from '../editor/fault.texts.js';
 import { useRaffleTexts } from '../raffle/raffle.texts.js';
 import { AudienceField } from './audience-field.js';
 import { useFixed } from './fixed-fields.js';
-import type { TimeName } from './form-field.js';
+import type { FormStep, TimeName } from './form-field.js';
 import { lengthText } from './length-text.js';
-import { fieldNames, isIn, type FormFaults } from './sale-form.js';
+import { fieldNames, hasField, stepOf, type FormFaults } from './sale-form.js';
 import { ShippingFields } from './shipping-fields.js';
 import { formFields, type FieldName, type FormValues } from './terms.js';
 import { useTermTexts, type FieldTexts } from './terms.texts.js';
@@ -29,32 +29,40 @@ function zoneText(language: string): string {
   return [offset, Intl.DateTimeFormat().resolvedOptions().timeZone.replaceAll('_', ' ')].filter(Boolean).join(', ');
 }
 
-/** The title, times, limits and pictures of a sale. */
-export function SaleFields({ isNew = true, values, faults, onChange }: Props & { isNew?: boolean }): JSX.Element {
+/** The fields of one step of the editor. */
+export function SaleFields({
+  step,
+  isNew = true,
+  values,
+  faults,
+  onChange,
+}: Props & { step: FormStep; isNew?: boolean }): JSX.Element {
   const t = useTermTexts();
   // Buyers know the times of an approved sale, so none of them moves by itself.
   const { isApproved } = useFixed();
   const change = (next: FormValues): void => onChange(isApproved ? next : withUsualTimes(values, next));
   const props = { values, faults, onChange: change };
-  const names = fieldNames.filter((name) => {
-    const { onlyFor } = formFields[name];
-    return isIn(values.mode, name) && (!onlyFor || (onlyFor === 'new' ? isNew : onlyFor === values.kind));
-  });
+  // An existing sale keeps its kind, but a draft can still become a raffle.
+  const isHere = (name: FieldName): boolean => (name === 'mode' && !isNew ? 'details' : stepOf(name)) === step;
+  const names = fieldNames.filter((name) => hasField(values, name) && isHere(name));
   // Only an audience protects a raffle from people with many accounts.
   const rare = names.filter((name) => formFields[name].isRare && !(name === 'audience' && isRaffle(values)));
   const usual = names.filter((name) => !rare.includes(name));
   return (
     <div class="card sale-fields">
-      <Rows names={usual} {...props} />
-      <details open={rare.some((name) => faults[name]) || undefined}>
-        <summary>{t.more}</summary>
-        <Rows names={rare} {...props} />
-      </details>
+      <FieldRows names={usual} {...props} />
+      {rare.length > 0 && (
+        <details open={rare.some((name) => faults[name]) || undefined}>
+          <summary>{t.more}</summary>
+          <FieldRows names={rare} {...props} />
+        </details>
+      )}
     </div>
   );
 }
 
-function Rows({ names, ...props }: Props & { names: readonly FieldName[] }): JSX.Element[] {
+/** These fields of the form. */
+export function FieldRows({ names, ...props }: Props & { names: readonly FieldName[] }): JSX.Element[] {
   const fixed = useFixed();
   const rows: { input: string; names: FieldName[] }[] = [];
   for (const name of names) {
@@ -69,7 +77,7 @@ function Rows({ names, ...props }: Props & { names: readonly FieldName[] }): JSX
         <SaleField name={name} {...props} />
       </fieldset>
     ));
-    if (row.input !== 'count') return fields;
+    if (row.input !== 'count' && row.input !== 'time') return fields;
     return (
       <div key={row.names[0]} class="beside">
         {fields}
@@ -79,7 +87,7 @@ function Rows({ names, ...props }: Props & { names: readonly FieldName[] }): JSX
 }
 
 function SaleField({ name, values, faults, onChange }: Props & { name: FieldName }): JSX.Element {
-  const { label, hint, placeholder, options = {} }: FieldTexts = useTermTexts().form[name];
+  const { label, hint, placeholder }: FieldTexts = useTermTexts().form[name];
   const words = useFaultTexts();
   const raffle = useRaffleTexts();
   const { input, attributes } = formFields[name];
@@ -104,18 +112,15 @@ function SaleField({ name, values, faults, onChange }: Props & { name: FieldName
         {label}
       </label>
     );
-  if (input === 'choice')
+  if (input === 'choice') return <Choice {...{ name, value }} onChoose={set} />;
+  if (input === 'time')
     return (
-      <fieldset class="choice">
-        <legend>{label}</legend>
-        {Object.entries(options).map(([option, text]) => (
-          <label key={option}>
-            <input type="radio" name={name} checked={option === value} onChange={() => set(option)} />
-            <span>{text}</span>
-          </label>
-        ))}
-        {name === 'mode' && <small>{raffle.modeHints[values.mode]}</small>}
-      </fieldset>
+      <Input
+        type="datetime-local"
+        {...{ name, label, hint, value }}
+        fault={faults[name] && words.fields[faults[name]]}
+        onText={set}
+      />
     );
   const Tag = input === 'lines' ? 'textarea' : 'input';
   const onInput = ({ currentTarget }: { currentTarget: { value: string } }): void => set(currentTarget.value);
@@ -127,6 +132,34 @@ function SaleField({ name, values, faults, onChange }: Props & { name: FieldName
         inputMode={input === 'count' ? 'numeric' : undefined}
       />
     </Field>
+  );
+}
+
+/** Radio buttons. Those of the kind and the mode each explain themselves. */
+function Choice({
+  name,
+  value,
+  onChoose,
+}: {
+  name: FieldName;
+  value: string;
+  onChoose: (option: string) => void;
+}): JSX.Element {
+  const { label, options = {}, optionHints }: FieldTexts = useTermTexts().form[name];
+  const { modeHints } = useRaffleTexts();
+  const hints: FieldTexts['optionHints'] = name === 'mode' ? modeHints : optionHints;
+  return (
+    <fieldset class={`choice ${hints ? 'explained' : ''}`}>
+      <legend>{label}</legend>
+      {Object.entries(options).map(([option, text]) => (
+        <label key={option}>
+          <input type="radio" name={name} value={option} checked={option === value} onChange={() => onChoose(option)} />
+          <span>
+            {text} {hints && <small>{hints[option]}</small>}
+          </span>
+        </label>
+      ))}
+    </fieldset>
   );
 }
 

@@ -1,13 +1,15 @@
 import { describe, expect, it } from '@jest/globals';
 import { localTime } from '../../parts/local-time.js';
 import type { Sale } from './form-field.js';
-import { changedFields, emptyForm, fieldNames, fieldsOf, formFaults, formOf } from './sale-form.js';
+import { changedFields, emptyForm, fieldNames, fieldsOf, formFaults, formOf, itemTermsOf } from './sale-form.js';
+import { shippingText, europeanUnion } from './shipping-field.js';
 import { formFields, type FormValues } from './terms.js';
 import { roundsOf, withUsualTimes } from './usual-times.js';
 
 const nowMs = Date.parse('2030-01-01T09:00:00Z');
 const at = (minutes: number): string => localTime(new Date(nowMs + minutes * 60_000).toISOString());
 const form: FormValues = { ...emptyForm, title: ' Autumn ', opensAt: at(60), closesAt: at(120) };
+const pickup = { kind: 'pickup', collectBy: at(600) } as const;
 const raffle = { mode: 'lottery', entriesCloseAt: at(90) } as const;
 
 describe('the form of a sale', () => {
@@ -46,6 +48,9 @@ describe('the form of a sale', () => {
       { shipping: 'no-number' },
     ],
     [{ sizeGuideUrl: 'javascript:alert(1)' }, { sizeGuideUrl: 'no-address' }],
+    [{ kind: 'pickup' as const }, { collectBy: 'missing' }],
+    [{ ...pickup, ...raffle, collectBy: at(90) }, { collectBy: 'before-orders' }],
+    [{ ...pickup, collectBy: at(91 * 24 * 60) }, { collectBy: 'long-after-closing' }],
     [{ pictures: 'a.jpg' }, { pictures: 'no-address' }],
     [{ ...raffle, paymentMinutes: '', perAccount: 'two' }, {}],
     [{ ...raffle, entriesCloseAt: '' }, { entriesCloseAt: 'missing' }],
@@ -111,12 +116,24 @@ const changes: Partial<FormValues>[] = [
   },
   { shipping: { isOn: true, fee: '500', freeFrom: '', taxRate: '', countries: [], currency: 'JPY' } },
   { ...raffle, paymentHours: '0.5' },
+  { deliveryNote: 'Ships on Monday' },
+  { ...pickup, pickupPlace: '1 High Street' },
   { audience: '' },
   { audience: 'ann@shop.example\nbob' },
-  ...switches.map((name) => ({ [name]: !emptyForm[name] })),
+  ...switches.map((name) => ({ kind: 'voucher' as const, [name]: !emptyForm[name] })),
 ];
 
 it.each(changes)('the form reads from a sale what it has sent: %j', (change) => {
   const values = { ...form, title: 'Autumn', ...change };
-  expect(formOf({ ...fieldsOf(values), items: [] } as unknown as Sale)).toEqual(values);
+  expect(
+    formOf({ ...fieldsOf(values), items: [{ ...itemTermsOf(values), price: { currency: '' } }] } as unknown as Sale),
+  ).toEqual(values);
+});
+
+it.each([
+  [[...europeanUnion, 'CH'], '€4.90 · EU, Switzerland'],
+  [europeanUnion.slice(1), '€4.90 · 26 countries'],
+])('many countries are named briefly', (countries, text) => {
+  const shipping = { fee: { amount: 490, currency: 'EUR' }, freeFrom: null, countries };
+  expect(shippingText(shipping, 'en', { isBrief: true })).toBe(text);
 });

@@ -68,16 +68,34 @@ function sent(value: TypedShipping): Schemas['ShippingInput'] {
   };
 }
 
+export const europeanUnion = 'AT BE BG CY CZ DE DK EE ES FI FR GR HR HU IE IT LT LU LV MT NL PL PT RO SE SI SK'.split(
+  ' ',
+);
+/** A brief text counts longer lists. */
+const namedMax = 3;
+
+/** For example `EU, Switzerland`. */
+function countriesText(countries: readonly string[], language: Language, isBrief: boolean): string {
+  const t = shippingTexts[language];
+  const hasEurope = europeanUnion.every((code) => countries.includes(code));
+  const others = countries.filter((code) => !hasEurope || !europeanUnion.includes(code));
+  const names = [...(hasEurope ? [t.europe] : []), ...others.map((code) => countryName(code, language))];
+  return isBrief && names.length > namedMax ? t.countryCount(countries.length) : names.join(t.comma);
+}
+
 /** For example `€4.90 · free from €50.00 · Austria, Germany`. */
-export function shippingText(shipping: Schemas['Shipping'], language: Language): string {
+export function shippingText(shipping: Schemas['Shipping'], language: Language, { isBrief = false } = {}): string {
   const { fee, freeFrom, countries, taxRate, countryTaxRates = [] } = shipping;
   const t = shippingTexts[language];
+  const rates = countryTaxRates.map((one) =>
+    t.countryRate(countryName(one.country, language), one.taxRate, one.insteadOf),
+  );
   return [
     fee.amount === 0 ? t.free : formatMoney(fee, language),
     taxRate !== undefined && t.withTax(taxRate),
     freeFrom && t.freeAbove(formatMoney(freeFrom, language)),
-    countries?.map((code) => countryName(code, language)).join(t.comma) ?? t.allCountries,
-    ...countryTaxRates.map((one) => t.countryRate(countryName(one.country, language), one.taxRate, one.insteadOf)),
+    countries ? countriesText(countries, language, isBrief) : t.allCountries,
+    ...(isBrief && rates.length > 1 ? [t.rateCount(rates.length)] : rates),
   ]
     .filter(Boolean)
     .join(' · ');
@@ -85,6 +103,7 @@ export function shippingText(shipping: Schemas['Shipping'], language: Language):
 
 export const shippingField: FormField<TypedShipping> = {
   input: 'shipping',
+  kinds: ['goods', 'mixed'],
   empty: { isOn: false, fee: '', freeFrom: '', taxRate: '', countries: [], currency: '' },
   read: ({ shipping, items }) => ({
     isOn: Boolean(shipping),
@@ -103,8 +122,9 @@ export const shippingField: FormField<TypedShipping> = {
   }),
   send: (value) => ({ shipping: value.isOn ? sent(value) : null }),
   fault: (value) => (value.isOn && hasFaults(value) ? 'no-number' : null),
-  fact: ({ shipping }, _texts, language) => [
-    shippingTexts[language].shipping,
-    shipping ? shippingText(shipping, language) : shippingTexts[language].noFee,
-  ],
+  fact: ({ shipping, collectBy, items }, _texts, language) => {
+    const t = shippingTexts[language];
+    if (shipping) return [t.shipping, shippingText(shipping, language, { isBrief: true })];
+    return [t.shipping, !collectBy && items.some(({ kind }) => kind === 'goods') ? t.noFee : null];
+  },
 };

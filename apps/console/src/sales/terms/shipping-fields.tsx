@@ -4,7 +4,7 @@ import { useState } from 'preact/hooks';
 import { Input } from '../../parts/field.js';
 import { useLanguage } from '../../parts/values.js';
 import { CountryTaxRates } from './country-tax-rates.js';
-import { wrongParts, type TypedShipping } from './shipping-field.js';
+import { europeanUnion, wrongParts, type TypedShipping } from './shipping-field.js';
 import { shippingTexts } from './shipping.texts.js';
 
 interface Props {
@@ -50,8 +50,9 @@ export function ShippingFields({ label, value, wasTried, onChange }: Props): JSX
   );
 }
 
-const europeanUnion = 'AT BE BG CY CZ DE DK EE ES FI FR GR HR HU IE IT LT LU LV MT NL PL PT RO SE SI SK'.split(' ');
 const matchesMax = 8;
+/** More countries than these are folded away. */
+const unfoldedMax = 8;
 
 interface CountriesProps {
   label?: string;
@@ -73,14 +74,25 @@ export function Countries({ label, hint, chosen, onChoose }: CountriesProps): JS
     code.toLowerCase() === text ||
     [nameOf(code), countryName(code, 'en')].some((one) => one.toLowerCase().includes(text));
   const matches = text === '' ? [] : countryCodes.filter(isMatch).slice(0, matchesMax);
-  const shown = [...new Set([...chosen, ...removed, ...matches])].sort((a, b) =>
-    nameOf(a).localeCompare(nameOf(b), language),
-  );
+  const listed = [...new Set([...chosen, ...removed])];
+  const isFolded = listed.length > unfoldedMax;
   const toggle = (code: string): void => {
     if (!chosen.includes(code)) return onChoose([...chosen, code]);
     setRemoved([...removed, code]);
     onChoose(chosen.filter((one) => one !== code));
   };
+  const boxes = (codes: readonly string[]): JSX.Element => (
+    <div class="countries">
+      {[...new Set(codes)]
+        .toSorted((a, b) => nameOf(a).localeCompare(nameOf(b), language))
+        .map((code) => (
+          <label key={code} class="check">
+            <input type="checkbox" checked={chosen.includes(code)} onChange={() => toggle(code)} />
+            {nameOf(code)}
+          </label>
+        ))}
+    </div>
+  );
   const hasEurope = europeanUnion.every((code) => chosen.includes(code));
   return (
     <div role="group" aria-label={label ?? t.countries}>
@@ -93,18 +105,20 @@ export function Countries({ label, hint, chosen, onChoose }: CountriesProps): JS
         value={search}
         onText={setSearch}
       />
-      <div class="countries">
-        {shown.map((code) => (
-          <label key={code} class="check">
-            <input type="checkbox" checked={chosen.includes(code)} onChange={() => toggle(code)} />
-            {nameOf(code)}
-          </label>
-        ))}
-      </div>
+      {boxes(isFolded ? matches : [...listed, ...matches])}
+      {isFolded && (
+        <details>
+          <summary>{t.countryCount(chosen.length)}</summary>
+          {boxes(listed)}
+        </details>
+      )}
       <button
         type="button"
         class="link"
-        onClick={() => onChoose(hasEurope ? [] : [...new Set([...chosen, ...europeanUnion])])}
+        onClick={() => {
+          setRemoved([]);
+          onChoose(hasEurope ? [] : [...new Set([...chosen, ...europeanUnion])]);
+        }}
       >
         {hasEurope ? t.clear : t.addEurope}
       </button>

@@ -33,6 +33,9 @@ const en = {
   withTax: (rate: number) => `includes ${rate}% tax`,
   freeAbove: (amount: string) => `free from ${amount}`,
   allCountries: 'all countries',
+  europe: 'EU',
+  countryCount: (count: number) => `${count} countries`,
+  rateCount: (count: number) => `${count} tax rates by country`,
   comma: ', ',
 };
 
@@ -71,6 +74,9 @@ const zh: typeof en = {
   withTax: (rate) => `含 ${rate}% 税`,
   freeAbove: (amount) => `满 ${amount} 包邮`,
   allCountries: '所有国家和地区',
+  europe: '欧盟',
+  countryCount: (count) => `${count} 个国家和地区`,
+  rateCount: (count) => `${count} 项当地税率`,
   comma: '、',
 };
 

@@ -7,6 +7,7 @@ export interface FieldTexts {
   placeholder?: string;
   /** Of a choice, by their values. */
   options?: Readonly<Record<string, string>>;
+  optionHints?: Readonly<Record<string, string>>;
 }
 
 export const useTermTexts = textsOf({
@@ -25,7 +26,22 @@ export const useTermTexts = textsOf({
         hint: 'Maximum per buyer. Prevents hoarding.',
         placeholder: 'no limit',
       },
-      kind: { label: 'What do you sell?', options: { goods: 'Products', voucher: 'Codes or vouchers' } },
+      kind: {
+        label: 'What do you sell?',
+        options: { goods: 'Shipped goods', pickup: 'Pickup', voucher: 'Vouchers or codes' },
+        optionHints: {
+          goods: 'Buyers pay online, and you send a parcel.',
+          pickup: 'Buyers reserve online, and pay at your counter.',
+          voucher: 'Buyers pay online, and get a code at once.',
+        },
+      },
+      deliveryNote: {
+        label: 'Delivery note',
+        hint: 'Buyers see it with each product.',
+        placeholder: 'Ships within 3 days',
+      },
+      pickupPlace: { label: 'Pickup place', hint: 'Address and opening hours. Pages and mails show it.' },
+      collectBy: { label: 'Collect by', hint: 'Orders that are not collected by then end.' },
       recipient: {
         label: 'Ask buyers for',
         options: { address: 'a delivery address', contact: 'name and contact', none: 'nothing' },
@@ -59,6 +75,8 @@ export const useTermTexts = textsOf({
       unpaid: 'Unpaid reservations',
       noLimit: 'no limit',
       payment: 'Time to pay',
+      atPickup: 'at pickup',
+      collectBy: 'Collect by',
       minutes: (count: number) => `${formatCount(count)} min`,
       recipient: 'Asks for',
       recipients: { address: 'delivery address', contact: 'name and contact', none: 'nothing' },
@@ -141,7 +159,18 @@ export const useTermTexts = textsOf({
         hint: '达到此次数的买家不能再抢购，可防止囤货。',
         placeholder: '不限',
       },
-      kind: { label: '销售什么？', options: { goods: '商品', voucher: '兑换码或优惠券' } },
+      kind: {
+        label: '销售什么？',
+        options: { goods: '快递发货', pickup: '到店自取', voucher: '兑换码或优惠券' },
+        optionHints: {
+          goods: '买家在线付款，您寄出包裹。',
+          pickup: '买家在线预订，到店付款取货。',
+          voucher: '买家在线付款后立即获得兑换码。',
+        },
+      },
+      deliveryNote: { label: '发货说明', hint: '显示在每件商品旁。', placeholder: '3 天内发货' },
+      pickupPlace: { label: '取货地点', hint: '地址和营业时间，会显示在页面和邮件中。' },
+      collectBy: { label: '取货截止时间', hint: '逾期未取的订单将自动结束。' },
       recipient: { label: '向买家索取', options: { address: '收货地址', contact: '姓名和联系方式', none: '无需信息' } },
       shipping: { label: '收取运费，或限定配送范围' },
       description: { label: '描述' },
@@ -167,6 +196,8 @@ export const useTermTexts = textsOf({
       unpaid: '未付款次数',
       noLimit: '不限',
       payment: '付款时限',
+      atPickup: '取货时付款',
+      collectBy: '取货截止时间',
       minutes: (count) => `${formatCount(count)} 分钟`,
       recipient: '索取信息',
       recipients: { address: '收货地址', contact: '姓名和联系方式', none: '无' },

@@ -1,6 +1,9 @@
 import type { Schemas } from '@floodgate/client';
+import { isoOf, localTime } from '../../parts/local-time.js';
+import { timeText } from '../../parts/time-text.js';
 import { isAccount } from '../../spreadsheet/lists/accounts.js';
 import { accountLines, field, limit, periodEnd, required, toggle, wholeNumber, type FormField } from './form-field.js';
+import type { Sale, SaleKind } from './form-field.js';
 import { lengthText } from './length-text.js';
 import { shippingField } from './shipping-field.js';
 
@@ -10,22 +13,50 @@ const isHours = (text: string): boolean => /^\d+(?:\.\d+)?$/.test(text.trim()) &
 export const paymentHoursOf = ({ paymentWindowSeconds }: { paymentWindowSeconds: number }): string =>
   String(Math.max(1, Math.round(paymentWindowSeconds / 36)) / 100);
 
+export function kindOf({ payment, items }: Sale): SaleKind {
+  if (payment === 'at-pickup') return 'pickup';
+  if (items.every(({ kind }) => kind !== 'voucher')) return 'goods';
+  return items.every(({ kind }) => kind === 'voucher') ? 'voucher' : 'mixed';
+}
+
+const paidOnline = ['goods', 'voucher', 'mixed'] as const;
+
+/** The API has a delivery note for each item. The form shows the one that all items have. */
+const noteFor = (kind: SaleKind): FormField<string> => ({
+  input: 'line',
+  attributes: { maxLength: 500 },
+  kinds: [kind],
+  empty: '',
+  read: ({ items }) => (new Set(items.map((item) => item.deliveryNote)).size === 1 && items[0]?.deliveryNote) || '',
+  send: () => ({}),
+});
+
 /** The fields of a sale, in the sequence of the form. A new one needs a row here, and its texts in terms.texts.ts. */
 const rows = {
+  // Each item gets the kind `goods` or `voucher` from it.
+  kind: field<SaleKind>({
+    input: 'choice',
+    step: 'kind',
+    empty: 'goods',
+    read: kindOf,
+    send: (kind) => (kind === 'pickup' ? { payment: 'at-pickup' } : {}),
+  }),
+  mode: field<Schemas['SaleMode']>({
+    input: 'choice',
+    step: 'kind',
+    empty: 'race',
+    read: ({ mode }) => mode,
+    send: (mode) => ({ mode }),
+    fact: ({ mode }, t) => [t.mode, t.modes[mode]],
+  }),
   title: field<string>({
     input: 'line',
+    step: 'details',
     attributes: { maxLength: 500 },
     empty: '',
     read: ({ title }) => title,
     send: (text) => ({ title: text.trim() }),
     fault: required,
-  }),
-  mode: field<Schemas['SaleMode']>({
-    input: 'choice',
-    empty: 'race',
-    read: ({ mode }) => mode,
-    send: (mode) => ({ mode }),
-    fact: ({ mode }, t) => [t.mode, t.modes[mode]],
   }),
   opensAt: periodEnd('opensAt'),
   entriesCloseAt: field({ ...periodEnd('entriesCloseAt'), only: { mode: 'lottery' } }),
@@ -38,11 +69,15 @@ const rows = {
   paymentMinutes: field<string>({
     input: 'count',
     only: { mode: 'race' },
+    kinds: paidOnline,
     empty: '10',
     read: (sale) => String(Math.max(1, Math.round(sale.paymentWindowSeconds / 60))),
     send: (text) => ({ paymentWindowSeconds: Number(text) * 60 }),
     fault: (text) => required(text) ?? (Number(text) > 1_440 ? 'no-number' : wholeNumber(text)),
-    fact: (sale, t) => [t.payment, t.minutes(Math.round(sale.paymentWindowSeconds / 6) / 10)],
+    fact: ({ collectBy, paymentWindowSeconds }, t) => [
+      t.payment,
+      collectBy ? t.atPickup : t.minutes(Math.round(paymentWindowSeconds / 6) / 10),
+    ],
   }),
   // Winners may get their mail at night.
   paymentHours: field<string>({
@@ -69,14 +104,6 @@ const rows = {
     send: (text) => ({ audience: typeof text === 'string' ? { accounts: [...new Set(accountLines(text))] } : null }),
     fault: (text) => (accountLines(text ?? '').every(isAccount) ? null : 'no-account'),
   }),
-  // The API gets it with each item.
-  kind: field<Schemas['SaleItem']['kind']>({
-    input: 'choice',
-    onlyFor: 'new',
-    empty: 'goods',
-    read: ({ items }) => items[0]?.kind ?? 'goods',
-    send: () => ({}),
-  }),
   recipient: field<Schemas['RecipientKind']>({
     input: 'choice',
     empty: 'address',
@@ -85,8 +112,20 @@ const rows = {
     fact: ({ recipient = 'none' }, t) => [t.recipient, t.recipients[recipient]],
   }),
   shipping: shippingField,
+  deliveryNote: field({ ...noteFor('goods'), isRare: true }),
+  pickupPlace: noteFor('pickup'),
+  collectBy: field<string>({
+    input: 'time',
+    kinds: ['pickup'],
+    empty: '',
+    read: ({ collectBy }) => (collectBy ? localTime(collectBy) : ''),
+    send: (local) => (local ? { collectBy: isoOf(local) } : {}),
+    fault: required,
+    fact: ({ collectBy }, t, language) => [t.collectBy, collectBy ? timeText(collectBy, language) : null],
+  }),
   description: field<string>({
     input: 'lines',
+    step: 'details',
     attributes: { maxLength: 5_000 },
     empty: '',
     read: ({ description }) => description ?? '',
@@ -94,6 +133,7 @@ const rows = {
   }),
   pictures: field<string>({
     input: 'lines',
+    step: 'details',
     empty: '',
     read: ({ imageUrls = [] }) => imageUrls.join('\n'),
     send: (text) => ({ imageUrls: linesOf(text) }),
@@ -101,6 +141,8 @@ const rows = {
   }),
   sizeGuideUrl: field<string>({
     input: 'line',
+    step: 'details',
+    kinds: ['goods', 'pickup', 'mixed'],
     attributes: { maxLength: 2_000, spellcheck: false },
     isRare: true,
     empty: '',
@@ -111,11 +153,20 @@ const rows = {
   perIp: field({ ...limit('perIp'), isRare: true }),
   attemptsPerMinute: field({ ...limit('attemptsPerMinute'), isRare: true }),
   totalAttemptsPerMinute: field({ ...limit('totalAttemptsPerMinute'), isRare: true }),
-  retry: field({ ...toggle('afterDecline', 'retry', 'release'), empty: true, only: { mode: 'race' } }),
+  retry: field({
+    ...toggle('afterDecline', 'retry', 'release'),
+    empty: true,
+    only: { mode: 'race' },
+    kinds: paidOnline,
+  }),
   wishes: field({ ...toggle('returns', 'list', 'line'), only: { mode: 'race', otherwise: false } }),
-  lateOrders: field({ ...toggle('latePayment', 'reacquire', 'refund'), only: { mode: 'race', otherwise: false } }),
+  lateOrders: field({
+    ...toggle('latePayment', 'reacquire', 'refund'),
+    only: { mode: 'race', otherwise: false },
+    kinds: paidOnline,
+  }),
   challenge: toggle('challenge', 'proof-of-work', 'none'),
-  allCodes: field({ ...toggle('codes', 'all', null), onlyFor: 'voucher' }),
+  allCodes: field({ ...toggle('codes', 'all', null), kinds: ['voucher', 'mixed'] }),
 };
 
 export type FieldName = keyof typeof rows;
@@ -130,7 +181,7 @@ export const shownAs: Readonly<
   Record<string, 'text' | 'time' | 'money' | 'audience' | 'waves' | 'options' | 'shipping'>
 > = {
   ...Object.fromEntries(typedFields.map(([name]) => [name, 'text'])),
-  ...{ deliveryNote: 'text', imageUrl: 'text', opensAt: 'time', closesAt: 'time', collectBy: 'time' },
+  ...{ imageUrl: 'text', opensAt: 'time', closesAt: 'time', collectBy: 'time' },
   ...{ price: 'money', listPrice: 'money', audience: 'audience', waves: 'waves', product: 'text', options: 'options' },
   ...{ shipping: 'shipping', entriesCloseAt: 'time' },
 };

@@ -6,6 +6,7 @@ const hourMs = 3_600_000;
 const entryHours = 72;
 /** If a fifth of the winners do not pay, four rounds sell all but 2 of 1,000 units. */
 const usualRounds = 4;
+const collectHours = 7 * 24;
 
 const msOf = (local: string): number => new Date(local).getTime();
 
@@ -20,12 +21,13 @@ const usual = {
   entriesCloseAt: ({ mode, opensAt }: FormValues) => (isRaffle({ mode }) ? later(opensAt, entryHours) : ''),
   closesAt: ({ mode, opensAt, entriesCloseAt, paymentHours }: FormValues) =>
     isRaffle({ mode }) ? later(entriesCloseAt, usualRounds * Number(paymentHours)) : later(opensAt, 1),
+  collectBy: ({ kind, closesAt }: FormValues) => (kind === 'pickup' ? later(closesAt, collectHours) : ''),
 };
 
 /** Fills in the times that follow from other fields. They keep following these until somebody chooses another time. */
 export function withUsualTimes(before: FormValues, after: FormValues): FormValues {
   const next = { ...after };
-  for (const name of ['entriesCloseAt', 'closesAt'] as const) {
+  for (const name of ['entriesCloseAt', 'closesAt', 'collectBy'] as const) {
     const [old, now] = [usual[name](before), usual[name](next)];
     const isChosen = after[name] !== before[name] || (before[name] !== '' && before[name] !== old);
     if (!isChosen && now !== old) next[name] = now;

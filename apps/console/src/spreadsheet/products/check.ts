@@ -6,6 +6,7 @@ import { markOf, type DecimalMark } from './number-text.js';
 import { optionFields, type Field } from './product-columns.js';
 import { oneLine, textOf, type ProductRow } from './product-rows.js';
 import { decimalsOf, readCount, readPrice, type Doubt, type NumberList, type Rules } from './read-numbers.js';
+import { sumRows } from './table-marks.js';
 import { optionsOf, TitleCheck, VariantCheck, type VariantOption } from './variants.js';
 
 export interface CellFault {
@@ -62,7 +63,9 @@ const learned = 500;
 export function check(rows: readonly ProductRow[], rules: Rules): Checked {
   const skus = new ColumnCheck('sku');
   skus.learn(rows.slice(0, learned).map(({ values }) => textOf(values.skuId)));
-  const own = rows.filter((row) => isProduct(row, skus));
+  const listed = rows.filter((row) => isProduct(row, skus));
+  const sums = sumRows(listed.filter(({ card }) => card === undefined));
+  const own = listed.filter(({ number }) => !sums.has(number));
   const has = (field: Field): boolean => own.some(({ values }) => textOf(values[field]) !== '');
   const list: List = {
     rules,
@@ -83,14 +86,23 @@ export function check(rows: readonly ProductRow[], rules: Rules): Checked {
     faults.push(...read.faults);
     if (read.product) products.set(row.number, read.product);
   }
+  const usualLimit = readLimit(rules.productLimit);
   // Shops state the limit of a product only in one of its rows.
   for (const product of products.values()) {
     const stated = product.product && list.limits.get(product.product);
     if (stated) product.productLimit = stated.limit;
+    else if (usualLimit && product.product) product.productLimit = usualLimit;
+    else if (usualLimit) product.perAccount ??= usualLimit;
   }
   const kept = new Set(own);
   const leftOut = rows.filter((row) => !kept.has(row)).map(({ number }) => number);
   return { products, faults, doubts: list.doubts, leftOut, isTooLong: own.length > itemsMax };
+}
+
+/** A typed limit. Null is no limit, and undefined a text that is no whole number. */
+export function readLimit(text = ''): number | null | undefined {
+  if (text.trim() === '') return null;
+  return /^[1-9]\d{0,6}$/.test(text.trim()) ? Number(text) : undefined;
 }
 
 /** Whether a row is a product. Headings of groups, sums and notes have a name at most. */
@@ -210,7 +222,7 @@ function readPictures(row: ProductRow, fault: Tell): Pick<Product, 'imageUrl' | 
 
 /** Rows with the same title and different options are the variants of one product. A list without SKUs takes the titles as SKUs. */
 function readNames(row: ProductRow, list: List, fault: Tell): Pick<Product, 'skuId' | 'title' | 'product' | 'options'> {
-  const options = optionsOf(row);
+  const options = list.variants.spelled(row);
   const isVariant = options.length > 0;
   const title = oneLine(readText(row, 'title', charactersMax[isVariant ? 'product' : 'title'], fault));
   if (isVariant) for (const field of optionFields) readText(row, field, charactersMax.option, fault);

@@ -9,6 +9,7 @@ import { priceTermsOf, Pricing, replyTo, type PriceTerms } from './price-terms.j
 import { optionFields, productLayout, type Field } from './product-columns.js';
 import { textOf, type ProductRow } from './product-rows.js';
 import type { Rules } from './read-numbers.js';
+import { withoutDittos } from './table-marks.js';
 
 type ProductFile = OpenedFile<Field>;
 
@@ -28,7 +29,7 @@ const knownTerms = new WeakMap<ProductFile, FileTerms>();
 export function termsOf(file: ProductFile): FileTerms {
   const known = knownTerms.get(file);
   if (known) return known;
-  const rows = fieldRows(productLayout, file);
+  const rows = withoutDittos(fieldRows(productLayout, file));
   const lists = hasOptions(file) ? listDoubts(withNamedOptions(rows), isExport(file)) : [];
   const terms = { rows, lists, prices: priceTermsOf(file) };
   knownTerms.set(file, terms);

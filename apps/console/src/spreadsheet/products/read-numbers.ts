@@ -21,6 +21,8 @@ export interface Rules {
   isFree?: boolean;
   /** The tax rate of the products without their own, as the merchant has typed it. */
   taxRate?: string;
+  /** The limit per buyer of the products without their own, as the merchant has typed it. */
+  productLimit?: string;
 }
 
 type NumberField = 'price' | 'listPrice' | 'quota' | 'perAccount' | 'variantLimit';

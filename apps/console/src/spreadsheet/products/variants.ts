@@ -23,7 +23,7 @@ export const optionsOf = (row: ProductRow): VariantOption[] =>
   });
 
 /** Texts that differ only in letter case or in the width of characters look the same to buyers. */
-const lookOf = (text: string): string => text.normalize('NFKC').toLowerCase();
+export const lookOf = (text: string): string => text.normalize('NFKC').toLowerCase();
 
 /** Finds products that buyers could not tell apart, because they have the same title and no options. */
 export class TitleCheck {
@@ -44,6 +44,9 @@ export class VariantCheck {
   /** By title: which options the product has, and the row of each variant. */
   private readonly products = new Map<string, { used: Set<number>; rows: Map<string, number> }>();
 
+  /** The first spelling of each value of each product. */
+  private readonly spellings = new Map<string, string>();
+
   constructor(rows: readonly ProductRow[]) {
     for (const row of rows) {
       const values = valuesOf(row);
@@ -53,6 +56,15 @@ export class VariantCheck {
       for (const [at, value] of values.entries()) if (value !== '') product.used.add(at);
       this.products.set(title, product);
     }
+  }
+
+  /** The options of a row. `Red` and `red` are one value, which is written as in the product's first row that has it. */
+  spelled(row: ProductRow): VariantOption[] {
+    return optionsOf(row).map(({ name, value }) => {
+      const key = [titleOf(row), name, lookOf(value)].join('\n');
+      if (!this.spellings.has(key)) this.spellings.set(key, value);
+      return { name, value: this.spellings.get(key)! };
+    });
   }
 
   /** @returns false if an earlier row is the same variant */

@@ -191,7 +191,7 @@ components:
     Brief:
       name: brief
       in: query
-      description: With `itemCount` and `units` instead of the items.
+      description: With `itemCount`, `productCount` and `units` instead of the items.
       schema: { type: boolean }
 
   schemas:
@@ -314,6 +314,7 @@ components:
         activityId: { $ref: '#/components/schemas/SetByPlatform' }
         activityTitle: { $ref: '#/components/schemas/SetByPlatform' }
         itemCount: { $ref: '#/components/schemas/SetByPlatform' }
+        productCount: { $ref: '#/components/schemas/SetByPlatform' }
         units: { $ref: '#/components/schemas/SetByPlatform' }
       additionalProperties: false
     SaleCopyRequest:
@@ -376,6 +377,7 @@ components:
         activityId: { $ref: '#/components/schemas/SetByPlatform' }
         activityTitle: { $ref: '#/components/schemas/SetByPlatform' }
         itemCount: { $ref: '#/components/schemas/SetByPlatform' }
+        productCount: { $ref: '#/components/schemas/SetByPlatform' }
         units: { $ref: '#/components/schemas/SetByPlatform' }
       additionalProperties: false
       description: Each given field replaces the old one completely.
@@ -670,6 +672,7 @@ components:
           $ref: '#/components/schemas/SaleProposal'
           description: In a brief list, without the changes of items.
         itemCount: { type: integer, description: Only in a brief list. }
+        productCount: { type: integer, description: Only in a brief list. The variants of a product count as one. }
         units: { type: integer, description: 'The sum of all quotas, only in a brief list.' }
         rejectionReason:
           type: [string, 'null']

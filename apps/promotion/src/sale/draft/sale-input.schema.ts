@@ -45,6 +45,7 @@ const ignoredInSale = {
   activityId: ignored,
   activityTitle: ignored,
   itemCount: ignored,
+  productCount: ignored,
   units: ignored,
 } satisfies Record<Exclude<keyof SaleSummaryView, keyof typeof saleFields>, typeof ignored>;
 

@@ -1,0 +1,111 @@
+import type { JSX } from 'preact';
+import type { PageProps } from '../../frame/page.js';
+import { Field } from '../../parts/field.js';
+import { say } from '../../parts/notice.js';
+import { openFile } from '../../spreadsheet/open-file.js';
+import type { Encoding, Workbook } from '../../spreadsheet/sheet.js';
+import { EarlierProducts } from '../products/earlier-products.js';
+import { ProductCards } from '../products/product-cards.js';
+import { useProductTexts } from '../products/products.texts.js';
+import { isBlank } from '../products/variant-rows.js';
+import { itemTermsOf } from '../terms/sale-form.js';
+import { opened } from './assortment.js';
+import { BuyersView } from './buyers-view.js';
+import { CheckStep } from './check-step.js';
+import { CurrencySelect, ProductColumns } from './columns-step.js';
+import { useEditorTexts } from './editor.texts.js';
+import { FileStep } from './file-step.js';
+import type { CheckedRows } from './use-checked.js';
+import type { NewSale } from './use-new-sale.js';
+
+/** Products are typed, or they come from a file in three pages. */
+export type ProductsPage = 'products' | 'file' | 'columns' | 'check';
+
+interface Props extends PageProps {
+  page: ProductsPage;
+  sale: NewSale;
+  list: CheckedRows;
+  wasTried: boolean;
+}
+
+/** The file that was opened last, so that it can be read with another encoding. A reload loses it. */
+let source: File | null = null;
+
+/** The products of a new sale. */
+export function ProductsStep(props: Props): JSX.Element {
+  return props.page === 'products' ? <TypedProducts {...props} /> : <ImportedProducts {...props} />;
+}
+
+function TypedProducts({ place, sale, list, wasTried }: Props): JSX.Element {
+  const t = useEditorTexts();
+  const { assortment, change, newProduct } = sale;
+  const { rules } = assortment;
+  return (
+    <>
+      <div class="product-tools">
+        <Field label={t.currency} fault={wasTried && rules.currency === null ? t.noCurrency : null}>
+          <CurrencySelect
+            value={rules.currency}
+            onChoose={(currency) => change({ ...assortment, rules: { ...rules, currency } })}
+          />
+        </Field>
+        <a class="button" href={place.link(['new', 'file'])}>
+          {useProductTexts().fromFile}
+        </a>
+      </div>
+      <EarlierProducts kind={itemTermsOf(sale.form).kind} assortment={assortment} onChange={change} />
+      <ProductCards {...list} {...{ assortment, wasTried, newProduct }} onChange={change} />
+    </>
+  );
+}
+
+function ImportedProducts({ me, place, page, sale, list }: Props): JSX.Element {
+  const t = useEditorTexts();
+  const { assortment, change } = sale;
+  const { file } = assortment;
+  /** A sale has typed products or those of one file. */
+  const replace = (next: typeof assortment | null, to: ProductsPage): void => {
+    if (file || !assortment.rows.every(isBlank)) say(t.replaced, { undo: () => change(assortment) });
+    change(next);
+    place.go(['new', to]);
+  };
+  const open = (name: string, book: Workbook, opening: File | null): void => {
+    source = opening;
+    replace(opened(name, book), 'columns');
+  };
+  const readAgain = async (encoding: Encoding): Promise<void> => {
+    const book = await openFile(source!, { encoding });
+    if (typeof book !== 'string') change(opened(file!.name, book));
+  };
+  if (page === 'file' || !file)
+    return (
+      <>
+        <FileStep onOpen={open} />
+        <p>
+          <button class="link" onClick={() => (file ? replace(null, 'products') : place.go(['new', 'products']))}>
+            {t.byHand}
+          </button>
+        </p>
+      </>
+    );
+  return (
+    <>
+      <p class="row file-links">
+        {page === 'check' && <a href={place.link(['new', 'columns'])}>{t.backToColumns}</a>}
+        <a href={place.link(['new', 'file'])}>{t.otherFile}</a>
+      </p>
+      {page === 'columns' ? (
+        <ProductColumns
+          {...{ assortment, file }}
+          onChange={change}
+          onEncoding={source?.name === file.name ? (encoding) => void readAgain(encoding) : null}
+        />
+      ) : (
+        <>
+          <CheckStep assortment={assortment} {...list} onChange={change} />
+          <BuyersView me={me} checked={list.checked} />
+        </>
+      )}
+    </>
+  );
+}

@@ -1,0 +1,86 @@
+import { describe, expect, it } from '@jest/globals';
+import type { Schemas } from '@floodgate/client';
+import { check } from '../../spreadsheet/products/check.js';
+import { readTable } from '../../spreadsheet/text-file.js';
+import { withEarlierProduct } from '../products/used-again.js';
+import { fieldsOf, formFaults, itemTermsOf } from '../terms/sale-form.js';
+import { opened, rowsOf, type Assortment, type SaleItem } from './assortment.js';
+import { firstProducts, formFrom, rulesFrom } from './sale-start.js';
+
+const eur = (amount: number) => ({ amount, currency: 'EUR' });
+const defaults: Schemas['SaleDefaults'] = {
+  currency: 'EUR',
+  taxRate: 19,
+  productLimit: 1,
+  deliveryNote: 'Ships on Monday',
+  recipient: 'address',
+  shipping: { fee: eur(490), freeFrom: null, countries: ['DE'] },
+};
+const completed = (assortment: Assortment): Assortment => ({ ...assortment, rules: rulesFrom(defaults, assortment) });
+const productsOf = (assortment: Assortment) => [...check(rowsOf(assortment), assortment.rules).products.values()];
+
+describe('the form of a new sale', () => {
+  it.each([
+    [
+      'goods',
+      { recipient: 'address', shipping: { fee: eur(490) } },
+      { kind: 'goods', deliveryNote: 'Ships on Monday' },
+    ],
+    ['pickup', { recipient: 'contact', shipping: null, payment: 'at-pickup' }, { kind: 'goods' }],
+    ['voucher', { recipient: 'none', shipping: null }, { kind: 'voucher' }],
+  ] as const)('takes the defaults that fit the kind %s', (kind, terms, item) => {
+    const form = formFrom(defaults, { kind }, 'EUR');
+    expect(fieldsOf(form)).toMatchObject(terms);
+    expect(itemTermsOf(form)).toEqual(item);
+  });
+
+  it('asks for the shipping fee again if the products have another currency', () => {
+    expect(formFaults(formFrom(defaults, {}, 'CHF'), 0)).toHaveProperty('shipping');
+  });
+});
+
+describe('the products of a file', () => {
+  const fileOf = (text: string): Assortment =>
+    completed(opened('list.csv', { sheets: [readTable(text, 'list')], encoding: null }));
+
+  it('get the currency, tax rate and limit of the shop, unless they have their own', () => {
+    const text = 'Name;Size;Price;Units;VAT;Limit\nTee;S;10;4;;\nCap;;5;2;;\nBook;;8;3;7%;2\n';
+    expect(productsOf(fileOf(text))).toMatchObject([
+      { price: eur(1_000), taxRate: 19, productLimit: 1, perAccount: null },
+      { taxRate: 19, perAccount: 1 },
+      { taxRate: 7, perAccount: 2 },
+    ]);
+  });
+
+  it('do not get a currency that their prices rule out', () => {
+    expect(fileOf('Name;Price;Units\nTee;$10;4\n').rules.currency).toBeNull();
+  });
+});
+
+describe('a product of an earlier sale', () => {
+  const variant = (size: string): SaleItem => ({
+    id: `old-${size}`,
+    skuId: `R${size}`,
+    title: `Runner (${size})`,
+    product: 'Runner',
+    options: [{ name: 'Size', value: size }],
+    kind: 'goods',
+    quota: 5,
+    price: { amount: 8_990, currency: 'CHF' },
+    taxRate: 8.1,
+    imageUrl: '/a.jpg',
+  });
+  const shoe = ['41', '42'].map(variant);
+  const used = withEarlierProduct(completed(firstProducts(defaults, null)), shoe);
+
+  it('replaces the empty product, and keeps its variants, pictures, prices and tax rate', () => {
+    expect(used.rows).toHaveLength(2);
+    expect(productsOf(used)).toMatchObject(shoe.map(({ id: _id, kind: _kind, ...item }) => item));
+  });
+
+  it('loses its price if the sale has another currency', () => {
+    const cap: SaleItem = { id: 'old-1', skuId: 'cap', title: 'Cap', kind: 'goods', quota: 1, price: eur(900) };
+    const both = withEarlierProduct(used, [cap]);
+    expect(check(rowsOf(both), both.rules).faults).toMatchObject([{ field: 'price', kind: 'missing' }]);
+  });
+});

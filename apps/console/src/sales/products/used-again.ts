@@ -1,0 +1,35 @@
+import { lookOf } from '../../spreadsheet/products/variants.js';
+import { readTaxRate, taxRateText } from '../../spreadsheet/tax-rate.js';
+import { rowsOfItems, typedRows, type Assortment, type SaleItem } from '../editor/assortment.js';
+import { isBlank, newCardOf, typedIn, withProduct } from './variant-rows.js';
+
+/** Whether the sale has a product of this name already. */
+export const hasProduct = (assortment: Assortment, name: string): boolean =>
+  typedRows(assortment).some((row) => lookOf(typedIn(row, 'title').trim()) === lookOf(name));
+
+/**
+ * Adds a product of an earlier sale, in the place of the products into which nothing was typed. The first product brings its currency.
+ * A later one in another currency comes without its prices.
+ */
+export function withEarlierProduct(assortment: Assortment, items: readonly SaleItem[]): Assortment {
+  const { rules } = assortment;
+  const rows = typedRows(assortment).filter((row) => !isBlank(row));
+  const own = items[0]!.price.currency;
+  const currency = rows.length === 0 ? own : (rules.currency ?? own);
+  const variants = rowsOfItems(items).map((row, at) => {
+    const { taxRate } = items[at]!;
+    const values = {
+      ...row.values,
+      taxRate: taxRate === readTaxRate(rules.taxRate) ? '' : taxRateText(taxRate),
+      ...(currency !== own && { price: '', listPrice: '' }),
+    };
+    return { ...row, number: 0, values };
+  });
+  return {
+    ...assortment,
+    rows: withProduct(rows, newCardOf(assortment.rows), variants),
+    rules: { ...rules, currency },
+    edits: {},
+    removed: [],
+  };
+}

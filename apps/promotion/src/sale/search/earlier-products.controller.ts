@@ -1,0 +1,55 @@
+import { accept, hasRight, merchantOf, refuse, type Answer, type Ask, type Schema } from '@floodgate/contracts';
+import { Answers } from '@floodgate/platform';
+import { Controller } from '@nestjs/common';
+import type { Sale } from '../sale.js';
+import { SaleStore } from '../sale.store.js';
+import { saleView } from '../sale.view.js';
+
+const productsMax = 10;
+/** A search reads no more than this, so that a word without a match cannot keep the service busy. */
+const salesReadMax = 500;
+const itemsReadMax = 25_000;
+const salesPerPage = 20;
+
+const folded = (text: string): string => text.normalize('NFKC').toLowerCase();
+
+/** Finds the products of a merchant's earlier sales, so that a new sale can use them again. */
+@Controller()
+export class EarlierProductsController {
+  constructor(private readonly sales: SaleStore) {}
+
+  @Answers('list-earlier-products')
+  async list({ actor, nowMs, search, kind }: Ask<'list-earlier-products'>): Promise<Answer<'list-earlier-products'>> {
+    if (!hasRight(actor, 'sell')) return refuse('FORBIDDEN', 'shop-needs-merchant');
+    const words = folded(search).split(/\s+/);
+    const seen = new Set<string>();
+    const found: Schema<'EarlierProduct'>[] = [];
+    for await (const sale of this.newestSales(merchantOf(actor), nowMs)) {
+      const ofKind = sale.items.filter((item) => kind === null || item.kind === kind);
+      for (const [name, items] of Map.groupBy(ofKind, (item) => item.product ?? item.title)) {
+        const text = folded([name, ...items.flatMap(({ title, skuId }) => [title, skuId])].join('\n'));
+        if (seen.has(folded(name)) || !words.every((word) => text.includes(word))) continue;
+        seen.add(folded(name));
+        // Items without options may have the same title, but they are no variants of each other.
+        const own = items.filter((item) => item === items[0] || (item.product && items[0]?.product));
+        const variants = saleView({ ...sale, items: own, proposal: undefined }, nowMs).items;
+        found.push({ name, saleId: sale.id, saleTitle: sale.title, variants });
+        if (found.length === productsMax) return accept({ items: found });
+      }
+    }
+    return accept({ items: found });
+  }
+
+  private async *newestSales(merchantId: string, nowMs: number): AsyncGenerator<Sale> {
+    let cursor: string | null = null;
+    let salesRead = 0;
+    let itemsRead = 0;
+    do {
+      const { sales, next } = await this.sales.page({ merchantId, nowMs }, cursor, salesPerPage);
+      yield* sales;
+      cursor = next;
+      salesRead += sales.length;
+      itemsRead += sales.reduce((sum, { items }) => sum + items.length, 0);
+    } while (cursor !== null && salesRead < salesReadMax && itemsRead < itemsReadMax);
+  }
+}
