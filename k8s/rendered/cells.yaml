@@ -1,4 +1,4 @@
-# sources 76d21bd84172e5a301cd2c37b00601bc7018298cb73861a7126de863381f99b4, rendered 6e499bdafe11cb9f3a4e3d7bd3e0ee9d065f30c12f36abdba322771751a66a28, Kustomize v5.5.0
+# sources 6a2ff5f950c6b93c330283243f05a1e7c6c92a49b922a3708ef97f53f4389738, rendered 4d4470e181c7f9682f93aec646d5af84fd680a2d25ae5be0a82ca76964c02f97, Kustomize v5.5.0
 apiVersion: v1
 kind: Namespace
 metadata:
@@ -2937,6 +2937,9 @@ spec:
         type: PathPrefix
         value: /v1/reminders
     - path:
+        type: PathPrefix
+        value: /v1/probes
+    - path:
         type: Exact
         value: /openapi.json
     - path:
@@ -3102,6 +3105,9 @@ spec:
     - path:
         type: PathPrefix
         value: /v1/reminders
+    - path:
+        type: PathPrefix
+        value: /v1/probes
     - path:
         type: Exact
         value: /openapi.json

@@ -1,4 +1,4 @@
-# sources d1a1127d234196ca5f58d0f9920a4b4d9c700f22b5fac9f09b153bc08424b0d6, rendered 1f8ab7c16adf7c2c938ff494c885404404a5fde4c0e871ee37fadaf001c8fddc
+# sources e11687bb7ee9e8ff10d53f1ce716e0446ccf03549b4d24b85f31bed148fef74a, rendered 1716255459df36dd3a73704fb171eb059d0c8da8546dfd3308d26cb7bca7e3a8
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
 metadata:
@@ -1237,6 +1237,8 @@ spec:
               value: "8080"
             - name: PUBLIC_URL
               value: https://shop.example.com
+            - name: REDIRECT_HTTP
+              value: "true"
             - name: TRUSTED_PROXIES
               value: 10.244.0.0/16
             - name: AMQP_URL_FILE

@@ -1,4 +1,4 @@
-# sources d1a1127d234196ca5f58d0f9920a4b4d9c700f22b5fac9f09b153bc08424b0d6, rendered 02c4c1b32b90d3efba43d5506a3d95b82059652956f580c3c1ad7b89fdae37b1
+# sources e11687bb7ee9e8ff10d53f1ce716e0446ccf03549b4d24b85f31bed148fef74a, rendered 77f5c3949e0f412ffc6a419fac72c9dc82a2fe762a7603483141ee7d7e04a282
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
 metadata:
@@ -1207,6 +1207,8 @@ spec:
               value: "8080"
             - name: PUBLIC_URL
               value: https://shop.example.com
+            - name: REDIRECT_HTTP
+              value: "true"
             - name: STAFF_OPERATORS
               value: ann@example.com
             - name: TRUSTED_PROXIES

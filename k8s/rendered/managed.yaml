@@ -1,4 +1,4 @@
-# sources 76d21bd84172e5a301cd2c37b00601bc7018298cb73861a7126de863381f99b4, rendered 220d48dcc14c953746f00a77b03099823e1a5e03c7aed90e80689d265fd1abe9, Kustomize v5.5.0
+# sources 6a2ff5f950c6b93c330283243f05a1e7c6c92a49b922a3708ef97f53f4389738, rendered 95632e5bccf955db8df62ffcb3a2e1ac8de55b85037873e949dcae5b008d4ceb, Kustomize v5.5.0
 apiVersion: v1
 kind: Namespace
 metadata:
@@ -1803,6 +1803,9 @@ spec:
     - path:
         type: PathPrefix
         value: /v1/reminders
+    - path:
+        type: PathPrefix
+        value: /v1/probes
     - path:
         type: Exact
         value: /openapi.json

@@ -1,4 +1,4 @@
-# sources 76d21bd84172e5a301cd2c37b00601bc7018298cb73861a7126de863381f99b4, rendered 0b4fbc5f18dc5accdf1137d855393cf7735b080bcab34e4cf0cdd8b86f058e91, Kustomize v5.5.0
+# sources 6a2ff5f950c6b93c330283243f05a1e7c6c92a49b922a3708ef97f53f4389738, rendered a5c1f68a247d9bb36ca17cdd245623d8f74762697fa37ab057aac2b69e64f15a, Kustomize v5.5.0
 apiVersion: v1
 kind: Namespace
 metadata:
@@ -6031,6 +6031,9 @@ spec:
     - path:
         type: PathPrefix
         value: /v1/reminders
+    - path:
+        type: PathPrefix
+        value: /v1/probes
     - path:
         type: Exact
         value: /openapi.json

@@ -1,4 +1,4 @@
-# sources 76d21bd84172e5a301cd2c37b00601bc7018298cb73861a7126de863381f99b4, rendered 403eb03cead3b65ea8387841f32d72fc2a2c6629c4fc7987dc4c37d845900c3b, Kustomize v5.5.0
+# sources 6a2ff5f950c6b93c330283243f05a1e7c6c92a49b922a3708ef97f53f4389738, rendered a029b72061f7af0bafa9854afe01462e78693d1d7a543148fe8fffdf3626bc6a, Kustomize v5.5.0
 apiVersion: v1
 kind: Namespace
 metadata:
@@ -2216,6 +2216,9 @@ spec:
     - path:
         type: PathPrefix
         value: /v1/reminders
+    - path:
+        type: PathPrefix
+        value: /v1/probes
     - path:
         type: Exact
         value: /openapi.json

@@ -1,4 +1,4 @@
-# sources 76d21bd84172e5a301cd2c37b00601bc7018298cb73861a7126de863381f99b4, rendered 557bbb08b6cca71b5d6de99c9e196724eb9d53967de582a10843695b068b7e4f, Kustomize v5.5.0
+# sources 6a2ff5f950c6b93c330283243f05a1e7c6c92a49b922a3708ef97f53f4389738, rendered 5a5e567ceab99a3127618b9531b9ed23721065919990daae7d29113e8d802192, Kustomize v5.5.0
 apiVersion: v1
 kind: Namespace
 metadata:
@@ -382,6 +382,8 @@ spec:
           value: openid email offline_access
         - name: PUBLIC_URL
           value: https://shop.example.com
+        - name: REDIRECT_HTTP
+          value: "true"
         - name: MERCHANT_HOST
           value: shop.example.com
         - name: CONSOLE_HOST
@@ -1020,6 +1022,12 @@ spec:
               - key: REDIS_URL
                 path: REDIS_URL
               name: floodgate
+          - secret:
+              items:
+              - key: redis-ca.crt
+                path: redis-ca.crt
+              name: floodgate
+              optional: true
 ---
 apiVersion: policy/v1
 kind: PodDisruptionBudget

@@ -1,4 +1,4 @@
-# sources 76d21bd84172e5a301cd2c37b00601bc7018298cb73861a7126de863381f99b4, rendered 59f25949b7417da3707d3bfd52b3ed0893e299f3f2e62dc9416dae2ef40cf321, Kustomize v5.5.0
+# sources 6a2ff5f950c6b93c330283243f05a1e7c6c92a49b922a3708ef97f53f4389738, rendered 3e3dff5c75d5a43b5a761675cf78f5ad61d783c5d53de9ea9c8ace17e14a47c2, Kustomize v5.5.0
 apiVersion: v1
 kind: Namespace
 metadata:
@@ -2216,6 +2216,9 @@ spec:
     - path:
         type: PathPrefix
         value: /v1/reminders
+    - path:
+        type: PathPrefix
+        value: /v1/probes
     - path:
         type: Exact
         value: /openapi.json

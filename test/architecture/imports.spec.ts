@@ -10,7 +10,7 @@ const layers: Record<string, string[][]> = {
   gateway: [
     ['warm-up'],
     ['raffle', 'remind', 'server'],
-    ['admin', 'order', 'pages', 'partner', 'pictures', 'reservation'],
+    ['admin', 'doctor', 'order', 'pages', 'partner', 'pictures', 'reservation'],
     ['direct', 'sale', 'status'],
     ['entry'],
     ['figures', 'identity'],

@@ -24,6 +24,7 @@ import { files, root } from './source.js';
 const load = (name: string): Promise<any> => import(name);
 const race: RaceTables = await load('../../apps/order/src/payment/race/payment-race.ts');
 const contract = joinDocument() as ApiDocument;
+const { neededEvents } = await load('../../libs/payment-providers/src/stripe/stripe.events.ts');
 
 /** Pages that are generated from tables in the code. `npm run docs` runs this test with WRITE_PAGES to write them. */
 const pages: Record<string, () => string> = {
@@ -44,7 +45,14 @@ const pages: Record<string, () => string> = {
   'docs/reference/retention.md': () => retentionPage(retention),
   'docs/reference/settings.md': () => settingsPage(readSettings(), switches),
   'docs/reference/sale-changes.md': () => changesPage(allTerms),
+  'docs/build/payments.md': withStripeEvents,
 };
+
+/** Only the list of the webhook's events is generated. */
+function withStripeEvents(): string {
+  const [before, after] = files('docs/build/payments.md')[0]!.text.split(/(?<=Select these events:\n\n).*/);
+  return `${before}${neededEvents.map((event: string) => `\`${event}\``).join(', ')}${after}`;
+}
 
 describe.each(Object.entries(pages))('%s', (name, render) => {
   it('is current (npm run docs)', () => {

@@ -21,6 +21,11 @@ const rules: Record<string, { broken: SourceFile; check: (file: SourceFile) => s
         ? [`${file.path}: ${linesOf(file.text)} lines`]
         : [],
   },
+  // RDS Proxy ties a connection to one session for good when it sees this function.
+  'SQL changes settings with SET LOCAL, not with set_config': {
+    broken: { path: 'apps/a/src/a.ts', text: "query(`SELECT set_config('a', 'b', true)`);" },
+    check: (file) => (!isTest(file) && file.text.includes('set_config(') ? [file.path] : []),
+  },
   // Migrations are exempt: splitting a long sequence of SQL would not make it clearer.
   'no function is longer than 70 lines': {
     broken: { path: 'apps/a/src/long.ts', text: `function long() {${'\n'.repeat(70)}}` },

@@ -1,6 +1,7 @@
 import { describe, expect, it } from '@jest/globals';
 import { commandsOf, scriptsOf, type Command } from './page.commands.js';
 import { FakeCluster } from './fake.cluster.js';
+import { envOf, named, readManifests } from './manifests.js';
 
 const scripts = scriptsOf('docs/operate/deploy.md');
 const headings = [
@@ -18,6 +19,13 @@ const paths: Record<string, Command[]> = {
   prod: commandsOf(large.join('')),
   staging: commandsOf(['environment=staging namespace=floodgate-staging\n', ...large.slice(1)].join('')),
   small: commandsOf(scripts['A small production']![0]!),
+  'small-mail': commandsOf(
+    [
+      'helm install kube-prometheus-stack oci://charts/kube-prometheus-stack; kubectl -n monitoring wait\n',
+      scripts['A small production']![0]!.split('kubectl apply')[0],
+      ...scripts['Small, with login by mail and alerts']!,
+    ].join(''),
+  ),
   dev: commandsOf([scripts['1. Operators']![0], ...scripts['A test installation']!].join('')),
 };
 
@@ -51,4 +59,10 @@ describe('the commands of docs/operate/deploy.md', () => {
   it('are not complete without the installation of an operator', () => {
     expect(faultsOf(paths['prod']!.filter(({ program }) => program !== 'helm'))).not.toEqual([]);
   });
+});
+
+it("buyers with a shop's own tokens get mails also without an identity provider", () => {
+  const gateway = named(readManifests('small-mail'), 'Deployment/gateway').spec.template.spec.containers[0];
+  expect(envOf(gateway)).toMatchObject({ JWT_MAIL_CLAIM: 'email' });
+  expect(envOf(gateway)).not.toHaveProperty('JWKS_URL');
 });

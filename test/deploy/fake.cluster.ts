@@ -189,5 +189,11 @@ function secretsOf(manifests: Manifest[]): string[] {
     ),
     ...ofKind(manifests, 'Ingress').flatMap(({ spec }) => spec.tls.map(({ secretName }: Manifest) => secretName)),
     ...ofKind(manifests, 'ObjectStore').map(({ spec }) => spec.configuration.s3Credentials.accessKeyId.name),
+    ...ofKind(manifests, 'AlertmanagerConfig')
+      .flatMap(({ spec }) => spec.receivers)
+      .flatMap(({ webhookConfigs = [], slackConfigs = [] }: Manifest) => [
+        ...webhookConfigs.map(({ httpConfig }: Manifest) => httpConfig.authorization.credentials.name),
+        ...slackConfigs.map(({ apiURL }: Manifest) => apiURL.name),
+      ]),
   ];
 }

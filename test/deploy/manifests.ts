@@ -3,7 +3,7 @@ import path from 'node:path';
 import { parseAllDocuments } from 'yaml';
 
 export const root = path.resolve(import.meta.dirname, '../..');
-export const overlays = ['dev', 'small', 'staging', 'restored', 'prod', 'managed', 'cells'] as const;
+export const overlays = ['dev', 'small', 'small-mail', 'staging', 'restored', 'prod', 'managed', 'cells'] as const;
 export type Overlay = (typeof overlays)[number];
 /** The chart, rendered with each of its examples. */
 export const chartExamples = ['chart-minimal', 'chart-full'] as const;

@@ -32,6 +32,7 @@ const allMistakes = [...mistakes, ...upkeepMistakes, ...scrapingMistakes];
 const rulesOf: Record<Rendering, Record<string, Policy>> = {
   dev: everywhere,
   small: everywhere,
+  'small-mail': everywhere,
   staging: { ...everywhere, ...productionPolicies },
   restored: everywhere,
   prod: inProduction,

@@ -17,6 +17,7 @@ const optional = [
   'TRUSTED_PROXIES',
   'DEV_LOGIN',
   'PUBLIC_URL',
+  'REDIRECT_HTTP',
   'JWT_ISSUER',
   'JWT_ROLES_CLAIM',
   'JWT_DEFAULT_ROLE',

@@ -1,28 +1,116 @@
-import { expect, it } from '@jest/globals';
+import { describe, expect, it } from '@jest/globals';
+import { parse } from 'yaml';
 import { files } from '../architecture/source.js';
-import { nameOf, readManifests, workloads } from './manifests.js';
+import { nameOf, readManifests, workloads, type Rendering } from './manifests.js';
 
-const manifests = readManifests('prod');
-const resources = new Set(manifests.map((one) => nameOf(one).toLowerCase()));
-const names = new Set(workloads(manifests).map(({ labels }) => labels['app.kubernetes.io/name']));
-const isThere = (resource: string): boolean =>
-  resources.has(resource.replace(/^hpa\//, 'horizontalpodautoscaler/')) ||
-  resources.has(resource.replace(/^pod\/rabbitmq-server-\d$/, 'rabbitmqcluster/rabbitmq')) ||
-  resources.has(resource.replace(/^pod\/(\w+)-\d$/, 'statefulset/$1'));
+const pages = [...files('docs/runbooks/**/*.md'), ...files('docs/operate/operations.md')];
 
-/** The resources and labels in the commands for the platform's namespace that do not exist. Names in capitals are placeholders. */
-const unknownIn = (text: string): string[] =>
-  [...text.matchAll(/kubectl -n floodgate (.*?)(?: -- |[`#\n])/g)].flatMap(([, command]) => [
-    ...[...command!.matchAll(/[ =]([a-z]+\/[a-z][a-z\d-]*)/g)].map(([, one]) => one!).filter((one) => !isThere(one)),
-    ...[...command!.matchAll(/app\.kubernetes\.io\/name=([a-z-]+)/g)]
-      .map(([, one]) => one!)
-      .filter((one) => !names.has(one) && !resources.has(`rabbitmqcluster/${one}`)),
-  ]);
+/** kubectl's words for the kinds that only some installations have. */
+const kindsByWord: Record<string, string> = {
+  hpa: 'horizontalpodautoscaler',
+  scaledobject: 'scaledobject',
+  externalsecret: 'externalsecret',
+  certificate: 'certificate',
+  backup: 'scheduledbackup',
+  rabbitmqcluster: 'rabbitmqcluster',
+  pvc: 'statefulset',
+};
 
-it('the kubectl commands of the runbooks name only resources of the manifests', () => {
-  expect(files('docs/runbooks/*.md').flatMap(({ text }) => unknownIn(text))).toEqual([]);
-  expect(unknownIn('`kubectl -n floodgate logs deployment/orders -l app.kubernetes.io/name=gate`')).toEqual([
-    'deployment/orders',
-    'gate',
-  ]);
+/** The objects that a command names, as `kind/name`, or as `kind/` for all of a kind. Names in capitals are placeholders. */
+function objectsIn(command: string): string[] {
+  const words = command.split(/[ ,]|--from=/);
+  const [, labelled] = /app\.kubernetes\.io\/name=([a-z-]+)/.exec(command) ?? [];
+  const [, pod] = /\bexec ([a-z][^/ ]*)(?: |$)/.exec(command) ?? [];
+  const [, secret] = /\bsecret ([a-z-]+)/.exec(command) ?? [];
+  return [
+    ...words
+      .filter((word) => /^[a-z]+\/[a-z][a-z\d-]*$/.test(word))
+      .map((word) => word.replace(/^hpa/, kindsByWord['hpa']!)),
+    ...words.flatMap((word) => kindsByWord[word.replace(/s$/, '')] ?? []).map((kind) => `${kind}/`),
+    ...(labelled ? [`pods/${labelled}`] : []),
+    ...(pod ? [`pod/${pod}`] : []),
+    ...(secret ? [`secret/${secret}`] : []),
+    ...(command.includes('cnpg') ? ['cluster/'] : []),
+  ];
+}
+
+/** Whether an object exists in an installation, also if an operator makes it. */
+function existenceIn(...renderings: Rendering[]): (object: string) => boolean {
+  const manifests = renderings.flatMap((rendering) => readManifests(rendering));
+  const objects = [
+    ...manifests.map((one) => nameOf(one).toLowerCase()),
+    ...workloads(manifests).map(({ labels }) => `pods/${labels['app.kubernetes.io/name']}`),
+  ];
+  return (object) => {
+    const owner = object
+      .replace(/^pods\/rabbitmq$|^pod\/rabbitmq-server-\d$|^secret\/rabbitmq-default-user$/, 'rabbitmqcluster/rabbitmq')
+      .replace(/^pod\/(postgres-\d)-\d$|^secret\/(postgres)-app$/, 'cluster/$1$2')
+      .replace(/^pod\/(\w+)-(?:\d|\$n)$/, 'statefulset/$1');
+    return objects.some((one) => (owner.endsWith('/') ? one.startsWith(owner) : one === owner));
+  };
+}
+
+/** The commands of a page. One is only for the large production if its line, its paragraph, its heading or its page says so. */
+function commandsIn(page: string): { command: string; isForLarge: boolean }[] {
+  const saysLarge = (text = ''): boolean => /large production/.test(text);
+  const isPageForLarge = page.includes('Only the large production has this alert');
+  return page.split(/^(?=## )/m).flatMap((section) => {
+    const lines = section.split('\n');
+    let isInBlock = false;
+    let prose = '';
+    return lines.flatMap((line) => {
+      if (line.trim().startsWith('```')) isInBlock = !isInBlock;
+      else if (!isInBlock && line.trim() !== '') prose = line;
+      const isForLarge = isPageForLarge || saysLarge(lines[0]) || saysLarge(prose) || saysLarge(line);
+      const found = line.matchAll(/kubectl (?:cnpg )?-n floodgate (.*?)(?= -- |[`#|)']|$)/g);
+      return [...found].map(([, command]) => ({ command: command!.trim(), isForLarge }));
+    });
+  });
+}
+
+const installations = {
+  small: { exists: existenceIn('small'), isLarge: false },
+  'the chart': { exists: existenceIn('chart-minimal'), isLarge: false },
+  prod: { exists: existenceIn('prod', 'restored'), isLarge: true },
+};
+
+const missingIn = (page: string, { exists, isLarge }: (typeof installations)['prod']): string[] =>
+  commandsIn(page)
+    .filter(({ isForLarge }) => isLarge || !isForLarge)
+    .flatMap(({ command }) => objectsIn(command).filter((object) => !exists(object)));
+
+describe('the commands of the runbooks', () => {
+  it.each(Object.entries(installations))('name only objects that exist in %s', (_name, installation) => {
+    const missing = pages.flatMap(({ path, text }) => missingIn(text, installation).map((one) => `${path}: ${one}`));
+    expect(missing).toEqual([]);
+  });
+
+  it('are found wrong if they name something else', () => {
+    const page = [
+      '`kubectl -n floodgate logs deployment/orders -l app.kubernetes.io/name=gate`',
+      '`kubectl -n floodgate get hpa,externalsecrets`, `kubectl -n floodgate exec redis-0 -- df`',
+      '## In the large production',
+      '`kubectl -n floodgate get scaledobject/order scaledobject/other`',
+    ].join('\n');
+    const everywhere = ['deployment/orders', 'pods/gate'];
+    expect(missingIn(page, installations.prod)).toEqual([...everywhere, 'scaledobject/other']);
+    expect(missingIn(page, installations.small)).toEqual([
+      ...everywhere,
+      'horizontalpodautoscaler/',
+      'externalsecret/',
+      'pod/redis-0',
+    ]);
+  });
+
+  it('name only containers and commands that exist on one server', () => {
+    const { services } = parse(files('deploy/server/compose.yaml')[0]!.text);
+    const script = files('deploy/server/floodgate-server')[0]!.text;
+    const all = pages.map(({ text }) => text).join('\n');
+    const found = (pattern: RegExp): string[] => [...all.matchAll(pattern)].map(([, name]) => name!);
+    const containers = found(/(?:docker compose exec -T|floodgate-server (?:logs|restart)) ([a-z]+)/g);
+    const commands = found(/floodgate-server ([a-z]+)/g);
+    expect(containers).toContain('postgres');
+    expect(containers.filter((name) => !(name in services))).toEqual([]);
+    expect(commands.filter((name) => !script.includes(`\n  ${name} `))).toEqual([]);
+  });
 });

@@ -13,6 +13,7 @@ import { floodgate, type CliOptions, type CliRun } from '../support/cli.js';
 import { pictureCases } from '../support/picture.cases.js';
 import { codeFileCases } from '../support/code-file.cases.js';
 import { deadLetterCases } from '../support/dead-letter.cases.js';
+import { doctorCases } from '../support/doctor.cases.js';
 import { eventCases } from '../support/event.cases.js';
 import { lineCases } from '../support/line.cases.js';
 import { mailCases } from '../support/mail.cases.js';
@@ -76,6 +77,7 @@ const cases: Record<string, () => Promise<void>> = {
   ...lineCases(() => ({ api, ended })),
   ...orderCases(() => ({ api, dir, ended })),
   ...mailCases(() => ({ api, sql, ended })),
+  ...doctorCases(() => ({ api, ended })),
   ...eventCases(() => ({ api, ended })),
   ...apiKeyCases(() => ({ ended })),
   ...staffCases(() => ({ api, dir, ended })),

@@ -7,6 +7,7 @@ import { apiKeyOperations } from './api-key-operations.js';
 import { selfPublishingOperations } from './self-publishing.js';
 import { staffOperations } from './staff-operations.js';
 import { deadLetterOperations } from './dead-letter-operations.js';
+import { doctorOperations } from './doctor-operations.js';
 import { draftOperations, move, some, type AdminOperation, type Stage } from './draft-operations.js';
 import { mailOperations } from './mail-operations.js';
 import { orderOperations } from './order-operations.js';
@@ -29,6 +30,7 @@ export const adminOperations: Record<string, AdminOperation> = {
   ...staffOperations,
   ...selfPublishingOperations,
   ...raffleOperations,
+  ...doctorOperations,
   approveSale: {
     role: 'approver',
     act: async ({ api, saleId }) => {

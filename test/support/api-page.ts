@@ -54,6 +54,7 @@ const features: Readonly<Record<string, RegExp>> = {
   'Audits and reports':
     /^\/v1\/admin\/(audit-log|settlements|sale-totals|sales\/.*\/(audit|reconciliation|export|purge|report|result))/,
   'Queues and dead letters': /^\/v1\/admin\/(queues|dead-letter|sagas)/,
+  'Checks of an installation': /^\/v1\/(admin\/doctor|probes)/,
   'Settings and health': /^\/v1\/admin\/(switches|channels|payment-providers)|^\/(livez|readyz)/,
 };
 

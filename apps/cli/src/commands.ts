@@ -8,6 +8,7 @@ import { unsoldCodeCommands } from './codes/unsold-codes.commands.js';
 import type { Command } from './command/command.js';
 import { completionCommands } from './completion/completion.commands.js';
 import { deadLetterCommands } from './dead-letters/dead-letter.commands.js';
+import { doctorCommands } from './doctor/doctor.commands.js';
 import { eventCommands } from './events/event.commands.js';
 import { webhookCommands } from './events/webhook.commands.js';
 import { inventoryCommands } from './inventory/inventory.commands.js';
@@ -50,6 +51,7 @@ export const commands: readonly Command[] = [
   ...exportCommands,
   ...purgeCommands,
   ...reconcileCommands,
+  ...doctorCommands,
   ...providerCheckCommands,
   ...settlementCommands,
   ...reportCommands,

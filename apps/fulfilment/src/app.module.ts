@@ -9,6 +9,7 @@ import {
   type PostgresOptions,
 } from '@floodgate/platform';
 import type { Config } from './config.js';
+import { DoctorController } from './doctor/doctor.controller.js';
 import { eventParts } from './events/events.parts.js';
 import { exportParts } from './export/export.parts.js';
 import { exportCipher } from './export/order-export.store.js';
@@ -59,7 +60,7 @@ export class AppModule {
         TypeOrmModule.forFeature(entities),
         OutboxModule,
       ],
-      controllers: parts.flatMap(({ controllers }) => controllers),
+      controllers: [...parts.flatMap(({ controllers }) => controllers), DoctorController],
       providers: [
         {
           provide: exportCipher,

@@ -130,6 +130,9 @@ import { ReservationStreams } from './status/reservation-streams.js';
 import { StatusController } from './status/status.controller.js';
 import { SwitchController } from './switches/switch.controller.js';
 import { Switches } from './switches/switches.js';
+import { DoctorController } from './doctor/doctor.controller.js';
+import { ProbeTickets } from './doctor/probe-tickets.js';
+import { ProbeController } from './doctor/probe.controller.js';
 import { BrowserHeaders } from './http/server-headers.js';
 
 const controllers = [
@@ -180,6 +183,8 @@ const controllers = [
   SwitchController,
   AudienceAdminController,
   AudienceController,
+  DoctorController,
+  ProbeController,
   HealthController,
   OpenApiController,
   BoardConsumer,
@@ -294,6 +299,7 @@ export function gatewayModule(config: GatewayConfig): Type {
       { provide: EntryTokens, useFactory: () => new EntryTokens(config.ENTRY_TOKEN_SECRET) },
       { provide: LoginSecrets, useFactory: () => new LoginSecrets(config.ENTRY_TOKEN_SECRET) },
       { provide: Challenges, useFactory: () => new Challenges(config.ENTRY_TOKEN_SECRET) },
+      { provide: ProbeTickets, useFactory: () => new ProbeTickets(config.ENTRY_TOKEN_SECRET) },
       { provide: Receipts, useFactory: () => new Receipts(config.RECEIPT_SECRET) },
       {
         provide: BrowserHeaders,

@@ -131,6 +131,11 @@ export const configSchema = z
      */
     PUBLIC_URL: z.url({ protocol: /^https?$/ }).optional(),
     /**
+     * Redirects a request to https if its `X-Forwarded-Proto` is `http`, at the hosts of `PUBLIC_URL`, `CONSOLE_HOST` and
+     * `MERCHANT_HOST`. Leave it off if a load balancer ends TLS before the proxy that sets this header.
+     */
+    REDIRECT_HTTP: z.stringbool().default(false),
+    /**
      * The files of the storefront. The build and the image put them in the default place.
      * @default `storefront` beside the program's folder
      */

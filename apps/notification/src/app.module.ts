@@ -19,6 +19,7 @@ import { BulkJob } from './delivery/bulk.job.js';
 import { ListMailer } from './delivery/list.mailer.js';
 import { MailBacklogJob } from './delivery/mail-backlog.job.js';
 import { MailCheckController } from './delivery/mail-check.controller.js';
+import { doctorConfigToken, DoctorController } from './doctor/doctor.controller.js';
 import { MailDispatcher } from './delivery/mail.dispatcher.js';
 import { DigestJob } from './digest/digest.job.js';
 import { DigestStore } from './digest/digest.store.js';
@@ -125,6 +126,7 @@ const controllers = [
   LoginCodeController,
   ReminderController,
   MailCheckController,
+  DoctorController,
   BuyerMailController,
   SampleMailController,
   NoteSaleConsumer,
@@ -200,6 +202,7 @@ function settings(config: Partial<Config>): Provider[] {
     buyerChannel(config.BUYER_MAIL),
     { provide: Settings, useValue: new Settings(config) },
     { provide: Runbooks, useValue: new Runbooks(config.RUNBOOK_LINK ?? null) },
+    { provide: doctorConfigToken, useValue: config },
     {
       provide: Mailer,
       useFactory: (outages: OutageStore, ceiling: BulkCeiling) => new Mailer(mailOptions(config), outages, ceiling),

@@ -62,6 +62,8 @@ import { TermsText1778000078401 } from './migrations/1778000078401-terms-text.mi
 import { PictureSize1780000080501 } from './migrations/1780000080501-picture-size.migration.js';
 import { SelfPublisher1781000081101 } from './migrations/1781000081101-self-publisher.migration.js';
 import { SaleDefaults1781000081201 } from './migrations/1781000081201-sale-defaults.migration.js';
+import { DoctorReport1781000083401 } from './migrations/1781000083401-doctor-report.migration.js';
+import { DoctorController } from './doctor/doctor.controller.js';
 import { PictureDecoder } from './picture/decode/picture-decoder.js';
 import { OldPicturesJob } from './picture/old-pictures.job.js';
 import { PictureSizeStore } from './picture/picture-size.store.js';
@@ -161,6 +163,7 @@ const migrations = [
   PictureSize1780000080501,
   SelfPublisher1781000081101,
   SaleDefaults1781000081201,
+  DoctorReport1781000083401,
 ];
 /** The connection options for the Postgres schema of this app. */
 export const postgres: Omit<PostgresOptions, 'url'> = {
@@ -214,6 +217,7 @@ export class AppModule {
         CodeShortageController,
         ComparisonController,
         LineController,
+        DoctorController,
       ],
       providers: [
         SaleStore,

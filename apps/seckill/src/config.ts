@@ -5,7 +5,10 @@ import { beaconChainSchema, quicknet } from './waiting-line/beacon/beacon.chain.
 export const configSchema = z.object({
   ...commonConfig,
   ...brokerConfig,
-  /** Redis or Valkey, as `redis://:password@host:6379`, or with `rediss://` for TLS. */
+  /**
+   * Redis or Valkey, as `redis://:password@host:6379`, or with `rediss://` for TLS. `?sslrootcert=FILE` names the
+   * server's own certificate authority.
+   */
   REDIS_URL: serverUrl('redis', 'rediss'),
   /** Whether `REDIS_URL` is a node of a Redis Cluster. */
   REDIS_CLUSTER: z.stringbool().default(false),

@@ -12,6 +12,9 @@ PUBLIC_URL: {{ $url | quote }}
 ORDER_LINK: {{ printf "%s/#/orders" $url | quote }}
 TRUSTED_PROXIES: {{ join "," .Values.trustedProxies | quote }}
 MERCHANT_HOST: {{ .Values.host | quote }}
+{{- if .Values.ingress.enabled }}
+REDIRECT_HTTP: "true"
+{{- end }}
 {{- if .Values.staff.host }}
 CONSOLE_HOST: {{ .Values.staff.host | quote }}
 CONSOLE_NETWORKS: {{ join "," .Values.staff.networks | quote }}

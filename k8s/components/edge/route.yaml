@@ -37,6 +37,7 @@ spec:
         - path: { type: PathPrefix, value: /v1/orders }
         - path: { type: PathPrefix, value: /v1/payments }
         - path: { type: PathPrefix, value: /v1/reminders }
+        - path: { type: PathPrefix, value: /v1/probes }
         - path: { type: Exact, value: /openapi.json }
         - path: { type: PathPrefix, value: /docs }
       backendRefs: [{ name: gateway, port: 80 }]

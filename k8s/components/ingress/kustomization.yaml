@@ -6,6 +6,7 @@ patches:
   - target: { kind: Deployment, name: gateway }
     patch: |
       - { op: add, path: /spec/template/spec/containers/0/env/-, value: { name: PUBLIC_URL, value: 'https://shop.example.com' } }
+      - { op: add, path: /spec/template/spec/containers/0/env/-, value: { name: REDIRECT_HTTP, value: 'true' } }
 replacements:
   - source: { kind: ConfigMap, name: values, fieldPath: data.shopHost }
     targets:

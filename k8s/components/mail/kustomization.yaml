@@ -10,6 +10,12 @@ patches:
       - { op: add, path: /spec/template/spec/containers/0/env/-, value: { name: PUBLIC_URL, value: 'https://shop.example.com' } }
       - { op: add, path: /spec/template/spec/volumes/0/projected/sources/-, value: { secret: { name: mail-secrets } } }
 replacements:
+  # Also without ../identity, because a shop's own tokens have addresses too.
+  - source: { kind: ConfigMap, name: values, fieldPath: data.mailClaim }
+    targets:
+      - select: { kind: Deployment, name: gateway }
+        options: { create: true }
+        fieldPaths: ['spec.template.spec.containers.0.env.[name=JWT_MAIL_CLAIM].value']
   - source: { kind: ConfigMap, name: values, fieldPath: data.shopHost }
     targets:
       - select: { kind: Deployment, name: notification }

@@ -70,7 +70,7 @@ patches:
                 - { key: AMQP_URL, path: AMQP_URL }
                 - { key: DATABASE_URL, path: DATABASE_URL }
                 - { key: ALERTS_SECRET, path: ALERTS_SECRET }
-  # Entries that may be missing: Stripe's keys, and the authority of the certificate of Postgres.
+  # Entries that may be missing: Stripe's keys, and the authorities of the certificates of Postgres and Redis.
   - target: { kind: Deployment, name: order }
     patch: |
       - op: add
@@ -90,6 +90,9 @@ patches:
   - target: { kind: Deployment, name: seckill }
     patch: |
       - { op: add, path: /spec/template/spec/containers/0/env/-, value: { name: REDIS_CLUSTER, value: 'false' } }
+      - op: add
+        path: /spec/template/spec/volumes/0/projected/sources/-
+        value: { secret: { name: floodgate, optional: true, items: [{ key: redis-ca.crt, path: redis-ca.crt }] } }
 replacements:
   - source: { kind: ConfigMap, name: values, fieldPath: data.serversNetwork }
     targets:

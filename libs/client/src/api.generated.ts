@@ -3429,6 +3429,70 @@ export interface components {
              */
             state: "WAITING" | "DONE";
         };
+        /** @enum {string} */
+        DoctorCheck: "services" | "postgres" | "redis" | "broker" | "clocks" | "public-url" | "certificate" | "client-address" | "streams" | "uploads" | "mail-server" | "spf" | "dmarc" | "login" | "beacon" | "witness" | "payments" | "alerts" | "backup" | "test-payment";
+        Finding: {
+            check: components["schemas"]["DoctorCheck"];
+            /** @enum {string} */
+            result: "ok" | "warning" | "failed";
+            /** @description What was found, in English. */
+            text: string;
+            /** @description What to do. Absent if the result is `ok`. */
+            advice?: string;
+        };
+        DoctorReport: {
+            /**
+             * @description The result of the worst finding.
+             * @enum {string}
+             */
+            result: "ok" | "warning" | "failed";
+            checkedAt: components["schemas"]["Timestamp"];
+            findings: components["schemas"]["Finding"][];
+        };
+        Examination: {
+            findings: components["schemas"]["Finding"][];
+            publicUrl: string | null;
+            /** @description Whether the operations for staff have a host of their own. */
+            hasConsoleHost: boolean;
+            /** @description The second host with the console. */
+            merchantHost: string | null;
+            probeTicket: string;
+            /** @description The domain of `MAIL_FROM`. */
+            senderDomain: string | null;
+            /** @description The payment providers. Null if the order service does not answer. */
+            providers: string[] | null;
+        };
+        Probe: {
+            /** @description The client's address, by which the gateway counts its limits. */
+            address: string;
+            /** @description Whether this address is on the internet. */
+            isPublic: boolean;
+            /** @description The address from which the connection came. */
+            peer: string;
+            /** @description The entries of `X-Forwarded-For`. */
+            forwardedFor: string[];
+        };
+        TestPaymentRequest: {
+            provider: string;
+            /** @description By default EUR, or CNY if the provider takes no euros. */
+            currency?: string;
+        };
+        StartedTestPayment: {
+            id: string;
+            amount: components["schemas"]["Money"];
+            way: components["schemas"]["PaymentWay"];
+        };
+        TestPayment: {
+            /**
+             * @description `unpaid`: it has ended without money. `paid`: the refund is not complete yet.
+             * @enum {string}
+             */
+            state: "open" | "unpaid" | "paid" | "refunded";
+            /** @description Whether the provider's signed notice of the money has arrived. */
+            hasNotice: boolean;
+            /** @description Why the last call to the provider has failed. */
+            error: string | null;
+        };
         LoginRequest: {
             accountId: components["schemas"]["Account"];
             roles: components["schemas"]["Role"][];

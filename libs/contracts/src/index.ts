@@ -87,3 +87,4 @@ export type { CreatedSale } from './requests/sale.requests.js';
 export { audienceChunkMax, foundMax, saleActions } from './requests/sale.requests.js';
 export * from './waves.js';
 export * from './without-blanks.js';
+export * from './doctor.js';

@@ -6,6 +6,7 @@ import { buyerMessageRequests } from './requests/buyer-message.requests.js';
 import { buyerWithdrawalRequests } from './requests/buyer-withdrawal.requests.js';
 import { channelRequests } from './requests/channel.requests.js';
 import { codeRequests } from './requests/code.requests.js';
+import { doctorRequests } from './requests/doctor.requests.js';
 import { eventRequests } from './requests/event.requests.js';
 import { laneRequests } from './requests/lane.requests.js';
 import { loginRequests } from './requests/login.requests.js';
@@ -32,11 +33,46 @@ import { unpaidRequests } from './requests/unpaid.requests.js';
 import { webhookRequests } from './requests/webhook.requests.js';
 import type { RequestQueueName } from './topology.js';
 
+/** Written out, because the compiler refuses to write the inferred type of so large a table into a declaration file. */
+type Groups = typeof saleRequests &
+  typeof pictureRequests &
+  typeof activityRequests &
+  typeof rehearsalRequests &
+  typeof laneRequests &
+  typeof loginRequests &
+  typeof reserveRequests &
+  typeof purchaseRequests &
+  typeof raffleRequests &
+  typeof unpaidRequests &
+  typeof buyerWithdrawalRequests &
+  typeof recipientRequests &
+  typeof codeRequests &
+  typeof partnerRequests &
+  typeof operatorRequests &
+  typeof resultRequests &
+  typeof queueRequests &
+  typeof soldOrderRequests &
+  typeof parcelRequests &
+  typeof orderExportRequests &
+  typeof eventRequests &
+  typeof webhookRequests &
+  typeof apiKeyRequests &
+  typeof staffRequests &
+  typeof platformRequests &
+  typeof personRequests &
+  typeof channelRequests &
+  typeof buyerMessageRequests &
+  typeof reminderRequests &
+  typeof mailCheckRequests &
+  typeof staffMailRequests &
+  typeof doctorRequests;
+type Requests = { readonly [N in keyof Groups]: Groups[N] };
+
 /**
  * Every request between services, in the order in which a sale needs them. A row has the queue of the service that answers (`to`),
  * and the types of the request (`ask`) and of the answer. Times are epoch milliseconds.
  */
-export const requests = {
+export const requests: Requests = {
   /** promotion: an operator makes a sale and its audience. */
   ...saleRequests,
   /** promotion: a merchant uploads pictures, and the gateways read them. */
@@ -94,7 +130,9 @@ export const requests = {
   ...mailCheckRequests,
   /** notification: staff see, repeat, preview and test the mails to buyers. */
   ...staffMailRequests,
-} as const satisfies Record<string, { to: RequestQueueName; ask: z.ZodType; answer: z.ZodType }>;
+  /** all: an operator checks the installation. */
+  ...doctorRequests,
+} satisfies Record<string, { to: RequestQueueName; ask: z.ZodType; answer: z.ZodType }>;
 
 export type RequestName = keyof typeof requests;
 export type Ask<N extends RequestName> = z.infer<(typeof requests)[N]['ask']>;

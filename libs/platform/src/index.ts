@@ -58,6 +58,7 @@ export {
   type OutboundAnswer,
 } from './outbound/outbound.client.js';
 export { outboundConfig } from './outbound/outbound.config.js';
+export { isPublicAddress } from './outbound/public-address.js';
 export { OutboxModule } from './outbox/outbox.module.js';
 export { outboxOriginSql, outboxTableSql } from './outbox/outbox.sql.js';
 export { Outbox } from './outbox/outbox.js';

@@ -9,7 +9,7 @@ export const douyinMutants: readonly Mutant[] = [
     name: 'douyin-old-signature',
     guard: "Douyin's signature is at most five minutes old",
     file: `${folder}/dialect/douyin.dialect.ts`,
-    find: ' || !(Math.abs(nowMs - timeMs) <= signatureAgeMaxSeconds * 1_000)',
+    find: ' || !isInTime',
     replace: '',
     test: { path, name: 'are refused with forged and old signatures' },
   },

@@ -4,6 +4,7 @@ import { files, findAll, type SourceFile } from '../../architecture/source.js';
 
 const byProgram = 'for programs of shops, not for people (docs/build/shops.md)';
 const byTerminal = 'seldom, and with care: the command line explains each step (docs/reference/cli.md)';
+const byDoctor = 'a part of `floodgate doctor`, which checks from outside: the page shows its last report';
 const shown = (where: string): string => `the page shows the same from another operation: ${where}`;
 
 /** Operations for staff that the console does not offer, with the reason. */
@@ -11,6 +12,11 @@ const elsewhere: Record<string, string> = {
   startRehearsal: 'virtual buyers need a machine: the page shows the command for it',
   endRehearsal: 'virtual buyers need a machine: the page shows the command for it',
   checkPaymentProvider: 'operators run it after they have changed settings: the checks before a sale show the command',
+  examineInstallation: byDoctor,
+  probeUpload: byDoctor,
+  startTestPayment: byDoctor,
+  settleTestPayment: byDoctor,
+  saveDoctorReport: byDoctor,
   removeCodes: byTerminal,
   moveCodes: byTerminal,
   getCodePool: byTerminal,

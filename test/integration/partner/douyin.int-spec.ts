@@ -1,3 +1,6 @@
+import { signatureAgeMaxSeconds } from '@floodgate/payment-providers';
+import { retention } from '@floodgate/platform';
+import { retryAgeMaxSeconds } from '../../../apps/order/src/delivery/partner/dialect/douyin.dialect.js';
 import { afterAll, beforeAll, beforeEach, describe, expect, it, jest } from '@jest/globals';
 import { metrics } from '@floodgate/platform';
 import { eventually } from '@floodgate/platform/testing';
@@ -62,19 +65,25 @@ describe("Douyin's calls", () => {
   });
 
   it('are refused with forged and old signatures', async () => {
-    for (const signing of [{ secret: 'another' }, { atMs: Date.now() - 330_000 }])
+    for (const signing of [{ secret: 'another' }, { atMs: Date.now() - 930_000 }, { atMs: Date.now() + 400_000 }])
       expect(await at.call('query', { order_ids: ['x'] }, signing)).toMatchObject({ error_code: 20 });
   });
 
   it('get the same answer after an identical retry, which cannot be sent to another call', async () => {
     const body = { ...at.wanted(1), certificates: [{ certificate_id: 'c' }] };
     const { codes } = await at.until('issue', body, { result: 1 });
-    const signing = { atMs: Date.now() + 1 };
+    // Douyin repeats an issue for ten minutes.
+    const signing = { atMs: Date.now() - 600_000 };
     const send = (what: string) => at.call(what, body, signing);
     const answers = [...(await Promise.all([send('issue'), send('issue'), send('issue')])), await send('issue')];
     expect(answers).toMatchObject(Array.from({ length: 4 }, () => ({ error_code: 0, result: 1, codes })));
     // The signature does not cover the path.
     expect(await send('refund')).toMatchObject({ error_code: 20 });
+  });
+
+  it('have nonces that are kept for as long as their signatures are valid', () => {
+    const { keepMinutes } = retention.find(({ table }) => table === 'partner_nonce')!;
+    expect(keepMinutes * 60).toBeGreaterThan(retryAgeMaxSeconds + signatureAgeMaxSeconds);
   });
 
   it('get late codes at its API, and no second result after a redemption', async () => {

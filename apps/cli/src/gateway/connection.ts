@@ -16,7 +16,8 @@ export interface ConnectionOptions {
  * token.
  */
 const tokenPattern = /^[\x21-\x7e]{1,8192}$/;
-const loopback = /^(?:localhost|127(?:\.\d{1,3}){3}|\[::1\])$/;
+
+export const isLoopback = (hostname: string): boolean => /^(?:localhost|127(?:\.\d{1,3}){3}|\[::1\])$/.test(hostname);
 
 /**
  * Options override the environment, and a token file overrides a token, which overrides a saved login.
@@ -42,7 +43,7 @@ export function readGatewayUrl({ url: given, allowHttp = false }: ConnectionOpti
   if (url.username || url.password)
     throw usageFailure('the address of the gateway must not hold a user or a password: a token says who asks');
   if (url.search || url.hash) throw usageFailure('the address of the gateway must end before any ? or #');
-  if (url.protocol === 'http:' && !loopback.test(url.hostname) && !allowHttp) {
+  if (url.protocol === 'http:' && !isLoopback(url.hostname) && !allowHttp) {
     throw usageFailure(
       `over plain HTTP everybody on the way to ${url.hostname} can read the token: use https, or add --allow-http`,
     );

@@ -94,6 +94,11 @@ export class Gateway {
     return this.asAccount(merchantId);
   }
 
+  /** Returns a client that sends the same token to another address of this installation. @param url ends with a slash */
+  at(url: URL): Gateway {
+    return new Gateway({ ...this.connection, url }, this.timeoutMs, this.stop);
+  }
+
   /** Returns a client for this account, if the platform runs on this machine. */
   asAccount(accountId: string): Gateway {
     const { tokenOf } = this.connection;
@@ -137,6 +142,16 @@ export class Gateway {
   async upload(name: OperationName, input: Input, file: FileBody): Promise<unknown> {
     const target = this.targetOf(name, input);
     return (await this.answerTo(target, () => sendFile(target.url, this.headers(), file, this.stop))).value;
+  }
+
+  /** Sends a body of a known length, as a browser does, within the usual time-out. */
+  sendBytes<N extends OperationName>(name: N, bytes: Buffer): Promise<AnswerOf<N>>;
+  async sendBytes(name: OperationName, bytes: Buffer): Promise<unknown> {
+    const target = this.targetOf(name, {});
+    const headers = { ...this.headers(), 'content-length': String(bytes.length) };
+    const file = { type: 'application/octet-stream', stream: Readable.from([bytes]) };
+    const signal = AbortSignal.any([AbortSignal.timeout(this.timeoutMs), this.stop]);
+    return (await this.answerTo(target, () => sendFile(target.url, headers, file, signal))).value;
   }
 
   /** Writes an answer of any length into a new file. An incomplete answer leaves no file. */

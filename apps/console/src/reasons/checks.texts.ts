@@ -207,6 +207,14 @@ export const checkTexts: ReasonTable<typeof checkReasons> = {
     '没有人会收到平台告警：监控系统没有发来任何消息。',
   ],
   'alerts-unchecked': ['Alerts could not be checked right now.', '暂时无法检查告警。'],
+  'doctor-never-ran': [
+    'The installation has not been checked. Run the command floodgate doctor.',
+    '尚未检查过部署。请运行命令 floodgate doctor。',
+  ],
+  'doctor-failed': [
+    'The last check of the installation has failed. Settings → Installation says what to do.',
+    '最近一次部署检查未通过。处理方法见“设置 → 部署检查”。',
+  ],
   'mails-wait': joined(
     ['Emails to buyers are delayed right now. The sale can still open.', '发给买家的邮件目前有延迟，但不影响开售。'],
     askTeam,

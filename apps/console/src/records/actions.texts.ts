@@ -14,6 +14,8 @@ const actions: Readonly<Record<string, readonly [english: string, chinese: strin
   'change-alone': ['Changed a published sale without a second person', '未经第二人审核修改已发布的活动'],
   'change-stock': ['Changed stock', '修改库存'],
   'check-provider': ['Tested a payment provider', '测试支付渠道'],
+  'run-doctor': ['Checked the installation', '检查部署'],
+  'start-test-payment': ['Started a test payment', '发起测试支付'],
   close: ['Ended a sale', '结束活动'],
   'close-alone': ['Ended a sale without an operator', '未经运营人员结束活动'],
   create: ['Created a sale', '创建活动'],

@@ -9,6 +9,8 @@ import { StaffList } from '../staff/staff-list.js';
 import { useStaffTexts } from '../staff/staff.texts.js';
 import { BlockList } from './block-list.js';
 import { Channels } from './channels.js';
+import { Installation } from './installation.js';
+import { useInstallationTexts } from './installation.texts.js';
 import { Inventory } from './inventory.js';
 import { Lines } from './lines.js';
 import { Rehearsal } from './rehearsal.js';
@@ -22,6 +24,7 @@ export default function SettingsPage(props: PageProps): JSX.Element {
   const staff = useStaffTexts();
   const publishing = usePublishingTexts();
   const pictures = usePictureTexts();
+  const installation = useInstallationTexts();
   const rows: readonly Section[] = [
     { path: 'switches', title: t.switches, about: t.switchesAbout, show: Switches },
     { path: 'staff', title: staff.title, about: staff.about, show: StaffList },
@@ -32,6 +35,7 @@ export default function SettingsPage(props: PageProps): JSX.Element {
     { path: 'channels', title: t.channels, about: t.channelsAbout, show: Channels },
     { path: 'pictures', title: pictures.removal, about: pictures.removalAbout, show: RemovePictureByLink },
     { path: 'rehearsal', title: t.rehearsal, about: t.rehearsalAbout, show: Rehearsal },
+    { path: 'installation', title: installation.title, about: installation.about, show: Installation },
   ];
   return <Sections title={t.title} rows={rows} {...props} />;
 }

@@ -179,6 +179,10 @@ export const forwardedOperations: { [N in OperationName]?: Forwarding<Timed<N>> 
   })),
 
   checkPaymentProvider: ask('check-provider', ({ actor, path }) => ({ actor, provider: path.provider })),
+  startTestPayment: ask('start-test-payment', ({ actor, body }) => ({ actor, ...body })),
+  settleTestPayment: ask('settle-test-payment', ({ path }) => ({ id: path.id })),
+  saveDoctorReport: ask('save-doctor-report', ({ actor, body }) => ({ actor, findings: body.findings })),
+  getDoctorReport: ask('get-doctor-report', () => ({})),
   compareSettlement: ask('compare-settlement', ({ path, query }) => ({
     provider: path.provider,
     day: query.day ?? null,

@@ -17,6 +17,13 @@ const betweenFetchesMs = 1_000;
 /** Tokens that may wait for the next fetch. The limit bounds memory if clients invent key ids. */
 const waitingMax = 256;
 
+/** Whether a published key can verify tokens with one of these algorithms. */
+export function isUsableKey(key: unknown): boolean {
+  if (!isRecord(key) || key['use'] === 'enc') return false;
+  if (key['alg'] !== undefined) return algorithms.includes(key['alg']);
+  return key['kty'] === 'RSA' || key['crv'] === 'P-256' || key['crv'] === 'Ed25519';
+}
+
 export interface Signed {
   claims: unknown;
   /** The edition of the key set that verified the token. */

@@ -34,6 +34,7 @@ const classes: Record<string, RequestClass> = {
   logInStaffWithLink: 'logins',
   logOutStaff: 'logins',
   streamReservation: 'streams',
+  streamProbe: 'streams',
   getLiveness: 'probes',
   getReadiness: 'probes',
 } satisfies Partial<Record<OperationName, RequestClass>>;

@@ -84,6 +84,7 @@ describe('the OpenAPI document and the routes', () => {
       'requestLoginCode',
       'requestStaffLoginCode',
       'stopReminder',
+      'streamProbe',
       'usePaymentPage',
     ]);
   });

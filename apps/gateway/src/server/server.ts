@@ -4,8 +4,10 @@ import type { Socket } from 'node:net';
 import { because, refuseField, type Refusal } from '@floodgate/contracts';
 import type { NestFastifyApplication } from '@nestjs/platform-fastify';
 import type { FastifyInstance, FastifyReply, FastifyRequest, RouteOptions } from 'fastify';
+import { gatewayConfigToken, type GatewayConfig } from '../config.js';
 import { Admission } from '../entry/admission.js';
 import { RefusalReport } from '../entry/refusal-report.js';
+import { httpsAddressOf } from '../http/https-redirect.js';
 import { readJsonBody, type JsonBody } from '../http/json-body.js';
 import { bodyBytesDefault } from '../openapi/openapi.document.js';
 import { allowSlowBody, mayBeSlow, streamBodies } from '../http/streamed-body.js';
@@ -71,10 +73,13 @@ export function configureServer(app: NestFastifyApplication): void {
   server.decorateRequest('limited', null);
   const browser = app.get(BrowserHeaders);
   const hosts = app.get(StaffHosts);
+  const config = app.get<GatewayConfig>(gatewayConfigToken);
   server.addHook('onRequest', (request, reply, done) => {
     reply.header('x-request-id', request.id);
     if (browser.set(request, reply)) return;
     const status = unreadableStatus(request.raw);
+    const secure = config.REDIRECT_HTTP && status === null ? httpsAddressOf(request, config) : null;
+    if (secure !== null) return void reply.redirect(secure, 308);
     const refusal = status === null ? hosts.refusalOf(request) : unreadable(status);
     if (refusal) sendProblem(reply, refusal, status ?? undefined);
     else done();

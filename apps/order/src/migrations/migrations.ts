@@ -57,6 +57,7 @@ import { CreateCodeTables1765000004001 } from './create-code-tables.migration.js
 import { CreateLineTables1768000025001 } from './create-line-tables.migration.js';
 import { CreateOrderTables1764000000002 } from './create-order-tables.migration.js';
 import { CreatePaymentTables1764000000003 } from './create-payment-tables.migration.js';
+import { CreateTestPaymentTable1781000083402 } from './create-test-payment-table.migration.js';
 import { CreateProviderCheckTable1772000060402 } from './create-provider-check-table.migration.js';
 import { CreateReplacedPaymentTable1767000020003 } from './create-replaced-payment-table.migration.js';
 import { CreateSaleTables1764000000001 } from './create-sale-tables.migration.js';
@@ -159,4 +160,5 @@ export const migrations = [
   AddRaffleProofs1779000079101,
   AddEntryStanding1779000079201,
   AddPayers1780000080101,
+  CreateTestPaymentTable1781000083402,
 ];

@@ -50,6 +50,7 @@ import { StripeSessionStore } from './provider/stripe-session.store.js';
 import { WalletTradeStore } from './provider/wallet-trade.store.js';
 import { LaneNoticeHandler } from './race/lane-notice.handler.js';
 import { NoticeHandler } from './race/notice.handler.js';
+import { OrderlessPayments } from './race/orderless-payments.js';
 import { PaymentEventStore } from './race/payment-event.store.js';
 import { PaymentEffects } from './race/payment.effects.js';
 import { PurgedPayments } from './race/purged-payments.js';
@@ -66,6 +67,9 @@ import { PaymentClaims } from './start/payment.claims.js';
 import { ReturnAddresses } from './start/return-addresses.js';
 import { StartChecks } from './start/start-checks.js';
 import { StartPayment } from './start/start-payment.js';
+import { TestPaymentController } from './test-payment/test-payment.controller.js';
+import { TestPaymentStore } from './test-payment/test-payment.store.js';
+import { TestPayments } from './test-payment/test-payments.js';
 
 export type PaymentConfig = ProviderConfig & Partial<Pick<Config, 'RETURN_SCHEMES'>>;
 
@@ -93,6 +97,7 @@ const exported = [
     PaymentPage,
     CheckStockController,
     ProviderCheckController,
+    TestPaymentController,
     SettleRefundController,
     SettlementController,
   ],
@@ -129,6 +134,7 @@ const exported = [
     LaneNoticeHandler,
     PaymentEffects,
     PaymentEventStore,
+    OrderlessPayments,
     PurgedPayments,
     RefundWorker,
     RefundedOrdersCloser,
@@ -140,6 +146,8 @@ const exported = [
     PaymentClaims,
     StartChecks,
     StartPayment,
+    TestPayments,
+    TestPaymentStore,
     AdminActs,
   ],
   exports: exported,

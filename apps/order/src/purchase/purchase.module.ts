@@ -19,6 +19,7 @@ import { EnterRaffle } from './raffle/enter-raffle.js';
 import { EntryController } from './raffle/entry.controller.js';
 import { GrantUnits } from './raffle/grant-units.js';
 import { DrawSettings, type DrawConfig } from './raffle/proof/draw-settings.js';
+import { ExamineWitnessController } from './raffle/proof/examine-witness.controller.js';
 import { RaffleProofController } from './raffle/proof/proof.controller.js';
 import { RaffleWitness } from './raffle/proof/raffle.witness.js';
 import { RaffleController } from './raffle/raffle.controller.js';
@@ -72,6 +73,7 @@ const exported = [
     EntryController,
     RaffleController,
     RaffleProofController,
+    ExamineWitnessController,
     DeclareWithdrawalController,
     AnswerWithdrawalController,
   ],

@@ -154,8 +154,9 @@ export class WalletWorld extends LocalServer implements RaceWorld {
     const body = content.toString();
     this.received.push(body);
     const answer = this.forwards
-      ? await this.ask(url!.split('/').at(-1)!, headers as Record<string, string>, body)
+      ? await this.ask(url!.split('/').at(-1)!, headers as Record<string, string>, body).catch(() => 'failed' as const)
       : null;
+    if (answer === 'failed') return void response.writeHead(503).end();
     const reply = answer?.ok ? (answer.value['reply'] as { status: number; body: string }) : null;
     response.writeHead(reply?.status ?? 200).end(reply?.body ?? 'success');
   }

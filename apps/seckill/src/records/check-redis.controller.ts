@@ -36,6 +36,7 @@ export class CheckRedisController {
         aofEnabled: all.every(({ aofEnabled }) => aofEnabled),
         aofRequired: this.persistence.aofRequired,
         hasBeacon: this.beacon.isOn,
+        versions: [...new Set(all.flatMap(({ versions = [] }) => versions))],
       });
     } catch (error) {
       this.logger.debug(errorText(error));
@@ -46,7 +47,7 @@ export class CheckRedisController {
 
 async function checked(server: Redis): Promise<RedisCheck> {
   const info = (
-    await Promise.all([server.info('persistence'), server.info('memory'), server.info('replication')])
+    await Promise.all(['server', 'persistence', 'memory', 'replication'].map((section) => server.info(section)))
   ).join('\n');
   const field = (name: string): string => new RegExp(`^${name}:(\\S*)`, 'm').exec(info)?.[1] ?? 'unknown';
   const [seconds, microseconds] = await server.time();
@@ -56,5 +57,9 @@ async function checked(server: Redis): Promise<RedisCheck> {
     loading: field('loading') !== '0',
     maxmemoryPolicy: field('maxmemory_policy'),
     aofEnabled: field('aof_enabled') === '1',
+    // Valkey also names the version of Redis with which it is compatible.
+    versions: [
+      field('server_name') === 'valkey' ? `Valkey ${field('valkey_version')}` : `Redis ${field('redis_version')}`,
+    ],
   };
 }

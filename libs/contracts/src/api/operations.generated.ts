@@ -207,6 +207,13 @@ export const operationRoutes = {
   compareSettlement: "GET /v1/admin/settlements/{provider}",
   getSettlement: "GET /v1/admin/settlements/{provider}/{id}",
   settleRefund: "POST /v1/admin/refunds/{id}/settle",
+  examineInstallation: "GET /v1/admin/doctor/checks",
+  streamProbe: "GET /v1/probes/{ticket}",
+  probeUpload: "POST /v1/admin/doctor/upload",
+  startTestPayment: "POST /v1/admin/doctor/payments",
+  settleTestPayment: "POST /v1/admin/doctor/payments/{id}/settle",
+  getDoctorReport: "GET /v1/admin/doctor/report",
+  saveDoctorReport: "PUT /v1/admin/doctor/report",
   loginDeveloper: "POST /v1/dev/login",
   getLiveness: "GET /livez",
   getReadiness: "GET /readyz",
@@ -390,6 +397,12 @@ export const operationRoles = {
   compareSettlement: ["auditor"],
   getSettlement: ["auditor"],
   settleRefund: ["operator"],
+  examineInstallation: ["operator"],
+  probeUpload: ["operator"],
+  startTestPayment: ["operator"],
+  settleTestPayment: ["operator"],
+  getDoctorReport: ["operator"],
+  saveDoctorReport: ["operator"],
 } as const;
 
 /** A key needs one of these rights. No row: closed to keys. */

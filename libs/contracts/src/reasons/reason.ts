@@ -50,6 +50,7 @@ export type CheckName =
   | 'clocks'
   | 'loaded-stock'
   | 'alerts'
+  | 'installation'
   | 'mail'
   | 'bulk-mail'
   | 'arming';

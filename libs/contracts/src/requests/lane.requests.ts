@@ -124,6 +124,8 @@ export interface RedisCheck {
   aofRequired?: boolean;
   /** Whether seckill can get the rounds of a beacon. Absent in the answers of older services. */
   hasBeacon?: boolean;
+  /** Such as `Redis 7.0.15` or `Valkey 8.1.1`. The servers of a cluster may differ. Absent in the answers of older services. */
+  versions?: string[];
 }
 
 /** The counters of one lane in Redis, for the audit. */

@@ -135,6 +135,11 @@ export abstract class WalletProvider extends PaymentProvider {
     return this.begin(order, this.tradeNo(paymentId, next), payer);
   }
 
+  /** How to pay a test payment on a computer. It has no records, so like a purged payment it is found by its trade number. */
+  wayWithoutRecords(payment: PaymentOrder): Promise<PaymentWay> {
+    return this.begin(payment, this.tradeNo(payment.paymentId, 0), { device: 'computer', ip: '', code: null });
+  }
+
   override async read(paymentId: string): Promise<ProviderPayment | null> {
     const known = await this.trades.find(paymentId);
     const hasNoTrade = known && known.trade.way === undefined;

@@ -56,10 +56,10 @@ function inTurn<T>(dataSource: DataSource, schema: string, work: (runner: QueryR
   const lockName = `migrations of ${schema}`;
   return dataSource.transaction('READ COMMITTED', async (manager) => {
     const [{ pid, isStandby }] = await manager.query<[{ pid: number; isStandby: boolean }]>(
-      `SELECT pg_backend_pid() AS pid, current_setting('transaction_read_only')::boolean AS "isStandby", set_config('search_path', $1, true)`,
-      [schema],
+      `SELECT pg_backend_pid() AS pid, current_setting('transaction_read_only')::boolean AS "isStandby"`,
     );
     if (isStandby) throw new Error('this database cannot be used: it is read-only. Its URL must lead to the primary');
+    await manager.query(`SET LOCAL search_path = ${pg.escapeLiteral(schema)}`);
     const logger = new Logger(`postgres ${schema}`);
     const endReports = reportLockWaits(dataSource, pid, [lockName, instanceLockName], (line) => logger.warn(line));
     try {

@@ -62,3 +62,12 @@ it('leaves other errors unchanged, and those that are classified already', () =>
   expect([translate(translated, 'not-done'), translate(other, 'unknown')]).toEqual([translated, other]);
   expect(translate(coded('57P01'), 'unknown')).toMatchObject({ outcome: 'unknown' });
 });
+
+it.each([
+  ['timeout exceeded when trying to connect', /too little CPU$/],
+  ['Connection terminated due to connection timeout', /too little CPU$/],
+  ['Query read timeout', /too little CPU$/],
+  ['Connection terminated unexpectedly', /^Postgres is away$/],
+])('blames only Postgres unless a time-out of this process has expired: %s', (message, says) => {
+  expect(translate(new Error(message), 'unknown')).toMatchObject({ message: expect.stringMatching(says) });
+});

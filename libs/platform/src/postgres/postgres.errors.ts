@@ -18,6 +18,8 @@ const awayCodes = new Set([
 /** Client errors without a code. */
 const awayText =
   /Connection terminated|timeout expired|timeout exceeded when trying to connect|Client has encountered a connection error|not queryable|Query read timeout|Cannot use a pool after calling end|Query runner already released/;
+/** The time-outs of the client. They also expire if the answer is there, but this process gets no CPU time to read it. */
+const ownTimeoutText = /timeout expired|timeout exceeded when trying to connect|connection timeout|Query read timeout/;
 /**
  * PgBouncer uses this code, a protocol violation, for nearly all of its errors: for an outage, but also for a wrong password, database or
  * parameter. So only the text shows an outage. The last two rows are errors of Postgres that PgBouncer passes on.
@@ -56,5 +58,8 @@ export function isAway(error: unknown): boolean {
 /** Returns an InfrastructureError for an outage, and any other error unchanged. */
 export function translate(error: unknown, outcome: 'not-done' | 'unknown'): unknown {
   if (error instanceof InfrastructureError || !isAway(error)) return error;
-  return new InfrastructureError('Postgres is away', { cause: error, outcome });
+  const text = ownTimeoutText.test(String((error as Error).message))
+    ? 'Postgres has not answered in time: it is away or overloaded, or this process gets too little CPU'
+    : 'Postgres is away';
+  return new InfrastructureError(text, { cause: error, outcome });
 }

@@ -1,3 +1,5 @@
+import { readFileSync } from 'node:fs';
+import type { ConnectionOptions } from 'node:tls';
 import { Cluster, Redis } from 'ioredis';
 import { backOffDelay } from '../back-off.js';
 import { errorText } from '../errors.js';
@@ -17,6 +19,7 @@ export function createRedis(
 ): Redis {
   const logger = createLogger(`redis:${name}`);
   const redis = new Redis(url, {
+    ...tlsOf(url),
     Connector: RedisConnector,
     connectionName: name,
     enableOfflineQueue: false,
@@ -40,7 +43,7 @@ export function createRedis(
  * @param url of any node, with the password of all nodes
  */
 export function createRedisCluster(url: string, { name }: { name: string }): Cluster {
-  const { hostname, port, username, password, protocol } = new URL(url);
+  const { hostname, port, username, password } = new URL(url);
   const cluster = new Cluster([{ host: hostname, port: Number(port || 6379) }], {
     // Connect by name: with TLS, the certificate of a node names its host, not its IP address.
     dnsLookup: (host, done) => done(null, host),
@@ -61,11 +64,28 @@ export function createRedisCluster(url: string, { name }: { name: string }): Clu
       noDelay: true,
       ...(username && username !== 'default' ? { username: decodeURIComponent(username) } : {}),
       ...(password ? { password: decodeURIComponent(password) } : {}),
-      ...(protocol === 'rediss:' ? { tls: {} } : {}),
+      ...tlsOf(url),
     },
   });
   reportLinks(cluster, createLogger(`redis:${name}`));
   return cluster;
+}
+
+/**
+ * As for Postgres, `?sslrootcert=FILE` names the only authorities that may sign the server's certificate.
+ * @throws if the file cannot be read, or if the URL has no TLS
+ */
+function tlsOf(url: string): { tls?: ConnectionOptions } {
+  const parsed = URL.parse(url);
+  const file = parsed?.searchParams.get('sslrootcert') ?? null;
+  const isSecure = parsed?.protocol === 'rediss:';
+  if (file === null) return isSecure ? { tls: {} } : {};
+  if (!isSecure) throw new Error('REDIS_URL has sslrootcert, so it must begin with rediss://');
+  try {
+    return { tls: { ca: readFileSync(file) } };
+  } catch (error) {
+    throw new Error(`sslrootcert of REDIS_URL cannot be read: ${errorText(error)}`, { cause: error });
+  }
 }
 
 /** Every reconnect attempt fails with the same error: log it once. */

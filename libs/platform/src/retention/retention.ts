@@ -60,7 +60,7 @@ export const retention: readonly RetentionRule[] = [
     schema: 'orders',
     table: 'partner_nonce',
     holds: 'nonces of the signed requests of sales partners',
-    keepMinutes: 15,
+    keepMinutes: 30,
     old: 'used_at < $1',
     why: 'by then the signature is too old for a replay',
   },

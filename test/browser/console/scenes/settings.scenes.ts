@@ -118,6 +118,35 @@ export const scenes: Scenes = {
     },
     shows: 'form .notice.warn',
   },
+  installation: {
+    roles,
+    at: '#/settings/installation',
+    answers: {
+      ...quiet,
+      'GET /v1/admin/doctor/report': {
+        report: {
+          result: 'failed',
+          checkedAt: inMinutes(-90),
+          findings: [
+            { check: 'postgres', result: 'ok', text: 'Postgres 18.1 answers.' },
+            {
+              check: 'witness',
+              result: 'warning',
+              text: 'No witness is set up.',
+              advice: 'For raffles, set WITNESS_URLS.',
+            },
+            {
+              check: 'alerts',
+              result: 'failed',
+              text: 'No channel hears alerts.',
+              advice: 'Add one with `floodgate channels add`.',
+            },
+          ],
+        },
+      },
+    },
+    shows: '.findings .chip.bad',
+  },
   rehearsal: {
     roles,
     at: '#/settings/rehearsal',

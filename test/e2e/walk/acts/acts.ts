@@ -43,6 +43,12 @@ export const noActs: Readonly<Record<string, readonly string[]>> = {
   'walks send it at their end': ['startOrderExport', 'purgeSale'],
   'the providers send it when an act pays or refunds there': ['receivePaymentCallback'],
   'it only reads': ['queryForPartner', 'loginDeveloper', 'checkPaymentProvider'],
+  'it checks the installation, and belongs to no sale and no order': [
+    'probeUpload',
+    'startTestPayment',
+    'settleTestPayment',
+    'saveDoctorReport',
+  ],
   "it translates to the partner's calls, which are acts": ['receivePartnerCall'],
   'it only keeps a draft or a change from taking effect': [
     'rejectSale',

@@ -84,7 +84,7 @@ paths:
     get:
       operationId: getPreflight
       summary: The checks before a sale is armed
-      description: Runs all checks now. They are explained in `docs/operate/staff.md#preflight`. Only operators get the check `alerts`.
+      description: Runs all checks now. They are explained in `docs/operate/staff.md#preflight`. Only operators get the checks `alerts` and `installation`.
       x-roles: [merchant, approver, operator, auditor]
       x-rights: [manage-sales]
       parameters: [{ $ref: 'common.yaml#/components/parameters/AdminSaleId' }]

@@ -22,6 +22,22 @@ const dnsMs = 10_000;
 const greetingMs = 300_000;
 const answerMs = 600_000;
 
+/** A person waits for the result of a check. */
+const verifyMs = 10_000;
+
+/** Connects and logs in, without sending a mail. @throws an error of Nodemailer */
+export async function verifyServer({ smtpUrl, requireTls }: Omit<SmtpOptions, 'connections'>): Promise<void> {
+  const transporter = nodemailer.createTransport({
+    url: smtpUrl,
+    requireTLS: requireTls,
+    connectionTimeout: verifyMs,
+    dnsTimeout: verifyMs,
+    greetingTimeout: verifyMs,
+    socketTimeout: verifyMs,
+  });
+  await transporter.verify().finally(() => transporter.close());
+}
+
 /** The connections to one mail server. */
 export class SmtpClient {
   readonly turns: MailTurns;

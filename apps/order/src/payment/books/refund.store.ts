@@ -56,8 +56,9 @@ export class RefundStore {
     keepsFinished: true,
     key: { paymentId: 'payment_id', number: 'number' },
     columns: `t.payment_id AS "paymentId", t.number, p.provider, CASE WHEN t.amount < p.amount THEN t.amount::float8 END AS amount, t.currency, t.failures`,
+    joins: 'JOIN payment p USING (payment_id)',
     // A trigger hides parts from releases that do not say this.
-    joins: `JOIN payment p USING (payment_id) CROSS JOIN set_config('floodgate.parts', 'known', true)`,
+    localSetting: `floodgate.parts = 'known'`,
     batchMax: 32,
     backOff: { firstSeconds: 1, maxSeconds: 60 },
     failure: 'a refund failed',

@@ -1,5 +1,4 @@
-import { accept, because, refuse, type Answer, type Ask, type View } from '@floodgate/contracts';
-import type { ProviderFinding } from '@floodgate/payment-providers';
+import { accept, because, refuse, worstResult, type Answer, type Ask, type View } from '@floodgate/contracts';
 import { Answers, Database, isoTime } from '@floodgate/platform';
 import { Controller } from '@nestjs/common';
 import { AdminActs } from '../../common/admin-acts.js';
@@ -16,6 +15,11 @@ export class ProviderCheckController {
     private readonly acts: AdminActs,
   ) {}
 
+  @Answers('name-providers')
+  names(): Answer<'name-providers'> {
+    return { providers: this.providers.choices };
+  }
+
   @Answers('check-provider')
   async check({ actor, provider: name }: Ask<'check-provider'>): Promise<Answer<'check-provider'>> {
     const { choices } = this.providers;
@@ -23,7 +27,7 @@ export class ProviderCheckController {
       return refuse('NOT_FOUND', because('provider-not-set-up', { providers: choices.join(', ') || 'none' }));
     const provider = this.providers.of({ provider: name });
     const findings = await provider.check();
-    const result = worstOf(findings);
+    const result = worstResult(findings);
     const check: View.ProviderCheckView = { provider: name, result, checkedAt: isoTime(Date.now()), findings };
     await this.database.transaction(async (tx) => {
       await this.checks.save(tx, provider, check);
@@ -37,7 +41,3 @@ export class ProviderCheckController {
     return accept(check);
   }
 }
-
-/** A check without findings has tried nothing, so it has not passed. */
-const worstOf = (findings: readonly ProviderFinding[]): ProviderFinding['result'] =>
-  (['failed', 'warning', 'ok'] as const).find((word) => findings.some(({ result }) => result === word)) ?? 'failed';

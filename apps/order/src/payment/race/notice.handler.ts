@@ -11,9 +11,9 @@ import {
 import { Injectable } from '@nestjs/common';
 import { PaymentStore } from '../books/payment.store.js';
 import { LaneNoticeHandler, type NoticeOutcome, type PaymentNotice } from './lane-notice.handler.js';
+import { OrderlessPayments } from './orderless-payments.js';
 import { PaymentEventStore } from './payment-event.store.js';
 import { earlyOutcomes, type EarlyOutcome } from './payment-race.js';
-import { PurgedPayments } from './purged-payments.js';
 
 /**
  * The lane is locked while its notices are handled, so a second transaction would only wait. In a rush, notices that
@@ -43,7 +43,7 @@ export class NoticeHandler {
     private readonly database: Database,
     private readonly laneHandler: LaneNoticeHandler,
     private readonly events: PaymentEventStore,
-    private readonly purged: PurgedPayments,
+    private readonly orderless: OrderlessPayments,
     private readonly payments: PaymentStore,
   ) {}
 
@@ -87,7 +87,7 @@ export class NoticeHandler {
   }
 
   private async noteUnknown(provider: string, notice: ProviderNotice): Promise<NoticeOutcome> {
-    const outcome = (await this.purged.settle(provider, notice)) ?? 'unknown-payment';
+    const outcome = await this.orderless.settle(provider, notice);
     return this.database.transaction(async (tx) => {
       const { fresh, altered } = await this.events.receive(tx, [{ provider, notice }]);
       const [received] = fresh;

@@ -44,7 +44,7 @@ export class SettlementRecordsStore {
 
   /**
    * Every staged payment of the provider, with our payment of the same id and provider. Leaves out the money of purged sales,
-   * which was settled before, unless it came later and was not refunded.
+   * which was settled before, unless it came later and was not refunded. Leaves out refunded test payments, too.
    */
   async *staged(id: string, provider: string): AsyncIterable<Pair[]> {
     for (let after = ''; ;) {
@@ -55,6 +55,7 @@ export class SettlementRecordsStore {
           WHERE e.settlement_id = $1 AND e.payment_id > $3
             AND NOT EXISTS (SELECT FROM sale_purge g WHERE g.sale_id = split_part(e.order_id, '.', 1)
               AND (e.refunded >= e.captured OR NOT EXISTS (SELECT FROM purged_payment u WHERE u.payment_id = e.payment_id)))
+            AND NOT EXISTS (SELECT FROM test_payment t WHERE t.payment_id = e.payment_id AND t.refunded_at IS NOT NULL)
           ORDER BY e.payment_id LIMIT ${pageSize}`,
         values: [id, provider, after],
       });

@@ -73,14 +73,15 @@ export const readLinesOf = async (from: Transaction | Database, order: OrderRow)
 export async function addMoves(tx: Transaction, saleId: string, moves: readonly NewMove[]): Promise<void> {
   const acts = moves.filter(({ items }) => items.length > 0);
   if (acts.length === 0) return;
+  // Without the setting, a trigger credits refunds to withdrawals by counting, as earlier releases need it.
+  if (acts.some(({ cause }) => cause === 'refund')) await tx.query(`SET LOCAL floodgate.withdrawals = 'recorded'`);
   await tx.query({
     name: 'moves-add',
-    // Without the setting, a trigger credits refunds to withdrawals by counting, as earlier releases need it.
     text: `INSERT INTO move (sale_id, rid, number, item_id, quantity, kind, cause, cause_id, undoes)
       SELECT $1, a.rid, a.number, i."itemId", i.quantity, a.kind, a.cause, a."causeId", a.undoes FROM (
         SELECT n.*, (SELECT coalesce(max(number), 0) FROM move WHERE sale_id = $1 AND rid = n.rid) + row_number() OVER (PARTITION BY n.rid ORDER BY n.ordinality) AS number
         FROM ROWS FROM (jsonb_to_recordset($2::jsonb) AS (rid text, kind text, cause text, "causeId" text, undoes int, items jsonb)) WITH ORDINALITY AS n
-      ) AS a, jsonb_to_recordset(a.items) AS i ("itemId" text, quantity int), set_config('floodgate.withdrawals', 'recorded', true)`,
+      ) AS a, jsonb_to_recordset(a.items) AS i ("itemId" text, quantity int)`,
     values: [saleId, JSON.stringify(acts)],
   });
 }

@@ -142,6 +142,7 @@ const money: Declaration = {
   settlement_difference: { plain: 'settlement_id order_id payment_id kind here there' },
   settlement_entry: { plain: 'settlement_id payment_id order_id currency' },
   stripe_session: { plain: 'payment_id order_id session_id' },
+  test_payment: { plain: 'payment_id provider currency' },
 };
 
 const codes: Declaration = {

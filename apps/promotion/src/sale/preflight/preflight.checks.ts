@@ -8,7 +8,7 @@ import {
   type Why,
 } from '@floodgate/contracts';
 import { isoTime } from '@floodgate/platform';
-import type { ClockReading, Facts } from './preflight.facts.js';
+import type { ClockReading, Facts, ServerFacts } from './preflight.facts.js';
 import { idOfItem, type Sale, type SaleItem } from '../sale.js';
 import { addressNote, addressWarning, taxNote, taxWarning } from './delivery-checks.js';
 import { enforcedLimits, limitFault, limitWarning } from './limit-check.js';
@@ -234,6 +234,13 @@ function stockFault(sale: Sale, { inventory, copy }: Stock): Why | null {
   const items = named(sale, short, (item) => ({ has: free.get(item.skuId)!, needs: forSale(item) }));
   return items && because('inventory-too-small', items);
 }
+
+/** The faults of the servers, which `floodgate doctor` also reports. */
+export const serverFaults = ({ brokerFaults, redis, clocks }: ServerFacts) => ({
+  broker: brokerFault(brokerFaults),
+  redis: redisFault(redis),
+  clocks: clockFault(clocks),
+});
 
 function brokerFault(faults: Facts['brokerFaults']): string | null {
   return faults === null ? 'The broker does not answer.' : faults.slice(0, 3).join(' ') || null;

@@ -9,6 +9,7 @@ import {
 } from '@floodgate/contracts';
 import { Database, errorText, QueueInspector, RequestClient, unlessSilent } from '@floodgate/platform';
 import { AudienceMembers } from '../../audience/audience.members.js';
+import { readDoctorReport, type DoctorReport } from '../../doctor/doctor-report.store.js';
 import type { Sale } from '../sale.js';
 import type { MailFacts } from './mail-rows.js';
 
@@ -26,18 +27,24 @@ export interface SaleFacts {
   audienceEmpty: boolean;
 }
 
-/** All data that the checklist needs besides the sale's row. A field is null if the service or server does not answer. */
-export interface Facts extends SaleFacts {
+/** The state of the three servers. A field is null if the service or server does not answer. */
+export interface ServerFacts {
   redis: RedisCheck | null;
   /** One description for each queue that is declared wrongly in the broker. */
   brokerFaults: readonly string[] | null;
+  clocks: { redis: ClockReading | null; postgres: ClockReading | null };
+}
+
+/** All data that the checklist needs besides the sale's row. A field is null if the service or server does not answer. */
+export interface Facts extends SaleFacts, ServerFacts {
   /** The state of each lane of the sale in Redis. Empty if the sale is not loaded. */
   lanes: readonly LaneRecord[] | null;
-  clocks: { redis: ClockReading | null; postgres: ClockReading | null };
   /** Only for a person, because the arming does not depend on it. */
   alerts: AlertDelivery | null;
   /** Also only for a person. */
   mail: MailFacts | null;
+  /** Absent unless it is for a person. Null if the doctor has never run. */
+  doctor?: DoctorReport | null;
   /** Only for a person, and for a raffle. */
   draw?: Answer<'get-draw-terms'> | null;
 }
@@ -74,25 +81,28 @@ export class PreflightFacts {
   ) {}
 
   async gather(sale: Sale, use: FactsUse): Promise<Facts> {
-    const [ofSale, redis, postgres, brokerFaults, lanes, alerts, mail, draw] = await Promise.all([
+    const [ofSale, servers, lanes, alerts, mail, draw, doctor] = await Promise.all([
       this.ofSale(sale),
-      this.timed(() => unlessSilent(this.client.ask('check-redis', {}))),
-      this.timed(() => this.database.query<{ atMs: number }>(clockSql)),
-      this.brokerFaults(use),
+      this.ofServers(use),
       this.lanesOf(sale),
       use === 'person' ? unlessSilent(this.client.ask('check-alerts', {})) : null,
       use === 'person' ? this.mailOf(sale) : null,
       use === 'person' ? this.drawOf(sale) : null,
+      use === 'person' ? readDoctorReport(this.database) : undefined,
+    ]);
+    return { ...ofSale, ...servers, lanes, alerts, mail, draw, doctor };
+  }
+
+  async ofServers(use: FactsUse): Promise<ServerFacts> {
+    const [redis, postgres, brokerFaults] = await Promise.all([
+      this.timed(() => unlessSilent(this.client.ask('check-redis', {}))),
+      this.timed(() => this.database.query<{ atMs: number }>(clockSql)),
+      this.brokerFaults(use),
     ]);
     const known = redis.value?.ok ? redis.value.value : null;
     return {
-      ...ofSale,
       redis: known,
       brokerFaults,
-      lanes,
-      alerts,
-      mail,
-      draw,
       clocks: {
         redis: known && { ...redis, atMs: known.nowMs },
         postgres: { ...postgres, atMs: postgres.value[0]!.atMs },

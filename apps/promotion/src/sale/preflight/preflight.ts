@@ -3,6 +3,7 @@ import { isoTime } from '@floodgate/platform';
 import { armLeadMs } from '../arming/arm-time.js';
 import { alertsRow } from './alerts-row.js';
 import { failedRow, passedRow, warningOf } from './check-rows.js';
+import { doctorRow } from './doctor-row.js';
 import { mailRows } from './mail-rows.js';
 import { checks, type Check } from './preflight.checks.js';
 import type { Facts, SaleFacts } from './preflight.facts.js';
@@ -25,6 +26,7 @@ export function preflight(sale: Sale, facts: Facts, nowMs: number): PreflightVie
   const rows = [
     ...rowsOf(checks, sale, facts, nowMs),
     alertsRow(facts.alerts),
+    ...(facts.doctor === undefined ? [] : [doctorRow(facts.doctor)]),
     ...mailRows(sale, facts.mail),
     sale.armError === null
       ? passedRow('arming', armingNote(sale, nowMs))
@@ -33,9 +35,9 @@ export function preflight(sale: Sale, facts: Facts, nowMs: number): PreflightVie
   return { ok: rows.every((row) => row.ok), rows };
 }
 
-/** Only operators can add a channel for alerts, so only they get that row. */
+/** Only operators can add a channel for alerts or run the doctor, so only they get those rows. */
 export const visibleChecks = (actor: Actor, view: PreflightView): PreflightView =>
-  hasRight(actor, 'operate') ? view : { ...view, rows: view.rows.filter(({ check }) => check !== 'alerts') };
+  hasRight(actor, 'operate') ? view : { ...view, rows: view.rows.filter(({ check }) => check !== 'alerts' && check !== 'installation') };
 
 /** Stands for the data that only the platform's checks need. It is not collected for warnings. */
 const unasked = {

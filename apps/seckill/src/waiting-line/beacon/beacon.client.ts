@@ -66,6 +66,16 @@ export class BeaconClient {
     return null;
   }
 
+  /** Requests a round from every server. `error` is null if it came with the right signature. */
+  tryEach(round: number): Promise<{ host: string; error: string | null }[]> {
+    return Promise.all(
+      this.options.urls.map(async (url) => ({
+        host: new URL(url).host,
+        error: await this.ask(url, round).then(() => null, errorText),
+      })),
+    );
+  }
+
   private async ask(url: string, round: number): Promise<BeaconRound> {
     const { chain } = this.options;
     const { status, body } = await this.outbound.request(`${url.replace(/\/+$/, '')}/${chain.hash}/public/${round}`);

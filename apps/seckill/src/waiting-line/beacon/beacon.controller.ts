@@ -2,6 +2,7 @@ import type { Answer, Ask } from '@floodgate/contracts';
 import { Answers } from '@floodgate/platform';
 import { Controller } from '@nestjs/common';
 import { BeaconClient } from './beacon.client.js';
+import { examineBeacon } from './examine-beacon.js';
 
 /** Gives the order service the beacon for its raffles, so that the beacon is configured and checked in one place. */
 @Controller()
@@ -17,5 +18,10 @@ export class BeaconController {
   @Answers('get-beacon-round')
   async round(named: Ask<'get-beacon-round'>): Promise<Answer<'get-beacon-round'>> {
     return { beacon: await this.beacon.get(named) };
+  }
+
+  @Answers('examine-beacon')
+  async examine(): Promise<Answer<'examine-beacon'>> {
+    return { findings: [await examineBeacon(this.beacon, Date.now())] };
   }
 }

@@ -43,6 +43,7 @@ export const missingReasons = {
     { providers: 'stripe, alipay' },
     ({ providers }) => `This payment provider is not set up. These are: ${providers}.`,
   ),
+  'probe-ticket-invalid': 'This ticket has expired, or belongs to another installation.',
   'refund-not-found': 'There is no such refund.',
   'comparison-not-found': 'no such comparison',
   'entry-not-found': 'You have no entry in this raffle.',

@@ -50,6 +50,11 @@ export const requestReasons = {
     `The dialects are ${dialects}.`,
   ]),
   'partner-secret-differs': ['is not the present secret', 'Change the secret with POST …/secret.'],
+  'test-payment-currency': ['is not accepted', 'The provider does not take this currency.'],
+  'test-payment-refused': withParams(
+    { error: 'the amount is too small' },
+    ({ error }) => `The provider refuses the payment: ${error}.`,
+  ),
   'partner-signature-invalid': 'The signature is missing, wrong, or more than 300 s old.',
   'partner-signature-used': 'This signature was used before. Sign each attempt anew.',
   'partner-order-differs': withParams(

@@ -78,4 +78,8 @@ export const unavailableReasons = {
   'sale-removal-unavailable': 'Redis cannot delete the sale now',
   'buyer-renaming-unavailable': 'Redis cannot be changed now.',
   'waiting-line-unavailable': 'The waiting line cannot be reached at the moment.',
+  'test-payment-not-opened': withParams(
+    { error: 'stripe cannot be reached' },
+    ({ error }) => `The provider has not opened the payment: ${error}.`,
+  ),
 } satisfies Catalogue;

@@ -131,6 +131,11 @@ export const checkReasons = {
   'alert-channels-fail': 'Alerts reach no channel: each has refused its last message.',
   'alertmanager-silent': 'Alerts reach no channel: nothing arrives from Alertmanager.',
   'alerts-unchecked': 'Alerts may reach no channel: the notification service does not answer.',
+  'doctor-never-ran': 'The installation has not been checked. Run `floodgate doctor`.',
+  'doctor-failed': withParams(
+    { checks: 'spf, backup' },
+    ({ checks }) => `The last \`floodgate doctor\` has failed: ${checks}. Repair that, and run it again.`,
+  ),
   'terms-without-mail':
     'The shop has terms, but this platform sends no mail to buyers: they get no confirmation of an order or of a withdrawal. Operators set SMTP_URL and BUYER_MAIL.',
   'mails-wait': 'A mail server takes no mails at the moment, so mails wait.',

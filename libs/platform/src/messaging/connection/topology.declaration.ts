@@ -139,6 +139,7 @@ export async function declareOwnQueue(channel: Channel, queue: string, lengthMax
     exclusive: true,
     autoDelete: true,
     durable: false,
-    arguments: { 'x-max-length': lengthMax },
+    // RabbitMQ's default, but a policy could replace it: that of Amazon MQ refuses the newest messages instead.
+    arguments: { 'x-max-length': lengthMax, 'x-overflow': 'drop-head' },
   });
 }

@@ -124,6 +124,11 @@ export class QueueInspector {
     return (await this.check(this.broker.names.queue(queue))).consumerCount;
   }
 
+  /** The version that the broker named when this process connected. Null without a connection. */
+  get brokerVersion(): string | null {
+    return this.broker.consume.model?.connection.serverProperties.version ?? null;
+  }
+
   /** Whether this process consumes the queue. */
   consumes(queue: QueueName): boolean {
     return this.consumers.get(queue)?.subscribedQueue !== undefined;

@@ -45,6 +45,12 @@ const bodies = {
   query: z.object({ order_ids: orderIdsSchema }),
 };
 
+/**
+ * Douyin repeats an issue for ten minutes, and may keep its time and signature. Nonces must be kept longer than this and a clock that is
+ * ahead, or a recorded request could be sent to another call.
+ */
+export const retryAgeMaxSeconds = 900;
+
 const otherError = 20;
 /** Douyin's codes for a refused pre-order. */
 const preOrderErrors = {
@@ -78,7 +84,9 @@ export class DouyinDialect implements Dialect {
     const time = query.get('timestamp') ?? '';
     // One page of the documentation says milliseconds, another one seconds.
     const timeMs = Number(time) * (time.length <= 10 ? 1_000 : 1);
-    if (!/^[0-9a-f]{64}$/.test(sign) || !(Math.abs(nowMs - timeMs) <= signatureAgeMaxSeconds * 1_000)) return null;
+    const ageSeconds = (nowMs - timeMs) / 1_000;
+    const isInTime = ageSeconds >= -signatureAgeMaxSeconds && ageSeconds <= retryAgeMaxSeconds;
+    if (!/^[0-9a-f]{64}$/.test(sign) || !isInTime) return null;
     query.delete('sign');
     query.sort();
     const pairs = [...query].map(([key, value]) => `&${key}=${value}`).join('');

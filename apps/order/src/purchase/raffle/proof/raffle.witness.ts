@@ -1,10 +1,11 @@
 import { drawSeed, raffleStatement, seedHash } from '@floodgate/contracts';
-import { crashPoint, createLogger, Database, errorText, OutboundClient } from '@floodgate/platform';
+import { crashPoint, createLogger, Database, errorText } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
 import type { Raffle } from '../raffle.row.js';
 import { DrawSettings } from './draw-settings.js';
 import { readWitnessed } from './proof.views.js';
-import { readStamp, stampRequest, type TimeStamp } from './time-stamp.js';
+import { requestStamp } from './time-stamp.client.js';
+import type { TimeStamp } from './time-stamp.js';
 
 /** Public authorities ask for pauses between requests, and the other raffles wait while one is asked. */
 const askAgainAfterMs = 15_000;
@@ -15,7 +16,6 @@ const stampAccuracyMs = 1_000;
 @Injectable()
 export class RaffleWitness {
   private readonly log = createLogger('raffle');
-  private readonly outbound = new OutboundClient({ reach: 'any', timeoutMs: 4_000, bytesMax: 32_768 });
   /** When this process may ask again for the stamp of a sale. */
   private readonly pausedUntilMs = new Map<string, number>();
 
@@ -52,12 +52,9 @@ export class RaffleWitness {
   }
 
   private async askInTurn(saleId: string, statement: string, roundAtMs: number): Promise<TimeStamp | null> {
-    const headers = { 'content-type': 'application/timestamp-query' };
     for (const url of this.settings.witnessUrls) {
       try {
-        const answer = await this.outbound.request(url, { method: 'POST', headers, body: stampRequest(statement) });
-        if (answer.status !== 200) throw new Error(`status ${answer.status}`);
-        const stamp = readStamp(answer.body, statement);
+        const stamp = await requestStamp(url, statement);
         if (stamp.at.getTime() + stampAccuracyMs <= roundAtMs) return stamp;
         throw new Error(`its time, ${stamp.at.toISOString()}, is not before the round`);
       } catch (error) {

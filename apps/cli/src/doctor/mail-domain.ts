@@ -1,0 +1,62 @@
+import { Resolver } from 'node:dns/promises';
+import { findingsOf, type Finding } from '@floodgate/contracts';
+
+/** Returns the TXT records of a name that match. @throws if DNS gives no answer */
+type ReadRecords = (name: string, kind: RegExp) => Promise<string[]>;
+
+/** Large mailboxes refuse a sender's mails unless its domain says who may send them. */
+export async function examineMailDomain(domain: string, dnsServer: string | undefined): Promise<Finding[]> {
+  if (domain === 'localhost')
+    return [findingsOf('spf').warning('Mails come from localhost.', 'Set MAIL_FROM to an address of your domain.')];
+  const resolver = new Resolver({ timeout: 3_000, tries: 2 });
+  if (dnsServer !== undefined) resolver.setServers([dnsServer]);
+  const read: ReadRecords = async (name, kind) => {
+    const records = await resolver.resolveTxt(name).catch((error: NodeJS.ErrnoException) => {
+      if (error.code === 'ENODATA' || error.code === 'ENOTFOUND') return [];
+      throw error;
+    });
+    // DNS splits a long record into parts.
+    return records.map((parts) => parts.join('')).filter((record) => kind.test(record));
+  };
+  const unanswered = (check: 'spf' | 'dmarc') => (error: NodeJS.ErrnoException) =>
+    findingsOf(check).failed(
+      `DNS gives no answer about ${domain} (${error.code}).`,
+      "Check the domain's name servers, or ask another server with --dns-server.",
+    );
+  return Promise.all([
+    examineSpf(domain, read).catch(unanswered('spf')),
+    examineDmarc(domain, read).catch(unanswered('dmarc')),
+  ]);
+}
+
+/** RFC 7208. Which servers send the mails is known only to the mail provider, so the record is not evaluated. */
+async function examineSpf(domain: string, read: ReadRecords): Promise<Finding> {
+  const { ok, failed } = findingsOf('spf');
+  const [record, ...more] = await read(domain, /^v=spf1(?: |$)/i);
+  const example = 'with the value that your mail provider names, such as "v=spf1 include:PROVIDER ~all".';
+  if (record === undefined) return failed(`${domain} has no SPF record.`, `Add a TXT record at ${domain} ${example}`);
+  if (more.length > 0) return failed(`${domain} has several SPF records, so none counts.`, 'Join them into one.');
+  const terms = record.toLowerCase().split(/ +/).slice(1);
+  if (terms.some((term) => term === 'all' || term === '+all'))
+    return failed(`The SPF record of ${domain} lets every server send its mails.`, 'End the record with ~all or -all.');
+  if (!terms.some((term) => /^\+?(?:include:|ip[46]:|exists:|redirect=|(?:a|mx|ptr)(?:[:/]|$))/.test(term)))
+    return failed(`The SPF record of ${domain} lets no server send its mails.`, `Replace the record ${example}`);
+  return ok(`${domain} has "${record}". It must name your mail provider; that and DKIM were not checked.`);
+}
+
+/** RFC 7489. The record of a parent domain also counts for its subdomains. */
+async function examineDmarc(domain: string, read: ReadRecords): Promise<Finding> {
+  const { ok, failed } = findingsOf('dmarc');
+  const labels = domain.split('.');
+  for (let first = 0; first < Math.max(1, labels.length - 1); first++) {
+    const name = `_dmarc.${labels.slice(first).join('.')}`;
+    const [record, ...more] = await read(name, /^v\s*=\s*DMARC1\s*(?:;|$)/);
+    if (record === undefined) continue;
+    if (more.length > 0) return failed(`${name} has several DMARC records, so none counts.`, 'Keep only one.');
+    const policy = /;\s*p\s*=\s*(none|quarantine|reject)\s*(?:;|$)/i.exec(record)?.[1];
+    return policy
+      ? ok(`${name} has the policy ${policy}.`)
+      : failed(`The record at ${name} has no valid policy.`, 'Add p=none, p=quarantine or p=reject after v=DMARC1.');
+  }
+  return failed(`${domain} has no DMARC record.`, `Add a TXT record at _dmarc.${domain}, such as "v=DMARC1; p=none".`);
+}

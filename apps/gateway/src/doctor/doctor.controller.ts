@@ -1,0 +1,59 @@
+import { accept, findingsOf, type Finding, type Refusal, type View } from '@floodgate/contracts';
+import { Controller, Inject } from '@nestjs/common';
+import { gatewayConfigToken, type GatewayConfig } from '../config.js';
+import { Operation, type Answer, type Call } from '../openapi/operation.decorator.js';
+import { isRefusal, Services } from '../services.js';
+import { examineLogin } from './examine-login.js';
+import { ProbeTickets } from './probe-tickets.js';
+
+/** Collects the checks of `floodgate doctor` that only the services can make. */
+@Controller()
+export class DoctorController {
+  constructor(
+    @Inject(gatewayConfigToken) private readonly config: GatewayConfig,
+    private readonly services: Services,
+    private readonly tickets: ProbeTickets,
+  ) {}
+
+  @Operation('examineInstallation')
+  async examineInstallation(): Promise<Answer<View.Schema<'Examination'>>> {
+    const { config, services } = this;
+    const logins = { buyersLogIn: config.MAIL_LOGIN_SECRET !== undefined, staffLogIn: config.STAFF_MAIL_LOGIN };
+    const [promotion, seckill, order, fulfilment, notification, providers, login] = await Promise.all([
+      services.ask('examine-servers', {}),
+      services.ask('examine-beacon', {}),
+      services.ask('examine-witness', {}),
+      services.ask('examine-fulfilment', {}),
+      services.ask('examine-notifications', logins),
+      services.ask('name-providers', {}),
+      examineLogin(config),
+    ]);
+    return accept({
+      findings: [...findingsIn({ promotion, seckill, order, fulfilment, notification }), ...login],
+      publicUrl: config.PUBLIC_URL ?? null,
+      hasConsoleHost: config.CONSOLE_HOST !== undefined,
+      merchantHost: config.MERCHANT_HOST ?? null,
+      probeTicket: this.tickets.issue(Date.now()),
+      senderDomain: isRefusal(notification) ? null : notification.senderDomain,
+      providers: isRefusal(providers) ? null : providers.providers,
+    });
+  }
+
+  @Operation('probeUpload', { raw: true })
+  probeUpload({ request }: Call<'probeUpload'>): Answer {
+    return accept({ bytes: Buffer.isBuffer(request.body) ? request.body.length : 0 });
+  }
+}
+
+function findingsIn(answers: Record<string, { findings: Finding[] } | Refusal>): Finding[] {
+  const { ok, failed } = findingsOf('services');
+  const silent = Object.keys(answers).filter((name) => isRefusal(answers[name]!));
+  const services =
+    silent.length === 0
+      ? ok('All services answer.')
+      : failed(
+          `These services do not answer, so their checks are missing: ${silent.join(', ')}.`,
+          'Their logs say why; if none answers, look at RabbitMQ first. See docs/runbooks/service-down.md.',
+        );
+  return [services, ...Object.values(answers).flatMap((answer) => (isRefusal(answer) ? [] : answer.findings))];
+}

@@ -1,0 +1,42 @@
+import { findingsOf, type AlertDelivery, type Answer, type Ask, type Finding } from '@floodgate/contracts';
+import { Answers, Database } from '@floodgate/platform';
+import { Controller, Inject } from '@nestjs/common';
+import { deliveryOf } from '../alerts/delivery.controller.js';
+import { OutageStore } from '../channels/smtp/outage.store.js';
+import type { Config } from '../config.js';
+import { examineMail } from './examine-mail.js';
+
+export const doctorConfigToken = Symbol('config for the doctor');
+
+const { ok, failed } = findingsOf('alerts');
+export const alertFindings: Record<AlertDelivery, Finding> = {
+  works: ok("Alertmanager's watchdog arrives, and a channel hears alerts."),
+  'no-channel': failed('No channel hears alerts.', 'Add one with `floodgate channels add`.'),
+  'channels-fail': failed(
+    'Each channel for alerts has refused its last message.',
+    '`floodgate channels list` shows why. Repair the channel, and run `floodgate channels test NAME`.',
+  ),
+  'no-watchdog': failed(
+    'Nothing arrives from Alertmanager.',
+    'Connect Prometheus and Alertmanager, with the same ALERTS_SECRET: see docs/runbooks/alerts-undelivered.md.',
+  ),
+};
+
+/** Answers `floodgate doctor` whether mails and alerts can leave. */
+@Controller()
+export class DoctorController {
+  constructor(
+    @Inject(doctorConfigToken) private readonly config: Partial<Config>,
+    private readonly database: Database,
+    private readonly outages: OutageStore,
+  ) {}
+
+  @Answers('examine-notifications')
+  async examine(logins: Ask<'examine-notifications'>): Promise<Answer<'examine-notifications'>> {
+    const mail = await examineMail(this.config, logins, await this.outages.current());
+    return {
+      findings: [...mail, alertFindings[await deliveryOf(this.database)]],
+      senderDomain: this.config.MAIL_FROM?.address.split('@').at(-1) ?? null,
+    };
+  }
+}

@@ -1,0 +1,57 @@
+import { findingsOf, type Ask, type Finding } from '@floodgate/contracts';
+import { errorText } from '@floodgate/platform';
+import type { Outage } from '../channels/smtp/outage.store.js';
+import { verifyServer } from '../channels/smtp/smtp-client.js';
+import { mailOptions, type Config } from '../config.js';
+import { Settings } from '../settings.js';
+
+const { ok, warning, failed } = findingsOf('mail-server');
+
+/** By the error codes of Nodemailer. */
+const advice: Partial<Record<string, (setting: string) => string>> = {
+  EAUTH: (setting) => `Correct the user and the password in ${setting}. Percent-encode characters such as @, / and #.`,
+  ETLS: (setting) => `Use a port with TLS in ${setting}: smtps:// with 465, or smtp:// with 587.`,
+};
+const usualAdvice = (setting: string): string =>
+  `Check host and port in ${setting}: smtps:// goes with 465, and smtp:// with 587. Many hosters block these ports until you ask.`;
+
+/** Logs in at each mail server, without sending a mail. */
+export async function examineMail(
+  config: Partial<Config>,
+  { buyersLogIn, staffLogIn }: Ask<'examine-notifications'>,
+  outages: readonly Outage[],
+): Promise<Finding[]> {
+  const options = mailOptions(config);
+  if (!options) {
+    const todo = 'Set SMTP_URL, MAIL_FROM and BUYER_MAIL: see docs/operate/mail.md.';
+    return buyersLogIn || staffLogIn
+      ? [failed('The login by mail is on, but no mail server is set up.', todo)]
+      : [warning('No mail server is set up, so buyers get no mail.', todo)];
+  }
+  const { smtpUrl, bulkSmtpUrl, requireTls } = options;
+  const servers = await Promise.all([
+    examineServer('SMTP_URL', smtpUrl, requireTls),
+    ...(bulkSmtpUrl === undefined ? [] : [examineServer('BULK_SMTP_URL', bulkSmtpUrl, requireTls)]),
+  ]);
+  return [...servers, ...outages.map(outageFinding), ...recipientFindings(config, buyersLogIn)];
+}
+
+async function examineServer(setting: string, smtpUrl: string, requireTls: boolean): Promise<Finding> {
+  const { host } = new URL(smtpUrl);
+  try {
+    await verifyServer({ smtpUrl, requireTls });
+    return ok(`${host} accepts the connection and the login. \`floodgate mails test\` sends a mail through it.`);
+  } catch (error) {
+    const adviceFor = advice[(error as { code?: string }).code ?? ''] ?? usualAdvice;
+    return failed(`${host} cannot be used (${errorText(error)}).`, adviceFor(setting));
+  }
+}
+
+const outageFinding = ({ stream, lastError }: Outage): Finding =>
+  failed(`At the moment, ${stream} mails wait (${lastError}).`, 'See docs/runbooks/mail-server-down.md.');
+
+function recipientFindings(config: Partial<Config>, buyersLogIn: boolean): Finding[] {
+  if (buyersLogIn && !new Settings(config).mailsLogins)
+    return [failed('Buyers cannot log in, because they get no codes.', 'Set BUYER_MAIL to {mail} or {accountId}.')];
+  return config.BUYER_MAIL === undefined ? [warning('Buyers get no mail.', 'Set BUYER_MAIL.')] : [];
+}

@@ -1,0 +1,42 @@
+import { accept, type Answer, type Ask } from '@floodgate/contracts';
+import { Answers, Database, QueueInspector } from '@floodgate/platform';
+import { Controller } from '@nestjs/common';
+import { AuditLogStore } from '../audit-log/audit-log.store.js';
+import { PreflightFacts } from '../sale/preflight/preflight.facts.js';
+import { readDoctorReport, saveDoctorReport } from './doctor-report.store.js';
+import { examineServers } from './examine-servers.js';
+
+/** Checks the servers for `floodgate doctor`, and keeps its last report. */
+@Controller()
+export class DoctorController {
+  constructor(
+    private readonly database: Database,
+    private readonly facts: PreflightFacts,
+    private readonly inspector: QueueInspector,
+    private readonly auditLog: AuditLogStore,
+  ) {}
+
+  @Answers('examine-servers')
+  async examine(): Promise<Answer<'examine-servers'>> {
+    const [facts, [postgres]] = await Promise.all([
+      this.facts.ofServers('person'),
+      this.database.query<{ version: string }>(`SELECT current_setting('server_version') AS version`),
+    ]);
+    return { findings: examineServers(facts, { postgres: postgres!.version, broker: this.inspector.brokerVersion }) };
+  }
+
+  @Answers('save-doctor-report')
+  save({ actor, findings }: Ask<'save-doctor-report'>): Promise<Answer<'save-doctor-report'>> {
+    return this.database.transaction(async (tx) => {
+      const report = await saveDoctorReport(tx, findings);
+      const after = { result: report.result };
+      await this.auditLog.add(tx, { accountId: actor.accountId, action: 'run-doctor', subject: 'installation', after });
+      return accept(report);
+    });
+  }
+
+  @Answers('get-doctor-report')
+  async get(): Promise<Answer<'get-doctor-report'>> {
+    return accept({ report: await readDoctorReport(this.database) });
+  }
+}

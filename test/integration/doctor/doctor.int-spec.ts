@@ -1,0 +1,189 @@
+import { readFileSync } from 'node:fs';
+import type { DoctorCheck, Finding } from '@floodgate/contracts';
+import { afterAll, beforeAll, beforeEach, describe, expect, it } from '@jest/globals';
+import { ProbeTickets } from '../../../apps/gateway/src/doctor/probe-tickets.js';
+import { secrets } from '../../../apps/gateway/src/testing/gateway.fixture.js';
+import { oldestVersions } from '../../../apps/promotion/src/doctor/examine-servers.js';
+import { domain, FakeInstallation } from './fake-installation.js';
+
+const at = new FakeInstallation();
+beforeAll(() => at.start());
+beforeEach(() => at.repair());
+afterAll(() => at.stop());
+
+/** Breaks something. If it returns a list, these are further arguments of the command. */
+type Damage = [what: string, says: string, damage: () => unknown];
+
+const setRecords = (name: string, ...records: string[]): void => void (at.dns.records![name] = records);
+const pay = (state: 'unpaid' | 'paid' | 'refunded', hasNotice: boolean): string[] => {
+  at.setTestPayment({ state, hasNotice, error: state === 'paid' ? 'no balance' : null });
+  return ['--pay', 'wechat-pay', '--wait', '1'];
+};
+
+/** The compiler demands a row for each check. */
+const damages: Record<DoctorCheck, [Damage, ...Damage[]]> = {
+  services: [
+    ['a silent service', 'missing: fulfilment.', () => at.client.fail('examine-fulfilment', 'TIMEOUT')],
+    ['a gateway that is down', 'No other check could run', () => ['--url', 'http://127.0.0.1:2']],
+  ],
+  postgres: [['an old version', 'Update it to 15', () => (at.servers.versions.postgres = '9.6.24')]],
+  redis: [
+    ['an old version', 'Update it to 7.0', () => (at.servers.redis.versions = ['Redis 7.2.4', 'Redis 6.2.14'])],
+    ['eviction', 'allkeys-lru', () => (at.servers.redis.maxmemoryPolicy = 'allkeys-lru')],
+  ],
+  broker: [
+    ['an old version', 'Update it to 3.10', () => (at.servers.versions.broker = '3.9.29')],
+    ['a wrong queue', 'x-queue-type', () => (at.servers.brokerFaults = ['inequivalent arg x-queue-type'])],
+  ],
+  clocks: [['a wrong clock', 'NTP', () => (at.servers.clocks.redis.atMs = 5_000)]],
+  'public-url': [
+    ['no setting', 'is not set', () => (at.config.PUBLIC_URL = undefined)],
+    ['a closed port', 'ECONNREFUSED', () => (at.config.PUBLIC_URL = 'https://127.0.0.1:2')],
+    ['another site', 'does not lead to this installation', () => (at.proxy.settings.isStranger = true)],
+  ],
+  certificate: [['an unknown authority', 'Browsers refuse', () => (at.config.PUBLIC_URL = at.untrustedUrl)]],
+  'client-address': [
+    ['an untrusted proxy', 'Add 127.0.0.3', () => (at.proxy.settings.from = '127.0.0.3')],
+    ['no X-Forwarded-For', 'into X-Forwarded-For', () => (at.proxy.settings.addsClientAddress = false)],
+  ],
+  streams: [['a buffer', 'Turn off buffering', () => (at.proxy.settings.buffers = true)]],
+  uploads: [['a limit of 1 MB', 'client_max_body_size', () => (at.proxy.settings.bodyBytesMax = 1_048_576)]],
+  'mail-server': [
+    ['a wrong password', 'password in SMTP_URL', () => (at.mailConfig.SMTP_URL = at.mail.url.replace('the-', 'a-'))],
+    ['no TLS in production', 'port with TLS', () => (at.mailConfig.NODE_ENV = 'production')],
+    ['a closed port', 'port in BULK_SMTP_URL', () => (at.mailConfig.BULK_SMTP_URL = 'smtp://127.0.0.1:2')],
+  ],
+  spf: [
+    ['no record', 'has no SPF record', () => setRecords(domain, 'site-verification=1')],
+    ['two records', 'Join them', () => setRecords(domain, 'v=spf1 mx -all', 'v=spf1 a -all')],
+    ['a record for all', 'every server', () => setRecords(domain, 'v=spf1 mx +all')],
+    ['a record for none', 'no server', () => setRecords(domain, 'v=spf1 -all')],
+  ],
+  dmarc: [
+    ['no record', `at _dmarc.${domain}`, () => setRecords(`_dmarc.${domain}`)],
+    ['no policy', 'no valid policy', () => setRecords(`_dmarc.${domain}`, 'v=DMARC1; sp=none')],
+  ],
+  login: [
+    ['a wrong address of the keys', 'status 404', () => (at.config.JWKS_URL += '/none')],
+    ['a slash too many', 'Set LOGIN_ISSUER to exactly', () => (at.config.LOGIN_ISSUER += '/')],
+    ['another issuer in tokens', 'Set JWT_ISSUER to exactly', () => (at.config.JWT_ISSUER = 'other')],
+  ],
+  beacon: [
+    [
+      'a server without rounds',
+      'status 404',
+      () => {
+        at.beacon.answer = () => undefined;
+        at.client.on('examine-beacon', () => at.examineBeacon());
+      },
+    ],
+  ],
+  witness: [
+    [
+      'a damaged answer',
+      'no time stamp',
+      () => {
+        at.witness.answer = () => Buffer.from('<h1>Welcome</h1>');
+        at.client.on('examine-witness', () => at.examineWitness());
+      },
+    ],
+  ],
+  payments: [
+    ['a webhook that lacks events', 'charge.refunded', () => at.setWebhookEvents(['checkout.session.completed'])],
+  ],
+  alerts: [
+    ['no channel', 'channels add', () => (at.alerts = 'no-channel')],
+    ['no Alertmanager', 'Alertmanager', () => (at.alerts = 'no-watchdog')],
+  ],
+  backup: [
+    ['an old backup', '31 h old', () => ['--last-backup', new Date(Date.now() - 31 * 3_600_000).toISOString()]],
+    ['no backup', 'no backup', () => ['--last-backup', 'none']],
+  ],
+  'test-payment': [
+    ['a payment that is not paid', 'was not paid', () => pay('unpaid', false)],
+    ['a lost notice', 'no valid notice arrived', () => pay('refunded', false)],
+    ['a refused refund', 'not refunded (no balance)', () => pay('paid', true)],
+  ],
+};
+
+const saved = (): Finding[] => at.client.bodies('save-doctor-report').at(-1)!.findings;
+
+describe('floodgate doctor', () => {
+  it('passes a sound installation with every check, and stores the result', async () => {
+    const { exit, out } = await at.doctor(pay('refunded', true));
+    expect(saved().filter(({ result }) => result !== 'ok')).toEqual([]);
+    expect(new Set(saved().map(({ check }) => check))).toEqual(new Set(Object.keys(damages)));
+    expect(out).toMatch(/^Scan this code, and pay .*\nall checks passed\n$/s);
+    expect(exit).toBe(0);
+  });
+
+  const rows = Object.entries(damages).flatMap(([check, all]) => all.map((one) => [check, ...one] as const));
+  it.each(rows)('names %s, says what to do, and exits with 1: %s', async (check, _what, says, damage) => {
+    const args = damage();
+    const isArguments = Array.isArray(args) && String(args[0]).startsWith('--');
+    const { exit, out } = await at.doctor(isArguments ? args : []);
+    expect(out).toContain(`\nfailed: ${check}\n`);
+    expect(new RegExp(`^failed +${check} .*\n +To do: .*`, 'm').exec(out)?.[0]).toContain(says);
+    expect(out).not.toMatch(/\w-password/);
+    expect(exit).toBe(1);
+  });
+
+  it('sends no token to a PUBLIC_URL that is not this installation, or not for staff', async () => {
+    at.proxy.settings.isStranger = true;
+    await at.doctor();
+    at.proxy.settings.isStranger = false;
+    at.config.CONSOLE_HOST = '127.0.0.1';
+    expect((await at.doctor()).exit).toBe(0);
+    expect(at.proxy.tokens).toEqual([]);
+  });
+
+  it("finds a limit of uploads at the merchants' host, where its token does not count", async () => {
+    at.config.MERCHANT_HOST = '127.0.0.1';
+    at.config.CONSOLE_HOST = 'localhost';
+    const asStaff = ['--url', at.gatewayUrl.replace('127.0.0.1', 'localhost')];
+    expect((await at.doctor(asStaff)).out).toMatch(/^ok +uploads +127\S+ accepts the announced length/m);
+    at.proxy.settings.bodyBytesMax = 1_048_576;
+    expect((await at.doctor(asStaff)).out).toMatch(/^failed +uploads .* is refused as too large/m);
+    expect(at.proxy.tokens).toEqual([]);
+  });
+
+  it('opens the probe only with a valid ticket of this installation', async () => {
+    const tickets = [
+      new ProbeTickets(['the secret of another installation']).issue(Date.now()),
+      new ProbeTickets([secrets.ENTRY_TOKEN_SECRET]).issue(Date.now() - 600_000),
+      'invented',
+    ];
+    for (const ticket of tickets) expect((await fetch(`${at.gatewayUrl}/v1/probes/${ticket}`)).status).toBe(404);
+  });
+
+  it('accepts the DMARC record of a parent domain, and does not take a DNS outage for a missing record', async () => {
+    setRecords(`_dmarc.${domain}`);
+    setRecords('_dmarc.shop.example', 'v=DMARC1; p=quarantine; rua=mailto:reports@shop.example');
+    expect((await at.doctor()).out).toContain('_dmarc.shop.example has the policy quarantine.');
+    at.dns.records = null;
+    expect((await at.doctor()).out).toMatch(/^failed +spf +DNS gives no answer/m);
+  });
+
+  it('prints its findings also if they cannot be stored', async () => {
+    at.client.fail('save-doctor-report', 'TIMEOUT');
+    expect((await at.doctor(['--json'])).json()).toMatchObject({ result: 'ok', isSaved: false });
+  });
+
+  it('checks nothing for a caller who is no operator, or with a wrong option', async () => {
+    expect(await at.doctor([], ['merchant'])).toMatchObject({ exit: 1, out: '' });
+    const wrong = [
+      '--last-backup yesterday',
+      '--last-backup 2999-01-01T00:00:00Z',
+      '--dns-server dns',
+      '--currency EUR',
+    ];
+    for (const args of wrong) expect([args, (await at.doctor(args.split(' '))).exit]).toEqual([args, 2]);
+    expect(at.client.count('examine-servers')).toBe(0);
+  });
+
+  it('demands the versions that the manual names', () => {
+    const manual = readFileSync(new URL('../../../docs/operate/servers.md', import.meta.url), 'utf8');
+    for (const [server, version] of Object.entries(oldestVersions))
+      expect(manual).toMatch(new RegExp(`^\\| ${server}[^|]*\\| ${version} and newer`, 'm'));
+  });
+});
