@@ -47,7 +47,9 @@ export function SaleChecks({ sale, isChecked }: { sale: Schemas['Sale']; isCheck
 export function CheckWarnings({ saleId }: { saleId: string }): JSX.Element {
   const { value, fault, reload } = useAnswer('getPreflight', { path: { id: saleId } });
   // The row `arming` only repeats the others, and alerts are no matter of this sale.
-  const found = value?.rows.filter((row) => stateOf(row) !== 'good' && !['arming', 'alerts', 'installation'].includes(row.check)) ?? [];
+  const found =
+    value?.rows.filter((row) => stateOf(row) !== 'good' && !['arming', 'alerts', 'installation'].includes(row.check)) ??
+    [];
   return (
     <div aria-live="polite" aria-busy={!value && !fault}>
       {found.length > 0 && <CheckList rows={found} />}

@@ -10,7 +10,10 @@ export function doctorRow(report: DoctorReport | null): Row {
   if (!report) return passedRow('installation', null, 'doctor-never-ran');
   const { result, checkedAt, findings } = report;
   if (result !== 'failed')
-    return passedRow('installation', `\`floodgate doctor\` passed at ${checkedAt}${result === 'ok' ? '' : ', with warnings'}.`);
+    return passedRow(
+      'installation',
+      `\`floodgate doctor\` passed at ${checkedAt}${result === 'ok' ? '' : ', with warnings'}.`,
+    );
   const failed = new Set(findings.filter((finding) => finding.result === 'failed').map(({ check }) => check));
   return passedRow('installation', null, because('doctor-failed', { checks: [...failed].join(', ') }));
 }
