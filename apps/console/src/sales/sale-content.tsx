@@ -86,9 +86,11 @@ export function ItemContent({ item, isOpen }: { item: Schemas['SaleItem']; isOpe
   const { fields } = useTermTexts();
   const { product, options = [], description, deliveryNote, imageUrl, moreImageUrls = [] } = item;
   const variant = [product, ...options.map(({ name, value }) => `${name}: ${value}`)].filter(Boolean).join(' · ');
+  // The editor writes the options into the title. A title that a program has set may hide them.
+  const isInTitle = item.title === `${product} (${options.map(({ value }) => value).join(', ')})`;
   return (
     <>
-      {variant && <small dir="auto">{variant}</small>}
+      {variant && !isInTitle && <small dir="auto">{variant}</small>}
       {(description || deliveryNote || moreImageUrls.length > 0) && (
         <details class="item-content" open={isOpen}>
           <summary>{t.details}</summary>

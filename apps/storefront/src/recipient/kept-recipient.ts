@@ -62,7 +62,9 @@ function keepForSale(account: string | null, { id, closesAt }: KeptFor, kept: Ke
 /** @param shownSaleId this sale may have been moved to a later day, so its entry stays */
 function removeExpired(shownSaleId: string | undefined): void {
   const keys = withStorage(() => Object.keys(localStorage)) ?? [];
-  for (const key of keys.filter((one) => one.startsWith(saleRecipientPrefix) && one !== saleRecipientPrefix + shownSaleId))
+  for (const key of keys.filter(
+    (one) => one.startsWith(saleRecipientPrefix) && one !== saleRecipientPrefix + shownSaleId,
+  ))
     if (((read(key) as ForSale | null)?.untilMs ?? 0) < Date.now()) write(key, null);
 }
 

@@ -26,7 +26,8 @@ export const scenes: Scenes = {
   },
   steps: { roles: ['merchant'], at: '#/start', answers: empty, shows: '.first-steps .primary', expectedErrors: /404/ },
   variants: {
-    ...sales['typed']!,
+    ...sales['new-kind']!,
+    at: '#/sales/new/products',
     act: async (page) => {
       await page.locator('[name="product title"]').fill('Runner');
       await page.locator('[name="product price"]').fill('89');

@@ -21,11 +21,7 @@ export function CodeDownload({ codes, skuId, onClose }: Props): JSX.Element {
     setSaved(true);
   };
   return (
-    <Dialog
-      key={isWarned}
-      title={t.added(codes.count)}
-      onClose={isSaved || isWarned ? onClose : () => setWarned(true)}
-    >
+    <Dialog key={isWarned} title={t.added(codes.count)} onClose={isSaved || isWarned ? onClose : () => setWarned(true)}>
       <p>{t.forTill}</p>
       {isWarned && !isSaved && (
         <p class="notice warn" role="alert">

@@ -68,7 +68,7 @@ function NewSale({ defaults, ...props }: PageProps & { defaults: Schemas['SaleDe
           </button>
         )}
       </div>
-      <Steps shown={steps} current={step} linkOf={(one) => place.link(['new', one])} />
+      <Steps shown={steps} current={step} page={page} linkOf={(one) => place.link(['new', one])} />
       {page === 'kind' || page === 'details' || page === 'checkout' ? (
         <SaleFields step={page} values={form} faults={wasTried ? creation.formFaults : {}} onChange={sale.setForm} />
       ) : (
