@@ -46,7 +46,7 @@ export function SaleChecks({ sale, isChecked }: { sale: Schemas['Sale']; isCheck
 /** What the checks have found, such as missing voucher codes, for a dialog that approves or publishes the sale. */
 export function CheckWarnings({ saleId }: { saleId: string }): JSX.Element {
   const { value, fault, reload } = useAnswer('getPreflight', { path: { id: saleId } });
-  // The row `arming` only repeats the others, and alerts are no matter of this sale.
+  // The row `arming` only repeats the others, and alerts and the installation are not about this sale.
   const found =
     value?.rows.filter((row) => stateOf(row) !== 'good' && !['arming', 'alerts', 'installation'].includes(row.check)) ??
     [];

@@ -288,7 +288,7 @@ describe('a raffle', () => {
     };
     client.on('draw-raffle', () => accept(raffle));
     client.on('get-sale', ({ actor }) =>
-      actor.accountId === 'owner' ? accept(staffSale) : refuse('NOT_FOUND', 'No.'),
+      actor.accountId === 'owner' ? accept(staffSale) : refuse('NOT_FOUND', 'sale-not-found'),
     );
     expect([await draw('other', true), await draw('owner', false), await draw('owner', true)]).toEqual([404, 403, 200]);
     expect(client.count('draw-raffle')).toBe(1);

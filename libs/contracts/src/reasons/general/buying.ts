@@ -42,15 +42,15 @@ export const buyerReasons = {
   'buyer-blocked': 'This account may not buy.',
   'not-in-audience': 'The sale is not for this account.',
   'bought-in-other-session': 'This account has bought in another session, and each buyer can buy in one session only.',
-  'amount-not-payable': withParams({ problem: 'stripe takes at least 0.50 EUR' }, ({ problem }) => `${problem}`),
+  'amount-not-payable': withParams({ problem: 'stripe takes at least 0.50 EUR' }, ({ problem }) => problem),
   'payment-window-over': 'the time to pay is over',
   'order-not-payable': 'this order cannot be paid (any more)',
   'return-url-invalid': withParams({ problem: 'must be https' }, ({ problem }) => [
-    `${problem}`,
+    problem,
     'not an address to return to',
   ]),
   'payment-refused': withParams({ problem: 'the amount is too small', provider: 'stripe' }, ({ problem, provider }) => [
-    `${problem}`,
+    problem,
     `${provider} refuses this payment`,
   ]),
   'other-payment-started': 'another payment was started meanwhile',

@@ -179,7 +179,7 @@ export const requestReasons = {
   'text-unstorable': 'must be text without null characters or broken surrogates',
   'body-not-json': withParams(
     { problem: 'is not valid JSON in line 1, column 9: it ends too early' },
-    ({ problem }) => `${problem}`,
+    ({ problem }) => problem,
   ),
   'return-url-incomplete': 'must be a complete address, such as https://shop.example/paid',
   'code-of-other-order': 'does not belong to this order',

@@ -125,8 +125,8 @@ export const fieldReasons = {
     { skuId: 'SHOE-42' },
     ({ skuId }) => `is the same as that of SKU ${skuId}: name the variant, or leave it out`,
   ),
-  'product-limit-differs': withParams(
-    { skuId: 'SHOE-42', limit: 1 as number | null },
+  'product-limit-differs': withParams<{ skuId: string; limit: number | null }>(
+    { skuId: 'SHOE-42', limit: 1 },
     ({ skuId, limit }) => `must be the same for all variants of a product: SKU ${skuId} has ${limit ?? 'none'}`,
   ),
   'quota-needed': 'must be given, or follow from waves',

@@ -62,10 +62,7 @@ export const saleReasons = {
     `The item to move the codes to belongs to a sale that is ${state}.`,
   ]),
   'target-is-source': ['has these codes already', 'The item to move the codes to has these codes already.'],
-  'file-unreadable': withParams({ problem: 'has no column code' }, ({ problem }) => [
-    `${problem}`,
-    `The file ${problem}.`,
-  ]),
+  'file-unreadable': withParams({ problem: 'has no column code' }, ({ problem }) => [problem, `The file ${problem}.`]),
   'sku-invalid': [skuRule, `A SKU ${skuRule}.`],
   'inventory-short': withParams({ items: [{ skuId: 'GIFT-10', missing: 3 }], more: 0 }, ({ items, more }) => {
     const named = items.map(({ skuId, missing }) => `${skuId} (${missing} missing)`);

@@ -87,7 +87,7 @@ export const settingReasons = {
   'picture-too-complex': 'The picture needs too much memory or time to be read. Save it with fewer pixels.',
   'switch-value-invalid': withParams(
     { problem: 'must be true or false', name: 'reservations.enabled' },
-    ({ problem, name }) => [`${problem}`, `${name} ${problem}.`],
+    ({ problem, name }) => [problem, `${name} ${problem}.`],
   ),
   'picture-empty': 'The file is empty.',
   'picture-is-heic':
@@ -97,7 +97,7 @@ export const settingReasons = {
   'picture-is-svg': 'The file is an SVG, which can contain scripts. Export it as PNG.',
   'picture-format-unknown': 'The file is no JPEG, PNG, WebP or AVIF picture.',
   'url-refused': withParams({ problem: 'must be https', field: 'url' }, ({ problem, field }) => [
-    `${problem}`,
+    problem,
     `${field}: ${problem}`,
   ]),
   'too-many-pictures': withParams(
