@@ -31,6 +31,14 @@ export const startMutants: readonly Mutant[] = [
     test: { path: `${folder}/supervisor/taken-ports.int-spec.ts`, name: 'a platform starts on another port' },
   },
   {
+    name: 'two-platforms-choose-one-port',
+    guard: 'a platform does not choose a port that another one has chosen, but not opened yet',
+    file: `${folder}/process/kept-ports.ts`,
+    find: '!(await this.claim(port)) || ',
+    replace: '',
+    test: { path: `${folder}/process/kept-ports.int-spec.ts`, name: 'that starts at the same time' },
+  },
+  {
     name: 'slow-start-counts-as-stuck',
     guard: 'the time in which a server waits for a CPU does not count towards the limit of its start',
     file: `${folder}/process/start-progress.ts`,

@@ -127,6 +127,7 @@ export class PrivateInfra {
     const epmd = this.servers.filter((server) => server.spec.name === 'epmd');
     await Promise.all(this.servers.filter((server) => !epmd.includes(server)).map((server) => server.stop()));
     await Promise.all(epmd.map((server) => server.stop()));
+    await this.ports.release();
     if (this.broker) afterRabbitmq(this.broker);
   }
 

@@ -5,12 +5,20 @@ import path from 'node:path';
 
 import { afterEach, beforeEach, describe, expect, it } from '@jest/globals';
 
+import { freePort } from './free-port.js';
 import { KeptPorts } from './kept-ports.js';
 
 let parent: string;
 let dir: string;
 const notes: string[] = [];
-const ports = (folder = dir): KeptPorts => new KeptPorts(folder, (line) => void notes.push(line));
+const keptPorts = (folder: string): KeptPorts => new KeptPorts(folder, (line) => void notes.push(line));
+/** The ports of a platform that starts, chooses one, and stops. */
+const ports = (folder = dir): Pick<KeptPorts, 'of'> => ({
+  of: (server, preferred) => {
+    const kept = keptPorts(folder);
+    return kept.of(server, preferred).finally(() => kept.release());
+  },
+});
 beforeEach(() => {
   parent = mkdtempSync(path.join(tmpdir(), 'floodgate-ports-'));
   dir = path.join(parent, 'data');
@@ -45,6 +53,18 @@ describe('the ports of a platform', () => {
       expect(notes).toEqual([`port ${port} is in use by another program: gateway uses ${other} from now on`]);
       expect(await ports().of('gateway', port)).toBe(other);
     });
+  });
+
+  it('differ from those of a platform that starts at the same time, and whose server does not listen yet', async () => {
+    const preferred = await freePort();
+    const [first, second] = [keptPorts(dir), keptPorts(path.join(parent, 'other'))];
+    try {
+      expect(await first.of('gateway', preferred)).toBe(preferred);
+      expect(await second.of('gateway', preferred)).not.toBe(preferred);
+      expect(await first.of('gateway', preferred)).toBe(preferred);
+    } finally {
+      await Promise.all([first.release(), second.release()]);
+    }
   });
 
   it('are others in a copy of the folder', async () => {

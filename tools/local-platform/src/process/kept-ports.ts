@@ -1,3 +1,4 @@
+import { createSocket, type Socket } from 'node:dgram';
 import { mkdirSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 
@@ -16,6 +17,8 @@ const schema = z.object({ folder: folderIdentitySchema, ports: z.record(z.string
 export class KeptPorts {
   private readonly file: string;
   private readonly ports: Record<string, number>;
+  /** Null after `release`. */
+  private claims: Map<number, Socket> | null = new Map();
 
   constructor(
     private readonly stateDir: string,
@@ -33,7 +36,8 @@ export class KeptPorts {
    */
   async of(server: string, preferred?: number): Promise<number> {
     const first = this.ports[server] ?? preferred;
-    const port = first !== undefined && (await isFree(first)) ? first : await freePort();
+    let port = first ?? (await freePort());
+    while (!(await this.claim(port)) || !(await isFree(port))) port = await freePort();
     if (first !== undefined && port !== first)
       this.note(`port ${first} is in use by another program: ${server} uses ${port} from now on`);
     if (this.ports[server] !== port) {
@@ -41,6 +45,28 @@ export class KeptPorts {
       this.write();
     }
     return port;
+  }
+
+  /** Lets other platforms choose these ports. */
+  async release(): Promise<void> {
+    const sockets = [...(this.claims?.values() ?? [])];
+    this.claims = null;
+    await Promise.all(sockets.map((socket) => socket[Symbol.asyncDispose]()));
+  }
+
+  /**
+   * A server listens only seconds after its port was chosen, so another platform would find that port free too. Each platform
+   * therefore holds the UDP port with the same number. Only one can, and the system frees it when a process dies.
+   */
+  private async claim(port: number): Promise<boolean> {
+    if (this.claims?.has(port)) return true;
+    const socket = createSocket('udp4').unref();
+    const isBound = await new Promise<boolean>((resolve) => {
+      socket.once('error', () => resolve(false)).bind(port, '127.0.0.1', () => resolve(true));
+    });
+    if (isBound && this.claims) this.claims.set(port, socket);
+    else socket.close();
+    return isBound;
   }
 
   private write(): void {
