@@ -35,16 +35,17 @@ export const isIgnored = (name) =>
 /**
  * Executes all stages of a Dockerfile.
  * @param buildArgs the values of its ARGs
+ * @param built the root folders of earlier stages, by name. With them, only the last stage is executed
  * @returns the image: its root folder, user, environment, labels, commands, and a function that removes everything
  */
-export function follow(file, buildArgs = {}) {
+export function follow(file, buildArgs = {}, built = null) {
   const { globals, stages } = readDockerfile(path.join(root, file));
   const folder = mkdtempSync(path.join(tmpdir(), 'floodgate-image-'));
   execFileSync('chmod', ['755', folder]);
   const remove = () => rmSync(folder, { recursive: true, force: true });
-  const done = new Map();
+  const done = new Map(Object.entries(built ?? {}).map(([name, stageFolder]) => [name, { folder: stageFolder }]));
   try {
-    for (const stage of stages)
+    for (const stage of built ? stages.slice(-1) : stages)
       done.set(stage.name, followStage(stage, { buildArgs, globals, done, folder: path.join(folder, stage.name) }));
     // In place of the base image. The image's user may not be allowed to enter the folder of this Node.
     const baseFolder = path.join(folder, 'base-image');

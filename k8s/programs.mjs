@@ -7,6 +7,8 @@ import path from 'node:path';
 /** The package of conda-forge that has each program. */
 const packages = {
   actionlint: 'actionlint',
+  caddy: 'caddy',
+  'docker-compose': 'docker-compose',
   etcd: 'etcd',
   helm: 'kubernetes-helm',
   'kube-apiserver': 'kubernetes-server',

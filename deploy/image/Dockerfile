@@ -1,6 +1,7 @@
 # One image with all services and the command line. From the root of the repository:
 #   docker build --file deploy/image/Dockerfile --tag floodgate .
 #   docker run floodgate order        a service
+#   docker run floodgate setup --help      the installation for one server
 #   docker run floodgate sale list    any other argument is for the command line
 # It takes the same secrets as deploy/Dockerfile, which builds one image for each service.
 ARG NODE=node:24.24.0-bookworm-slim
@@ -56,6 +57,13 @@ COPY --from=build /app/dist/ dist/
 COPY --from=native /app/node_modules/ node_modules/
 COPY tools/verify.mjs tools/
 COPY LICENSE NOTICE deploy/health.mjs deploy/image/check-urls.mjs ./
+# `floodgate setup` writes the installation for one server from these.
+COPY deploy/make-secrets.mjs deploy/
+COPY deploy/server deploy/server
+COPY deploy/alertmanager deploy/alertmanager
+COPY deploy/prometheus/prometheus.yaml deploy/prometheus/
+COPY deploy/prometheus/rules deploy/prometheus/rules
+COPY deploy/redis deploy/redis
 COPY --chmod=755 deploy/image/floodgate.sh bin/floodgate
 # The only folder that a service may write: the database of the sandbox provider.
 COPY --from=build --chown=1000:1000 /app/data /data

@@ -67,6 +67,6 @@ describe('the entry point of the image with all apps', () => {
   it('hides no command of the command line behind an app', () => {
     const { commands } = makeProgram({ out: () => undefined, err: () => undefined });
     const names = commands.flatMap((command) => [command.name(), ...command.aliases()]);
-    expect(appNames.filter((app) => names.includes(app))).toEqual([]);
+    expect([...appNames, 'setup'].filter((app) => names.includes(app))).toEqual([]);
   });
 });

@@ -4,6 +4,8 @@ import { createHmac, randomUUID } from 'node:crypto';
 export interface PlatformAddress {
   gatewayUrl: string;
   jwtSecret: string;
+  /** For a platform that the global `fetch` cannot reach. */
+  fetch?: typeof fetch;
 }
 
 /** An HTTP answer. `body` is parsed if it is JSON, and text otherwise. */
@@ -60,7 +62,7 @@ export class Api {
         : typeof options.body === 'string'
           ? options.body
           : JSON.stringify(options.body);
-    const response = await fetch(new URL(path, this.run.gatewayUrl), {
+    const response = await (this.run.fetch ?? fetch)(new URL(path, this.run.gatewayUrl), {
       method,
       headers,
       ...(body === undefined ? {} : { body }),
@@ -196,7 +198,7 @@ export class Buyer {
   }
 
   async settle(redirectUrl: string, body: Record<string, unknown>): Promise<number> {
-    const response = await fetch(redirectUrl, {
+    const response = await (this.api.run.fetch ?? fetch)(redirectUrl, {
       method: 'POST',
       headers: { 'content-type': 'application/json' },
       body: JSON.stringify(body),

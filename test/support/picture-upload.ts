@@ -14,7 +14,8 @@ export const newJpeg = (bytes = 400): Buffer => Buffer.concat([tinyJpeg, randomB
 /** @returns the picture's path */
 export async function uploadPicture(api: Api, merchantId: string, body: Buffer = newJpeg()): Promise<string> {
   const headers = { authorization: `Bearer ${api.as(merchantId, 'merchant')}` };
-  const response = await fetch(new URL('/v1/admin/pictures', api.run.gatewayUrl), { method: 'POST', headers, body });
+  const url = new URL('/v1/admin/pictures', api.run.gatewayUrl);
+  const response = await (api.run.fetch ?? fetch)(url, { method: 'POST', headers, body });
   const picture = (await response.json()) as { url: string };
   expect({ status: response.status, picture }).toMatchObject({ status: 200 });
   return picture.url;

@@ -69,6 +69,16 @@ describe('the configuration of payment providers', () => {
     expect(result.error?.issues.map((issue) => issue.path.join('.'))).toEqual([name]);
   });
 
+  it.each([
+    [['SANDBOX_URL'], sandbox],
+    [['STRIPE_SECRET_KEY'], stripe],
+    [['ALIPAY_URL'], { ...wallets, ALIPAY_URL: 'https://openapi-sandbox.dl.alipaydev.com/gateway.do' }],
+    [[], { ...stripe, STRIPE_SECRET_KEY: 'sk_live_0123456789' }],
+  ])('refuses payments without money if TEST_PAYMENTS is false: %j', (names, group) => {
+    const result = configSchema.safeParse({ ...base, ...group, TEST_PAYMENTS: 'false' });
+    expect(result.error?.issues.map((issue) => issue.path.join('.')) ?? []).toEqual(names);
+  });
+
   it('has two keys while a provider or the merchant changes one, and refuses three or a key of another kind', () => {
     const { publicKey, privateKey } = keys.provider;
     const faults = (env: object) =>

@@ -13,6 +13,11 @@ import {
 
 /** Payment providers. Set all variables of a provider or none: without variables, the provider does not exist. */
 export const providerConfig = {
+  /**
+   * With `false`, the service does not start if buyers could pay without money: with the sandbox provider, a test key of Stripe, or
+   * Alipay's sandbox. The installation on one server sets it.
+   */
+  TEST_PAYMENTS: z.stringbool().default(true),
   /** The sandbox provider, for test payments. Needs `SANDBOX_API_KEY`, `SANDBOX_WEBHOOK_SECRET` and `CALLBACK_URL`. */
   SANDBOX_URL: z.url().optional(),
   /** The bearer token for calls to the sandbox provider. */
@@ -73,8 +78,18 @@ export function* providerFaults(config: ProviderConfig): Generator<{ path: strin
     yield { path: ['PUBLIC_URL'], message: 'needed for Alipay and WeChat Pay' };
   if (isSet('SECOND_SANDBOX_URL') && !isSet('SANDBOX_URL'))
     yield { path: ['SANDBOX_URL'], message: 'needed for the second sandbox' };
+  if (config.TEST_PAYMENTS === false)
+    for (const name of testSettings(config))
+      yield { path: [name], message: 'lets buyers pay without money, which TEST_PAYMENTS=false forbids' };
   if (begun.length === 0)
     yield { path: [], message: `no payment provider is configured: ${Object.keys(groups).join(' or ')}` };
+}
+
+/** The variables that lead to a provider at which no real money moves. */
+function* testSettings(config: ProviderConfig): Generator<keyof ProviderConfig> {
+  if (config.SANDBOX_URL !== undefined) yield 'SANDBOX_URL';
+  if (config.STRIPE_SECRET_KEY?.includes('_test_')) yield 'STRIPE_SECRET_KEY';
+  if (config.ALIPAY_URL?.includes('alipaydev.com')) yield 'ALIPAY_URL';
 }
 
 export const secondSandboxName = 'sandbox-2';

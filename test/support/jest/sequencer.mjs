@@ -24,8 +24,9 @@ const secondsOf = {
   'operators.e2e': 45,
   'console.e2e': 40,
   'line-pages.e2e': 30,
-  // The next seven mostly wait, so they are good neighbours for the first one, which builds images.
+  // The next eight mostly wait, so they are good neighbours for the first one, which builds images.
   'containers.drill': 500,
+  'one-server.drill': 450,
   'real-shop.drill': 400,
   'outages.drill': 240,
   'without-broker.drill': 240,

@@ -1,0 +1,149 @@
+import { spawnSync } from 'node:child_process';
+import { appendFileSync, mkdtempSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import path from 'node:path';
+import { parseEnv } from 'node:util';
+
+import { loadConfig, newFakeKeys, walletSettingsFor } from '@floodgate/platform';
+import { afterEach, beforeEach, describe, expect, it } from '@jest/globals';
+import { parse } from 'yaml';
+
+import { appNames, keysOf, schemas } from './environment.js';
+import { root, type Manifest } from './manifests.js';
+
+// The drill `one-server` runs the installation. These tests check what its setup writes.
+const compose = parse(readFileSync(path.join(root, 'deploy/server/compose.yaml'), 'utf8'), { merge: true });
+const services = Object.entries<Manifest>(compose.services);
+const answers = [
+  ...['--host', 'Shop.Example.com', '--owner', 'ann@example.com', '--mail-server', 'mail.example.com:465'],
+  ...['--mail-user', 'sales@example.com', '--mail-from', "Ann's Shop <sales@example.com>", '--payments', 'stripe'],
+];
+const secrets = {
+  MAIL_PASSWORD: 'p#ss@ word',
+  STRIPE_SECRET_KEY: 'sk_live_q7Hk2ZpX9vLw4NbT8sRd3YcM',
+  STRIPE_WEBHOOK_SECRET: 'whsec_q7Hk2ZpX9vLw4NbT8sRd3YcMf6',
+};
+
+let folder: string;
+beforeEach(() => void (folder = mkdtempSync(path.join(tmpdir(), 'floodgate-server-'))));
+afterEach(() => rmSync(folder, { recursive: true }));
+
+const inside = (name: string): string => path.join(folder, name);
+const read = (name: string): string => readFileSync(inside(name), 'utf8');
+
+/** @returns its errors */
+function setUp(args: readonly string[], env: Record<string, string> = {}): string {
+  const program = [path.join(root, 'deploy/server/setup/main.ts'), 'floodgate:1', '--folder', folder];
+  const { status, stderr } = spawnSync(process.execPath, [...program, ...args], { env, encoding: 'utf8' });
+  expect(status).toBe(stderr === '' ? 0 : 1);
+  return stderr;
+}
+
+/** The configuration that a service reads in its container. @throws if the service would refuse it */
+function configOf(name: string): Record<string, unknown> {
+  const { env_file: files, environment, secrets: mounted } = compose.services[name];
+  const settings = parseEnv(read('.env'));
+  const given = Object.entries<string>({ ...parseEnv(files.map(read).join('\n')), ...environment });
+  const outside = (value: string): string =>
+    value
+      .replaceAll(/\$\{(\w+)[^}]*\}/g, (_whole, variable: string) => settings[variable]!)
+      .replace(/^\/run\/payments\//, inside('secrets/payments/'))
+      .replace(/^\/run\/secrets\/(.*)/, (whole, secret: string) =>
+        mounted.includes(secret) ? inside(compose.secrets[secret].file) : whole,
+      );
+  return loadConfig(schemas[name], Object.fromEntries(given.map(([key, value]) => [key, outside(value)])));
+}
+
+describe('the setup for one server', () => {
+  it('writes settings that every service accepts in production, and that only root can read', () => {
+    const wallets = walletSettingsFor(newFakeKeys(), { sandboxUrl: 'http://sandbox', publicUrl: 'https://shop' });
+    const [serial, key] = wallets['WECHAT_PAY_PRIVATE_KEY']!.split(':');
+    writeFileSync(inside('key.pem'), key!);
+    const wechat = {
+      WECHAT_PAY_PRIVATE_KEY: `${serial!}:@key.pem`,
+      WECHAT_PAY_APP_SECRET: '0123456789abcdef'.repeat(2),
+    };
+    const env = { ...wallets, ...secrets, ...wechat };
+    expect(setUp([...answers, '--payments', 'stripe,alipay,wechat-pay,sandbox', '--test-payments'], env)).toBe('');
+    for (const app of appNames) expect(configOf(app)).toMatchObject({ NODE_ENV: 'production' });
+    expect(configOf('gateway')).toMatchObject({ PUBLIC_URL: 'https://shop.example.com', DEV_LOGIN: false });
+    expect(configOf('notification')).toMatchObject({
+      SMTP_URL: 'smtps://sales%40example.com:p%23ss%40%20word@mail.example.com:465',
+      MAIL_FROM: { name: "Ann's Shop", address: 'sales@example.com' },
+    });
+    expect(Object.keys(configOf('order'))).toEqual(
+      expect.arrayContaining(['STRIPE_SECRET_KEY', 'ALIPAY_APP_ID', 'WECHAT_PAY_APP_ID', 'SANDBOX_URL']),
+    );
+    const { receivers } = parse(read('config/alertmanager/alertmanager.yaml'));
+    expect(receivers.slice(3)).toMatchObject([
+      { name: 'owner', email_configs: [{ to: 'ann@example.com', from: 'sales@example.com', require_tls: false }] },
+    ]);
+    for (const name of ['.env', 'secrets', 'data', 'backups']) expect(statSync(inside(name)).mode & 0o077).toBe(0);
+  });
+
+  it('names all wrong answers, and writes nothing', () => {
+    const wrong = ['--host', 'https://shop.example.com', '--mail-server', 'mail', '--mail-from', '$USER <a@b.example>'];
+    expect(setUp([...answers, ...wrong]).match(/(?<=^ {2}).*?(?= must| is)/gm)).toEqual([
+      '--host',
+      '--mail-server',
+      'the variable MAIL_PASSWORD',
+      '--mail-from',
+      'the variable STRIPE_SECRET_KEY',
+      'the variable STRIPE_WEBHOOK_SECRET',
+    ]);
+    expect(readdirSync(folder)).toEqual([]);
+  });
+
+  it('refuses test payments that were not asked for', () => {
+    const testKey = { ...secrets, STRIPE_SECRET_KEY: secrets.STRIPE_SECRET_KEY.replace('live', 'test') };
+    expect(setUp(answers, testKey)).toContain("Stripe's key is a test key");
+    expect(setUp([...answers, '--payments', 'sandbox'], secrets)).toContain('sandbox is a fake');
+    expect(readdirSync(folder)).toEqual([]);
+  });
+
+  it("keeps the secrets and the user's settings when it runs again, and never replaces a lost key of stored data", () => {
+    setUp(answers, secrets);
+    appendFileSync(inside('.env'), '# Mine.\nBUYER_TIME_ZONE=Europe/Berlin\n');
+    const [settings, order] = [read('.env'), configOf('order')];
+    expect(order).toMatchObject({ TEST_PAYMENTS: false });
+    expect(setUp(['--owner', 'bo@example.com'])).toBe('');
+    expect([read('.env'), configOf('order')]).toEqual([settings.replace('ann@', 'bo@'), order]);
+
+    writeFileSync(inside('data/postgres'), '');
+    rmSync(inside('secrets/CODE_KEYS'));
+    expect(setUp([])).toContain('the data needs these lost files: secrets/CODE_KEYS');
+  });
+});
+
+describe('the Compose file for one server', () => {
+  it('gives the services only variables that they read', () => {
+    const unread = appNames.flatMap((app) =>
+      Object.keys(compose.services[app].environment).filter(
+        (key) => ![key, key.replace(/_FILE$/, '')].some((name) => keysOf(schemas[app]).includes(name)),
+      ),
+    );
+    // The image's entry point reads this one.
+    expect(new Set(unread)).toEqual(new Set(['SEMI_SPACE_MB']));
+  });
+
+  it("publishes only the proxy's ports, and keeps the servers from the proxy and the internet", () => {
+    expect(services.filter(([, { ports }]) => ports).map(([name]) => name)).toEqual(['proxy']);
+    expect(compose.networks.inside).toEqual({ internal: true });
+    expect(compose.services.proxy.networks).not.toContain('inside');
+    for (const name of ['postgres', 'redis', 'rabbitmq']) expect(compose.services[name].networks).toEqual(['inside']);
+  });
+
+  it('has memory limits that fit 4 GB together', () => {
+    const limits = services
+      .filter(([, { profiles }]) => !profiles)
+      .map(([, one]) => /^(\d+)m$/.exec(one.mem_limit)![1]);
+    expect(limits.reduce((sum, limit) => sum + Number(limit), 0) * 2 ** 20).toBeLessThan(4e9);
+  });
+
+  it('has the versions of the Compose file for development', () => {
+    const tried = parse(readFileSync(path.join(root, 'deploy/compose.yaml'), 'utf8')).services;
+    for (const name of ['postgres', 'redis', 'rabbitmq', 'prometheus', 'alertmanager'])
+      expect(compose.services[name].image).toBe(tried[name].image.replace('-management', ''));
+    expect(compose.services.backup.image).toBe(compose.services.postgres.image);
+  });
+});

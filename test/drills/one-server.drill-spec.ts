@@ -1,0 +1,282 @@
+import { randomUUID } from 'node:crypto';
+import { mkdirSync, mkdtempSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import path from 'node:path';
+
+import type { Finding } from '@floodgate/contracts';
+import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
+
+import { floodgateDir, repositoryRoot } from '../../tools/local-platform/src/config.js';
+import { expectStatus, signToken, type ItemInput } from '../support/api.js';
+import { eventually } from '../support/eventually.js';
+import { newJpeg, uploadPicture } from '../support/picture-upload.js';
+import { lineOfSecondVersion, versions } from './one-server/images.js';
+import { Internet } from './one-server/internet.js';
+import { OneServer, shopHost } from './one-server/one-server.js';
+import { oneOf, Shop, type Sale } from './one-server/shop.js';
+
+const owner = 'ann@shop.example';
+const buyer = 'bo@buyers.example';
+const merchantId = 'lantern';
+const codes = ['code-one', 'code-two', 'code-three'];
+/** The drill has no DNS, beacon or witness, so the doctor's other checks cannot pass. */
+const checksOfTheInstallation =
+  'services postgres redis broker public-url certificate streams uploads mail-server alerts backup'.split(' ');
+/** For a command that starts all containers, once or twice. */
+const startMs = 900_000;
+
+/** The lines of the first block of code below a heading of the manual. */
+function commandsOf(heading: string): string[] {
+  const page = readFileSync(path.join(repositoryRoot(), 'docs/operate/one-server.md'), 'utf8');
+  return new RegExp(`^#+ ${heading}$[^]*?\`\`\`sh\\n([^]*?)\\n\`\`\``, 'm').exec(page)![1]!.split('\n');
+}
+
+describe('promise: a shop runs on one server, and survives the loss of that server', () => {
+  let server: OneServer;
+  let shop: Shop;
+  let sale: Sale;
+  let orderId: string;
+  let picture: string;
+
+  beforeAll(async () => {
+    mkdirSync(floodgateDir(), { recursive: true });
+    server = await OneServer.create(mkdtempSync(path.join(floodgateDir(), `test-${process.pid}-server-`)));
+    await server.prepare();
+    shop = new Shop(server);
+  }, 600_000);
+  afterAll(() => server?.remove(), 120_000);
+
+  const read = (name: string): string => readFileSync(path.join(server.installation, name), 'utf8');
+  const backups = (): string[] => readdirSync(`${server.installation}/backups`).filter((name) => name.endsWith('.tar'));
+  const subjectsTo = (address: string): string[] => server.internet.mailsTo(address).map(({ subject }) => subject);
+  const orderOf = async (id: string): Promise<string> =>
+    JSON.stringify(expectStatus(200, await shop.buyer(buyer).reservation(id)));
+  const audit = async (): Promise<unknown> => JSON.parse(await server.command(`cli audit ${sale.id} --json`));
+
+  /** A sale that stays open, and keeps its reservations, until the drill ends. */
+  function draft(item: Partial<ItemInput>): Promise<Sale> {
+    const times = { closesAt: new Date(Date.now() + 14_400_000).toISOString(), paymentWindowSeconds: 3_600 };
+    return shop.asStaff(owner, 'POST', '/sales', shop.saleInput([item], { merchantId, ...times }));
+  }
+
+  async function publish(one: Sale): Promise<Sale> {
+    await shop.asStaff(owner, 'POST', `/sales/${one.id}/publish`);
+    const show = (): Promise<unknown> => shop.asStaff(owner, 'GET', `/sales/${one.id}`);
+    await eventually(async () => expect(await show()).toMatchObject({ state: 'OPEN' }));
+    return one;
+  }
+
+  it(
+    "the manual's commands install and start it",
+    async () => {
+      const [image, setup, start, ...others] = commandsOf('Install');
+      expect([image, others]).toEqual([expect.stringMatching(/^image=/), [expect.stringMatching(/ doctor$/)]]);
+      const { mailUser, secrets } = server.internet;
+      const answers = `--host ${shopHost} --owner ${owner} --mail-server ${Internet.hosts.mail}:587 --mail-user ${mailUser} \
+      --mail-from "Ann's Shop <sales@shop.example>" --payments stripe \
+      --set STRIPE_API_URL=https://${Internet.hosts.stripe} --set BEACON_URLS= --set WITNESS_URLS=`;
+      const variables = Object.keys(secrets).map((name) => `--env ${name}`);
+      const line = `image=${versions.first}; ${setup!.replace('-it', variables.join(' '))} ${answers} && ${start!}`;
+      expect(await server.shell(line, { env: secrets })).toEqual({
+        code: 0,
+        output: expect.stringContaining(`Log in as ${owner} at https://${shopHost}/console/`),
+      });
+      await server.trustProxy();
+    },
+    startMs,
+  );
+
+  it('the proxy serves the pages with TLS, redirects plain HTTP, and shows nothing else', async () => {
+    const page = await eventually(() => shop.call('GET', '/console/'));
+    expect([page.status, page.headers.get('strict-transport-security')]).toEqual([200, 'max-age=31536000']);
+    const plain = await server.fetch(`http://${shopHost}/sale/1`, { redirect: 'manual' });
+    expect([plain.status, plain.headers.get('location')]).toEqual([308, `https://${shopHost}/sale/1`]);
+    for (const place of ['/metrics', '/backup.txt']) expect((await shop.call('GET', place)).status).toBe(404);
+    const login = await shop.call('POST', '/v1/dev/login', { body: { accountId: owner, roles: ['operator'] } });
+    expect(login.status).toBe(404);
+  });
+
+  it('the doctor finds certificate, proxy, alerts and backup in order', async () => {
+    const examine = async (): Promise<void> => {
+      const { output } = await server.shell(`${commandsOf('Install')[3]!} --json`);
+      const { findings } = JSON.parse(output) as { findings: Finding[] };
+      const good = findings.filter(({ result }) => result === 'ok').map(({ check }) => check);
+      expect({ good, findings }).toMatchObject({ good: expect.arrayContaining(checksOfTheInstallation) });
+    };
+    // The first alert needs a moment to arrive.
+    await eventually(examine, { timeoutMs: 120_000 });
+  });
+
+  it('the owner logs in by mail, and publishes a sale alone', async () => {
+    await shop.logIn(owner, 'staff');
+    await shop.asStaff(owner, 'PUT', `/staff/${owner}`, { roles: ['merchant', 'operator', 'auditor'], merchantId });
+    await shop.asStaff(owner, 'PUT', `/self-publishers/${merchantId}`);
+    sale = await eventually(() => draft({ title: 'Concert', kind: 'voucher', quota: 3 }));
+    const file = { token: shop.as(owner), body: `code\n${codes.join('\n')}`, headers: { 'content-type': 'text/csv' } };
+    expectStatus(200, await shop.call('POST', `/v1/admin/sales/${sale.id}/items/${sale.items[0]!.id}/codes`, file));
+    picture = await uploadPicture(shop, owner, newJpeg(5_000_000));
+    await publish(sale);
+  });
+
+  it('a buyer logs in by mail, pays, and gets a code and a mail', async () => {
+    await shop.logIn(buyer);
+    orderId = await shop.buy(buyer, sale);
+    await eventually(async () => expect(await orderOf(orderId)).toMatch(/code-(one|two|three)/));
+    const link = `https://${shopHost}/#/orders`;
+    await eventually(() => expect(server.internet.mailsTo(buyer)[0]!.text).toContain(link));
+  });
+
+  it('a crowd reserves 1,000 units, and every container stays within its memory', async () => {
+    // All buyers have one address here, and tokens as a shop's own server would sign them.
+    await server.command('cli switches set limits.ip.requests-per-minute 0');
+    const rush = await publish(await draft({ quota: 1_000 }));
+    const results: Record<string, number> = {};
+    const tenBuyers = async (): Promise<void> => {
+      for (let turn = 0; turn < 10; turn++) {
+        const result = await shop.reserveInRush(signToken(read('secrets/JWT_SECRET'), randomUUID(), ['buyer']), rush);
+        results[result] = (results[result] ?? 0) + 1;
+      }
+    };
+    await Promise.all(Array.from({ length: 120 }, tenBuyers));
+    expect(results).toEqual({ reserved: 1_000, SOLD_OUT: 200 });
+    const memory = await server.memory();
+    writeFileSync(path.join(floodgateDir(), 'one-server-memory.json'), JSON.stringify(memory));
+    // Nothing restarts a container here, so one that had passed its limit would be missing.
+    expect(Object.keys(memory)).toHaveLength(13);
+  }, 600_000);
+
+  it(
+    'alerts reach the owner by mail, also while Postgres is away',
+    async () => {
+      await server.containers.run('podman', ['stop', 'postgres']);
+      const patiently = { timeoutMs: 150_000 };
+      await eventually(() => expect(subjectsTo(owner)).toContain('FIRING page: PostgresAway'), patiently);
+      expect(await server.shell('/opt/floodgate/floodgate-server backup')).toMatchObject({ code: 1 });
+      const query =
+        'http://127.0.0.1:9090/api/v1/query?query=ALERTS{alertname="BackupFailed"} and on() up{job="backup"}==1';
+      const alerts = (): Promise<string> =>
+        server.containers.run('podman', ['exec', 'prometheus', 'wget', '-qO-', query]);
+      await eventually(async () => expect(await alerts()).toContain('BackupFailed'));
+      await server.command('restart postgres');
+      await server.containers.run('podman', ['stop', 'fulfilment']);
+      await eventually(() => expect(subjectsTo(owner).join('\n')).toContain('FIRING page: ServiceDown'), patiently);
+      await server.command('restart fulfilment');
+    },
+    startMs,
+  );
+
+  it('the first backup was made without a command, and a damaged one changes nothing', async () => {
+    expect(backups()).toHaveLength(1);
+    const file = (await server.command('backup')).trim();
+    expect(file).toBe(`backups/${backups()[1]!}`);
+    const backup = readFileSync(path.join(server.installation, file));
+    writeFileSync(path.join(server.folder, 'floodgate-copy.tar'), backup);
+    backup[backup.lastIndexOf('PGDMP') + 2_000]! ^= 1;
+    writeFileSync(path.join(server.folder, 'damaged.tar'), backup);
+    const restore = (name: string, input: string) =>
+      server.shell(`/opt/floodgate/floodgate-server restore ${name}`, { input });
+    expect(await restore('damaged.tar', 'restore\n')).toEqual({
+      code: 1,
+      output: expect.stringContaining('is damaged'),
+    });
+    expect(await restore(file, 'no\n')).toEqual({ code: 1, output: expect.stringContaining('nothing was changed') });
+    expect(await orderOf(orderId)).toContain('PAID');
+  });
+
+  it(
+    'after the loss of everything, one backup brings back orders, codes, pictures and logins',
+    async () => {
+      const before = await orderOf(orderId);
+      await shop.buy(buyer, sale); // The backup lacks this order.
+      await server.loseEverything();
+      const [name, unpack, restore] = commandsOf('On a new server');
+      expect(name).toMatch(/^file=/);
+      const early = await server.shell(`file=floodgate-copy.tar; ${unpack!} && /opt/floodgate/floodgate-server start`);
+      expect(early).toEqual({ code: 1, output: expect.stringContaining('a restore is not finished') });
+      const restored = await server.shell(`file=floodgate-copy.tar; ${restore!}`, { input: 'restore\n' });
+      expect(restored).toEqual({ code: 0, output: expect.stringContaining('The backup is restored.') });
+      await server.trustProxy();
+      await eventually(async () => expect(await orderOf(orderId)).toBe(before));
+      expect((await shop.call('GET', picture)).status).toBe(200);
+      expect(await shop.asStaff(owner, 'GET', `/sales/${sale.id}`)).toMatchObject({ state: 'OPEN' });
+    },
+    startMs,
+  );
+
+  it('the restored shop sells only after the operator has seen the payment that it lacks', async () => {
+    expect((await shop.buyer(buyer).reserve(sale.id, oneOf(sale))).body.code).toBe('UNAVAILABLE');
+    const [reconcile, sell] = commandsOf('After a restore');
+    const lost = [...server.internet.stripe.sessions.values()].at(-1);
+    expect(await server.shell(reconcile!)).toEqual({
+      code: 1,
+      output: expect.stringContaining(lost.client_reference_id),
+    });
+    expect(await server.shell(sell!)).toMatchObject({ code: 0 });
+    await eventually(() => shop.buy(buyer, sale));
+    await eventually(async () => expect(await audit()).toMatchObject({ verdict: 'clean', items: [{ sold: 2 }] }));
+  });
+
+  it(
+    'an update waits for the end of a sale, makes a backup, and brings the files of its version',
+    async () => {
+      const update = (args: string) => server.shell(`/opt/floodgate/floodgate-server update ${args}`);
+      expect(await update(versions.second)).toEqual({ code: 1, output: expect.stringContaining('a sale is open') });
+      expect(await update('floodgate-typo:1 --force')).toEqual({
+        code: 1,
+        output: expect.stringContaining('nothing was updated'),
+      });
+      const [keys, count] = [read('secrets/CODE_KEYS'), backups().length];
+      expect(await update(`${versions.second} --force`)).toEqual({
+        code: 0,
+        output: expect.stringContaining(`Updated to ${versions.second}`),
+      });
+      expect([read('secrets/CODE_KEYS'), backups().length]).toEqual([keys, count + 1]);
+      const seen = await server.containers.run('podman', [
+        'exec',
+        'rabbitmq',
+        'cat',
+        '/etc/rabbitmq/conf.d/30-limits.conf',
+      ]);
+      expect(seen).toContain(lineOfSecondVersion.trim());
+      await eventually(() => shop.buy(buyer, sale));
+      await eventually(async () => expect(await audit()).toMatchObject({ verdict: 'clean', items: [{ sold: 3 }] }));
+    },
+    startMs,
+  );
+
+  it(
+    'it refuses development logins and test payments that were put into its files',
+    async () => {
+      const restartAfter = (edit: string, service: string) =>
+        server.shell(`cd /opt/floodgate && cp .env env.before && ${edit} && ./floodgate-server restart ${service}
+        code=$?; cp env.before .env; exit $code`);
+      const login = await restartAfter("printf 'DEV_LOGIN=true\\nNODE_ENV=development\\n' >> .env", 'gateway');
+      expect(login).toEqual({ code: 1, output: expect.stringContaining('DEV_LOGIN: ') });
+      const payments = await restartAfter('sed -i s/_live_/_test_/ secrets/payments/STRIPE_SECRET_KEY', 'order');
+      expect(payments).toEqual({ code: 1, output: expect.stringContaining('lets buyers pay without money') });
+    },
+    startMs,
+  );
+
+  it(
+    'an update to a version that does not start says why, and goes back',
+    async () => {
+      // For the next test, which then needs no start of its own.
+      await server.command('setup --payments sandbox --test-payments');
+      const ending = await server.shell(`/opt/floodgate/floodgate-server update ${versions.broken} --force`);
+      expect(ending).toEqual({
+        code: 1,
+        output: expect.stringMatching(/this version is broken[^]*1\.1\.0 runs again/),
+      });
+      await eventually(async () => expect(await orderOf(orderId)).toContain('PAID'));
+    },
+    startMs,
+  );
+
+  it('test payments work after they were asked for', async () => {
+    const test = await publish(await draft({ quota: 1 }));
+    const tester = shop.buyer(buyer);
+    const { reservationId } = expectStatus(202, await tester.reserve(test.id, oneOf(test)));
+    await tester.until(reservationId, ['ORDERED']);
+    await tester.pay(reservationId);
+  });
+});
