@@ -27,7 +27,7 @@ describe('the small production', () => {
         secret.items.map(({ path }: Manifest) => `${path}_FILE`),
       );
       const read = Object.keys(envOf(containers[0])).filter((name) => name.endsWith('_FILE'));
-      expect(files.filter((name: string) => !name.startsWith('postgres-ca')).sort()).toEqual(read.sort());
+      expect(files.filter((name: string) => !/^(?:postgres|redis)-ca/.test(name)).sort()).toEqual(read.sort());
     }
   });
 

@@ -1,4 +1,5 @@
 import { findingsOf, moneyText, type Finding, type View } from '@floodgate/contracts';
+import { requestOf } from '@floodgate/contracts/api';
 import { renderANSI } from 'uqr';
 import { pause } from '../command/pause.js';
 import { Failure } from '../failure.js';
@@ -79,6 +80,6 @@ function findingOf(provider: string, { id, amount }: Started, { state, hasNotice
     ? ok(`${what} was paid, its signed notice arrived, and it is refunded.`)
     : failed(
         `${what} was paid and refunded, but no valid notice arrived.`,
-        `The provider must reach /v1/payments/callbacks/${provider}, and sign with the secret that the order service has. See docs/runbooks/notices-refused.md.`,
+        `The provider must reach ${requestOf('receivePaymentCallback', { path: { provider } }).url}, and sign with the secret that the order service has. See docs/runbooks/notices-refused.md.`,
       );
 }

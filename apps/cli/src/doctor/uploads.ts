@@ -6,7 +6,7 @@ import { Failure } from '../failure.js';
 import type { Gateway } from '../gateway/gateway.client.js';
 
 const { ok, warning, failed } = findingsOf('uploads');
-const advice = 'Let the proxy accept bodies of at least 6 MB below /v1/admin. In nginx: client_max_body_size.';
+const advice = 'Let the proxy accept bodies of at least 6 MB from the console. In nginx: client_max_body_size.';
 const answerMs = 20_000;
 
 /** Sends as many bytes as the largest picture has, and lets the gateway count them. */
