@@ -47,7 +47,7 @@ function NewSale({ defaults, ...props }: PageProps & { defaults: Schemas['SaleDe
   const next = async (): Promise<void> => {
     if (page === 'columns') return go('check');
     const following = steps[steps.indexOf(step) + 1];
-    const wrong = (following ? [step] : steps).find((one) => !isReady(one));
+    const wrong = [step, ...(following ? [] : steps)].find((one) => !isReady(one));
     if (wrong) correct(wrong);
     else if (following) go(following);
     else if ((await creation.create()) === 'products') correct('products');

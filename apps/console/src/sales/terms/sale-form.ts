@@ -26,11 +26,16 @@ const formWith = (valueOf: (name: FieldName) => FormValues[FieldName]): FormValu
 
 const faultOf = <Name extends FieldName>(name: Name, value: FormValues[Name]) => formFields[name].fault?.(value);
 
-function sentBy<Name extends FieldName>(name: Name, values: FormValues, before: Partial<Terms>): Partial<Terms> {
+function sentBy<Name extends FieldName>(
+  name: Name,
+  value: FormValues[Name],
+  values: FormValues,
+  before: Partial<Terms>,
+): Partial<Terms> {
   const { only, empty, send } = formFields[name];
-  const typed = hasField(values, name) ? values[name] : empty;
-  const value = isIn(values.mode, name) ? typed : only?.otherwise;
-  return value === undefined ? {} : send(value, before);
+  const typed = hasField(values, name) ? value : empty;
+  const sent = isIn(values.mode, name) ? typed : only?.otherwise;
+  return sent === undefined ? {} : send(sent, before);
 }
 
 export const emptyForm = formWith((name) => formFields[name].empty);
@@ -66,7 +71,7 @@ export function formFaults(values: FormValues, nowMs: number, openedBefore = fal
 
 /** The fields that the API gets. `values` has no faults. */
 export function fieldsOf(values: FormValues): Terms {
-  return fieldNames.reduce((sent, name) => ({ ...sent, ...sentBy(name, values, sent) }), {}) as Terms;
+  return fieldNames.reduce((sent, name) => ({ ...sent, ...sentBy(name, values[name], values, sent) }), {}) as Terms;
 }
 
 /** What the form says about each item. */
