@@ -10,6 +10,7 @@ import { Fault } from '../parts/fault.js';
 import { Loading } from '../parts/loading.js';
 import { Time, useLanguage } from '../parts/values.js';
 import { Facts, type FactRow } from '../parts/facts.js';
+import { DefaultsLink } from '../shop/defaults-link.js';
 import { NotReady } from './check-list.js';
 import { SaleResult } from '../result/sale-result.js';
 import { SaleSessions } from '../sessions/sale-sessions.js';
@@ -88,6 +89,7 @@ export function SalePage({ me, place, id }: PageProps & { id: string }): JSX.Ele
       {isShareable(sale) && <ShareSale {...{ sale, me }} />}
       <SaleChecks sale={sale} isChecked={mayCheck && isOneOf(beforeOpening, state)} />
       <Terms sale={sale} />
+      <DefaultsLink {...{ sale, me }} />
       <SaleContent sale={sale} />
       {may(me, 'getSaleReminders', sale) && !isOneOf(['DRAFT', 'SUBMITTED', 'REJECTED'], state) && (
         <SaleReminders saleId={sale.id} isUpcoming={isOneOf(beforeOpening, state)} />

@@ -1,7 +1,9 @@
 import type { Schemas } from '@floodgate/client';
-import type { Sale } from '../sales/terms/form-field.js';
-import { emptyForm } from '../sales/terms/sale-form.js';
+import { keysOf } from '../parts/keys-of.js';
+import { wholeNumber, type Sale } from '../sales/terms/form-field.js';
+import { emptyForm, fieldsOf, formFaults, type FormFaults } from '../sales/terms/sale-form.js';
 import { formFields, type FieldName, type FormValues } from '../sales/terms/terms.js';
+import { readTaxRate, taxRateText } from '../spreadsheet/tax-rate.js';
 
 type SaleDefaults = Schemas['SaleDefaults'];
 
@@ -9,6 +11,7 @@ type SaleDefaults = Schemas['SaleDefaults'];
 const termOfField = {
   recipient: 'recipient',
   shipping: 'shipping',
+  deliveryNote: 'deliveryNote',
   perAccount: 'limits',
   paymentMinutes: 'paymentWindowSeconds',
   unpaidReservations: 'limits',
@@ -21,14 +24,69 @@ const termOfField = {
   wishes: 'returns',
   lateOrders: 'latePayment',
   challenge: 'challenge',
-} as const satisfies Partial<Record<FieldName, keyof SaleDefaults & keyof Sale>>;
+} as const satisfies Partial<Record<FieldName, keyof SaleDefaults>>;
+
+export const defaultFields = keysOf(termOfField);
 
 /** The form of a new sale. A field without a default has its usual value. */
 export function formOfDefaults(defaults: SaleDefaults): FormValues {
-  // Each of these fields reads only its own term.
-  const sale = { ...defaults, items: [] } as unknown as Sale;
-  const given = Object.entries(termOfField)
-    .filter(([, term]) => defaults[term] !== undefined)
-    .map(([name]) => [name, formFields[name as FieldName].read(sale)]);
-  return { ...emptyForm, ...Object.fromEntries(given) };
+  // Each of these fields reads only its own term, from the sale or from its items.
+  const item = { deliveryNote: defaults.deliveryNote, price: { currency: defaults.currency } };
+  const sale = { ...defaults, items: [item] } as unknown as Sale;
+  const given = defaultFields.filter((name) => defaults[termOfField[name]] !== undefined);
+  return { ...emptyForm, ...Object.fromEntries(given.map((name) => [name, formFields[name].read(sale)])) };
+}
+
+/** The defaults as people type them. The editor has the first three with its products. */
+export interface TypedDefaults {
+  currency: string | null;
+  taxRate: string;
+  productLimit: string;
+  form: FormValues;
+}
+
+export const typedOf = (defaults: SaleDefaults): TypedDefaults => ({
+  currency: defaults.currency ?? null,
+  taxRate: taxRateText(defaults.taxRate),
+  productLimit: String(defaults.productLimit ?? ''),
+  form: formOfDefaults(defaults),
+});
+
+/** The form, with its shipping in the chosen currency. */
+export const formIn = ({ form, currency }: TypedDefaults): FormValues => ({
+  ...form,
+  shipping: { ...form.shipping, currency: currency ?? '' },
+});
+
+export interface DefaultsFaults {
+  currency: boolean;
+  taxRate: boolean;
+  productLimit: boolean;
+  form: FormFaults;
+}
+
+export function faultsOf(typed: TypedDefaults): DefaultsFaults {
+  const { currency, taxRate, productLimit, form } = typed;
+  const all = formFaults(formIn(typed), 0);
+  return {
+    currency: currency === null && form.shipping.isOn,
+    taxRate: readTaxRate(taxRate) === 'no-rate',
+    productLimit: wholeNumber(productLimit) !== null,
+    form: Object.fromEntries(defaultFields.flatMap((name) => (all[name] ? [[name, all[name]]] : []))),
+  };
+}
+
+/** What the API gets. Null if something has a fault. */
+export function defaultsOf(typed: TypedDefaults): Schemas['SaleDefaultsInput'] | null {
+  const { form: formFaulty, ...others } = faultsOf(typed);
+  if (Object.keys(formFaulty).length > 0 || Object.values(others).includes(true)) return null;
+  const { currency, form } = typed;
+  const terms = { ...fieldsOf(formIn(typed)), deliveryNote: form.deliveryNote.trim() || null };
+  const taxRate = readTaxRate(typed.taxRate);
+  return {
+    ...Object.fromEntries(Object.values(termOfField).map((term) => [term, terms[term]])),
+    ...(currency !== null && { currency }),
+    taxRate: typeof taxRate === 'number' ? taxRate : null,
+    productLimit: Number(typed.productLimit) || null,
+  };
 }

@@ -16,6 +16,8 @@ import { PictureLibrary } from '../pictures/picture-library.js';
 import { usePictureTexts } from '../pictures/pictures.texts.js';
 import { useIsUploading } from '../pictures/use-upload.js';
 import { Countries } from '../sales/terms/shipping-fields.js';
+import { DefaultsPage } from './defaults-page.js';
+import { useDefaultsTexts } from './defaults.texts.js';
 import {
   choiceNames,
   colourNames,
@@ -31,6 +33,7 @@ import { useShopTexts } from './shop.texts.js';
 import { useShop } from './use-shop.js';
 
 export default function ShopPage({ me, place }: PageProps): JSX.Element {
+  if (place.parts[0] === 'defaults') return <DefaultsPage me={me} place={place} />;
   return place.parts[0] === 'pictures' ? <PictureLibrary place={place} /> : <Profile me={me} place={place} />;
 }
 
@@ -38,6 +41,7 @@ export default function ShopPage({ me, place }: PageProps): JSX.Element {
 function Profile({ me, place }: PageProps): JSX.Element {
   const t = useShopTexts();
   const pictures = usePictureTexts();
+  const defaults = useDefaultsTexts();
   const { value, fault, reload } = useShop(me);
   const saving = useAction();
   const isUploading = useIsUploading();
@@ -62,9 +66,14 @@ function Profile({ me, place }: PageProps): JSX.Element {
     <>
       <div class="head">
         <h1>{t.title}</h1>
-        <a class="button" href={place.link(['pictures'])}>
-          {pictures.library}
-        </a>
+        <div class="row">
+          <a class="button" href={place.link(['defaults'])}>
+            {defaults.title}
+          </a>
+          <a class="button" href={place.link(['pictures'])}>
+            {pictures.library}
+          </a>
+        </div>
       </div>
       <Fault fault={fault} onRetry={reload} />
       {value && (

@@ -1,4 +1,12 @@
-import { accept, itemTerms, saleTerms, type Outcome, type SaleDefaults } from '@floodgate/contracts';
+import {
+  accept,
+  because,
+  fieldError,
+  itemTerms,
+  saleTerms,
+  type Outcome,
+  type SaleDefaults,
+} from '@floodgate/contracts';
 import { z } from 'zod';
 import { invalid } from '../sale/draft/sale-input.js';
 import { faultsOf } from '../sale/draft/schema-faults.js';
@@ -22,19 +30,18 @@ const defaultsSchema = z
     productLimit: itemTerms.productLimit.input,
     deliveryNote: itemTerms.deliveryNote.input,
   } satisfies Record<keyof SaleDefaults, z.ZodType>)
-  .partial()
-  .refine(({ currency, shipping }) => !currency || !shipping || shipping.fee.currency === currency, {
-    path: ['shipping', 'fee', 'currency'],
-    error: 'must be the same as `currency`',
-  });
+  .partial();
 
 /** Checks defaults, and leaves out the fields that are null. Refuses with `INVALID_REQUEST` and every fault in `errors`. */
 export function readSaleDefaults(raw: unknown, merchantId: string): Outcome<SaleDefaults> {
   const parsed = defaultsSchema.safeParse(raw);
   if (!parsed.success) return invalid(parsed.error.issues.flatMap(faultsOf));
-  const faults = saleFaults({ shipping: parsed.data.shipping }, { merchantId });
-  if (faults.length > 0) return invalid(faults);
   const shipping = saleTerms.shipping.read(parsed.data.shipping, { opensAtMs: 0 });
-  const all = { ...parsed.data, shipping, currency: parsed.data.currency ?? shipping?.fee.currency };
+  const currency = parsed.data.currency ?? shipping?.fee.currency;
+  const faults = saleFaults({ shipping: parsed.data.shipping }, { merchantId });
+  if (currency && shipping && shipping.fee.currency !== currency)
+    faults.push(fieldError('/shipping/fee/currency', because('second-currency', { currency })));
+  if (faults.length > 0) return invalid(faults);
+  const all = { ...parsed.data, shipping, currency };
   return accept(Object.fromEntries(Object.entries(all).filter(([, value]) => value !== null && value !== undefined)));
 }

@@ -15,7 +15,7 @@ const recipients: Partial<Record<SaleKind, FormValues['recipient']>> = { pickup:
 export function formFrom(defaults: SaleDefaults, typed: Partial<FormValues>, currency: string | null): FormValues {
   const start = formOfDefaults(defaults);
   const recipient = recipients[typed.kind ?? start.kind] ?? start.recipient;
-  const form = { ...start, recipient, deliveryNote: defaults.deliveryNote ?? '', ...typed };
+  const form = { ...start, recipient, ...typed };
   const { shipping } = form;
   // A fee of 4.90 in euros must not become one of 4.90 in another currency.
   const isOther = currency !== null && shipping.currency !== '' && shipping.currency !== currency;

@@ -13,7 +13,10 @@ export const exactText = (cell: Cell): string =>
   typeof cell === 'number' && cell >= 1e15 ? cell.toExponential() : String(cell);
 
 /** @param fields the gateway must know them as headings */
-export function listTable<Field extends string>(rows: readonly FieldRow<Field>[], fields: readonly Field[]): ListTable {
+export function listTable<Field extends string>(
+  rows: readonly Pick<FieldRow<Field>, 'number' | 'values'>[],
+  fields: readonly Field[],
+): ListTable {
   const numbers = [0];
   const lines = rows.map(({ number, values }) => {
     const line = fields.map((field) => `"${exactText(values[field] ?? '').replaceAll('"', '""')}"`).join(',');

@@ -1,0 +1,176 @@
+import type { Schemas } from '@floodgate/client';
+import { useStoredState } from '@floodgate/pages';
+import type { JSX } from 'preact';
+import { useState } from 'preact/hooks';
+import type { PageProps } from '../frame/page.js';
+import { useAction } from '../parts/action.js';
+import { useAnswer } from '../parts/answer.js';
+import { Fault } from '../parts/fault.js';
+import { Field, Input, Select } from '../parts/field.js';
+import { useFirstFault } from '../parts/first-fault.js';
+import { Form } from '../parts/form.js';
+import { keysOf } from '../parts/keys-of.js';
+import { say } from '../parts/notice.js';
+import { CurrencySelect } from '../sales/editor/columns-step.js';
+import '../sales/editor/editor.css';
+import { useFaultTexts } from '../sales/editor/fault.texts.js';
+import { useTaxTexts } from '../sales/tax.texts.js';
+import { FieldRows } from '../sales/terms/sale-fields.js';
+import type { FieldName } from '../sales/terms/terms.js';
+import { useTermTexts } from '../sales/terms/terms.texts.js';
+import { defaultFields, defaultsOf, faultsOf, formIn, typedOf } from './defaults-form.js';
+import type { DefaultsFaults, TypedDefaults } from './defaults-form.js';
+import { withSettingsOf } from './defaults-of-sale.js';
+import { useDefaultsTexts } from './defaults.texts.js';
+import { useShopTexts } from './shop.texts.js';
+import { useSaleDefaults } from './use-sale-defaults.js';
+
+/** What new sales start with. With `?from=SALE`, the form has the settings of that sale. */
+export function DefaultsPage({ me, place }: PageProps): JSX.Element {
+  const t = useDefaultsTexts();
+  const from = place.query['from'];
+  const defaults = useSaleDefaults(me);
+  const source = useAnswer('getAdminSale', from !== undefined && { path: { id: from } });
+  const start =
+    defaults.value && (from ? source.value && withSettingsOf(source.value, defaults.value) : defaults.value);
+  return (
+    <>
+      <div class="head">
+        <h1>{t.title}</h1>
+      </div>
+      <div class="shop-form">
+        <p>{t.hint}</p>
+        <SaleChoice {...{ me, place }} />
+        <Fault fault={defaults.fault} onRetry={defaults.reload} />
+        <Fault fault={source.fault} onRetry={source.reload} />
+        {source.value && (
+          <p class="notice" role="status">
+            {t.copied(source.value.title)}
+          </p>
+        )}
+        {start && <DefaultsForm key={from} {...{ me, place, start }} />}
+      </div>
+    </>
+  );
+}
+
+function SaleChoice({ me, place }: PageProps): JSX.Element | null {
+  const t = useDefaultsTexts();
+  const { value } = useAnswer('listAdminSales', { query: { brief: true, merchantId: me.merchantId, limit: 50 } });
+  if (!value?.items.length) return null;
+  return (
+    <div class="copy-from">
+      <Select
+        label={t.copyFrom}
+        name="from"
+        options={[['', t.chooseSale], ...value.items.map(({ id, title }) => [id, title] as const)]}
+        value={place.query['from'] ?? ''}
+        onChoose={(from) => place.go({ from })}
+      />
+    </div>
+  );
+}
+
+/** What was typed survives a reload. */
+function DefaultsForm({ me, place, start }: PageProps & { start: Schemas['SaleDefaults'] }): JSX.Element {
+  const t = useDefaultsTexts();
+  const { run, isBusy, fault } = useAction();
+  const name = `console defaults ${me.accountId} ${place.query['from'] ?? ''}`;
+  const [edited, setEdited] = useStoredState<TypedDefaults | null>(name, null);
+  const [tries, setTries] = useState(0);
+  useFirstFault(tries);
+  const typed = edited ?? typedOf(start);
+  const save = async (): Promise<void> => {
+    const body = defaultsOf(typed);
+    if (!body) return setTries(tries + 1);
+    if (!(await run('saveSaleDefaults', { body })).ok) return;
+    setEdited(null);
+    say(t.saved);
+    place.go([], { from: null });
+  };
+  const props = { typed, faults: tries > 0 ? faultsOf(typed) : null, onChange: setEdited };
+  return (
+    <Form class="shop-form" noValidate onSend={save}>
+      <ProductFields {...props} />
+      <SaleSections {...props} />
+      <Fault fault={fault} />
+      <div class="row save-shop">
+        <button class="primary" aria-busy={isBusy}>
+          {useShopTexts().save}
+        </button>
+      </div>
+    </Form>
+  );
+}
+
+interface FieldsProps {
+  typed: TypedDefaults;
+  /** Null until somebody wanted to save. */
+  faults: DefaultsFaults | null;
+  onChange: (typed: TypedDefaults) => void;
+}
+
+function ProductFields({ typed, faults, onChange }: FieldsProps): JSX.Element {
+  const t = useDefaultsTexts();
+  const { cells, fields } = useFaultTexts();
+  return (
+    <section class="card sale-fields">
+      <h2>{t.products}</h2>
+      <div class="beside">
+        <Field label={t.currency} fault={faults?.currency ? t.needsCurrency : null}>
+          <CurrencySelect value={typed.currency} onChoose={(currency) => onChange({ ...typed, currency })} />
+        </Field>
+        <Input
+          label={t.taxRate}
+          hint={t.taxRateHint}
+          fault={faults?.taxRate ? cells['no-rate']('') : null}
+          name="taxRate"
+          inputMode="decimal"
+          placeholder={useTaxTexts().none}
+          value={typed.taxRate}
+          onText={(taxRate) => onChange({ ...typed, taxRate })}
+        />
+        <Input
+          label={t.productLimit}
+          hint={t.productLimitHint}
+          fault={faults?.productLimit ? fields['no-number'] : null}
+          name="productLimit"
+          inputMode="numeric"
+          placeholder={useTermTexts().facts.noLimit}
+          value={typed.productLimit}
+          onText={(productLimit) => onChange({ ...typed, productLimit })}
+        />
+      </div>
+    </section>
+  );
+}
+
+const sections = {
+  delivery: ['recipient', 'shipping', 'deliveryNote'],
+  texts: ['description', 'sizeGuideUrl'],
+  checkout: ['perAccount', 'paymentMinutes', 'unpaidReservations'],
+} satisfies Record<string, FieldName[]>;
+const placed = new Set<FieldName>(Object.values(sections).flat());
+const rare = defaultFields.filter((name) => !placed.has(name));
+
+function SaleSections({ typed, faults, onChange }: FieldsProps): JSX.Element[] {
+  const t = useDefaultsTexts();
+  const { more } = useTermTexts();
+  const props = {
+    values: formIn(typed),
+    faults: faults?.form ?? {},
+    onChange: (form: TypedDefaults['form']) => onChange({ ...typed, form }),
+  };
+  return keysOf(sections).map((section) => (
+    <section key={section} class="card sale-fields">
+      <h2>{t.sections[section]}</h2>
+      <FieldRows names={sections[section]} {...props} />
+      {section === 'checkout' && (
+        <details open={rare.some((name) => props.faults[name]) || undefined}>
+          <summary>{more}</summary>
+          <FieldRows names={rare} {...props} />
+        </details>
+      )}
+    </section>
+  ));
+}

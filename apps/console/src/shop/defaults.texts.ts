@@ -1,0 +1,38 @@
+import { textsOf } from '@floodgate/pages';
+
+export const useDefaultsTexts = textsOf({
+  en: {
+    title: 'Defaults for new sales',
+    hint: 'Each new sale starts with these settings, and you can change them there. Existing sales do not change.',
+    useAsDefaults: 'Use as the shop’s defaults',
+    copyFrom: 'Copy from a sale',
+    chooseSale: 'Choose a sale…',
+    copied: (title: string) => `These are the settings of “${title}”. Check them, and save them as your defaults.`,
+    products: 'Products',
+    currency: 'Currency',
+    needsCurrency: 'Choose the currency of the shipping fee.',
+    taxRate: 'VAT rate (%)',
+    taxRateHint: 'Included in the prices.',
+    productLimit: 'Product limit',
+    productLimitHint: 'Per buyer, for all sizes together.',
+    sections: { delivery: 'Delivery', checkout: 'Checkout', texts: 'Texts' },
+    saved: 'Defaults saved',
+  },
+  'zh-CN': {
+    title: '新活动的默认设置',
+    hint: '每场新活动都会预先填入这些设置，您仍可在活动中修改。已有的活动不受影响。',
+    useAsDefaults: '设为店铺默认设置',
+    copyFrom: '从活动复制',
+    chooseSale: '请选择活动…',
+    copied: (title) => `以下是“${title}”的设置。请核对后保存为默认设置。`,
+    products: '商品',
+    currency: '货币',
+    needsCurrency: '请选择运费的货币。',
+    taxRate: '增值税率（%）',
+    taxRateHint: '已含在价格中。',
+    productLimit: '商品限购',
+    productLimitHint: '每位买家所有规格合计。',
+    sections: { delivery: '配送', checkout: '下单', texts: '文案' },
+    saved: '默认设置已保存',
+  },
+});
