@@ -126,11 +126,15 @@ export class Belongings {
   }
 
   private async approveRaffle(): Promise<void> {
-    const times = { opensAt: inHours(2), entriesCloseAt: inHours(3), closesAt: inHours(4) };
+    const times = { opensAt: inHours(-1), entriesCloseAt: inHours(3), closesAt: inHours(4) };
     const input = this.api.saleInput([{}], { merchantId: this.merchantId, mode: 'lottery', ...times });
     this.raffleId = (await this.ask(201, 'POST', '/sales', input)).id;
     await this.ask(200, 'POST', `/sales/${this.raffleId}/submit`);
     expectStatus(200, await this.api.admin('approver', 'POST', `/sales/${this.raffleId}/approve`));
+    // Until the raffle has begun, a draw gets 404 like that of a stranger.
+    const draw = () =>
+      this.api.admin('operator', 'POST', `/sales/${this.raffleId}/raffle/draw`, { reason: 'Too early' });
+    await eventually(async () => expectStatus(409, await draw()));
   }
 
   private async order(): Promise<void> {
