@@ -76,7 +76,11 @@ function SaleTable({ me, place }: PageProps): JSX.Element {
           seesAll && { title: t.merchant, show: ({ merchantId }) => merchantId },
           { title: t.state, show: (sale) => <SaleAlerts sale={sale} missing={missing.get(sale.id)} /> },
           { title: t.opens, show: ({ opensAt }) => <Time iso={opensAt} /> },
-          { title: t.products, isNumber: true, show: ({ itemCount = 0 }) => formatCount(itemCount) },
+          {
+            title: t.products,
+            isNumber: true,
+            show: ({ productCount, itemCount = 0 }) => formatCount(productCount ?? itemCount),
+          },
           { title: t.units, isNumber: true, show: ({ units = 0 }) => formatCount(units) },
           ...totals,
         ]}

@@ -1,4 +1,5 @@
 import { formatMoney, isRaffle, type Schemas } from '@floodgate/client';
+import { productCountOf } from '@floodgate/contracts/products';
 import type { JSX } from 'preact';
 import { SaleAudience } from '../audience/sale-audience.js';
 import { may } from '../frame/may.js';
@@ -151,7 +152,7 @@ function Actions({ sale, me, place, isOwn }: PageProps & { sale: Sale; isOwn: bo
           onConfirm={(run) => run('submitSale', { path, query: { version } }).then(keepWarnings)}
           done={t.submitted}
         >
-          <p>{t.submitHint(sale.items.length, unitsOf(sale))}</p>
+          <p>{t.submitHint(productCountOf(sale.items), unitsOf(sale))}</p>
         </Confirm>
       )}
       {isOwn && isOneOf(editable, state) && (

@@ -2,9 +2,9 @@ import { textsOf } from '@floodgate/pages';
 
 export const usePublishingTexts = textsOf({
   en: {
-    title: 'Publishing alone',
+    title: 'Publishing',
     about:
-      'These merchants need no approver. Their people publish, change prices, end and withdraw sales, and start a delayed draw. Their API keys cannot. The audit log shows each use.',
+      'These merchants publish alone, without an approver. Their people publish, change prices, end and withdraw sales, and start a delayed draw. Their API keys cannot. The audit log shows each use.',
     none: 'Every merchant needs an approver.',
     merchant: 'Merchant',
     allowedBy: 'Allowed by',

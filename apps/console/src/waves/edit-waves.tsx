@@ -10,8 +10,15 @@ import { useWaveTexts } from './waves.texts.js';
 
 type Sale = Schemas['Sale'];
 
+interface Props {
+  sale: Sale;
+  /** The merchant needs no second person. */
+  isAlone: boolean;
+  onClose: () => void;
+}
+
 /** Plans the waves of all products, or of one. */
-export function EditWaves({ sale, onClose }: { sale: Sale; onClose: () => void }): JSX.Element {
+export function EditWaves({ sale, isAlone, onClose }: Props): JSX.Element {
   const t = useWaveTexts();
   const { run, isBusy, fault } = useAction();
   const products = sale.items.filter(({ quota }) => quota > 0);
@@ -29,7 +36,9 @@ export function EditWaves({ sale, onClose }: { sale: Sale; onClose: () => void }
   };
   return (
     <DialogForm title={t.plan} action={t.save} onSend={save} {...{ isBusy, fault, onClose }}>
-      {sale.state === 'APPROVED' && <p class="notice warn">{sale.proposal ? t.replacesProposal : t.needsApproval}</p>}
+      {sale.state === 'APPROVED' && (sale.proposal || !isAlone) && (
+        <p class="notice warn">{sale.proposal ? t.replacesProposal : t.needsApproval}</p>
+      )}
       {products.length > 1 && (
         <Select
           label={t.products}

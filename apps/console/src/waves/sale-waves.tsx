@@ -45,7 +45,9 @@ export function SaleWaves({ sale, me }: { sale: Schemas['Sale']; me: Me }): JSX.
           <button onClick={() => setOpen(true)}>{hasWaves ? t.edit : t.plan}</button>
         </div>
       )}
-      {isOpen && mayEdit && <EditWaves sale={sale} onClose={() => setOpen(false)} />}
+      {isOpen && mayEdit && (
+        <EditWaves sale={sale} isAlone={may(me, 'publishSale', sale)} onClose={() => setOpen(false)} />
+      )}
     </section>
   );
 }
