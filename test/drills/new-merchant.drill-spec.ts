@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import type { Browser, Page } from 'playwright-core';
-import { Stage } from '../browser/console/walk/stage.js';
+import type { ReceivedMail } from '../../tools/local-platform/src/mailbox/mailbox-page.js';
 import { Api, expectStatus } from '../support/api.js';
 import { accessibilityFaults, startBrowser } from '../support/browser.js';
 import { eventually } from '../support/eventually.js';
@@ -12,6 +12,7 @@ import { measurePicture, secretNote, writePictures } from '../support/picture-fi
 import { secretsOf, startPlatform, type Platform } from '../support/platform.js';
 import { Sandbox } from '../support/sandbox.js';
 
+const owner = 'ann@ember.example';
 const patience = { timeout: 90_000 };
 const units = { '41': 2, '42': 1, '43': 3 };
 
@@ -32,20 +33,24 @@ async function confirm(page: Page, name: string): Promise<void> {
   await page.getByRole('dialog').waitFor({ state: 'hidden' });
 }
 
-describe('promise: a new merchant gets from an empty platform to the result of a sale, only in the browser', () => {
+describe('promise: one person gets from an empty platform to the results of a sale and a raffle, only in the browser', () => {
   const folder = mkdtempSync(path.join(tmpdir(), 'floodgate-new-merchant-'));
   let platform: Platform;
   let browser: Browser;
-  let stage: Stage;
+  let api: Api;
   let page: Page;
   let files: Awaited<ReturnType<typeof writePictures>>;
   let saleId: string;
   let link: string;
   beforeAll(async () => {
-    [platform, browser] = await Promise.all([startPlatform(), startBrowser()]);
-    stage = new Stage(platform, new Api(platform.run), browser);
-    page = await stage.as('merchant');
-    await page.context().grantPermissions(['clipboard-read', 'clipboard-write']);
+    const serviceEnv = () => Promise.resolve({ gateway: { STAFF_OPERATORS: owner } });
+    [platform, browser] = await Promise.all([startPlatform({ mailbox: true, serviceEnv }), startBrowser()]);
+    api = new Api(platform.run);
+    const permissions = ['clipboard-read', 'clipboard-write'];
+    page = await (
+      await browser.newContext({ locale: 'en-GB', viewport: { width: 1280, height: 900 }, permissions })
+    ).newPage();
+    await page.goto(`${platform.run.gatewayUrl}/console/`);
     files = await writePictures(page, folder);
   });
   afterAll(async () => {
@@ -71,10 +76,28 @@ describe('promise: a new merchant gets from an empty platform to the result of a
     await press(page, 'To do');
     await page.getByText(`${done} of 4 done`).waitFor();
   };
-  const asMerchant = async (place: string): Promise<any> => {
-    const token = stage.api.as(stage.accountOf('merchant'), 'merchant');
-    return expectStatus(200, await stage.api.call('GET', `/v1/admin${place}`, { token }));
+  /** Only reads, to check what the page has stored. */
+  const asMerchant = async (place: string): Promise<any> =>
+    expectStatus(200, await api.call('GET', `/v1/admin${place}`, { token: api.as('ember', 'merchant') }));
+  const untilDraft = async (): Promise<string> => {
+    await page.getByRole('button', { name: 'Publish', exact: true }).waitFor();
+    return /#\/sales\/([^/?]+)/.exec(page.url())![1]!;
   };
+
+  step('the owner logs in by mail, and opens the shop', async () => {
+    await press(page, 'Log in by email');
+    await page.getByLabel('Email address').fill(owner);
+    await page.keyboard.press('Enter');
+    const code = await eventually(async () => {
+      const mails = (await (await fetch(`${platform.run.mailbox!.url}/mails?to=${owner}`)).json()) as ReceivedMail[];
+      expect(mails).toHaveLength(1);
+      return /^\d{6,}$/m.exec(mails[0]!.text)![0];
+    });
+    await page.getByLabel('Login code').fill(code);
+    await page.getByLabel('Shop id').fill('ember');
+    await look('0-open');
+    await press(page, 'Open my shop');
+  });
 
   step('the shop gets its name, its legal pages, and a logo that stays transparent', async () => {
     await page.getByText('0 of 4 done').waitFor();
@@ -95,6 +118,7 @@ describe('promise: a new merchant gets from an empty platform to the result of a
 
   step('a shoe gets three sizes, and photos that are small, upright and without metadata', async () => {
     await press(page, 'Create sale');
+    await press(page, 'Continue');
     await page.getByLabel('Currency').selectOption('EUR');
     await page.getByLabel('Product name').fill('Trail Runner');
     await page.locator('.product-card input[type=file]').setInputFiles([files.photo, files.text, files.turned]);
@@ -109,13 +133,14 @@ describe('promise: a new merchant gets from an empty platform to the result of a
     await page.keyboard.press('Enter');
     for (const size of Object.keys(units))
       await page.getByRole('group', { name: size, exact: true }).getByLabel('Units').fill('1');
+    await look('3-sale');
+    await press(page, 'Continue');
     await page.getByLabel('Title').fill('Trail Runner launch');
     await page.getByLabel('Opens').fill(localTime(Date.now() + 1_800_000));
+    await press(page, 'Continue');
     await page.getByLabel('nothing').check();
-    await look('3-sale');
     await press(page, 'Create the draft');
-    await page.getByRole('button', { name: 'Submit for approval' }).waitFor();
-    saleId = /#\/sales\/([^/?]+)/.exec(page.url())![1]!;
+    saleId = await untilDraft();
     await look('4-draft');
     const [{ imageUrl, moreImageUrls }] = (await asMerchant(`/sales/${saleId}`)).items;
     expect(await measurePicture(page, imageUrl)).toMatchObject({ width: 1_600, height: 1_200 });
@@ -132,7 +157,7 @@ describe('promise: a new merchant gets from an empty platform to the result of a
     await frame.getByText('Ember Shoes').first().waitFor();
     expect(await frame.getByRole('radio').count()).toBeGreaterThanOrEqual(3);
     await takePicture(page, 'new-merchant-5-preview');
-    expect((await stage.api.call('GET', `/v1/sales/${saleId}/description`)).status).toBe(404);
+    expect((await api.call('GET', `/v1/sales/${saleId}/description`)).status).toBe(404);
   });
 
   step('the draft gets other units, and keeps its pictures', async () => {
@@ -142,20 +167,18 @@ describe('promise: a new merchant gets from an empty platform to the result of a
     for (const [size, count] of Object.entries(units))
       await page.getByRole('group', { name: size, exact: true }).getByLabel('Units').fill(String(count));
     await look('6-edit');
+    await page.locator('[data-step=details]').click();
     await page.getByLabel('Opens').fill(localTime(Date.now() + 20_000));
     await press(page, 'Save');
-    await page.getByRole('button', { name: 'Submit for approval' }).waitFor();
+    await untilDraft();
     const { items } = await asMerchant(`/sales/${saleId}`);
     expect(items).toEqual(Object.values(units).map((quota, at) => ({ ...before.items[at], quota })));
   });
 
-  step('the approved sale has a link, a QR code and two lines to copy', async () => {
+  step('one press publishes the sale, which then has a link, a QR code and two lines to copy', async () => {
     await backToSteps(3);
-    await press(page, 'Review and submit');
-    await confirm(page, 'Submit for approval');
-    await confirm(await stage.as('approver', `#/sales/${saleId}`), 'Approve');
-    await backToSteps(3);
-    await press(page, 'Get the link');
+    await press(page, 'Review and publish');
+    await press(page, 'Publish');
     const copied = async (button: string, type: string): Promise<string> => {
       await page.evaluate(() => (navigator as any).clipboard.writeText(''));
       await press(page, button);
@@ -169,22 +192,29 @@ describe('promise: a new merchant gets from an empty platform to the result of a
     expect(await copied('Copy lines', 'text/plain')).toMatch(new RegExp(`floodgate-sale.js.*\\n.*sale="${saleId}"`));
     link = await copied('Copy link', 'text/plain');
     await look('7-share');
-    await press(page, 'To do');
-    await stage.untilAnswered(page);
-    expect(await page.locator('.first-steps').count()).toBe(0);
+    await page.getByText('Buyers can buy now.').waitFor(patience);
+  });
+
+  step('a new price applies without a second person', async () => {
+    await page.locator('a[href$="/edit"]').click();
+    await page.getByLabel('Price (EUR)').first().fill('79.90');
+    await press(page, 'Save');
+    await page.getByText('Buyers can buy now.').waitFor();
+    const { items } = await asMerchant(`/sales/${saleId}`);
+    expect(items).toMatchObject(Object.keys(units).map(() => ({ price: { amount: 7_990 }, productLimit: 1 })));
   });
 
   step('buyers open the link, choose a size and pay', async () => {
     for (const [name, size] of Object.entries({ Ann: '42', Bob: '43' })) {
       const shop = await (await browser.newContext({ locale: 'en-GB' })).newPage();
-      await eventually(async () => expectStatus(200, await stage.api.call('GET', `/v1/sales/${saleId}/stock`)));
+      await eventually(async () => expectStatus(200, await api.call('GET', `/v1/sales/${saleId}/stock`)));
       await shop.goto(link);
       await shop.locator('.option label', { hasText: size }).click(patience);
       await takePicture(shop, 'new-merchant-8-storefront');
       await press(shop, /^Buy/);
       await shop.getByLabel('Your name').fill(name, patience);
       await shop.keyboard.press('Enter');
-      await press(shop, 'Pay €89.90');
+      await press(shop, 'Pay €79.90');
       await shop.waitForURL((url) => url.origin !== new URL(link).origin, patience);
       await press(shop, /^Pay/);
       await shop.getByText('Back to the shop').click(patience);
@@ -193,14 +223,12 @@ describe('promise: a new merchant gets from an empty platform to the result of a
     }
   });
 
-  step("the money of the result equals the provider's book", async () => {
-    expectStatus(200, await stage.api.admin('operator', 'POST', `/sales/${saleId}/close`));
+  step("the sale ends early, and the money of its result equals the provider's book", async () => {
+    await confirm(page, 'End now');
     const book = await new Sandbox(platform.run.sandboxPayment.url, secretsOf(platform).sandboxApiKey).book(saleId);
     const paid = book.filter(({ state }) => state === 'captured');
     const kept = paid.reduce((sum, { amount, returned }) => sum + amount.amount - returned, 0);
-    expect(kept).toBe(2 * 8_990);
-    await press(page, 'Sales');
-    await press(page, 'Trail Runner launch');
+    expect(kept).toBe(2 * 7_990);
     const figures = page.locator('.result-figures b');
     const money = `€${(kept / 100).toFixed(2)}`;
     await eventually(async () => {
@@ -209,5 +237,37 @@ describe('promise: a new merchant gets from an empty platform to the result of a
       expect(await figures.allInnerTexts()).toEqual([money, '€0.00', money, '2']);
     });
     await look('9-result');
+    await press(page, 'To do');
+    await page.getByText('Trail Runner launch has ended').waitFor();
+    expect(await page.locator('.first-steps').count()).toBe(0);
+  });
+
+  step('the second sale, a raffle, needs five inputs and reaches its draw', async () => {
+    await press(page, 'Sales');
+    await press(page, 'New sale');
+    await page.getByRole('radio', { name: /^Raffle/ }).check(); // 1
+    await press(page, 'Continue');
+    await press(page, 'Add Trail Runner'); // 2
+    await press(page, 'Continue');
+    await page.getByLabel('Title').fill('Trail Runner raffle'); // 3
+    await page.getByLabel('Entries open').fill(localTime(Date.now() + 20_000)); // 4
+    await page.getByLabel('Entries close').fill(localTime(Date.now() + 70_000)); // 5
+    await press(page, 'Continue');
+    await press(page, 'Create the draft');
+    const id = await untilDraft();
+    await press(page, 'Publish');
+    await page.getByText('Entries are open').waitFor(patience);
+    const entry = { token: api.buyer().token, body: { itemId: (await asMerchant(`/sales/${id}`)).items[0].id } };
+    await eventually(async () => expectStatus(200, await api.call('PUT', `/v1/sales/${id}/raffle/entry`, entry)));
+    await page.getByText('Numbers are drawn').waitFor(patience);
+    await look('10-draw');
+    await eventually(async () => expect((await asMerchant(`/sales/${id}/raffle`)).items[0].unpaid).toBe(1));
+  });
+
+  step('the audit log shows the permission and its uses', async () => {
+    const { items } = expectStatus(200, await api.admin('auditor', 'GET', `/audit-log?limit=100&accountId=${owner}`));
+    const actions = items.map(({ action }: { action: string }) => action).toReversed();
+    const ofPermission = ['allow-self-publishing', 'publish', 'change-alone', 'close', 'publish'];
+    expect(actions.filter((action: string) => ofPermission.includes(action))).toEqual(ofPermission);
   });
 });
