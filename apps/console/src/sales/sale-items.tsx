@@ -37,8 +37,6 @@ export function SaleItems({ sale, mayAddCodes, shortages }: Props): JSX.Element 
   const [count, setCount] = useState(rowsAtFirst);
   const [voucher, setVoucher] = useState<Schemas['SaleItem'] | null>(null);
   const { items } = sale;
-  const { variantCount } = useProductTexts();
-  const variants = items.filter(({ product }) => product).length;
   const hasOldPrices = items.some(({ listPrice }) => listPrice);
   const hasRates = items.some(({ taxRate }) => taxRate !== undefined);
   const hasLimits = items.some(({ perAccount, productLimit }) => perAccount || productLimit);
@@ -47,13 +45,7 @@ export function SaleItems({ sale, mayAddCodes, shortages }: Props): JSX.Element 
   const isOpen = sale.state === 'SUBMITTED' && items.length <= unfoldedMax;
   return (
     <section class="sale-items" aria-label={t.products}>
-      <h2>
-        {t.products}{' '}
-        <small>
-          {formatCount(productCountOf(items))}
-          {variants > 0 && ` · ${variantCount(variants)}`}
-        </small>
-      </h2>
+      <Heading items={items} />
       <List
         title={t.products}
         rows={items.slice(0, count)}
@@ -105,6 +97,21 @@ export function SaleItems({ sale, mayAddCodes, shortages }: Props): JSX.Element 
       {count < items.length && <More onClick={() => setCount(count * 4)} />}
       {voucher && <AddCodes saleId={sale.id} item={voucher} onClose={() => setVoucher(null)} />}
     </section>
+  );
+}
+
+function Heading({ items }: Pick<Schemas['Sale'], 'items'>): JSX.Element {
+  const t = useSalesTexts();
+  const { variantCount } = useProductTexts();
+  const variants = items.filter(({ product }) => product).length;
+  return (
+    <h2>
+      {t.products}{' '}
+      <small>
+        {formatCount(productCountOf(items))}
+        {variants > 0 && ` · ${variantCount(variants)}`}
+      </small>
+    </h2>
   );
 }
 
