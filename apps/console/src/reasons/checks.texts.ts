@@ -211,7 +211,7 @@ export const checkTexts: ReasonTable<typeof checkReasons> = {
     'The installation has not been checked. Run the command floodgate doctor.',
     '尚未检查过部署。请运行命令 floodgate doctor。',
   ],
-  'doctor-failed': [
+  'doctor-failed': () => [
     'The last check of the installation has failed. Settings → Installation says what to do.',
     '最近一次部署检查未通过。处理方法见“设置 → 部署检查”。',
   ],

@@ -58,7 +58,7 @@ export function isAway(error: unknown): boolean {
 /** Returns an InfrastructureError for an outage, and any other error unchanged. */
 export function translate(error: unknown, outcome: 'not-done' | 'unknown'): unknown {
   if (error instanceof InfrastructureError || !isAway(error)) return error;
-  const text = ownTimeoutText.test(String((error as Error).message))
+  const text = ownTimeoutText.test((error as Error).message)
     ? 'Postgres has not answered in time: it is away or overloaded, or this process gets too little CPU'
     : 'Postgres is away';
   return new InfrastructureError(text, { cause: error, outcome });
