@@ -64,7 +64,7 @@ function Profile({ me, place }: PageProps): JSX.Element {
   };
   return (
     <>
-      <div class="head">
+      <div class="head shop-head">
         <h1>{t.title}</h1>
         <div class="row">
           <a class="button" href={place.link(['defaults'])}>
