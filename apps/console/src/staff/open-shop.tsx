@@ -2,7 +2,7 @@ import type { JSX } from 'preact';
 import { useState } from 'preact/hooks';
 import { isMailLogin } from '../frame/login.js';
 import { may } from '../frame/may.js';
-import { roles, type Me } from '../frame/page.js';
+import type { Me } from '../frame/page.js';
 import { addressOf } from '../frame/place.js';
 import { rightsChanged } from '../frame/use-me.js';
 import { useAction } from '../parts/action.js';
@@ -35,7 +35,7 @@ function ShopForm({ me }: { me: Me }): JSX.Element {
     if (merchantId === '' || isBusy) return;
     // The role comes last, because it removes this form. The owner also reads the audit log.
     if (!(await run('allowSelfPublishing', { path: { merchantId } })).ok) return;
-    const own = roles.filter((role) => role === 'merchant' || role === 'auditor' || me.roles.includes(role));
+    const own = [...new Set([...me.roles, 'merchant', 'auditor'] as const)];
     if (!(await run('saveStaffMember', { path: { email: me.accountId }, body: { roles: own, merchantId } })).ok) return;
     say(t.opened);
     location.hash = addressOf('start');

@@ -80,7 +80,7 @@ export function Storefront({ preview, isPhone }: { preview: Preview; isPhone: bo
       const inner = frame.current?.contentWindow;
       if (!inner || source !== inner || origin !== location.origin) return;
       if (data === 'ready') inner.postMessage(preview, location.origin);
-      else say(t.onlyPreview);
+      else if (data === 'refused') say(t.onlyPreview);
     };
     addEventListener('message', hear);
     return () => removeEventListener('message', hear);
