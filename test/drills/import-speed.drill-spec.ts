@@ -14,7 +14,7 @@ describe('promise: the console shows a large file quickly', () => {
   });
   afterAll(() => tabs?.close());
 
-  // The browser reads the file, so no platform is needed.
+  // The browser reads the file, so no platform is needed. The machine must be quiet.
   it('from choosing a workbook with 5,000 products to their table, the median is under 3 s', async () => {
     const file = { name: 'herbst.xlsx', mimeType: 'application/octet-stream', buffer: workbook(products) };
     const timesMs: number[] = [];
