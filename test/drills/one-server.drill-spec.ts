@@ -18,6 +18,7 @@ const owner = 'ann@shop.example';
 const buyer = 'bo@buyers.example';
 const merchantId = 'lantern';
 const codes = ['code-one', 'code-two', 'code-three'];
+const withCode = { state: 'FULFILLED', codes: [expect.stringMatching(/^code-/)] };
 /** The drill has no DNS, beacon or witness, so the doctor's other checks cannot pass. */
 const checksOfTheInstallation =
   'services postgres redis broker public-url certificate streams uploads mail-server alerts backup'.split(' ');
@@ -48,8 +49,8 @@ describe('promise: a shop runs on one server, and survives the loss of that serv
   const read = (name: string): string => readFileSync(path.join(server.installation, name), 'utf8');
   const backups = (): string[] => readdirSync(`${server.installation}/backups`).filter((name) => name.endsWith('.tar'));
   const subjectsTo = (address: string): string[] => server.internet.mailsTo(address).map(({ subject }) => subject);
-  const orderOf = async (id: string): Promise<string> =>
-    JSON.stringify(expectStatus(200, await shop.buyer(buyer).reservation(id)));
+  const orderOf = async (id: string): Promise<unknown> =>
+    expectStatus(200, await shop.call('GET', `/v1/orders/${id}`, { token: shop.as(buyer) }));
   const audit = async (): Promise<unknown> => JSON.parse(await server.command(`cli audit ${sale.id} --json`));
 
   /** A sale that stays open, and keeps its reservations, until the drill ends. */
@@ -71,9 +72,11 @@ describe('promise: a shop runs on one server, and survives the loss of that serv
       const [image, setup, start, ...others] = commandsOf('Install');
       expect([image, others]).toEqual([expect.stringMatching(/^image=/), [expect.stringMatching(/ doctor$/)]]);
       const { mailUser, secrets } = server.internet;
+      const longAfterTheDrill = new Date(Date.now() + 12 * 3_600_000).toISOString().slice(11, 16);
       const answers = `--host ${shopHost} --owner ${owner} --mail-server ${Internet.hosts.mail}:587 --mail-user ${mailUser} \
       --mail-from "Ann's Shop <sales@shop.example>" --payments stripe \
-      --set STRIPE_API_URL=https://${Internet.hosts.stripe} --set BEACON_URLS= --set WITNESS_URLS=`;
+      --set STRIPE_API_URL=https://${Internet.hosts.stripe} --set BEACON_URLS= --set WITNESS_URLS= \
+      --set BACKUP_TIME=${longAfterTheDrill}`;
       const variables = Object.keys(secrets).map((name) => `--env ${name}`);
       const line = `image=${versions.first}; ${setup!.replace('-it', variables.join(' '))} ${answers} && ${start!}`;
       expect(await server.shell(line, { env: secrets })).toEqual({
@@ -120,7 +123,7 @@ describe('promise: a shop runs on one server, and survives the loss of that serv
   it('a buyer logs in by mail, pays, and gets a code and a mail', async () => {
     await shop.logIn(buyer);
     orderId = await shop.buy(buyer, sale);
-    await eventually(async () => expect(await orderOf(orderId)).toMatch(/code-(one|two|three)/));
+    await eventually(async () => expect(await orderOf(orderId)).toMatchObject(withCode));
     const link = `https://${shopHost}/#/orders`;
     await eventually(() => expect(server.internet.mailsTo(buyer)[0]!.text).toContain(link));
   });
@@ -179,7 +182,7 @@ describe('promise: a shop runs on one server, and survives the loss of that serv
       output: expect.stringContaining('is damaged'),
     });
     expect(await restore(file, 'no\n')).toEqual({ code: 1, output: expect.stringContaining('nothing was changed') });
-    expect(await orderOf(orderId)).toContain('PAID');
+    expect(await orderOf(orderId)).toMatchObject(withCode);
   });
 
   it(
@@ -195,7 +198,7 @@ describe('promise: a shop runs on one server, and survives the loss of that serv
       const restored = await server.shell(`file=floodgate-copy.tar; ${restore!}`, { input: 'restore\n' });
       expect(restored).toEqual({ code: 0, output: expect.stringContaining('The backup is restored.') });
       await server.trustProxy();
-      await eventually(async () => expect(await orderOf(orderId)).toBe(before));
+      await eventually(async () => expect(await orderOf(orderId)).toEqual(before));
       expect((await shop.call('GET', picture)).status).toBe(200);
       expect(await shop.asStaff(owner, 'GET', `/sales/${sale.id}`)).toMatchObject({ state: 'OPEN' });
     },
@@ -267,7 +270,7 @@ describe('promise: a shop runs on one server, and survives the loss of that serv
         code: 1,
         output: expect.stringMatching(/this version is broken[^]*1\.1\.0 runs again/),
       });
-      await eventually(async () => expect(await orderOf(orderId)).toContain('PAID'));
+      await eventually(async () => expect(await orderOf(orderId)).toMatchObject(withCode));
     },
     startMs,
   );

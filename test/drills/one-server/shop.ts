@@ -59,7 +59,7 @@ export class Shop extends Api {
     return eventually(attempt, { timeoutMs: 120_000 });
   }
 
-  /** Reserves one unit, and pays at Stripe. @returns the order's id */
+  /** Reserves one voucher, pays at Stripe, and waits for the code. @returns the order's id */
   async buy(email: string, sale: Sale): Promise<string> {
     const { stripe, secrets } = this.server.internet;
     const buyer = this.buyer(email);
@@ -71,7 +71,7 @@ export class Shop extends Api {
     const event = stripe.event('checkout.session.completed', session, { secret: secrets.STRIPE_WEBHOOK_SECRET });
     const notice = { body: event.body.toString(), headers: event.headers };
     expectStatus(200, await this.call('POST', '/v1/payments/callbacks/stripe', notice));
-    await buyer.until(reservationId, ['PAID']);
+    await buyer.until(reservationId, ['FULFILLED']);
     return reservationId;
   }
 }
