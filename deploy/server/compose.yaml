@@ -71,8 +71,8 @@ services:
       ENTRY_TOKEN_SECRET_FILE: /run/secrets/ENTRY_TOKEN_SECRET
       RECEIPT_SECRET_FILE: /run/secrets/RECEIPT_SECRET
       MAIL_LOGIN_SECRET_FILE: /run/secrets/MAIL_LOGIN_SECRET
-    # The shop stays closed if the order service refuses the settings of the payments.
-    depends_on: { order: *healthy }
+    # It is not ready without seckill. And the shop stays closed if the order service refuses the settings of the payments.
+    depends_on: { seckill: *healthy, order: *healthy }
 
   promotion:
     <<: *app
