@@ -90,7 +90,7 @@ export const raffleActs = {
   draw: act({
     does: 'staff or the merchant let the draw of % go ahead',
     weight: 0,
-    sends: ['drawRaffleWithoutBeacon'],
+    sends: ['allowSelfPublishing', 'drawRaffleWithoutBeacon', 'forbidSelfPublishing'],
     on: inStage('closed'),
     async play(scene) {
       const { caller, cast, books } = scene;

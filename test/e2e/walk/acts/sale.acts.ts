@@ -84,7 +84,7 @@ export const saleActs = [
   act({
     does: 'the merchant closes % without an operator',
     weight: 0.15,
-    sends: ['closeSale'],
+    sends: ['allowSelfPublishing', 'closeSale', 'forbidSelfPublishing'],
     on: afterOrders(3),
     play: (scene, session) =>
       withoutSecondPerson(scene.caller, scene, () => close(scene, session, scene.cast.merchant)),
@@ -93,7 +93,7 @@ export const saleActs = [
   act({
     does: 'the merchant withdraws % without an operator',
     weight: 0.3,
-    sends: ['withdrawSale'],
+    sends: ['allowSelfPublishing', 'withdrawSale', 'forbidSelfPublishing'],
     on: afterOrders(2),
     play: (scene, session) =>
       withoutSecondPerson(scene.caller, scene, () => withdraw(scene, session, scene.cast.merchant)),
