@@ -13,6 +13,17 @@ export const oneServerMutants: readonly Mutant[] = [
     test: { path: 'apps/order/src/config.spec.ts', name: 'refuses payments without money' },
   },
   {
+    name: 'lost-payment-counts-as-equal',
+    guard: 'after a restore, a comparison reports the payments that only the list of the provider has',
+    file: 'apps/order/src/payment/settlement/settlement.comparison.ts',
+    find: 'found ?? (ours ? null : pair.theirs)',
+    replace: 'found',
+    test: {
+      path: 'apps/order/src/payment/settlement/settlement.comparison.spec.ts',
+      name: 'that our database has lost',
+    },
+  },
+  {
     name: 'setup-accepts-test-payments',
     guard: 'the setup allows test payments only if they were asked for',
     file: 'deploy/server/setup/main.ts',

@@ -51,8 +51,10 @@ export class SettlementComparison {
 
   private async lookAgain(id: string, provider: PaymentProvider, pair: Pair): Promise<SettlementDifferenceView[]> {
     const paymentId = (pair.ours ?? pair.theirs!).paymentId;
-    const theirs = await provider.money(paymentId);
+    const found = await provider.money(paymentId);
     const ours = await this.records.one(provider.name, paymentId);
+    // Stripe finds a payment only by an id that we have stored. If a restore has lost that, only its list knows the payment.
+    const theirs = found ?? (ours ? null : pair.theirs);
     const kinds = differencesOf(ours, theirs);
     if (kinds.some((kind) => newsKinds.includes(kind))) await this.applyNews(id, provider, paymentId);
     const orderId = (ours ?? theirs ?? pair.ours ?? pair.theirs)!.orderId;
