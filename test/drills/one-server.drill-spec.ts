@@ -247,7 +247,7 @@ describe('promise: a shop runs on one server, and survives the loss of that serv
   );
 
   it(
-    'it refuses development logins and test payments that were put into its files',
+    'development logins and test payments in its files keep it from starting',
     async () => {
       const restartAfter = (edit: string, service: string) =>
         server.shell(`cd /opt/floodgate && cp .env env.before && ${edit} && ./floodgate-server restart ${service}

@@ -3,6 +3,7 @@ import { randomBytes } from 'node:crypto';
 import { once } from 'node:events';
 import { readFileSync } from 'node:fs';
 import path from 'node:path';
+import type { Readable } from 'node:stream';
 import { buffer } from 'node:stream/consumers';
 
 import PostalMime from 'postal-mime';
@@ -58,12 +59,7 @@ export class Internet {
         username === this.mailUser && password === this.secrets.MAIL_PASSWORD
           ? done(null, { user: username })
           : done(new Error('wrong login')),
-      onData: (stream, { envelope }, done) =>
-        void buffer(stream).then(async (raw) => {
-          const { subject = '', text = '' } = await PostalMime.parse(raw);
-          this.mails.unshift({ to: envelope.rcptTo[0]!.address, subject, text });
-          done();
-        }),
+      onData: (stream, { envelope }, done) => void this.receive(stream, envelope.rcptTo[0]!.address, done),
     });
     // A container that stops breaks its connections.
     this.smtp.on('error', () => undefined);
@@ -78,5 +74,11 @@ export class Internet {
     this.front?.stop();
     this.smtp?.close();
     await this.stripe.stop();
+  }
+
+  private async receive(stream: Readable, to: string, done: () => void): Promise<void> {
+    const { subject = '', text = '' } = await PostalMime.parse(await buffer(stream));
+    this.mails.unshift({ to, subject, text });
+    done();
   }
 }

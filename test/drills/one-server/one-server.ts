@@ -116,7 +116,7 @@ export class OneServer {
   }
 
   /** Requests from the internet. Each goes to the server's public address, and checks the certificate. */
-  readonly fetch = ((url: string, init: object) =>
+  readonly fetch = ((url: string | URL, init: object) =>
     fetchWith(String(url), { ...init, dispatcher: this.agent })) as unknown as typeof fetch;
 
   /** Kills all containers, and deletes all files and volumes. */
