@@ -213,6 +213,7 @@ describe('promise: a shop runs on one server, and survives the loss of that serv
       code: 1,
       output: expect.stringContaining(lost.client_reference_id),
     });
+    server.internet.stripe.refundByHand(lost);
     expect(await server.shell(sell!)).toMatchObject({ code: 0 });
     await eventually(() => shop.buy(buyer, sale));
     await eventually(async () => expect(await audit()).toMatchObject({ verdict: 'clean', items: [{ sold: 2 }] }));
