@@ -168,7 +168,7 @@ describe("a buyer's withdrawal", () => {
     expect(await ship({ isPreview: true })).toMatchObject({
       value: { results: [{ result: 'moved', warning: text }, {}] },
     });
-    const results = [{ result: 'refused', message: text }, { result: 'moved' }];
+    const results = [{ result: 'refused', message: text, reason: 'parcel-held-back' }, { result: 'moved' }];
     for (const isPreview of [true, false])
       expect(await ship({ isPreview, holdsWithdrawn: true })).toEqual({ ok: true, value: { results } });
     expect((await documentOf(order)).lines).toMatchObject([{ out: 0 }, { out: 0 }]);

@@ -34,7 +34,8 @@ const withdrawnRow = ({ id }: Order): ParcelRow => ({
   orderId: id,
   trackingNumber: null,
   result: 'refused',
-  message: 'has an open withdrawal of its buyer: open the order to decide',
+  reason: 'parcel-held-back',
+  message: 'has an open withdrawal of its buyer',
 });
 
 /** What can be done with the selected orders. */

@@ -48,6 +48,6 @@ export const scenes: Scenes = {
       await page.locator('dialog input[name^=units][type=number]').fill('1');
       await page.locator('dialog input[name=shipping]').check();
     },
-    shows: 'dialog:has(input[value=shipping]) output:has-text("49.00")',
+    shows: 'dialog:has(input[value=shipping]) .danger:has-text("49.00")',
   },
 };
