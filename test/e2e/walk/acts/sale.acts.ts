@@ -83,7 +83,7 @@ export const saleActs = [
   }),
   act({
     does: 'the merchant closes % without an operator',
-    weight: 0.15,
+    weight: 0.2,
     sends: ['allowSelfPublishing', 'closeSale', 'forbidSelfPublishing'],
     on: afterOrders(3),
     play: (scene, session) =>
