@@ -23,7 +23,8 @@ RUN --mount=type=secret,id=npmrc,target=/root/.npmrc --mount=type=secret,id=ca,t
 
 FROM packages AS build
 # Scanners cannot recognise bundled packages, so the image lists them.
-RUN npm sbom --package-lock-only --omit=dev --omit=optional --sbom-format=cyclonedx > sbom.cdx.json && mkdir data
+COPY deploy/image/sbom.mjs ./
+RUN node sbom.mjs > sbom.cdx.json && mkdir data
 COPY rolldown.config.mjs rolldown.packages.config.mjs tsconfig.base.json ./
 RUN node_modules/.bin/rolldown -c rolldown.packages.config.mjs
 COPY libs libs

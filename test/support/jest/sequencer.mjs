@@ -26,6 +26,7 @@ const secondsOf = {
   'line-pages.e2e': 30,
   // The next eight mostly wait, so they are good neighbours for the first one, which builds images.
   'containers.drill': 500,
+  'chart-containers.drill': 300,
   'one-server.drill': 450,
   'real-shop.drill': 400,
   'outages.drill': 240,
