@@ -5,7 +5,7 @@ export { LoginStore } from './login/login-store.js';
 export { SaleContext, type LoginOffer } from './login/login.js';
 export { finishReturnedLogin } from './login/returned-login.js';
 export { useStoredState } from './look/stored-state.js';
-export { useLater, useLoaded } from './look/use-later.js';
+export { useLater, useFirstViewPart } from './look/use-later.js';
 export { chosenLanguage, languageKey, useLanguageChoice } from './texts/language-choice.js';
 export { laterTexts, loadLaterTexts } from './texts/later-texts.js';
 export { buyerTextsOf, LanguageContext, textsOf } from './texts/texts-of.js';

@@ -1,4 +1,4 @@
-import { LanguageContext, useLater, useLoaded, type LoginStore } from '@floodgate/pages';
+import { LanguageContext, useLater, useFirstViewPart, type LoginStore } from '@floodgate/pages';
 import { h, type JSX, type RefObject } from 'preact';
 import { useCallback, useEffect, useLayoutEffect, useRef, useState } from 'preact/hooks';
 import { useMailLanguage } from '../login/mail-language.js';
@@ -43,7 +43,7 @@ function useFocusOfNewPage(place: string, texts: object): RefObject<HTMLElement 
 
 /** Loads `<floodgate-sale>` when a sale is shown first. It is half of the code, and the other pages do not need it. */
 function useSaleElement(isNeeded: boolean, gateway: string): void {
-  const element = useLoaded(isNeeded, () => import('../sale/sale-element.js'));
+  const element = useFirstViewPart(isNeeded, () => import('../sale/sale-element.js'));
   useLayoutEffect(() => element?.defineSaleElement(gateway), [element !== null]);
 }
 

@@ -1,5 +1,5 @@
 import { getReminderOffer, type Sale, type SalePhase } from '@floodgate/client';
-import { useLoaded } from '@floodgate/pages';
+import { useFirstViewPart } from '@floodgate/pages';
 import type { JSX } from 'preact';
 import type { Logins } from '../login/logins.js';
 import { useWords } from '../texts/words.js';
@@ -20,10 +20,13 @@ export function Reminders({ logins, sale, phase, account }: Props): JSX.Element 
   const { client } = logins;
   const { t } = useWords();
   const isUpcoming = phase === 'upcoming';
-  const offered = useLoaded(isUpcoming && Date.parse(sale.opensAt) - client.clock.now() > offeredUntilMs, async () => {
-    const offer = await getReminderOffer(client, sale.id);
-    return offer.ok && offer.value.available ? offer.value : null;
-  });
+  const offered = useFirstViewPart(
+    isUpcoming && Date.parse(sale.opensAt) - client.clock.now() > offeredUntilMs,
+    async () => {
+      const offer = await getReminderOffer(client, sale.id);
+      return offer.ok && offer.value.available ? offer.value : null;
+    },
+  );
   if (!isUpcoming) return null;
   const save = async (): Promise<void> =>
     (await import('../look/calendar.js')).saveOpening({ ...sale, closesAt: sale.entriesCloseAt ?? sale.closesAt });

@@ -1,5 +1,5 @@
 import { isRaffle, openSale, refusalText, type Refusal, type SaleSession, type SaleView } from '@floodgate/client';
-import { useLater, useLoaded } from '@floodgate/pages';
+import { useLater, useFirstViewPart } from '@floodgate/pages';
 import type { JSX } from 'preact';
 import { useEffect, useLayoutEffect, useMemo, useState } from 'preact/hooks';
 import { isShopLogin, type Logins } from '../login/logins.js';
@@ -30,7 +30,7 @@ export function SalePanel({ saleId, logins, tell, isPaidInShop = false }: Props)
   const purchase = usePurchase(session, view, { saleId, logins, account, tell, isPaidInShop });
   const onServed = (reservationId: string): void => showServed(reservationId, session, tell);
   const hasWaitlist = view.sale?.returns === 'list';
-  const waitlist = useLoaded(hasWaitlist, () => import('./waitlist-follower.js'));
+  const waitlist = useFirstViewPart(hasWaitlist, () => import('./waitlist-follower.js'));
   const [wishing, setWishing] = useState<Wishing | null>(null);
   const showsRaffle = isRaffle(view.sale);
   const raffle = useLater(showsRaffle, () => import('./raffle/raffle-panel.js'));

@@ -27,8 +27,8 @@ export const titleIn = ({ items }: Order, itemId: string): string =>
 export function WithdrawalForm({ order, client, withdrawable, onSent, onKeep }: Props): JSX.Element {
   const t = useWithdrawalTexts();
   const { language } = useWords();
-  const account = useLoaded(client, '/v1/me')?.accountId;
-  const messages = useLoaded(client, '/v1/me/messages');
+  const account = useFirstViewPart(client, '/v1/me')?.accountId;
+  const messages = useFirstViewPart(client, '/v1/me/messages');
   const [chosen, setChosen] = useState<Record<string, number>>({});
   const [reason, setReason] = useState('');
   const [isSending, setSending] = useState(false);
@@ -116,7 +116,7 @@ interface Loaded {
 }
 
 /** Null until the gateway has responded. A withdrawal never waits for it. */
-function useLoaded<Path extends keyof Loaded>(client: Client, path: Path): Loaded[Path] | null {
+function useFirstViewPart<Path extends keyof Loaded>(client: Client, path: Path): Loaded[Path] | null {
   const [value, setValue] = useState<Loaded[Path] | null>(null);
   useEffect(() => {
     void client.request<Loaded[Path]>(path).then((response) => response.ok && setValue(response.value));

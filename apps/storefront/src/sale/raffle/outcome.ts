@@ -29,7 +29,7 @@ export function outcomeOf(facts: Facts, t: RaffleTexts, time: Time): Outcome {
   // The place for the item decides. A higher number can win if fewer people have chosen its item.
   const standing = place ? [t.yourPlace(place, itemEntries, itemOf(raffle, itemId)?.units ?? 0)] : [];
   const number = place && itemEntries === raffle.entries ? [] : [t.number(entry.number, raffle.entries)];
-  // Only a buyer who waits or has lost needs to know the place.
+  // The place comes first if the buyer waits or has lost, because it explains the result.
   const isLast = entry.state === 'WON' || entry.state === 'OUT';
   return { title, sentences: isLast ? [...sentences, ...standing, ...number] : [...standing, ...sentences, ...number] };
 }
