@@ -49,8 +49,9 @@ export class SceneTabs {
 
   /** Ends the current scene, and opens a new one. @param place such as `/#/orders` */
   async open(gateway: FakeGateway, place: string, { locale, colorScheme, viewport }: Look): Promise<Page> {
-    await this.current?.page.unrouteAll({ behavior: 'ignoreErrors' });
+    // Leave the page first. Playwright hands a request that is under way when its route is removed to the context's route twice.
     await this.current?.page.goto(blankUrl);
+    await this.current?.page.unrouteAll({ behavior: 'ignoreErrors' });
     const page = this.tabs.get(locale) ?? (await this.newTab(locale));
     await page.evaluate((stored) => {
       for (const storage of [localStorage, sessionStorage]) storage.clear();

@@ -62,7 +62,6 @@ export const scenes: Scenes = {
       answerList();
       await page.locator('h1 ~ .empty').waitFor();
       expect(await page.locator('.is-loading').count()).toBe(0);
-      await page.unroute('**/v1/admin/sales?*');
     },
     shows: '.empty',
   },
