@@ -156,7 +156,7 @@ export interface Schemas {
         entriesCloseAt?: Schemas["Timestamp"];
         /** @description How long a buyer without an entry token should wait on average before asking for one, because many others have a number already. 0 means at once. Choose the time at random, for example by asking every three seconds with a probability of 3,000 ÷ this value. */
         newcomersWaitMs: number;
-        /** @description How long a page should wait before it reads the stock again while its buyer cannot buy yet. Add up to half of it at random. */
+        /** @description How long a page should wait before it reads the stock again. It grows with the crowd. Add up to half of it at random. */
         lookAgainMs?: number;
         /** @description If it differs from the `revision` of your description, read the description again, with this value. */
         revision?: string;
@@ -347,6 +347,8 @@ export interface Schemas {
         /** @description Units of unpaid orders, which may return. */
         unitsUnpaid: number;
         nextUnitsAt?: Schemas["NextUnitsAt"];
+        /** @description How long a page should wait before it reads the line again, unless its turn may come sooner. It grows with the crowd. Add up to half of it at random. */
+        lookAgainMs?: number;
     };
     LineDraw: {
         /** @description Accounts in the draw. */

@@ -360,7 +360,7 @@ components:
         lookAgainMs:
           type: integer
           minimum: 0
-          description: How long a page should wait before it reads the stock again while its buyer cannot buy yet. Add up to half of it at random.
+          description: How long a page should wait before it reads the stock again. It grows with the crowd. Add up to half of it at random.
         revision:
           type: string
           description: 'If it differs from the `revision` of your description, read the description again, with this value.'

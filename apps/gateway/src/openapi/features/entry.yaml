@@ -180,6 +180,10 @@ components:
         unitsLeft: { type: integer, minimum: 0 }
         unitsUnpaid: { type: integer, minimum: 0, description: 'Units of unpaid orders, which may return.' }
         nextUnitsAt: { $ref: 'common.yaml#/components/schemas/NextUnitsAt' }
+        lookAgainMs:
+          type: integer
+          minimum: 0
+          description: How long a page should wait before it reads the line again, unless its turn may come sooner. It grows with the crowd. Add up to half of it at random.
     LineDraw:
       type: object
       required: [joined, key, seed, digest, beacon]
