@@ -135,7 +135,7 @@ const ratioLineOf = (name: string, ours: Measurement, others: Measurement): stri
 function lineOf(name: string, measurement: Measurement): string {
   const { audit, latencyMs } = measurement;
   const strange = Object.entries(measurement.answers ?? {})
-    .filter(([status]) => status !== '202' && status !== '409')
+    .filter(([status]) => !['200', '202', '409'].includes(status))
     .map(([status, count]) => ` · ${count} × ${status === '0' ? 'no answer' : status}`);
   return `${name.padEnd(10)} ${cpuPerOperation(measurement).toFixed(1).padStart(8)} µs · ${Math.round(perSecond(measurement)).toLocaleString('en').padStart(7)}/s${latencyMs ? ` · p50 ${latencyMs.p50.toFixed(1)} ms, p99 ${latencyMs.p99.toFixed(1)} ms` : ''}${audit ? ` · audit ${audit}` : ''}${strange.join('')}`;
 }

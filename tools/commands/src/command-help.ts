@@ -187,6 +187,8 @@ const testing = {
     options: {
       '--only NAME,NAME':
         'Runs only these comparisons of tools/bench/src/comparisons. Default: all, which takes hours.',
+      '--subjects NAME,NAME':
+        'Measures only these subjects of the comparisons, such as `stock,floor` or `"10 times"`. Default: all.',
       '--rounds N': 'How often each subject is measured. Default: 5.',
       '--seconds N': 'The length of one measurement. Default: 5.',
       '--connections N': 'The connections of the load generator. Default: 256.',

@@ -3,13 +3,18 @@ import type { Arena, Comparison } from './comparison.js';
 /** The name of the other checkout's platform, in the arena and in the report. */
 export const otherFloodgate = otherNameOf('floodgate');
 
+/** The subjects that are the same programs for both versions. */
+const designs = ['tutorial', 'tuned', 'floor'];
+
 /**
  * Converts a comparison of designs into a comparison of this version with the other one. It omits the other designs.
- * @returns null if the comparison measures programs of this checkout instead of a platform
+ * @returns null if the comparison measures no platform, but only programs of this checkout
  */
 export function betweenVersions(comparison: Comparison): Comparison | null {
   if (comparison.programs) return null;
-  const own = comparison.subjects.includes('floodgate') ? ['floodgate'] : comparison.subjects;
+  const { subjects } = comparison;
+  const own = subjects.includes('floodgate') ? ['floodgate'] : subjects.filter((name) => !designs.includes(name));
+  if (own.length === 0) return null;
   const versions = own.map((subject) => ({ subject, other: otherNameOf(subject) }));
   return {
     ...comparison,

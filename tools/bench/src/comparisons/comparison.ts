@@ -56,35 +56,48 @@ export interface Comparison {
 /** A figure that is calculated in each round, usually a ratio of two subjects, and its target. */
 export interface TargetRow {
   readonly name: string;
-  readonly of: (round: ReadonlyMap<string, Measurement>) => number;
+  readonly of: Figure;
   /** Whether the targets are minimums or maximums. */
   readonly sense: 'at-least' | 'at-most';
   readonly must: number;
   readonly stretch: number;
 }
 
+/** Calculates a figure from the measurements of a round. */
+export interface Figure {
+  (round: ReadonlyMap<string, Measurement>): number;
+  /** The subjects that it reads; absent: any. */
+  readonly subjects?: readonly string[];
+}
+
+/** The comparison with only these of its subjects, and with the targets that need no others. */
+export function withSubjects(comparison: Comparison, names: readonly string[]): Comparison {
+  const subjects = comparison.subjects.filter((name) => names.includes(name));
+  const isMeasured = (target: TargetRow): boolean =>
+    (target.of.subjects ?? comparison.subjects).every((name) => subjects.includes(name));
+  return { ...comparison, subjects, targets: comparison.targets.filter(isMeasured) };
+}
+
 type Bounds = Pick<TargetRow, 'must' | 'stretch'>;
 
-export function atLeast(name: string, of: TargetRow['of'], bounds: Bounds): TargetRow {
+export function atLeast(name: string, of: Figure, bounds: Bounds): TargetRow {
   return { name, of, sense: 'at-least', ...bounds };
 }
 
-export function atMost(name: string, of: TargetRow['of'], bounds: Bounds): TargetRow {
+export function atMost(name: string, of: Figure, bounds: Bounds): TargetRow {
   return { name, of, sense: 'at-most', ...bounds };
 }
 
 /** One of the `extra` figures of a subject. */
-export function extraOf(subject: string, name: string): TargetRow['of'] {
-  return (round) => round.get(subject)?.extra?.[name] ?? NaN;
+export function extraOf(subject: string, name: string): Figure {
+  const read: Figure = (round) => round.get(subject)?.extra?.[name] ?? NaN;
+  return Object.assign(read, { subjects: [subject] });
 }
 
 /** Divides a figure of one subject by that of another, within a round. */
-export function times(
-  figure: (measurement: Measurement) => number,
-  dividend: string,
-  divisor: string,
-): TargetRow['of'] {
-  return (round) => figure(of(round, dividend)) / figure(of(round, divisor));
+export function times(figure: (measurement: Measurement) => number, dividend: string, divisor: string): Figure {
+  const divide: Figure = (round) => figure(of(round, dividend)) / figure(of(round, divisor));
+  return Object.assign(divide, { subjects: [dividend, divisor] });
 }
 
 function of(round: ReadonlyMap<string, Measurement>, subject: string): Measurement {

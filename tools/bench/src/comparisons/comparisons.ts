@@ -8,6 +8,7 @@ import { idle } from './idle.comparison.js';
 import { lanes } from './lanes.comparison.js';
 import { overload } from './overload.comparison.js';
 import { paced } from './paced.comparison.js';
+import { poll } from './poll.comparison.js';
 import { purchase } from './purchase.comparison.js';
 import { queue } from './queue.comparison.js';
 import { rebuild } from './rebuild.comparison.js';
@@ -22,6 +23,7 @@ export const comparisons: readonly Comparison[] = [
   purchase,
   accepted,
   refused,
+  poll,
   paced,
   queue,
   writer,

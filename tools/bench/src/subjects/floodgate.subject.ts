@@ -219,7 +219,7 @@ export class FloodgateSubject implements Subject {
     await this.stage?.close();
   }
 
-  private makeSale(quota: number, shape: Parameters<typeof makeBenchSale>[2] = {}): Promise<BenchSale> {
+  makeSale(quota: number, shape: Parameters<typeof makeBenchSale>[2] = {}): Promise<BenchSale> {
     return makeBenchSale(this.run, quota, shape);
   }
 

@@ -59,7 +59,16 @@ describe('npm run bench', () => {
     expect(all).not.toContain('queue');
   });
 
+  it('measures single subjects, with the targets that need no others', () => {
+    const { comparisons: found } = readArguments(['--only', 'poll,crowd', '--subjects', 'stock,floor']);
+    expect(found.map(({ subjects, targets }) => [subjects, targets.map(({ name }) => name)])).toEqual([
+      [['stock', 'floor'], ['CPU, stock ÷ bare request']],
+    ]);
+  });
+
   it.each([
+    [['--only', 'poll', '--subjects', 'tutorial']],
+    [['--against', '../old', '--only', 'poll', '--subjects', 'floor']],
     [['--rounds', '0']],
     [['--rounds', '1.5']],
     [['--rounds', 'many']],

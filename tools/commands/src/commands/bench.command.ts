@@ -5,6 +5,7 @@ import path from 'node:path';
 import { benchPage } from '@floodgate/bench/bench-page.js';
 import { isClean, reportOf, type BenchReport } from '@floodgate/bench/bench-report.js';
 import { benchTable } from '@floodgate/bench/bench-table.js';
+import { withSubjects, type Comparison } from '@floodgate/bench/comparisons/comparison.js';
 import { comparisons } from '@floodgate/bench/comparisons/comparisons.js';
 import { storeEvidence } from '@floodgate/bench/evidence/evidence-pages.js';
 import { evidenceArguments, evidenceOf } from '@floodgate/bench/evidence/evidence.js';
@@ -19,7 +20,7 @@ import { callersPath, readOptions, text, withExtension } from './arguments.js';
 import type { CommandContext } from './command.js';
 
 const usage =
-  'npm run bench -- [--rounds N] [--seconds N] [--connections N] [--orders N] [--machines N] [--late] [--only NAME,NAME] [--against FOLDER] [--report FILE] [--profile SERVICE] | --evidence';
+  'npm run bench -- [--rounds N] [--seconds N] [--connections N] [--orders N] [--machines N] [--late] [--only NAME,NAME] [--subjects NAME,NAME] [--against FOLDER] [--report FILE] [--profile SERVICE] | --evidence';
 const defaults = { rounds: 5, seconds: 5, connections: 256, orders: 250_000, machines: 0 } as const;
 const maxima = { rounds: 100, seconds: 600, connections: 4_096, orders: 50_000_000, machines: 50_000 } as const;
 
@@ -98,6 +99,7 @@ export function readArguments(args: readonly string[]): BenchArguments {
     machines: text,
     late: { type: 'boolean' },
     only: text,
+    subjects: text,
     against: text,
     report: text,
     profile: text,
@@ -117,14 +119,8 @@ export function readArguments(args: readonly string[]): BenchArguments {
       );
     return value;
   };
-  const names = values.only === undefined ? comparisons.map(({ name }) => name) : values.only.split(',');
-  const unknown = names.find((name) => !comparisons.some((comparison) => comparison.name === name));
-  if (unknown !== undefined)
-    throw new Error(
-      `there is no comparison "${unknown}", but ${comparisons.map(({ name }) => name).join(', ')}: ${usage}`,
-    );
   if (values.against === '') throw new Error(`--against needs a folder: ${usage}`);
-  const selected = comparisons.filter(({ name }) => names.includes(name));
+  const selected = selectSubjects(selectComparisons(values.only), values.subjects);
   const versions = selected.flatMap((comparison) => betweenVersions(comparison) ?? []);
   if (values.against !== undefined && values.only !== undefined && versions.length < selected.length)
     throw new Error(
@@ -146,4 +142,23 @@ export function readArguments(args: readonly string[]): BenchArguments {
     against: values.against ?? null,
     reportFile: values.report ?? null,
   };
+}
+
+function selectComparisons(only: string | undefined): readonly Comparison[] {
+  if (only === undefined) return comparisons;
+  const names = only.split(',');
+  const known = comparisons.map(({ name }) => name);
+  const unknown = names.find((name) => !known.includes(name));
+  if (unknown !== undefined) throw new Error(`there is no comparison "${unknown}", but ${known.join(', ')}: ${usage}`);
+  return comparisons.filter(({ name }) => names.includes(name));
+}
+
+/** Leaves out the comparisons that have none of the subjects. */
+function selectSubjects(selected: readonly Comparison[], list: string | undefined): readonly Comparison[] {
+  if (list === undefined) return selected;
+  const names = list.split(',');
+  const known = [...new Set(selected.flatMap(({ subjects }) => subjects))];
+  const unknown = names.find((name) => !known.includes(name));
+  if (unknown !== undefined) throw new Error(`there is no subject "${unknown}", but ${known.join(', ')}: ${usage}`);
+  return selected.map((comparison) => withSubjects(comparison, names)).filter(({ subjects }) => subjects.length > 0);
 }
