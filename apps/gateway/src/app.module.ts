@@ -108,7 +108,11 @@ import { WishController } from './reservation/wish.controller.js';
 import { RushListener } from './server/rush.listener.js';
 import { NewcomerRoute } from './direct/newcomer.route.js';
 import { Newcomers } from './entry/waiting-line/newcomers.js';
-import { LookPace } from './sale/look-pace.js';
+import { PublicWaitingLines } from './entry/waiting-line/public-waiting-lines.js';
+import { PollPace } from './limits/poll-pace.js';
+import { SaleParts } from './sale/sale-parts.js';
+import { SaleReads } from './server/sale-reads.js';
+import { PublicReads } from './server/public-reads.js';
 import { ReservationRoute } from './reservation/reservation.route.js';
 import { Receipts, ReserveItems } from './reservation/reserve-items.js';
 import { SeckillClient } from './reservation/seckill.client.js';
@@ -245,7 +249,11 @@ const providers = [
   PageFiles,
   Pictures,
   UploadAdmission,
-  LookPace,
+  PollPace,
+  SaleParts,
+  PublicWaitingLines,
+  SaleReads,
+  PublicReads,
   Newcomers,
   ReservationRoute,
   NewcomerRoute,

@@ -350,6 +350,8 @@ export interface components {
             /** @description Units of unpaid orders, which may return. */
             unitsUnpaid: number;
             nextUnitsAt?: components["schemas"]["NextUnitsAt"];
+            /** @description The speed that the platform expects, also while `perSecond` is null. It is for planning polls, and too rough to show to buyers. */
+            plannedPerSecond?: number;
             /** @description How long a page should wait before it reads the line again, unless its turn may come sooner. It grows with the crowd. Add up to half of it at random. */
             lookAgainMs?: number;
         };

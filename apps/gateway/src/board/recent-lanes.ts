@@ -24,6 +24,11 @@ export class RecentLanes {
     return this.known(document, ageMaxMs);
   }
 
+  /** Requests newer lanes in the background, if the known ones are older than this. */
+  refreshIfOlder(document: SaleDocument, ageMs: number): void {
+    if (!document.archived && !this.known(document, ageMs)) void this.keeper.refreshSale(document.saleId);
+  }
+
   private known(document: SaleDocument, ageMaxMs: number): LaneSnapshot[] | null {
     const nowMs = this.sales.clock.nowMs();
     if (nowMs === null) return null;

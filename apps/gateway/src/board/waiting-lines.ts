@@ -42,6 +42,12 @@ export class WaitingLines {
     return this.known.values().some(isCalling);
   }
 
+  /** Whether the line of this sale calls buyers at the moment. */
+  isCalling(saleId: string): boolean {
+    const waitingLine = this.known.get(saleId);
+    return waitingLine !== undefined && isCalling(waitingLine);
+  }
+
   /** How many buyers wait in lines that are longer than half a minute. */
   get waitingLong(): number {
     let count = 0;

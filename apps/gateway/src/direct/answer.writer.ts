@@ -1,6 +1,7 @@
 import type { IncomingMessage, Server, ServerResponse } from 'node:http';
 import { Injectable } from '@nestjs/common';
 import type { Refusal } from '@floodgate/contracts';
+import { hasCopy, type PreparedResponse } from '../http/prepared-response.js';
 import { problemBody, retryAfterOf } from '../http/problem.js';
 import { Backlog } from '../limits/backlog.js';
 import { rawHeader } from '../http/readable-request.js';
@@ -8,6 +9,7 @@ import { BrowserHeaders } from '../http/server-headers.js';
 import { countRefusal } from '../metrics.js';
 import type { Answer } from '../openapi/operation.decorator.js';
 import type { DirectRequest } from './direct.request.js';
+import { PreparedHeads } from './prepared-heads.js';
 
 interface Content {
   readonly id: string;
@@ -20,7 +22,7 @@ interface PendingAnswer {
   readonly response: ServerResponse;
   readonly status: number;
   readonly headers: string[];
-  readonly text: string;
+  readonly body: string | Buffer;
 }
 
 /**
@@ -32,6 +34,7 @@ export class AnswerWriter {
   /** After the server has stopped listening, each answer also closes its connection. */
   server: Pick<Server, 'listening'> | undefined;
   private pending: PendingAnswer[] = [];
+  private readonly heads = new PreparedHeads();
   /** Refusals from memory are the same object for all requests of a turn, so their text is made once. */
   private readonly problems = new WeakMap<Refusal, Omit<Content, 'id'>>();
 
@@ -50,6 +53,15 @@ export class AnswerWriter {
       text,
       headers: ['content-type', 'application/json; charset=utf-8', ...Object.entries(answer.headers ?? {}).flat()],
     });
+  }
+
+  /** Sends a response that is the same for all clients, or 304 if this client has it already. */
+  sendPrepared(raw: IncomingMessage, response: ServerResponse, prepared: PreparedResponse, id: string): void {
+    const { headers } = raw;
+    const body = prepared.bodyFor(headers);
+    const { whole, unchanged, content } = this.heads.of(prepared, body, this.browser.of(headers.origin));
+    if (hasCopy(headers, body)) this.send(response, 304, ['x-request-id', id, ...unchanged], '');
+    else this.send(response, 200, ['x-request-id', id, ...whole], content);
   }
 
   refuse(raw: IncomingMessage, response: ServerResponse, refusal: Refusal, id: string): void {
@@ -83,16 +95,20 @@ export class AnswerWriter {
       ...headers,
       ...this.browser.of(rawHeader(rawHeaders, 'origin')).list,
     ];
-    if (!this.server?.listening) all.push('connection', 'close');
+    this.send(response, status, all, text);
+  }
+
+  private send(response: ServerResponse, status: number, headers: string[], body: string | Buffer): void {
+    if (!this.server?.listening) headers.push('connection', 'close');
     response.statusCode = status; // The request's span reads it before the answer is sent.
-    this.pending.push({ response, status, headers: all, text });
+    this.pending.push({ response, status, headers, body });
     if (this.pending.length === 1) setImmediate(() => this.flush());
   }
 
   private flush(): void {
     const all = this.pending;
     this.pending = [];
-    for (const { response, status, headers, text } of all) response.writeHead(status, headers).end(text);
+    for (const { response, status, headers, body } of all) response.writeHead(status, headers).end(body);
   }
 }
 

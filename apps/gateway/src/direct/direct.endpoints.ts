@@ -3,6 +3,7 @@ import { Injectable } from '@nestjs/common';
 import { refuse, type Refusal } from '@floodgate/contracts';
 import { createLogger, currentSpan, partOf, served, workFor } from '@floodgate/platform';
 import { Admission, invalid } from '../entry/admission.js';
+import { operationOf } from '../openapi/openapi.document.js';
 import type { Answer } from '../openapi/operation.decorator.js';
 import { AnswerWriter } from './answer.writer.js';
 import type { DirectRequest } from './direct.request.js';
@@ -63,6 +64,24 @@ export class DirectEndpoints {
           (error: unknown) => this.fail(request, response, error),
         );
       else read(request, response, admitted);
+    };
+  }
+
+  /** Makes the function that admits the requests of a public operation without a body, and then calls `serve`. */
+  admitting(
+    operationId: string,
+  ): (request: DirectRequest, response: ServerResponse, serve: () => void | Promise<void>) => void {
+    const gate = this.admission.gate(operationOf(operationId));
+    return (request, response, serve) => {
+      const then = (refusal: Refusal | null): void | Promise<void> =>
+        refusal ? this.answers.refuse(request.raw, response, refusal, request.id) : serve();
+      try {
+        const admitted = gate(request, response);
+        const sent = admitted instanceof Promise ? admitted.then(then) : then(admitted);
+        if (sent) sent.catch((error: unknown) => this.fail(request, response, error));
+      } catch (error) {
+        this.fail(request, response, error);
+      }
     };
   }
 

@@ -4,7 +4,7 @@ import { refuse } from '@floodgate/contracts';
 import { DirectEndpoints } from './direct.endpoints.js';
 import { DirectRequest } from './direct.request.js';
 import { DirectRoute } from './direct.route.js';
-import type { Arrival, Patient, RushRoute } from './rush.route.js';
+import type { Arrival, Patient, RushRoute, Served } from './rush.route.js';
 import { rawHeader, requestId, unreadableStatus } from '../http/readable-request.js';
 import { Backlog } from '../limits/backlog.js';
 import { Switches } from '../switches/switches.js';
@@ -42,8 +42,8 @@ export class NewcomerRoute implements RushRoute {
     return 'newcomers';
   }
 
-  serve({ raw, response, saleId }: Arrival, waitedMs: number): boolean {
-    if (!this.switches.values['entry-tokens.enabled'] || unreadableStatus(raw) !== null) return false;
+  serve({ raw, response, saleId }: Arrival, waitedMs: number): Served {
+    if (!this.switches.values['entry-tokens.enabled'] || unreadableStatus(raw) !== null) return 'unusual';
     // Without a long line, nobody has to be protected from newcomers: at an opening, all buyers are newcomers.
     if (waitedMs === Infinity && this.newcomers.areLimited) {
       const retryAfterMs = this.refused.refused(rawHeader(raw.rawHeaders, 'authorization'));
@@ -51,11 +51,11 @@ export class NewcomerRoute implements RushRoute {
         retryAfterMs,
       });
       this.endpoints.answers.refuse(raw, response, refusal, requestId(raw));
-      return true;
+      return 'refused';
     }
-    if (!entryTokens.hasPlainBody(raw)) return false;
+    if (!entryTokens.hasPlainBody(raw)) return 'unusual';
     this.refused.judged(0);
     this.enter(new DirectRequest(raw, saleId, 0), response);
-    return true;
+    return 'read';
   }
 }

@@ -1,7 +1,13 @@
 import type { IncomingMessage, ServerResponse } from 'node:http';
 
-/** Requests that can wait for some seconds: attempts before the buyer's turn, and buyers who need a number. */
-export type Patient = 'early' | 'newcomers';
+/** Requests that can wait: polls and pages, buyers who need a number, and attempts before the buyer's turn. */
+export type Patient = 'reads' | 'newcomers' | 'early';
+
+/**
+ * What a route has done with a request. `refused`: from memory, without reading it. `unusual`: the request was neither
+ * answered nor changed, so that Fastify can serve it.
+ */
+export type Served = 'read' | 'refused' | 'unusual';
 
 /** A request that came in a rush. */
 export interface Arrival {
@@ -16,9 +22,6 @@ export interface RushRoute {
   saleIdOf(raw: IncomingMessage): string | null;
   /** Null for a request that should be served soon. @param isBusy whether other requests wait */
   patienceOf(arrival: Arrival, isBusy: boolean): Patient | null;
-  /**
-   * @param waitedMs Infinity if too many others wait
-   * @returns false if the request was neither answered nor changed, so that Fastify can serve it
-   */
-  serve(arrival: Arrival, waitedMs: number): boolean;
+  /** @param waitedMs Infinity if too many others wait */
+  serve(arrival: Arrival, waitedMs: number): Served;
 }

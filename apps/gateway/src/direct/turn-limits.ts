@@ -14,6 +14,8 @@ export const turnLimits = {
    * which costs more CPU than their purchases.
    */
   waitedMaxMs: 800,
+  /** A request that would wait longer is refused at once. Less than `waitedMaxMs`, so that few wait only to be refused. */
+  expectedWaitMaxMs: 600,
   /**
    * Late requests handled for each one in time. With fewer, late requests wait longer for their refusal; with more,
    * less time is left for sales.
@@ -26,8 +28,10 @@ export const turnLimits = {
   gatherMs: 25,
   /** The memory limit in k8s/base allows for this many. */
   waitingMax: 10_000,
-  /** What waits patiently while the gateway sleeps between its turns. */
+  /** What waits patiently while reservations wait, or while the gateway sleeps between its turns. */
   patient: {
+    /** Polls and pages, only while reservations wait. They take at most a fifth of the gateway's time, even if they ignore its pace. */
+    reads: { perMs: 4, waitingMax: 2_000 },
     /**
      * Attempts before the buyer's turn. Machines make thousands of them per second, and most wait for the answer before
      * they try again. So late answers leave more time for sales.

@@ -10,18 +10,20 @@ const limits = {
   perTurnWhileConnecting: 1,
   restsBelow: 1,
   waitedMaxMs: 100,
+  expectedWaitMaxMs: 80,
   latePerServed: 2,
   waitingMax: 5,
   patient: { early: { perMs: 0.1, waitingMax: 4 } },
 };
 afterEach(() => void jest.restoreAllMocks());
 
-function startQueue(changes: Partial<typeof limits> = {}, gatherMs = 0) {
+function startQueue(changes: Partial<typeof limits> = {}, gatherMs = 0, readsLate = false) {
   const served: number[] = [];
   const waited: number[] = [];
   const serve = (request: number, waitedMs: number) => {
     served.push(request);
     waited.push(waitedMs);
+    return readsLate || waitedMs <= limits.waitedMaxMs;
   };
   const queue = new TurnQueue<number, 'early'>({ ...limits, ...changes }, serve, () => gatherMs);
   return { queue, served, waited };
@@ -100,6 +102,42 @@ describe('requests that arrive in one turn of the event loop', () => {
     expect([served, waited, queue.waitingCount]).toEqual([[1, 6, 2, 3], [0, 0, 150, 150], 2]);
     await nextTurn();
     expect([served, queue.waitingCount]).toEqual([[1, 6, 2, 3, 4, 5], 0]);
+  });
+
+  it('are fewer in a turn if the late ones must be read', async () => {
+    const clock = jest.spyOn(performance, 'now').mockReturnValue(0);
+    const { queue, served } = startQueue({ perTurn: 1 }, 0, true);
+    for (let request = 1; request <= 5; request++) queue.enter(request);
+    clock.mockReturnValue(150);
+    await nextTurn();
+    expect(served).toEqual([1, 2]);
+  });
+
+  it('are late from the start if the queue moves too slowly for them, and so refused in the next turn', async () => {
+    const clock = jest.spyOn(performance, 'now').mockReturnValue(0);
+    const { queue, served, waited } = startQueue({ perTurn: 1, waitedMaxMs: 10_000, waitingMax: 100 });
+    for (let request = 1; request <= 30; request++) queue.enter(request);
+    for (let turn = 1; turn <= 15; turn++) {
+      clock.mockReturnValue(turn * 20);
+      await nextTurn();
+    }
+    queue.enter(31);
+    queue.enter(32, { isFirst: true });
+    await nextTurn();
+    expect(served.slice(-2)).toEqual([32, 31]);
+    expect(waited.slice(-2)).toEqual([0, Infinity]);
+  });
+
+  it('are served in the order of called buyers, others, and patient ones, which wait for as long as others do', async () => {
+    jest.spyOn(performance, 'now').mockReturnValue(0);
+    const { queue, served } = startQueue({ perTurn: 1 });
+    queue.enter(1);
+    queue.enterPatiently('early', 2);
+    queue.enter(3);
+    queue.enter(4);
+    queue.enter(5, { isFirst: true });
+    for (let turn = 0; turn < 3; turn++) await nextTurn();
+    expect(served).toEqual([1, 5, 3, 4, 2]);
   });
 
   it('are passed on with the time they waited: 0 if served at once, Infinity if the queue is full', async () => {

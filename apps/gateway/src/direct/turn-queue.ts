@@ -9,7 +9,9 @@ export interface TurnLimits<Kind extends string> {
   readonly restsBelow: number;
   /** A request that has waited longer is late. */
   readonly waitedMaxMs: number;
-  /** Late requests served with each one that is in time. */
+  /** A request is late from the start if it would probably have to wait for longer than this. */
+  readonly expectedWaitMaxMs: number;
+  /** Late requests served with each one that is in time, if they are refused unread. */
   readonly latePerServed: number;
   /** Requests that may wait. Further ones are served at once, with an infinite waiting time. */
   readonly waitingMax: number;
@@ -18,7 +20,7 @@ export interface TurnLimits<Kind extends string> {
 }
 
 export interface Patience {
-  /** While this process sleeps between turns, this many are served per millisecond. */
+  /** While other requests wait, or this process sleeps between turns, this many are served per millisecond. */
   readonly perMs: number;
   /** Further ones are served at once, with an infinite waiting time. */
   readonly waitingMax: number;
@@ -26,6 +28,9 @@ export interface Patience {
 
 /** A longer turn does not serve more patient requests, so that the next one is shorter. */
 const passedMaxMs = 50;
+
+/** The speed of the queue is an average of about this many turns, so that one slow turn refuses no request. */
+const measuredTurns = 16;
 
 /** Shared memory that nobody changes: waiting for a change of it is a sleep. */
 const nothing = new Int32Array(new SharedArrayBuffer(4));
@@ -41,22 +46,26 @@ interface Waiting<T> {
  * separately: in one queue they would make every request behind them late too.
  */
 export class TurnQueue<T, Kind extends string> {
+  private readonly first = new Denque<Waiting<T>>();
   private readonly waiting = new Denque<Waiting<T>>();
   private readonly late = new Denque<Waiting<T>>();
   private readonly patient = new Map<Kind, PatientLane<T>>();
   private served = 0;
   private turnedMs = 0;
+  /** The time that passes for each request that is served from the queue, on average. 0 while none waits. */
+  private msPerRequest = 0;
+  private hadBacklog = false;
   private connecting = false;
   private isScheduled = false;
 
   /**
-   * @param serve must not throw
+   * @param serve must not throw. Returns false if it has only refused the request, which takes little time
    * @param gatherMs how long to sleep after a turn, so that the next requests share one. Waking up for each of them
    * costs more CPU, because other processes use the core's caches meanwhile. 0: no sleep
    */
   constructor(
     private readonly limits: TurnLimits<Kind>,
-    private readonly serve: (item: T, waitedMs: number) => void,
+    private readonly serve: (item: T, waitedMs: number) => boolean,
     private readonly gatherMs: () => number = () => 0,
   ) {
     for (const [kind, patience] of Object.entries(limits.patient) as [Kind, Patience][])
@@ -65,11 +74,15 @@ export class TurnQueue<T, Kind extends string> {
 
   /** Without the patient requests. */
   get waitingCount(): number {
-    return this.waiting.length + this.late.length;
+    return this.inTimeCount + this.late.length;
   }
 
   get isBusy(): boolean {
     return this.waitingCount > 0 || this.arePatientWaiting;
+  }
+
+  private get inTimeCount(): number {
+    return this.first.length + this.waiting.length;
   }
 
   private get arePatientWaiting(): boolean {
@@ -81,13 +94,16 @@ export class TurnQueue<T, Kind extends string> {
     this.connecting = true;
   }
 
-  enter(item: T): void {
+  /** @param isFirst whether the request is served before all that wait without this mark */
+  enter(item: T, { isFirst = false } = {}): void {
     this.schedule();
-    if (this.served < this.limits.perTurn && this.waiting.length === 0) {
+    const ahead = isFirst ? this.first.length : this.inTimeCount;
+    if (this.served < this.limits.perTurn && ahead === 0) {
       this.served++;
       this.serve(item, 0);
-    } else if (this.waitingCount < this.limits.waitingMax) this.waiting.push({ item, sinceMs: performance.now() });
-    else this.serve(item, Infinity);
+    } else if (this.waitingCount >= this.limits.waitingMax) this.serve(item, Infinity);
+    else if (ahead * this.msPerRequest > this.limits.expectedWaitMaxMs) this.late.push({ item, sinceMs: -Infinity });
+    else (isFirst ? this.first : this.waiting).push({ item, sinceMs: performance.now() });
   }
 
   /** For requests that can wait for some seconds. They are served after the others. */
@@ -103,24 +119,30 @@ export class TurnQueue<T, Kind extends string> {
 
   private next(): void {
     const nowMs = performance.now();
-    while (nowMs - (this.waiting.peekFront()?.sinceMs ?? nowMs) > this.limits.waitedMaxMs)
-      this.late.push(this.waiting.shift()!);
-    const most = this.connecting ? this.limits.perTurnWhileConnecting : this.limits.perTurn;
-    this.served = Math.min(this.waiting.length, most);
-    const lateServed = Math.min(this.late.length, most * this.limits.latePerServed);
-    const passedMs = Math.min(nowMs - this.turnedMs, passedMaxMs);
-    // While clients connect, turns are short: a turn accepts only a few of them.
-    const canRest = this.served + lateServed < this.limits.restsBelow && !this.connecting;
-    this.connecting = false;
+    const turnMs = nowMs - this.turnedMs;
     this.turnedMs = nowMs;
-    this.serveFirst(this.waiting, this.served, nowMs);
-    this.serveFirst(this.late, lateServed, nowMs);
-    const isLimited = this.gatherMs() > 0;
+    this.measure(turnMs);
+    for (const queue of [this.first, this.waiting])
+      while (nowMs - (queue.peekFront()?.sinceMs ?? nowMs) > this.limits.waitedMaxMs) this.late.push(queue.shift()!);
+    const { connecting } = this;
+    this.connecting = false;
+    const most = connecting ? this.limits.perTurnWhileConnecting : this.limits.perTurn;
+    this.served = Math.min(this.inTimeCount, most);
+    this.serveInTime(nowMs);
+    const lateServed = this.serveLate(most * this.limits.latePerServed, nowMs);
+    const isLimited = this.waitingCount > 0 || this.gatherMs() > 0;
     for (const lane of this.patient.values())
-      for (let left = lane.due(passedMs, isLimited); left > 0; left--) this.serve(lane.waiting.shift()!, 0);
-    if (canRest) this.rest();
+      for (let left = lane.due(turnMs, isLimited); left > 0; left--) this.serve(lane.waiting.shift()!, 0);
+    // While clients connect, turns are short: a turn accepts only a few of them.
+    if (this.served + lateServed < this.limits.restsBelow && !connecting) this.rest();
     this.isScheduled = this.served + lateServed > 0 || this.arePatientWaiting;
     if (this.isScheduled) setImmediate(() => this.next());
+  }
+
+  /** Learns from the last turn how fast the queue moves, if that turn has left requests waiting. */
+  private measure(turnMs: number): void {
+    if (!this.hadBacklog) this.msPerRequest = 0;
+    else this.msPerRequest += (turnMs / this.served - this.msPerRequest) / measuredTurns;
   }
 
   /** Sleeps once everything that this turn has to send is sent, unless further requests wait already. */
@@ -132,11 +154,22 @@ export class TurnQueue<T, Kind extends string> {
     });
   }
 
-  private serveFirst(queue: Denque<Waiting<T>>, count: number, nowMs: number): void {
-    for (let left = count; left > 0; left--) {
-      const { item, sinceMs } = queue.shift()!;
+  private serveInTime(nowMs: number): void {
+    for (let left = this.served; left > 0; left--) {
+      const { item, sinceMs } = this.first.shift() ?? this.waiting.shift()!;
       this.serve(item, nowMs - sinceMs);
     }
+    this.hadBacklog = this.inTimeCount > 0;
+  }
+
+  /** A late request that is read, because it may be a replay, takes the time of several refusals. @returns how many were served */
+  private serveLate(refusalsMax: number, nowMs: number): number {
+    let count = 0;
+    for (let left = refusalsMax; left > 0 && this.late.length > 0; count++) {
+      const { item, sinceMs } = this.late.shift()!;
+      left -= this.serve(item, nowMs - sinceMs) ? this.limits.latePerServed : 1;
+    }
+    return count;
   }
 }
 
@@ -159,7 +192,10 @@ class PatientLane<T> {
   due(passedMs: number, isLimited: boolean): number {
     if (!isLimited) return this.waiting.length;
     const { perMs } = this.patience;
-    this.allowance = Math.min(this.allowance + passedMs * perMs, Math.max(1, passedMaxMs * perMs));
+    this.allowance = Math.min(
+      this.allowance + Math.min(passedMs, passedMaxMs) * perMs,
+      Math.max(1, passedMaxMs * perMs),
+    );
     const count = Math.min(this.waiting.length, Math.floor(this.allowance));
     this.allowance -= count;
     return count;

@@ -8,10 +8,7 @@ const forAll = { 'cache-control': 'public, max-age=1' };
 
 async function get(answer: typeof long, cached: Record<string, string>, headers: Record<string, string>) {
   const server = fastify();
-  server.get(
-    '/',
-    (request, reply) => void sendTagged({ headers: request.headers as Record<string, string>, reply }, answer, cached),
-  );
+  server.get('/', (_request, reply) => void sendTagged({ reply }, answer, cached));
   const got = await server.inject({ url: '/', headers });
   await server.close();
   return got;

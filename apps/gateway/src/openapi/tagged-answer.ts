@@ -1,7 +1,7 @@
 import { createHash } from 'node:crypto';
 import { gzipSync } from 'node:zlib';
+import { PreparedResponse, type Body } from '../http/prepared-response.js';
 import { writtenByHandler, type AnyCall } from './operation.decorator.js';
-import { codingsOf } from '../http/codings.js';
 
 /** JSON with its ETag, made once for many requests. */
 export interface Tagged {
@@ -17,39 +17,43 @@ export function tagged(value: unknown): Tagged {
 
 /** Shorter texts fit into one packet. */
 const compressedMin = 1_400;
-const compressed = new WeakMap<Tagged, Buffer>();
+const knownBodies = new WeakMap<Tagged, readonly Body[]>();
 
-/** The text for clients that accept gzip. It is compressed once for all of them. */
-function gzipOf(answer: Tagged): Buffer {
-  const known = compressed.get(answer) ?? gzipSync(answer.text);
-  compressed.set(answer, known);
-  return known;
+/** @param cached the header `cache-control`, and `vary` if more than the origin matters */
+export function preparedJson(json: Tagged, cached: Readonly<Record<string, string>>): PreparedResponse {
+  // Responses to one buyer are not compressed, because that would take time for each.
+  const isCompressed = json.text.length >= compressedMin && (cached['cache-control'] ?? '').startsWith('public');
+  // Caches that keep the response must not give one origin's headers to another.
+  const vary = cached['vary'] ?? 'origin';
+  const headers = {
+    ...cached,
+    'content-type': 'application/json; charset=utf-8',
+    vary: isCompressed ? `accept-encoding, ${vary}` : vary,
+  };
+  return new PreparedResponse(headers, isCompressed ? compressedBodies(json) : [plainBody(json)]);
 }
 
-/** Sends the text, or 304 if the client has it already. */
-export function sendTagged(
-  { headers, reply }: Pick<AnyCall, 'headers' | 'reply'>,
-  answer: Tagged,
-  cached: Readonly<Record<string, string>>,
-): typeof writtenByHandler {
-  // Caches that keep the answer must not give one origin's headers to another.
-  const { text, etag } = answer;
-  const vary = cached['vary'] ?? 'origin';
-  // Answers to one buyer are not compressed, because that would take time for each.
-  const isCompressible = text.length >= compressedMin && (cached['cache-control'] ?? '').startsWith('public');
-  reply.headers({ ...cached, vary: isCompressible ? `accept-encoding, ${vary}` : vary, etag });
-  if (matches(headers['if-none-match'], etag)) {
-    reply.code(304).send();
-    return writtenByHandler;
+const plainBody = ({ text, etag }: Tagged): Body => ({ coding: 'identity', bytes: Buffer.from(text), etag });
+
+function compressedBodies(json: Tagged): readonly Body[] {
+  let bodies = knownBodies.get(json);
+  if (!bodies) {
+    const plain = plainBody(json);
+    bodies = [{ ...plain, coding: 'gzip', bytes: gzipSync(plain.bytes) }, plain];
+    knownBodies.set(json, bodies);
   }
-  reply.code(200).header('content-type', 'application/json; charset=utf-8');
-  if (isCompressible && codingsOf(reply.request.headers['accept-encoding']).has('gzip'))
-    reply.header('content-encoding', 'gzip').send(gzipOf(answer));
-  else reply.send(text);
+  return bodies;
+}
+
+/** Sends the response, or 304 if the client has it already. */
+export function sendPrepared({ reply }: Pick<AnyCall, 'reply'>, prepared: PreparedResponse): typeof writtenByHandler {
+  prepared.send(reply);
   return writtenByHandler;
 }
 
-/** Weak comparison of `If-None-Match` with one tag. */
-const matches = (header: string | undefined, etag: string): boolean =>
-  header !== undefined &&
-  header.split(',').some((tag) => tag.trim() === '*' || tag.trim().replace(/^W\//, '') === etag.slice(2));
+/** Sends the text, or 304 if the client has it already. */
+export const sendTagged = (
+  call: Pick<AnyCall, 'reply'>,
+  json: Tagged,
+  cached: Readonly<Record<string, string>>,
+): typeof writtenByHandler => sendPrepared(call, preparedJson(json, cached));

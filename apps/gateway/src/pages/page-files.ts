@@ -7,7 +7,7 @@ import { Inject, Injectable } from '@nestjs/common';
 import type { FastifyInstance, FastifyReply, FastifyRequest } from 'fastify';
 import { SaleCatalogue } from '../board/sale-catalogue.js';
 import { gatewayConfigToken, type GatewayConfig } from '../config.js';
-import { codingsOf } from '../http/codings.js';
+import { PreparedResponse } from '../http/prepared-response.js';
 import { escaped, hasPreview, withPreview } from './link-preview.js';
 
 const htmlType = 'text/html; charset=utf-8';
@@ -26,14 +26,10 @@ const types: Record<string, string> = {
 const cacheForever = 'public, max-age=31536000, immutable';
 const cacheShortly = 'public, max-age=30, stale-while-revalidate=3600, stale-if-error=86400';
 
+const inOwnFrames = { 'x-frame-options': 'SAMEORIGIN' };
+
 /** The API, files and the console never answer with the storefront. */
 const notPages = /^\/(?:v1|assets|pictures|console)(?:[/?]|$)/;
-
-interface StoredFile {
-  headers: Record<string, string>;
-  /** The file's content by coding, such as `br`; `identity` always exists. */
-  bodies: Map<string, { body: Buffer; etag: string }>;
-}
 
 /**
  * Serves the files of storefront and console from memory, compressed only once. So even without a CDN, many
@@ -42,7 +38,10 @@ interface StoredFile {
 @Injectable()
 export class PageFiles {
   /** The storefront, which then says that it has no such page. Undefined: it is not built. */
-  private missingPage: StoredFile | undefined;
+  private missingPage: PreparedResponse | undefined;
+  /** The storefront's files and its first page, by path. */
+  private storefront = new Map<string, PreparedResponse>();
+  private pageOfSale: (saleId: string) => PreparedResponse | undefined = () => undefined;
 
   constructor(
     @Inject(gatewayConfigToken) private readonly config: GatewayConfig,
@@ -53,7 +52,7 @@ export class PageFiles {
   serve(server: FastifyInstance): void {
     const { STOREFRONT_DIR, CONSOLE_DIR, PUBLIC_URL } = this.config;
     if (isBuilt(STOREFRONT_DIR)) {
-      serveFolder(server, STOREFRONT_DIR, '/');
+      this.storefront = serveFolder(server, STOREFRONT_DIR, '/');
       this.serveStorefront(server);
     }
     if (!isBuilt(CONSOLE_DIR)) return;
@@ -63,10 +62,16 @@ export class PageFiles {
     const html = htmlIn(CONSOLE_DIR).replace('<title>', () => `${shop}<title>`);
     const page = pageOf(html, consolePolicy(html, this.config.LOGIN_ISSUER));
     const options = { config: { outside: '/console/*' } };
-    server.get('/console/', options, (request, reply) => send(page, request, reply));
+    server.get('/console/', options, (_request, reply) => page.send(reply));
     server.get('/console', options, (_request, reply) => reply.redirect('/console/', 308));
     serveMailFrame(server, PUBLIC_URL);
     if (isBuilt(STOREFRONT_DIR, previewFile)) servePreview(server, STOREFRONT_DIR);
+  }
+
+  /** A page or a file of the storefront, if the URL has its usual form. */
+  ofStorefront(url: string): PreparedResponse | undefined {
+    const saleId = /^\/sale\/([A-Za-z0-9]{1,64})$/.exec(url)?.[1];
+    return saleId === undefined ? this.storefront.get(url) : this.pageOfSale(saleId);
   }
 
   /** Shows a page to a browser that opens an unknown address. False: the request needs a problem document instead. */
@@ -74,7 +79,7 @@ export class PageFiles {
     const isPage = ['GET', 'HEAD'].includes(request.method) && !notPages.test(request.url);
     if (!this.missingPage || !isPage || !request.headers.accept?.includes('text/html')) return false;
     reply.code(404);
-    send(this.missingPage, request, reply);
+    this.missingPage.send(reply);
     return true;
   }
 
@@ -85,21 +90,23 @@ export class PageFiles {
       .replace('<title>', '<meta name="floodgate-home" content="/">\n<title>');
     const policy = pagePolicy(html, this.config.LOGIN_ISSUER);
     const plain = pageOf(html, policy);
-    const pages = new WeakMap<SaleDocument, StoredFile>();
+    const pages = new WeakMap<SaleDocument, PreparedResponse>();
     /** Drafts are not in the catalogue, so they get the plain page, like unknown ids. */
-    const pageFor = (sale: SaleDocument | undefined): StoredFile => {
+    const pageFor = (sale: SaleDocument | undefined): PreparedResponse => {
       if (!sale || !hasPreview(sale)) return plain;
       const page = pages.get(sale) ?? pageOf(withPreview(html, sale, this.config.PUBLIC_URL), policy);
       pages.set(sale, page);
       return page;
     };
-    server.get('/', { config: { outside: '/' } }, (request, reply) => send(plain, request, reply));
+    this.storefront.set('/', plain);
+    this.pageOfSale = (saleId) => pageFor(this.catalogue.get(saleId));
+    server.get('/', { config: { outside: '/' } }, (_request, reply) => plain.send(reply));
     // Newsletters add a slash to a link, and chats take the full stop of the sentence into it.
     for (const url of ['/sale/:saleId', '/sale/:saleId/'])
       server.get<{ Params: { saleId: string } }>(url, { config: { outside: '/sale/*' } }, (request, reply) =>
-        send(pageFor(this.catalogue.get(/^[\w~-]*/.exec(request.params.saleId)![0])), request, reply),
+        pageFor(this.catalogue.get(/^[\w~-]*/.exec(request.params.saleId)![0])).send(reply),
       );
-    this.missingPage = { ...plain, headers: { ...plain.headers, 'cache-control': 'no-store' } };
+    this.missingPage = plain.withHeaders({ 'cache-control': 'no-store' });
   }
 }
 
@@ -109,22 +116,21 @@ const htmlIn = (folder: string, page = 'index.html'): string => readFileSync(pat
 /** Serves the storefront for the console's frame. Its files are below `/console`, because a host for staff may have no others. */
 function servePreview(server: FastifyInstance, folder: string): void {
   serveFolder(server, folder, '/console/preview/');
-  const page = pageOf(htmlIn(folder, previewFile), previewPolicy);
-  page.headers['x-frame-options'] = 'SAMEORIGIN';
+  const page = pageOf(htmlIn(folder, previewFile), previewPolicy).withHeaders(inOwnFrames);
   const options = { config: { outside: '/console/*' } };
-  server.get('/console/preview/', options, (request, reply) => send(page, request, reply));
+  server.get('/console/preview/', options, (_request, reply) => page.send(reply));
 }
 
 /** An empty page, into which the console writes the preview of a mail. */
 function serveMailFrame(server: FastifyInstance, publicUrl: string | undefined): void {
-  const page = pageOf('<!doctype html>', mailFramePolicy(publicUrl));
-  page.headers['x-frame-options'] = 'SAMEORIGIN';
+  const page = pageOf('<!doctype html>', mailFramePolicy(publicUrl)).withHeaders(inOwnFrames);
   const options = { config: { outside: '/console/*' } };
-  server.get('/console/mail-frame', options, (request, reply) => send(page, request, reply));
+  server.get('/console/mail-frame', options, (_request, reply) => page.send(reply));
 }
 
-/** Serves all files of a folder but its pages. */
-function serveFolder(server: FastifyInstance, folder: string, base: string): void {
+/** Serves all files of a folder but its pages. @returns the files by their paths */
+function serveFolder(server: FastifyInstance, folder: string, base: string): Map<string, PreparedResponse> {
+  const files = new Map<string, PreparedResponse>();
   for (const name of readdirSync(folder, { recursive: true, encoding: 'utf8' })) {
     const type = types[path.extname(name)];
     if (type === undefined || name === 'index.html' || name === previewFile) continue;
@@ -132,8 +138,10 @@ function serveFolder(server: FastifyInstance, folder: string, base: string): voi
     const headers = { 'content-type': type, 'cache-control': url.includes('/assets/') ? cacheForever : cacheShortly };
     const file = storedFile(headers, builtBodies(path.join(folder, name)));
     const outside = url.replace(/^(\/[^/]+\/).*/, '$1*'); // The contract names folders, not each of their files.
-    server.get(url, { config: { outside } }, (request, reply) => send(file, request, reply));
+    server.get(url, { config: { outside } }, (_request, reply) => file.send(reply));
+    files.set(url, file);
   }
+  return files;
 }
 
 /** Contents by coding, the smallest first. */
@@ -147,24 +155,24 @@ function builtBodies(file: string): Bodies {
   return Object.entries({ ...br, gzip, identity });
 }
 
-function pageOf(html: string, policy: string): StoredFile {
+function pageOf(html: string, policy: string): PreparedResponse {
   const headers = { 'content-type': htmlType, 'cache-control': cacheShortly, 'content-security-policy': policy };
   const bodies = { br: brotliCompressSync(html), gzip: gzipSync(html), identity: Buffer.from(html) };
   return storedFile(headers, Object.entries(bodies));
 }
 
-function storedFile(headers: Record<string, string>, bodies: Bodies): StoredFile {
+function storedFile(headers: Record<string, string>, bodies: Bodies): PreparedResponse {
   const etagOf = (body: Buffer): string => `"${createHash('sha256').update(body).digest('base64url').slice(0, 22)}"`;
-  return {
-    bodies: new Map(bodies.map(([coding, body]) => [coding, { body, etag: etagOf(body) }])),
-    headers: {
+  return new PreparedResponse(
+    {
       ...headers,
       vary: 'accept-encoding, origin',
       // Pages of shops load the element `<floodgate-sale>` from this gateway. These files are the same for everybody.
       'access-control-allow-origin': '*',
       'cross-origin-resource-policy': 'cross-origin',
     },
-  };
+    bodies.map(([coding, bytes]) => ({ coding, bytes, etag: etagOf(bytes) })),
+  );
 }
 
 /**
@@ -209,15 +217,3 @@ export const mailFramePolicy = (publicUrl?: string): string =>
     "form-action 'none'",
     "frame-ancestors 'self'",
   ].join('; ');
-
-function send({ headers, bodies }: StoredFile, request: FastifyRequest, reply: FastifyReply): void {
-  const accepted = codingsOf(request.headers['accept-encoding']);
-  const [coding, { body, etag }] = [...bodies].find(([name]) => name === 'identity' || accepted.has(name))!;
-  reply.headers({ ...headers, etag });
-  if (reply.statusCode === 200 && request.headers['if-none-match']?.replaceAll('W/', '').includes(etag)) {
-    reply.code(304).send();
-    return;
-  }
-  if (coding !== 'identity') reply.header('content-encoding', coding);
-  reply.send(body);
-}

@@ -1,14 +1,17 @@
 import type { FastifyInstance, FastifyReply, FastifyRequest } from 'fastify';
-import { isPictureName, isPictureSize, picturePath } from '@floodgate/contracts';
+import { isPictureName, isPictureSize, picturePath, type ServedPictureSize } from '@floodgate/contracts';
+import { hasCopy, PreparedResponse } from '../http/prepared-response.js';
 import { sendProblem } from '../http/problem.js';
+import type { Picture } from './picture-memory.js';
 import { noSuchPicture, type Pictures } from './pictures.js';
 
-/** The name of a picture is the hash of its file, so it never changes. Pages of shops and mail programs show it too. */
-const headers = {
-  'cache-control': 'public, max-age=31536000, immutable',
-  'access-control-allow-origin': '*',
-  'cross-origin-resource-policy': 'cross-origin',
-};
+/** Pages of shops and mail programs show pictures too. */
+const forAllOrigins = { 'access-control-allow-origin': '*', 'cross-origin-resource-policy': 'cross-origin' };
+/**
+ * The name of a picture is the hash of its file, so it never changes. All origins get the same response, so a cache needs
+ * only one copy.
+ */
+const cachedForever = { ...forAllOrigins, 'cache-control': 'public, max-age=31536000, immutable', vary: null };
 
 type Route = { Params: { name: string; size?: string } };
 
@@ -22,20 +25,44 @@ export function servePictures(server: FastifyInstance, pictures: Pictures): void
     });
 }
 
+/** The response for a path such as `/pictures/NAME/SIZE`, if that picture is in memory and needs no check. */
+export function pictureInMemory(pictures: Pictures, path: string): PreparedResponse | undefined {
+  const [, name = '', wanted] = /^\/pictures\/([^/]+)(?:\/([^/]+))?$/.exec(path) ?? [];
+  const size = sizeOf(name, wanted);
+  const picture = size && pictures.inMemory(name, size);
+  return size && picture ? responseOf(picture, etagOf(name, size)) : undefined;
+}
+
 async function send(pictures: Pictures, request: FastifyRequest<Route>, reply: FastifyReply): Promise<void> {
-  const { name, size: wanted } = request.params;
-  if (!isPictureName(name) || (wanted !== undefined && !isPictureSize(wanted)))
-    return sendProblem(reply, noSuchPicture());
-  const size = wanted ?? 'full';
-  // The name alone was the tag of the file with its metadata. A cache that has that file gets a new one.
-  const etag = `"${name}/${size}"`;
-  // All origins get the same answer, so a cache needs only one copy.
-  const cached = (): FastifyReply => reply.removeHeader('vary').headers({ ...headers, etag });
-  if (request.headers['if-none-match']?.includes(etag)) return void cached().code(304).send();
+  const { name } = request.params;
+  const size = sizeOf(name, request.params.size);
+  if (!size) return sendProblem(reply, noSuchPicture());
+  const unread = { coding: 'identity', bytes: Buffer.alloc(0), etag: etagOf(name, size) };
+  if (hasCopy(request.headers, unread)) return new PreparedResponse(cachedForever, [unread]).send(reply);
   const picture = await pictures.get(name, size);
-  if (!picture.ok) return sendProblem(reply, picture);
-  const { type, content, isFinal } = picture.value;
-  if (isFinal) cached();
-  else reply.headers({ ...headers, 'cache-control': 'no-store' });
-  reply.type(type).send(content);
+  if (picture.ok) responseOf(picture.value, unread.etag).send(reply);
+  else sendProblem(reply, picture);
+}
+
+/** Null if name or size cannot be those of a picture. */
+function sizeOf(name: string, wanted: string | undefined): ServedPictureSize | null {
+  if (!isPictureName(name)) return null;
+  if (wanted === undefined) return 'full';
+  return isPictureSize(wanted) ? wanted : null;
+}
+
+/** The name alone was the tag of the file with its metadata. A cache that has that file gets a new one. */
+const etagOf = (name: string, size: ServedPictureSize): string => `"${name}/${size}"`;
+
+const responses = new WeakMap<Picture, PreparedResponse>();
+
+function responseOf(picture: Picture, etag: string): PreparedResponse {
+  let response = responses.get(picture);
+  if (!response) {
+    const headers = picture.isFinal ? cachedForever : { ...forAllOrigins, 'cache-control': 'no-store' };
+    const body = { coding: 'identity', bytes: picture.content, ...(picture.isFinal && { etag }) };
+    response = new PreparedResponse({ ...headers, 'content-type': picture.type }, [body]);
+    responses.set(picture, response);
+  }
+  return response;
 }

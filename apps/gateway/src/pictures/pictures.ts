@@ -76,6 +76,12 @@ export class Pictures {
     return accept(known);
   }
 
+  /** The picture, if it is in memory and was checked lately. */
+  inMemory(name: string, size: ServedPictureSize): Picture | undefined {
+    const known = this.memory.get(`${name}/${size}`);
+    return known && performance.now() - known.checkedAtMs < checkAfterMs ? known : undefined;
+  }
+
   /** Drops all sizes of a picture from this gateway's memory. */
   forget(name: string): void {
     for (const size of ['full', ...pictureSizes()]) this.memory.delete(`${name}/${size}`);

@@ -5,7 +5,7 @@ import { hasRight, refuse, type Actor, type Outcome, type Refusal } from '@flood
 import { PlatformClock } from '../board/platform-clock.js';
 import { codingsOf } from '../http/codings.js';
 import { Operation, writtenByHandler, type Answer, type Call } from '../openapi/operation.decorator.js';
-import { sendTagged, type Tagged } from '../openapi/tagged-answer.js';
+import { sendPrepared, sendTagged, type Tagged } from '../openapi/tagged-answer.js';
 import { Services } from '../services.js';
 import { pageKeptMs, Raffles } from './raffles.js';
 
@@ -20,7 +20,8 @@ export class RaffleController {
 
   @Operation('getRaffle')
   async getRaffle(call: Call<'getRaffle'>): Promise<Answer | typeof writtenByHandler> {
-    return sendShared(call, await this.raffles.recent(call.path.saleId));
+    const raffle = await this.raffles.prepared(call.path.saleId);
+    return raffle.ok ? sendPrepared(call, raffle.value) : raffle;
   }
 
   @Operation('getRaffleList')

@@ -20,7 +20,9 @@ import QuickLRU from 'quick-lru';
 import { refusalOutsideWindow } from '../board/sale-window.js';
 import { Sales } from '../board/sales.js';
 import { seedHashOf } from '../board/waiting-lines.js';
-import { tagged, type Tagged } from '../openapi/tagged-answer.js';
+import { cachedForASecond, type Recent } from '../board/recent-responses.js';
+import type { PreparedResponse } from '../http/prepared-response.js';
+import { preparedJson, tagged, type Tagged } from '../openapi/tagged-answer.js';
 import { isRefusal, Services } from '../services.js';
 
 /** An answer of the order service is reused for this long, because all open pages of a raffle ask for it. */
@@ -46,6 +48,7 @@ export class Raffles {
   private readonly winnerPages = new SharedReads<Shared<'RaffleWinners'>>();
   private readonly pageReads = new SharedReads<Outcome<Buffer>>();
   private readonly pages = new QuickLRU<string, Buffer>({ maxSize: pagesMax, maxAge: pageKeptMs });
+  private readonly responses = new WeakMap<Tagged, PreparedResponse>();
   private lookups = 0;
 
   constructor(
@@ -66,6 +69,15 @@ export class Raffles {
   /** The raffle as it was at most a second ago. */
   recent(saleId: string): Promise<Shared<'Raffle'>> {
     return this.views.share(saleId, async () => shared(await this.read(saleId)));
+  }
+
+  /** The same as a finished response. */
+  async prepared(saleId: string): Promise<Recent> {
+    const raffle = await this.recent(saleId);
+    if (!raffle.ok) return raffle;
+    const response = this.responses.get(raffle.value) ?? preparedJson(raffle.value, cachedForASecond);
+    this.responses.set(raffle.value, response);
+    return accept(response);
   }
 
   async proof(saleId: string): Promise<Shared<'RaffleProof'>> {

@@ -3,7 +3,7 @@ import { Injectable } from '@nestjs/common';
 import { AttemptCounts } from '../figures/attempt-counts.js';
 import { DirectEndpoints } from '../direct/direct.endpoints.js';
 import { DirectRequest } from '../direct/direct.request.js';
-import type { Arrival, Patient, RushRoute } from '../direct/rush.route.js';
+import type { Arrival, Patient, RushRoute, Served } from '../direct/rush.route.js';
 import { turnLimits } from '../direct/turn-limits.js';
 import { EarlyRefusal } from '../entry/admission.js';
 import { rawHeader, requestId, unreadableStatus } from '../http/readable-request.js';
@@ -51,19 +51,19 @@ export class ReservationRoute implements RushRoute {
     return this.early.isBeforeTurn(saleId, rawHeader(raw.rawHeaders, 'authorization'), isBusy) ? 'early' : null;
   }
 
-  serve({ raw, response, saleId }: Arrival, waitedMs: number): boolean {
-    if (!this.switches.values['reservations.enabled'] || unreadableStatus(raw) !== null) return false;
+  serve({ raw, response, saleId }: Arrival, waitedMs: number): Served {
+    if (!this.switches.values['reservations.enabled'] || unreadableStatus(raw) !== null) return 'unusual';
     const late = waitedMs > turnLimits.waitedMaxMs ? tooManyAttempts() : null;
     const refusal = this.early.refusalFor(saleId, rawHeader(raw.rawHeaders, 'authorization'), late);
     if (refusal) {
       this.attempts.count(saleId, refusal);
       this.endpoints.answers.refuse(raw, response, refusal, requestId(raw));
-      return true;
+      return 'refused';
     }
-    if (!reservations.hasPlainBody(raw)) return false;
+    if (!reservations.hasPlainBody(raw)) return 'unusual';
     // The waiting time of a late request that may be a replay is reset to 0: otherwise the queue to seckill would
     // refuse it.
     this.reserve(new DirectRequest(raw, saleId, late ? 0 : waitedMs), response);
-    return true;
+    return 'read';
   }
 }

@@ -115,7 +115,8 @@ describe('a path', () => {
       await gateway.app.inject({ method: 'GET', url }),
     ];
     const lasting = ({ headers }: typeof get) => {
-      const { date: _date, 'x-request-id': _id, ...others } = headers;
+      // The server of this test does not listen, so responses that bypass Fastify close their connection.
+      const { date: _date, connection: _connection, 'x-request-id': _id, ...others } = headers;
       return others;
     };
     expect([head.statusCode, lasting(head), head.body]).toEqual([get.statusCode, lasting(get), '']);

@@ -7,7 +7,7 @@ paths:
     get:
       operationId: getSaleLine
       summary: The waiting line of a sale
-      description: The same for all buyers, so caches may keep it for a second. Ask again after half of the remaining time, after a minute at the latest.
+      description: The same for all buyers, so caches may keep it for a second. Ask again after half of the time until your turn, or after `lookAgainMs` if that is unknown.
       security: []
       x-roles: []
       parameters:
@@ -180,6 +180,10 @@ components:
         unitsLeft: { type: integer, minimum: 0 }
         unitsUnpaid: { type: integer, minimum: 0, description: 'Units of unpaid orders, which may return.' }
         nextUnitsAt: { $ref: 'common.yaml#/components/schemas/NextUnitsAt' }
+        plannedPerSecond:
+          type: number
+          minimum: 0
+          description: The speed that the platform expects, also while `perSecond` is null. It is for planning polls, and too rough to show to buyers.
         lookAgainMs:
           type: integer
           minimum: 0

@@ -76,8 +76,8 @@ paths:
         consent. A `closesAt` that comes with a new `opensAt` waits for the consent too. A change that comes too late gets 409, with
         the latest possible time in `detail`. See `docs/reference/sale-changes.md`.
 
-        Open pages show a change within two seconds. It takes longer if more than some hundred pages per gateway look at sales that
-        are not open yet, and no cache answers them, because `lookAgainMs` of the stock grows with their number.
+        Open pages show a change within two seconds. It takes longer if a gateway has more than about a thousand open pages, and
+        no cache answers them, because `lookAgainMs` of the stock grows with their number.
       x-roles: [merchant]
       x-rights: [manage-sales]
       parameters:

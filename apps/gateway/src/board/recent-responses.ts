@@ -1,0 +1,63 @@
+import { accept, refuse, type Outcome, type SaleDocument } from '@floodgate/contracts';
+import type { LaneSnapshot } from './lane-snapshot.js';
+import type { RecentLanes } from './recent-lanes.js';
+import type { PreparedResponse } from '../http/prepared-response.js';
+import { preparedJson, tagged } from '../openapi/tagged-answer.js';
+
+/**
+ * A response is reused for this long, because thousands of pages request it at the same moment, and writing it takes
+ * milliseconds for 5,000 items.
+ */
+const reusedMs = 100;
+/** With the time of reuse, the stock in a response is at most a second old. */
+export const stockAgeMaxMs = 1_000 - reusedMs;
+export const cachedForASecond = { 'cache-control': 'public, max-age=1' };
+
+export type Recent = Outcome<PreparedResponse>;
+/** @returns null if the platform's time is not known yet */
+type ContentOf = (document: SaleDocument, lanes: readonly LaneSnapshot[]) => object | null;
+
+interface Kept {
+  readonly response: Recent;
+  readonly etag: string;
+  readonly untilMs: number;
+  isReused: boolean;
+}
+
+/** Keeps one response for each sale, which all pages get that poll the sale. */
+export class RecentResponses {
+  private readonly kept = new WeakMap<SaleDocument, Kept>();
+  private readonly making = new WeakMap<SaleDocument, Promise<Recent>>();
+
+  constructor(
+    private readonly lanes: RecentLanes,
+    private readonly contentOf: ContentOf,
+  ) {}
+
+  /** Returns a promise only if the response must be made again. All who come meanwhile share it. */
+  of(document: SaleDocument): Recent | Promise<Recent> {
+    const kept = this.kept.get(document);
+    if (kept && performance.now() < kept.untilMs) {
+      kept.isReused = true;
+      return kept.response;
+    }
+    let making = this.making.get(document);
+    if (!making) {
+      making = this.make(document, kept).finally(() => this.making.delete(document));
+      this.making.set(document, making);
+    }
+    return making;
+  }
+
+  private async make(document: SaleDocument, earlier: Kept | undefined): Promise<Recent> {
+    // A crowd polls. New lanes are requested early, so that it never has to wait for them.
+    if (earlier?.isReused) this.lanes.refreshIfOlder(document, stockAgeMaxMs / 2);
+    const lanes = await this.lanes.of(document, stockAgeMaxMs);
+    const content = lanes && this.contentOf(document, lanes);
+    if (!content) return refuse('UNAVAILABLE', 'stock-unknown');
+    const json = tagged(content);
+    const response = earlier?.etag === json.etag ? earlier.response : accept(preparedJson(json, cachedForASecond));
+    this.kept.set(document, { response, etag: json.etag, untilMs: performance.now() + reusedMs, isReused: false });
+    return response;
+  }
+}

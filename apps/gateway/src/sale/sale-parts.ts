@@ -1,0 +1,87 @@
+import { Injectable } from '@nestjs/common';
+import { accept, refuse, type SaleDocument } from '@floodgate/contracts';
+import type { LaneSnapshot } from '../board/lane-snapshot.js';
+import { PlatformClock } from '../board/platform-clock.js';
+import { RecentLanes } from '../board/recent-lanes.js';
+import { cachedForASecond, RecentResponses, stockAgeMaxMs, type Recent } from '../board/recent-responses.js';
+import { Newcomers } from '../entry/waiting-line/newcomers.js';
+import type { PreparedResponse } from '../http/prepared-response.js';
+import { PollPace } from '../limits/poll-pace.js';
+import { preparedJson, tagged } from '../openapi/tagged-answer.js';
+import { descriptionOf, saleStockOf } from './public-sale.js';
+
+/** After a failure of the platform, caches may still show what was on offer. */
+const cachedForAMinute = { 'cache-control': 'public, max-age=60, stale-while-revalidate=600, stale-if-error=86400' };
+
+interface Description {
+  /** A digest of the content. */
+  readonly revision: string;
+  readonly cached: PreparedResponse;
+  readonly uncached: PreparedResponse;
+}
+
+/**
+ * Has a sale in two parts, as finished responses. Caches keep the description, so most requests are only for the stock,
+ * which is a few numbers.
+ */
+@Injectable()
+export class SaleParts {
+  private readonly descriptions = new WeakMap<SaleDocument, Description>();
+  private readonly stocks: RecentResponses;
+
+  constructor(
+    private readonly clock: PlatformClock,
+    private readonly lanes: RecentLanes,
+    private readonly newcomers: Newcomers,
+    private readonly pace: PollPace,
+  ) {
+    this.stocks = new RecentResponses(lanes, (document, known) => this.stockContent(document, known, null));
+  }
+
+  /** @param wanted a revision. This gateway may not know it yet, and then no cache may keep the response under its name */
+  description(document: SaleDocument, wanted: string | undefined): PreparedResponse {
+    const { revision, cached, uncached } = this.describe(document);
+    return wanted === undefined || wanted === revision ? cached : uncached;
+  }
+
+  stock(document: SaleDocument): Recent | Promise<Recent> {
+    this.pace.polled();
+    return this.stocks.of(document);
+  }
+
+  /** The stock of some items. It is made for each request. */
+  async stockOfItems(document: SaleDocument, itemIds: ReadonlySet<string>): Promise<Recent> {
+    this.pace.polled();
+    const lanes = await this.lanes.of(document, stockAgeMaxMs);
+    const content = lanes && this.stockContent(document, lanes, itemIds);
+    return content ? accept(preparedJson(tagged(content), cachedForASecond)) : refuse('UNAVAILABLE', 'stock-unknown');
+  }
+
+  private describe(document: SaleDocument): Description {
+    let description = this.descriptions.get(document);
+    if (!description) {
+      const content = descriptionOf(document);
+      const revision = tagged(content).etag.slice(3, -1);
+      const json = tagged({ ...content, revision });
+      const cached = preparedJson(json, cachedForAMinute);
+      description = { revision, cached, uncached: cached.withHeaders({ 'cache-control': 'no-store' }) };
+      this.descriptions.set(document, description);
+    }
+    return description;
+  }
+
+  private stockContent(
+    document: SaleDocument,
+    lanes: readonly LaneSnapshot[],
+    itemIds: ReadonlySet<string> | null,
+  ): object | null {
+    const nowMs = this.clock.nowMs();
+    if (nowMs === null) return null;
+    return {
+      ...saleStockOf(document, lanes, nowMs, itemIds),
+      revision: this.describe(document).revision,
+      newcomersWaitMs: this.newcomers.waitMsOf(document.saleId),
+      lookAgainMs: this.pace.pauseMs,
+    };
+  }
+}
