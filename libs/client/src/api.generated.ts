@@ -303,6 +303,8 @@ export interface components {
             token: string;
             expiresAt: components["schemas"]["Timestamp"];
             line?: components["schemas"]["LinePlace"] | null;
+            /** @description The platform's time when it sent this response, so that a page need not call `getTime`. */
+            now?: components["schemas"]["Timestamp"];
         };
         /** @description The account's place in the waiting line. Null if there is no line, so that the account may reserve at once. */
         LinePlace: {
@@ -461,6 +463,8 @@ export interface components {
         ReservationPage: {
             items: components["schemas"]["Reservation"][];
             nextCursor: components["schemas"]["NextCursor"];
+            /** @description Only from `listSaleReservations`: the platform's time when it sent this response. */
+            now?: components["schemas"]["Timestamp"];
         };
         Explanation: {
             id?: components["schemas"]["Id"];

@@ -24,13 +24,6 @@ export const forwardedOperations: { [N in OperationName]?: Forwarding<Timed<N>> 
     saleId: query.saleId ?? null,
     ...pageQuery(query),
   })),
-  // Has the URL at which buyers reserve. When a page of another origin reads this list, the browser sends its CORS preflight for that
-  // URL and caches the result. So it need not send one when the buyer reserves.
-  listSaleReservations: ask('list-reservations', ({ actor, path, query }) => ({
-    accountId: actor.accountId,
-    saleId: path.saleId,
-    ...pageQuery(query),
-  })),
   getReceipt: ask('get-receipt', ({ actor, path }) => ({ rid: path.id, accountId: actor.accountId })),
   getMessageSettings: ask('get-message-settings', ({ actor }) => ({ accountId: actor.accountId })),
   setMessageSettings: ask('set-message-settings', ({ actor, body }) => ({ accountId: actor.accountId, ...body })),

@@ -53,7 +53,7 @@ export class IssueEntryToken {
       return this.giveNumber(document, actor.accountId, request.headers.authorization);
     const expiresMs = Math.min(nowMs + entryTokenLifeMs, document.closesAtMs);
     const token = this.turns.issue(document, actor.accountId, expiresMs, null);
-    return { ok: true, value: { token, expiresAt: isoTime(expiresMs), line: null } };
+    return { ok: true, value: { token, expiresAt: isoTime(expiresMs), line: null, now: this.now() } };
   }
 
   /**
@@ -71,6 +71,11 @@ export class IssueEntryToken {
     this.turns.remember(document.saleId, authorization, number);
     const token = this.turns.issue(document, accountId, document.closesAtMs, number);
     const waitingLine = { number: number || null, pseudonym, drawAt: isoTime(this.waitingLine.drawAtMs(document)) };
-    return { ok: true, value: { token, expiresAt: isoTime(document.closesAtMs), line: waitingLine } };
+    return { ok: true, value: { token, expiresAt: isoTime(document.closesAtMs), line: waitingLine, now: this.now() } };
+  }
+
+  /** Pages set their clocks by it, so it is read last, after all waiting. */
+  private now(): string {
+    return isoTime(this.sales.clock.nowOrLocalMs());
   }
 }

@@ -173,6 +173,14 @@ describe('a reservation', () => {
     expect((await put(null, 'buyer')).json.code).toBe('NOT_FOUND');
   });
 
+  it("is listed with the platform's time, so that a page need not ask for it", async () => {
+    client.on('list-reservations', () => ({ ok: true, value: { items: [ordered], nextCursor: null } }));
+    const given = { path: { saleId: sale.saleId }, headers: bearer('buyer-1', 'buyer') };
+    const { json } = await callOperation(gateway.app, 'listSaleReservations', given);
+    expect(json).toEqual({ items: [ordered], nextCursor: null, now: expect.any(String) });
+    expect(client.bodies('list-reservations')).toMatchObject([{ accountId: 'buyer-1', saleId: sale.saleId }]);
+  });
+
   it('is explained with its ledger entries, or as queued', async () => {
     const explain = () =>
       callOperation(gateway.app, 'explainReservation', { path: { id: rid }, headers: bearer('buyer-1', 'buyer') });

@@ -7,6 +7,8 @@ import {
   type Actor,
   type WaitingLineExplanationView,
 } from '@floodgate/contracts';
+import { isoTime } from '@floodgate/platform';
+import { PlatformClock } from '../board/platform-clock.js';
 import { pageQuery } from '../openapi/page-query.js';
 import { Operation, writtenByHandler, type Answer, type Call } from '../openapi/operation.decorator.js';
 import { Parcels } from './parcels.js';
@@ -22,7 +24,20 @@ export class StatusController {
     private readonly reader: ReservationReader,
     private readonly streams: ReservationStreams,
     private readonly parcels: Parcels,
+    private readonly clock: PlatformClock,
   ) {}
+
+  /**
+   * Has the URL at which buyers reserve. When a page of another origin reads this list, the browser sends its CORS
+   * preflight for that URL and caches the result. So it need not send one when the buyer reserves.
+   */
+  @Operation('listSaleReservations')
+  async listSaleReservations({ path, query, actor }: Call<'listSaleReservations'>): Promise<Answer> {
+    const wanted = { accountId: actor.accountId, saleId: path.saleId, ...pageQuery(query) };
+    const page = await this.services.ask('list-reservations', wanted);
+    const nowMs = this.clock.nowMs();
+    return page.ok && nowMs !== null ? accept({ ...page.value, now: isoTime(nowMs) }) : page;
+  }
 
   @Operation('getReservation')
   getReservation({ path, actor }: Call<'getReservation'>): Promise<Answer> {

@@ -300,6 +300,8 @@ export interface Schemas {
         token: string;
         expiresAt: Schemas["Timestamp"];
         line?: Schemas["LinePlace"] | null;
+        /** @description The platform's time when it sent this response, so that a page need not call `getTime`. */
+        now?: Schemas["Timestamp"];
     };
     /** @description The account's place in the waiting line. Null if there is no line, so that the account may reserve at once. */
     LinePlace: {
@@ -458,6 +460,8 @@ export interface Schemas {
     ReservationPage: {
         items: Schemas["Reservation"][];
         nextCursor: Schemas["NextCursor"];
+        /** @description Only from `listSaleReservations`: the platform's time when it sent this response. */
+        now?: Schemas["Timestamp"];
     };
     Explanation: {
         id?: Schemas["Id"];

@@ -113,6 +113,9 @@ components:
         token: { type: string }
         expiresAt: { $ref: 'common.yaml#/components/schemas/Timestamp' }
         line: { oneOf: [{ $ref: '#/components/schemas/LinePlace' }, { type: 'null' }] }
+        now:
+          $ref: 'common.yaml#/components/schemas/Timestamp'
+          description: "The platform's time when it sent this response, so that a page need not call `getTime`."
     LinePlace:
       type: object
       required: [number, pseudonym, drawAt]

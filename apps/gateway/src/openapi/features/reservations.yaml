@@ -366,6 +366,9 @@ components:
       properties:
         items: { type: array, items: { $ref: '#/components/schemas/Reservation' } }
         nextCursor: { $ref: 'common.yaml#/components/schemas/NextCursor' }
+        now:
+          $ref: 'common.yaml#/components/schemas/Timestamp'
+          description: "Only from `listSaleReservations`: the platform's time when it sent this response."
     Explanation:
       type: object
       properties:
