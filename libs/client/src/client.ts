@@ -91,8 +91,13 @@ export function createClient(options: ClientOptions = {}): Client {
     call.signal?.addEventListener('abort', stop);
     try {
       if (call.signal?.aborted) stop();
+      const sentAtMs = performance.now();
       const response = await open(path, { ...call, signal: late.signal, accept: 'application/json' });
-      return answerOf<T>(response, await response.text());
+      const result = answerOf<T>(response, await response.text());
+      // Some responses to one buyer carry the platform's time, which saves the request for it.
+      const now = result.ok && !call.anonymous && (result.value as Partial<Schemas['Time']> | null)?.now;
+      if (now) clock.offer(Date.parse(now), performance.now() - sentAtMs);
+      return result;
     } catch (error) {
       return noAnswer(error);
     } finally {
@@ -101,12 +106,14 @@ export function createClient(options: ClientOptions = {}): Client {
     }
   }
 
+  const clock = createClock(async () => {
+    const answer = await request<Schemas['Time']>('/v1/time', { anonymous: true });
+    return answer.ok ? Date.parse(answer.value.now) : null;
+  });
+
   return {
     url,
-    clock: createClock(async () => {
-      const answer = await request<Schemas['Time']>('/v1/time', { anonymous: true });
-      return answer.ok ? Date.parse(answer.value.now) : null;
-    }),
+    clock,
     storage: safeStore(options.storage),
     tabs: options.tabs ?? browserTabs(),
     patienceMs,

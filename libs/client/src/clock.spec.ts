@@ -37,12 +37,20 @@ describe("the platform's clock", () => {
   });
 
   it('asks a second time if the first round trip was slow, and uses the faster one', async () => {
-    tripsMs = [600, 100];
+    tripsMs = [1_600, 100];
     const clock = createClock(answer);
     const synced = clock.sync();
-    await jest.advanceTimersByTimeAsync(700);
+    await jest.advanceTimersByTimeAsync(1_700);
     await synced;
     expect([asked, clock.now()]).toEqual([2, platformMs()]);
+  });
+
+  it.each([true, false])('asks after other requests only if they bring no time (they bring it: %s)', async (brings) => {
+    const clock = createClock(answer);
+    void clock.sync(pause(3_000).then(() => brings && clock.offer(platformMs() - 125, 3_000)));
+    clock.now();
+    await jest.advanceTimersByTimeAsync(4_000);
+    expect([asked, clock.now()]).toEqual([brings ? 0 : 1, platformMs()]);
   });
 
   it('asks again after the device slept or its clock was changed', async () => {

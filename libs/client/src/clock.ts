@@ -4,34 +4,48 @@ export interface ServerClock {
   now(): number;
   /** Whether the platform's time is known. */
   readonly isKnown: boolean;
-  /** Asks the platform for its time. The clock does this by itself before first use and after the device slept. */
-  sync(): Promise<void>;
+  /**
+   * Asks the platform for its time. The clock does this by itself before first use and after the device slept.
+   * @param after requests whose responses may carry the time. The clock then asks only if they bring none
+   */
+  sync(after?: Promise<unknown>): Promise<void>;
   /** Calls back when the platform's clock reaches this time, even if the device sleeps until then. @returns stop */
   at(timeMs: number, callback: () => void): () => void;
   /** Calls back now, and at each full second until `timeMs`, with the milliseconds left; last with 0. @returns stop */
   countdown(timeMs: number, callback: (leftMs: number) => void): () => void;
 }
 
-/**
- * After a longer round trip, the time is too inexact. This often happens to the first request, which also opens the connection, so a second
- * one follows.
- */
-const exactMs = 250;
+export interface SettableClock extends ServerClock {
+  /** Takes the time that a response has carried, unless the clock knows it already. */
+  offer(timeMs: number, tripMs: number): void;
+}
+
+/** A response travels at most this long. The rest of a slow round trip passes before the server reads its clock. */
+const wayBackMsMax = 125;
+/** After a longer round trip, the time is too inexact, so a second request follows. */
+const slowMs = 1_000;
 /** If the device's two clocks drift apart by more than this, it slept or its time was changed. */
 const jumpMs = 1_000;
 /** The pause between requests while the platform does not answer. */
 const askAgainMs = 5_000;
 
 /** @param ask returns the platform's time, or null without an answer */
-export function createClock(ask: () => Promise<number | null>): ServerClock {
+export function createClock(ask: () => Promise<number | null>): SettableClock {
   /** The difference between the platform's clock and the device's monotonic clock, which users cannot change. */
   let offsetMs: number | null = null;
   let skewMs = 0;
   let askedAtMs = -Infinity;
   let asking: Promise<void> | null = null;
+  let onKnown = (): void => {};
 
   const skew = (): number => Date.now() - performance.now();
   const jumped = (): boolean => Math.abs(skew() - skewMs) > jumpMs;
+
+  function set(timeMs: number, tripMs: number): void {
+    offsetMs = timeMs + Math.min(tripMs / 2, wayBackMsMax) - performance.now();
+    skewMs = skew();
+    onKnown();
+  }
 
   /** Uses the platform's time unless the round trip was slower than this. @returns the round trip */
   async function sample(slowestMs: number): Promise<number | null> {
@@ -39,16 +53,17 @@ export function createClock(ask: () => Promise<number | null>): ServerClock {
     const timeMs = await ask();
     const tripMs = performance.now() - sentAtMs;
     if (timeMs === null || tripMs > slowestMs) return null;
-    offsetMs = timeMs - (sentAtMs + tripMs / 2);
-    skewMs = skew();
+    set(timeMs, tripMs);
     return tripMs;
   }
 
-  function sync(): Promise<void> {
+  function sync(after?: Promise<unknown>): Promise<void> {
     asking ??= (async () => {
+      if (after && offsetMs === null) await Promise.race([after, new Promise<void>((resolve) => (onKnown = resolve))]);
+      if (after && offsetMs !== null) return;
       askedAtMs = performance.now();
       const tripMs = await sample(Infinity);
-      if (tripMs !== null && tripMs > exactMs) await sample(tripMs);
+      if (tripMs !== null && tripMs > slowMs) await sample(tripMs);
     })().finally(() => (asking = null));
     return asking;
   }
@@ -67,6 +82,7 @@ export function createClock(ask: () => Promise<number | null>): ServerClock {
       return offsetMs !== null;
     },
     sync,
+    offer: (timeMs, tripMs) => void (offsetMs === null && set(timeMs, tripMs)),
     at: (timeMs, callback) =>
       repeat(known(), () => {
         const leftMs = timeMs - now();

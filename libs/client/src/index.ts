@@ -1,8 +1,10 @@
 export { createClient, type Client, type ClientOptions, type RequestOptions } from './client.js';
 export type { ServerClock } from './clock.js';
 export { entryToken, prepareEntry } from './entry/entry.js';
+export { lookAgainMsOf } from './entry/newcomers.js';
 export { lineWatch, type LineWatch } from './line/line-watch.js';
-export type { Odds, Place, PlaceState } from './line/place.js';
+export { nextLineLookMs } from './line/pace.js';
+export { numberOf, placeOf, type Odds, type Place, type PlaceState } from './line/place.js';
 export { eventsIn } from './follow/event-stream.js';
 export { follow } from './follow/follow.js';
 export { logOutEverywhere } from './logout.js';
@@ -49,6 +51,7 @@ export { reserveAll, type AllReserved, type Wanted } from './reserve/reserve-all
 export { enterCode, getSale, listSales } from './sales.js';
 export { openSale, type SaleSession } from './session/sale-session.js';
 export { isRaffle, nextUnitsAt, type SalePhase, type SaleView } from './session/sale-view.js';
+export { nextStockLookMs, type StockPace } from './session/stock-pace.js';
 export type { TabChannel, Tabs } from './browser/tabs.js';
 export { currencyDecimals, formatCount, formatDuration, formatMoney, formatTime } from './texts/format.js';
 export { browserLanguage, type Language } from './texts/language.js';

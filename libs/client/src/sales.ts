@@ -1,6 +1,7 @@
 import type { Client } from './client.js';
 import { noteWait } from './entry/newcomers.js';
 import type { Result } from './http/refusal.js';
+import { perClient } from './per-client.js';
 import type { Page, Sale, SaleSummary, Schemas } from './types.js';
 
 /**
@@ -25,16 +26,18 @@ export function listSales(
 export const enterCode = (client: Client, saleId: string, code: string): Promise<Result<{ saleId: string }>> =>
   client.request(`/v1/sales/${encodeURIComponent(saleId)}/audience`, { method: 'POST', body: { code } });
 
+const descriptionsOf = perClient(() => new Map<string, { ok: true; value: Schemas['SaleDescription'] }>());
+
 /**
- * A sale with the remaining units of each item. It takes two requests: browsers and CDNs cache the description, so that most requests of a
- * crowd are only for the numbers.
+ * A sale with the remaining units of each item. The first call takes two requests. Later ones read only the stock, until that names
+ * another revision of the description.
  */
 export async function getSale(client: Client, id: string): Promise<Result<Sale & { lookAgainMs?: number }>> {
   const path = `/v1/sales/${encodeURIComponent(id)}`;
   const describe = (query = '') =>
     client.request<Schemas['SaleDescription']>(`${path}/description${query}`, { anonymous: true });
   const [cached, stock] = await Promise.all([
-    describe(),
+    descriptionsOf(client).get(id) ?? describe(),
     client.request<Schemas['SaleStock']>(`${path}/stock`, { anonymous: true }),
   ]);
   if (!cached.ok) return cached;
@@ -43,7 +46,8 @@ export async function getSale(client: Client, id: string): Promise<Result<Sale &
   // The merchant has changed the sale since the description was cached.
   const description = revision === cached.value.revision ? cached : await describe(`?revision=${revision}`);
   if (!description.ok) return description;
-  noteWait(client, id, stock.value.newcomersWaitMs);
+  if (revision) descriptionsOf(client).set(id, description);
+  noteWait(client, id, stock.value);
   const units = new Map(stock.value.items.map((item) => [item.id, item]));
   const items = description.value.items.map((item) => {
     const { id: _, ...left } = units.get(item.id) ?? { id: item.id, remaining: 0, unpaid: 0 };

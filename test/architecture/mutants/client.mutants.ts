@@ -47,8 +47,8 @@ export const clientMutants: readonly Mutant[] = [
     name: 'old-stock-after-opening',
     guard: 'a page that was open before the opening loads the stock again at the opening',
     file: 'libs/client/src/session/sale-session.ts',
-    find: "if (before === 'upcoming') this.lookIn(lookMs.open! * Math.random());",
-    replace: "if (before === 'upcoming') void 0;",
+    find: 'this.lookIn(1_000 * Math.random());',
+    replace: 'void 0;',
     test: {
       path: 'libs/client/src/session/sale-session.spec.ts',
       name: 'shows numbers that are at most two seconds old while the sale sells',
@@ -69,7 +69,7 @@ export const clientMutants: readonly Mutant[] = [
     name: 'reservations-hidden-by-cache',
     guard: 'only the clock of the platform decides that there can be no reservations yet',
     file: 'libs/client/src/session/sale-session.ts',
-    find: 'await this.client.clock.sync();',
+    find: 'await synced;',
     replace: 'void 0;',
     test: {
       path: 'libs/client/src/session/sale-session.spec.ts',

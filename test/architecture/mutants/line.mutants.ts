@@ -385,8 +385,8 @@ export const lineMutants: readonly Mutant[] = [
     name: 'sold-out-unseen',
     guard: 'a called buyer learns soon that everything was taken',
     file: 'libs/client/src/session/sale-session.ts',
-    find: 'else if (this.stopLine) void',
-    replace: 'else if (this.stopLine && false) void',
+    find: "if (before !== 'upcoming') void this.lookAtLine();",
+    replace: "if (before !== 'upcoming') void 0;",
     test: {
       path: 'libs/client/src/line/line.spec.ts',
       name: 'learns within seconds that everything was taken after the call',

@@ -5,8 +5,8 @@ export const rafflePageMutants: readonly Mutant[] = [
   {
     name: 'raffle-page-asks-each-second',
     guard: 'the pages of a raffle ask rarely',
-    file: 'libs/client/src/session/sale-session.ts',
-    find: 'isRaffle(this.view.sale) ? raffleLookMs',
+    file: 'libs/client/src/session/stock-pace.ts',
+    find: 'isRaffle ? raffleLookMs',
     replace: 'false ? raffleLookMs',
     test: { path: 'libs/client/src/session/sale-session.spec.ts', name: 'in a raffle, it asks about once a minute' },
   },

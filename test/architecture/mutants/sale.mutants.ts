@@ -158,9 +158,9 @@ export const saleMutants: readonly Mutant[] = [
   {
     name: 'page-keeps-old-time',
     guard: 'an open page shows a changed opening within two seconds',
-    file: 'libs/client/src/session/sale-session.ts',
-    find: 'Math.min(pauseMs, soonMs)',
-    replace: 'pauseMs',
+    file: 'libs/client/src/session/stock-pace.ts',
+    find: 'lookAgainMs || 30_000',
+    replace: '30_000',
     test: {
       path: 'libs/client/src/session/sale-session.spec.ts',
       name: 'shows within two seconds that the merchant has changed the sale',

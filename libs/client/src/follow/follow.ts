@@ -4,7 +4,7 @@ import type { Refusal } from '../http/refusal.js';
 import { forgetAttempt } from '../reserve/attempt.js';
 import { pause } from '../http/retry.js';
 import type { Reservation } from '../types.js';
-import { onWake } from '../browser/wake.js';
+import { isShown, onWake } from '../browser/wake.js';
 import { readEvents } from './event-stream.js';
 
 /**
@@ -77,6 +77,8 @@ export function follow(
   };
 
   async function look(): Promise<void> {
+    // A hidden page polls only until the order exists, so that its title can ask the buyer to pay.
+    if (!isShown() && shown && shown.state !== 'QUEUED') return;
     const answer = await getReservation(client, reservationId, signal);
     if (signal.aborted) return;
     pauseMs = Math.min(pauseMs * pollMs.factor, pollMs.most);

@@ -1,11 +1,12 @@
-import { onWake } from '../browser/wake.js';
+import { isShown, onWake } from '../browser/wake.js';
 import type { Client } from '../client.js';
 import { entry, type Entry } from '../entry/entry.js';
 import { isTemporary, pause } from '../http/retry.js';
 import type { Result } from '../http/refusal.js';
 import { perClient } from '../per-client.js';
 import type { SaleLine } from '../types.js';
-import { nextLookMs, numberOf, placeOf, placeOfNewcomer, waits, type Place, type PlaceState } from './place.js';
+import { nextLineLookMs, spread } from './pace.js';
+import { numberOf, placeOf, placeOfNewcomer, waits, type Place, type PlaceState } from './place.js';
 
 /** The pause between requests while the platform does not answer. */
 const askAgainMs = 5_000;
@@ -90,7 +91,9 @@ class Watch implements LineWatch {
   private looking: Promise<void> | null = null;
   /** Whether the page waits for its number. */
   private isJoining = false;
-  private stopTimer = (): void => {};
+  /** The line as it was read last. */
+  private line: SaleLine | null = null;
+  private readonly timers: (() => void)[] = [];
   private stopWake = (): void => {};
 
   constructor(
@@ -108,7 +111,7 @@ class Watch implements LineWatch {
     }
     return () => {
       if (!this.subscribers.delete(own) || this.subscribers.size > 0) return;
-      this.stopTimer();
+      this.stopTimers();
       this.stopWake();
     };
   }
@@ -119,16 +122,25 @@ class Watch implements LineWatch {
   }
 
   private async lookOnce(): Promise<void> {
-    this.stopTimer();
+    this.stopTimers();
     const mine = await this.entrySoon();
     if (mine === null) return this.lookWithoutNumber(0);
     if (!mine.ok && isTemporary(mine)) return this.lookWithoutNumber(Math.max(askAgainMs, mine.retryAfterMs ?? 0));
     if (!mine.ok || !mine.value.line) return this.set(null);
     const line = await getLine(this.client, this.saleId);
-    if (!line.ok) return this.lookIn(Math.max(askAgainMs, line.retryAfterMs ?? 0));
-    const place = placeOf(line.value, await this.numberIn(mine.value, line.value), this.place?.state);
-    this.set(place);
-    this.lookIn(nextLookMs(place, line.value, this.client.clock.now()));
+    if (!line.ok) return this.plan(Math.max(spread(askAgainMs), line.retryAfterMs ?? 0));
+    this.show(line.value, await this.numberIn(mine.value, line.value));
+    this.plan(0);
+  }
+
+  /** The line begins to move at the opening. The clock shows that, so that the pages need not all poll in that second. */
+  private show(line: SaleLine, number: number | null): void {
+    const { clock } = this.client;
+    const opensAtMs = Date.parse(line.opensAt);
+    const hasOpened = line.state === 'drawn' && clock.isKnown && clock.now() >= opensAtMs;
+    this.line = hasOpened ? { ...line, state: 'calling' } : line;
+    this.set(placeOf(this.line, number, this.place?.state));
+    if (this.line.state === 'drawn') this.at(opensAtMs, () => clock.isKnown && this.show(line, number));
   }
 
   /** The account's entry, or null if it takes long. Then the line is read again as soon as there is one. */
@@ -150,9 +162,12 @@ class Watch implements LineWatch {
   /** Shows the end of the line to a buyer who has no number yet. @param againMs when to ask for one; 0 if the page asks already */
   private async lookWithoutNumber(againMs: number): Promise<void> {
     const line = await getLine(this.client, this.saleId);
-    const place = line.ok ? placeOfNewcomer(line.value) : this.place;
-    this.set(place);
-    this.lookIn(againMs || (line.ok && place ? nextLookMs(place, line.value, this.client.clock.now()) : askAgainMs));
+    if (line.ok) {
+      this.line = line.value;
+      this.set(placeOfNewcomer(line.value));
+    }
+    if (againMs) this.afterSync((nowMs) => this.at(nowMs + againMs, () => void this.look()));
+    else this.plan(askAgainMs);
   }
 
   /** Returns the buyer's number. Pages that cannot compute it ask the gateway, spread over some seconds. */
@@ -170,10 +185,32 @@ class Watch implements LineWatch {
     for (const callback of this.subscribers) callback(place);
   }
 
-  private lookIn(ms: number | null): void {
-    if (ms === null || this.subscribers.size === 0) return;
-    const { clock } = this.client;
-    this.stopTimer = clock.at(clock.now() + ms, () => void this.look());
+  /** Plans the next poll. A hidden page makes only those that the buyer's turn needs. @param leastMs after a failure */
+  private plan(leastMs: number): void {
+    this.afterSync((nowMs) => {
+      const { place, line } = this;
+      const after = (pace: Pick<SaleLine, 'lookAgainMs'>, callback: () => void): void => {
+        const pauseMs =
+          place && line ? nextLineLookMs(place, { ...line, ...pace }, nowMs) : spread(pace.lookAgainMs ?? 0);
+        if (pauseMs !== null) this.at(nowMs + Math.max(leastMs, pauseMs), callback);
+      };
+      const look = (): void => void this.look();
+      // Until the page has read the line, it cannot know how near the turn is.
+      after(line ?? {}, () => (isShown() || !line ? look() : after({ lookAgainMs: Infinity }, look)));
+    });
+  }
+
+  /** Times of the device's clock would be wrong once the platform's time is known. */
+  private afterSync(callback: (nowMs: number) => void): void {
+    this.at(0, () => callback(this.client.clock.now()));
+  }
+
+  private at(timeMs: number, callback: () => void): void {
+    if (this.subscribers.size > 0) this.timers.push(this.client.clock.at(timeMs, callback));
+  }
+
+  private stopTimers(): void {
+    for (const stop of this.timers.splice(0)) stop();
   }
 }
 

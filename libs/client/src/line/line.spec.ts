@@ -20,6 +20,8 @@ describe('a buyer in the line', () => {
   let isFull: boolean;
   let fullMs: number;
   let newcomersWaitMs: number;
+  /** Undefined: an older gateway, which names neither its pace nor its time. */
+  let lookAgainMs: number | undefined;
   let sent: Sent[];
   let stored: Map<string, string>;
   const tabs = connectedTabs();
@@ -35,26 +37,31 @@ describe('a buyer in the line', () => {
     isFull = false;
     fullMs = minute;
     newcomersWaitMs = 0;
+    lookAgainMs = undefined;
   });
   afterEach(() => {
     sessions.splice(0).forEach((session) => session.close());
     jest.useRealTimers();
+    for (const name of ['document', 'addEventListener', 'removeEventListener'])
+      Reflect.deleteProperty(globalThis, name);
   });
 
   function gateway({ path, method, body, account }: Sent): unknown {
     if (path === '/v1/time') return { now: new Date().toISOString() };
-    if (path.endsWith('/line')) return line;
+    if (path.endsWith('/line')) return { ...line, lookAgainMs };
     if (path.endsWith('/entry-token')) {
       if (isFull) return problem(503, 'OVERLOADED', { retryAfterMs: fullMs });
       if (number !== null && number < line.validFrom) number = line.last + 1;
       const place = body.join ? { number, pseudonym: `p ${account}`, drawAt: line.drawAt } : null;
-      return { token: `t ${number}`, expiresAt: new Date(Date.now() + 60 * minute).toISOString(), line: place };
+      const now = lookAgainMs && new Date().toISOString();
+      return { token: `t ${number}`, now, expiresAt: new Date(Date.now() + 60 * minute).toISOString(), line: place };
     }
     if (path.endsWith('/events')) return problem(503, 'OVERLOADED');
     if (path.startsWith('/v1/reservations/')) return problem(404, 'NOT_FOUND');
     if (method === 'POST') {
       const mine = Number(body.entryToken.slice(2));
       if (mine < line.validFrom) return problem(403, 'ENTRY_TOKEN_INVALID');
+      if (soldOut && mine <= line.counter) return problem(409, 'SOLD_OUT', { mayReturn: true });
       if (mine > line.counter)
         return problem(429, 'RATE_LIMITED', {
           scope: 'sale',
@@ -74,6 +81,8 @@ describe('a buyer in the line', () => {
       state,
       challenge: 'none',
       newcomersWaitMs,
+      lookAgainMs,
+      revision: 'a',
       items: [
         { id: 'I1', remaining: soldOut ? 0 : 5 },
         { id: 'I2', remaining: soldOut ? 0 : 5 },
@@ -269,6 +278,7 @@ describe('a buyer in the line', () => {
       await after(20 * second);
     }
     expect([[...seen], posts(), session.view.wanted]).toEqual([['sold-out,sold-out,at-turn'], [], press('I1')]);
+    soldOut = false;
     line = { ...line, state: 'calling', unitsLeft: 1, counter: 300 };
     await after(20 * second);
     expect(await pressed).toMatchObject({ ok: true });
@@ -291,6 +301,60 @@ describe('a buyer in the line', () => {
     line = { ...line, state: 'sold-out', unitsLeft: 0, counter: 250 };
     await after(5 * second);
     expect(session.view.place?.state).toBe('sold-out');
+  });
+
+  const lastParts = (): string[] => sent.splice(0).map(({ path }) => path.slice(path.lastIndexOf('/') + 1));
+
+  it('in a crowd, sends nothing at the opening, and reads the line shortly before the turn', async () => {
+    [lookAgainMs, number, opensAtMs] = [10 * minute, 3_000, Date.now() + 30 * second];
+    const opensAt = new Date(opensAtMs).toISOString();
+    line = lineAt({ opensAt, state: 'drawn', counter: 0, validFrom: 1, perSecond: null, plannedPerSecond: 100 });
+    const session = open();
+    await after(second);
+    expect(lastParts()).toEqual(['description', 'stock', 'entry-token', 'line']);
+    await after(45 * second);
+    expect([lastParts(), session.view.canReserve, session.view.place?.state]).toEqual([[], 'at-turn', 'waiting']);
+    line = { ...line, state: 'calling', counter: 3_000 };
+    await after(15 * second);
+    expect([lastParts(), session.view.canReserve]).toEqual([['line', 'stock'], 'now']);
+  });
+
+  it('on a hidden page, reads only the line, seldom, and looks once when the page is shown', async () => {
+    const page = Object.assign(new EventTarget(), { visibilityState: 'visible' });
+    Object.assign(globalThis, { document: page, addEventListener: () => {}, removeEventListener: () => {} });
+    [lookAgainMs, number] = [1_200, 20_000];
+    const session = open();
+    await after(second);
+    page.visibilityState = 'hidden';
+    lastParts();
+    await after(3 * minute);
+    expect(lastParts()).toEqual([]);
+    page.visibilityState = 'visible';
+    page.dispatchEvent(new Event('visibilitychange'));
+    await after(second);
+    expect(lastParts().sort()).toEqual(['line', 'stock']);
+    page.visibilityState = 'hidden';
+    line = { ...line, counter: 20_000 };
+    await after(5 * minute);
+    expect([lastParts(), session.view.place?.state]).toEqual([['line', 'stock'], 'called']);
+    await after(30 * minute);
+    expect(lastParts()).toEqual([]);
+  });
+
+  it('who was called too late for the last unit sends no second attempt when the line is over', async () => {
+    line = { ...line, counter: 300 };
+    const session = open();
+    await after(100);
+    soldOut = true;
+    line = { ...line, state: 'sold-out', unitsLeft: 0 };
+    const pressed = session.reserve(press('I1'));
+    await after(5 * second);
+    line = { ...line, state: 'over', unitsUnpaid: 0 };
+    await after(minute);
+    expect([await pressed, posts().length]).toEqual([
+      expect.objectContaining({ code: 'SOLD_OUT', mayReturn: false }),
+      1,
+    ]);
   });
 
   it('also waits for the turn if a program calls only `reserve`', async () => {

@@ -3,10 +3,7 @@ import { drawnNumber } from '@floodgate/contracts';
 import { placeText } from '../index.js';
 import { draw, key, lineAt } from '../testing/line.sample.js';
 import type { SaleLine } from '../types.js';
-import { nextLookMs, numberOf, placeOf, placeOfNewcomer, type PlaceState } from './place.js';
-
-const second = 1_000;
-const minute = 60_000;
+import { numberOf, placeOf, placeOfNewcomer, type PlaceState } from './place.js';
 
 it.each<[PlaceState, Partial<SaleLine>, number | null]>([
   ['draw', { state: 'joining', draw: null }, null],
@@ -24,12 +21,10 @@ it.each<[PlaceState, Partial<SaleLine>, number | null]>([
   expect(placeText(place, 'zh-CN')).toMatch(/^[\p{Script=Han}\d, ，。：]+。$/u);
 });
 
-it('a place in a line that waits for more units says when they come, and looks at the line in time', () => {
-  const now = Date.parse('2030-01-01T11:59:50.000Z');
+it('a place in a line that waits for more units says when they come', () => {
   const line = lineAt({ state: 'sold-out', unitsLeft: 0, unitsUnpaid: 0, nextUnitsAt: '2030-01-01T12:00:00.000Z' });
   const place = placeOf(line, 300);
   expect(placeText(place, 'en')).toMatch(/More at .*:00: the line then continues by itself[.] 199 people/);
-  expect(nextLookMs(place, line, now)).toBeLessThanOrEqual(5 * second);
 });
 
 it('a buyer without a number sees the end of the line, with a text in each language, but only if others wait', () => {
@@ -54,23 +49,6 @@ it('shows buyers the odds of getting a returned unit: only unpaid units can retu
   const soldOut = lineAt({ state: 'sold-out', unitsLeft: 0, unitsUnpaid: 40 });
   expect(placeOf(soldOut, 130)).toMatchObject({ odds: 'possible', waitMs: null });
   expect(placeOf(soldOut, 300)).toMatchObject({ odds: 'unlikely', waitMs: null });
-});
-
-it('the page looks again after half of the remaining time, and within a second to a minute', () => {
-  const laterMs = (number: number): number => nextLookMs(placeOf(lineAt(), number), lineAt(), 0)!;
-  for (const [number, mostMs] of [
-    [105, second],
-    [500, 20 * second],
-    [5_000, minute],
-  ] as const) {
-    expect(laterMs(number)).toBeLessThanOrEqual(mostMs);
-    expect(laterMs(number)).toBeGreaterThanOrEqual(mostMs * 0.8);
-  }
-  const beacon = { chain: key, round: 7, at: new Date(40 * second).toISOString() };
-  const closed = lineAt({ state: 'joining', draw: null, drawAt: new Date(0).toISOString(), beacon });
-  expect(nextLookMs(placeOf(closed, null), closed, 0)).toBeGreaterThanOrEqual(16 * second);
-  const over = lineAt({ state: 'over' });
-  expect(nextLookMs(placeOf(over, 300), over, 0)).toBeNull();
 });
 
 it("the page computes the platform's number", async () => {

@@ -93,43 +93,6 @@ const oddsOf = (share: number): Odds => (share < 0.7 ? 'likely' : share < 1.3 ? 
 const returnOdds = (wantedBefore: number, unitsUnpaid: number): Odds =>
   wantedBefore <= unitsUnpaid / 2 ? 'possible' : 'unlikely';
 
-const lookMs = { least: 1_000, most: 60_000 };
-/** Pauses between two looks at the line, for states in which the time of the next change is unknown. */
-const lookAgainMs: Record<PlaceState, number | null> = {
-  joining: 10_000,
-  draw: 2_000,
-  drawn: 1_000,
-  waiting: 2_000,
-  paused: 10_000,
-  called: 15_000,
-  late: 30_000,
-  'sold-out': 15_000,
-  over: null,
-};
-
-/**
- * How long to wait before the page reads the line again: half of the remaining time, at most a minute.
- * @param nowMs by the platform's clock
- * @returns null if nothing will change
- */
-export function nextLookMs({ state, waitMs, nextUnitsAt }: Place, line: SaleLine, nowMs: number): number | null {
-  const { drawAt, beacon, opensAt } = line;
-  const leftMs =
-    state === 'draw'
-      ? Date.parse(beacon?.at ?? drawAt) - nowMs
-      : state === 'drawn'
-        ? Date.parse(opensAt) - nowMs
-        : waitMs;
-  // Random, so that pages that were loaded at the same time do not keep sending their requests at the same time.
-  const early = 1 - Math.random() / 5;
-  if (state === 'sold-out' && nextUnitsAt) {
-    const untilMs = Date.parse(nextUnitsAt) - nowMs;
-    return Math.min(lookAgainMs[state]!, Math.max(lookMs.least, untilMs / 2)) * early;
-  }
-  if (leftMs === null || leftMs <= 0) return lookAgainMs[state] && lookAgainMs[state] * early;
-  return Math.min(lookMs.most, Math.max(lookMs.least, leftMs / 2)) * early;
-}
-
 /**
  * The buyer's number. After the draw, the page computes it, so that the gateway does not get a request from every buyer at once.
  * @returns null before the draw, and on pages without https, which have no web cryptography

@@ -4,7 +4,7 @@ import { getReservation } from '../orders.js';
 import { perClient } from '../per-client.js';
 import type { Refusal, RefusalCode, Result } from '../http/refusal.js';
 import { isUncertain, pause, retry } from '../http/retry.js';
-import { isSoldOutInLine, mustWait, untilCalled } from '../line/line-watch.js';
+import { isSoldOutInLine, lineWatch, mustWait, untilCalled } from '../line/line-watch.js';
 import type { Accepted, ReservationItem } from '../types.js';
 import { attemptFor, attemptName, isSame, readAttempt, writeAttempt, type Attempt } from './attempt.js';
 
@@ -141,6 +141,9 @@ async function sendInTurn(
     await pause(callAgainMs, signal);
     await untilCalled(client, saleId, signal);
     if (signal?.aborted) return { result: notWanted, mayHold };
+    // No unit can return any more, so another attempt would be refused too.
+    if (sent.result.code === 'SOLD_OUT' && lineWatch(client, saleId).place?.state === 'over')
+      return { result: { ...sent.result, mayReturn: false }, mayHold };
   }
 }
 

@@ -1,3 +1,4 @@
+import { isShown } from '../browser/wake.js';
 import type { Client } from '../client.js';
 import { pause } from '../http/retry.js';
 import { checkPayment } from '../orders.js';
@@ -32,7 +33,8 @@ export function watchPayments(client: Client, onChange: () => void): PaymentWatc
     // `INVALID_TRANSITION` and the like mean that the order has ended; its reservation says so.
     if (known.get(orderId) !== 'confirming' || (!answer.ok && answer.status < 429 && answer.status > 0)) return;
     void pause(confirmAgainMs, mine.signal).then(() => {
-      if (!mine.signal.aborted) void look(orderId);
+      // A hidden page asks when it is shown again.
+      if (!mine.signal.aborted && isShown()) void look(orderId);
     });
   }
   return {

@@ -1,10 +1,11 @@
 import type { Client } from '../client.js';
 import { prepareEntry } from '../entry/entry.js';
-import { recallPlace } from '../entry/newcomers.js';
+import { lookAgainMsOf, recallPlace } from '../entry/newcomers.js';
 import { cancel, pay } from '../orders.js';
 import type { Refusal, Result } from '../http/refusal.js';
 import { lineWatch } from '../line/line-watch.js';
-import { waits } from '../line/place.js';
+import { spread } from '../line/pace.js';
+import type { Place } from '../line/place.js';
 import { reserve } from '../reserve/reserve.js';
 import { enterCode, getSale } from '../sales.js';
 import type { Accepted, Payment, ReservationItem, Sale, Schemas } from '../types.js';
@@ -12,6 +13,7 @@ import { isShown, onWake } from '../browser/wake.js';
 import { failedLoad } from './first-load.js';
 import { myReservations, queued, type MyReservations } from './my-reservations.js';
 import { canReserveIn, isRaffle, mineIn, phaseInLine, phaseOf, type SalePhase, type SaleView } from './sale-view.js';
+import { nextStockLookMs } from './stock-pace.js';
 
 /** The logic of a sale's page, without its appearance. It sends requests only while it has subscribers. */
 export interface SaleSession {
@@ -35,21 +37,6 @@ export interface SaleSession {
   /** Removes all subscribers. */
   readonly close: () => void;
 }
-
-/**
- * Pauses between two requests for the sale. Up to half of the pause is added at random. An ended sale does not change. While a sale sells,
- * the numbers are at most two seconds old: they are up to half a second old when they arrive. While the buyer waits, the platform can ask
- * for shorter pauses, so that the page shows changed times as soon.
- */
-const lookMs: Partial<Record<SalePhase, number>> = {
-  upcoming: 30_000,
-  open: 1_000,
-  'sold-out': 3_000,
-  paused: 3_000,
-};
-
-/** The pause in a raffle, whose pages stay open for days and show no stock. */
-const raffleLookMs = 60_000;
 
 /** Returns the session of a sale. While it has subscribers, it loads the sale, joins its line, and follows the buyer's reservations. */
 export const openSale = (client: Client, saleId: string): SaleSession => new Session(client, saleId);
@@ -112,6 +99,8 @@ class Session implements SaleSession {
     if (signal.aborted) return result;
     this.set({ busy: null, wanted: null, refusal: result.ok ? null : result });
     if (!result.ok && result.code === 'NOT_ELIGIBLE') this.set({ needsCode: true });
+    // In a crowd, the next poll may be minutes away.
+    if (!result.ok && result.code === 'SOLD_OUT') void this.look();
     if (result.ok && held.has(result.value.reservationId)) this.set({ repeated: result.value.reservationId });
     else if (result.ok) this.reservations?.add(queued(this.saleId, items, result.value));
     else if (result.code === 'OUTCOME_UNKNOWN') this.reservations?.add(result.reservationId);
@@ -143,10 +132,12 @@ class Session implements SaleSession {
   };
 
   readonly refresh = async (): Promise<void> => {
-    await this.look();
-    if (this.stopLine) void lineWatch(this.client, this.saleId).look();
-    // Before the opening there are no reservations. Only the platform's clock can tell, because the answer may be from a cache.
-    if (this.view.phase === 'upcoming' && !this.client.clock.isKnown) await this.client.clock.sync();
+    const loading = this.load();
+    // The entry token and the list of reservations carry the time, so a buyer who is logged in need not ask for it.
+    const synced = this.client.clock.sync(loading);
+    if (await loading) return;
+    // Only the platform's clock can tell that the sale has not opened, because the stock may be from a cache.
+    await synced;
     if (this.view.phase !== 'upcoming') await this.reservations?.load();
   };
 
@@ -154,6 +145,27 @@ class Session implements SaleSession {
     this.subscribers.clear();
     this.stop();
   };
+
+  /** @returns whether it has loaded the reservations. Before the opening there are none */
+  private async load(): Promise<boolean> {
+    await this.look();
+    const line = this.lookAtLine();
+    const hasOpened = this.view.phase !== 'upcoming';
+    await (hasOpened ? this.reservations?.load() : line);
+    return hasOpened;
+  }
+
+  /** Looks once when the page is shown again. A buyer who still waits for the turn has reserved nothing meanwhile. */
+  private async wake(): Promise<void> {
+    await Promise.all([this.look(), this.lookAtLine()]);
+    const { phase, place, reservations } = this.view;
+    const isWaiting = place?.state === 'waiting' && reservations.length === 0 && !this.failures.has('reservations');
+    if (phase !== 'upcoming' && !isWaiting) await this.reservations?.load();
+  }
+
+  private async lookAtLine(): Promise<void> {
+    if (this.stopLine) await lineWatch(this.client, this.saleId).look();
+  }
 
   private start(): void {
     this.reservations = myReservations(
@@ -165,7 +177,7 @@ class Session implements SaleSession {
       },
       (of, refusal) => this.report(of, refusal),
     );
-    this.stopWake = onWake(() => void this.refresh());
+    this.stopWake = onWake(() => void this.wake());
     void this.refresh();
   }
 
@@ -210,12 +222,10 @@ class Session implements SaleSession {
       await this.prepare(answer.value);
       this.setPhase();
     }
-    // Buyers in the line cannot buy yet, and a crowd of them must not take time from those who are called.
-    const isWaiting = this.stockPhase === 'upcoming' || waits(this.view.place);
-    const pauseMs = lookMs[this.stockPhase === 'open' && isWaiting ? 'sold-out' : this.stockPhase];
-    const soonMs = (isWaiting && answer.ok && answer.value.lookAgainMs) || Infinity;
-    if (pauseMs !== undefined)
-      this.lookIn((isRaffle(this.view.sale) ? raffleLookMs : Math.min(pauseMs, soonMs)) * (1 + Math.random() / 2));
+    const { sale, place } = this.view;
+    const lookAgainMs = lookAgainMsOf(this.client, this.saleId);
+    const pauseMs = nextStockLookMs({ phase: this.stockPhase, place, isRaffle: isRaffle(sale), lookAgainMs });
+    if (pauseMs !== null) this.lookIn(pauseMs);
   }
 
   private async notLoaded(answer: Refusal): Promise<void> {
@@ -223,7 +233,7 @@ class Session implements SaleSession {
     if (this.subscribers.size === 0 || this.view.sale) return;
     this.report('sale', refusal);
     if (againMs === null) clearTimeout(this.timer);
-    else this.lookIn(againMs * (1 + Math.random() / 2));
+    else this.lookIn(spread(againMs));
   }
 
   private lookIn(ms: number): void {
@@ -241,20 +251,25 @@ class Session implements SaleSession {
     // A raffle has no line, and nobody reserves in it.
     if (isRaffle(sale)) return this.set({ phase: next });
     if (next !== before) {
-      // What was loaded before the opening is old. All pages load it again, but not at the same moment.
-      if (before === 'upcoming') this.lookIn(lookMs.open! * Math.random());
       // The sale has sold out, or units have returned. Not at the opening, when all pages would send this request at the same time.
-      else if (this.stopLine) void lineWatch(this.client, this.saleId).look();
+      if (before !== 'upcoming') void this.lookAtLine();
+      // If the gateway names no pace, the next poll is up to 45 s away.
+      else if (!lookAgainMsOf(this.client, this.saleId)) this.lookIn(1_000 * Math.random());
     }
     this.showPhase();
     if (next === 'ended') this.stopLine?.();
-    else
-      this.stopLine ??= lineWatch(this.client, this.saleId).subscribe((place) => {
-        // Units that come back go to the list, so nobody has to wait in the line for them.
-        const isOver = this.view.sale?.returns === 'list' && place?.state === 'sold-out' && !place.nextUnitsAt;
-        this.set({ place: isOver ? null : place });
-        this.showPhase();
-      });
+    else this.stopLine ??= lineWatch(this.client, this.saleId).subscribe(this.showPlace);
+  };
+
+  private readonly showPlace = (place: Place | null): void => {
+    const before = this.view.place?.state;
+    // Units that come back go to the list, so nobody has to wait in the line for them.
+    const isOver = this.view.sale?.returns === 'list' && place?.state === 'sold-out' && !place.nextUnitsAt;
+    this.set({ place: isOver ? null : place });
+    this.showPhase();
+    // The stock of a waiting buyer may be old, and decides what the page offers after the wait.
+    const state = this.view.place?.state;
+    if (before && state !== before && (!state || state === 'called' || state === 'over')) void this.look();
   };
 
   private readonly showPhase = (): void => {
@@ -274,6 +289,8 @@ class Session implements SaleSession {
     this.account = account;
     const wanted = [account, opensAt, closesAt].join(' ');
     if (wanted === this.prepared) return;
+    // The buyer's place depends on the account and on the times.
+    void this.lookAtLine();
     this.prepared = wanted;
     this.stopTimes();
     const stops = [
