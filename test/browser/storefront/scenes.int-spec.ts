@@ -283,7 +283,7 @@ describe('the pages of the storefront', () => {
 
   it('a buyer whose page cannot load the card of a reservation is told so', async () => {
     const page = await open(scene());
-    await page.route('**/reservation-cards-*', (route) => route.abort());
+    await page.route('**/purchase-*', (route) => route.abort());
     await button(page, 'Buy Stoneware mug').click();
     expect(await page.getByRole('alert').textContent()).toContain('You have a reservation');
   });

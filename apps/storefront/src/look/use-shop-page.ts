@@ -9,8 +9,9 @@ type Shop = Schemas['Shop'];
 /**
  * Gives the whole page the look of a shop, with its background and its icon.
  * @param base the gateway's address, for paths on its host
+ * @param isLoading whether the shop is not known yet. Then the default icon would cost a needless request
  */
-export function useShopPage(shop: Shop | undefined, base: string): void {
+export function useShopPage(shop: Shop | undefined, base: string, isLoading = false): void {
   useLayoutEffect(() => {
     const { documentElement: root } = document;
     const background = shop?.backgroundColor ?? '';
@@ -18,8 +19,8 @@ export function useShopPage(shop: Shop | undefined, base: string): void {
     root.style.setProperty('--shop-background', background);
     root.style.colorScheme = background && schemeOn(background);
     const icon = document.querySelector<HTMLLinkElement>('link[rel=icon]');
-    if (icon) icon.href = shop ? iconOf(shop, base) : new URL('favicon.svg', homeUrl()).href;
-  }, [shop]);
+    if (icon && !isLoading) icon.href = shop ? iconOf(shop, base) : new URL('favicon.svg', homeUrl()).href;
+  }, [shop, isLoading]);
 }
 
 /** The shop's icon, or the first letter of its name on its colour. */

@@ -4,6 +4,7 @@ import { useEffect, useState } from 'preact/hooks';
 import { addStyles } from '../look/styles.js';
 import { OutdatedNotice } from '../sale/outdated-notice.js';
 import { useWords } from '../texts/words.js';
+import { pollList } from './poll-list.js';
 import { isOpen, isOver, SaleLink, withCurrentSessions } from './sale-link.js';
 import css from './sale-list.css?inline';
 import type { Shop } from './shop-frame.js';
@@ -113,22 +114,14 @@ function useSales(client: Client, merchantId: string | undefined): Sales {
   const [first, setFirst] = useState<SalePage | null>(null);
   const [rest, setRest] = useState<SalePage | null>(null);
   const [refusal, setRefusal] = useState<Refusal | null>(null);
-  useEffect(() => {
-    let timer: ReturnType<typeof setTimeout>;
-    let stopped = false;
-    const look = async (): Promise<void> => {
-      const answer = await currentSales(client, merchantId);
-      if (stopped) return;
-      setRefusal(answer.ok ? null : answer);
-      if (answer.ok) setFirst(answer.value);
-      timer = setTimeout(() => void look(), (answer.ok ? lookAgainMs : lookAgainMs / 5) * (1 + Math.random() / 2));
-    };
-    void look();
-    return () => {
-      stopped = true;
-      clearTimeout(timer);
-    };
-  }, [client, merchantId]);
+  const look = async (signal: AbortSignal): Promise<number> => {
+    const answer = await currentSales(client, merchantId);
+    if (signal.aborted) return 0;
+    setRefusal(answer.ok ? null : answer);
+    if (answer.ok) setFirst(answer.value);
+    return answer.ok ? lookAgainMs : lookAgainMs / 5;
+  };
+  useEffect(() => pollList(look), [client, merchantId]);
   const cursor = rest ? rest.nextCursor : (first?.nextCursor ?? null);
   const more = async (): Promise<void> => {
     const answer = await listSales(client, cursor, { merchantId, limit: pageOfSales });

@@ -1,8 +1,9 @@
-import { listSales, refusalText, type Client, type Refusal, type SaleSummary } from '@floodgate/client';
+import { listSales, lookAgainMsOf, refusalText, type Client, type Refusal, type SaleSummary } from '@floodgate/client';
 import type { JSX } from 'preact';
 import { useEffect, useLayoutEffect, useRef, useState } from 'preact/hooks';
 import css from '../look/sessions.css?inline';
 import { useWords } from '../texts/words.js';
+import { pollList } from './poll-list.js';
 import { goTo, linkTo } from './route.js';
 import { phaseOf, withCurrentSessions } from './sale-link.js';
 import { useClocked } from './use-clocked.js';
@@ -90,21 +91,15 @@ export function ActivityPage({ client, activityId }: { client: Client; activityI
 function useSessions(client: Client, activityId: string): { sessions: SaleSummary[] | null; refusal: Refusal | null } {
   const [listed, setListed] = useState<SaleSummary[] | null>(null);
   const [refusal, setRefusal] = useState<Refusal | null>(null);
-  useEffect(() => {
-    let timer: ReturnType<typeof setTimeout>;
-    let isStopped = false;
-    const look = async (): Promise<void> => {
-      const answer = await listSales(client, null, { activityId, limit: sessionsMax });
-      if (isStopped) return;
-      setRefusal(answer.ok ? null : answer);
-      if (answer.ok) setListed(answer.value.items);
-      timer = setTimeout(() => void look(), (answer.ok ? lookAgainMs : lookAgainMs / 5) * (1 + Math.random() / 2));
-    };
-    void look();
-    return () => {
-      isStopped = true;
-      clearTimeout(timer);
-    };
-  }, [client, activityId]);
+  const look = async (signal: AbortSignal): Promise<number> => {
+    const answer = await listSales(client, null, { activityId, limit: sessionsMax });
+    if (signal.aborted) return 0;
+    setRefusal(answer.ok ? null : answer);
+    if (answer.ok) setListed(answer.value.items);
+    // The page of a session polls this list too, so the gateway's pace for its crowd applies.
+    const pacesMs = answer.ok ? answer.value.items.map(({ id }) => lookAgainMsOf(client, id)) : [];
+    return Math.max(answer.ok ? lookAgainMs : lookAgainMs / 5, ...pacesMs);
+  };
+  useEffect(() => pollList(look), [client, activityId]);
   return { sessions: useClocked(client.clock, listed), refusal };
 }

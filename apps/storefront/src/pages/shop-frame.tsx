@@ -65,7 +65,7 @@ function Brand({ logins, shop, page, isLoading }: HeaderProps): JSX.Element {
           onLoad={({ width, height }) => setIsName(width >= nameRatioMin * height)}
         />
       ) : (
-        !shop && <img src={new URL('favicon.svg', homeUrl()).href} alt="" width="28" height="28" />
+        !shop && !isLoading && <img src={new URL('favicon.svg', homeUrl()).href} alt="" width="28" height="28" />
       )}
       <span dir="auto" class={isName && shop?.logoUrl ? 'unseen' : ''}>
         {shop?.name ?? t.sales}

@@ -64,7 +64,8 @@ function Page({ gateway, logins, merchantId }: StorefrontProps): JSX.Element {
   const orders = useLater(route.page === 'orders', () => import('./orders.page.js'));
   const missing = useLater(route.page === 'missing', () => import('./missing.page.js'));
   useSaleElement(route.page === 'sale', gateway);
-  useShopPage(shop, logins.client.url);
+  const isLoading = !owner && route.page === 'sale';
+  useShopPage(shop, logins.client.url, isLoading);
   const title = [route.page === 'orders' ? t.myOrders : t.sales, shop?.name].filter(Boolean).join(' · ');
   // The page of a sale sends its own title as soon as it knows it, and the shop at the same time.
   useEffect(() => {
@@ -81,7 +82,7 @@ function Page({ gateway, logins, merchantId }: StorefrontProps): JSX.Element {
       <button class="skip" onClick={() => main.current?.focus()}>
         {t.skip}
       </button>
-      <Header {...{ logins, shop }} page={route.page} isLoading={!owner && route.page === 'sale'} />
+      <Header {...{ logins, shop }} page={route.page} isLoading={isLoading} />
       <main ref={main} tabIndex={-1}>
         {route.page === 'sales' && list && (
           <list.SaleListPage client={logins.client} merchantId={merchantId} onShop={setShop} />

@@ -1,4 +1,4 @@
-import type { Recipient, Sale } from '@floodgate/client';
+import type { OrderRecipient, Recipient, Sale } from '@floodgate/client';
 import { typedOf, type Typed } from '@floodgate/contracts/address';
 import { saleRecipientPrefix } from '../login/log-out.js';
 
@@ -9,6 +9,8 @@ export interface KeptRecipient {
   isDraft: boolean;
   /** The buyer wants it for other sales, too. */
   isRemembered: boolean;
+  /** The platform's response, if an order has got this recipient. */
+  sent?: OrderRecipient | undefined;
 }
 
 export type KeptFor = Pick<Sale, 'id' | 'closesAt'>;
@@ -27,9 +29,9 @@ export function keptRecipient(account: string | null, saleId: string | undefined
   const own = read(saleRecipientPrefix + saleId) as ForSale | null;
   removeExpired(saleId);
   if (own?.account === account && own.typed) return own;
-  const last = read(rememberedKey) as { account: string; recipient: Recipient } | null;
+  const last = read(rememberedKey) as { account: string; recipient: Recipient; sent?: OrderRecipient } | null;
   return last?.account === account && last.recipient
-    ? { typed: typedOf(last.recipient), isDraft: false, isRemembered: true }
+    ? { typed: typedOf(last.recipient), isDraft: false, isRemembered: true, sent: last.sent }
     : null;
 }
 
@@ -44,10 +46,11 @@ export function keepRecipient(
   sale: KeptFor | undefined,
   recipient: Recipient,
   isRemembered: boolean,
+  sent?: OrderRecipient,
 ): void {
   forgetRecipient(account, sale?.id);
-  if (isRemembered) write(rememberedKey, { account, recipient });
-  else if (sale) keepForSale(account, sale, { typed: typedOf(recipient), isDraft: false, isRemembered });
+  if (isRemembered) write(rememberedKey, { account, recipient, sent });
+  else if (sale) keepForSale(account, sale, { typed: typedOf(recipient), isDraft: false, isRemembered, sent });
 }
 
 export function forgetRecipient(account: string | null, saleId: string | undefined): void {

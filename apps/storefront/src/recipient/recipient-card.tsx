@@ -18,6 +18,10 @@ interface Props {
   items: readonly { itemId: string }[];
   isPaid: boolean;
   client: Client;
+  /** The buyer has just reserved on this page, so the order has no recipient yet. */
+  isJustMade?: boolean;
+  /** The buyer is just back from the payment provider, so the order has what this device has sent. */
+  isBackFromPaying?: boolean;
   /** Called with what the platform has stored, after each load and each change. */
   onStored?: (stored: OrderRecipient) => void;
   /** Called when the buyer has cancelled the paid order. */
@@ -37,13 +41,16 @@ export function RecipientCard(props: Props): JSX.Element | null {
   const [last, setLast] = useState<{ account: string | null; kept: KeptRecipient | null } | null>(null);
   useHeldPress(orderId, last === null);
   const [isChanging, setChanging] = useState(false);
-  const load = async (): Promise<void> => {
-    const [answer, account] = await Promise.all([getRecipient(client, orderId), client.account()]);
+  /** @param mayKnow whether what the page knows may replace the request */
+  const load = async (mayKnow = false): Promise<void> => {
+    const account = await client.account();
+    const known = mayKnow ? knownRecipient(props, keptRecipient(account, sale?.id)) : null;
+    const answer = known ? { ok: true as const, value: known } : await getRecipient(client, orderId);
     // Without an answer, the buyer can type already. The form says if it cannot be saved.
     setStored(answer.ok ? answer.value : null);
     setLast({ account, kept: keptRecipient(account, sale?.id) });
   };
-  useEffect(() => void load(), [client, orderId]);
+  useEffect(() => void load(true), [client, orderId]);
   useEffect(() => void (stored && onStored?.(stored)), [stored]);
 
   const isGiven = Boolean(stored?.recipient) && !isChanging;
@@ -77,4 +84,11 @@ export function RecipientCard(props: Props): JSX.Element | null {
       )}
     </section>
   );
+}
+
+/** What the platform has stored for the order, if the page knows it without a request. */
+function knownRecipient(props: Props, kept: KeptRecipient | null): OrderRecipient | null {
+  const { orderId, asked, isJustMade, isBackFromPaying } = props;
+  if (isJustMade) return { orderId, asked, mayChange: true, recipient: null };
+  return isBackFromPaying && kept?.sent?.orderId === orderId ? kept.sent : null;
 }

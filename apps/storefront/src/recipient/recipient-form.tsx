@@ -2,7 +2,7 @@ import { addressFormatOf, regionIn, type Field } from '@floodgate/contracts/addr
 import type { JSX } from 'preact';
 import { useEffect, useRef, useState } from 'preact/hooks';
 import { addStyles } from '../look/styles.js';
-import { useShipping } from '../shipping/use-shipping.js';
+import { ServedCountries } from '../shipping/shipping.js';
 import { useWords } from '../texts/words.js';
 import { addressWaitMsMax, useCheckBeforePaying } from './before-paying.js';
 import { Countries, Regions, unlistedRegion } from './choices.js';
@@ -27,7 +27,6 @@ interface Props extends RecipientOptions {
 /** The form is sent by its button, by a press on "Pay", and when the buyer leaves it with all that is needed. */
 export function RecipientForm(props: Props): JSX.Element {
   const { orderId, asked, isPaid, isNeededToPay, given, kept, served } = props;
-  const shipping = useShipping(served ?? undefined);
   const t = useRecipientTexts();
   const { language } = useWords();
   const form = useRef<HTMLFormElement>(null);
@@ -56,7 +55,7 @@ export function RecipientForm(props: Props): JSX.Element {
       <p class="heading">{asked === 'address' ? t.where : t.who}</p>
       {isPaid && <small>{t.paidHint}</small>}
       {orderId === null && <small>{t.earlyHint}</small>}
-      {shipping && served && asked === 'address' && <shipping.ServedCountries countries={served} />}
+      {served && asked === 'address' && <ServedCountries countries={served} />}
       {payAnyway && !isPaid && state !== 'saved' && (
         <div class="before-paying">
           <p role="alert">{asked === 'address' ? t.addressFirst : t.contactFirst}</p>

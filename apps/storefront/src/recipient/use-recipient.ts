@@ -71,6 +71,9 @@ export function useRecipient(options: RecipientOptions, focus: (field: Field | u
     // The next order of this sale needs it too, for example after a declined card.
     keepRecipient(account, sale, recipient, isKept);
     const answer = orderId === null ? null : await setRecipient(client, orderId, recipient);
+    // After a logout during the request, the device must not keep the recipient again.
+    if (answer?.ok && (await client.account()) === account)
+      keepRecipient(account, sale, recipient, isKept, answer.value);
     // If the buyer has continued to type, that text is sent next time.
     const isNewest = newest.current === draft;
     setState(isNewest ? (answer?.ok === false ? 'failed' : 'saved') : 'typing');

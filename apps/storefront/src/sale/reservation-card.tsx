@@ -5,7 +5,9 @@ import {
   orderTitle,
   refusalText,
   type Client,
+  type OrderFacts,
   type OrderRecipient,
+  type OrderStatus,
   type Sale,
   type SaleView,
   type MyReservation,
@@ -27,6 +29,10 @@ import { OrderState } from './order-state.js';
 import { lacksRecipient, useOrderFacts, type SeenItems } from './use-order-facts.js';
 import type { Purchase } from './use-purchase.js';
 import { useReservationCardTexts } from './reservation-card-texts.js';
+import { useDeparture, useReturn } from './reservation-return.js';
+
+/** An older order may have got its recipient on another device. */
+const justMadeMs = 10_000;
 
 interface Props {
   reservation: MyReservation;
@@ -46,7 +52,10 @@ export function ReservationCard(props: Props): JSX.Element {
   const { language } = useWords();
   const heading = useHeading(isNew);
   const [stored, setStored] = useState<OrderRecipient | null>(null);
-  const facts = { ...useOrderFacts(reservation, sale, client, isNew), lacksRecipient: lacksRecipient(stored) };
+  const beforePaying = useReturn(reservation.id);
+  const known = useOrderFacts(reservation, sale, client, isNew, beforePaying);
+  const facts = { ...known, lacksRecipient: lacksRecipient(stored) };
+  useDeparture(reservation.id, props.view.busy === 'paying' && purchase.press?.of === reservation.id, facts.seenItems);
   const { status, title } = orderTitle(facts, language);
   const isConfirming = status === 'confirming';
   const asked = status === 'ended' || status === 'refunded' ? undefined : sale.recipient;
@@ -54,11 +63,6 @@ export function ReservationCard(props: Props): JSX.Element {
   useHeldPress(reservation.id, !!asked && !recipient);
   useShownOrder(reservation.id);
   const pickup = useLater(status === 'to-collect', () => import('../pickup/pickup-card.js'));
-  const hasCodes =
-    state === 'FULFILLED' && status !== 'refunded' && !!facts.lines?.some(({ kind }) => kind === 'voucher');
-  const codes = useLater(hasCodes, () => import('./codes.js'));
-  const hasPaid = (state === 'PAID' || state === 'FULFILLED' || status === 'refunded') && !!reservation.amount?.amount;
-  const receipt = useLater(hasPaid, () => import('../receipt/receipt-button.js'));
   const held = <Held {...props} seenItems={facts.seenItems} />;
   return (
     <li class={`reservation card ${isConfirming ? 'confirming' : state.toLowerCase()}`}>
@@ -76,6 +80,8 @@ export function ReservationCard(props: Props): JSX.Element {
           items={reservation.items}
           isPaid={state === 'PAID' || state === 'FULFILLED'}
           client={client}
+          isJustMade={isNew && isJustMade(props)}
+          isBackFromPaying={beforePaying !== null && state !== 'RELEASED'}
           onStored={setStored}
         />
       )}
@@ -93,8 +99,7 @@ export function ReservationCard(props: Props): JSX.Element {
         )}
         {pickup && status === 'to-collect' && <pickup.PickupCard orderId={reservation.id} />}
         {state === 'ORDERED' && !isConfirming && <ToPay {...props} />}
-        {codes && hasCodes && <codes.Codes orderId={reservation.id} client={client} />}
-        {receipt && <receipt.ReceiptButton orderId={reservation.id} order={facts} client={client} />}
+        <Documents {...props} facts={facts} status={status} />
         {refusal && (
           <p class="fault" role="alert">
             {refusalText(refusal, language)}
@@ -104,6 +109,28 @@ export function ReservationCard(props: Props): JSX.Element {
     </li>
   );
 }
+
+/** The voucher codes and the receipt, once the order has them. */
+function Documents(props: Props & { facts: OrderFacts; status: OrderStatus }): JSX.Element {
+  const { reservation, client, facts, status } = props;
+  const { state } = reservation;
+  const hasCodes =
+    state === 'FULFILLED' && status !== 'refunded' && !!facts.lines?.some(({ kind }) => kind === 'voucher');
+  const codes = useLater(hasCodes, () => import('./codes.js'));
+  const hasPaid = (state === 'PAID' || state === 'FULFILLED' || status === 'refunded') && !!reservation.amount?.amount;
+  const receipt = useLater(hasPaid, () => import('../receipt/receipt-button.js'));
+  return (
+    <>
+      {codes && hasCodes && <codes.Codes orderId={reservation.id} client={client} />}
+      {receipt && <receipt.ReceiptButton orderId={reservation.id} order={facts} client={client} />}
+    </>
+  );
+}
+
+const isJustMade = ({ reservation: { id, state, updatedAt }, client, view }: Props): boolean =>
+  (state === 'QUEUED' || state === 'ORDERED') &&
+  view.repeated !== id &&
+  client.clock.now() - Date.parse(updatedAt) < justMadeMs;
 
 /** The heading of a new reservation gets the focus, and comes into view. */
 function useHeading(isNew: boolean) {

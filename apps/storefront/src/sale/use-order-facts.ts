@@ -17,29 +17,36 @@ export type SeenItems = readonly { itemId: string; title: string; imageUrl?: str
  * The facts about a reservation. It says nothing about parcels, a hand-over, the exact cause of its end or the titles that its buyer saw,
  * so its order is loaded for these.
  * @param isNew the buyer has just reserved on this page, so the page has the titles, and a rush needs no further request
+ * @param beforePaying the items, if the buyer is just back from the payment provider. Then nothing is packed yet
  */
 export function useOrderFacts(
   reservation: MyReservation,
   sale: Sale,
   client: Client,
   isNew: boolean,
+  beforePaying: SeenItems | null,
 ): OrderFacts & { seenItems: SeenItems } {
   const { id, state, reason, version } = reservation;
   const items = sale.items.filter((item) => reservation.items.some(({ itemId }) => itemId === item.id));
   const atPickup = sale.payment === 'at-pickup';
   const awaitsGoods = (state === 'PAID' || state === 'FULFILLED') && items.some(({ kind }) => kind === 'goods');
   const hasCause = state === 'RELEASED' && (atPickup || reason !== 'payment-timeout');
-  const [atClick] = useState(() => items.map(({ id: itemId, title, imageUrl }) => ({ itemId, title, imageUrl })));
+  const [atClick] = useState(
+    () => beforePaying ?? items.map(({ id: itemId, title, imageUrl }) => ({ itemId, title, imageUrl })),
+  );
   const lacksTitles = !isNew && state !== 'QUEUED' && state !== 'RELEASED';
+  const isKnown = beforePaying !== null && (state === 'ORDERED' || state === 'PAID') && !reservation.refund;
   const [order, setOrder] = useState<Order | null>(null);
   useEffect(() => {
     if (!awaitsGoods && !hasCause && !lacksTitles) return;
     const load = (): void => void getOrder(client, id).then((answer) => answer.ok && setOrder(answer.value));
-    load();
+    if (!isKnown) load();
     return awaitsGoods ? whileVisible(load, lookAtOrdersMs) : undefined;
-  }, [client, id, version, awaitsGoods, hasCause, lacksTitles]);
+  }, [client, id, version, awaitsGoods, hasCause, lacksTitles, isKnown]);
+  const owedOf = (itemId: string): number =>
+    isKnown ? (reservation.items.find((one) => one.itemId === itemId)?.quantity ?? 0) : 0;
   return {
-    lines: items.map(({ kind }) => ({ kind, owed: 0 })),
+    lines: items.map((item) => ({ kind: item.kind, owed: owedOf(item.id) })),
     ...order,
     ...reservation,
     atPickup,

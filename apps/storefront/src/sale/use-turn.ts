@@ -30,6 +30,8 @@ export function useTurn(kept: KeptChoice, view: SaleView, options: Options): voi
       textOf(one.items) === textOf(items) && Date.parse(one.updatedAt) >= (sentAtMs ?? 0);
     const made = mine?.ok ? mine.value.items.find(isMade) : undefined;
     if (made) return onFound(made.id, items);
+    // Nothing can be bought any more, and the card of the line says so.
+    if (view.place?.state === 'over') return kept.write({ items });
     kept.write({ items, isAsked, sentAtMs: sentAtMs ?? client.clock.now() });
     await reserve(items);
   };

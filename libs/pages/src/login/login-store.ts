@@ -12,6 +12,7 @@ export class LoginStore {
   private offer: Promise<Result<LoginOffer>> | undefined;
   private renewing: Promise<void> | undefined;
   private wasRefused = false;
+  private hasSent = false;
   /** A client that sends requests to the gateway with this login. */
   readonly client: Client;
 
@@ -34,7 +35,7 @@ export class LoginStore {
 
   get current(): Login | null {
     const login = this.stored;
-    return login && login.expiresAtMs > this.client.clock.now() ? login : null;
+    return login && login.expiresAtMs > this.nowMs ? login : null;
   }
 
   get isLoggedIn(): boolean {
@@ -78,12 +79,18 @@ export class LoginStore {
 
   /** Forgets a buyer's login that has expired or was ended elsewhere, so that the page offers a new one. The console asks staff in a dialog. */
   private async send(url: string, init: RequestInit): Promise<Response> {
+    this.hasSent = true;
     const response = await fetchEarly(url, init);
     const isRefused = response.status === 401 && this.area === '';
     if (!isRefused) return response;
     const isOwn = new Headers(init.headers).get('authorization') === `Bearer ${this.current?.token}`;
     if (isOwn || (this.hasExpired && !this.wasRefused)) this.set(null, true);
     return response;
+  }
+
+  /** The clock would ask for the time at its first use. A sale's page gets it with its first requests instead. */
+  private get nowMs(): number {
+    return this.hasSent ? this.client.clock.now() : Date.now();
   }
 
   private get stored(): Login | null {
@@ -96,7 +103,7 @@ export class LoginStore {
 
   private get expiresSoon(): boolean {
     const login = this.current;
-    return login !== null && login.expiresAtMs - this.client.clock.now() < renewMs;
+    return login !== null && login.expiresAtMs - this.nowMs < renewMs;
   }
 
   private async token(): Promise<string | null> {

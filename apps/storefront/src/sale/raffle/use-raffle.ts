@@ -1,4 +1,12 @@
-import { getRaffle, type Client, type Raffle, type Refusal, type Sale, type SalePhase } from '@floodgate/client';
+import {
+  getRaffle,
+  lookAgainMsOf,
+  type Client,
+  type Raffle,
+  type Refusal,
+  type Sale,
+  type SalePhase,
+} from '@floodgate/client';
 import { useEffect, useRef, useState } from 'preact/hooks';
 import { pauseOf, stageOf, type Stage } from './stage.js';
 
@@ -45,7 +53,8 @@ export function useRaffle(client: Client, sale: Sale, phase: SalePhase): Watched
   // All pages reach a stage at the same moment, so the random part is as long as the pause.
   useEffect(() => {
     if (raffle?.state === 'OVER') return undefined;
-    const timer = setTimeout(look, pauseOf(stage, raffle ?? null) * (0.5 + Math.random()));
+    const pacedMs = lookAgainMsOf(client, sale.id) * (1 + Math.random() / 2);
+    const timer = setTimeout(look, Math.max(pacedMs, pauseOf(stage, raffle ?? null) * (0.5 + Math.random())));
     return () => clearTimeout(timer);
   }, [looks, stage]);
 
