@@ -81,7 +81,7 @@ export class BenchArena implements Arena {
     this.redis = new Redis(redis.url);
     this.database = new Client({ connectionString: postgres.url });
     await this.database.connect();
-    this.floodgate = new FloodgateSubject(this.platform, this.database);
+    this.floodgate = new FloodgateSubject(this.platform, this.database, repositoryRoot());
     this.subjects.set('floodgate', this.floodgate);
     this.subjects.set('floor', await this.startFloor());
     if (this.other) {

@@ -60,6 +60,7 @@ export interface SubjectReport {
   /** Medians, MiB, by process. */
   readonly memoryMiB: Readonly<Record<string, number>>;
   readonly extra: Readonly<Record<string, Spread>>;
+  readonly remarks: readonly string[];
   /** The audits of all rounds that have one. */
   readonly audits: readonly NonNullable<Measurement['audit']>[];
 }
@@ -126,6 +127,7 @@ function subjectReport(name: string, all: readonly Measurement[]): SubjectReport
     p99Ms: latency.length > 0 ? spreadOf(latency.map(({ p99 }) => p99)) : null,
     memoryMiB: byName(all.map(({ memoryBytes }) => mapped(memoryBytes, (bytes) => bytes / 2 ** 20))),
     extra: spreads(all.flatMap(({ extra }) => (extra ? [extra] : []))),
+    remarks: all.flatMap(({ remarks }) => remarks ?? []),
     audits: all.flatMap(({ audit }) => audit ?? []),
   };
 }

@@ -26,6 +26,7 @@ function section({ title, operation, figures, subjects, targets, versions }: Com
     '|---|---|---|---|---|---|---|',
     ...subjects.map(row),
     ...(figures === null ? [] : tableOf([figures, ...subjects.map(({ name }) => name)], figureRows(subjects))),
+    ...subjects.flatMap(remarksOf),
     ...tableOf(['target', 'measured', 'must', 'stretch', 'reached'], targets.map(targetRow)),
     ...tableOf(
       versionHeads,
@@ -50,6 +51,9 @@ function row({ name, cpuUsPerOperation, cpuUsByProcess, perSecond, p50Ms, p99Ms,
     .join(', ');
   return `| ${[name, shown(cpuUsPerOperation), parts, shown(perSecond), p50Ms ? shown(p50Ms) : '', p99Ms ? shown(p99Ms) : '', memory].join(' | ')} |`;
 }
+
+const remarksOf = ({ name, remarks }: SubjectReport): string[] =>
+  remarks.length === 0 ? [] : ['', `${name}:`, '', ...remarks.map((remark) => `- ${remark}`)];
 
 /** One row per figure, without figures that are 0 for all subjects. Some figures exist in only one version. */
 const figureRows = (subjects: readonly SubjectReport[]): string[] =>

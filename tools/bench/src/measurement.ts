@@ -18,6 +18,8 @@ export interface Measurement {
   readonly answers?: Readonly<Record<string, number>>;
   /** Further figures by name. */
   readonly extra?: Readonly<Record<string, number>>;
+  /** Sentences for the readers of the report. */
+  readonly remarks?: readonly string[];
   /** The verdict of the audit, if the subject has one. */
   readonly audit?: 'clean' | 'broken' | 'unknown';
 }

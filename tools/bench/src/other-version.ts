@@ -30,12 +30,14 @@ export class OtherVersion implements Arena {
   /** Exists after the start. */
   floodgate!: FloodgateSubject;
   private readonly platform: Platform;
+  private readonly checkout: string;
   private onServersReady = (): void => undefined;
   private started: Promise<void> | null = null;
   private database: Client | null = null;
   private floor!: Subject;
 
   constructor({ stateDir, distDir, overrides, note }: OtherVersionOptions) {
+    this.checkout = path.dirname(distDir);
     this.platform = new Platform({
       stateDir: path.join(stateDir, place),
       logDir: path.join(stateDir, 'logs', place),
@@ -72,7 +74,7 @@ export class OtherVersion implements Arena {
     this.floor = floor;
     this.database = new Client({ connectionString: this.platform.run.postgres.url });
     await this.database.connect();
-    this.floodgate = new FloodgateSubject(this.platform, this.database);
+    this.floodgate = new FloodgateSubject(this.platform, this.database, this.checkout);
   }
 
   /** The floor or the platform, because the other version has no peers. */

@@ -10,7 +10,7 @@ import { buildCheckout } from './other-checkout.js';
 import { rotated } from './statistics.js';
 
 /** What the user chooses. */
-export interface BenchSettings extends Omit<RoundOptions, 'answersMin' | 'signal' | 'duet'> {
+export interface BenchSettings extends Omit<RoundOptions, 'answersMin' | 'signal' | 'note' | 'duet'> {
   readonly rounds: number;
   readonly comparisons: readonly Comparison[];
   /** Another checkout, whose platform is measured too; null: none. */
@@ -72,11 +72,11 @@ async function measureAll(
   arena: BenchArena,
   { rounds, comparisons, note, eachRound, ...more }: BenchOptions,
 ): Promise<Measured[]> {
-  const options: RoundOptions = { ...more, answersMin };
+  const options: RoundOptions = { ...more, answersMin, note };
   const measured = comparisons.map((comparison) => ({ comparison, rounds: [] as ReadonlyMap<string, Measurement>[] }));
   const report = (): void => eachRound(measured.filter((one) => one.rounds.length > 0));
   const noteOf = ({ comparison, rounds: done }: Measured, line: string): void =>
-    note(`round ${done.length + 1} of ${rounds} · ${comparison.name} · ${line}`);
+    note(`round ${done.length + 1} of ${comparison.once ? 1 : rounds} · ${comparison.name} · ${line}`);
   for (const one of measured.filter(({ comparison }) => isDuet(comparison))) {
     note(`warming up both versions for ${one.comparison.name}`);
     const record = (found: ReadonlyMap<string, Measurement>): void => {
@@ -91,7 +91,7 @@ async function measureAll(
   const inTurn = measured.filter(({ comparison }) => !isDuet(comparison));
   await warmAll(arena, inTurn, options, note);
   for (let round = 0; round < rounds; round++) {
-    for (const one of inTurn) {
+    for (const one of inTurn.filter(({ comparison }) => round === 0 || !comparison.once)) {
       const found = new Map<string, Measurement>();
       for (const name of rotated(one.comparison.subjects, round)) {
         const measurement = await one.comparison.measure(arena, name, options);

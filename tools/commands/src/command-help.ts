@@ -195,6 +195,7 @@ const testing = {
       '--orders N': 'For `growth`: the orders that each round stores. Default: 250,000.',
       '--machines N': 'For `crowd`: the bots that send an attempt every second. Default: none.',
       '--late': 'For `crowd`: a tenth of the buyers join the waiting line after the opening.',
+      '--visitors N': 'For `opening`: tries only this crowd. Default: it searches the largest, for about four minutes.',
       '--against FOLDER':
         'Compares this version with another checkout, which it installs and builds. Most comparisons load both at the same time.',
       '--profile SERVICE':
@@ -202,7 +203,7 @@ const testing = {
       '--report FILE':
         'The report as JSON, with a Markdown and an HTML page beside it. Default: `.floodgate/bench.json`. It is written after each round, so Ctrl-C keeps the complete rounds.',
       '--evidence':
-        'Runs the comparisons that the manual shows, and writes their figures and the plot into it. Takes about ten minutes, and no other option.',
+        'Runs the comparisons that the manual shows, and writes their figures and the plot into it. Takes about ten minutes, and no other option. `--evidence --only opening` writes the largest crowd instead, and may have `--against`.',
     },
     exitCodes: '0 if the audit of every sale is clean, otherwise 1.',
   },

@@ -19,8 +19,14 @@ export class LoadConnection {
   private received: Buffer | null = null;
   private waiting: OnAnswer | null = null;
 
-  /** @param origin `http:` or `https:` */
-  constructor(private readonly origin: URL) {}
+  /**
+   * @param origin `http:` or `https:`
+   * @param localAddress this machine's address from which an `http:` connection is made; absent: any
+   */
+  constructor(
+    private readonly origin: URL,
+    private readonly localAddress?: string,
+  ) {}
 
   /** @param request the bytes, latin1 */
   send(request: string, onAnswer: OnAnswer): void {
@@ -48,7 +54,7 @@ export class LoadConnection {
     const socket =
       protocol === 'https:'
         ? connectTls({ port: Number(port || 443), host, ...(/[a-z]/i.test(host) ? { servername: host } : {}) })
-        : connect(Number(port || 80), host);
+        : connect({ port: Number(port || 80), host, localAddress: this.localAddress });
     socket.setNoDelay(true);
     socket.on('data', (data: Buffer) => this.read(data));
     socket.on('error', () => undefined); // `close` follows.

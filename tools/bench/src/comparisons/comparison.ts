@@ -16,7 +16,11 @@ export interface RoundOptions {
   readonly machines: number;
   /** For the comparison `crowd`: whether a tenth of the buyers joins the waiting line only after the opening. */
   readonly late: boolean;
+  /** For the comparison `opening`: the only crowd to try; null: it searches the largest. */
+  readonly visitors: number | null;
   readonly signal: AbortSignal;
+  /** Shows the progress of a long measurement. */
+  readonly note: (line: string) => void;
   /** Present if another version makes the same measurement at the same time. */
   readonly duet?: Duet;
 }
@@ -45,6 +49,10 @@ export interface Comparison {
   readonly warmUp?: (subject: Subject, options: RoundOptions) => Promise<void>;
   measure(arena: Arena, subject: string, options: RoundOptions): Promise<Measurement>;
   readonly targets: readonly TargetRow[];
+  /** The targets if two versions are measured; absent: none. */
+  readonly versionTargets?: (subject: string, other: string) => readonly TargetRow[];
+  /** True if one measurement takes minutes, so that it has only one round. */
+  readonly once?: true;
   /** True if it measures programs that are built from this checkout, not a platform. */
   readonly programs?: true;
   /** True if two versions can be measured at the same time: `measure` keeps in step with `options.duet`. */

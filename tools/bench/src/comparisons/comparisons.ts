@@ -6,6 +6,7 @@ import { found } from './found.comparison.js';
 import { growth } from './growth.comparison.js';
 import { idle } from './idle.comparison.js';
 import { lanes } from './lanes.comparison.js';
+import { opening } from './opening.comparison.js';
 import { overload } from './overload.comparison.js';
 import { paced } from './paced.comparison.js';
 import { poll } from './poll.comparison.js';
@@ -35,5 +36,6 @@ export const comparisons: readonly Comparison[] = [
   rebuild,
   overload,
   crowd,
+  opening,
   growth,
 ];

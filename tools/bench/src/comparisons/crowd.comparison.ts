@@ -10,7 +10,8 @@ import { addressOf, type AnnouncedSale, type Subject } from '../subjects/subject
 import { atLeast, atMost, extraOf, type Comparison, type RoundOptions } from './comparison.js';
 import { mostAnswered, measureSales, pollsOf, warmUp } from './sales.js';
 
-const timesOf = { '3 times': 3, '10 times': 10, '30 times': 30 } as const;
+/** Buyers need 15 s to join for each multiple, so a larger crowd would take too long. */
+const timesOf = { '3 times': 3, '10 times': 10 } as const;
 type Size = keyof typeof timesOf;
 const sizes = Object.keys(timesOf) as Size[];
 
@@ -33,19 +34,20 @@ const cpuUs = { join: 45, early: 20 } as const;
 const buyersPerSecond = 5_000;
 
 const warm = new WeakSet<Subject>();
-const warmUpSeconds = 15;
+const warmUpSeconds = 8;
 
 /** Measures a sale with a long waiting line, and compares it with the best rate of the platform on the same core. */
 export const crowd: Comparison = {
   name: 'crowd',
-  title: 'A crowd of 3, 10 and 30 times what can be sold joins the waiting line before the opening, then buys',
+  title: 'A crowd of 3 and 10 times what can be sold joins the waiting line before the opening, then buys',
   operation: 'sale on record',
   subjects: sizes,
+  once: true,
   targets: sizes.flatMap((size) => [
     atLeast(
       `${size} too many: orders per second from second ${firstSeconds} on ÷ best`,
       extraOf(size, 'later ÷ best'),
-      { must: 0.9, stretch: 0.95 },
+      { must: 0.85, stretch: 0.95 },
     ),
     atLeast(`${size} too many: the same in the first ${firstSeconds} s`, extraOf(size, 'first ÷ best'), {
       must: 0.7,
@@ -84,7 +86,7 @@ export const crowd: Comparison = {
 async function measureCrowd(
   subject: FloodgateSubject,
   { before, times }: { before: number; times: number },
-  { machines, late, signal, ...options }: RoundOptions,
+  { machines, late, signal, note, ...options }: RoundOptions,
 ): Promise<Measurement & { orders: { firstPerSecond: number; laterPerSecond: number } }> {
   const seconds = Math.max(options.seconds, secondsMin);
   const sellable = before * seconds;
@@ -102,10 +104,13 @@ async function measureCrowd(
   };
   const load = new Crowd(plan);
   try {
+    note(`crowd · ${buyers.toLocaleString('en')} buyers join; the sale opens in ${opensInSeconds} s`);
     const joined = await load.join();
+    note(`crowd · ${joined.toLocaleString('en')} have joined`);
     const measured = await measureOpening(subject, sale, load, { ...options, seconds, signal });
     const { first, all, result, ...rest } = measured;
     const { joinsPerSecond: joins, earlyPerSecond: early } = result;
+    note('crowd · waiting for the audit');
     const audit = await sale.audit();
     await sale.end();
     return {

@@ -1,5 +1,5 @@
 /** What a browser requests: a page, a file of a page, or data for a script. */
-export type Destination = 'document' | 'script' | 'style' | 'image' | 'empty';
+export type Destination = 'document' | 'script' | 'image' | 'empty';
 
 /** The headers that Chrome on a phone adds to every request. The gateway has to read them all. */
 const always = [
@@ -21,7 +21,6 @@ const own: Readonly<Record<Destination, readonly string[]>> = {
     'Sec-Fetch-User: ?1',
   ],
   script: ['Accept: */*', 'Sec-Fetch-Site: same-origin', 'Sec-Fetch-Mode: cors'],
-  style: ['Accept: text/css,*/*;q=0.1', 'Sec-Fetch-Site: same-origin', 'Sec-Fetch-Mode: cors'],
   image: [
     'Accept: image/avif,image/webp,image/apng,image/svg+xml,image/*,*/*;q=0.8',
     'Sec-Fetch-Site: same-origin',
@@ -31,6 +30,13 @@ const own: Readonly<Record<Destination, readonly string[]>> = {
   empty: ['Sec-Fetch-Site: same-origin', 'Sec-Fetch-Mode: cors'],
 };
 
+const lines = Object.fromEntries(
+  Object.entries(own).map(([destination, headers]) => [
+    destination,
+    [...always, ...headers, `Sec-Fetch-Dest: ${destination}`, ''].join('\r\n'),
+  ]),
+);
+
 /** A browser's header lines for a request, each with its line break. */
 export const browserHeaders = (host: string, destination: Destination): string =>
-  [`Host: ${host}`, ...always, ...own[destination], `Sec-Fetch-Dest: ${destination}`, ''].join('\r\n');
+  `Host: ${host}\r\n${lines[destination]}`;

@@ -1,4 +1,5 @@
 import type { RunFile } from '@floodgate/local-platform/supervisor/run-file.js';
+import { Caller } from '@floodgate/scenario/caller.js';
 import { logInStaff, makeSale, openTerms, waitForOpening, type Staff } from '@floodgate/scenario/make-sale.js';
 import { planOf } from '@floodgate/scenario/plan/plan.js';
 import { Stage, type StagedSale } from '@floodgate/scenario/stage.js';
@@ -48,4 +49,16 @@ export async function makeBenchSale(
     audit: async () => (await settledAudit(stage, sale, staff.auditor))?.verdict ?? 'unknown',
     closeSale: () => staff.operator.call('closeSale', { path: { id: sale.id } }),
   };
+}
+
+/**
+ * Sets how long before the opening the numbers are drawn, and waits until the gateway announces this time. Does nothing in versions
+ * without a waiting line.
+ */
+export async function setDraw(stage: Stage, sale: StagedSale, seconds: number, operator: Caller): Promise<void> {
+  const set = await operator.ask('setSwitch', { path: { name: 'line.draw-seconds' }, body: { value: seconds } });
+  if (set.status === 404) return;
+  const drawAt = new Date(sale.opensAtMs - seconds * 1_000).toISOString();
+  const read = () => new Caller(stage).call('getSaleLine', { path: { saleId: sale.id } });
+  await stage.pauses.poll(read, (line) => line.drawAt === drawAt, { everyMs: 100 });
 }

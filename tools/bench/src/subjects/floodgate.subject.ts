@@ -8,9 +8,9 @@ import type { Platform } from '@floodgate/local-platform/supervisor/platform.js'
 import type { RunFile } from '@floodgate/local-platform/supervisor/run-file.js';
 import { mapAtOnce } from '@floodgate/scenario/buyers/at-once.js';
 import { codeOf, type Answer } from '@floodgate/scenario/buyers/http-client.js';
-import { Caller, signedIn } from '@floodgate/scenario/caller.js';
+import { signedIn } from '@floodgate/scenario/caller.js';
 import type { Roots } from '../process-cpu.js';
-import { makeBenchSale, type BenchSale } from './bench-sale.js';
+import { makeBenchSale, setDraw, type BenchSale } from './bench-sale.js';
 import { floodgateShop, rowsOfSale } from './floodgate.shop.js';
 import { buyAndPay, grab, paidWithinMs, pollMs } from './one-purchase.js';
 import type { Shop } from './shop.js';
@@ -59,12 +59,14 @@ export class FloodgateSubject implements Subject {
   private readonly offeredIds = new Set<string>();
   private grown = 0;
 
+  /** @param checkout the folder of its version */
   constructor(
     private readonly platform: Platform,
     private readonly database: Client,
+    readonly checkout: string,
   ) {}
 
-  private get run(): RunFile {
+  get run(): RunFile {
     return this.platform.run;
   }
 
@@ -130,7 +132,7 @@ export class FloodgateSubject implements Subject {
     const { staff, stage, sale, audit, closeSale } = await this.makeSale(unlimitedUnits, { opensInSeconds });
     this.stage = stage;
     const drawAtMs = sale.opensAtMs - drawSeconds * 1_000;
-    await this.setDraw(stage, sale, drawSeconds, staff.operator);
+    await setDraw(stage, sale, drawSeconds, staff.operator);
     return {
       origin: this.origin,
       id: sale.id,
@@ -266,18 +268,6 @@ export class FloodgateSubject implements Subject {
       withinMs: sellOutWithinMs,
     });
     if (!isSoldOut(last)) throw new Error('the gateway does not report the sale as sold out');
-  }
-
-  /**
-   * Sets how long before the opening the numbers are drawn, and waits until the gateway announces this time. Does nothing in versions
-   * without a waiting line.
-   */
-  private async setDraw(stage: Stage, sale: StagedSale, seconds: number, operator: Caller): Promise<void> {
-    const set = await operator.ask('setSwitch', { path: { name: 'line.draw-seconds' }, body: { value: seconds } });
-    if (set.status === 404) return;
-    const drawAt = new Date(sale.opensAtMs - seconds * 1_000).toISOString();
-    const read = () => new Caller(stage).call('getSaleLine', { path: { saleId: sale.id } });
-    await stage.pauses.poll(read, (line) => line.drawAt === drawAt, { everyMs: pollMs });
   }
 
   private async rows(saleId: string): Promise<number> {

@@ -12,6 +12,7 @@ describe('npm run bench', () => {
       orders: 250_000,
       machines: 0,
       late: false,
+      visitors: null,
       comparisons,
       against: null,
       reportFile: null,
@@ -33,6 +34,7 @@ describe('npm run bench', () => {
         '--machines',
         '500',
         '--late',
+        '--visitors=3000',
       ]),
     ).toEqual({
       rounds: 1,
@@ -41,6 +43,7 @@ describe('npm run bench', () => {
       orders: 250_000,
       machines: 500,
       late: true,
+      visitors: 3_000,
       comparisons: comparisons.filter(({ name }) => name === 'refused'),
       against: null,
       reportFile: 'r.json',

@@ -9,6 +9,7 @@ import { withSubjects, type Comparison } from '@floodgate/bench/comparisons/comp
 import { comparisons } from '@floodgate/bench/comparisons/comparisons.js';
 import { storeEvidence } from '@floodgate/bench/evidence/evidence-pages.js';
 import { evidenceArguments, evidenceOf } from '@floodgate/bench/evidence/evidence.js';
+import { openingEvidenceOf } from '@floodgate/bench/evidence/opening-evidence.js';
 import { profileTable, type CpuProfile } from '@floodgate/bench/profile-table.js';
 import { betweenVersions } from '@floodgate/bench/comparisons/between-versions.js';
 import { requireCheckout } from '@floodgate/bench/other-checkout.js';
@@ -20,9 +21,16 @@ import { callersPath, readOptions, text, withExtension } from './arguments.js';
 import type { CommandContext } from './command.js';
 
 const usage =
-  'npm run bench -- [--rounds N] [--seconds N] [--connections N] [--orders N] [--machines N] [--late] [--only NAME,NAME] [--subjects NAME,NAME] [--against FOLDER] [--report FILE] [--profile SERVICE] | --evidence';
-const defaults = { rounds: 5, seconds: 5, connections: 256, orders: 250_000, machines: 0 } as const;
-const maxima = { rounds: 100, seconds: 600, connections: 4_096, orders: 50_000_000, machines: 50_000 } as const;
+  'npm run bench -- [--rounds N] [--seconds N] [--connections N] [--orders N] [--machines N] [--late] [--visitors N] [--only NAME,NAME] [--subjects NAME,NAME] [--against FOLDER] [--report FILE] [--profile SERVICE] | --evidence [--only opening [--against FOLDER]]';
+const defaults = { rounds: 5, seconds: 5, connections: 256, orders: 250_000, machines: 0, visitors: 0 } as const;
+const maxima = {
+  rounds: 100,
+  seconds: 600,
+  connections: 4_096,
+  orders: 50_000_000,
+  machines: 50_000,
+  visitors: 131_072,
+} as const;
 
 /** The arguments of `npm run bench`. */
 export interface BenchArguments extends BenchSettings {
@@ -67,8 +75,10 @@ export async function benchCommand({ args, note, stop, hurry }: CommandContext):
   for (const line of benchTable(report).split('\n')) note(line);
   if (profile) for (const line of profileTable(newestProfile(folder)).split('\n')) note(line);
   note(`report: ${file}, as tables: ${beside('.md')}, and as a page: ${beside('.html')}`);
-  if (evidenceCommit !== null)
-    note(`written: ${storeEvidence(repositoryRoot(), evidenceOf(report, evidenceCommit)).join(', ')}`);
+  if (evidenceCommit !== null) {
+    const select = report.comparisons[0]!.name === 'opening' ? openingEvidenceOf : evidenceOf;
+    note(`written: ${storeEvidence(repositoryRoot(), select(report, evidenceCommit)).join(', ')}`);
+  }
   return isClean(report) ? 0 : 1;
 }
 
@@ -98,6 +108,7 @@ export function readArguments(args: readonly string[]): BenchArguments {
     orders: text,
     machines: text,
     late: { type: 'boolean' },
+    visitors: text,
     only: text,
     subjects: text,
     against: text,
@@ -106,8 +117,11 @@ export function readArguments(args: readonly string[]): BenchArguments {
     evidence: { type: 'boolean' },
   });
   if (values.evidence) {
-    if (args.length > 1) throw new Error(`--evidence takes no other option: ${usage}`);
-    return readArguments(evidenceArguments);
+    const isOpening = values.only === 'opening';
+    const allowed = isOpening ? ['evidence', 'only', 'against'] : ['evidence'];
+    if (Object.keys(values).some((name) => !allowed.includes(name)))
+      throw new Error(`--evidence takes no other option, except for the opening: ${usage}`);
+    if (!isOpening) return readArguments(evidenceArguments);
   }
   const number = (name: keyof typeof defaults): number => {
     if (values[name] === undefined) return defaults[name];
@@ -138,6 +152,7 @@ export function readArguments(args: readonly string[]): BenchArguments {
     orders: number('orders'),
     machines: number('machines'),
     late: values.late ?? false,
+    visitors: number('visitors') || null,
     comparisons: values.against === undefined ? selected : versions,
     against: values.against ?? null,
     reportFile: values.report ?? null,

@@ -1,0 +1,59 @@
+import { describe, expect, it } from '@jest/globals';
+
+import { loadStorefront, withoutHash } from '../../../tools/bench/src/opening/storefront.js';
+import { repositoryRoot } from '../../../tools/local-platform/src/config.js';
+import { startBrowser } from '../../support/browser.js';
+import { eventually } from '../../support/eventually.js';
+import { startPlatform } from '../../support/platform.js';
+import { RecordedOpening, type Recording } from './recorded-opening.js';
+
+/** How often a page polls is a matter of chance, so each poll counts once. */
+const polls = /^GET \/v1\/sales\/\{sale\}\/(stock|line)\b/;
+/** The client sends these only if the platform is slow. */
+const ofSlowMoments = /^GET \/v1\/(time$|reservations\/\{order\} )/;
+/** Whether a browser's copy of a file has aged depends on the speed of the machine. */
+const revalidations = /^GET (?!.*\/(stock|line) ).* if-none-match$/;
+const comparedHeaders = ['authorization', 'idempotency-key', 'if-none-match'];
+
+/** The requests in a form that two buyers can share. */
+function summaryOf({ requests }: Recording): string[] {
+  const all = requests.map(({ method, path, headers }) => {
+    const route = withoutHash(path)
+      .replace(/(\/sales?\/)[^/]+/, '$1{sale}')
+      .replace(/^(\/v1\/(?:orders|reservations)\/)[^/]+/, '$1{order}');
+    const sent = Object.keys(headers).map((name) => name.toLowerCase());
+    return [method, route, ...comparedHeaders.filter((name) => sent.includes(name))].join(' ');
+  });
+  const isCounted = (request: string, at: number): boolean => !polls.test(request) || all.indexOf(request) === at;
+  return all
+    .filter(isCounted)
+    .filter((request) => !ofSlowMoments.test(request) && !revalidations.test(request))
+    .toSorted();
+}
+
+describe("promise: the bench's visitors make the requests of the real storefront", () => {
+  // After a change of the storefront, correct tools/bench/src/opening/requests.json.
+  it('a winner and a loser send what they send in Chromium', async () => {
+    const [platform, chromium, storefront] = await Promise.all([
+      startPlatform(),
+      startBrowser(),
+      loadStorefront(repositoryRoot()),
+    ]);
+    const opening = new RecordedOpening(platform.run, chromium, storefront);
+    try {
+      await opening.play();
+      const { winner, loser } = opening.recordings;
+      expect(summaryOf(winner.chromium)).toContain('PUT /v1/orders/{order}/recipient authorization');
+      await eventually(() =>
+        expect({ winner: summaryOf(winner.visitor), loser: summaryOf(loser.visitor) }).toEqual({
+          winner: summaryOf(winner.chromium),
+          loser: summaryOf(loser.chromium),
+        }),
+      );
+    } finally {
+      opening.close();
+      await chromium.close();
+      await platform.stop();
+    }
+  }, 300_000);
+});

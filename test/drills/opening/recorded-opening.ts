@@ -1,0 +1,151 @@
+import type { Browser as Chromium, Page } from 'playwright-core';
+
+import { Browser, type SentRequest } from '../../../tools/bench/src/opening/browser.js';
+import { makeOpeningSale } from '../../../tools/bench/src/opening/opening-sale.js';
+import type { Storefront } from '../../../tools/bench/src/opening/storefront.js';
+import { recipient, Visitor, type Scene } from '../../../tools/bench/src/opening/visitor.js';
+import type { RunFile } from '../../../tools/local-platform/src/supervisor/run-file.js';
+import { Api, expectStatus } from '../../support/api.js';
+import { eventually } from '../../support/eventually.js';
+import { buttonOf, logIn } from '../../support/storefront.js';
+
+/** The requests of one buyer that have reached the gateway. */
+export interface Recording {
+  readonly requests: SentRequest[];
+  /** Whether the buyer has read that the waiting line is over. */
+  isOver: boolean;
+}
+
+export type Recordings = Record<'winner' | 'loser', Record<'chromium' | 'visitor', Recording>>;
+
+const opensInMs = 24_000;
+const drawSeconds = 12;
+/** So many buyers stand between winners and losers that the slow line never calls the losers. */
+const othersInLine = 300;
+const phone = { viewport: { width: 390, height: 844 }, isMobile: true, hasTouch: true };
+const isLineOver = (path: string, text: string): boolean => path.endsWith('/line') && text.includes('"state":"over"');
+
+/** One sale of two units, with a winner and a loser in Chromium, and the same two as virtual visitors. */
+export class RecordedOpening {
+  readonly recordings: Recordings = {
+    winner: { chromium: { requests: [], isOver: false }, visitor: { requests: [], isOver: false } },
+    loser: { chromium: { requests: [], isOver: false }, visitor: { requests: [], isOver: false } },
+  };
+  private readonly api: Api;
+  private readonly visitors: Visitor[] = [];
+  private scene!: Scene;
+  private payments = 0;
+
+  constructor(
+    private readonly run: RunFile,
+    private readonly chromium: Chromium,
+    private readonly storefront: Storefront,
+  ) {
+    this.api = new Api(run);
+  }
+
+  /** Resolves when the winners are back from paying, and the losers know that they have lost. */
+  async play(): Promise<void> {
+    const { api, run, storefront, recordings } = this;
+    expectStatus(200, await api.admin('operator', 'PUT', '/switches/line.reservations-per-second', { value: 2 }));
+    const { sale, stage } = await makeOpeningSale(run, { units: 2, opensAtMs: Date.now() + opensInMs, drawSeconds });
+    await stage.close();
+    this.scene = {
+      storefront,
+      origin: new URL(run.gatewayUrl),
+      saleId: sale.id,
+      itemId: sale.items[0]!.id,
+      typeAddress: () => Promise.resolve(),
+      payAt: (redirectUrl) => this.payAt(redirectUrl),
+    };
+    const virtual = this.visit(recordings.winner.visitor);
+    const page = await this.open(recordings.winner.chromium);
+    const readLine = async () => expectStatus(200, await api.call('GET', `/v1/sales/${sale.id}/line`));
+    await eventually(async () => (await readLine()).draw.key, { timeoutMs: opensInMs });
+    const join = () =>
+      api.call('POST', `/v1/sales/${sale.id}/entry-token`, { token: api.buyer().token, body: { join: true } });
+    await Promise.all(Array.from({ length: othersInLine }, join));
+    void this.visit(recordings.loser.visitor);
+    await this.open(recordings.loser.chromium);
+    await Promise.all([this.buy(page), virtual]);
+    await eventually(
+      () => {
+        if (!Object.values(recordings.loser).every(({ isOver }) => isOver)) throw new Error('a loser still waits');
+      },
+      { timeoutMs: 90_000 },
+    );
+  }
+
+  close(): void {
+    for (const visitor of this.visitors) visitor.leave();
+  }
+
+  private visit(recording: Recording): Promise<unknown> {
+    const browser = new Browser(this.scene.origin, this.visitors.length, {
+      sent: (request) => recording.requests.push(request),
+      received: ({ path }, _status, text) => (recording.isOver ||= isLineOver(path, text)),
+    });
+    const visitor = new Visitor(this.scene, browser, this.api.buyer().token);
+    this.visitors.push(visitor);
+    return visitor.visit();
+  }
+
+  /** Opens the sale's page, and asks it to reserve the unit. */
+  private async open(recording: Recording): Promise<Page> {
+    const context = await logIn(this.chromium, this.api.buyer(), { device: phone });
+    const page = await context.newPage();
+    await record(page, this.run.gatewayUrl, recording);
+    await page.goto(`${this.run.gatewayUrl}/sale/${this.scene.saleId}`);
+    await buttonOf(page, /^Reserve at the opening/)
+      .first()
+      .click();
+    return page;
+  }
+
+  private async buy(page: Page): Promise<void> {
+    const { name, mail, lines, city, postalCode } = recipient;
+    const pay = buttonOf(page, /^Order and pay/).first();
+    await pay.waitFor({ timeout: opensInMs });
+    for (const [field, text] of Object.entries({ name, mail, lines: lines[0]!, city, postalCode }))
+      await page.locator(`.recipient [name=${field}]`).fill(text);
+    await pay.click();
+    await page.waitForURL(({ origin }) => origin !== this.scene.origin.origin);
+    await this.payAt(page.url());
+    await page.goto(`${this.run.gatewayUrl}/sale/${this.scene.saleId}`);
+    await page
+      .getByText(recipient.city)
+      .or(page.getByText(/\bpaid\b/i))
+      .first()
+      .waitFor();
+  }
+
+  /** Waits for the provider's webhook too, because a buyer who returns before it makes more requests. */
+  private async payAt(redirectUrl: string): Promise<void> {
+    await this.api.buyer().settle(redirectUrl, { outcome: 'capture' });
+    this.payments++;
+    await eventually(async () => {
+      const { items } = expectStatus(200, await this.api.admin('auditor', 'GET', `/sales/${this.scene.saleId}/orders`));
+      const paid = items.filter(({ state }: { state: string }) => state !== 'ORDERED');
+      if (paid.length < this.payments) throw new Error('the order is not paid yet');
+    });
+  }
+}
+
+/** Chromium reports the headers on the wire only for requests that its cache has not answered. */
+async function record(page: Page, gatewayUrl: string, recording: Recording): Promise<void> {
+  const session = await page.context().newCDPSession(page);
+  const parts = new Map<string, { method?: string; url?: string; headers?: Record<string, string> }>();
+  const add = (id: string, part: object): void => {
+    parts.set(id, { ...parts.get(id), ...part });
+    const { method, url, headers } = parts.get(id)!;
+    if (!method || !url || !headers) return;
+    parts.delete(id);
+    if (url.startsWith(gatewayUrl)) recording.requests.push({ method, path: url.slice(gatewayUrl.length), headers });
+  };
+  session.on('Network.requestWillBeSent', ({ requestId, request: { method, url } }) => add(requestId, { method, url }));
+  session.on('Network.requestWillBeSentExtraInfo', ({ requestId, headers }) => add(requestId, { headers }));
+  await session.send('Network.enable');
+  page.on('response', async (response) => {
+    if (isLineOver(response.url(), await response.text().catch(() => ''))) recording.isOver = true;
+  });
+}

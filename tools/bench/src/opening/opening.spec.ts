@@ -1,0 +1,42 @@
+import { describe, expect, it } from '@jest/globals';
+
+import { ResponseTimes } from './response-times.js';
+import { nextCrowd, type Step } from './search.js';
+
+describe('the search for the largest crowd', () => {
+  /** The crowds that are tried on a platform that holds so many visitors. */
+  function tried(capacity: number): number[] {
+    const steps: Step[] = [];
+    for (let next: number | null = 4_000; next !== null; next = nextCrowd(steps, { least: 1_000, most: 19_000 }))
+      steps.push({ visitors: next, isHeld: next <= capacity, load: { arrival: next / capacity / 2 } });
+    return steps.map(({ visitors }) => visitors);
+  }
+
+  it.each([
+    ['grows by the CPU time that is left, then halves the range', 6_000, [4_000, 10_800, 6_600, 5_100, 5_800, 6_200]],
+    ['ends at the limit of the machine', 50_000, [4_000, 12_000, 19_000]],
+    ['ends at the smallest crowd', 500, [4_000, 2_000, 1_000]],
+  ])('%s', (_name, capacity, crowds) => {
+    expect(tried(capacity)).toEqual(crowds);
+  });
+});
+
+describe('the response times of a crowd', () => {
+  it.each([
+    [200, '', 999, 0],
+    [304, '', 1, 0],
+    [409, '{"code":"SOLD_OUT"}', 1, 0],
+    [429, '{"counter":7}', 1, 0],
+    [200, '', 1_000, 1],
+    [429, '{"code":"RATE_LIMITED"}', 1, 1],
+    [503, '', 1, 1],
+    [404, '', 1, 1],
+    [0, '', 1, 1],
+  ])('status %d %s after %d ms makes %d slow', (status, text, ms, slow) => {
+    const times = new ResponseTimes();
+    const request = { method: 'GET', path: '/', headers: {} };
+    times.sent(request);
+    times.received(request, status, text, ms);
+    expect([times.requests, times.slow]).toEqual([1, slow]);
+  });
+});

@@ -1,0 +1,198 @@
+import { setTimeout as pause } from 'node:timers/promises';
+
+import type { Latency } from '@floodgate/platform/load';
+import { signToken } from '@floodgate/scenario/buyers/sign-token.js';
+import { startMeter, totalUs, type Measurement } from '../measurement.js';
+import { readCpu, type Roots } from '../process-cpu.js';
+import type { FloodgateSubject } from '../subjects/floodgate.subject.js';
+import { Browsers } from '../subjects/shop.js';
+import { Browser } from './browser.js';
+import { makeOpeningSale } from './opening-sale.js';
+import { ResponseTimes } from './response-times.js';
+import type { Storefront } from './storefront.js';
+import { Visitor, type Scene } from './visitor.js';
+
+/** Everything about an opening but the size of its crowd. */
+export interface OpeningShape {
+  readonly units: number;
+  /** The visitors arrive evenly during this time before the opening. */
+  readonly arrivalSeconds: number;
+  readonly drawSeconds: number;
+  /** How long a buyer types the address, and how long the buyer stays at the provider. */
+  readonly thinkMs: { readonly least: number; readonly most: number };
+}
+
+export interface OpeningPlan extends OpeningShape {
+  readonly visitors: number;
+  readonly storefront: Storefront;
+  readonly signal: AbortSignal;
+  readonly note: (line: string) => void;
+}
+
+export interface OpeningResult extends Pick<Measurement, 'seconds' | 'cpuUs' | 'memoryBytes' | 'audit'> {
+  readonly visitors: number;
+  /** Whether all units were paid, 99 % of the responses took less than a second, and the audit is clean. */
+  readonly isHeld: boolean;
+  readonly paid: number;
+  readonly requests: number;
+  readonly slowShare: number;
+  readonly failures: ReadonlyMap<number, number>;
+  readonly latencyMs: Latency;
+  /** Shares of one core. The peaks are those of the busiest five seconds. */
+  readonly load: { readonly arrival: number; readonly platformPeak: number; readonly generatorPeak: number };
+}
+
+const slowShareMax = 0.01;
+/** An opening ends early above this share, if each visitor has had a slow response on average. It cannot recover. */
+const hopelessShare = 0.05;
+/** With fewer slow responses it goes on, so that a warm-up reaches the payments. */
+const hopelessCount = 4_000;
+/** The time to make and arm the sale. */
+const preparationMs = 4_000;
+/** All units must be paid within this time after the opening. */
+const soldWithinMs = 45_000;
+/** The pages stay open for this long after the last payment, so that losers learn the end. */
+const lingerMs = 3_000;
+/** From the payment until the browser is back at the shop. */
+const redirectMs = 500;
+const tickMs = 10;
+const sampleMs = 5_000;
+
+/** Plays one opening, from the first visitor to the audit. */
+export async function playOpening(subject: FloodgateSubject, plan: OpeningPlan): Promise<OpeningResult> {
+  const opensAtMs = Date.now() + preparationMs + plan.arrivalSeconds * 1_000;
+  const { sale, stage, audit, closeSale } = await makeOpeningSale(subject.run, { ...plan, opensAtMs });
+  const opening = new Opening(subject, plan, { id: sale.id, itemId: sale.items[0]!.id, opensAtMs });
+  try {
+    const played = await opening.play().finally(() => opening.close());
+    plan.signal.throwIfAborted();
+    const verdict = await audit();
+    await closeSale();
+    const isHeld = played.paid === plan.units && played.slowShare <= slowShareMax && verdict === 'clean';
+    return { ...played, audit: verdict, isHeld };
+  } finally {
+    await stage.close();
+  }
+}
+
+class Opening {
+  private readonly times = new ResponseTimes();
+  private readonly visitors: Visitor[] = [];
+  private readonly provider: Browsers;
+  private readonly scene: Scene;
+  private paid = 0;
+  private failure: Error | null = null;
+  private isClosed = false;
+
+  constructor(
+    private readonly subject: FloodgateSubject,
+    private readonly plan: OpeningPlan,
+    private readonly sale: { readonly id: string; readonly itemId: string; readonly opensAtMs: number },
+  ) {
+    const { least, most } = plan.thinkMs;
+    const think = (): Promise<void> => pause(least + Math.random() * (most - least));
+    this.provider = new Browsers(subject.origin.origin);
+    this.scene = {
+      storefront: plan.storefront,
+      origin: subject.origin,
+      saleId: sale.id,
+      itemId: sale.itemId,
+      typeAddress: think,
+      payAt: async (redirectUrl) => {
+        await think();
+        if (!this.isClosed) await this.provider.pay(redirectUrl);
+        await pause(redirectMs);
+      },
+    };
+  }
+
+  async play(): Promise<Omit<OpeningResult, 'audit' | 'isHeld'>> {
+    const { plan, times } = this;
+    const { opensAtMs } = this.sale;
+    await pause(Math.max(0, opensAtMs - plan.arrivalSeconds * 1_000 - Date.now()));
+    const startedAtMs = Date.now();
+    const used = startMeter(this.subject.roots);
+    const sample = startSampling(this.subject.roots);
+    const samples: (Sample & { readonly atMs: number })[] = [];
+    let endsAtMs = opensAtMs + soldWithinMs;
+    for (let nowMs = startedAtMs; nowMs < endsAtMs && !plan.signal.aborted; nowMs = Date.now()) {
+      if (this.failure) throw this.failure;
+      const due =
+        nowMs < opensAtMs ? (plan.visitors * (nowMs - startedAtMs)) / (opensAtMs - startedAtMs) : plan.visitors;
+      while (this.visitors.length < due) this.arrive();
+      if (this.paid === plan.units) endsAtMs = Math.min(endsAtMs, nowMs + lingerMs);
+      if (nowMs >= startedAtMs + (samples.length + 1) * sampleMs) {
+        samples.push({ ...sample(), atMs: nowMs });
+        this.showProgress(samples.at(-1)!);
+        if (times.slow > Math.max(plan.visitors, hopelessCount) && times.slow > times.requests * hopelessShare) break;
+      }
+      await pause(tickMs);
+    }
+    const peakOf = (name: keyof Sample, all = samples): number => Math.max(0, ...all.map((one) => one[name]));
+    const arrival = samples.filter(({ atMs }) => atMs <= opensAtMs - plan.drawSeconds * 1_000 + sampleMs / 2);
+    return {
+      ...used(),
+      visitors: plan.visitors,
+      paid: this.paid,
+      requests: times.requests,
+      slowShare: times.slow / times.requests,
+      failures: times.failures,
+      latencyMs: times.latency,
+      load: {
+        arrival: peakOf('platform', arrival),
+        platformPeak: peakOf('platform'),
+        generatorPeak: peakOf('generator'),
+      },
+    };
+  }
+
+  async close(): Promise<void> {
+    this.isClosed = true;
+    for (const visitor of this.visitors) visitor.leave();
+    await this.provider.close();
+  }
+
+  private arrive(): void {
+    const nth = this.visitors.length;
+    const token = signToken(this.subject.run.jwtSecret, `${this.sale.id}-${nth}`, ['buyer']);
+    const visitor = new Visitor(this.scene, new Browser(this.scene.origin, nth, this.times), token);
+    this.visitors.push(visitor);
+    visitor.visit().then(
+      (outcome) => (this.paid += Number(outcome === 'paid')),
+      (error: Error) => (this.failure ??= error),
+    );
+  }
+
+  private showProgress({ platform, generator }: Sample): void {
+    const { requests, slow } = this.times;
+    const second = Math.round((Date.now() - this.sale.opensAtMs) / 1_000);
+    const counts = `${count(this.visitors.length)} pages, ${count(requests)} requests, ${count(slow)} slow, ${this.paid} paid`;
+    this.plan.note(
+      `  ${String(second).padStart(3)} s · ${counts} · platform ${percent(platform)}, generator ${percent(generator)}`,
+    );
+  }
+}
+
+/** Shares of one core. */
+interface Sample {
+  readonly platform: number;
+  readonly generator: number;
+}
+
+/** @returns a function that reads the load since its last call */
+function startSampling(roots: Roots): () => Sample {
+  const read = (): Sample & { readonly us: number } => {
+    const { user, system } = process.cpuUsage();
+    return { platform: totalUs(readCpu(roots)), generator: user + system, us: performance.now() * 1_000 };
+  };
+  let last = read();
+  return () => {
+    const before = last;
+    last = read();
+    const shareOf = (name: keyof Sample): number => (last[name] - before[name]) / (last.us - before.us);
+    return { platform: shareOf('platform'), generator: shareOf('generator') };
+  };
+}
+
+export const count = (value: number): string => value.toLocaleString('en');
+export const percent = (share: number, digits = 0): string => `${(share * 100).toFixed(digits)} %`;

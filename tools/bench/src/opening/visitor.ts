@@ -1,0 +1,156 @@
+import type { Client, KeyStore, SaleSession, SaleView, ServerClock } from '@floodgate/client';
+import type { Browser } from './browser.js';
+import type { Moment, Storefront } from './storefront.js';
+
+/** What all visitors of an opening share. */
+export interface Scene {
+  readonly storefront: Storefront;
+  readonly origin: URL;
+  readonly saleId: string;
+  readonly itemId: string;
+  /** Waits while a buyer types the address. */
+  readonly typeAddress: () => Promise<void>;
+  /** Pays on the provider's page. It resolves when the provider has sent the buyer back. */
+  readonly payAt: (redirectUrl: string) => Promise<void>;
+}
+
+/** `unpaid`: has a unit, but could not start the payment. */
+export type Outcome = 'paid' | 'unpaid' | 'lost';
+
+/** What every buyer types. */
+export const recipient = {
+  name: 'Ann Baker',
+  mail: 'ann@example.com',
+  lines: ['10 Mill Road'],
+  city: 'London',
+  postalCode: 'SW1A 2AA',
+  country: 'GB',
+};
+
+/** After these refusals, a page tries again by itself. */
+const passing = ['NO_ANSWER', 'SALE_PAUSED', 'SALE_NOT_OPEN'];
+/** A call that starts like this is about the buyer, so it has the buyer's token. */
+const personal = /^\/v1\/(orders|reservations|me)\//;
+
+/**
+ * A buyer who is logged in, opens the page of a sale, and asks it to reserve a unit at the turn. The storefront's own
+ * client joins, polls and reserves, so this class has no rules about the waiting line.
+ */
+export class Visitor {
+  private readonly storage = memoryStorage();
+  private client!: Client;
+  private session: SaleSession | null = null;
+  /** Hears each change of the view. */
+  private onChange: (() => void) | null = null;
+  private orderId = '';
+  private hasLeft = false;
+
+  constructor(
+    private readonly scene: Scene,
+    private readonly browser: Browser,
+    private readonly token: string,
+  ) {}
+
+  /** The page stays open after the outcome. It never resolves if the visitor leaves first. */
+  async visit(): Promise<Outcome> {
+    await this.openPage();
+    await this.until(({ place, phase }) => place !== null || (phase !== 'loading' && phase !== 'upcoming'));
+    void this.request('waiting');
+    return (await this.reserve()) ? this.buy() : 'lost';
+  }
+
+  leave(): void {
+    this.hasLeft = true;
+    this.session?.close();
+    this.browser.close();
+  }
+
+  private async openPage(): Promise<void> {
+    const { storefront, saleId } = this.scene;
+    await this.browser.load(`/sale/${saleId}`, 'document');
+    const token = (): string => this.token;
+    this.client = storefront.createClient({ token, fetch: this.browser.fetch, storage: this.storage });
+    withoutTicks(this.client.clock);
+    await this.request('loaded');
+    if (this.hasLeft) return;
+    this.session = storefront.openSale(this.client, saleId);
+    this.session.subscribe(() => this.onChange?.());
+  }
+
+  /** @returns whether the buyer has a unit */
+  private async reserve(): Promise<boolean> {
+    const { storefront, itemId } = this.scene;
+    for (;;) {
+      await this.until((view) => ['open', 'sold-out'].includes(view.phase) && storefront.laterIn(view) === null);
+      if (this.session!.view.place?.state === 'over' && !storefront.reservesWhenOver) return false;
+      const result = await this.session!.reserve([{ itemId, quantity: 1 }]);
+      if (result.ok) this.orderId = result.value.reservationId;
+      if (result.ok || !passing.includes(result.code)) return result.ok;
+      const { view } = this.session!;
+      await this.until((next) => next !== view);
+    }
+  }
+
+  private async buy(): Promise<Outcome> {
+    const { origin, saleId, typeAddress, payAt } = this.scene;
+    void this.request('reserved');
+    await this.until(({ toPay }) => toPay !== null);
+    await typeAddress();
+    await this.request('address typed');
+    const returnUrl = `${origin.origin}/sale/${saleId}`;
+    const payment = await this.session!.pay(this.orderId, { returnUrl });
+    if (!payment.ok) return 'unpaid';
+    this.session!.close();
+    await payAt(payment.value.redirectUrl);
+    await this.openPage();
+    await this.until(({ reservations }) => reservations.some(({ state }) => state === 'PAID' || state === 'FULFILLED'));
+    await this.request('returned');
+    return 'paid';
+  }
+
+  private until(isReached: (view: SaleView) => boolean): Promise<void> {
+    return new Promise((resolve) => {
+      this.onChange = () => {
+        if (this.hasLeft || !isReached(this.session!.view)) return;
+        this.onChange = null;
+        resolve();
+      };
+      this.onChange();
+    });
+  }
+
+  private request(moment: Moment): Promise<unknown> {
+    return Promise.all(this.scene.storefront.requests[moment].map((entry) => this.send(entry)));
+  }
+
+  private send(entry: string): Promise<unknown> {
+    if (entry.startsWith('/')) return this.browser.load(entry, entry.endsWith('.js') ? 'script' : 'image');
+    const [method, template] = entry.split(' ') as ['GET' | 'PUT', string];
+    const path = template.replace('{sale}', this.scene.saleId).replace('{order}', this.orderId);
+    return this.client.request(
+      path,
+      method === 'PUT' ? { method, body: recipient } : { anonymous: !personal.test(path) },
+    );
+  }
+}
+
+/** The client looks at its clock every second, because a phone may sleep. For a whole crowd that costs too much. */
+function withoutTicks(clock: ServerClock): void {
+  const at = clock.at.bind(clock);
+  clock.at = (timeMs, callback) => {
+    const idleMs = timeMs - Date.now() - 500;
+    if (!clock.isKnown || idleMs <= 0) return at(timeMs, callback);
+    let stop = (): void => clearTimeout(timer);
+    const timer = setTimeout(() => (stop = at(timeMs, callback)), idleMs);
+    return () => stop();
+  };
+}
+
+function memoryStorage(): KeyStore {
+  const values = new Map<string, string>();
+  return {
+    getItem: (name) => values.get(name) ?? null,
+    setItem: (name, value) => void values.set(name, value),
+    removeItem: (name) => void values.delete(name),
+  };
+}
