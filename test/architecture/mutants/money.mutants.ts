@@ -156,7 +156,7 @@ export const moneyMutants: readonly Mutant[] = [
     name: 'paid-order-stays-payable',
     guard: 'the open payment of an order is closed when another one has paid',
     file: 'apps/order/src/payment/race/payment.effects.ts',
-    find: 'await this.replaced.replaceLive(tx, paid);',
+    find: 'await this.replaced.replaceLive(tx, paidByEnded);',
     replace: '',
     test: {
       path: 'apps/order/src/payment/start/replace-payment.int-spec.ts',

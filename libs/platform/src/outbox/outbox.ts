@@ -31,7 +31,8 @@ export class Outbox {
         [name, requestId, traceparent, ...some.map((body) => encodeBody(name, body))],
       );
     }
-    tx.afterCommit(() => this.wakeRelay());
+    // Always the same function: a second wake-up would make the relay run again, and find nothing.
+    tx.afterCommit(this.wakeRelay);
   }
 
   onWake(wake: () => void): void {

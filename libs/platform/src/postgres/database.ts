@@ -255,7 +255,7 @@ export class Database {
 }
 
 export class Transaction {
-  private readonly afterwards: (() => void)[] = [];
+  private readonly afterwards = new Set<() => void>();
   private manager: EntityManager | undefined;
 
   constructor(
@@ -288,9 +288,12 @@ export class Transaction {
     return this.manager.getRepository(repository.target);
   }
 
-  /** Runs once after the COMMIT. A crash may skip it, so use it only for optional things such as waking the relay. */
+  /**
+   * Runs once after the COMMIT, also if the same function is passed again. A crash may skip it, so use it only for
+   * optional things such as waking the relay.
+   */
   afterCommit(run: () => void): void {
-    this.afterwards.push(run);
+    this.afterwards.add(run);
   }
 
   committed(logger: Logger): void {

@@ -1,4 +1,4 @@
-import type { Money, ReleaseReason, SaleDocument } from '@floodgate/contracts';
+import type { ItemQuantity, Money, ReleaseReason, SaleDocument } from '@floodgate/contracts';
 import type { PaymentOrder } from '@floodgate/payment-providers';
 import { Database, stateIs, texts, type Transaction } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
@@ -44,8 +44,13 @@ export type NewPayment = Omit<PaymentRow, 'description'>;
 
 export type OrderRef = Pick<PaymentRow, 'saleId' | 'rid'>;
 
-/** A payment with the lane of its order. */
-export type KnownPayment = PaymentRow & { lane: number };
+/** What a notice is compared with, and the lane of the payment's order. */
+export interface KnownPayment extends Pick<
+  PaymentRow,
+  'paymentId' | 'saleId' | 'rid' | 'provider' | 'amount' | 'currency' | 'openedFor'
+> {
+  lane: number;
+}
 
 /** One payment's transition; `from` is the state in which it was read. */
 export interface PaymentMove {
@@ -62,6 +67,8 @@ export interface PaymentStanding {
   state: PaymentState;
   pays: boolean;
   rid: string;
+  lane: number;
+  items: ItemQuantity[];
   orderState: OrderState;
   orderReason: ReleaseReason | null;
   /** What happens to late money. Also `refund` if the sale has left Redis, because units are reserved there. */
@@ -73,7 +80,7 @@ export interface PaymentStanding {
 export const paymentColumns = `p.payment_id AS "paymentId", p.sale_id AS "saleId", p.rid, p.provider, p.amount::float8 AS amount, p.currency, p.state,
   p.redirect_url AS "redirectUrl", p.return_url AS "returnUrl", p.expires_at AS "expiresAt", p.pays, p.opened_for AS "openedFor", p.start_key AS "startKey", p.description, p.shipping::float8 AS shipping,
   p.language, p.mail`;
-export const isLive = ({ state }: PaymentRow): boolean =>
+export const isLive = ({ state }: Pick<PaymentRow, 'state'>): boolean =>
   (livePaymentStates as readonly PaymentState[]).includes(state);
 
 export const moneyOf = ({ amount, currency }: Money): Money => ({ amount, currency });
@@ -108,7 +115,9 @@ export class PaymentStore {
   async findAll(paymentIds: readonly string[]): Promise<(KnownPayment | null)[]> {
     const rows = await this.database.query<KnownPayment>({
       name: 'payment-find',
-      text: `SELECT ${paymentColumns}, o.lane FROM ${paymentsWithOrders}`,
+      text: `SELECT p.payment_id AS "paymentId", p.sale_id AS "saleId", p.rid, p.provider, p.amount, p.currency,
+          p.opened_for AS "openedFor", o.lane
+        FROM ${paymentsWithOrders}`,
       values: [texts(paymentIds)],
     });
     const found = new Map(rows.map((row) => [row.paymentId, row]));
@@ -207,7 +216,7 @@ export class PaymentStore {
   async standings(tx: Transaction, paymentIds: readonly string[]): Promise<Map<string, PaymentStanding>> {
     const rows = await tx.query<PaymentStanding>({
       name: 'payment-standings',
-      text: `SELECT p.payment_id AS "paymentId", p.provider, p.state, p.pays, p.rid, o.state AS "orderState", o.reason AS "orderReason",
+      text: `SELECT p.payment_id AS "paymentId", p.provider, p.state, p.pays, p.rid, o.lane, o.items, o.state AS "orderState", o.reason AS "orderReason",
           CASE WHEN s.archived_at IS NULL THEN s.late_payment ELSE 'refund' END AS "latePayment", s.after_decline AS "afterDecline", s.state = 'WITHDRAWN' AS "saleWithdrawn"
         FROM ${paymentsWithOrders} JOIN LATERAL (SELECT * FROM sale WHERE sale_id = p.sale_id OFFSET 0) AS s ON true`,
       values: [texts(paymentIds)],

@@ -8,7 +8,7 @@ import { readLines, refundedByItem } from '../../purchase/order/lines.store.js';
 import type { OrderRow } from '../../purchase/order/order.row.js';
 import { Arbiter } from '../../purchase/place-order/arbiter.js';
 import type { ReturnedPart } from '../books/note-refunds.js';
-import type { PaymentStanding } from '../books/payment.store.js';
+import { isLive, type PaymentStanding } from '../books/payment.store.js';
 import { ReacquisitionStore } from '../books/reacquisition.store.js';
 import { RefundCredits } from '../books/refund-credits.js';
 import { ReplacedPaymentStore } from '../books/replaced-payment.store.js';
@@ -60,10 +60,12 @@ export class PaymentEffects {
       case 'mark-paid': {
         // Only a shop's own checkout can take another amount than the price.
         const arePaidExactly = payments.every(({ provider }) => provider !== outsideName);
-        const paid = await this.arbiter.markPaid(tx, saleId, rids, { arePaidExactly });
+        const paid = await this.arbiter.markKnownPaid(tx, saleId, payments, { arePaidExactly });
         if (paid.length < rids.length)
           throw new Error(`${rids.length - paid.length} of ${rids.length} orders can no longer be paid`);
-        await this.replaced.replaceLive(tx, paid);
+        // An order has at most one live payment. So there can be another only if the paying one had ended.
+        const paidByEnded = payments.filter((one) => !isLive(one)).map(({ rid }) => ({ saleId, rid }));
+        await this.replaced.replaceLive(tx, paidByEnded);
         if (payments.some(({ saleWithdrawn }) => saleWithdrawn)) await this.endWithdrawn(tx, saleId, paid);
         return;
       }

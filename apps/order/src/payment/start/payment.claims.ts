@@ -8,7 +8,7 @@ import {
   type BoundAnswer,
   type KeyScope,
 } from '../../purchase/idempotency/idempotency-key.store.js';
-import type { OrderRow } from '../../purchase/order/order.row.js';
+import type { OrderToPay } from '../../purchase/order/order.row.js';
 import { OrderStore } from '../../purchase/order/order.store.js';
 import { publicState } from '../../purchase/order/order.transitions.js';
 import { lockStock } from '../../stock/ledger/lane-stock.js';
@@ -34,7 +34,7 @@ export type Claim =
   | { kind: 'refused'; refusal: Refusal }
   | { kind: 'payment'; payment: PaymentRow };
 /** `elsewhere`: the order's live payment is at another provider. */
-type Found = Claim | { kind: 'elsewhere'; order: OrderRow };
+type Found = Claim | { kind: 'elsewhere'; order: OrderToPay };
 
 /** A request that comes alone does not wait. In a rush, requests that come within 25 ms share a transaction, on a busy machine within 100 ms. */
 export const together: BatcherOptions = {
@@ -72,7 +72,7 @@ export class PaymentClaims {
     return this.database.transaction((tx) => this.claimIn(tx, starts, false));
   }
 
-  private async replace(start: PaymentStart, { saleId, lane }: OrderRow): Promise<Claim> {
+  private async replace(start: PaymentStart, { saleId, lane }: OrderToPay): Promise<Claim> {
     const [found] = await this.database.transaction(async (tx) => {
       // Notices lock payments before their orders. Holding the lane's lock prevents a deadlock with them.
       await lockStock(tx, saleId, new Map([[lane, []]]));
@@ -83,17 +83,21 @@ export class PaymentClaims {
   }
 
   private async claimIn(tx: Transaction, starts: readonly PaymentStart[], mayReplace: boolean): Promise<Found[]> {
-    const bound = await this.keys.findAll(
-      tx,
-      starts.map(({ ask }) => scopeOf(ask)),
-    );
-    const open = starts.filter((_, index) => bound[index] === null);
     // The row locks serialize a start and a close of the same order, so that no payment begins after the close.
     const orders = await this.lock(
       tx,
-      open.map(({ ask }) => ask.rid),
+      starts.map(({ ask }) => ask.rid),
     );
     const payments = Map.groupBy(await this.payments.ofOrders(tx, [...orders.values()]), ({ rid }) => rid);
+    // An answer is stored only for a payment, and payments leave only orders that have ended. So the first start of an
+    // order has no stored answer.
+    const isFirst = ({ ask: { rid } }: PaymentStart): boolean =>
+      orders.get(rid)?.state === 'PENDING' && !payments.has(rid);
+    const bound = await this.storedAnswers(
+      tx,
+      starts.filter((start) => !isFirst(start)),
+    );
+    const open = starts.filter((start) => !bound.get(start));
     const live = new Map<string, PaymentRow>();
     for (const [rid, ofOrder] of payments) {
       const payment = ofOrder.find(isLive);
@@ -118,19 +122,33 @@ export class PaymentClaims {
       live.set(payment.rid, payment);
       payments.set(payment.rid, [...(payments.get(payment.rid) ?? []), payment]);
     }
-    return starts.map((start, index) => {
+    return starts.map((start) => {
       const order = orders.get(start.ask.rid);
       const started = isOwn(start, order) ? startedBy(start) : undefined;
       if (started && makers.has(start)) return { kind: 'opened', bound: startAnswer(started) };
-      return foundOf(start, bound[index] ?? (started ? startAnswer(started) : null), order, live.get(start.ask.rid));
+      return foundOf(
+        start,
+        bound.get(start) ?? (started ? startAnswer(started) : null),
+        order,
+        live.get(start.ask.rid),
+      );
     });
   }
 
-  private async lock(tx: Transaction, rids: readonly string[]): Promise<Map<string, OrderRow>> {
+  private async storedAnswers(
+    tx: Transaction,
+    starts: readonly PaymentStart[],
+  ): Promise<Map<PaymentStart, BoundAnswer | null>> {
+    const scopes = starts.map(({ ask }) => scopeOf(ask));
+    const answers = scopes.length === 0 ? [] : await this.keys.findAll(tx, scopes);
+    return new Map(starts.map((start, index) => [start, answers[index] ?? null]));
+  }
+
+  private async lock(tx: Transaction, rids: readonly string[]): Promise<Map<string, OrderToPay>> {
     const sales = Map.groupBy(new Set(rids), saleOfReservation);
-    const found = new Map<string, OrderRow>();
+    const found = new Map<string, OrderToPay>();
     for (const saleId of [...sales.keys()].filter((id) => id !== null).sort()) {
-      for (const order of await this.orders.lockAll(tx, saleId, sales.get(saleId) ?? [])) found.set(order.rid, order);
+      for (const order of await this.orders.lockToPay(tx, saleId, sales.get(saleId) ?? [])) found.set(order.rid, order);
     }
     return found;
   }
@@ -143,12 +161,12 @@ export const scopeOf = (ask: Ask<'start-payment'>): KeyScope => ({
   key: ask.key,
 });
 
-const isPayable = (order: OrderRow): boolean => order.state === 'PENDING' && order.payBy !== null;
+const isPayable = (order: OrderToPay): boolean => order.state === 'PENDING' && order.payBy !== null;
 
 function foundOf(
   start: PaymentStart,
   bound: BoundAnswer | null,
-  order: OrderRow | undefined,
+  order: OrderToPay | undefined,
   payment: PaymentRow | undefined,
 ): Found {
   if (bound) return { kind: 'bound', bound };
@@ -160,25 +178,25 @@ function foundOf(
   return payment ? { kind: 'elsewhere', order } : { kind: 'refused', refusal: notPayable(order) };
 }
 
-const isOwn = ({ ask }: PaymentStart, order: OrderRow | undefined): order is OrderRow =>
+const isOwn = ({ ask }: PaymentStart, order: OrderToPay | undefined): order is OrderToPay =>
   order?.accountId === ask.accountId;
 
 /**
  * Why no new payment of this order can begin at the chosen provider, or null. Whether the time to pay is over is
  * checked later, by the database's clock.
  */
-function refusalOf({ provider }: PaymentStart, order: OrderRow): Refusal | null {
+function refusalOf({ provider }: PaymentStart, order: OrderToPay): Refusal | null {
   if (!isPayable(order)) return notPayable(order);
   const fault = amountFault(provider, moneyOf(order));
   return fault === null ? null : refuseField('/provider', because('amount-not-payable', { problem: fault }));
 }
 
-function notPayable(order: OrderRow): Refusal {
+function notPayable(order: OrderToPay): Refusal {
   const cause = order.state === 'PENDING' ? 'payment-window-over' : 'order-not-payable';
   return refuse('INVALID_TRANSITION', cause, { state: publicState(order.state, order.payBy) });
 }
 
-function newPayment({ ask, provider }: PaymentStart, order: OrderRow): NewPayment {
+function newPayment({ ask, provider }: PaymentStart, order: OrderToPay): NewPayment {
   const paymentId = `pay-${randomBytes(16).toString('base64url')}`;
   const redirectUrl = provider.knownAddress(paymentId);
   return {
@@ -192,7 +210,7 @@ function newPayment({ ask, provider }: PaymentStart, order: OrderRow): NewPaymen
     state: redirectUrl === null ? 'STARTING' : 'OPEN',
     redirectUrl,
     returnUrl: ask.returnUrl,
-    expiresAt: order.payBy ?? order.createdAt,
+    expiresAt: order.payBy!,
     pays: false,
     openedFor: null,
     startKey: redirectUrl === null ? null : ask.key,

@@ -63,5 +63,21 @@ export const orderColumns = `o.sale_id AS "saleId", o.rid, o.lane, o.account_id 
   o.created_at AS "createdAt", o.updated_at AS "updatedAt", o.paid_at AS "paidAt", o.closing_since AS "closingSince", o.missing, o.reference,
   o.refunded_units AS "refundedUnits", o.offered_at AS "offeredAt", o.priced_at AS "pricedAt", o.terms`;
 
+/** What the start of a payment needs of its order. */
+export type OrderToPay = Pick<
+  OrderRow,
+  'saleId' | 'rid' | 'lane' | 'accountId' | 'state' | 'amount' | 'shipping' | 'currency' | 'payBy'
+>;
+export const orderToPayColumns = `o.sale_id AS "saleId", o.rid, o.lane, o.account_id AS "accountId", o.state, o.amount,
+  o.shipping, o.currency, o.pay_by AS "payBy"`;
+
+/** The fields that differ after an order was paid. A new order may have got its `reference` after it was inserted. */
+export type PaidFields = Pick<
+  OrderRow,
+  'rid' | 'state' | 'reason' | 'cause' | 'version' | 'updatedAt' | 'paidAt' | 'closingSince' | 'reference'
+>;
+export const paidColumns = `o.rid, o.state, o.reason, o.cause, o.version, o.updated_at AS "updatedAt",
+  o.paid_at AS "paidAt", o.closing_since AS "closingSince", o.reference`;
+
 /** Also the answer for an order of another account or merchant. */
 export const noSuchOrder = (): Refusal => refuse('NOT_FOUND', 'order-not-found');

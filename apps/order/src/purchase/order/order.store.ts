@@ -3,7 +3,14 @@ import { Batcher, Database, stateIs, stateIsAny, type Transaction, numbers, text
 import { Injectable } from '@nestjs/common';
 import { chargeColumn } from '../../common/charges.sql.js';
 import { OrderAnnouncer } from './order.announcer.js';
-import { orderColumns, type OrderRow } from './order.row.js';
+import {
+  orderColumns,
+  orderToPayColumns,
+  paidColumns,
+  type OrderRow,
+  type OrderToPay,
+  type PaidFields,
+} from './order.row.js';
 import type { OrderState } from './order.transitions.js';
 
 interface Step {
@@ -60,6 +67,15 @@ export class OrderStore {
     return tx.query<OrderRow>({
       name: 'orders-lock',
       text: `SELECT ${orderColumns} FROM ${eachOf('$2', 'FOR UPDATE')} AS o ON true`,
+      values: [saleId, texts(inOrder(rids))],
+    });
+  }
+
+  /** As {@link lockAll}, but reads only what the start of a payment needs. */
+  async lockToPay(tx: Transaction, saleId: string, rids: readonly string[]): Promise<OrderToPay[]> {
+    return tx.query<OrderToPay>({
+      name: 'orders-lock-to-pay',
+      text: `SELECT ${orderToPayColumns} FROM ${eachOf('$2', 'FOR UPDATE')} AS o ON true`,
       values: [saleId, texts(inOrder(rids))],
     });
   }
@@ -206,8 +222,9 @@ export class OrderStore {
   }
 
   /** Sets the state PAID. Only for the saga, because this does not count the units as sold. */
-  async pay(tx: Transaction, saleId: string, rids: readonly string[]): Promise<OrderRow[]> {
-    return this.move(tx, { saleId, rids, from: ['PENDING', 'CLOSING'], to: 'PAID' });
+  async pay(tx: Transaction, saleId: string, rids: readonly string[]): Promise<PaidFields[]> {
+    const step: Step = { saleId, rids, from: ['PENDING', 'CLOSING'], to: 'PAID' };
+    return this.move<PaidFields>(tx, step, { name: 'orders-pay', columns: paidColumns });
   }
 
   /** Gives a new order the shop's reference of the order that it replaces. */
@@ -226,10 +243,14 @@ export class OrderStore {
     );
   }
 
-  private async move(tx: Transaction, step: Step): Promise<OrderRow[]> {
+  private async move<Row = OrderRow>(
+    tx: Transaction,
+    step: Step,
+    { name, columns } = { name: 'orders-move', columns: orderColumns },
+  ): Promise<Row[]> {
     if (step.rids.length === 0) return [];
-    return tx.query<OrderRow>({
-      name: 'orders-move',
+    return tx.query<Row>({
+      name,
       text: `WITH locked AS (SELECT o.sale_id, o.rid FROM ${eachOf('$2', `AND ${stateIsAny('state', '$3')} FOR UPDATE`)} AS o ON true)
         UPDATE orders o SET state = $4, version = o.version + 1, updated_at = clock_ms(),
           reason = CASE WHEN $4 = 'PAID' THEN NULL ELSE coalesce(o.reason, $5) END,
@@ -237,7 +258,7 @@ export class OrderStore {
           paid_at = CASE WHEN $4 = 'PAID' THEN clock_ms() ELSE o.paid_at END,
           closing_since = CASE WHEN $4 IN ('CLOSING', 'REFUNDING') THEN clock_ms() WHEN $4 = 'PAID' THEN NULL ELSE o.closing_since END,
           next_attempt_at = CASE WHEN $4 IN ('CLOSING', 'REFUNDING') THEN clock_ms() + make_interval(secs => $6) END, close_attempts = 0
-        FROM locked WHERE o.sale_id = locked.sale_id AND o.rid = locked.rid RETURNING ${orderColumns}`,
+        FROM locked WHERE o.sale_id = locked.sale_id AND o.rid = locked.rid RETURNING ${columns}`,
       values: [
         step.saleId,
         texts(inOrder(step.rids)),

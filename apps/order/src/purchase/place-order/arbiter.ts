@@ -20,10 +20,19 @@ import { newPurchase, ordersOf, purchaseOf, type Purchase, type PurchaseWork } f
 import { keepsForWishes, servesWishes, ServeWishes } from '../wish/serve-wishes.js';
 import { PurchaseSaga } from './purchase.saga.js';
 
+type Goal = 'pay' | 'close';
+/** An order that is not locked yet. */
+type Candidate = Pick<OrderRow, 'rid' | 'lane' | 'items'>;
+
+interface LockedOrders {
+  work: PurchaseWork;
+  purchases: Purchase[];
+}
+
 /**
  * The states from which an order can be paid or closed. A REFUNDING order is closed once its payment has been refunded.
  */
-const startStates: Record<'pay' | 'close', readonly OrderState[]> = {
+const startStates: Record<Goal, readonly OrderState[]> = {
   pay: ['PENDING', 'CLOSING'],
   close: ['PENDING', 'CLOSING', 'STUCK', 'REFUNDING'],
 };
@@ -115,13 +124,18 @@ export class Arbiter {
    * Changes PENDING and CLOSING orders to PAID, which is the saga's point of no return. Ignores orders in other states,
    * and returns the changed ones.
    */
-  async markPaid(
+  async markPaid(tx: Transaction, saleId: string, rids: readonly string[]): Promise<OrderRow[]> {
+    return this.markKnownPaid(tx, saleId, await this.candidates(tx, saleId, rids, 'pay'));
+  }
+
+  /** As {@link markPaid}, for a caller that has read the lanes and items of the orders. These never change. */
+  async markKnownPaid(
     tx: Transaction,
     saleId: string,
-    rids: readonly string[],
+    orders: readonly Candidate[],
     known: Pick<PurchaseWork, 'arePaidExactly'> = {},
   ): Promise<OrderRow[]> {
-    const locked = await this.lockOrders(tx, saleId, rids, 'pay');
+    const locked = await this.lockCandidates(tx, saleId, orders, 'pay');
     if (!locked) return [];
     await this.runner.happened('payment.captured', { ...locked.work, ...known }, locked.purchases);
     return ordersOf(locked.purchases);
@@ -289,15 +303,26 @@ export class Arbiter {
     tx: Transaction,
     saleId: string,
     rids: readonly string[],
-    to: 'pay' | 'close',
-  ): Promise<{ work: PurchaseWork; purchases: Purchase[] } | null> {
-    const isWanted = (order: OrderRow): boolean => startStates[to].includes(order.state);
-    const candidates = (await this.orders.read(tx, saleId, rids)).filter(isWanted);
+    to: Goal,
+  ): Promise<LockedOrders | null> {
+    return this.lockCandidates(tx, saleId, await this.candidates(tx, saleId, rids, to), to);
+  }
+
+  private async candidates(tx: Transaction, saleId: string, rids: readonly string[], to: Goal): Promise<Candidate[]> {
+    return (await this.orders.read(tx, saleId, rids)).filter(({ state }) => startStates[to].includes(state));
+  }
+
+  private async lockCandidates(
+    tx: Transaction,
+    saleId: string,
+    candidates: readonly Candidate[],
+    to: Goal,
+  ): Promise<LockedOrders | null> {
     if (candidates.length === 0) return null;
     const work = await this.lockLanes(tx, saleId, candidates);
     const candidateRids = candidates.map((order) => order.rid);
     const locked = await this.orders.lockAll(tx, saleId, candidateRids);
-    return { work, purchases: locked.filter(isWanted).map(purchaseOf) };
+    return { work, purchases: locked.filter(({ state }) => startStates[to].includes(state)).map(purchaseOf) };
   }
 
   /** Locks the lanes and their stock rows. Throws SaleMissingError if this service does not have the sale yet. */

@@ -96,15 +96,15 @@ export class CreateOrder {
 }
 
 /**
- * Puts the written rows into the purchases. Throws if a row is missing, because its state has then changed although it
+ * Puts the written fields into the purchases. Throws if a row is missing, because its state has then changed although it
  * was locked.
  */
-function update(purchases: readonly Purchase[], rows: readonly OrderRow[]): void {
+function update(purchases: readonly Purchase[], rows: readonly (Partial<OrderRow> & { rid: string })[]): void {
   const byRid = new Map(rows.map((row) => [row.rid, row]));
   for (const purchase of purchases) {
     const row = byRid.get(purchase.order.rid);
     if (!row) throw new Error(`order ${purchase.order.rid} is no longer ${purchase.order.state}`);
-    purchase.order = row;
+    purchase.order = { ...purchase.order, ...row };
   }
 }
 

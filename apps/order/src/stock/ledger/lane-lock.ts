@@ -17,6 +17,8 @@ interface Waits {
 /** The lanes for which transactions of this process wait, or have waited in vain. */
 const lanes = new Map<string, Waits>();
 let isWaitingAgain = false;
+/** The lanes that each transaction has locked, so that it needs no second statement for them. */
+const lockedBy = new WeakMap<Transaction, Set<string>>();
 
 /**
  * Takes the lane's advisory lock until the transaction ends. A transaction that waits occupies a connection, so notices, requests and jobs
@@ -26,6 +28,7 @@ let isWaitingAgain = false;
  */
 export async function lockLane(tx: Transaction, saleId: string, lane: number): Promise<void> {
   const name = `${saleId}/${lane}`;
+  if (lockedBy.get(tx)?.has(name)) return;
   const waits = lanes.get(name) ?? { waiters: 0, movedAtMs: performance.now(), timedOutAtMs: null };
   lanes.set(name, waits);
   const way = wayTo(waits);
@@ -42,6 +45,7 @@ export async function lockLane(tx: Transaction, saleId: string, lane: number): P
     if (waits.waiters === 0 && waits.timedOutAtMs === null && lanes.get(name) === waits) lanes.delete(name);
   }
   if (!isLocked) throw new BusyError(`lane ${lane} of sale ${saleId} is locked`);
+  lockedBy.set(tx, (lockedBy.get(tx) ?? new Set<string>()).add(name));
 }
 
 /** The lanes for which a wait has just timed out, as `sale/lane`. */
