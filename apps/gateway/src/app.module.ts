@@ -90,6 +90,9 @@ import { ServedRoutes } from './openapi/served-routes.js';
 import { OrderController } from './order/order.controller.js';
 import { PaymentProvidersController } from './order/payment-providers.controller.js';
 import { PaymentCallbackController } from './order/payment-callback.controller.js';
+import { PaymentCallbacksService } from './order/payment-callbacks.service.js';
+import { PaymentRoutes } from './order/payment-routes.js';
+import { PaymentsService } from './order/payments.service.js';
 import { PaymentPageController } from './order/payment-page.controller.js';
 import { RecipientController } from './order/recipient.controller.js';
 import { ParcelController } from './admin/parcels/parcel.controller.js';
@@ -257,6 +260,9 @@ const providers = [
   Newcomers,
   ReservationRoute,
   NewcomerRoute,
+  PaymentsService,
+  PaymentCallbacksService,
+  PaymentRoutes,
   RushListener,
   SeckillClient,
   AttemptCounts,

@@ -1,6 +1,6 @@
 import { Injectable, Logger } from '@nestjs/common';
 import { refuse, type Answer, type Ask, type Refusal, type RequestName } from '@floodgate/contracts';
-import { InfrastructureError, RequestClient, RequestError } from '@floodgate/platform';
+import { Batcher, InfrastructureError, RequestClient, RequestError } from '@floodgate/platform';
 
 /** Time-outs of requests that may take longer than the usual three seconds; an audit reads every order of a sale. */
 const timeoutsMs: Partial<Record<RequestName, number>> = {
@@ -63,10 +63,14 @@ const bundled = new Set<RequestName>([
   'get-raffle-entry',
 ]);
 
+/** In a rush, payments that start within 25 ms leave in the same turn, and so in one bundle. A single one does not wait. */
+const startsTogether = { sizeMax: 128, batchesInFlightMax: Infinity, paceMs: () => 25 } as const;
+
 /** Sends requests to the other services. A missing answer becomes a refusal. */
 @Injectable()
 export class Services {
   private readonly logger = new Logger('Services');
+  private readonly departures = new Batcher<null, null>((waiting) => Promise.resolve(waiting), startsTogether);
 
   constructor(private readonly client: RequestClient) {}
 
@@ -80,6 +84,7 @@ export class Services {
    * requests that must not run twice have an idempotency key.
    */
   async ask<N extends RequestName>(name: N, body: Ask<N>, timeoutMs = timeoutsMs[name]): Promise<Answer<N> | Refusal> {
+    if (name === 'start-payment') await this.departures.ask(null);
     try {
       return await this.client.ask(name, body, { timeoutMs, isBundled: bundled.has(name) });
     } catch (error) {

@@ -7,7 +7,7 @@ export const moneyMutants: readonly Mutant[] = [
   {
     name: 'answer-of-another-notice',
     guard: 'each notice in a shared message gets its own answer',
-    file: 'apps/gateway/src/order/payment-callback.controller.ts',
+    file: 'apps/gateway/src/order/payment-callbacks.service.ts',
     find: ': answer.all;',
     replace: ': answer.all.toReversed();',
     test: { path: 'apps/gateway/src/order/order.controller.spec.ts', name: 'shares a message with others' },

@@ -7,7 +7,7 @@ import { Backlog } from '../limits/backlog.js';
 import { rawHeader } from '../http/readable-request.js';
 import { BrowserHeaders } from '../http/server-headers.js';
 import { countRefusal } from '../metrics.js';
-import type { Answer } from '../openapi/operation.decorator.js';
+import type { Answer, TextResponse } from '../openapi/operation.decorator.js';
 import type { DirectRequest } from './direct.request.js';
 import { PreparedHeads } from './prepared-heads.js';
 
@@ -43,13 +43,17 @@ export class AnswerWriter {
     readonly backlog: Backlog,
   ) {}
 
-  /** @param status of a successful answer */
-  answer({ raw, id }: DirectRequest, response: ServerResponse, answer: Answer, status: number): void {
+  /** @param status of a successful answer that names none */
+  answer({ raw, id }: DirectRequest, response: ServerResponse, answer: Answer | TextResponse, status: number): void {
+    if (!('ok' in answer)) {
+      const headers = ['content-type', answer.type];
+      return this.write(raw, response, { id, status: answer.status, text: answer.body, headers });
+    }
     if (!answer.ok) return this.refuse(raw, response, answer, id);
     const text = JSON.stringify(answer.value);
     this.write(raw, response, {
       id,
-      status,
+      status: answer.status ?? status,
       text,
       headers: ['content-type', 'application/json; charset=utf-8', ...Object.entries(answer.headers ?? {}).flat()],
     });

@@ -3,13 +3,15 @@ import { Injectable } from '@nestjs/common';
 import { refuse, type Refusal } from '@floodgate/contracts';
 import { createLogger, currentSpan, partOf, served, workFor } from '@floodgate/platform';
 import { Admission, invalid } from '../entry/admission.js';
+import { waitMembers } from '../http/problem.js';
+import { limitedRoute } from '../limits/request-class.js';
 import { operationOf } from '../openapi/openapi.document.js';
-import type { Answer } from '../openapi/operation.decorator.js';
+import type { Answer, TextResponse } from '../openapi/operation.decorator.js';
 import { AnswerWriter } from './answer.writer.js';
 import type { DirectRequest } from './direct.request.js';
 import type { DirectRoute } from './direct.route.js';
 
-type Handle = (call: never, request: DirectRequest) => Promise<Answer>;
+type Handle = (call: never, request: DirectRequest) => Promise<Answer | TextResponse>;
 
 /** Makes the function that serves the requests of a route: it admits, reads and validates them as Fastify's hooks do. */
 @Injectable()
@@ -34,18 +36,23 @@ export class DirectEndpoints {
       kind: 'server',
       attributes: { 'http.request.method': operation.method, 'http.route': operation.url },
     } as const;
+    // Payments do not wait for the backlog of reservations, so their retries do not either.
+    const isFirst = limitedRoute(operation).kind === 'payments';
+    const timed = (refusal: Refusal): Refusal =>
+      isFirst ? { ...refusal, extra: { ...refusal.extra, ...waitMembers(refusal) } } : refusal;
     const answer = async (request: DirectRequest, response: ServerResponse): Promise<void> => {
       const { faults, ...given } = route.validate(request);
       const call = { ...given, actor: request.actor, request };
       const result = faults.length > 0 ? invalid(faults) : await handle(call as never, request);
-      this.answers.answer(request, response, result, operation.status);
-      answered(request, result);
+      const isRefused = 'ok' in result && !result.ok;
+      this.answers.answer(request, response, isRefused ? timed(result) : result, operation.status);
+      if ('ok' in result) answered(request, result);
       currentSpan()?.set({ 'http.response.status_code': response.statusCode, 'floodgate.request_id': request.id });
     };
     const read = (request: DirectRequest, response: ServerResponse, refusal: Refusal | null): void => {
       if (refusal) {
         answered(request, refusal);
-        return this.answers.refuse(request.raw, response, refusal, request.id);
+        return this.answers.refuse(request.raw, response, timed(refusal), request.id);
       }
       request.readBody(() => {
         served(

@@ -10,7 +10,6 @@ const anonymous: Actor = { accountId: '', roles: [] };
 /** A request that is read from Node's parser without Fastify. */
 export class DirectRequest implements IncomingCall {
   readonly id: string;
-  readonly params: { saleId: string };
   readonly query = {};
   /** Monotonic milliseconds. */
   readonly arrivedMs: number;
@@ -20,12 +19,11 @@ export class DirectRequest implements IncomingCall {
 
   constructor(
     readonly raw: IncomingMessage,
-    saleId: string,
+    readonly params: Readonly<Record<string, string>>,
     readonly waitedMs: number,
   ) {
     this.id = requestId(raw);
     this.arrivedMs = performance.now() - waitedMs;
-    this.params = { saleId };
   }
 
   get headers(): IncomingMessage['headers'] {

@@ -55,7 +55,7 @@ export class NewcomerRoute implements RushRoute {
     }
     if (!entryTokens.hasPlainBody(raw)) return 'unusual';
     this.refused.judged(0);
-    this.enter(new DirectRequest(raw, saleId, 0), response);
+    this.enter(new DirectRequest(raw, { saleId }, 0), response);
     return 'read';
   }
 }

@@ -53,7 +53,7 @@ export function problemBody(refusal: Refusal, requestId: string): Record<string,
   };
 }
 
-function waitMembers(refusal: Refusal): { retryAfterMs?: number } {
+export function waitMembers(refusal: Refusal): { retryAfterMs?: number } {
   const baseMs = retryAfterMs[refusal.code];
   if (baseMs === undefined || typeof refusal.extra?.['retryAfterMs'] === 'number') return {};
   return { retryAfterMs: Math.round(baseMs * (1 + Math.random())) };

@@ -34,6 +34,13 @@ type ReadQuery<N extends OperationName> = Operations[N] extends { defaulted: inf
 /** The result of a controller method: a refusal, or a value. Without a `status`, the status is the one in the document. */
 export type Answer<T = unknown> = { ok: true; value: T; status?: number; headers?: Record<string, string> } | Refusal;
 
+/** A response in the words of another system, such as a payment provider. `type` is its content type. */
+export interface TextResponse {
+  status: number;
+  type: string;
+  body: string;
+}
+
 /** Says in a header, not in the body, whether this is the answer to an earlier request with the same idempotency key. */
 export const withReplayHeader = <T>(value: T, isReplay: boolean | undefined): Answer<T> & { ok: true } =>
   isReplay ? { ok: true, value, headers: { 'idempotency-replayed': 'true' } } : { ok: true, value };

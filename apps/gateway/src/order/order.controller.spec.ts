@@ -215,6 +215,18 @@ describe("a payment provider's callback", () => {
     expect(client.bodies('payment-notices')).not.toEqual([]);
   });
 
+  it.each(['application/json', 'text/xml'])("of type %s is answered in the provider's own words", async (type) => {
+    const reply = { status: 400, type: 'text/plain', body: 'fail' };
+    client.on('payment-notice', () => ({ ok: true, value: { reply } }));
+    const { statusCode, headers, body } = await gateway.app.inject({
+      method: 'POST',
+      url: '/v1/payments/callbacks/wallet',
+      headers: { 'content-type': type },
+      payload: '{}',
+    });
+    expect({ status: statusCode, type: headers['content-type'], body }).toEqual(reply);
+  });
+
   it("may be XML, as those of WeChat Pay's dashboard are", async () => {
     client.on('payment-notice', () => ({ ok: true, value: { outcome: 'end-refunded' } }));
     const given = { path: { provider: 'wechat-pay' }, headers: { 'content-type': 'text/xml' }, body: '<xml></xml>' };

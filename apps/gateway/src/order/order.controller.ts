@@ -1,28 +1,11 @@
 import { Controller } from '@nestjs/common';
-import {
-  accept,
-  fieldError,
-  refuse,
-  saleOfReservation,
-  type Answer as AnswerOf,
-  type Refusal,
-} from '@floodgate/contracts';
+import { accept, refuse, saleOfReservation, type Answer as AnswerOf, type Refusal } from '@floodgate/contracts';
 import { SaleCatalogue } from '../board/sale-catalogue.js';
-import type { Fault } from '../http/fault.js';
-import { MailAddresses } from '../identity/mail-addresses.js';
 import { Operation, withReplayHeader, type Answer, type Call } from '../openapi/operation.decorator.js';
 import { isRefusal, Services } from '../services.js';
 import { Parcels } from '../status/parcels.js';
 import { ReservationReader, type Held } from '../status/reservation-reader.js';
-
-/**
- * Checks the address. The schema's format `uri` cannot do that, because it refuses the placeholders of payment
- * providers.
- */
-const returnAddress = (body: { returnUrl?: unknown } | null): Fault[] =>
-  typeof body?.returnUrl === 'string' && !URL.canParse(body.returnUrl)
-    ? [fieldError('/returnUrl', 'return-url-incomplete')]
-    : [];
+import { PaymentsService, returnAddress } from './payments.service.js';
 
 /** A buyer's orders: shows, pays and cancels them. An order has the id of its reservation. */
 @Controller()
@@ -32,7 +15,7 @@ export class OrderController {
     private readonly reader: ReservationReader,
     private readonly parcels: Parcels,
     private readonly catalogue: SaleCatalogue,
-    private readonly addresses: MailAddresses,
+    private readonly payments: PaymentsService,
   ) {}
 
   @Operation('getOrder')
@@ -48,34 +31,13 @@ export class OrderController {
   }
 
   @Operation('startPayment', { rule: returnAddress })
-  async startPayment({ path, headers, body, actor }: Call<'startPayment'>): Promise<Answer> {
-    const rid = path.id;
-    if (!isOrderId(rid)) return notFound();
-    const started = await this.services.ask('start-payment', {
-      rid,
-      accountId: actor.accountId,
-      key: headers['idempotency-key'] ?? '',
-      provider: body.provider ?? '',
-      returnUrl: body.returnUrl ?? null,
-      language: body.language,
-      mail: this.addresses.of(actor.accountId) ?? undefined,
-    });
-    if (!started.ok) return started.code === 'NOT_FOUND' ? this.notPayableYet(rid, actor.accountId) : started;
-    const { status, payment, replayed } = started.value;
-    return { ...withReplayHeader(payment, replayed), status };
+  startPayment(call: Call<'startPayment'>): Promise<Answer> {
+    return this.payments.start(call);
   }
 
   @Operation('checkPayment')
-  async checkPayment({ path, actor }: Call<'checkPayment'>): Promise<Answer> {
-    const rid = path.id;
-    if (!isOrderId(rid)) return notFound();
-    const progress = await this.services.ask('check-payment', { rid, accountId: actor.accountId });
-    return progress.ok || progress.code !== 'NOT_FOUND' ? progress : this.notPayableYet(rid, actor.accountId);
-  }
-
-  private async notPayableYet(rid: string, accountId: string): Promise<Answer> {
-    const held = await this.reader.findHeld(rid, accountId);
-    return held.ok ? refuse('INVALID_TRANSITION', 'order-queued', { state: 'QUEUED' }) : held;
+  checkPayment(call: Call<'checkPayment'>): Promise<Answer> {
+    return this.payments.check(call);
   }
 
   @Operation('cancelOrder')

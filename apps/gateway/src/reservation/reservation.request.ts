@@ -16,4 +16,4 @@ export function itemsOnce(body: { items?: unknown } | null): Fault[] {
   });
 }
 
-export const reservations = new DirectRoute('createReservation', itemsOnce);
+export const reservations = new DirectRoute('createReservation', { rule: itemsOnce });

@@ -34,7 +34,7 @@ export class ReservationRoute implements RushRoute {
         if (answer.ok) backlog.judged(performance.now() - arrivedMs);
         return answer;
       },
-      ({ params }, answer) => attempts.count(params.saleId, answer.ok ? null : answer),
+      ({ params }, answer) => attempts.count(params['saleId']!, answer.ok ? null : answer),
     );
   }
 
@@ -63,7 +63,7 @@ export class ReservationRoute implements RushRoute {
     if (!reservations.hasPlainBody(raw)) return 'unusual';
     // The waiting time of a late request that may be a replay is reset to 0: otherwise the queue to seckill would
     // refuse it.
-    this.reserve(new DirectRequest(raw, saleId, late ? 0 : waitedMs), response);
+    this.reserve(new DirectRequest(raw, { saleId }, late ? 0 : waitedMs), response);
     return 'read';
   }
 }

@@ -4,10 +4,11 @@ import { WaitingLines } from '../board/waiting-lines.js';
 import { NewcomerRoute } from '../direct/newcomer.route.js';
 import { requestsWaiting } from '../metrics.js';
 import { ReservationRoute } from '../reservation/reservation.route.js';
-import { AnswerWriter } from '../direct/answer.writer.js';
+import type { AnswerWriter } from '../direct/answer.writer.js';
 import type { Patient, RushRoute } from '../direct/rush.route.js';
 import { turnLimits } from '../direct/turn-limits.js';
 import { TurnQueue } from '../direct/turn-queue.js';
+import { PaymentRoutes } from '../order/payment-routes.js';
 import { PublicReads } from './public-reads.js';
 
 /** Serves a request that has waited. @returns false if that took hardly any time, as a refusal from memory does */
@@ -15,13 +16,13 @@ type Waiting = (waitedMs: number) => boolean;
 type Queue = TurnQueue<Waiting, Patient>;
 
 /**
- * Serves the requests of a rush before Fastify sees them: reservations, entry tokens, and all that is the same for
+ * Serves the requests of a rush before Fastify sees them: reservations, entry tokens, payments, and all that is the same for
  * everybody. Fastify's hooks and serializers would double their cost. Admission, validation and decisions are the same as
  * for Fastify's routes. Requests in an unusual form (no length, another content type, a path with escapes) are passed on
  * to Fastify untouched.
  *
  * Under overload, this is the order:
- * 1. Buyers who have a unit, their payments, and providers' webhooks. They pass on to Fastify, and never wait here.
+ * 1. Buyers who have a unit, their payments, and providers' webhooks. They never wait here.
  * 2. Reservations of buyers whose number is called.
  * 3. Other reservations.
  * 4. Polls and pages, newcomers who need an entry token, and attempts before the buyer's turn, each at a limited rate.
@@ -29,16 +30,18 @@ type Queue = TurnQueue<Waiting, Patient>;
 @Injectable()
 export class RushListener {
   private readonly routes: readonly RushRoute[];
+  private readonly answers: AnswerWriter;
   private passOn: RequestListener = () => undefined;
 
   constructor(
-    private readonly answers: AnswerWriter,
+    private readonly payments: PaymentRoutes,
     private readonly waitingLines: WaitingLines,
     private readonly reservations: ReservationRoute,
     newcomers: NewcomerRoute,
     private readonly reads: PublicReads,
   ) {
     this.routes = [reservations, newcomers];
+    this.answers = payments.answers;
   }
 
   /** Takes the place of the server's present listeners, and passes on to them the requests that it does not serve. */
@@ -92,6 +95,6 @@ export class RushListener {
       else queue.enter(serve, { isFirst: this.waitingLines.isCalling(saleId) });
       return true;
     }
-    return false;
+    return this.payments.serve(raw, response);
   }
 }

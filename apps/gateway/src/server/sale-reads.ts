@@ -52,14 +52,15 @@ export class SaleReads {
     const document = saleId === undefined ? undefined : this.sales.catalogue.get(saleId);
     if (!document) return null;
     const { serve, prepare } = this.parts[name]!;
-    return (response) => serve(new DirectRequest(raw, document.saleId, 0), response, () => prepare(document, revision));
+    return (response) =>
+      serve(new DirectRequest(raw, { saleId: document.saleId }, 0), response, () => prepare(document, revision));
   }
 
   /** @returns false for other requests, and while the platform's time is not known */
   serveTime(raw: IncomingMessage, response: ServerResponse): boolean {
     const nowMs = raw.url === '/v1/time' ? this.sales.clock.nowMs() : null;
     if (nowMs === null) return false;
-    const request = new DirectRequest(raw, '', 0);
+    const request = new DirectRequest(raw, {}, 0);
     const time = accept({ now: isoTime(nowMs) });
     this.admitTime(request, response, () => this.endpoints.answers.answer(request, response, time, 200));
     return true;

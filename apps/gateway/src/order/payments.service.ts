@@ -1,0 +1,55 @@
+import { Injectable } from '@nestjs/common';
+import { fieldError, refuse, saleOfReservation } from '@floodgate/contracts';
+import type { Fault } from '../http/fault.js';
+import { MailAddresses } from '../identity/mail-addresses.js';
+import { withReplayHeader, type Answer, type DirectCall } from '../openapi/operation.decorator.js';
+import { Services } from '../services.js';
+import { ReservationReader } from '../status/reservation-reader.js';
+
+/**
+ * Checks the address. The schema's format `uri` cannot do that, because it refuses the placeholders of payment
+ * providers.
+ */
+export const returnAddress = (body: { returnUrl?: unknown } | null): Fault[] =>
+  typeof body?.returnUrl === 'string' && !URL.canParse(body.returnUrl)
+    ? [fieldError('/returnUrl', 'return-url-incomplete')]
+    : [];
+
+/** Starts and checks the payments of a buyer's orders. */
+@Injectable()
+export class PaymentsService {
+  constructor(
+    private readonly services: Services,
+    private readonly reader: ReservationReader,
+    private readonly addresses: MailAddresses,
+  ) {}
+
+  async start({ path, headers, body, actor }: DirectCall<'startPayment'>): Promise<Answer> {
+    const rid = path.id;
+    if (saleOfReservation(rid) === null) return refuse('NOT_FOUND', 'order-not-found');
+    const started = await this.services.ask('start-payment', {
+      rid,
+      accountId: actor.accountId,
+      key: headers['idempotency-key'] ?? '',
+      provider: body.provider ?? '',
+      returnUrl: body.returnUrl ?? null,
+      language: body.language,
+      mail: this.addresses.of(actor.accountId) ?? undefined,
+    });
+    if (!started.ok) return started.code === 'NOT_FOUND' ? this.notPayableYet(rid, actor.accountId) : started;
+    const { status, payment, replayed } = started.value;
+    return { ...withReplayHeader(payment, replayed), status };
+  }
+
+  async check({ path, actor }: DirectCall<'checkPayment'>): Promise<Answer> {
+    const rid = path.id;
+    if (saleOfReservation(rid) === null) return refuse('NOT_FOUND', 'order-not-found');
+    const progress = await this.services.ask('check-payment', { rid, accountId: actor.accountId });
+    return progress.ok || progress.code !== 'NOT_FOUND' ? progress : this.notPayableYet(rid, actor.accountId);
+  }
+
+  private async notPayableYet(rid: string, accountId: string): Promise<Answer> {
+    const held = await this.reader.findHeld(rid, accountId);
+    return held.ok ? refuse('INVALID_TRANSITION', 'order-queued', { state: 'QUEUED' }) : held;
+  }
+}
