@@ -97,6 +97,8 @@ describe('a comparison between versions', () => {
       orders: 1,
       machines: 0,
       late: false,
+      visitors: null,
+      note: () => {},
       signal: new AbortController().signal,
     };
     for (const subject of recording.subjects) await recording.measure({ ...other, other }, subject, options);

@@ -37,9 +37,10 @@ export class ResponseTimes implements Observer {
   }
 }
 
-/** A success, a sale that is sold out, or a number that is not called yet. */
+/** A success, a sale that is not open yet or sold out, or a number that is not called yet. */
 const isExpected = (status: number, text: string): boolean =>
   (status >= 200 && status < 300) ||
   status === 304 ||
+  status === 425 ||
   (status === 409 && text.includes('"SOLD_OUT"')) ||
   (status === 429 && text.includes('"counter"'));
