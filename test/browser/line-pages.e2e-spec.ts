@@ -1,6 +1,9 @@
+import { randomUUID } from 'node:crypto';
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import { Redis } from 'ioredis';
 import type { Browser, BrowserContext, Page } from 'playwright-core';
+import { shop } from '../../tools/scenario/src/plan/presentation.js';
+import { shoeSale } from '../../tools/scenario/src/plan/shoe-sale.js';
 import { Api, expectStatus, type Buyer } from '../support/api.js';
 import { startBrowser } from '../support/browser.js';
 import { eventually } from '../support/eventually.js';
@@ -99,5 +102,53 @@ describe("promise: a page shows the buyer's real place in the waiting line, and 
     await Promise.all([first, second, late].map((page) => shows(page, texts.toPay)));
     // Later test files need not pay for the steps of this line.
     expectStatus(200, await api.admin('operator', 'POST', `/sales/${saleId}/close`));
+  });
+
+  /** Opens the sale's link for a new buyer. `own` gets the requests to the gateway whose responses no shared cache may keep. */
+  async function visit(saleId: string): Promise<{ page: Page; own: string[] }> {
+    const page = await (await logIn(browser, api.buyer())).newPage();
+    const own: string[] = [];
+    page.on('response', (response) => {
+      const isShared = response.headers()['cache-control']?.startsWith('public');
+      if (!isShared && response.url().startsWith(platform.run.gatewayUrl))
+        own.push(`${response.request().method()} ${response.url().split('/').at(-1)}`);
+    });
+    await page.goto(`${platform.run.gatewayUrl}/sale/${saleId}`);
+    await page.locator('.line').waitFor();
+    return { page, own };
+  }
+
+  it('in a real shop, a winner makes at most 8 requests that no cache can answer, and a loser at most 2', async () => {
+    const merchantId = randomUUID();
+    expectStatus(200, await api.call('PUT', '/v1/admin/shop', { token: api.as(merchantId, 'merchant'), body: shop }));
+    await set('draw-seconds', 1);
+    await set('calling', false);
+    const [saleId, visits] = await inTime(async (byMs) => {
+      const { items, ...terms } = shoeSale({ merchantId, currency: 'GBP' }, byMs + 1_000, byMs + 600_000);
+      const lastPair = items.slice(0, 2).map((item, at) => ({ ...item, quota: at === 0 ? 1 : 0 }));
+      const { id } = await api.armedSale([], { ...terms, items: lastPair });
+      return [id, await Promise.all([visit(id), visit(id)])] as const;
+    });
+    const address = { 'Full name': 'Ann Lund', 'Street and number': 'Weg 1', 'Postal code': '10115', City: 'Berlin' };
+    for (const { page } of visits) {
+      await page.getByRole('radio', { name: '38' }).check({ force: true });
+      await page.locator('.main').click();
+      await page.getByLabel('Country or region').selectOption('Germany');
+      for (const [label, text] of Object.entries(address)) await page.getByLabel(label).fill(text);
+      await page.keyboard.press('Enter');
+      await shows(page, '10115 Berlin');
+    }
+    await set('calling', true);
+    const winner = await Promise.any(visits.map((one) => shows(one.page, texts.toPay).then(() => one)));
+    const loser = visits.find((one) => one !== winner)!;
+    await buttonOf(winner.page, /^Order and pay/).click();
+    await buttonOf(winner.page, /^Pay$/).click();
+    await winner.page.getByRole('link', { name: 'Back to the shop' }).click();
+    for (const text of ['Paid. It is yours.', '10115 Berlin', 'View receipt']) await shows(winner.page, text);
+    await loser.page.locator('.line:is(.sold-out, .over)').waitFor();
+    expect(winner.own).toContain('PUT recipient');
+    expect([winner.own.slice(8), loser.own.slice(2)]).toEqual([[], []]);
+    expectStatus(200, await api.admin('operator', 'POST', `/sales/${saleId}/close`));
+    await Promise.all(visits.map(({ page }) => page.context().close()));
   });
 });
