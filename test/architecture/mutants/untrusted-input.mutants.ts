@@ -1,0 +1,102 @@
+import type { Mutant } from '../../../tools/commands/src/mutants/mutant.js';
+
+/** Texts, files and addresses of strangers run no code, and reach nothing inside. */
+export const untrustedInputMutants: readonly Mutant[] = [
+  {
+    name: 'webhooks-lead-inside',
+    guard: 'in production, merchants cannot let the platform call its own network',
+    file: 'apps/fulfilment/src/app.module.ts',
+    find: "config.NODE_ENV === 'production' ? 'public' : 'any'",
+    replace: "config.NODE_ENV === 'production' ? 'any' : 'any'",
+    test: {
+      path: 'apps/fulfilment/src/webhooks/webhooks.int-spec.ts',
+      name: 'must lead to the internet in production',
+    },
+  },
+  {
+    name: 'preview-not-escaped',
+    guard: "a merchant's text stays text in the HTML of a sale",
+    file: 'apps/gateway/src/pages/link-preview.ts',
+    find: 'entities[character]!',
+    replace: 'entities[character] ? character : ""',
+    test: { path: 'apps/gateway/src/pages/link-preview.spec.ts', name: 'text as text' },
+  },
+  {
+    name: 'mail-frame-runs-scripts',
+    guard: "the frame of a mail's preview runs no script",
+    file: 'apps/gateway/src/pages/page-files.ts',
+    find: '"default-src \'none\'",\n    "style-src \'unsafe-inline\'",',
+    replace: '"style-src \'unsafe-inline\'",',
+    test: { path: 'apps/gateway/src/pages/page-files.spec.ts', name: 'include an empty frame for mails' },
+  },
+  {
+    name: 'mail-header-decoded',
+    guard: "mail programs do not decode a merchant's text in a header",
+    file: 'apps/notification/src/compose/compose-mail.ts',
+    find: ".replaceAll('=?', '=\\u2060?')",
+    replace: '',
+    test: { path: 'apps/notification/src/samples/sample-mail.spec.ts', name: "keeps a merchant's text as text" },
+  },
+  {
+    name: 'mail-with-markup',
+    guard: "a merchant's text is no HTML in a mail",
+    file: 'apps/notification/src/compose/markup.ts',
+    find: 'return escaped(String(part));',
+    replace: 'return String(part);',
+    test: { path: 'apps/notification/src/samples/sample-mail.spec.ts', name: "keeps a merchant's text as text" },
+  },
+  {
+    name: 'mail-list-shows-internals',
+    guard: 'staff do not get the words of an internal error',
+    file: 'apps/notification/src/staff-mails/buyer-mails.ts',
+    find: " && problem !== 'error'",
+    replace: '',
+    test: {
+      path: 'apps/notification/src/staff-mails/staff-mails.int-spec.ts',
+      name: 'not the words of an internal error',
+    },
+  },
+  {
+    name: 'test-mail-tells-server-words',
+    guard: "merchants get only the codes of the mail server's reply",
+    file: 'apps/notification/src/staff-mails/sample-mail.controller.ts',
+    find: "hasRight(actor, 'operate')",
+    replace: "hasRight(actor, 'see')",
+    test: { path: 'apps/notification/src/staff-mails/staff-mails.int-spec.ts', name: 'tells only an operator' },
+  },
+  {
+    name: 'tracking-number-extends-link',
+    guard: "a tracking number cannot add parameters to the carrier's address",
+    file: 'libs/client/src/order/tracking-url.ts',
+    find: '.test(number) ?',
+    replace: ' ?',
+    test: { path: 'libs/client/src/order/describe-order.spec.ts', name: 'links the parcel' },
+  },
+  {
+    name: 'mail-address-with-hidden-recipient',
+    guard: 'a mail address cannot hide another recipient',
+    file: 'libs/contracts/src/mail-address.ts',
+    find: ' || /=\\?.*\\?=/.test(name)',
+    replace: '',
+    test: {
+      path: 'libs/contracts/src/mail-address.spec.ts',
+      name: 'refuses an encoded word, which may hide another recipient',
+    },
+  },
+  {
+    name: 'any-file-is-a-picture',
+    guard: 'only JPEG, PNG, WebP and AVIF are stored and served',
+    file: 'libs/contracts/src/picture-file.ts',
+    find: 'formats.find(([signature]) => signature.test(head))',
+    replace: 'formats[0]',
+    test: { path: 'apps/gateway/src/pictures/pictures.spec.ts', name: 'is refused, and not passed on' },
+  },
+  {
+    name: 'link-with-a-script',
+    guard: "a link in a shop's footer cannot run a script",
+    file: 'libs/contracts/src/terms/term-kinds.ts',
+    find: "URL.canParse(url) && new URL(url).protocol === 'https:'",
+    replace: 'URL.canParse(url)',
+    test: { path: 'apps/promotion/src/shop/shop.int-spec.ts', name: 'a link that runs a script' },
+  },
+];
