@@ -10,6 +10,16 @@ const strays = files('{apps,libs,tools,test}/**/*.{js,d.ts,map}');
 const scripts = files('apps/**/*.{lua,sql}');
 const apps = new Set(code.flatMap((file) => /^apps\/([^/]+)\//.exec(file.path)?.[1] ?? []));
 const linesOf = (text: string): number => text.split('\n').length - 1;
+/** A statement, or a call that runs one. */
+const sql =
+  /(\b(?:SELECT |INSERT INTO |UPDATE \w+ (?:\w+ )?SET |DELETE FROM |deleteRows\()|\b(?:database|tx)\.(?:query|page)\b)/g;
+const controllersWithSql = [
+  'apps/order/src/payment/preflight/check-stock.controller.ts',
+  'apps/order/src/purchase/buyer-withdrawal/answer-withdrawal.controller.ts',
+  'apps/order/src/purchase/buyer-withdrawal/declare-withdrawal.controller.ts',
+  'apps/order/src/purchase/raffle/raffle.controller.ts',
+  'apps/order/src/purchase/view/set-reference.ts',
+];
 
 /** Each rule returns its violations. `broken` is an example that the rule must find, to prove that it can fail. */
 const rules: Record<string, { broken: SourceFile; check: (file: SourceFile) => string[] }> = {
@@ -25,6 +35,17 @@ const rules: Record<string, { broken: SourceFile; check: (file: SourceFile) => s
   'SQL changes settings with SET LOCAL, not with set_config': {
     broken: { path: 'apps/a/src/a.ts', text: "query(`SELECT set_config('a', 'b', true)`);" },
     check: (file) => (!isTest(file) && file.text.includes('set_config(') ? [file.path] : []),
+  },
+  // Consumers are controllers too. Both may open a transaction, and pass it to stores.
+  'SQL is in stores, not in controllers': {
+    broken: { path: 'apps/a/src/b.ts', text: "@Controller()\nclass B { c = () => this.tx.query('SELECT 1'); }" },
+    check: (file) =>
+      file.path.startsWith('apps/') &&
+      !isTest(file) &&
+      file.text.includes('@Controller(') &&
+      !controllersWithSql.includes(file.path)
+        ? found(file, sql).slice(0, 1)
+        : [],
   },
   // Migrations are exempt: splitting a long sequence of SQL would not make it clearer.
   'no function is longer than 70 lines': {

@@ -10,6 +10,7 @@ import {
 } from '@floodgate/platform';
 import type { Config } from './config.js';
 import { DoctorController } from './doctor/doctor.controller.js';
+import { DoctorStore } from './doctor/doctor.store.js';
 import { eventParts } from './events/events.parts.js';
 import { exportParts } from './export/export.parts.js';
 import { exportCipher } from './export/order-export.store.js';
@@ -78,6 +79,7 @@ export class AppModule {
         },
         { provide: RecipientCipher, useFactory: () => new RecipientCipher(config.RECIPIENT_KEYS) },
         ...parts.flatMap(({ providers }) => providers),
+        DoctorStore,
       ],
     };
   }

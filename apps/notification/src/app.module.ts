@@ -2,6 +2,7 @@ import { Module, type DynamicModule, type Provider } from '@nestjs/common';
 import { TypeOrmModule } from '@nestjs/typeorm';
 import { JobsModule, OutboundClient, OutboxModule, PostgresModule, type PostgresOptions } from '@floodgate/platform';
 import { AlertIntake } from './alerts/alert.intake.js';
+import { AlertDeliveryStore } from './alerts/alert-delivery.store.js';
 import { DeliveryController } from './alerts/delivery.controller.js';
 import { Runbooks } from './alerts/runbooks.js';
 import { WatchdogJob } from './alerts/watchdog.job.js';
@@ -27,27 +28,7 @@ import { FiguresClient } from './digest/figures.client.js';
 import { LoginCodeController } from './login/login-code.controller.js';
 import { LoginCodeStore } from './login/login-code.store.js';
 import { LoginMails } from './login/login-mails.js';
-import { BuyerMessage1764000000000 } from './migrations/1764000000000-buyer-message.migration.js';
-import { BuyerMessageKinds1765000001000 } from './migrations/1765000001000-buyer-message-kinds.migration.js';
-import { TeamChannel1766000000000 } from './migrations/1766000000000-team-channel.migration.js';
-import { Watchdog1766000001000 } from './migrations/1766000001000-watchdog.migration.js';
-import { Digest1766000002000 } from './migrations/1766000002000-digest.migration.js';
-import { BuyerMessageBody1766000003000 } from './migrations/1766000003000-buyer-message-body.migration.js';
-import { BuyerMessageGivenUp1767000000000 } from './migrations/1767000000000-buyer-message-given-up.migration.js';
-import { BuyerContact1768000000000 } from './migrations/1768000000000-buyer-contact.migration.js';
-import { Letter1769000000000 } from './migrations/1769000000000-letter.migration.js';
-import { MovedSale1769000045000 } from './migrations/1769000045000-moved-sale.migration.js';
-import { Pickup1770000047000 } from './migrations/1770000047000-pickup.migration.js';
-import { LoginCode1775000066100 } from './migrations/1775000066100-login-code.migration.js';
-import { Reminder1775000066500 } from './migrations/1775000066500-reminder.migration.js';
-import { Translation1775000066700 } from './migrations/1775000066700-translation.migration.js';
-import { RaffleMail1775000068300 } from './migrations/1775000068300-raffle-mail.migration.js';
-import { RewordedSale1776000076102 } from './migrations/1776000076102-reworded-sale.migration.js';
-import { ReminderPerson1777000077103 } from './migrations/1777000077103-reminder-person.migration.js';
-import { LoginLink1777000077500 } from './migrations/1777000077500-login-link.migration.js';
-import { MailDelivery1778000078100 } from './migrations/1778000078100-mail-delivery.migration.js';
-import { StaffMails1778000078300 } from './migrations/1778000078300-staff-mails.migration.js';
-import { EntryMail1779000079203 } from './migrations/1779000079203-entry-mail.migration.js';
+import { migrations } from './migrations/migrations.js';
 import { MovedSaleJob } from './moved/moved-sale.job.js';
 import { MovedSaleStore } from './moved/moved-sale.store.js';
 import { RaffleMailQueue } from './raffle/raffle-mail.queue.js';
@@ -61,6 +42,7 @@ import { ForgetSaleConsumer } from './sale/forget-sale.consumer.js';
 import { NoteSaleConsumer } from './sale/note-sale.consumer.js';
 import { OfferClient } from './sale/offer.client.js';
 import { SaleStore } from './sale/sale.store.js';
+import { SalePurgeStore } from './sale/sale-purge.store.js';
 import { Settings } from './settings.js';
 import { BuyerMailController } from './staff-mails/buyer-mail.controller.js';
 import { BuyerMailbox } from './staff-mails/buyer-mailbox.js';
@@ -91,29 +73,7 @@ const entities = [ChannelEntity];
 export const postgres: Omit<PostgresOptions, 'url'> = {
   schema: 'notification',
   entities,
-  migrations: [
-    BuyerMessage1764000000000,
-    BuyerMessageKinds1765000001000,
-    TeamChannel1766000000000,
-    Watchdog1766000001000,
-    Digest1766000002000,
-    BuyerMessageBody1766000003000,
-    BuyerMessageGivenUp1767000000000,
-    BuyerContact1768000000000,
-    Letter1769000000000,
-    MovedSale1769000045000,
-    Pickup1770000047000,
-    LoginCode1775000066100,
-    Reminder1775000066500,
-    Translation1775000066700,
-    RaffleMail1775000068300,
-    RewordedSale1776000076102,
-    ReminderPerson1777000077103,
-    LoginLink1777000077500,
-    MailDelivery1778000078100,
-    StaffMails1778000078300,
-    EntryMail1779000079203,
-  ],
+  migrations,
   applicationName: 'notification',
 };
 
@@ -165,6 +125,8 @@ const providers = [
   ReminderQueue,
   ReminderStore,
   SaleStore,
+  SalePurgeStore,
+  AlertDeliveryStore,
   SaleMailStore,
   TestMailStore,
   ShopClient,

@@ -23,46 +23,7 @@ import { BlockListStore } from './block-list/block-list.store.js';
 import { EndedLoginController } from './block-list/ended-login.controller.js';
 import { EndedLoginStore } from './block-list/ended-login.store.js';
 import type { Config } from './config.js';
-import { Sale1764000000000 } from './migrations/1764000000000-sale.migration.js';
-import { Switch1765000007000 } from './migrations/1765000007000-switch.migration.js';
-import { AuditLog1765000008001 } from './migrations/1765000008001-audit-log.migration.js';
-import { BlockList1765000008002 } from './migrations/1765000008002-block-list.migration.js';
-import { Preflight1765000008003 } from './migrations/1765000008003-preflight.migration.js';
-import { Audience1765000008004 } from './migrations/1765000008004-audience.migration.js';
-import { OutboxOrigin1765000011001 } from './migrations/1765000011001-outbox-origin.migration.js';
-import { SaleChangedIn1766000014001 } from './migrations/1766000014001-sale-changed-in.migration.js';
-import { EditDrafts1767000018001 } from './migrations/1767000018001-edit-drafts.migration.js';
-import { SaleCodes1767000019001 } from './migrations/1767000019001-sale-codes.migration.js';
-import { AudienceCodeText1767000019002 } from './migrations/1767000019002-audience-code-text.migration.js';
-import { SaleLanes1766000013001 } from './migrations/1766000013001-sale-lanes.migration.js';
-import { AfterDecline1767000020002 } from './migrations/1767000020002-after-decline.migration.js';
-import { AuditText1772000059303 } from './migrations/1772000059303-audit-text.migration.js';
-import { Pseudonym1768000023011 } from './migrations/1768000023011-pseudonym.migration.js';
-import { ArchivedSale1768000023012 } from './migrations/1768000023012-archived-sale.migration.js';
-import { PurgedSale1768000026011 } from './migrations/1768000026011-purged-sale.migration.js';
-import { Shop1769000030001 } from './migrations/1769000030001-shop.migration.js';
-import { SaleSearch1769000030002 } from './migrations/1769000030002-sale-search.migration.js';
-import { SaleProposal1769000030003 } from './migrations/1769000030003-sale-proposal.migration.js';
-import { Returns1769000045002 } from './migrations/1769000045002-returns.migration.js';
-import { Activity1769000045010 } from './migrations/1769000045010-activity.migration.js';
-import { OneSession1769000045011 } from './migrations/1769000045011-one-session.migration.js';
-import { Recipient1769000046001 } from './migrations/1769000046001-recipient.migration.js';
-import { AddCollectBy1770000047001 } from './migrations/1770000047001-collect-by.migration.js';
-import { CopiedFrom1769000047001 } from './migrations/1769000047001-copied-from.migration.js';
-import { ApiKey1772000059201 } from './migrations/1772000059201-api-key.migration.js';
-import { MoreTerms1773000063001 } from './migrations/1773000063001-more-terms.migration.js';
-import { Picture1774000065001 } from './migrations/1774000065001-picture.migration.js';
-import { PausedByMerchant1775000067601 } from './migrations/1775000067601-paused-by-merchant.migration.js';
-import { AnnounceOffers1776000076103 } from './migrations/1776000076103-announce-offers.migration.js';
-import { DrawTerms1779000079102 } from './migrations/1779000079102-draw-terms.migration.js';
-import { PersonRule1777000077101 } from './migrations/1777000077101-person-rule.migration.js';
-import { EndedLogin1777000077401 } from './migrations/1777000077401-ended-login.migration.js';
-import { Staff1777000077600 } from './migrations/1777000077600-staff.migration.js';
-import { TermsText1778000078401 } from './migrations/1778000078401-terms-text.migration.js';
-import { PictureSize1780000080501 } from './migrations/1780000080501-picture-size.migration.js';
-import { SelfPublisher1781000081101 } from './migrations/1781000081101-self-publisher.migration.js';
-import { SaleDefaults1781000081201 } from './migrations/1781000081201-sale-defaults.migration.js';
-import { DoctorReport1781000083401 } from './migrations/1781000083401-doctor-report.migration.js';
+import { migrations } from './migrations/migrations.js';
 import { DoctorController } from './doctor/doctor.controller.js';
 import { PictureDecoder } from './picture/decode/picture-decoder.js';
 import { OldPicturesJob } from './picture/old-pictures.job.js';
@@ -74,6 +35,7 @@ import { RehearsalController } from './rehearsal/rehearsal.controller.js';
 import { RehearsalJob } from './rehearsal/rehearsal.job.js';
 import { RehearsalStore } from './rehearsal/rehearsal.store.js';
 import { ArchiveConsumer } from './sale/archive.consumer.js';
+import { ArchiveStore } from './sale/archive.store.js';
 import { ArmConsumer } from './sale/arming/arm.consumer.js';
 import { ArmJob } from './sale/arming/arm.job.js';
 import { PreflightFacts } from './sale/preflight/preflight.facts.js';
@@ -123,48 +85,7 @@ const entities = [
   SaleDefaultsEntity,
   StaffMemberEntity,
 ];
-const migrations = [
-  Sale1764000000000,
-  Switch1765000007000,
-  AuditLog1765000008001,
-  BlockList1765000008002,
-  Preflight1765000008003,
-  Audience1765000008004,
-  OutboxOrigin1765000011001,
-  SaleLanes1766000013001,
-  SaleChangedIn1766000014001,
-  EditDrafts1767000018001,
-  SaleCodes1767000019001,
-  AudienceCodeText1767000019002,
-  AfterDecline1767000020002,
-  Pseudonym1768000023011,
-  ArchivedSale1768000023012,
-  PurgedSale1768000026011,
-  Shop1769000030001,
-  SaleSearch1769000030002,
-  SaleProposal1769000030003,
-  Returns1769000045002,
-  Activity1769000045010,
-  OneSession1769000045011,
-  Recipient1769000046001,
-  AddCollectBy1770000047001,
-  CopiedFrom1769000047001,
-  ApiKey1772000059201,
-  AuditText1772000059303,
-  MoreTerms1773000063001,
-  Picture1774000065001,
-  PausedByMerchant1775000067601,
-  AnnounceOffers1776000076103,
-  PersonRule1777000077101,
-  EndedLogin1777000077401,
-  Staff1777000077600,
-  TermsText1778000078401,
-  DrawTerms1779000079102,
-  PictureSize1780000080501,
-  SelfPublisher1781000081101,
-  SaleDefaults1781000081201,
-  DoctorReport1781000083401,
-];
+
 /** The connection options for the Postgres schema of this app. */
 export const postgres: Omit<PostgresOptions, 'url'> = {
   schema: 'promotion',
@@ -222,6 +143,7 @@ export class AppModule {
       controllers,
       providers: [
         SaleStore,
+        ArchiveStore,
         SaleNews,
         ActivityStore,
         RehearsalStore,

@@ -23,6 +23,7 @@ import { WalletTrades } from './wallets/wallet-trades.js';
 import { Wallets } from './wallets/wallets.js';
 import { WechatController } from './wallets/wechat.controller.js';
 import { WechatPayController } from './wallets/wechat-pay.controller.js';
+import { WechatPayStore } from './wallets/wechat-pay.store.js';
 
 @Module({})
 export class AppModule {
@@ -56,6 +57,7 @@ export class AppModule {
         ...alipayParts.providers,
         Deliveries,
         WalletTrades,
+        WechatPayStore,
         RefundRefusals,
         { provide: Misbehaviour, useFactory: () => new Misbehaviour(config.SANDBOX_MISBEHAVIOUR) },
         ConnectionTrouble,

@@ -51,7 +51,7 @@ export const deliveryMutants: readonly Mutant[] = [
   {
     name: 'packed-order-changes-recipient',
     guard: 'the recipient of a packed order cannot change',
-    file: 'apps/fulfilment/src/recipient/recipient.controller.ts',
+    file: 'apps/fulfilment/src/recipient/recipient.store.ts',
     find: "order.delivery !== 'open'",
     replace: "order.delivery === ''",
     test: { path: 'apps/fulfilment/src/recipient/recipient.int-spec.ts', name: 'can change until the order is packed' },

@@ -282,7 +282,7 @@ export const rightsMutants: readonly Mutant[] = [
   {
     name: 'waiting-orders-of-others',
     guard: 'merchants find only their own waiting orders',
-    file: 'apps/order/src/records/documents/sold-orders.controller.ts',
+    file: 'apps/order/src/records/documents/sold-orders.store.ts',
     find: 'OR s.merchant_id = $1',
     replace: 'OR true',
     test: {

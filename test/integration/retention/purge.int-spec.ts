@@ -9,8 +9,10 @@ import { RecipientStore } from '../../../apps/fulfilment/src/recipient/recipient
 import { SoldSaleStore } from '../../../apps/fulfilment/src/sold-orders/sold-sale.store.js';
 import { postgres as notification } from '../../../apps/notification/src/app.module.js';
 import { ForgetSaleConsumer } from '../../../apps/notification/src/sale/forget-sale.consumer.js';
+import { SalePurgeStore } from '../../../apps/notification/src/sale/sale-purge.store.js';
 import { postgres as promotion } from '../../../apps/promotion/src/app.module.js';
 import { ArchiveConsumer } from '../../../apps/promotion/src/sale/archive.consumer.js';
+import { ArchiveStore } from '../../../apps/promotion/src/sale/archive.store.js';
 
 const purged = {
   name: 'sale.purged',
@@ -21,7 +23,7 @@ const purged = {
 const services = {
   promotion: {
     options: promotion,
-    forget: (database: Database) => new ArchiveConsumer(database).forget([purged]),
+    forget: (database: Database) => new ArchiveConsumer(new ArchiveStore(database)).forget([purged]),
     rows: {
       abuse: `INSERT INTO abuse (account_id, sale_id, attempts, since) VALUES ('a', $1, 1, now())`,
       audience_code: `INSERT INTO audience_code (sale_id, code, uses) VALUES ($1, 'c', 1)`,
@@ -47,7 +49,7 @@ const services = {
   },
   notification: {
     options: notification,
-    forget: (database: Database) => new ForgetSaleConsumer(database).forget([purged]),
+    forget: (database: Database) => new ForgetSaleConsumer(new SalePurgeStore(database)).forget([purged]),
     rows: {
       digest: `INSERT INTO digest (sale_id, occasion) VALUES ($1, 'end')`,
       digest_sale: `INSERT INTO digest_sale (sale_id, version, state) VALUES ($1, 1, 'ENDED')`,

@@ -1,15 +1,16 @@
 import type { Answer } from '@floodgate/contracts';
-import { Answers, Database } from '@floodgate/platform';
+import { Answers } from '@floodgate/platform';
 import { Controller } from '@nestjs/common';
+import { DoctorStore } from './doctor.store.js';
 
 /** Shows `floodgate doctor` that this service runs and reaches its database. */
 @Controller()
 export class DoctorController {
-  constructor(private readonly database: Database) {}
+  constructor(private readonly store: DoctorStore) {}
 
   @Answers('examine-fulfilment')
   async examine(): Promise<Answer<'examine-fulfilment'>> {
-    await this.database.query('SELECT 1');
+    await this.store.ping();
     return { findings: [] };
   }
 }

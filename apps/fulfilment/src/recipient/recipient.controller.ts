@@ -1,7 +1,7 @@
-import { accept, refuse, saleOfReservation, type Answer, type Ask, type RecipientKind } from '@floodgate/contracts';
-import { Answers, Database, RequestClient, type Transaction } from '@floodgate/platform';
+import { accept, refuse, saleOfReservation, type Answer, type Ask } from '@floodgate/contracts';
+import { Answers, Database, RequestClient } from '@floodgate/platform';
 import { Controller } from '@nestjs/common';
-import { awaitsRecipientSql, RecipientStore } from './recipient.store.js';
+import { RecipientStore } from './recipient.store.js';
 
 /** Answers who gets an order. The gateway has checked that the caller may know and change it. */
 @Controller()
@@ -15,18 +15,15 @@ export class RecipientController {
   @Answers('get-recipient')
   async get({ rid }: Ask<'get-recipient'>): Promise<Answer<'get-recipient'>> {
     const known = await this.recipients.recipientOf([rid]);
-    const { isPacked } = await this.database.transaction((tx) => lockOrder(tx, rid));
-    const [sale] = await this.database.query<{ asked: RecipientKind }>(
-      'SELECT asked FROM sale_recipient WHERE sale_id = $1',
-      [saleOfReservation(rid)],
-    );
-    return { recipient: known.get(rid) ?? null, isPacked, ...sale };
+    const { isPacked } = await this.database.transaction((tx) => this.recipients.lockOrder(tx, rid));
+    const asked = await this.recipients.kindAskedBy(saleOfReservation(rid) ?? '');
+    return { recipient: known.get(rid) ?? null, isPacked, ...(asked !== null && { asked }) };
   }
 
   @Answers('set-recipient')
   set({ rid, recipient, isReplaceable, isTaxedByCountry }: Ask<'set-recipient'>): Promise<Answer<'set-recipient'>> {
     return this.database.transaction(async (tx) => {
-      const { isPacked, isErased } = await lockOrder(tx, rid);
+      const { isPacked, isErased } = await this.recipients.lockOrder(tx, rid);
       // Released answers cannot get a new `state`, and `packed` is the nearest one.
       if (isErased)
         return refuse('INVALID_TRANSITION', 'buyer-erased', {
@@ -44,14 +41,4 @@ export class RecipientController {
       return accept(null);
     });
   }
-}
-
-/** `isPacked`: the recipient is fixed. A missing one can be given until the delivery. Until the transaction ends, the order cannot be packed. */
-async function lockOrder(tx: Transaction, rid: string): Promise<{ isPacked: boolean; isErased: boolean }> {
-  const [order] = await tx.query<{ delivery: string; isMissing: boolean; isErased: boolean }>(
-    `SELECT delivery, is_erased AS "isErased", delivery <> 'delivered' AND ${awaitsRecipientSql} AS "isMissing" FROM sold_order o WHERE rid = $1 FOR NO KEY UPDATE`,
-    [rid],
-  );
-  const isPacked = order !== undefined && order.delivery !== 'open' && !order.isMissing;
-  return { isPacked, isErased: order?.isErased ?? false };
 }

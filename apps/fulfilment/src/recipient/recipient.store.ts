@@ -1,4 +1,4 @@
-import type { Recipient } from '@floodgate/contracts';
+import type { Recipient, RecipientKind } from '@floodgate/contracts';
 import { Database, texts, type SealedText, type Transaction } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
 import { RecipientCipher } from './recipient.cipher.js';
@@ -33,6 +33,28 @@ export class RecipientStore {
       values: [texts(rids)],
     });
     return new Map(rows.map((row) => [row.rid, this.cipher.open(row.rid, row)]));
+  }
+
+  /** What a sale asks of its buyers. Null: the sale is not known here. */
+  async kindAskedBy(saleId: string): Promise<RecipientKind | null> {
+    const [sale] = await this.database.query<{ asked: RecipientKind }>(
+      'SELECT asked FROM sale_recipient WHERE sale_id = $1',
+      [saleId],
+    );
+    return sale?.asked ?? null;
+  }
+
+  /**
+   * Until the transaction ends, the order cannot be packed. `isPacked`: the recipient is fixed. A missing one can be
+   * given until the delivery.
+   */
+  async lockOrder(tx: Transaction, rid: string): Promise<{ isPacked: boolean; isErased: boolean }> {
+    const [order] = await tx.query<{ delivery: string; isMissing: boolean; isErased: boolean }>(
+      `SELECT delivery, is_erased AS "isErased", delivery <> 'delivered' AND ${awaitsRecipientSql} AS "isMissing" FROM sold_order o WHERE rid = $1 FOR NO KEY UPDATE`,
+      [rid],
+    );
+    const isPacked = order !== undefined && order.delivery !== 'open' && !order.isMissing;
+    return { isPacked, isErased: order?.isErased ?? false };
   }
 
   /** Stores the recipient of an order. Returns false, and changes nothing, if the order was released. */

@@ -1,27 +1,15 @@
-import type { AlertDelivery, Answer } from '@floodgate/contracts';
-import { Answers, Database } from '@floodgate/platform';
+import type { Answer } from '@floodgate/contracts';
+import { Answers } from '@floodgate/platform';
 import { Controller } from '@nestjs/common';
+import { AlertDeliveryStore } from './alert-delivery.store.js';
 
 /** Answers whether an alert would reach the team now. */
 @Controller()
 export class DeliveryController {
-  constructor(private readonly database: Database) {}
+  constructor(private readonly alertDelivery: AlertDeliveryStore) {}
 
   @Answers('check-alerts')
   check(): Promise<Answer<'check-alerts'>> {
-    return deliveryOf(this.database);
+    return this.alertDelivery.read();
   }
 }
-
-export async function deliveryOf(database: Database): Promise<AlertDelivery> {
-  const [row] = await database.query<{ delivery: AlertDelivery }>(deliverySql);
-  return row!.delivery;
-}
-
-const deliverySql = `
-SELECT CASE
-  WHEN count(*) = 0 THEN 'no-channel'
-  WHEN bool_and(last_error IS NOT NULL) THEN 'channels-fail'
-  WHEN NOT EXISTS (SELECT FROM watchdog WHERE told_at IS NULL) THEN 'no-watchdog'
-  ELSE 'works' END AS delivery
-FROM channel WHERE 'alerts' = ANY (hears)`;

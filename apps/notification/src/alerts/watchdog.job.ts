@@ -1,6 +1,6 @@
 import { counter, createLogger, Database, Job } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
-import { deliveryOf } from './delivery.controller.js';
+import { AlertDeliveryStore } from './alert-delivery.store.js';
 import { Runbooks } from './runbooks.js';
 import { Settings } from '../settings.js';
 import { TeamMessageStore, type TeamNews } from '../team/team-message.store.js';
@@ -23,6 +23,7 @@ export class WatchdogJob {
     private readonly messages: TeamMessageStore,
     private readonly runbooks: Runbooks,
     private readonly settings: Settings,
+    private readonly alertDelivery: AlertDeliveryStore,
   ) {}
 
   /** Records that a watchdog alert has arrived. If the team was told that these alerts are missing, it is told that they arrive again. */
@@ -36,7 +37,7 @@ export class WatchdogJob {
       );
       if (before?.toldAt) await this.messages.add(tx, 'alerts', [backNews(before.seenAt)]);
     });
-    watchdogAlerts.inc({ delivery: await deliveryOf(this.database) });
+    watchdogAlerts.inc({ delivery: await this.alertDelivery.read() });
   }
 
   /** Tells the team once. Before the first watchdog alert it tells nothing, because no Alertmanager may be set up. */

@@ -1,7 +1,7 @@
 import { findingsOf, type AlertDelivery, type Answer, type Ask, type Finding } from '@floodgate/contracts';
-import { Answers, Database } from '@floodgate/platform';
+import { Answers } from '@floodgate/platform';
 import { Controller, Inject } from '@nestjs/common';
-import { deliveryOf } from '../alerts/delivery.controller.js';
+import { AlertDeliveryStore } from '../alerts/alert-delivery.store.js';
 import { OutageStore } from '../channels/smtp/outage.store.js';
 import type { Config } from '../config.js';
 import { examineMail } from './examine-mail.js';
@@ -27,7 +27,7 @@ export const alertFindings: Record<AlertDelivery, Finding> = {
 export class DoctorController {
   constructor(
     @Inject(doctorConfigToken) private readonly config: Partial<Config>,
-    private readonly database: Database,
+    private readonly alertDelivery: AlertDeliveryStore,
     private readonly outages: OutageStore,
   ) {}
 
@@ -35,7 +35,7 @@ export class DoctorController {
   async examine(logins: Ask<'examine-notifications'>): Promise<Answer<'examine-notifications'>> {
     const mail = await examineMail(this.config, logins, await this.outages.current());
     return {
-      findings: [...mail, alertFindings[await deliveryOf(this.database)]],
+      findings: [...mail, alertFindings[await this.alertDelivery.read()]],
       senderDomain: this.config.MAIL_FROM?.address.split('@').at(-1) ?? null,
     };
   }

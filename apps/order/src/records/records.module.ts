@@ -6,6 +6,7 @@ import { CodeSearch } from './documents/code-search.js';
 import { DescribeOrdersController } from './documents/describe-orders.controller.js';
 import { OrderDocumentStore } from './documents/order-document.store.js';
 import { SoldOrdersController } from './documents/sold-orders.controller.js';
+import { SoldOrdersStore } from './documents/sold-orders.store.js';
 import { PersonController } from './person/person.controller.js';
 import { PersonStore } from './person/person.store.js';
 import { ExportStore } from './proof/export.store.js';
@@ -34,6 +35,7 @@ import { AttemptTallyStore } from './result/attempt-tally.store.js';
 import { ResultController } from './result/result.controller.js';
 import { SaleTotals } from './result/sale-totals.js';
 import { SessionBuyersController } from './sessions/session-buyers.controller.js';
+import { SessionBuyersStore } from './sessions/session-buyers.store.js';
 import { Standby, standbyUrlToken } from './standby/standby.js';
 import { StoryController } from './story/story.controller.js';
 import { StoryStore } from './story/story.store.js';
@@ -61,6 +63,7 @@ export type RecordsConfig = Partial<Pick<Config, 'ARCHIVE_AFTER_HOURS' | 'DATABA
     ArchiveJob,
     CodeSearch,
     OrderDocumentStore,
+    SoldOrdersStore,
     PersonStore,
     ExportStore,
     SaleExporter,
@@ -82,6 +85,7 @@ export type RecordsConfig = Partial<Pick<Config, 'ARCHIVE_AFTER_HOURS' | 'DATABA
     ReportStore,
     AttemptTallyStore,
     SaleTotals,
+    SessionBuyersStore,
     Standby,
     StoryStore,
     WaitingLineStore,

@@ -13,6 +13,7 @@ import { CodeClaimStore } from './codes/pool/code-claim.store.js';
 import { CodeDispenser } from './codes/pool/code-dispenser.js';
 import { CodePoolStore } from './codes/pool/code-pool.store.js';
 import { CodeSupplyController } from './codes/pool/code-supply.controller.js';
+import { CodeSupplyStore } from './codes/pool/code-supply.store.js';
 import { MissingCodesStore } from './codes/pool/missing-codes.store.js';
 import { VoucherItems } from './codes/pool/voucher-items.js';
 import { UnsoldCodeStore } from './codes/unsold/unsold-code.store.js';
@@ -25,6 +26,7 @@ import { PreviousRelease } from './inventory/previous-release.js';
 import { StockPositionStore } from './inventory/stock-position.store.js';
 import { LedgerStore } from './ledger/ledger.store.js';
 import { NoteOfferConsumer } from './offer/note-offer.consumer.js';
+import { OfferVersionStore } from './offer/offer-version.store.js';
 import { PickupSales } from './sale/pickup-sales.js';
 import { SaleStore } from './sale/sale.store.js';
 import { ShopTermsConsumer } from './sale/shop-terms.consumer.js';
@@ -78,8 +80,10 @@ const exported = [
     ArmingMessages,
     AddCodes,
     MerchantCodeStore,
+    CodeSupplyStore,
     CodeTarget,
     UnsoldCodeStore,
+    OfferVersionStore,
     StockGauges,
     PreviousRelease,
     AddWavesJob,

@@ -1,30 +1,15 @@
-import { createHmac } from 'node:crypto';
 import { Controller } from '@nestjs/common';
 import { InjectRepository } from '@nestjs/typeorm';
-import {
-  accept,
-  memberHash,
-  authorOf,
-  codeText,
-  entryCodeText,
-  refuse,
-  saleKey,
-  type Actor,
-  type Answer,
-  type Ask,
-  type Outcome,
-} from '@floodgate/contracts';
+import { accept, authorOf, refuse, type Actor, type Answer, type Ask, type Outcome } from '@floodgate/contracts';
 import { Answers, Database, type Transaction } from '@floodgate/platform';
 import { AuditLogStore } from '../audit-log/audit-log.store.js';
 import type { Sale } from '../sale/sale.js';
 import { SaleEntity } from '../sale/sale.entity.js';
-import { findSales, lockSale, publicState, type SaleRepository } from '../sale/sale.rows.js';
+import { findSales, lockSale, publicState, saveAudience, type SaleRepository } from '../sale/sale.rows.js';
 import { isRunningFor, judgeEditor, notFound } from '../sale/draft/edit-sale.js';
 import { SaleStore } from '../sale/sale.store.js';
 import { maySee } from '../sale/sale.transitions.js';
 import { AudienceMembers } from './audience.members.js';
-
-const guestsPerPage = 10_000;
 
 interface Added {
   added: number;
@@ -60,16 +45,8 @@ export class AudienceController {
   @Answers('add-audience-codes')
   addCodes({ actor, saleId, codes }: Ask<'add-audience-codes'>): Promise<Answer<'add-audience-codes'>> {
     return this.change(actor, saleId, 'add-audience-codes', async (tx, sale) => {
-      const rows = await tx.query(
-        `INSERT INTO audience_code (sale_id, code, plain, uses) SELECT $1, * FROM unnest($2::text[], $3::text[], $4::int[]) ON CONFLICT DO NOTHING RETURNING 1`,
-        [
-          saleId,
-          codes.map(({ code }) => codeHash(sale, code)),
-          codes.map(({ code }) => codeHash(sale, entryCodeText(code))),
-          codes.map(({ uses }) => uses),
-        ],
-      );
-      return { added: rows.length, duplicates: codes.length - rows.length, byCode: true };
+      const added = await this.members.addCodes(tx, sale, codes);
+      return { added, duplicates: codes.length - added, byCode: true };
     });
   }
 
@@ -82,23 +59,8 @@ export class AudienceController {
     return this.database.transaction(async (tx) => {
       const [sale] = await findSales(tx.with(this.rows), { where: { id: saleId, state: publicState } });
       if (!sale) return refuse('SALE_NOT_FOUND', 'sale-not-found');
-      const hash = memberHash(sale, accountId);
-      // Admits one guest of a sale at a time, so that guests are numbered in the order of the commits. Gateways ask for the guests after
-      // the last number that they know.
-      await tx.query("SELECT pg_advisory_xact_lock(hashtextextended('guests of ' || $1, 0))", [saleId]);
-      const known = await tx.query(
-        'SELECT 1 FROM audience_guest WHERE sale_id = $1 AND hash = $2 UNION ALL SELECT 1 FROM audience_member WHERE sale_id = $1 AND hash = $2',
-        [saleId, hash],
-      );
-      if (known.length > 0) return accept({ saleId });
-      const used = await tx.query(
-        `UPDATE audience_code SET used = used + 1 WHERE sale_id = $1 AND code = (SELECT code FROM audience_code
-           WHERE sale_id = $1 AND (plain = $2 OR (plain IS NULL AND code = ANY($3))) AND used < uses ORDER BY code LIMIT 1) RETURNING 1`,
-        [saleId, codeHash(sale, entryCodeText(code)), likelyForms(code).map((form) => codeHash(sale, form))],
-      );
-      if (used.length === 0) return refuse('NOT_ELIGIBLE', 'invitation-invalid');
-      await tx.query('INSERT INTO audience_guest (sale_id, hash) VALUES ($1, $2)', [saleId, hash]);
-      return accept({ saleId });
+      const isAdmitted = await this.members.join(tx, sale, accountId, code);
+      return isAdmitted ? accept({ saleId }) : refuse('NOT_ELIGIBLE', 'invitation-invalid');
     });
   }
 
@@ -119,16 +81,8 @@ export class AudienceController {
 
   /** The guests with a higher number than `after`, in the order in which they joined. */
   @Answers('list-guests')
-  async guests({ saleId, after }: Ask<'list-guests'>): Promise<Answer<'list-guests'>> {
-    const rows = await this.database.query<{ hash: number; seq: number }>(
-      'SELECT hash, seq FROM audience_guest WHERE sale_id = $1 AND seq > $2 ORDER BY seq LIMIT $3',
-      [saleId, after, guestsPerPage],
-    );
-    return {
-      hashes: rows.map(({ hash }) => hash),
-      last: rows.at(-1)?.seq ?? after,
-      more: rows.length === guestsPerPage,
-    };
+  guests({ saleId, after }: Ask<'list-guests'>): Promise<Answer<'list-guests'>> {
+    return this.members.pageOfGuests(saleId, after);
   }
 
   /** Gateways have loaded the audience of an approved sale. They ask for later guests only if its document says so. */
@@ -157,11 +111,7 @@ export class AudienceController {
       if (!isApproved && !editable.ok) return editable;
       const { byCode, ...result } = await work(tx, sale);
       const audience = { accounts: sale.audience?.accounts ?? [], byCode };
-      if (!isApproved)
-        await tx.with(this.rows).update(saleId, {
-          ...{ audience, editedBy: authorOf(actor), state: 'DRAFT', submittedBy: null },
-          ...{ version: sale.version + 1, updatedAtMs: () => 'clock_timestamp()' },
-        });
+      if (!isApproved) await saveAudience(tx.with(this.rows), sale, audience, authorOf(actor));
       await this.auditLog.add(tx, { accountId: actor.accountId, action, subject: saleId, after: { ...result } });
       return accept(result);
     });
@@ -170,15 +120,3 @@ export class AudienceController {
 
 /** Whether the audience of a sale can grow after the approval. */
 const canGrow = (sale: Sale, actor: Actor): boolean => sale.audience !== null && isRunningFor(sale, actor, Date.now());
-
-/**
- * For codes that were stored without their plain form: the texts that may have been stored for this input, unchanged or in capital or small
- * letters.
- */
-function likelyForms(typed: string): string[] {
-  const text = codeText(typed.normalize('NFKC')).replace(/[\p{Pd}\u2212]/gu, '-');
-  return [typed, text, text.toUpperCase(), text.toLowerCase()];
-}
-
-const codeHash = ({ ridSecret }: Sale, code: string): string =>
-  createHmac('sha256', saleKey(ridSecret)).update(`audience code\n${code}`).digest('hex');

@@ -1,11 +1,22 @@
+import { createHmac } from 'node:crypto';
 import { Injectable } from '@nestjs/common';
-import { memberHash, memberHashes, packHashes, personKeyInSale } from '@floodgate/contracts';
+import {
+  codeText,
+  entryCodeText,
+  memberHash,
+  memberHashes,
+  packHashes,
+  personKeyInSale,
+  saleKey,
+} from '@floodgate/contracts';
 import { Database, type Transaction } from '@floodgate/platform';
 import type { Sale } from '../sale/sale.js';
 
 /** Members per page. A message with this many has about 400 KB. */
 const pageMax = 40_000;
+const guestsPerPage = 10_000;
 
+/** Stores the members, invitation codes and guests of restricted sales, all as hashes. */
 @Injectable()
 export class AudienceMembers {
   constructor(private readonly database: Database) {}
@@ -55,14 +66,46 @@ export class AudienceMembers {
    */
   async grow(tx: Transaction, sale: Sale, accounts: readonly string[]): Promise<number> {
     if (sale.approvedBy === null) return this.add(tx, sale, accounts);
-    // Guests are numbered in the order of the commits: see `AudienceController.join`.
-    await tx.query("SELECT pg_advisory_xact_lock(hashtextextended('guests of ' || $1, 0))", [sale.id]);
+    await lockGuests(tx, sale.id);
     const rows = await tx.query(
       `INSERT INTO audience_guest (sale_id, hash) SELECT $1, hash FROM unnest($2::bigint[]) AS hash
        WHERE NOT EXISTS (SELECT FROM audience_member m WHERE m.sale_id = $1 AND m.hash = hash.hash) ON CONFLICT DO NOTHING RETURNING 1`,
       [sale.id, accounts.map((account) => memberHash(sale, account))],
     );
     return rows.length;
+  }
+
+  /** @returns the number of new codes */
+  async addCodes(tx: Transaction, sale: Sale, codes: readonly { code: string; uses: number }[]): Promise<number> {
+    const rows = await tx.query(
+      `INSERT INTO audience_code (sale_id, code, plain, uses) SELECT $1, * FROM unnest($2::text[], $3::text[], $4::int[]) ON CONFLICT DO NOTHING RETURNING 1`,
+      [
+        sale.id,
+        codes.map(({ code }) => codeHash(sale, code)),
+        codes.map(({ code }) => codeHash(sale, entryCodeText(code))),
+        codes.map(({ uses }) => uses),
+      ],
+    );
+    return rows.length;
+  }
+
+  /** Makes the holder of a code a guest. False: the code is wrong or used up. A member or guest does not use it up. */
+  async join(tx: Transaction, sale: Sale, accountId: string, code: string): Promise<boolean> {
+    const hash = memberHash(sale, accountId);
+    await lockGuests(tx, sale.id);
+    const known = await tx.query(
+      'SELECT 1 FROM audience_guest WHERE sale_id = $1 AND hash = $2 UNION ALL SELECT 1 FROM audience_member WHERE sale_id = $1 AND hash = $2',
+      [sale.id, hash],
+    );
+    if (known.length > 0) return true;
+    const used = await tx.query(
+      `UPDATE audience_code SET used = used + 1 WHERE sale_id = $1 AND code = (SELECT code FROM audience_code
+         WHERE sale_id = $1 AND (plain = $2 OR (plain IS NULL AND code = ANY($3))) AND used < uses ORDER BY code LIMIT 1) RETURNING 1`,
+      [sale.id, codeHash(sale, entryCodeText(code)), likelyForms(code).map((form) => codeHash(sale, form))],
+    );
+    if (used.length === 0) return false;
+    await tx.query('INSERT INTO audience_guest (sale_id, hash) VALUES ($1, $2)', [sale.id, hash]);
+    return true;
   }
 
   /** Removes the accounts and codes of a sale that was never approved, so it has no guests yet. */
@@ -110,4 +153,37 @@ export class AudienceMembers {
       next: rows.length === pageMax ? rows.at(-1)!.hash : null,
     };
   }
+
+  /** @param after the number of the last guest of the previous page */
+  async pageOfGuests(saleId: string, after: number): Promise<{ hashes: number[]; last: number; more: boolean }> {
+    const rows = await this.database.query<{ hash: number; seq: number }>(
+      'SELECT hash, seq FROM audience_guest WHERE sale_id = $1 AND seq > $2 ORDER BY seq LIMIT $3',
+      [saleId, after, guestsPerPage],
+    );
+    return {
+      hashes: rows.map(({ hash }) => hash),
+      last: rows.at(-1)?.seq ?? after,
+      more: rows.length === guestsPerPage,
+    };
+  }
 }
+
+/**
+ * One transaction at a time adds guests to a sale, so that guests are numbered in the order of the commits. Gateways
+ * ask for the guests after the last number that they know.
+ */
+async function lockGuests(tx: Transaction, saleId: string): Promise<void> {
+  await tx.query("SELECT pg_advisory_xact_lock(hashtextextended('guests of ' || $1, 0))", [saleId]);
+}
+
+/**
+ * For codes that were stored without their plain form: the texts that may have been stored for this input, unchanged or in capital or small
+ * letters.
+ */
+function likelyForms(typed: string): string[] {
+  const text = codeText(typed.normalize('NFKC')).replace(/[\p{Pd}\u2212]/gu, '-');
+  return [typed, text, text.toUpperCase(), text.toLowerCase()];
+}
+
+const codeHash = ({ ridSecret }: Sale, code: string): string =>
+  createHmac('sha256', saleKey(ridSecret)).update(`audience code\n${code}`).digest('hex');

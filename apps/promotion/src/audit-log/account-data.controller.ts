@@ -1,26 +1,9 @@
-import {
-  accept,
-  joinRemainders,
-  memberHashes,
-  personHashOf,
-  personKey,
-  type Answer,
-  type Ask,
-  type PersonRule,
-} from '@floodgate/contracts';
-import {
-  Answers,
-  bindPerson,
-  Database,
-  isPerson,
-  PersonalData,
-  texts,
-  type Person,
-  type Transaction,
-} from '@floodgate/platform';
+import { accept, joinRemainders, type Answer, type Ask } from '@floodgate/contracts';
+import { Answers, Database, PersonalData } from '@floodgate/platform';
 import { Controller } from '@nestjs/common';
 import { EndedLoginStore } from '../block-list/ended-login.store.js';
 import { AuditLogStore } from './audit-log.store.js';
+import { withHashes } from './person-hashes.store.js';
 import { accountColumns, auditColumns } from './personal-columns.js';
 
 const accountData = new PersonalData('promotion', accountColumns);
@@ -67,32 +50,8 @@ export class AccountDataController {
   @Answers('erase-audit-texts')
   eraseTexts({ subjects }: Ask<'erase-audit-texts'>): Promise<Answer<'erase-audit-texts'>> {
     return this.database.transaction(async (tx) => {
-      await this.auditLog.lock(tx);
-      await tx.query('INSERT INTO erased_subject SELECT unnest($1::text[]) ON CONFLICT DO NOTHING', [texts(subjects)]);
+      await this.auditLog.markErased(tx, subjects);
       return auditData.erase(tx, { rids: subjects });
     });
   }
-}
-
-/** The person's hashes in all audiences, and in the ended logins. Earlier releases have stored a hash for each spelling. */
-async function withHashes(tx: Transaction, accountId: string): Promise<Person> {
-  const sales = await tx.query<{ id: string; ridSecret: string; personRule: PersonRule; spellings: string[] }>(
-    ...bindPerson(
-      `SELECT id, rid_secret AS "ridSecret", person_rule AS "personRule",
-         ARRAY(SELECT account FROM jsonb_array_elements_text(audience->'accounts') AS account WHERE ${isPerson('account')}) AS spellings
-       FROM sale WHERE audience IS NOT NULL`,
-      { accountId },
-    ),
-  );
-  const hashes = sales.flatMap((sale) =>
-    [accountId, personKey(accountId), ...sale.spellings]
-      .flatMap((spelling) => memberHashes(sale, spelling))
-      .map((hash) => ({ id: sale.id, hash })),
-  );
-  return {
-    accountId,
-    personHash: personHashOf(accountId),
-    hashSaleIds: hashes.map(({ id }) => id),
-    hashes: hashes.map(({ hash }) => String(hash)),
-  };
 }

@@ -89,6 +89,12 @@ export class AuditLogStore {
     return new Set(rows.map(({ accountId }) => accountId));
   }
 
+  /** Later entries about these subjects get no texts. Takes the lock of the audit log. */
+  async markErased(tx: Transaction, subjects: readonly string[]): Promise<void> {
+    await this.lock(tx);
+    await tx.query('INSERT INTO erased_subject SELECT unnest($1::text[]) ON CONFLICT DO NOTHING', [texts(subjects)]);
+  }
+
   /** Takes the lock that the table's trigger also takes. No entry is added until the transaction ends. */
   async lock(tx: Transaction): Promise<void> {
     await tx.query("SELECT pg_advisory_xact_lock(hashtextextended('audit log of ' || current_schema(), 0))");

@@ -5,6 +5,7 @@ import { AuditLogStore } from '../audit-log/audit-log.store.js';
 import { PreflightFacts } from '../sale/preflight/preflight.facts.js';
 import { readDoctorReport, saveDoctorReport } from './doctor-report.store.js';
 import { examineServers } from './examine-servers.js';
+import { readPostgresVersion } from './postgres-version.store.js';
 
 /** Checks the servers for `floodgate doctor`, and keeps its last report. */
 @Controller()
@@ -18,11 +19,8 @@ export class DoctorController {
 
   @Answers('examine-servers')
   async examine(): Promise<Answer<'examine-servers'>> {
-    const [facts, [postgres]] = await Promise.all([
-      this.facts.ofServers('person'),
-      this.database.query<{ version: string }>(`SELECT current_setting('server_version') AS version`),
-    ]);
-    return { findings: examineServers(facts, { postgres: postgres!.version, broker: this.inspector.brokerVersion }) };
+    const [facts, postgres] = await Promise.all([this.facts.ofServers('person'), readPostgresVersion(this.database)]);
+    return { findings: examineServers(facts, { postgres, broker: this.inspector.brokerVersion }) };
   }
 
   @Answers('save-doctor-report')

@@ -102,3 +102,20 @@ export function auditedPart(sale: Sale): Record<string, unknown> {
   const proposed = proposal ? { proposedBy: proposal.by, proposedChanges: proposal.changes } : {};
   return { ...rest, ...proposed, audience: shown, opensAt: isoTime(opensAtMs), closesAt: isoTime(closesAtMs) };
 }
+
+/** Stores the audience of a locked sale that is not approved, and makes the sale a draft again. */
+export async function saveAudience(
+  rows: SaleRepository,
+  sale: Sale,
+  audience: Sale['audience'],
+  editedBy: string,
+): Promise<void> {
+  await rows.update(sale.id, {
+    audience,
+    editedBy,
+    state: 'DRAFT',
+    submittedBy: null,
+    version: sale.version + 1,
+    updatedAtMs: () => 'clock_timestamp()',
+  });
+}

@@ -1,16 +1,16 @@
 import { All, Body, Controller, Param, Post, Put, Req, Res, UseGuards, type OnModuleInit } from '@nestjs/common';
 import type { FastifyReply, FastifyRequest } from 'fastify';
 import { z } from 'zod';
-import { Book } from '../book/book.js';
 import type { Payment } from '../book/payment.store.js';
 import { ApiKeyGuard } from '../provider-api/api-key.guard.js';
 import { PaymentActions } from '../settlement/payment.actions.js';
 import { RefundRefusals } from './refund-refusals.js';
 import { chinaTime, Wallets } from './wallets.js';
 import { WalletTrades } from './wallet-trades.js';
-import { billOf, type MadeRefund } from './wechat-pay.bill.js';
+import { billOf } from './wechat-pay.bill.js';
 import { isOfDashboard } from './wechat-pay.refund-numbers.js';
 import { isSignedByMerchant, loadWechatSdk, signatureHeaders, wechatSdk } from './wechat-pay.sdk.js';
+import { WechatPayStore } from './wechat-pay.store.js';
 import { h5Path } from './wechat.controller.js';
 
 interface Answer {
@@ -51,7 +51,7 @@ export class WechatPayController implements OnModuleInit {
     private readonly wallets: Wallets,
     private readonly trades: WalletTrades,
     private readonly actions: PaymentActions,
-    private readonly book: Book,
+    private readonly store: WechatPayStore,
     private readonly refusals: RefundRefusals,
   ) {}
 
@@ -83,10 +83,7 @@ export class WechatPayController implements OnModuleInit {
   @Post('v1/wechat-pay/trades/:tradeNo/age')
   @UseGuards(ApiKeyGuard)
   age(@Param('tradeNo') tradeNo: string, @Body({ schema: ageSchema }) { atMs }: { atMs: number }): Promise<void> {
-    return this.book.write(() => {
-      this.book.run('UPDATE payment SET settled_at_ms = ? WHERE payment_id = ?', atMs, tradeNo);
-      this.book.run('UPDATE refund SET made_at_ms = ? WHERE payment_id = ?', atMs, tradeNo);
-    });
+    return this.store.age(tradeNo, atMs);
   }
 
   private async answerTo({ method, url }: FastifyRequest, body: any): Promise<Answer> {
@@ -152,7 +149,7 @@ export class WechatPayController implements OnModuleInit {
   private async refund({ out_trade_no: tradeNo, out_refund_no: refundNo, amount }: any): Promise<Answer> {
     const trade = await this.actions.find(tradeNo);
     if (!trade) return refusal(404, 'RESOURCE_NOT_EXISTS');
-    const [earlier] = this.refunds('payment_id = ? AND refund_id = ?', tradeNo, refundNo);
+    const earlier = this.store.refundOfTrade(tradeNo, refundNo);
     const isRight = earlier
       ? earlier.amount === amount.refund
       : trade.state === 'captured' && amount.refund <= trade.amount.amount - trade.returned;
@@ -164,7 +161,7 @@ export class WechatPayController implements OnModuleInit {
   }
 
   private async readRefund(refundNo: string): Promise<Answer> {
-    const [made] = this.refunds(`? IN (refund_id, payment_id || '@' || refund_id)`, refundNo);
+    const made = this.store.refundByNumber(refundNo);
     const trade = made && (await this.actions.find(made.tradeNo));
     if (!made || !trade) return refusal(404, 'RESOURCE_NOT_EXISTS');
     const doneAtMs = made.madeAtMs + (isOfDashboard(made.refundId) ? 0 : refundTakesMs);
@@ -191,12 +188,7 @@ export class WechatPayController implements OnModuleInit {
   }
 
   private billOf(day: string): Buffer | null {
-    return billOf(day, [...this.trades.all('wechat-pay')], this.refunds('true'));
-  }
-
-  private refunds(condition: string, ...values: string[]): MadeRefund[] {
-    const columns = 'payment_id AS tradeNo, refund_id AS refundId, amount, made_at_ms AS madeAtMs';
-    return this.book.all<MadeRefund>(`SELECT ${columns} FROM refund WHERE ${condition}`, ...values);
+    return billOf(day, [...this.trades.all('wechat-pay')], this.store.allRefunds());
   }
 }
 
