@@ -2,7 +2,7 @@ import { describe, expect, it } from '@jest/globals';
 import path from 'node:path';
 import { switches } from '@floodgate/contracts';
 import { pages } from './manual/markdown.js';
-import { files } from './source.js';
+import { files, isTest } from './source.js';
 
 /**
  * Finds the tests that a page names as `[file](path): "part of its name", "part of another name"`. The path is relative to the
@@ -47,6 +47,17 @@ describe('docs/operate/operations.md', () => {
       .map(([name]) => name);
     expect(off.filter((name) => !rows.some((row) => row.includes(`\`${name}\``)))).toEqual([]);
   });
+});
+
+it('docs/start/troubleshooting.md quotes only messages that the commands print', () => {
+  const { text } = files('docs/start/troubleshooting.md')[0]!;
+  const quotes = ['## Installing', '## Starting', '## Existing data']
+    .flatMap((heading) => section(text, heading))
+    .filter((line) => line.startsWith('| `'))
+    .flatMap((row) => [...row.split('|')[1]!.matchAll(/`([^`]+)`/g)].map((match) => match[1]!));
+  const code = files('tools/{*.mjs,{commands,local-platform}/src/**/*.ts}').filter((file) => !isTest(file));
+  expect(quotes.length).toBeGreaterThan(0);
+  expect(quotes.filter((quote) => !code.some((file) => file.text.includes(quote)))).toEqual([]);
 });
 
 /** The lines of one section, up to the next heading of its level. */
