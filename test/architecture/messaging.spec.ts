@@ -1,5 +1,6 @@
 import { describe, expect, it } from '@jest/globals';
 import { instanceQueues, messages, queues, requests } from '@floodgate/contracts';
+import { forwardedOperations } from '@floodgate/contracts/api';
 import { files, findAll, isTest, type SourceFile } from './source.js';
 
 const production = files('apps/*/src/**/*.ts').filter((file) => !isTest(file));
@@ -34,7 +35,8 @@ describe('queues', () => {
 describe('requests', () => {
   it.each(Object.entries(requests))('%s is sent, and answered by the app of its queue', (request, { to }) => {
     expect(answerers(production, request)).toEqual([expect.stringMatching(`^apps/${to.split('.')[0]}/`)]);
-    expect(senders(production, request)).not.toEqual([]);
+    // The gateway sends each forwarded operation.
+    if (!(request in forwardedOperations)) expect(senders(production, request)).not.toEqual([]);
   });
 });
 

@@ -2,7 +2,7 @@ import { createHmac } from 'node:crypto';
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import { accept } from '@floodgate/contracts';
 import { Database } from '@floodgate/platform';
-import { eventually, startService, type RunningService } from '@floodgate/platform/testing';
+import { callOf, eventually, startService, type RunningService } from '@floodgate/platform/testing';
 import { BlockListKeeper } from '../../apps/gateway/src/entry/block-list.keeper.js';
 import { MailLoginTokens } from '../../apps/gateway/src/identity/mail-login.tokens.js';
 import { writePart } from '../../apps/gateway/src/identity/signature.js';
@@ -48,7 +48,7 @@ function toPromotion(): FakeClient {
     'end-logins',
     'set-block',
     'erase-account',
-    'list-audit-log',
+    'listAuditLog',
   ] as const)
     client.on(name, (body) => promotion.client.ask(name, body));
   return client;
@@ -145,7 +145,7 @@ describe('promise: logins can be ended', () => {
     await bySupport('operator-1');
     expect(await statusAt(first, operator)).toBe(200);
     expect(
-      await promotion.client.ask('list-audit-log', { subject: 'operator-1', limit: 5, cursor: null }),
+      await promotion.client.ask('listAuditLog', callOf({ query: { subject: 'operator-1', limit: 5 } })),
     ).toMatchObject({
       value: { items: [{ action: 'end-logins', accountId: 'support-1', reason: 'lost phone' }] },
     });

@@ -65,7 +65,7 @@ const objectOf = (members: readonly Member[]): JsonSchema => ({
   required: members.filter(({ required }) => required).map(({ name }) => name),
 });
 
-/** Three tables, so that a bundle for the browser contains only those that it reads. */
+/** Separate tables, so that a bundle for the browser contains only those that it reads. */
 function tables(operations: readonly Operation[]): string {
   const table = (name: string, comment: string, valueOf: (operation: Operation) => string | readonly string[]) => {
     const rows = operations.filter((one) => valueOf(one).length > 0);
@@ -76,5 +76,6 @@ function tables(operations: readonly Operation[]): string {
     table('operationRoutes', 'The method and path of each operation.', ({ method, path }) => `${method} ${path}`),
     table('operationRoles', 'A person needs one of these roles. Public operations have no row.', ({ roles }) => roles),
     table('operationRights', 'A key needs one of these rights. No row: closed to keys.', ({ rights }) => rights),
+    table('forwardedOperations', 'The service that gets the call (`x-forward`).', ({ forward }) => forward?.to ?? ''),
   ].join('\n');
 }

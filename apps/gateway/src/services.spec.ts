@@ -1,5 +1,6 @@
 import { expect, it } from '@jest/globals';
 import type { RequestClient } from '@floodgate/platform';
+import { callOf } from '@floodgate/platform/testing';
 import { Services } from './services.js';
 import { FakeClient } from './testing/fake.client.js';
 
@@ -7,8 +8,8 @@ import { FakeClient } from './testing/fake.client.js';
 it.each(['FAILED', 'UNROUTABLE', 'TIMEOUT', 'CLOSED', 'NOT_CONNECTED'] as const)(
   'a request that ends with %s is refused as UNAVAILABLE, and is no internal error',
   async (code) => {
-    const services = new Services(new FakeClient().fail('list-sold-orders', code) as unknown as RequestClient);
-    const ask = { actor: { accountId: 'm', roles: ['merchant'] }, limit: 1, cursor: null };
-    expect(await services.ask('list-sold-orders', ask)).toMatchObject({ ok: false, code: 'UNAVAILABLE' });
+    const services = new Services(new FakeClient().fail('listSoldOrders', code) as unknown as RequestClient);
+    const ask = { actor: { accountId: 'm', roles: ['merchant'] }, query: { limit: 1 } };
+    expect(await services.ask('listSoldOrders', callOf(ask))).toMatchObject({ ok: false, code: 'UNAVAILABLE' });
   },
 );

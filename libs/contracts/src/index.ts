@@ -64,6 +64,8 @@ export * from './requests/reminder.requests.js';
 export type { MailCheck } from './requests/mail-check.requests.js';
 export * from './requests/code.requests.js';
 export { authorOf, merchantOf, noticesMax, readsMax } from './requests/fields.js';
+export type { ForwardedName, UntypedCall } from './requests/forwarded.requests.js';
+export * from './requests/released-requests.js';
 export * from './requests/rights.js';
 export { merchantFor } from './requests/merchant-scope.js';
 export type { Actor } from './requests/fields.js';

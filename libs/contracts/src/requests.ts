@@ -7,7 +7,7 @@ import { buyerWithdrawalRequests } from './requests/buyer-withdrawal.requests.js
 import { channelRequests } from './requests/channel.requests.js';
 import { codeRequests } from './requests/code.requests.js';
 import { doctorRequests } from './requests/doctor.requests.js';
-import { eventRequests } from './requests/event.requests.js';
+import { forwardedRequests, type ForwardedRequests } from './requests/forwarded.requests.js';
 import { laneRequests } from './requests/lane.requests.js';
 import { loginRequests } from './requests/login.requests.js';
 import { mailCheckRequests } from './requests/mail-check.requests.js';
@@ -20,7 +20,6 @@ import { personRequests } from './requests/person.requests.js';
 import { pictureRequests } from './requests/picture.requests.js';
 import { platformRequests } from './requests/platform.requests.js';
 import { purchaseRequests } from './requests/purchase.requests.js';
-import { queueRequests } from './requests/queue.requests.js';
 import { raffleRequests } from './requests/raffle.requests.js';
 import { recipientRequests } from './requests/recipient.requests.js';
 import { rehearsalRequests } from './requests/rehearsal.requests.js';
@@ -28,9 +27,6 @@ import { reminderRequests } from './requests/reminder.requests.js';
 import { reserveRequests } from './requests/reserve.requests.js';
 import { saleRequests } from './requests/sale.requests.js';
 import { soldOrderRequests } from './requests/sold-order.requests.js';
-import { staffMailRequests } from './requests/staff-mail.requests.js';
-import { unpaidRequests } from './requests/unpaid.requests.js';
-import { webhookRequests } from './requests/webhook.requests.js';
 import type { RequestQueueName } from './topology.js';
 
 /** Written out, because the compiler refuses to write the inferred type of so large a table into a declaration file. */
@@ -43,19 +39,15 @@ type Groups = typeof saleRequests &
   typeof reserveRequests &
   typeof purchaseRequests &
   typeof raffleRequests &
-  typeof unpaidRequests &
   typeof buyerWithdrawalRequests &
   typeof recipientRequests &
   typeof codeRequests &
   typeof partnerRequests &
   typeof operatorRequests &
   typeof resultRequests &
-  typeof queueRequests &
   typeof soldOrderRequests &
   typeof parcelRequests &
   typeof orderExportRequests &
-  typeof eventRequests &
-  typeof webhookRequests &
   typeof apiKeyRequests &
   typeof staffRequests &
   typeof platformRequests &
@@ -64,8 +56,8 @@ type Groups = typeof saleRequests &
   typeof buyerMessageRequests &
   typeof reminderRequests &
   typeof mailCheckRequests &
-  typeof staffMailRequests &
-  typeof doctorRequests;
+  typeof doctorRequests &
+  ForwardedRequests;
 type Requests = { readonly [N in keyof Groups]: Groups[N] };
 
 /**
@@ -91,8 +83,6 @@ export const requests: Requests = {
   ...purchaseRequests,
   /** order: buyers enter raffles. */
   ...raffleRequests,
-  /** order: a sale refuses buyers who reserve and do not pay. */
-  ...unpaidRequests,
   /** order: buyers withdraw from their purchases. */
   ...buyerWithdrawalRequests,
   /** fulfilment: buyers say who gets their orders. */
@@ -104,18 +94,13 @@ export const requests: Requests = {
   /** order: operators change stock, read reports and help stuck orders. */
   ...operatorRequests,
   ...resultRequests,
-  /** order: operators look at queues, and replay dead letters with the same cause. */
-  ...queueRequests,
   /** order and fulfilment: staff find paid orders. */
   ...soldOrderRequests,
   /** order and fulfilment: merchants ship the orders. */
   ...parcelRequests,
   /** fulfilment: staff get files with paid orders. */
   ...orderExportRequests,
-  /** fulfilment: the merchants' own systems learn what has happened. */
-  ...eventRequests,
-  ...webhookRequests,
-  /** promotion: the keys with which these systems call the API. */
+  /** promotion: the keys with which the merchants' own systems call the API. */
   ...apiKeyRequests,
   ...staffRequests,
   /** promotion: block list, audit log and switches. */
@@ -128,10 +113,10 @@ export const requests: Requests = {
   ...buyerMessageRequests,
   ...reminderRequests,
   ...mailCheckRequests,
-  /** notification: staff see, repeat, preview and test the mails to buyers. */
-  ...staffMailRequests,
   /** all: an operator checks the installation. */
   ...doctorRequests,
+  /** all: the operations of the API that the gateway passes on unchanged. */
+  ...forwardedRequests,
 } satisfies Record<string, { to: RequestQueueName; ask: z.ZodType; answer: z.ZodType }>;
 
 export type RequestName = keyof typeof requests;

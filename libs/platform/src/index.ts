@@ -96,7 +96,7 @@ export { counter, gauge, gaugeFrom, histogram, metrics, type GaugeSource } from 
 export { currentSpan, served, traced } from './telemetry/trace.js';
 export { aside, currentWork, partOf, requestIdPattern, workFor } from './telemetry/work.js';
 export { withTimeLimit } from './time-limit.js';
-export { isoTime } from './time.js';
+export { isoTime, parseTime } from './time.js';
 export { exchangeMessages } from './warm-up/exchange-messages.js';
 export { SeparateObjects } from './warm-up/separate-objects.js';
 export { warmUp, warmUpMaxMs, withoutMetrics } from './warm-up/warm-up.js';

@@ -106,7 +106,7 @@ const damages: Record<DoctorCheck, [Damage, ...Damage[]]> = {
   ],
 };
 
-const saved = (): Finding[] => at.client.bodies('save-doctor-report').at(-1)!.findings;
+const saved = (): Finding[] => at.client.bodies('saveDoctorReport').at(-1)!.body.findings;
 
 describe('floodgate doctor', () => {
   it('passes a sound installation with every check, and stores the result', async () => {
@@ -165,7 +165,7 @@ describe('floodgate doctor', () => {
   });
 
   it('prints its findings also if they cannot be stored', async () => {
-    at.client.fail('save-doctor-report', 'TIMEOUT');
+    at.client.fail('saveDoctorReport', 'TIMEOUT');
     expect((await at.doctor(['--json'])).json()).toMatchObject({ result: 'ok', isSaved: false });
   });
 

@@ -113,11 +113,11 @@ export class FakeInstallation {
         senderDomain: domain,
       }))
       .on('name-providers', () => ({ providers: ['stripe'] }))
-      .on('check-provider', async ({ provider }) => {
+      .on('checkPaymentProvider', async ({ path: { provider } }) => {
         const findings = await this.provider.check();
         return accept({ provider, result: worstResult(findings), checkedAt: new Date().toISOString(), findings });
       })
-      .on('save-doctor-report', ({ findings }) =>
+      .on('saveDoctorReport', ({ body: { findings } }) =>
         accept({ result: worstResult(findings), checkedAt: new Date().toISOString(), findings }),
       );
   }
@@ -131,8 +131,8 @@ export class FakeInstallation {
   setTestPayment(payment: View.Schema<'TestPayment'>): void {
     const way = { kind: 'code', text: 'weixin://wxpay/1' } as const;
     this.client
-      .on('start-test-payment', () => accept({ id: 'test-1', amount: { amount: 1, currency: 'CNY' }, way }))
-      .on('settle-test-payment', () => accept(payment));
+      .on('startTestPayment', () => accept({ id: 'test-1', amount: { amount: 1, currency: 'CNY' }, way }))
+      .on('settleTestPayment', () => accept(payment));
   }
 
   async examineBeacon(): Promise<{ findings: Finding[] }> {

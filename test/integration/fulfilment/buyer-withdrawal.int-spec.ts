@@ -2,7 +2,7 @@ import { randomBytes, randomUUID } from 'node:crypto';
 import { afterAll, beforeAll, describe, expect, it, jest } from '@jest/globals';
 import { itemId, type Ask, type OrderDocumentView, type SaleDocument, type ShopTerms } from '@floodgate/contracts';
 import { Database } from '@floodgate/platform';
-import { eventually, startService, type RunningService } from '@floodgate/platform/testing';
+import { callOf, eventually, startService, type RunningService } from '@floodgate/platform/testing';
 import { AppModule } from '../../../apps/fulfilment/src/app.module.js';
 import { columnNames, rowsOf } from '../../../apps/fulfilment/src/export/order-rows.js';
 import { recipientKeys } from '../../../apps/fulfilment/src/support/start-fulfilment.js';
@@ -81,15 +81,28 @@ async function bought(sale: SaleDocument): Promise<Ordered> {
   return one;
 }
 
-const withdraw = ({ rid, accountId }: Ordered, more: Partial<Ask<'declare-buyer-withdrawal'>> = {}) =>
-  client().ask('declare-buyer-withdrawal', { rid, accountId, key: randomUUID(), items: null, reason: null, ...more });
+type Declaration = Ask<'declareBuyerWithdrawal'>['body'] & { accountId?: string; key?: string };
+
+const withdraw = (order: Ordered, { accountId = order.accountId, key = randomUUID(), ...body }: Declaration = {}) =>
+  client().ask(
+    'declareBuyerWithdrawal',
+    callOf({
+      actor: { accountId, roles: ['buyer'] },
+      path: { id: order.rid },
+      headers: { 'idempotency-key': key },
+      body,
+    }),
+  );
 const refund = ({ rid, actor }: Ordered, more: Partial<Ask<'refund-order'>>) =>
   client().ask('refund-order', { actor, rid, key: randomUUID(), reason: 'withdrawn', ...more });
 const documentOf = async ({ rid }: Ordered): Promise<OrderDocumentView> =>
   (await client().ask('describe-orders', { rids: [rid], actor: null })).orders[0]!;
 const statesOf = async (order: Ordered) => (await documentOf(order)).buyerWithdrawals?.map(({ state }) => state);
-async function listed({ actor }: Ordered, filters: Partial<Ask<'list-sold-orders'>> = { buyerWithdrawal: 'open' }) {
-  const answer = await client().ask('list-sold-orders', { actor, limit: 100, cursor: null, ...filters });
+async function listed(
+  { actor }: Ordered,
+  filters: Partial<Ask<'listSoldOrders'>['query']> = { buyerWithdrawal: 'open' },
+) {
+  const answer = await client().ask('listSoldOrders', callOf({ actor, query: { limit: 100, ...filters } }));
   return answer.ok ? answer.value.items.map(({ id }) => id) : answer;
 }
 const inList = (order: Ordered) =>
@@ -177,7 +190,10 @@ describe("a buyer's withdrawal", () => {
   it('warns the till that hands its order over', async () => {
     const order = await bought(await saleWith());
     await withdraw(order);
-    const handedOver = await client().ask('hand-over-order', { actor: order.actor, rid: order.rid });
+    const handedOver = await client().ask(
+      'handOverOrder',
+      callOf({ actor: order.actor, path: { id: order.rid }, body: {} }),
+    );
     expect(handedOver).toMatchObject({ value: { warning: expect.stringContaining('has withdrawn') } });
   });
 
@@ -225,10 +241,11 @@ describe("a buyer's withdrawal", () => {
   it('keeps its order from being erased or purged until it is answered, and then loses its reason', async () => {
     const order = await bought(await saleWith());
     const { rid, actor, saleId } = order;
-    await client().ask('hand-over-order', { actor, rid });
+    await client().ask('handOverOrder', callOf({ actor, path: { id: rid }, body: {} }));
     await withdraw(order, { reason: 'My husband has one' });
     expect(await unfinishedOrders(orders.database, 'sale_id', saleId)).toEqual([rid]);
-    const answer = (number: number, by = actor) => client().ask('answer-buyer-withdrawal', { actor: by, rid, number });
+    const answer = (number: number, by = actor) =>
+      client().ask('answerBuyerWithdrawal', callOf({ actor: by, path: { id: rid }, body: { number } }));
     expect(await answer(1, { ...actor, accountId: 'stranger' })).toMatchObject({ code: 'NOT_FOUND' });
     expect(await answer(2)).toMatchObject({ code: 'NOT_FOUND' });
     const answered = await answer(1);

@@ -1,8 +1,8 @@
 import { randomBytes } from 'node:crypto';
 import { afterAll, beforeAll, expect, it, jest } from '@jest/globals';
-import { itemId, type Ask, type OrderDocumentView, type SaleDocument } from '@floodgate/contracts';
+import { itemId, type Actor, type Ask, type OrderDocumentView, type SaleDocument } from '@floodgate/contracts';
 import { Database } from '@floodgate/platform';
-import { eventually, startService, type RunningService } from '@floodgate/platform/testing';
+import { callOf, eventually, startService, type RunningService } from '@floodgate/platform/testing';
 import { AppModule } from '../../../apps/fulfilment/src/app.module.js';
 import { ShipmentDoubts } from '../../../apps/fulfilment/src/parcel/shipment-doubts.js';
 import { ListRepair } from '../../../apps/fulfilment/src/sold-orders/list.repair.js';
@@ -33,13 +33,18 @@ afterAll(async () => {
 const actor = { accountId: 'm-1', roles: ['merchant'] };
 const toShip = { state: 'PAID', delivery: 'open' } as const;
 
-async function page(filters: Partial<Ask<'list-sold-orders'>>) {
-  const answer = await orders.service.client.ask('list-sold-orders', { actor, limit: 100, cursor: null, ...filters });
+type Filters = Partial<Omit<Ask<'listSoldOrders'>['query'], 'cursor'>> & { actor?: Actor; cursor?: string | null };
+
+async function page({ actor: caller = actor, ...filters }: Filters) {
+  const answer = await orders.service.client.ask(
+    'listSoldOrders',
+    callOf({ actor: caller, query: { limit: 100, ...filters } }),
+  );
   if (!answer.ok) throw new Error(answer.detail);
   return answer.value;
 }
-const listed = async (filters: Partial<Ask<'list-sold-orders'>>) => (await page(filters)).items.map(({ id }) => id);
-const documentOf = async (rid: string): Promise<OrderDocumentView> => (await page({ search: rid })).items[0]!;
+const listed = async (filters: Filters) => (await page(filters)).items.map(({ id }) => id);
+const documentOf = async (rid: string) => (await page({ search: rid })).items[0] as OrderDocumentView;
 
 /** A sale of mugs. */
 function saleOf(more: Partial<SaleDocument> = {}): Promise<SaleDocument> {
@@ -83,7 +88,7 @@ it('goods are to ship while they are owed, whatever the state, also in rows of a
   const { saleId } = sale;
   const mug = sale.items[0]!.itemId;
   const counted = async (counts: object) =>
-    expect(await orders.service.client.ask('count-sold-items', { actor, saleId })).toMatchObject({
+    expect(await orders.service.client.ask('countSoldItems', callOf({ actor, path: { id: saleId } }))).toMatchObject({
       value: { items: [counts] },
     });
   const rid = await bought(sale);
@@ -105,10 +110,10 @@ it('goods are to ship while they are owed, whatever the state, also in rows of a
   const paidBeforeMs = Date.now() + 60_000;
   const { sums } = await orders.service.client.ask('sum-sold-orders', { saleId, paidBeforeMs });
   expect(await fulfilment.get(SoldOrderStore).sums(saleId, paidBeforeMs)).toEqual(sums);
-  expect(await page({ saleId, ...toShip, isCounted: true })).toMatchObject({ items: [{ id: rid }], total: 1 });
+  expect(await page({ saleId, ...toShip, total: true })).toMatchObject({ items: [{ id: rid }], total: 1 });
   await counted({ sold: 2, open: 2, refunded: 1 });
 
-  await orders.service.client.ask('hand-over-order', { actor, rid });
+  await orders.service.client.ask('handOverOrder', callOf({ actor, path: { id: rid }, body: {} }));
   await eventually(async () => expect(await listed({ saleId, ...toShip })).toEqual([]), patienceMs);
   expect(await documentOf(rid)).toHaveProperty('handedOverAt');
   for (const step of ['packed', 'shipped'] as const)
@@ -161,7 +166,7 @@ it('orders that wait for their pickup are listed by their state and found by nam
   const sale = await saleOf({ collectByMs: Date.now() + 3_600_000 });
   const [first, second] = [await orders.order(sale), await orders.order(sale)];
   await orders.order(await saleOf());
-  const one = await page({ state: 'ORDERED', limit: 1, isCounted: true });
+  const one = await page({ state: 'ORDERED', limit: 1, total: true });
   const other = await page({ state: 'ORDERED', limit: 1, cursor: one.nextCursor });
   expect([one.total, other.nextCursor]).toEqual([2, null]);
   expect([...one.items, ...other.items].map(({ id }) => id).sort()).toEqual([first.rid, second.rid].sort());

@@ -1,7 +1,7 @@
 import { afterAll, beforeAll, describe, expect, it, jest } from '@jest/globals';
-import { orderNumber, type Ask, type Recipient, type SaleDocument } from '@floodgate/contracts';
+import { orderNumber, type Actor, type Ask, type Recipient, type SaleDocument } from '@floodgate/contracts';
 import { Database, Jobs, KeyedHash } from '@floodgate/platform';
-import { eventually, startService, type RunningService } from '@floodgate/platform/testing';
+import { callOf, eventually, startService, type RunningService } from '@floodgate/platform/testing';
 import { AppModule } from '../../../apps/fulfilment/src/app.module.js';
 import { foundMax } from '../../../apps/fulfilment/src/sold-orders/search-scope.js';
 import { recipientKeys } from '../../../apps/fulfilment/src/support/start-fulfilment.js';
@@ -35,10 +35,12 @@ afterAll(async () => {
 const operator = { accountId: 'o', roles: ['operator'] };
 const stranger = merchantOf({ merchantId: 'stranger' });
 
+type Filters = Partial<Ask<'listSoldOrders'>['query']> & { actor?: Actor };
+
 /** The ids of the orders, or the refusal's text. The merchant `own` searches, unless another actor is given. */
-async function found(search: string, more: Partial<Ask<'list-sold-orders'>> = {}): Promise<string[] | string> {
-  const ask = { actor: merchantOf(own), limit: 100, cursor: null, search, ...more };
-  const answer = await fulfilment.client.ask('list-sold-orders', ask);
+async function found(search: string, { actor = merchantOf(own), ...more }: Filters = {}): Promise<string[] | string> {
+  const ask = { actor, query: { limit: 100, search, ...more } };
+  const answer = await fulfilment.client.ask('listSoldOrders', callOf(ask));
   return answer.ok ? answer.value.items.map(({ id }) => id) : answer.detail;
 }
 async function expectFound(searches: readonly string[], { rid }: Placed, more = {}): Promise<void> {

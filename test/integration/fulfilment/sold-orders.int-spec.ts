@@ -1,8 +1,8 @@
 import { randomBytes } from 'node:crypto';
 import { afterAll, beforeAll, describe, expect, it, jest } from '@jest/globals';
-import { itemId, type Ask, type OrderDocumentView, type SaleDocument } from '@floodgate/contracts';
-import { Database } from '@floodgate/platform';
-import { eventually, startService, type RunningService } from '@floodgate/platform/testing';
+import { itemId, type Actor, type Ask, type OrderDocumentView, type SaleDocument } from '@floodgate/contracts';
+import { Database, isoTime } from '@floodgate/platform';
+import { callOf, eventually, startService, type RunningService } from '@floodgate/platform/testing';
 import { AppModule } from '../../../apps/fulfilment/src/app.module.js';
 import { CompareOrdersJob } from '../../../apps/fulfilment/src/sold-orders/compare-orders.job.js';
 import { recipientKeys } from '../../../apps/fulfilment/src/support/start-fulfilment.js';
@@ -19,13 +19,17 @@ const placed = {} as Record<'mixed' | 'refunding' | 'refunded' | 'paid', Placed>
 
 const operator = { accountId: 'o', roles: ['operator'] };
 const merchant = (accountId: string) => ({ accountId, roles: ['merchant'] });
-const list = async (filters: Partial<Ask<'list-sold-orders'>> = {}) => {
-  const answer = await orders.service.client.ask('list-sold-orders', {
-    actor: operator,
-    limit: 100,
-    cursor: null,
-    ...filters,
-  });
+
+type Filters = Partial<Omit<Ask<'listSoldOrders'>['query'], 'cursor'>> & { actor?: Actor; cursor?: string | null };
+
+const list = async ({ actor = operator, ...filters }: Filters = {}) => {
+  const answer = await orders.service.client.ask(
+    'listSoldOrders',
+    callOf({
+      actor,
+      query: { limit: 100, ...filters },
+    }),
+  );
   return answer.ok ? answer.value : answer;
 };
 const idsOf = (found: Awaited<ReturnType<typeof list>>) =>
@@ -130,7 +134,7 @@ describe('the list of paid orders', () => {
     const [mixed, refunding, refunded, paid] = rids();
     const [one, two] = sale.items.map((item) => item.itemId) as [string, string];
     const paidAt = async ({ rid }: Placed) => (await orders.row({ rid })).paidAt!.getTime();
-    const cases: [Partial<Ask<'list-sold-orders'>>, (string | undefined)[]][] = [
+    const cases: [Filters, (string | undefined)[]][] = [
       [{}, [mixed, refunding, refunded, paid]],
       [{ state: 'PAID' }, [mixed, paid]],
       [{ state: 'REFUNDING' }, [refunding]],
@@ -140,8 +144,8 @@ describe('the list of paid orders', () => {
       [{ delivery: 'shipped' }, []],
       [{ itemId: two }, [mixed]],
       [{ itemId: one, saleId: sale.saleId, state: 'PAID' }, [mixed, paid]],
-      [{ paidFromMs: await paidAt(placed.refunding) }, [mixed, refunding]],
-      [{ paidUntilMs: await paidAt(placed.refunding) }, [refunded, paid]],
+      [{ paidFrom: isoTime(await paidAt(placed.refunding)) }, [mixed, refunding]],
+      [{ paidUntil: isoTime(await paidAt(placed.refunding)) }, [refunded, paid]],
       [{ actor: merchant('m-7') }, [mixed, refunding, refunded, paid]],
       [{ actor: merchant('m-8') }, []],
     ];
@@ -207,9 +211,9 @@ describe('the list of paid orders', () => {
   });
 
   it('counts the units of each item', async () => {
-    const ask = { actor: merchant('m-7'), saleId: sale.saleId };
+    const ask = { actor: merchant('m-7'), path: { id: sale.saleId } };
     const [one, two] = sale.items.map((item) => item.itemId);
-    expect(await orders.service.client.ask('count-sold-items', ask)).toEqual({
+    expect(await orders.service.client.ask('countSoldItems', callOf(ask))).toEqual({
       ok: true,
       value: {
         saleId: sale.saleId,

@@ -1,12 +1,11 @@
 import { expect } from '@jest/globals';
 import { randomUUID } from 'node:crypto';
-import type { Ask } from '@floodgate/contracts';
 import { Jobs } from '@floodgate/platform';
-import { eventually } from '@floodgate/platform/testing';
+import { callOf, eventually } from '@floodgate/platform/testing';
 import { PartnerTaskJob } from '../../../apps/order/src/delivery/partner/task/partner-task.job.js';
 import { OrderHarness } from '../../../apps/order/src/support/order.harness.js';
 import { FakeDouyin, type Certificate } from './fake-douyin.js';
-import { merchant, PartnerStage, providers } from './partner-stage.js';
+import { merchant, PartnerStage, providers, type PartnerChanges } from './partner-stage.js';
 
 /** An order that Douyin has sold. `codes` and `rids` are ours, `certificates` are Douyin's. */
 export interface Sold {
@@ -45,14 +44,14 @@ export class DouyinStage {
   }
 
   /** Saves the partner. It keeps its store unless `changes` name one. */
-  save(changes: Partial<Ask<'save-partner'>> = {}): Promise<any> {
+  save(changes: PartnerChanges = {}): Promise<any> {
     const { clientKey, secret } = this.douyin;
     const { skuIds, url: callbackUrl } = this;
     return this.stage.save({ name, dialect: 'douyin', skuIds, clientKey, secret, callbackUrl, ...changes });
   }
 
   async view(): Promise<any> {
-    const { items } = await this.stage.ask('list-partners', { actor: merchant, merchantId: null });
+    const { items } = await this.stage.ask('listPartners', callOf({ actor: merchant }));
     return items.find((partner: any) => partner.name === name);
   }
 

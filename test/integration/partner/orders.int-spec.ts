@@ -1,6 +1,6 @@
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import { randomUUID } from 'node:crypto';
-import { eventually } from '@floodgate/platform/testing';
+import { callOf, eventually } from '@floodgate/platform/testing';
 import { issueMaxSeconds } from '../../../apps/order/src/delivery/partner/order/next-step.js';
 import { PassOnUnitsJob } from '../../../apps/order/src/stock/stock-change/pass-on-units.job.js';
 import { isSignedBy } from '../../../tools/scenario/src/partner/partner-client.js';
@@ -274,8 +274,12 @@ describe('a callback', () => {
     const { orders } = await stage.services.order.service.client.ask('describe-orders', { rids: [rid], actor: null });
     const { money, refunds } = orders[0]!;
     expect(money).toMatchObject({ returned: rest, waiting: part });
-    const report = { actor: merchant, rid, state: 'refunded', reference: one.id, refundId: refunds[0]!.id } as const;
-    expect(await stage.ask('report-money', report)).toMatchObject({ state: 'RELEASED', refunds: [] });
+    const report = {
+      actor: merchant,
+      path: { id: rid },
+      body: { state: 'refunded', reference: one.id, refundId: refunds[0]!.id },
+    } as const;
+    expect(await stage.ask('reportMoney', callOf(report))).toMatchObject({ state: 'RELEASED', refunds: [] });
   });
 
   it('is followed by another one if a code is redeemed while it is under way', async () => {

@@ -1,8 +1,8 @@
 import { expect } from '@jest/globals';
 import { randomBytes, randomUUID } from 'node:crypto';
-import { itemId, problems, type Ask, type RequestName, type SaleDocument } from '@floodgate/contracts';
+import { itemId, problems, type Actor, type Ask, type RequestName, type SaleDocument } from '@floodgate/contracts';
 import type { Database } from '@floodgate/platform';
-import { CallbackReceiver, eventually } from '@floodgate/platform/testing';
+import { CallbackReceiver, callOf, eventually } from '@floodgate/platform/testing';
 import { OutsideMoneyStore } from '../../../apps/order/src/payment/books/outside-money.store.js';
 import { OutsideProvider } from '../../../apps/order/src/payment/provider/outside.provider.js';
 import { signatureOf, type SignedCall } from '../../../tools/scenario/src/partner/partner-client.js';
@@ -16,6 +16,8 @@ export interface Caller {
 export const merchant = { accountId: 'm-1', roles: ['merchant'] };
 export const providers = (database: Database) => [new OutsideProvider(new OutsideMoneyStore(database))];
 const patience = { timeoutMs: 30_000 };
+
+export type PartnerChanges = Partial<Ask<'savePartner'>['body']> & { actor?: Actor; name?: string };
 
 /** The real order and seckill services, with methods for what merchants and their partners do. */
 export class PartnerStage {
@@ -70,12 +72,15 @@ export class PartnerStage {
     return { ...(await this.services.sale({ saleId, items, ...changes })), skuId };
   }
 
-  save(changes: Partial<Ask<'save-partner'>>): Promise<any> {
-    return this.ask('save-partner', {
-      ...{ actor: merchant, merchantId: null, name: `p-${randomUUID().slice(0, 8)}`, dialect: 'floodgate' },
-      ...{ skuIds: ['x'], callbackUrl: this.callbackUrl, clientKey: null, secret: null },
-      ...changes,
-    });
+  save({ actor = merchant, name = `p-${randomUUID().slice(0, 8)}`, ...changes }: PartnerChanges): Promise<any> {
+    return this.ask(
+      'savePartner',
+      callOf({
+        actor,
+        path: { name },
+        body: { skuIds: ['x'], callbackUrl: this.callbackUrl, ...changes },
+      }),
+    );
   }
 
   /** A new sale and a partner that may sell its voucher. It replaces the partners of earlier tests. */

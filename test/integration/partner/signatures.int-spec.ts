@@ -1,4 +1,5 @@
 import { afterAll, beforeAll, describe, expect, it, jest } from '@jest/globals';
+import { callOf } from '@floodgate/platform/testing';
 import { validSecrets } from '../../../apps/order/src/delivery/partner/account/partner.secrets.js';
 import { signatureOf, type SignedCall } from '../../../tools/scenario/src/partner/partner-client.js';
 import { merchant, PartnerStage, type Caller } from './partner-stage.js';
@@ -18,7 +19,7 @@ beforeAll(async () => {
 afterAll(() => stage?.stop());
 
 const query = (caller = partner): SignedCall => stage.signed(caller, 'POST', 'query', { ids: ['x'] });
-const own = (name: string) => ({ actor: merchant, merchantId: null, name });
+const own = (name: string) => ({ actor: merchant, path: { name } });
 
 describe("a partner's request", () => {
   const signedAt = (seconds: number): SignedCall => ({
@@ -52,13 +53,13 @@ describe("a partner's request", () => {
 
   it('may have two secrets during a rotation, and none after the removal', async () => {
     const { name, secret } = await stage.save({});
-    const rotate = () => stage.ask('change-partner-secret', { ...own(name), secret: null });
+    const rotate = () => stage.ask('changePartnerSecret', callOf(own(name)));
     const answers = (secrets: string[]) => Promise.all(secrets.map((one) => stage.send(query({ name, secret: one }))));
     const secrets = [secret, (await rotate()).secret];
     expect(await answers(secrets)).toEqual([accepted, accepted]);
     secrets.push((await rotate()).secret);
     expect(await answers(secrets)).toEqual([refused, accepted, accepted]);
-    await stage.ask('remove-partner', own(name));
+    await stage.ask('removePartner', callOf(own(name)));
     expect(await answers(secrets)).toEqual([refused, refused, refused]);
   });
 
@@ -74,18 +75,23 @@ describe('a partner', () => {
   it('belongs to one merchant, also after its removal', async () => {
     const { name } = await stage.save({});
     const foreign = { ...own(name), actor: stranger };
-    expect(await stage.ask('change-partner-secret', { ...foreign, secret: null })).toMatchObject({ status: 404 });
-    expect(await stage.ask('remove-partner', { ...foreign, merchantId: 'm-1' })).toMatchObject({ status: 403 });
-    await stage.ask('remove-partner', own(name));
-    expect(await stage.save(foreign)).toMatchObject({ status: 400, errors: [{ path: '/path/name' }] });
+    expect(await stage.ask('changePartnerSecret', callOf(foreign))).toMatchObject({ status: 404 });
+    expect(await stage.ask('removePartner', callOf({ ...foreign, query: { merchantId: 'm-1' } }))).toMatchObject({
+      status: 403,
+    });
+    await stage.ask('removePartner', callOf(own(name)));
+    expect(await stage.save({ actor: stranger, name })).toMatchObject({
+      status: 400,
+      errors: [{ path: '/path/name' }],
+    });
   });
 
   it('keeps its secret when it is changed, and never shows it again', async () => {
     const changed = await stage.save({ name: partner.name, skuIds: ['y'] });
-    const listed = await stage.ask('list-partners', {
-      actor: { accountId: 'o', roles: ['operator'] },
-      merchantId: 'm-1',
-    });
+    const listed = await stage.ask(
+      'listPartners',
+      callOf({ actor: { accountId: 'o', roles: ['operator'] }, query: { merchantId: 'm-1' } }),
+    );
     expect(listed.items).toContainEqual({ ...changed, skuIds: ['y'] });
     expect(
       JSON.stringify([changed, listed, await stage.sql(`SELECT encode(sealed, 'escape') FROM partner`)]),

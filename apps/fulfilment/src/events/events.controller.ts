@@ -12,8 +12,9 @@ export class EventsController {
     private readonly documents: EventDocuments,
   ) {}
 
-  @Answers('list-events')
-  async list({ actor, merchantId, after, limit }: Ask<'list-events'>): Promise<Answer<'list-events'>> {
+  @Answers('listEvents')
+  async list({ actor, query }: Ask<'listEvents'>): Promise<Answer<'listEvents'>> {
+    const { merchantId = null, after = null, limit } = query;
     const owner = merchantFor(actor, merchantId);
     if (typeof owner !== 'string') return owner;
     const { last, events } = await this.events.after(owner, after ?? 0, after === null ? 1 : limit);

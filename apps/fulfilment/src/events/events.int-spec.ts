@@ -1,7 +1,7 @@
 import { afterAll, beforeAll, beforeEach, describe, expect, it } from '@jest/globals';
-import type { EventPageView, MessageName, SaleDocument } from '@floodgate/contracts';
+import type { Actor, EventPageView, MessageName, SaleDocument } from '@floodgate/contracts';
 import { Database, Jobs } from '@floodgate/platform';
-import { eventually, type RunningService } from '@floodgate/platform/testing';
+import { callOf, eventually, type RunningService } from '@floodgate/platform/testing';
 import { merchant, noticeOf, others, startBesideOthers } from '../support/fake-others.js';
 import { EventStore } from './event.store.js';
 import { SaleNewsStore } from './sale-news.store.js';
@@ -15,12 +15,12 @@ beforeAll(async () => {
 afterAll(() => at?.stop());
 beforeEach(() => others.left.clear());
 
-const ask = (after: number | null, more: object = {}) =>
-  at.client.ask('list-events', { actor: merchant, merchantId: null, after, limit: 100, ...more });
+const ask = (after: number | null, { actor = merchant, ...more }: { actor?: Actor; merchantId?: string } = {}) =>
+  at.client.ask('listEvents', callOf({ actor, query: { after, limit: 100, ...more } }));
 async function page(after: number | null): Promise<EventPageView> {
   const answer = await ask(after);
   if (!answer.ok) throw new Error(answer.detail);
-  return answer.value;
+  return answer.value as EventPageView;
 }
 const publish = (name: MessageName, body: object) => at.publisher.publish(name, body as never);
 /** Waits for these events after a number. */

@@ -39,8 +39,9 @@ export class OrderExportController {
     private readonly search: OrderSearch,
   ) {}
 
-  @Answers('start-order-export')
-  async start({ actor, format, since, ...wanted }: Ask<'start-order-export'>): Promise<Answer<'start-order-export'>> {
+  @Answers('startOrderExport')
+  async start({ actor, body }: Ask<'startOrderExport'>): Promise<Answer<'startOrderExport'>> {
+    const { format, since, ...wanted } = body;
     const query = await this.search.queryFor(actor, wanted, '');
     if ('ok' in query) return query;
     const earlier = since ? await this.find(actor, since) : null;
@@ -58,14 +59,15 @@ export class OrderExportController {
       : refuse('OVERLOADED', because('too-many-exports', { max: unfinishedMax }));
   }
 
-  @Answers('get-order-export')
-  async get({ actor, id }: Ask<'get-order-export'>): Promise<Answer<'get-order-export'>> {
+  @Answers('getOrderExport')
+  async get({ actor, path: { id } }: Ask<'getOrderExport'>): Promise<Answer<'getOrderExport'>> {
     const found = await this.find(actor, id);
     return 'ok' in found ? found : accept(viewOf(found, Date.now()));
   }
 
-  @Answers('list-order-exports')
-  async list({ actor, limit, cursor }: Ask<'list-order-exports'>): Promise<Answer<'list-order-exports'>> {
+  @Answers('listOrderExports')
+  async list({ actor, query }: Ask<'listOrderExports'>): Promise<Answer<'listOrderExports'>> {
+    const { limit, cursor = null } = query;
     const before = cursor === null ? null : (unpackCursor(cursor, 2) as [number, string] | null);
     if (cursor !== null && typeof before?.[0] !== 'number') return refuseCursor();
     const found = await this.exports.page(ownersFor(actor), before, limit + 1);

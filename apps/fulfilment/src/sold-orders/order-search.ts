@@ -9,7 +9,7 @@ import {
   type Ask,
   type Refusal,
 } from '@floodgate/contracts';
-import { RequestClient } from '@floodgate/platform';
+import { parseTime, RequestClient } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
 import { ParcelStore } from '../parcel/parcel.store.js';
 import { RecipientFinder } from '../recipient/recipient.finder.js';
@@ -17,7 +17,7 @@ import { SaleFinder } from './sale-finder.js';
 import { foundMax, type SearchScope } from './search-scope.js';
 import { isToShip, SoldOrderStore, type SoldOrderQuery } from './sold-order.store.js';
 
-type Filters = Omit<Ask<'list-sold-orders'>, 'actor' | 'limit' | 'cursor'>;
+type Filters = Omit<Ask<'listSoldOrders'>['query'], 'limit' | 'cursor' | 'total'>;
 
 /** Finds orders by anything that staff or a buyer may know about them. The text is compared as a whole. */
 @Injectable()
@@ -36,7 +36,7 @@ export class OrderSearch {
    */
   async queryFor(
     actor: Actor,
-    { search, buyerWithdrawal, refund, ...filters }: Filters,
+    { search, buyerWithdrawal, refund, paidFrom, paidUntil, ...filters }: Filters,
     place: '/query' | '',
   ): Promise<Omit<SoldOrderQuery, 'after' | 'limit'> | Refusal> {
     const refusal = filters.saleId ? await this.sales.refusalOf(actor, filters.saleId) : null;
@@ -52,7 +52,8 @@ export class OrderSearch {
     const saleId = filters.saleId ?? null;
     const open = buyerWithdrawal ? await this.client.ask('find-buyer-withdrawals', { merchantId, saleId }) : null;
     const failed = refund ? await this.client.ask('find-failed-refunds', { merchantId }) : null;
-    return { ...filters, merchantId, rids: inBoth(inBoth(rids, open?.rids), failed?.rids) };
+    const paid = { paidFromMs: parseTime(paidFrom), paidUntilMs: parseTime(paidUntil) };
+    return { ...filters, ...paid, merchantId, rids: inBoth(inBoth(rids, open?.rids), failed?.rids) };
   }
 
   /** Null: the text fits too many recipients. */

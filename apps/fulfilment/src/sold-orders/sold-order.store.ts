@@ -19,9 +19,11 @@ import { foundMax, inScopeSql, scopeValues, type SearchScope } from './search-sc
 
 /** Selects a page of orders. Without a filter, all orders match. */
 export interface SoldOrderQuery extends Pick<
-  Ask<'list-sold-orders'>,
-  'saleId' | 'state' | 'delivery' | 'itemId' | 'recipient' | 'paidFromMs' | 'paidUntilMs'
+  Ask<'listSoldOrders'>['query'],
+  'saleId' | 'state' | 'delivery' | 'itemId' | 'recipient'
 > {
+  paidFromMs?: number | null;
+  paidUntilMs?: number | null;
   merchantId?: string | null;
   /** Only these orders. */
   rids?: readonly string[] | null;

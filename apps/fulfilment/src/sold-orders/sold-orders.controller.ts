@@ -21,12 +21,12 @@ export class SoldOrdersController {
     private readonly documents: OrderDocuments,
   ) {}
 
-  @Answers('list-sold-orders')
-  async list(ask: Ask<'list-sold-orders'>): Promise<Answer<'list-sold-orders'>> {
-    const { actor, limit, cursor, isCounted, ...filters } = ask;
+  @Answers('listSoldOrders')
+  async list(ask: Ask<'listSoldOrders'>): Promise<Answer<'listSoldOrders'>> {
+    const { limit, cursor = null, total: isCounted, ...filters } = ask.query;
     const after = cursor === null ? null : positionIn(cursor);
     if (after === undefined) return refuseCursor();
-    const query = await this.search.queryFor(actor, filters, '/query');
+    const query = await this.search.queryFor(ask.actor, filters, '/query');
     if ('ok' in query) return query;
     const [found, total] = await Promise.all([
       this.found.page({ ...query, after, limit: limit + 1 }),
@@ -42,8 +42,8 @@ export class SoldOrdersController {
     return { rids: await this.orders.named(names, scopeOf(actor)) };
   }
 
-  @Answers('count-sold-items')
-  async countItems({ actor, saleId }: Ask<'count-sold-items'>): Promise<Answer<'count-sold-items'>> {
+  @Answers('countSoldItems')
+  async countItems({ actor, path: { id: saleId } }: Ask<'countSoldItems'>): Promise<Answer<'countSoldItems'>> {
     return (
       (await this.sales.refusalOf(actor, saleId)) ?? accept({ saleId, items: await this.orders.countItems(saleId) })
     );

@@ -11,7 +11,7 @@ import {
   type Ask,
   type Refusal,
 } from '@floodgate/contracts';
-import { Answers, Database, isoTime, OutboundClient, Outbox, type Transaction } from '@floodgate/platform';
+import { Answers, Database, isoTime, OutboundClient, Outbox, parseTime, type Transaction } from '@floodgate/platform';
 import { Controller } from '@nestjs/common';
 import { adminAct, type Change } from '../audit-log/admin-act.js';
 import type { WebhookEntity } from './webhook.entity.js';
@@ -21,7 +21,7 @@ import { WebhookStore, viewOf } from './webhook.store.js';
 /** The most webhooks of a merchant. */
 const webhooksMax = 10;
 
-type One = Pick<Ask<'remove-webhook'>, 'actor' | 'merchantId' | 'name'>;
+type One = Pick<Ask<'removeWebhook'>, 'actor' | 'path' | 'query'>;
 
 /** Merchants say which of their servers get events. */
 @Controller()
@@ -34,16 +34,19 @@ export class WebhookController {
     private readonly outbox: Outbox,
   ) {}
 
-  @Answers('list-webhooks')
-  async list({ actor, merchantId }: Ask<'list-webhooks'>): Promise<Answer<'list-webhooks'>> {
+  @Answers('listWebhooks')
+  async list({ actor, query }: Ask<'listWebhooks'>): Promise<Answer<'listWebhooks'>> {
+    const { merchantId = null } = query;
     const isOfAll = merchantId === null && !hasRight(actor, 'sell') && scopeOfRight(actor, 'connect') === 'all';
     const owner = isOfAll ? null : merchantFor(actor, merchantId);
     if (owner !== null && typeof owner !== 'string') return owner;
     return accept({ items: (await this.webhooks.list(owner)).map((one) => viewOf(one)) });
   }
 
-  @Answers('save-webhook')
-  async save({ actor, merchantId, name, url, types }: Ask<'save-webhook'>): Promise<Answer<'save-webhook'>> {
+  @Answers('saveWebhook')
+  async save({ actor, path: { name }, query, body }: Ask<'saveWebhook'>): Promise<Answer<'saveWebhook'>> {
+    const { merchantId = null } = query;
+    const { url, types = null } = body;
     const owner = merchantFor(actor, merchantId);
     if (typeof owner !== 'string') return owner;
     const refusal = await this.outbound.refusalOf(url, '/url');
@@ -54,14 +57,17 @@ export class WebhookController {
       const secret = before ? undefined : await this.webhooks.add(tx, owner, wanted, webhooksMax);
       if (secret === null) return refuseField('/name', because('too-many-webhooks', { max: webhooksMax }));
       if (before) await this.webhooks.change(tx, before, wanted);
-      await this.note(tx, { actor, name }, 'save-webhook', { before: before && { url: before.url }, after: { url } });
+      await this.note(tx, { actor, path: { name } }, 'save-webhook', {
+        before: before && { url: before.url },
+        after: { url },
+      });
       const saved = (await this.webhooks.find(owner, name, tx))!;
       return accept({ ...viewOf(saved, secret), ...this.outbound.warningsAbout(url) });
     });
   }
 
-  @Answers('remove-webhook')
-  remove(one: Ask<'remove-webhook'>): Promise<Answer<'remove-webhook'>> {
+  @Answers('removeWebhook')
+  remove(one: Ask<'removeWebhook'>): Promise<Answer<'removeWebhook'>> {
     return this.change(one, async (tx, webhook) => {
       await this.webhooks.remove(tx, webhook);
       await this.note(tx, one, 'remove-webhook', { before: { url: webhook.url } });
@@ -69,8 +75,8 @@ export class WebhookController {
     });
   }
 
-  @Answers('change-webhook-secret')
-  changeSecret(one: Ask<'change-webhook-secret'>): Promise<Answer<'change-webhook-secret'>> {
+  @Answers('changeWebhookSecret')
+  changeSecret(one: Ask<'changeWebhookSecret'>): Promise<Answer<'changeWebhookSecret'>> {
     return this.change(one, async (tx, webhook) => {
       const changed = await this.webhooks.changeSecret(tx, webhook);
       await this.note(tx, one, 'change-webhook-secret');
@@ -79,25 +85,30 @@ export class WebhookController {
   }
 
   /** Sends a test message to a merchant's server, once, and returns its answer. No transaction waits for the server. */
-  @Answers('test-webhook')
-  async test({ actor, merchantId, name }: Ask<'test-webhook'>): Promise<Answer<'test-webhook'>> {
+  @Answers('testWebhook')
+  async test({ actor, path: { name }, query }: Ask<'testWebhook'>): Promise<Answer<'testWebhook'>> {
+    const { merchantId = null } = query;
     const owner = merchantFor(actor, merchantId);
     if (typeof owner !== 'string') return owner;
     const webhook = await this.webhooks.find(owner, name);
     if (!webhook) return refuse('NOT_FOUND', 'webhook-not-found');
     const message = { type: 'test', timestamp: isoTime(Date.now()), data: { webhook: name } };
     const { isAccepted: accepted, status, answer } = await this.sender.send(webhook, `test_${randomUUID()}`, message);
-    await this.database.transaction((tx) => this.note(tx, { actor, name }, 'test-webhook', { after: { accepted } }));
+    await this.database.transaction((tx) =>
+      this.note(tx, { actor, path: { name } }, 'test-webhook', { after: { accepted } }),
+    );
     return accept({ accepted, status, answer });
   }
 
-  @Answers('list-webhook-failures')
-  failures(one: Ask<'list-webhook-failures'>): Promise<Answer<'list-webhook-failures'>> {
+  @Answers('listWebhookFailures')
+  failures(one: Ask<'listWebhookFailures'>): Promise<Answer<'listWebhookFailures'>> {
     return this.change(one, async (_tx, webhook) => accept({ items: await this.webhooks.failures(webhook) }));
   }
 
-  @Answers('send-events-again')
-  sendAgain({ after, sinceMs, ...one }: Ask<'send-events-again'>): Promise<Answer<'send-events-again'>> {
+  @Answers('sendEventsAgain')
+  sendAgain({ body, ...one }: Ask<'sendEventsAgain'>): Promise<Answer<'sendEventsAgain'>> {
+    const after = body.after ?? null;
+    const sinceMs = parseTime(body.since);
     return this.change(one, async (tx, webhook) => {
       if ((after === null) === (sinceMs === null)) return refuseField('/after', 'replay-start-missing');
       if (!(await this.webhooks.sendAgain(tx, webhook, after, sinceMs)))
@@ -109,9 +120,10 @@ export class WebhookController {
   }
 
   private async change<T>(
-    { actor, merchantId, name }: One,
+    { actor, path: { name }, query }: One,
     work: (tx: Transaction, webhook: WebhookEntity) => Promise<T>,
   ): Promise<T | Refusal> {
+    const { merchantId = null } = query;
     const owner = merchantFor(actor, merchantId);
     if (typeof owner !== 'string') return owner;
     return this.database.transaction(async (tx) => {
@@ -123,7 +135,7 @@ export class WebhookController {
   /** Adds an entry to the audit log. */
   private note(
     tx: Transaction,
-    { actor, name }: Omit<One, 'merchantId'>,
+    { actor, path: { name } }: Omit<One, 'query'>,
     action: string,
     change?: Change,
   ): Promise<void> {

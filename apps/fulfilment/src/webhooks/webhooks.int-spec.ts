@@ -1,7 +1,14 @@
 import { afterAll, afterEach, beforeAll, describe, expect, it, jest } from '@jest/globals';
 import type { Answer, Ask, EventView } from '@floodgate/contracts';
 import { Database, Jobs, OutboundClient } from '@floodgate/platform';
-import { CallbackReceiver, eventually, gate, type Callback, type RunningService } from '@floodgate/platform/testing';
+import {
+  CallbackReceiver,
+  callOf,
+  eventually,
+  gate,
+  type Callback,
+  type RunningService,
+} from '@floodgate/platform/testing';
 import { Webhook } from 'standardwebhooks';
 import { AppModule } from '../app.module.js';
 import { merchant, noticeOf, startBesideOthers } from '../support/fake-others.js';
@@ -25,18 +32,22 @@ afterEach(async () => {
 });
 afterAll(() => at?.stop());
 
-const one = (name: string) => ({ actor: merchant, merchantId: null, name });
+const one = (name: string) => ({ actor: merchant, path: { name } });
 const valueOf = <T>(answer: { ok: true; value: T } | { ok: false; detail: string }): T => {
   if (!answer.ok) throw new Error(answer.detail);
   return answer.value;
 };
 
 /** A server of the merchant, which gets the events of these types from now on. */
-async function receive(name: string, answer?: CallbackReceiver['answer'], types: Ask<'save-webhook'>['types'] = null) {
+async function receive(
+  name: string,
+  answer?: CallbackReceiver['answer'],
+  types: Ask<'saveWebhook'>['body']['types'] = null,
+) {
   const server = new CallbackReceiver(answer);
   receivers.push(server);
   const url = await server.start();
-  const saved = valueOf(await at.client.ask('save-webhook', { ...one(name), url, types }));
+  const saved = valueOf(await at.client.ask('saveWebhook', callOf({ ...one(name), body: { url, types } })));
   return { server, url, secret: saved.secret!, numbers: () => numbersOf(server) };
 }
 const eventOf = ({ body }: Callback) => JSON.parse(body.toString()) as EventView;
@@ -48,7 +59,7 @@ let orders = 0;
 /** Makes paid orders, and returns the numbers of their events. */
 async function sell(count: number): Promise<number[]> {
   const read = async () =>
-    valueOf(await at.client.ask('list-events', { actor: merchant, merchantId: null, after: null, limit: 1 })).after;
+    valueOf(await at.client.ask('listEvents', callOf({ actor: merchant, query: { limit: 1 } }))).after;
   const before = await read();
   for (let index = 0; index < count; index++)
     await at.publisher.publish('order.paid', noticeOf(`Sale.${String(++orders).padStart(22, '0')}`));
@@ -87,7 +98,7 @@ describe('events', () => {
     for (let minutes = 0; minutes < 60; minutes += 10) await pass(10);
     const second = await sell(10);
     await eventually(() => expect(good.numbers()).toEqual([...first, ...second]));
-    const state = valueOf(await at.client.ask('list-webhooks', { actor: merchant, merchantId: null }));
+    const state = valueOf(await at.client.ask('listWebhooks', callOf({ actor: merchant })));
     expect(state.items.find(({ name }) => name === 'broken')).toMatchObject({
       accepted: 0,
       lastError: expect.stringContaining('500'),
@@ -117,7 +128,7 @@ describe('events', () => {
     const [first, second] = server.received as [Callback, Callback];
     expect(second.headers['webhook-id']).toBe(first.headers['webhook-id']);
     const page = valueOf(
-      await at.client.ask('list-events', { actor: merchant, merchantId: null, after: number! - 1, limit: 1 }),
+      await at.client.ask('listEvents', callOf({ actor: merchant, query: { after: number! - 1, limit: 1 } })),
     );
     for (const { body, headers } of [first, second]) {
       expect(new Webhook(secret).verify(body, headers as Record<string, string>)).toEqual({
@@ -135,7 +146,7 @@ describe('events', () => {
     poison = sold[0]! + 1;
     sold.push(...(await sell(5)));
     await eventually(() => expect(numbers()).toEqual(sold));
-    const failures = async () => valueOf(await at.client.ask('list-webhook-failures', one('picky'))).items;
+    const failures = async () => valueOf(await at.client.ask('listWebhookFailures', callOf(one('picky')))).items;
     await eventually(async () =>
       expect(await failures()).toMatchObject([{ number: poison, state: 'WAITING', status: 422, answer: '{}' }]),
     );
@@ -153,11 +164,10 @@ describe('events', () => {
     const { server, numbers } = await receive('again');
     const sold = await sell(3);
     await eventually(() => expect(numbers()).toEqual(sold));
-    const again = (more: object) =>
-      at.client.ask('send-events-again', { ...one('again'), after: null, sinceMs: null, ...more });
+    const again = (body: object) => at.client.ask('sendEventsAgain', callOf({ ...one('again'), body }));
     for (const [wish, expected] of [
       [{ after: sold[0]! }, sold.slice(1)],
-      [{ sinceMs: Date.now() + 60_000 }, []],
+      [{ since: new Date(Date.now() + 60_000).toISOString() }, []],
     ] as const) {
       server.received.length = 0;
       expect(await again(wish)).toMatchObject({ ok: true });
@@ -178,23 +188,23 @@ describe('events', () => {
 
 it('a webhook on a port that the network blocks is saved with a warning', async () => {
   const { url } = await receive('port');
-  const { warnings } = valueOf(await at.client.ask('save-webhook', { ...one('port'), url, types: null }));
+  const { warnings } = valueOf(await at.client.ask('saveWebhook', callOf({ ...one('port'), body: { url } })));
   expect(warnings).toEqual([expect.stringContaining(`only to port 443, not to ${new URL(url).port}`)]);
 });
 
 describe('the secret of a webhook', () => {
   it('is returned once, stored encrypted, and signs beside its successor for a day', async () => {
     const { server, secret, url } = await receive('secret');
-    const again = valueOf(await at.client.ask('save-webhook', { ...one('secret'), url, types: null }));
+    const again = valueOf(await at.client.ask('saveWebhook', callOf({ ...one('secret'), body: { url } })));
     expect(again).not.toHaveProperty('secret');
     const [row] = await database.query<{ text: string; sealed: Buffer }>(
       'SELECT row_to_json(w)::text AS text, sealed FROM webhook w',
     );
     expect(row!.text + row!.sealed.toString('latin1')).not.toContain(secret.slice(6, 20));
 
-    const changed = valueOf(await at.client.ask('change-webhook-secret', one('secret')));
+    const changed = valueOf(await at.client.ask('changeWebhookSecret', callOf(one('secret'))));
     expect(changed.secret).not.toBe(secret);
-    const test = async (): Promise<Answer<'test-webhook'>> => at.client.ask('test-webhook', one('secret'));
+    const test = async (): Promise<Answer<'testWebhook'>> => at.client.ask('testWebhook', callOf(one('secret')));
     expect(await test()).toEqual({ ok: true, value: { accepted: true, status: 200, answer: '{}' } });
     const { body, headers } = server.received.at(-1)!;
     const verifying = (one: string) => () => new Webhook(one).verify(body, headers as Record<string, string>);
@@ -226,18 +236,20 @@ describe('the secret of a webhook', () => {
 describe('a webhook', () => {
   it('belongs to its merchant, is seen by operators if it refuses events, and ends with its removal', async () => {
     const { server, url } = await receive('own', async () => 500);
-    const other = { actor: { accountId: 'x', roles: ['merchant'] }, merchantId: null, name: 'own' };
-    expect(await at.client.ask('test-webhook', other)).toMatchObject({ code: 'NOT_FOUND' });
-    expect(await at.client.ask('remove-webhook', other)).toMatchObject({ code: 'NOT_FOUND' });
-    expect(await at.client.ask('remove-webhook', { ...other, merchantId: 'm' })).toMatchObject({ code: 'FORBIDDEN' });
+    const other = { actor: { accountId: 'x', roles: ['merchant'] }, path: { name: 'own' } };
+    expect(await at.client.ask('testWebhook', callOf(other))).toMatchObject({ code: 'NOT_FOUND' });
+    expect(await at.client.ask('removeWebhook', callOf(other))).toMatchObject({ code: 'NOT_FOUND' });
+    expect(await at.client.ask('removeWebhook', callOf({ ...other, query: { merchantId: 'm' } }))).toMatchObject({
+      code: 'FORBIDDEN',
+    });
     const operator = { accountId: 'o', roles: ['operator'] };
-    const seen = () => at.client.ask('list-webhooks', { actor: operator, merchantId: null });
+    const seen = () => at.client.ask('listWebhooks', callOf({ actor: operator }));
     expect(await seen()).toEqual({ ok: true, value: { items: [] } });
     await sell(1);
     await eventually(async () =>
       expect(await seen()).toMatchObject({ value: { items: [{ merchantId: 'm', name: 'own', url, refused: 1 }] } }),
     );
-    expect(await at.client.ask('remove-webhook', one('own'))).toEqual({ ok: true, value: null });
+    expect(await at.client.ask('removeWebhook', callOf(one('own')))).toEqual({ ok: true, value: null });
     const calls = server.received.length;
     await sell(1);
     await pass(10);
@@ -247,7 +259,7 @@ describe('a webhook', () => {
   it.each([200, 500])('that answers %i with a whole web page is judged by the status', async (status) => {
     const { server } = await receive('page', async () => status);
     server.text = 'x'.repeat(100_000);
-    expect(valueOf(await at.client.ask('test-webhook', one('page')))).toMatchObject({
+    expect(valueOf(await at.client.ask('testWebhook', callOf(one('page'))))).toMatchObject({
       accepted: status === 200,
       status,
     });

@@ -1,4 +1,5 @@
 import { Controller } from '@nestjs/common';
+import type { Ask } from '@floodgate/contracts';
 import { PlatformClock } from '../board/platform-clock.js';
 import { SaleCatalogue } from '../board/sale-catalogue.js';
 import { Operation, type Answer, type Call } from '../openapi/operation.decorator.js';
@@ -20,6 +21,21 @@ export class ActivityController {
     return created(await this.services.ask('create-activity', ask));
   }
 
+  @Operation('submitActivity')
+  submitActivity(call: Call<'submitActivity'>): Promise<Answer> {
+    return this.move(call, { action: 'submit', reason: null });
+  }
+
+  @Operation('recallActivity')
+  recallActivity(call: Call<'recallActivity'>): Promise<Answer> {
+    return this.move(call, { action: 'recall', reason: null });
+  }
+
+  @Operation('rejectActivity')
+  rejectActivity(call: Call<'rejectActivity'>): Promise<Answer> {
+    return this.move(call, { action: 'reject', reason: call.body.reason });
+  }
+
   @Operation('approveActivity')
   approveActivity(call: Call<'approveActivity'>): Promise<Answer> {
     return this.makePublic('approve', call);
@@ -33,11 +49,18 @@ export class ActivityController {
   /** Answers after this gateway's catalogue has the sales, so that the caller's next request finds them. */
   private async makePublic(
     action: 'approve' | 'publish',
-    { actor, path, query }: Call<'approveActivity' | 'publishActivity'>,
+    call: Call<'approveActivity' | 'publishActivity'>,
   ): Promise<Answer> {
-    const ask = { actor, activityId: path.id, reason: null, nowMs: this.clock.nowOrLocalMs() };
-    const approved = await this.services.ask('move-activity', { ...ask, action, seenRevision: query.revision });
+    const approved = await this.move(call, { action, reason: null, seenRevision: call.query.revision });
     if (approved.ok) await this.catalogue.refresh();
     return approved;
+  }
+
+  private move(
+    { actor, path }: Pick<Call<'submitActivity'>, 'actor' | 'path'>,
+    change: Pick<Ask<'move-activity'>, 'action' | 'reason' | 'seenRevision'>,
+  ): Promise<Answer> {
+    const nowMs = this.clock.nowOrLocalMs();
+    return this.services.ask('move-activity', { actor, activityId: path.id, nowMs, ...change });
   }
 }

@@ -1,11 +1,14 @@
 import { Controller } from '@nestjs/common';
-import type { OperationName } from '@floodgate/contracts/api';
+import type { ForwardedName } from '@floodgate/contracts';
 import { PlatformClock } from '../board/platform-clock.js';
+import { operations } from '../openapi/openapi.document.js';
 import { Operation, type Answer, type AnyCall } from '../openapi/operation.decorator.js';
 import { Services } from '../services.js';
-import { forwardedOperations } from './forwarded-operations.js';
 
-/** Has a method for each of the {@link forwardedOperations}. */
+/**
+ * Has a method for each operation with `x-forward` in the OpenAPI document. The method passes the validated call to
+ * the service, under the operation's name, and returns the service's answer.
+ */
 @Controller()
 export class ForwardingController {
   constructor(
@@ -14,14 +17,17 @@ export class ForwardingController {
   ) {}
 }
 
-for (const [id, { name, bodyOf }] of Object.entries(forwardedOperations)) {
+for (const { id, forward } of operations.values()) {
+  if (!forward) continue;
+  const name = id as ForwardedName;
   const method = {
     configurable: true,
-    value(this: ForwardingController, call: AnyCall): Promise<Answer> {
-      // The table has checked each row against the types of its operation.
-      return this.services.ask(name, bodyOf({ ...call, nowMs: this.clock.nowOrLocalMs() } as never));
+    value(this: ForwardingController, { actor, path, query, headers, body }: AnyCall): Promise<Answer> {
+      const call = { actor, nowMs: this.clock.nowOrLocalMs(), path, query, headers, body };
+      // The types of the request are generated from the schemas that the call has passed.
+      return this.services.ask(name, call as never, forward.timeoutMs);
     },
   };
-  Operation(id as OperationName)(ForwardingController.prototype, id, method);
-  Object.defineProperty(ForwardingController.prototype, id, method);
+  Operation(name)(ForwardingController.prototype, name, method);
+  Object.defineProperty(ForwardingController.prototype, name, method);
 }

@@ -4,13 +4,18 @@ import { BlockListKeeper } from '../entry/block-list.keeper.js';
 import { Operation, type Answer, type Call } from '../openapi/operation.decorator.js';
 import { Services } from '../services.js';
 
-/** Tells what happened to a person, and exports or erases all data about the account on the person's request. */
+/** What the platform knows about a person. On the person's request, it exports or erases all data about the account. */
 @Controller()
 export class PersonController {
   constructor(
     private readonly services: Services,
     private readonly keeper: BlockListKeeper,
   ) {}
+
+  @Operation('getMessageSettings')
+  getMessageSettings({ actor }: Call<'getMessageSettings'>): Promise<Answer> {
+    return this.services.ask('get-message-settings', { accountId: actor.accountId });
+  }
 
   /** Support answers in the buyer's language. */
   @Operation('tellPerson')

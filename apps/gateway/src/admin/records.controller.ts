@@ -2,10 +2,11 @@ import { accept, may, refuse, saleOfReservation } from '@floodgate/contracts';
 import { Controller } from '@nestjs/common';
 import { PlatformClock } from '../board/platform-clock.js';
 import { Operation, type Answer, type Call } from '../openapi/operation.decorator.js';
+import { pageQuery } from '../openapi/page-query.js';
 import { Parcels } from '../status/parcels.js';
 import { isRefusal, Services } from '../services.js';
 
-/** Reads records of the order service that need more than one request. */
+/** Orders, reports and comparisons of the order service, for staff. */
 @Controller()
 export class RecordsController {
   constructor(
@@ -28,6 +29,26 @@ export class RecordsController {
       may(actor, 'see-recipients', order.sale) ? this.services.ask('get-recipient', { rid: path.id }) : null,
     ]);
     return accept(stored === null || isRefusal(stored) ? shown : { ...shown, recipient: stored.recipient });
+  }
+
+  @Operation('listSaleOrders')
+  listSaleOrders({ actor, path, query }: Call<'listSaleOrders'>): Promise<Answer> {
+    return this.services.ask('list-sale-orders', { actor, saleId: path.id, ...query, ...pageQuery(query) });
+  }
+
+  @Operation('getSaleReport')
+  getSaleReport({ actor, path }: Call<'getSaleReport'>): Promise<Answer> {
+    return this.services.ask('get-sale-report', { actor, saleId: path.id });
+  }
+
+  @Operation('getReconciliation')
+  getReconciliation({ path }: Call<'getReconciliation'>): Promise<Answer> {
+    return this.services.ask('reconcile-sale', { saleId: path.id, fix: null });
+  }
+
+  @Operation('reconcileSale')
+  reconcileSale({ actor, path, body }: Call<'reconcileSale'>): Promise<Answer> {
+    return this.services.ask('reconcile-sale', { saleId: path.id, fix: { actor, reason: body.reason } });
   }
 
   @Operation('getWithdrawal')

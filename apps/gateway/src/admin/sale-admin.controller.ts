@@ -1,5 +1,6 @@
 import { Controller } from '@nestjs/common';
-import type { Ask, SaleView } from '@floodgate/contracts';
+import type { Ask, SaleAction, SaleView } from '@floodgate/contracts';
+import type { OperationName } from '@floodgate/contracts/api';
 import { PlatformClock } from '../board/platform-clock.js';
 import { SaleCatalogue } from '../board/sale-catalogue.js';
 import { seenIn } from '../openapi/page-query.js';
@@ -19,6 +20,11 @@ export class SaleAdminController {
   @Operation('createSale', { rule: oneCurrency })
   async createSale({ actor, headers, body }: Call<'createSale'>): Promise<Answer> {
     return created(await this.services.ask('create-sale', { actor, input: body, ...keyIn(headers) }));
+  }
+
+  @Operation('getAdminSale')
+  getAdminSale({ actor, path }: Call<'getAdminSale'>): Promise<Answer> {
+    return this.services.ask('get-sale', { actor, saleId: path.id, nowMs: this.clock.nowOrLocalMs() });
   }
 
   @Operation('copySale')
@@ -44,6 +50,41 @@ export class SaleAdminController {
     return this.judgeProposal(null, call);
   }
 
+  @Operation('submitSale')
+  submitSale(call: Call<'submitSale'>): Promise<Answer> {
+    return this.move('submit', call);
+  }
+
+  @Operation('recallSale')
+  recallSale(call: Call<'recallSale'>): Promise<Answer> {
+    return this.move('recall', call);
+  }
+
+  @Operation('rejectSale')
+  rejectSale(call: Call<'rejectSale'>): Promise<Answer> {
+    return this.move('reject', call, call.body?.reason);
+  }
+
+  @Operation('pauseSale')
+  pauseSale(call: Call<'pauseSale'>): Promise<Answer> {
+    return this.move('pause', call);
+  }
+
+  @Operation('resumeSale')
+  resumeSale(call: Call<'resumeSale'>): Promise<Answer> {
+    return this.move('resume', call);
+  }
+
+  @Operation('closeSale')
+  closeSale(call: Call<'closeSale'>): Promise<Answer> {
+    return this.move('close', call);
+  }
+
+  @Operation('withdrawSale')
+  withdrawSale(call: Call<'withdrawSale'>): Promise<Answer> {
+    return this.move('withdraw', call);
+  }
+
   @Operation('approveSale')
   approveSale(call: Call<'approveSale'>): Promise<Answer> {
     return this.makePublic('approve', call);
@@ -55,14 +96,19 @@ export class SaleAdminController {
   }
 
   /** Answers after this gateway's catalogue has the sale, so that the caller's next request finds it. */
-  private async makePublic(
-    action: 'approve' | 'publish',
-    { actor, path, query }: Call<'approveSale' | 'publishSale'>,
-  ): Promise<Answer> {
-    const ask = { actor, saleId: path.id, reason: null, nowMs: this.clock.nowOrLocalMs(), ...seenIn(query) };
-    const approved = await this.services.ask('move-sale', { ...ask, action });
+  private async makePublic(action: 'approve' | 'publish', call: Call<'approveSale' | 'publishSale'>): Promise<Answer> {
+    const approved = await this.move(action, call);
     if (approved.ok) await this.catalogue.refresh();
     return approved;
+  }
+
+  private move(
+    action: SaleAction,
+    { actor, path, query }: Call<`${SaleAction}Sale` & OperationName>,
+    reason: string | null = null,
+  ): Promise<Answer> {
+    const nowMs = this.clock.nowOrLocalMs();
+    return this.services.ask('move-sale', { actor, saleId: path.id, action, reason, nowMs, ...seenIn(query) });
   }
 
   private async judgeProposal(

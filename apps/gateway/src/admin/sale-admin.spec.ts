@@ -3,7 +3,7 @@ import type { ActivityView } from '@floodgate/contracts';
 import { document } from '../openapi/openapi.document.js';
 import { callOperation } from '../testing/contract.js';
 import { aSale, bearer } from '../testing/gateway.fixture.js';
-import { actor, client, gateway, page, platformMs, testStaffOperations } from '../testing/staff-operations.js';
+import { actor, client, gateway, platformMs, testStaffOperations } from '../testing/staff-operations.js';
 import { staffSale as sale } from '../testing/staff-sale.js';
 
 const activity: ActivityView = {
@@ -42,8 +42,8 @@ const shop = { name: 'Lantern', accentColor: '#0a7d4f' };
 
 describe('a staff operation on sales', () => {
   testStaffOperations([
-    ['getShop', 'merchant', {}, 'get-shop', { actor: actor('merchant') }, shop, 200],
-    ['saveShop', 'merchant', { body: shop }, 'save-shop', { actor: actor('merchant'), input: shop }, shop, 200],
+    ['getShop', 'merchant', {}, shop, 200],
+    ['saveShop', 'merchant', { body: shop }, shop, 200],
     ['createSale', 'merchant', { body: input }, 'create-sale', { actor: actor('merchant'), input }, sale, 201],
     [
       'copySale',
@@ -63,15 +63,7 @@ describe('a staff operation on sales', () => {
       activity,
       201,
     ],
-    [
-      'getActivity',
-      'auditor',
-      {},
-      'get-activity',
-      { actor: actor('auditor'), activityId: 'x', nowMs: platformMs },
-      activity,
-      200,
-    ],
+    ['getActivity', 'auditor', {}, activity, 200],
     [
       'submitActivity',
       'merchant',
@@ -99,24 +91,11 @@ describe('a staff operation on sales', () => {
       activity,
       200,
     ],
-    [
-      'listAdminSales',
-      'auditor',
-      {},
-      'list-sales',
-      { actor: actor('auditor'), nowMs: platformMs, ...page },
-      { items: [sale], nextCursor: null },
-      200,
-    ],
+    ['listAdminSales', 'auditor', {}, { items: [sale], nextCursor: null }, 200],
     [
       'listAdminSales',
       'merchant',
       { query: '?brief=true&opensFrom=2030-01-01T01:00:00%2B01:00&opensUntil=2030-02-01T00:00:00Z' },
-      'list-sales',
-      {
-        ...{ actor: actor('merchant'), nowMs: platformMs, ...page, brief: true },
-        ...{ opensFromMs: Date.UTC(2030, 0, 1), opensUntilMs: Date.UTC(2030, 1, 1) },
-      },
       { items: [{ ...brief, itemCount: 1, units: 1 }], nextCursor: null },
       200,
     ],
@@ -124,8 +103,6 @@ describe('a staff operation on sales', () => {
       'getSaleChanges',
       'approver',
       {},
-      'compare-sale',
-      { actor: actor('approver'), saleId: 'x' },
       {
         since: { kind: 'rejected', saleId: 'x', title: 'A sale', at: opensAt, reason: 'too dear' },
         ...{ changes: [{ field: 'price', skuId: 's', from: sale.items[0]!.price, to: null }], more: 0 },
@@ -177,15 +154,7 @@ describe('a staff operation on sales', () => {
       sale,
       200,
     ],
-    [
-      'deleteSale',
-      'merchant',
-      {},
-      'delete-sale',
-      { actor: actor('merchant'), saleId: 'x', nowMs: platformMs },
-      undefined,
-      204,
-    ],
+    ['deleteSale', 'merchant', {}, undefined, 204],
     [
       'submitSale',
       'merchant',
@@ -267,15 +236,7 @@ describe('a staff operation on sales', () => {
       sale,
       200,
     ],
-    [
-      'getPreflight',
-      'merchant',
-      {},
-      'preflight-sale',
-      { actor: actor('merchant'), saleId: 'x', nowMs: platformMs },
-      { ok: true, rows: [] },
-      200,
-    ],
+    ['getPreflight', 'merchant', {}, { ok: true, rows: [] }, 200],
     [
       'getWithdrawal',
       'merchant',

@@ -4,7 +4,7 @@ import { callOperation } from '../testing/contract.js';
 import { bearer, startGateway, type Gateway } from '../testing/gateway.fixture.js';
 import { FakeClient } from '../testing/fake.client.js';
 
-const client = new FakeClient().on('get-inventory', () => ({ ok: false, code: 'NOT_FOUND', detail: 'no' }));
+const client = new FakeClient().on('getInventory', () => ({ ok: false, code: 'NOT_FOUND', detail: 'no' }));
 let gateway: Gateway;
 beforeAll(async () => {
   gateway = await startGateway(client);
@@ -26,12 +26,12 @@ describe('a SKU in a path', () => {
     'is percent-encoded: %s',
     async (skuId) => {
       expect((await get(skuId)).json.code).toBe('NOT_FOUND');
-      expect(client.bodies('get-inventory').at(-1)).toMatchObject({ skuId });
+      expect(client.bodies('getInventory').at(-1)).toMatchObject({ path: { skuId } });
     },
   );
 
   it.each(['x'.repeat(101), 'a\nb', ' '])('is refused: %j', async (skuId) => {
-    const asked = client.count('get-inventory');
+    const asked = client.count('getInventory');
     expect((await get(skuId)).json.errors).toEqual([
       {
         path: '/path/skuId',
@@ -39,6 +39,6 @@ describe('a SKU in a path', () => {
         reason: 'sku-invalid',
       },
     ]);
-    expect(client.count('get-inventory')).toBe(asked);
+    expect(client.count('getInventory')).toBe(asked);
   });
 });

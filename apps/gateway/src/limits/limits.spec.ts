@@ -127,7 +127,7 @@ describe('requests from one address', () => {
       limited('ip'),
     ]);
     client
-      .on('get-switch', () => ({ ok: false, code: 'NOT_FOUND', detail: '' }))
+      .on('getSwitch', () => ({ ok: false, code: 'NOT_FOUND', detail: '' }))
       .on('payment-notice', () => ({ ok: true, value: {} }));
     expect(
       await codes(4, () =>

@@ -145,7 +145,8 @@ describe('the OpenAPI document and the routes', () => {
       .sort();
     expect(ids).toEqual([...operations.keys()].sort());
     for (const [path, item] of Object.entries(served.paths)) {
-      for (const [method, node] of Object.entries(item as object)) expect(node).toEqual(document.paths[path]?.[method]);
+      for (const [method, node] of Object.entries(item as object))
+        expect(node).toEqual({ ...document.paths[path]?.[method], 'x-forward': undefined });
     }
     for (const [, ref = ''] of JSON.stringify(served).matchAll(/"\$ref":"#\/components\/([^"]+)"/g)) {
       const [kind = '', name = ''] = ref.split('/');

@@ -34,6 +34,8 @@ export interface Operation {
   bodyBytesMax: number;
   /** The schema of a success, or of each event of a stream. Null for files, and if there is no content. */
   answer: JsonSchema | null;
+  /** The service that gets the call unchanged. Null: a controller of the gateway serves it. */
+  forward: { to: string; timeoutMs: number | undefined } | null;
 }
 
 interface PathItem {
@@ -44,6 +46,8 @@ interface OperationNode {
   security?: Record<string, string[]>[];
   'x-roles': string[];
   'x-rights'?: string[];
+  /** `timeoutSeconds`: for a service that may need longer than the usual three seconds. */
+  'x-forward'?: { to: string; timeoutSeconds?: number };
   parameters?: { $ref: string }[];
   requestBody?: { required: boolean; 'x-max-bytes'?: number; content: Record<string, { schema: JsonSchema }> };
   responses: Record<string, { content?: Record<string, { schema: JsonSchema }> }>;
@@ -90,6 +94,7 @@ function readDocument(): OpenApiDocument {
 function readOperation(path: string, method: string, node: OperationNode): Operation {
   const json = node.requestBody?.content['application/json'];
   const roles = node['x-roles'];
+  const forward = node['x-forward'];
   const status = Math.min(...Object.keys(node.responses).map(Number));
   const answers = node.responses[status]?.content;
   return {
@@ -106,6 +111,7 @@ function readOperation(path: string, method: string, node: OperationNode): Opera
     bodyTypes: Object.keys(node.requestBody?.content ?? {}),
     bodyBytesMax: node.requestBody?.['x-max-bytes'] ?? bodyBytesDefault,
     answer: (answers?.['application/json'] ?? answers?.['text/event-stream'])?.schema ?? null,
+    forward: forward ? { to: forward.to, timeoutMs: forward.timeoutSeconds && forward.timeoutSeconds * 1_000 } : null,
   };
 }
 

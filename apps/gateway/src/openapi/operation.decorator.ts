@@ -1,7 +1,7 @@
 import { Req, RequestMapping, RequestMethod, Res } from '@nestjs/common';
 import { RouteConfig } from '@nestjs/platform-fastify';
 import type { Actor, Refusal } from '@floodgate/contracts';
-import type { BodyOf, OperationName, Operations, PathOf, QueryOf } from '@floodgate/contracts/api';
+import type { BodyOf, OperationName, PathOf, ValidatedQueryOf } from '@floodgate/contracts/api';
 import { currentSpan, served } from '@floodgate/platform';
 import type { FastifyReply, FastifyRequest } from 'fastify';
 import type { Incoming } from '../http/incoming.js';
@@ -20,16 +20,11 @@ export interface AnyCall<Request extends Incoming = FastifyRequest> extends Requ
 
 /** A validated request for an operation, with the types of the OpenAPI document. */
 export type Call<N extends OperationName, Request extends Incoming = FastifyRequest> = N extends unknown
-  ? Omit<AnyCall<Request>, 'path' | 'query' | 'body'> & { path: PathOf<N>; query: ReadQuery<N>; body: BodyOf<N> }
+  ? Omit<AnyCall<Request>, 'path' | 'query' | 'body'> & { path: PathOf<N>; query: ValidatedQueryOf<N>; body: BodyOf<N> }
   : never;
 
 /** A call that may have bypassed Fastify. */
 export type DirectCall<N extends OperationName> = Omit<Call<N, Incoming>, 'reply'>;
-
-/** Validation has added the defaults. */
-type ReadQuery<N extends OperationName> = Operations[N] extends { defaulted: infer Name extends keyof QueryOf<N> }
-  ? QueryOf<N> & Required<Pick<QueryOf<N>, Name>>
-  : QueryOf<N>;
 
 /** The result of a controller method: a refusal, or a value. Without a `status`, the status is the one in the document. */
 export type Answer<T = unknown> = { ok: true; value: T; status?: number; headers?: Record<string, string> } | Refusal;

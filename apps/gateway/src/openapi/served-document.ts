@@ -1,6 +1,9 @@
 import { document, type OpenApiDocument } from './openapi.document.js';
 
-/** The OpenAPI document without operations that are not served, and without components that only they use. */
+/**
+ * The OpenAPI document without operations that are not served, and without components that only they use. It lacks
+ * `x-forward`, because callers must not rely on which service answers.
+ */
 export function servedDocument(operationIds: ReadonlySet<string>): OpenApiDocument {
   const paths = Object.fromEntries(
     Object.entries(document.paths)
@@ -8,7 +11,11 @@ export function servedDocument(operationIds: ReadonlySet<string>): OpenApiDocume
         ([path, item]) =>
           [
             path,
-            Object.fromEntries(Object.entries(item).filter(([, { operationId }]) => operationIds.has(operationId))),
+            Object.fromEntries(
+              Object.entries(item)
+                .filter(([, { operationId }]) => operationIds.has(operationId))
+                .map(([method, { 'x-forward': _internal, ...operation }]) => [method, operation]),
+            ),
           ] as const,
       )
       .filter(([, item]) => Object.keys(item).length > 0),

@@ -2,6 +2,7 @@ import { Controller } from '@nestjs/common';
 import { accept, refuse, saleOfReservation, type Answer as AnswerOf, type Refusal } from '@floodgate/contracts';
 import { SaleCatalogue } from '../board/sale-catalogue.js';
 import { Operation, withReplayHeader, type Answer, type Call } from '../openapi/operation.decorator.js';
+import { pageQuery } from '../openapi/page-query.js';
 import { isRefusal, Services } from '../services.js';
 import { Parcels } from '../status/parcels.js';
 import { ReservationReader, type Held } from '../status/reservation-reader.js';
@@ -38,6 +39,12 @@ export class OrderController {
   @Operation('checkPayment')
   checkPayment(call: Call<'checkPayment'>): Promise<Answer> {
     return this.payments.check(call);
+  }
+
+  @Operation('listMyReservations')
+  listMyReservations({ actor, query }: Call<'listMyReservations'>): Promise<Answer> {
+    const saleId = query.saleId ?? null;
+    return this.services.ask('list-reservations', { accountId: actor.accountId, saleId, ...pageQuery(query) });
   }
 
   @Operation('cancelOrder')

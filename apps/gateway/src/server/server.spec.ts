@@ -218,7 +218,7 @@ describe('the development login', () => {
   it('issues a valid token', async () => {
     const got = await callOperation(gateway.app, 'loginDeveloper', { body: { accountId: 'me', roles: ['operator'] } });
     expect(got.status).toBe(200);
-    client.on('get-inventory', () => ({
+    client.on('getInventory', () => ({
       ok: true,
       value: { skuId: 'a', merchantId: 'm', units: 3, taken: 1, short: 0, onShelf: 3, setAside: 1, free: 2 },
     }));

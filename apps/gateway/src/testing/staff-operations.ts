@@ -1,5 +1,5 @@
 import { afterAll, beforeAll, beforeEach, expect, it } from '@jest/globals';
-import type { RequestName } from '@floodgate/contracts';
+import type { ForwardedName, RequestName } from '@floodgate/contracts';
 import { callOperation, type Given } from './contract.js';
 import { bearer, startGateway, type Gateway } from './gateway.fixture.js';
 import { FakeClient } from './fake.client.js';
@@ -15,9 +15,18 @@ export const actor = (role: string) => ({ accountId: 'me', roles: [role] });
 
 /** Operation, role, HTTP request, name and body of the request to the service, the service's answer, HTTP status. */
 type StaffOperation = [string, string, Given, RequestName, object, unknown, number];
+/** The same without the request, which is the call itself. */
+type ForwardedOperation = [ForwardedName, string, Given, unknown, number];
+
+function withRequest(row: StaffOperation | ForwardedOperation): StaffOperation {
+  if (row.length === 7) return row;
+  const [id, role, given, value, status] = row;
+  return [id, role, given, id, expect.objectContaining({ actor: actor(role) }), value, status];
+}
 
 /** Starts a gateway, and tests that each operation sends a request to its service and returns the answer as documented. */
-export function testStaffOperations(operations: StaffOperation[]): void {
+export function testStaffOperations(rows: (StaffOperation | ForwardedOperation)[]): void {
+  const operations = rows.map(withRequest);
   beforeAll(async () => {
     started = await startGateway(client);
     started.clock.nowMs = () => platformMs;

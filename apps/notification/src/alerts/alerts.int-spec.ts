@@ -1,6 +1,6 @@
 import { afterAll, beforeAll, beforeEach, describe, expect, it } from '@jest/globals';
 import { Database, InternalRoutes, Jobs, metrics } from '@floodgate/platform';
-import { eventually, FakeRobot, startService, type RunningService } from '@floodgate/platform/testing';
+import { callOf, eventually, FakeRobot, startService, type RunningService } from '@floodgate/platform/testing';
 import { AppModule } from '../app.module.js';
 import { WatchdogJob } from './watchdog.job.js';
 
@@ -19,14 +19,14 @@ beforeAll(async () => {
   robot = await FakeRobot.start('webhook');
   service = await start();
   expect(
-    await service.client.ask('save-channel', {
-      actor,
-      name: 'on-call',
-      kind: 'webhook',
-      url: robot.url,
-      secret: robot.secret,
-      hears: ['alerts'],
-    }),
+    await service.client.ask(
+      'saveChannel',
+      callOf({
+        actor,
+        path: { name: 'on-call' },
+        body: { kind: 'webhook', url: robot.url, secret: robot.secret, hears: ['alerts'] },
+      }),
+    ),
   ).toMatchObject({ ok: true });
 });
 afterAll(async () => {
@@ -188,8 +188,8 @@ describe('the watchdog', () => {
 });
 
 it('a channel on a port that the network blocks is saved with a warning', async () => {
-  const channel = { actor, name: 'other', kind: 'slack' as const, secret: null, hears: ['digests' as const] };
-  expect(await service.client.ask('save-channel', { ...channel, url: robot.url })).toMatchObject({
+  const body = { kind: 'slack' as const, url: robot.url, hears: ['digests' as const] };
+  expect(await service.client.ask('saveChannel', callOf({ actor, path: { name: 'other' }, body }))).toMatchObject({
     value: { warnings: [expect.stringContaining(`not to ${new URL(robot.url).port}`)] },
   });
 });

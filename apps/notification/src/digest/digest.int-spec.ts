@@ -2,7 +2,7 @@ import { afterAll, afterEach, beforeAll, describe, expect, it } from '@jest/glob
 import { randomBytes } from 'node:crypto';
 import { accept, refuse, type Answer, type Ask, type SaleDocument } from '@floodgate/contracts';
 import { Answers, Database, Jobs } from '@floodgate/platform';
-import { eventually, startService, type RunningService } from '@floodgate/platform/testing';
+import { callOf, eventually, startService, type RunningService } from '@floodgate/platform/testing';
 import { Controller, Module, type DynamicModule } from '@nestjs/common';
 import { AppModule } from '../app.module.js';
 
@@ -79,14 +79,14 @@ beforeAll(async () => {
   service = await start();
   // No robot listens at this address, so the messages stay in the table.
   expect(
-    await service.client.ask('save-channel', {
-      actor,
-      name: 'team',
-      kind: 'wecom',
-      url: 'http://127.0.0.1:9/',
-      secret: null,
-      hears: ['digests'],
-    }),
+    await service.client.ask(
+      'saveChannel',
+      callOf({
+        actor,
+        path: { name: 'team' },
+        body: { kind: 'wecom', url: 'http://127.0.0.1:9/', hears: ['digests'] },
+      }),
+    ),
   ).toMatchObject({ ok: true });
 });
 afterAll(() => service.stop());

@@ -3,7 +3,7 @@ import { afterAll, beforeAll, describe, expect, it, jest } from '@jest/globals';
 import { parseLoginLink } from '@floodgate/client';
 import type { Ask } from '@floodgate/contracts';
 import { Database } from '@floodgate/platform';
-import { eventually, startService, type RunningService } from '@floodgate/platform/testing';
+import { callOf, eventually, startService, type RunningService } from '@floodgate/platform/testing';
 import { AppModule } from '../app.module.js';
 import { Mailer } from '../channels/mailer.js';
 import { OutageStore } from '../channels/smtp/outage.store.js';
@@ -231,7 +231,10 @@ describe('requests for the codes of one address', () => {
 
   it("count all its spellings, and leave a way in for the buyer's own", async () => {
     const spelling = (tag: string): Login => newLogin({ mail: `ann${tag}@spelled.example`, hasSolvedPuzzle: true });
-    await service.client.ask('set-message-settings', { accountId: spelling('+shop').mail, language: 'en' });
+    await service.client.ask(
+      'setMessageSettings',
+      callOf({ actor: { accountId: spelling('+shop').mail, roles: ['buyer'] }, body: { language: 'en' } }),
+    );
     const answers = await times(20, (at) => send(spelling(`+${at}`)));
     expect(answers.filter(({ ok }) => ok)).toHaveLength(8);
     expect(await sql("SELECT FROM login_code WHERE person = 'ann@spelled.example'")).toHaveLength(9);

@@ -2,7 +2,7 @@ import { randomBytes } from 'node:crypto';
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import { accept, type Answer, type Ask, type MessageBody, type SaleView } from '@floodgate/contracts';
 import { Answers, Database } from '@floodgate/platform';
-import { eventually, startService, type RunningService } from '@floodgate/platform/testing';
+import { callOf, eventually, startService, type RunningService } from '@floodgate/platform/testing';
 import { Controller, Module, type DynamicModule } from '@nestjs/common';
 import { AppModule } from '../app.module.js';
 import { Channel, type BuyerMessage } from '../channels/channel.js';
@@ -47,14 +47,20 @@ beforeAll(async () => {
   );
   const actor = { accountId: 'o-test', roles: ['operator'] };
   // No robot listens at this address, so the messages stay in the table.
-  const robot = { kind: 'wecom', url: 'http://127.0.0.1:9/', secret: null, hears: ['digests'] } as const;
-  await service.client.ask('save-channel', { actor, name: 'team', ...robot, hears: ['digests'] });
+  const robot = { kind: 'wecom', url: 'http://127.0.0.1:9/' } as const;
+  await service.client.ask(
+    'saveChannel',
+    callOf({ actor, path: { name: 'team' }, body: { ...robot, hears: ['digests'] } }),
+  );
   for (const [accountId, language] of [
     ['ann', 'en'],
     ['bob', 'zh-CN'],
     ['cid', 'en'],
   ] as const)
-    await service.client.ask('set-message-settings', { accountId, language, timeZone: 'Europe/Berlin' });
+    await service.client.ask(
+      'setMessageSettings',
+      callOf({ actor: { accountId, roles: ['buyer'] }, body: { language, timeZone: 'Europe/Berlin' } }),
+    );
 });
 afterAll(() => service.stop());
 

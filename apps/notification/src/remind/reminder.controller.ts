@@ -32,17 +32,17 @@ export class ReminderController {
     if (this.mailer.addressOf({ accountId, mail }) === null) return refuseReminder('no-address');
     if (given !== null) await this.contacts.noteAddresses([{ accountId, mail: given }]);
     await this.reminders.add(key);
-    return this.get(key);
-  }
-
-  @Answers('get-reminder')
-  async get(key: Ask<'get-reminder'>): Promise<Answer<'get-reminder'>> {
     return accept({ saleId: key.saleId, state: await this.reminders.stateOf(key) });
   }
 
-  @Answers('remove-reminder')
-  async remove(key: Ask<'remove-reminder'>): Promise<Answer<'remove-reminder'>> {
-    await this.reminders.stop(key);
+  @Answers('getReminder')
+  async get({ actor: { accountId }, path: { saleId } }: Ask<'getReminder'>): Promise<Answer<'getReminder'>> {
+    return accept({ saleId, state: await this.reminders.stateOf({ saleId, accountId }) });
+  }
+
+  @Answers('deleteReminder')
+  async remove({ actor: { accountId }, path: { saleId } }: Ask<'deleteReminder'>): Promise<Answer<'deleteReminder'>> {
+    await this.reminders.stop({ saleId, accountId });
     return accept(null);
   }
 

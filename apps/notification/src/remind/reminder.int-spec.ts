@@ -2,7 +2,14 @@ import { randomBytes } from 'node:crypto';
 import { afterAll, afterEach, beforeAll, describe, expect, it } from '@jest/globals';
 import { accept, type Answer, type Ask, type SaleView, type StoredSaleState } from '@floodgate/contracts';
 import { Answers, Database, Jobs } from '@floodgate/platform';
-import { eventually, neverStopping, rowsRead, startService, type RunningService } from '@floodgate/platform/testing';
+import {
+  callOf,
+  eventually,
+  neverStopping,
+  rowsRead,
+  startService,
+  type RunningService,
+} from '@floodgate/platform/testing';
 import { Controller, Module } from '@nestjs/common';
 import { AppModule } from '../app.module.js';
 import { BulkJob } from '../delivery/bulk.job.js';
@@ -115,7 +122,10 @@ describe('a reminder', () => {
     const askAs = (accountId: string) => ask(accountId, accountId);
     await Promise.all(['ann@gmail.com', 'a.nn+2@gmail.com', 'Ann@googlemail.com', 'bo@gmail.com'].map(askAs));
     expect(await counts()).toMatchObject({ waiting: 2 });
-    await service.client.ask('remove-reminder', { saleId, accountId: 'ann+3@gmail.com' });
+    await service.client.ask(
+      'deleteReminder',
+      callOf({ actor: { accountId: 'ann+3@gmail.com', roles: ['buyer'] }, path: { saleId } }),
+    );
     expect(await counts()).toMatchObject({ waiting: 1, stopped: 1 });
     await askAs('ann+4@gmail.com');
     await change(14);
@@ -124,7 +134,10 @@ describe('a reminder', () => {
 
   it('is one mail shortly before the opening, with the link, the time and one-click unsubscribing', async () => {
     const sale = await aSale(20);
-    await service.client.ask('set-message-settings', { accountId: 'ann', language: 'en', timeZone: 'Asia/Tokyo' });
+    await service.client.ask(
+      'setMessageSettings',
+      callOf({ actor: { accountId: 'ann', roles: ['buyer'] }, body: { language: 'en', timeZone: 'Asia/Tokyo' } }),
+    );
     expect(await sale.ask('ann')).toEqual(accept({ saleId: sale.saleId, state: 'waiting' }));
     expect(await sent()).toEqual([]);
     await sale.change(14);
@@ -136,7 +149,10 @@ describe('a reminder', () => {
     const body = text.replaceAll('=\r\n', '');
     for (const part of [`https://shop.example/sale/${sale.saleId}`, 'GMT+9', 'Ten &lt;phones&gt;'])
       expect(body).toContain(part);
-    await service.client.ask('remove-reminder', { saleId: sale.saleId, accountId: 'ann' });
+    await service.client.ask(
+      'deleteReminder',
+      callOf({ actor: { accountId: 'ann', roles: ['buyer'] }, path: { saleId: sale.saleId } }),
+    );
     expect(await sale.ask('ann')).toMatchObject({ value: { state: 'sent' } });
     expect(await sent()).toEqual([]);
   });
@@ -158,13 +174,19 @@ describe('a reminder', () => {
   it('is stopped by its own link or on the page, and not by a look at the link', async () => {
     const sale = await aSale(10);
     for (const accountId of ['ann', 'bob', 'cid']) await sale.ask(accountId);
-    await service.client.ask('set-message-settings', { accountId: 'bob', language: 'zh-CN' });
+    await service.client.ask(
+      'setMessageSettings',
+      callOf({ actor: { accountId: 'bob', roles: ['buyer'] }, body: { language: 'zh-CN' } }),
+    );
     const [ann, bob] = await query<{ token: string }>('SELECT token FROM reminder ORDER BY account_id');
     const use = (token: string, stops: boolean) => service.client.ask('use-stop-link', { token, stops });
     expect(await use(ann!.token, false)).toMatchObject({ value: { button: 'Unsubscribe' } });
     expect(await use(bob!.token, true)).toMatchObject({ value: { heading: '已退订', button: null } });
     expect(await use('guessed', true)).toMatchObject({ value: { heading: 'This link is not valid' } });
-    await service.client.ask('remove-reminder', { saleId: sale.saleId, accountId: 'cid' });
+    await service.client.ask(
+      'deleteReminder',
+      callOf({ actor: { accountId: 'cid', roles: ['buyer'] }, path: { saleId: sale.saleId } }),
+    );
     expect(await sent()).toEqual(['ann: Opening soon']);
     expect(await sale.counts()).toEqual({ available: true, waiting: 0, sent: 1, dropped: 0, failed: 0, stopped: 2 });
     await use(ann!.token, true);

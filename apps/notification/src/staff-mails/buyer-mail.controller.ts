@@ -32,19 +32,23 @@ export class BuyerMailController {
     private readonly history: MailHistoryStore,
   ) {}
 
-  @Answers('list-order-mails')
-  async listOfOrder({ actor, rid }: Ask<'list-order-mails'>): Promise<Answer<'list-order-mails'>> {
+  @Answers('listOrderMails')
+  async listOfOrder({ actor, path: { id: rid } }: Ask<'listOrderMails'>): Promise<Answer<'listOrderMails'>> {
     const buyer = await this.buyerOf(rid, actor);
     return buyer.ok ? accept(await this.mails.aboutOrder(rid, buyer.value)) : buyer;
   }
 
-  @Answers('list-person-mails')
-  async listOfPerson({ accountId }: Ask<'list-person-mails'>): Promise<Answer<'list-person-mails'>> {
+  @Answers('listPersonMails')
+  async listOfPerson({ path: { accountId } }: Ask<'listPersonMails'>): Promise<Answer<'listPersonMails'>> {
     return accept(await this.mails.aboutSales(accountId));
   }
 
-  @Answers('send-mail-again')
-  async sendAgain({ actor, rid, mailId }: Ask<'send-mail-again'>): Promise<Answer<'send-mail-again'>> {
+  @Answers('sendMailAgain')
+  async sendAgain({
+    actor,
+    path: { id: rid },
+    body: { mailId },
+  }: Ask<'sendMailAgain'>): Promise<Answer<'sendMailAgain'>> {
     const buyer = await this.buyerOf(rid, actor);
     if (!buyer.ok) return buyer;
     const result = await this.history.sendAgain(rid, mailId, actor);

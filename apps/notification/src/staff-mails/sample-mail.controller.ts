@@ -8,6 +8,7 @@ import {
   parseTypedMailAddress,
   refuse,
   refuseField,
+  type Actor,
   type Answer,
   type Ask,
   type Outcome,
@@ -23,7 +24,7 @@ import { sampleMail, type SampleRequest } from '../samples/sample-mail.js';
 import { Settings } from '../settings.js';
 import { TestMailStore } from './test-mail.store.js';
 
-type Wanted = Ask<'preview-mail'>;
+type Wanted = Ask<'previewMail'>['query'] & { actor: Actor };
 
 /** Two questions to promotion, and the wait for the mail server, fit into the gateway's time-outs. */
 const options = { timeoutMs: 2_000 };
@@ -39,21 +40,21 @@ export class SampleMailController {
     private readonly settings: Settings,
   ) {}
 
-  @Answers('preview-mail')
-  async preview(wanted: Wanted): Promise<Answer<'preview-mail'>> {
-    const mail = await this.write(wanted, false);
+  @Answers('previewMail')
+  async preview({ actor, query }: Ask<'previewMail'>): Promise<Answer<'previewMail'>> {
+    const mail = await this.write({ ...query, actor }, false);
     if (!mail.ok) return mail;
     const { senderName, ...content } = mail.value;
     const { shopName, senderAddress } = this.settings;
     return accept({ from: { name: senderName ?? shopName, address: senderAddress }, ...content });
   }
 
-  @Answers('send-test-mail')
-  async test({ to: typed, ...wanted }: Ask<'send-test-mail'>): Promise<Answer<'send-test-mail'>> {
-    const { actor, kind } = wanted;
-    const to = parseTypedMailAddress(typed, anyMailAddress);
+  @Answers('sendTestMail')
+  async test({ actor, body }: Ask<'sendTestMail'>): Promise<Answer<'sendTestMail'>> {
+    const { kind } = body;
+    const to = parseTypedMailAddress(body.to, anyMailAddress);
     if (to === null) return refuseField('/to', 'test-address-malformed');
-    const mail = await this.write(wanted, true);
+    const mail = await this.write({ ...body, actor }, true);
     if (!mail.ok) return mail;
     const refusal = await this.tests.admit(actor, to, kind);
     if (refusal) return refusal;
@@ -90,7 +91,7 @@ export class SampleMailController {
   /** Promotion decides whether the actor may see the sale. */
   private async shopAndSale({ actor, saleId }: Wanted): Promise<Outcome<Pick<SampleRequest, 'shop' | 'sale'>>> {
     const found =
-      saleId === null ? null : await this.client.ask('get-sale', { actor, saleId, nowMs: Date.now() }, options);
+      saleId === undefined ? null : await this.client.ask('get-sale', { actor, saleId, nowMs: Date.now() }, options);
     if (found && !found.ok) return found;
     const sale = found?.value ?? null;
     const merchantId = sale?.merchantId ?? (hasRight(actor, 'sell') ? merchantOf(actor) : null);

@@ -11,7 +11,7 @@ import {
   type SaleView,
 } from '@floodgate/contracts';
 import { Answers, Database, Jobs } from '@floodgate/platform';
-import { eventually, neverStopping, startService, type RunningService } from '@floodgate/platform/testing';
+import { callOf, eventually, neverStopping, startService, type RunningService } from '@floodgate/platform/testing';
 import { Controller, Module, type DynamicModule } from '@nestjs/common';
 import { AppModule } from '../app.module.js';
 import { OutageStore } from '../channels/smtp/outage.store.js';
@@ -108,8 +108,9 @@ describe('the mails about an order', () => {
       await deliver();
     }
   }
-  const list = (actor = support) => service.client.ask('list-order-mails', { actor, rid });
-  const sendAgain = (mailId: string, actor = support) => service.client.ask('send-mail-again', { actor, rid, mailId });
+  const list = (actor = support) => service.client.ask('listOrderMails', callOf({ actor, path: { id: rid } }));
+  const sendAgain = (mailId: string, actor = support) =>
+    service.client.ask('sendMailAgain', callOf({ actor, path: { id: rid }, body: { mailId } }));
 
   it("show a refused address, and go again to the buyer's new one, with an audit entry", async () => {
     server.answers.set('ann@buyers.example', { code: 550, text: '5.1.1 <ann@buyers.example> user unknown' });
@@ -186,7 +187,7 @@ it("a buyer's mails about sales are listed with their outcome, and no other buye
       SELECT 'Told', unnest('{ann,ben}'::text[]), 'not-drawn', 2, 'failed', 'no-address', '2020-01-01 00:00Z';
     INSERT INTO buyer_message (rid, kind, account_id, version, state, claimed_until)
       SELECT 'Later.' || name, kind, name, 1, 'pending', now() FROM unnest('{ann,ben}'::text[]) AS name, unnest('{moved,paid}'::text[]) AS kind`);
-  const { items } = valueOf(await service.client.ask('list-person-mails', { accountId: 'ann' }));
+  const { items } = valueOf(await service.client.ask('listPersonMails', callOf({ path: { accountId: 'ann' } })));
   expect(
     items.map(({ kind, saleTitle, state, problem, sentAt }) => [kind, saleTitle, state, problem ?? sentAt]),
   ).toEqual([
@@ -199,11 +200,9 @@ it("a buyer's mails about sales are listed with their outcome, and no other buye
   ]);
 });
 
-const sample = { actor: potter, kind: 'paid', language: null, saleId: null };
-
 describe('a preview', () => {
-  const preview = (changes: Partial<Ask<'preview-mail'>>) =>
-    service.client.ask('preview-mail', { ...sample, ...changes });
+  const preview = ({ actor = potter, ...query }: Partial<Ask<'previewMail'>['query']> & { actor?: Actor }) =>
+    service.client.ask('previewMail', callOf({ actor, query: { kind: 'paid', ...query } }));
 
   it("has the caller's shop, or that of a sale which the caller may see", async () => {
     expect(valueOf(await preview({}))).toMatchObject({
@@ -224,7 +223,8 @@ describe('a preview', () => {
 });
 
 describe('a test mail', () => {
-  const send = (to: string, actor = potter) => service.client.ask('send-test-mail', { ...sample, actor, to });
+  const send = (to: string, actor = potter) =>
+    service.client.ask('sendTestMail', callOf({ actor, body: { kind: 'paid', to } }));
 
   it('says that it is a test, and its audit entry has only the domain', async () => {
     expect(await send('pat@pottery.example')).toEqual(accept({ isSent: true }));

@@ -13,7 +13,7 @@ export class ChannelCheck {
   ) {}
 
   /** Null if the channel may be saved. */
-  async faultOf({ kind, url, secret }: Pick<Ask<'save-channel'>, 'kind' | 'url' | 'secret'>): Promise<Refusal | null> {
+  async faultOf({ kind, url, secret }: Required<Ask<'saveChannel'>['body']>): Promise<Refusal | null> {
     if (!isRobotKind(kind)) return this.mailFault(url, secret);
     if (robots[kind].needsSecret && secret === null) return refuseField('/secret', 'channel-secret-needed');
     return this.outbound.refusalOf(url, '/url');

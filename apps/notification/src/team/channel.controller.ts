@@ -28,16 +28,18 @@ export class ChannelController {
   ) {}
 
   /** Sorted by name. The cursor is the last name of the previous page. */
-  @Answers('list-channels')
-  async list({ limit, cursor }: Ask<'list-channels'>): Promise<Answer<'list-channels'>> {
+  @Answers('listChannels')
+  async list({ query }: Ask<'listChannels'>): Promise<Answer<'listChannels'>> {
+    const { limit, cursor = null } = query;
     const rest = (await this.channels.list()).filter(({ name }) => cursor === null || name > cursor);
     const page = rest.slice(0, limit);
     return accept({ items: page.map(viewOf), nextCursor: rest.length > limit ? (page.at(-1)?.name ?? null) : null });
   }
 
   /** Creates or replaces a channel. Refuses internal addresses. The address is checked again before each message. */
-  @Answers('save-channel')
-  async save({ actor, ...channel }: Ask<'save-channel'>): Promise<Answer<'save-channel'>> {
+  @Answers('saveChannel')
+  async save({ actor, path, body }: Ask<'saveChannel'>): Promise<Answer<'saveChannel'>> {
+    const channel = { ...body, name: path.name, secret: body.secret ?? null };
     const fault = await this.check.faultOf(channel);
     if (fault) return fault;
     return this.database.transaction(async (tx) => {
@@ -55,8 +57,8 @@ export class ChannelController {
     });
   }
 
-  @Answers('remove-channel')
-  remove({ actor, name }: Ask<'remove-channel'>): Promise<Answer<'remove-channel'>> {
+  @Answers('removeChannel')
+  remove({ actor, path: { name } }: Ask<'removeChannel'>): Promise<Answer<'removeChannel'>> {
     return this.database.transaction(async (tx) => {
       const before = await this.channels.find(name, tx);
       if (!before || !(await this.channels.remove(tx, name))) return notFound();
@@ -66,8 +68,8 @@ export class ChannelController {
   }
 
   /** Sends a test message now, or later if the channel's rate limit is reached. */
-  @Answers('test-channel')
-  async test({ actor, name }: Ask<'test-channel'>): Promise<Answer<'test-channel'>> {
+  @Answers('testChannel')
+  async test({ actor, path: { name } }: Ask<'testChannel'>): Promise<Answer<'testChannel'>> {
     const occasion = `test:${randomUUID()}`;
     const known = await this.database.transaction(async (tx) => {
       if (!(await this.channels.find(name, tx))) return false;

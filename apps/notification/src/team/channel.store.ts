@@ -7,7 +7,7 @@ import type { Repository } from 'typeorm';
 import type { RateLimit } from '../channels/team-channel.js';
 import { ChannelEntity } from './channel.entity.js';
 
-export type SavedChannel = Omit<Ask<'save-channel'>, 'actor'>;
+export type SavedChannel = Required<Ask<'saveChannel'>['body']> & { name: string };
 
 /** The kinds of messages that a channel can get. */
 export type Topic = SavedChannel['hears'][number];

@@ -2,7 +2,14 @@ import { afterAll, afterEach, beforeAll, describe, expect, it } from '@jest/glob
 import { randomUUID } from 'node:crypto';
 import type { Answer, Ask } from '@floodgate/contracts';
 import { Database, Jobs, OutboundClient, OutboundRefusedError } from '@floodgate/platform';
-import { eventually, neverStopping, FakeRobot, startService, type RunningService } from '@floodgate/platform/testing';
+import {
+  callOf,
+  eventually,
+  FakeRobot,
+  neverStopping,
+  startService,
+  type RunningService,
+} from '@floodgate/platform/testing';
 import PostalMime from 'postal-mime';
 import { AppModule } from '../app.module.js';
 import { Channel } from '../channels/channel.js';
@@ -42,21 +49,23 @@ afterAll(async () => {
 afterEach(async () => {
   isLenient = true;
   mail.isBusy = false;
-  for (const { name } of await channels()) await service.client.ask('remove-channel', { actor, name });
+  for (const { name } of await channels()) await service.client.ask('removeChannel', callOf({ actor, path: { name } }));
 });
 
-const save = (changes: Partial<Ask<'save-channel'>>): Promise<Answer<'save-channel'>> =>
-  service.client.ask('save-channel', {
-    actor,
-    name: 'on-call',
-    kind: 'wecom',
-    url: 'http://127.0.0.1:9/',
-    secret: null,
-    hears: ['alerts'],
-    ...changes,
-  });
+const save = ({
+  name = 'on-call',
+  ...changes
+}: Partial<Ask<'saveChannel'>['body']> & { name?: string }): Promise<Answer<'saveChannel'>> =>
+  service.client.ask(
+    'saveChannel',
+    callOf({
+      actor,
+      path: { name },
+      body: { kind: 'wecom', url: 'http://127.0.0.1:9/', hears: ['alerts'], ...changes },
+    }),
+  );
 async function channels() {
-  const list = await service.client.ask('list-channels', { limit: 100, cursor: null });
+  const list = await service.client.ask('listChannels', callOf({ query: { limit: 100 } }));
   if (!list.ok) throw new Error(list.detail);
   return list.value.items;
 }
@@ -229,7 +238,7 @@ describe('a channel', () => {
         ok: true,
         value: { signed: true, leadsTo: new URL(robot.url).host },
       });
-      expect(await service.client.ask('test-channel', { actor, name: 'on-call' })).toEqual({
+      expect(await service.client.ask('testChannel', callOf({ actor, path: { name: 'on-call' } }))).toEqual({
         ok: true,
         value: { name: 'on-call', outcome: 'sent', error: null },
       });
@@ -238,8 +247,11 @@ describe('a channel', () => {
       await save({ hears: ['digests'] });
       expect(await the()).toMatchObject({ kind: 'wecom', signed: false, hears: ['digests'] });
       expect(await tell(news('without a channel'))).toBe(0);
-      expect(await service.client.ask('remove-channel', { actor, name: 'on-call' })).toEqual({ ok: true, value: null });
-      expect(await service.client.ask('test-channel', { actor, name: 'on-call' })).toMatchObject({
+      expect(await service.client.ask('removeChannel', callOf({ actor, path: { name: 'on-call' } }))).toEqual({
+        ok: true,
+        value: null,
+      });
+      expect(await service.client.ask('testChannel', callOf({ actor, path: { name: 'on-call' } }))).toMatchObject({
         ok: false,
         code: 'NOT_FOUND',
       });

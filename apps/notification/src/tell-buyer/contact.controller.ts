@@ -29,8 +29,11 @@ export class ContactController {
     });
   }
 
-  @Answers('set-message-settings')
-  async set({ accountId, ...settings }: Ask<'set-message-settings'>): Promise<Answer<'set-message-settings'>> {
+  @Answers('setMessageSettings')
+  async set({
+    actor: { accountId },
+    body: settings,
+  }: Ask<'setMessageSettings'>): Promise<Answer<'setMessageSettings'>> {
     const { translation = 'en' } = settings;
     if (!buyerLanguages().some((known) => known === translation))
       return refuse('INVALID_REQUEST', because('translation-unknown', { languages: buyerLanguages() }));

@@ -6,7 +6,7 @@ import { Settings } from '../settings.js';
 /** A mail address is deleted if it was not received again for this time, unless a reminder needs it. */
 const keptDays = 90;
 
-type ChosenSettings = Omit<Ask<'set-message-settings'>, 'accountId'>;
+type ChosenSettings = Ask<'setMessageSettings'>['body'];
 
 /** How to write to a buyer: what the buyer has chosen, or else the platform's defaults. */
 export interface Contact extends MessageSettingsView {

@@ -1,7 +1,7 @@
 import { afterAll, beforeAll, beforeEach, describe, expect, it } from '@jest/globals';
 import { accept, rehearsalId, type Answer, type Ask, type OrderNotice, type SaleView } from '@floodgate/contracts';
 import { Answers, Database } from '@floodgate/platform';
-import { eventually, startService, type RunningService } from '@floodgate/platform/testing';
+import { callOf, eventually, startService, type RunningService } from '@floodgate/platform/testing';
 import { Controller, Module, type DynamicModule } from '@nestjs/common';
 import { AppModule } from '../app.module.js';
 import { SaleStore } from '../sale/sale.store.js';
@@ -205,9 +205,17 @@ describe('a buyer', () => {
     const { accountId } = order;
     expect(await settings(accountId)).toEqual({ ok: true, value: { language: 'en', timeZone: 'UTC' } });
     for (const choice of [{ timeZone: 'Asia/Shanghai' }, {}])
-      await service.client.ask('set-message-settings', { accountId, language: 'zh-CN', ...choice });
+      await service.client.ask(
+        'setMessageSettings',
+        callOf({ actor: { accountId, roles: ['buyer'] }, body: { language: 'zh-CN', ...choice } }),
+      );
     for (const timeZone of ['Asia/Nowhere', '+08:00', '', '; DROP'])
-      expect(await service.client.ask('set-message-settings', { accountId, language: 'en', timeZone })).toMatchObject({
+      expect(
+        await service.client.ask(
+          'setMessageSettings',
+          callOf({ actor: { accountId, roles: ['buyer'] }, body: { language: 'en', timeZone } }),
+        ),
+      ).toMatchObject({
         code: 'INVALID_REQUEST',
       });
     expect(await settings(accountId)).toEqual({ ok: true, value: { language: 'zh-CN', timeZone: 'Asia/Shanghai' } });
@@ -223,7 +231,10 @@ describe('a buyer', () => {
     const order = newOrder();
     const { accountId } = order;
     const choose = (translation?: string) =>
-      service.client.ask('set-message-settings', { accountId, language: 'en', translation });
+      service.client.ask(
+        'setMessageSettings',
+        callOf({ actor: { accountId, roles: ['buyer'] }, body: { language: 'en', translation } }),
+      );
     expect(await choose('de')).toMatchObject({ value: { language: 'en', translation: 'de' } });
     expect(await choose('tlh')).toMatchObject({
       code: 'INVALID_REQUEST',

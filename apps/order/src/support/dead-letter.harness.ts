@@ -2,6 +2,7 @@ import { randomUUID } from 'node:crypto';
 import type { Actor, Answer, DeadLetterView, SaleDocument } from '@floodgate/contracts';
 import type { DeadLetter } from '@floodgate/platform';
 import { expect } from '@jest/globals';
+import { callOf } from '@floodgate/platform/testing';
 import { DeadLetterConsumer } from '../parked/dead-letter/dead-letter.consumer.js';
 import { accepted } from './accepted.js';
 import { OrderHarness, type Placed } from './order.harness.js';
@@ -77,19 +78,22 @@ export class DeadLetterHarness {
   }
 
   async page(limit: number, cursor: string | null): Promise<{ items: DeadLetterView[]; nextCursor: string | null }> {
-    return accepted(await this.order.service.client.ask('list-dead-letters', { limit, cursor }));
+    return accepted(await this.order.service.client.ask('listDeadLetters', callOf({ query: { limit, cursor } })));
   }
 
-  get(id: string): Promise<Answer<'get-dead-letter'>> {
-    return this.order.service.client.ask('get-dead-letter', { id });
+  get(id: string): Promise<Answer<'getDeadLetter'>> {
+    return this.order.service.client.ask('getDeadLetter', callOf({ path: { id } }));
   }
 
-  replay(id: string, dryRun = false): Promise<Answer<'replay-dead-letter'>> {
-    return this.order.service.client.ask('replay-dead-letter', { actor, id, dryRun });
+  replay(id: string, dryRun = false): Promise<Answer<'replayDeadLetter'>> {
+    return this.order.service.client.ask('replayDeadLetter', callOf({ actor, path: { id }, query: { dryRun } }));
   }
 
-  discard(id: string): Promise<Answer<'discard-dead-letter'>> {
-    return this.order.service.client.ask('discard-dead-letter', { actor, id, reason: 'cannot be repaired' });
+  discard(id: string): Promise<Answer<'discardDeadLetter'>> {
+    return this.order.service.client.ask(
+      'discardDeadLetter',
+      callOf({ actor, path: { id }, body: { reason: 'cannot be repaired' } }),
+    );
   }
 
   /** The predicted outcome of a replay. */

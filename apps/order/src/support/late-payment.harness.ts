@@ -9,7 +9,7 @@ import {
   type View,
 } from '@floodgate/contracts';
 import { Answers, Jobs } from '@floodgate/platform';
-import { eventually } from '@floodgate/platform/testing';
+import { callOf, eventually } from '@floodgate/platform/testing';
 import { expect } from '@jest/globals';
 import { Controller } from '@nestjs/common';
 import { NoticeHandler } from '../payment/race/notice.handler.js';
@@ -152,7 +152,7 @@ export class LatePaymentHarness {
   }
 
   async audit(saleId: string): Promise<AuditView> {
-    return accepted(await this.at.service.client.ask('audit-sale', { saleId }));
+    return accepted(await this.at.service.client.ask('auditSale', callOf({ path: { id: saleId } })));
   }
 
   async orderView({ rid, accountId }: Placed): Promise<View.OrderView> {

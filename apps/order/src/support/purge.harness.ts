@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import path from 'node:path';
 import { joinedDigest, type Answer, type PurgeHindrance, type SaleProof } from '@floodgate/contracts';
 import { Jobs } from '@floodgate/platform';
-import { eventually } from '@floodgate/platform/testing';
+import { callOf, eventually } from '@floodgate/platform/testing';
 import type { OrderHarness } from './order.harness.js';
 import { exportableSale, SaleExportHarness, type ExportedOrders } from './sale-export.harness.js';
 
@@ -109,8 +109,10 @@ export class PurgeHarness {
     return { dir, proof: JSON.parse(readFileSync(path.join(dir, 'certificate.json'), 'utf8')) as SaleProof };
   }
 
-  ask({ saleId, proof }: Pick<EndedSale, 'saleId'> & { proof: SaleProof | null }): Promise<Answer<'purge-sale'>> {
-    return this.at.service.client.ask('purge-sale', { actor, saleId, proof }, { timeoutMs: 20_000 });
+  ask({ saleId, proof }: Pick<EndedSale, 'saleId'> & { proof: SaleProof | null }): Promise<Answer<'purgeSale'>> {
+    return this.at.service.client.ask('purgeSale', callOf({ actor, path: { id: saleId }, body: proof ?? undefined }), {
+      timeoutMs: 20_000,
+    });
   }
 
   /** The state of the purge, or why it is refused. */

@@ -4,6 +4,7 @@ import { copyFileSync, cpSync, existsSync, mkdtempSync, readFileSync, rmSync, wr
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { itemId, type Answer, type SaleDocument, type View } from '@floodgate/contracts';
+import { callOf } from '@floodgate/platform/testing';
 import { genesisHash } from '../records/proof/entry-hash.js';
 import { accepted } from './accepted.js';
 import { OrderHarness, price, type Placed } from './order.harness.js';
@@ -48,8 +49,8 @@ export class SaleExportHarness {
     rmSync(this.root, { recursive: true });
   }
 
-  page(saleId: string, cursor: string | null): Promise<Answer<'export-sale'>> {
-    return this.at.service.client.ask('export-sale', { saleId, cursor });
+  page(saleId: string, cursor: string | null): Promise<Answer<'exportSale'>> {
+    return this.at.service.client.ask('exportSale', callOf({ path: { id: saleId }, query: { cursor } }));
   }
 
   /** Exports a sale into a new folder. */
@@ -174,7 +175,10 @@ async function exportTo(root: string, at: OrderHarness, saleId: string): Promise
   const files: Record<string, string> = {};
   let certificate: object = {};
   for (let cursor: string | null = null; ;) {
-    const answer: Answer<'export-sale'> = await at.service.client.ask('export-sale', { saleId, cursor });
+    const answer: Answer<'exportSale'> = await at.service.client.ask(
+      'exportSale',
+      callOf({ path: { id: saleId }, query: { cursor } }),
+    );
     if (!answer.ok) throw new Error(answer.detail);
     const view: View.SaleExportView = answer.value;
     files[view.file] = (files[view.file] ?? '') + view.text;

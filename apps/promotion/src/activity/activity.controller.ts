@@ -73,8 +73,8 @@ export class ActivityController {
   }
 
   /** Refuses with `NOT_FOUND` if the actor may not see the activity. */
-  @Answers('get-activity')
-  async get({ actor, activityId, nowMs }: Ask<'get-activity'>): Promise<Answer<'get-activity'>> {
+  @Answers('getActivity')
+  async get({ actor, nowMs, path: { id: activityId } }: Ask<'getActivity'>): Promise<Answer<'getActivity'>> {
     const sales = await this.activities.find(activityId);
     return sales[0] && maySee(sales[0], actor) ? activityView(sales, nowMs) : noSuchActivity();
   }

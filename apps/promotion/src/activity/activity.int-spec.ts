@@ -1,6 +1,7 @@
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import type { Answer, Ask, SaleDocument } from '@floodgate/contracts';
 import { Database } from '@floodgate/platform';
+import { callOf } from '@floodgate/platform/testing';
 import { approver, merchant, operator, PromotionFixture } from '../support/promotion.fixture.js';
 import { saleInput } from '../support/sale.samples.js';
 
@@ -20,12 +21,15 @@ const create = (input: unknown, options: Partial<Ask<'create-activity'>> = {}) =
   at.client.ask('create-activity', { actor: merchant, input, nowMs: Date.now(), ...options });
 const move = (activityId: string, action: Ask<'move-activity'>['action'], actor = merchant, reason = 'too dear') =>
   at.client.ask('move-activity', { actor, activityId, action, reason, nowMs: Date.now() });
-const valueOf = (answer: Answer<'get-activity'>) => {
+const valueOf = (answer: Answer<'getActivity'>) => {
   if (!answer.ok) throw new Error(JSON.stringify(answer));
   return answer.value;
 };
 const statesOf = async (activityId: string) => {
-  const answer = await at.client.ask('get-activity', { actor: operator, activityId, nowMs: Date.now() });
+  const answer = await at.client.ask(
+    'getActivity',
+    callOf({ actor: operator, nowMs: Date.now(), path: { id: activityId } }),
+  );
   return valueOf(answer).sessions.map(({ state }) => state);
 };
 /** All pages of the public sales. */
@@ -209,8 +213,8 @@ describe('an approval', () => {
 
   it('is not for other merchants', async () => {
     const { id } = await activityOf(1);
-    const ask = { actor: stranger, activityId: id, nowMs: Date.now() };
-    expect(await at.client.ask('get-activity', ask)).toMatchObject({ code: 'NOT_FOUND' });
+    const ask = { actor: stranger, nowMs: Date.now(), path: { id } };
+    expect(await at.client.ask('getActivity', callOf(ask))).toMatchObject({ code: 'NOT_FOUND' });
     expect(await move(id, 'submit', stranger)).toMatchObject({ code: 'NOT_FOUND' });
     expect(await move('none', 'submit')).toMatchObject({ code: 'NOT_FOUND' });
   });
@@ -253,6 +257,6 @@ it('a session stays one after a change, a copy of it is none, and the activity e
   });
   expect(await at.client.ask('copy-sale', { ...ask, ...hour(2) })).not.toHaveProperty('value.activityId');
   const before = await rows();
-  await at.client.ask('delete-sale', ask);
+  await at.client.ask('deleteSale', callOf({ actor: merchant, path: { id: sale.id } }));
   expect(await rows()).toEqual({ sales: before.sales - 1, activities: before.activities - 1 });
 });

@@ -39,8 +39,9 @@ export class ApiKeyController {
     return typeof created === 'string' ? refusals[created] : accept(created);
   }
 
-  @Answers('list-api-keys')
-  async list({ actor, merchantId, cursor, limit }: Ask<'list-api-keys'>): Promise<Answer<'list-api-keys'>> {
+  @Answers('listApiKeys')
+  async list({ actor, query }: Ask<'listApiKeys'>): Promise<Answer<'listApiKeys'>> {
+    const { merchantId = null, cursor = null, limit } = query;
     const owner = merchantFor(actor, merchantId);
     if (typeof owner !== 'string') return owner;
     if (cursor !== null && !/^[1-9][0-9]{0,17}$/.test(cursor)) return refuseCursor();

@@ -2,6 +2,7 @@ import { randomBytes, randomUUID } from 'node:crypto';
 import { afterAll, beforeAll, beforeEach, expect, it } from '@jest/globals';
 import { apiKeysMax, type Actor, type ApiKeyView, type Ask } from '@floodgate/contracts';
 import { Database } from '@floodgate/platform';
+import { callOf } from '@floodgate/platform/testing';
 import { approver, fromNow, minuteMs, operator, PromotionFixture } from '../support/promotion.fixture.js';
 
 let promotion: PromotionFixture;
@@ -32,7 +33,7 @@ const check = async (...hashes: string[]) => (await promotion.client.ask('check-
 const revoke = (id: string, actor = merchant, merchantId: string | null = null) =>
   promotion.client.ask('revoke-api-key', { actor, merchantId, id });
 async function list(cursor: string | null = null, limit = 20) {
-  const page = await promotion.client.ask('list-api-keys', { actor: merchant, merchantId: null, cursor, limit });
+  const page = await promotion.client.ask('listApiKeys', callOf({ actor: merchant, query: { cursor, limit } }));
   if (!page.ok) throw new Error(page.detail);
   return page.value;
 }
@@ -76,7 +77,7 @@ it('only its merchant and operators revoke a key, and the audit log names it onc
   const revoked = await revoke(id, operator, merchantId);
   expect(revoked).toMatchObject({ value: { state: 'revoked' } });
   expect(await revoke(id)).toEqual(revoked);
-  expect(await promotion.client.ask('list-audit-log', { subject: id, limit: 9, cursor: null })).toMatchObject({
+  expect(await promotion.client.ask('listAuditLog', callOf({ query: { subject: id, limit: 9 } }))).toMatchObject({
     value: {
       items: [
         { action: 'revoke-key', accountId: operator.accountId, keyName: 'Till 1' },

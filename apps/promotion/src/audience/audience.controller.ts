@@ -65,8 +65,8 @@ export class AudienceController {
   }
 
   /** Refuses with `NOT_FOUND` if the actor may not see the sale. */
-  @Answers('count-audience')
-  async count({ actor, saleId }: Ask<'count-audience'>): Promise<Answer<'count-audience'>> {
+  @Answers('getAudience')
+  async count({ actor, path: { id: saleId } }: Ask<'getAudience'>): Promise<Answer<'getAudience'>> {
     const sale = await this.sales.find(saleId);
     if (!sale || !maySee(sale, actor)) return notFound();
     const { accounts, codes } = await this.members.count(saleId);

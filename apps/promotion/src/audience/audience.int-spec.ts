@@ -3,6 +3,7 @@ import { audienceHash, unpackHashes, type Actor, type SaleView } from '@floodgat
 import { Database, type RequestClient } from '@floodgate/platform';
 import type { RunningService } from '@floodgate/platform/testing';
 import type { QueryRunner } from 'typeorm';
+import { callOf } from '@floodgate/platform/testing';
 import { PersonRule1777000077101 } from '../migrations/1777000077101-person-rule.migration.js';
 import { saleInput } from '../support/sale.samples.js';
 import { PromotionFixture } from '../support/promotion.fixture.js';
@@ -66,7 +67,7 @@ describe('an audience', () => {
     await approve(saleId);
     await client.ask('add-audience', { actor: merchant, saleId, accounts: ['bob', 'cem'] });
     await client.ask('join-audience', { saleId, accountId: 'dan', code: 'first-code' });
-    const count = (actor: Actor) => client.ask('count-audience', { actor, saleId });
+    const count = (actor: Actor) => client.ask('getAudience', callOf({ actor, path: { id: saleId } }));
     expect(await count(merchant)).toEqual({ ok: true, value: { accounts: 4, codes: 2, joined: 1 } });
     expect(await count({ ...merchant, accountId: 'merchant-2' })).toMatchObject({ code: 'NOT_FOUND' });
   });

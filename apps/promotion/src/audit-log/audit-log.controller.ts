@@ -16,9 +16,9 @@ export class AuditLogController {
   ) {}
 
   /** The entries, newest first. Refuses an invalid cursor with `INVALID_REQUEST`. */
-  @Answers('list-audit-log')
-  async list(ask: Ask<'list-audit-log'>): Promise<Answer<'list-audit-log'>> {
-    const { limit, cursor, accountId = null, subject = null } = ask;
+  @Answers('listAuditLog')
+  async list(ask: Ask<'listAuditLog'>): Promise<Answer<'listAuditLog'>> {
+    const { limit, cursor = null, accountId = null, subject = null } = ask.query;
     if (cursor !== null && !/^[1-9][0-9]{0,17}$/.test(cursor)) return refuseCursor();
     const { items, next } = await this.log.page({ accountId, subject }, cursor, limit);
     const names = await this.keys.namesOf(items.flatMap((entry) => [entry.accountId, entry.subject]));

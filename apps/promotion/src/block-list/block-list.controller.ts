@@ -17,8 +17,8 @@ export class BlockListController {
     private readonly endedLogins: EndedLoginStore,
   ) {}
 
-  @Answers('get-block')
-  async get({ accountId }: Ask<'get-block'>): Promise<Answer<'get-block'>> {
+  @Answers('getBlockedAccount')
+  async get({ path: { accountId } }: Ask<'getBlockedAccount'>): Promise<Answer<'getBlockedAccount'>> {
     const block = await this.blockList.find(accountId);
     return block ? accept(block) : refuse('NOT_FOUND', 'account-not-blocked');
   }

@@ -1,8 +1,15 @@
 import { randomUUID } from 'node:crypto';
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
-import { switchValues, type Actor, type Answer, type AuditLogEntryView, type Block } from '@floodgate/contracts';
+import {
+  switchValues,
+  type Actor,
+  type Answer,
+  type Ask,
+  type AuditLogEntryView,
+  type Block,
+} from '@floodgate/contracts';
 import { Database, Jobs, type RequestClient } from '@floodgate/platform';
-import { eventually, startService, type RunningService } from '@floodgate/platform/testing';
+import { callOf, eventually, startService, type RunningService } from '@floodgate/platform/testing';
 import { AppModule } from '../app.module.js';
 
 const { 'block-list.forged-attempts-max': attemptsMax, 'block-list.block-minutes': blockMinutes } = switchValues(false);
@@ -16,7 +23,7 @@ beforeAll(async () => {
 });
 afterAll(() => service.stop());
 
-const get = (accountId: string) => client.ask('get-block', { accountId });
+const get = (accountId: string) => client.ask('getBlockedAccount', callOf({ path: { accountId } }));
 const block = (accountId: string, changes: { reason?: string; untilMs?: number } = {}) =>
   client.ask('set-block', {
     actor: operator,
@@ -29,7 +36,7 @@ const published = (accountId: string): Block[] =>
     .flatMap((heard) => (heard.name === 'block-list.changed' ? heard.body.entries : []))
     .filter((entry) => entry.accountId === accountId);
 const log = async () => {
-  const outcome = await client.ask('list-audit-log', { limit: 100, cursor: null });
+  const outcome = await client.ask('listAuditLog', callOf({ query: { limit: 100 } }));
   if (!outcome.ok) throw new Error(outcome.detail);
   return outcome.value.items;
 };
@@ -244,7 +251,8 @@ describe('the audit log', () => {
     await Promise.all(Array.from({ length: 6 }, (_, n) => block(`chained-${n}`)));
     const all: AuditLogEntryView[] = [];
     for (let cursor: string | null = null; ;) {
-      const outcome: Answer<'list-audit-log'> = await client.ask('list-audit-log', { limit: 4, cursor });
+      const call: Ask<'listAuditLog'> = callOf({ query: { limit: 4, cursor } });
+      const outcome: Answer<'listAuditLog'> = await client.ask('listAuditLog', call);
       if (!outcome.ok) throw new Error(outcome.detail);
       all.push(...outcome.value.items);
       cursor = outcome.value.nextCursor;
@@ -254,7 +262,7 @@ describe('the audit log', () => {
     expect(ids).toEqual(ids.toSorted((a, b) => b - a));
     expect(all.length).toBeGreaterThan(6);
     expect(all.filter(({ intact }) => !intact)).toEqual([]);
-    expect(await client.ask('list-audit-log', { limit: 4, cursor: 'made up' })).toMatchObject({
+    expect(await client.ask('listAuditLog', callOf({ query: { limit: 4, cursor: 'made up' } }))).toMatchObject({
       code: 'INVALID_REQUEST',
     });
   });
@@ -267,7 +275,7 @@ describe('the audit log', () => {
       const refused = { accountId, operation: 'getBlockedAccount', path, count: 1, firstMs: 1_000, lastMs: 2_000 };
       await client.ask('report-refusals', { reportId: randomUUID(), forbidden: [refused], abuses: [] });
       const list = async (filter: { accountId?: string; subject?: string }) => {
-        const page = await client.ask('list-audit-log', { limit: 9, cursor: null, ...filter });
+        const page = await client.ask('listAuditLog', callOf({ query: { limit: 9, ...filter } }));
         return page.ok ? page.value.items : page;
       };
       expect(await list({ accountId })).toMatchObject([

@@ -23,8 +23,8 @@ export class DoctorController {
     return { findings: examineServers(facts, { postgres, broker: this.inspector.brokerVersion }) };
   }
 
-  @Answers('save-doctor-report')
-  save({ actor, findings }: Ask<'save-doctor-report'>): Promise<Answer<'save-doctor-report'>> {
+  @Answers('saveDoctorReport')
+  save({ actor, body: { findings } }: Ask<'saveDoctorReport'>): Promise<Answer<'saveDoctorReport'>> {
     return this.database.transaction(async (tx) => {
       const report = await saveDoctorReport(tx, findings);
       const after = { result: report.result };
@@ -33,8 +33,8 @@ export class DoctorController {
     });
   }
 
-  @Answers('get-doctor-report')
-  async get(): Promise<Answer<'get-doctor-report'>> {
+  @Answers('getDoctorReport')
+  async get(): Promise<Answer<'getDoctorReport'>> {
     return accept({ report: await readDoctorReport(this.database) });
   }
 }

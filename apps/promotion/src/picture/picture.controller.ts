@@ -49,8 +49,9 @@ export class PictureController {
     return isRemoved ? accept(null) : notFound();
   }
 
-  @Answers('list-pictures')
-  async list({ actor, cursor, limit }: Ask<'list-pictures'>): Promise<Answer<'list-pictures'>> {
+  @Answers('listPictures')
+  async list({ actor, query }: Ask<'listPictures'>): Promise<Answer<'listPictures'>> {
+    const { cursor = null, limit } = query;
     if (!hasRight(actor, 'sell')) return notAMerchant();
     if (cursor !== null && !/^[1-9][0-9]{0,17}$/.test(cursor)) return refuseCursor();
     return accept(await this.pictures.page(merchantOf(actor), cursor, limit));

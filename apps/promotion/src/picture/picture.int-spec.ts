@@ -3,6 +3,7 @@ import { afterAll, beforeAll, beforeEach, describe, expect, it } from '@jest/glo
 import sharp from 'sharp';
 import { megabyte, pictureBytesMax, type Actor, type Outcome, type ServedPictureSize } from '@floodgate/contracts';
 import { Database } from '@floodgate/platform';
+import { callOf } from '@floodgate/platform/testing';
 import { fromNow, merchant, minuteMs, operator, PromotionFixture } from '../support/promotion.fixture.js';
 import { saleInput } from '../support/sale.samples.js';
 import { OldPicturesJob } from './old-pictures.job.js';
@@ -44,7 +45,7 @@ const photoWith = (note: string): Promise<Buffer> =>
     .jpeg()
     .toBuffer();
 const list = async (actor: Actor, limit = 100, cursor: string | null = null) =>
-  valueOf(await promotion.client.ask('list-pictures', { actor, limit, cursor }));
+  valueOf(await promotion.client.ask('listPictures', callOf({ actor, query: { limit, cursor } })));
 const nameOf = (url: string): string => url.slice('/pictures/'.length);
 const exists = async (url: string): Promise<boolean> =>
   (await promotion.client.ask('find-pictures', { names: [nameOf(url)] })).pictures.length === 1;
@@ -177,8 +178,8 @@ it('a picture that the merchant does not have is refused in a sale, a change and
   expect(await promotion.client.ask('create-sale', { actor: merchant, input })).toMatchObject(at('/imageUrls/1'));
   for (const { id } of [await promotion.draft(), await promotion.approved(later())])
     expect(await update(id, { imageUrls: [url] })).toMatchObject(at('/imageUrls/0'));
-  const shop = { actor: merchant, input: { name: 'Lantern', logoUrl: url } };
-  expect(await promotion.client.ask('save-shop', shop)).toMatchObject(at('/logoUrl'));
+  const shop = { actor: merchant, body: { name: 'Lantern', logoUrl: url } };
+  expect(await promotion.client.ask('saveShop', callOf(shop))).toMatchObject(at('/logoUrl'));
   expect((await update((await promotion.draft()).id, { imageUrls: [`https://other.example${url}`] })).ok).toBe(true);
 });
 
@@ -206,14 +207,19 @@ describe('the removal of unused pictures', () => {
     ],
     [
       'a logo',
-      (logoUrl) => promotion.client.ask('save-shop', { actor: merchant, input: { name: 'Lantern', logoUrl } }),
+      (logoUrl) => promotion.client.ask('saveShop', callOf({ actor: merchant, body: { name: 'Lantern', logoUrl } })),
     ],
     [
       'the copy of a deleted draft',
       async (imageUrl) => {
         const { id: saleId } = await promotion.draft({ items: itemsWith({ imageUrl }) });
         valueOf(await promotion.client.ask('copy-sale', { actor: merchant, saleId, ...later() }));
-        valueOf(await promotion.client.ask('delete-sale', { actor: merchant, saleId, nowMs: Date.now() }));
+        valueOf(
+          await promotion.client.ask(
+            'deleteSale',
+            callOf({ actor: merchant, nowMs: Date.now(), path: { id: saleId } }),
+          ),
+        );
       },
     ],
   ])('keeps the picture of %s', async (_what, use) => {

@@ -1,7 +1,7 @@
 import { afterAll, beforeAll, beforeEach, describe, expect, it } from '@jest/globals';
 import type { Answer, Ask, RehearsalView } from '@floodgate/contracts';
 import { Database, Jobs } from '@floodgate/platform';
-import { eventually } from '@floodgate/platform/testing';
+import { callOf, eventually } from '@floodgate/platform/testing';
 import { entriesAbout } from '../support/entries-about.js';
 import { fromNow, merchant, minuteMs, operator, PromotionFixture } from '../support/promotion.fixture.js';
 
@@ -40,7 +40,7 @@ describe('a rehearsal', () => {
     });
     expect(document).toMatchObject({ state: 'APPROVED', merchantId: draft.merchantId, audience: null });
     for (const actor of [merchant, operator]) {
-      const listed = await at.client.ask('list-sales', { actor, nowMs: Date.now(), limit: 100, cursor: null });
+      const listed = await at.client.ask('listAdminSales', callOf({ actor, nowMs: Date.now(), query: { limit: 100 } }));
       expect(JSON.stringify(listed)).toContain(draft.id);
       expect(JSON.stringify(listed)).not.toContain(copy.id);
     }

@@ -1,7 +1,7 @@
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import { saleActions, type Actor, type SaleView, type SaleState } from '@floodgate/contracts';
-import { Database, type RequestClient } from '@floodgate/platform';
-import { eventually } from '@floodgate/platform/testing';
+import { Database, isoTime, type RequestClient } from '@floodgate/platform';
+import { callOf, eventually } from '@floodgate/platform/testing';
 import { approver, fromNow, merchant, minuteMs, operator, PromotionFixture } from '../support/promotion.fixture.js';
 import { entriesAbout } from '../support/entries-about.js';
 import { saleInput } from '../support/sale.samples.js';
@@ -141,7 +141,7 @@ describe('a draft', () => {
     const other: Actor = { accountId: 'merchant-2', roles: ['merchant'] };
     const answers = [
       await at.get(sale.id, other),
-      await client.ask('preflight-sale', { actor: other, saleId: sale.id, nowMs: 0 }),
+      await client.ask('getPreflight', callOf({ actor: other, nowMs: 0, path: { id: sale.id } })),
       await client.ask('update-sale', { actor: other, saleId: sale.id, patch: {}, nowMs: 0 }),
       ...(await Promise.all(saleActions.map((action) => at.move(sale.id, action, other)))),
       // An auditor sees all sales, but may not submit a sale of another merchant.
@@ -161,15 +161,20 @@ describe('a draft', () => {
       });
       if (outcome.ok) ids.unshift(outcome.value.id);
     }
-    const first = await client.ask('list-sales', { actor: own, nowMs: 0, limit: 2, cursor: null });
+    const first = await client.ask('listAdminSales', callOf({ actor: own, nowMs: 0, query: { limit: 2 } }));
     if (!first.ok) throw new Error(first.detail);
-    const second = await client.ask('list-sales', { actor: own, nowMs: 0, limit: 2, cursor: first.value.nextCursor });
+    const second = await client.ask(
+      'listAdminSales',
+      callOf({ actor: own, nowMs: 0, query: { limit: 2, cursor: first.value.nextCursor } }),
+    );
     if (!second.ok) throw new Error(second.detail);
     expect([...first.value.items, ...second.value.items].map((sale) => sale.id)).toEqual(ids);
     expect(second.value.nextCursor).toBeNull();
-    const all = await client.ask('list-sales', { actor: approver, nowMs: 0, limit: 100, cursor: null });
+    const all = await client.ask('listAdminSales', callOf({ actor: approver, nowMs: 0, query: { limit: 100 } }));
     expect(all.ok && new Set(all.value.items.map((sale) => sale.merchantId)).size).toBeGreaterThan(1);
-    expect(await client.ask('list-sales', { actor: own, nowMs: 0, limit: 2, cursor: 'made up' })).toMatchObject({
+    expect(
+      await client.ask('listAdminSales', callOf({ actor: own, nowMs: 0, query: { limit: 2, cursor: 'made up' } })),
+    ).toMatchObject({
       code: 'INVALID_REQUEST',
     });
   });
@@ -191,7 +196,7 @@ describe('a draft', () => {
       await client.ask('move-sale', { actor: bob, saleId: submitted, action: 'submit', reason: null, nowMs: 0 }),
     ).toMatchObject({ ok: true, value: { submittedBy: 'bob' } });
     const list = async (actor: Actor, filter: { state?: SaleState; merchantId?: string }, nowMs = 0) => {
-      const page = await client.ask('list-sales', { actor, nowMs, limit: 100, cursor: null, ...filter });
+      const page = await client.ask('listAdminSales', callOf({ actor, nowMs, query: { limit: 100, ...filter } }));
       return page.ok ? page.value.items.map(({ id }) => id) : page;
     };
     expect([
@@ -217,8 +222,8 @@ describe('a draft', () => {
     const { id, items, opensAt } = made.value;
     const units = items.reduce((sum, { quota }) => sum + quota, 0);
     const list = async (opensFromMs: number, opensUntilMs: number) => {
-      const ask = { actor: own, nowMs: 0, limit: 100, cursor: null, brief: true, opensFromMs, opensUntilMs };
-      const page = await client.ask('list-sales', ask);
+      const query = { limit: 100, brief: true, opensFrom: isoTime(opensFromMs), opensUntil: isoTime(opensUntilMs) };
+      const page = await client.ask('listAdminSales', callOf({ actor: own, nowMs: 0, query }));
       return page.ok ? page.value.items : page;
     };
     const openingMs = Date.parse(opensAt);
@@ -231,7 +236,10 @@ describe('a draft', () => {
 
   it('can be checked before its submission', async () => {
     expect(
-      await client.ask('preflight-sale', { actor: operator, saleId: (await at.draft()).id, nowMs: Date.now() }),
+      await client.ask(
+        'getPreflight',
+        callOf({ actor: operator, nowMs: Date.now(), path: { id: (await at.draft()).id } }),
+      ),
     ).toMatchObject({ ok: true, value: { ok: true } });
   });
 });
@@ -320,7 +328,7 @@ describe('the products of earlier sales', () => {
     }));
   const card = { skuId: 'GIFT', title: '礼品卡', price: price(500), quota: 1, kind: 'voucher' as const };
   const find = async (actor: Actor, search: string, kind: 'goods' | null = null) => {
-    const found = await client.ask('list-earlier-products', { actor, nowMs: 0, search, kind });
+    const found = await client.ask('listEarlierProducts', callOf({ actor, nowMs: 0, query: { search, kind } }));
     return found.ok
       ? found.value.items.map(({ name, variants }) => [name, ...variants.map((one) => one.price.amount)])
       : found.code;
@@ -347,7 +355,7 @@ describe('the products of earlier sales', () => {
   });
 
   it('count with all their variants as one in a brief list', async () => {
-    const page = await client.ask('list-sales', { actor: own, nowMs: 0, limit: 9, cursor: null, brief: true });
+    const page = await client.ask('listAdminSales', callOf({ actor: own, nowMs: 0, query: { limit: 9, brief: true } }));
     expect(page).toMatchObject({ value: { items: [{ productCount: 1 }, { itemCount: 3, productCount: 2 }] } });
   });
 });

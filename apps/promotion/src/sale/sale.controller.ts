@@ -46,18 +46,18 @@ export class SaleController {
   }
 
   /** Lists sales, newest first. Merchants see their own sales, other staff see all. Refuses an invalid cursor with `INVALID_REQUEST`. */
-  @Answers('list-sales')
-  async list({ actor, limit, cursor, ...filter }: Ask<'list-sales'>): Promise<Answer<'list-sales'>> {
-    const { merchantId = null, brief, nowMs } = filter;
+  @Answers('listAdminSales')
+  async list({ actor, nowMs, query }: Ask<'listAdminSales'>): Promise<Answer<'listAdminSales'>> {
+    const { limit, cursor = null, merchantId = null, ...filter } = query;
     if (cursor !== null && !/^[1-9][0-9]{0,17}$/.test(cursor)) return refuseCursor();
     if (!hasRight(actor, 'see')) return refuse('FORBIDDEN', 'sale-list-needs-staff');
     const own = seesAllSales(actor) ? merchantId : merchantOf(actor);
     // Merchants who filter by another merchant get an empty list.
     if (merchantId !== null && own !== merchantId) return accept({ items: [], nextCursor: null });
-    const { sales, next } = await this.sales.page({ ...filter, merchantId: own }, cursor, limit);
+    const { sales, next } = await this.sales.page({ ...filter, nowMs, merchantId: own }, cursor, limit);
     return accept({
       items: sales.map((sale) => ({
-        ...(brief ? briefView(sale, nowMs) : saleView(sale, nowMs)),
+        ...(filter.brief ? briefView(sale, nowMs) : saleView(sale, nowMs)),
         audience: shortened(sale.audience),
       })),
       nextCursor: next,
@@ -88,16 +88,16 @@ export class SaleController {
   }
 
   /** Returns the results of the checklist before arming. */
-  @Answers('preflight-sale')
-  async preflight({ actor, saleId, nowMs }: Ask<'preflight-sale'>): Promise<Answer<'preflight-sale'>> {
+  @Answers('getPreflight')
+  async preflight({ actor, nowMs, path: { id: saleId } }: Ask<'getPreflight'>): Promise<Answer<'getPreflight'>> {
     const found = await this.findFor(actor, saleId);
     if (!found.ok) return found;
     const facts = await this.facts.gather(found.value, 'person');
     return accept(visibleChecks(actor, preflight(found.value, facts, nowMs)));
   }
 
-  @Answers('get-change-rules')
-  async rules({ actor, saleId, nowMs }: Ask<'get-change-rules'>): Promise<Answer<'get-change-rules'>> {
+  @Answers('getChangeRules')
+  async rules({ actor, nowMs, path: { id: saleId } }: Ask<'getChangeRules'>): Promise<Answer<'getChangeRules'>> {
     const found = await this.findFor(actor, saleId);
     return found.ok ? accept(changeRules(found.value, nowMs, await this.publishers.check(actor))) : found;
   }

@@ -34,7 +34,10 @@ const publishedPerPage = 20;
 const publishedAfterEndMs = 2 * 24 * 3_600_000;
 
 /** Which sales a list has. */
-type SaleFilter = Omit<Ask<'list-sales'>, 'actor' | 'limit' | 'cursor'>;
+type SaleFilter = Omit<Ask<'listAdminSales'>['query'], 'limit' | 'cursor' | 'merchantId'> & {
+  merchantId: string | null;
+  nowMs: number;
+};
 
 /** The author of a change, for the audit log. */
 export interface Change {
@@ -95,16 +98,16 @@ export class SaleStore {
    * @param before the position after which the page starts (the `next` of the previous page), or null
    */
   async page(
-    { merchantId = null, state = null, nowMs, opensFromMs = null, opensUntilMs = null, proposal, brief }: SaleFilter,
+    { merchantId, state, nowMs, opensFrom, opensUntil, proposal, brief }: SaleFilter,
     before: string | null,
     limit: number,
   ): Promise<{ sales: Sale[]; next: string | null }> {
     const query = this.rows.createQueryBuilder('sale').where(`NOT ${isRehearsalSql('id')}`);
     if (merchantId !== null) query.andWhere({ merchantId });
     if (before !== null) query.andWhere('position < :before', { before });
-    if (state !== null) query.andWhere(`${stateAtSql} = :state`, { state, now: new Date(nowMs) });
-    if (opensFromMs !== null) query.andWhere({ opensAtMs: MoreThanOrEqual(opensFromMs) });
-    if (opensUntilMs !== null) query.andWhere({ opensAtMs: LessThan(opensUntilMs) });
+    if (state) query.andWhere(`${stateAtSql} = :state`, { state, now: new Date(nowMs) });
+    if (opensFrom) query.andWhere({ opensAtMs: MoreThanOrEqual(Date.parse(opensFrom)) });
+    if (opensUntil) query.andWhere({ opensAtMs: LessThan(Date.parse(opensUntil)) });
     if (proposal) query.andWhere(`proposal IS NOT NULL AND ${isRunningSql}`, { now: new Date(nowMs) });
     if (brief) {
       const columns = this.rows.metadata.columns.filter((one) => one.isSelect && one.propertyName !== 'items');

@@ -15,29 +15,29 @@ export class ShopController {
   ) {}
 
   /** Refuses with `FORBIDDEN`, or with `NOT_FOUND` before the first {@link save}. */
-  @Answers('get-shop')
-  async get({ actor }: Ask<'get-shop'>): Promise<Answer<'get-shop'>> {
+  @Answers('getShop')
+  async get({ actor }: Ask<'getShop'>): Promise<Answer<'getShop'>> {
     if (!hasRight(actor, 'sell')) return notAMerchant();
     const shop = await this.shops.find(merchantOf(actor));
     return shop ? accept(shop) : refuse('NOT_FOUND', 'shop-not-found');
   }
 
   /** Replaces the whole profile. Refuses with `FORBIDDEN`, or with `INVALID_REQUEST` and `errors`. */
-  @Answers('save-shop')
-  async save({ actor, input }: Ask<'save-shop'>): Promise<Answer<'save-shop'>> {
+  @Answers('saveShop')
+  async save({ actor, body: input }: Ask<'saveShop'>): Promise<Answer<'saveShop'>> {
     if (!hasRight(actor, 'sell')) return notAMerchant();
     const shop = readShop(input);
     return shop.ok ? this.shops.save(merchantOf(actor), shop.value, actor.accountId) : shop;
   }
 
-  @Answers('get-sale-defaults')
-  async getDefaults({ actor }: Ask<'get-sale-defaults'>): Promise<Answer<'get-sale-defaults'>> {
+  @Answers('getSaleDefaults')
+  async getDefaults({ actor }: Ask<'getSaleDefaults'>): Promise<Answer<'getSaleDefaults'>> {
     return hasRight(actor, 'sell') ? accept(await this.defaults.find(merchantOf(actor))) : notAMerchant();
   }
 
   /** Replaces all defaults. Refuses with `FORBIDDEN`, or with `INVALID_REQUEST` and `errors`. */
-  @Answers('save-sale-defaults')
-  async saveDefaults({ actor, input }: Ask<'save-sale-defaults'>): Promise<Answer<'save-sale-defaults'>> {
+  @Answers('saveSaleDefaults')
+  async saveDefaults({ actor, body: input }: Ask<'saveSaleDefaults'>): Promise<Answer<'saveSaleDefaults'>> {
     if (!hasRight(actor, 'sell')) return notAMerchant();
     const defaults = readSaleDefaults(input, merchantOf(actor));
     if (defaults.ok) await this.defaults.save(merchantOf(actor), defaults.value, actor.accountId);

@@ -1,5 +1,5 @@
 import { hash } from 'node:crypto';
-import { eventually } from '@floodgate/platform/testing';
+import { callOf, eventually } from '@floodgate/platform/testing';
 import { afterAll, beforeAll, expect, it } from '@jest/globals';
 import type { Actor } from '@floodgate/contracts';
 import { SaleStore } from '../sale/sale.store.js';
@@ -24,12 +24,13 @@ const shop = {
   imprintUrl: 'https://lantern.example/imprint',
   countries: ['GB', 'XK'],
 };
-const save = (input: unknown, actor: Actor = merchant) => promotion.client.ask('save-shop', { actor, input });
+const save = (input: unknown, actor: Actor = merchant) =>
+  promotion.client.ask('saveShop', callOf({ actor, body: input as never }));
 const published = async (since?: string) =>
   promotion.client.ask('list-published', { cursor: null, ...(since === undefined ? {} : { since }) });
 
 it('gateways get the new profile with every sale of the merchant', async () => {
-  expect(await promotion.client.ask('get-shop', { actor: merchant })).toMatchObject({ code: 'NOT_FOUND' });
+  expect(await promotion.client.ask('getShop', callOf({ actor: merchant }))).toMatchObject({ code: 'NOT_FOUND' });
   const { id } = await promotion.approved({
     opensAt: '2090-01-01T00:00:00.000Z',
     closesAt: '2090-01-02T00:00:00.000Z',
@@ -37,7 +38,7 @@ it('gateways get the new profile with every sale of the merchant', async () => {
   const before = await published();
   expect(before.sales.find(({ saleId }) => saleId === id)).not.toHaveProperty('shop');
   expect(await save({ ...shop, returnsUrl: null, countries: ['UK', 'XK', 'GB'] })).toEqual({ ok: true, value: shop });
-  expect(await promotion.client.ask('get-shop', { actor: merchant })).toEqual({ ok: true, value: shop });
+  expect(await promotion.client.ask('getShop', callOf({ actor: merchant }))).toEqual({ ok: true, value: shop });
   expect((await published(before.mark)).sales.find(({ saleId }) => saleId === id)).toMatchObject({ shop });
   expect(await entriesAbout(promotion.service, merchant.accountId)).toMatchObject([
     { action: 'save-shop', after: shop },
@@ -122,8 +123,8 @@ const defaults = {
   deliveryNote: 'Ships within two days.',
 };
 const saveDefaults = (input: unknown, actor: Actor = merchant) =>
-  promotion.client.ask('save-sale-defaults', { actor, input });
-const defaultsOf = (actor: Actor) => promotion.client.ask('get-sale-defaults', { actor });
+  promotion.client.ask('saveSaleDefaults', callOf({ actor, body: input as never }));
+const defaultsOf = (actor: Actor) => promotion.client.ask('getSaleDefaults', callOf({ actor }));
 
 it('defaults belong to one merchant, survive a new profile, and reach no sale by themselves', async () => {
   const given = { ...defaults, currency: undefined, shipping: { fee, countries: ['DE', 'UK'] }, description: null };

@@ -19,8 +19,9 @@ export class SelfPublishingController {
   ) {}
 
   /** The cursor is encoded, because it is an account and goes into a URL. */
-  @Answers('list-self-publishers')
-  async page({ cursor, limit }: Ask<'list-self-publishers'>): Promise<Answer<'list-self-publishers'>> {
+  @Answers('listSelfPublishers')
+  async page({ query }: Ask<'listSelfPublishers'>): Promise<Answer<'listSelfPublishers'>> {
+    const { cursor = null, limit } = query;
     const after = Buffer.from(cursor ?? '', 'base64url').toString();
     if (cursor !== null && !accountSchema.safeParse(after).success) return refuseCursor();
     const rows = await this.publishers.page(after, limit + 1);
@@ -29,13 +30,13 @@ export class SelfPublishingController {
     return accept({ items, nextCursor });
   }
 
-  @Answers('allow-self-publishing')
-  async allow({ actor, merchantId }: Ask<'allow-self-publishing'>): Promise<Answer<'allow-self-publishing'>> {
+  @Answers('allowSelfPublishing')
+  async allow({ actor, path: { merchantId } }: Ask<'allowSelfPublishing'>): Promise<Answer<'allowSelfPublishing'>> {
     return accept(await this.publishers.allow(actor.accountId, merchantId));
   }
 
-  @Answers('forbid-self-publishing')
-  async forbid({ actor, merchantId }: Ask<'forbid-self-publishing'>): Promise<Answer<'forbid-self-publishing'>> {
+  @Answers('forbidSelfPublishing')
+  async forbid({ actor, path: { merchantId } }: Ask<'forbidSelfPublishing'>): Promise<Answer<'forbidSelfPublishing'>> {
     const wasAllowed = await this.publishers.forbid(actor.accountId, merchantId);
     return wasAllowed ? accept(null) : refuse('NOT_FOUND', 'self-publisher-not-found');
   }

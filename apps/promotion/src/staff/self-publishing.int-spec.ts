@@ -1,5 +1,6 @@
 import { afterAll, beforeAll, beforeEach, describe, expect, it } from '@jest/globals';
 import type { Actor, Ask, Outcome, SaleView } from '@floodgate/contracts';
+import { callOf } from '@floodgate/platform/testing';
 import { entriesAbout } from '../support/entries-about.js';
 import { approver, fromNow, merchant, minuteMs, operator, PromotionFixture } from '../support/promotion.fixture.js';
 
@@ -21,8 +22,9 @@ function valueOf<T>(answer: Outcome<T>): T {
 }
 
 const allow = async (id: string): Promise<void> =>
-  void valueOf(await at.client.ask('allow-self-publishing', { actor: operator, merchantId: id }));
-const forbid = (id: string) => at.client.ask('forbid-self-publishing', { actor: operator, merchantId: id });
+  void valueOf(await at.client.ask('allowSelfPublishing', callOf({ actor: operator, path: { merchantId: id } })));
+const forbid = (id: string) =>
+  at.client.ask('forbidSelfPublishing', callOf({ actor: operator, path: { merchantId: id } }));
 const actionsAbout = async (subject: string): Promise<string[]> =>
   (await entriesAbout(at.service, subject)).map(({ accountId, action }) => `${accountId} ${action}`);
 
@@ -41,7 +43,7 @@ describe('a merchant who publishes alone', () => {
     const { id } = await at.draft(later());
     const sale = valueOf(await at.move(id, 'publish', colleague));
     expect(sale).toMatchObject({ state: 'APPROVED', submittedBy: 'auth0|bo', approvedBy: 'auth0|bo', warnings: [] });
-    const rules = await at.client.ask('get-change-rules', { actor: colleague, saleId: id, nowMs: Date.now() });
+    const rules = await at.client.ask('getChangeRules', callOf({ actor: colleague, nowMs: Date.now(), path: { id } }));
     expect(valueOf(rules).consent).toEqual([]);
     const changed = valueOf(await setPrice(sale, 7, colleague));
     expect([changed.items[0]!.price.amount, changed.proposal ?? null]).toEqual([7, null]);
@@ -110,7 +112,8 @@ describe('the permission', () => {
 
   it('is listed page by page, and each change is in the audit log once', async () => {
     for (const id of ['a/1', 'a/1', 'a/2']) await allow(id);
-    const page = (cursor: string | null) => at.client.ask('list-self-publishers', { limit: 1, cursor });
+    const page = (cursor: string | null) =>
+      at.client.ask('listSelfPublishers', callOf({ query: { limit: 1, cursor } }));
     const first = valueOf(await page(null));
     expect([...first.items, ...valueOf(await page(first.nextCursor)).items]).toMatchObject([
       { merchantId: 'a/1', actor: operator.accountId },

@@ -1,7 +1,7 @@
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
-import { switchNames, type Actor, type Answer, type SwitchView } from '@floodgate/contracts';
+import { switchNames, type Actor, type Answer, type Ask, type SwitchView } from '@floodgate/contracts';
 import { Database, type RequestClient } from '@floodgate/platform';
-import { eventually, startService, type RunningService } from '@floodgate/platform/testing';
+import { callOf, eventually, startService, type RunningService } from '@floodgate/platform/testing';
 import { AppModule } from '../app.module.js';
 import { entriesAbout } from '../support/entries-about.js';
 
@@ -31,7 +31,8 @@ describe('switches', () => {
   it('have their defaults until an operator sets them, and are listed page by page', async () => {
     const seen: SwitchView[] = [];
     for (let cursor: string | null = null; ;) {
-      const page: Answer<'list-switches'> = await client.ask('list-switches', { limit: 4, cursor });
+      const call: Ask<'listSwitches'> = callOf({ query: { limit: 4, cursor } });
+      const page: Answer<'listSwitches'> = await client.ask('listSwitches', call);
       if (!page.ok) throw new Error(page.detail);
       seen.push(...page.value.items);
       cursor = page.value.nextCursor;
@@ -39,7 +40,7 @@ describe('switches', () => {
     }
     expect(seen.map((one) => one.name)).toEqual(switchNames.toSorted());
     expect(seen.every((one) => one.value === one.default && one.changedAt === null && one.meaning !== '')).toBe(true);
-    expect(await client.ask('list-switches', { limit: 4, cursor: 'made up' })).toMatchObject({
+    expect(await client.ask('listSwitches', callOf({ query: { limit: 4, cursor: 'made up' } }))).toMatchObject({
       code: 'INVALID_REQUEST',
     });
   });
@@ -50,7 +51,7 @@ describe('switches', () => {
       ok: true,
       value: { name, value: 3, default: 10, min: 1, max: 1_000, changedBy: 'operator-1' },
     });
-    expect(await client.ask('get-switch', { name })).toMatchObject({ value: { value: 3 } });
+    expect(await client.ask('getSwitch', callOf({ path: { name } }))).toMatchObject({ value: { value: 3 } });
     const after = await client.ask('read-switches', {});
     expect(after).toEqual({ version: expect.any(Number), values: { ...before.values, [name]: 3 } });
     expect(after.version).toBeGreaterThan(before.version);
@@ -81,13 +82,13 @@ describe('switches', () => {
     const known = await client.ask('read-switches', {});
     const database = service.get(Database);
     await database.query("DELETE FROM switch WHERE name = 'reservations.enabled'");
-    expect(await client.ask('get-switch', { name: of })).toMatchObject({ value: { value: true } });
+    expect(await client.ask('getSwitch', callOf({ path: { name: of } }))).toMatchObject({ value: { value: true } });
     const answers = await Promise.all([1, 2].map(() => client.ask('read-switches', { known })));
     for (const { version, values } of answers) {
       expect(values).toEqual(known.values);
       expect(version).toBeGreaterThan(known.version);
     }
-    expect(await client.ask('get-switch', { name: of })).toMatchObject({ value: { value: false } });
+    expect(await client.ask('getSwitch', callOf({ path: { name: of } }))).toMatchObject({ value: { value: false } });
     await set(true, of);
     expect((await client.ask('read-switches', { known })).values).toMatchObject({ [of]: true });
   });
@@ -95,7 +96,9 @@ describe('switches', () => {
   it('refuse unknown names, values out of bounds, and accounts that are not operators', async () => {
     expect(await set(1, 'no.such-switch')).toMatchObject({ code: 'NOT_FOUND' });
     expect(await set(1, 'toString')).toMatchObject({ code: 'NOT_FOUND' });
-    expect(await client.ask('get-switch', { name: 'no.such-switch' })).toMatchObject({ code: 'NOT_FOUND' });
+    expect(await client.ask('getSwitch', callOf({ path: { name: 'no.such-switch' } }))).toMatchObject({
+      code: 'NOT_FOUND',
+    });
     for (const value of [0, 1_001, 2.5, '3', true, null]) {
       expect(await set(value)).toMatchObject({
         code: 'INVALID_REQUEST',

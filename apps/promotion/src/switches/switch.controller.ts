@@ -35,8 +35,9 @@ export class SwitchController {
   ) {}
 
   /** Lists the switches by name. The cursor is the last name of the previous page. */
-  @Answers('list-switches')
-  async list({ limit, cursor }: Ask<'list-switches'>): Promise<Answer<'list-switches'>> {
+  @Answers('listSwitches')
+  async list({ query }: Ask<'listSwitches'>): Promise<Answer<'listSwitches'>> {
+    const { limit, cursor = null } = query;
     if (cursor !== null && !isSwitchName(cursor)) {
       return refuseCursor();
     }
@@ -50,8 +51,8 @@ export class SwitchController {
   }
 
   /** Returns one switch. Refuses an unknown name with `NOT_FOUND`. */
-  @Answers('get-switch')
-  async get({ name }: Ask<'get-switch'>): Promise<Answer<'get-switch'>> {
+  @Answers('getSwitch')
+  async get({ path: { name } }: Ask<'getSwitch'>): Promise<Answer<'getSwitch'>> {
     return isSwitchName(name) ? accept(this.view(name, await this.store.all())) : notFound();
   }
 
@@ -66,7 +67,7 @@ export class SwitchController {
     if (fault !== null) return refuseField('/value', because('switch-value-invalid', { problem: fault, name }));
     const state = await this.store.set(name, value as boolean | number, actor.accountId);
     if (state) this.announce(state);
-    return this.get({ name });
+    return accept(this.view(name, await this.store.all()));
   }
 
   /**

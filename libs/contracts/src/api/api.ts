@@ -3,7 +3,7 @@ import type { ExactAnswers } from './exact-answers.js';
 import { operationRoles, operationRoutes } from './operations.generated.js';
 import type { Operations } from './types.generated.js';
 
-export { operationRights, operationRoles, operationRoutes } from './operations.generated.js';
+export { forwardedOperations, operationRights, operationRoles, operationRoutes } from './operations.generated.js';
 export type { Operations, Schemas } from './types.generated.js';
 
 /** An `operationId` of the OpenAPI document. */
@@ -14,6 +14,12 @@ export type Method = 'GET' | 'POST' | 'PUT' | 'PATCH' | 'DELETE';
 export type InputOf<N extends OperationName> = Given<Operations[N]['input']>;
 export type PathOf<N extends OperationName> = PartOf<Operations[N]['input'], 'path'>;
 export type QueryOf<N extends OperationName> = NonNullable<PartOf<Operations[N]['input'], 'query'>>;
+/** The query after the gateway's validation, which adds the defaults. */
+export type ValidatedQueryOf<N extends OperationName> = Operations[N] extends {
+  defaulted: infer Name extends keyof QueryOf<N>;
+}
+  ? QueryOf<N> & Required<Pick<QueryOf<N>, Name>>
+  : QueryOf<N>;
 export type BodyOf<N extends OperationName> = PartOf<Operations[N]['input'], 'body'>;
 /** The JSON of a success, or of each event of a stream. Undefined for files, and if there is no content. */
 export type AnswerOf<N extends OperationName> = N extends unknown

@@ -14,7 +14,6 @@ export const activityRequests = {
     key: z.string().min(1).max(64).optional(),
     nowMs,
   }).outcome<ActivityView & { replayed?: true }>(),
-  'get-activity': toPromotion({ actor, activityId, nowMs }).outcome<ActivityView>(),
   /** Changes the state of all sessions that this action is for, or of none. */
   'move-activity': toPromotion({
     actor,

@@ -32,8 +32,6 @@ export const apiKeyRequests = {
     hash,
     ending: z.string().length(4),
   }).outcome<View.ApiKeyView>(),
-  /** Newest first. */
-  'list-api-keys': toPromotion(ofMerchant).page<View.ApiKeyView>(),
   /** A repetition changes nothing. */
   'revoke-api-key': toPromotion({ ...ofMerchant, id: idSchema }).outcome<View.ApiKeyView>(),
   /** For the gateways: those of these keys that are valid now. They count as used. */

@@ -29,12 +29,6 @@ export const addressesMax = 500;
 /** How buyers get the messages about their orders. */
 export const buyerMessageRequests = {
   'get-message-settings': toNotification({ accountId }).outcome<MessageChoiceView>(),
-  'set-message-settings': toNotification({
-    accountId,
-    language: z.enum(['en', 'zh-CN']),
-    translation: messageLanguage.optional(),
-    timeZone: z.string().max(64).optional(),
-  }).outcome<MessageChoiceView>(),
   /** The mail addresses in the tokens of buyers who have an order. */
   'note-addresses': toNotification({
     addresses: listOf(z.object({ accountId: accountSchema, mail: mailAddressSchema }), addressesMax),

@@ -1,21 +1,11 @@
 import { z } from 'zod';
-import { itemQuantitySchema } from '../message-fields.js';
 import type * as View from '../views.js';
-import { accountId, actor, listOf, rid, saleId } from './fields.js';
+import { actor, listOf, rid, saleId } from './fields.js';
 import { parcelsMax } from './parcel.requests.js';
 import { toOrder } from './row.js';
 
 /** Buyers withdraw from purchases, and staff settle or answer them. */
 export const buyerWithdrawalRequests = {
-  /** `items` null: all units that are neither refunded nor named in an earlier withdrawal. */
-  'declare-buyer-withdrawal': toOrder({
-    rid,
-    accountId,
-    key: z.string(),
-    items: listOf(itemQuantitySchema, 20).nullable(),
-    reason: z.string().nullable(),
-  }).outcome<View.BuyerWithdrawalsView>(),
-  'answer-buyer-withdrawal': toOrder({ actor, rid, number: z.int().min(1) }).outcome<View.BuyerWithdrawalsView>(),
   /** `dayMax`: how many orders a person of the support may change a day. */
   'settle-buyer-withdrawal': toOrder({
     actor,

@@ -1,16 +1,6 @@
 import { z } from 'zod';
-import type { DoctorCheck, Finding } from '../doctor.js';
-import { idSchema } from '../message-fields.js';
-import type { Schema } from '../views/schema.js';
-import { actor } from './fields.js';
+import type { Finding } from '../doctor.js';
 import { toFulfilment, toNotification, toOrder, toPromotion, toSeckill } from './row.js';
-
-const finding = z.object({
-  check: z.string() as z.ZodType<DoctorCheck>,
-  result: z.enum(['ok', 'warning', 'failed']),
-  text: z.string(),
-  advice: z.string().optional(),
-});
 
 interface Findings {
   findings: Finding[];
@@ -30,10 +20,4 @@ export const doctorRequests = {
   >(),
   /** The payment providers of every currency. */
   'name-providers': toOrder({}).answer<{ providers: string[] }>(),
-  'start-test-payment': toOrder({ actor, provider: z.string(), currency: z.string().optional() }).outcome<
-    Schema<'StartedTestPayment'>
-  >(),
-  'settle-test-payment': toOrder({ id: idSchema }).outcome<Schema<'TestPayment'>>(),
-  'save-doctor-report': toPromotion({ actor, findings: z.array(finding) }).outcome<Schema<'DoctorReport'>>(),
-  'get-doctor-report': toPromotion({}).outcome<{ report: Schema<'DoctorReport'> | null }>(),
 };

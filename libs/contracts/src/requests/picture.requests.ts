@@ -2,7 +2,7 @@ import { z } from 'zod';
 import { isPictureName } from '../picture-file.js';
 import { isPictureSize, type ServedPictureSize } from '../pictures.js';
 import type * as View from '../views.js';
-import { actor, listOf, page } from './fields.js';
+import { actor, listOf } from './fields.js';
 import { toPromotion } from './row.js';
 
 const name = z.string().refine(isPictureName);
@@ -25,8 +25,6 @@ export const pictureFindsMax = 1_000;
 export const pictureRequests = {
   /** A repetition stores nothing. Refuses with `UNSUPPORTED_MEDIA_TYPE`, `PAYLOAD_TOO_LARGE`, `LIMIT_REACHED` or `OVERLOADED`. */
   'store-picture': toPromotion({ actor, content: z.string() }).outcome<View.Schema<'Picture'>>(),
-  /** Newest first. */
-  'list-pictures': toPromotion({ actor, ...page }).outcome<View.Schema<'PicturePage'>>(),
   /** A merchant removes the own picture, and an operator that of every merchant. Refuses with `NOT_FOUND`. */
   'remove-picture': toPromotion({ actor, name: z.string() }).outcome<null>(),
   /** For the gateways: those of these pictures that exist. `hasSizes` false: the first read must wait until they are made. */

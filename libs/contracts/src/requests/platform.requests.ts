@@ -10,7 +10,6 @@ import { toPromotion } from './row.js';
 
 /** Requests about the whole platform: block list, ended logins, audit log, switches, and refusals that are recorded. */
 export const platformRequests = {
-  'get-block': toPromotion({ accountId }).outcome<View.BlockView>(),
   'set-block': toPromotion({
     actor,
     accountId,
@@ -49,12 +48,6 @@ export const platformRequests = {
     /** Forged attempts, which no honest client sends. */
     abuses: z.array(z.object({ accountId: accountSchema, saleId, count: z.int().min(1) })).max(500),
   }).checkedAnswer({ noted: z.boolean() }),
-  'list-audit-log': toPromotion({
-    accountId: accountId.nullish(),
-    subject: z.string().nullish(),
-  }).page<View.AuditLogEntryView>(),
-  'list-switches': toPromotion({}).page<View.SwitchView>(),
-  'get-switch': toPromotion({ name: z.string() }).outcome<View.SwitchView>(),
   'set-switch': toPromotion({ actor, name: z.string(), value: z.unknown() }).outcome<View.SwitchView>(),
   /**
    * For the gateways: all values that operators have set. `known`: the state that the gateway has. If it is newer than the stored one, a

@@ -18,7 +18,6 @@ export const purchaseRequests = {
   }>(),
   'list-reservations': toOrder({ accountId, saleId: saleId.nullable() }).page<View.ReservationView>(),
   'get-order': toOrder({ rid, accountId }).outcome<View.OrderView>(),
-  'get-receipt': toOrder({ rid, accountId }).outcome<View.Schema<'Receipt'>>(),
   'list-orders': toOrder({ accountId }).page<View.OrderView>(),
   'explain-reservation': toOrder({ rid, accountId }).outcome<View.ExplanationView>(),
   /**
@@ -52,7 +51,6 @@ export const purchaseRequests = {
     wish: View.WishView;
     order: { number: number; reservedAtMs: number } | null;
   }>(),
-  'remove-wish': toOrder({ saleId, accountId }).outcome<null>(),
   /** Sets the shop's own reference of an order, for the buyer or the merchant of the sale. Null removes it. */
   'set-reference': toOrder({ actor, rid, reference: z.string().nullable() }).outcome<View.ReservationView>(),
   /** An empty `provider` is the first configured one. */

@@ -29,8 +29,6 @@ export const reminderRequests = {
   'set-reminder': toNotification({ saleId, accountId, mail: mailAddressSchema.nullable() }).outcome<
     Schema<'Reminder'>
   >(),
-  'get-reminder': toNotification({ saleId, accountId }).outcome<Schema<'Reminder'>>(),
-  'remove-reminder': toNotification({ saleId, accountId }).outcome<null>(),
   /** Without `stops`, it changes nothing. */
   'use-stop-link': toNotification({ token: idSchema, stops: z.boolean() }).outcome<StopPage>(),
   'count-reminders': toNotification({ saleId }).outcome<Schema<'ReminderCounts'>>(),

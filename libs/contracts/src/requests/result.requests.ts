@@ -1,11 +1,10 @@
 import { z } from 'zod';
-import type * as View from '../views.js';
-import { actor, itemId, listOf, saleId } from './fields.js';
+import { itemId, saleId } from './fields.js';
 import { toOrder } from './row.js';
 
 const count = z.int().min(0);
 
-/** What the order service is told and asked about the results of sales. */
+/** What the order service is told about the results of sales. */
 export const resultRequests = {
   /**
    * A gateway's counts of one sale since it began this tally. They are totals, so the request with most attempts replaces the others.
@@ -18,6 +17,4 @@ export const resultRequests = {
     refused: z.record(z.string(), count),
     missed: z.record(itemId, count),
   }).outcome<null>(),
-  'get-sale-result': toOrder({ actor, saleId }).outcome<View.Schema<'SaleResult'>>(),
-  'list-sale-totals': toOrder({ actor, saleIds: listOf(saleId, 100) }).outcome<View.Schema<'SaleTotals'>>(),
 };

@@ -22,7 +22,7 @@ function requestTo(to: RequestQueueName) {
 }
 
 /** Only the answering service checks this type, by its return type. */
-const typed = <T>() => z.custom<T>((value) => value !== undefined);
+export const typed = <T>() => z.custom<T>((value) => value !== undefined);
 
 export const toPromotion = requestTo('promotion.requests');
 export const toOrder = requestTo('order.requests');

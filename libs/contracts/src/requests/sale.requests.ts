@@ -1,7 +1,7 @@
 import { z } from 'zod';
 import { saleDocumentSchema } from '../messages.js';
-import { saleStates, saleTransitions, type SaleAction } from '../sale-state.js';
-import type { SaleDefaults, ShopProfile } from '../shop.js';
+import { saleTransitions, type SaleAction } from '../sale-state.js';
+import type { ShopProfile } from '../shop.js';
 import type * as View from '../views.js';
 import { accountId, actor, listOf, nowMs, saleId } from './fields.js';
 import { toPromotion } from './row.js';
@@ -21,12 +21,6 @@ export type CreatedSale = View.SaleView & { replayed?: true };
 
 /** Sales and their audiences, from the draft to the published sale. */
 export const saleRequests = {
-  /** The profile of the actor's shop. */
-  'get-shop': toPromotion({ actor }).outcome<ShopProfile>(),
-  'save-shop': toPromotion({ actor, input: z.unknown() }).outcome<ShopProfile>(),
-  /** What the actor's new sales start with. */
-  'get-sale-defaults': toPromotion({ actor }).outcome<SaleDefaults>(),
-  'save-sale-defaults': toPromotion({ actor, input: z.unknown() }).outcome<SaleDefaults>(),
   /** For mails: a merchant's profile, or null. Without a merchant: the platform's only shop, or null if it has several. */
   'find-shop': toPromotion({ merchantId: z.string().nullable() }).answer<{ shop: ShopProfile | null }>(),
   /** A present or earlier `termsText`, by the `textId` in the terms of an order. */
@@ -62,28 +56,11 @@ export const saleRequests = {
     approves: z.object({ proposedAtMs: z.int() }).nullable(),
     nowMs,
   }).outcome<View.SaleView>(),
-  /** Deletes a sale that was never approved, with its audience. */
-  'delete-sale': toPromotion({ actor, saleId, nowMs }).outcome<null>(),
   'get-sale': toPromotion({ actor, saleId, nowMs }).outcome<View.SaleView>(),
   /** Which of these accounts are in the waiting line of the sale. Null if it has none. Only promotion can compute the line's pseudonyms. */
   'find-in-line': toPromotion({ saleId, accountIds: listOf(accountId, 1_000) }).outcome<{
     accountIds: string[] | null;
   }>(),
-  'list-sales': toPromotion({
-    actor,
-    nowMs,
-    state: z.enum(saleStates).nullish(),
-    merchantId: accountId.nullish(),
-    opensFromMs: z.int().nullish(),
-    opensUntilMs: z.int().nullish(),
-    proposal: z.enum(['waiting']).optional(),
-    brief: z.boolean().optional(),
-  }).page<View.SaleSummaryView>(),
-  'list-code-shortages': toPromotion({ actor, saleId: saleId.nullable(), nowMs }).outcome<
-    View.Schema<'CodeShortageList'>
-  >(),
-  'get-change-rules': toPromotion({ actor, saleId, nowMs }).outcome<View.Schema<'ChangeRules'>>(),
-  'preflight-sale': toPromotion({ actor, saleId, nowMs }).outcome<View.PreflightView>(),
   'move-sale': toPromotion({
     actor,
     saleId,
@@ -92,8 +69,6 @@ export const saleRequests = {
     seenVersion,
     nowMs,
   }).outcome<View.SaleView>(),
-  /** What differs from the version that an approver has rejected, or from the sale that was copied. */
-  'compare-sale': toPromotion({ actor, saleId }).outcome<View.SaleChangesView>(),
   /** The sales that the public may see. With `since`, the `mark` of an earlier listing's first page, only those changed since then. */
   'list-published': toPromotion({
     cursor: z.string().nullable(),
@@ -105,12 +80,6 @@ export const saleRequests = {
   /** One sale that the public may see, however long ago it has ended. */
   'get-published': toPromotion({ saleId }).checkedAnswer({ sale: saleDocumentSchema.nullable() }),
   /** Ids of at most {@link foundMax} public sales that have all these words in their texts or SKUs, by opening time. */
-  'list-earlier-products': toPromotion({
-    actor,
-    nowMs,
-    search: z.string().max(200),
-    kind: z.enum(['goods', 'voucher']).nullable(),
-  }).outcome<View.Schema<'EarlierProductList'>>(),
   'search-sales': toPromotion({ text: z.string().max(200), merchantId: accountId.nullable() }).checkedAnswer({
     saleIds: z.array(z.string()),
   }),
@@ -119,7 +88,6 @@ export const saleRequests = {
     added: number;
     duplicates: number;
   }>(),
-  'count-audience': toPromotion({ actor, saleId }).outcome<View.Schema<'AudienceSize'>>(),
   'add-audience-codes': toPromotion({
     actor,
     saleId,

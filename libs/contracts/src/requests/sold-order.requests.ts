@@ -2,10 +2,10 @@ import { z } from 'zod';
 import { itemQuantitySchema } from '../message-fields.js';
 import type { OrderOffer } from '../offer.js';
 import { orderLineSchema } from '../order-lines.js';
-import { deliveryStates, listedStates, soldStates } from '../sold-order.js';
+import { soldStates } from '../sold-order.js';
 import type * as View from '../views.js';
-import { actor, itemId, listOf, page, rid, saleId } from './fields.js';
-import { toFulfilment, toOrder } from './row.js';
+import { actor, itemId, listOf, rid, saleId } from './fields.js';
+import { toOrder } from './row.js';
 
 const timeMs = z.int().min(0);
 
@@ -36,21 +36,6 @@ export interface SoldSum {
   count: number;
   hash: string;
 }
-
-/** Which paid orders staff want. `search`: an id, a reference, or data about the buyer, as a whole. */
-export const soldOrderFilters = {
-  saleId: saleId.nullish(),
-  state: z.enum(listedStates).nullish(),
-  delivery: z.enum(deliveryStates).nullish(),
-  itemId: itemId.nullish(),
-  paidFromMs: timeMs.nullish(),
-  paidUntilMs: timeMs.nullish(),
-  /** The sale asks for a recipient, and it is not given yet. */
-  recipient: z.enum(['missing']).nullish(),
-  buyerWithdrawal: z.enum(['open']).nullish(),
-  refund: z.enum(['failed']).nullish(),
-  search: z.string().nullish(),
-};
 
 /** Paid orders: their documents, and the list that staff search. */
 export const soldOrderRequests = {
@@ -106,12 +91,4 @@ export const soldOrderRequests = {
     orders: z.array(soldOrderSchema),
     next: z.string().nullable(),
   }),
-  /** Newest payment first. `isCounted`: the answer has the number of all orders that match. */
-  'list-sold-orders': toFulfilment({
-    actor,
-    ...soldOrderFilters,
-    isCounted: z.boolean().optional(),
-    ...page,
-  }).outcome<View.Page<View.OrderDocumentView> & { total?: number }>(),
-  'count-sold-items': toFulfilment({ actor, saleId }).outcome<View.SoldItemsView>(),
 };

@@ -38,11 +38,6 @@ export const staffRequests = {
   /** Also ends its logins. INVALID_REQUEST for a fixed operator. */
   'remove-staff-member': toPromotion({ actor, fixedOperators, email }).outcome<null>(),
   'end-staff-logins': toPromotion({ actor, fixedOperators, email }).outcome<null>(),
-  /** By id. */
-  'list-self-publishers': toPromotion({}).page<View.Schema<'SelfPublisher'>>(),
-  'allow-self-publishing': toPromotion({ actor, merchantId: accountSchema }).outcome<View.Schema<'SelfPublisher'>>(),
-  /** NOT_FOUND if the merchant does not have the permission. */
-  'forbid-self-publishing': toPromotion({ actor, merchantId: accountSchema }).outcome<null>(),
   /** Whether the actor needs no second person for the sales of their merchant. */
   'check-self-publishing': toPromotion({ actor }).outcome<boolean>(),
   /** `hasStaffList`: the addresses of the list can log in. */

@@ -1,5 +1,5 @@
 import { describe, expect, it } from '@jest/globals';
-import { messages, requests } from '@floodgate/contracts';
+import { messages } from '@floodgate/contracts';
 import { z } from 'zod';
 import { parseBy } from './schema.check.js';
 
@@ -42,7 +42,7 @@ describe('a value', () => {
   });
 
   it('is checked by the schema alone if a compiled check would miss a part of it', () => {
-    expect(parseBy(requests['compare-settlement'].ask, { provider: 'p', day: '2026-02-31' }).success).toBe(false);
+    expect(parseBy(z.object({ day: z.iso.date() }), { day: '2026-02-31' }).success).toBe(false);
     expect(parseBy(z.object({ a: z.string().default('b') }), {}).data).toEqual({ a: 'b' });
     expect(parseBy(z.date(), 'yesterday').success).toBe(false);
     expect(parseBy(z.object({ a: z.string().refine((text) => text !== 'b') }), { a: 'b' }).success).toBe(false);

@@ -68,6 +68,7 @@ paths:
           content: { application/json: { schema: { $ref: '#/components/schemas/MessageSettings' } } }
     put:
       operationId: setMessageSettings
+      x-forward: { to: notification }
       summary: Choose the language and the time zone of messages about orders
       x-roles: [buyer]
       requestBody:

@@ -40,6 +40,7 @@ paths:
   /v1/admin/activities/{id}:
     get:
       operationId: getActivity
+      x-forward: { to: promotion }
       summary: One activity with its sessions
       x-roles: [merchant, approver, operator, auditor]
       x-rights: [manage-sales]

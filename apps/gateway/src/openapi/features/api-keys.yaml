@@ -6,6 +6,7 @@ paths:
   /v1/admin/keys:
     get:
       operationId: listApiKeys
+      x-forward: { to: promotion }
       summary: The keys of the merchant's machines, newest first
       description: Also the revoked and the expired ones. No answer of this operation has a secret.
       x-roles: [merchant, operator]

@@ -83,6 +83,7 @@ paths:
   /v1/admin/sales/{id}/preflight:
     get:
       operationId: getPreflight
+      x-forward: { to: promotion, timeoutSeconds: 10 }
       summary: The checks before a sale is armed
       description: Runs all checks now. They are explained in `docs/operate/staff.md#preflight`. Only operators get the checks `alerts` and `installation`.
       x-roles: [merchant, approver, operator, auditor]
@@ -97,6 +98,7 @@ paths:
   /v1/admin/sales/{id}/changes:
     get:
       operationId: getSaleChanges
+      x-forward: { to: promotion }
       summary: What an approver has not seen yet
       description: What differs from the version that was rejected last. If none was, what differs from the sale that was copied.
       x-roles: [merchant, approver, operator, auditor]

@@ -6,6 +6,7 @@ paths:
   /v1/admin/sales/{id}/audience:
     get:
       operationId: getAudience
+      x-forward: { to: promotion }
       summary: The size of a sale's audience
       description: Accounts and codes are stored as hashes, so they can only be counted.
       x-roles: [merchant, approver, operator, auditor]
@@ -70,6 +71,7 @@ paths:
   /v1/admin/block-list/{accountId}:
     get:
       operationId: getBlockedAccount
+      x-forward: { to: promotion }
       summary: Whether an account is blocked
       x-roles: [operator, support]
       parameters: [{ $ref: 'common.yaml#/components/parameters/AccountId' }]

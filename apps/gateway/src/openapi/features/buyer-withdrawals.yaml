@@ -6,6 +6,7 @@ paths:
   /v1/orders/{id}/buyer-withdrawals:
     post:
       operationId: declareBuyerWithdrawal
+      x-forward: { to: order }
       summary: Withdraw from a purchase
       description: |-
         For a paid order with `terms`. The buyer gets a confirmation by mail, and the merchant the event `order.buyer-withdrew`. No
@@ -61,6 +62,7 @@ paths:
   /v1/admin/orders/{id}/buyer-withdrawals/answer:
     post:
       operationId: answerBuyerWithdrawal
+      x-forward: { to: order }
       tags: [Admin]
       summary: Mark a buyer's withdrawal as answered
       description: |-

@@ -6,6 +6,7 @@ paths:
   /v1/admin/dead-letters:
     get:
       operationId: listDeadLetters
+      x-forward: { to: order }
       summary: Messages that could not be processed
       x-roles: [operator]
       parameters:
@@ -22,6 +23,7 @@ paths:
   /v1/admin/dead-letters/{id}:
     get:
       operationId: getDeadLetter
+      x-forward: { to: order }
       summary: One dead letter
       x-roles: [operator]
       parameters: [{ $ref: '#/components/parameters/DeadLetterId' }]
@@ -34,6 +36,7 @@ paths:
   /v1/admin/dead-letters/{id}/replay:
     post:
       operationId: replayDeadLetter
+      x-forward: { to: order }
       summary: Replay a dead letter
       description: The outcomes of a dry run are in `docs/reference/cli.md#dead-letters-replay`.
       x-roles: [operator]
@@ -49,6 +52,7 @@ paths:
   /v1/admin/dead-letters/{id}/discard:
     post:
       operationId: discardDeadLetter
+      x-forward: { to: order }
       summary: Discard a dead letter
       x-roles: [operator]
       parameters: [{ $ref: '#/components/parameters/DeadLetterId' }]
@@ -66,6 +70,7 @@ paths:
   /v1/admin/dead-letter-groups:
     get:
       operationId: listDeadLetterGroups
+      x-forward: { to: order }
       summary: Waiting dead letters, grouped by queue and error
       description: Errors that differ only in ids, numbers and names are one group. The group with the oldest letter comes first.
       x-roles: [operator]
@@ -79,6 +84,7 @@ paths:
   /v1/admin/dead-letter-groups/replay:
     post:
       operationId: replayDeadLetterGroup
+      x-forward: { to: order }
       summary: Replay the dead letters of a group
       description: |-
         One letter is tried first, then the others. The replay stops when a letter fails again. If a replay of the group is under
@@ -99,6 +105,7 @@ paths:
   /v1/admin/dead-letter-groups/discard:
     post:
       operationId: discardDeadLetterGroup
+      x-forward: { to: order }
       summary: Discard the dead letters of a group
       description: Their orders are closed, and the units are free again. If a discard of the group is under way, it is returned.
       x-roles: [operator]
@@ -116,6 +123,7 @@ paths:
   /v1/admin/dead-letter-groups/prolong:
     post:
       operationId: prolongDeadLetterGroup
+      x-forward: { to: order }
       summary: Keep the orders of a group open for longer
       description: |-
         Without a decision, the orders of dead letters are closed after 30 minutes. This sets a later time, and never an earlier
@@ -135,6 +143,7 @@ paths:
   /v1/admin/dead-letter-runs/{id}:
     get:
       operationId: getDeadLetterRun
+      x-forward: { to: order }
       summary: The progress of a replay or discard of a group
       x-roles: [operator]
       parameters: [{ $ref: '#/components/parameters/DeadLetterRunId' }]

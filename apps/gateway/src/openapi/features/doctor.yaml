@@ -49,6 +49,7 @@ paths:
   /v1/admin/doctor/payments:
     post:
       operationId: startTestPayment
+      x-forward: { to: order, timeoutSeconds: 20 }
       summary: Open the smallest payment that a provider takes, without an order
       description: It can be paid for 10 minutes. The platform refunds it when the provider's notice arrives.
       x-roles: [operator]
@@ -64,6 +65,7 @@ paths:
   /v1/admin/doctor/payments/{id}/settle:
     post:
       operationId: settleTestPayment
+      x-forward: { to: order, timeoutSeconds: 20 }
       summary: Ask the provider about a test payment, and refund it if it is paid
       x-roles: [operator]
       parameters: [{ $ref: '#/components/parameters/TestPaymentId' }]
@@ -76,6 +78,7 @@ paths:
   /v1/admin/doctor/report:
     get:
       operationId: getDoctorReport
+      x-forward: { to: promotion }
       summary: The last result of `floodgate doctor`
       x-roles: [operator]
       responses:
@@ -89,6 +92,7 @@ paths:
                 properties: { report: { oneOf: [{ $ref: '#/components/schemas/DoctorReport' }, { type: 'null' }] } }
     put:
       operationId: saveDoctorReport
+      x-forward: { to: promotion }
       summary: Store the findings of `floodgate doctor`, for the console and the checks before a sale
       x-roles: [operator]
       requestBody:

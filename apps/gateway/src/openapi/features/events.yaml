@@ -6,6 +6,7 @@ paths:
   /v1/admin/events:
     get:
       operationId: listEvents
+      x-forward: { to: fulfilment }
       summary: What has happened since an earlier event
       description: >-
         The events of a merchant's orders, sales and items, in sequence, for 30 days. Ask again with `after` of the answer. Without `after`, the answer has no events, but the number of the newest one. 404 `NOT_FOUND` if the events that follow were deleted, or if there is no such number: read the orders again. `docs/build/shops.md` describes it.

@@ -54,6 +54,7 @@ paths:
   /v1/admin/order-exports:
     get:
       operationId: listOrderExports
+      x-forward: { to: fulfilment }
       summary: List files with orders
       description: The newest first. Merchants see those with their own orders, staff those with the orders of all.
       x-roles: [merchant, operator]
@@ -66,6 +67,7 @@ paths:
           content: { application/json: { schema: { $ref: '#/components/schemas/OrderExportPage' } } }
     post:
       operationId: startOrderExport
+      x-forward: { to: fulfilment, timeoutSeconds: 10 }
       summary: Write paid orders into a file
       description: |-
         Takes the filters of the list, and writes the orders into the file in the background. A repeated request returns the same
@@ -109,6 +111,7 @@ paths:
   /v1/admin/order-exports/{id}:
     get:
       operationId: getOrderExport
+      x-forward: { to: fulfilment }
       summary: See how far a file with orders is
       x-roles: [merchant, operator]
       x-rights: [ship]

@@ -6,6 +6,7 @@ paths:
   /v1/admin/inventory/{skuId}:
     get:
       operationId: getInventory
+      x-forward: { to: order }
       summary: The inventory of a SKU
       x-roles: [operator]
       parameters: [{ $ref: '#/components/parameters/SkuId' }, { $ref: '#/components/parameters/SkuMerchant' }]
@@ -16,6 +17,7 @@ paths:
         '404': { $ref: 'problems.yaml#/components/responses/NotFound' }
     put:
       operationId: setInventory
+      x-forward: { to: order }
       summary: Set the number of units that are on the shelf now
       description: |-
         If a SKU is counted before any merchant has offered it, the count belongs to the first merchant who does. See

@@ -6,6 +6,7 @@ paths:
   /v1/admin/orders/{id}/mails:
     get:
       operationId: listOrderMails
+      x-forward: { to: notification }
       summary: What became of the mails about an order
       description: Oldest first. A mail is listed for 30 days after it was written, or until its buyer is erased.
       x-roles: [merchant, approver, operator, auditor, support]
@@ -20,6 +21,7 @@ paths:
   /v1/admin/orders/{id}/mails/send-again:
     post:
       operationId: sendMailAgain
+      x-forward: { to: notification }
       summary: Send a mail about an order again
       description: |-
         The mail keeps its text, and goes to the buyer's present address. Each mail can be sent again five times. The audit log gets an
@@ -40,6 +42,7 @@ paths:
   /v1/admin/persons/{accountId}/mails:
     get:
       operationId: listPersonMails
+      x-forward: { to: notification }
       summary: What became of a buyer's mails about sales
       description: |-
         Reminders, the newest mail of raffles that the account has not won, and news for a waiting line: the newest 50, newest first.
@@ -54,6 +57,7 @@ paths:
   /v1/admin/mail-preview:
     get:
       operationId: previewMail
+      x-forward: { to: notification, timeoutSeconds: 5 }
       summary: A mail as the shop's buyers get it
       description: It has the shop's present profile, and an invented order and address.
       x-roles: [merchant, operator]
@@ -70,6 +74,7 @@ paths:
   /v1/admin/test-mails:
     post:
       operationId: sendTestMail
+      x-forward: { to: notification, timeoutSeconds: 20 }
       summary: Send the preview of a mail to an address
       description: |-
         Makes one attempt, on the server that real mails of this kind take. Subject and text say that the mail is a test. In any 24

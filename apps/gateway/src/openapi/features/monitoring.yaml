@@ -18,6 +18,7 @@ paths:
   /v1/admin/queues:
     get:
       operationId: listQueues
+      x-forward: { to: order }
       summary: What waits in the queues of all services
       x-roles: [operator]
       responses:

@@ -6,6 +6,7 @@ paths:
   /v1/admin/orders:
     get:
       operationId: listSoldOrders
+      x-forward: { to: fulfilment }
       summary: Find paid orders
       description: |-
         All orders that were ever paid, the newest payment first. `state=ORDERED` and a search also find orders that wait for their

@@ -6,6 +6,7 @@ paths:
   /v1/admin/partners:
     get:
       operationId: listPartners
+      x-forward: { to: order }
       summary: The sales platforms that sell the merchant's vouchers
       description: >-
         At most ten.
@@ -19,6 +20,7 @@ paths:
   /v1/admin/partners/{name}:
     put:
       operationId: savePartner
+      x-forward: { to: order, timeoutSeconds: 10 }
       summary: Let a sales platform sell vouchers
       description: >-
         Creates or changes a partner. The `secret` of a new one is only in this answer. The name is a part of public URLs, so no other merchant can have it. `docs/build/partners.md` describes the calls.
@@ -36,6 +38,7 @@ paths:
           content: { application/json: { schema: { $ref: '#/components/schemas/Partner' } } }
     delete:
       operationId: removePartner
+      x-forward: { to: order }
       summary: Refuse all calls of a partner
       description: >-
         Its vouchers stay valid. If it is saved again, it has a new secret and finds its orders.
@@ -51,6 +54,7 @@ paths:
   /v1/admin/partners/{name}/secret:
     post:
       operationId: changePartnerSecret
+      x-forward: { to: order }
       summary: Change the secret of a partner
       description: >-
         The old secret is valid for another day, so that the partner can change at any time until then.

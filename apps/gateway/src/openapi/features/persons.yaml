@@ -6,6 +6,7 @@ paths:
   /v1/admin/audit-log:
     get:
       operationId: listAuditLog
+      x-forward: { to: promotion }
       summary: The audit log, newest first
       description: |-
         Repeated refusals within a minute are counted in one entry. Stored entries have pseudonyms instead of accounts, and salted

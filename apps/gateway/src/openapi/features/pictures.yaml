@@ -6,6 +6,7 @@ paths:
   /v1/admin/pictures:
     get:
       operationId: listPictures
+      x-forward: { to: promotion }
       summary: The pictures of the caller's shop, newest first, and their total size
       x-roles: [merchant]
       x-rights: [manage-sales]

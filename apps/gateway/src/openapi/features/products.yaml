@@ -6,6 +6,7 @@ paths:
   /v1/admin/products:
     get:
       operationId: listEarlierProducts
+      x-forward: { to: promotion }
       summary: Find products of the caller's earlier sales, to use them again
       description: |-
         Returns up to 10 products, each as its newest sale has it. Drafts count too. The search reads the merchant's newest 500 sales,

@@ -6,6 +6,7 @@ paths:
   /v1/admin/sales/{id}/audit:
     get:
       operationId: auditSale
+      x-forward: { to: order, timeoutSeconds: 60 }
       summary: Check that each unit of a sale is accounted for
       description: |-
         Compares Redis, the relay and the orders. Unpaid orders do not count as `settling`. A captured payment that is missing in
@@ -50,6 +51,7 @@ paths:
   /v1/admin/sales/{id}/export:
     get:
       operationId: exportSale
+      x-forward: { to: order, timeoutSeconds: 60 }
       summary: Export ledger, orders and payments of a sale with a certificate, for verification elsewhere
       description: Without `cursor`, creates a new export and returns its first page. The other pages can be read for a day. Account names are replaced by pseudonyms.
       x-roles: [auditor]
@@ -65,6 +67,7 @@ paths:
   /v1/admin/sales/{id}/purge:
     post:
       operationId: purgeSale
+      x-forward: { to: order, timeoutSeconds: 60 }
       summary: Delete the records of a sale that an export proves
       description: For a sale that has left Redis and has nothing under way. Deletes its orders, payments, ledger and codes for good. The body is the certificate of an export that still has all of them. Repeat the request to see whether everything is deleted.
       x-roles: [operator]
@@ -118,6 +121,7 @@ paths:
   /v1/admin/sales/{id}/sold-items:
     get:
       operationId: countSoldItems
+      x-forward: { to: fulfilment }
       summary: The sold units of each item
       x-roles: [merchant, approver, operator, auditor, support]
       x-rights: [read-orders, ship, manage-sales]
@@ -146,6 +150,7 @@ paths:
   /v1/admin/sagas:
     get:
       operationId: listSagas
+      x-forward: { to: order }
       summary: Orders whose saga is stuck, oldest first
       description: |-
         Orders that are being closed or refunded, or are parked by a dead letter, and late payments that wait for units. Each is

@@ -20,6 +20,7 @@ paths:
   /v1/sales/{saleId}/reminder:
     get:
       operationId: getReminder
+      x-forward: { to: notification }
       summary: The caller's reminder for this sale
       x-roles: [buyer]
       parameters: [{ $ref: 'common.yaml#/components/parameters/SaleId' }]
@@ -45,6 +46,7 @@ paths:
         '409': { $ref: '#/components/responses/NoReminder' }
     delete:
       operationId: deleteReminder
+      x-forward: { to: notification }
       summary: Stop the reminder, and its corrections
       x-roles: [buyer]
       parameters: [{ $ref: 'common.yaml#/components/parameters/SaleId' }]

@@ -91,6 +91,7 @@ paths:
   /v1/sales/{saleId}/unpaid-reservations:
     get:
       operationId: getUnpaidReservations
+      x-forward: { to: order }
       summary: How many more reservations the caller can leave unpaid
       description: Only in armed sales with `limits.unpaidReservations`, otherwise 404. A reservation that is still `QUEUED` is not in the numbers yet.
       x-roles: [buyer]
@@ -140,6 +141,7 @@ paths:
         '425': { $ref: 'problems.yaml#/components/responses/SaleNotOpen' }
     delete:
       operationId: deleteWish
+      x-forward: { to: order }
       summary: Leave the waitlist
       description: An order that the wish got already stays, and can be cancelled like any other.
       x-roles: [buyer]

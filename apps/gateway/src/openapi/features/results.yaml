@@ -6,6 +6,7 @@ paths:
   /v1/admin/sales/{id}/result:
     get:
       operationId: getSaleResult
+      x-forward: { to: order, timeoutSeconds: 60 }
       summary: The result of a sale
       description: Money, units and demand, and what to do next time. It is available from the approval until the sale is purged.
       x-roles: [merchant, approver, operator, auditor]
@@ -20,6 +21,7 @@ paths:
   /v1/admin/sale-totals:
     get:
       operationId: listSaleTotals
+      x-forward: { to: order }
       summary: The units and the kept money of several sales
       description: |-
         Answers quickly, however many orders the sales have. `kept` is a stored sum. A request starts a new count once the sum is a

@@ -6,6 +6,7 @@ paths:
   /v1/admin/code-shortages:
     get:
       operationId: listCodeShortages
+      x-forward: { to: promotion, timeoutSeconds: 10 }
       summary: The vouchers that have more units than codes
       description: |-
         A buyer who pays for a unit without a code is refunded. Without `saleId`, looks at the approved sales with vouchers that are
@@ -22,6 +23,7 @@ paths:
   /v1/admin/sales/{id}/change-rules:
     get:
       operationId: getChangeRules
+      x-forward: { to: promotion }
       summary: The fields of a sale that cannot be changed now
       description: For forms. `updateSale` can also refuse other fields for their values, such as a time that is too near.
       x-roles: [merchant]

@@ -6,6 +6,7 @@ paths:
   /v1/admin/sales:
     get:
       operationId: listAdminSales
+      x-forward: { to: promotion }
       summary: 'List sales: merchants see their own, other roles all'
       x-roles: [merchant, approver, operator, auditor, support]
       x-rights: [manage-sales]
@@ -96,6 +97,7 @@ paths:
         '409': { $ref: 'problems.yaml#/components/responses/InvalidTransition' }
     delete:
       operationId: deleteSale
+      x-forward: { to: promotion, timeoutSeconds: 12 }
       summary: Delete a draft or a rejected sale
       description: Its audience, presale codes and voucher codes are deleted too. A sale that was approved can only be withdrawn.
       x-roles: [merchant]

@@ -6,6 +6,7 @@ paths:
   /v1/admin/self-publishers:
     get:
       operationId: listSelfPublishers
+      x-forward: { to: promotion }
       summary: The merchants who may publish without a second person
       description: Sorted by id.
       x-roles: [operator, auditor]
@@ -20,6 +21,7 @@ paths:
   /v1/admin/self-publishers/{merchantId}:
     put:
       operationId: allowSelfPublishing
+      x-forward: { to: promotion }
       summary: Let a merchant publish without a second person
       description: |-
         Every person who works for this merchant can then publish, change, end and withdraw its sales, and let a draw go ahead. Its API
@@ -32,6 +34,7 @@ paths:
           content: { application/json: { schema: { $ref: '#/components/schemas/SelfPublisher' } } }
     delete:
       operationId: forbidSelfPublishing
+      x-forward: { to: promotion }
       summary: Make a merchant need a second person again
       description: Applies from the merchant's next request. Published sales go on.
       x-roles: [operator]

@@ -6,6 +6,7 @@ paths:
   /v1/admin/channels:
     get:
       operationId: listChannels
+      x-forward: { to: notification }
       summary: The channels that receive alerts and news of sales
       description: Without URLs and secrets.
       x-roles: [operator]
@@ -20,6 +21,7 @@ paths:
   /v1/admin/channels/{name}:
     put:
       operationId: saveChannel
+      x-forward: { to: notification, timeoutSeconds: 10 }
       summary: Create or replace a channel
       description: In production its URL must have a public address. This is checked again for each message.
       x-roles: [operator]
@@ -35,6 +37,7 @@ paths:
           content: { application/json: { schema: { $ref: '#/components/schemas/Channel' } } }
     delete:
       operationId: removeChannel
+      x-forward: { to: notification }
       summary: Remove a channel and its waiting messages
       x-roles: [operator]
       parameters: [{ $ref: '#/components/parameters/ChannelName' }]
@@ -47,6 +50,7 @@ paths:
   /v1/admin/channels/{name}/test:
     post:
       operationId: testChannel
+      x-forward: { to: notification, timeoutSeconds: 20 }
       summary: Send a test message to a channel
       x-roles: [operator]
       parameters: [{ $ref: '#/components/parameters/ChannelName' }]
@@ -60,6 +64,7 @@ paths:
   /v1/admin/switches:
     get:
       operationId: listSwitches
+      x-forward: { to: promotion }
       summary: All switches
       description: Switches are feature flags and limits that change while the platform runs. Each comes with its meaning and its bounds.
       x-roles: [operator]
@@ -73,6 +78,7 @@ paths:
   /v1/admin/switches/{name}:
     get:
       operationId: getSwitch
+      x-forward: { to: promotion }
       summary: One switch
       x-roles: [operator]
       parameters: [{ $ref: '#/components/parameters/SwitchName' }]

@@ -6,6 +6,7 @@ paths:
   /v1/admin/payment-providers/{provider}/check:
     post:
       operationId: checkPaymentProvider
+      x-forward: { to: order, timeoutSeconds: 45 }
       summary: Try a payment provider's credentials
       description: |-
         Calls the provider without moving money. The checks before a sale use the result until the provider's settings change. A
@@ -21,6 +22,7 @@ paths:
   /v1/admin/settlements/{provider}:
     get:
       operationId: compareSettlement
+      x-forward: { to: order, timeoutSeconds: 15 }
       summary: Compare a payment provider's records with the platform's
       description: Each call starts a new comparison, which is stored. If it takes more than a few seconds, the answer is `running`; request it again by its id.
       x-roles: [auditor]
@@ -34,6 +36,7 @@ paths:
   /v1/admin/settlements/{provider}/{id}:
     get:
       operationId: getSettlement
+      x-forward: { to: order, timeoutSeconds: 10 }
       summary: An earlier comparison, in pages
       x-roles: [auditor]
       parameters:
@@ -50,6 +53,7 @@ paths:
   /v1/admin/refunds/{id}/settle:
     post:
       operationId: settleRefund
+      x-forward: { to: order }
       summary: Settle a refund that did not reach the buyer
       description: "The buyer's bank can send a refund back weeks later. It then waits for staff: `provider` refunds the payment again in the same way, `staff` records that the money went back in another way. 409 `INVALID_TRANSITION` if the refund does not wait for staff."
       x-roles: [operator]

@@ -6,6 +6,7 @@ paths:
   /v1/admin/shop:
     get:
       operationId: getShop
+      x-forward: { to: promotion }
       summary: The profile of the caller's shop
       x-roles: [merchant]
       responses:
@@ -16,6 +17,7 @@ paths:
         '404': { $ref: 'problems.yaml#/components/responses/NotFound' }
     put:
       operationId: saveShop
+      x-forward: { to: promotion }
       summary: Set the profile of the caller's shop
       description: Replaces the whole profile. Mails and the pages of the merchant's sales show it within ten seconds, or a minute later behind a cache.
       x-roles: [merchant]
@@ -30,6 +32,7 @@ paths:
   /v1/admin/shop/defaults:
     get:
       operationId: getSaleDefaults
+      x-forward: { to: promotion }
       summary: What the caller's new sales start with
       x-roles: [merchant]
       responses:
@@ -39,6 +42,7 @@ paths:
         '400': { $ref: 'problems.yaml#/components/responses/InvalidRequest' }
     put:
       operationId: saveSaleDefaults
+      x-forward: { to: promotion }
       summary: Set what the caller's new sales start with
       description: Replaces all defaults. The console fills them into the form of a new sale. They change no existing sale, and `createSale` does not apply them.
       x-roles: [merchant]

@@ -52,6 +52,7 @@ paths:
   /v1/admin/orders/{id}/money:
     post:
       operationId: reportMoney
+      x-forward: { to: order }
       summary: Report that the shop took or returned the money itself
       description: |-
         For payments in the shop's own checkout, at a till, or through a sales partner. `captured` pays the order. If it cannot be
@@ -96,6 +97,7 @@ paths:
   /v1/admin/orders/{id}/handed-over:
     post:
       operationId: handOverOrder
+      x-forward: { to: order }
       summary: Hand the goods of an order over
       description: |-
         The order becomes `FULFILLED`. In a sale with `payment: "at-pickup"` this also confirms that the buyer has paid at this

@@ -6,6 +6,7 @@ paths:
   /v1/orders/{id}/receipt:
     get:
       operationId: getReceipt
+      x-forward: { to: order }
       summary: The receipt of a paid order
       description: |-
         It has no sequential number, and it changes with each refund, and with the country of delivery. The seller's data is in the sale's `shop`.

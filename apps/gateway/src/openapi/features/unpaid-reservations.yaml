@@ -6,6 +6,7 @@ paths:
   /v1/admin/persons/{accountId}/unpaid-reservations/reset:
     post:
       operationId: resetUnpaidReservations
+      x-forward: { to: order }
       summary: Let an account reserve again that has abandoned too many reservations
       description: |-
         The reservations that the person has abandoned in this sale count no longer. Open ones count until they are paid, and later

@@ -6,6 +6,7 @@ paths:
   /v1/admin/webhooks:
     get:
       operationId: listWebhooks
+      x-forward: { to: fulfilment }
       summary: The merchant's servers that get events
       description: >-
         At most ten. Operators who name no merchant get those of all merchants that refuse events.
@@ -19,6 +20,7 @@ paths:
   /v1/admin/webhooks/{name}:
     put:
       operationId: saveWebhook
+      x-forward: { to: fulfilment, timeoutSeconds: 10 }
       summary: Send the events to a server
       description: |-
         Creates or changes a webhook. A new one gets the events from now on, and its `secret` is only in this answer. In production, the URL must have a public address. This is checked again for each message. `docs/build/shops.md` describes the messages.
@@ -42,6 +44,7 @@ paths:
           content: { application/json: { schema: { $ref: '#/components/schemas/Webhook' } } }
     delete:
       operationId: removeWebhook
+      x-forward: { to: fulfilment }
       summary: Stop sending events to a server
       x-roles: [merchant, operator]
       parameters:
@@ -54,6 +57,7 @@ paths:
   /v1/admin/webhooks/{name}/test:
     post:
       operationId: testWebhook
+      x-forward: { to: fulfilment, timeoutSeconds: 15 }
       summary: Send a test message, once
       x-roles: [merchant, operator]
       parameters:
@@ -67,6 +71,7 @@ paths:
   /v1/admin/webhooks/{name}/secret:
     post:
       operationId: changeWebhookSecret
+      x-forward: { to: fulfilment }
       summary: Make a new secret
       description: >-
         The old secret also signs for a day, so that the server can change at any time until then.
@@ -82,6 +87,7 @@ paths:
   /v1/admin/webhooks/{name}/failures:
     get:
       operationId: listWebhookFailures
+      x-forward: { to: fulfilment }
       summary: The events that the server has refused
       description: >-
         The last hundred, newest first, for 30 days.
@@ -97,6 +103,7 @@ paths:
   /v1/admin/webhooks/{name}/send-again:
     post:
       operationId: sendEventsAgain
+      x-forward: { to: fulfilment }
       summary: Send earlier events again
       description: >-
         All that follow a number, or that have happened since a time.

@@ -22,7 +22,7 @@ import { noSuchOrder, type OrderRow } from '../../purchase/order/order.row.js';
 import { StaffOrders, type FoundOrder } from '../../purchase/staff/staff-orders.js';
 import { HandOverOrder, notPaid } from './hand-over-order.js';
 
-type Wish = Pick<Ask<'hand-over-order'>, 'missing' | 'reference'>;
+type Wish = Ask<'handOverOrder'>['body'];
 
 /** Staff hand goods over. If the buyer pays at that moment, this also records the payment. */
 @Controller()
@@ -39,8 +39,8 @@ export class HandOverController {
    * Repeated with the same `reference`, it returns the same. Refusals: INVALID_REQUEST, NOT_FOUND, INSUFFICIENT_STOCK, and
    * INVALID_TRANSITION, with `handedOverAt` if another till was first.
    */
-  @Answers('hand-over-order')
-  async give({ actor, rid, ...wish }: Ask<'hand-over-order'>): Promise<Answer<'hand-over-order'>> {
+  @Answers('handOverOrder')
+  async give({ actor, path: { id: rid }, body: wish }: Ask<'handOverOrder'>): Promise<Answer<'handOverOrder'>> {
     const begun = await orRefusal(() => this.database.transaction((tx) => this.begin(tx, actor, rid, wish)));
     if ('ok' in begun) return begun;
     if (begun.payment) await this.notices.handleAnswer(outsideName, begun.payment);

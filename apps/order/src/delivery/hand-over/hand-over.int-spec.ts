@@ -1,6 +1,6 @@
 import { randomUUID } from 'node:crypto';
-import { itemId, type Ask, type ItemQuantity, type SaleDocument, type View } from '@floodgate/contracts';
-import { eventually } from '@floodgate/platform/testing';
+import { itemId, type Actor, type Ask, type ItemQuantity, type SaleDocument, type View } from '@floodgate/contracts';
+import { callOf, eventually } from '@floodgate/platform/testing';
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import { OutsideMoneyStore } from '../../payment/books/outside-money.store.js';
 import { OutsideProvider } from '../../payment/provider/outside.provider.js';
@@ -21,10 +21,12 @@ beforeAll(async () => {
 }, 60_000);
 afterAll(() => at.stop());
 
-const handOver = (placed: Pick<Placed, 'rid'>, changes: Partial<Ask<'hand-over-order'>> = {}) =>
-  at.service.client.ask('hand-over-order', { actor: merchant, rid: placed.rid, ...changes });
+type Changes = Ask<'handOverOrder'>['body'] & { actor?: Actor };
 
-async function handedOver(placed: Pick<Placed, 'rid'>, changes: Partial<Ask<'hand-over-order'>> = {}) {
+const handOver = (placed: Pick<Placed, 'rid'>, { actor = merchant, ...body }: Changes = {}) =>
+  at.service.client.ask('handOverOrder', callOf({ actor, path: { id: placed.rid }, body }));
+
+async function handedOver(placed: Pick<Placed, 'rid'>, changes: Changes = {}) {
   return accepted(await handOver(placed, changes));
 }
 
@@ -207,9 +209,14 @@ describe('an order that is paid at pickup', () => {
     const { itemId: item, skuId } = sale.items[0]!;
     const three = [{ itemId: item, quantity: 3 }];
     const [first] = [await orderOf(sale, three), await orderOf(sale, three)];
-    await at.service.client.ask('set-inventory', { actor: merchant, skuId, merchantId: 'm-1', units: 4 });
+    await at.service.client.ask(
+      'setInventory',
+      callOf({ actor: merchant, path: { skuId }, query: { merchantId: 'm-1' }, body: { units: 4 } }),
+    );
     await handedOver(first, { missing: [{ itemId: item, quantity: 1 }] });
-    expect(await at.service.client.ask('get-inventory', { skuId, merchantId: 'm-1' })).toMatchObject({
+    expect(
+      await at.service.client.ask('getInventory', callOf({ path: { skuId }, query: { merchantId: 'm-1' } })),
+    ).toMatchObject({
       value: { onShelf: 2 },
     });
   });

@@ -12,25 +12,25 @@ export class DeadLetterController {
     private readonly retries: RetryDesk,
   ) {}
 
-  @Answers('list-dead-letters')
-  list({ limit, cursor, ...filter }: Ask<'list-dead-letters'>): Promise<Answer<'list-dead-letters'>> {
-    const { state = null, queue = null, error = null } = filter;
+  @Answers('listDeadLetters')
+  list({ query }: Ask<'listDeadLetters'>): Promise<Answer<'listDeadLetters'>> {
+    const { limit, cursor = null, state = null, queue = null, error = null } = query;
     return state === 'retrying' ? this.retries.list(limit) : this.desk.list(limit, cursor, { state, queue, error });
   }
 
-  @Answers('get-dead-letter')
-  get({ id }: Ask<'get-dead-letter'>): Promise<Answer<'get-dead-letter'>> {
+  @Answers('getDeadLetter')
+  get({ path: { id } }: Ask<'getDeadLetter'>): Promise<Answer<'getDeadLetter'>> {
     return this.retries.owns(id) ? this.retries.get(id) : this.desk.get(id);
   }
 
-  @Answers('replay-dead-letter')
-  replay({ id, actor, dryRun }: Ask<'replay-dead-letter'>): Promise<Answer<'replay-dead-letter'>> {
+  @Answers('replayDeadLetter')
+  replay({ actor, path: { id }, query: { dryRun } }: Ask<'replayDeadLetter'>): Promise<Answer<'replayDeadLetter'>> {
     const desk = this.retries.owns(id) ? this.retries : this.desk;
     return dryRun ? desk.rehearse(id) : desk.replay(id, actor.accountId);
   }
 
-  @Answers('discard-dead-letter')
-  discard({ id, actor, reason }: Ask<'discard-dead-letter'>): Promise<Answer<'discard-dead-letter'>> {
+  @Answers('discardDeadLetter')
+  discard({ actor, path: { id }, body: { reason } }: Ask<'discardDeadLetter'>): Promise<Answer<'discardDeadLetter'>> {
     return this.desk.discard(id, actor.accountId, reason);
   }
 }

@@ -1,7 +1,7 @@
 import { randomUUID } from 'node:crypto';
 import type { DeadLetterView } from '@floodgate/contracts';
 import { Broker, Jobs, Publisher, RetryQueues, type DeadLetter } from '@floodgate/platform';
-import { eventually, withChannel } from '@floodgate/platform/testing';
+import { callOf, eventually, withChannel } from '@floodgate/platform/testing';
 import { afterAll, beforeAll, describe, expect, it, jest } from '@jest/globals';
 import { ArchiveStore } from '../../records/reconcile/archive.store.js';
 import { deadLetter, DeadLetterHarness, placeOrderBody } from '../../support/dead-letter.harness.js';
@@ -338,7 +338,9 @@ describe('dead letters', () => {
       ok: true,
       value: { body: { n: 2 } },
     });
-    expect(await harness.service.client.ask('list-dead-letters', { limit: 2, cursor: 'x' })).toMatchObject({
+    expect(
+      await harness.service.client.ask('listDeadLetters', callOf({ query: { limit: 2, cursor: 'x' } })),
+    ).toMatchObject({
       ok: false,
       code: 'INVALID_REQUEST',
     });
@@ -354,7 +356,10 @@ describe('a message that waits for its next attempt', () => {
     const letter = deadLetter(placeOrderBody(placed), { attempts: 5 });
     // The retry queues of this harness keep a message for some milliseconds only. retry.queues.int-spec.ts tests real ones.
     const read = jest.spyOn(harness.service.get(RetryQueues), 'list').mockResolvedValue([letter]);
-    const answer = await harness.service.client.ask('list-dead-letters', { limit: 5, cursor: null, state: 'retrying' });
+    const answer = await harness.service.client.ask(
+      'listDeadLetters',
+      callOf({ query: { limit: 5, state: 'retrying' } }),
+    );
     const [shown] = answer.ok ? answer.value.items : [];
     expect(shown).toMatchObject({
       queue: 'order.place-order',
@@ -377,7 +382,7 @@ describe('a message that waits for its next attempt', () => {
   it('is not among the dead letters of a state', async () => {
     const { id } = await desk.stored({ n: 1 });
     const ids = async (state: 'waiting' | 'discarded') => {
-      const answer = await harness.service.client.ask('list-dead-letters', { limit: 100, cursor: null, state });
+      const answer = await harness.service.client.ask('listDeadLetters', callOf({ query: { limit: 100, state } }));
       return answer.ok ? answer.value.items.map((one) => one.id) : [];
     };
     expect([(await ids('waiting')).includes(id), (await ids('discarded')).includes(id)]).toEqual([true, false]);

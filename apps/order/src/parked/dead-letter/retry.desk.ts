@@ -58,7 +58,7 @@ export class RetryDesk {
   }
 
   /** Sends one message, or all with {@link allRetrying}, to its queue now. */
-  async replay(id: string, actor: string): Promise<Answer<'replay-dead-letter'>> {
+  async replay(id: string, actor: string): Promise<Answer<'replayDeadLetter'>> {
     return reachable(async () => {
       const { sent, all } = await this.waiting.retryNow(
         (letter) => id === allRetrying || idOf(letter) === id,
@@ -81,7 +81,7 @@ export class RetryDesk {
     });
   }
 
-  async rehearse(id: string): Promise<Answer<'replay-dead-letter'>> {
+  async rehearse(id: string): Promise<Answer<'replayDeadLetter'>> {
     return reachable(async () => {
       const letter = id === allRetrying ? (await this.waiting.list(1))[0] : await this.find(id);
       if (letter) return accept({ id, dryRun: true, outcome: await this.replays.rehearse(letter) });

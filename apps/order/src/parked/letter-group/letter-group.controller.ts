@@ -38,8 +38,9 @@ export class LetterGroupController {
     private readonly acts: AdminActs,
   ) {}
 
-  @Answers('list-dead-letter-groups')
-  async list({ limit, cursor }: Ask<'list-dead-letter-groups'>): Promise<Answer<'list-dead-letter-groups'>> {
+  @Answers('listDeadLetterGroups')
+  async list({ query }: Ask<'listDeadLetterGroups'>): Promise<Answer<'listDeadLetterGroups'>> {
+    const { limit, cursor = null } = query;
     if (cursor !== null && !/^\d{1,15}$/.test(cursor)) return refuseCursor();
     const rows = await this.groups.page(limit + 1, Number(cursor ?? 0));
     const endMs = performance.now() + rehearseWithinMs;
@@ -49,27 +50,30 @@ export class LetterGroupController {
     return accept({ items, nextCursor: rows.length > limit ? String(rows[limit - 1]!.seq) : null });
   }
 
-  @Answers('replay-dead-letter-group')
-  replay({ actor, ...group }: Ask<'replay-dead-letter-group'>): Promise<Answer<'replay-dead-letter-group'>> {
+  @Answers('replayDeadLetterGroup')
+  replay({ actor, body: group }: Ask<'replayDeadLetterGroup'>): Promise<Answer<'replayDeadLetterGroup'>> {
     return this.start(actor, 'replay', group, null);
   }
 
-  @Answers('discard-dead-letter-group')
-  discard({ actor, reason, ...group }: Ask<'discard-dead-letter-group'>): Promise<Answer<'discard-dead-letter-group'>> {
+  @Answers('discardDeadLetterGroup')
+  discard({
+    actor,
+    body: { reason, ...group },
+  }: Ask<'discardDeadLetterGroup'>): Promise<Answer<'discardDeadLetterGroup'>> {
     return this.start(actor, 'discard', group, reason);
   }
 
-  @Answers('get-dead-letter-run')
-  async get({ id }: Ask<'get-dead-letter-run'>): Promise<Answer<'get-dead-letter-run'>> {
+  @Answers('getDeadLetterRun')
+  async get({ path: { id } }: Ask<'getDeadLetterRun'>): Promise<Answer<'getDeadLetterRun'>> {
     const run = await this.runs.find(id);
     return run ? accept(run) : refuse('NOT_FOUND', 'letter-run-not-found');
   }
 
-  @Answers('prolong-dead-letter-group')
-  prolong(ask: Ask<'prolong-dead-letter-group'>): Promise<Answer<'prolong-dead-letter-group'>> {
+  @Answers('prolongDeadLetterGroup')
+  prolong(ask: Ask<'prolongDeadLetterGroup'>): Promise<Answer<'prolongDeadLetterGroup'>> {
     const { accountId } = ask.actor;
-    return this.withGroup(ask, async (tx, group) => {
-      const { letters, closesAt } = await this.groups.prolong(tx, group, ask.minutes);
+    return this.withGroup(ask.body, async (tx, group) => {
+      const { letters, closesAt } = await this.groups.prolong(tx, group, ask.body.minutes);
       if (!closesAt)
         return refuse('INVALID_TRANSITION', 'letters-have-no-deadline', {
           state: 'waiting',

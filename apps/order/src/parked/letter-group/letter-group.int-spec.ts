@@ -2,7 +2,7 @@ import { randomUUID } from 'node:crypto';
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import type { Actor, DeadLetterGroupView, DeadLetterRunView, SaleDocument } from '@floodgate/contracts';
 import { Broker, Jobs, LetterReplayer, QueueInspector } from '@floodgate/platform';
-import { eventually } from '@floodgate/platform/testing';
+import { callOf, eventually } from '@floodgate/platform/testing';
 import { deadLetter, DeadLetterHarness, placeOrderBody } from '../../support/dead-letter.harness.js';
 import type { OrderHarness, Placed } from '../../support/order.harness.js';
 
@@ -22,7 +22,7 @@ const ask = <N extends Parameters<OrderHarness['service']['client']['ask']>[0]>(
 ) => harness.service.client.ask(name, body);
 
 async function groups(): Promise<DeadLetterGroupView[]> {
-  const answer = await ask('list-dead-letter-groups', { limit: 100, cursor: null });
+  const answer = await ask('listDeadLetterGroups', callOf({ query: { limit: 100 } }));
   return answer.ok ? answer.value.items : [];
 }
 
@@ -39,7 +39,7 @@ const causeOf = (error: string): string => `Error: account … ${error} …`;
 
 /** Replays a group, and waits for the end. */
 async function replayed(error: string): Promise<DeadLetterRunView> {
-  const started = await ask('replay-dead-letter-group', { actor, queue, error });
+  const started = await ask('replayDeadLetterGroup', callOf({ actor, body: { queue, error } }));
   if (!started.ok) throw new Error(started.detail);
   expect(started.value.state).toBe('running');
   return ended(started.value);
@@ -47,7 +47,7 @@ async function replayed(error: string): Promise<DeadLetterRunView> {
 
 const ended = ({ id }: DeadLetterRunView): Promise<DeadLetterRunView> =>
   eventually(async () => {
-    const answer = await ask('get-dead-letter-run', { id });
+    const answer = await ask('getDeadLetterRun', callOf({ path: { id } }));
     if (!answer.ok || answer.value.state === 'running') throw new Error('it is not over');
     return answer.value;
   });
@@ -103,10 +103,12 @@ describe('a replay of a group', () => {
     expect(await states(orders)).toEqual(orders.map(() => 'STUCK'));
     // The letter that failed gets its new error when it comes back from the broker, which may be after the end of the run.
     await eventually(async () => {
-      const listed = await ask('list-dead-letters', {
-        ...{ limit: 100, cursor: null, state: 'waiting', queue },
-        error: causeOf('is stopped'),
-      });
+      const listed = await ask(
+        'listDeadLetters',
+        callOf({
+          query: { limit: 100, state: 'waiting', queue, error: causeOf('is stopped') },
+        }),
+      );
       expect(listed.ok && listed.value.items).toHaveLength(3);
     });
   });
@@ -138,11 +140,16 @@ describe('a replay of a group', () => {
   });
 
   it('is refused if no letter has this error', async () => {
-    expect(await ask('replay-dead-letter-group', { actor, queue, error: 'no such error' })).toMatchObject({
+    expect(
+      await ask('replayDeadLetterGroup', callOf({ actor, body: { queue, error: 'no such error' } })),
+    ).toMatchObject({
       ok: false,
       code: 'NOT_FOUND',
     });
-    expect(await ask('get-dead-letter-run', { id: 'none' })).toMatchObject({ ok: false, code: 'NOT_FOUND' });
+    expect(await ask('getDeadLetterRun', callOf({ path: { id: 'none' } }))).toMatchObject({
+      ok: false,
+      code: 'NOT_FOUND',
+    });
   });
 
   it('does not wait for ever for a consumer', async () => {
@@ -155,9 +162,12 @@ describe('a discard of a group', () => {
   it('closes its orders, with the reason', async () => {
     const orders = many(2, await harness.sale(), (sale) => desk.poisoned(sale));
     await letters('is discarded', ...orders);
-    const group = { actor, queue, error: causeOf('is discarded') };
-    const started = await ask('discard-dead-letter-group', { ...group, reason: 'a test' });
-    expect(await ask('replay-dead-letter-group', group)).toMatchObject({ ok: false, code: 'INVALID_TRANSITION' });
+    const group = { queue, error: causeOf('is discarded') };
+    const started = await ask('discardDeadLetterGroup', callOf({ actor, body: { ...group, reason: 'a test' } }));
+    expect(await ask('replayDeadLetterGroup', callOf({ actor, body: group }))).toMatchObject({
+      ok: false,
+      code: 'INVALID_TRANSITION',
+    });
     expect(await ended((started as { value: DeadLetterRunView }).value)).toMatchObject({ state: 'done', done: 2 });
     expect(await states(orders)).toEqual(orders.map(() => 'CLOSED order-rejected'));
     expect(
@@ -174,15 +184,15 @@ describe('the time until the orders of dead letters are closed', () => {
 
   it('can be prolonged, and does not become shorter', async () => {
     await letters('is prolonged', desk.poisoned(await harness.sale()));
-    const group = { actor, queue, error: causeOf('is prolonged') };
+    const group = { queue, error: causeOf('is prolonged') };
     for (const minutes of [120, 5]) {
-      const answer = await ask('prolong-dead-letter-group', { ...group, minutes });
+      const answer = await ask('prolongDeadLetterGroup', callOf({ actor, body: { ...group, minutes } }));
       expect(answer.ok && [answer.value.letters, minutesLeft(answer.value.closesAt)]).toEqual([1, 120]);
     }
     await desk.deliver(deadLetter({}, { lastError: 'no order waits' }));
-    expect(await ask('prolong-dead-letter-group', { actor, queue, error: 'no order waits', minutes: 5 })).toMatchObject(
-      { ok: false, code: 'INVALID_TRANSITION' },
-    );
+    expect(
+      await ask('prolongDeadLetterGroup', callOf({ actor, body: { queue, error: 'no order waits', minutes: 5 } })),
+    ).toMatchObject({ ok: false, code: 'INVALID_TRANSITION' });
   });
 
   it('does not end while a replayed letter may still be in its queue', async () => {
@@ -217,7 +227,7 @@ describe('the list of queues', () => {
       expect(look).toMatchObject({ waiting: before + 1, consumers: 0, retrying: 0, drainSeconds: null });
       expect(Date.now() - look!.oldestAtMs!).toBeGreaterThan(80_000);
     });
-    const answer = await ask('list-queues', {});
+    const answer = await ask('listQueues', callOf({}));
     expect(answer.ok && answer.value.items).toContainEqual(
       expect.objectContaining({ name: 'promotion.note-archived', waiting: before + 1, deadLetters: 0 }),
     );

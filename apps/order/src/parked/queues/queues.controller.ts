@@ -9,21 +9,21 @@ const keptMs = 2_000;
 /** Shows operators what waits in the queues of all services. */
 @Controller()
 export class QueuesController {
-  private look: { atMs: number; answer: Promise<Answer<'list-queues'>> } | undefined;
+  private look: { atMs: number; answer: Promise<Answer<'listQueues'>> } | undefined;
 
   constructor(
     private readonly inspector: QueueInspector,
     private readonly letters: DeadLetterStore,
   ) {}
 
-  @Answers('list-queues')
-  list(): Promise<Answer<'list-queues'>> {
+  @Answers('listQueues')
+  list(): Promise<Answer<'listQueues'>> {
     const now = performance.now();
     if (!this.look || now - this.look.atMs > keptMs) this.look = { atMs: now, answer: this.read() };
     return this.look.answer;
   }
 
-  private async read(): Promise<Answer<'list-queues'>> {
+  private async read(): Promise<Answer<'listQueues'>> {
     const waitingLetters = await this.letters.waitingByQueue();
     try {
       const looks = await this.inspector.lookAtAll();

@@ -8,8 +8,9 @@ import { StuckSagaStore } from './stuck-saga.store.js';
 export class StuckSagaController {
   constructor(private readonly sagas: StuckSagaStore) {}
 
-  @Answers('list-stuck-sagas')
-  async list({ limit, cursor }: Ask<'list-stuck-sagas'>): Promise<Answer<'list-stuck-sagas'>> {
+  @Answers('listSagas')
+  async list({ query }: Ask<'listSagas'>): Promise<Answer<'listSagas'>> {
+    const { limit, cursor = null } = query;
     const page = await this.sagas.page(limit, cursor);
     return page ? accept(page) : refuseCursor();
   }

@@ -1,7 +1,6 @@
 import { randomUUID } from 'node:crypto';
-import type { StuckSagaView } from '@floodgate/contracts';
 import { Jobs, metrics } from '@floodgate/platform';
-import { eventually } from '@floodgate/platform/testing';
+import { callOf, eventually } from '@floodgate/platform/testing';
 import { afterAll, beforeAll, beforeEach, describe, expect, it } from '@jest/globals';
 import { ReacquisitionStore } from '../../payment/books/reacquisition.store.js';
 import { accepted } from '../../support/accepted.js';
@@ -17,11 +16,8 @@ beforeEach(() => {
 });
 afterAll(() => at.stop());
 
-async function list(
-  limit = 100,
-  cursor: string | null = null,
-): Promise<{ items: StuckSagaView[]; nextCursor: string | null }> {
-  return accepted(await at.service.client.ask('list-stuck-sagas', { limit, cursor }));
+async function list(limit = 100, cursor: string | null = null) {
+  return accepted(await at.service.client.ask('listSagas', callOf({ query: { limit, cursor } })));
 }
 
 const entryOf = async ({ rid }: Placed) => (await list()).items.find(({ orderId }) => orderId === rid);
@@ -163,7 +159,7 @@ describe('a stuck saga', () => {
       cursor = page.nextCursor;
     }
     expect(paged).toEqual(whole);
-    expect(await at.service.client.ask('list-stuck-sagas', { limit: 2, cursor: 'made up' })).toMatchObject({
+    expect(await at.service.client.ask('listSagas', callOf({ query: { limit: 2, cursor: 'made up' } }))).toMatchObject({
       ok: false,
       code: 'INVALID_REQUEST',
     });

@@ -1,8 +1,8 @@
 import { randomUUID } from 'node:crypto';
-import type { Ask, ReleaseReason, SaleDocument, View } from '@floodgate/contracts';
+import type { Actor, Ask, ReleaseReason, SaleDocument, View } from '@floodgate/contracts';
 import type { ProviderNotice } from '@floodgate/payment-providers';
 import { Jobs } from '@floodgate/platform';
-import { eventually } from '@floodgate/platform/testing';
+import { callOf, eventually } from '@floodgate/platform/testing';
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import { StuckSagaStore } from '../../parked/stuck-saga/stuck-saga.store.js';
 import type { PaymentState } from '../../purchase/money/payment-states.js';
@@ -42,16 +42,19 @@ beforeAll(async () => {
 }, 60_000);
 afterAll(() => at.stop());
 
-const report = (placed: Placed, changes: Partial<Ask<'report-money'>> = {}) =>
-  at.service.client.ask('report-money', {
-    actor: merchant,
-    rid: placed.rid,
-    state: 'captured',
-    reference: 'till-7',
-    ...changes,
-  });
+type Changes = Partial<Ask<'reportMoney'>['body']> & { actor?: Actor; rid?: string };
 
-async function reported(placed: Placed, changes: Partial<Ask<'report-money'>> = {}): Promise<View.ReportedMoneyView> {
+const report = (placed: Placed, { actor = merchant, rid = placed.rid, ...changes }: Changes = {}) =>
+  at.service.client.ask(
+    'reportMoney',
+    callOf({
+      actor,
+      path: { id: rid },
+      body: { state: 'captured', reference: 'till-7', ...changes },
+    }),
+  );
+
+async function reported(placed: Placed, changes: Changes = {}): Promise<View.ReportedMoneyView> {
   return accepted(await report(placed, changes));
 }
 
@@ -268,16 +271,19 @@ describe('a refund that only the shop can make', () => {
   const documentOf = async ({ rid }: Placed) =>
     (await at.service.client.ask('describe-orders', { rids: [rid], actor: null })).orders[0]!;
   const settle = (refundId: string) =>
-    at.service.client.ask('settle-refund', {
-      actor: { accountId: 'o-1', roles: ['operator'] },
-      paymentId: refundId,
-      by: 'staff',
-      reason: 'in cash',
-    });
+    at.service.client.ask(
+      'settleRefund',
+      callOf({
+        actor: { accountId: 'o-1', roles: ['operator'] },
+        path: { id: refundId },
+        body: { by: 'staff', reason: 'in cash' },
+      }),
+    );
 
   it.each([0, price - 100, price + 100])('returns what the buyer really paid: %i', async (taken) => {
     const placed = await at.order(sale);
     returned.push(placed);
+    expect(await report(placed, { paid: inEuros(2 ** 53) })).toMatchObject({ code: 'INVALID_REQUEST' });
     await reported(placed, { paid: inEuros(taken) });
     expect(await refundOrder(placed, { amount: inEuros(taken + 1) })).toMatchObject({ code: 'INVALID_TRANSITION' });
     expect(await refundOrder(placed, { units: 'sell' })).toMatchObject({
@@ -342,8 +348,8 @@ describe('a refund that only the shop can make', () => {
   });
 
   it('leaves the book and our records equal', async () => {
-    const ask = { provider: 'outside', day: null };
-    const answer = await at.service.client.ask('compare-settlement', ask, { timeoutMs: 20_000 });
+    const ask = { path: { provider: 'outside' } };
+    const answer = await at.service.client.ask('compareSettlement', callOf(ask), { timeoutMs: 20_000 });
     if (!answer.ok) throw new Error(answer.detail);
     expect(answer.value.payments.there).toBeGreaterThanOrEqual(returned.length);
     const differing = new Set(answer.value.differences.map(({ orderId }) => orderId));

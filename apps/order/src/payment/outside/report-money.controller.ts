@@ -1,4 +1,4 @@
-import { accept, merchantOf, type Answer, type Ask } from '@floodgate/contracts';
+import { accept, because, merchantOf, refuseField, type Answer, type Ask } from '@floodgate/contracts';
 import { Answers, Database } from '@floodgate/platform';
 import { Controller } from '@nestjs/common';
 import { noSuchOrder } from '../../purchase/order/order.row.js';
@@ -18,8 +18,14 @@ export class ReportMoneyController {
   ) {}
 
   /** Answers after the order has changed. After a crash or an error, the shop repeats its report, and the result is the same. */
-  @Answers('report-money')
-  async report({ actor, rid, ...report }: Ask<'report-money'>): Promise<Answer<'report-money'>> {
+  @Answers('reportMoney')
+  async report({ actor, path: { id: rid }, body: report }: Ask<'reportMoney'>): Promise<Answer<'reportMoney'>> {
+    // The API has no maximum, but a larger amount could not be stored exactly.
+    if (report.paid && !Number.isSafeInteger(report.paid.amount))
+      return refuseField(
+        '/paid/amount',
+        because('integer-needed', { min: 0, max: Number.MAX_SAFE_INTEGER, orNull: false }),
+      );
     const recorded = await this.database.transaction(async (tx) => {
       const found = await this.staffOrders.lock(tx, actor, rid);
       if ('ok' in found) return found;

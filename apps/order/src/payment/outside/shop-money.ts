@@ -21,7 +21,7 @@ import { RefundStore, type RefundRow } from '../books/refund.store.js';
 import { ReplacedPaymentStore } from '../books/replaced-payment.store.js';
 import { outsideName, paymentOf } from '../provider/outside.provider.js';
 
-type Report = Pick<Ask<'report-money'>, 'state' | 'reference' | 'paid' | 'refundId'>;
+type Report = Ask<'reportMoney'>['body'];
 
 /** What the book contains after a report. `refundId`: the refund that the report is about, as `providerRefundId` names it. */
 export interface Recorded {

@@ -20,8 +20,11 @@ export class ProviderCheckController {
     return { providers: this.providers.choices };
   }
 
-  @Answers('check-provider')
-  async check({ actor, provider: name }: Ask<'check-provider'>): Promise<Answer<'check-provider'>> {
+  @Answers('checkPaymentProvider')
+  async check({
+    actor,
+    path: { provider: name },
+  }: Ask<'checkPaymentProvider'>): Promise<Answer<'checkPaymentProvider'>> {
     const { choices } = this.providers;
     if (!choices.includes(name))
       return refuse('NOT_FOUND', because('provider-not-set-up', { providers: choices.join(', ') || 'none' }));

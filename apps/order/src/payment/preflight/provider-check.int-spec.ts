@@ -1,6 +1,7 @@
 import type { ProviderFinding } from '@floodgate/payment-providers';
 import { FakeProvider } from '@floodgate/payment-providers/testing';
 import { afterAll, beforeAll, beforeEach, describe, expect, it, jest } from '@jest/globals';
+import { callOf } from '@floodgate/platform/testing';
 import { OrderHarness } from '../../support/order.harness.js';
 
 const real = new FakeProvider('real');
@@ -15,7 +16,8 @@ beforeEach(async () => {
 afterAll(() => at.stop());
 
 const actor = { accountId: 'o-1', roles: ['operator'] };
-const check = (provider: string) => at.service.client.ask('check-provider', { actor, provider });
+const check = (provider: string) =>
+  at.service.client.ask('checkPaymentProvider', callOf({ actor, path: { provider } }));
 
 /** Checks the real provider, which has a finding for each of these results. */
 function checkWith(...results: ProviderFinding['result'][]) {

@@ -10,7 +10,7 @@ import {
 } from '@floodgate/payment-providers';
 import { certificateFiles } from '@floodgate/payment-providers/testing';
 import { Jobs } from '@floodgate/platform';
-import { eventually } from '@floodgate/platform/testing';
+import { callOf, eventually } from '@floodgate/platform/testing';
 import { afterAll, afterEach, beforeAll, describe, expect, it } from '@jest/globals';
 import { AlipaySdk } from 'alipay-sdk';
 import { z } from 'zod';
@@ -103,15 +103,13 @@ async function audited({ placed }: Started): Promise<Record<string, number[]>> {
 /** The kinds of differences that a comparison with Alipay finds for an order. */
 async function compared({ placed }: Started): Promise<string[]> {
   const { client } = at.service;
-  const answer = await client.ask('compare-settlement', { provider: 'alipay', day: null }, { timeoutMs: 20_000 });
+  const answer = await client.ask('compareSettlement', callOf({ path: { provider: 'alipay' } }), { timeoutMs: 20_000 });
   if (!answer.ok) throw new Error(answer.detail);
   const view = await eventually(async () => {
-    const read = await client.ask('get-settlement', {
-      provider: 'alipay',
-      id: answer.value.id,
-      cursor: null,
-      limit: 100,
-    });
+    const read = await client.ask(
+      'getSettlement',
+      callOf({ path: { provider: 'alipay', id: answer.value.id }, query: { limit: 100 } }),
+    );
     if (!read.ok || read.value.state === 'running') throw new Error('it still runs');
     return read.value;
   });

@@ -1,5 +1,5 @@
 import { ProviderUnavailableError, RefundFailedError, type PaymentProvider } from '@floodgate/payment-providers';
-import { eventually } from '@floodgate/platform/testing';
+import { callOf, eventually } from '@floodgate/platform/testing';
 import { afterAll, afterEach, beforeAll, describe, expect, it } from '@jest/globals';
 import { price } from '../../support/order.harness.js';
 import { paymentOrder, StripeHarness } from '../../support/stripe.harness.js';
@@ -190,7 +190,7 @@ describe('a refund that fails days later', () => {
     stripe.aheadMs = 20 * dayMs;
     expect(await harness.outcomeOf(stripe.failRefund(session))).toBe('refund-failed');
     expect(await refundOf(paymentId)).toMatchObject({ state: 'WAITING', failures: 1 });
-    const stuck = await harness.at.service.client.ask('list-stuck-sagas', { limit: 100, cursor: null });
+    const stuck = await harness.at.service.client.ask('listSagas', callOf({ query: { limit: 100 } }));
     expect(stuck.ok && stuck.value.items.find((one) => one.paymentId === paymentId)).toMatchObject({
       kind: 'refunding',
       nextAttemptAt: null,
@@ -331,8 +331,8 @@ describe('money', () => {
     stripe.pay(stripe.sessionOf(paymentId));
     const kinds = async () => {
       const answer = await harness.at.service.client.ask(
-        'compare-settlement',
-        { provider: 'stripe', day: null },
+        'compareSettlement',
+        callOf({ path: { provider: 'stripe' } }),
         { timeoutMs: 20_000 },
       );
       const id = answer.ok ? answer.value.id : '';

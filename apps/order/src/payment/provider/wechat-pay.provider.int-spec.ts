@@ -7,7 +7,7 @@ import {
   type Payer,
   type WechatPaySettings,
 } from '@floodgate/payment-providers';
-import { eventually } from '@floodgate/platform/testing';
+import { callOf, eventually } from '@floodgate/platform/testing';
 import { afterAll, afterEach, beforeAll, describe, expect, it, jest } from '@jest/globals';
 import { price } from '../../support/order.harness.js';
 import { operator, WechatPayHarness, type Started } from '../../support/wechat-pay.harness.js';
@@ -38,7 +38,10 @@ const refuseRefunds = ({ paymentId }: Started, code: string, times?: number) =>
 const refundInDashboard = ({ paymentId }: Started) =>
   at.control('POST', `/v1/payments/${paymentId}/refund`, { refundId: 'by-hand' });
 const settle = ({ paymentId }: Started, by: 'staff' | 'provider') =>
-  at.order.service.client.ask('settle-refund', { actor: operator, paymentId, by, reason: 'asked the buyer' });
+  at.order.service.client.ask(
+    'settleRefund',
+    callOf({ actor: operator, path: { id: paymentId }, body: { by, reason: 'asked the buyer' } }),
+  );
 
 async function compare(day: string) {
   const id = await at.order.service.get(SettlementDesk).ask(at.provider, day, 60_000);

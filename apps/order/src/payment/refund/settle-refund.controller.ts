@@ -20,8 +20,12 @@ export class SettleRefundController {
     private readonly notices: NoticeHandler,
   ) {}
 
-  @Answers('settle-refund')
-  async settle({ actor, paymentId, by, reason }: Ask<'settle-refund'>): Promise<Answer<'settle-refund'>> {
+  @Answers('settleRefund')
+  async settle({
+    actor,
+    path: { id: paymentId },
+    body: { by, reason },
+  }: Ask<'settleRefund'>): Promise<Answer<'settleRefund'>> {
     const settled = await this.database.transaction(async (tx) => {
       const key = refundKeyOf(paymentId);
       const refund = await this.refunds.takeFromStaff(tx, key);

@@ -24,16 +24,21 @@ export class SettlementController {
     private readonly settlements: SettlementStore,
   ) {}
 
-  @Answers('compare-settlement')
-  async compare({ provider: name, day }: Ask<'compare-settlement'>): Promise<Answer<'compare-settlement'>> {
+  @Answers('compareSettlement')
+  async compare({ path: { provider: name }, query }: Ask<'compareSettlement'>): Promise<Answer<'compareSettlement'>> {
+    const { day = null } = query;
     const provider = this.providers.find(name);
     if (!provider) return refuse('NOT_FOUND', 'provider-not-found');
     const id = await this.desk.ask(provider, day, waitMs);
-    return this.read({ provider: name, id, cursor: null, limit: firstPage });
+    return this.read({ path: { provider: name, id }, query: { limit: firstPage } });
   }
 
-  @Answers('get-settlement')
-  async read({ provider, id, cursor, limit }: Ask<'get-settlement'>): Promise<Answer<'get-settlement'>> {
+  @Answers('getSettlement')
+  async read({
+    path: { provider, id },
+    query,
+  }: Pick<Ask<'getSettlement'>, 'path' | 'query'>): Promise<Answer<'getSettlement'>> {
+    const { cursor = null, limit } = query;
     const after = placeOf(cursor);
     if (!after) return refuseField('/cursor', 'settlement-cursor-invalid');
     const found = await this.settlements.find(provider, id);

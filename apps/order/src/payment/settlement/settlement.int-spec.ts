@@ -1,6 +1,6 @@
 import { View, type SettlementView } from '@floodgate/contracts';
 import { Jobs } from '@floodgate/platform';
-import { eventually } from '@floodgate/platform/testing';
+import { callOf, eventually } from '@floodgate/platform/testing';
 import { afterAll, afterEach, beforeAll, describe, expect, it } from '@jest/globals';
 import { accepted } from '../../support/accepted.js';
 import { currency, OrderHarness, price, type Placed } from '../../support/order.harness.js';
@@ -17,10 +17,15 @@ afterAll(() => at.stop());
 
 async function compare(day: string | null = null): Promise<SettlementView> {
   const { id } = accepted(
-    await at.service.client.ask('compare-settlement', { provider: 'sandbox', day }, { timeoutMs: 20_000 }),
+    await at.service.client.ask('compareSettlement', callOf({ path: { provider: 'sandbox' }, query: { day } }), {
+      timeoutMs: 20_000,
+    }),
   );
   return eventually(async () => {
-    const read = await at.service.client.ask('get-settlement', { provider: 'sandbox', id, cursor: null, limit: 100 });
+    const read = await at.service.client.ask(
+      'getSettlement',
+      callOf({ path: { provider: 'sandbox', id }, query: { limit: 100 } }),
+    );
     if (!read.ok || read.value.state === 'running') throw new Error('it still runs');
     return read.value;
   });
@@ -243,12 +248,10 @@ describe('a comparison', () => {
     const listed: (string | null)[] = [];
     for (let cursor: string | null = null; ;) {
       const page: SettlementView = accepted(
-        await at.service.client.ask('get-settlement', {
-          provider: 'sandbox',
-          id: view.id,
-          cursor,
-          limit: 100,
-        }),
+        await at.service.client.ask(
+          'getSettlement',
+          callOf({ path: { provider: 'sandbox', id: view.id }, query: { cursor, limit: 100 } }),
+        ),
       );
       listed.push(...page.differences.map((one) => one.paymentId));
       cursor = page.nextCursor;
@@ -260,15 +263,21 @@ describe('a comparison', () => {
   });
 
   it('answers NOT_FOUND for an unknown provider or id', async () => {
-    expect(await at.service.client.ask('compare-settlement', { provider: 'cash', day: null })).toMatchObject({
+    expect(await at.service.client.ask('compareSettlement', callOf({ path: { provider: 'cash' } }))).toMatchObject({
       ok: false,
       code: 'NOT_FOUND',
     });
     expect(
-      await at.service.client.ask('get-settlement', { provider: 'sandbox', id: 'set-none', cursor: null, limit: 10 }),
+      await at.service.client.ask(
+        'getSettlement',
+        callOf({ path: { provider: 'sandbox', id: 'set-none' }, query: { limit: 10 } }),
+      ),
     ).toMatchObject({ ok: false, code: 'NOT_FOUND' });
     expect(
-      await at.service.client.ask('get-settlement', { provider: 'sandbox', id: 'set-none', cursor: 'x', limit: 10 }),
+      await at.service.client.ask(
+        'getSettlement',
+        callOf({ path: { provider: 'sandbox', id: 'set-none' }, query: { cursor: 'x', limit: 10 } }),
+      ),
     ).toMatchObject({ ok: false, code: 'INVALID_REQUEST' });
   });
 });

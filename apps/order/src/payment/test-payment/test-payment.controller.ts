@@ -37,8 +37,11 @@ export class TestPaymentController {
     private readonly acts: AdminActs,
   ) {}
 
-  @Answers('start-test-payment')
-  async start({ actor, provider: name, currency }: Ask<'start-test-payment'>): Promise<Answer<'start-test-payment'>> {
+  @Answers('startTestPayment')
+  async start({
+    actor,
+    body: { provider: name, currency },
+  }: Ask<'startTestPayment'>): Promise<Answer<'startTestPayment'>> {
     const { choices } = this.providers;
     if (!choices.includes(name))
       return refuse('NOT_FOUND', because('provider-not-set-up', { providers: choices.join(', ') || 'none' }));
@@ -64,8 +67,8 @@ export class TestPaymentController {
     }
   }
 
-  @Answers('settle-test-payment')
-  async settle({ id }: Ask<'settle-test-payment'>): Promise<Answer<'settle-test-payment'>> {
+  @Answers('settleTestPayment')
+  async settle({ path: { id } }: Ask<'settleTestPayment'>): Promise<Answer<'settleTestPayment'>> {
     const payment = await this.store.find(id);
     if (!payment) return refuse('NOT_FOUND', 'payment-not-found');
     return accept({ ...(await this.payments.settle(payment)), hasNotice: payment.hasNotice });

@@ -1,5 +1,5 @@
 import { ProviderUnavailableError } from '@floodgate/payment-providers';
-import { eventually } from '@floodgate/platform/testing';
+import { callOf, eventually } from '@floodgate/platform/testing';
 import { afterAll, beforeAll, describe, expect, it, jest } from '@jest/globals';
 import { accepted } from '../../support/accepted.js';
 import type { OrderHarness } from '../../support/order.harness.js';
@@ -9,9 +9,9 @@ import { StripeHarness } from '../../support/stripe.harness.js';
 
 const actor = { accountId: 'o-1', roles: ['operator'] };
 const start = (order: OrderHarness, provider: string, currency?: string) =>
-  order.service.client.ask('start-test-payment', { actor, provider, currency });
+  order.service.client.ask('startTestPayment', callOf({ actor, body: { provider, currency } }));
 const settle = async (order: OrderHarness, id: string) =>
-  accepted(await order.service.client.ask('settle-test-payment', { id }));
+  accepted(await order.service.client.ask('settleTestPayment', callOf({ path: { id } })));
 
 describe('a test payment at Stripe', () => {
   const all = new StripeHarness();
@@ -55,7 +55,8 @@ describe('a test payment at Stripe', () => {
 
   it("is a difference in the provider's books only until it is refunded", async () => {
     const differences = async () =>
-      accepted(await all.at.service.client.ask('compare-settlement', { provider: 'stripe', day: null })).differences;
+      accepted(await all.at.service.client.ask('compareSettlement', callOf({ path: { provider: 'stripe' } })))
+        .differences;
     await settle(all.at, (await paid()).id);
     const { id } = await paid();
     expect(await differences()).toMatchObject([{ kind: 'not-here', paymentId: id }]);

@@ -35,8 +35,12 @@ export class AnswerWithdrawalController {
   }
 
   /** Takes the number of one withdrawal, so that staff cannot answer a newer one that they have not seen. */
-  @Answers('answer-buyer-withdrawal')
-  answer({ actor, rid, number }: Ask<'answer-buyer-withdrawal'>): Promise<Answer<'answer-buyer-withdrawal'>> {
+  @Answers('answerBuyerWithdrawal')
+  answer({
+    actor,
+    path: { id: rid },
+    body: { number },
+  }: Ask<'answerBuyerWithdrawal'>): Promise<Answer<'answerBuyerWithdrawal'>> {
     return this.database.transaction(async (tx) => {
       const found = await this.staffOrders.lock(tx, actor, rid);
       if ('ok' in found) return found;

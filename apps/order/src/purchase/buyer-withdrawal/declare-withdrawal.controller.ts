@@ -23,7 +23,14 @@ import { noSuchOrder, type OrderRow } from '../order/order.row.js';
 import { OrderStore } from '../order/order.store.js';
 import { publicState } from '../order/order.transitions.js';
 
-type Wish = Ask<'declare-buyer-withdrawal'>;
+interface Wish {
+  rid: string;
+  accountId: string;
+  key: string;
+  /** Null: all units that are neither refunded nor named in an earlier withdrawal. */
+  items: ItemQuantity[] | null;
+  reason: string | null;
+}
 
 /** Records that a buyer withdraws from a purchase, and tells buyer and merchant. It moves no money and no units. */
 @Controller()
@@ -36,8 +43,20 @@ export class DeclareWithdrawalController {
   ) {}
 
   /** Refusals: NOT_FOUND, INVALID_REQUEST, INVALID_TRANSITION, IDEMPOTENCY_KEY_REUSED. */
-  @Answers('declare-buyer-withdrawal')
-  async declare(wish: Wish): Promise<Answer<'declare-buyer-withdrawal'>> {
+  @Answers('declareBuyerWithdrawal')
+  async declare({
+    actor,
+    path,
+    headers,
+    body,
+  }: Ask<'declareBuyerWithdrawal'>): Promise<Answer<'declareBuyerWithdrawal'>> {
+    const wish: Wish = {
+      rid: path.id,
+      accountId: actor.accountId,
+      key: headers['idempotency-key'] ?? '',
+      items: body.items ?? null,
+      reason: body.reason ?? null,
+    };
     const found = await this.orders.find(wish.rid, wish.accountId);
     if (!found) return noSuchOrder();
     return this.database.transaction(async (tx) => {

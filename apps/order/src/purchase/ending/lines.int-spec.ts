@@ -1,6 +1,6 @@
 import { randomUUID } from 'node:crypto';
 import { itemId, type Ask, type OrderLineView, type SaleDocument } from '@floodgate/contracts';
-import { eventually } from '@floodgate/platform/testing';
+import { callOf, eventually } from '@floodgate/platform/testing';
 import { afterAll, afterEach, beforeAll, describe, expect, it } from '@jest/globals';
 import { NoticeHandler } from '../../payment/race/notice.handler.js';
 import { pools } from '../../support/fake.pools.js';
@@ -68,7 +68,8 @@ async function buy({ tickets = 0, mugs = 0, ticketPrice = 250, codes = 20 }): Pr
 const client = () => vouchers.at.service.client;
 const ship = async ({ rid }: Placed, isShipped = true) =>
   (await client().ask('note-shipments', { rids: [rid], isShipped })).refused.map(({ state }) => state);
-const handOver = ({ sale, rid }: Bought) => client().ask('hand-over-order', { actor: merchantOf(sale), rid });
+const handOver = ({ sale, rid }: Bought) =>
+  client().ask('handOverOrder', callOf({ actor: merchantOf(sale), path: { id: rid }, body: {} }));
 const redeem = ({ sale }: Bought, codes: string[]) =>
   client().ask('redeem-at-till', { actor: merchantOf(sale), codes });
 const refund = ({ sale, rid }: Bought, wish: Pick<Ask<'refund-order'>, 'items' | 'units'>) =>

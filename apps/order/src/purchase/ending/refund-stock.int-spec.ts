@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs';
 import path from 'node:path';
 import { itemId, type Ask, type MessageBody, type SaleDocument, type SyncRow } from '@floodgate/contracts';
 import { RefundFailedError } from '@floodgate/payment-providers';
-import { eventually } from '@floodgate/platform/testing';
+import { callOf, eventually } from '@floodgate/platform/testing';
 import { afterAll, beforeAll, describe, expect, it, jest } from '@jest/globals';
 import { itemFaults } from '../../records/reconcile/compare.js';
 import { PostgresRecordsStore } from '../../records/reconcile/postgres-records.store.js';
@@ -145,7 +145,10 @@ describe('a refunded unit', () => {
     await expectLamps(order, { free: 1, sold: 2, burned: 0 });
     expect(await refund(order, { items: lamps(order, 3) })).toMatchObject({ extra: { remaining: 2 } });
     accepted(
-      await at.service.client.ask('settle-refund', { actor, paymentId: failed.id, by: 'staff', reason: 'cash' }),
+      await at.service.client.ask(
+        'settleRefund',
+        callOf({ actor, path: { id: failed.id }, body: { by: 'staff', reason: 'cash' } }),
+      ),
     );
     await expectLamps(order, { free: 1, sold: 2, burned: 0 });
     await refundLamps(order, 2);

@@ -1,6 +1,6 @@
 import { randomUUID } from 'node:crypto';
 import type { Actor, Ask, OrderNotice } from '@floodgate/contracts';
-import { eventually } from '@floodgate/platform/testing';
+import { callOf, eventually } from '@floodgate/platform/testing';
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import { OutsideMoneyStore } from '../../payment/books/outside-money.store.js';
 import { OutsideProvider } from '../../payment/provider/outside.provider.js';
@@ -29,8 +29,12 @@ const fee = 50;
 const shipping = { fee: money(fee), freeFrom: null, countries: null };
 
 async function paidAtTill(placed: Placed, amount: number): Promise<Placed> {
-  const report = { actor, rid: placed.rid, state: 'captured', reference: 'till-1', paid: money(amount) } as const;
-  accepted(await at.service.client.ask('report-money', report));
+  const report = {
+    actor,
+    path: { id: placed.rid },
+    body: { state: 'captured', reference: 'till-1', paid: money(amount) },
+  } as const;
+  accepted(await at.service.client.ask('reportMoney', callOf(report)));
   return placed;
 }
 
@@ -63,7 +67,9 @@ it("shows a shop's discount alike to the buyer and to staff, in the receipt, the
   };
   const views = [
     accepted(await at.service.client.ask('get-order', { rid, accountId })),
-    accepted(await at.service.client.ask('get-receipt', { rid, accountId })),
+    accepted(
+      await at.service.client.ask('getReceipt', callOf({ actor: { accountId, roles: ['buyer'] }, path: { id: rid } })),
+    ),
     await documentOf(placed),
     await reportOf(saleId),
   ];
@@ -119,8 +125,8 @@ it('describes for mails the offer of an order, and the units that it keeps after
 it('reports a refund by staff under its own cause', async () => {
   const placed = await paidAtTill(await at.order(await at.sale()), price);
   await refund(placed, { units: 'sell' });
-  const returned = { actor, rid: placed.rid, state: 'refunded', reference: 'till-1' } as const;
-  accepted(await at.service.client.ask('report-money', returned));
+  const returned = { actor, path: { id: placed.rid }, body: { state: 'refunded', reference: 'till-1' } } as const;
+  accepted(await at.service.client.ask('reportMoney', callOf(returned)));
   await eventually(async () => expect((await reportOf(placed.saleId)).causes).toEqual({ 'refunded-by-staff': 1 }));
 });
 
@@ -142,10 +148,16 @@ describe('after a till has taken more than twice the price', () => {
   /** The shop makes the refunds that wait for it. Then the order has kept this much, and audit, settlement and export agree. */
   async function expectKept(placed: Placed, kept: number, state = 'PAID'): Promise<void> {
     const { rid, saleId } = placed;
-    const report = { actor, rid, state: 'refunded', reference: 'till-1' } as const;
+    const report = { state: 'refunded', reference: 'till-1' } as const;
     await eventually(async () => {
       for (const { id: refundId, madeAt } of (await documentOf(placed)).refunds)
-        if (madeAt === null) accepted(await at.service.client.ask('report-money', { ...report, refundId }));
+        if (madeAt === null)
+          accepted(
+            await at.service.client.ask(
+              'reportMoney',
+              callOf({ actor, path: { id: rid }, body: { ...report, refundId } }),
+            ),
+          );
       expect(await documentOf(placed)).toMatchObject({ state, money: { kept: money(kept), waiting: money(0) } });
     });
     const book = await at.service.get(PaymentBook).payments(saleId);
@@ -153,11 +165,9 @@ describe('after a till has taken more than twice the price', () => {
     expect(book).toMatchObject([{ captured: 3 * price + surplus, refunded: 3 * price + surplus - kept }]);
     expect(compareBook((await at.service.get(PostgresRecordsStore).read(saleId))!, book).faults).toEqual([]);
     expect(await harness.findingsOf(await harness.exported(saleId))).toBe('');
-    const compared = await at.service.client.ask(
-      'compare-settlement',
-      { provider: 'outside', day: null },
-      { timeoutMs: 20_000 },
-    );
+    const compared = await at.service.client.ask('compareSettlement', callOf({ path: { provider: 'outside' } }), {
+      timeoutMs: 20_000,
+    });
     expect(accepted(compared).differences.filter(({ orderId }) => orderId === rid)).toEqual([]);
   }
 
@@ -166,8 +176,13 @@ describe('after a till has taken more than twice the price', () => {
     const { rid, accountId } = placed;
     await refund(placed, { amount: money(surplus) });
     await refund(placed, { items: lamps(placed, 1) });
-    const withdrawal = { rid, accountId, key: randomUUID(), items: lamps(placed, 1), reason: null };
-    accepted(await at.service.client.ask('declare-buyer-withdrawal', withdrawal));
+    const withdrawal = {
+      actor: { accountId, roles: ['buyer'] },
+      path: { id: rid },
+      headers: { 'idempotency-key': randomUUID() },
+      body: { items: lamps(placed, 1) },
+    };
+    accepted(await at.service.client.ask('declareBuyerWithdrawal', callOf(withdrawal)));
     accepted(await at.service.client.ask('settle-buyer-withdrawal', { actor, rid, number: 1, dayMax: 10 }));
     await expectKept(placed, price);
     await refund(placed, { units: 'sell' });

@@ -1,7 +1,7 @@
 import { randomUUID } from 'node:crypto';
 import { drawKey, drawSeed, raffleDigest, raffleEntriesMax, raffleNumbers, rafflePageSize } from '@floodgate/contracts';
 import { metrics } from '@floodgate/platform';
-import { eventually, gate } from '@floodgate/platform/testing';
+import { callOf, eventually, gate } from '@floodgate/platform/testing';
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import { PersonStore } from '../../records/person/person.store.js';
 import { InventoryStore } from '../../stock/inventory/inventory.store.js';
@@ -226,9 +226,13 @@ describe('the units', () => {
     expect(accepted(await raffle.find(winner.toUpperCase())).order).toBeNull();
     const { saleId } = raffle;
     await eventually(async () =>
-      expect(accepted(await at.service.client.ask('audit-sale', { saleId }))).toMatchObject({ verdict: 'clean' }),
+      expect(accepted(await at.service.client.ask('auditSale', callOf({ path: { id: saleId } })))).toMatchObject({
+        verdict: 'clean',
+      }),
     );
-    const result = accepted(await at.service.client.ask('get-sale-result', { actor: operator, saleId }));
+    const result = accepted(
+      await at.service.client.ask('getSaleResult', callOf({ actor: operator, path: { id: saleId } })),
+    );
     expect(result.items).toMatchObject([
       { entries: 4, missed: 2 },
       { entries: 4, missed: 3 },

@@ -17,14 +17,21 @@ export class UnpaidController {
     private readonly acts: AdminActs,
   ) {}
 
-  @Answers('count-unpaid')
-  async count({ saleId, accountId }: Ask<'count-unpaid'>): Promise<Answer<'count-unpaid'>> {
+  @Answers('getUnpaidReservations')
+  async count({
+    actor: { accountId },
+    path: { saleId },
+  }: Ask<'getUnpaidReservations'>): Promise<Answer<'getUnpaidReservations'>> {
     return answerOf(await this.unpaid.inSale(this.database, saleId, accountId));
   }
 
   /** A sale that is not over is neither purged, nor are its buyers erased. So this needs no lock. */
-  @Answers('forgive-unpaid')
-  async forgive({ actor, saleId, accountId, reason }: Ask<'forgive-unpaid'>): Promise<Answer<'forgive-unpaid'>> {
+  @Answers('resetUnpaidReservations')
+  async forgive({
+    actor,
+    path: { accountId },
+    body: { saleId, reason },
+  }: Ask<'resetUnpaidReservations'>): Promise<Answer<'resetUnpaidReservations'>> {
     const sale = await this.sales.find(saleId, actor);
     if (!sale) return noSuchSale();
     const state = saleStateAt(sale, sale.readAtMs);

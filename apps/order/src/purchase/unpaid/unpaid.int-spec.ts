@@ -1,5 +1,6 @@
 import type { EndCause, ReleaseReason, Reservation, SaleDocument } from '@floodgate/contracts';
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
+import { callOf } from '@floodgate/platform/testing';
 import { SyncRowStore } from '../../records/reconcile/sync-row.store.js';
 import { PurchaseFixture } from '../../support/purchase.fixture.js';
 import { WishController } from '../wish/wish.controller.js';
@@ -24,10 +25,11 @@ const wishIn = (saleId: string, accountId: string) =>
 async function order(saleId: string, accountId: string): Promise<string> {
   return (await at.place(saleId, [at.reservation(saleId, { accountId })]))[0]!.rid;
 }
-const count = (saleId: string, accountId: string) => at.get(UnpaidController).count({ saleId, accountId });
+const count = (saleId: string, accountId: string) =>
+  at.get(UnpaidController).count(callOf({ actor: { accountId, roles: ['buyer'] }, path: { saleId } }));
 const actor = { accountId: 'sam', roles: ['support'] };
 const forgive = (saleId: string, accountId: string) =>
-  at.get(UnpaidController).forgive({ actor, saleId, accountId, reason: 'asked' });
+  at.get(UnpaidController).forgive(callOf({ actor, path: { accountId }, body: { saleId, reason: 'asked' } }));
 
 /** Whether the order counts for Redis: by the last message about it, and by the rows of a rebuild and of a repair. */
 async function toldRedis(saleId: string, rid: string): Promise<boolean[]> {

@@ -1,5 +1,5 @@
 import type { Actor, Answer, Ask, OrderView, Outcome, Page, SaleDocument } from '@floodgate/contracts';
-import { eventually } from '@floodgate/platform/testing';
+import { callOf, eventually } from '@floodgate/platform/testing';
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import { OrderHarness, type Placed } from '../../support/order.harness.js';
 
@@ -331,11 +331,19 @@ describe('staff', () => {
     } = await at.sale({}, 4);
     const { skuId } = item!;
     const set = (sku: string, units: number) =>
-      at.service.client.ask('set-inventory', { actor: actor('operator', 'op-7'), skuId: sku, units });
+      at.service.client.ask(
+        'setInventory',
+        callOf({ actor: actor('operator', 'op-7'), path: { skuId: sku }, body: { units } }),
+      );
     expect(value(await set(skuId, 1))).toMatchObject({ skuId, units: 1 });
     expect(value(await set(`new-${skuId}`, 9))).toMatchObject({ skuId: `new-${skuId}`, units: 9 });
-    expect(value(await at.service.client.ask('get-inventory', { skuId }))).toMatchObject({ skuId, units: 1 });
-    expect(await at.service.client.ask('get-inventory', { skuId: 'nothing' })).toMatchObject({
+    // Blanks at the ends and the Unicode form make no other SKU.
+    expect(value(await set(' Tu\u0308r ', 2))).toMatchObject({ skuId: 'Tür', units: 2 });
+    expect(value(await at.service.client.ask('getInventory', callOf({ path: { skuId: `${skuId} ` } })))).toMatchObject({
+      skuId,
+      units: 1,
+    });
+    expect(await at.service.client.ask('getInventory', callOf({ path: { skuId: 'nothing' } }))).toMatchObject({
       ok: false,
       code: 'NOT_FOUND',
     });

@@ -50,8 +50,8 @@ export class WishController {
     return accept({ wish: await this.view(saleId, wish), order });
   }
 
-  @Answers('remove-wish')
-  async remove({ saleId, accountId }: Ask<'remove-wish'>): Promise<Answer<'remove-wish'>> {
+  @Answers('deleteWish')
+  async remove({ actor: { accountId }, path: { saleId } }: Ask<'deleteWish'>): Promise<Answer<'deleteWish'>> {
     await this.wishes.withdraw(this.database, saleId, accountId);
     return accept(null);
   }

@@ -52,8 +52,8 @@ export class DescribeOrdersController {
     return { offers: await this.documents.offers(rids) };
   }
 
-  @Answers('get-receipt')
-  async receipt({ rid, accountId }: Ask<'get-receipt'>): Promise<Answer<'get-receipt'>> {
+  @Answers('getReceipt')
+  async receipt({ actor: { accountId }, path: { id: rid } }: Ask<'getReceipt'>): Promise<Answer<'getReceipt'>> {
     const [order] = (await this.describe({ rids: [rid], actor: null })).orders;
     if (order?.accountId !== accountId) return noSuchOrder();
     const receipt = receiptOf(order, await this.documents.seller(order));

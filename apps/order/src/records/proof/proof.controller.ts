@@ -9,8 +9,9 @@ import { SaleExporter } from './sale.exporter.js';
 export class ProofController {
   constructor(private readonly exporter: SaleExporter) {}
 
-  @Answers('export-sale')
-  async exportSale({ saleId, cursor }: Ask<'export-sale'>): Promise<Answer<'export-sale'>> {
+  @Answers('exportSale')
+  async exportSale({ path: { id: saleId }, query }: Ask<'exportSale'>): Promise<Answer<'exportSale'>> {
+    const { cursor = null } = query;
     if (cursor === null) {
       const first = await this.exporter.make(saleId);
       return first ? accept(first) : noSuchSale();

@@ -41,8 +41,13 @@ export class PurgeSale {
     private readonly acts: AdminActs,
   ) {}
 
-  @Answers('purge-sale')
-  purge({ actor, saleId, proof, unfinished }: Ask<'purge-sale'>): Promise<Answer<'purge-sale'>> {
+  @Answers('purgeSale')
+  purge({
+    actor,
+    body: proof,
+    path: { id: saleId },
+    query: { unfinished },
+  }: Ask<'purgeSale'>): Promise<Answer<'purgeSale'>> {
     return this.database.transaction(async (tx) => {
       const sale = await this.sales.read(tx, saleId);
       // Every decision about an order or a payment holds its lane's lock, so the records stay as they are checked here.
@@ -58,7 +63,8 @@ export class PurgeSale {
       const unsettled = await unsettledOfSale(tx, saleId);
       if (unsettled.length > 0 && unfinished !== 'abandon') return refuseUnsettled(unsettled);
       orders.push(...unsettled);
-      const purge = await this.purges.add(tx, saleId, proof.chain);
+      // The certificate has more members, which the gateway has not checked.
+      const purge = await this.purges.add(tx, saleId, { entries: proof.chain.entries, head: proof.chain.head });
       const after = { chain: purge.chain, ...(orders.length > 0 ? { abandoned: orders } : {}) };
       await this.acts.note(tx, { accountId: actor.accountId, action: 'purge', subject: saleId, after });
       return accept(purge);

@@ -1,6 +1,6 @@
 import type { PurgeHindrance, SaleDocument } from '@floodgate/contracts';
 import { sqlState } from '@floodgate/platform';
-import { eventually } from '@floodgate/platform/testing';
+import { callOf, eventually } from '@floodgate/platform/testing';
 import { afterAll, afterEach, beforeAll, describe, expect, it, jest } from '@jest/globals';
 import { NoticeHandler } from '../../payment/race/notice.handler.js';
 import { accepted } from '../../support/accepted.js';
@@ -60,13 +60,17 @@ describe('a purged sale', () => {
   it('leaves the stock of its products as it was', async () => {
     const sale = await harness.ended();
     const skuId = `sku-${sale.saleId}`;
-    const stock = async () => at.service.client.ask('get-inventory', { skuId, merchantId: 'm-1' });
-    await at.service.client.ask('set-inventory', {
-      actor: { accountId: 'o', roles: [] },
-      skuId,
-      merchantId: 'm-1',
-      units: 9,
-    });
+    const stock = async () =>
+      at.service.client.ask('getInventory', callOf({ path: { skuId }, query: { merchantId: 'm-1' } }));
+    await at.service.client.ask(
+      'setInventory',
+      callOf({
+        actor: { accountId: 'o', roles: [] },
+        path: { skuId },
+        query: { merchantId: 'm-1' },
+        body: { units: 9 },
+      }),
+    );
     const again = await at.sale({ items: [{ ...(await document(skuId)), quota: 4 }] }, 4);
     await at.orderIn('PAID', { sale: again });
     const before = await stock();
@@ -144,15 +148,15 @@ describe('a capture that is reported after its sale was purged', () => {
   it('is no difference in a comparison with the provider, unless it was not refunded', async () => {
     const differing = async () => {
       const { id } = accepted(
-        await at.service.client.ask('compare-settlement', { provider: 'sandbox', day: null }, { timeoutMs: 20_000 }),
+        await at.service.client.ask('compareSettlement', callOf({ path: { provider: 'sandbox' } }), {
+          timeoutMs: 20_000,
+        }),
       );
       return eventually(async () => {
-        const read = await at.service.client.ask('get-settlement', {
-          provider: 'sandbox',
-          id,
-          cursor: null,
-          limit: 100,
-        });
+        const read = await at.service.client.ask(
+          'getSettlement',
+          callOf({ path: { provider: 'sandbox', id }, query: { limit: 100 } }),
+        );
         if (!read.ok || read.value.state === 'running') throw new Error('it still runs');
         return read.value.differences.map(({ paymentId }) => paymentId).filter((id) => id === late || id === paid);
       });
@@ -209,7 +213,12 @@ describe('a sale is not purged', () => {
       extra: { state: 'order-open', orders: [ended.orders.paid.rid] },
     });
     const actor = { accountId: 'o-1', roles: ['operator'] };
-    expect(await at.service.client.ask('purge-sale', { actor, saleId, proof, unfinished: 'abandon' })).toMatchObject({
+    expect(
+      await at.service.client.ask(
+        'purgeSale',
+        callOf({ actor, body: proof, path: { id: saleId }, query: { unfinished: 'abandon' } }),
+      ),
+    ).toMatchObject({
       ok: true,
     });
   });

@@ -1,6 +1,6 @@
 import type { AuditView, SaleDocument } from '@floodgate/contracts';
 import { QueueInspector } from '@floodgate/platform';
-import { eventually } from '@floodgate/platform/testing';
+import { callOf, eventually } from '@floodgate/platform/testing';
 import { afterAll, afterEach, beforeAll, describe, expect, it, jest } from '@jest/globals';
 import { accepted } from '../../support/accepted.js';
 import { fakeLanes, FakeSeckill } from '../../support/fake.seckill.js';
@@ -16,7 +16,7 @@ beforeAll(async () => {
 afterAll(() => at.stop());
 
 async function audit(saleId: string): Promise<AuditView> {
-  return accepted(await at.service.client.ask('audit-sale', { saleId }));
+  return accepted(await at.service.client.ask('auditSale', callOf({ path: { id: saleId } })));
 }
 
 interface Scene {
@@ -86,7 +86,7 @@ describe('the audit', () => {
   });
 
   it('answers NOT_FOUND for a sale that was never approved', async () => {
-    expect(await at.service.client.ask('audit-sale', { saleId: 'Nothing' })).toMatchObject({
+    expect(await at.service.client.ask('auditSale', callOf({ path: { id: 'Nothing' } }))).toMatchObject({
       ok: false,
       code: 'NOT_FOUND',
     });

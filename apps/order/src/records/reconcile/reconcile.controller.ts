@@ -17,8 +17,8 @@ export class ReconcileController {
     private readonly messages: SaleMessages,
   ) {}
 
-  @Answers('audit-sale')
-  async audit({ saleId }: Ask<'audit-sale'>): Promise<Answer<'audit-sale'>> {
+  @Answers('auditSale')
+  async audit({ path: { id: saleId } }: Ask<'auditSale'>): Promise<Answer<'auditSale'>> {
     const audit = await this.auditSale.audit(saleId);
     return audit ? accept(audit) : noSuchSale();
   }

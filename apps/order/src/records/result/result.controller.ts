@@ -21,8 +21,8 @@ export class ResultController {
   }
 
   /** Also stores the kept money, so that the list of sales never shows an older sum than this result. */
-  @Answers('get-sale-result')
-  async result({ actor, saleId }: Ask<'get-sale-result'>): Promise<Answer<'get-sale-result'>> {
+  @Answers('getSaleResult')
+  async result({ actor, path: { id: saleId } }: Ask<'getSaleResult'>): Promise<Answer<'getSaleResult'>> {
     const sale = await this.sales.find(saleId, actor);
     if (!sale) return noSuchSale();
     return accept(
@@ -34,8 +34,8 @@ export class ResultController {
     );
   }
 
-  @Answers('list-sale-totals')
-  async list({ actor, saleIds }: Ask<'list-sale-totals'>): Promise<Answer<'list-sale-totals'>> {
+  @Answers('listSaleTotals')
+  async list({ actor, query: { saleIds } }: Ask<'listSaleTotals'>): Promise<Answer<'listSaleTotals'>> {
     return accept({ items: await this.totals.of(actor, saleIds) });
   }
 }

@@ -1,6 +1,6 @@
 import { randomBytes, randomUUID } from 'node:crypto';
 import type { Actor, Ask, SaleDocument } from '@floodgate/contracts';
-import { eventually } from '@floodgate/platform/testing';
+import { callOf, eventually } from '@floodgate/platform/testing';
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import { NoticeHandler } from '../../payment/race/notice.handler.js';
 import { addMoves } from '../../purchase/order/lines.store.js';
@@ -22,13 +22,19 @@ const operator: Actor = { accountId: 'o-1', roles: ['operator'] };
 const stranger: Actor = { accountId: 'another-merchant', roles: ['merchant'] };
 
 async function resultOf({ saleId }: SaleDocument) {
-  const answer = await harness.at.service.client.ask('get-sale-result', { actor: operator, saleId });
+  const answer = await harness.at.service.client.ask(
+    'getSaleResult',
+    callOf({ actor: operator, path: { id: saleId } }),
+  );
   if (!answer.ok) throw new Error(answer.detail);
   return answer.value;
 }
 
 async function totalsOf({ saleId }: SaleDocument, actor = operator) {
-  const answer = await harness.at.service.client.ask('list-sale-totals', { actor, saleIds: [saleId, 'unknown'] });
+  const answer = await harness.at.service.client.ask(
+    'listSaleTotals',
+    callOf({ actor, query: { saleIds: [saleId, 'unknown'] } }),
+  );
   return answer.ok ? answer.value.items : answer;
 }
 
@@ -130,7 +136,10 @@ describe('the result of a sale', () => {
 
   it('is hidden from other merchants', async () => {
     const sale = await harness.at.sale();
-    const answer = await harness.at.service.client.ask('get-sale-result', { actor: stranger, saleId: sale.saleId });
+    const answer = await harness.at.service.client.ask(
+      'getSaleResult',
+      callOf({ actor: stranger, path: { id: sale.saleId } }),
+    );
     expect([answer.ok, await totalsOf(sale, stranger)]).toEqual([false, []]);
   });
 });
@@ -185,7 +194,7 @@ describe('the units of a result', () => {
     accepted(await at.service.client.ask('refund-order', { ...refund, key: 'broken', itemUnits: 'missing' }));
     await expectUnits(sale, { sold: 2, held: 1, left: 5, writtenOff: 2 });
     // The audit repeats the ledger, in which the unit of the earlier release is still sold.
-    expect(accepted(await at.service.client.ask('audit-sale', { saleId })).items).toMatchObject([
+    expect(accepted(await at.service.client.ask('auditSale', callOf({ path: { id: saleId } }))).items).toMatchObject([
       { quota: 10, sold: 3, held: 1, available: 5, burned: 1 },
     ]);
   });
@@ -203,7 +212,7 @@ describe('the units of a result', () => {
     ]);
     await at.service.get(PassOnUnitsJob).run(new AbortController().signal);
     await expectUnits(sale, { passedOn: 10 });
-    const audit = accepted(await at.service.client.ask('audit-sale', { saleId: sale.saleId }));
+    const audit = accepted(await at.service.client.ask('auditSale', callOf({ path: { id: sale.saleId } })));
     expect(audit.items).toMatchObject([{ quota: 0, passedOn: 10 }]);
     expect(await resultOf(sale)).toMatchObject({
       items: [{ soldOutAfterMs: null }],

@@ -1,6 +1,6 @@
 import type { Answer, MessageBody, SaleDocument, StoredSaleState, SyncRow } from '@floodgate/contracts';
 import { Broker, QueueInspector } from '@floodgate/platform';
-import { eventually, type Heard } from '@floodgate/platform/testing';
+import { callOf, eventually, type Heard } from '@floodgate/platform/testing';
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import { OrderHarness } from '../../support/order.harness.js';
 import { allotmentOf } from '../ledger/lane-stock.js';
@@ -45,7 +45,9 @@ describe('arming', () => {
         { lane: 1, epoch: 1, version: 3, state: 'ARMED', items: [{ itemId, allotment: 2, perAccount: null }] },
       ],
     });
-    expect(await at.service.client.ask('get-inventory', { skuId: sale.items[0]!.skuId })).toMatchObject({
+    expect(
+      await at.service.client.ask('getInventory', callOf({ path: { skuId: sale.items[0]!.skuId } })),
+    ).toMatchObject({
       value: { units: 5, taken: 0, setAside: 5 },
     });
     await loaded(sale.saleId, 0, 1);
@@ -75,7 +77,7 @@ describe('arming', () => {
     const sale: SaleDocument = { ...known, saleId, items: [...items, { ...item, itemId: `${saleId}-3` }] };
     await at.service.publisher.publish('sale.approved', sale);
     await eventually(async () => expect(await stateOf(saleId)).toBeDefined());
-    const units = async (skuId: string) => await at.service.client.ask('get-inventory', { skuId });
+    const units = async (skuId: string) => await at.service.client.ask('getInventory', callOf({ path: { skuId } }));
     expect([await units(`both-${saleId}`), await units(item.skuId)]).toMatchObject([
       { ok: true, value: { units: 8 } },
       { ok: true, value: { units: 10 } },
@@ -86,7 +88,10 @@ describe('arming', () => {
     const known = await at.sale({}, 5);
     const [saleId, skuId] = [`F${known.saleId}`.slice(0, 10), `short-${known.saleId}`];
     const count = (units: number) =>
-      at.service.client.ask('set-inventory', { actor: { accountId: 'operator', roles: ['operator'] }, skuId, units });
+      at.service.client.ask(
+        'setInventory',
+        callOf({ actor: { accountId: 'operator', roles: ['operator'] }, path: { skuId }, body: { units } }),
+      );
     await count(3);
     const sale = { ...known, saleId, items: [{ ...known.items[0]!, itemId: `${saleId}-1`, skuId }] };
     await at.service.publisher.publish('sale.approved', sale);

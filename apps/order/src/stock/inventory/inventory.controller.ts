@@ -1,4 +1,4 @@
-import { because, refuseField, type Answer, type Ask } from '@floodgate/contracts';
+import { because, refuseField, skuSchema, type Answer, type Ask } from '@floodgate/contracts';
 import { Answers } from '@floodgate/platform';
 import { Controller } from '@nestjs/common';
 import { unitsMax } from '../warehouse/warehouse.js';
@@ -9,14 +9,16 @@ import { InventoryStore } from './inventory.store.js';
 export class InventoryController {
   constructor(private readonly inventory: InventoryStore) {}
 
-  @Answers('get-inventory')
-  get({ skuId, merchantId = null }: Ask<'get-inventory'>): Promise<Answer<'get-inventory'>> {
-    return this.inventory.find(skuId, merchantId);
+  @Answers('getInventory')
+  get({ path: { skuId }, query }: Ask<'getInventory'>): Promise<Answer<'getInventory'>> {
+    const { merchantId = null } = query;
+    return this.inventory.find(skuSchema.parse(skuId), merchantId);
   }
 
-  @Answers('set-inventory')
-  async set({ actor, skuId, merchantId = null, units }: Ask<'set-inventory'>): Promise<Answer<'set-inventory'>> {
+  @Answers('setInventory')
+  async set({ actor, path: { skuId }, query, body: { units } }: Ask<'setInventory'>): Promise<Answer<'setInventory'>> {
+    const { merchantId = null } = query;
     if (units > unitsMax) return refuseField('/units', because('inventory-too-large', { max: unitsMax }));
-    return this.inventory.count(skuId, merchantId, units, actor.accountId);
+    return this.inventory.count(skuSchema.parse(skuId), merchantId, units, actor.accountId);
   }
 }

@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import type { MessageBody, SaleDocument } from '@floodgate/contracts';
-import { eventually } from '@floodgate/platform/testing';
+import { callOf, eventually } from '@floodgate/platform/testing';
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import { accepted } from '../../support/accepted.js';
 import type { OrderHarness, Placed } from '../../support/order.harness.js';
@@ -109,7 +109,14 @@ describe('the price of an order', () => {
     await payOrder(at, { rid, accountId, ...placed });
     await change(sale, 5, priced(sale, 900, Date.now()));
     await eventually(async () =>
-      expect(accepted(await at.service.client.ask('get-receipt', { rid, accountId }))).toMatchObject({
+      expect(
+        accepted(
+          await at.service.client.ask(
+            'getReceipt',
+            callOf({ actor: { accountId, roles: ['buyer'] }, path: { id: rid } }),
+          ),
+        ),
+      ).toMatchObject({
         seller,
         saleTitle: 'Lights',
         items: [{ title: 'Lamp', price: { amount: items[0]!.price } }],

@@ -1,6 +1,6 @@
 import { randomBytes } from 'node:crypto';
 import type { SaleDocument, Wave } from '@floodgate/contracts';
-import { eventually } from '@floodgate/platform/testing';
+import { callOf, eventually } from '@floodgate/platform/testing';
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import { accepted } from '../../support/accepted.js';
 import { OrderHarness, price } from '../../support/order.harness.js';
@@ -52,10 +52,13 @@ const entries = async ({ saleId }: SaleDocument) =>
     )
   ).map(({ text }) => text);
 const inventory = async ({ items: [item] }: SaleDocument) => {
-  return accepted(await at.service.client.ask('get-inventory', { skuId: item!.skuId }));
+  return accepted(await at.service.client.ask('getInventory', callOf({ path: { skuId: item!.skuId } })));
 };
 const count = (skuId: string, units: number) =>
-  at.service.client.ask('set-inventory', { actor: { accountId: 'operator', roles: ['operator'] }, skuId, units });
+  at.service.client.ask(
+    'setInventory',
+    callOf({ actor: { accountId: 'operator', roles: ['operator'] }, path: { skuId }, body: { units } }),
+  );
 
 describe('a wave', () => {
   it('comes at its time, and not earlier', async () => {

@@ -1,7 +1,7 @@
 import { randomBytes } from 'node:crypto';
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import type { Ask, SaleDocument } from '@floodgate/contracts';
-import { eventually } from '@floodgate/platform/testing';
+import { callOf, eventually } from '@floodgate/platform/testing';
 import { SyncRowStore } from '../../records/reconcile/sync-row.store.js';
 import { accepted } from '../../support/accepted.js';
 import { OrderHarness, price } from '../../support/order.harness.js';
@@ -163,11 +163,13 @@ describe('the units that are left of a session', () => {
   it('are free for every sale if the SKU is counted', async () => {
     const { first, second, skuId } = await sessions();
     const actor = { accountId: 'operator', roles: ['operator'] };
-    await at.service.client.ask('set-inventory', { actor, skuId, units: 20 });
+    await at.service.client.ask('setInventory', callOf({ actor, path: { skuId }, body: { units: 20 } }));
     await end(first);
     await run();
     expect(await quota(second)).toBe(10);
-    expect(await at.service.client.ask('get-inventory', { skuId })).toMatchObject({ value: { free: 10 } });
+    expect(await at.service.client.ask('getInventory', callOf({ path: { skuId } }))).toMatchObject({
+      value: { free: 10 },
+    });
   });
 
   it('are not passed on without codes, from a withdrawn session, or to one that is over', async () => {

@@ -1,7 +1,7 @@
 import { randomUUID } from 'node:crypto';
 import { stockAccount, type Ask, type SaleDocument } from '@floodgate/contracts';
 import { sqlState } from '@floodgate/platform';
-import { eventually } from '@floodgate/platform/testing';
+import { callOf, eventually } from '@floodgate/platform/testing';
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import { fakeLanes, FakeSeckill } from '../../support/fake.seckill.js';
 import { OrderHarness } from '../../support/order.harness.js';
@@ -62,7 +62,9 @@ const announced = (sale: SaleDocument) =>
 /** Waits until Redis and Postgres agree about every unit. */
 const settles = (sale: SaleDocument, available: number) =>
   eventually(async () => {
-    const audit = await at.service.client.ask('audit-sale', { saleId: sale.saleId }, { timeoutMs: 20_000 });
+    const audit = await at.service.client.ask('auditSale', callOf({ path: { id: sale.saleId } }), {
+      timeoutMs: 20_000,
+    });
     expect(audit).toMatchObject({
       ok: true,
       value: { verdict: 'clean', findings: [], items: [{ available, redisAvailable: available }] },
@@ -123,11 +125,14 @@ describe('adding units', () => {
 
   it('is refused if the real stock has too few free units; the key can be used again', async () => {
     const sale = await armed();
-    await at.service.client.ask('set-inventory', {
-      actor: { accountId: 'operator', roles: ['operator'] },
-      skuId: sale.items[0]!.skuId,
-      units: 14,
-    });
+    await at.service.client.ask(
+      'setInventory',
+      callOf({
+        actor: { accountId: 'operator', roles: ['operator'] },
+        path: { skuId: sale.items[0]!.skuId },
+        body: { units: 14 },
+      }),
+    );
     const key = randomUUID();
     expect(await change(sale, 5, { key })).toMatchObject({
       ok: false,

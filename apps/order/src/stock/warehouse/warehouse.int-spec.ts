@@ -1,7 +1,7 @@
 import { randomUUID } from 'node:crypto';
 import { afterAll, beforeAll, beforeEach, describe, expect, it } from '@jest/globals';
 import { rehearsalId, type SaleDocument } from '@floodgate/contracts';
-import { eventually } from '@floodgate/platform/testing';
+import { callOf, eventually } from '@floodgate/platform/testing';
 import { handledCount } from '../../support/locked-lane.js';
 import { OrderHarness } from '../../support/order.harness.js';
 import { FakeWarehouse } from '../../support/fake.warehouse.js';
@@ -52,7 +52,7 @@ async function sale(quota: number, has = quota, changes: Partial<SaleDocument> =
 
 const sku = (of: SaleDocument) => of.items[0]!.skuId;
 const ours = async (of: SaleDocument) => {
-  const answer = await at.service.client.ask('get-inventory', { skuId: sku(of) });
+  const answer = await at.service.client.ask('getInventory', callOf({ path: { skuId: sku(of) } }));
   if (!answer.ok) throw new Error(answer.detail);
   return { units: answer.value.units, taken: answer.value.taken };
 };

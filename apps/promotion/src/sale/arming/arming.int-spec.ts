@@ -1,6 +1,6 @@
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import { Database } from '@floodgate/platform';
-import { eventually } from '@floodgate/platform/testing';
+import { callOf, eventually } from '@floodgate/platform/testing';
 import { approver, fromNow, minuteMs, operator, PromotionFixture } from '../../support/promotion.fixture.js';
 import { soundFacts } from '../../support/sound-facts.js';
 import { checks } from '../preflight/preflight.checks.js';
@@ -72,7 +72,9 @@ describe('arming', () => {
     await eventually(async () =>
       expect(await at.get(id)).toMatchObject({ value: { state: 'APPROVED', armError: 'Redis is full', version } }),
     );
-    expect(await at.client.ask('preflight-sale', { actor: operator, saleId: id, nowMs: Date.now() })).toMatchObject({
+    expect(
+      await at.client.ask('getPreflight', callOf({ actor: operator, nowMs: Date.now(), path: { id } })),
+    ).toMatchObject({
       value: { ok: false },
     });
     await at.move(id, 'withdraw', operator);

@@ -1,4 +1,5 @@
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
+import { callOf } from '@floodgate/platform/testing';
 import { approver, merchant, PromotionFixture } from '../../support/promotion.fixture.js';
 
 let at: PromotionFixture;
@@ -9,7 +10,10 @@ afterAll(() => at.service.stop());
 
 const inDays = (days: number): string => new Date(Date.now() + days * 86_400_000).toISOString();
 const rulesOf = async (saleId: string) => {
-  const answer = await at.client.ask('get-change-rules', { actor: merchant, saleId, nowMs: Date.now() });
+  const answer = await at.client.ask(
+    'getChangeRules',
+    callOf({ actor: merchant, nowMs: Date.now(), path: { id: saleId } }),
+  );
   return answer.ok ? answer.value : null;
 };
 
@@ -29,8 +33,8 @@ describe('the list of sales', () => {
   it('has a filter for those whose change waits', async () => {
     const { id } = await at.approved({ opensAt: inDays(1), closesAt: inDays(3) });
     const waiting = async (nowMs = Date.now()) => {
-      const filter = { proposal: 'waiting', brief: true, limit: 100, cursor: null } as const;
-      const answer = await at.client.ask('list-sales', { actor: approver, nowMs, ...filter });
+      const query = { proposal: 'waiting', brief: true, limit: 100 } as const;
+      const answer = await at.client.ask('listAdminSales', callOf({ actor: approver, nowMs, query }));
       return answer.ok && answer.value.items;
     };
     expect(await waiting()).toEqual([]);

@@ -1,5 +1,6 @@
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import type { Answer, SaleView } from '@floodgate/contracts';
+import { callOf } from '@floodgate/platform/testing';
 import { approver, merchant, PromotionFixture } from '../../support/promotion.fixture.js';
 
 let at: PromotionFixture;
@@ -10,7 +11,8 @@ afterAll(() => at.service.stop());
 
 const patch = (saleId: string, change: object, seenVersion?: number) =>
   at.client.ask('update-sale', { actor: merchant, saleId, patch: change, seenVersion, nowMs: Date.now() });
-const compare = (saleId: string, actor = approver) => at.client.ask('compare-sale', { actor, saleId });
+const compare = (saleId: string, actor = approver) =>
+  at.client.ask('getSaleChanges', callOf({ actor, path: { id: saleId } }));
 
 function valueOf(answer: Answer<'get-sale'>): SaleView {
   if (!answer.ok) throw new Error(JSON.stringify(answer));

@@ -21,8 +21,8 @@ export class ComparisonController {
   ) {}
 
   /** Refuses with `NOT_FOUND` if the actor may not see the sale. */
-  @Answers('compare-sale')
-  async compare({ actor, saleId }: Ask<'compare-sale'>): Promise<Answer<'compare-sale'>> {
+  @Answers('getSaleChanges')
+  async compare({ actor, path: { id: saleId } }: Ask<'getSaleChanges'>): Promise<Answer<'getSaleChanges'>> {
     const sale = await this.sales.find(saleId);
     if (!sale || !maySee(sale, actor)) return notFound();
     const rejected = await this.auditLog.since(saleId, 'reject');

@@ -1,5 +1,5 @@
 import { Database } from '@floodgate/platform';
-import { eventually } from '@floodgate/platform/testing';
+import { callOf, eventually } from '@floodgate/platform/testing';
 import { afterAll, beforeAll, expect, it } from '@jest/globals';
 import type { QueryRunner } from 'typeorm';
 import { AnnounceOffers1776000076103 } from '../../migrations/1776000076103-announce-offers.migration.js';
@@ -24,7 +24,7 @@ it('the order service gets only the words that have changed, and each seller', a
   await patch(id, { description: 'No order shows this.' });
   await patch(id, { items: [{ ...lamp, title: undefined, product: 'Runner', options }, other] });
   await patch(id, { title: 'Shoes' });
-  await at.client.ask('save-shop', { actor: merchant, input: { ...seller, accentColor: '#000000' } });
+  await at.client.ask('saveShop', callOf({ actor: merchant, body: { ...seller, accentColor: '#000000' } }));
   await eventually(() => {
     expect(at.messagesOf('sale.reworded', id)).toMatchObject([
       { items: [{ itemId: items[0]!.id, title: 'Runner (44)', options }] },
@@ -36,7 +36,7 @@ it('the order service gets only the words that have changed, and each seller', a
 
 it('an upgrade sends the present sellers, and the words of running sales', async () => {
   const { id, title, items } = await at.armed();
-  await at.client.ask('save-shop', { actor: merchant, input: seller });
+  await at.client.ask('saveShop', callOf({ actor: merchant, body: seller }));
   const runner = { query: (statement: string) => at.service.get(Database).query(statement) } as QueryRunner;
   await new AnnounceOffers1776000076103().up(runner);
   // Any change wakes the relay of the outbox.

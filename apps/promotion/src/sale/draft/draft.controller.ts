@@ -31,8 +31,8 @@ export class DraftController {
    * Deletes a draft or a rejected sale with its imported codes. Refuses with `FORBIDDEN`, `NOT_FOUND`, `UNAVAILABLE`, or
    * `INVALID_TRANSITION` and `state`.
    */
-  @Answers('delete-sale')
-  async delete({ actor, saleId, nowMs }: Ask<'delete-sale'>): Promise<Answer<'delete-sale'>> {
+  @Answers('deleteSale')
+  async delete({ actor, nowMs, path: { id: saleId } }: Ask<'deleteSale'>): Promise<Answer<'deleteSale'>> {
     if (!hasRight(actor, 'sell')) return notAMerchant();
     const sale = await this.sales.find(saleId);
     if (!sale) return notFound();

@@ -1,7 +1,7 @@
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import type { Answer, SaleAction, SaleView } from '@floodgate/contracts';
 import { Database } from '@floodgate/platform';
-import { eventually } from '@floodgate/platform/testing';
+import { callOf, eventually } from '@floodgate/platform/testing';
 import { approver, fromNow, merchant, minuteMs, operator, PromotionFixture } from '../../support/promotion.fixture.js';
 import { entriesAbout } from '../../support/entries-about.js';
 import { saleInput } from '../../support/sale.samples.js';
@@ -21,7 +21,8 @@ const patch = (saleId: string, change: unknown) =>
   at.client.ask('update-sale', { ...ofSale(saleId), patch: change }).then(valueOf);
 const preview = (saleId: string, change: unknown) =>
   at.client.ask('preview-sale-update', { ...ofSale(saleId), patch: change }).then(valueOf);
-const remove = (saleId: string, actor = merchant) => at.client.ask('delete-sale', ofSale(saleId, actor));
+const remove = (saleId: string, actor = merchant) =>
+  at.client.ask('deleteSale', callOf({ actor, path: { id: saleId } }));
 const shown = async (saleId: string) => valueOf(await at.get(saleId, merchant));
 const rejected = async (): Promise<SaleView> =>
   valueOf(await at.move((await at.submitted()).id, 'reject', approver, { reason: 'too dear' }));
@@ -184,7 +185,7 @@ describe('a sale that a client sends back exactly as it was returned', () => {
         )
         .then(([row]) => row);
     await patch(id, await shown(id));
-    const list = await at.client.ask('list-sales', { actor: merchant, nowMs: 0, limit: 100, cursor: null });
+    const list = await at.client.ask('listAdminSales', callOf({ actor: merchant, nowMs: 0, query: { limit: 100 } }));
     const listed = list.ok ? list.value.items.find((sale) => sale.id === id) : undefined;
     expect(listed?.audience).toEqual({ accounts: [], omitted: 1 });
     await patch(id, listed);

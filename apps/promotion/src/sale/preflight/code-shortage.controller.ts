@@ -28,8 +28,9 @@ export class CodeShortageController {
   ) {}
 
   /** Refuses with `NOT_FOUND` if the actor may not see the sale that the request names. */
-  @Answers('list-code-shortages')
-  async list({ actor, saleId, nowMs }: Ask<'list-code-shortages'>): Promise<Answer<'list-code-shortages'>> {
+  @Answers('listCodeShortages')
+  async list({ actor, nowMs, query }: Ask<'listCodeShortages'>): Promise<Answer<'listCodeShortages'>> {
+    const { saleId = null } = query;
     if (!hasRight(actor, 'see')) return refuse('FORBIDDEN', 'sale-list-needs-staff');
     if (saleId === null) {
       const merchantId = seesAllSales(actor) ? null : merchantOf(actor);

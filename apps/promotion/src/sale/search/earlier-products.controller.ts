@@ -18,8 +18,9 @@ const folded = (text: string): string => text.normalize('NFKC').toLowerCase();
 export class EarlierProductsController {
   constructor(private readonly sales: SaleStore) {}
 
-  @Answers('list-earlier-products')
-  async list({ actor, nowMs, search, kind }: Ask<'list-earlier-products'>): Promise<Answer<'list-earlier-products'>> {
+  @Answers('listEarlierProducts')
+  async list({ actor, nowMs, query }: Ask<'listEarlierProducts'>): Promise<Answer<'listEarlierProducts'>> {
+    const { search = '', kind = null } = query;
     if (!hasRight(actor, 'sell')) return refuse('FORBIDDEN', 'shop-needs-merchant');
     const words = folded(search).split(/\s+/);
     const seen = new Set<string>();

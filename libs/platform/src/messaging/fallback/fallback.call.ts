@@ -1,4 +1,4 @@
-import type { MessageName, QueueName, RequestName } from '@floodgate/contracts';
+import type { MessageName, QueueName } from '@floodgate/contracts';
 import { TextCipher } from '../../encryption/text-cipher.js';
 import type { Envelope } from '../message.codec.js';
 
@@ -10,7 +10,7 @@ export const callValidMs = 60_000;
 
 /** What one service sends to another by HTTP. `json` is the body that the broker would carry. */
 export type Call =
-  | { kind: 'request'; name: RequestName; json: string; origin: Pick<Envelope, 'requestId' | 'traceparent'> }
+  | { kind: 'request'; name: string; json: string; origin: Pick<Envelope, 'requestId' | 'traceparent'> }
   | { kind: 'message'; queue: QueueName; name: MessageName; json: string; envelope: Envelope }
   /** Asks whether the service is ready, and has no broker either. */
   | { kind: 'outage' };
@@ -65,3 +65,6 @@ export class CallCipher {
 
 /** A call ends with its authentication tag, which no other call has. */
 const replyTo = (call: Buffer): string => `reply ${call.subarray(-16).toString('hex')}`;
+
+/** The error for a request that the service has no handler for. Released services send the same text. */
+export const unknownRequest = 'this service does not answer it';

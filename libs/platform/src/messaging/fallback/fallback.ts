@@ -3,10 +3,12 @@ import {
   fallbackQueues,
   queues,
   requests,
+  toReleasedRequest,
   type MessageName,
   type Queue,
   type QueueName,
   type RequestName,
+  type WireRequest,
 } from '@floodgate/contracts';
 import { Logger } from '@nestjs/common';
 import { errorText, PublishError, RequestError } from '../../errors.js';
@@ -15,7 +17,7 @@ import { workHeaders } from '../../telemetry/work.js';
 import type { Broker, MessagingOptions } from '../connection/broker.js';
 import type { Envelope } from '../message.codec.js';
 import { BrokerWatch } from './broker.watch.js';
-import { CallCipher } from './fallback.call.js';
+import { CallCipher, unknownRequest } from './fallback.call.js';
 import { FallbackClient } from './fallback.client.js';
 
 const ways = ['broker', 'http', 'none'] as const;
@@ -23,7 +25,7 @@ const ways = ['broker', 'http', 'none'] as const;
 export type Way = (typeof ways)[number];
 
 /** They go by HTTP even if the switch is off, so that an operator can turn it on again. */
-const switchRequests: readonly RequestName[] = ['read-switches', 'list-switches', 'get-switch', 'set-switch'];
+const switchRequests: readonly RequestName[] = ['read-switches', 'listSwitches', 'getSwitch', 'set-switch'];
 /** Only a load of lanes sends them. It must fail unless the order service has the broker, which may have undecided reservations. */
 const brokerRequests: readonly RequestName[] = ['read-rows', 'count-unjudged'];
 
@@ -101,8 +103,14 @@ export class Fallback {
 
   /** Sends a request that {@link takes} allows. @throws RequestError */
   async ask(name: RequestName, json: string, timeoutMs: number): Promise<unknown> {
-    const call = { kind: 'request', name, json, origin: workHeaders() } as const;
-    const reply = await this.client!.send(serviceOf(requests[name].to), call, timeoutMs);
+    const untilMs = performance.now() + timeoutMs;
+    const send = (request: WireRequest, withinMs: number) =>
+      this.client!.send(serviceOf(requests[name].to), { kind: 'request', ...request, origin: workHeaders() }, withinMs);
+    let reply = await send({ name, json }, timeoutMs);
+    // An instance of an earlier release has done nothing. Instances of both releases understand the released request.
+    const released =
+      'error' in reply && reply.error.endsWith(unknownRequest) ? toReleasedRequest({ name, json }) : null;
+    if (released) reply = await send(released, Math.max(1, Math.ceil(untilMs - performance.now())));
     if ('error' in reply) throw new RequestError('FAILED', `${name}: ${reply.error}`);
     return reply.value;
   }

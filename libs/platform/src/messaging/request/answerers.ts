@@ -4,6 +4,7 @@ const callEveryMs = 1_000;
 export interface Instance {
   readonly queue: string;
   readonly takesBundles: boolean;
+  readonly takesCalls: boolean;
 }
 
 /**

@@ -1,6 +1,7 @@
 import {
   requestQueues,
   requests,
+  toReleasedRequest,
   type Answer,
   type Ask,
   type RequestName,
@@ -217,8 +218,10 @@ export class RequestClient {
     const instance = this.answerers.get(requests[name].to)!.next(pending);
     pending.sent = instance !== undefined;
     if (!instance) return;
-    const { queue, takesBundles } = instance;
-    if (pending.isBundled && takesBundles)
+    const { queue, takesBundles, takesCalls } = instance;
+    const released = takesCalls ? null : toReleasedRequest(pending);
+    if (released) this.publish('', queue, released.json, { ...options, type: released.name });
+    else if (pending.isBundled && takesBundles)
       this.bundles.add(`${queue} ${name} ${options.expiration}`, { queue, pending });
     else this.publish('', queue, json, options);
   }
@@ -300,7 +303,11 @@ export class RequestClient {
   private onPresence(called: Answerers<Pending>, reply: ReplyBody): void {
     if ('gone' in reply) called.gone(reply.gone);
     if (!('value' in reply)) return;
-    const instance = { queue: String(reply.value), takesBundles: reply.takesBundles === true };
+    const instance = {
+      queue: String(reply.value),
+      takesBundles: reply.takesBundles === true,
+      takesCalls: reply.takesCalls === true,
+    };
     for (const pending of called.replied(instance)) this.post(pending);
   }
 

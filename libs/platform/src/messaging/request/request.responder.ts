@@ -1,5 +1,11 @@
 import { setTimeout as delay } from 'node:timers/promises';
-import { requests, type RequestName, type RequestQueueName } from '@floodgate/contracts';
+import {
+  callOfReleased,
+  operationOfReleased,
+  requests,
+  type RequestName,
+  type RequestQueueName,
+} from '@floodgate/contracts';
 import { Logger } from '@nestjs/common';
 import type { Channel, ConsumeMessage, MessagePropertyHeaders } from 'amqplib';
 import type { z } from 'zod';
@@ -96,7 +102,7 @@ export class RequestResponder {
     const now = performance.now();
     for (const [asker, calledAtMs] of this.askers) if (now - calledAtMs > askersKeptMs) this.askers.delete(asker);
     this.askers.set(String(message.properties.replyTo), now);
-    this.send(askerOf(message), encode({ value: this.address, takesBundles: true }));
+    this.send(askerOf(message), encode({ value: this.address, takesBundles: true, takesCalls: true }));
   }
 
   /** The broker drops requests that arrive while it deletes a queue. So all callers must use other instances first. */
@@ -111,9 +117,9 @@ export class RequestResponder {
 
   private receive(message: ConsumeMessage): void {
     const { properties, content } = message;
-    const name = String(properties.type) as RequestName;
+    const sentName = String(properties.type);
     const begin = (headers: MessagePropertyHeaders | undefined, body: Buffer, send: (reply: ReplyBody) => void): void =>
-      void resumed(originOf(headers), `answer ${name}`, answering, () => this.answer(name, body, send));
+      void resumed(originOf(headers), `answer ${sentName}`, answering, () => this.answer(sentName, body, send));
     if (properties.contentType !== bundleType)
       return begin(properties.headers, content, (reply) => this.send(askerOf(message), encode(reply)));
     const replyTo = String(properties.replyTo);
@@ -123,10 +129,11 @@ export class RequestResponder {
       );
   }
 
-  private async answer(name: RequestName, content: Buffer, send: (reply: ReplyBody) => void): Promise<void> {
+  private async answer(sentName: string, content: Buffer, send: (reply: ReplyBody) => void): Promise<void> {
+    const name = requestNameOf(sentName);
     this.running++;
     try {
-      send({ value: await this.execute(name, content) });
+      send({ value: await this.execute(sentName, content) });
       answered.inc({ request: name, outcome: 'answered' });
     } catch (error) {
       currentSpan()?.fail(error);
@@ -137,10 +144,10 @@ export class RequestResponder {
     if (--this.running === 0) this.idle?.();
   }
 
-  private async execute(name: RequestName, content: Buffer): Promise<unknown> {
-    const handler = this.handlers.get(name);
+  private async execute(sentName: string, content: Buffer): Promise<unknown> {
+    const handler = this.handlers.get(requestNameOf(sentName));
     if (!handler) throw new Error(`${this.queue} does not answer this`);
-    return execute(name, handler, content);
+    return execute(sentName, handler, content);
   }
 
   private send({ contentType, ...to }: Asker & { contentType?: string }, body: Buffer): void {
@@ -148,9 +155,15 @@ export class RequestResponder {
   }
 }
 
+/** A gateway of an earlier release has other names for the forwarded operations. */
+export const requestNameOf = (sentName: string): RequestName =>
+  operationOfReleased(sentName) ?? (sentName as RequestName);
+
 /** Calls the handler of a request, and checks the request and the answer against their schemas. */
-export async function execute(name: RequestName, handler: AnswerHandler, content: Buffer): Promise<unknown> {
-  const ask = parseBy<z.ZodType>(requests[name].ask, parseJson(content));
+export async function execute(sentName: string, handler: AnswerHandler, content: Buffer): Promise<unknown> {
+  const name = requestNameOf(sentName);
+  const sent = parseJson(content);
+  const ask = parseBy<z.ZodType>(requests[name].ask, name === sentName ? sent : callOfReleased(sentName, sent));
   if (!ask.success) throw new Error(`the ask does not fit its schema: ${issuesOf(ask.error)}`);
   const answer = parseBy<z.ZodType>(requests[name].answer, await handler(ask.data));
   if (!answer.success) throw new Error(`the answer does not fit its schema: ${issuesOf(answer.error)}`);

@@ -20,7 +20,11 @@ import { addSettlementTasks } from './unsettled.js';
 /** The most partners of a merchant. */
 const partnersMax = 10;
 
-type One = Ask<'remove-partner'>;
+type One = Pick<Ask<'removePartner'>, 'actor' | 'path' | 'query'>;
+
+/** A partner as a merchant saves it, with the defaults. */
+type Wanted = Pick<Partner, 'dialect' | 'callbackUrl' | 'clientKey'> &
+  Pick<Ask<'savePartner'>['body'], 'skuIds' | 'storeId'> & { secret: string | null };
 
 /** Merchants say which sales platforms may sell which of their vouchers. */
 @Controller()
@@ -32,27 +36,30 @@ export class PartnerController {
     private readonly acts: AdminActs,
   ) {}
 
-  @Answers('list-partners')
-  async list(ask: Ask<'list-partners'>): Promise<Answer<'list-partners'>> {
-    const owner = merchantFor(ask.actor, ask.merchantId);
+  @Answers('listPartners')
+  async list(ask: Ask<'listPartners'>): Promise<Answer<'listPartners'>> {
+    const owner = merchantFor(ask.actor, ask.query.merchantId ?? null);
     return typeof owner === 'string' ? accept({ items: await this.partners.list(owner) }) : owner;
   }
 
-  @Answers('save-partner')
-  async save(ask: Ask<'save-partner'>): Promise<Answer<'save-partner'>> {
-    const { actor, name, dialect, callbackUrl, clientKey, secret } = ask;
-    const merchantId = merchantFor(ask.actor, ask.merchantId);
+  @Answers('savePartner')
+  async save(ask: Ask<'savePartner'>): Promise<Answer<'savePartner'>> {
+    const { actor } = ask;
+    const { name } = ask.path;
+    const wanted: Wanted = { dialect: 'floodgate', callbackUrl: null, clientKey: null, secret: null, ...ask.body };
+    const { dialect, callbackUrl, clientKey, secret } = wanted;
+    const merchantId = merchantFor(ask.actor, ask.query.merchantId ?? null);
     if (typeof merchantId !== 'string') return merchantId;
-    const refusal = faultOf(ask) ?? (callbackUrl && (await this.outbound.refusalOf(callbackUrl, '/callbackUrl')));
+    const refusal = faultOf(wanted) ?? (callbackUrl && (await this.outbound.refusalOf(callbackUrl, '/callbackUrl')));
     if (refusal) return refusal;
-    const skuIds = [...new Set(ask.skuIds.map((skuId) => skuSchema.parse(skuId)))];
+    const skuIds = [...new Set(wanted.skuIds.map((skuId) => skuSchema.parse(skuId)))];
     return this.database.transaction(async (tx) => {
       const before = await this.partners.lock(tx, merchantId, name);
-      const conflict = before ? changeFault(before, ask) : await this.newFault(tx, merchantId, ask);
+      const conflict = before ? changeFault(before, wanted) : await this.newFault(tx, merchantId, wanted);
       if (conflict) return conflict;
       const secrets = before?.secrets ?? { now: secret ?? newSecret(), before: null };
       // A program that does not know this field must not remove the store.
-      const storeId = ask.storeId === undefined ? (before?.storeId ?? null) : ask.storeId;
+      const storeId = wanted.storeId === undefined ? (before?.storeId ?? null) : wanted.storeId;
       const partner = { name, merchantId, dialect, skuIds, callbackUrl, clientKey, storeId, secrets };
       if (!(await this.partners.save(tx, partner, actor.accountId)))
         return refuseField('/path/name', 'partner-name-taken');
@@ -63,8 +70,8 @@ export class PartnerController {
     });
   }
 
-  @Answers('remove-partner')
-  remove(one: One): Promise<Answer<'remove-partner'>> {
+  @Answers('removePartner')
+  remove(one: One): Promise<Answer<'removePartner'>> {
     return this.change(one, async (tx, partner) => {
       await this.partners.remove(tx, partner.name);
       await this.note(tx, one, 'remove-partner', partner, null);
@@ -72,9 +79,10 @@ export class PartnerController {
     });
   }
 
-  @Answers('change-partner-secret')
-  changeSecret({ secret, ...one }: Ask<'change-partner-secret'>): Promise<Answer<'change-partner-secret'>> {
-    return this.change(one, async (tx, partner): Promise<Answer<'change-partner-secret'>> => {
+  @Answers('changePartnerSecret')
+  changeSecret({ body, ...one }: Ask<'changePartnerSecret'>): Promise<Answer<'changePartnerSecret'>> {
+    const secret = body?.secret ?? null;
+    return this.change(one, async (tx, partner): Promise<Answer<'changePartnerSecret'>> => {
       const refusal = givenFault(partner.dialect, '/secret', secret);
       if (refusal) return refusal;
       const old = partner.secrets;
@@ -88,26 +96,22 @@ export class PartnerController {
     });
   }
 
-  private async newFault(
-    tx: Transaction,
-    merchantId: string,
-    { dialect, secret }: Ask<'save-partner'>,
-  ): Promise<Refusal | null> {
+  private async newFault(tx: Transaction, merchantId: string, { dialect, secret }: Wanted): Promise<Refusal | null> {
     if ((await this.partners.list(merchantId, tx)).length < partnersMax) return givenFault(dialect, '/secret', secret);
     return refuseField('/path/name', because('too-many-partners', { max: partnersMax }));
   }
 
   private async change<T>(one: One, work: (tx: Transaction, partner: Partner) => Promise<T>): Promise<T | Refusal> {
-    const owner = merchantFor(one.actor, one.merchantId);
+    const owner = merchantFor(one.actor, one.query.merchantId ?? null);
     if (typeof owner !== 'string') return owner;
     return this.database.transaction(async (tx) => {
-      const partner = await this.partners.lock(tx, owner, one.name);
+      const partner = await this.partners.lock(tx, owner, one.path.name);
       return partner ? work(tx, partner) : refuse('NOT_FOUND', 'partner-not-found');
     });
   }
 
   private note(tx: Transaction, one: One, action: string, before: Partner | null, after: Partner | null) {
-    const act = { accountId: one.actor.accountId, action, subject: one.name, reason: null };
+    const act = { accountId: one.actor.accountId, action, subject: one.path.name, reason: null };
     return this.acts.note(tx, { ...act, before: before && logged(before), after: after && logged(after) });
   }
 }
@@ -121,7 +125,7 @@ const logged = ({ dialect, skuIds, callbackUrl, storeId }: Partner) => ({
 
 const canSettle = (partner: Partner | null): boolean => Boolean(partner?.storeId && partner.callbackUrl);
 
-function faultOf({ dialect, clientKey, skuIds, storeId, callbackUrl }: Ask<'save-partner'>): Refusal | null {
+function faultOf({ dialect, clientKey, skuIds, storeId, callbackUrl }: Wanted): Refusal | null {
   const known = [...dialects.keys()].join(', ');
   if (!dialects.has(dialect)) return refuseField('/dialect', because('dialect-unknown', { dialects: known }));
   const at = skuIds.findIndex((skuId) => !skuSchema.safeParse(skuId).success);
@@ -140,7 +144,7 @@ function givenFault(dialect: string, path: string, value: string | null): Refusa
   return refuseField(path, because(reason, { dialect, field: path.slice(1) }));
 }
 
-function changeFault(before: Partner, { dialect, secret }: Ask<'save-partner'>): Refusal | null {
+function changeFault(before: Partner, { dialect, secret }: Wanted): Refusal | null {
   if (dialect !== before.dialect) return refuseField('/dialect', because('dialect-fixed', { dialect: before.dialect }));
   return secret === null || secret === before.secrets.now ? null : refuseField('/secret', 'partner-secret-differs');
 }

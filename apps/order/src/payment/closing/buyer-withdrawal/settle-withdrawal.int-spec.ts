@@ -1,6 +1,6 @@
 import { randomUUID } from 'node:crypto';
 import { itemId, type Actor, type Ask, type ItemQuantity } from '@floodgate/contracts';
-import { eventually } from '@floodgate/platform/testing';
+import { callOf, eventually } from '@floodgate/platform/testing';
 import { afterAll, beforeAll, describe, expect, it, jest } from '@jest/globals';
 import type { QueryRunner } from 'typeorm';
 import { RecordWithdrawalRefunds1776000076501 } from '../../../migrations/record-withdrawal-refunds.migration.js';
@@ -66,10 +66,16 @@ async function bought(basket: Basket, { hasFee = true } = {}) {
     document,
     notify,
     withdraw: async (some?: Basket) => {
-      const request = { rid, accountId, key: randomUUID(), items: some ? units(some) : null, reason: null };
-      return accepted(await client().ask('declare-buyer-withdrawal', request));
+      const request = {
+        actor: { accountId, roles: ['buyer'] },
+        path: { id: rid },
+        headers: { 'idempotency-key': randomUUID() },
+        body: some ? { items: units(some) } : {},
+      };
+      return accepted(await client().ask('declareBuyerWithdrawal', callOf(request)));
     },
-    answer: (number: number) => client().ask('answer-buyer-withdrawal', { actor, rid, number }),
+    answer: (number: number) =>
+      client().ask('answerBuyerWithdrawal', callOf({ actor, path: { id: rid }, body: { number } })),
     settle: (number: number, more: Partial<Ask<'settle-buyer-withdrawal'>> = {}) =>
       client().ask('settle-buyer-withdrawal', { actor, rid, number, dayMax: 0, ...more }),
     refund: async (what: Partial<Ask<'refund-order'>>) =>

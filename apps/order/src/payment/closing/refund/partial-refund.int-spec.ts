@@ -1,6 +1,6 @@
 import { randomUUID } from 'node:crypto';
 import { itemId, type Actor, type Ask, type SaleDocument } from '@floodgate/contracts';
-import { eventually } from '@floodgate/platform/testing';
+import { callOf, eventually } from '@floodgate/platform/testing';
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import type { Placed } from '../../../support/order.harness.js';
 import { paymentNotice } from '../../../support/payment-notice.js';
@@ -232,13 +232,17 @@ describe('a partial refund', () => {
       expect(await notice('refund-failed', 40, { refundId })).toBe('old-news');
     expect(await notice('refund-failed', 40, { refundId: `refund.${placed.paymentId}~1` })).toBe('refund-failed');
     const waiting = async () => {
-      const answer = await at.service.client.ask('list-stuck-sagas', { limit: 100, cursor: null });
+      const answer = await at.service.client.ask('listSagas', callOf({ query: { limit: 100 } }));
       return answer.ok ? answer.value.items.filter(({ orderId }) => orderId === placed.rid) : [];
     };
     const [stuck] = await waiting();
     expect(stuck).toMatchObject({ kind: 'refunding', refundId: `${placed.paymentId}~1`, nextAttemptAt: null });
-    const settle = { actor: operator, paymentId: stuck!.refundId!, by: 'staff', reason: 'sent by cheque' } as const;
-    expect(await at.service.client.ask('settle-refund', settle)).toMatchObject({
+    const settle = {
+      actor: operator,
+      path: { id: stuck!.refundId! },
+      body: { by: 'staff', reason: 'sent by cheque' },
+    } as const;
+    expect(await at.service.client.ask('settleRefund', callOf(settle))).toMatchObject({
       value: { amount: money(40), state: 'DONE' },
     });
     expect(await waiting()).toEqual([]);
