@@ -1,6 +1,7 @@
 import type { Command, Option } from '../../apps/cli/src/command/command.js';
 import { helpTopics } from '../../apps/cli/src/command/help-topics.js';
 import { makeProgram } from '../../apps/cli/src/command/program.js';
+import { roleText } from '../../apps/cli/src/command/roles.js';
 import { groups } from '../../apps/cli/src/commands.js';
 import { exitCodes } from '../../apps/cli/src/exit-codes.js';
 
@@ -40,7 +41,8 @@ function section({
   name,
   about,
   details = [],
-  role,
+  operation,
+  roleNote,
   offline,
   confirm,
   parameters = [],
@@ -51,10 +53,11 @@ function section({
     ...parameters.map((one) => (one.optional ? `[${one.name}]` : `<${one.name}>`)),
     ...options.filter(({ required }) => required).map(({ flags }) => flags),
   ];
+  const roles = roleText({ operation, roleNote });
   const facts = [
     ...parameters.map((one) => `- \`${one.name}\`: ${text(one.about)}`),
     ...options.map(optionItem),
-    offline ? '- Needs no platform.' : `- Role: ${role}.`,
+    offline ? '- Needs no platform.' : roles ? `- Role: ${roles}` : '- Needs no token.',
     ...(confirm ? ['- Asks for confirmation.'] : []),
   ];
   return [

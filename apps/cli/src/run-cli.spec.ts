@@ -44,9 +44,16 @@ describe('the command line', () => {
       expect([exit, err]).toEqual([0, '']);
       for (const text of [row.about, ...(row.details ?? [])])
         expect(out.replaceAll(/\s+/g, ' ')).toContain(text.replaceAll('\n', ' '));
-      if (!row.offline && !row.withoutToken) expect(out).toContain(`Needs the role ${row.role}.`);
+      expect(out.includes('Needs the role ')).toBe(!row.offline && !row.withoutToken);
     },
   );
+
+  it.each([
+    ['sale list', 'merchant (own shop), approver, operator, auditor or support.'],
+    ['reconcile', 'operator or auditor. With --fix: operator.'],
+  ])('the help of %s has the roles of its operation', async (name, roles) => {
+    expect((await run(`${name} --help`)).out).toContain(`Needs the role ${roles}`);
+  });
 
   it.each(commands.filter((row) => !row.offline && !row.withoutToken).map(({ name }) => name))(
     '%s without an address is a usage error',

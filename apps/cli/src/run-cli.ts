@@ -72,13 +72,13 @@ async function run({ command, args, options }: Invocation, environment: Environm
 }
 
 async function connect(
-  { role }: Command,
+  { asMerchantOfSale }: Command,
   args: readonly string[],
   options: Invocation['options'],
   { config, stop }: Environment,
 ): Promise<Gateway> {
   const gateway = new Gateway(readConnection(options, config), (options['timeout'] as number) * 1_000, stop);
-  return role === 'merchant' ? gateway.asMerchantOf(args[0] ?? '') : gateway;
+  return asMerchantOfSale ? gateway.asMerchantOf(args[0] ?? '') : gateway;
 }
 
 const sessionOf = (options: Invocation['options'], { config, prompt }: Environment): Session => ({

@@ -4,13 +4,11 @@ import { limitOption, ofMerchant } from '../command/options.js';
 import { usageFailure } from '../failure.js';
 import { pagedTable } from '../output/list.js';
 
-const role = 'merchant (own keys) or operator';
-
 export const apiKeyCommands: readonly Command[] = [
   command({
     name: 'keys create',
     about: 'make a key for a till or a server; it is shown only once',
-    role: 'merchant (own keys)',
+    operation: 'createApiKey',
     parameters: [{ name: 'name', about: 'the machine that gets the key' }],
     options: [
       {
@@ -40,7 +38,7 @@ export const apiKeyCommands: readonly Command[] = [
   command({
     name: 'keys list',
     about: "a merchant's keys, newest first, and when each was last used",
-    role,
+    operation: 'listApiKeys',
     options: [limitOption, ofMerchant],
     run: (call) =>
       pagedTable(call, 'listApiKeys', { query: { merchantId: call.options.merchant } }, [
@@ -56,7 +54,7 @@ export const apiKeyCommands: readonly Command[] = [
   command({
     name: 'keys revoke',
     about: 'refuse a key from now on',
-    role,
+    operation: 'revokeApiKey',
     parameters: [{ name: 'key-id', about: 'the id in the list, not the key itself' }],
     options: [ofMerchant],
     confirm: ([id = '']) => `Revoke ${keyId(id)}? This cannot be undone.`,

@@ -10,7 +10,7 @@ export const auditCommands: readonly Command[] = [
     name: 'audit',
     about: 'whether every unit of a sale is accounted for; exit 0 only if the verdict is clean',
     details: ['Exit code 0: `clean`, 1: `broken`, 3: `unknown`.'],
-    role: 'auditor',
+    operation: 'auditSale',
     parameters: [saleId],
     async run({ gateway, args: [id] }) {
       const found = await gateway.call('auditSale', { path: { id } });

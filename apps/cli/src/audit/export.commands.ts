@@ -14,7 +14,7 @@ export const exportCommands: readonly Command[] = [
   command({
     name: 'sale export',
     about: "write a sale's ledger, orders and payments with a certificate, without personal data",
-    role: 'auditor',
+    operation: 'exportSale',
     parameters: [saleId],
     options: [{ flags: '--out <dir>', about: 'an empty or new folder; default: audit-SALE' }],
     async run({ gateway, args: [id], options }) {
@@ -42,7 +42,6 @@ export const exportCommands: readonly Command[] = [
   command({
     name: 'sale verify',
     about: 'verify such an export; exit 0 only if it is valid',
-    role: 'none',
     parameters: [{ name: 'dir', about: 'the folder of the export' }],
     options: [
       { flags: '--earlier <file>', about: 'the certificate of an earlier export of the sale' },

@@ -13,7 +13,7 @@ export const purgeCommands: readonly Command[] = [
     name: 'sale purge',
     about: 'delete all records of a sale that has left Redis; from then on only its export proves it',
     details: ['See docs/operate/audit.md.'],
-    role: 'operator',
+    operation: 'purgeSale',
     parameters: [saleId],
     options: [
       { flags: '--certificate <file>', about: 'the certificate of an export with all of its records, or its folder' },

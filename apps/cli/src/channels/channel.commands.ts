@@ -12,7 +12,7 @@ export const channelCommands: readonly Command[] = [
   command({
     name: 'channels list',
     about: 'the channels that get alerts and summaries of sales',
-    role: 'operator',
+    operation: 'listChannels',
     options: [limitOption],
     run: (call) =>
       pagedTable(call, 'listChannels', {}, [
@@ -28,7 +28,7 @@ export const channelCommands: readonly Command[] = [
   command({
     name: 'channels add',
     about: 'make a channel, or replace it; its URL is a secret and comes from a file',
-    role: 'operator',
+    operation: 'saveChannel',
     parameters: [channelName, { name: 'kind', about: channelKinds.join(', '), choices: channelKinds }],
     options: [
       {
@@ -62,7 +62,7 @@ export const channelCommands: readonly Command[] = [
   command({
     name: 'channels test',
     about: 'send a test message; exit 3 if it was not accepted and will be retried',
-    role: 'operator',
+    operation: 'testChannel',
     parameters: [channelName],
     async run({ gateway, args: [name] }) {
       const tested = await gateway.call('testChannel', { path: { name } });
@@ -81,7 +81,7 @@ export const channelCommands: readonly Command[] = [
   command({
     name: 'channels remove',
     about: 'remove a channel and its waiting messages',
-    role: 'operator',
+    operation: 'removeChannel',
     parameters: [channelName],
     confirm: ([name]) => `Remove the channel ${name}?`,
     async run({ gateway, args: [name] }) {

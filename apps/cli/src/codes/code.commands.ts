@@ -14,7 +14,8 @@ export const codeCommands: readonly Command[] = [
   command({
     name: 'codes import',
     about: 'add the codes of a CSV or NDJSON file to an item; exit 1 if a line is invalid',
-    role: 'merchant',
+    operation: 'importCodes',
+    asMerchantOfSale: true,
     parameters: [saleId, item, { name: 'file', about: 'a table with the column code, or one JSON object per line' }],
     options: [
       { flags: '--column <name>', about: 'the column with the codes, if it has another name' },
@@ -26,7 +27,8 @@ export const codeCommands: readonly Command[] = [
   command({
     name: 'codes generate',
     about: 'add random codes to an item, and write them into a file for your till',
-    role: 'merchant',
+    operation: 'importCodes',
+    asMerchantOfSale: true,
     parameters: [saleId, item, { name: 'file', about: 'a new CSV file; the platform never shows the codes again' }],
     options: [
       {
@@ -40,14 +42,16 @@ export const codeCommands: readonly Command[] = [
   command({
     name: 'codes status',
     about: 'how many codes an item has, by state',
-    role: 'merchant',
+    operation: 'getCodePool',
+    asMerchantOfSale: true,
     parameters: [saleId, item],
     run: async ({ gateway, args: [id, itemId] }) => shown(await gateway.call('getCodePool', { path: { id, itemId } })),
   }),
   command({
     name: 'codes on-refund',
     about: 'whether a refund burns the codes that the buyer has seen, or returns them to be sold again',
-    role: 'merchant',
+    operation: 'setCodePolicy',
+    asMerchantOfSale: true,
     parameters: [saleId, item, { name: 'policy', about: refundPolicies.join(' or '), choices: refundPolicies }],
     run: async ({ gateway, args: [id, itemId, onRefund] }) =>
       shown(await gateway.call('setCodePolicy', { path: { id, itemId }, body: forGatewayToCheck({ onRefund }) })),

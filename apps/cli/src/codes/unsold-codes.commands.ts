@@ -8,7 +8,8 @@ export const unsoldCodeCommands: readonly Command[] = [
   command({
     name: 'codes move',
     about: 'move the codes that no buyer has from a sale that is over to an item of another one',
-    role: 'merchant',
+    operation: 'moveCodes',
+    asMerchantOfSale: true,
     parameters: [
       saleId,
       voucher,
@@ -24,7 +25,8 @@ export const unsoldCodeCommands: readonly Command[] = [
   command({
     name: 'codes remove',
     about: 'remove the codes of an item that no buyer has; they can be imported again',
-    role: 'merchant',
+    operation: 'removeCodes',
+    asMerchantOfSale: true,
     parameters: [saleId, voucher],
     confirm: ([sale, item]) => `Remove the codes of ${item} in sale ${sale} that no buyer has?`,
     async run({ gateway, args: [id, itemId] }) {

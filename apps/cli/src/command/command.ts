@@ -1,6 +1,7 @@
 import type { Ending } from '../exit-codes.js';
 import type { Gateway } from '../gateway/gateway.client.js';
 import type { SavedLogins } from '../staff/saved-logins.js';
+import type { GuardedOperation } from './roles.js';
 
 /** A positional argument. */
 export interface Parameter {
@@ -68,8 +69,12 @@ export interface Command {
   readonly about: string;
   /** Further paragraphs for the command's own help and for docs/reference/cli.md, in Markdown. */
   readonly details?: readonly string[];
-  /** The role that the token needs. The first argument of a command for `merchant` is the merchant's sale. */
-  readonly role: string;
+  /** The operation whose roles the help shows: of several, the one with the fewest. Absent if no token is needed. */
+  readonly operation?: GuardedOperation;
+  /** A sentence for the help, if the roles alone do not decide. */
+  readonly roleNote?: string;
+  /** The first argument is a sale. On a platform on this machine, the command acts as the merchant of that sale. */
+  readonly asMerchantOfSale?: true;
   readonly parameters?: readonly Parameter[];
   readonly options?: readonly Option[];
   /** Asks for confirmation before an action that cannot be undone. Scripts confirm with --yes, and --dry-run needs none. */

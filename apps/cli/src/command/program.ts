@@ -5,6 +5,7 @@ import { Failure } from '../failure.js';
 import type { Command } from './command.js';
 import { helpTopics } from './help-topics.js';
 import { integer } from './options.js';
+import { roleText } from './roles.js';
 
 /** A parsed command line. */
 export interface Invocation {
@@ -92,7 +93,8 @@ function add(parent: Commander, name: string, row: Command, found: (invocation: 
     .command(name)
     .summary(row.about)
     .description([row.about, ...(row.details ?? [])].join('\n\n'));
-  if (row.role !== '') command.addHelpText('after', `\nNeeds the role ${row.role}.`);
+  const roles = roleText(row);
+  if (roles) command.addHelpText('after', `\nNeeds the role ${roles}`);
   for (const { name, about, optional } of row.parameters ?? [])
     command.argument(optional ? `[${name}]` : `<${name}>`, about);
   for (const { flags, about, required, choices, parse, default: byDefault } of row.options ?? []) {

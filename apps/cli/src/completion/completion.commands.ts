@@ -8,7 +8,6 @@ export const completionCommands = (all: () => readonly Command[]): readonly Comm
     name: 'completion',
     about: 'print a completion script for your shell',
     details: ['Load it with `source <(npx floodgate completion bash)`.'],
-    role: '',
     offline: true,
     parameters: [{ name: 'shell', about: shells.join(' or '), choices: shells }],
     async run({ args: [shell] }) {

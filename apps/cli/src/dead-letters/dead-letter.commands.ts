@@ -25,7 +25,7 @@ export const deadLetterCommands: readonly Command[] = [
   command({
     name: 'dead-letters list',
     about: 'messages that could not be processed, newest first',
-    role: 'operator',
+    operation: 'listDeadLetters',
     options: [
       limitOption,
       {
@@ -49,7 +49,7 @@ export const deadLetterCommands: readonly Command[] = [
   command({
     name: 'dead-letters show',
     about: 'one dead letter, with its errors and its body',
-    role: 'operator',
+    operation: 'getDeadLetter',
     parameters: [letterId],
     async run({ gateway, args: [id] }) {
       const letter = await gateway.call('getDeadLetter', { path: { id } });
@@ -76,7 +76,7 @@ export const deadLetterCommands: readonly Command[] = [
     name: 'dead-letters groups',
     about: 'waiting messages by queue and error: how many orders wait, until when, and what a replay would do',
     details: ['Errors that differ only in ids, numbers and names are one group.'],
-    role: 'operator',
+    operation: 'listDeadLetterGroups',
     options: [limitOption],
     run: (call) =>
       pagedTable(call, 'listDeadLetterGroups', {}, [
@@ -93,7 +93,7 @@ export const deadLetterCommands: readonly Command[] = [
     name: 'dead-letters replay',
     about: 'send a message to its queue again, or with --queue all that have the same error',
     details: replayDetails,
-    role: 'operator',
+    operation: 'replayDeadLetter',
     parameters: [replayId],
     options: [...groupOptions, { flags: '--dry-run', about: 'only predict the result' }],
     async run(call) {
@@ -118,7 +118,7 @@ export const deadLetterCommands: readonly Command[] = [
     name: 'dead-letters discard',
     about:
       'discard a message, or with --queue all that have the same error: their orders are closed, and the units are free again',
-    role: 'operator',
+    operation: 'discardDeadLetterGroup',
     parameters: [{ ...letterId, optional: true }],
     options: [...groupOptions, auditReason],
     confirm: ([id]) =>
@@ -146,7 +146,7 @@ export const deadLetterCommands: readonly Command[] = [
   command({
     name: 'dead-letters prolong',
     about: 'close the orders of these messages later than 30 minutes after the failure',
-    role: 'operator',
+    operation: 'prolongDeadLetterGroup',
     options: [
       { ...groupOptions[0], required: true },
       groupOptions[1],

@@ -17,7 +17,7 @@ export const doctorCommands: readonly Command[] = [
       'It checks the servers, `PUBLIC_URL` with its certificate and proxy, mail, login, beacon and witness, the payment providers, alerts and the last backup. Run it on a machine that reaches the shop as buyers do.',
       'The console and the checks before a sale show its last result. See docs/operate/doctor.md.',
     ],
-    role: 'operator',
+    operation: 'saveDoctorReport',
     options: [
       {
         flags: '--last-backup <time>',

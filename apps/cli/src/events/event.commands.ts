@@ -9,7 +9,7 @@ export const eventCommands: readonly Command[] = [
   command({
     name: 'events',
     about: "what has happened to a merchant's orders, sales and items, as the merchant's own systems are told",
-    role: 'merchant (own events) or operator',
+    operation: 'listEvents',
     options: [
       {
         flags: '--after <number>',

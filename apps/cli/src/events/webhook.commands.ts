@@ -5,14 +5,13 @@ import { forGatewayToCheck } from '../gateway/checked-input.js';
 import { wholeTable } from '../output/list.js';
 import { warningLines } from '../output/warnings.js';
 
-const role = 'merchant (own webhooks) or operator';
 const webhookName: Parameter = { name: 'name', about: 'the webhook' };
 
 export const webhookCommands: readonly Command[] = [
   command({
     name: 'webhooks list',
     about: "a merchant's servers that get events; for operators without --merchant, those that refuse events",
-    role,
+    operation: 'listWebhooks',
     options: [ofMerchant],
     run: async ({ gateway, options }) =>
       wholeTable(await gateway.call('listWebhooks', { query: { merchantId: options.merchant } }), [
@@ -27,7 +26,7 @@ export const webhookCommands: readonly Command[] = [
   command({
     name: 'webhooks add',
     about: 'send the events to a server from now on, or change its URL',
-    role,
+    operation: 'saveWebhook',
     parameters: [webhookName, { name: 'url', about: 'an https URL' }],
     options: [{ flags: '--types <types>', about: 'only these types of events, comma-separated' }, ofMerchant],
     async run(call) {
@@ -46,7 +45,7 @@ export const webhookCommands: readonly Command[] = [
   command({
     name: 'webhooks test',
     about: 'send a test message; exit 3 if the server does not accept it',
-    role,
+    operation: 'testWebhook',
     parameters: [webhookName],
     options: [ofMerchant],
     async run(call) {
@@ -64,7 +63,7 @@ export const webhookCommands: readonly Command[] = [
   command({
     name: 'webhooks failures',
     about: 'the events that the server has refused, with its answers',
-    role,
+    operation: 'listWebhookFailures',
     parameters: [webhookName],
     options: [ofMerchant],
     run: async (call) =>
@@ -80,7 +79,7 @@ export const webhookCommands: readonly Command[] = [
   command({
     name: 'webhooks again',
     about: 'send earlier events again',
-    role,
+    operation: 'sendEventsAgain',
     parameters: [webhookName],
     options: [
       { flags: '--after <number>', about: 'those that follow this one', parse: integer('--after', 0, 999_999_999) },
@@ -97,7 +96,7 @@ export const webhookCommands: readonly Command[] = [
   command({
     name: 'webhooks secret',
     about: 'make a new secret; the old one also signs for a day',
-    role,
+    operation: 'changeWebhookSecret',
     parameters: [webhookName],
     options: [ofMerchant],
     async run(call) {
@@ -111,7 +110,7 @@ export const webhookCommands: readonly Command[] = [
   command({
     name: 'webhooks remove',
     about: 'stop sending events to a server',
-    role,
+    operation: 'removeWebhook',
     parameters: [webhookName],
     options: [ofMerchant],
     confirm: ([name]) => `Remove the webhook ${name}?`,

@@ -13,7 +13,7 @@ export const inventoryCommands: readonly Command[] = [
   command({
     name: 'inventory show',
     about: 'the real stock of a product: on the shelf, set aside by sales, and free',
-    role: 'operator',
+    operation: 'getInventory',
     parameters: [sku],
     options: [merchantOption],
     run: async ({ gateway, args: [skuId], options }) =>
@@ -22,7 +22,7 @@ export const inventoryCommands: readonly Command[] = [
   command({
     name: 'inventory set',
     about: 'store the number of units that are on the shelf now',
-    role: 'operator',
+    operation: 'setInventory',
     parameters: [sku, { name: 'units', about: 'a whole number' }],
     options: [merchantOption],
     async run({ gateway, args: [skuId, units], options }) {

@@ -13,7 +13,7 @@ export const lineCommands: readonly Command[] = [
   command({
     name: 'line list',
     about: 'the waiting lines of all sales, and their pace',
-    role: 'operator',
+    operation: 'listLines',
     async run({ gateway }) {
       const lines = await gateway.call('listLines');
       if (lines.items.length > 0) return { value: lines, lines: [...linesTable(lines.items), '', paceText(lines)] };
@@ -23,7 +23,7 @@ export const lineCommands: readonly Command[] = [
   command({
     name: 'line show',
     about: 'the waiting line of one sale, and what limits its pace',
-    role: 'operator',
+    operation: 'listLines',
     parameters: [saleId],
     options: [
       {
@@ -53,7 +53,7 @@ export const lineCommands: readonly Command[] = [
   command({
     name: 'line pace',
     about: 'set the pace of all lines by hand, or 0 for the measured one',
-    role: 'operator',
+    operation: 'setSwitch',
     parameters: [
       { name: 'reservations', about: 'per second, for all sales together; 0: the pace that the platform measures' },
     ],
@@ -66,13 +66,13 @@ export const lineCommands: readonly Command[] = [
   command({
     name: 'line stop',
     about: 'stop calling numbers in all sales; called numbers stay valid',
-    role: 'operator',
+    operation: 'setSwitch',
     run: ({ gateway }) => set(gateway, 'line.calling', false, 'no further numbers are called'),
   }),
   command({
     name: 'line go',
     about: 'call numbers again after a stop',
-    role: 'operator',
+    operation: 'setSwitch',
     run: ({ gateway }) => set(gateway, 'line.calling', true, 'numbers are called'),
   }),
 ];

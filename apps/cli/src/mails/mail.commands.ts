@@ -14,14 +14,14 @@ export const mailCommands: readonly Command[] = [
   command({
     name: 'mails of-order',
     about: 'what became of the mails about an order, and why one waits or has failed',
-    role: 'merchant (own sales), approver, operator, auditor or support',
+    operation: 'listOrderMails',
     parameters: [order],
     run: async ({ gateway, args: [id] }) => listOf(await gateway.call('listOrderMails', { path: { id } })),
   }),
   command({
     name: 'mails of-person',
     about: "what became of a buyer's reminders, results of raffles and news for a waiting line",
-    role: 'operator or support',
+    operation: 'listPersonMails',
     parameters: [{ name: 'account', about: "the person's account id" }],
     run: async ({ gateway, args: [accountId] }) =>
       listOf(await gateway.call('listPersonMails', { path: { accountId } })),
@@ -29,7 +29,7 @@ export const mailCommands: readonly Command[] = [
   command({
     name: 'mails send-again',
     about: "send a mail about an order again, to the buyer's present address",
-    role: 'merchant (own sales), operator or support',
+    operation: 'sendMailAgain',
     parameters: [order, { name: 'mail', about: 'as `mails of-order` names it, such as paid' }],
     async run({ gateway, args: [id, mailId] }) {
       const value = await gateway.call('sendMailAgain', { path: { id }, body: { mailId } });
@@ -39,7 +39,7 @@ export const mailCommands: readonly Command[] = [
   command({
     name: 'mails preview',
     about: 'a mail with an invented order, as plain text; --json also has its HTML',
-    role: 'merchant or operator',
+    operation: 'previewMail',
     parameters: [kindOfMail],
     options: sampleOptions,
     async run({ gateway, args: [kind], options: { language, sale } }) {
@@ -56,7 +56,7 @@ export const mailCommands: readonly Command[] = [
   command({
     name: 'mails test',
     about: 'send such a mail to an address; exit 1 if the mail server has not accepted it',
-    role: 'merchant or operator',
+    operation: 'sendTestMail',
     parameters: [kindOfMail, { name: 'address', about: 'your mail address' }],
     options: sampleOptions,
     async run({ gateway, args: [kind, to], options: { language, sale } }) {

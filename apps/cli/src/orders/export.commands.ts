@@ -13,7 +13,7 @@ export const orderExportCommands: readonly Command[] = [
   command({
     name: 'orders export',
     about: 'write paid orders with their recipients into a new file: a row for each item',
-    role: 'merchant (own sales) or operator',
+    operation: 'startOrderExport',
     parameters: [{ name: 'file', about: 'ends in .csv, or in .xlsx for a spreadsheet' }],
     options: [
       ...filterOptions,

@@ -21,7 +21,7 @@ export const orderCommands: readonly Command[] = [
   command({
     name: 'orders list',
     about: 'paid orders, the newest payment first',
-    role: 'merchant (own sales), operator or support',
+    operation: 'listSoldOrders',
     options: [...filterOptions, limitOption],
     run: (call) =>
       pagedTable(call, 'listSoldOrders', { query: filtersIn(call.options) }, [
@@ -42,7 +42,7 @@ export const orderCommands: readonly Command[] = [
   command({
     name: 'orders show',
     about: 'one order: its state, items and refund',
-    role: 'merchant (own sales), approver, operator, auditor or support',
+    operation: 'getStaffOrder',
     parameters: [idOrNumber],
     async run({ gateway, args: [text] }) {
       const id = await idOf(gateway, text);
@@ -71,7 +71,7 @@ export const orderCommands: readonly Command[] = [
   command({
     name: 'orders explain',
     about: 'what happened to an order and why, from the waiting line to the refund',
-    role: 'merchant (own sales), operator or support',
+    operation: 'explainReservation',
     parameters: [idOrNumber],
     async run({ gateway, args: [text] }) {
       const id = await idOf(gateway, text);
@@ -83,7 +83,7 @@ export const orderCommands: readonly Command[] = [
   command({
     name: 'orders cancel',
     about: 'cancel an unpaid order for its buyer',
-    role: 'merchant (own sales), operator or support',
+    operation: 'cancelBuyersOrder',
     parameters: [orderId],
     options: [auditReason],
     confirm: ([id]) => `Cancel the order ${id}?`,

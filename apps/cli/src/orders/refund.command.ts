@@ -10,7 +10,7 @@ export const refundOrderCommand: Command = command({
     'With --items, units that never left are sold again at once, and the others are written off.',
     'After a time-out, repeat the same command: it refunds only once.',
   ],
-  role: 'merchant (own sales), operator or support',
+  operation: 'refundOrder',
   parameters: [{ name: 'order-id', about: 'the id of the order, which `orders list --search NUMBER` finds' }],
   options: [
     auditReason,

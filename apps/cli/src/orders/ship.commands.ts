@@ -7,7 +7,7 @@ export const shipCommands: readonly Command[] = [
   command({
     name: 'orders ship',
     about: "mark orders as shipped, from a courier's file or by their numbers; exit 1 if one is refused",
-    role: 'merchant (own sales) or operator',
+    operation: 'moveParcels',
     options: [
       {
         flags: '--file <file>',

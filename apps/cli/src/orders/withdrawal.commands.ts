@@ -12,7 +12,7 @@ export const buyerWithdrawalCommands: readonly Command[] = [
     name: 'orders settle-withdrawal',
     about: "refund the items of a buyer's withdrawal, and the shipping fee if the buyer keeps nothing",
     details: ['`orders list --buyer-withdrawal open` finds the orders. Repeated, the command refunds only once.'],
-    role: 'merchant (own sales), operator or support',
+    operation: 'settleBuyerWithdrawal',
     parameters,
     options: [
       { flags: '--missing', about: 'write the units off, also those that never left' },
@@ -40,7 +40,7 @@ export const buyerWithdrawalCommands: readonly Command[] = [
     name: 'orders answer-withdrawal',
     about: "mark a buyer's withdrawal as answered, without a refund",
     details: ['`orders list --buyer-withdrawal open` finds the orders, and `orders settle-withdrawal` refunds one.'],
-    role: 'merchant (own sales), operator or support',
+    operation: 'answerBuyerWithdrawal',
     parameters,
     async run({ gateway, args: [id, text] }) {
       const number = numberOf(text);

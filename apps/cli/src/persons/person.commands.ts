@@ -8,7 +8,7 @@ export const personCommands: readonly Command[] = [
   command({
     name: 'person explain',
     about: 'what happened to a person and why: the newest orders, or everything in one sale',
-    role: 'operator or support',
+    operation: 'tellPerson',
     parameters: [account],
     options: [{ flags: '--sale <id>', about: 'only this sale, also if the person got nothing' }],
     async run({ gateway, args: [accountId], options }) {
@@ -19,7 +19,7 @@ export const personCommands: readonly Command[] = [
   command({
     name: 'person reset-unpaid',
     about: 'let an account reserve again that has abandoned too many reservations in a sale',
-    role: 'operator or support',
+    operation: 'resetUnpaidReservations',
     parameters: [account, { name: 'sale', about: "the sale's id" }],
     options: [auditReason],
     async run({ gateway, args: [accountId, saleId], options: { reason } }) {
@@ -30,7 +30,7 @@ export const personCommands: readonly Command[] = [
   command({
     name: 'person end-logins',
     about: 'log a buyer out on all devices, such as a lost phone; the buyer can log in again at once',
-    role: 'operator or support',
+    operation: 'endLogins',
     parameters: [account],
     options: [auditReason],
     async run({ gateway, args: [accountId], options: { reason } }) {
@@ -41,7 +41,7 @@ export const personCommands: readonly Command[] = [
   command({
     name: 'person export',
     about: 'everything that the platform has stored about an account, as JSON',
-    role: 'operator',
+    operation: 'exportPerson',
     parameters: [account],
     options: [
       {
@@ -59,7 +59,7 @@ export const personCommands: readonly Command[] = [
     name: 'person erase',
     about: 'remove an account from everything that is stored; orders and proofs keep a pseudonym',
     details: ['Refused while a sale, an order or a refund needs the data. See docs/operate/staff.md#a-persons-data.'],
-    role: 'operator',
+    operation: 'erasePerson',
     parameters: [account],
     options: [
       {

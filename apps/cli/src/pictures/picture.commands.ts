@@ -8,7 +8,6 @@ import type { Gateway } from '../gateway/gateway.client.js';
 import { table } from '../output/table.js';
 import { uploadPictures } from './picture-files.js';
 
-const role = 'merchant (own pictures)';
 const merchantOption = {
   flags: '--merchant <id>',
   about: 'the merchant; only for the platform on this machine',
@@ -21,7 +20,7 @@ export const pictureCommands: readonly Command[] = [
     details: [
       `JPEG, PNG, WebP or AVIF, at most 5 MB and ${picturePixelsMax / 1e6} megapixels each. The platform turns them upright, removes their metadata and makes smaller sizes. The same file again is stored once. A picture that nothing uses is removed after ${unusedPictureDays} days.`,
     ],
-    role,
+    operation: 'uploadPicture',
     parameters: [{ name: 'file', about: 'a picture, or a folder with only pictures' }],
     options: [merchantOption],
     async run({ gateway, args: [file], options }) {
@@ -44,7 +43,7 @@ export const pictureCommands: readonly Command[] = [
   command({
     name: 'pictures list',
     about: "a merchant's pictures, newest first, and how much of the total they use",
-    role,
+    operation: 'listPictures',
     options: [limitOption, merchantOption],
     async run({ gateway, options }) {
       const own = await asMerchant(gateway, options.merchant);
@@ -68,7 +67,7 @@ export const pictureCommands: readonly Command[] = [
       'It is offline within a minute, also if a sale or a shop names it. Browsers and a CDN keep their copies.',
       'If another merchant has uploaded the same file, it stays online. An operator removes it for all merchants.',
     ],
-    role: 'merchant (own pictures), operator',
+    operation: 'removePicture',
     parameters: [{ name: 'picture', about: 'its path or its whole address' }],
     options: [merchantOption],
     confirm: ([picture = '']) => `Remove ${picture}? Sales and orders that name it then show no picture.`,

@@ -5,7 +5,7 @@ export const queueCommands: readonly Command[] = [
   command({
     name: 'queues list',
     about: 'the messages in each queue: their number and age, the time to drain them, failures and consumers',
-    role: 'operator',
+    operation: 'listQueues',
     run: async ({ gateway }) =>
       wholeTable(await gateway.call('listQueues'), [
         { head: 'queue', cell: (one) => one.name },

@@ -15,7 +15,6 @@ export const raffleCheckCommand = command({
   details: [
     'It loads the whole list, and trusts only the beacon and the authorities that this program brings, or that you name. The last line says `proven`, `consistent, but not proven` with what is missing, or `wrong`. The exit code is 1 for `wrong`. See docs/build/raffle.md.',
   ],
-  role: '',
   withoutToken: true,
   parameters: [saleId],
   options: [

@@ -11,7 +11,7 @@ export const raffleCommands: readonly Command[] = [
   command({
     name: 'raffle show',
     about: 'the entries of a raffle, the values of its draw, and how far the numbers have got',
-    role: 'merchant (own sales), approver, operator, auditor or support',
+    operation: 'getAdminRaffle',
     parameters: [saleId],
     async run({ gateway, args: [id] }) {
       const raffle = await gateway.call('getAdminRaffle', { path: { id } });
@@ -31,7 +31,8 @@ export const raffleCommands: readonly Command[] = [
     details: [
       "Possible once the list is closed and the time of the beacon's round has passed. The round is still used if it can be fetched now. A draw cannot be repeated. See docs/build/raffle.md.",
     ],
-    role: 'operator, or a merchant who publishes alone',
+    operation: 'drawRaffleWithoutBeacon',
+    roleNote: 'A merchant must be allowed to publish alone.',
     parameters: [saleId],
     options: [auditReason],
     confirm: ([id]) =>

@@ -1,6 +1,7 @@
 import type { DifferenceView, ReconciliationView } from '@floodgate/contracts';
 import { command, type Command } from '../command/command.js';
 import { saleId } from '../command/options.js';
+import { rolesOf } from '../command/roles.js';
 import { usageFailure } from '../failure.js';
 import { table } from '../output/table.js';
 
@@ -8,7 +9,8 @@ export const reconcileCommands: readonly Command[] = [
   command({
     name: 'reconcile',
     about: 'list the differences between Redis and Postgres, or repair them; exit 0 only if none is left',
-    role: 'operator (auditor without --fix)',
+    operation: 'getReconciliation',
+    roleNote: `With --fix: ${rolesOf('reconcileSale')}.`,
     parameters: [saleId],
     options: [
       { flags: '--fix', about: 'repair: send overdue reservations and the state in Postgres again; writes no counter' },

@@ -5,7 +5,7 @@ export const refundCommands: readonly Command[] = [
   command({
     name: 'refunds settle',
     about: "settle a refund that the buyer's bank sent back",
-    role: 'operator',
+    operation: 'settleRefund',
     parameters: [{ name: 'payment-id', about: 'the payment or its partial refund, as listed by sagas stuck' }],
     options: [
       {

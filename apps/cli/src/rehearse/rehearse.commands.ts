@@ -16,7 +16,7 @@ export const rehearseCommands: readonly Command[] = [
     about:
       'play a copy of a sale with virtual buyers, and say whether the platform is ready for it; exit 0: go, 1: no go',
     details: ['Exit code 3 if the result is unknown. See docs/build/waiting-room.md#rehearsal.'],
-    role: 'operator',
+    operation: 'startRehearsal',
     parameters: [saleId],
     options: [
       {

@@ -23,7 +23,7 @@ export const reportCommands: readonly Command[] = [
       'Shows money, demand, the 20 best-selling items, and after the end what to do next time, as the console does.',
       'The page has the first 600 seconds, the time to sell out for each item, latencies, releases by reason, and the audit. The exit codes are those of `floodgate audit`.',
     ],
-    role: 'auditor',
+    operation: 'auditSale',
     parameters: [saleId],
     options: [
       { flags: '--out <file>', about: 'write an HTML page to this file, replacing it' },

@@ -6,7 +6,7 @@ export const sagaCommands: readonly Command[] = [
   command({
     name: 'sagas stuck',
     about: 'orders that wait between two steps, oldest first: for what, how often it was tried, and when next',
-    role: 'operator',
+    operation: 'listSagas',
     options: [limitOption],
     run: (call) =>
       pagedTable(call, 'listSagas', {}, [

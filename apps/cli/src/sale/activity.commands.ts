@@ -19,7 +19,8 @@ export const activityCommands: readonly Command[] = [
     details: [
       'The same command again makes no second activity. `--every` keeps equal distances, so list the openings of a series that crosses a change to or from summer time.',
     ],
-    role: 'merchant',
+    operation: 'createActivity',
+    asMerchantOfSale: true,
     parameters: [
       saleId,
       {
@@ -53,7 +54,8 @@ export const activityCommands: readonly Command[] = [
   command({
     name: 'activity group',
     about: 'make an activity of drafts',
-    role: 'merchant',
+    operation: 'createActivity',
+    asMerchantOfSale: true,
     parameters: [saleId, { name: 'others', about: 'the ids of the other drafts, with commas' }],
     options: [title, oneSession],
     async run({ gateway, options, args: [id, others] }) {
@@ -65,14 +67,14 @@ export const activityCommands: readonly Command[] = [
   command({
     name: 'activity show',
     about: 'the sessions of an activity',
-    role: 'merchant (own sales), approver, operator or auditor',
+    operation: 'getActivity',
     parameters: [activityId],
     run: async ({ gateway, args: [id] }) => shown(gateway, await gateway.call('getActivity', { path: { id } })),
   }),
   command({
     name: 'activity submit',
     about: 'submit all drafts of an activity for approval',
-    role: 'merchant of the activity',
+    operation: 'submitActivity',
     parameters: [activityId],
     async run({ gateway, args: [id] }) {
       const { merchantId } = await gateway.call('getActivity', { path: { id } });
@@ -82,7 +84,7 @@ export const activityCommands: readonly Command[] = [
   command({
     name: 'activity recall',
     about: 'make all submitted sessions of an activity drafts again',
-    role: 'merchant of the activity',
+    operation: 'recallActivity',
     parameters: [activityId],
     async run({ gateway, args: [id] }) {
       const { merchantId } = await gateway.call('getActivity', { path: { id } });
@@ -92,14 +94,15 @@ export const activityCommands: readonly Command[] = [
   command({
     name: 'activity approve',
     about: 'approve all submitted sessions of an activity, or none',
-    role: 'approver',
+    operation: 'approveActivity',
     parameters: [activityId],
     run: async ({ gateway, args: [id] }) => shown(gateway, await gateway.call('approveActivity', { path: { id } })),
   }),
   command({
     name: 'activity publish',
     about: 'publish all sessions of an activity without a second person, or none',
-    role: 'merchant of the activity, who publishes alone',
+    operation: 'publishActivity',
+    roleNote: 'A merchant must be allowed to publish alone.',
     parameters: [activityId],
     async run({ gateway, args: [id] }) {
       const { merchantId } = await gateway.call('getActivity', { path: { id } });

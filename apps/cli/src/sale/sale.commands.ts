@@ -1,20 +1,20 @@
 import { isRaffle, moneyText, type SaleView } from '@floodgate/contracts';
 import { command, type Call, type Command, type Result } from '../command/command.js';
 import { limitOption, saleId } from '../command/options.js';
+import { rolesOf } from '../command/roles.js';
 import { usageFailure } from '../failure.js';
 import { pagedTable } from '../output/list.js';
 import { pairs, table } from '../output/table.js';
 import { checkWarnings } from '../output/warnings.js';
 import { armSale, armSeconds } from './arm-sale.js';
 
-const staff = 'merchant (own sales), approver, operator or auditor';
 const modeOf = (sale: Pick<SaleView, 'mode'>): string => (isRaffle(sale) ? 'raffle' : 'race');
 
 export const saleCommands: readonly Command[] = [
   command({
     name: 'sale list',
     about: 'sales, newest first',
-    role: staff,
+    operation: 'listAdminSales',
     options: [limitOption],
     run: (call) =>
       pagedTable(call, 'listAdminSales', {}, [
@@ -31,14 +31,14 @@ export const saleCommands: readonly Command[] = [
   command({
     name: 'sale show',
     about: 'one sale, its items, and the results of the preflight checks',
-    role: staff,
+    operation: 'getAdminSale',
     parameters: [saleId],
     run: show,
   }),
   command({
     name: 'sale reminders',
     about: 'how many buyers wait for a mail before the opening, and how many got it',
-    role: staff,
+    operation: 'getSaleReminders',
     parameters: [saleId],
     async run({ gateway, args: [id] }) {
       const value = await gateway.call('getSaleReminders', { path: { id } });
@@ -50,7 +50,8 @@ export const saleCommands: readonly Command[] = [
   command({
     name: 'sale copy',
     about: 'make a draft with the same items, limits, texts and pictures, at another time',
-    role: 'merchant',
+    operation: 'copySale',
+    asMerchantOfSale: true,
     parameters: [saleId],
     options: [
       { flags: '--opens <time>', about: 'such as 2026-11-27T10:00:00+01:00', required: true },
@@ -67,7 +68,8 @@ export const saleCommands: readonly Command[] = [
   command({
     name: 'sale waves',
     about: 'release the units of an item in parts, at planned times; the quota becomes their sum',
-    role: 'merchant',
+    operation: 'updateSale',
+    asMerchantOfSale: true,
     parameters: [
       saleId,
       { name: 'sku', about: 'the item' },
@@ -92,7 +94,8 @@ export const saleCommands: readonly Command[] = [
     details: [
       'Exit code 1 if the sale cannot be armed, with the reason. A sale is armed ten minutes before it opens. Before that, the command prints the checks that would prevent it (exit code 1), or that none does.',
     ],
-    role: 'approver (to approve), operator (to wait)',
+    operation: 'approveSale',
+    roleNote: `Only to wait for an approved sale: ${rolesOf('getPreflight')}.`,
     parameters: [saleId],
     options: [armSeconds],
     run: armSale,
@@ -100,21 +103,23 @@ export const saleCommands: readonly Command[] = [
   command({
     name: 'sale pause',
     about: 'stop selling, at every gateway within a second; orders stay payable',
-    role: 'merchant (own sales) or operator',
+    operation: 'pauseSale',
     parameters: [saleId],
     run: (call) => move('pauseSale', call),
   }),
   command({
     name: 'sale resume',
     about: 'continue selling after a pause',
-    role: 'merchant (own pauses) or operator',
+    operation: 'resumeSale',
+    roleNote: 'A merchant cannot end the pause of an operator.',
     parameters: [saleId],
     run: (call) => move('resumeSale', call),
   }),
   command({
     name: 'sale close',
     about: 'end a sale before its time; orders stay payable',
-    role: 'operator, or a merchant who publishes alone',
+    operation: 'closeSale',
+    roleNote: 'A merchant must be allowed to publish alone.',
     parameters: [saleId],
     confirm: ([id]) => `End the sale ${id} for good?`,
     run: (call) => move('closeSale', call),

@@ -20,7 +20,7 @@ export const steerCommands: readonly Command[] = [
       'The same file again makes no second draft. See docs/build/sales.md#make-a-sale.',
       'Pictures that the file names by a relative path, such as ./shoe.jpg, are uploaded first. The path begins at the folder of the file.',
     ],
-    role: 'merchant (own sales)',
+    operation: 'createSale',
     parameters: [{ name: 'file', about: 'the file; - is the standard input' }],
     async run({ gateway, args: [file] }) {
       const content = await contentOf(file);
@@ -35,7 +35,8 @@ export const steerCommands: readonly Command[] = [
   command({
     name: 'sale submit',
     about: 'ask for the approval of a draft',
-    role: 'merchant',
+    operation: 'submitSale',
+    asMerchantOfSale: true,
     parameters: [saleId],
     run: async ({ gateway, args: [id] }) => changed(await gateway.call('submitSale', { path: { id } })),
   }),
@@ -43,21 +44,24 @@ export const steerCommands: readonly Command[] = [
     name: 'sale publish',
     about: 'publish a draft or a submitted sale without a second person',
     details: ['An operator must allow this first, with `floodgate staff allow-publishing`.'],
-    role: 'merchant',
+    operation: 'publishSale',
+    roleNote: 'A merchant must be allowed to publish alone.',
+    asMerchantOfSale: true,
     parameters: [saleId],
     run: async ({ gateway, args: [id] }) => changed(await gateway.call('publishSale', { path: { id } })),
   }),
   command({
     name: 'sale recall',
     about: 'make a submitted sale a draft again',
-    role: 'merchant',
+    operation: 'recallSale',
+    asMerchantOfSale: true,
     parameters: [saleId],
     run: async ({ gateway, args: [id] }) => changed(await gateway.call('recallSale', { path: { id } })),
   }),
   command({
     name: 'sale reject',
     about: 'return a submitted sale to its merchant, who reads the reason',
-    role: 'approver',
+    operation: 'rejectSale',
     parameters: [saleId],
     options: [reason],
     run: async ({ gateway, args: [id], options }) =>
@@ -66,7 +70,8 @@ export const steerCommands: readonly Command[] = [
   command({
     name: 'sale withdraw',
     about: 'cancel a sale: its orders end, and paid ones are refunded. Repeat the command to see how far this is',
-    role: 'operator, or a merchant who publishes alone',
+    operation: 'withdrawSale',
+    roleNote: 'A merchant must be allowed to publish alone.',
     parameters: [saleId],
     confirm: ([id]) => `Withdraw the sale ${id}, and refund all buyers?`,
     // Shows the progress of a sale that is withdrawn already.
@@ -87,7 +92,8 @@ export const steerCommands: readonly Command[] = [
     name: 'sale stock',
     about: 'add units to a sale, or take unsold ones back',
     details: ['The same command again changes nothing. To make the same change twice, give another reason.'],
-    role: 'merchant (only to add, in own sales) or operator',
+    operation: 'changeStock',
+    roleNote: 'A merchant can only add units.',
     parameters: [saleId, { name: 'sku', about: 'the item' }, units],
     options: [reason],
     async run({ gateway, args: [id, sku, wanted], options }) {

@@ -6,7 +6,7 @@ export const providerCheckCommands: readonly Command[] = [
   command({
     name: 'payments check',
     about: "try a payment provider's credentials with calls that move no money; exit 1 if something fails",
-    role: 'operator',
+    operation: 'checkPaymentProvider',
     parameters: [{ name: 'provider', about: 'the payment provider', choices: [...realProviders, 'sandbox'] }],
     async run({ gateway, args: [provider] }) {
       const check = await gateway.call('checkPaymentProvider', { path: { provider } });

@@ -13,7 +13,7 @@ export const settlementCommands: readonly Command[] = [
     name: 'payments reconcile',
     about: "compare the payment provider's book with ours; exit 0 only if they are equal",
     details: ['Exit code 0: equal, 1: different, 3: unknown.'],
-    role: 'auditor',
+    operation: 'compareSettlement',
     options: [
       {
         flags: '--provider <name>',

@@ -21,7 +21,6 @@ export const loginCommands: readonly Command[] = [
     details: [
       'Your address must be on the staff list. Enter the code of the mail, or paste its link. For twelve hours, all commands for the same `--url` or `FLOODGATE_URL` then use this login, unless you give a token. It is saved in `~/.config/floodgate/logins.json` (`$XDG_CONFIG_HOME` if set), which only you can read.',
     ],
-    role: '',
     withoutToken: true,
     parameters: [{ name: 'address', about: 'your mail address' }],
     async run({ args: [address], session, stop }) {
@@ -40,7 +39,6 @@ export const loginCommands: readonly Command[] = [
   command({
     name: 'logout',
     about: 'end the login that `floodgate login` has saved',
-    role: '',
     withoutToken: true,
     options: [{ flags: '--everywhere', about: 'also end all your other staff logins, such as those in browsers' }],
     async run({ options: { everywhere = false }, session, stop }) {

@@ -19,7 +19,7 @@ export const staffCommands: readonly Command[] = [
   command({
     name: 'staff list',
     about: 'the addresses that may log in by mail, with their roles',
-    role: 'operator or auditor',
+    operation: 'listStaff',
     options: [limitOption],
     run: (call) =>
       pagedTable(call, 'listStaff', {}, [
@@ -33,7 +33,7 @@ export const staffCommands: readonly Command[] = [
   command({
     name: 'staff set',
     about: 'list an address, or replace its roles',
-    role: 'operator',
+    operation: 'saveStaffMember',
     parameters: [address],
     options: [rolesOption, { flags: '--merchant <id>', about: 'with the role merchant: for whom the person works' }],
     async run({ gateway, args: [email], options: { roles, merchant } }) {
@@ -46,7 +46,7 @@ export const staffCommands: readonly Command[] = [
   command({
     name: 'staff log-out',
     about: 'end all logins of an address, for example after a device was lost',
-    role: 'operator',
+    operation: 'endStaffLogins',
     parameters: [address],
     async run({ gateway, args: [email] }) {
       await gateway.call('endStaffLogins', { path: { email } });
@@ -57,7 +57,7 @@ export const staffCommands: readonly Command[] = [
     name: 'staff remove',
     about: 'remove an address from the list, and end its logins',
     details: ['API keys that the person has made stay valid: see `floodgate keys list`.'],
-    role: 'operator',
+    operation: 'removeStaffMember',
     parameters: [address],
     async run({ gateway, args: [email] }) {
       await gateway.call('removeStaffMember', { path: { email } });
@@ -70,7 +70,7 @@ export const staffCommands: readonly Command[] = [
     details: [
       'This holds for every person of the merchant, and for none of its API keys. See docs/operate/publish-alone.md.',
     ],
-    role: 'operator',
+    operation: 'allowSelfPublishing',
     parameters: [merchantId],
     async run({ gateway, args: [id] }) {
       const value = await gateway.call('allowSelfPublishing', { path: { merchantId: id } });
@@ -80,7 +80,7 @@ export const staffCommands: readonly Command[] = [
   command({
     name: 'staff publishers',
     about: 'the merchants who may publish without a second person',
-    role: 'operator or auditor',
+    operation: 'listSelfPublishers',
     options: [limitOption],
     run: (call) =>
       pagedTable(call, 'listSelfPublishers', {}, [
@@ -92,7 +92,7 @@ export const staffCommands: readonly Command[] = [
   command({
     name: 'staff forbid-publishing',
     about: 'make a merchant need a second person again; its published sales go on',
-    role: 'operator',
+    operation: 'forbidSelfPublishing',
     parameters: [merchantId],
     async run({ gateway, args: [id] }) {
       await gateway.call('forbidSelfPublishing', { path: { merchantId: id } });

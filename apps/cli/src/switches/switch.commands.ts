@@ -9,7 +9,7 @@ export const switchCommands: readonly Command[] = [
   command({
     name: 'switches list',
     about: 'every switch and its value',
-    role: 'operator',
+    operation: 'listSwitches',
     run: async ({ gateway }) =>
       wholeTable(await gateway.list('listSwitches', {}, switchCount), [
         { head: 'switch', cell: (one) => one.name },
@@ -22,7 +22,7 @@ export const switchCommands: readonly Command[] = [
   command({
     name: 'switches set',
     about: 'set a switch; it applies everywhere within 2 s, and the audit log records it',
-    role: 'operator',
+    operation: 'setSwitch',
     parameters: [
       { name: 'name', about: 'the switch', choices: switchNames },
       { name: 'value', about: 'true, false, or a whole number' },

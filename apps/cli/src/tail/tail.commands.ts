@@ -12,7 +12,7 @@ export const tailCommands: readonly Command[] = [
     details: [
       'Prints one line for each update if the output is not a terminal, and with `--json` one object for each. A raffle also shows its entries and its draw.',
     ],
-    role: 'merchant (own sales), approver, operator or auditor',
+    operation: 'streamLiveSale',
     parameters: [saleId],
     options: [
       {

@@ -13,7 +13,6 @@ export const tokenCommands: readonly Command[] = [
     details: [
       'Paste the token into the console, or put it into `FLOODGATE_TOKEN`. A token cannot be revoked: only a new `JWT_SECRET` ends it early, together with all others. The gateway must have the defaults of `JWT_ROLES_CLAIM` and `JWT_TYPE`.',
     ],
-    role: '',
     offline: true,
     parameters: [{ name: 'account', about: 'the person, as the audit log names them; for a merchant, its id' }],
     options: [
