@@ -58,7 +58,7 @@ describe('promise: requests are refused during a fault, and an unknown outcome i
     for (const answer of early) {
       expect(answer.status).toBe(503);
       expect(['OUTCOME_UNKNOWN', 'UNAVAILABLE']).toContain(answer.body.code);
-      expect(Number(answer.headers.get('retry-after'))).toBeGreaterThanOrEqual(0);
+      expect(answer.headers.get('retry-after')).toMatch(/^[1-9]\d*$/);
     }
     const definite = await eventually(async () => {
       const answer = await send();
