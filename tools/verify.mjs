@@ -647,7 +647,8 @@ function statementOf({ saleId, raffle }) {
 
 /** Checks that a trusted authority has stamped the closed list before the round. Returns notes for the reader. */
 async function checkWitness(certificate, { report, missing, unchecked, roots, chainOf }) {
-  const [{ root, round, stamp }, statement] = [certificate.raffle, statementOf(certificate)];
+  const { root, round, stamp } = certificate.raffle;
+  const statement = statementOf(certificate);
   if (!statement) throw new Unreadable('the closing of the raffle lacks a part');
   const notes = [`root of the list ${root}, SHA-256 of the statement for the witness ${sha256(statement)}`];
   const lacks = (what) => (missing.push(what), notes);
@@ -867,7 +868,8 @@ function checkSequence(noun, claims, { orders, operations }, report) {
     const lower = orderId === null ? [] : items.flatMap(({ itemId }) => [...(longest.get(itemId)?.values() ?? [])]);
     const passed = lower.find((other) => other.turn > turn && covers(items, other.items));
     if (passed) report(`entry ${turn} of the ledger serves ${noun} ${number}, while ${noun} ${passed.number} waited`);
-    const [{ itemId }, units] = [items[0], JSON.stringify(items)];
+    const { itemId } = items[0];
+    const units = JSON.stringify(items);
     if (!longest.has(itemId)) longest.set(itemId, new Map());
     if (turn > (longest.get(itemId).get(units)?.turn ?? 0)) longest.get(itemId).set(units, { number, items, turn });
   }

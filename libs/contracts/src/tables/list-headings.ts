@@ -28,7 +28,8 @@ const yes = /^(?:y|yes|true|1|x|ja|是)$/i;
 /** Whether a row of a courier's file is a label that was cancelled, so that its parcel never leaves. */
 export const isVoided = (headings: readonly string[], cells: readonly string[]): boolean =>
   cells.some((cell, at) => {
-    const [heading = '', text] = [headings[at], cell.trim()];
+    const heading = headings[at] ?? '';
+    const text = cell.trim();
     return (
       voided.test(text) || (status.test(heading) && cancelled.test(text)) || (cancelled.test(heading) && yes.test(text))
     );

@@ -26,7 +26,8 @@ const orderOf = async (raffle: TestRaffle, accountId: string) => {
 describe('a winner', () => {
   it('of a voucher has a code, and the other entries wait for theirs', async () => {
     const raffle = await TestRaffle.open(at, [3]);
-    const [{ saleId }, itemId] = [raffle, raffle.item(1)];
+    const { saleId } = raffle;
+    const itemId = raffle.item(1);
     await at.database.query(`UPDATE sale_item SET kind = 'voucher' WHERE sale_id = $1`, [saleId]);
     const actor = { accountId: 'm-1', roles: ['merchant'] };
     const upload = async (count: number) => {

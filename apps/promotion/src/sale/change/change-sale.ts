@@ -163,7 +163,8 @@ function goesWithOpening(change: FieldChange, changes: readonly FieldChange[]): 
 
 /** Whether a change of the audience only adds accounts. */
 function isLonger({ from, to }: FieldChange): boolean {
-  const [before, after] = [from, to] as Sale['audience'][];
+  const before = from as Sale['audience'] | undefined;
+  const after = to as Sale['audience'] | undefined;
   if (!before || !after) return false;
   const accounts = new Set(after.accounts);
   return before.accounts.every((account) => accounts.has(account));

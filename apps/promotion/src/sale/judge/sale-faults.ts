@@ -112,7 +112,8 @@ const pauseMinMs = 60_000;
 function sessionFaults(sale: Partial<SaleInput>, others: readonly Sale[]): Fault[] {
   const given: Record<string, unknown> = sale;
   const faults = namesOf(saleTerms).flatMap((term): Fault[] => {
-    const [{ sessions }, name] = [saleTerms[term], apiName(term)];
+    const { sessions } = saleTerms[term];
+    const name = apiName(term);
     return sessions === 'any' || given[name] === undefined || given[name] === sessions.only
       ? []
       : [fieldError(`/${name}`, because('session-setting-fixed', { value: JSON.stringify(sessions.only) }))];

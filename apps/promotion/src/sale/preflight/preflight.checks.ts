@@ -308,7 +308,8 @@ function loadedFault(sale: Sale, { lanes, stock }: Facts): Why | null {
     'stock-not-loaded',
     sale,
     sale.items.filter((item) => {
-      const [loaded = 0, quota = 0] = [available.get(idOfItem(sale, item)), allotted.get(idOfItem(sale, item))];
+      const loaded = available.get(idOfItem(sale, item)) ?? 0;
+      const quota = allotted.get(idOfItem(sale, item)) ?? 0;
       return reserved ? loaded > quota : loaded !== quota;
     }),
   );
