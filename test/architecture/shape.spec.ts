@@ -47,11 +47,10 @@ const rules: Record<string, { broken: SourceFile; check: (file: SourceFile) => s
         ? found(file, sql).slice(0, 1)
         : [],
   },
-  // Migrations are exempt: splitting a long sequence of SQL would not make it clearer.
   'no function is longer than 70 lines': {
     broken: { path: 'apps/a/src/long.ts', text: `function long() {${'\n'.repeat(70)}}` },
     check: (file) =>
-      isTest(file) || file.path.includes('/migrations/') || linesOf(file.text) < 70
+      isTest(file) || linesOf(file.text) < 70
         ? []
         : functions(file)
             .filter(({ lines }) => lines > 70)

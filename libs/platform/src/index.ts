@@ -76,6 +76,7 @@ export { bindPerson, PersonalData, type Person } from './personal-data/personal-
 export { deleteRows } from './postgres/delete-rows.js';
 export { serverTime } from './postgres/entity-source.js';
 export { isMigration, migrateOnly, migrationConfigSchema, postgresConfig } from './postgres/migrate-only.js';
+export type { Migration } from './postgres/migration.js';
 export { migrate } from './postgres/migrations.js';
 export { isRetryable, sqlState } from './postgres/postgres.errors.js';
 export { PostgresModule, type PostgresOptions } from './postgres/postgres.module.js';

@@ -2,19 +2,16 @@ import { afterEach, beforeEach, describe, expect, it } from '@jest/globals';
 import { execFile } from 'node:child_process';
 import path from 'node:path';
 import { promisify } from 'node:util';
-import { Database, migrate } from '@floodgate/platform';
+import { Database, migrate, type Migration } from '@floodgate/platform';
 import { createDatabase, type TestDatabase } from '@floodgate/platform/testing';
 import pg from 'pg';
-import type { MigrationInterface, QueryRunner } from 'typeorm';
 import { infraUrls } from '../../support/infra.js';
 import { startPgBouncer } from './pgbouncer.js';
 
-class CreateOwner1700000000000 implements MigrationInterface {
-  async up(runner: QueryRunner): Promise<void> {
-    await runner.query('CREATE TABLE owner AS SELECT current_schema()::text AS name');
-  }
-  async down(): Promise<void> {}
-}
+const createOwner: Migration = {
+  name: 'CreateOwner1700000000000',
+  sql: 'CREATE TABLE owner AS SELECT current_schema()::text AS name',
+};
 
 let server: TestDatabase;
 let cleanUps: (() => Promise<unknown>)[];
@@ -33,7 +30,7 @@ async function pooled(settings: Record<string, string | number> = {}, url = serv
 }
 /** Does what a service does at its start. */
 async function start(url: string, schema: string): Promise<Database> {
-  const options = { url, schema, applicationName: schema, migrations: [CreateOwner1700000000000] };
+  const options = { url, schema, applicationName: schema, migrations: [createOwner] };
   await migrate(options);
   const database = new Database(options);
   cleanUps.push(() => database.close());

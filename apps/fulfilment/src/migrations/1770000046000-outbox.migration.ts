@@ -1,14 +1,6 @@
-import { outboxOriginSql, outboxTableSql } from '@floodgate/platform';
-import type { MigrationInterface, QueryRunner } from 'typeorm';
+import { outboxOriginSql, outboxTableSql, type Migration } from '@floodgate/platform';
 
-export class Outbox1770000046000 implements MigrationInterface {
-  name = 'Outbox1770000046000';
-
-  async up(runner: QueryRunner): Promise<void> {
-    await runner.query(`${outboxTableSql}; ${outboxOriginSql}`);
-  }
-
-  async down(runner: QueryRunner): Promise<void> {
-    await runner.query('DROP TABLE outbox');
-  }
-}
+export const outbox: Migration = {
+  name: 'Outbox1770000046000',
+  sql: `${outboxTableSql}; ${outboxOriginSql}`,
+};

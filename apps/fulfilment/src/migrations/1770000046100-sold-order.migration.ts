@@ -1,11 +1,9 @@
-import type { MigrationInterface, QueryRunner } from 'typeorm';
+import type { Migration } from '@floodgate/platform';
 
 /** A row for each order that was ever paid, so that staff find orders without loading the order service's own table. */
-export class SoldOrder1770000046100 implements MigrationInterface {
-  name = 'SoldOrder1770000046100';
-
-  async up(runner: QueryRunner): Promise<void> {
-    await runner.query(`
+export const soldOrder: Migration = {
+  name: 'SoldOrder1770000046100',
+  sql: `
 CREATE TABLE merchant (
   merchant_no  integer GENERATED ALWAYS AS IDENTITY PRIMARY KEY,
   merchant_id  text NOT NULL UNIQUE
@@ -52,10 +50,5 @@ BEGIN
   UPDATE sold_sale SET compare_at = '-infinity';
   RETURN NULL;
 END $$;
-CREATE TRIGGER sold_order_emptied AFTER TRUNCATE ON sold_order FOR EACH STATEMENT EXECUTE FUNCTION compare_all()`);
-  }
-
-  async down(runner: QueryRunner): Promise<void> {
-    await runner.query('DROP TABLE sold_order, sold_sale, merchant; DROP FUNCTION compare_soon, compare_all');
-  }
-}
+CREATE TRIGGER sold_order_emptied AFTER TRUNCATE ON sold_order FOR EACH STATEMENT EXECUTE FUNCTION compare_all()`,
+};

@@ -1,11 +1,9 @@
-import type { MigrationInterface, QueryRunner } from 'typeorm';
+import type { Migration } from '@floodgate/platform';
 
 /** Who gets an order, and where. */
-export class Recipient1770000046200 implements MigrationInterface {
-  name = 'Recipient1770000046200';
-
-  async up(runner: QueryRunner): Promise<void> {
-    await runner.query(`
+export const recipient: Migration = {
+  name: 'Recipient1770000046200',
+  sql: `
 CREATE TABLE recipient (
   rid            text COLLATE "C" PRIMARY KEY,
   -- Encrypted JSON. Null after the release of an unpaid order: the row then refuses a late request.
@@ -26,10 +24,5 @@ CREATE TABLE sale_recipient (
   sale_id  text COLLATE "C" PRIMARY KEY,
   version  integer NOT NULL,
   asked    text NOT NULL
-)`);
-  }
-
-  async down(runner: QueryRunner): Promise<void> {
-    await runner.query('DROP TABLE recipient, sale_recipient');
-  }
-}
+)`,
+};

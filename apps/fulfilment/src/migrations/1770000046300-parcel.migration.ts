@@ -1,11 +1,9 @@
-import type { MigrationInterface, QueryRunner } from 'typeorm';
+import type { Migration } from '@floodgate/platform';
 
 /** The parcels of the orders. An order without a row is not packed. */
-export class Parcel1770000046300 implements MigrationInterface {
-  name = 'Parcel1770000046300';
-
-  async up(runner: QueryRunner): Promise<void> {
-    await runner.query(`
+export const parcel: Migration = {
+  name: 'Parcel1770000046300',
+  sql: `
 CREATE TABLE parcel (
   rid              text COLLATE "C" PRIMARY KEY,
   -- The type \`Parcel\` in parcel.steps.ts.
@@ -20,10 +18,5 @@ CREATE INDEX parcel_by_number ON parcel (tracking_number) WHERE tracking_number 
 CREATE TABLE shipment_doubt (
   rid       text COLLATE "C" PRIMARY KEY,
   check_at  timestamptz NOT NULL
-)`);
-  }
-
-  async down(runner: QueryRunner): Promise<void> {
-    await runner.query('DROP TABLE parcel, shipment_doubt');
-  }
-}
+)`,
+};

@@ -1,11 +1,9 @@
-import type { MigrationInterface, QueryRunner } from 'typeorm';
+import type { Migration } from '@floodgate/platform';
 
 /** Files with orders, in pieces, and the time of each order's last change, so that a file can have only what is new. */
-export class OrderExport1770000046400 implements MigrationInterface {
-  name = 'OrderExport1770000046400';
-
-  async up(runner: QueryRunner): Promise<void> {
-    await runner.query(`
+export const orderExport: Migration = {
+  name: 'OrderExport1770000046400',
+  sql: `
 ALTER TABLE sold_order ADD COLUMN changed_at timestamptz NOT NULL DEFAULT now();
 CREATE TABLE order_export (
   export_id        text PRIMARY KEY,
@@ -48,10 +46,5 @@ CREATE TABLE order_export_piece (
   PRIMARY KEY (export_id, number)
 );
 -- Encrypted bytes cannot be compressed.
-ALTER TABLE order_export_piece ALTER COLUMN sealed SET STORAGE EXTERNAL`);
-  }
-
-  async down(runner: QueryRunner): Promise<void> {
-    await runner.query('DROP TABLE order_export, order_export_piece; ALTER TABLE sold_order DROP COLUMN changed_at');
-  }
-}
+ALTER TABLE order_export_piece ALTER COLUMN sealed SET STORAGE EXTERNAL`,
+};

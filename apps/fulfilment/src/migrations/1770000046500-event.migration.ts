@@ -1,15 +1,14 @@
-import type { MigrationInterface, QueryRunner } from 'typeorm';
+import type { Migration } from '@floodgate/platform';
 
 /**
  * What merchants' own systems are told. A trigger writes the events of orders, so that no code can forget one. They get their numbers after
  * their transaction has committed: a reader that continues after a number misses nothing, and no transaction waits for another.
  */
-export class Event1770000046500 implements MigrationInterface {
-  name = 'Event1770000046500';
-
-  async up(runner: QueryRunner): Promise<void> {
-    const [{ now }] = (await runner.query('SELECT now()::text AS now')) as [{ now: string }];
-    await runner.query(`
+export const event: Migration = {
+  name: 'Event1770000046500',
+  sql: [
+    'SELECT now()::text AS now',
+    ([row]) => `
 -- The number of the merchant's last event.
 ALTER TABLE merchant ADD COLUMN last_event bigint NOT NULL DEFAULT 0;
 -- Events without a number. Vacuumed early, because every row is soon a dead one.
@@ -52,7 +51,7 @@ BEGIN
   INSERT INTO new_event (merchant_no, type, subject)
   SELECT o.merchant_no, t.type, o.rid FROM changed o, LATERAL (VALUES (1, 'order.paid'),
     (2, CASE o.state WHEN 'FULFILLED' THEN 'order.fulfilled' WHEN 'REFUNDING' THEN 'order.refunding' WHEN 'RELEASED' THEN 'order.released' END)
-  ) AS t (place, type) WHERE o.paid_at >= '${now}' AND t.type IS NOT NULL ORDER BY o.rid, t.place;
+  ) AS t (place, type) WHERE o.paid_at >= '${row!['now'] as string}' AND t.type IS NOT NULL ORDER BY o.rid, t.place;
   RETURN NULL;
 END $$;
 CREATE TRIGGER sold_order_paid AFTER INSERT ON sold_order REFERENCING NEW TABLE AS changed FOR EACH STATEMENT EXECUTE FUNCTION note_paid_orders();
@@ -68,11 +67,6 @@ BEGIN
   WHERE (n.changed_at, n.state, n.delivery) IS DISTINCT FROM (o.changed_at, o.state, o.delivery) ORDER BY n.rid;
   RETURN NULL;
 END $$;
-CREATE TRIGGER sold_order_news AFTER UPDATE ON sold_order REFERENCING OLD TABLE AS before NEW TABLE AS changed FOR EACH STATEMENT EXECUTE FUNCTION note_changed_orders()`);
-  }
-
-  async down(runner: QueryRunner): Promise<void> {
-    await runner.query(`DROP TRIGGER sold_order_paid ON sold_order; DROP TRIGGER sold_order_news ON sold_order;
-      DROP FUNCTION note_paid_orders, note_changed_orders; DROP TABLE new_event, event, sale_news; ALTER TABLE merchant DROP COLUMN last_event`);
-  }
-}
+CREATE TRIGGER sold_order_news AFTER UPDATE ON sold_order REFERENCING OLD TABLE AS before NEW TABLE AS changed FOR EACH STATEMENT EXECUTE FUNCTION note_changed_orders()`,
+  ],
+};

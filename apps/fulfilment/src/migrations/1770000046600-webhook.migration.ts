@@ -1,11 +1,9 @@
-import type { MigrationInterface, QueryRunner } from 'typeorm';
+import type { Migration } from '@floodgate/platform';
 
 /** The servers that get the events of their merchants, and the events that they have refused. */
-export class Webhook1770000046600 implements MigrationInterface {
-  name = 'Webhook1770000046600';
-
-  async up(runner: QueryRunner): Promise<void> {
-    await runner.query(`
+export const webhook: Migration = {
+  name: 'Webhook1770000046600',
+  sql: `
 CREATE TABLE webhook (
   merchant_no   integer NOT NULL REFERENCES merchant,
   name          text NOT NULL,
@@ -46,10 +44,5 @@ CREATE TABLE webhook_failure (
   FOREIGN KEY (merchant_no, name) REFERENCES webhook ON DELETE CASCADE
 );
 CREATE INDEX webhook_failure_waiting ON webhook_failure (merchant_no, name, number) WHERE state = 'WAITING';
-CREATE INDEX webhook_failure_by_time ON webhook_failure (failed_at)`);
-  }
-
-  async down(runner: QueryRunner): Promise<void> {
-    await runner.query('DROP TABLE webhook_failure, webhook');
-  }
-}
+CREATE INDEX webhook_failure_by_time ON webhook_failure (failed_at)`,
+};

@@ -1,11 +1,13 @@
-import type { MigrationInterface, QueryRunner } from 'typeorm';
+import type { Migration } from '@floodgate/platform';
+
+const triggerSql = (when: string): string =>
+  `CREATE TRIGGER sold_order_news AFTER UPDATE ON sold_order REFERENCING OLD TABLE AS before NEW TABLE AS changed
+  FOR EACH STATEMENT ${when} EXECUTE FUNCTION note_changed_orders()`;
 
 /** The list gets a copy of each order's lines, and parcels write their own events. */
-export class Lines1771000058500 implements MigrationInterface {
-  name = 'Lines1771000058500';
-
-  async up(runner: QueryRunner): Promise<void> {
-    await runner.query(`
+export const lines: Migration = {
+  name: 'Lines1771000058500',
+  sql: `
 -- The lines are null, and their version is -1, until the comparison has read them.
 ALTER TABLE sold_order ADD COLUMN lines jsonb, ADD COLUMN lines_version integer NOT NULL DEFAULT -1,
   ADD COLUMN owes_goods boolean NOT NULL DEFAULT false;
@@ -13,17 +15,5 @@ ALTER TABLE sold_order ADD COLUMN lines jsonb, ADD COLUMN lines_version integer 
 CREATE INDEX sold_order_owing ON sold_order (delivery, paid_at) WHERE state = 'FULFILLED' AND owes_goods;
 UPDATE sold_sale SET compare_at = '-infinity';
 DROP TRIGGER sold_order_news ON sold_order;
-${triggerSql(`WHEN (current_setting('floodgate.own_events', true) IS DISTINCT FROM 'on')`)}`);
-  }
-
-  async down(runner: QueryRunner): Promise<void> {
-    await runner.query(`
-ALTER TABLE sold_order DROP COLUMN lines, DROP COLUMN lines_version, DROP COLUMN owes_goods;
-DROP TRIGGER sold_order_news ON sold_order;
-${triggerSql('')}`);
-  }
-}
-
-const triggerSql = (when: string): string =>
-  `CREATE TRIGGER sold_order_news AFTER UPDATE ON sold_order REFERENCING OLD TABLE AS before NEW TABLE AS changed
-  FOR EACH STATEMENT ${when} EXECUTE FUNCTION note_changed_orders()`;
+${triggerSql(`WHEN (current_setting('floodgate.own_events', true) IS DISTINCT FROM 'on')`)}`,
+};

@@ -1,11 +1,9 @@
-import type { MigrationInterface, QueryRunner } from 'typeorm';
+import type { Migration } from '@floodgate/platform';
 
 /** The order of an erased person takes no reference and no tracking number again, neither from a late message nor from a courier's file. */
-export class ErasedOrder1772000059302 implements MigrationInterface {
-  name = 'ErasedOrder1772000059302';
-
-  async up(runner: QueryRunner): Promise<void> {
-    await runner.query(`
+export const erasedOrder: Migration = {
+  name: 'ErasedOrder1772000059302',
+  sql: `
 ALTER TABLE sold_order ADD COLUMN is_erased boolean NOT NULL DEFAULT false;
 CREATE FUNCTION withhold_text() RETURNS trigger LANGUAGE plpgsql SET search_path FROM CURRENT AS $$
 BEGIN
@@ -21,10 +19,5 @@ BEGIN
 END $$;
 CREATE TRIGGER withhold_text BEFORE UPDATE ON sold_order FOR EACH ROW
   WHEN (NEW.is_erased AND NEW.reference IS NOT NULL) EXECUTE FUNCTION withhold_text();
-CREATE TRIGGER withhold_text BEFORE INSERT ON parcel FOR EACH ROW EXECUTE FUNCTION withhold_text()`);
-  }
-
-  async down(runner: QueryRunner): Promise<void> {
-    await runner.query('DROP FUNCTION withhold_text CASCADE; ALTER TABLE sold_order DROP COLUMN is_erased');
-  }
-}
+CREATE TRIGGER withhold_text BEFORE INSERT ON parcel FOR EACH ROW EXECUTE FUNCTION withhold_text()`,
+};

@@ -1,17 +1,4 @@
-import type { MigrationInterface, QueryRunner } from 'typeorm';
-
-/** Messages to buyers: one row per reservation and kind. These two are the key, so a repeated event adds no second row. */
-export class BuyerMessage1764000000000 implements MigrationInterface {
-  name = 'BuyerMessage1764000000000';
-
-  async up(runner: QueryRunner): Promise<void> {
-    await runner.query(buyerMessageTableSql);
-  }
-
-  async down(runner: QueryRunner): Promise<void> {
-    await runner.query('DROP TABLE buyer_message');
-  }
-}
+import type { Migration } from '@floodgate/platform';
 
 const buyerMessageTableSql = `
 CREATE TABLE buyer_message (
@@ -32,3 +19,9 @@ CREATE TABLE buyer_message (
 );
 CREATE INDEX buyer_message_pending ON buyer_message (claimed_until) WHERE state = 'pending';
 `;
+
+/** Messages to buyers: one row per reservation and kind. These two are the key, so a repeated event adds no second row. */
+export const buyerMessage: Migration = {
+  name: 'BuyerMessage1764000000000',
+  sql: buyerMessageTableSql,
+};

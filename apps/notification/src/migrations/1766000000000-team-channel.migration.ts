@@ -1,21 +1,4 @@
-import { outboxOriginSql, outboxTableSql } from '@floodgate/platform';
-import type { MigrationInterface, QueryRunner } from 'typeorm';
-
-/** The team's channels and the messages to them. */
-export class TeamChannel1766000000000 implements MigrationInterface {
-  name = 'TeamChannel1766000000000';
-
-  async up(runner: QueryRunner): Promise<void> {
-    await runner.query(channelTableSql);
-    await runner.query(teamMessageTableSql);
-    await runner.query(outboxTableSql);
-    await runner.query(outboxOriginSql);
-  }
-
-  async down(runner: QueryRunner): Promise<void> {
-    await runner.query('DROP TABLE outbox, team_message, channel');
-  }
-}
+import { outboxOriginSql, outboxTableSql, type Migration } from '@floodgate/platform';
 
 const channelTableSql = `
 CREATE TABLE channel (
@@ -53,3 +36,9 @@ CREATE TABLE team_message (
 );
 CREATE INDEX team_message_pending ON team_message (channel, id) WHERE state = 'pending';
 CREATE INDEX team_message_settled ON team_message (settled_at) WHERE state <> 'pending'`;
+
+/** The team's channels and the messages to them. */
+export const teamChannel: Migration = {
+  name: 'TeamChannel1766000000000',
+  sql: [channelTableSql, teamMessageTableSql, outboxTableSql, outboxOriginSql],
+};

@@ -1,11 +1,9 @@
-import type { MigrationInterface, QueryRunner } from 'typeorm';
+import type { Migration } from '@floodgate/platform';
 
 /** Stores the codes with which buyers log in, as keyed hashes. */
-export class LoginCode1775000066100 implements MigrationInterface {
-  name = 'LoginCode1775000066100';
-
-  async up(runner: QueryRunner): Promise<void> {
-    await runner.query(`
+export const loginCode: Migration = {
+  name: 'LoginCode1775000066100',
+  sql: `
 CREATE TABLE login_code (
   id         bigint GENERATED ALWAYS AS IDENTITY PRIMARY KEY,
   mail       text COLLATE "C" NOT NULL,
@@ -17,10 +15,5 @@ CREATE TABLE login_code (
   created_at timestamptz NOT NULL DEFAULT statement_timestamp()
 );
 CREATE INDEX login_code_mail ON login_code (mail, created_at);
-CREATE INDEX login_code_created_at ON login_code (created_at)`);
-  }
-
-  async down(runner: QueryRunner): Promise<void> {
-    await runner.query('DROP TABLE login_code');
-  }
-}
+CREATE INDEX login_code_created_at ON login_code (created_at)`,
+};

@@ -1,9 +1,9 @@
-import type { MigrationInterface, QueryRunner } from 'typeorm';
+import type { Migration } from '@floodgate/platform';
 
 /** The buyers who want a mail before a sale opens. A row has no time at which it is due: that follows from the sale. */
-export class Reminder1775000066500 implements MigrationInterface {
-  async up(runner: QueryRunner): Promise<void> {
-    await runner.query(`
+export const reminder: Migration = {
+  name: 'Reminder1775000066500',
+  sql: `
 CREATE TABLE reminder (
   sale_id       text NOT NULL,
   account_id    text COLLATE "C" NOT NULL,
@@ -23,10 +23,5 @@ CREATE TABLE reminder (
 CREATE INDEX reminder_account ON reminder (account_id);
 CREATE INDEX reminder_waiting ON reminder (sale_id, claimed_until) WHERE state = 'waiting' AND NOT is_stopped;
 CREATE INDEX reminder_told ON reminder (sale_id, told_opens_at)
-  WHERE told_opens_at IS NOT NULL AND state IN ('waiting', 'sent') AND NOT is_stopped`);
-  }
-
-  async down(runner: QueryRunner): Promise<void> {
-    await runner.query('DROP TABLE reminder');
-  }
-}
+  WHERE told_opens_at IS NOT NULL AND state IN ('waiting', 'sent') AND NOT is_stopped`,
+};

@@ -1,9 +1,9 @@
-import type { MigrationInterface, QueryRunner } from 'typeorm';
+import type { Migration } from '@floodgate/platform';
 
 /** The newest mail to each entrant of a raffle who has not won. A row stays after its mail, so that a repeated event makes no second one. */
-export class RaffleMail1775000068300 implements MigrationInterface {
-  async up(runner: QueryRunner): Promise<void> {
-    await runner.query(`
+export const raffleMail: Migration = {
+  name: 'RaffleMail1775000068300',
+  sql: `
 CREATE TABLE raffle_mail (
   sale_id       text NOT NULL,
   account_id    text COLLATE "C" NOT NULL,
@@ -20,10 +20,5 @@ CREATE TABLE raffle_mail (
 CREATE INDEX raffle_mail_account ON raffle_mail (account_id);
 CREATE INDEX raffle_mail_waiting ON raffle_mail (claimed_until) WHERE state = 'waiting';
 -- Null unless the sale is a raffle.
-ALTER TABLE digest_sale ADD COLUMN entries_close_at timestamptz`);
-  }
-
-  async down(runner: QueryRunner): Promise<void> {
-    await runner.query('DROP TABLE raffle_mail; ALTER TABLE digest_sale DROP COLUMN entries_close_at');
-  }
-}
+ALTER TABLE digest_sale ADD COLUMN entries_close_at timestamptz`,
+};

@@ -1,9 +1,9 @@
-import type { MigrationInterface, QueryRunner } from 'typeorm';
+import type { Migration } from '@floodgate/platform';
 
 /** Why a mail has not left, the outages of the mail servers, and the count for the ceiling of bulk mails. */
-export class MailDelivery1778000078100 implements MigrationInterface {
-  async up(runner: QueryRunner): Promise<void> {
-    await runner.query(`
+export const mailDelivery: Migration = {
+  name: 'MailDelivery1778000078100',
+  sql: `
 CREATE TABLE mail_outage (
   stream     text PRIMARY KEY CHECK (stream IN ('transactional', 'bulk')),
   since      timestamptz NOT NULL,
@@ -23,16 +23,5 @@ DROP INDEX buyer_message_pending;
 -- problem, last_error: why the last attempt failed, as a word and as the server's codes. resent_at: when staff had the mail sent again.
 ALTER TABLE buyer_message ADD COLUMN problem text, ADD COLUMN last_error text, ADD COLUMN resent_at timestamptz;
 ALTER TABLE reminder ADD COLUMN problem text, ADD COLUMN last_error text;
-ALTER TABLE raffle_mail ADD COLUMN problem text, ADD COLUMN last_error text`);
-  }
-
-  async down(runner: QueryRunner): Promise<void> {
-    await runner.query(`
-ALTER TABLE raffle_mail DROP COLUMN problem, DROP COLUMN last_error;
-ALTER TABLE reminder DROP COLUMN problem, DROP COLUMN last_error;
-ALTER TABLE buyer_message DROP COLUMN problem, DROP COLUMN last_error, DROP COLUMN resent_at;
-CREATE INDEX buyer_message_pending ON buyer_message (claimed_until) WHERE state = 'pending';
-DROP INDEX buyer_message_due;
-DROP TABLE bulk_mail_count, mail_outage`);
-  }
-}
+ALTER TABLE raffle_mail ADD COLUMN problem text, ADD COLUMN last_error text`,
+};

@@ -1,12 +1,7 @@
-import type { MigrationInterface, QueryRunner } from 'typeorm';
+import type { Migration } from '@floodgate/platform';
 
 /** Whether buyers of a sale can try again after a declined payment. */
-export class AddAfterDecline1767000020002 implements MigrationInterface {
-  async up(runner: QueryRunner): Promise<void> {
-    await runner.query(`ALTER TABLE sale ADD COLUMN after_decline text NOT NULL DEFAULT 'release'`);
-  }
-
-  async down(runner: QueryRunner): Promise<void> {
-    await runner.query('ALTER TABLE sale DROP COLUMN after_decline');
-  }
-}
+export const addAfterDecline: Migration = {
+  name: 'AddAfterDecline1767000020002',
+  sql: `ALTER TABLE sale ADD COLUMN after_decline text NOT NULL DEFAULT 'release'`,
+};

@@ -1,12 +1,7 @@
-import type { MigrationInterface, QueryRunner } from 'typeorm';
+import type { Migration } from '@floodgate/platform';
 
 /** The error of the last try to close an order, for the operator. */
-export class AddCloseError1765000005001 implements MigrationInterface {
-  async up(runner: QueryRunner): Promise<void> {
-    await runner.query('ALTER TABLE orders ADD COLUMN close_error text');
-  }
-
-  async down(runner: QueryRunner): Promise<void> {
-    await runner.query('ALTER TABLE orders DROP COLUMN close_error');
-  }
-}
+export const addCloseError: Migration = {
+  name: 'AddCloseError1765000005001',
+  sql: 'ALTER TABLE orders ADD COLUMN close_error text',
+};

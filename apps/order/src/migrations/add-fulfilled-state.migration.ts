@@ -1,24 +1,4 @@
-import type { MigrationInterface, QueryRunner } from 'typeorm';
-
-/** FULFILLED: the buyer of a paid order has received everything. It counts as sold, and can only be refunded. */
-export class AddFulfilledState1765000001000 implements MigrationInterface {
-  async up(runner: QueryRunner): Promise<void> {
-    await runner.query(`
-      ALTER TABLE orders DROP CONSTRAINT orders_state_check;
-      ALTER TABLE orders ADD CONSTRAINT orders_state_check CHECK (state IN ('PENDING', 'CLOSING', 'STUCK', 'PAID', 'FULFILLED', 'REFUNDING', 'CLOSED'));
-    `);
-    await runner.query(transitionSql([...transitionsBefore, ['PAID', 'FULFILLED'], ['FULFILLED', 'REFUNDING']]));
-  }
-
-  /** Fails if there are fulfilled orders, because the old schema has no state for them. */
-  async down(runner: QueryRunner): Promise<void> {
-    await runner.query(`
-      ALTER TABLE orders DROP CONSTRAINT orders_state_check;
-      ALTER TABLE orders ADD CONSTRAINT orders_state_check CHECK (state IN ('PENDING', 'CLOSING', 'STUCK', 'PAID', 'REFUNDING', 'CLOSED'));
-    `);
-    await runner.query(transitionSql(transitionsBefore));
-  }
-}
+import type { Migration } from '@floodgate/platform';
 
 const transitionsBefore: readonly (readonly [string, string])[] = [
   ['PENDING', 'CLOSING'],
@@ -52,3 +32,15 @@ const transitionSql = (ways: readonly (readonly [string, string])[]): string => 
     END IF;
     RETURN NEW;
   END $$`;
+
+/** FULFILLED: the buyer of a paid order has received everything. It counts as sold, and can only be refunded. */
+export const addFulfilledState: Migration = {
+  name: 'AddFulfilledState1765000001000',
+  sql: [
+    `
+      ALTER TABLE orders DROP CONSTRAINT orders_state_check;
+      ALTER TABLE orders ADD CONSTRAINT orders_state_check CHECK (state IN ('PENDING', 'CLOSING', 'STUCK', 'PAID', 'FULFILLED', 'REFUNDING', 'CLOSED'));
+    `,
+    transitionSql([...transitionsBefore, ['PAID', 'FULFILLED'], ['FULFILLED', 'REFUNDING']]),
+  ],
+};

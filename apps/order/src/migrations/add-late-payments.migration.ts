@@ -1,9 +1,9 @@
-import type { MigrationInterface, QueryRunner } from 'typeorm';
+import type { Migration } from '@floodgate/platform';
 
 /** Late payments whose units may be reserved again, and notices that were repeated with a different body. */
-export class AddLatePayments1765000001001 implements MigrationInterface {
-  async up(runner: QueryRunner): Promise<void> {
-    await runner.query(`
+export const addLatePayments: Migration = {
+  name: 'AddLatePayments1765000001001',
+  sql: `
       -- The order for which the provider opened the payment, if its money now pays for another order; else null.
       ALTER TABLE payment ADD COLUMN opened_for text COLLATE "C";
       ALTER TABLE payment_event ADD COLUMN altered int NOT NULL DEFAULT 0, ADD COLUMN altered_body jsonb, ADD COLUMN altered_at timestamptz;
@@ -27,14 +27,5 @@ export class AddLatePayments1765000001001 implements MigrationInterface {
       CREATE INDEX reacquisition_of_order ON reacquisition (sale_id, rid);
       -- One late payment at most can buy an order; others for the same old order are refunded.
       CREATE UNIQUE INDEX reacquisition_once ON reacquisition (sale_id, new_rid) WHERE state = 'REACQUIRED';
-    `);
-  }
-
-  async down(runner: QueryRunner): Promise<void> {
-    await runner.query(`
-      DROP TABLE reacquisition;
-      ALTER TABLE payment_event DROP COLUMN altered, DROP COLUMN altered_body, DROP COLUMN altered_at;
-      ALTER TABLE payment DROP COLUMN opened_for;
-    `);
-  }
-}
+    `,
+};

@@ -1,13 +1,13 @@
-import type { MigrationInterface, QueryRunner } from 'typeorm';
+import type { Migration } from '@floodgate/platform';
 
 /**
  * The hash chain of the ledger. A job writes it into separate tables, so that orders do not wait for it. The number of
  * an entry is its position in its sale. `lane_item.entries` counts the entries in the same UPDATE as the counters. So
  * the job finds unsealed entries without reading the ledger, and an audit notices missing entries at the end.
  */
-export class AddLedgerSeals1765000009001 implements MigrationInterface {
-  async up(runner: QueryRunner): Promise<void> {
-    await runner.query(`
+export const addLedgerSeals: Migration = {
+  name: 'AddLedgerSeals1765000009001',
+  sql: `
       ALTER TABLE lane_item ADD COLUMN entries int NOT NULL DEFAULT 0;
       UPDATE lane_item s SET entries = c.entries FROM (SELECT sale_id, lane, item_id, count(*) AS entries FROM ledger GROUP BY 1, 2, 3) AS c
         WHERE s.sale_id = c.sale_id AND s.lane = c.lane AND s.item_id = c.item_id;
@@ -35,12 +35,5 @@ export class AddLedgerSeals1765000009001 implements MigrationInterface {
       -- The service owns these tables. The triggers stop it from changing them; the missing rights stop it if the
       -- triggers are disabled.
       REVOKE UPDATE, DELETE, TRUNCATE ON ledger, ledger_seal FROM PUBLIC, CURRENT_USER;
-    `);
-  }
-
-  async down(runner: QueryRunner): Promise<void> {
-    await runner.query(`
-      GRANT UPDATE, DELETE, TRUNCATE ON ledger TO CURRENT_USER;
-      DROP TABLE ledger_sealed, ledger_seal; DROP INDEX ledger_by_seq; ALTER TABLE lane_item DROP COLUMN entries`);
-  }
-}
+    `,
+};

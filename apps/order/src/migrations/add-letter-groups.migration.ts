@@ -1,9 +1,9 @@
-import type { MigrationInterface, QueryRunner } from 'typeorm';
+import type { Migration } from '@floodgate/platform';
 
 /** Dead letters with the same cause are replayed or discarded together. */
-export class AddLetterGroups1770000047101 implements MigrationInterface {
-  async up(runner: QueryRunner): Promise<void> {
-    await runner.query(`
+export const addLetterGroups: Migration = {
+  name: 'AddLetterGroups1770000047101',
+  sql: `
       -- The error without ids, numbers and names. Null: a previous release has stored the letter.
       ALTER TABLE dead_letter ADD COLUMN cause text;
       CREATE INDEX dead_letter_cause ON dead_letter (queue, cause, updated_at) WHERE state = 'waiting';
@@ -30,14 +30,5 @@ export class AddLetterGroups1770000047101 implements MigrationInterface {
         updated_at timestamptz NOT NULL DEFAULT clock_timestamp()
       );
       CREATE UNIQUE INDEX letter_run_waiting ON letter_run (queue, cause) WHERE state = 'WAITING';
-    `);
-  }
-
-  async down(runner: QueryRunner): Promise<void> {
-    await runner.query(`
-      DROP TABLE letter_run;
-      DROP INDEX dead_letter_replayed;
-      ALTER TABLE dead_letter DROP COLUMN cause;
-    `);
-  }
-}
+    `,
+};

@@ -1,27 +1,4 @@
-import type { MigrationInterface, QueryRunner } from 'typeorm';
-
-/**
- * What happens to the units of an order after its payment. The only rows that this migration writes are those of refunds
- * by item, which staff make one by one.
- */
-export class AddMoves1771000058101 implements MigrationInterface {
-  async up(runner: QueryRunner): Promise<void> {
-    await runner.query(tablesSql);
-    await runner.query(viewSql);
-    await runner.query(guardsSql);
-  }
-
-  async down(runner: QueryRunner): Promise<void> {
-    await runner.query(`
-      DROP TRIGGER orders_keep_units ON orders; DROP TRIGGER refund_drops_units ON refund; DROP VIEW order_move;
-      DELETE FROM old_move s USING move m WHERE (m.sale_id, m.rid, m.undoes) = (s.sale_id, s.rid, 0);
-      INSERT INTO old_move (sale_id, rid, created_at) SELECT sale_id, rid, at FROM move m WHERE kind = 'out'
-        AND NOT EXISTS (SELECT FROM move u WHERE (u.sale_id, u.rid, u.undoes) = (m.sale_id, m.rid, m.number)) ON CONFLICT DO NOTHING;
-      ALTER TABLE old_move RENAME TO shipment;
-      DROP TABLE move; DROP FUNCTION check_units_kept, check_units_dropped, units_of;
-      ALTER TABLE orders DROP COLUMN cause`);
-  }
-}
+import type { Migration } from '@floodgate/platform';
 
 const tablesSql = `
   -- The type Move in lines.ts. The moves of one act have the same number.
@@ -100,3 +77,12 @@ const guardsSql = `
   END $$;
   CREATE CONSTRAINT TRIGGER refund_drops_units AFTER INSERT ON refund DEFERRABLE INITIALLY DEFERRED FOR EACH ROW
     WHEN (NEW.is_part AND NEW.items IS NOT NULL) EXECUTE FUNCTION check_units_dropped()`;
+
+/**
+ * What happens to the units of an order after its payment. The only rows that this migration writes are those of refunds
+ * by item, which staff make one by one.
+ */
+export const addMoves: Migration = {
+  name: 'AddMoves1771000058101',
+  sql: [tablesSql, viewSql, guardsSql],
+};

@@ -1,50 +1,4 @@
-import type { MigrationInterface, QueryRunner } from 'typeorm';
-
-/**
- * The versions of offers (stock/offer). Each row says what applies from `from_at` on, and only what has changed has a row. The new columns
- * have no default, so no order is written.
- */
-export class AddOffers1776000076101 implements MigrationInterface {
-  async up(runner: QueryRunner): Promise<void> {
-    await runner.query(`
-      -- When the buyer saw the offer, and when its prices applied. Null: at reserved_at.
-      ALTER TABLE orders ADD COLUMN offered_at timestamptz, ADD COLUMN priced_at timestamptz;
-      ALTER TABLE sale_item ADD COLUMN options jsonb;
-      CREATE TABLE offer_title (
-        sale_id  text COLLATE "C" NOT NULL,
-        version  int NOT NULL,
-        from_at  timestamptz NOT NULL,
-        title    text NOT NULL,
-        PRIMARY KEY (sale_id, version)
-      );
-      CREATE TABLE offer_item (
-        sale_id    text COLLATE "C" NOT NULL,
-        item_id    text COLLATE "C" NOT NULL,
-        version    int NOT NULL,
-        from_at    timestamptz NOT NULL,
-        title      text NOT NULL,
-        options    jsonb,
-        image_url  text,
-        PRIMARY KEY (sale_id, item_id, version)
-      );
-      CREATE TABLE offer_seller (
-        merchant_id  text NOT NULL,
-        from_at      timestamptz NOT NULL,
-        seller       jsonb NOT NULL,
-        PRIMARY KEY (merchant_id, from_at)
-      )`);
-    await runner.query(pricesSql);
-    await runner.query(termsSql);
-  }
-
-  async down(runner: QueryRunner): Promise<void> {
-    await runner.query(`
-      DROP FUNCTION note_offer_prices, note_offer_terms CASCADE;
-      DROP TABLE offer_title, offer_item, offer_seller, offer_price, offer_terms;
-      ALTER TABLE sale_item DROP COLUMN options;
-      ALTER TABLE orders DROP COLUMN offered_at, DROP COLUMN priced_at`);
-  }
-}
+import type { Migration } from '@floodgate/platform';
 
 /** Adds the prices in the versions of the rows `s` of the table `sale`. */
 const addPricesSql = (sales: string): string => `
@@ -92,3 +46,42 @@ const termsSql = `
   CREATE TRIGGER note_offer_terms BEFORE INSERT ON shop_terms FOR EACH ROW EXECUTE FUNCTION note_offer_terms();
   -- Earlier terms are not known, so the present ones stand for them.
   INSERT INTO offer_terms SELECT merchant_id, to_timestamp(0), terms FROM shop_terms`;
+
+/**
+ * The versions of offers (stock/offer). Each row says what applies from `from_at` on, and only what has changed has a row. The new columns
+ * have no default, so no order is written.
+ */
+export const addOffers: Migration = {
+  name: 'AddOffers1776000076101',
+  sql: [
+    `
+      -- When the buyer saw the offer, and when its prices applied. Null: at reserved_at.
+      ALTER TABLE orders ADD COLUMN offered_at timestamptz, ADD COLUMN priced_at timestamptz;
+      ALTER TABLE sale_item ADD COLUMN options jsonb;
+      CREATE TABLE offer_title (
+        sale_id  text COLLATE "C" NOT NULL,
+        version  int NOT NULL,
+        from_at  timestamptz NOT NULL,
+        title    text NOT NULL,
+        PRIMARY KEY (sale_id, version)
+      );
+      CREATE TABLE offer_item (
+        sale_id    text COLLATE "C" NOT NULL,
+        item_id    text COLLATE "C" NOT NULL,
+        version    int NOT NULL,
+        from_at    timestamptz NOT NULL,
+        title      text NOT NULL,
+        options    jsonb,
+        image_url  text,
+        PRIMARY KEY (sale_id, item_id, version)
+      );
+      CREATE TABLE offer_seller (
+        merchant_id  text NOT NULL,
+        from_at      timestamptz NOT NULL,
+        seller       jsonb NOT NULL,
+        PRIMARY KEY (merchant_id, from_at)
+      )`,
+    pricesSql,
+    termsSql,
+  ],
+};

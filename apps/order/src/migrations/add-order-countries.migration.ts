@@ -1,9 +1,9 @@
-import type { MigrationInterface, QueryRunner } from 'typeorm';
+import type { Migration } from '@floodgate/platform';
 
 /** The countries of orders, and whether a fee without a rate is taxed like the goods. */
-export class AddOrderCountries1776000076301 implements MigrationInterface {
-  async up(runner: QueryRunner): Promise<void> {
-    await runner.query(`
+export const addOrderCountries: Migration = {
+  name: 'AddOrderCountries1776000076301',
+  sql: `
       CREATE TABLE order_country (
         sale_id text COLLATE "C" NOT NULL,
         rid text COLLATE "C" NOT NULL,
@@ -12,10 +12,5 @@ export class AddOrderCountries1776000076301 implements MigrationInterface {
       );
       -- Sales that are armed already keep their fee without a rate, because their receipts must not change.
       ALTER TABLE sale ADD COLUMN charges_follow_goods boolean NOT NULL DEFAULT false;
-      ALTER TABLE sale ALTER COLUMN charges_follow_goods SET DEFAULT true`);
-  }
-
-  async down(runner: QueryRunner): Promise<void> {
-    await runner.query('ALTER TABLE sale DROP COLUMN charges_follow_goods; DROP TABLE order_country');
-  }
-}
+      ALTER TABLE sale ALTER COLUMN charges_follow_goods SET DEFAULT true`,
+};

@@ -1,9 +1,9 @@
-import type { MigrationInterface, QueryRunner } from 'typeorm';
+import type { Migration } from '@floodgate/platform';
 
 /** The payments that shops take themselves, as their servers report them. */
-export class AddOutsideMoney1770000047001 implements MigrationInterface {
-  async up(runner: QueryRunner): Promise<void> {
-    await runner.query(`
+export const addOutsideMoney: Migration = {
+  name: 'AddOutsideMoney1770000047001',
+  sql: `
       CREATE TABLE outside_money (
         payment_id text COLLATE "C" PRIMARY KEY,
         order_id text COLLATE "C" NOT NULL,
@@ -24,10 +24,5 @@ export class AddOutsideMoney1770000047001 implements MigrationInterface {
       CREATE INDEX outside_money_of_order ON outside_money (order_id);
       CREATE INDEX outside_money_taken ON outside_money (taken_at);
       CREATE INDEX outside_money_returned ON outside_money (returned_at) WHERE returned_at IS NOT NULL;
-    `);
-  }
-
-  async down(runner: QueryRunner): Promise<void> {
-    await runner.query('DROP TABLE outside_money');
-  }
-}
+    `,
+};

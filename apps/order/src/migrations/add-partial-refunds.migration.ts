@@ -1,9 +1,9 @@
-import type { MigrationInterface, QueryRunner } from 'typeorm';
+import type { Migration } from '@floodgate/platform';
 
 /** A payment can have several refunds: parts of its money, and then the rest. */
-export class AddPartialRefunds1769000046001 implements MigrationInterface {
-  async up(runner: QueryRunner): Promise<void> {
-    await runner.query(`
+export const addPartialRefunds: Migration = {
+  name: 'AddPartialRefunds1769000046001',
+  sql: `
       ALTER TABLE refund DROP CONSTRAINT refund_pkey,
         ADD COLUMN number int NOT NULL DEFAULT 0,
         -- A part of the money: the order stays as it is. Otherwise all that is left, and the order ends.
@@ -19,16 +19,5 @@ export class AddPartialRefunds1769000046001 implements MigrationInterface {
       CREATE TRIGGER refund_hides_part BEFORE UPDATE OF attempts ON refund FOR EACH ROW
         WHEN (OLD.is_part AND NEW.attempts > OLD.attempts AND current_setting('floodgate.parts', true) IS DISTINCT FROM 'known')
         EXECUTE FUNCTION hide_part();
-    `);
-  }
-
-  async down(runner: QueryRunner): Promise<void> {
-    await runner.query(`
-      DROP TRIGGER refund_hides_part ON refund;
-      DROP FUNCTION hide_part;
-      DROP INDEX refund_settled;
-      DELETE FROM refund WHERE number > 0;
-      ALTER TABLE refund DROP CONSTRAINT refund_pkey, DROP COLUMN number, DROP COLUMN is_part, DROP COLUMN items, ADD PRIMARY KEY (payment_id);
-    `);
-  }
-}
+    `,
+};

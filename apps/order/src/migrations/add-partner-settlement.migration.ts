@@ -1,9 +1,9 @@
-import type { MigrationInterface, QueryRunner } from 'typeorm';
+import type { Migration } from '@floodgate/platform';
 
 /** What a partner such as Douyin needs: reports of redeemed vouchers, refunds without codes, retries, and one token. */
-export class AddPartnerSettlement1772000060301 implements MigrationInterface {
-  async up(runner: QueryRunner): Promise<void> {
-    await runner.query(`
+export const addPartnerSettlement: Migration = {
+  name: 'AddPartnerSettlement1772000060301',
+  sql: `
       ALTER TABLE partner ADD COLUMN store_id text;
       ALTER TABLE partner_order
         -- The vouchers whose redemption the partner has accepted.
@@ -22,14 +22,5 @@ export class AddPartnerSettlement1772000060301 implements MigrationInterface {
         -- When an instance last began to fetch a token, and why it failed.
         asked_at timestamptz NOT NULL DEFAULT clock_timestamp(),
         last_error text
-      )`);
-  }
-
-  async down(runner: QueryRunner): Promise<void> {
-    await runner.query(`
-      DROP TABLE partner_token;
-      ALTER TABLE partner_nonce DROP COLUMN retried_call;
-      ALTER TABLE partner_order DROP COLUMN settled_rids, DROP COLUMN aliases;
-      ALTER TABLE partner DROP COLUMN store_id`);
-  }
-}
+      )`,
+};

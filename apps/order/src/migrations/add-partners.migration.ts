@@ -1,9 +1,9 @@
-import type { MigrationInterface, QueryRunner } from 'typeorm';
+import type { Migration } from '@floodgate/platform';
 
 /** Sales partners, their orders, and what is left to do for these. */
-export class AddPartners1770000049001 implements MigrationInterface {
-  async up(runner: QueryRunner): Promise<void> {
-    await runner.query(`
+export const addPartners: Migration = {
+  name: 'AddPartners1770000049001',
+  sql: `
       CREATE TABLE partner (
         name text COLLATE "C" PRIMARY KEY,
         merchant_id text NOT NULL,
@@ -69,10 +69,5 @@ export class AddPartners1770000049001 implements MigrationInterface {
         PRIMARY KEY (partner, nonce)
       );
       CREATE INDEX partner_nonce_used ON partner_nonce (used_at);
-    `);
-  }
-
-  async down(runner: QueryRunner): Promise<void> {
-    await runner.query('DROP TABLE partner_nonce, partner_task, partner_order, partner');
-  }
-}
+    `,
+};

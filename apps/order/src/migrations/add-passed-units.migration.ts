@@ -1,9 +1,9 @@
-import type { MigrationInterface, QueryRunner } from 'typeorm';
+import type { Migration } from '@floodgate/platform';
 
 /** Units that pass between sessions are a change of stock in both. `PassOnUnitsJob` books those that only the later session has. */
-export class AddPassedUnits1771000058301 implements MigrationInterface {
-  async up(runner: QueryRunner): Promise<void> {
-    await runner.query(`
+export const addPassedUnits: Migration = {
+  name: 'AddPassedUnits1771000058301',
+  sql: `
       -- The part of passed_on that the ledger has dealt with.
       ALTER TABLE sale_item ADD COLUMN passed_out int NOT NULL DEFAULT 0;
       CREATE INDEX sale_item_to_pass_out ON sale_item (sale_id) WHERE passed_on > passed_out;
@@ -13,12 +13,5 @@ export class AddPassedUnits1771000058301 implements MigrationInterface {
       UPDATE stock_change SET other_sale_id = substring(reason FROM '^[0-9]+ units left of session (.+)$')
         WHERE account_id = 'platform' AND state = 'BOOKED' AND reason LIKE '% units left of session %';
       ALTER TABLE stock_change ENABLE TRIGGER stock_change_stays;
-      CREATE INDEX stock_change_of_other_sale ON stock_change (other_sale_id) WHERE other_sale_id IS NOT NULL`);
-  }
-
-  async down(runner: QueryRunner): Promise<void> {
-    await runner.query(
-      'ALTER TABLE stock_change DROP COLUMN other_sale_id; ALTER TABLE sale_item DROP COLUMN passed_out',
-    );
-  }
-}
+      CREATE INDEX stock_change_of_other_sale ON stock_change (other_sale_id) WHERE other_sale_id IS NOT NULL`,
+};

@@ -1,14 +1,9 @@
-import type { MigrationInterface, QueryRunner } from 'typeorm';
+import type { Migration } from '@floodgate/platform';
 
 /** Payments name shop and goods. Existing payments get no description, because their providers know them without one. */
-export class AddPaymentDescriptions1772000060401 implements MigrationInterface {
-  async up(runner: QueryRunner): Promise<void> {
-    await runner.query(`
+export const addPaymentDescriptions: Migration = {
+  name: 'AddPaymentDescriptions1772000060401',
+  sql: `
       ALTER TABLE sale ADD COLUMN shop_name text;
-      ALTER TABLE payment ADD COLUMN description text`);
-  }
-
-  async down(runner: QueryRunner): Promise<void> {
-    await runner.query('ALTER TABLE payment DROP COLUMN description; ALTER TABLE sale DROP COLUMN shop_name');
-  }
-}
+      ALTER TABLE payment ADD COLUMN description text`,
+};

@@ -1,10 +1,10 @@
 import { letterCaseKeySql } from '@floodgate/contracts';
-import type { MigrationInterface, QueryRunner } from 'typeorm';
+import type { Migration } from '@floodgate/platform';
 
 /** How each sale counts people, and one waiting wish for each person. The defaults are for the rows of earlier releases. */
-export class AddPersonRule1777000077102 implements MigrationInterface {
-  async up(runner: QueryRunner): Promise<void> {
-    await runner.query(`
+export const addPersonRule: Migration = {
+  name: 'AddPersonRule1777000077102',
+  sql: `
       ALTER TABLE sale ADD COLUMN person_rule text NOT NULL DEFAULT 'letter-case';
       -- The key of the person by the sale's rule. Null in wishes of earlier releases, and after an erasure.
       ALTER TABLE wish ADD COLUMN person text COLLATE "C";
@@ -12,15 +12,5 @@ export class AddPersonRule1777000077102 implements MigrationInterface {
       -- Earlier releases still read by this index. As a unique one, it would take two ids that differ only in letter case for one person.
       DROP INDEX wish_of_person;
       CREATE INDEX wish_of_person ON wish (sale_id, ${letterCaseKeySql('account_id')}) WHERE rid IS NULL;
-    `);
-  }
-
-  async down(runner: QueryRunner): Promise<void> {
-    await runner.query(`
-      DROP INDEX wish_of_person;
-      CREATE UNIQUE INDEX wish_of_person ON wish (sale_id, ${letterCaseKeySql('account_id')}) WHERE rid IS NULL;
-      ALTER TABLE wish DROP COLUMN person;
-      ALTER TABLE sale DROP COLUMN person_rule;
-    `);
-  }
-}
+    `,
+};

@@ -1,9 +1,9 @@
-import type { MigrationInterface, QueryRunner } from 'typeorm';
+import type { Migration } from '@floodgate/platform';
 
 /** What proves a raffle of format 2: the terms of its draw, the Merkle tree of its list, and the witness's time stamp. */
-export class AddRaffleProofs1779000079101 implements MigrationInterface {
-  async up(runner: QueryRunner): Promise<void> {
-    await runner.query(`
+export const addRaffleProofs: Migration = {
+  name: 'AddRaffleProofs1779000079101',
+  sql: `
       ALTER TABLE raffle
         -- Null: an earlier release has approved the raffle.
         ADD COLUMN terms jsonb,
@@ -24,11 +24,5 @@ export class AddRaffleProofs1779000079101 implements MigrationInterface {
         path bytea NOT NULL,
         PRIMARY KEY (sale_id, start)
       );
-    `);
-  }
-
-  async down(runner: QueryRunner): Promise<void> {
-    await runner.query(`DROP TABLE raffle_block;
-      ALTER TABLE raffle DROP COLUMN terms, DROP COLUMN root, DROP COLUMN closing, DROP COLUMN stamp, DROP COLUMN stamped_at`);
-  }
-}
+    `,
+};

@@ -1,9 +1,9 @@
-import type { MigrationInterface, QueryRunner } from 'typeorm';
+import type { Migration } from '@floodgate/platform';
 
 /** Raffles and their entries. A transaction that changes entries locks the row of their raffle first, before the lane. */
-export class AddRaffles1775000068101 implements MigrationInterface {
-  async up(runner: QueryRunner): Promise<void> {
-    await runner.query(`
+export const addRaffles: Migration = {
+  name: 'AddRaffles1775000068101',
+  sql: `
       -- Null: the sale is no raffle.
       ALTER TABLE sale ADD COLUMN entries_close_at_ms bigint;
       CREATE TABLE raffle (
@@ -57,12 +57,5 @@ export class AddRaffles1775000068101 implements MigrationInterface {
       CREATE INDEX raffle_entry_waiting ON raffle_entry (sale_id, item_id, number) WHERE number IS NOT NULL AND rid IS NULL AND out_reason IS NULL;
       CREATE INDEX raffle_entry_won ON raffle_entry (sale_id, item_id, number) WHERE rid IS NOT NULL;
       CREATE INDEX raffle_entry_out ON raffle_entry (sale_id, item_id, number) WHERE out_reason IS NOT NULL;
-    `);
-  }
-
-  async down(runner: QueryRunner): Promise<void> {
-    await runner.query(
-      'DROP TABLE raffle_entry, raffle_item, raffle; ALTER TABLE sale DROP COLUMN entries_close_at_ms',
-    );
-  }
-}
+    `,
+};

@@ -1,9 +1,9 @@
-import type { MigrationInterface, QueryRunner } from 'typeorm';
+import type { Migration } from '@floodgate/platform';
 
 /** A refund by item frees its units or writes them off at once. Orders with earlier refunds are not changed. */
-export class AddRefundedUnits1776000076401 implements MigrationInterface {
-  async up(runner: QueryRunner): Promise<void> {
-    await runner.query(`
+export const addRefundedUnits: Migration = {
+  name: 'AddRefundedUnits1776000076401',
+  sql: `
       -- The type RefundedUnits in refunded-units.ts.
       ALTER TABLE orders ADD COLUMN refunded_units jsonb;
 
@@ -33,13 +33,5 @@ export class AddRefundedUnits1776000076401 implements MigrationInterface {
         RETURN NULL;
       END $$;
       CREATE TRIGGER orders_know_refunded_units AFTER UPDATE OF state ON orders FOR EACH ROW
-        WHEN (NEW.refunded_units IS NOT NULL AND NEW.state = 'CLOSED') EXECUTE FUNCTION check_refunded_units_known()`);
-  }
-
-  async down(runner: QueryRunner): Promise<void> {
-    await runner.query(`
-      DROP TRIGGER orders_refund_units ON orders; DROP TRIGGER orders_know_refunded_units ON orders;
-      DROP FUNCTION check_refunded_units, check_refunded_units_known;
-      ALTER TABLE orders DROP COLUMN refunded_units`);
-  }
-}
+        WHEN (NEW.refunded_units IS NOT NULL AND NEW.state = 'CLOSED') EXECUTE FUNCTION check_refunded_units_known()`,
+};

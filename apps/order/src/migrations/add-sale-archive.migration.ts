@@ -1,12 +1,12 @@
-import type { MigrationInterface, QueryRunner } from 'typeorm';
+import type { Migration } from '@floodgate/platform';
 
 /**
  * Sales that have left Redis, each with the result of its last comparison. The jobs that run every few seconds find the
  * other sales by index, so their cost does not grow with the number of sales on record.
  */
-export class AddSaleArchive1768000023031 implements MigrationInterface {
-  async up(runner: QueryRunner): Promise<void> {
-    await runner.query(`
+export const addSaleArchive: Migration = {
+  name: 'AddSaleArchive1768000023031',
+  sql: `
       -- ended_at_ms: when an operator closed or withdrew the sale; null if it ended by the clock.
       -- archive_next_at: when the job may try again, so that a sale that cannot be archived yet does not stop the others.
       ALTER TABLE sale ADD COLUMN ended_at_ms bigint, ADD COLUMN archived_at timestamptz,
@@ -21,12 +21,5 @@ export class AddSaleArchive1768000023031 implements MigrationInterface {
         removed_at timestamptz
       );
       CREATE INDEX sale_archive_to_remove ON sale_archive (sale_id) WHERE removed_at IS NULL;
-    `);
-  }
-
-  async down(runner: QueryRunner): Promise<void> {
-    await runner.query(`
-      DROP TABLE sale_archive; DROP INDEX sale_in_redis, sale_being_withdrawn;
-      ALTER TABLE sale DROP COLUMN ended_at_ms, DROP COLUMN archived_at, DROP COLUMN archive_next_at`);
-  }
-}
+    `,
+};

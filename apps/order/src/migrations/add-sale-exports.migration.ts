@@ -1,12 +1,12 @@
-import type { MigrationInterface, QueryRunner } from 'typeorm';
+import type { Migration } from '@floodgate/platform';
 
 /**
  * Exports of sales. One transaction writes an export, and clients read it in pages later, so all pages show the same
  * moment.
  */
-export class AddSaleExports1765000009002 implements MigrationInterface {
-  async up(runner: QueryRunner): Promise<void> {
-    await runner.query(`
+export const addSaleExports: Migration = {
+  name: 'AddSaleExports1765000009002',
+  sql: `
       CREATE TABLE sale_export (
         export_id text COLLATE "C" PRIMARY KEY,
         sale_id text COLLATE "C" NOT NULL,
@@ -20,10 +20,5 @@ export class AddSaleExports1765000009002 implements MigrationInterface {
         content text NOT NULL,
         PRIMARY KEY (export_id, number)
       );
-    `);
-  }
-
-  async down(runner: QueryRunner): Promise<void> {
-    await runner.query('DROP TABLE sale_export_page, sale_export');
-  }
-}
+    `,
+};

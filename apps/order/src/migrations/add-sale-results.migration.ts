@@ -1,9 +1,9 @@
-import type { MigrationInterface, QueryRunner } from 'typeorm';
+import type { Migration } from '@floodgate/platform';
 
 /** What the result of a sale needs besides its orders: the gateways' counts of attempts, and a sum for the list of sales. */
-export class AddSaleResults1775000067401 implements MigrationInterface {
-  async up(runner: QueryRunner): Promise<void> {
-    await runner.query(`
+export const addSaleResults: Migration = {
+  name: 'AddSaleResults1775000067401',
+  sql: `
       ALTER TABLE sale ADD COLUMN opened_untallied boolean NOT NULL DEFAULT false;
       CREATE TABLE attempt_tally (
         sale_id text COLLATE "C" NOT NULL REFERENCES sale ON DELETE CASCADE,
@@ -19,10 +19,5 @@ export class AddSaleResults1775000067401 implements MigrationInterface {
         counted_at timestamptz NOT NULL,
         took interval NOT NULL
       );
-      UPDATE sale SET opened_untallied = true WHERE opens_at_ms < extract(epoch FROM clock_timestamp()) * 1000`);
-  }
-
-  async down(runner: QueryRunner): Promise<void> {
-    await runner.query('DROP TABLE attempt_tally, sale_total; ALTER TABLE sale DROP COLUMN opened_untallied');
-  }
-}
+      UPDATE sale SET opened_untallied = true WHERE opens_at_ms < extract(epoch FROM clock_timestamp()) * 1000`,
+};

@@ -1,18 +1,13 @@
-import type { MigrationInterface, QueryRunner } from 'typeorm';
+import type { Migration } from '@floodgate/platform';
 
 /** The orders whose goods are on their way to the buyer. */
-export class AddShipments1769000046301 implements MigrationInterface {
-  async up(runner: QueryRunner): Promise<void> {
-    await runner.query(`
+export const addShipments: Migration = {
+  name: 'AddShipments1769000046301',
+  sql: `
       CREATE TABLE shipment (
         sale_id     text COLLATE "C" NOT NULL,
         rid         text COLLATE "C" NOT NULL,
         created_at  timestamptz NOT NULL DEFAULT clock_timestamp(),
         PRIMARY KEY (sale_id, rid)
-      )`);
-  }
-
-  async down(runner: QueryRunner): Promise<void> {
-    await runner.query('DROP TABLE shipment');
-  }
-}
+      )`,
+};

@@ -1,9 +1,9 @@
-import type { MigrationInterface, QueryRunner } from 'typeorm';
+import type { Migration } from '@floodgate/platform';
 
 /** The terms of shipping of a sale, the fee in the amount of an order and of its payment, and the part of a refund that returns it. */
-export class AddShipping1775000066201 implements MigrationInterface {
-  async up(runner: QueryRunner): Promise<void> {
-    await runner.query(`
+export const addShipping: Migration = {
+  name: 'AddShipping1775000066201',
+  sql: `
       ALTER TABLE sale ADD COLUMN shipping jsonb;
       ALTER TABLE orders ADD COLUMN shipping bigint;
       ALTER TABLE payment ADD COLUMN shipping bigint;
@@ -13,15 +13,5 @@ export class AddShipping1775000066201 implements MigrationInterface {
         RAISE EXCEPTION 'order %: its shipping fee does not change', OLD.rid USING ERRCODE = 'FG011';
       END $$;
       -- Only statements that name the column run this trigger, so it costs a purchase nothing.
-      CREATE TRIGGER orders_keep_shipping BEFORE UPDATE OF shipping ON orders FOR EACH ROW EXECUTE FUNCTION keep_order_shipping()`);
-  }
-
-  async down(runner: QueryRunner): Promise<void> {
-    await runner.query(`
-      DROP FUNCTION keep_order_shipping CASCADE;
-      ALTER TABLE refund DROP COLUMN shipping;
-      ALTER TABLE payment DROP COLUMN shipping;
-      ALTER TABLE orders DROP COLUMN shipping;
-      ALTER TABLE sale DROP COLUMN shipping`);
-  }
-}
+      CREATE TRIGGER orders_keep_shipping BEFORE UPDATE OF shipping ON orders FOR EACH ROW EXECUTE FUNCTION keep_order_shipping()`,
+};

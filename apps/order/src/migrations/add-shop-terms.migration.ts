@@ -1,9 +1,9 @@
-import type { MigrationInterface, QueryRunner } from 'typeorm';
+import type { Migration } from '@floodgate/platform';
 
 /** The terms of shops and of orders, and the withdrawals of buyers. The new column has no default, so no row is written. */
-export class AddShopTerms1775000066401 implements MigrationInterface {
-  async up(runner: QueryRunner): Promise<void> {
-    await runner.query(`
+export const addShopTerms: Migration = {
+  name: 'AddShopTerms1775000066401',
+  sql: `
       -- The present terms of each shop. Null: it has none.
       CREATE TABLE shop_terms (
         merchant_id  text PRIMARY KEY,
@@ -22,10 +22,5 @@ export class AddShopTerms1775000066401 implements MigrationInterface {
         declared_at  timestamptz NOT NULL DEFAULT clock_ms(),
         answered_at  timestamptz,
         PRIMARY KEY (sale_id, rid, number)
-      )`);
-  }
-
-  async down(runner: QueryRunner): Promise<void> {
-    await runner.query('DROP TABLE buyer_withdrawal, shop_terms; ALTER TABLE orders DROP COLUMN terms');
-  }
-}
+      )`,
+};

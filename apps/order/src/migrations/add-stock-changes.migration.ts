@@ -1,12 +1,12 @@
-import type { MigrationInterface, QueryRunner } from 'typeorm';
+import type { Migration } from '@floodgate/platform';
 
 /**
  * Changes of stock by operators, and the versions with which Redis, gateways and promotion apply them. The inventory of
  * a SKU that no operator has set is `assumed`: it equals the units that sales offer.
  */
-export class AddStockChanges1765000003001 implements MigrationInterface {
-  async up(runner: QueryRunner): Promise<void> {
-    await runner.query(`
+export const addStockChanges: Migration = {
+  name: 'AddStockChanges1765000003001',
+  sql: `
       ALTER TABLE lane_item ADD COLUMN allotment_version int NOT NULL DEFAULT 0;
       UPDATE lane_item SET allotment_version = 1 WHERE allotment > 0;
       ALTER TABLE sale_item ADD COLUMN stock_version int NOT NULL DEFAULT 0;
@@ -43,12 +43,5 @@ export class AddStockChanges1765000003001 implements MigrationInterface {
         RETURN NEW;
       END $$;
       CREATE TRIGGER stock_change_stays BEFORE UPDATE OR DELETE ON stock_change FOR EACH ROW EXECUTE FUNCTION check_stock_change();
-    `);
-  }
-
-  async down(runner: QueryRunner): Promise<void> {
-    await runner.query(`
-      DROP TABLE stock_change; DROP FUNCTION check_stock_change();
-      ALTER TABLE inventory DROP COLUMN assumed; ALTER TABLE sale_item DROP COLUMN stock_version; ALTER TABLE lane_item DROP COLUMN allotment_version`);
-  }
-}
+    `,
+};

@@ -1,12 +1,12 @@
-import type { MigrationInterface, QueryRunner } from 'typeorm';
+import type { Migration } from '@floodgate/platform';
 
 /**
  * Stores from when each buyer may open a checkout session at Stripe, how often Stripe was asked to create it, and which
  * instances share the limits of payment providers.
  */
-export class AddStripeTurns1767000020005 implements MigrationInterface {
-  async up(runner: QueryRunner): Promise<void> {
-    await runner.query(`
+export const addStripeTurns: Migration = {
+  name: 'AddStripeTurns1767000020005',
+  sql: `
       ALTER TABLE stripe_session
         -- Null: there is no place before the time to pay is over.
         ADD COLUMN turn_at timestamptz,
@@ -19,13 +19,5 @@ export class AddStripeTurns1767000020005 implements MigrationInterface {
       -- The running instances, which share the limits of payment providers. Unlogged: after a crash of the server they
       -- register again.
       CREATE UNLOGGED TABLE provider_caller (instance_id text PRIMARY KEY, seen_at timestamptz NOT NULL);
-    `);
-  }
-
-  async down(runner: QueryRunner): Promise<void> {
-    await runner.query(`
-      DROP TABLE provider_caller;
-      ALTER TABLE stripe_session DROP COLUMN turn_at, DROP COLUMN asks, DROP COLUMN asked_at, DROP COLUMN failures, DROP COLUMN closed;
-    `);
-  }
-}
+    `,
+};

@@ -1,12 +1,7 @@
-import type { MigrationInterface, QueryRunner } from 'typeorm';
+import type { Migration } from '@floodgate/platform';
 
 /** What is known of a payment's trade at Alipay or WeChat Pay. */
-export class AddWalletTrades1770000047201 implements MigrationInterface {
-  async up(runner: QueryRunner): Promise<void> {
-    await runner.query('ALTER TABLE payment ADD COLUMN wallet jsonb');
-  }
-
-  async down(runner: QueryRunner): Promise<void> {
-    await runner.query('ALTER TABLE payment DROP COLUMN wallet');
-  }
-}
+export const addWalletTrades: Migration = {
+  name: 'AddWalletTrades1770000047201',
+  sql: 'ALTER TABLE payment ADD COLUMN wallet jsonb',
+};

@@ -1,9 +1,9 @@
-import type { MigrationInterface, QueryRunner } from 'typeorm';
+import type { Migration } from '@floodgate/platform';
 
 /** Requests to an external warehouse, and its answers. */
-export class AddWarehouseBlocks1765000003003 implements MigrationInterface {
-  async up(runner: QueryRunner): Promise<void> {
-    await runner.query(`
+export const addWarehouseBlocks: Migration = {
+  name: 'AddWarehouseBlocks1765000003003',
+  sql: `
       CREATE TABLE warehouse_block (
         -- Identifies the operation at the warehouse; stays the same when the request is repeated.
         operation_id text COLLATE "C" PRIMARY KEY,
@@ -21,10 +21,5 @@ export class AddWarehouseBlocks1765000003003 implements MigrationInterface {
       );
       CREATE INDEX warehouse_block_due ON warehouse_block (next_attempt_at) WHERE state = 'WAITING';
       CREATE INDEX warehouse_block_of_sku ON warehouse_block (sku_id);
-    `);
-  }
-
-  async down(runner: QueryRunner): Promise<void> {
-    await runner.query('DROP TABLE warehouse_block');
-  }
-}
+    `,
+};

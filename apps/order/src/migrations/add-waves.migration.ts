@@ -1,11 +1,11 @@
-import type { MigrationInterface, QueryRunner } from 'typeorm';
+import type { Migration } from '@floodgate/platform';
 
 /**
  * Units that a sale releases after its opening. `quota` of an item contains only those that were released.
  */
-export class AddWaves1769000033001 implements MigrationInterface {
-  async up(runner: QueryRunner): Promise<void> {
-    await runner.query(`
+export const addWaves: Migration = {
+  name: 'AddWaves1769000033001',
+  sql: `
       ALTER TABLE sale_item
         -- [{ number, afterMs, units }], as the merchant has planned them. Null: all units are there from the opening.
         ADD COLUMN later_waves jsonb,
@@ -13,12 +13,5 @@ export class AddWaves1769000033001 implements MigrationInterface {
         ADD COLUMN waves_added_at_ms float8[] NOT NULL DEFAULT '{}',
         -- The units of the waves that are still to come.
         ADD COLUMN later_units int NOT NULL DEFAULT 0 CHECK (later_units >= 0);
-      CREATE INDEX sale_item_with_later_units ON sale_item (sale_id) WHERE later_units > 0`);
-  }
-
-  async down(runner: QueryRunner): Promise<void> {
-    await runner.query(
-      'ALTER TABLE sale_item DROP COLUMN later_waves, DROP COLUMN waves_added_at_ms, DROP COLUMN later_units',
-    );
-  }
-}
+      CREATE INDEX sale_item_with_later_units ON sale_item (sale_id) WHERE later_units > 0`,
+};

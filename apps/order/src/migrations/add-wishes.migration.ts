@@ -1,10 +1,10 @@
 import { letterCaseKeySql } from '@floodgate/contracts';
-import type { MigrationInterface, QueryRunner } from 'typeorm';
+import type { Migration } from '@floodgate/platform';
 
 /** Whether units that come back are for people who wished for them, and these wishes. */
-export class AddWishes1769000045001 implements MigrationInterface {
-  async up(runner: QueryRunner): Promise<void> {
-    await runner.query(`
+export const addWishes: Migration = {
+  name: 'AddWishes1769000045001',
+  sql: `
       ALTER TABLE sale ADD COLUMN returns text NOT NULL DEFAULT 'line';
       CREATE TABLE wish (
         sale_id text COLLATE "C" NOT NULL,
@@ -23,10 +23,5 @@ export class AddWishes1769000045001 implements MigrationInterface {
       CREATE UNIQUE INDEX wish_of_person ON wish (sale_id, ${letterCaseKeySql('account_id')}) WHERE rid IS NULL;
       CREATE INDEX wish_with_order ON wish (sale_id, ${letterCaseKeySql('account_id')}) WHERE rid IS NOT NULL;
       CREATE INDEX wish_by_item ON wish (sale_id, item_id, number) WHERE rid IS NULL;
-    `);
-  }
-
-  async down(runner: QueryRunner): Promise<void> {
-    await runner.query('DROP TABLE wish; ALTER TABLE sale DROP COLUMN returns');
-  }
-}
+    `,
+};

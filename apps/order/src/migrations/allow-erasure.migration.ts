@@ -1,12 +1,12 @@
-import type { MigrationInterface, QueryRunner } from 'typeorm';
+import type { Migration } from '@floodgate/platform';
 
 /**
  * Allows to erase a person from decided orders: a pseudonym replaces the account. The triggers of this migration check
  * such an update. `check_order_transition` checks all other updates.
  */
-export class AllowErasure1768000023021 implements MigrationInterface {
-  async up(runner: QueryRunner): Promise<void> {
-    await runner.query(`
+export const allowErasure: Migration = {
+  name: 'AllowErasure1768000023021',
+  sql: `
       CREATE FUNCTION check_order_erasure() RETURNS trigger LANGUAGE plpgsql AS $$
       BEGIN
         IF OLD.state NOT IN ('PAID', 'FULFILLED', 'CLOSED')
@@ -21,13 +21,5 @@ export class AllowErasure1768000023021 implements MigrationInterface {
       CREATE TRIGGER orders_erasure BEFORE UPDATE ON orders FOR EACH ROW
         WHEN (NEW.account_id <> OLD.account_id AND NEW.account_id LIKE 'person-%') EXECUTE FUNCTION check_order_erasure();
       CREATE TRIGGER orders_stay BEFORE DELETE ON orders FOR EACH ROW EXECUTE FUNCTION check_order_transition();
-    `);
-  }
-
-  async down(runner: QueryRunner): Promise<void> {
-    await runner.query(`
-      DROP TRIGGER orders_stay ON orders; DROP TRIGGER orders_erasure ON orders; DROP TRIGGER orders_transition ON orders;
-      CREATE TRIGGER orders_transition BEFORE UPDATE OR DELETE ON orders FOR EACH ROW EXECUTE FUNCTION check_order_transition();
-      DROP FUNCTION check_order_erasure`);
-  }
-}
+    `,
+};

@@ -1,53 +1,4 @@
-import type { MigrationInterface, QueryRunner } from 'typeorm';
-
-/**
- * The records of a sale can be deleted together, once its export was checked. Ledger, orders and stock changes refuse
- * every other deletion.
- */
-export class AllowPurge1768000026001 implements MigrationInterface {
-  async up(runner: QueryRunner): Promise<void> {
-    await runner.query(`
-      -- Stays, so that the sale's id is never used again. The end of the chain says which export proves the sale.
-      CREATE TABLE sale_purge (
-        sale_id text COLLATE "C" PRIMARY KEY,
-        entries int NOT NULL,
-        head text NOT NULL,
-        purged_at timestamptz NOT NULL DEFAULT clock_timestamp(),
-        -- Null until all rows are deleted.
-        done_at timestamptz,
-        -- When another instance may continue.
-        next_attempt_at timestamptz NOT NULL DEFAULT '-infinity'
-      );
-      CREATE INDEX sale_purge_to_do ON sale_purge (next_attempt_at) WHERE done_at IS NULL;
-      -- Payments of purged sales that ended without money. If a provider captures one later, the money is given back.
-      CREATE TABLE purged_payment (
-        payment_id text COLLATE "C" PRIMARY KEY,
-        provider text NOT NULL,
-        purged_at timestamptz NOT NULL DEFAULT clock_timestamp()
-      );
-      CREATE INDEX purged_payment_by_age ON purged_payment USING brin (purged_at);
-      -- Finds the notices of a sale's payments: they came while the sale sold, or soon after.
-      CREATE INDEX payment_event_by_time ON payment_event USING brin (received_at);
-    `);
-    await runner.query(forgetSessionSql);
-    await runner.query(rejectionSql);
-  }
-
-  async down(runner: QueryRunner): Promise<void> {
-    await runner.query(`
-      DROP TRIGGER ledger_row_stays ON ledger_row; DROP TRIGGER ledger_batch_stays ON ledger_batch; DROP TRIGGER ledger_chain_stays ON ledger_chain;
-      DROP TRIGGER stock_change_is_kept ON stock_change; DROP TRIGGER stock_change_stays ON stock_change;
-      CREATE TRIGGER stock_change_stays BEFORE UPDATE OR DELETE ON stock_change FOR EACH ROW EXECUTE FUNCTION check_stock_change();
-      DROP TRIGGER orders_stay ON orders;
-      CREATE TRIGGER orders_stay BEFORE DELETE ON orders FOR EACH ROW EXECUTE FUNCTION check_order_transition();
-      CREATE OR REPLACE FUNCTION reject_change() RETURNS trigger LANGUAGE plpgsql AS $$
-      BEGIN
-        RAISE EXCEPTION '% is append-only', TG_TABLE_NAME USING ERRCODE = 'FG010';
-      END $$;
-      DROP TABLE sale_purge, purged_payment; DROP INDEX payment_event_by_time;
-      DROP FUNCTION keep_unless_purged(), forget_session()`);
-  }
-}
+import type { Migration } from '@floodgate/platform';
 
 /**
  * Stripe finds its objects only by its own ids, so a late refund needs the stored session. It is deleted together with
@@ -88,3 +39,38 @@ const rejectionSql = `
   DROP TRIGGER stock_change_stays ON stock_change;
   CREATE TRIGGER stock_change_stays BEFORE UPDATE ON stock_change FOR EACH ROW EXECUTE FUNCTION check_stock_change();
   CREATE TRIGGER stock_change_is_kept AFTER DELETE ON stock_change REFERENCING OLD TABLE AS gone FOR EACH STATEMENT EXECUTE FUNCTION keep_unless_purged('FG012');`;
+
+/**
+ * The records of a sale can be deleted together, once its export was checked. Ledger, orders and stock changes refuse
+ * every other deletion.
+ */
+export const allowPurge: Migration = {
+  name: 'AllowPurge1768000026001',
+  sql: [
+    `
+      -- Stays, so that the sale's id is never used again. The end of the chain says which export proves the sale.
+      CREATE TABLE sale_purge (
+        sale_id text COLLATE "C" PRIMARY KEY,
+        entries int NOT NULL,
+        head text NOT NULL,
+        purged_at timestamptz NOT NULL DEFAULT clock_timestamp(),
+        -- Null until all rows are deleted.
+        done_at timestamptz,
+        -- When another instance may continue.
+        next_attempt_at timestamptz NOT NULL DEFAULT '-infinity'
+      );
+      CREATE INDEX sale_purge_to_do ON sale_purge (next_attempt_at) WHERE done_at IS NULL;
+      -- Payments of purged sales that ended without money. If a provider captures one later, the money is given back.
+      CREATE TABLE purged_payment (
+        payment_id text COLLATE "C" PRIMARY KEY,
+        provider text NOT NULL,
+        purged_at timestamptz NOT NULL DEFAULT clock_timestamp()
+      );
+      CREATE INDEX purged_payment_by_age ON purged_payment USING brin (purged_at);
+      -- Finds the notices of a sale's payments: they came while the sale sold, or soon after.
+      CREATE INDEX payment_event_by_time ON payment_event USING brin (received_at);
+    `,
+    forgetSessionSql,
+    rejectionSql,
+  ],
+};

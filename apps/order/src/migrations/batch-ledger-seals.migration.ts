@@ -1,13 +1,13 @@
-import type { MigrationInterface, QueryRunner } from 'typeorm';
+import type { Migration } from '@floodgate/platform';
 
 /**
  * Entries that are sealed together share one row: a row and an index entry per seal cost as much as reading and hashing
  * the entry. The view `ledger_seal` still has a row per seal and accepts new ones, because the previous release reads
  * and writes the chain there, during the upgrade and after a downgrade.
  */
-export class BatchLedgerSeals1766000014002 implements MigrationInterface {
-  async up(runner: QueryRunner): Promise<void> {
-    await runner.query(`
+export const batchLedgerSeals: Migration = {
+  name: 'BatchLedgerSeals1766000014002',
+  sql: `
       -- Before Postgres 17, only a superuser can lock a table without this right.
       GRANT UPDATE ON ledger_seal TO CURRENT_USER;
       LOCK TABLE ledger_seal IN ACCESS EXCLUSIVE MODE;
@@ -36,16 +36,5 @@ export class BatchLedgerSeals1766000014002 implements MigrationInterface {
       END $$;
       CREATE TRIGGER ledger_seal_is_kept INSTEAD OF INSERT ON ledger_seal FOR EACH ROW EXECUTE FUNCTION keep_seal();
       REVOKE UPDATE, DELETE, TRUNCATE ON ledger_seal FROM PUBLIC, CURRENT_USER;
-    `);
-  }
-
-  async down(runner: QueryRunner): Promise<void> {
-    await runner.query(`
-      CREATE TABLE seals (sale_id text COLLATE "C" NOT NULL, number int NOT NULL CHECK (number > 0), seq bigint NOT NULL, hash text NOT NULL CHECK (length(hash) = 64), PRIMARY KEY (sale_id, number));
-      INSERT INTO seals SELECT * FROM ledger_seal;
-      DROP VIEW ledger_seal; DROP FUNCTION keep_seal(); DROP TABLE ledger_chain;
-      ALTER TABLE seals RENAME TO ledger_seal;
-      CREATE TRIGGER ledger_seal_append_only BEFORE UPDATE OR DELETE OR TRUNCATE ON ledger_seal FOR EACH STATEMENT EXECUTE FUNCTION reject_change();
-      REVOKE UPDATE, DELETE, TRUNCATE ON ledger_seal FROM PUBLIC, CURRENT_USER`);
-  }
-}
+    `,
+};

@@ -1,9 +1,9 @@
-import type { MigrationInterface, QueryRunner } from 'typeorm';
+import type { Migration } from '@floodgate/platform';
 
 /** Refunds of money that shops took are in the shops' book, also if staff settled them, and none asks for more than the buyer paid. */
-export class CorrectOutsideRefunds1771000058201 implements MigrationInterface {
-  async up(runner: QueryRunner): Promise<void> {
-    await runner.query(`
+export const correctOutsideRefunds: Migration = {
+  name: 'CorrectOutsideRefunds1771000058201',
+  sql: `
       CREATE TEMPORARY TABLE settled ON COMMIT DROP AS
         SELECT r.payment_id, r.number, r.amount, r.updated_at,
           'refund.' || r.payment_id || CASE r.number WHEN 0 THEN '' ELSE '~' || r.number END AS id
@@ -21,9 +21,5 @@ export class CorrectOutsideRefunds1771000058201 implements MigrationInterface {
       UPDATE refund r SET amount = least(r.amount, greatest(0, (m.paid->>'amount')::bigint
           - (SELECT coalesce(sum(amount), 0) FROM refund WHERE payment_id = r.payment_id AND number < r.number)))
         FROM outside_money m WHERE m.payment_id = r.payment_id AND r.state = 'WAITING' AND m.paid->>'currency' = m.currency;
-    `);
-  }
-
-  /** The previous release reads the corrected rows as they are. */
-  async down(): Promise<void> {}
-}
+    `,
+};

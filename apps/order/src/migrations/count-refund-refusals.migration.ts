@@ -1,12 +1,7 @@
-import type { MigrationInterface, QueryRunner } from 'typeorm';
+import type { Migration } from '@floodgate/platform';
 
 /** How often the provider has refused a refund. `attempts` also counts outages, and refunds that are under way. */
-export class CountRefundRefusals1772000060201 implements MigrationInterface {
-  async up(runner: QueryRunner): Promise<void> {
-    await runner.query('ALTER TABLE refund ADD COLUMN refusals integer NOT NULL DEFAULT 0');
-  }
-
-  async down(runner: QueryRunner): Promise<void> {
-    await runner.query('ALTER TABLE refund DROP COLUMN refusals');
-  }
-}
+export const countRefundRefusals: Migration = {
+  name: 'CountRefundRefusals1772000060201',
+  sql: 'ALTER TABLE refund ADD COLUMN refusals integer NOT NULL DEFAULT 0',
+};

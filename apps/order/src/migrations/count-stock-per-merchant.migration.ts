@@ -1,52 +1,4 @@
-import type { MigrationInterface, QueryRunner } from 'typeorm';
-
-/**
- * The real stock of a SKU, for each merchant. Only the last count is stored; what is on the shelf now follows from it and
- * from the counters of the merchant's sales. So orders need not write a shared row.
- *
- * The table `inventory` stays for instances of the previous release (previous-release.ts).
- */
-export class CountStockPerMerchant1766600018001 implements MigrationInterface {
-  async up(runner: QueryRunner): Promise<void> {
-    await runner.query(`
-      CREATE TABLE stock_count (
-        -- Empty if the SKU was counted before any merchant offered it.
-        merchant_id text NOT NULL,
-        sku_id text COLLATE "C" NOT NULL,
-        -- The last count, and the units that an outside warehouse has granted since.
-        units int NOT NULL CHECK (units >= 0),
-        -- Units that the merchant's sales had sold or written off before the count.
-        gone_before bigint NOT NULL,
-        updated_at timestamptz NOT NULL DEFAULT clock_timestamp(),
-        PRIMARY KEY (merchant_id, sku_id)
-      );
-      ALTER TABLE inventory_change ADD COLUMN merchant_id text;
-      ALTER TABLE warehouse_block ADD COLUMN merchant_id text NOT NULL DEFAULT '';
-      -- True once the sale is over and its unsold units are free for other sales.
-      ALTER TABLE sale ADD COLUMN stock_freed boolean NOT NULL DEFAULT false;
-      CREATE INDEX sale_stock_not_freed ON sale (closes_at_ms) WHERE NOT stock_freed;
-      -- True while sales have set aside more units of the SKU than there are. Orders look at the inventory only then.
-      ALTER TABLE sale_item ADD COLUMN scarce boolean NOT NULL DEFAULT false;
-      CREATE INDEX sale_item_of_sku ON sale_item (sku_id);
-      CREATE INDEX sale_item_scarce ON sale_item (sale_id) WHERE scarce;
-    `);
-    await runner.query(takeOverSql);
-    await runner.query(`
-      UPDATE sale_item SET scarce = true WHERE sku_id IN (SELECT sku_id FROM stock_count);
-      UPDATE warehouse_block b SET merchant_id = o.merchant_id
-        FROM (SELECT i.sku_id, min(s.merchant_id) AS merchant_id FROM sale_item i JOIN sale s USING (sale_id) GROUP BY i.sku_id) AS o
-        WHERE o.sku_id = b.sku_id AND b.state = 'WAITING';
-    `);
-  }
-
-  async down(runner: QueryRunner): Promise<void> {
-    await runner.query(`
-      DROP INDEX sale_item_of_sku, sale_item_scarce, sale_stock_not_freed;
-      ALTER TABLE sale_item DROP COLUMN scarce; ALTER TABLE sale DROP COLUMN stock_freed;
-      ALTER TABLE warehouse_block DROP COLUMN merchant_id; ALTER TABLE inventory_change DROP COLUMN merchant_id;
-      DROP TABLE stock_count`);
-  }
-}
+import type { Migration } from '@floodgate/platform';
 
 // The counts in `inventory` include every unit that was sold before or after the count. With gone_before = 0 the new
 // rows do too, so no open sale changes. Merchants who shared a row divide its units: first each gets what its sales
@@ -68,3 +20,44 @@ const takeOverSql = `
   FROM inventory v LEFT JOIN LATERAL (
     SELECT shares.*, greatest(0, v.units - gone_of_all - set_aside_before) AS rest FROM shares WHERE shares.sku_id = v.sku_id) AS h ON true
   WHERE NOT v.assumed`;
+
+/**
+ * The real stock of a SKU, for each merchant. Only the last count is stored; what is on the shelf now follows from it and
+ * from the counters of the merchant's sales. So orders need not write a shared row.
+ *
+ * The table `inventory` stays for instances of the previous release (previous-release.ts).
+ */
+export const countStockPerMerchant: Migration = {
+  name: 'CountStockPerMerchant1766600018001',
+  sql: [
+    `
+      CREATE TABLE stock_count (
+        -- Empty if the SKU was counted before any merchant offered it.
+        merchant_id text NOT NULL,
+        sku_id text COLLATE "C" NOT NULL,
+        -- The last count, and the units that an outside warehouse has granted since.
+        units int NOT NULL CHECK (units >= 0),
+        -- Units that the merchant's sales had sold or written off before the count.
+        gone_before bigint NOT NULL,
+        updated_at timestamptz NOT NULL DEFAULT clock_timestamp(),
+        PRIMARY KEY (merchant_id, sku_id)
+      );
+      ALTER TABLE inventory_change ADD COLUMN merchant_id text;
+      ALTER TABLE warehouse_block ADD COLUMN merchant_id text NOT NULL DEFAULT '';
+      -- True once the sale is over and its unsold units are free for other sales.
+      ALTER TABLE sale ADD COLUMN stock_freed boolean NOT NULL DEFAULT false;
+      CREATE INDEX sale_stock_not_freed ON sale (closes_at_ms) WHERE NOT stock_freed;
+      -- True while sales have set aside more units of the SKU than there are. Orders look at the inventory only then.
+      ALTER TABLE sale_item ADD COLUMN scarce boolean NOT NULL DEFAULT false;
+      CREATE INDEX sale_item_of_sku ON sale_item (sku_id);
+      CREATE INDEX sale_item_scarce ON sale_item (sale_id) WHERE scarce;
+    `,
+    takeOverSql,
+    `
+      UPDATE sale_item SET scarce = true WHERE sku_id IN (SELECT sku_id FROM stock_count);
+      UPDATE warehouse_block b SET merchant_id = o.merchant_id
+        FROM (SELECT i.sku_id, min(s.merchant_id) AS merchant_id FROM sale_item i JOIN sale s USING (sale_id) GROUP BY i.sku_id) AS o
+        WHERE o.sku_id = b.sku_id AND b.state = 'WAITING';
+    `,
+  ],
+};

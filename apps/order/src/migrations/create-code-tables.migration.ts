@@ -1,9 +1,9 @@
-import type { MigrationInterface, QueryRunner } from 'typeorm';
+import type { Migration } from '@floodgate/platform';
 
 /** Voucher codes: their pools and owners, the imports, and the orders that wait for codes. */
-export class CreateCodeTables1765000004001 implements MigrationInterface {
-  async up(runner: QueryRunner): Promise<void> {
-    await runner.query(`
+export const createCodeTables: Migration = {
+  name: 'CreateCodeTables1765000004001',
+  sql: `
       -- No foreign keys: codes are imported before the sale is approved, when this service does not have it yet.
       CREATE TABLE code_pool (
         pool_id int GENERATED ALWAYS AS IDENTITY PRIMARY KEY,
@@ -68,10 +68,5 @@ export class CreateCodeTables1765000004001 implements MigrationInterface {
         at timestamptz NOT NULL DEFAULT clock_timestamp()
       );
       CREATE INDEX code_event_of_owner ON code_event (owner);
-    `);
-  }
-
-  async down(runner: QueryRunner): Promise<void> {
-    await runner.query('DROP TABLE code_event, code_claim, code_import_chunk, code, code_pool');
-  }
-}
+    `,
+};

@@ -1,13 +1,13 @@
-import { outboxTableSql } from '@floodgate/platform';
-import type { MigrationInterface, QueryRunner } from 'typeorm';
+import { outboxTableSql, type Migration } from '@floodgate/platform';
 
 /**
  * One row per reservation. The state of the order is also the position of its saga (order.transitions.ts). The trigger
  * refuses forbidden transitions, even if the code has a bug.
  */
-export class CreateOrderTables1764000000002 implements MigrationInterface {
-  async up(runner: QueryRunner): Promise<void> {
-    await runner.query(`
+export const createOrderTables: Migration = {
+  name: 'CreateOrderTables1764000000002',
+  sql: [
+    `
       -- The current time (not the start of the transaction), in milliseconds like the times in messages.
       CREATE FUNCTION clock_ms() RETURNS timestamptz LANGUAGE sql VOLATILE AS $$ SELECT date_trunc('milliseconds', clock_timestamp()) $$;
       CREATE TABLE orders (
@@ -68,20 +68,17 @@ export class CreateOrderTables1764000000002 implements MigrationInterface {
         RETURN NEW;
       END $$;
       CREATE TRIGGER orders_transition BEFORE UPDATE OR DELETE ON orders FOR EACH ROW EXECUTE FUNCTION check_order_transition();
-    `);
-    await runner.query(outboxTableSql);
+    `,
+    outboxTableSql,
+
     // No service uses this table.
-    await runner.query(`
+    `
       CREATE TABLE inbox (
         consumer text NOT NULL,
         message_id text NOT NULL,
         received_at timestamptz NOT NULL DEFAULT clock_timestamp(),
         PRIMARY KEY (consumer, message_id)
       );
-      CREATE INDEX inbox_received_at ON inbox (received_at)`);
-  }
-
-  async down(runner: QueryRunner): Promise<void> {
-    await runner.query('DROP TABLE orders, outbox, inbox; DROP FUNCTION check_order_transition, clock_ms');
-  }
-}
+      CREATE INDEX inbox_received_at ON inbox (received_at)`,
+  ],
+};

@@ -1,9 +1,10 @@
-import type { MigrationInterface, QueryRunner } from 'typeorm';
+import type { Migration } from '@floodgate/platform';
 
 /** Payments, their notices and refunds, dead letters, and the answers of idempotency keys. */
-export class CreatePaymentTables1764000000003 implements MigrationInterface {
-  async up(runner: QueryRunner): Promise<void> {
-    await runner.query(`
+export const createPaymentTables: Migration = {
+  name: 'CreatePaymentTables1764000000003',
+  sql: [
+    `
       CREATE TABLE payment (
         payment_id text COLLATE "C" PRIMARY KEY,
         sale_id text COLLATE "C" NOT NULL,
@@ -56,8 +57,8 @@ export class CreatePaymentTables1764000000003 implements MigrationInterface {
         updated_at timestamptz NOT NULL DEFAULT clock_timestamp()
       );
       CREATE INDEX refund_waiting ON refund (next_attempt_at) WHERE state = 'WAITING';
-    `);
-    await runner.query(`
+    `,
+    `
       CREATE TABLE dead_letter (
         id text COLLATE "C" PRIMARY KEY,
         -- Order of arrival. The list shows the newest first.
@@ -97,10 +98,6 @@ export class CreatePaymentTables1764000000003 implements MigrationInterface {
         created_at timestamptz NOT NULL DEFAULT clock_timestamp(),
         PRIMARY KEY (account_id, route, subject, key)
       );
-    `);
-  }
-
-  async down(runner: QueryRunner): Promise<void> {
-    await runner.query('DROP TABLE idempotency_key, dead_letter, refund, payment_event, payment');
-  }
-}
+    `,
+  ],
+};

@@ -1,9 +1,9 @@
-import type { MigrationInterface, QueryRunner } from 'typeorm';
+import type { Migration } from '@floodgate/platform';
 
 /** The last check of each payment provider. While a key is changed, instances have different credentials, so each set has its own row. */
-export class CreateProviderCheckTable1772000060402 implements MigrationInterface {
-  async up(runner: QueryRunner): Promise<void> {
-    await runner.query(`
+export const createProviderCheckTable: Migration = {
+  name: 'CreateProviderCheckTable1772000060402',
+  sql: `
       CREATE TABLE provider_check (
         provider text NOT NULL,
         credentials_hash text NOT NULL,
@@ -11,10 +11,5 @@ export class CreateProviderCheckTable1772000060402 implements MigrationInterface
         problems text[] NOT NULL,
         checked_at timestamptz NOT NULL,
         PRIMARY KEY (provider, credentials_hash)
-      )`);
-  }
-
-  async down(runner: QueryRunner): Promise<void> {
-    await runner.query('DROP TABLE provider_check');
-  }
-}
+      )`,
+};

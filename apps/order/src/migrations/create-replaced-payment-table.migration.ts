@@ -1,9 +1,9 @@
-import type { MigrationInterface, QueryRunner } from 'typeorm';
+import type { Migration } from '@floodgate/platform';
 
 /** Payments that another payment of their order has replaced. A row stays until the provider has closed the payment. */
-export class CreateReplacedPaymentTable1767000020003 implements MigrationInterface {
-  async up(runner: QueryRunner): Promise<void> {
-    await runner.query(`
+export const createReplacedPaymentTable: Migration = {
+  name: 'CreateReplacedPaymentTable1767000020003',
+  sql: `
       CREATE TABLE replaced_payment (
         payment_id text COLLATE "C" PRIMARY KEY REFERENCES payment,
         attempts int NOT NULL DEFAULT 0,
@@ -12,10 +12,5 @@ export class CreateReplacedPaymentTable1767000020003 implements MigrationInterfa
         created_at timestamptz NOT NULL DEFAULT clock_timestamp()
       );
       CREATE INDEX replaced_payment_due ON replaced_payment (next_attempt_at);
-    `);
-  }
-
-  async down(runner: QueryRunner): Promise<void> {
-    await runner.query('DROP TABLE replaced_payment');
-  }
-}
+    `,
+};

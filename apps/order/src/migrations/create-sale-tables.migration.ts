@@ -1,12 +1,13 @@
-import type { MigrationInterface, QueryRunner } from 'typeorm';
+import type { Migration } from '@floodgate/platform';
 
 /**
  * Copies of approved sales, their lanes and counters, the ledger that explains each counter, and the real stock.
  * COLLATE "C" compares ids by bytes, as JavaScript does: locks are taken in this order.
  */
-export class CreateSaleTables1764000000001 implements MigrationInterface {
-  async up(runner: QueryRunner): Promise<void> {
-    await runner.query(`
+export const createSaleTables: Migration = {
+  name: 'CreateSaleTables1764000000001',
+  sql: [
+    `
       CREATE TABLE sale (
         sale_id text COLLATE "C" PRIMARY KEY,
         version int NOT NULL,
@@ -87,8 +88,8 @@ export class CreateSaleTables1764000000001 implements MigrationInterface {
         units_after int NOT NULL,
         at timestamptz NOT NULL DEFAULT clock_timestamp()
       );
-    `);
-    await runner.query(`
+    `,
+    `
       -- operation_id is the id of the reservation or of the operator's change. The key refuses to repeat an entry.
       CREATE TABLE ledger (
         seq bigint GENERATED ALWAYS AS IDENTITY,
@@ -111,12 +112,6 @@ export class CreateSaleTables1764000000001 implements MigrationInterface {
         FOR EACH STATEMENT EXECUTE FUNCTION reject_change();
       CREATE TRIGGER inventory_change_append_only BEFORE UPDATE OR DELETE OR TRUNCATE ON inventory_change
         FOR EACH STATEMENT EXECUTE FUNCTION reject_change();
-    `);
-  }
-
-  async down(runner: QueryRunner): Promise<void> {
-    await runner.query(
-      'DROP TABLE ledger, inventory_change, inventory, account_usage, lane_item, lane, sale_item, sale; DROP FUNCTION reject_change()',
-    );
-  }
-}
+    `,
+  ],
+};

@@ -1,9 +1,9 @@
-import type { MigrationInterface, QueryRunner } from 'typeorm';
+import type { Migration } from '@floodgate/platform';
 
 /** Comparisons of the providers' records with ours, and how often we asked a provider about a payment. */
-export class CreateSettlementTables1765000002001 implements MigrationInterface {
-  async up(runner: QueryRunner): Promise<void> {
-    await runner.query(`
+export const createSettlementTables: Migration = {
+  name: 'CreateSettlementTables1765000002001',
+  sql: `
       ALTER TABLE payment ADD COLUMN asks int NOT NULL DEFAULT 0;
       -- For payments that ended without money as far as we know: the provider is asked a few more times, in case it did
       -- capture the money.
@@ -46,14 +46,5 @@ export class CreateSettlementTables1765000002001 implements MigrationInterface {
         there text NOT NULL,
         PRIMARY KEY (settlement_id, order_id, payment_id, kind)
       );
-    `);
-  }
-
-  async down(runner: QueryRunner): Promise<void> {
-    await runner.query(`
-      DROP TABLE settlement_difference, settlement_entry, settlement;
-      DROP INDEX payment_ended_unpaid, payment_moved;
-      ALTER TABLE payment DROP COLUMN asks;
-    `);
-  }
-}
+    `,
+};

@@ -1,9 +1,9 @@
-import type { MigrationInterface, QueryRunner } from 'typeorm';
+import type { Migration } from '@floodgate/platform';
 
 /** The payments of `floodgate doctor --pay`. They have no order, so they are in no sale's books. */
-export class CreateTestPaymentTable1781000083402 implements MigrationInterface {
-  async up(runner: QueryRunner): Promise<void> {
-    await runner.query(`
+export const createTestPaymentTable: Migration = {
+  name: 'CreateTestPaymentTable1781000083402',
+  sql: `
       CREATE TABLE test_payment (
         payment_id text PRIMARY KEY,
         provider text NOT NULL,
@@ -12,10 +12,5 @@ export class CreateTestPaymentTable1781000083402 implements MigrationInterface {
         expires_at timestamptz NOT NULL,
         noticed_at timestamptz,
         refunded_at timestamptz
-      )`);
-  }
-
-  async down(runner: QueryRunner): Promise<void> {
-    await runner.query('DROP TABLE test_payment');
-  }
-}
+      )`,
+};

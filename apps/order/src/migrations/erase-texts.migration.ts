@@ -1,12 +1,12 @@
-import type { MigrationInterface, QueryRunner } from 'typeorm';
+import type { Migration } from '@floodgate/platform';
 
 /**
  * An erasure can remove the receipt's number from a move. And the order of an erased person takes no new texts of staff, because no later
  * erasure of the account would find them.
  */
-export class EraseTexts1772000059301 implements MigrationInterface {
-  async up(runner: QueryRunner): Promise<void> {
-    await runner.query(`
+export const eraseTexts: Migration = {
+  name: 'EraseTexts1772000059301',
+  sql: `
       DROP TRIGGER move_is_kept ON move;
       CREATE TRIGGER move_is_kept BEFORE TRUNCATE ON move FOR EACH STATEMENT EXECUTE FUNCTION reject_change();
       CREATE TRIGGER move_loses_only_receipt BEFORE UPDATE ON move FOR EACH ROW
@@ -35,13 +35,5 @@ export class EraseTexts1772000059301 implements MigrationInterface {
       CREATE TRIGGER withhold_text BEFORE INSERT ON refund FOR EACH ROW
         WHEN (NEW.reason <> 'sale-withdrawn') EXECUTE FUNCTION withhold_text('rid');
       CREATE TRIGGER withhold_text BEFORE INSERT ON code_event FOR EACH ROW
-        WHEN (NEW.reason <> '') EXECUTE FUNCTION withhold_text('owner')`);
-  }
-
-  async down(runner: QueryRunner): Promise<void> {
-    await runner.query(`
-      DROP FUNCTION withhold_text CASCADE;
-      DROP TRIGGER move_loses_only_receipt ON move; DROP TRIGGER move_is_kept ON move;
-      CREATE TRIGGER move_is_kept BEFORE UPDATE OR TRUNCATE ON move FOR EACH STATEMENT EXECUTE FUNCTION reject_change()`);
-  }
-}
+        WHEN (NEW.reason <> '') EXECUTE FUNCTION withhold_text('owner')`,
+};

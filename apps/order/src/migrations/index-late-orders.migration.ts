@@ -1,12 +1,7 @@
-import type { MigrationInterface, QueryRunner } from 'typeorm';
+import type { Migration } from '@floodgate/platform';
 
 /** Finds the orders that late money has made, which do not count as unpaid reservations. */
-export class IndexLateOrders1776000076601 implements MigrationInterface {
-  async up(runner: QueryRunner): Promise<void> {
-    await runner.query('CREATE INDEX reacquisition_of_new_order ON reacquisition (sale_id, new_rid)');
-  }
-
-  async down(runner: QueryRunner): Promise<void> {
-    await runner.query('DROP INDEX reacquisition_of_new_order');
-  }
-}
+export const indexLateOrders: Migration = {
+  name: 'IndexLateOrders1776000076601',
+  sql: 'CREATE INDEX reacquisition_of_new_order ON reacquisition (sale_id, new_rid)',
+};

@@ -1,13 +1,13 @@
-import type { MigrationInterface, QueryRunner } from 'typeorm';
+import type { Migration } from '@floodgate/platform';
 
 /**
  * New codes are unique per merchant, not only per pool. They have a table of their own, because a unique index over the
  * old codes would take long to build and fail on codes that were imported twice. The table inherits from `code`, so all
  * queries on `code` find both kinds, also those of older instances.
  */
-export class KeepCodesOncePerMerchant1767000019002 implements MigrationInterface {
-  async up(runner: QueryRunner): Promise<void> {
-    await runner.query(`
+export const keepCodesOncePerMerchant: Migration = {
+  name: 'KeepCodesOncePerMerchant1767000019002',
+  sql: `
       CREATE TABLE code_merchant (
         merchant_no int GENERATED ALWAYS AS IDENTITY PRIMARY KEY,
         merchant_id text COLLATE "C" NOT NULL UNIQUE
@@ -32,18 +32,5 @@ export class KeepCodesOncePerMerchant1767000019002 implements MigrationInterface
       END $$;
       CREATE TRIGGER note_old_codes AFTER INSERT ON code REFERENCING NEW TABLE AS added
         FOR EACH STATEMENT EXECUTE FUNCTION note_old_codes();
-    `);
-  }
-
-  async down(runner: QueryRunner): Promise<void> {
-    await runner.query(`
-      DROP TRIGGER note_old_codes ON code;
-      DROP FUNCTION note_old_codes();
-      INSERT INTO code (code_id, pool_id, fingerprint, key_id, sealed, state, owner, redeemed_at) OVERRIDING SYSTEM VALUE
-        SELECT code_id, pool_id, fingerprint, key_id, sealed, state, owner, redeemed_at FROM merchant_code;
-      DROP TABLE merchant_code, code_merchant;
-      ALTER TABLE code_pool DROP merchant_no, DROP has_old_codes;
-      ALTER TABLE code_import_chunk DROP places;
-    `);
-  }
-}
+    `,
+};

@@ -1,4 +1,4 @@
-import type { MigrationInterface, QueryRunner } from 'typeorm';
+import type { Migration } from '@floodgate/platform';
 
 /**
  * The entries of orders that are written together share one row. A row each, with two index entries, needed six times as many bytes
@@ -6,9 +6,9 @@ import type { MigrationInterface, QueryRunner } from 'typeorm';
  *
  * The view `ledger` has a row per entry. It also accepts new ones, because the previous release reads and writes the ledger there.
  */
-export class PackLedger1768000023102 implements MigrationInterface {
-  async up(runner: QueryRunner): Promise<void> {
-    await runner.query(`
+export const packLedger: Migration = {
+  name: 'PackLedger1768000023102',
+  sql: `
       -- Before Postgres 17, only a superuser can lock a table without this right.
       GRANT UPDATE ON ledger TO CURRENT_USER;
       LOCK TABLE ledger IN ACCESS EXCLUSIVE MODE;
@@ -50,16 +50,5 @@ export class PackLedger1768000023102 implements MigrationInterface {
       END $$;
       CREATE TRIGGER ledger_entry_is_kept INSTEAD OF INSERT ON ledger FOR EACH ROW EXECUTE FUNCTION keep_entry();
       REVOKE UPDATE, DELETE, TRUNCATE ON ledger, ledger_batch FROM PUBLIC, CURRENT_USER;
-    `);
-  }
-
-  async down(runner: QueryRunner): Promise<void> {
-    await runner.query(`
-      INSERT INTO ledger_row SELECT e.seq, b.sale_id, b.lane, e.operation_id, e.item_id, e.entry, e.quantity, e.free_after, b.at
-        FROM ledger_batch b CROSS JOIN LATERAL ledger_entries(b.sale_id, b.id, b.lines) AS e;
-      DROP VIEW ledger; DROP FUNCTION keep_entry(), ledger_entries(text, bigint, text);
-      ALTER TABLE ledger_row ALTER seq DROP DEFAULT, ALTER seq ADD GENERATED ALWAYS AS IDENTITY;
-      SELECT setval(pg_get_serial_sequence('ledger_row', 'seq'), (SELECT last_value * 4096 + 4096 FROM ledger_batch_id_seq));
-      DROP TABLE ledger_batch; ALTER TABLE ledger_row RENAME TO ledger`);
-  }
-}
+    `,
+};

@@ -1,9 +1,9 @@
-import type { MigrationInterface, QueryRunner } from 'typeorm';
+import type { Migration } from '@floodgate/platform';
 
 /** Records what was refunded for each withdrawal of a buyer. It writes only the withdrawals of orders with a refund by item. */
-export class RecordWithdrawalRefunds1776000076501 implements MigrationInterface {
-  async up(runner: QueryRunner): Promise<void> {
-    await runner.query(`
+export const recordWithdrawalRefunds: Migration = {
+  name: 'RecordWithdrawalRefunds1776000076501',
+  sql: `
       -- The type Declared in buyer-withdrawal.ts.
       ALTER TABLE buyer_withdrawal
         ADD COLUMN refunded_items jsonb NOT NULL DEFAULT '[]',
@@ -33,12 +33,5 @@ export class RecordWithdrawalRefunds1776000076501 implements MigrationInterface 
         EXECUTE FUNCTION count_refund();
 
       SELECT count(record_counted_refunds(sale_id, rid)) FROM (SELECT DISTINCT sale_id, rid FROM buyer_withdrawal) AS w
-      WHERE EXISTS (SELECT FROM move m WHERE m.sale_id = w.sale_id AND m.rid = w.rid AND m.cause = 'refund')`);
-  }
-
-  async down(runner: QueryRunner): Promise<void> {
-    await runner.query(`
-      DROP TRIGGER move_counts_refund ON move; DROP FUNCTION count_refund, record_counted_refunds;
-      ALTER TABLE buyer_withdrawal DROP COLUMN refunded_items, DROP COLUMN credit, DROP COLUMN refund_ids, DROP COLUMN refunded_at`);
-  }
-}
+      WHERE EXISTS (SELECT FROM move m WHERE m.sale_id = w.sale_id AND m.rid = w.rid AND m.cause = 'refund')`,
+};

@@ -1,19 +1,14 @@
-import type { MigrationInterface, QueryRunner } from 'typeorm';
+import type { Migration } from '@floodgate/platform';
 
 /** A refund can fail weeks after it was made: the buyer's bank sends the money back, and staff settle it. */
-export class ReopenFailedRefunds1767000020004 implements MigrationInterface {
-  async up(runner: QueryRunner): Promise<void> {
-    await runner.query(`
+export const reopenFailedRefunds: Migration = {
+  name: 'ReopenFailedRefunds1767000020004',
+  sql: `
       ALTER TABLE refund
         -- How often the refund failed after it was done, and when it last did, by the provider's clock.
         ADD COLUMN failures int NOT NULL DEFAULT 0,
         ADD COLUMN failed_at timestamptz,
         -- Who gave the money back outside of the provider.
         ADD COLUMN settled_by text;
-    `);
-  }
-
-  async down(runner: QueryRunner): Promise<void> {
-    await runner.query('ALTER TABLE refund DROP COLUMN failures, DROP COLUMN failed_at, DROP COLUMN settled_by');
-  }
-}
+    `,
+};

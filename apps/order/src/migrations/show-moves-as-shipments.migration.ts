@@ -1,12 +1,12 @@
-import type { MigrationInterface, QueryRunner } from 'typeorm';
+import type { Migration } from '@floodgate/platform';
 
 /**
  * The previous release runs beside this one during an update, and alone after a rollback. It reads and writes `shipment`, so
  * this view turns its statements into moves. No code of this release uses it.
  */
-export class ShowMovesAsShipments1771000058103 implements MigrationInterface {
-  async up(runner: QueryRunner): Promise<void> {
-    await runner.query(`
+export const showMovesAsShipments: Migration = {
+  name: 'ShowMovesAsShipments1771000058103',
+  sql: `
       CREATE VIEW shipment AS SELECT sale_id, rid FROM order_move WHERE cause IN ('parcel', 'receipt') GROUP BY sale_id, rid
         HAVING sum(CASE kind WHEN 'out' THEN quantity ELSE -quantity END) > 0;
       CREATE FUNCTION move_shipment() RETURNS trigger LANGUAGE plpgsql SET search_path FROM CURRENT AS $$
@@ -27,10 +27,5 @@ export class ShowMovesAsShipments1771000058103 implements MigrationInterface {
         WHERE TG_OP = 'INSERT' AND o.sale_id = one.sale_id AND o.rid = one.rid AND l.owed > 0;
         RETURN one;
       END $$;
-      CREATE TRIGGER shipment_is_move INSTEAD OF INSERT OR DELETE ON shipment FOR EACH ROW EXECUTE FUNCTION move_shipment()`);
-  }
-
-  async down(runner: QueryRunner): Promise<void> {
-    await runner.query('DROP VIEW shipment; DROP FUNCTION move_shipment');
-  }
-}
+      CREATE TRIGGER shipment_is_move INSTEAD OF INSERT OR DELETE ON shipment FOR EACH ROW EXECUTE FUNCTION move_shipment()`,
+};

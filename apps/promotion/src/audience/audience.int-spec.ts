@@ -1,10 +1,9 @@
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import { audienceHash, unpackHashes, type Actor, type SaleView } from '@floodgate/contracts';
 import { Database, type RequestClient } from '@floodgate/platform';
-import type { RunningService } from '@floodgate/platform/testing';
-import type { QueryRunner } from 'typeorm';
-import { callOf } from '@floodgate/platform/testing';
-import { PersonRule1777000077101 } from '../migrations/1777000077101-person-rule.migration.js';
+import { beforeMigration, callOf, type RunningService } from '@floodgate/platform/testing';
+import { personRule } from '../migrations/1777000077101-person-rule.migration.js';
+import { migrations } from '../migrations/migrations.js';
 import { saleInput } from '../support/sale.samples.js';
 import { PromotionFixture } from '../support/promotion.fixture.js';
 
@@ -224,14 +223,14 @@ describe('the rule for spellings', () => {
   it('changes at the update only for drafts without an audience', async () => {
     const sales = [await draft(), await draft(), await draft({ accounts: ['ann'] })];
     await approve(sales[1]!.id);
-    const rules = await service.get(Database).transaction(async (tx) => {
-      const migration = new PersonRule1777000077101();
-      await migration.down(tx as unknown as QueryRunner);
-      await migration.up(tx as unknown as QueryRunner);
-      const sql = 'SELECT person_rule AS rule FROM sale WHERE id = ANY ($1) ORDER BY position';
-      return tx.query<{ rule: string }>(sql, [sales.map(({ id }) => id)]);
+    const present = service.get(Database);
+    const rules = await beforeMigration(personRule, { migrations, present }, async (earlier) => {
+      await earlier.copy(['sale'], 'id = ANY ($1)', [sales.map(({ id }) => id)]);
+      await earlier.upgrade();
+      return earlier.database.query<{ rule: string }>('SELECT person_rule AS rule FROM sale ORDER BY position');
     });
     expect(rules.map(({ rule }) => rule)).toEqual(['mailbox', 'letter-case', 'letter-case']);
+    await present.query('UPDATE sale SET person_rule = $2 WHERE id = $1', [sales[2]!.id, rules[2]!.rule]);
     await patch(sales[2]!.id, { audience: { accounts: ['A.nn+news@gmail.com'] } });
     expect(await members(sales[2]!.id, 'a.nn+news@gmail.com', 'ann@gmail.com')).toEqual([true, false]);
   });

@@ -1,20 +1,4 @@
-import { outboxTableSql } from '@floodgate/platform';
-import type { MigrationInterface, QueryRunner } from 'typeorm';
-
-/** Sales, the audit log of their changes, and the outbox. */
-export class Sale1764000000000 implements MigrationInterface {
-  name = 'Sale1764000000000';
-
-  async up(runner: QueryRunner): Promise<void> {
-    await runner.query(saleTableSql);
-    await runner.query(auditLogTableSql);
-    await runner.query(outboxTableSql);
-  }
-
-  async down(runner: QueryRunner): Promise<void> {
-    await runner.query('DROP TABLE outbox, audit_log, sale; DROP FUNCTION refuse_change()');
-  }
-}
+import { outboxTableSql, type Migration } from '@floodgate/platform';
 
 // All items of a sale are one jsonb value, because a sale is always read and written as a whole, and no query searches for an item across
 // sales.
@@ -70,3 +54,9 @@ END $$;
 CREATE TRIGGER audit_log_append_only BEFORE UPDATE OR DELETE OR TRUNCATE ON audit_log
   FOR EACH STATEMENT EXECUTE FUNCTION refuse_change();
 `;
+
+/** Sales, the audit log of their changes, and the outbox. */
+export const sale: Migration = {
+  name: 'Sale1764000000000',
+  sql: [saleTableSql, auditLogTableSql, outboxTableSql],
+};

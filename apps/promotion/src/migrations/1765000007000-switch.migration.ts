@@ -1,14 +1,12 @@
-import type { MigrationInterface, QueryRunner } from 'typeorm';
+import type { Migration } from '@floodgate/platform';
 
 /**
  * Stores the switches that an operator has set. All other switches have their defaults. Rows are never deleted, so the highest version
  * never decreases.
  */
-export class Switch1765000007000 implements MigrationInterface {
-  name = 'Switch1765000007000';
-
-  async up(runner: QueryRunner): Promise<void> {
-    await runner.query(`
+export const switches: Migration = {
+  name: 'Switch1765000007000',
+  sql: `
 CREATE TABLE switch (
   name       text PRIMARY KEY,
   value      jsonb NOT NULL,
@@ -16,10 +14,5 @@ CREATE TABLE switch (
   version    integer NOT NULL UNIQUE CHECK (version > 0),
   changed_by text NOT NULL,
   changed_at timestamptz NOT NULL DEFAULT clock_timestamp()
-)`);
-  }
-
-  async down(runner: QueryRunner): Promise<void> {
-    await runner.query('DROP TABLE switch');
-  }
-}
+)`,
+};

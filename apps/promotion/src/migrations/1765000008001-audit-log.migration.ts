@@ -1,25 +1,4 @@
-import type { MigrationInterface, QueryRunner } from 'typeorm';
-
-/**
- * The audit log stores each entry of another service once. Each entry has a hash of itself and of the previous entry. The hashes reveal
- * changes by the table's owner, who can disable the trigger that refuses changes.
- */
-export class AuditLog1765000008001 implements MigrationInterface {
-  name = 'AuditLog1765000008001';
-
-  async up(runner: QueryRunner): Promise<void> {
-    await runner.query(columnsSql);
-    await runner.query(chainSql);
-    await runner.query('REVOKE UPDATE, DELETE, TRUNCATE ON audit_log FROM PUBLIC, CURRENT_USER');
-  }
-
-  async down(runner: QueryRunner): Promise<void> {
-    await runner.query(
-      'DROP TRIGGER audit_log_chain ON audit_log; DROP FUNCTION chain_audit_log(), audit_log_hash(text, audit_log)',
-    );
-    await runner.query('ALTER TABLE audit_log DROP COLUMN source_id, DROP COLUMN hash');
-  }
-}
+import type { Migration } from '@floodgate/platform';
 
 const columnsSql = `
 ALTER TABLE audit_log ADD COLUMN source_id text UNIQUE, ADD COLUMN hash text;
@@ -54,3 +33,12 @@ END $$;
 ALTER TABLE audit_log ALTER COLUMN hash SET NOT NULL;
 CREATE TRIGGER audit_log_chain BEFORE INSERT ON audit_log FOR EACH ROW EXECUTE FUNCTION chain_audit_log();
 `;
+
+/**
+ * The audit log stores each entry of another service once. Each entry has a hash of itself and of the previous entry. The hashes reveal
+ * changes by the table's owner, who can disable the trigger that refuses changes.
+ */
+export const auditLog: Migration = {
+  name: 'AuditLog1765000008001',
+  sql: [columnsSql, chainSql, 'REVOKE UPDATE, DELETE, TRUNCATE ON audit_log FROM PUBLIC, CURRENT_USER'],
+};

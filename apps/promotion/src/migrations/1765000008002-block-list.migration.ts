@@ -1,14 +1,12 @@
-import type { MigrationInterface, QueryRunner } from 'typeorm';
+import type { Migration } from '@floodgate/platform';
 
 /**
  * The accounts that may not buy. The row of a lifted block stays and gets a new version, so that gateways that read the changes learn of
  * it.
  */
-export class BlockList1765000008002 implements MigrationInterface {
-  name = 'BlockList1765000008002';
-
-  async up(runner: QueryRunner): Promise<void> {
-    await runner.query(`
+export const blockList: Migration = {
+  name: 'BlockList1765000008002',
+  sql: `
       CREATE TABLE block_list (
         account_id text PRIMARY KEY,
         version    bigint NOT NULL UNIQUE,
@@ -28,10 +26,5 @@ export class BlockList1765000008002 implements MigrationInterface {
       );
       CREATE INDEX abuse_since ON abuse (since);
       CREATE TABLE refusal_report (report_id text PRIMARY KEY, at timestamptz NOT NULL DEFAULT clock_timestamp());
-    `);
-  }
-
-  async down(runner: QueryRunner): Promise<void> {
-    await runner.query('DROP TABLE refusal_report, abuse, block_list');
-  }
-}
+    `,
+};

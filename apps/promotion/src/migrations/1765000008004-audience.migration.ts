@@ -1,14 +1,12 @@
-import type { MigrationInterface, QueryRunner } from 'typeorm';
+import type { Migration } from '@floodgate/platform';
 
 /**
  * The accounts that may buy in a restricted sale, stored only as hashes of eight bytes (`audienceHash`). Members come from the merchant's
  * lists, which are fixed when the sale is submitted. Guests join with a code, from the approval on.
  */
-export class Audience1765000008004 implements MigrationInterface {
-  name = 'Audience1765000008004';
-
-  async up(runner: QueryRunner): Promise<void> {
-    await runner.query(`
+export const audience: Migration = {
+  name: 'Audience1765000008004',
+  sql: `
       ALTER TABLE sale ADD COLUMN audience jsonb;
       CREATE TABLE audience_member (
         sale_id text NOT NULL,
@@ -32,12 +30,5 @@ export class Audience1765000008004 implements MigrationInterface {
         PRIMARY KEY (sale_id, code),
         CONSTRAINT not_used_up CHECK (used >= 0 AND used <= uses)
       );
-    `);
-  }
-
-  async down(runner: QueryRunner): Promise<void> {
-    await runner.query(
-      'DROP TABLE audience_code, audience_guest, audience_member; ALTER TABLE sale DROP COLUMN audience',
-    );
-  }
-}
+    `,
+};

@@ -1,11 +1,9 @@
-import type { MigrationInterface, QueryRunner } from 'typeorm';
+import type { Migration } from '@floodgate/platform';
 
 /** Stores the numbers of removed items, why a sale was rejected, and whether a sale was withdrawn before it opened. */
-export class EditDrafts1767000018001 implements MigrationInterface {
-  name = 'EditDrafts1767000018001';
-
-  async up(runner: QueryRunner): Promise<void> {
-    await runner.query(`
+export const editDrafts: Migration = {
+  name: 'EditDrafts1767000018001',
+  sql: `
       ALTER TABLE sale
         ADD COLUMN former_items jsonb NOT NULL DEFAULT '[]',
         ADD COLUMN rejection_reason text,
@@ -15,12 +13,5 @@ export class EditDrafts1767000018001 implements MigrationInterface {
       WHERE state = 'REJECTED';
       -- The withdrawal is the last change of a sale.
       UPDATE sale SET never_opened = true WHERE state = 'WITHDRAWN' AND updated_at < opens_at;
-    `);
-  }
-
-  async down(runner: QueryRunner): Promise<void> {
-    await runner.query(
-      'ALTER TABLE sale DROP COLUMN former_items, DROP COLUMN rejection_reason, DROP COLUMN never_opened',
-    );
-  }
-}
+    `,
+};

@@ -1,14 +1,7 @@
-import type { MigrationInterface, QueryRunner } from 'typeorm';
+import type { Migration } from '@floodgate/platform';
 
 /** Whether buyers of a sale can try again after a declined payment. */
-export class AfterDecline1767000020002 implements MigrationInterface {
-  name = 'AfterDecline1767000020002';
-
-  async up(runner: QueryRunner): Promise<void> {
-    await runner.query(`ALTER TABLE sale ADD COLUMN after_decline text NOT NULL DEFAULT 'release'`);
-  }
-
-  async down(runner: QueryRunner): Promise<void> {
-    await runner.query('ALTER TABLE sale DROP COLUMN after_decline');
-  }
-}
+export const afterDecline: Migration = {
+  name: 'AfterDecline1767000020002',
+  sql: `ALTER TABLE sale ADD COLUMN after_decline text NOT NULL DEFAULT 'release'`,
+};

@@ -1,14 +1,7 @@
-import type { MigrationInterface, QueryRunner } from 'typeorm';
+import type { Migration } from '@floodgate/platform';
 
 /** Whether a sale has left Redis. Gateways refuse its buyers without asking seckill. */
-export class ArchivedSale1768000023012 implements MigrationInterface {
-  name = 'ArchivedSale1768000023012';
-
-  async up(runner: QueryRunner): Promise<void> {
-    await runner.query('ALTER TABLE sale ADD COLUMN archived boolean NOT NULL DEFAULT false');
-  }
-
-  async down(runner: QueryRunner): Promise<void> {
-    await runner.query('ALTER TABLE sale DROP COLUMN archived');
-  }
-}
+export const archivedSale: Migration = {
+  name: 'ArchivedSale1768000023012',
+  sql: 'ALTER TABLE sale ADD COLUMN archived boolean NOT NULL DEFAULT false',
+};

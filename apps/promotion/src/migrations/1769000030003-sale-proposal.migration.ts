@@ -1,14 +1,7 @@
-import type { MigrationInterface, QueryRunner } from 'typeorm';
+import type { Migration } from '@floodgate/platform';
 
 /** A change of an approved sale that waits for a second person. */
-export class SaleProposal1769000030003 implements MigrationInterface {
-  name = 'SaleProposal1769000030003';
-
-  async up(runner: QueryRunner): Promise<void> {
-    await runner.query('ALTER TABLE sale ADD COLUMN proposal jsonb');
-  }
-
-  async down(runner: QueryRunner): Promise<void> {
-    await runner.query('ALTER TABLE sale DROP COLUMN proposal');
-  }
-}
+export const saleProposal: Migration = {
+  name: 'SaleProposal1769000030003',
+  sql: 'ALTER TABLE sale ADD COLUMN proposal jsonb',
+};

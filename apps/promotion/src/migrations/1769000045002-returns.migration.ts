@@ -1,14 +1,7 @@
-import type { MigrationInterface, QueryRunner } from 'typeorm';
+import type { Migration } from '@floodgate/platform';
 
 /** Who gets units that come back. */
-export class Returns1769000045002 implements MigrationInterface {
-  name = 'Returns1769000045002';
-
-  async up(runner: QueryRunner): Promise<void> {
-    await runner.query(`ALTER TABLE sale ADD COLUMN returns text NOT NULL DEFAULT 'line'`);
-  }
-
-  async down(runner: QueryRunner): Promise<void> {
-    await runner.query('ALTER TABLE sale DROP COLUMN returns');
-  }
-}
+export const returns: Migration = {
+  name: 'Returns1769000045002',
+  sql: `ALTER TABLE sale ADD COLUMN returns text NOT NULL DEFAULT 'line'`,
+};

@@ -1,11 +1,9 @@
-import type { MigrationInterface, QueryRunner } from 'typeorm';
+import type { Migration } from '@floodgate/platform';
 
 /** The keys for machines. Revoked keys stay, because the audit log shows their names. */
-export class ApiKey1772000059201 implements MigrationInterface {
-  name = 'ApiKey1772000059201';
-
-  async up(runner: QueryRunner): Promise<void> {
-    await runner.query(`
+export const apiKey: Migration = {
+  name: 'ApiKey1772000059201',
+  sql: `
       CREATE TABLE api_key (
         id text PRIMARY KEY,
         number bigint GENERATED ALWAYS AS IDENTITY,
@@ -20,10 +18,5 @@ export class ApiKey1772000059201 implements MigrationInterface {
         last_used_at timestamptz,
         revoked_at timestamptz
       );
-      CREATE INDEX api_key_of_merchant ON api_key (merchant_id, number)`);
-  }
-
-  async down(runner: QueryRunner): Promise<void> {
-    await runner.query('DROP TABLE api_key');
-  }
-}
+      CREATE INDEX api_key_of_merchant ON api_key (merchant_id, number)`,
+};

@@ -1,11 +1,9 @@
-import type { MigrationInterface, QueryRunner } from 'typeorm';
+import type { Migration } from '@floodgate/platform';
 
 /** Uploaded pictures. Their content is stored without compression, so that Postgres can read a part without the rest. */
-export class Picture1774000065001 implements MigrationInterface {
-  name = 'Picture1774000065001';
-
-  async up(runner: QueryRunner): Promise<void> {
-    await runner.query(`
+export const picture: Migration = {
+  name: 'Picture1774000065001',
+  sql: `
       CREATE TABLE picture (
         name text NOT NULL,
         merchant_id text NOT NULL,
@@ -19,10 +17,5 @@ export class Picture1774000065001 implements MigrationInterface {
       );
       ALTER TABLE picture ALTER COLUMN content SET STORAGE EXTERNAL;
       CREATE INDEX picture_of_merchant ON picture (merchant_id, number) INCLUDE (bytes);
-      CREATE INDEX picture_by_use ON picture (used_at)`);
-  }
-
-  async down(runner: QueryRunner): Promise<void> {
-    await runner.query('DROP TABLE picture');
-  }
-}
+      CREATE INDEX picture_by_use ON picture (used_at)`,
+};

@@ -1,11 +1,9 @@
-import type { MigrationInterface, QueryRunner } from 'typeorm';
+import type { Migration } from '@floodgate/platform';
 
 /** The logins that are over before their tokens expire. */
-export class EndedLogin1777000077401 implements MigrationInterface {
-  name = 'EndedLogin1777000077401';
-
-  async up(runner: QueryRunner): Promise<void> {
-    await runner.query(`
+export const endedLogin: Migration = {
+  name: 'EndedLogin1777000077401',
+  sql: `
       CREATE TABLE ended_login (
         person_hash text NOT NULL,
         scope       text NOT NULL,
@@ -13,10 +11,5 @@ export class EndedLogin1777000077401 implements MigrationInterface {
         version     bigint NOT NULL UNIQUE,
         PRIMARY KEY (person_hash, scope)
       )
-    `);
-  }
-
-  async down(runner: QueryRunner): Promise<void> {
-    await runner.query('DROP TABLE ended_login');
-  }
-}
+    `,
+};

@@ -1,11 +1,9 @@
-import type { MigrationInterface, QueryRunner } from 'typeorm';
+import type { Migration } from '@floodgate/platform';
 
 /** The staff list and its logins. A login has no foreign key, because the operators of the gateway's setting need no row in the list. */
-export class Staff1777000077600 implements MigrationInterface {
-  name = 'Staff1777000077600';
-
-  async up(runner: QueryRunner): Promise<void> {
-    await runner.query(`
+export const staff: Migration = {
+  name: 'Staff1777000077600',
+  sql: `
       CREATE TABLE staff_member (
         email text COLLATE "C" PRIMARY KEY,
         roles text[] NOT NULL,
@@ -16,10 +14,5 @@ export class Staff1777000077600 implements MigrationInterface {
         email text COLLATE "C" NOT NULL,
         expires_at timestamptz NOT NULL
       );
-      CREATE INDEX staff_login_of_email ON staff_login (email)`);
-  }
-
-  async down(runner: QueryRunner): Promise<void> {
-    await runner.query('DROP TABLE staff_login, staff_member');
-  }
-}
+      CREATE INDEX staff_login_of_email ON staff_login (email)`,
+};

@@ -1,14 +1,12 @@
-import type { MigrationInterface, QueryRunner } from 'typeorm';
+import type { Migration } from '@floodgate/platform';
 
 /**
  * The files that are served for a picture. A null `content` stands for the content of the picture's own row. `sizes_bytes` is null
  * while a picture has no such files: then an earlier release has stored it, as it was uploaded.
  */
-export class PictureSize1780000080501 implements MigrationInterface {
-  name = 'PictureSize1780000080501';
-
-  async up(runner: QueryRunner): Promise<void> {
-    await runner.query(`
+export const pictureSize: Migration = {
+  name: 'PictureSize1780000080501',
+  sql: `
       ALTER TABLE picture ADD COLUMN sizes_bytes integer;
       CREATE TABLE picture_size (
         name text NOT NULL,
@@ -18,10 +16,5 @@ export class PictureSize1780000080501 implements MigrationInterface {
         PRIMARY KEY (name, merchant_id, size),
         FOREIGN KEY (name, merchant_id) REFERENCES picture ON DELETE CASCADE ON UPDATE CASCADE
       );
-      ALTER TABLE picture_size ALTER COLUMN content SET STORAGE EXTERNAL`);
-  }
-
-  async down(runner: QueryRunner): Promise<void> {
-    await runner.query('DROP TABLE picture_size; ALTER TABLE picture DROP COLUMN sizes_bytes');
-  }
-}
+      ALTER TABLE picture_size ALTER COLUMN content SET STORAGE EXTERNAL`,
+};

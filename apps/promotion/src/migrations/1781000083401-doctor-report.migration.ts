@@ -1,19 +1,12 @@
-import type { MigrationInterface, QueryRunner } from 'typeorm';
+import type { Migration } from '@floodgate/platform';
 
 /** The last result of `floodgate doctor`, in one row. */
-export class DoctorReport1781000083401 implements MigrationInterface {
-  name = 'DoctorReport1781000083401';
-
-  async up(runner: QueryRunner): Promise<void> {
-    await runner.query(`
+export const doctorReport: Migration = {
+  name: 'DoctorReport1781000083401',
+  sql: `
       CREATE TABLE doctor_report (
         one boolean PRIMARY KEY DEFAULT true CHECK (one),
         findings jsonb NOT NULL,
         checked_at timestamptz NOT NULL
-      )`);
-  }
-
-  async down(runner: QueryRunner): Promise<void> {
-    await runner.query('DROP TABLE doctor_report');
-  }
-}
+      )`,
+};

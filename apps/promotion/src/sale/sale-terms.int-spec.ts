@@ -1,8 +1,9 @@
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import { namesOf, saleTerms, sampleInputs, termDefaults } from '@floodgate/contracts';
 import { Database } from '@floodgate/platform';
-import { eventually } from '@floodgate/platform/testing';
-import { MoreTerms1773000063001 } from '../migrations/1773000063001-more-terms.migration.js';
+import { beforeMigration, eventually } from '@floodgate/platform/testing';
+import { moreTerms } from '../migrations/1773000063001-more-terms.migration.js';
+import { migrations } from '../migrations/migrations.js';
 import { approver, fromNow, merchant, minuteMs, PromotionFixture } from '../support/promotion.fixture.js';
 import { saleInput } from '../support/sale.samples.js';
 import { soundDrawTerms, soundFacts } from '../support/sound-facts.js';
@@ -75,13 +76,17 @@ it('the migration of `more_terms` keeps old rows, and does not rewrite the table
   const [database, sales] = [at.service.get(Database), at.service.get(SaleStore)];
   const { id } = await at.draft({ afterDecline: 'retry' });
   const before = await sales.find(id);
-  await database.transaction(async (tx) => {
-    const [migration, runner] = [new MoreTerms1773000063001(), database.dataSource.managerIn(tx).queryRunner!];
-    const file = () => tx.query("SELECT pg_relation_filenode('sale')");
-    await migration.down(runner);
-    const old = await file();
-    await migration.up(runner);
-    expect(await file()).toEqual(old);
+  const upToIt = migrations.slice(0, migrations.indexOf(moreTerms) + 1);
+  const migrated = await beforeMigration(moreTerms, { migrations: upToIt, present: database }, async (earlier) => {
+    await earlier.copy(['sale'], 'id = $1', [id]);
+    const read = () =>
+      earlier.database.query<{ more_terms?: object }>("SELECT *, pg_relation_filenode('sale') FROM sale");
+    const old = await read();
+    await earlier.upgrade();
+    const rows = await read();
+    expect(rows).toMatchObject(old);
+    return rows[0]!.more_terms;
   });
+  await database.query('UPDATE sale SET more_terms = $2 WHERE id = $1', [id, migrated]);
   expect(await sales.find(id)).toEqual(before);
 });

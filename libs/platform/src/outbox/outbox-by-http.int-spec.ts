@@ -2,7 +2,6 @@ import { afterAll, beforeAll, expect, it, jest } from '@jest/globals';
 import { Controller } from '@nestjs/common';
 import { FastifyAdapter, type NestFastifyApplication } from '@nestjs/platform-fastify';
 import { Test } from '@nestjs/testing';
-import type { MigrationInterface, QueryRunner } from 'typeorm';
 import { AmqpServer, AmqpServerParts } from '../messaging/consume/amqp.server.js';
 import { Consume } from '../messaging/consume/handler.decorators.js';
 import { PlatformMessagingModule } from '../messaging/messaging.module.js';
@@ -18,16 +17,11 @@ import { TcpProxy } from '../support/tcp.proxy.js';
 import { OutboxModule } from './outbox.module.js';
 import { outboxOriginSql, outboxTableSql } from './outbox.sql.js';
 import { Outbox } from './outbox.js';
+import type { Migration } from '../postgres/migration.js';
 
 jest.setTimeout(60_000);
 
-class CreateOutbox1700000000000 implements MigrationInterface {
-  async up(runner: QueryRunner): Promise<void> {
-    await runner.query(`${outboxTableSql}; ${outboxOriginSql}`);
-  }
-
-  async down(): Promise<void> {}
-}
+const createOutbox: Migration = { name: 'CreateOutbox1700000000000', sql: [outboxTableSql, outboxOriginSql] };
 
 /** The queue of each message that has arrived. */
 const seen: string[] = [];
@@ -75,7 +69,7 @@ beforeAll(async () => {
   proxy.refuse();
   const url = await proxy.start();
   const fallback = listeners.options;
-  const migrations = [CreateOutbox1700000000000];
+  const migrations = [createOutbox];
   const module = await Test.createTestingModule({
     imports: [
       PlatformMessagingModule.forRoot({ url, namespace: borrowed.name, service: 'test', retryDelaysMs, fallback }),

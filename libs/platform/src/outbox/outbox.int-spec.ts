@@ -2,7 +2,6 @@ import { Controller, Module } from '@nestjs/common';
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it } from '@jest/globals';
 import { FastifyAdapter, type NestFastifyApplication } from '@nestjs/platform-fastify';
 import { Test } from '@nestjs/testing';
-import type { MigrationInterface, QueryRunner } from 'typeorm';
 import { AmqpServer, AmqpServerParts } from '../messaging/consume/amqp.server.js';
 import { Consume, type DeliveryOf } from '../messaging/consume/handler.decorators.js';
 import { PlatformMessagingModule } from '../messaging/messaging.module.js';
@@ -21,15 +20,9 @@ import { OutboxModule } from './outbox.module.js';
 import { OutboxRelay } from './outbox.relay.js';
 import { outboxOriginSql, outboxTableSql } from './outbox.sql.js';
 import { Outbox } from './outbox.js';
+import type { Migration } from '../postgres/migration.js';
 
-class CreateBoxes1700000000000 implements MigrationInterface {
-  async up(runner: QueryRunner): Promise<void> {
-    await runner.query(outboxTableSql);
-    await runner.query(outboxOriginSql);
-  }
-
-  async down(): Promise<void> {}
-}
+const createBoxes: Migration = { name: 'CreateBoxes1700000000000', sql: [outboxTableSql, outboxOriginSql] };
 
 let seen: DeliveryOf<'order.note-loaded'>[];
 
@@ -62,7 +55,7 @@ describe('the outbox', () => {
           url: disposable.url,
           schema: 'boxes',
           applicationName: 'test',
-          migrations: [CreateBoxes1700000000000],
+          migrations: [createBoxes],
         }),
         OutboxModule,
       ],

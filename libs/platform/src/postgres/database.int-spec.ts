@@ -2,7 +2,6 @@ import { afterAll, afterEach, beforeAll, describe, expect, it, jest } from '@jes
 import { setTimeout as delay } from 'node:timers/promises';
 import { Logger } from '@nestjs/common';
 import pg from 'pg';
-import type { MigrationInterface, QueryRunner } from 'typeorm';
 import { InfrastructureError } from '../errors.js';
 import { dataFormat } from '../instance/instance.js';
 import { eventually, gate } from '../support/eventually.js';
@@ -10,17 +9,15 @@ import { createDatabase } from '../support/test.database.js';
 import { TcpProxy } from '../support/tcp.proxy.js';
 import { Database } from './database.js';
 import { migrate } from './migrations.js';
+import type { Migration } from './migration.js';
 
-class CreateAccounts1700000000000 implements MigrationInterface {
-  async up(runner: QueryRunner): Promise<void> {
-    await runner.query('CREATE TABLE account (id text PRIMARY KEY, units bigint NOT NULL)');
-    await runner.query("INSERT INTO account VALUES ('a', 1), ('b', 2)");
-  }
-
-  async down(runner: QueryRunner): Promise<void> {
-    await runner.query('DROP TABLE account');
-  }
-}
+const createAccounts: Migration = {
+  name: 'CreateAccounts1700000000000',
+  sql: [
+    'CREATE TABLE account (id text PRIMARY KEY, units bigint NOT NULL)',
+    "INSERT INTO account VALUES ('a', 1), ('b', 2)",
+  ],
+};
 
 describe('Postgres', () => {
   let disposable: Awaited<ReturnType<typeof createDatabase>>;
@@ -30,7 +27,7 @@ describe('Postgres', () => {
   const schema = 'own';
 
   const migration = (through = disposable.url) =>
-    migrate({ url: through, schema, applicationName: 'test', migrations: [CreateAccounts1700000000000] });
+    migrate({ url: through, schema, applicationName: 'test', migrations: [createAccounts] });
 
   beforeAll(async () => {
     disposable = await createDatabase();
@@ -56,7 +53,7 @@ describe('Postgres', () => {
     const start = (secrets: Record<string, string[]>) =>
       migrate({ url: disposable.url, schema: 'never', applicationName: 'test', migrations: [], secrets });
     await migrate({
-      ...{ url: disposable.url, schema, applicationName: 'test', migrations: [CreateAccounts1700000000000] },
+      ...{ url: disposable.url, schema, applicationName: 'test', migrations: [createAccounts] },
       secrets: { code: ['right'] },
     });
     await expect(start({ code: ['wrong'] })).rejects.toThrow(

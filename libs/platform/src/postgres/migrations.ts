@@ -1,9 +1,16 @@
 import { Logger } from '@nestjs/common';
 import pg from 'pg';
-import { DataSource, MigrationExecutor, type Migration, type MigrationInterface, type QueryRunner } from 'typeorm';
+import {
+  DataSource,
+  MigrationExecutor,
+  type Migration as TypeOrmMigration,
+  type MigrationInterface,
+  type QueryRunner,
+} from 'typeorm';
 import type { InstanceSecrets } from '../instance/instance.js';
 import { instanceLockName, joinInstance } from '../instance/instance.table.js';
 import { reportLockWaits } from './lock-waits.js';
+import { runStatements, type Migration } from './migration.js';
 import { isAway } from './postgres.errors.js';
 import { waitForPostgres } from './wait-for-postgres.js';
 
@@ -11,8 +18,7 @@ export interface MigrationOptions {
   url: string;
   schema: string;
   applicationName: string;
-  /** Classes with plain SQL, each with its own transaction. */
-  migrations: (new () => MigrationInterface)[];
+  migrations: readonly Migration[];
   /** The secrets that belong to the data. A service with other secrets is refused. */
   secrets?: InstanceSecrets;
 }
@@ -34,7 +40,7 @@ async function migrateOnce(options: MigrationOptions): Promise<void> {
     url: options.url,
     schema,
     applicationName: options.applicationName,
-    migrations: options.migrations,
+    migrations: options.migrations.map(typeOrmClassOf),
     migrationsTableName: 'migrations',
     extra: { max: 2, idleTimeoutMillis: 10_000, connectionTimeoutMillis: 5_000 },
   });
@@ -45,6 +51,21 @@ async function migrateOnce(options: MigrationOptions): Promise<void> {
   } finally {
     if (dataSource.isInitialized) await dataSource.destroy().catch(() => undefined); // must not hide a migration's error
   }
+}
+
+/** TypeORM sorts the migrations and keeps their table. It takes only classes. */
+function typeOrmClassOf(migration: Migration): new () => MigrationInterface {
+  return class {
+    readonly name = migration.name;
+
+    up(runner: QueryRunner): Promise<void> {
+      return runStatements(migration, runner);
+    }
+
+    down(): Promise<void> {
+      return Promise.reject(new Error('migrations are never reverted'));
+    }
+  };
 }
 
 /**
@@ -72,7 +93,10 @@ function inTurn<T>(dataSource: DataSource, schema: string, work: (runner: QueryR
 }
 
 /** @returns the migrations that have not run yet */
-async function prepareSchema(runner: QueryRunner, { schema, secrets = {} }: MigrationOptions): Promise<Migration[]> {
+async function prepareSchema(
+  runner: QueryRunner,
+  { schema, secrets = {} }: MigrationOptions,
+): Promise<TypeOrmMigration[]> {
   await joinInstance((await runner.connect()) as pg.ClientBase, secrets);
   await runner.query(`CREATE SCHEMA IF NOT EXISTS ${schema}`);
   const executor = new MigrationExecutor(runner.dataSource, runner);
@@ -81,7 +105,7 @@ async function prepareSchema(runner: QueryRunner, { schema, secrets = {} }: Migr
 }
 
 /** Another instance may have run the migration since the last turn of this one. */
-async function runUnlessDone(runner: QueryRunner, migration: Migration): Promise<void> {
+async function runUnlessDone(runner: QueryRunner, migration: TypeOrmMigration): Promise<void> {
   const done = (await runner.query('SELECT FROM migrations WHERE name = $1', [migration.name])) as unknown[];
   if (done.length > 0) return;
   try {

@@ -12,4 +12,6 @@ export * from './fake.robot.js';
 export * from './rows-read.js';
 export * from './service.harness.js';
 export * from './tcp.proxy.js';
+export { runStatements } from '../postgres/migration.js';
+export { beforeMigration } from './earlier-database.js';
 export { createDatabase, type TestDatabase } from './test.database.js';

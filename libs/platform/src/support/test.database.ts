@@ -1,6 +1,5 @@
 import { createHash, randomBytes } from 'node:crypto';
 import { Client } from 'pg';
-import type { QueryRunner } from 'typeorm';
 import { migrate, type MigrationOptions } from '../postgres/migrations.js';
 import { testUrl } from './messaging.harness.js';
 
@@ -25,7 +24,7 @@ export function databaseUrlOf(name: string): string {
  * @param schema makes it a copy of a template in which these migrations have run; absent: the database is empty
  */
 export async function createDatabase(schema?: Schema, name = newDatabaseName()): Promise<TestDatabase> {
-  const template = schema && (await templateName(schema));
+  const template = schema && templateName(schema);
   await administer(async (client) => {
     if (template) await ensureTemplate(client, template, schema);
     await client.query(`CREATE DATABASE ${name} TEMPLATE ${template ?? 'template1'}`);
@@ -42,17 +41,9 @@ export async function createDatabase(schema?: Schema, name = newDatabaseName()):
  * The name depends on the SQL of all migrations, so a changed migration gets a new template.
  * @returns null if a migration reads from the database, for example the time, because its SQL then differs from run to run
  */
-async function templateName({ schema, migrations }: Schema): Promise<string | null> {
-  const hash = createHash('sha256').update(schema);
-  const recorder = { query: (...statement: unknown[]) => Promise.resolve(void hash.update(JSON.stringify(statement))) };
-  for (const Migration of migrations) {
-    hash.update(Migration.name);
-    try {
-      await new Migration().up(recorder as unknown as QueryRunner);
-    } catch {
-      return null; // The recorder returns no rows.
-    }
-  }
+function templateName({ schema, migrations }: Schema): string | null {
+  if (migrations.flatMap(({ sql }) => sql).some((statement) => typeof statement !== 'string')) return null;
+  const hash = createHash('sha256').update(schema).update(JSON.stringify(migrations));
   return `template_${schema}_${hash.digest('hex').slice(0, 12)}`;
 }
 

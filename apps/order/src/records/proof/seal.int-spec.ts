@@ -1,10 +1,10 @@
 import { createHash } from 'node:crypto';
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import { errorText, sqlState, type Transaction } from '@floodgate/platform';
-import { eventually } from '@floodgate/platform/testing';
-import type { QueryRunner } from 'typeorm';
+import { beforeMigration, eventually } from '@floodgate/platform/testing';
 import { lockStock } from '../../stock/ledger/lane-stock.js';
-import { BatchLedgerSeals1766000014002 } from '../../migrations/batch-ledger-seals.migration.js';
+import { batchLedgerSeals } from '../../migrations/batch-ledger-seals.migration.js';
+import { migrations } from '../../migrations/migrations.js';
 import { PurchaseFixture } from '../../support/purchase.fixture.js';
 import { sealedAtOnceMax, SealStore } from './seal.store.js';
 
@@ -245,18 +245,16 @@ describe('the chain of a sale', () => {
       await seals.sealNext(sale);
     }
     const before = await chain(sale);
-    const step = new BatchLedgerSeals1766000014002();
-    await at.tx(async (tx) => {
-      const runner = { query: (statements: string) => tx.query(statements) } as unknown as QueryRunner;
-      await step.down(runner);
-      expect(await tx.query('SELECT number, hash FROM ledger_seal WHERE sale_id = $1 ORDER BY number', [sale])).toEqual(
-        before.map(({ number, hash }) => ({ number, hash })),
-      );
-      await step.up(runner);
-    });
     expect(before).toHaveLength(3);
-    expect(await chain(sale)).toEqual(before);
-    expect(await at.tx((tx) => seals.head(tx, sale))).toEqual({ number: 3, hash: before[2]!.hash });
+    await beforeMigration(batchLedgerSeals, { migrations, present: at.database }, async (earlier) => {
+      await earlier.copy(['ledger_seal'], 'sale_id = $1', [sale]);
+      await earlier.upgrade();
+      expect(await earlier.database.query('SELECT number, seq, hash FROM ledger_seal ORDER BY number')).toEqual(
+        before.map(({ number, seq, hash }) => ({ number, seq, hash })),
+      );
+      const head = await earlier.database.transaction((tx) => seals.head(tx, sale));
+      expect(head).toEqual({ number: 3, hash: before[2]!.hash });
+    });
   });
 
   it.each([`UPDATE ledger_chain SET first = first + 1`, 'DELETE FROM ledger_chain', 'TRUNCATE ledger_chain'])(

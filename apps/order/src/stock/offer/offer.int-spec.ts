@@ -1,9 +1,10 @@
 import { randomUUID } from 'node:crypto';
 import type { MessageBody, SaleDocument } from '@floodgate/contracts';
-import type { DeliveryOf, Transaction } from '@floodgate/platform';
+import type { Database, DeliveryOf } from '@floodgate/platform';
+import { beforeMigration } from '@floodgate/platform/testing';
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
-import type { QueryRunner } from 'typeorm';
-import { AddOffers1776000076101 } from '../../migrations/add-offers.migration.js';
+import { addOffers } from '../../migrations/add-offers.migration.js';
+import { migrations } from '../../migrations/migrations.js';
 import { descriptionSql } from '../../payment/books/payment-description.js';
 import { orderColumns, type OrderRow } from '../../purchase/order/order.row.js';
 import { EnterRaffle } from '../../purchase/raffle/enter-raffle.js';
@@ -82,7 +83,7 @@ async function newestOrder(saleId: string, accountId: string): Promise<OrderRow>
   return row!;
 }
 
-async function seenIn(row: OrderRow, from: Transaction | PurchaseFixture['database'] = at.database) {
+async function seenIn(row: OrderRow, from: Database = at.database) {
   const offer = await readOffer(from, row);
   const { saleTitle, items } = offer;
   const seller = await readSeller(from, row.saleId, row.rid);
@@ -151,14 +152,10 @@ describe('the offer of an order', () => {
     const early = await order(sale, first);
     await reprice(sale, 300, second);
     const late = await order(sale, third);
-    const seen = await at.tx(async (tx) => {
-      const runner = { query: (statement: string) => tx.query(statement) } as QueryRunner;
-      await tx.query('SAVEPOINT migrated');
-      await new AddOffers1776000076101().down(runner);
-      await new AddOffers1776000076101().up(runner);
-      const both = [await seenIn(early, tx), await seenIn(late, tx)];
-      await tx.query('ROLLBACK TO migrated');
-      return both;
+    const seen = await beforeMigration(addOffers, { migrations, present: at.database }, async (earlier) => {
+      await earlier.copy(['sale', 'sale_item', 'orders'], 'sale_id = $1', [sale]);
+      await earlier.upgrade();
+      return [await seenIn(early, earlier.database), await seenIn(late, earlier.database)];
     });
     expect(seen).toMatchObject([
       { price: 250, title: 'Item 1', seller: 'Lantern' },

@@ -1,8 +1,7 @@
 import { Database } from '@floodgate/platform';
-import { callOf, eventually } from '@floodgate/platform/testing';
+import { callOf, eventually, runStatements } from '@floodgate/platform/testing';
 import { afterAll, beforeAll, expect, it } from '@jest/globals';
-import type { QueryRunner } from 'typeorm';
-import { AnnounceOffers1776000076103 } from '../../migrations/1776000076103-announce-offers.migration.js';
+import { announceOffers } from '../../migrations/1776000076103-announce-offers.migration.js';
 import { merchant, PromotionFixture } from '../../support/promotion.fixture.js';
 import { saleInput } from '../../support/sale.samples.js';
 
@@ -37,8 +36,7 @@ it('the order service gets only the words that have changed, and each seller', a
 it('an upgrade sends the present sellers, and the words of running sales', async () => {
   const { id, title, items } = await at.armed();
   await at.client.ask('saveShop', callOf({ actor: merchant, body: seller }));
-  const runner = { query: (statement: string) => at.service.get(Database).query(statement) } as QueryRunner;
-  await new AnnounceOffers1776000076103().up(runner);
+  await runStatements(announceOffers, at.service.get(Database));
   // Any change wakes the relay of the outbox.
   await patch(id, { description: 'Changed' });
   await eventually(() => {

@@ -1,9 +1,9 @@
 import { randomUUID } from 'node:crypto';
 import { itemId, type Actor, type Ask, type ItemQuantity } from '@floodgate/contracts';
-import { callOf, eventually } from '@floodgate/platform/testing';
+import { beforeMigration, callOf, eventually } from '@floodgate/platform/testing';
 import { afterAll, beforeAll, describe, expect, it, jest } from '@jest/globals';
-import type { QueryRunner } from 'typeorm';
-import { RecordWithdrawalRefunds1776000076501 } from '../../../migrations/record-withdrawal-refunds.migration.js';
+import { migrations } from '../../../migrations/migrations.js';
+import { recordWithdrawalRefunds } from '../../../migrations/record-withdrawal-refunds.migration.js';
 import { ShopTermsConsumer } from '../../../stock/sale/shop-terms.consumer.js';
 import { accepted } from '../../../support/accepted.js';
 import { currency } from '../../../support/order.harness.js';
@@ -234,6 +234,9 @@ describe('the refunds of earlier releases', () => {
   /** They drop units, and record nothing for the withdrawal. */
   const dropLampSql = `INSERT INTO move (sale_id, rid, number, item_id, quantity, kind, cause)
     SELECT $1, $2, count(*) + 1, $3, 1, 'dropped', 'refund' FROM move WHERE sale_id = $1::text AND rid = $2::text`;
+  /** Gives the running service the rows that the migration has written. */
+  const takeOverSql = `UPDATE buyer_withdrawal w SET refunded_items = m.refunded_items, refunded_at = m.refunded_at
+    FROM jsonb_populate_recordset(NULL::buyer_withdrawal, $1) AS m WHERE w.rid = m.rid AND w.number = m.number`;
 
   it('keep the states that these releases show, after the migration and during an update', async () => {
     const order = await bought({ lamp: 5 });
@@ -241,11 +244,15 @@ describe('the refunds of earlier releases', () => {
     const { database } = vouchers.at;
     const values = [order.placed.saleId, order.placed.rid, order.units({ lamp: 1 })[0]!.itemId];
     await database.transaction(async (tx) => {
-      const runner = { query: (text: string) => tx.query(text) } as QueryRunner;
-      const migration = new RecordWithdrawalRefunds1776000076501();
-      await migration.down(runner);
+      // Keeps the trigger of the migration from recording these refunds.
+      await tx.query("SET LOCAL floodgate.withdrawals = 'recorded'");
       for (let count = 0; count < 2; count++) await tx.query(dropLampSql, values);
-      await migration.up(runner);
+    });
+    expect(await order.states()).toEqual(['open', 'open', 'open']);
+    await beforeMigration(recordWithdrawalRefunds, { migrations, present: database }, async (earlier) => {
+      await earlier.copy(['buyer_withdrawal', 'move'], 'rid = $1', [order.placed.rid]);
+      await earlier.upgrade();
+      await database.query(takeOverSql, [JSON.stringify(await earlier.database.query('TABLE buyer_withdrawal'))]);
     });
     expect([await order.states(), await dueOf(order, 2)]).toEqual([['refunded', 'open', 'open'], 1_000]);
     await database.query(dropLampSql, values);
