@@ -259,7 +259,10 @@ export class FakePlatform {
       this.items.find((item) => item.id === itemId)![field] += sign * quantity;
   }
 
-  private view({ rid, items, state, reason, payByMs, version, number }: Row): { version: number } {
+  private view({ rid, items, state, reason, payByMs, version, number }: Row): {
+    version: number;
+    [field: string]: unknown;
+  } {
     const terminal = state !== 'ORDERED';
     return {
       version,

@@ -64,7 +64,8 @@ describe('the login by mail', () => {
   afterAll(() => tabs?.close());
 
   it('says what is wrong at each step, and then continues the press that needed it', async () => {
-    const [made, requests] = [scene(), []];
+    const made = scene();
+    const requests: object[] = [];
     const page = await tabs.open(withMailLogin(made, 'none', requests), '/#/sale/S1', looks[0]);
     await buttonOf(page, 'Buy Stoneware mug').click();
     await type(page, 'ann');
