@@ -13,13 +13,6 @@ const linesOf = (text: string): number => text.split('\n').length - 1;
 /** A statement, or a call that runs one. */
 const sql =
   /(\b(?:SELECT |INSERT INTO |UPDATE \w+ (?:\w+ )?SET |DELETE FROM |deleteRows\()|\b(?:database|tx)\.(?:query|page)\b)/g;
-const controllersWithSql = [
-  'apps/order/src/payment/preflight/check-stock.controller.ts',
-  'apps/order/src/purchase/buyer-withdrawal/answer-withdrawal.controller.ts',
-  'apps/order/src/purchase/buyer-withdrawal/declare-withdrawal.controller.ts',
-  'apps/order/src/purchase/raffle/raffle.controller.ts',
-  'apps/order/src/purchase/view/set-reference.ts',
-];
 
 /** Each rule returns its violations. `broken` is an example that the rule must find, to prove that it can fail. */
 const rules: Record<string, { broken: SourceFile; check: (file: SourceFile) => string[] }> = {
@@ -40,10 +33,7 @@ const rules: Record<string, { broken: SourceFile; check: (file: SourceFile) => s
   'SQL is in stores, not in controllers': {
     broken: { path: 'apps/a/src/b.ts', text: "@Controller()\nclass B { c = () => this.tx.query('SELECT 1'); }" },
     check: (file) =>
-      file.path.startsWith('apps/') &&
-      !isTest(file) &&
-      file.text.includes('@Controller(') &&
-      !controllersWithSql.includes(file.path)
+      file.path.startsWith('apps/') && !isTest(file) && file.text.includes('@Controller(')
         ? found(file, sql).slice(0, 1)
         : [],
   },

@@ -42,6 +42,7 @@ import { CheckStockController } from './preflight/check-stock.controller.js';
 import { ProviderCheckController } from './preflight/provider-check.controller.js';
 import { ProviderCheckStore } from './preflight/provider-check.store.js';
 import { ProviderFacts } from './preflight/provider-facts.js';
+import { StockCheckStore } from './preflight/stock-check.store.js';
 import { OutsideProvider } from './provider/outside.provider.js';
 import { PaymentProviders } from './provider/payment-providers.js';
 import { PaymentBook } from './provider/payment.book.js';
@@ -128,6 +129,7 @@ const exported = [
     PaymentPageStore,
     ProviderCheckStore,
     ProviderFacts,
+    StockCheckStore,
     ShareLimitsJob,
     StripeSessionStore,
     WalletTradeStore,

@@ -1,12 +1,9 @@
-import type { Answer, Ask, ProductLimit, StockCheck } from '@floodgate/contracts';
-import { Answers, Database } from '@floodgate/platform';
+import type { Answer, Ask } from '@floodgate/contracts';
+import { Answers } from '@floodgate/platform';
 import { Controller } from '@nestjs/common';
 import { CodePoolStore } from '../../stock/codes/pool/code-pool.store.js';
-import { StockPositionStore } from '../../stock/inventory/stock-position.store.js';
-import { joinItemLanesSql } from '../../stock/sale/item-lanes.sql.js';
-import { productLimitsSql } from '../../stock/sale/product-limits.sql.js';
-import { SaleStore } from '../../stock/sale/sale.store.js';
 import { ProviderFacts } from './provider-facts.js';
+import { StockCheckStore } from './stock-check.store.js';
 
 /**
  * Data for the checklist of promotion before a sale is armed. The reads are not in one transaction, so the result is
@@ -15,9 +12,7 @@ import { ProviderFacts } from './provider-facts.js';
 @Controller()
 export class CheckStockController {
   constructor(
-    private readonly database: Database,
-    private readonly sales: SaleStore,
-    private readonly positions: StockPositionStore,
+    private readonly stock: StockCheckStore,
     private readonly codes: CodePoolStore,
     private readonly providers: ProviderFacts,
   ) {}
@@ -25,57 +20,12 @@ export class CheckStockController {
   @Answers('check-stock')
   async check({ saleId, merchantId, skuIds, currency }: Ask<'check-stock'>): Promise<Answer<'check-stock'>> {
     const [copy, inventory, codes, payments] = await Promise.all([
-      this.copyOf(saleId),
-      merchantId === undefined ? [] : this.inventoryFor(saleId, merchantId, skuIds),
+      this.stock.copyOf(saleId),
+      merchantId === undefined ? [] : this.stock.inventoryFor(saleId, merchantId, skuIds),
       this.codes.usable(saleId),
       currency === undefined ? {} : this.providers.forCurrency(currency),
     ]);
     // Read last: a slow query after it would make the clock look late.
-    const [clock] = await this.database.query<{ nowMs: number }>(
-      'SELECT (extract(epoch FROM clock_timestamp()) * 1000)::float8 AS "nowMs"',
-    );
-    return { nowMs: clock!.nowMs, copy, inventory, codes, ...payments };
-  }
-
-  private async copyOf(saleId: string): Promise<StockCheck['copy']> {
-    const sale = await this.sales.find(saleId);
-    if (!sale) return null;
-    const items = await this.database.query<NonNullable<StockCheck['copy']>['items'][number]>(
-      `SELECT item_id AS "itemId", max(per_account) AS "perAccount", sum(allotment)::int AS allotment, sum(free)::int AS free FROM (
-         SELECT item_id, per_account, 0 AS allotment, later_units AS free FROM sale_item WHERE sale_id = $1
-         UNION ALL SELECT item_id, NULL, allotment, allotment - held - sold - burned FROM lane_item WHERE sale_id = $1) AS parts GROUP BY item_id`,
-      [saleId],
-    );
-    const [products] = await this.database.query<{ limits: ProductLimit[] | null }>(
-      `SELECT ${productLimitsSql('$1')} AS limits`,
-      [saleId],
-    );
-    const productLimits = products?.limits;
-    const { perAccount, perIp, unpaidMax } = sale;
-    return {
-      perAccount,
-      perIp,
-      ...(unpaidMax !== null && { unpaidMax }),
-      ...(productLimits && { productLimits }),
-      items,
-    };
-  }
-
-  /** Free units of the counted SKUs, including units that this sale has set aside and not sold. */
-  private async inventoryFor(
-    saleId: string,
-    merchantId: string,
-    skuIds: readonly string[],
-  ): Promise<StockCheck['inventory']> {
-    const own = await this.database.query<{ skuId: string; free: number }>(
-      `SELECT i.sku_id AS "skuId", sum(l.allotment - l.held - l.sold - l.burned + CASE WHEN l.lane = 0 THEN i.later_units ELSE 0 END)::float8 AS free
-       FROM sale s JOIN sale_item i USING (sale_id) ${joinItemLanesSql} WHERE s.sale_id = $1 AND NOT s.stock_freed GROUP BY i.sku_id`,
-      [saleId],
-    );
-    const unsold = new Map(own.map((row) => [row.skuId, row.free]));
-    const positions = await this.positions.read(this.database, merchantId, skuIds);
-    return positions
-      .filter(({ counted }) => counted)
-      .map(({ skuId, free }) => ({ skuId, free: free + (unsold.get(skuId) ?? 0) }));
+    return { nowMs: await this.stock.nowMs(), copy, inventory, codes, ...payments };
   }
 }

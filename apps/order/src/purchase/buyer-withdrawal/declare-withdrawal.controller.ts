@@ -22,6 +22,7 @@ import { OrderAnnouncer } from '../order/order.announcer.js';
 import { noSuchOrder, type OrderRow } from '../order/order.row.js';
 import { OrderStore } from '../order/order.store.js';
 import { publicState } from '../order/order.transitions.js';
+import { addWithdrawal } from './buyer-withdrawal.store.js';
 
 interface Wish {
   rid: string;
@@ -87,12 +88,9 @@ export class DeclareWithdrawalController {
     const number = facts.declared.length + 1;
     // Instances of earlier releases need `upTo`: the units of the item that are refunded or withdrawn, including these.
     const stored = items.map((item) => ({ ...item, upTo: unitsGone(facts, item.itemId) + item.quantity }));
-    const [row] = await tx.query<{ at: Date }>(
-      `INSERT INTO buyer_withdrawal (sale_id, rid, number, items, reason) VALUES ($1, $2, $3, $4, $5) RETURNING declared_at AS at`,
-      [order.saleId, rid, number, JSON.stringify(stored), reason],
-    );
+    const declaredAtMs = await addWithdrawal(tx, order, { number, items: stored, reason });
     await this.keys.bind(tx, scope, { fingerprint, status: 200, body: { number } });
-    await this.announcer.buyerWithdrew(tx, order, { number, items, reason, declaredAtMs: row!.at.getTime() });
+    await this.announcer.buyerWithdrew(tx, order, { number, items, reason, declaredAtMs });
     return null;
   }
 }

@@ -233,6 +233,14 @@ export class OrderStore {
       await tx.query('UPDATE orders SET reference = $3 WHERE sale_id = $1 AND rid = $2', [saleId, rid, reference]);
   }
 
+  /** @returns the changed order, or none if it is closed */
+  setReference(tx: Transaction, { saleId, rid }: OrderRow, reference: string | null): Promise<OrderRow[]> {
+    return tx.query<OrderRow>(
+      `UPDATE orders o SET reference = $3 WHERE o.sale_id = $1 AND o.rid = $2 AND o.state <> 'CLOSED' RETURNING ${orderColumns}`,
+      [saleId, rid, reference],
+    );
+  }
+
   /** STUCK → PENDING: the order is accepted after all, and the buyer can pay until `payBy`. */
   async unpark(tx: Transaction, saleId: string, rids: readonly string[], payBy: Date): Promise<OrderRow[]> {
     if (rids.length === 0) return [];

@@ -13,7 +13,7 @@ import { Answers, Database, Jobs } from '@floodgate/platform';
 import { Controller } from '@nestjs/common';
 import { AdminActs } from '../../common/admin-acts.js';
 import { noSuchSale } from '../../stock/sale/sale.store.js';
-import { readRaffle, refuseMissing, type Raffle } from './raffle.row.js';
+import { allowDraw, readRaffle, refuseMissing, type Raffle } from './raffle.row.js';
 import { listView, raffleView } from './raffle.views.js';
 
 /** An operator's answer waits this long for the draw. A long list takes more time. */
@@ -63,11 +63,7 @@ export class RaffleController {
     const { accountId } = actor;
     const action = hasRight(actor, 'operate') ? 'draw-raffle' : 'draw-raffle-alone';
     await this.database.transaction(async (tx) => {
-      const allowed = await tx.query(
-        'UPDATE raffle SET go_ahead_at = clock_ms() WHERE sale_id = $1 AND go_ahead_at IS NULL AND (drawn_at IS NULL OR round IS NULL) RETURNING 1',
-        [saleId],
-      );
-      if (allowed.length > 0)
+      if (await allowDraw(tx, saleId))
         await this.acts.note(tx, { accountId, action, subject: saleId, reason, after: { round } });
     });
   }

@@ -103,3 +103,12 @@ export async function refuseMissing(from: Transaction | Database, saleId: string
   const races = await from.query('SELECT FROM sale WHERE sale_id = $1 AND entries_close_at_ms IS NULL', [saleId]);
   return races.length > 0 ? refuseNoRaffle() : refuse('SALE_NOT_FOUND', 'sale-not-found');
 }
+
+/** Stores that the draw may go ahead without the beacon. False: it has this permission already, or needs it no more. */
+export async function allowDraw(tx: Transaction, saleId: string): Promise<boolean> {
+  const allowed = await tx.query(
+    'UPDATE raffle SET go_ahead_at = clock_ms() WHERE sale_id = $1 AND go_ahead_at IS NULL AND (drawn_at IS NULL OR round IS NULL) RETURNING 1',
+    [saleId],
+  );
+  return allowed.length > 0;
+}

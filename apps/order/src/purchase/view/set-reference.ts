@@ -4,7 +4,7 @@ import { Controller } from '@nestjs/common';
 import { VoucherItems } from '../../stock/codes/pool/voucher-items.js';
 import { SaleStore } from '../../stock/sale/sale.store.js';
 import { OrderAnnouncer } from '../order/order.announcer.js';
-import { orderColumns, type OrderRow } from '../order/order.row.js';
+import type { OrderRow } from '../order/order.row.js';
 import { OrderStore } from '../order/order.store.js';
 import { publicState } from '../order/order.transitions.js';
 import { reservationView } from './order.views.js';
@@ -25,10 +25,7 @@ export class SetReference {
     const order = await this.orders.find(rid);
     if (!order || !(await this.mayRefer(actor, order))) return refuse('NOT_FOUND', 'reservation-not-found');
     const [changed] = await this.database.transaction(async (tx) => {
-      const rows = await tx.query<OrderRow>(
-        `UPDATE orders o SET reference = $3 WHERE o.sale_id = $1 AND o.rid = $2 AND o.state <> 'CLOSED' RETURNING ${orderColumns}`,
-        [order.saleId, rid, reference],
-      );
+      const rows = await this.orders.setReference(tx, order, reference);
       await this.announcer.changed(tx, rows);
       return rows;
     });
