@@ -1,21 +1,22 @@
 import type { DynamicModule, Provider, Type } from '@nestjs/common';
-import { MODULE_METADATA, PARAMTYPES_METADATA, SELF_DECLARED_DEPS_METADATA } from '@nestjs/common/constants.js';
+import { PARAMTYPES_METADATA, SELF_DECLARED_DEPS_METADATA } from '@nestjs/common/constants.js';
 
 /** The key under which Nest injects a provider: a class, a symbol or a name. */
 export type Token = Type | symbol | string | (abstract new (...args: never[]) => unknown);
 
+type NestModule = Type | DynamicModule;
+
 /**
- * Makes objects of a module's classes as Nest does, but apart from those of the running service, and without its hooks:
- * nothing connects, and no timer starts.
+ * Makes objects of the classes of a module and its imports as Nest does, but apart from those of the running service,
+ * and without its hooks: nothing connects, and no timer starts.
  */
 export class SeparateObjects {
   private readonly made = new Map<unknown, unknown>();
   private readonly providers: Map<unknown, Provider>;
 
   /** @param fakes replacements for some of the module's providers, such as connections */
-  constructor(module: Type | DynamicModule, fakes: readonly (readonly [Token, unknown])[]) {
-    const listed: Provider[] =
-      'module' in module ? (module.providers ?? []) : (Reflect.getMetadata(MODULE_METADATA.PROVIDERS, module) ?? []);
+  constructor(module: NestModule, fakes: readonly (readonly [Token, unknown])[]) {
+    const listed = [...withImports(module)].flatMap((one) => listOf<Provider>(one, 'providers'));
     this.providers = new Map(listed.map((provider) => ['provide' in provider ? provider.provide : provider, provider]));
     for (const [token, object] of fakes) this.made.set(token, object);
   }
@@ -43,4 +44,17 @@ export class SeparateObjects {
     const needed = types.map((type, index) => named.find((one) => one.index === index)?.param ?? type);
     return new (token as Type)(...needed.map((one) => this.of(one)));
   }
+}
+
+/** The module, and all that it imports, directly or not. */
+function withImports(module: NestModule): Set<NestModule> {
+  const all = new Set([module]);
+  for (const one of all) for (const imported of listOf<NestModule>(one, 'imports')) all.add(imported);
+  return all;
+}
+
+/** A dynamic module adds to the lists of its class. */
+function listOf<T>(module: NestModule, key: 'imports' | 'providers'): T[] {
+  if ('module' in module) return [...listOf<T>(module.module, key), ...((module[key] ?? []) as T[])];
+  return (Reflect.getMetadata(key, module) ?? []) as T[];
 }

@@ -40,7 +40,9 @@ class Worker {
     @Inject(settingToken) readonly setting: string,
   ) {}
 }
-@Module({ providers: [Connection, Worker, { provide: settingToken, useFactory: () => 'made' }] })
+@Module({ providers: [{ provide: settingToken, useFactory: () => 'made' }], exports: [settingToken] })
+class SettingModule {}
+@Module({ imports: [SettingModule], providers: [Connection, Worker] })
 class SomeModule {}
 
 it('makes objects of a module with fakes for its connections', () => {
