@@ -7,6 +7,15 @@ import { files, findAll, isTest, withoutComments, type SourceFile } from './sour
  * any folder.
  */
 const layers: Record<string, string[][]> = {
+  fulfilment: [
+    ['doctor', 'export', 'notify-buyer', 'person', 'webhooks'],
+    ['sold-orders'],
+    ['events'],
+    ['document'],
+    ['parcel'],
+    ['recipient'],
+    ['audit-log', 'common', 'migrations'],
+  ],
   gateway: [
     ['warm-up'],
     ['raffle', 'remind', 'server'],
@@ -19,7 +28,25 @@ const layers: Record<string, string[][]> = {
     ['openapi'],
     ['http'],
   ],
+  notification: [
+    ['staff-mails'],
+    ['bulk', 'doctor', 'moved', 'samples'],
+    ['alerts', 'buyer-withdrawal', 'digest', 'login', 'remind', 'tell-buyer'],
+    ['raffle', 'team'],
+    ['delivery', 'robots'],
+    ['contact'],
+    ['channels'],
+    ['compose'],
+    ['templates'],
+    ['migrations', 'sale'],
+  ],
   order: [['records'], ['delivery', 'parked'], ['payment'], ['purchase'], ['stock'], ['common', 'migrations']],
+  promotion: [
+    ['activity', 'audience', 'doctor', 'person', 'picture', 'rehearsal', 'staff'],
+    ['api-keys', 'block-list', 'shop'],
+    ['sale', 'switches'],
+    ['audit-log', 'migrations'],
+  ],
   seckill: [
     ['warm-up'],
     ['reserve', 'sync'],
@@ -27,6 +54,7 @@ const layers: Record<string, string[][]> = {
     ['gauges', 'relay', 'waiting-line'],
     ['codes', 'fence'],
     ['challenge', 'stock'],
+    ['redis'],
   ],
   storefront: [
     ['pages', 'preview'],
@@ -39,6 +67,7 @@ const layers: Record<string, string[][]> = {
   ],
 };
 
+const services = ['fulfilment', 'notification', 'order', 'promotion', 'seckill'].map((app) => `apps/${app}/src/`);
 const order = 'apps/order/src/';
 const providers = 'libs/payment-providers/src/';
 
@@ -71,17 +100,24 @@ const rules: Record<string, { broken: Record<string, string>[]; check: (code: So
     ],
     check: (code) => circles(importsIn(code)),
   },
-  'no folders of the order service or of the providers import each other in a circle': {
+  'no folders of a service or of the providers import each other in a circle': {
     broken: [
       {
         [`${order}stock/a/one.ts`]: "import { b } from '../b/one.js';",
         [`${order}stock/b/deep/two.ts`]: "import { a } from '../../a/two.js';",
       },
     ],
-    check: (code) => circles(importsIn([...shipped(code, order), ...shipped(code, providers)]).map(betweenSiblings)),
+    check: (code) => {
+      const inServices = importsIn(services.flatMap((service) => shipped(code, service)))
+        // Modules read `config.ts`, and it uses their parsers.
+        .filter(({ to }) => placeOf(to) !== null)
+        // Drafts, changes and arming share the rules of a sale, and its store uses those of each.
+        .filter(({ from }) => !from.startsWith('apps/promotion/src/sale/'));
+      return circles([...inServices, ...importsIn(shipped(code, providers))].map(betweenSiblings));
+    },
   },
   // Nest refuses to inject such a class, but would allow `new`, or a second entry in `providers`.
-  'a module of the order service imports only those injectable classes that the other module exports': {
+  'a module imports only those injectable classes that the other module exports': {
     broken: [
       {
         [`${order}stock/stock.module.ts`]: 'const exported = [Open];',
@@ -89,10 +125,18 @@ const rules: Record<string, { broken: Record<string, string>[]; check: (code: So
         [`${order}payment/b.ts`]: "import { Hidden, Open } from '../stock/a.js';",
       },
     ],
-    check: (code) =>
-      code
-        .filter((file) => /^apps\/order\/src\/(\w+)\/\1\.module\.ts$/.test(file.path))
-        .flatMap((module) => hiddenImports(shipped(code, order), module)),
+    check: (code) => inEachModule(code, hiddenImports),
+  },
+  // Nest says nothing about a controller or a job that no module lists. It just never runs.
+  'each controller and injectable class is listed in a module of its folder': {
+    broken: [
+      {
+        [`${order}stock/stock.module.ts`]: "import { Forgotten } from './a.js';\n@Module({ controllers: [Listed] })",
+        [`${order}stock/a.ts`]: '@Controller()\nexport class Listed {}\n@Controller()\nexport class Forgotten {}',
+      },
+      { [`${order}stock/a.ts`]: '@Injectable()\nexport class WithoutModule {}' },
+    ],
+    check: (code) => inEachModule(code, unlistedClasses),
   },
   'the providers import no app, no framework and no database': {
     broken: [
@@ -150,9 +194,12 @@ function found(code: SourceFile[], pattern: RegExp): string[] {
   return findAll(code, pattern).map((one) => `${one.path}: ${one.found}`);
 }
 
+function bare(name: string): string {
+  return name.replace(/\.(?:tsx?|m?js)$/, '');
+}
+
 /** The relative imports. The linter checks those between workspaces. */
 function importsIn(code: SourceFile[]): Import[] {
-  const bare = (name: string): string => name.replace(/\.(?:tsx?|m?js)$/, '');
   return findAll(code, /\b(?:from|import)\s*\(?\s*'(\.[^']+)'/g).map((one) => ({
     from: bare(one.path),
     to: bare(path.posix.join(one.path, '..', one.found)),
@@ -185,18 +232,50 @@ function circles(imports: Import[]): string[] {
   return [...all];
 }
 
+/** A folder of a service's `src`. */
+interface Feature {
+  inside: SourceFile[];
+  /** The other files of the service. */
+  outside: SourceFile[];
+  /** The text of its module files, without their imports. */
+  declaration: string;
+}
+
+/** `common` has no module: each module lists what it needs of it. A warm-up makes its own objects of any class. */
+function inEachModule(code: SourceFile[], check: (feature: Feature) => string[]): string[] {
+  return services.flatMap((service) => {
+    const all = shipped(code, service).filter((file) => !/\/src\/(?:common|warm-up)\//.test(file.path));
+    const byFolder = Map.groupBy(all, (file) => placeOf(file.path)?.folder);
+    return [...byFolder.values()].flatMap((inside) => {
+      const modules = inside.filter((file) => file.path.endsWith('.module.ts')).map(withoutComments);
+      const declaration = modules.join('\n').replaceAll(/^import [^;]*;/gm, '');
+      return check({ inside, outside: all.filter((file) => !inside.includes(file)), declaration });
+    });
+  });
+}
+
+function nestClasses(code: SourceFile[]): { path: string; found: string }[] {
+  return findAll(code, /@(?:Injectable|Controller)\([^)]*\)\s+export class (\w+)/g);
+}
+
+function unlistedClasses({ inside, declaration }: Feature): string[] {
+  const listed = new Set(declaration.match(/\w+/g));
+  return nestClasses(inside)
+    .filter((one) => !listed.has(one.found))
+    .map((one) => `${one.path}: ${one.found}`);
+}
+
 /** The places outside of a module that name one of its classes which it does not export. */
-function hiddenImports(code: SourceFile[], module: SourceFile): string[] {
-  const isInside = (file: SourceFile): boolean => file.path.startsWith(`${path.posix.dirname(module.path)}/`);
-  const lists = withoutComments(module).match(/(?:exported =|exports:) \[[^\]]*\]/g) ?? [];
+function hiddenImports({ inside, outside, declaration }: Feature): string[] {
+  const lists = declaration.match(/(?:exported =|exports:) \[[^\]]*\]/g) ?? [];
   const exported = new Set(lists.join().match(/\w+/g));
-  const hidden = findAll(code.filter(isInside), /@(?:Injectable|Controller)\(\)\s+export class (\w+)/g)
-    .map((one) => one.found)
-    .filter((name) => !exported.has(name));
-  return findAll(
-    code.filter((file) => !isInside(file)),
-    /import (?:type )?\{([^}]*)\} from '\./g,
-  ).flatMap((one) =>
-    hidden.filter((name) => one.found.split(/\W+/).includes(name)).map((name) => `${one.path}: ${name}`),
+  const hidden = new Set(nestClasses(inside).map((one) => one.found)).difference(exported);
+  const paths = new Set(inside.map((file) => bare(file.path)));
+  return outside.flatMap((file) =>
+    [...withoutComments(file).matchAll(/import (?:type )?\{([^}]*)\} from '(\.[^']+)'/g)]
+      .filter(([, , target]) => paths.has(bare(path.posix.join(file.path, '..', target!))))
+      .flatMap(([, names]) => names!.split(/\W+/))
+      .filter((name) => hidden.has(name))
+      .map((name) => `${file.path}: ${name}`),
   );
 }

@@ -1,85 +1,67 @@
-import { Module, type DynamicModule, type ModuleMetadata } from '@nestjs/common';
-import { TypeOrmModule } from '@nestjs/typeorm';
 import {
+  ConfigModule,
+  configToken,
   JobsModule,
-  OutboundClient,
   OutboxModule,
   PostgresModule,
-  TextCipher,
   type PostgresOptions,
 } from '@floodgate/platform';
+import { Module, type DynamicModule } from '@nestjs/common';
 import type { Config } from './config.js';
-import { DoctorController } from './doctor/doctor.controller.js';
-import { DoctorStore } from './doctor/doctor.store.js';
-import { eventParts } from './events/events.parts.js';
-import { exportParts } from './export/export.parts.js';
-import { exportCipher } from './export/order-export.store.js';
+import { DoctorModule } from './doctor/doctor.module.js';
+import { DocumentModule } from './document/document.module.js';
+import { EventsModule } from './events/events.module.js';
+import { ExportModule } from './export/export.module.js';
 import { migrations } from './migrations/migrations.js';
-import { parcelParts } from './parcel/parcel.parts.js';
-import { RecipientCipher } from './recipient/recipient.cipher.js';
-import { personParts } from './person/person.parts.js';
-import { recipientParts } from './recipient/recipient.parts.js';
-import { soldOrderParts } from './sold-orders/sold-orders.parts.js';
+import { NotifyBuyerModule } from './notify-buyer/notify-buyer.module.js';
+import { ParcelModule } from './parcel/parcel.module.js';
+import { PersonModule } from './person/person.module.js';
+import { RecipientModule } from './recipient/recipient.module.js';
+import { SoldOrdersModule } from './sold-orders/sold-orders.module.js';
 import { WebhookEntity } from './webhooks/webhook.entity.js';
-import { WebhookSecrets } from './webhooks/webhook.secrets.js';
-import { webhookParts } from './webhooks/webhooks.parts.js';
+import { WebhooksModule } from './webhooks/webhooks.module.js';
 
-const entities = [WebhookEntity];
 /** The connection options for the Postgres schema of this app. */
 export const postgres: Omit<PostgresOptions, 'url'> = {
   schema: 'fulfilment',
   migrations,
-  entities,
+  entities: [WebhookEntity],
   applicationName: 'fulfilment',
   // Staff and exports can wait a moment. The connections are for the order service.
   connectionsMax: 5,
 };
 
-const parts: readonly Required<Pick<ModuleMetadata, 'controllers' | 'providers'>>[] = [
-  soldOrderParts,
-  recipientParts,
-  parcelParts,
-  exportParts,
-  eventParts,
-  webhookParts,
-  personParts,
-];
-
-/** Finds, delivers and exports paid orders. Owns the Postgres schema `fulfilment`. Money and units belong to the order service. */
-@Module({})
+/**
+ * Finds, delivers and exports paid orders. Owns the Postgres schema `fulfilment`. Money and units belong to the order
+ * service.
+ */
+@Module({
+  imports: [
+    DoctorModule,
+    DocumentModule,
+    EventsModule,
+    ExportModule,
+    NotifyBuyerModule,
+    ParcelModule,
+    PersonModule,
+    RecipientModule,
+    SoldOrdersModule,
+    WebhooksModule,
+  ],
+})
 export class AppModule {
   static with(config: Pick<Config, 'DATABASE_URL' | 'RECIPIENT_KEYS'> & Partial<Config>): DynamicModule {
     return {
       module: AppModule,
       imports: [
+        ConfigModule.forRoot({ provide: configToken, useValue: config }),
         JobsModule,
         PostgresModule.forRoot({
           url: config.DATABASE_URL,
           ...postgres,
           secrets: { recipient: config.RECIPIENT_KEYS.map(({ secret }) => secret) },
         }),
-        TypeOrmModule.forFeature(entities),
         OutboxModule,
-      ],
-      controllers: [...parts.flatMap(({ controllers }) => controllers), DoctorController],
-      providers: [
-        {
-          provide: exportCipher,
-          useFactory: () => new TextCipher(config.RECIPIENT_KEYS, 'floodgate order export', 'RECIPIENT_KEYS'),
-        },
-        { provide: WebhookSecrets, useFactory: () => new WebhookSecrets(config.RECIPIENT_KEYS) },
-        // In production, the URLs that merchants save must be on the public internet. In development, they may also be on this machine.
-        {
-          provide: OutboundClient,
-          useValue: new OutboundClient({
-            reach: config.NODE_ENV === 'production' ? 'public' : 'any',
-            timeoutMs: 10_000,
-            openPorts: config.OUTBOUND_PORTS,
-          }),
-        },
-        { provide: RecipientCipher, useFactory: () => new RecipientCipher(config.RECIPIENT_KEYS) },
-        ...parts.flatMap(({ providers }) => providers),
-        DoctorStore,
       ],
     };
   }

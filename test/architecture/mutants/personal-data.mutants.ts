@@ -110,7 +110,7 @@ export const personalDataMutants: readonly Mutant[] = [
   {
     name: 'waiting-mail-outlives-retention',
     guard: 'a mail that waits is given up when its data may no longer be kept',
-    file: 'apps/notification/src/tell-buyer/buyer-message.store.ts',
+    file: 'apps/notification/src/delivery/buyer-message.store.ts',
     find: "interval '30 days'",
     replace: "interval '300 days'",
     test: { path: 'apps/notification/src/delivery/delivery.int-spec.ts', name: 'given up only after 30' },
@@ -191,7 +191,7 @@ export const personalDataMutants: readonly Mutant[] = [
   {
     name: 'erasure-keeps-logins',
     guard: 'an erasure ends the logins by mail',
-    file: 'apps/promotion/src/audit-log/account-data.controller.ts',
+    file: 'apps/promotion/src/person/account-data.controller.ts',
     find: 'this.endedLogins.endByMail(tx, accountId)',
     replace: "tx.query('SELECT')",
     test: { path: 'test/integration/ended-logins.int-spec.ts', name: 'in each way' },

@@ -462,7 +462,7 @@ export const rightsMutants: readonly Mutant[] = [
   {
     name: 'every-merchant-publishes-alone',
     guard: 'only merchants with the permission need no second person',
-    file: 'apps/promotion/src/staff/self-publisher.store.ts',
+    file: 'apps/promotion/src/sale/self-publisher.store.ts',
     find: 'publishesAlone: rows.length > 0',
     replace: 'publishesAlone: rows.length >= 0',
     test: { path: 'apps/promotion/src/staff/self-publishing.int-spec.ts', name: 'ends with the next request' },
@@ -470,7 +470,7 @@ export const rightsMutants: readonly Mutant[] = [
   {
     name: 'key-publishes-alone',
     guard: 'a key always needs a second person',
-    file: 'apps/promotion/src/staff/self-publisher.store.ts',
+    file: 'apps/promotion/src/sale/self-publisher.store.ts',
     find: 'actor.key || ',
     replace: '',
     test: { path: 'apps/promotion/src/staff/self-publishing.int-spec.ts', name: 'has keys that only prepare' },

@@ -5,7 +5,7 @@ export const untrustedInputMutants: readonly Mutant[] = [
   {
     name: 'webhooks-lead-inside',
     guard: 'in production, merchants cannot let the platform call its own network',
-    file: 'apps/fulfilment/src/app.module.ts',
+    file: 'apps/fulfilment/src/webhooks/webhooks.module.ts',
     find: "config.NODE_ENV === 'production' ? 'public' : 'any'",
     replace: "config.NODE_ENV === 'production' ? 'any' : 'any'",
     test: {

@@ -1,5 +1,5 @@
 import type { Order, Reservation, Schemas } from '@floodgate/client';
-import type { LetterKind, OrderNews } from '../../../apps/notification/src/tell-buyer/letter-texts.js';
+import type { LetterKind, OrderNews } from '../../../apps/notification/src/templates/letter-texts.js';
 import { reservation, scene, type Scene } from './scenes.js';
 
 /** A state of an order, as each place learns of it, and what the buyer must read there. */

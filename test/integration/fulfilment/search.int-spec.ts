@@ -3,7 +3,7 @@ import { orderNumber, type Actor, type Ask, type Recipient, type SaleDocument } 
 import { Database, Jobs, KeyedHash } from '@floodgate/platform';
 import { callOf, eventually, startService, type RunningService } from '@floodgate/platform/testing';
 import { AppModule } from '../../../apps/fulfilment/src/app.module.js';
-import { foundMax } from '../../../apps/fulfilment/src/sold-orders/search-scope.js';
+import { foundMax } from '../../../apps/fulfilment/src/common/search-scope.js';
 import { recipientKeys } from '../../../apps/fulfilment/src/support/start-fulfilment.js';
 import type { Placed } from '../../../apps/order/src/support/order.harness.js';
 import { merchantOf, VoucherHarness } from '../../../apps/order/src/support/voucher.harness.js';

@@ -8,7 +8,7 @@ import { personalColumns as ofNotification } from '../../../apps/notification/sr
 import { postgres as order } from '../../../apps/order/src/app.module.js';
 import { personalColumns as ofOrder } from '../../../apps/order/src/records/person/personal-columns.js';
 import { postgres as promotion } from '../../../apps/promotion/src/app.module.js';
-import { personalColumns as ofPromotion } from '../../../apps/promotion/src/audit-log/personal-columns.js';
+import { personalColumns as ofPromotion } from '../../../apps/promotion/src/person/personal-columns.js';
 
 const services = [
   { options: order, declared: ofOrder },

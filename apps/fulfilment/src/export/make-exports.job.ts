@@ -8,7 +8,7 @@ import type { Position } from '../sold-orders/sold-order.store.js';
 import type { Cell, FileFormat } from './format/file-format.js';
 import { formats } from './format/formats.js';
 import { columnNames, rowsOf } from './order-rows.js';
-import { Openings } from './openings.js';
+import { Openings } from '../recipient/openings.js';
 import { OrderExportStore, type Progress, type WaitingExport } from './order-export.store.js';
 
 /** The orders of one piece. Their documents, rows and bytes are all that an export keeps in memory. */

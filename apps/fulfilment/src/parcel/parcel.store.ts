@@ -2,7 +2,7 @@ import { quotedText, type ParcelView } from '@floodgate/contracts';
 import { Database, numbers, texts, type Transaction } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
 import { awaitsAddressSql } from '../recipient/recipient.store.js';
-import { foundMax, inScopeSql, scopeValues, type SearchScope } from '../sold-orders/search-scope.js';
+import { foundMax, inScopeSql, scopeValues, type SearchScope } from '../common/search-scope.js';
 import type { Parcel, Parcels } from './parcel.js';
 import { eventsOf } from './parcel.steps.js';
 

@@ -1,6 +1,6 @@
 import { Database, type SealedText } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
-import { foundMax, inScopeSql, scopeValues, type SearchScope } from '../sold-orders/search-scope.js';
+import { foundMax, inScopeSql, scopeValues, type SearchScope } from '../common/search-scope.js';
 import { hasPhone } from './phone-numbers.js';
 import { RecipientCipher } from './recipient.cipher.js';
 

@@ -3,7 +3,7 @@ import { afterAll, beforeAll, expect, it } from '@jest/globals';
 import type { MessageName, Recipient } from '@floodgate/contracts';
 import { Database } from '@floodgate/platform';
 import { eventually, type RunningService } from '@floodgate/platform/testing';
-import { Openings } from '../export/openings.js';
+import { Openings } from './openings.js';
 import { startFulfilment } from '../support/start-fulfilment.js';
 import { awaitsRecipientSql, RecipientStore } from './recipient.store.js';
 

@@ -14,7 +14,7 @@ import { Injectable } from '@nestjs/common';
 import { ParcelStore } from '../parcel/parcel.store.js';
 import { RecipientFinder } from '../recipient/recipient.finder.js';
 import { SaleFinder } from './sale-finder.js';
-import { foundMax, type SearchScope } from './search-scope.js';
+import { foundMax, type SearchScope } from '../common/search-scope.js';
 import { isToShip, SoldOrderStore, type SoldOrderQuery } from './sold-order.store.js';
 
 type Filters = Omit<Ask<'listSoldOrders'>['query'], 'limit' | 'cursor' | 'total'>;

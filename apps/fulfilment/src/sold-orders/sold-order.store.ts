@@ -15,7 +15,7 @@ import { Database, numbers, texts, type Transaction } from '@floodgate/platform'
 import { Injectable } from '@nestjs/common';
 import { deliverySql } from '../parcel/parcel.store.js';
 import { awaitsRecipientSql } from '../recipient/recipient.store.js';
-import { foundMax, inScopeSql, scopeValues, type SearchScope } from './search-scope.js';
+import { foundMax, inScopeSql, scopeValues, type SearchScope } from '../common/search-scope.js';
 
 /** Selects a page of orders. Without a filter, all orders match. */
 export interface SoldOrderQuery extends Pick<

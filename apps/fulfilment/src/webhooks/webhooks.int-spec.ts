@@ -1,6 +1,6 @@
 import { afterAll, afterEach, beforeAll, describe, expect, it, jest } from '@jest/globals';
 import type { Answer, Ask, EventView } from '@floodgate/contracts';
-import { Database, Jobs, OutboundClient } from '@floodgate/platform';
+import { Database, Jobs, OutboundClient, SeparateObjects } from '@floodgate/platform';
 import {
   CallbackReceiver,
   callOf,
@@ -277,12 +277,10 @@ describe('a webhook', () => {
       RECIPIENT_KEYS: recipientKeys,
       NODE_ENV: 'production',
     });
-    const provided = module.providers!.find((one) => 'provide' in one && one.provide === OutboundClient) as {
-      useValue: OutboundClient;
-    };
+    const client = new SeparateObjects(module, []).get(OutboundClient);
     // The address is this test's own server, which must not be called.
     const secure = url.replace('http:', 'https:');
-    expect(await provided.useValue.refusalOf(secure, '/url')).toMatchObject({
+    expect(await client.refusalOf(secure, '/url')).toMatchObject({
       code: 'INVALID_REQUEST',
       extra: { errors: [{ path: '/url' }] },
     });

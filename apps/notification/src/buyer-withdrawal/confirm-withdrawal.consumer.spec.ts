@@ -6,8 +6,8 @@ import type { Mailer } from '../channels/mailer.js';
 import type { MailComposer } from '../compose/mail.composer.js';
 import type { OfferClient } from '../sale/offer.client.js';
 import { Settings } from '../settings.js';
-import type { BuyerMessageStore } from '../tell-buyer/buyer-message.store.js';
-import type { ContactStore } from '../tell-buyer/contact.store.js';
+import type { BuyerMessageStore } from '../delivery/buyer-message.store.js';
+import type { ContactStore } from '../contact/contact.store.js';
 import { ConfirmWithdrawalConsumer } from './confirm-withdrawal.consumer.js';
 
 it('writes the confirmation to the log, without the reason, if the account is no mail address', async () => {

@@ -4,9 +4,9 @@ import { Controller } from '@nestjs/common';
 import { Channel } from '../channels/channel.js';
 import { OfferClient } from '../sale/offer.client.js';
 import { Settings } from '../settings.js';
-import { BuyerMessageStore, type News } from '../tell-buyer/buyer-message.store.js';
-import { ContactStore } from '../tell-buyer/contact.store.js';
-import { plainText } from '../tell-buyer/letter.layout.js';
+import { BuyerMessageStore, type News } from '../delivery/buyer-message.store.js';
+import { ContactStore } from '../contact/contact.store.js';
+import { plainText } from '../compose/letter.layout.js';
 import { confirmationOf } from './confirmation.js';
 
 /** An instant channel never waits, so nothing has to stop it. */

@@ -1,9 +1,9 @@
 import { orderNumber } from '@floodgate/client';
 import type { MessageBody, MessageSettingsView } from '@floodgate/contracts';
 import type { OfferedSale } from '../sale/offer.client.js';
-import { describeUnits, listOf } from '../tell-buyer/letter.bill.js';
-import { oneLine } from '../tell-buyer/letter.formats.js';
-import { letterTexts, orderDetails, orderPageOf, senderOf, type Letter } from '../tell-buyer/letter.js';
+import { describeUnits, listOf } from '../templates/letter.bill.js';
+import { oneLine } from '../templates/letter.formats.js';
+import { letterTexts, orderDetails, orderPageOf, senderOf, type Letter } from '../templates/letter.js';
 import { confirmationTexts } from './confirmation-texts.js';
 
 /**

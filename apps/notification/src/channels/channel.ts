@@ -1,7 +1,7 @@
 import type { MessageLanguage } from '@floodgate/contracts';
-import type { RaffleNews } from '../raffle/raffle.letter.js';
-import type { LetterKind, SaleNews } from '../tell-buyer/letter-texts.js';
-import type { Letter } from '../tell-buyer/letter.js';
+import type { LetterKind, SaleNews } from '../templates/letter-texts.js';
+import type { Letter } from '../templates/letter.js';
+import type { RaffleMailKind } from '../templates/raffle-texts.js';
 
 export interface BuyerMessage {
   /** The reservation that it is about, or an id of its own. */
@@ -10,7 +10,7 @@ export interface BuyerMessage {
   kind:
     | LetterKind
     | SaleNews['kind']
-    | RaffleNews['kind']
+    | RaffleMailKind
     | `part-refunded ${string}`
     | `shipped ${string}`
     | `buyer-withdrew ${number}`;

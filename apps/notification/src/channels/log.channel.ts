@@ -1,4 +1,3 @@
-import { Injectable } from '@nestjs/common';
 import { createLogger, hashForLog } from '@floodgate/platform';
 import { Channel, type BuyerMessage } from './channel.js';
 
@@ -9,7 +8,6 @@ import { Channel, type BuyerMessage } from './channel.js';
 const textsMax = 20;
 
 /** Writes the messages to the service's log, one line per batch. Accounts appear only as hashes. */
-@Injectable()
 export class LogChannel extends Channel {
   override readonly isInstant = true;
   private readonly logger = createLogger('buyer-messages');

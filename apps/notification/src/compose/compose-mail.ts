@@ -1,6 +1,6 @@
-import { oneLine } from '../tell-buyer/letter.formats.js';
-import type { Letter } from '../tell-buyer/letter.js';
-import { plainText } from '../tell-buyer/letter.layout.js';
+import { oneLine } from '../templates/letter.formats.js';
+import type { Letter } from '../templates/letter.js';
+import { plainText } from './letter.layout.js';
 import { frameOf, type MailFacts } from './frame.js';
 import { htmlMail } from './html-mail.js';
 

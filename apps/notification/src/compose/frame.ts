@@ -1,6 +1,6 @@
 import { addressLines, sellerOf, type Recipient, type Seller, type ShopProfile } from '@floodgate/contracts';
-import { oneLine } from '../tell-buyer/letter.formats.js';
-import type { Letter } from '../tell-buyer/letter.js';
+import { oneLine } from '../templates/letter.formats.js';
+import type { Letter } from '../templates/letter.js';
 import { frameTexts } from './frame-texts.js';
 
 /** What other services know about a mail when it is sent. */

@@ -1,7 +1,7 @@
 import { textOn } from '@floodgate/contracts';
 import { orderNumber } from '@floodgate/client';
 import { wholePictureUrl, type PictureSize } from '@floodgate/contracts';
-import type { Letter } from '../tell-buyer/letter.js';
+import type { Letter } from '../templates/letter.js';
 import { buttonColours, palettes } from './colours.js';
 import type { Frame, Link, MailFacts, Section } from './frame.js';
 import { billHtml } from './html-bill.js';

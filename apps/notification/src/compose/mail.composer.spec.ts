@@ -3,7 +3,7 @@ import { InfrastructureError, RequestError, type RequestClient } from '@floodgat
 import { afterEach, expect, it, jest } from '@jest/globals';
 import { sampleRecipient } from '../samples/sample-order.js';
 import { pottery, potterySale, shopSettings } from '../support/sample-shops.js';
-import type { Letter } from '../tell-buyer/letter.js';
+import type { Letter } from '../templates/letter.js';
 import { MailComposer } from './mail.composer.js';
 import { RecipientClient } from './recipient.client.js';
 import { ShopClient } from './shop.client.js';

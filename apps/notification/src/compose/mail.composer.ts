@@ -1,6 +1,6 @@
 import { Injectable } from '@nestjs/common';
 import { Settings } from '../settings.js';
-import type { Letter } from '../tell-buyer/letter.js';
+import type { Letter } from '../templates/letter.js';
 import { composeMail, type ComposedMail } from './compose-mail.js';
 import { RecipientClient } from './recipient.client.js';
 import { pictureIn, ShopClient } from './shop.client.js';

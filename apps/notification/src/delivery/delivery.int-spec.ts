@@ -8,11 +8,11 @@ import { OutageStore } from '../channels/smtp/outage.store.js';
 import { mailOptions } from '../config.js';
 import { MailServer } from '../support/mail.server.js';
 import { outageReplies, recipientReplies } from '../support/smtp-refusals.js';
-import { BuyerMessageStore } from '../tell-buyer/buyer-message.store.js';
+import { BuyerMessageStore } from './buyer-message.store.js';
 import { DeliverJob } from '../tell-buyer/deliver.job.js';
-import type { Letter } from '../tell-buyer/letter.js';
-import { MailHistoryStore } from '../tell-buyer/mail-history.store.js';
-import { BulkJob } from './bulk.job.js';
+import type { Letter } from '../templates/letter.js';
+import { MailHistoryStore } from '../staff-mails/mail-history.store.js';
+import { BulkJob } from '../bulk/bulk.job.js';
 import { MailBacklogJob } from './mail-backlog.job.js';
 import { MailDispatcher } from './mail.dispatcher.js';
 

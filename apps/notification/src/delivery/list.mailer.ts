@@ -6,8 +6,8 @@ import { mailboxFor } from '../channels/mail.channel.js';
 import { Mailer } from '../channels/mailer.js';
 import { MailComposer } from '../compose/mail.composer.js';
 import { Settings } from '../settings.js';
-import { ContactStore } from '../tell-buyer/contact.store.js';
-import type { Letter } from '../tell-buyer/letter.js';
+import { ContactStore } from '../contact/contact.store.js';
+import type { Letter } from '../templates/letter.js';
 
 type Buyer = Pick<BuyerMessage, 'accountId' | 'mail'>;
 export type WriteLetter = (reader: MessageSettingsView, saleLink: string) => Letter;

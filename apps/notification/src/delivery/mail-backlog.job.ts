@@ -10,7 +10,7 @@ import {
 } from '../channels/mail.metrics.js';
 import { Mailer } from '../channels/mailer.js';
 import { mailStreams, OutageStore } from '../channels/smtp/outage.store.js';
-import { isPendingIn } from '../tell-buyer/buyer-message.store.js';
+import { isPendingIn } from './buyer-message.store.js';
 
 export interface MailBacklog {
   orders: number;

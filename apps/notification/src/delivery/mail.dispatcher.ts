@@ -2,7 +2,7 @@ import { Injectable } from '@nestjs/common';
 import { Mailer } from '../channels/mailer.js';
 import { BulkCeiling } from '../channels/smtp/bulk-ceiling.js';
 import { OutageStore, type Admission, type MailStream } from '../channels/smtp/outage.store.js';
-import { BuyerMessageStore } from '../tell-buyer/buyer-message.store.js';
+import { BuyerMessageStore } from './buyer-message.store.js';
 import { DispatchRun } from './dispatch-run.js';
 import type { MailQueue } from './mail-queue.js';
 

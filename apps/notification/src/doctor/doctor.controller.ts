@@ -1,12 +1,10 @@
 import { findingsOf, type AlertDelivery, type Answer, type Ask, type Finding } from '@floodgate/contracts';
-import { Answers } from '@floodgate/platform';
+import { Answers, configToken } from '@floodgate/platform';
 import { Controller, Inject } from '@nestjs/common';
 import { AlertDeliveryStore } from '../alerts/alert-delivery.store.js';
 import { OutageStore } from '../channels/smtp/outage.store.js';
 import type { Config } from '../config.js';
 import { examineMail } from './examine-mail.js';
-
-export const doctorConfigToken = Symbol('config for the doctor');
 
 const { ok, failed } = findingsOf('alerts');
 export const alertFindings: Record<AlertDelivery, Finding> = {
@@ -26,7 +24,7 @@ export const alertFindings: Record<AlertDelivery, Finding> = {
 @Controller()
 export class DoctorController {
   constructor(
-    @Inject(doctorConfigToken) private readonly config: Partial<Config>,
+    @Inject(configToken) private readonly config: Partial<Config>,
     private readonly alertDelivery: AlertDeliveryStore,
     private readonly outages: OutageStore,
   ) {}

@@ -1,4 +1,4 @@
-import type { Letter } from '../tell-buyer/letter.js';
+import type { Letter } from '../templates/letter.js';
 import { loginMailTexts } from './login-mail-texts.js';
 
 /** A mail has at least one of them. */

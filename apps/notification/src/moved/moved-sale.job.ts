@@ -3,7 +3,7 @@ import { Injectable } from '@nestjs/common';
 import { saleReader } from '../sale/sale.store.js';
 import { Settings } from '../settings.js';
 import { TeamMessageStore } from '../team/team-message.store.js';
-import { LineNews } from '../tell-buyer/line-news.js';
+import { LineNews } from './line-news.js';
 import { MovedSaleStore, type MovedSale } from './moved-sale.store.js';
 
 /**

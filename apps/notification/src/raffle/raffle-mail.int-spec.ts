@@ -12,7 +12,7 @@ import { Answers, Database, Jobs, type DeliveryOf } from '@floodgate/platform';
 import { eventually, neverStopping, rowsRead, startService, type RunningService } from '@floodgate/platform/testing';
 import { Controller, Module } from '@nestjs/common';
 import { AppModule } from '../app.module.js';
-import { BulkJob } from '../delivery/bulk.job.js';
+import { BulkJob } from '../bulk/bulk.job.js';
 import { LogChannel } from '../channels/log.channel.js';
 import { ReminderQueue } from '../remind/reminder.queue.js';
 import { SaleStore } from '../sale/sale.store.js';

@@ -1,15 +1,15 @@
 import { buyerLanguage, formatCount } from '@floodgate/client';
 import type { MessageSettingsView, RaffleEntryView } from '@floodgate/contracts';
 import type { StoredSale } from '../sale/sale.store.js';
-import { oneLine, timeFor } from '../tell-buyer/letter.formats.js';
-import { letterTexts, type Letter } from '../tell-buyer/letter.js';
-import { raffleTexts } from './raffle-texts.js';
+import { oneLine, timeFor } from '../templates/letter.formats.js';
+import { letterTexts, type Letter } from '../templates/letter.js';
+import { raffleTexts, type RaffleMailKind } from '../templates/raffle-texts.js';
 
 type OfEntry = Partial<Pick<RaffleEntryView, 'ahead' | 'place' | 'itemEntries' | 'pseudonym' | 'round'>>;
 
 /** What an entrant without an order is told. `number` is null before the draw. */
 export interface RaffleNews extends OfEntry {
-  kind: 'raffle-entered' | 'not-drawn' | 'raffle-over' | 'raffle-cancelled';
+  kind: RaffleMailKind;
   itemId: string;
   number: number | null;
   entries: number;

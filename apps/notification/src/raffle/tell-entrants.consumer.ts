@@ -5,7 +5,7 @@ import { Channel } from '../channels/channel.js';
 import { LogChannel } from '../channels/log.channel.js';
 import { SaleStore } from '../sale/sale.store.js';
 import { Settings } from '../settings.js';
-import { plainText } from '../tell-buyer/letter.layout.js';
+import { plainText } from '../compose/letter.layout.js';
 import { RaffleMailQueue } from './raffle-mail.queue.js';
 import { raffleLetterOf, type RaffleNews } from './raffle.letter.js';
 

@@ -4,7 +4,7 @@ import { Controller } from '@nestjs/common';
 import { ListMailer } from '../delivery/list.mailer.js';
 import { SaleStore } from '../sale/sale.store.js';
 import { Settings } from '../settings.js';
-import { ContactStore } from '../tell-buyer/contact.store.js';
+import { ContactStore } from '../contact/contact.store.js';
 import { stopPageOf } from './reminder.letter.js';
 import { ReminderStore } from './reminder.store.js';
 

@@ -12,11 +12,11 @@ import {
 } from '@floodgate/platform/testing';
 import { Controller, Module } from '@nestjs/common';
 import { AppModule } from '../app.module.js';
-import { BulkJob } from '../delivery/bulk.job.js';
+import { BulkJob } from '../bulk/bulk.job.js';
 import { MovedSaleJob } from '../moved/moved-sale.job.js';
 import { SaleStore } from '../sale/sale.store.js';
 import { MailServer } from '../support/mail.server.js';
-import { ContactStore } from '../tell-buyer/contact.store.js';
+import { ContactStore } from '../contact/contact.store.js';
 import { DeliverJob } from '../tell-buyer/deliver.job.js';
 import { ReminderQueue } from './reminder.queue.js';
 

@@ -1,6 +1,6 @@
 import { isRaffle, type MessageSettingsView, type StopPage } from '@floodgate/contracts';
-import { oneLine, timeFor } from '../tell-buyer/letter.formats.js';
-import type { Letter } from '../tell-buyer/letter.js';
+import { oneLine, timeFor } from '../templates/letter.formats.js';
+import type { Letter } from '../templates/letter.js';
 import { reminderTexts } from './reminder-texts.js';
 import type { ClaimedReminder } from './reminder.queue.js';
 import type { LinkedReminder } from './reminder.store.js';

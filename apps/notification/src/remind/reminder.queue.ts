@@ -3,7 +3,7 @@ import { Database, stateIs } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
 import { claimSetSql, MailRows, noProblemSql } from '../delivery/mail-rows.js';
 import { dueRaffleMailsSql } from '../raffle/raffle-mail.queue.js';
-import { dueMessagesSql } from '../tell-buyer/buyer-message.store.js';
+import { dueMessagesSql } from '../delivery/buyer-message.store.js';
 import type { ReminderKey } from './reminder.store.js';
 import { leadMaxMs, type ReminderList } from './schedule.js';
 

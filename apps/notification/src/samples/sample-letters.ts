@@ -4,8 +4,8 @@ import { confirmationOf } from '../buyer-withdrawal/confirmation.js';
 import { loginLetterOf } from '../login/login-letter.js';
 import { raffleLetterOf, type RaffleNews } from '../raffle/raffle.letter.js';
 import { reminderLetterOf } from '../remind/reminder.letter.js';
-import type { LetterKind, OrderNews, SaleNews } from '../tell-buyer/letter-texts.js';
-import { letterOf, saleLetterOf, type Letter } from '../tell-buyer/letter.js';
+import type { LetterKind, OrderNews, SaleNews } from '../templates/letter-texts.js';
+import { letterOf, saleLetterOf, type Letter } from '../templates/letter.js';
 import type { SampledSale, SampleOrder } from './sample-order.js';
 
 /** What the sample letters are written from. */

@@ -3,7 +3,7 @@ import { composeMail, type ComposedMail } from '../compose/compose-mail.js';
 import { frameTexts } from '../compose/frame-texts.js';
 import { lookOfSale, pictureIn } from '../compose/shop.client.js';
 import type { Settings } from '../settings.js';
-import type { Letter } from '../tell-buyer/letter.js';
+import type { Letter } from '../templates/letter.js';
 import { sampleLetters, type SampleKind } from './sample-letters.js';
 import { sampleOrder, sampleRecipient, sampleSale, type SampledSale } from './sample-order.js';
 

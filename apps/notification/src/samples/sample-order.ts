@@ -12,7 +12,7 @@ import {
   type ShopProfile,
 } from '@floodgate/contracts';
 import type { OfferedSale } from '../sale/offer.client.js';
-import type { OrderNews } from '../tell-buyer/letter-texts.js';
+import type { OrderNews } from '../templates/letter-texts.js';
 
 /** What the samples need of a sale. A `SaleView` fits. */
 export type SampledSale = Pick<SaleView, 'id' | 'title' | 'opensAt' | 'closesAt' | 'imageUrls' | 'shipping'> &

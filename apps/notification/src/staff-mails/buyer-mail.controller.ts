@@ -10,7 +10,7 @@ import {
 } from '@floodgate/contracts';
 import { Answers, RequestClient, unlessSilent } from '@floodgate/platform';
 import { Controller } from '@nestjs/common';
-import { MailHistoryStore, resendsMax, type Obstacle } from '../tell-buyer/mail-history.store.js';
+import { MailHistoryStore, resendsMax, type Obstacle } from './mail-history.store.js';
 import { BuyerMails } from './buyer-mails.js';
 
 /** Shorter than the gateway waits for this service. */

@@ -2,7 +2,7 @@ import { isErasedAccount, type View } from '@floodgate/contracts';
 import { Injectable } from '@nestjs/common';
 import { Channel } from '../channels/channel.js';
 import { Settings } from '../settings.js';
-import { ContactStore } from '../tell-buyer/contact.store.js';
+import { ContactStore } from '../contact/contact.store.js';
 
 /** Where a buyer's mails go. */
 @Injectable()

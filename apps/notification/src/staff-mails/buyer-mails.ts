@@ -3,7 +3,7 @@ import { isoTime } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
 import { kindName } from '../channels/mail.metrics.js';
 import { OutageStore, type MailStream } from '../channels/smtp/outage.store.js';
-import { MailHistoryStore, type MailRecord } from '../tell-buyer/mail-history.store.js';
+import { MailHistoryStore, type MailRecord } from './mail-history.store.js';
 import { BuyerMailbox } from './buyer-mailbox.js';
 import { SaleMailStore, type SaleMail } from './sale-mail.store.js';
 

@@ -18,7 +18,7 @@ import { OutageStore } from '../channels/smtp/outage.store.js';
 import { MailServer } from '../support/mail.server.js';
 import { pottery, potterySale } from '../support/sample-shops.js';
 import { DeliverJob } from '../tell-buyer/deliver.job.js';
-import type { Letter } from '../tell-buyer/letter.js';
+import type { Letter } from '../templates/letter.js';
 
 const person = (accountId: string, role: string): Actor => ({ accountId, roles: [role] });
 const [potter, rival] = [person('potter', 'merchant'), person('rival', 'merchant')];

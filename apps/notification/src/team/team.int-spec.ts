@@ -1,7 +1,7 @@
 import { afterAll, afterEach, beforeAll, describe, expect, it } from '@jest/globals';
 import { randomUUID } from 'node:crypto';
 import type { Answer, Ask } from '@floodgate/contracts';
-import { Database, Jobs, OutboundClient, OutboundRefusedError } from '@floodgate/platform';
+import { Database, Jobs, OutboundClient, OutboundRefusedError, SeparateObjects } from '@floodgate/platform';
 import {
   callOf,
   eventually,
@@ -218,11 +218,10 @@ describe('an internal address', () => {
     }));
 
   it('is refused in production', async () => {
-    const { useValue } = AppModule.with({ DATABASE_URL: 'postgres://', NODE_ENV: 'production' }).providers!.find(
-      (one) => 'provide' in one && one.provide === OutboundClient,
-    ) as { useValue: OutboundClient };
-    await expect(useValue.check('https://127.0.0.1/')).rejects.toThrow(OutboundRefusedError);
-    await expect(useValue.check('http://8.8.8.8/')).rejects.toThrow(OutboundRefusedError);
+    const module = AppModule.with({ DATABASE_URL: 'postgres://', NODE_ENV: 'production' });
+    const client = new SeparateObjects(module, []).get(OutboundClient);
+    await expect(client.check('https://127.0.0.1/')).rejects.toThrow(OutboundRefusedError);
+    await expect(client.check('http://8.8.8.8/')).rejects.toThrow(OutboundRefusedError);
   });
 });
 

@@ -1,7 +1,7 @@
 import type { Answer, Ask } from '@floodgate/contracts';
 import { Answers, Database, PersonalData } from '@floodgate/platform';
 import { Controller } from '@nestjs/common';
-import { BuyerMessageStore } from './buyer-message.store.js';
+import { BuyerMessageStore } from '../delivery/buyer-message.store.js';
 import { personalColumns } from './personal-columns.js';
 
 const personalData = new PersonalData('notification', personalColumns);

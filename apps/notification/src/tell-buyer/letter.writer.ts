@@ -2,11 +2,11 @@ import { buyerLanguages, loadLanguage } from '@floodgate/client';
 import { Injectable, type OnModuleInit } from '@nestjs/common';
 import { OfferClient } from '../sale/offer.client.js';
 import { Settings } from '../settings.js';
-import type { News } from './buyer-message.store.js';
-import { ContactStore } from './contact.store.js';
-import type { LetterKind, OrderNews } from './letter-texts.js';
-import { letterOf } from './letter.js';
-import { plainText } from './letter.layout.js';
+import type { News } from '../delivery/buyer-message.store.js';
+import { ContactStore } from '../contact/contact.store.js';
+import type { LetterKind, OrderNews } from '../templates/letter-texts.js';
+import { letterOf } from '../templates/letter.js';
+import { plainText } from '../compose/letter.layout.js';
 
 /** A change of an order that its buyer should hear of. */
 export interface OrderChange {

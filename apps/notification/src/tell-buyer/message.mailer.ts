@@ -2,7 +2,7 @@ import { Injectable } from '@nestjs/common';
 import { Channel } from '../channels/channel.js';
 import type { MailStream } from '../channels/smtp/outage.store.js';
 import type { ClaimedMail, MailQueue } from '../delivery/mail-queue.js';
-import { BuyerMessageStore, type ClaimedMessage } from './buyer-message.store.js';
+import { BuyerMessageStore, type ClaimedMessage } from '../delivery/buyer-message.store.js';
 
 /** Offers the stored messages to the dispatcher. Those about orders are transactional, and those to a waiting line are bulk. */
 @Injectable()

@@ -1,5 +1,5 @@
 import { isPerson, outboxDeclaration, type Declaration } from '@floodgate/platform';
-import { erasedKind } from './buyer-message.store.js';
+import { erasedKind } from '../delivery/buyer-message.store.js';
 
 /** Which columns of the schema `notification` have personal data. */
 export const personalColumns: Declaration = {

@@ -2,8 +2,8 @@ import { isErasedAccount, isRehearsal } from '@floodgate/contracts';
 import { Consume, Shutdown, type DeliveryOf } from '@floodgate/platform';
 import { Controller } from '@nestjs/common';
 import { Channel } from '../channels/channel.js';
-import { BuyerMessageStore } from './buyer-message.store.js';
-import { kinds } from './letter-texts.js';
+import { BuyerMessageStore } from '../delivery/buyer-message.store.js';
+import { kinds } from '../templates/letter-texts.js';
 import { LetterWriter, type OrderChange } from './letter.writer.js';
 
 /**

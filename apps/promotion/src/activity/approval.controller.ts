@@ -7,7 +7,7 @@ import { warnings } from '../sale/preflight/preflight.js';
 import type { Sale } from '../sale/sale.js';
 import { lanesFor, lanesMaxToken } from '../sale/sale.lanes.js';
 import { approves } from '../sale/sale.transitions.js';
-import { SelfPublisherStore } from '../staff/self-publisher.store.js';
+import { SelfPublisherStore } from '../sale/self-publisher.store.js';
 import { ActivityStore } from './activity.store.js';
 import { activityView } from './activity.view.js';
 import { judgeSessions } from './judge-sessions.js';

@@ -1,7 +1,7 @@
 import { randomBytes } from 'node:crypto';
 import { Injectable } from '@nestjs/common';
 import { InjectRepository } from '@nestjs/typeorm';
-import { Any, LessThan, type Repository } from 'typeorm';
+import { LessThan, type Repository } from 'typeorm';
 import { apiKeysMax, type ActiveKey, type ApiKeyView, type Page } from '@floodgate/contracts';
 import { Database, texts } from '@floodgate/platform';
 import { AuditLogStore } from '../audit-log/audit-log.store.js';
@@ -61,12 +61,6 @@ export class ApiKeyStore {
   /** The active keys among these hashes. Notes that they were used. */
   use(hashes: readonly string[]): Promise<ActiveKey[]> {
     return this.database.query<ActiveKey>(useSql, [texts(hashes)]);
-  }
-
-  /** The name of each key among these ids. */
-  async namesOf(ids: readonly string[]): Promise<Map<string, string>> {
-    const rows = await this.keys.findBy({ id: Any(ids) });
-    return new Map(rows.map(({ id, name }) => [id, name]));
   }
 }
 

@@ -9,7 +9,7 @@ import { findSales, lockSale, publicState, saveAudience, type SaleRepository } f
 import { isRunningFor, judgeEditor, notFound } from '../sale/draft/edit-sale.js';
 import { SaleStore } from '../sale/sale.store.js';
 import { maySee } from '../sale/sale.transitions.js';
-import { AudienceMembers } from './audience.members.js';
+import { AudienceMembers } from '../sale/audience.members.js';
 
 interface Added {
   added: number;

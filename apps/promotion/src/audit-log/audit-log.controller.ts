@@ -1,7 +1,6 @@
 import { Controller } from '@nestjs/common';
 import { accept, isPersonalAddress, refuseCursor, type Answer, type Ask } from '@floodgate/contracts';
 import { Answers, Consume, type DeliveryOf } from '@floodgate/platform';
-import { ApiKeyStore } from '../api-keys/api-key.store.js';
 import { AuditLogStore } from './audit-log.store.js';
 
 /**
@@ -10,10 +9,7 @@ import { AuditLogStore } from './audit-log.store.js';
  */
 @Controller()
 export class AuditLogController {
-  constructor(
-    private readonly log: AuditLogStore,
-    private readonly keys: ApiKeyStore,
-  ) {}
+  constructor(private readonly log: AuditLogStore) {}
 
   /** The entries, newest first. Refuses an invalid cursor with `INVALID_REQUEST`. */
   @Answers('listAuditLog')
@@ -21,7 +17,7 @@ export class AuditLogController {
     const { limit, cursor = null, accountId = null, subject = null } = ask.query;
     if (cursor !== null && !/^[1-9][0-9]{0,17}$/.test(cursor)) return refuseCursor();
     const { items, next } = await this.log.page({ accountId, subject }, cursor, limit);
-    const names = await this.keys.namesOf(items.flatMap((entry) => [entry.accountId, entry.subject]));
+    const names = await this.log.keyNamesAmong(items.flatMap((entry) => [entry.accountId, entry.subject]));
     // The gateway hides the mail address of a refused caller, unless it is that of a member of staff.
     const refused = items.filter((entry) => entry.action === 'refused' && isPersonalAddress(entry.accountId));
     const staff = await this.log.staffAmong(refused.map((entry) => entry.accountId));

@@ -78,6 +78,15 @@ export class AuditLogStore {
     return row ?? null;
   }
 
+  /** The name of each API key among these ids. */
+  async keyNamesAmong(ids: readonly string[]): Promise<Map<string, string>> {
+    const rows = await this.database.query<{ id: string; name: string }>(
+      'SELECT id, name FROM api_key WHERE id = ANY ($1::text[])',
+      [texts(ids)],
+    );
+    return new Map(rows.map(({ id, name }) => [id, name]));
+  }
+
   /** Those of the accounts that have an entry of their own, apart from refused attempts. Buyers have none. */
   async staffAmong(accountIds: readonly string[]): Promise<Set<string>> {
     if (accountIds.length === 0) return new Set();

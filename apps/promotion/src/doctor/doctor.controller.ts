@@ -3,7 +3,7 @@ import { Answers, Database, QueueInspector } from '@floodgate/platform';
 import { Controller } from '@nestjs/common';
 import { AuditLogStore } from '../audit-log/audit-log.store.js';
 import { PreflightFacts } from '../sale/preflight/preflight.facts.js';
-import { readDoctorReport, saveDoctorReport } from './doctor-report.store.js';
+import { readDoctorReport, saveDoctorReport } from '../sale/preflight/doctor-report.store.js';
 import { examineServers } from './examine-servers.js';
 import { readPostgresVersion } from './postgres-version.store.js';
 

@@ -7,7 +7,7 @@ import { callOf } from '@floodgate/platform/testing';
 import { fromNow, merchant, minuteMs, operator, PromotionFixture } from '../support/promotion.fixture.js';
 import { saleInput } from '../support/sale.samples.js';
 import { OldPicturesJob } from './old-pictures.job.js';
-import { refuseMissingPictures, usesOfShop } from './picture-use.js';
+import { refuseMissingPictures, usesOfShop } from '../sale/picture-use.js';
 import { PictureStore } from './picture.store.js';
 import { UnusedPicturesJob } from './unused-pictures.job.js';
 

@@ -6,7 +6,7 @@ import { Database, Job } from '@floodgate/platform';
 import { SaleEntity } from '../sale/sale.entity.js';
 import { saleOf, type SaleRepository } from '../sale/sale.rows.js';
 import { ShopStore } from '../shop/shop.store.js';
-import { markUsed, namesOf, usesOfSale, usesOfShop } from './picture-use.js';
+import { markUsed, namesOf, usesOfSale, usesOfShop } from '../sale/picture-use.js';
 
 /** A sale may have thousands of items, and a picture megabytes. */
 const rowsPerStatement = 20;

@@ -15,7 +15,7 @@ import {
   type SaleView,
 } from '@floodgate/contracts';
 import { Answers, Jobs } from '@floodgate/platform';
-import { SelfPublisherStore } from '../staff/self-publisher.store.js';
+import { SelfPublisherStore } from './self-publisher.store.js';
 import { changeRules } from './change/change-sale.js';
 import { PreflightFacts } from './preflight/preflight.facts.js';
 import { preflight, visibleChecks, warnings } from './preflight/preflight.js';

@@ -5,7 +5,7 @@ import type { Repository } from 'typeorm';
 import { accept, sellerOf, type Outcome, type ShopProfile } from '@floodgate/contracts';
 import { Database, Outbox, type Transaction } from '@floodgate/platform';
 import { AuditLogStore } from '../audit-log/audit-log.store.js';
-import { notePictureUses, refuseMissingPictures, usesOfShop } from '../picture/picture-use.js';
+import { notePictureUses, refuseMissingPictures, usesOfShop } from '../sale/picture-use.js';
 import { ShopEntity, type StoredProfile } from './shop.entity.js';
 
 /** Stores one profile for each merchant, and every version of its terms' text. */

@@ -3,7 +3,7 @@ import { Answers } from '@floodgate/platform';
 import { Controller } from '@nestjs/common';
 import { SaleStore } from '../sale/sale.store.js';
 import { isAuthor } from '../sale/second-person.js';
-import { SelfPublisherStore } from './self-publisher.store.js';
+import { SelfPublisherStore } from '../sale/self-publisher.store.js';
 import { StaffListStore } from './staff-list.store.js';
 
 /** The most approvers that a merchant is shown. */

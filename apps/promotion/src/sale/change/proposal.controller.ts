@@ -1,7 +1,7 @@
 import { accept, may, refuse, type Actor, type Answer, type Ask, type Outcome } from '@floodgate/contracts';
 import { Answers } from '@floodgate/platform';
 import { Controller, Inject } from '@nestjs/common';
-import { SelfPublisherStore } from '../../staff/self-publisher.store.js';
+import { SelfPublisherStore } from '../self-publisher.store.js';
 import { notFound } from '../draft/edit-sale.js';
 import type { Sale } from '../sale.js';
 import { lanesMaxToken, withLanes } from '../sale.lanes.js';

@@ -1,7 +1,7 @@
 import { accept, hasRight, refuseField, type Answer, type Ask, type Outcome, type Refusal } from '@floodgate/contracts';
 import { Answers } from '@floodgate/platform';
 import { Controller, Inject } from '@nestjs/common';
-import { SelfPublisherStore } from '../../staff/self-publisher.store.js';
+import { SelfPublisherStore } from '../self-publisher.store.js';
 import { notAMerchant } from '../draft/draft.controller.js';
 import { editSale, ifSeen, notFound } from '../draft/edit-sale.js';
 import { LostData } from '../draft/lost-data.js';

@@ -1,5 +1,5 @@
 import { because } from '@floodgate/contracts';
-import type { DoctorReport } from '../../doctor/doctor-report.store.js';
+import type { DoctorReport } from './doctor-report.store.js';
 import { passedRow, type Row } from './check-rows.js';
 
 /**

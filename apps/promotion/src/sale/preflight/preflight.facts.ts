@@ -8,8 +8,8 @@ import {
   type StockCheck,
 } from '@floodgate/contracts';
 import { Database, errorText, QueueInspector, RequestClient, unlessSilent } from '@floodgate/platform';
-import { AudienceMembers } from '../../audience/audience.members.js';
-import { readDoctorReport, type DoctorReport } from '../../doctor/doctor-report.store.js';
+import { AudienceMembers } from '../audience.members.js';
+import { readDoctorReport, type DoctorReport } from './doctor-report.store.js';
 import type { Sale } from '../sale.js';
 import type { MailFacts } from './mail-rows.js';
 

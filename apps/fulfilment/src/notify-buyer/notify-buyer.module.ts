@@ -1,0 +1,12 @@
+import { Module } from '@nestjs/common';
+import { DocumentModule } from '../document/document.module.js';
+import { ParcelModule } from '../parcel/parcel.module.js';
+import { RequestAddressesJob } from './request-addresses.job.js';
+import { TellBuyersJob } from './tell-buyers.job.js';
+
+/** The jobs that publish what buyers get a mail about: a parcel, or a missing address. */
+@Module({
+  imports: [DocumentModule, ParcelModule],
+  providers: [RequestAddressesJob, TellBuyersJob],
+})
+export class NotifyBuyerModule {}

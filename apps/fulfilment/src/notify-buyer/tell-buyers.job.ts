@@ -1,0 +1,81 @@
+import { addressLines, type MessageBody, type OrderDocumentView } from '@floodgate/contracts';
+import { Database, Job, Outbox } from '@floodgate/platform';
+import { Injectable } from '@nestjs/common';
+import { OrderDocuments } from '../document/order-documents.js';
+import { noticeOf } from './order-notice.js';
+import type { Parcel } from '../parcel/parcel.js';
+import { ParcelStore, type ToldParcel } from '../parcel/parcel.store.js';
+
+type Notice = MessageBody<'order.shipped'>['orders'][number];
+const ordersMax = 200;
+
+/** Announces parcels to their buyers when the time for an undo is over. */
+@Injectable()
+export class TellBuyersJob {
+  constructor(
+    private readonly database: Database,
+    private readonly parcels: ParcelStore,
+    private readonly documents: OrderDocuments,
+    private readonly outbox: Outbox,
+  ) {}
+
+  @Job({ name: 'tell-buyers', everyMs: 2_000, watches: ['parcel'] })
+  async run(stopping: AbortSignal): Promise<void> {
+    for (let left = ordersMax; left === ordersMax && !stopping.aborted;) {
+      const rids = await this.parcels.toTell(ordersMax);
+      left = rids.length;
+      if (left > 0) await this.tell(rids);
+    }
+  }
+
+  private async tell(rids: readonly string[]): Promise<void> {
+    const documents = new Map((await this.documents.of(rids)).map((order) => [order.id, order]));
+    await this.database.transaction(async (tx) => {
+      const told = await this.parcels.noteTold(tx, rids);
+      const shipped = told.filter(({ parcel }) => parcel.state === 'shipped');
+      // Of several parcels, the last one that arrives completes the order.
+      const delivered = told.filter(
+        ({ rid, parcel }) => parcel.state === 'delivered' && isComplete(documents.get(rid)),
+      );
+      await this.outbox.add(tx, 'order.shipped', noticesOf(documents, shipped));
+      const completed = [...new Map(delivered.map((one) => [one.rid, one])).values()];
+      await this.outbox.add(tx, 'order.delivered', noticesOf(documents, completed));
+    });
+  }
+}
+
+const isComplete = (order: OrderDocumentView | undefined): boolean => order?.parcel?.state === 'delivered';
+
+/** A message for each sale. Orders whose records were deleted meanwhile are left out. */
+function noticesOf(
+  documents: ReadonlyMap<string, OrderDocumentView>,
+  told: readonly ToldParcel[],
+): MessageBody<'order.shipped'>[] {
+  const known = told.flatMap(({ rid, parcel }) => {
+    const order = documents.get(rid);
+    return order ? [{ saleId: order.saleId, notice: parcelNoticeOf(order, parcel) }] : [];
+  });
+  return [...Map.groupBy(known, ({ saleId }) => saleId)].map(([saleId, ofSale]) => ({
+    saleId,
+    orders: ofSale.map(({ notice }) => notice),
+  }));
+}
+
+const parcelNoticeOf = (
+  order: OrderDocumentView,
+  { carrier, trackingNumber, shippedAt, deliveredAt }: Parcel,
+): Notice => ({
+  ...noticeOf(order),
+  updatedAtMs: Date.parse(deliveredAt ?? shippedAt ?? order.updatedAt),
+  items: sentItems(order),
+  parcel: { carrier, trackingNumber, to: order.recipient ? addressLines(order.recipient).join(', ') : null },
+});
+
+/** The goods that have left, without refunded units. All items if the parcel has only printed vouchers. */
+function sentItems({ items, lines }: OrderDocumentView): Notice['items'] {
+  // An older order service sends no lines.
+  const goods = lines?.filter(({ kind, out }) => kind === 'goods' && out > 0) ?? [];
+  return goods.length > 0
+    ? goods.map(({ itemId, out }) => ({ itemId, quantity: out }))
+    : items.map(({ itemId, quantity }) => ({ itemId, quantity }));
+}

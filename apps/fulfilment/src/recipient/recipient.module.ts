@@ -1,0 +1,29 @@
+import { configToken } from '@floodgate/platform';
+import { Module } from '@nestjs/common';
+import type { Config } from '../config.js';
+import { Openings } from './openings.js';
+import { RecipientCipher } from './recipient.cipher.js';
+import { RecipientController } from './recipient.controller.js';
+import { RecipientFinder } from './recipient.finder.js';
+import { RecipientKeeper } from './recipient.keeper.js';
+import { RecipientStore } from './recipient.store.js';
+import { RehashRecipientsJob } from './rehash-recipients.job.js';
+
+/** Who gets the orders, and where. */
+@Module({
+  controllers: [RecipientController],
+  providers: [
+    Openings,
+    RecipientFinder,
+    RecipientKeeper,
+    RecipientStore,
+    RehashRecipientsJob,
+    {
+      provide: RecipientCipher,
+      useFactory: (config: Config) => new RecipientCipher(config.RECIPIENT_KEYS),
+      inject: [configToken],
+    },
+  ],
+  exports: [Openings, RecipientFinder, RecipientKeeper, RecipientStore],
+})
+export class RecipientModule {}

@@ -1,0 +1,41 @@
+import { configToken, OutboundClient } from '@floodgate/platform';
+import { Module } from '@nestjs/common';
+import { TypeOrmModule } from '@nestjs/typeorm';
+import type { Config } from '../config.js';
+import { EventsModule } from '../events/events.module.js';
+import { SendWebhooksJob } from './send-webhooks.job.js';
+import { WebhookController } from './webhook.controller.js';
+import { WebhookEntity } from './webhook.entity.js';
+import { WebhookQueue } from './webhook.queue.js';
+import { WebhookSecrets } from './webhook.secrets.js';
+import { WebhookSender } from './webhook.sender.js';
+import { WebhookStore } from './webhook.store.js';
+
+/** The merchants' servers that get events, and what they have refused. */
+@Module({
+  imports: [TypeOrmModule.forFeature([WebhookEntity]), EventsModule],
+  controllers: [WebhookController],
+  providers: [
+    SendWebhooksJob,
+    WebhookQueue,
+    WebhookSender,
+    WebhookStore,
+    {
+      provide: WebhookSecrets,
+      useFactory: (config: Config) => new WebhookSecrets(config.RECIPIENT_KEYS),
+      inject: [configToken],
+    },
+    // In production, the URLs that merchants save must be public. In development, they may be on this machine.
+    {
+      provide: OutboundClient,
+      useFactory: (config: Partial<Config>) =>
+        new OutboundClient({
+          reach: config.NODE_ENV === 'production' ? 'public' : 'any',
+          timeoutMs: 10_000,
+          openPorts: config.OUTBOUND_PORTS,
+        }),
+      inject: [configToken],
+    },
+  ],
+})
+export class WebhooksModule {}

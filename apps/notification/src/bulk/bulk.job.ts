@@ -1,0 +1,46 @@
+import { Job } from '@floodgate/platform';
+import { Injectable } from '@nestjs/common';
+import { RaffleMailer } from '../raffle/raffle.mailer.js';
+import { ReminderMailer } from '../remind/reminder.mailer.js';
+import { ReminderQueue } from '../remind/reminder.queue.js';
+import { MessageMailer } from '../tell-buyer/message.mailer.js';
+import type { MailQueue } from '../delivery/mail-queue.js';
+import { MailDispatcher } from '../delivery/mail.dispatcher.js';
+
+/** After this many mails of a list the job plans again, so that a long list does not hold up a more urgent one. */
+const mailsPerPlan = 500;
+
+/** Sends the mails that go to many buyers, the most urgent list first. */
+@Injectable()
+export class BulkJob {
+  constructor(
+    private readonly dispatcher: MailDispatcher,
+    private readonly queue: ReminderQueue,
+    private readonly reminders: ReminderMailer,
+    private readonly raffles: RaffleMailer,
+    private readonly messages: MessageMailer,
+  ) {}
+
+  @Job({ name: 'bulk-mails', everyMs: 5_000 })
+  async run(stopping: AbortSignal): Promise<void> {
+    if (!this.messages.sendsMail) return;
+    for (let hasMore = true; hasMore && !stopping.aborted;) {
+      hasMore = false;
+      for (const [queue, due] of await this.dueLists()) {
+        const claimed = await this.dispatcher.dispatch(queue, stopping, Math.min(due, mailsPerPlan));
+        hasMore = claimed === mailsPerPlan;
+        if (hasMore || claimed === 'paused') break;
+      }
+    }
+  }
+
+  /** Each list with the number of its mails that may leave now. The results of raffles come last, because they have no deadline. */
+  private async dueLists(): Promise<[MailQueue, number][]> {
+    const { lists, hasLineNews, hasRaffleMails } = await this.queue.plan();
+    const due: [MailQueue, number][] = [];
+    if (hasLineNews) due.push([this.messages.queueOf('bulk'), Infinity]);
+    due.push(...this.reminders.dueQueues(lists));
+    if (hasRaffleMails) due.push([this.raffles.mailQueue(), Infinity]);
+    return due;
+  }
+}

@@ -1,0 +1,34 @@
+import { configToken } from '@floodgate/platform';
+import { Module } from '@nestjs/common';
+import { ComposeModule } from '../compose/compose.module.js';
+import { MailComposer } from '../compose/mail.composer.js';
+import { mailOptions, type Config } from '../config.js';
+import { Channel } from './channel.js';
+import { LogChannel } from './log.channel.js';
+import { MailChannel } from './mail.channel.js';
+import { Mailer } from './mailer.js';
+import { BulkCeiling } from './smtp/bulk-ceiling.js';
+import { OutageStore } from './smtp/outage.store.js';
+
+/** The transports of messages to buyers: SMTP, or the log. */
+@Module({
+  imports: [ComposeModule],
+  providers: [
+    BulkCeiling,
+    OutageStore,
+    {
+      provide: Mailer,
+      useFactory: (config: Partial<Config>, outages: OutageStore, ceiling: BulkCeiling) =>
+        new Mailer(mailOptions(config), outages, ceiling),
+      inject: [configToken, OutageStore, BulkCeiling],
+    },
+    {
+      provide: Channel,
+      useFactory: ({ BUYER_MAIL }: Partial<Config>, mailer: Mailer, composer: MailComposer) =>
+        BUYER_MAIL === undefined ? new LogChannel() : new MailChannel(mailer, BUYER_MAIL, composer),
+      inject: [configToken, Mailer, MailComposer],
+    },
+  ],
+  exports: [BulkCeiling, Channel, Mailer, OutageStore],
+})
+export class ChannelsModule {}

@@ -1,0 +1,11 @@
+import { Module } from '@nestjs/common';
+import { MailComposer } from './mail.composer.js';
+import { RecipientClient } from './recipient.client.js';
+import { ShopClient } from './shop.client.js';
+
+/** Renders a mail as HTML and as plain text, in its shop's look. */
+@Module({
+  providers: [MailComposer, RecipientClient, ShopClient],
+  exports: [MailComposer],
+})
+export class ComposeModule {}

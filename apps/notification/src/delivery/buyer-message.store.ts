@@ -1,0 +1,148 @@
+import { Injectable } from '@nestjs/common';
+import { Database, numbers, stateIs, texts } from '@floodgate/platform';
+import { lineNewsKinds, type BuyerMessage } from '../channels/channel.js';
+import type { MailStream } from '../channels/smtp/outage.store.js';
+import { claimSetSql, MailRows, noProblemSql } from './mail-rows.js';
+
+/** The kind of a row that is no message. It says that the order's buyer was erased. */
+export const erasedKind = 'erased';
+
+/** A message that belongs to one instance, which sends it, and the number of attempts so far. */
+export interface ClaimedMessage extends BuyerMessage {
+  attempts: number;
+}
+
+/** A message, and the version of the order that it is about. */
+export interface News extends BuyerMessage {
+  version: number;
+}
+
+/** `superseded`: the buyer already has newer news of the order, so this message was not sent. */
+export type Fate = 'pending' | 'superseded';
+
+/** Stores the messages to buyers. Sent messages are kept, so that no buyer gets one twice, and so that support can send one again. */
+@Injectable()
+export class BuyerMessageStore {
+  readonly rows: MailRows;
+
+  constructor(private readonly database: Database) {
+    const table = { name: 'buyer_message', key: ['rid', 'kind'], failedState: 'given-up', isOwed: isPending };
+    this.rows = new MailRows(database, table);
+  }
+
+  /**
+   * Returns the messages that are not stored yet, each once and in the given order. `isOld`: a message about a newer version of the order
+   * is stored.
+   */
+  async unknown(news: readonly News[]): Promise<{ news: News; isOld: boolean }[]> {
+    const known = await this.database.query<{ rid: string; kind: string; version: number }>({
+      name: 'known-buyer-messages',
+      text: knownSql,
+      values: [texts(news.map(({ rid }) => rid))],
+    });
+    const kinds = new Set(known.map(({ rid, kind }) => `${rid} ${kind}`));
+    const newest = new Map<string, number>();
+    for (const { rid, version } of known) newest.set(rid, Math.max(version, newest.get(rid) ?? 0));
+    return news.flatMap((one) => {
+      const key = `${one.rid} ${one.kind}`;
+      if (kinds.has(key) || kinds.has(`${one.rid} ${erasedKind}`)) return [];
+      kinds.add(key);
+      return [{ news: one, isOld: (newest.get(one.rid) ?? 0) > one.version }];
+    });
+  }
+
+  /** Stores the messages. The text is stored only for pending messages. */
+  async keep(news: readonly (News & { fate: Fate })[]): Promise<void> {
+    if (news.length === 0) return;
+    await this.database.query({
+      name: 'keep-buyer-messages',
+      text: keepSql,
+      values: [
+        texts(news.map(({ rid }) => rid)),
+        texts(news.map(({ kind }) => kind)),
+        texts(news.map(({ accountId }) => accountId)),
+        numbers(news.map(({ version }) => version)),
+        texts(news.map(({ body, fate }) => (fate === 'pending' ? body : null))),
+        texts(news.map(({ fate }) => fate)),
+        texts(news.map(({ language }) => language)),
+        texts(news.map(({ letter, fate }) => (fate === 'pending' ? JSON.stringify(letter) : null))),
+      ],
+    });
+  }
+
+  /** Events about these orders may still be on their way, with the account in them. From now on they make no message. */
+  async noteErased(rids: readonly string[]): Promise<void> {
+    await this.database.query(
+      `INSERT INTO buyer_message (rid, kind, account_id, version, state, claimed_until)
+       SELECT unnest($1::text[]), '${erasedKind}', '', 0, 'superseded', clock_timestamp() ON CONFLICT DO NOTHING`,
+      [texts(rids)],
+    );
+  }
+
+  /** Claims pending messages that may be sent now. A message waits for the earlier messages about its order, so that they arrive in order. */
+  claim(stream: MailStream, limit: number): Promise<ClaimedMessage[]> {
+    const name = stream === 'bulk' ? 'claim-line-news' : 'claim-buyer-messages';
+    return this.database.query({ name, text: claimSql(stream), values: [limit] });
+  }
+
+  /** Mails about orders usually wait for up to a second. If they wait longer, they need all that the mail server takes. */
+  async ordersQueueUp(): Promise<boolean> {
+    const rows = await this.database.query({ name: 'order-mails-queue-up', text: ordersQueueUpSql, values: [] });
+    return rows.length > 0;
+  }
+
+  async noteDelivered({ rid, kind }: BuyerMessage): Promise<void> {
+    await this.database.query({ name: 'buyer-message-delivered', text: deliveredSql, values: [rid, kind] });
+  }
+
+  /**
+   * Gives up news to a waiting line after a day, because it would mislead. Other messages outlast any outage, but not the 30 days for
+   * which their personal data may be kept.
+   * @returns the kind of each of these messages
+   */
+  async giveUpOld(): Promise<string[]> {
+    const rows = await this.database.query<{ kind: string }>(
+      `UPDATE buyer_message SET state = 'given-up' WHERE state = 'pending' AND claimed_until <= statement_timestamp()
+         AND created_at < statement_timestamp() - CASE ${streamSql} WHEN 'bulk' THEN interval '1 day' ELSE interval '30 days' END RETURNING kind`,
+    );
+    return rows.map(({ kind }) => kind);
+  }
+}
+
+const isPending = stateIs('state', 'pending');
+
+/** The first column of the index `buyer_message_due`. */
+const streamSql = `(CASE WHEN kind IN (${lineNewsKinds.map((kind) => `'${kind}'`).join(', ')}) THEN 'bulk' ELSE 'transactional' END)`;
+export const isPendingIn = (stream: MailStream): string => `state = 'pending' AND ${streamSql} = '${stream}'`;
+
+const knownSql = `
+SELECT known.* FROM unnest($1::text[]) AS news (rid)
+JOIN LATERAL (SELECT rid, kind, version FROM buyer_message WHERE rid = news.rid OFFSET 0) AS known ON true`;
+
+const keepSql = `
+INSERT INTO buyer_message (rid, kind, account_id, version, body, state, language, letter, claimed_until)
+SELECT news.rid, kind, account_id, version, body, state, language, letter::jsonb, clock_timestamp()
+FROM unnest($1::text[], $2::text[], $3::text[], $4::integer[], $5::text[], $6::text[], $7::text[], $8::text[])
+  AS news (rid, kind, account_id, version, body, state, language, letter)
+ORDER BY news.rid, news.kind
+ON CONFLICT (rid, kind) DO NOTHING`;
+
+/** The messages that may be sent now, the oldest first. */
+export const dueMessagesSql = (stream: MailStream): string => `
+FROM buyer_message AS due WHERE ${isPendingIn(stream)} AND claimed_until <= statement_timestamp()
+  AND NOT EXISTS (SELECT FROM buyer_message AS older WHERE older.rid = due.rid AND ${stateIs('older.state', 'pending')} AND older.version < due.version)
+ORDER BY claimed_until`;
+
+const ordersQueueUpSql = `
+SELECT WHERE (SELECT claimed_until ${dueMessagesSql('transactional')} LIMIT 1) < statement_timestamp() - interval '2 seconds'`;
+
+const claimSql = (stream: MailStream): string => `
+UPDATE buyer_message SET ${claimSetSql}
+WHERE (rid, kind) IN (SELECT rid, kind ${dueMessagesSql(stream)} LIMIT $1 FOR UPDATE SKIP LOCKED)
+RETURNING rid, kind, account_id AS "accountId", body, letter, attempts, language, (extract(epoch FROM resent_at) * 1000)::bigint AS "resentAtMs",
+  (SELECT mail FROM buyer_contact AS contact WHERE contact.account_id = buyer_message.account_id) AS mail`;
+
+/** The letter stays for support. The body can be written again from it. */
+const deliveredSql = `
+UPDATE buyer_message SET state = 'delivered', delivered_at = clock_timestamp(), body = NULL, ${noProblemSql}
+WHERE rid = $1 AND kind = $2 AND ${isPending}`;

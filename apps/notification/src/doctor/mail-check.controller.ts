@@ -1,0 +1,42 @@
+import { reminderLeavesByMs, type Answer, type Ask, type MailCheck } from '@floodgate/contracts';
+import { Answers } from '@floodgate/platform';
+import { Controller } from '@nestjs/common';
+import { Channel } from '../channels/channel.js';
+import { BulkCeiling } from '../channels/smtp/bulk-ceiling.js';
+import { OutageStore } from '../channels/smtp/outage.store.js';
+import { ReminderStore } from '../remind/reminder.store.js';
+import { Settings } from '../settings.js';
+import { bulkRoom } from '../delivery/bulk-room.js';
+
+/** Answers the preflight whether a sale's mails can leave. */
+@Controller()
+export class MailCheckController {
+  constructor(
+    private readonly channel: Channel,
+    private readonly outages: OutageStore,
+    private readonly ceiling: BulkCeiling,
+    private readonly reminders: ReminderStore,
+    private readonly settings: Settings,
+  ) {}
+
+  @Answers('check-mail')
+  async check(request: Ask<'check-mail'>): Promise<Answer<'check-mail'>> {
+    if (this.channel.isInstant) return { sendsMail: false, isDown: false, lists: null };
+    const outages = await this.outages.current();
+    return { sendsMail: true, isDown: outages.length > 0, lists: await this.listsOf(request) };
+  }
+
+  private async listsOf({ saleId, opensAtMs, resultsMs }: Ask<'check-mail'>): Promise<MailCheck['lists']> {
+    const { reminders, bulkCeiling } = this.settings;
+    if (!reminders) return null;
+    const limits = { ...bulkCeiling, perSecond: reminders.perSecondMax };
+    const { own, earlier } = await this.reminders.countWaiting(saleId, opensAtMs);
+    const room = bulkRoom(limits, opensAtMs - reminderLeavesByMs - Date.now(), await this.ceiling.usedAt(opensAtMs));
+    return {
+      reminders: own,
+      roomForReminders: Math.max(0, room - earlier),
+      // Results never leave faster than the pace.
+      roomForResults: resultsMs === null ? null : bulkRoom({ ...limits, perSecond: reminders.perSecond }, resultsMs),
+    };
+  }
+}

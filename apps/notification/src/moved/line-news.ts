@@ -1,0 +1,65 @@
+import { createHash } from 'node:crypto';
+import { InfrastructureError, RequestClient } from '@floodgate/platform';
+import { Injectable } from '@nestjs/common';
+import { Channel } from '../channels/channel.js';
+import { ReminderStore } from '../remind/reminder.store.js';
+import { BuyerMessageStore, type News } from '../delivery/buyer-message.store.js';
+import { ContactStore, type Contact } from '../contact/contact.store.js';
+import type { SaleNews } from '../templates/letter-texts.js';
+import { saleLetterOf } from '../templates/letter.js';
+import { plainText } from '../compose/letter.layout.js';
+
+/** As many accounts as one request may ask about. */
+const contactsAtOnce = 1_000;
+
+/**
+ * Tells the buyers in a sale's waiting line something about the sale. The line has only pseudonyms. So promotion is asked which of the known
+ * buyers are in it.
+ */
+@Injectable()
+export class LineNews {
+  constructor(
+    private readonly client: RequestClient,
+    private readonly contacts: ContactStore,
+    private readonly messages: BuyerMessageStore,
+    private readonly channel: Channel,
+    private readonly reminders: ReminderStore,
+  ) {}
+
+  /**
+   * @param link the sale's page; null: none is configured
+   * @returns whether all were told; if not, a repeated call tells only the others
+   */
+  async tell(news: SaleNews, link: string | null, stopping: AbortSignal): Promise<boolean> {
+    const { saleId } = news;
+    for (let after = ''; ;) {
+      if (stopping.aborted) return false;
+      const contacts = await this.contacts.page(after, contactsAtOnce);
+      if (contacts.length === 0) return true;
+      after = contacts.at(-1)!.accountId;
+      const accountIds = contacts.map(({ accountId }) => accountId);
+      const answer = await this.client.ask('find-in-line', { saleId, accountIds });
+      if (!answer.ok)
+        throw new InfrastructureError(`the buyers who wait for the sale ${saleId} are not known: ${answer.detail}`);
+      if (answer.value.accountIds === null) return true; // The sale has no line.
+      // Buyers who have had a reminder get its correction instead.
+      const reminded = await this.reminders.toldAmong(saleId, answer.value.accountIds);
+      const waiting = new Set(answer.value.accountIds).difference(reminded);
+      const letters = contacts
+        .filter(({ accountId }) => waiting.has(accountId))
+        .map((one) => this.write(news, link, one));
+      for (const [channel, some] of Map.groupBy(letters, ({ accountId }) => this.channel.of(accountId))) {
+        if (channel.isInstant) await channel.deliverAll(some, stopping);
+        else await this.messages.keep(some.map((letter) => ({ ...letter, fate: 'pending' })));
+      }
+    }
+  }
+
+  private write(news: SaleNews, link: string | null, { accountId, ...reader }: Contact): News {
+    const { saleId, version, kind } = news;
+    const letter = saleLetterOf(news, reader, link);
+    const account = createHash('sha256').update(accountId).digest('base64url').slice(0, 22);
+    const rid = `${saleId}.${version}.${account}`;
+    return { rid, kind, accountId, language: reader.language, mail: null, version, letter, body: plainText(letter) };
+  }
+}

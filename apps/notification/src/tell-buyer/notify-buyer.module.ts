@@ -1,0 +1,19 @@
+import { Module } from '@nestjs/common';
+import { ChannelsModule } from '../channels/channels.module.js';
+import { ContactModule } from '../contact/contact.module.js';
+import { DeliveryModule } from '../delivery/delivery.module.js';
+import { SaleModule } from '../sale/sale.module.js';
+import { BuyerDataController } from './buyer-data.controller.js';
+import { DeliverJob } from './deliver.job.js';
+import { LetterWriter } from './letter.writer.js';
+import { MessageMailer } from './message.mailer.js';
+import { TellBuyerConsumer } from './tell-buyer.consumer.js';
+
+/** Mails about orders, and the export and erasure of a buyer's data. */
+@Module({
+  imports: [ChannelsModule, ContactModule, DeliveryModule, SaleModule],
+  controllers: [BuyerDataController, TellBuyerConsumer],
+  providers: [DeliverJob, LetterWriter, MessageMailer],
+  exports: [MessageMailer],
+})
+export class NotifyBuyerModule {}

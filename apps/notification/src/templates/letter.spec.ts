@@ -1,0 +1,294 @@
+import { buyerLanguages, loadLanguage, orderNumber } from '@floodgate/client';
+import { endCauses, orderMoneyOf, releaseReasons, type MessageLanguage, type OrderNotice } from '@floodgate/contracts';
+import { beforeAll, describe, expect, it } from '@jest/globals';
+import type { OfferedSale } from '../sale/offer.client.js';
+import type { LetterKind, OrderNews } from './letter-texts.js';
+import { isTimeZone, letterOf, letterTexts } from './letter.js';
+import { plainText } from '../compose/letter.layout.js';
+
+const order: OrderNotice = {
+  rid: 'S1.abc',
+  accountId: 'ann',
+  version: 1,
+  state: 'ORDERED',
+  reason: null,
+  amount: 1_234,
+  currency: 'GBP',
+  payByMs: Date.UTC(2026, 10, 27, 10, 32, 53, 162),
+  updatedAtMs: Date.UTC(2026, 10, 27, 9),
+  items: [{ itemId: 'S1-1', quantity: 3 }],
+  number: 1,
+};
+const sale = (title = 'Autumn', item = 'Teapot') => ({
+  saleId: 'S1',
+  title,
+  goods: [{ itemId: 'S1-1', title: item, quota: 9 }],
+});
+const page = 'https://shop.example/#/orders?of={saleId}&id={orderId}';
+const kinds = Object.keys(letterTexts('en').letters) as LetterKind[];
+
+interface Case {
+  changes?: Partial<OrderNews>;
+  language?: MessageLanguage;
+  timeZone?: string;
+  link?: string | null;
+  of?: OfferedSale;
+}
+const letter = (kind: LetterKind, { changes = {}, language = 'en', timeZone = 'UTC', link = page, of }: Case = {}) =>
+  letterOf(kind, { ...order, ...changes }, of ?? sale(), { language, timeZone }, link);
+const text = (kind: LetterKind, about: Case = {}): string => plainText(letter(kind, about));
+
+const builtInLanguages = ['en', 'zh-CN'];
+
+beforeAll(() => Promise.all(buyerLanguages().map(loadLanguage)));
+describe('the message to the winner of a raffle', () => {
+  it('says what was won, until when to pay, and what happens after that', () => {
+    expect(letter('created', { changes: { won: true, passesOn: true } })).toMatchObject({
+      subject: 'You won the raffle: 3 × Teapot',
+      sentences: [expect.stringMatching(/£12.34 by .*27 November at 10:32/), expect.stringContaining('next number')],
+      button: { label: 'Pay now' },
+    });
+  });
+
+  it('does not name the next number unless the unit would go to it', () => {
+    expect(text('created', { changes: { won: true } })).not.toContain('next number');
+  });
+
+  it('asks for no payment if the item is free', () => {
+    expect(letter('created', { changes: { won: true, passesOn: true, amount: 0 } })).toMatchObject({
+      sentences: ['There is nothing to pay.'],
+      button: { label: 'See my order' },
+    });
+  });
+});
+
+describe('the money in a message', () => {
+  const charges = [{ kind: 'shipping', amount: 490 }];
+  const paidWith = (taken: number): Partial<OrderNews> => {
+    const payment = { taken, returned: 0, waiting: 0, plainRefunds: 0 };
+    return { amount: 2_490, taken, charges, money: orderMoneyOf({ price: 2_490, charges, payment }) };
+  };
+
+  it("is what the buyer paid after a shop's discount", () => {
+    const mail = text('paid', { changes: paidWith(1_900) });
+    expect(mail).toContain('We have received £19.00.');
+    expect(mail).toContain('Subtotal: £20.00\nShipping: £4.90\nTotal: £24.90\nDiscount: −£5.90\nPaid: £19.00\n');
+    expect(text('fulfilled', { changes: { ...paidWith(1_900), handedOver: true } })).toContain('You have paid £19.00.');
+  });
+
+  it('names what the buyer paid too much', () => {
+    expect(text('paid', { changes: paidWith(3_000) })).toContain('Total: £24.90\nOverpaid: £5.10\nPaid: £30.00\n');
+  });
+
+  it('has a row for a charge of a later release', () => {
+    expect(text('created', { changes: { charges: [{ kind: 'deposit', amount: 25 }] } })).toContain('Fee: £0.25\n');
+  });
+
+  it('names the item that was refunded, and not the others', () => {
+    const lamp = { itemId: 'S1-2', quantity: 1 };
+    const of = { ...sale(), goods: [...sale().goods, { itemId: lamp.itemId, title: 'Lamp', quota: 9 }] };
+    const changes = {
+      items: [...order.items, { ...lamp, quantity: 2 }],
+      part: { id: 'r', amount: 500, items: [lamp] },
+    };
+    expect(letter('part-refunded', { changes, of }).subject).toMatch(/: 1 × Lamp$/);
+    expect(text('part-refunded', { changes, of })).toContain('What was refunded\n1 × Lamp\n\nRefunded: £5.00');
+    expect(text('part-refunded', { changes, of })).not.toContain('Teapot');
+  });
+});
+
+describe('a message about an order whose offer is known', () => {
+  const teapots = { ...order.items[0]!, title: 'Teapot (blue)', kind: 'goods', price: 300, taxRate: 19 } as const;
+  const voucher = {
+    itemId: 'S1-2',
+    quantity: 1,
+    title: 'Tea course',
+    kind: 'voucher',
+    price: 334,
+    taxRate: null,
+  } as const;
+  const offer = {
+    saleTitle: 'Autumn',
+    items: [teapots, voucher],
+    keptUnits: [{ ...teapots, quantity: 2 }, voucher],
+    isPickup: false,
+    seller: { name: 'Tea house' },
+    terms: { url: 'https://shop.example/terms', textId: 'a' },
+    createdAtMs: order.updatedAtMs,
+  };
+  const about = { of: { ...sale(), offer }, changes: { items: offer.items } };
+
+  it('has the price of each item', () => {
+    expect(text('paid', about)).toContain('3 × Teapot (blue): £9.00 (£3.00 each)\n1 × Tea course: £3.34\n');
+  });
+
+  it('has the terms if it confirms the order: at the payment, or at once if it is paid at the counter', () => {
+    expect(kinds.filter((kind) => letter(kind, about).terms)).toEqual(['paid']);
+    expect(letter('created', { ...about, of: { ...about.of, isPickup: true } }).terms).toEqual(offer.terms);
+  });
+
+  it("has the terms of the order's offer, which may correct those of an earlier message", () => {
+    const changes = { ...about.changes, terms: { url: 'https://shop.example/old-terms' } };
+    expect(letter('paid', { ...about, changes }).terms).toEqual(offer.terms);
+  });
+
+  it('has the address of its terms in every kind', () => {
+    expect(new Set(kinds.map((kind) => letter(kind, about).termsUrl))).toEqual(new Set([offer.terms.url]));
+  });
+
+  it('names in a parcel neither vouchers nor refunded units', () => {
+    expect(letter('shipped', about).goods).toEqual(['2 × Teapot (blue)']);
+  });
+
+  it('names no item if only an amount was refunded', () => {
+    const refund = letter('part-refunded', { ...about, changes: { part: { id: 'r', amount: 100, items: null } } });
+    expect(refund.subject + plainText(refund)).not.toContain('Teapot');
+  });
+});
+
+describe('the link in a message', () => {
+  it("names the order also if it is set to the storefront's list", () => {
+    expect(letter('paid', { link: 'https://shop.example/#/orders' }).button?.link).toBe(
+      'https://shop.example/#/orders?id=S1.abc',
+    );
+  });
+
+  it('leads to the new order after a late payment', () => {
+    expect(letter('replaced', { changes: { replacedBy: 'S1.new' } }).button?.link).toMatch(/id=S1.new$/);
+  });
+});
+
+describe('a message about an order with shipping', () => {
+  it('has the fee above the amount', () => {
+    expect(text('paid', { changes: { shipping: 390 } })).toContain('Shipping: £3.90\nTotal: £12.34');
+    expect(text('paid', { changes: { shipping: 0 } })).toContain('Shipping: Free\n');
+  });
+
+  const line = { itemId: 'S1-1', kind: 'goods', ordered: 3, out: 3, dropped: 0, owed: 0 } as const;
+  it.each([
+    [{ shipping: 390 }, 0, 'for the shipping fee'],
+    [{ shipping: 390, items: order.items }, 1, 'items and the shipping fee'],
+    [{ items: order.items }, 1, 'the others stay yours'],
+    [{ items: order.items }, 3, 'without the shipping fee'],
+  ])('says what the refund %j is for', (named, refunded, words) => {
+    const changes = { shipping: 390, part: { id: 'r', amount: 500, ...named }, lines: [{ ...line, refunded }] };
+    expect(text('part-refunded', { changes })).toContain(words);
+  });
+});
+
+describe('a message to a buyer', () => {
+  it('has German words, times and amounts', () => {
+    const german = text('created', { language: 'de', timeZone: 'Europe/Berlin', changes: { amount: 123_456 } });
+    expect(german).toMatch(/^Für Sie reserviert\. Bitte bezahlen Sie rechtzeitig\n/);
+    expect(german).toContain('Bitte bezahlen Sie 1.234,56\u00A0£ bis Freitag, 27. November um 11:32 MEZ.');
+  });
+
+  it('reads like this', () => {
+    expect(text('created', { timeZone: 'Europe/Berlin' })).toBe(`Reserved for you. Please pay in time
+
+Please pay £12.34 by Friday 27 November at 11:32 CET. Until then, it is yours.
+
+Pay now:
+https://shop.example/#/orders?of=S1&id=S1.abc
+
+Order summary
+3 × Teapot
+
+Total: £12.34
+
+Order: ${orderNumber('S1.abc')}
+Sale: Autumn`);
+  });
+
+  it.each(buyerLanguages().flatMap((language) => kinds.map((kind) => [language, kind] as const)))(
+    'names goods, sale, order and page: %s, %s',
+    (language, kind) => {
+      for (const fact of ['3 × Teapot', 'Autumn', orderNumber('S1.abc'), 'https://shop.example/#/orders'])
+        expect(text(kind, { language })).toContain(fact);
+      expect(letter(kind, { language }).subject).toContain('3 × Teapot');
+    },
+  );
+
+  it('says where to pay an order that is collected, and shows its code', () => {
+    const of = { ...sale(), isPickup: true };
+    const made = letter('created', { of });
+    expect(plainText(made)).toContain('Please collect it by Friday 27 November at 10:32 UTC.\nYou pay £12.34 when');
+    expect(plainText(made)).toContain('Show this when you collect your order:\n' + orderNumber(order.rid));
+    expect(plainText(made)).not.toContain('Pay now');
+    expect(letter('paid', { of }).shown).toBeUndefined();
+  });
+
+  it('speaks of codes only if the order has some', () => {
+    expect(text('fulfilled')).toContain('Your codes are ready');
+    const handedOver = text('fulfilled', { changes: { handedOver: true } });
+    expect(handedOver).toContain('You have collected your order');
+    expect(handedOver).not.toContain('codes');
+  });
+
+  it.each(['HUF 1990.00', 'JPY 199000', 'BHD 199.000'])('writes %s with the decimals of the currency', (expected) => {
+    const [currency = '', amount = ''] = expected.split(' ');
+    const got = text('paid', { changes: { amount: 199_000, currency } }).replaceAll(/[,¥\u00a0]/g, '');
+    expect(got).toMatch(new RegExp(`received (${currency})?${amount.replace('.', '[.]')}[.]`));
+  });
+
+  it('asks for no money if there is nothing to pay', () => {
+    for (const language of builtInLanguages) {
+      const free = text('paid', { language, changes: { amount: 0 } });
+      expect(free).toMatch(/nothing to pay|无需付款/);
+      expect(free).not.toMatch(/0[.]00/);
+      expect(text('closed', { language, changes: { amount: 0, paidBack: true } })).not.toMatch(/0[.]00|sent|退还/);
+    }
+  });
+
+  it.each(builtInLanguages)(
+    'gives a different reason for each end of an order, and says when money was sent back: %s',
+    (language) => {
+      const reasons = releaseReasons.map((reason) => text('closed', { language, changes: { reason } }));
+      expect(new Set(reasons).size).toBe(releaseReasons.length);
+      const said = endCauses
+        .filter((cause) => cause !== 'refunded-by-shop')
+        .map((cause) =>
+          text('closed', {
+            language,
+            changes: { cause, reason: releaseReasons.find((one) => one === cause) ?? 'cancelled-by-buyer' },
+          }),
+        );
+      expect(new Set(said).size).toBe(said.length);
+      const sentBack = /We sent £12.34 back on Friday 27 November at 09:00 UTC|11月27日.*退还 £12.34/;
+      for (const changes of [{ refunded: true }, { paidBack: true }] as const)
+        for (const reason of releaseReasons)
+          expect(text('closed', { language, changes: { ...changes, reason } })).toMatch(sentBack);
+      for (const reason of reasons) expect(reason).not.toMatch(sentBack);
+    },
+  );
+
+  it.each(builtInLanguages)(
+    'names the part of the money that was sent back, and the sum of all parts: %s',
+    (language) => {
+      const part = { id: 'pay-1~1', amount: 200 };
+      expect(text('part-refunded', { language, changes: { part, returned: 200 } })).toMatch(/(sent|退还) £2.00/);
+      expect(text('part-refunded', { language, changes: { part, returned: 500 } })).toMatch(/£2.00[^]*£5.00/);
+      const rest = text('closed', { language, changes: { refunded: true, returnedBefore: 200 } });
+      expect(rest).toMatch(/(sent|退还) £10.34[^]*£12.34/);
+    },
+  );
+
+  it('names the parcel, and leaves its address out of what is stored and logged', () => {
+    const parcel = { carrier: 'DHL', trackingNumber: '00340434161094000001', to: 'Ann, 01067 Dresden' };
+    expect(text('shipped', { changes: { parcel } })).toContain('DHL 00340434161094000001');
+    expect(JSON.stringify(letter('shipped', { changes: { parcel } }))).not.toContain('Dresden');
+  });
+
+  it('says where the order is if no link is configured', () => {
+    expect(text('fulfilled', { link: null })).toContain('in the shop, under your orders');
+    expect(letter('fulfilled', { link: null }).button).toBeNull();
+  });
+});
+
+it.each([
+  ['Europe/Berlin', true],
+  ['UTC', true],
+  ['+01:00', false],
+  ['Mars/Crater', false],
+  ['', false],
+])('%j is a time zone: %s', (name, expected) => expect(isTimeZone(name)).toBe(expected));

@@ -1,0 +1,200 @@
+import { buyerLanguage, describeOrder, orderNumber, textTable } from '@floodgate/client';
+import type { MessageSettingsView, Seller, ShopTerms } from '@floodgate/contracts';
+import { raffleTexts } from './raffle-texts.js';
+import type { OfferedSale } from '../sale/offer.client.js';
+import { chinese } from './chinese.js';
+import { english } from './english.js';
+import type { LetterKind, LetterTexts, OrderNews, SaleNews, Wording } from './letter-texts.js';
+import { billOf, itemsOf, type Bill } from './letter.bill.js';
+import { dayFor, moneyFor, oneLine, timeFor } from './letter.formats.js';
+import { factsOf } from './order-facts.js';
+
+/**
+ * What a message to a buyer says, in its parts. All of it is plain text. Letters are stored until they are sent, and earlier releases
+ * read and write them too, so each new field is optional. The shop's look and the delivery address are added when the mail is sent.
+ */
+export interface Letter {
+  subject: string;
+  heading: string;
+  /** A code to type, below the heading. */
+  code?: string;
+  sentences: string[];
+  /** What the letter is about, one line for each item. They are shown if there is no `bill`. */
+  goods: string[];
+  bill?: Bill;
+  /** Names and values, such as the order's number. */
+  details: [name: string, value: string][];
+  button: { label: string; link: string } | null;
+  /** What the buyer shows when collecting the order: its number, and its id as a QR code. Absent: there is nothing to show. */
+  shown?: { label: string; orderId: string };
+  /** Why the buyer gets this mail, and the link that stops such mails. Absent in mails about orders. */
+  stop?: { reason: string; label: string; link: string };
+  /** The sale whose shop sends the mail. */
+  saleId?: string;
+  /** The mail shows the picture of this item, or else that of the sale. */
+  picture?: { itemId: string | null };
+  /** Who has sold the order. Absent: the mail names the shop as it is today. */
+  seller?: Seller;
+  /** The terms that the buyer has agreed to. Only the confirmation of an order has them. */
+  terms?: ShopTerms;
+  /** Where the mail's link to the terms leads. Null: the order has none. Absent: the shop's terms of today. */
+  termsUrl?: string | null;
+  /** The order whose delivery address the mail shows. */
+  addressOf?: string;
+}
+
+export const letterTexts = textTable('mails', { en: english, 'zh-CN': chinese });
+
+/** Who reads a message, and where. */
+type Reader = MessageSettingsView;
+
+/** Whether it is an IANA time zone, such as `Europe/Berlin`. `+01:00` is none: its clocks would never change. */
+export function isTimeZone(name: string): boolean {
+  try {
+    // Throws for an unknown name.
+    return new Intl.DateTimeFormat('en', { timeZone: name }).resolvedOptions().timeZone !== '' && /^[A-Z]/.test(name);
+  } catch {
+    return false;
+  }
+}
+
+/** @param link the page with the buyer's order, with `{orderId}` and `{saleId}` in it; null: none is configured */
+export function letterOf(
+  kind: LetterKind,
+  order: OrderNews,
+  sale: OfferedSale | undefined,
+  reader: Reader,
+  link: string | null,
+): Letter {
+  const texts = letterTexts(reader.language);
+  const { heading, sentences, isToCollect, isRefunded } = wordsOf(kind, order, sale, reader);
+  const items = itemsOf(kind, order, sale);
+  const goods = items.map(({ quantity, title }) => texts.goods(quantity, title));
+  const about = goods[0] ?? `${texts.names.order} ${orderNumber(order.rid)}`;
+  const page = orderPageOf(link, kind === 'replaced' ? (order.replacedBy ?? order.rid) : order.rid);
+  // An order that is paid at the counter binds its buyer from the start.
+  const isConfirmation = kind === 'paid' || (kind === 'created' && isToCollect);
+  const terms = isConfirmation && (sale?.offer?.terms ?? order.terms);
+  const orderedAtMs = isConfirmation && sale?.offer?.createdAtMs;
+  return {
+    ...senderOf(order, sale),
+    subject: `${heading}: ${about}${goods.length > 1 ? ' …' : ''}`,
+    heading,
+    sentences: page === null ? [...sentences, texts.noLink] : sentences,
+    goods,
+    bill: billOf({ kind, order, items, isRefunded }, texts, reader.language),
+    details: [
+      ...orderDetails(order, sale, reader),
+      ...(orderedAtMs ? [[texts.names.orderedOn, dayFor(orderedAtMs, reader)] satisfies Detail] : []),
+    ],
+    button: page === null ? null : { label: texts.buttons[buttonOf(kind, order, isToCollect)], link: page },
+    ...(isToCollect && { shown: { label: texts.show, orderId: order.rid } }),
+    ...(terms && { terms }),
+    ...(showsAddress(kind, sale) && { addressOf: order.rid }),
+  };
+}
+
+type Detail = Letter['details'][number];
+
+/** The storefront's list of orders needs no placeholder: it shows the order that `id` names. */
+export function orderPageOf(link: string | null, orderId: string): string | null {
+  const template = link?.endsWith('/#/orders') ? `${link}?id={orderId}` : link;
+  return template?.replaceAll('{orderId}', orderId).replaceAll('{saleId}', saleIdOf(orderId)) ?? null;
+}
+
+const saleIdOf = (orderId: string): string => orderId.split('.', 1)[0]!;
+
+type Sender = Pick<Letter, 'saleId' | 'seller' | 'termsUrl'>;
+
+/** The shop that sends a letter about this order, and the seller and the terms of its offer. */
+export function senderOf({ rid, terms }: OrderNews, sale: OfferedSale | undefined): Sender {
+  const seller = sale?.offer?.seller;
+  return { saleId: saleIdOf(rid), ...(seller && { seller }), termsUrl: (sale?.offer?.terms ?? terms)?.url ?? null };
+}
+
+/** What each letter about an order names. */
+export function orderDetails({ rid, reference }: OrderNews, sale: OfferedSale | undefined, reader: Reader): Detail[] {
+  const { names } = letterTexts(reader.language);
+  const number = orderNumber(rid);
+  const order: Detail = [names.order, reference ? `${oneLine(reference)} (${number})` : number];
+  return sale ? [order, [names.sale, oneLine(sale.title)]] : [order];
+}
+
+function buttonOf(kind: LetterKind, order: OrderNews, isToCollect: boolean): keyof LetterTexts['buttons'] {
+  if (kind === 'address-missing') return 'address';
+  if (kind === 'created' && order.amount > 0 && !isToCollect) return 'pay';
+  return kind === 'fulfilled' && !order.handedOver ? 'codes' : 'order';
+}
+
+function showsAddress(kind: LetterKind, sale: OfferedSale | undefined): boolean {
+  if (kind === 'shipped' || kind === 'delivered') return true;
+  return kind === 'paid' && !sale?.isPickup && (sale?.offer?.items.some((item) => item.kind === 'goods') ?? false);
+}
+
+function partFor({ part, shipping, lines }: OrderNews): Wording['partFor'] {
+  if (part?.shipping) return part.items ? 'itemsAndShipping' : 'shipping';
+  if (!part?.items) return 'amount';
+  return shipping && lines?.every(({ ordered, refunded }) => refunded === ordered) ? 'allItems' : 'items';
+}
+
+/** The order's state in the words of the pages, and what only this letter says. */
+function wordsOf(
+  kind: LetterKind,
+  order: OrderNews,
+  sale: OfferedSale | undefined,
+  reader: Reader,
+): Pick<Letter, 'heading' | 'sentences'> & { isToCollect: boolean; isRefunded: boolean } {
+  const money = (minorUnits: number): string => moneyFor(minorUnits, order.currency, reader.language);
+  const { status, title, details } = describeOrder(factsOf(kind, order, sale), buyerLanguage([reader.language]), {
+    time: (time) => timeFor(Date.parse(time), reader),
+    money: ({ amount }) => money(amount),
+  });
+  const isRefunded = status === 'refunded';
+  const taken = order.taken ?? order.amount;
+  const returned = order.part?.amount ?? taken - (order.returnedBefore ?? 0);
+  const returnedInAll = order.returned ?? taken;
+  const { heading = title.replace(/[.。]$/, ''), sentences } = letterTexts(reader.language).letters[kind]({
+    order,
+    amount: money(taken),
+    returned: money(returned),
+    returnedInAll: returnedInAll > returned ? money(returnedInAll) : null,
+    partFor: partFor(order),
+    isFree: taken === 0,
+    isRefunded,
+    replacedBy: order.replacedBy === undefined ? null : orderNumber(order.replacedBy),
+    isPickup: sale?.isPickup ?? false,
+    payBy: order.payByMs === null ? null : timeFor(order.payByMs, reader),
+    at: timeFor(order.returnedAtMs ?? order.updatedAtMs, reader),
+  });
+  const described = details.map(oneLine);
+  // Why an order has ended comes before what happens to its money.
+  const all = kind === 'closed' ? [...described, ...sentences] : [...sentences, ...described];
+  const isToCollect = status === 'to-collect';
+  if (!order.won) return { heading, sentences: all, isToCollect, isRefunded };
+  const { won, orNext } = raffleTexts(reader.language);
+  return {
+    heading: won,
+    sentences: order.amount > 0 && order.passesOn ? [...all, orNext] : all,
+    isToCollect,
+    isRefunded,
+  };
+}
+
+/** @param link the sale's page; null: none is configured */
+export function saleLetterOf(news: SaleNews, reader: Reader, link: string | null): Letter {
+  const { kind, saleId, opensAtMs, toldOpensAtMs } = news;
+  const texts = letterTexts(reader.language);
+  const times = { opensAt: timeFor(opensAtMs, reader), told: timeFor(toldOpensAtMs, reader) };
+  const { heading, sentences } = texts.saleLetters[kind](times);
+  const title = oneLine(news.title);
+  return {
+    saleId,
+    subject: `${heading}: ${title}`,
+    heading,
+    sentences,
+    goods: [title],
+    picture: { itemId: null },
+    details: [],
+    button: kind === 'moved' && link !== null ? { label: texts.buttons.sale, link } : null,
+  };
+}

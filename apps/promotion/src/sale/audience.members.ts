@@ -1,0 +1,189 @@
+import { createHmac } from 'node:crypto';
+import { Injectable } from '@nestjs/common';
+import {
+  codeText,
+  entryCodeText,
+  memberHash,
+  memberHashes,
+  packHashes,
+  personKeyInSale,
+  saleKey,
+} from '@floodgate/contracts';
+import { Database, type Transaction } from '@floodgate/platform';
+import type { Sale } from './sale.js';
+
+/** Members per page. A message with this many has about 400 KB. */
+const pageMax = 40_000;
+const guestsPerPage = 10_000;
+
+/** Stores the members, invitation codes and guests of restricted sales, all as hashes. */
+@Injectable()
+export class AudienceMembers {
+  constructor(private readonly database: Database) {}
+
+  /** @returns the number of new members */
+  async add(tx: Transaction, sale: Sale, accounts: readonly string[]): Promise<number> {
+    if (accounts.length === 0) return 0;
+    const [row] = await tx.query<{ added: number }>(
+      `WITH added AS (INSERT INTO audience_member (sale_id, hash) SELECT $1, unnest($2::bigint[]) ON CONFLICT DO NOTHING RETURNING 1)
+       SELECT count(*)::int AS added FROM added`,
+      [sale.id, accounts.map((account) => memberHash(sale, account))],
+    );
+    return row?.added ?? 0;
+  }
+
+  /**
+   * Applies a merchant's change of the field `audience.accounts`. Codes, and accounts from uploaded lists, stay until the whole audience is
+   * removed.
+   * @param before the audience before the change
+   */
+  async change(tx: Transaction, sale: Sale, before: Sale['audience']): Promise<void> {
+    if (!sale.audience) return this.remove(tx, sale.id);
+    const { accounts } = sale.audience;
+    const personOf = (account: string): string => personKeyInSale(sale, account);
+    if (sale.approvedBy !== null) {
+      const known = new Set(before?.accounts.map(personOf));
+      await this.grow(
+        tx,
+        sale,
+        accounts.filter((account) => !known.has(personOf(account))),
+      );
+      return;
+    }
+    const now = new Set(accounts.map(personOf));
+    const gone = before?.accounts.filter((account) => !now.has(personOf(account))) ?? [];
+    if (gone.length > 0)
+      await tx.query('DELETE FROM audience_member WHERE sale_id = $1 AND hash = ANY($2::bigint[])', [
+        sale.id,
+        gone.flatMap((account) => memberHashes(sale, account)),
+      ]);
+    await this.add(tx, sale, accounts);
+  }
+
+  /**
+   * Adds accounts. After the approval, they are added as if they had joined with a code: gateways ask for these, but load the members only
+   * once. @returns the number of new accounts
+   */
+  async grow(tx: Transaction, sale: Sale, accounts: readonly string[]): Promise<number> {
+    if (sale.approvedBy === null) return this.add(tx, sale, accounts);
+    await lockGuests(tx, sale.id);
+    const rows = await tx.query(
+      `INSERT INTO audience_guest (sale_id, hash) SELECT $1, hash FROM unnest($2::bigint[]) AS hash
+       WHERE NOT EXISTS (SELECT FROM audience_member m WHERE m.sale_id = $1 AND m.hash = hash.hash) ON CONFLICT DO NOTHING RETURNING 1`,
+      [sale.id, accounts.map((account) => memberHash(sale, account))],
+    );
+    return rows.length;
+  }
+
+  /** @returns the number of new codes */
+  async addCodes(tx: Transaction, sale: Sale, codes: readonly { code: string; uses: number }[]): Promise<number> {
+    const rows = await tx.query(
+      `INSERT INTO audience_code (sale_id, code, plain, uses) SELECT $1, * FROM unnest($2::text[], $3::text[], $4::int[]) ON CONFLICT DO NOTHING RETURNING 1`,
+      [
+        sale.id,
+        codes.map(({ code }) => codeHash(sale, code)),
+        codes.map(({ code }) => codeHash(sale, entryCodeText(code))),
+        codes.map(({ uses }) => uses),
+      ],
+    );
+    return rows.length;
+  }
+
+  /** Makes the holder of a code a guest. False: the code is wrong or used up. A member or guest does not use it up. */
+  async join(tx: Transaction, sale: Sale, accountId: string, code: string): Promise<boolean> {
+    const hash = memberHash(sale, accountId);
+    await lockGuests(tx, sale.id);
+    const known = await tx.query(
+      'SELECT 1 FROM audience_guest WHERE sale_id = $1 AND hash = $2 UNION ALL SELECT 1 FROM audience_member WHERE sale_id = $1 AND hash = $2',
+      [sale.id, hash],
+    );
+    if (known.length > 0) return true;
+    const used = await tx.query(
+      `UPDATE audience_code SET used = used + 1 WHERE sale_id = $1 AND code = (SELECT code FROM audience_code
+         WHERE sale_id = $1 AND (plain = $2 OR (plain IS NULL AND code = ANY($3))) AND used < uses ORDER BY code LIMIT 1) RETURNING 1`,
+      [sale.id, codeHash(sale, entryCodeText(code)), likelyForms(code).map((form) => codeHash(sale, form))],
+    );
+    if (used.length === 0) return false;
+    await tx.query('INSERT INTO audience_guest (sale_id, hash) VALUES ($1, $2)', [sale.id, hash]);
+    return true;
+  }
+
+  /** Removes the accounts and codes of a sale that was never approved, so it has no guests yet. */
+  async remove(tx: Transaction, saleId: string): Promise<void> {
+    await tx.query('DELETE FROM audience_member WHERE sale_id = $1', [saleId]);
+    await tx.query('DELETE FROM audience_code WHERE sale_id = $1', [saleId]);
+  }
+
+  async count(saleId: string): Promise<{ accounts: number; codes: number }> {
+    const [row] = await this.database.query<{ accounts: number; codes: number }>(
+      `SELECT (SELECT count(*)::int FROM audience_member WHERE sale_id = $1) AS accounts,
+         (SELECT count(*)::int FROM audience_code WHERE sale_id = $1) AS codes`,
+      [saleId],
+    );
+    return row!;
+  }
+
+  /** The accounts that came after the approval, and those of them that have used a code. */
+  async countGuests(saleId: string): Promise<{ guests: number; joined: number }> {
+    const [row] = await this.database.query<{ guests: number; joined: number }>(
+      `SELECT (SELECT count(*)::int FROM audience_guest WHERE sale_id = $1) AS guests,
+         (SELECT coalesce(sum(used), 0)::int FROM audience_code WHERE sale_id = $1) AS joined`,
+      [saleId],
+    );
+    return row!;
+  }
+
+  /** Whether the audience has neither members nor codes, so that no account may buy. */
+  async isEmpty(saleId: string): Promise<boolean> {
+    const rows = await this.database.query(
+      'SELECT 1 FROM audience_member WHERE sale_id = $1 UNION ALL SELECT 1 FROM audience_code WHERE sale_id = $1 LIMIT 1',
+      [saleId],
+    );
+    return rows.length === 0;
+  }
+
+  /** @param after the last hash of the previous page, -1 for the first page */
+  async page(saleId: string, after: number): Promise<{ hashes: string; next: number | null }> {
+    const rows = await this.database.query<{ hash: number }>(
+      'SELECT hash FROM audience_member WHERE sale_id = $1 AND hash > $2 ORDER BY hash LIMIT $3',
+      [saleId, after, pageMax],
+    );
+    return {
+      hashes: packHashes(rows.map(({ hash }) => hash)),
+      next: rows.length === pageMax ? rows.at(-1)!.hash : null,
+    };
+  }
+
+  /** @param after the number of the last guest of the previous page */
+  async pageOfGuests(saleId: string, after: number): Promise<{ hashes: number[]; last: number; more: boolean }> {
+    const rows = await this.database.query<{ hash: number; seq: number }>(
+      'SELECT hash, seq FROM audience_guest WHERE sale_id = $1 AND seq > $2 ORDER BY seq LIMIT $3',
+      [saleId, after, guestsPerPage],
+    );
+    return {
+      hashes: rows.map(({ hash }) => hash),
+      last: rows.at(-1)?.seq ?? after,
+      more: rows.length === guestsPerPage,
+    };
+  }
+}
+
+/**
+ * One transaction at a time adds guests to a sale, so that guests are numbered in the order of the commits. Gateways
+ * ask for the guests after the last number that they know.
+ */
+async function lockGuests(tx: Transaction, saleId: string): Promise<void> {
+  await tx.query("SELECT pg_advisory_xact_lock(hashtextextended('guests of ' || $1, 0))", [saleId]);
+}
+
+/**
+ * For codes that were stored without their plain form: the texts that may have been stored for this input, unchanged or in capital or small
+ * letters.
+ */
+function likelyForms(typed: string): string[] {
+  const text = codeText(typed.normalize('NFKC')).replace(/[\p{Pd}\u2212]/gu, '-');
+  return [typed, text, text.toUpperCase(), text.toLowerCase()];
+}
+
+const codeHash = ({ ridSecret }: Sale, code: string): string =>
+  createHmac('sha256', saleKey(ridSecret)).update(`audience code\n${code}`).digest('hex');

@@ -1,0 +1,65 @@
+import { configToken } from '@floodgate/platform';
+import { Module } from '@nestjs/common';
+import { TypeOrmModule } from '@nestjs/typeorm';
+import { AuditLogModule } from '../audit-log/audit-log.module.js';
+import type { Config } from '../config.js';
+import { ArchiveConsumer } from './archive.consumer.js';
+import { ArchiveStore } from './archive.store.js';
+import { ArmConsumer } from './arming/arm.consumer.js';
+import { ArmJob } from './arming/arm.job.js';
+import { AudienceMembers } from './audience.members.js';
+import { ComparisonController } from './change/comparison.controller.js';
+import { ProposalController } from './change/proposal.controller.js';
+import { UpdateController } from './change/update.controller.js';
+import { CopyController } from './draft/copy.controller.js';
+import { DraftCodes } from './draft/draft-codes.js';
+import { DraftController } from './draft/draft.controller.js';
+import { LostData } from './draft/lost-data.js';
+import { LineController } from './line.controller.js';
+import { CodeShortageController } from './preflight/code-shortage.controller.js';
+import { PreflightFacts } from './preflight/preflight.facts.js';
+import { SaleNews } from './sale-news.js';
+import { SaleController } from './sale.controller.js';
+import { SaleEntity } from './sale.entity.js';
+import { lanesMaxToken } from './sale.lanes.js';
+import { SaleStore } from './sale.store.js';
+import { EarlierProductsController } from './search/earlier-products.controller.js';
+import { SaleWords } from './search/sale-words.store.js';
+import { SearchController } from './search/search.controller.js';
+import { SelfPublisherStore } from './self-publisher.store.js';
+import { StockConsumer } from './stock.consumer.js';
+
+/** A sale from its draft to its archive: changes, approval, checklist, arming and search. */
+@Module({
+  imports: [TypeOrmModule.forFeature([SaleEntity]), AuditLogModule],
+  controllers: [
+    ArchiveConsumer,
+    ArmConsumer,
+    CodeShortageController,
+    ComparisonController,
+    CopyController,
+    DraftController,
+    EarlierProductsController,
+    LineController,
+    ProposalController,
+    SaleController,
+    SearchController,
+    StockConsumer,
+    UpdateController,
+  ],
+  providers: [
+    ArchiveStore,
+    ArmJob,
+    AudienceMembers,
+    DraftCodes,
+    LostData,
+    PreflightFacts,
+    SaleNews,
+    SaleStore,
+    SaleWords,
+    SelfPublisherStore,
+    { provide: lanesMaxToken, useFactory: (config: Partial<Config>) => config.SALE_LANES ?? 1, inject: [configToken] },
+  ],
+  exports: [AudienceMembers, LostData, PreflightFacts, SaleStore, SelfPublisherStore, lanesMaxToken],
+})
+export class SaleModule {}

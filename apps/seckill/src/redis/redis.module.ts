@@ -1,0 +1,18 @@
+import { configToken, createRedis, createRedisCluster } from '@floodgate/platform';
+import { Module } from '@nestjs/common';
+import { Redis } from 'ioredis';
+import type { Config } from '../config.js';
+
+/** The connection to Redis. `RedisLifecycle` closes it. */
+@Module({
+  providers: [
+    {
+      provide: Redis,
+      useFactory: ({ REDIS_URL: url, REDIS_CLUSTER: isCluster }: Config) =>
+        isCluster ? createRedisCluster(url, { name: 'seckill' }) : createRedis(url, { name: 'seckill' }),
+      inject: [configToken],
+    },
+  ],
+  exports: [Redis],
+})
+export class RedisModule {}

@@ -1,0 +1,17 @@
+import { Module } from '@nestjs/common';
+import { StockUpdateModule } from '../board/stock-update.module.js';
+import { FenceModule } from '../fence/fence.module.js';
+import { RelayModule } from '../relay/relay.module.js';
+import { StockModule } from '../stock/stock.module.js';
+import { LaneReserver } from './lane.reserver.js';
+import { LaneTransfer } from './lane.transfer.js';
+import { ReserveController } from './reserve.controller.js';
+import { SaleReserver } from './sale.reserver.js';
+
+/** Decides the buyers' attempts to reserve. */
+@Module({
+  imports: [FenceModule, RelayModule, StockModule, StockUpdateModule],
+  controllers: [ReserveController],
+  providers: [LaneReserver, LaneTransfer, SaleReserver],
+})
+export class ReserveModule {}

@@ -1,0 +1,31 @@
+import { configToken } from '@floodgate/platform';
+import { Module } from '@nestjs/common';
+import type { Config } from '../config.js';
+import { RedisModule } from '../redis/redis.module.js';
+import { BoardStore } from './board.store.js';
+import { LoadStore } from './load.store.js';
+import { RecordStore } from './record.store.js';
+import { RedisPersistence } from './redis.persistence.js';
+import { RedisServers } from './redis.servers.js';
+import { RelayStore } from './relay.store.js';
+import { StockStore } from './stock.store.js';
+
+/** The Lua scripts of the stock, and their stores. Only this module names a stock key. */
+@Module({
+  imports: [RedisModule],
+  providers: [
+    BoardStore,
+    LoadStore,
+    RecordStore,
+    RedisServers,
+    RelayStore,
+    StockStore,
+    {
+      provide: RedisPersistence,
+      useFactory: (config: Partial<Config>) => new RedisPersistence(config.REDIS_AOF_REQUIRED ?? true),
+      inject: [configToken],
+    },
+  ],
+  exports: [BoardStore, LoadStore, RecordStore, RedisPersistence, RedisServers, RelayStore, StockStore],
+})
+export class StockModule {}

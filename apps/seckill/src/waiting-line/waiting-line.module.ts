@@ -1,0 +1,35 @@
+import { configToken } from '@floodgate/platform';
+import { Module } from '@nestjs/common';
+import type { Config } from '../config.js';
+import { FenceModule } from '../fence/fence.module.js';
+import { RedisModule } from '../redis/redis.module.js';
+import { quicknet } from './beacon/beacon.chain.js';
+import { BeaconClient } from './beacon/beacon.client.js';
+import { BeaconController } from './beacon/beacon.controller.js';
+import { WaitingLineController } from './waiting-line.controller.js';
+import { WaitingLineDraw } from './waiting-line.draw.js';
+import { WaitingLineGauges } from './waiting-line.gauges.js';
+import { WaitingLineKeeper } from './waiting-line.keeper.js';
+import { WaitingLineRecorder } from './waiting-line.recorder.js';
+import { WaitingLineStore } from './waiting-line.store.js';
+
+/** The waiting line of a sale: its draw, its places and its pace. */
+@Module({
+  imports: [FenceModule, RedisModule],
+  controllers: [BeaconController, WaitingLineController],
+  providers: [
+    WaitingLineDraw,
+    WaitingLineGauges,
+    WaitingLineKeeper,
+    WaitingLineRecorder,
+    WaitingLineStore,
+    {
+      provide: BeaconClient,
+      useFactory: ({ BEACON_URLS: urls = [], BEACON_CHAIN: chain = quicknet }: Partial<Config>) =>
+        new BeaconClient({ urls, chain }),
+      inject: [configToken],
+    },
+  ],
+  exports: [BeaconClient, WaitingLineKeeper],
+})
+export class WaitingLineModule {}
