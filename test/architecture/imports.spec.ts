@@ -67,7 +67,9 @@ const layers: Record<string, string[][]> = {
   ],
 };
 
-const services = ['fulfilment', 'notification', 'order', 'promotion', 'seckill'].map((app) => `apps/${app}/src/`);
+const services = ['fulfilment', 'gateway', 'notification', 'order', 'promotion', 'seckill'].map(
+  (app) => `apps/${app}/src/`,
+);
 const order = 'apps/order/src/';
 const providers = 'libs/payment-providers/src/';
 

@@ -1,24 +1,25 @@
-import { Global, Module, type Type } from '@nestjs/common';
+import { Global, Module, type INestApplicationContext, type Type } from '@nestjs/common';
+import { ModulesContainer } from '@nestjs/core';
 import { RequestClient, ServiceModule } from '@floodgate/platform';
 import { gatewayModule } from '../app.module.js';
 import type { GatewayConfig } from '../config.js';
 import type { FakeClient } from './fake.client.js';
 
-/** The gateway with a fake for the broker. @param serves `buyers` leaves out the controllers that only staff can call */
-export function fakeModule(client: FakeClient, config: GatewayConfig, serves: 'all' | 'buyers' = 'all'): Type {
-  const gateway = gatewayModule(config);
-  if (serves === 'buyers') {
-    const controllers = Reflect.getMetadata('controllers', gateway) as Type[];
-    Reflect.defineMetadata('controllers', controllers.filter(servesBuyers), gateway);
-  }
-
+/** The gateway with a fake for the broker. */
+export function fakeModule(client: FakeClient, config: GatewayConfig): Type {
   @Global()
   @Module({ providers: [{ provide: RequestClient, useValue: client }], exports: [RequestClient] })
   class FakeModule {}
 
-  @Module({ imports: [ServiceModule, FakeModule, gateway] })
+  @Module({ imports: [ServiceModule, FakeModule, gatewayModule(config)] })
   class TestModule {}
   return TestModule;
+}
+
+/** Removes the controllers that only staff can call. Call it before `init`, which registers the routes. */
+export function removeStaffControllers(app: INestApplicationContext): void {
+  for (const { controllers } of app.get(ModulesContainer).values())
+    for (const type of controllers.keys()) if (!servesBuyers(type as Type)) controllers.delete(type);
 }
 
 function servesBuyers({ prototype }: Type): boolean {

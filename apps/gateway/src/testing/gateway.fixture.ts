@@ -1,4 +1,3 @@
-import type { Type } from '@nestjs/common';
 import { NestFactory } from '@nestjs/core';
 import { FastifyAdapter, type NestFastifyApplication } from '@nestjs/platform-fastify';
 import type { BoardLane, SaleDocument } from '@floodgate/contracts';
@@ -12,7 +11,7 @@ import { SaleCatalogue } from '../board/sale-catalogue.js';
 import { configSchema, type GatewayConfig } from '../config.js';
 import { configureServer, serverOptions } from '../server/server.js';
 import { FakeClient } from './fake.client.js';
-import { fakeModule } from './fake.module.js';
+import { fakeModule, removeStaffControllers } from './fake.module.js';
 
 export const secrets = {
   JWT_SECRET: 'jwt-secret-of-the-tests',
@@ -46,16 +45,18 @@ export interface Gateway {
  * requests.
  */
 export const startGateway = (client = new FakeClient(), config = testConfig()): Promise<Gateway> =>
-  start(client, fakeModule(client, config));
+  start(client, config, 'all');
 
 /** As {@link startGateway}, without the operations for staff. They are two thirds of the routes, and registering routes is most of a start. */
 export const startBuyersGateway = (client = new FakeClient(), config = testConfig()): Promise<Gateway> =>
-  start(client, fakeModule(client, config, 'buyers'));
+  start(client, config, 'buyers');
 
-async function start(client: FakeClient, module: Type): Promise<Gateway> {
+async function start(client: FakeClient, config: GatewayConfig, serves: 'all' | 'buyers'): Promise<Gateway> {
+  const module = fakeModule(client, config);
   const app = await NestFactory.create<NestFastifyApplication>(module, new FastifyAdapter(serverOptions as object), {
     logger: false,
   });
+  if (serves === 'buyers') removeStaffControllers(app);
   configureServer(app);
   await app.init();
   await app.getHttpAdapter().getInstance().ready();

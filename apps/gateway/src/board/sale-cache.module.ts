@@ -1,0 +1,17 @@
+import { Module } from '@nestjs/common';
+import { ServicesModule } from '../services.module.js';
+import { BoardKeeper } from './board-keeper.js';
+import { Board } from './board.js';
+import { PlatformClock } from './platform-clock.js';
+import { RecentLanes } from './recent-lanes.js';
+import { SaleCatalogue } from './sale-catalogue.js';
+import { Sales } from './sales.js';
+import { WaitingLines } from './waiting-lines.js';
+
+/** The gateway's copy of the sales, their stock and their waiting lines. */
+@Module({
+  imports: [ServicesModule],
+  providers: [Board, BoardKeeper, PlatformClock, RecentLanes, SaleCatalogue, Sales, WaitingLines],
+  exports: [Board, BoardKeeper, PlatformClock, RecentLanes, SaleCatalogue, Sales, WaitingLines],
+})
+export class SaleCacheModule {}

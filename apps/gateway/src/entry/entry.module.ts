@@ -1,0 +1,106 @@
+import { Module } from '@nestjs/common';
+import { SaleCacheModule } from '../board/sale-cache.module.js';
+import { gatewayConfigToken, type GatewayConfig } from '../config.js';
+import { FiguresModule } from '../figures/figures.module.js';
+import { IdentityModule } from '../identity/identity.module.js';
+import { LimitsModule } from '../limits/limits.module.js';
+import { ServicesModule } from '../services.module.js';
+import { SwitchesModule } from '../switches/switches.module.js';
+import { Admission, EarlyRefusal } from './admission.js';
+import { AudienceController } from './audience/audience.controller.js';
+import { Audiences } from './audience/audiences.js';
+import { WrongCodes } from './audience/wrong-codes.js';
+import { BlockList } from './block-list.js';
+import { BlockListKeeper } from './block-list.keeper.js';
+import { ChallengeDifficulty } from './challenge/challenge-difficulty.js';
+import { ChallengeController } from './challenge/challenge.controller.js';
+import { Challenges } from './challenge/challenge.js';
+import { SolutionCheck } from './challenge/solution-check.js';
+import { Eligibility } from './eligibility.js';
+import { EntryTokenController } from './entry-token.controller.js';
+import { EntryTokens } from './entry-token.js';
+import { Gates } from './gates.js';
+import { IssueEntryToken } from './issue-entry-token.js';
+import { LogoutController } from './logout.controller.js';
+import { LoginFlow } from './mail-login/login-flow.js';
+import { LoginLimits } from './mail-login/login-limits.js';
+import { LoginPuzzles } from './mail-login/login-puzzles.js';
+import { LoginSecrets } from './mail-login/login-secrets.js';
+import { MailLoginController } from './mail-login/mail-login.controller.js';
+import { StaffLoginController } from './mail-login/staff-login.controller.js';
+import { RefusalReport } from './refusal-report.js';
+import { SessionBuyers } from './session-buyers.js';
+import { Newcomers } from './waiting-line/newcomers.js';
+import { PublicWaitingLines } from './waiting-line/public-waiting-lines.js';
+import { Turns } from './waiting-line/turns.js';
+import { WaitingLineClient } from './waiting-line/waiting-line.client.js';
+import { WaitingLineController } from './waiting-line/waiting-line.controller.js';
+import { WaitingLineLoad, WaitingLineReporter } from './waiting-line/waiting-line.reporter.js';
+
+/** What a buyer passes before a reservation: login, challenge, audience, block list and waiting line. */
+@Module({
+  imports: [FiguresModule, IdentityModule, LimitsModule, SaleCacheModule, ServicesModule, SwitchesModule],
+  controllers: [
+    AudienceController,
+    ChallengeController,
+    EntryTokenController,
+    LogoutController,
+    MailLoginController,
+    StaffLoginController,
+    WaitingLineController,
+  ],
+  providers: [
+    Admission,
+    Audiences,
+    BlockList,
+    BlockListKeeper,
+    ChallengeDifficulty,
+    EarlyRefusal,
+    Eligibility,
+    Gates,
+    IssueEntryToken,
+    LoginFlow,
+    LoginLimits,
+    LoginPuzzles,
+    Newcomers,
+    PublicWaitingLines,
+    RefusalReport,
+    SessionBuyers,
+    SolutionCheck,
+    Turns,
+    WaitingLineClient,
+    WaitingLineLoad,
+    WaitingLineReporter,
+    WrongCodes,
+    {
+      provide: EntryTokens,
+      useFactory: (config: GatewayConfig) => new EntryTokens(config.ENTRY_TOKEN_SECRET),
+      inject: [gatewayConfigToken],
+    },
+    {
+      provide: LoginSecrets,
+      useFactory: (config: GatewayConfig) => new LoginSecrets(config.ENTRY_TOKEN_SECRET),
+      inject: [gatewayConfigToken],
+    },
+    {
+      provide: Challenges,
+      useFactory: (config: GatewayConfig) => new Challenges(config.ENTRY_TOKEN_SECRET),
+      inject: [gatewayConfigToken],
+    },
+  ],
+  exports: [
+    Admission,
+    Audiences,
+    BlockList,
+    BlockListKeeper,
+    EarlyRefusal,
+    Eligibility,
+    EntryTokens,
+    Gates,
+    IssueEntryToken,
+    Newcomers,
+    PublicWaitingLines,
+    RefusalReport,
+  ],
+})
+export class EntryModule {}

@@ -1,0 +1,11 @@
+import { Module } from '@nestjs/common';
+import { SaleCacheModule } from '../board/sale-cache.module.js';
+import { PageFiles } from './page-files.js';
+
+/** Serves the files of the storefront and the console. */
+@Module({
+  imports: [SaleCacheModule],
+  providers: [PageFiles],
+  exports: [PageFiles],
+})
+export class PagesModule {}

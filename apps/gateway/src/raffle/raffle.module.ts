@@ -1,0 +1,21 @@
+import { Module } from '@nestjs/common';
+import { SaleCacheModule } from '../board/sale-cache.module.js';
+import { EntryModule } from '../entry/entry.module.js';
+import { IdentityModule } from '../identity/identity.module.js';
+import { LimitsModule } from '../limits/limits.module.js';
+import { ReservationModule } from '../reservation/reservation.module.js';
+import { ServicesModule } from '../services.module.js';
+import { Entrants } from './entrants.js';
+import { EntryChecks } from './entry-checks.js';
+import { RaffleEntryController } from './raffle-entry.controller.js';
+import { RaffleController } from './raffle.controller.js';
+import { Raffles } from './raffles.js';
+
+/** Raffle entries, their lists and their proofs. */
+@Module({
+  imports: [EntryModule, IdentityModule, LimitsModule, ReservationModule, SaleCacheModule, ServicesModule],
+  controllers: [RaffleController, RaffleEntryController],
+  providers: [Entrants, EntryChecks, Raffles],
+  exports: [Raffles],
+})
+export class RaffleModule {}

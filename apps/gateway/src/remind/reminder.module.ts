@@ -1,0 +1,14 @@
+import { Module } from '@nestjs/common';
+import { SaleCacheModule } from '../board/sale-cache.module.js';
+import { EntryModule } from '../entry/entry.module.js';
+import { IdentityModule } from '../identity/identity.module.js';
+import { ServicesModule } from '../services.module.js';
+import { ReminderController } from './reminder.controller.js';
+import { StopLinkController } from './stop-link.controller.js';
+
+/** Reminders that a sale opens soon. */
+@Module({
+  imports: [EntryModule, IdentityModule, SaleCacheModule, ServicesModule],
+  controllers: [ReminderController, StopLinkController],
+})
+export class ReminderModule {}

@@ -1,0 +1,32 @@
+import { Module } from '@nestjs/common';
+import { SaleCacheModule } from '../board/sale-cache.module.js';
+import { gatewayConfigToken, type GatewayConfig } from '../config.js';
+import { DirectModule } from '../direct/direct.module.js';
+import { EntryModule } from '../entry/entry.module.js';
+import { FiguresModule } from '../figures/figures.module.js';
+import { LimitsModule } from '../limits/limits.module.js';
+import { ServicesModule } from '../services.module.js';
+import { SwitchesModule } from '../switches/switches.module.js';
+import { ReservationController } from './reservation.controller.js';
+import { ReservationRoute } from './reservation.route.js';
+import { Receipts, ReserveItems } from './reserve-items.js';
+import { SeckillClient } from './seckill.client.js';
+import { WishController } from './wish.controller.js';
+
+/** Reservations and the waitlist. */
+@Module({
+  imports: [DirectModule, EntryModule, FiguresModule, LimitsModule, SaleCacheModule, ServicesModule, SwitchesModule],
+  controllers: [ReservationController, WishController],
+  providers: [
+    ReservationRoute,
+    ReserveItems,
+    SeckillClient,
+    {
+      provide: Receipts,
+      useFactory: (config: GatewayConfig) => new Receipts(config.RECEIPT_SECRET),
+      inject: [gatewayConfigToken],
+    },
+  ],
+  exports: [Receipts, ReservationRoute],
+})
+export class ReservationModule {}

@@ -1,0 +1,21 @@
+import { Module } from '@nestjs/common';
+import { SaleCacheModule } from '../board/sale-cache.module.js';
+import { EntryModule } from '../entry/entry.module.js';
+import { LimitsModule } from '../limits/limits.module.js';
+import { ServicesModule } from '../services.module.js';
+import { PricesController } from './prices.controller.js';
+import { SaleListController } from './sale-list.controller.js';
+import { SaleList } from './sale-list.js';
+import { SalePartsController } from './sale-parts.controller.js';
+import { SaleParts } from './sale-parts.js';
+import { SaleSearch } from './sale-search.js';
+import { SaleController } from './sale.controller.js';
+
+/** Sales as buyers see them: list, search, description, prices and stock. */
+@Module({
+  imports: [EntryModule, LimitsModule, SaleCacheModule, ServicesModule],
+  controllers: [PricesController, SaleController, SaleListController, SalePartsController],
+  providers: [SaleList, SaleParts, SaleSearch],
+  exports: [SaleParts],
+})
+export class SaleModule {}

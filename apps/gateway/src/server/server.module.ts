@@ -1,0 +1,39 @@
+import { Module } from '@nestjs/common';
+import { SaleCacheModule } from '../board/sale-cache.module.js';
+import { DirectModule } from '../direct/direct.module.js';
+import { EntryModule } from '../entry/entry.module.js';
+import { IdentityModule } from '../identity/identity.module.js';
+import { OrderModule } from '../order/order.module.js';
+import { PagesModule } from '../pages/pages.module.js';
+import { PicturesModule } from '../pictures/pictures.module.js';
+import { RaffleModule } from '../raffle/raffle.module.js';
+import { ReservationModule } from '../reservation/reservation.module.js';
+import { SaleModule } from '../sale/sale.module.js';
+import { StatusModule } from '../status/status.module.js';
+import { SwitchesModule } from '../switches/switches.module.js';
+import { BoardConsumer } from './board.consumer.js';
+import { HealthController } from './health.controller.js';
+import { PublicReads } from './public-reads.js';
+import { RushListener } from './rush.listener.js';
+import { SaleReads } from './sale-reads.js';
+
+/** What reaches the gateway first: the HTTP listener, health checks and the broker's messages. */
+@Module({
+  imports: [
+    DirectModule,
+    EntryModule,
+    IdentityModule,
+    OrderModule,
+    PagesModule,
+    PicturesModule,
+    RaffleModule,
+    ReservationModule,
+    SaleCacheModule,
+    SaleModule,
+    StatusModule,
+    SwitchesModule,
+  ],
+  controllers: [BoardConsumer, HealthController],
+  providers: [PublicReads, RushListener, SaleReads],
+})
+export class ServerModule {}

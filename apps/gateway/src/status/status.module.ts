@@ -1,0 +1,22 @@
+import { Module } from '@nestjs/common';
+import { SaleCacheModule } from '../board/sale-cache.module.js';
+import { FiguresModule } from '../figures/figures.module.js';
+import { IdentityModule } from '../identity/identity.module.js';
+import { ServicesModule } from '../services.module.js';
+import { SwitchesModule } from '../switches/switches.module.js';
+import { OrderNotices } from './order-notices.js';
+import { OrderProgress } from './order-progress.js';
+import { OrderWatchers } from './order-watchers.js';
+import { Parcels } from './parcels.js';
+import { ReservationReader } from './reservation-reader.js';
+import { ReservationStreams } from './reservation-streams.js';
+import { StatusController } from './status.controller.js';
+
+/** The state of a reservation, as a response or as a stream of events. */
+@Module({
+  imports: [FiguresModule, IdentityModule, SaleCacheModule, ServicesModule, SwitchesModule],
+  controllers: [StatusController],
+  providers: [OrderNotices, OrderProgress, OrderWatchers, Parcels, ReservationReader, ReservationStreams],
+  exports: [OrderNotices, Parcels, ReservationReader],
+})
+export class StatusModule {}

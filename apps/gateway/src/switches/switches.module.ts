@@ -1,0 +1,13 @@
+import { Module } from '@nestjs/common';
+import { ServicesModule } from '../services.module.js';
+import { SwitchController } from './switch.controller.js';
+import { Switches } from './switches.js';
+
+/** The gateway's copy of the feature flags. */
+@Module({
+  imports: [ServicesModule],
+  controllers: [SwitchController],
+  providers: [Switches],
+  exports: [Switches],
+})
+export class SwitchesModule {}
