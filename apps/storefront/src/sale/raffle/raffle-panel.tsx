@@ -49,10 +49,7 @@ export function RafflePanel(props: Props): JSX.Element {
   const entering = useEntry({ saleId: sale.id, logins, account, tell }, watched);
   const { raffle, stage } = watched;
   const { entry } = entering;
-  const isWaiting = entry?.state === 'ENTERED' || entry?.state === 'WAITING';
   useWin(entering, props);
-  // Items without a free unit still take entries and may still come back.
-  const offered = useMemo(() => ({ ...sale, items: sale.items.map((item) => ({ ...item, soldOut: false })) }), [sale]);
   if (raffle === undefined)
     return (
       <p class="empty" role="status">
@@ -62,47 +59,69 @@ export function RafflePanel(props: Props): JSX.Element {
   const card = <EntryCard key={account} {...{ sale, view, raffle, stage, entering, client }} />;
   // After the closing, an entrant comes for the result.
   const isCardFirst = !!entry && !takesEntries(stage);
-  const login = <RaffleLogin {...props} {...{ stage, entering }} />;
-  const isLoginFirst = !takesEntries(stage) || sale.acceptsCodes === true;
   return (
     <>
       <OutdatedNotice refusal={view.outdated ?? watched.outdated ?? entering.outdated} />
       <section class="sale raffle" data-stage={stage}>
         {isCardFirst && card}
         <OwnReservations {...{ sale, client, view, purchase }} />
-        <Showcase
-          view={view}
-          sale={offered}
-          purchase={{ ...purchase, chosen: entry ? [{ itemId: entry.itemId, quantity: 1 }] : [] }}
-          wishing={null}
-          pictureBase={client.url}
-          rows={{
-            stock: (items) => <Chances {...{ items, raffle, stage, entry }} />,
-            buy: (offer) => takesEntries(stage) && <EnterRow {...offer} {...{ sale, stage, entering }} />,
-          }}
-          band={<RaffleStatus {...{ sale, stage }} clock={client.clock} />}
-          notes={
-            <>
-              <RaffleHints {...{ sale, stage, phase }} hasEntry={!!entry} hasNoBeacon={hasNoBeacon(raffle)} />
-              {isLoginFirst && login}
-              {!isCardFirst && card}
-              <Invitation {...props} {...{ stage, entering }} />
-              <Reminders {...{ logins, sale, phase, account }} />
-            </>
-          }
-          offers={<GetReady {...{ sale, client, account }} isWaiting={isWaiting} isCommitted />}
-          facts={
-            <>
-              <RaffleTerms {...{ sale, stage }} />
-              {takesEntries(stage) && !purchase.isPaidInShop && <PaymentMeans sale={sale} client={client} />}
-            </>
-          }
-        >
-          {!isLoginFirst && login}
-        </Showcase>
+        <RaffleShowcase {...props} raffle={raffle} stage={stage} entering={entering} card={!isCardFirst && card} />
         <Dock sale={sale} clock={client.clock} view={view} purchase={purchase} />
       </section>
     </>
+  );
+}
+
+interface ShowcaseProps extends Props {
+  raffle: Exclude<ReturnType<typeof useRaffle>['raffle'], undefined>;
+  stage: Stage;
+  entering: Entering;
+  /** The card of the buyer's entry, unless it stands above the items. */
+  card: JSX.Element | false;
+}
+
+/** The items of a raffle, with their chances and the button to enter. */
+function RaffleShowcase(props: ShowcaseProps): JSX.Element {
+  const { view, sale, logins, account, purchase, raffle, stage, entering, card } = props;
+  const { client } = logins;
+  const { phase } = view;
+  const { entry } = entering;
+  const isWaiting = entry?.state === 'ENTERED' || entry?.state === 'WAITING';
+  // Items without a free unit still take entries and may still come back.
+  const offered = useMemo(() => ({ ...sale, items: sale.items.map((item) => ({ ...item, soldOut: false })) }), [sale]);
+  const login = <RaffleLogin {...props} />;
+  const isLoginFirst = !takesEntries(stage) || sale.acceptsCodes === true;
+  return (
+    <Showcase
+      view={view}
+      sale={offered}
+      purchase={{ ...purchase, chosen: entry ? [{ itemId: entry.itemId, quantity: 1 }] : [] }}
+      wishing={null}
+      pictureBase={client.url}
+      rows={{
+        stock: (items) => <Chances {...{ items, raffle, stage, entry }} />,
+        buy: (offer) => takesEntries(stage) && <EnterRow {...offer} {...{ sale, stage, entering }} />,
+      }}
+      band={<RaffleStatus {...{ sale, stage }} clock={client.clock} />}
+      notes={
+        <>
+          <RaffleHints {...{ sale, stage, phase }} hasEntry={!!entry} hasNoBeacon={hasNoBeacon(raffle)} />
+          {isLoginFirst && login}
+          {card}
+          <Invitation {...props} />
+          <Reminders {...{ logins, sale, phase, account }} />
+        </>
+      }
+      offers={<GetReady {...{ sale, client, account }} isWaiting={isWaiting} isCommitted />}
+      facts={
+        <>
+          <RaffleTerms {...{ sale, stage }} />
+          {takesEntries(stage) && !purchase.isPaidInShop && <PaymentMeans sale={sale} client={client} />}
+        </>
+      }
+    >
+      {!isLoginFirst && login}
+    </Showcase>
   );
 }
 
