@@ -213,7 +213,7 @@ class Ledger {
     return true;
   }
 
-  /** Checks that the order of a wish (`wishedAt`) got units that other orders had given back. */
+  /** Checks that the order of a waitlist entry (`wishedAt`) got units that other orders had given back. */
   #giveToWish(number, operationId, itemId, entry, quantity) {
     if (entry === 'HOLD' && !this.orders.get(operationId)?.wishedAt) return;
     const returned = (this.#returned.get(itemId) ?? 0) + (entry === 'HOLD' ? -quantity : quantity);
@@ -824,7 +824,7 @@ function checkWinners(entries, { orders, operations }, report) {
   for (const id of operations.keys()) if (!won.has(id)) report(`order ${id} got units without an entry in the raffle`);
 }
 
-/** How many entries or wishes could not buy, by reason. `refused`: its order got no units. */
+/** How many entries or waitlist entries could not buy, by reason. `refused`: its order got no units. */
 const outByReason = (claims, { operations }) =>
   tally(claims.map(({ out, orderId }) => (orderId === null ? out : !operations.has(orderId) && 'refused')));
 
@@ -838,13 +838,15 @@ function tally(reasons) {
 /** Checks who got the units of a waitlist. Returns notes for the reader. */
 async function checkWaitlist(dir, ledger, report) {
   if (!ledger.certificate.files['wishes.ndjson']) return [];
-  const wishes = [];
+  const waitlist = [];
   await readLines(dir, ledger.certificate, 'wishes.ndjson', report, ({ number, items, orderId }) => {
-    if (number !== wishes.length + 1) report(`wish ${number} stands in place ${wishes.length + 1} of the waitlist`);
-    wishes.push({ number, items, orderId });
+    if (number !== waitlist.length + 1) report(`wish ${number} stands in place ${waitlist.length + 1} of the waitlist`);
+    waitlist.push({ number, items, orderId });
   });
-  checkSequence('wish', wishes, ledger, report);
-  return [`waitlist of ${wishes.length}, without deleted wishes; out, taken on trust: ${outByReason(wishes, ledger)}`];
+  checkSequence('wish', waitlist, ledger, report);
+  return [
+    `waitlist of ${waitlist.length}, without deleted wishes; out, taken on trust: ${outByReason(waitlist, ledger)}`,
+  ];
 }
 
 /**

@@ -53,9 +53,9 @@ const ofSale =
   /libs.client.src.(session.(?!sale-view)|reserve|line.(?!place)|entry|follow|reminders)|storefront.src.(sale.(?!outdated)|remind|look.linked)/;
 const later = [
   /libs.client.src.(entry.puzzle|session.blocked|order[/\\]|languages.(?!list))/,
-  /libs.client.src.(texts.(state-texts|english|chinese|built-in)|recipient|receipt|logout|mail-login|raffle|wishes|buyer-withdrawal)/,
+  /libs.client.src.(texts.(state-texts|english|chinese|built-in)|recipient|receipt|logout|mail-login|raffle|waitlist|buyer-withdrawal)/,
   /libs.pages.src.(login.(openid|mail-login|use-mail-login|login-(form|sheet|texts))|look.login-sheet)/,
-  /storefront.src.sale.(choice-bar|line-card|chime|call-buyer|codes|code-form|wish-card|waitlist|raffle|product.zoom)/,
+  /storefront.src.sale.(choice-bar|line-card|chime|call-buyer|codes|code-form|waitlist-card|waitlist|raffle|product.zoom)/,
   /storefront.src.sale.(reservation-|pay-bar|order-|use-order-facts|incl-tax)/,
   /storefront.src.(texts.(english|chinese)|login.shop-login|look.(while-visible|calendar|login-dialog|sessions|sale.(waiting-line|choice|reservation|dock)))/,
 ];

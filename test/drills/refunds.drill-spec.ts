@@ -93,9 +93,9 @@ describe(`promise: after ${refunds} refunds, whole and partial, with crashes bet
   }
 
   /** Repeats a request with its key until the answer is certain. Returns the amount that goes back. */
-  async function askStaff(id: string, wish: object): Promise<number> {
+  async function askStaff(id: string, request: object): Promise<number> {
     const [key, token] = [randomUUID(), api.as('o-test', 'operator')];
-    const body = { reason: 'drill', ...wish };
+    const body = { reason: 'drill', ...request };
     for (;;) {
       const answer = await api.call('POST', `/v1/admin/orders/${id}/refund`, { token, key, body });
       if (answer.status === 202) return answer.body.amount.amount;
@@ -114,7 +114,7 @@ describe(`promise: after ${refunds} refunds, whole and partial, with crashes bet
     const label = String(++drawn);
     const id = [...sale.returned.keys()][chance.between(`${label} order`, [0, orders - 1])]!;
     const amount = chance.between(`${label} amount`, [1, price]);
-    const wishes = [
+    const requests = [
       () => askStaff(id, { amount: yuan(amount) }),
       () => askStaff(id, { amount: yuan(amount) }),
       () => askStaff(id, { items: [{ itemId: sale.itemId, quantity: 1 }] }),
@@ -123,7 +123,7 @@ describe(`promise: after ${refunds} refunds, whole and partial, with crashes bet
       () => askStaff(id, { units: 'missing' }),
       () => refundByHand(sale, id, amount),
     ];
-    const made = await wishes[chance.between(`${label} wish`, [0, wishes.length - 1])]!();
+    const made = await requests[chance.between(`${label} wish`, [0, requests.length - 1])]!();
     sale.returned.set(id, sale.returned.get(id)! + made);
   }
 

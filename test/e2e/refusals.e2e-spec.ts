@@ -107,7 +107,7 @@ describe('promise: a refusal has the code of the first failed check in docs/buil
     expect(audit.items.map((item: any) => item.available)).toEqual([2, 1]);
   });
 
-  it('a wish is refused while there are units, and in a sale without a list', async () => {
+  it('a waitlist entry is refused while there are units, and in a sale without a list', async () => {
     for (const [returns, code] of [
       ['list', 'NOT_SOLD_OUT'],
       ['line', 'NO_WISHES'],
@@ -118,7 +118,7 @@ describe('promise: a refusal has the code of the first failed check in docs/buil
     }
   });
 
-  it('a raffle refuses reservations, wishes, an entry for another item, and a draw before its list is closed', async () => {
+  it('a raffle refuses reservations, waitlist entries, an entry for another item, and a draw before its list is closed', async () => {
     const { id, items } = await openRaffle(api);
     const buyer = api.buyer();
     const wanted = [{ itemId: items[0]!.id, quantity: 1 }];

@@ -21,7 +21,7 @@ import { LoginCodeStore } from '../../apps/notification/src/login/login-code.sto
 import { ReminderStore } from '../../apps/notification/src/remind/reminder.store.js';
 import { UnpaidStore } from '../../apps/order/src/purchase/unpaid/unpaid.store.js';
 import { OrderListStore } from '../../apps/order/src/purchase/view/order-list.store.js';
-import { WishStore } from '../../apps/order/src/purchase/wish/wish.store.js';
+import { WaitlistStore } from '../../apps/order/src/purchase/waitlist/waitlist.store.js';
 import { PurchaseFixture } from '../../apps/order/src/support/purchase.fixture.js';
 import { LaneFixture } from '../../apps/seckill/src/support/lane.fixture.js';
 import { lane, redis } from '../../apps/seckill/src/support/test.lane.js';
@@ -103,12 +103,12 @@ async function rulesOfPostgres(personRule: PersonRule, one: string, other: strin
   const [second] = await at.place(saleId, [at.reservation(saleId, { accountId: other })]);
   const items = [{ itemId: `${saleId}-1`, quantity: 1 }];
   for (const accountId of [one, other])
-    await at.get(WishStore).add(at.database, saleId, { accountId, ipHash: '', items });
-  const wish = await at.get(WishStore).find(at.database, saleId, other);
+    await at.get(WaitlistStore).add(at.database, saleId, { accountId, ipHash: '', items });
+  const waitlistEntry = await at.get(WaitlistStore).find(at.database, saleId, other);
   const found = await at.get(OrderListStore).ofPerson(other, saleId, 2);
   return {
     limit: second!.state === 'CLOSED',
-    waitlist: wish!.accountId === one,
+    waitlist: waitlistEntry!.accountId === one,
     ...(personRule === 'mailbox' && { hoarding: unpaid!.left === 0, search: found.length === 2 }),
   };
 }

@@ -92,13 +92,13 @@ export class MarkedPerson {
     expectStatus(202, await api.admin('operator', 'POST', `/orders/${orders.cancelled}/cancel`, why));
 
     const taken = await this.order(neighbour, 2, 1, 'neighbour');
-    const wishes = `/v1/sales/${sale.id}/wishes`;
-    const wish = { items: [{ itemId: sale.items[2]!.id, quantity: 1 }] };
+    const requests = `/v1/sales/${sale.id}/wishes`;
+    const request = { items: [{ itemId: sale.items[2]!.id, quantity: 1 }] };
     await eventually(async () =>
-      expectStatus(200, await api.call('POST', wishes, { token: capital.token, body: wish })),
+      expectStatus(200, await api.call('POST', requests, { token: capital.token, body: request })),
     );
     expectStatus(202, await neighbour.cancel(taken));
-    orders.wished = expectStatus(200, await api.call('GET', wishes, { token: capital.token })).reservationId;
+    orders.wished = expectStatus(200, await api.call('GET', requests, { token: capital.token })).reservationId;
     await capital.pay(orders.wished);
     await capital.until(orders.voucher, ['FULFILLED']);
     expectStatus(200, await api.call('PUT', '/v1/me/messages', { token: capital.token, body: { language: 'zh-CN' } }));

@@ -72,4 +72,4 @@ export type { CheckedSection, SameKeys } from './texts/translation-check.js';
 export { splitTextTable, textTable, type TextsIn } from './texts/translation.js';
 export type * from './types.js';
 export { getUnpaidReservations } from './reserve/unpaid.js';
-export { getWish, makeWish, removeWish } from './wishes.js';
+export { getWish, makeWish, removeWish } from './waitlist.js';

@@ -15,7 +15,7 @@ export type ReservationItem = Schemas['ReservationItem'];
 export type Accepted = Schemas['ReservationAccepted'];
 export type SaleLine = Schemas['SaleLine'];
 export type LinePlace = Schemas['LinePlace'];
-/** A buyer's wish for units that come back. */
+/** A buyer's waitlist entry for units that come back. */
 export type UnpaidReservations = Schemas['UnpaidReservations'];
 export type Wish = Schemas['Wish'];
 export type Raffle = Schemas['Raffle'];

@@ -138,11 +138,11 @@ const anyOrder = fc
     const lines = [first, ...others].map((one, at) => line(`item-${at}`, ...one));
     const taken = Math.floor(priceOf(lines) * paidShare);
     let left = taken;
-    const refunds = wishes.map((wish) => {
-      const units = Array.isArray(wish)
-        ? lines.filter((_, at) => wish.includes(at)).map((one) => ({ ...one, quantity: 1 }))
+    const refunds = wishes.map((request) => {
+      const units = Array.isArray(request)
+        ? lines.filter((_, at) => request.includes(at)).map((one) => ({ ...one, quantity: 1 }))
         : [];
-      const amount = Math.min(left, Math.floor(Array.isArray(wish) ? priceOf(units) * paidShare : left * wish));
+      const amount = Math.min(left, Math.floor(Array.isArray(request) ? priceOf(units) * paidShare : left * request));
       left -= amount;
       return { amount, lines: units };
     });

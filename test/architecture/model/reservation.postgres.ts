@@ -35,15 +35,15 @@ export function postgresSteps(state: State, party: Party, at: number, has: Has):
       ),
     });
     const message = syncOf(version + 1, false);
-    const wish = state.parties.findIndex(({ kind, row: order }) => kind === 'wish' && order === 'none');
+    const waitlistEntry = state.parties.findIndex(({ kind, row: order }) => kind === 'wish' && order === 'none');
     steps.push(
-      wish < 0
+      waitlistEntry < 0
         ? { name: `${name}: order is closed`, to: closed([...party.syncs, message]) }
         : {
             name: `${name}: order is closed, Eve's wish gets the unit`,
             to: has('a wish and its unit in one message')
-              ? serve(closed([...party.syncs, { ...message, served }]), wish, [])
-              : serve(closed([...party.syncs, message]), wish, [syncOf(1, true)]),
+              ? serve(closed([...party.syncs, { ...message, served }]), waitlistEntry, [])
+              : serve(closed([...party.syncs, message]), waitlistEntry, [syncOf(1, true)]),
           },
     );
     if (!has('state and message in one commit') && state.faults.interruptions > 0)
@@ -71,7 +71,7 @@ export function postgresSteps(state: State, party: Party, at: number, has: Has):
 
 const served: Holding = { version: 1, holds: true };
 
-/** Creates the order of a wish. */
+/** Creates the order of a waitlist entry. */
 const serve = (state: State, at: number, syncs: readonly Sync[]): State =>
   change(state, at, { row: 'pending', version: 1, syncs }, { held: state.held + 1 });
 

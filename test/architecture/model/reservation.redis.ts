@@ -36,10 +36,10 @@ function applySync(state: State, party: Party, at: number, index: number, has: H
   const { row, allotment, served } = party.syncs[index]!;
   const newest = (known: Party['record'], sent: Party['record']): Party['record'] =>
     sent && (!has('versioned sync') || !known || sent.version > known.version) ? sent : known;
-  const wish = state.parties.findIndex(({ kind }) => kind === 'wish');
+  const waitlistEntry = state.parties.findIndex(({ kind }) => kind === 'wish');
   const record = newest(party.record, row);
   return change(
-    served ? change(state, wish, { record: newest(state.parties[wish]!.record, served) }) : state,
+    served ? change(state, waitlistEntry, { record: newest(state.parties[waitlistEntry]!.record, served) }) : state,
     at,
     { syncs, record },
     allotment && allotment.version > state.allotted.version ? { allotted: allotment } : {},

@@ -37,7 +37,7 @@ export interface Holding {
 export interface Sync {
   readonly row: Holding | null;
   readonly allotment: Allotment | null;
-  /** The order of the wish that got the unit of this row. */
+  /** The order of the waitlist entry that got the unit of this row. */
   readonly served?: Holding;
 }
 
@@ -46,7 +46,7 @@ export interface Allotment {
   readonly version: number;
 }
 
-/** A buyer, an operator, or somebody with a wish for a unit that comes back, who wants one unit, with the state of that request in all services. */
+/** A buyer, an operator, or somebody with a waitlist entry for a unit that comes back, who wants one unit, with the state of that request in all services. */
 export interface Party {
   readonly name: string;
   readonly kind: 'buyer' | 'operator' | 'wish';

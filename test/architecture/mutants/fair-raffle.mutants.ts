@@ -8,7 +8,7 @@ export const fairRaffleMutants: readonly Mutant[] = [
     file: 'apps/gateway/src/board/sales.ts',
     find: 'if (document?.archived) return ended();\n    if (isRaffle(document)) return onlyByDraw();',
     replace: 'if (document?.archived) return ended();',
-    test: { path: 'apps/gateway/src/raffle/raffle.spec.ts', name: 'refuses reservations and wishes' },
+    test: { path: 'apps/gateway/src/raffle/raffle.spec.ts', name: 'refuses reservations and waitlist entries' },
   },
   {
     name: 'raffle-entry-by-other-tag',

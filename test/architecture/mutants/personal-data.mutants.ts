@@ -152,8 +152,8 @@ export const personalDataMutants: readonly Mutant[] = [
   },
   {
     name: 'wish-shows-order-of-other-spelling',
-    guard: 'only its own account sees the order of a wish',
-    file: 'apps/order/src/purchase/wish/wish.store.ts',
+    guard: 'only its own account sees the order of a waitlist entry',
+    file: 'apps/order/src/purchase/waitlist/waitlist.store.ts',
     find: ' AND account_id = $2 AND rid IS NOT NULL',
     replace: ' AND rid IS NOT NULL',
     test: {

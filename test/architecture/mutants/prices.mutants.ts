@@ -112,7 +112,7 @@ export const pricesMutants: readonly Mutant[] = [
   {
     name: 'waitlist-pays-raised-price',
     guard: 'a buyer on the waitlist pays no more than was agreed',
-    file: 'apps/order/src/purchase/wish/serve-wishes.ts',
+    file: 'apps/order/src/purchase/waitlist/waitlist.service.ts',
     find: 'agreementAt(madeAt)',
     replace: 'madeAt && agreementAt(new Date(nowMs))',
     test: { path: 'apps/order/src/stock/offer/offer.int-spec.ts', name: 'the agreed price, if it has risen' },

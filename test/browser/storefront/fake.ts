@@ -4,7 +4,7 @@ import type { Schemas } from '@floodgate/client';
 import type { Route } from 'playwright-core';
 import { repositoryRoot } from '../../../tools/local-platform/src/config.js';
 import type { FakeGateway } from '../scene-tabs.js';
-import { wishFor, type Scene } from './scenes.js';
+import { waitlistEntryFor, type Scene } from './scenes.js';
 
 export const shopUrl = 'http://shop.localhost:5173';
 
@@ -75,7 +75,7 @@ function bodyOf(route: Route, scene: Scene, place: string): object | undefined {
   if (part === 'line') return scene.line;
   if (part === 'audience') return scene.enterCode?.(route.request().postDataJSON().code);
   if (part === 'unpaid-reservations') return scene.unpaid;
-  if (part === 'wishes') return wishAnswer(route, scene);
+  if (part === 'wishes') return waitlistResponse(route, scene);
   if (part === 'reminder-offer') return { available: scene.reminder !== undefined };
   if (part === 'reminder') return reminderAnswer(route, scene);
   if (part === 'entry-token')
@@ -84,9 +84,9 @@ function bodyOf(route: Route, scene: Scene, place: string): object | undefined {
   return { items: scene.reservations, nextCursor: null };
 }
 
-function wishAnswer(route: Route, scene: Scene): object {
+function waitlistResponse(route: Route, scene: Scene): object {
   const method = route.request().method();
-  if (method === 'POST') scene.wish = wishFor(route.request().postDataJSON().items[0].itemId);
+  if (method === 'POST') scene.wish = waitlistEntryFor(route.request().postDataJSON().items[0].itemId);
   if (method === 'DELETE') scene.wish = undefined;
   return scene.wish ?? (method === 'DELETE' ? {} : { code: 'NOT_FOUND' });
 }

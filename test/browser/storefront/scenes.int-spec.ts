@@ -3,7 +3,16 @@ import type { Page } from 'playwright-core';
 import { eventually } from '../../support/eventually.js';
 import { withPicturesOnFailure } from '../../support/picture.js';
 import { gatewayUrl, layoutFaults, looks, SceneTabs, type Look } from '../scene-tabs.js';
-import { oddRecipient, reservation, scene, scenes, wishFor, withList, withRecipient, type Scene } from './scenes.js';
+import {
+  oddRecipient,
+  reservation,
+  scene,
+  scenes,
+  waitlistEntryFor,
+  withList,
+  withRecipient,
+  type Scene,
+} from './scenes.js';
 import { fake } from './fake.js';
 
 const places: Record<string, string> = { list: '#/', orders: '#/orders', 'no-orders': '#/orders' };
@@ -180,7 +189,7 @@ describe('the pages of the storefront', () => {
     await button(page, 'Take me off the list').waitFor();
 
     made.reservations.push(reservation('ORDERED'));
-    made.wish = wishFor('S1-2', { state: 'SERVED', place: null, reservationId: 'S1.Kq7w2M' });
+    made.wish = waitlistEntryFor('S1-2', { state: 'SERVED', place: null, reservationId: 'S1.Kq7w2M' });
     await wake(page);
     await page.getByText('Reserved for you. Please pay in time.').waitFor();
     expect(await button(page, 'Take me off the list').count()).toBe(0);

@@ -17,7 +17,7 @@ export interface Scene {
   place?: Schemas['LinePlace'];
   /** How far the payment of the reservation is. */
   payment?: 'confirming' | 'declined';
-  /** The buyer's wish for units that come back. */
+  /** The buyer's waitlist entry for units that come back. */
   wish?: Schemas['Wish'] | undefined;
   /** What counts for the sale's limit of unpaid reservations. */
   unpaid?: Schemas['UnpaidReservations'];
@@ -229,7 +229,7 @@ export function withList(more: Partial<Scene> = {}): Scene {
   return made;
 }
 
-export const wishFor = (itemId: string, more: Partial<Schemas['Wish']> = {}): Schemas['Wish'] => ({
+export const waitlistEntryFor = (itemId: string, more: Partial<Schemas['Wish']> = {}): Schemas['Wish'] => ({
   saleId: 'S1',
   items: [{ itemId, quantity: 1 }],
   state: 'WAITING',
@@ -346,7 +346,7 @@ export const scenes: Record<string, () => Scene> = {
     return made;
   },
   'sold-out-with-list': () => withList(),
-  wished: () => withList({ wish: wishFor('S1-1') }),
+  wished: () => withList({ wish: waitlistEntryFor('S1-1') }),
   paused: () => scene({ state: 'PAUSED' }),
   ended: () => scene({ state: 'ENDED', opensIn: -90, endsIn: -30 }),
   'ended-logged-out': () => scene({ state: 'ENDED', opensIn: -90, endsIn: -30 }, { account: null }),

@@ -1,7 +1,7 @@
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import { gatewayUrl, layoutFaults, looks, SceneTabs } from '../scene-tabs.js';
 import { fake, shopUrl, tokenOf } from './fake.js';
-import { reservation, scene, wishFor, withList, type Scene } from './scenes.js';
+import { reservation, scene, waitlistEntryFor, withList, type Scene } from './scenes.js';
 
 /** A buyer whose reservations have expired, in a sale that allows three. */
 function afterLapses(abandoned: number): Scene {
@@ -42,7 +42,7 @@ describe('a sale that limits unpaid reservations', () => {
   });
 
   it('says when the waitlist has dropped the buyer', async () => {
-    const made = withList({ wish: wishFor('S1-1') });
+    const made = withList({ wish: waitlistEntryFor('S1-1') });
     const page = await tabs.open(fake(made), '/#/sale/S1', looks[0]);
     await page.getByRole('button', { name: 'Take me off the list' }).waitFor();
     made.wish = undefined;

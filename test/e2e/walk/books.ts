@@ -131,7 +131,7 @@ export interface Order {
   isAbandoned: boolean;
 }
 
-export interface Wish {
+export interface ExpectedWaitlistEntry {
   readonly name: string;
   readonly buyer: string;
   readonly session: Session;
@@ -168,7 +168,7 @@ export interface Books {
   readonly products: readonly Product[];
   readonly sessions: readonly Session[];
   readonly orders: Order[];
-  readonly wishes: Wish[];
+  readonly waitlist: ExpectedWaitlistEntry[];
   readonly preOrders: PreOrder[];
   /** Whether the list of the raffle is open, closed or drawn. Null in a race. */
   raffle: 'open' | 'closed' | 'drawn' | null;

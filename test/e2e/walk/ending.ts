@@ -1,5 +1,5 @@
 import { openSessions } from './acts/act.js';
-import { cancel, deleteWish, giveRecipient, lookAtWish } from './acts/buyer.acts.js';
+import { cancel, leaveWaitlist, giveRecipient, lookAtWaitlistEntry } from './acts/buyer.acts.js';
 import { codesOf, collectAgain, hasGoodsToShip, redeem, ship } from './acts/delivery.acts.js';
 import { returnMoney } from './acts/money.acts.js';
 import { cancelPreOrder, returnAll } from './acts/partner.acts.js';
@@ -90,16 +90,16 @@ const free = ({ books, features }: World, product: Product) => freeOf(books, pro
 /** The units of a refunded order are free only when its money is back. Then they must reach the buyers who wait. */
 async function passOnFreeUnits(scene: Scene): Promise<void> {
   await finishRefunds(scene);
-  await serveWishes(scene);
+  await serveWaitlist(scene);
   await serveEntries(scene);
 }
 
-/** No wish may wait while a unit is free. The books can tell only in a single sale, because they count all sessions together. */
-async function serveWishes(scene: Scene): Promise<void> {
-  const { wishes, sessions } = scene.books;
-  for (const wish of wishes) if (wish.isWaiting) await lookAtWish(scene, wish);
+/** No waitlist entry may wait while a unit is free. The books can tell only in a single sale, because they count all sessions together. */
+async function serveWaitlist(scene: Scene): Promise<void> {
+  const { waitlist, sessions } = scene.books;
+  for (const waitlistEntry of waitlist) if (waitlistEntry.isWaiting) await lookAtWaitlistEntry(scene, waitlistEntry);
   if (sessions.length > 1 || sessions.some(isOver)) return;
-  for (const { name, product } of wishes.filter(({ isWaiting }) => isWaiting))
+  for (const { name, product } of waitlist.filter(({ isWaiting }) => isWaiting))
     awaited(
       free(scene, product)[0] === 0,
       'a free unit goes to the waitlist first',
@@ -108,8 +108,8 @@ async function serveWishes(scene: Scene): Promise<void> {
 }
 
 async function endOpenOrders(scene: Scene): Promise<void> {
-  const { wishes, preOrders, orders } = scene.books;
-  for (const wish of wishes) if (wish.isWaiting) await deleteWish(scene, wish);
+  const { waitlist, preOrders, orders } = scene.books;
+  for (const waitlistEntry of waitlist) if (waitlistEntry.isWaiting) await leaveWaitlist(scene, waitlistEntry);
   if (openSessions(scene).length > 0) for (const entry of waitingEntries(scene)) await takeEntryBack(scene, entry);
   for (const preOrder of preOrders) if (preOrder.isOpen) await cancelPreOrder(scene, preOrder);
   for (const order of orders) if (order.state === 'unpaid') await cancel(scene, order, 'buyer');

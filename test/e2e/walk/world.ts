@@ -64,7 +64,7 @@ export async function openWorld(stage: Stage, features: Features, reached: Reach
     products,
     sessions,
     orders: [],
-    wishes: [],
+    waitlist: [],
     preOrders: [],
     raffle,
     entries: [],

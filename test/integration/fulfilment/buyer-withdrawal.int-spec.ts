@@ -131,9 +131,11 @@ describe("a buyer's withdrawal", () => {
     const { rid, mug, plate, actor } = order;
     await Promise.all([inList(order), inList(other)]);
     const [row, entries] = [await orders.row(order), await orders.entries(order)];
-    const wish = { key: 'k', items: [{ itemId: mug, quantity: 1 }], reason: 'Too small' };
-    const answers = await Promise.all([withdraw(order, wish), withdraw(order, wish)]);
-    const buyerWithdrawals = [{ number: 1, state: 'open', items: wish.items, reason: wish.reason, answeredAt: null }];
+    const request = { key: 'k', items: [{ itemId: mug, quantity: 1 }], reason: 'Too small' };
+    const answers = await Promise.all([withdraw(order, request), withdraw(order, request)]);
+    const buyerWithdrawals = [
+      { number: 1, state: 'open', items: request.items, reason: request.reason, answeredAt: null },
+    ];
     const withdrawable = [mug, plate].map((id) => ({ itemId: id, quantity: 1 }));
     expect(answers).toMatchObject(answers.map(() => ({ value: { buyerWithdrawals, withdrawable } })));
     expect(await withdraw(order, { key: 'k' })).toMatchObject({ code: 'IDEMPOTENCY_KEY_REUSED' });

@@ -3,17 +3,17 @@ import { eventually } from '../../support/eventually.js';
 import { Counter, patience } from './counter.js';
 import type { Scene } from './scene.js';
 
-/** Creates a waitlist with a wish that was served, and one that waits. */
-export async function wishStory(scene: Scene): Promise<void> {
+/** Creates a waitlist with a waitlist entry that was served, and one that waits. */
+export async function waitlistSeed(scene: Scene): Promise<void> {
   const { api } = scene;
   const shop = await Counter.open(scene, 'wishes', [{ quota: 2 }], { returns: 'list' });
   await shop.buy('before-the-wishes');
   const unpaid = await shop.order('makes-room');
   const body = { items: shop.items([1]) };
   for (const name of ['wish-served', 'wish-waits']) {
-    const wish = { token: api.as(name, 'buyer'), body };
+    const waitlistEntry = { token: api.as(name, 'buyer'), body };
     await eventually(
-      async () => expectStatus(200, await api.call('POST', `/v1/sales/${shop.saleId}/wishes`, wish)),
+      async () => expectStatus(200, await api.call('POST', `/v1/sales/${shop.saleId}/wishes`, waitlistEntry)),
       patience,
     );
   }

@@ -22,7 +22,7 @@ import { missingPublicStates, missingStates } from './coverage.js';
 import { dumpPostgres, dumpRedis, dumpSandbox } from './dump.js';
 import { archiveStories, closedMailbox, lineStory, mailStory } from './ended.stories.js';
 import { Listener } from './listener.js';
-import { sessionStory, shopProfileStory, waveStory, wishStory } from './offer.stories.js';
+import { sessionStory, shopProfileStory, waveStory, waitlistSeed } from './offer.stories.js';
 import { codeStories, latePaymentStories, orderStories, release } from './order.stories.js';
 import { orderFileStory, partnerStories, shopMoneyStories, walletStories, webhookStory } from './outside.stories.js';
 import {
@@ -64,7 +64,7 @@ const stories: Record<string, (scene: Scene) => Promise<unknown>> = {
   walletStories,
   webhookStory,
   orderFileStory,
-  wishStory,
+  waitlistSeed,
   sessionStory,
   waveStory,
   shopProfileStory,

@@ -28,7 +28,7 @@ const stateReasons: Readonly<Record<string, PlainReason>> = {
  * @param withdrawnLate such orders whose parcels the order service has recorded already: they only get the warning
  */
 export function moveOrders(
-  { step, needsAddress, needsNumber, holdsWithdrawn, parcels: wishes }: Omit<Ask<'move-parcels'>, 'actor'>,
+  { step, needsAddress, needsNumber, holdsWithdrawn, parcels: requests }: Omit<Ask<'move-parcels'>, 'actor'>,
   orders: readonly DeliveredOrder[],
   withheld: ReadonlyMap<string, string | null> = new Map(),
   withdrawn: readonly string[] = [],
@@ -39,11 +39,11 @@ export function moveOrders(
   const leaving = new Map<string, number>();
   const sending = new Set<DeliveredOrder>();
   const nowMs = Date.now();
-  const resultOf = (wish: (typeof wishes)[number]): MovedParcelView => {
-    const order = found.get(wish.rid);
+  const resultOf = (request: (typeof requests)[number]): MovedParcelView => {
+    const order = found.get(request.rid);
     if (!order) return refused('parcel-order-unknown');
-    const parcels = changed.get(wish.rid) ?? order.parcels;
-    const moved = moveAll(parcels, { ...wish, step }, nowMs);
+    const parcels = changed.get(request.rid) ?? order.parcels;
+    const moved = moveAll(parcels, { ...request, step }, nowMs);
     if (moved === 'unchanged') return { result: 'unchanged' };
     if ('fault' in moved) return refused(moved.fault);
     // A parcel that is on its way can be corrected and can arrive, whatever has become of its order.
@@ -63,7 +63,7 @@ export function moveOrders(
     if (isWithdrawn || withdrawnLate.includes(order.rid)) return warned('parcel-buyer-withdrew');
     return lacksAddress ? warned('parcel-has-no-address') : { result: 'moved' };
   };
-  const results = wishes.map(resultOf);
+  const results = requests.map(resultOf);
   return { results, changed, sending: [...sending], leaving };
 }
 

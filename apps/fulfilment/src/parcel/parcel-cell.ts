@@ -1,4 +1,4 @@
-import type { Parcel, Parcels, Wish } from './parcel.js';
+import type { Parcel, Parcels, ParcelRequest } from './parcel.js';
 
 type Label = Pick<Parcel, 'carrier' | 'trackingNumber'>;
 
@@ -13,21 +13,21 @@ export function cellOf(parcels: readonly Label[]): Label {
 }
 
 /** A wish for each parcel that a row names. Its cells may list several, as those of {@link cellOf} do. */
-export function wishesIn(parcels: Parcels, wish: Wish): Wish[] {
-  if (wish.parcel) return [wish];
+export function requestsIn(parcels: Parcels, request: ParcelRequest): ParcelRequest[] {
+  if (request.parcel) return [request];
   const known = [...parcels.values()];
   const own = cellOf(known);
   // The row is from our own file, so each parcel keeps its carrier.
-  const isOwn = own.trackingNumber === (wish.trackingNumber ?? null);
-  const carrier = isOwn && own.carrier === wish.carrier ? null : wish.carrier;
+  const isOwn = own.trackingNumber === (request.trackingNumber ?? null);
+  const carrier = isOwn && own.carrier === request.carrier ? null : request.carrier;
   const knownNumbers = known.flatMap(({ trackingNumber }) => trackingNumber ?? []);
-  const whole = knownNumbers.find((number) => number === wish.trackingNumber);
-  const numbers = whole ? [whole] : [...new Set(isOwn ? knownNumbers : partsOf(wish.trackingNumber))];
-  if (numbers.length <= 1) return [{ ...wish, carrier, trackingNumber: numbers[0] }];
+  const whole = knownNumbers.find((number) => number === request.trackingNumber);
+  const numbers = whole ? [whole] : [...new Set(isOwn ? knownNumbers : partsOf(request.trackingNumber))];
+  if (numbers.length <= 1) return [{ ...request, carrier, trackingNumber: numbers[0] }];
   const carriers = partsOf(carrier);
-  const isAdding = wish.isFurther || numbers.some((number) => knownNumbers.includes(number));
+  const isAdding = request.isFurther || numbers.some((number) => knownNumbers.includes(number));
   return numbers.map((trackingNumber, at) => ({
-    ...wish,
+    ...request,
     trackingNumber,
     carrier: carriers.length === numbers.length ? carriers[at] : carrier,
     isFurther: isAdding || at > 0,

@@ -1,15 +1,15 @@
 import { describe, expect, it } from '@jest/globals';
 import { whyOf } from '@floodgate/contracts';
 import { cellOf } from './parcel-cell.js';
-import type { Parcel, Parcels, Wish } from './parcel.js';
+import type { Parcel, Parcels, ParcelRequest } from './parcel.js';
 import { eventsOf, isDelivered, isShipped, move, moveAll, undoMs } from './parcel.steps.js';
 
 /** Does the steps one minute after the other, and returns the state, or why the last one is impossible. */
-function after(...steps: (Wish | Wish['step'])[]): string {
+function after(...steps: (ParcelRequest | ParcelRequest['step'])[]): string {
   let parcel: Parcel | null = null;
   let result = 'open';
-  steps.forEach((wish, minute) => {
-    const moved = move(parcel, typeof wish === 'string' ? { step: wish } : wish, minute * 60_000);
+  steps.forEach((request, minute) => {
+    const moved = move(parcel, typeof request === 'string' ? { step: request } : request, minute * 60_000);
     result =
       moved === 'unchanged' ? moved : 'fault' in moved ? whyOf(moved.fault).message : (moved.parcel?.state ?? 'open');
     if (typeof moved === 'object' && 'parcel' in moved) parcel = moved.parcel;
@@ -17,7 +17,7 @@ function after(...steps: (Wish | Wish['step'])[]): string {
   return result;
 }
 
-it.each<[string, (Wish | Wish['step'])[]]>([
+it.each<[string, (ParcelRequest | ParcelRequest['step'])[]]>([
   ['packed', ['packed']],
   ['shipped', ['packed', 'shipped']],
   ['delivered', ['shipped', 'delivered']],
@@ -43,11 +43,11 @@ it('can be undone for five minutes, and a packed one at any time', () => {
 
 describe('the parcels of an order', () => {
   /** Ships parcels with these numbers, and returns all, as `tracking number state`. The last fault comes instead. */
-  function shown(...wishes: (Partial<Wish> | string)[]): string[] {
+  function shown(...requests: (Partial<ParcelRequest> | string)[]): string[] {
     let parcels: Parcels = new Map();
     let fault: string | null = null;
-    for (const wish of wishes) {
-      const given = typeof wish === 'string' ? { trackingNumber: wish } : wish;
+    for (const request of requests) {
+      const given = typeof request === 'string' ? { trackingNumber: request } : request;
       const moved = moveAll(parcels, { step: 'shipped', ...given }, 0);
       if (moved === 'unchanged') continue;
       if ('fault' in moved) fault = whyOf(moved.fault).message;
@@ -55,9 +55,9 @@ describe('the parcels of an order', () => {
     }
     return fault ? [fault] : [...parcels.values()].map(({ trackingNumber, state }) => `${trackingNumber} ${state}`);
   }
-  const further = (trackingNumber: string): Partial<Wish> => ({ trackingNumber, isFurther: true });
+  const further = (trackingNumber: string): Partial<ParcelRequest> => ({ trackingNumber, isFurther: true });
 
-  it.each<[string, string[], (Partial<Wish> | string)[]]>([
+  it.each<[string, string[], (Partial<ParcelRequest> | string)[]]>([
     ['a new tracking number corrects the only parcel', ['B shipped'], ['A', 'B']],
     ['a further one belongs to another parcel', ['A shipped', 'B shipped'], ['A', further('B'), further('B')]],
     ['a packed parcel gets the number', ['A shipped'], [{ step: 'packed' }, further('A')]],
@@ -82,11 +82,11 @@ describe('the parcels of an order', () => {
     ['two numbers in a cell are two parcels', ['A 1 shipped', 'B shipped'], ['A 1; B']],
     ['a cell that lists a known number corrects nothing', ['B shipped', 'A shipped'], ['B', 'A, B']],
     ['all can be undone', [], ['A', further('B'), { step: 'undo' }]],
-  ])('%s', (_, expected, wishes) => expect(shown(...wishes)).toEqual(expected));
+  ])('%s', (_, expected, requests) => expect(shown(...requests)).toEqual(expected));
 
-  const parcelsOf = (...wishes: Partial<Wish>[]): Parcels =>
-    wishes.reduce<Parcels>(
-      (parcels, wish) => (moveAll(parcels, { step: 'shipped', ...wish }, 0) as { parcels: Parcels }).parcels,
+  const parcelsOf = (...requests: Partial<ParcelRequest>[]): Parcels =>
+    requests.reduce<Parcels>(
+      (parcels, request) => (moveAll(parcels, { step: 'shipped', ...request }, 0) as { parcels: Parcels }).parcels,
       new Map(),
     );
 
@@ -101,7 +101,7 @@ describe('the parcels of an order', () => {
   });
 
   it('have an event each, and one for the last that arrives', () => {
-    const steps: Partial<Wish>[] = [
+    const steps: Partial<ParcelRequest>[] = [
       { trackingNumber: 'A, B' },
       further('C'),
       { step: 'delivered', trackingNumber: 'A' },

@@ -1,6 +1,6 @@
 import { because, type Cause } from '@floodgate/contracts';
-import { wishesIn } from './parcel-cell.js';
-import type { Parcel, Parcels, Wish } from './parcel.js';
+import { requestsIn } from './parcel-cell.js';
+import type { Parcel, Parcels, ParcelRequest } from './parcel.js';
 
 interface Fault {
   fault: Cause;
@@ -21,10 +21,14 @@ const nothing: Parcel = {
 };
 
 /** Does the step with all parcels that a row names, or with none. */
-export function moveAll(parcels: Parcels, row: Wish, nowMs: number): { parcels: Parcels } | 'unchanged' | Fault {
+export function moveAll(
+  parcels: Parcels,
+  row: ParcelRequest,
+  nowMs: number,
+): { parcels: Parcels } | 'unchanged' | Fault {
   let next = parcels;
-  for (const wish of wishesIn(parcels, row)) {
-    const moved = moveMeant(next, wish, nowMs);
+  for (const request of requestsIn(parcels, row)) {
+    const moved = moveMeant(next, request, nowMs);
     if (moved === 'unchanged') continue;
     if ('fault' in moved) return moved;
     next = moved.parcels;
@@ -54,14 +58,18 @@ export function eventsOf(before: Parcels, after: Parcels): string[] {
 }
 
 /** Does the step with the parcels that are meant. One that cannot make it does not keep the others. */
-function moveMeant(parcels: Parcels, wish: Wish, nowMs: number): { parcels: Parcels } | 'unchanged' | Fault {
-  const meant = meantBy(parcels, wish);
+function moveMeant(
+  parcels: Parcels,
+  request: ParcelRequest,
+  nowMs: number,
+): { parcels: Parcels } | 'unchanged' | Fault {
+  const meant = meantBy(parcels, request);
   if ('fault' in meant) return meant;
   const next = new Map(parcels);
   const faults: Fault[] = [];
   let isMoved = false;
   for (const number of meant) {
-    const moved = move(parcels.get(number) ?? null, wish, nowMs);
+    const moved = move(parcels.get(number) ?? null, request, nowMs);
     if (moved === 'unchanged') continue;
     if ('fault' in moved) {
       faults.push(moved);
@@ -75,7 +83,7 @@ function moveMeant(parcels: Parcels, wish: Wish, nowMs: number): { parcels: Parc
 }
 
 /** The numbers of the parcels that are meant. The number after the last one is a new parcel. */
-function meantBy(parcels: Parcels, { parcel, trackingNumber, isFurther = false }: Wish): number[] | Fault {
+function meantBy(parcels: Parcels, { parcel, trackingNumber, isFurther = false }: ParcelRequest): number[] | Fault {
   const numbers = [...parcels.keys()].sort((a, b) => a - b);
   const next = (numbers.at(-1) ?? 0) + 1;
   const add = (): number[] | Fault =>
@@ -98,7 +106,7 @@ export const isShipped = (parcels: Parcels): boolean => [...parcels.values()].so
 export const isDelivered = (parcels: Parcels): boolean =>
   parcels.size > 0 && [...parcels.values()].every(({ state }) => state === 'delivered');
 
-export function move(now: Parcel | null, { step, carrier, trackingNumber }: Wish, nowMs: number): Moved {
+export function move(now: Parcel | null, { step, carrier, trackingNumber }: ParcelRequest, nowMs: number): Moved {
   if (step === 'undo') return undo(now, nowMs);
   const at = new Date(nowMs).toISOString();
   const next = {

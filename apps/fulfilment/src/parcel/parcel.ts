@@ -16,7 +16,7 @@ export interface Parcel {
 /** The parcels of an order, by number. The first one has the number 1. */
 export type Parcels = ReadonlyMap<number, Parcel>;
 
-export interface Wish {
+export interface ParcelRequest {
   step: ParcelStep;
   carrier?: string | null | undefined;
   trackingNumber?: string | null | undefined;

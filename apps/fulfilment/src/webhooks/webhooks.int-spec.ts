@@ -165,12 +165,12 @@ describe('events', () => {
     const sold = await sell(3);
     await eventually(() => expect(numbers()).toEqual(sold));
     const again = (body: object) => at.client.ask('sendEventsAgain', callOf({ ...one('again'), body }));
-    for (const [wish, expected] of [
+    for (const [request, expected] of [
       [{ after: sold[0]! }, sold.slice(1)],
       [{ since: new Date(Date.now() + 60_000).toISOString() }, []],
     ] as const) {
       server.received.length = 0;
-      expect(await again(wish)).toMatchObject({ ok: true });
+      expect(await again(request)).toMatchObject({ ok: true });
       await eventually(() => expect(numbers()).toEqual(expected));
     }
     expect(await again({ after: 1e9 })).toMatchObject({ code: 'INVALID_REQUEST' });

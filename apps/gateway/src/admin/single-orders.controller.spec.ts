@@ -24,13 +24,13 @@ it.each<[object, string | undefined]>([
   [{ shipping: true, units: 'sell' }, '/shipping'],
   [{ shipping: false }, ''],
   [{ items, amount }, ''],
-])('a refund of %j has the fault %j', async (wish, path) => {
+])('a refund of %j has the fault %j', async (request, path) => {
   client.asked.length = 0;
   const { json } = await callOperation(gateway.app, 'refundOrder', {
     path: { id: `S.${'r'.repeat(22)}` },
     headers: { ...bearer('shop', 'merchant'), 'idempotency-key': 'a-key-of-a-refund' },
-    body: { reason: 'late', ...wish },
+    body: { reason: 'late', ...request },
   });
   expect(json.errors?.[0].path).toBe(path);
-  expect(client.bodies('refund-order')).toMatchObject(path === undefined ? [wish] : []);
+  expect(client.bodies('refund-order')).toMatchObject(path === undefined ? [request] : []);
 });

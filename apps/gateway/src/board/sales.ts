@@ -53,8 +53,8 @@ export class Sales {
     return soldOut('item-sold-out', { itemId: empty.itemId, remaining: 0, mayReturn, nextUnitsAt });
   }
 
-  /** Buyers may wish for units that come back only while they cannot buy them. Null: they may. */
-  refusalForWish(document: SaleDocument, items: readonly ItemQuantity[]): Refusal | null {
+  /** Buyers may join the waitlist for units that come back only while they cannot buy them. Null: they may. */
+  refusalForWaitlist(document: SaleDocument, items: readonly ItemQuantity[]): Refusal | null {
     const nowMs = this.clock.nowMs();
     const lanes = document.archived ? [] : this.board.trustedLanes(document);
     if (nowMs === null || !lanes) return refuse('UNAVAILABLE', 'stock-unknown');

@@ -163,7 +163,7 @@ describe('an entry', () => {
 });
 
 describe('a raffle', () => {
-  it('refuses reservations and wishes, also of a winner', async () => {
+  it('refuses reservations and waitlist entries, also of a winner', async () => {
     const items = [{ itemId: 'open-1', quantity: 1 }];
     for (const account of ['ann', 'winner']) {
       const { json } = await callOperation(gateway.app, 'createReservation', {

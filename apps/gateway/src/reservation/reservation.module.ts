@@ -11,12 +11,12 @@ import { ReservationController } from './reservation.controller.js';
 import { ReservationRoute } from './reservation.route.js';
 import { Receipts, ReserveItems } from './reserve-items.js';
 import { SeckillClient } from './seckill.client.js';
-import { WishController } from './wish.controller.js';
+import { WaitlistController } from './waitlist.controller.js';
 
 /** Reservations and the waitlist. */
 @Module({
   imports: [DirectModule, EntryModule, FiguresModule, LimitsModule, SaleCacheModule, ServicesModule, SwitchesModule],
-  controllers: [ReservationController, WishController],
+  controllers: [ReservationController, WaitlistController],
   providers: [
     ReservationRoute,
     ReserveItems,

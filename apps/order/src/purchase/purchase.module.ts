@@ -41,9 +41,9 @@ import { UnpaidStore } from './unpaid/unpaid.store.js';
 import { OrderListStore } from './view/order-list.store.js';
 import { OrderController } from './view/order.controller.js';
 import { SetReference } from './view/set-reference.js';
-import { ServeWishes } from './wish/serve-wishes.js';
-import { WishController } from './wish/wish.controller.js';
-import { WishStore } from './wish/wish.store.js';
+import { WaitlistService } from './waitlist/waitlist.service.js';
+import { WaitlistController } from './waitlist/waitlist.controller.js';
+import { WaitlistStore } from './waitlist/waitlist.store.js';
 
 export type PurchaseConfig = DrawConfig;
 
@@ -69,7 +69,7 @@ const exported = [
     SetReference,
     OrderCountryController,
     UnpaidController,
-    WishController,
+    WaitlistController,
     EntryController,
     RaffleController,
     RaffleProofController,
@@ -90,8 +90,8 @@ const exported = [
     HoldStock,
     WriteOff,
     RefundStock,
-    ServeWishes,
-    WishStore,
+    WaitlistService,
+    WaitlistStore,
     EnterRaffle,
     WithdrawEntry,
     RaffleDraw,

@@ -225,11 +225,11 @@ it('an activity with one session for each buyer needs a pause between its sessio
     const { opensAt } = hour(number);
     return { opensAt, closesAt: opensAt.replace(':00:00', ':30:00') };
   };
-  const [{ id: copyOf }, wished] = [await at.draft(), await at.draft({ returns: 'list' })];
+  const [{ id: copyOf }, waitlisted] = [await at.draft(), await at.draft({ returns: 'list' })];
   const input = { title: 'Once', oneSessionPerBuyer: true, copyOf, sessions: [half(1), half(2)] };
   for (const refused of [
     { ...input, sessions: [hour(1), hour(2)] },
-    { ...input, copyOf: wished.id },
+    { ...input, copyOf: waitlisted.id },
   ])
     expect(await create(refused)).toMatchObject({ extra: { errors: [{ path: '/oneSessionPerBuyer' }] } });
   const { id, sessions, oneSessionPerBuyer } = valueOf(await create(input));

@@ -13,7 +13,7 @@ import { Showcase } from './product/showcase.js';
 import { SaleLogin } from './sale-login.js';
 import { SaleHint, SaleStatus, SaleTerms } from './sale-status.js';
 import type { Purchase } from './use-purchase.js';
-import type { Wishing } from './waitlist-follower.js';
+import type { WaitlistState } from './waitlist-follower.js';
 
 interface Props {
   session: SaleSession;
@@ -22,12 +22,12 @@ interface Props {
   logins: Logins;
   account: string | null | undefined;
   purchase: Purchase;
-  wishing: Wishing | null;
+  waitlistState: WaitlistState | null;
 }
 
 /** A sale in which the first buyers get the units: what the buyer has reserved, the state of the sale, and the items. */
 export function RacePanel(props: Props): JSX.Element {
-  const { view, sale, logins, account, purchase, wishing } = props;
+  const { view, sale, logins, account, purchase, waitlistState } = props;
   const { client } = logins;
   const { clock } = client;
   const { phase } = view;
@@ -45,7 +45,7 @@ export function RacePanel(props: Props): JSX.Element {
       <section class="sale">
         <OwnReservations {...{ sale, client, view, purchase }} />
         <Showcase
-          {...{ view, sale, purchase, wishing }}
+          {...{ view, sale, purchase, waitlistState }}
           pictureBase={client.url}
           band={<SaleStatus {...{ sale, view, clock, place }} />}
           notes={
@@ -83,13 +83,16 @@ export function RacePanel(props: Props): JSX.Element {
 
 /** What this buyer must know or do now. Most buyers need none of it, so each part loads when it is needed. */
 function Notes(props: Props & { place: Place | null }): JSX.Element {
-  const { session, view, sale, logins, account, purchase, wishing, place } = props;
+  const { session, view, sale, logins, account, purchase, waitlistState, place } = props;
   const { client } = logins;
   const { id: saleId, acceptsCodes } = sale;
   const limit = sale.limits.unpaidReservations;
   const unpaid = useLater(!!limit && !!account, () => import('../unpaid/unpaid-notice.js'));
   const line = useLater(view.place !== null, () => import('./line-card.js'));
-  const wish = useLater(!!wishing?.waiting || !!wishing?.wasRemoved, () => import('./wish-card.js'));
+  const waitlistCard = useLater(
+    !!waitlistState?.waiting || !!waitlistState?.wasRemoved,
+    () => import('./waitlist-card.js'),
+  );
   const mayUseCode = !!acceptsCodes && (view.needsCode || (view.phase !== 'ended' && view.reservations.length === 0));
   const code = useLater(mayUseCode && !!account, () => import('./code-form.js'));
   const needsChoice = view.canReserve === 'at-turn' && !purchase.isAsked;
@@ -104,7 +107,7 @@ function Notes(props: Props & { place: Place | null }): JSX.Element {
       ) : (
         <SaleHint sale={sale} view={view} />
       )}
-      {wish && wishing && <wish.WaitlistStatus wishing={wishing} sale={sale} />}
+      {waitlistCard && waitlistState && <waitlistCard.WaitlistStatus waitlistState={waitlistState} sale={sale} />}
       {code && mayUseCode && account && (
         <code.CodeForm
           key={account}

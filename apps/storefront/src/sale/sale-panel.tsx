@@ -9,7 +9,7 @@ import { useWords } from '../texts/words.js';
 import { RacePanel } from './race-panel.js';
 import { beginSteps, tellStates, type TellStep } from './sale-steps.js';
 import { usePurchase } from './use-purchase.js';
-import type { Wishing } from './waitlist-follower.js';
+import type { WaitlistState } from './waitlist-follower.js';
 
 interface Props {
   saleId: string;
@@ -31,7 +31,7 @@ export function SalePanel({ saleId, logins, tell, isPaidInShop = false }: Props)
   const onServed = (reservationId: string): void => showServed(reservationId, session, tell);
   const hasWaitlist = view.sale?.returns === 'list';
   const waitlist = useFirstViewPart(hasWaitlist, () => import('./waitlist-follower.js'));
-  const [wishing, setWishing] = useState<Wishing | null>(null);
+  const [waitlistState, setWaitlistState] = useState<WaitlistState | null>(null);
   const showsRaffle = isRaffle(view.sale);
   const raffle = useLater(showsRaffle, () => import('./raffle/raffle-panel.js'));
   useEffect(() => tellStates(view.reservations, tell), [view.reservations]);
@@ -49,15 +49,15 @@ export function SalePanel({ saleId, logins, tell, isPaidInShop = false }: Props)
           saleId={saleId}
           isLoggedIn={logins.isLoggedIn}
           onServed={onServed}
-          onChange={setWishing}
+          onChange={setWaitlistState}
         />
       )}
-      <RacePanel {...{ session, view, sale, logins, account, purchase, wishing }} />
+      <RacePanel {...{ session, view, sale, logins, account, purchase, waitlistState }} />
     </>
   );
 }
 
-/** Shows a reservation that the platform has made for a wish or a winner. */
+/** Shows a reservation that the platform has made for a waitlist entry or a winner. */
 function showServed(reservationId: string, session: SaleSession, tell: TellStep): void {
   beginSteps(reservationId);
   tell('reserved', { reservationId });

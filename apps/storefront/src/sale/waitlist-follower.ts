@@ -4,11 +4,11 @@ import { useEffect, useLayoutEffect, useState } from 'preact/hooks';
 /** Units come back when somebody's time to pay is over, which takes minutes. */
 const lookMs = 20_000;
 
-/** The buyer's wish for units that come back. */
-export interface Wishing {
+/** The buyer's waitlist entry for units that come back. */
+export interface WaitlistState {
   /** Null if the buyer has none, or if it got its units. */
   waiting: Wish | null;
-  /** The wish has disappeared while this page followed it. */
+  /** The waitlist entry has disappeared while this page followed it. */
   wasRemoved: boolean;
   /** The item that the buyer is wishing for at the moment. */
   busyWith: string | null;
@@ -21,26 +21,26 @@ interface Props {
   client: Client;
   saleId: string;
   isLoggedIn: boolean;
-  /** Called with the reservation that the wish got. */
+  /** Called with the reservation that the waitlist entry got. */
   onServed: (reservationId: string) => void;
-  onChange: (wishing: Wishing | null) => void;
+  onChange: (waitlistState: WaitlistState | null) => void;
 }
 
 /** Shows nothing. It is a component, so that only sales with a waitlist load its code. */
 export function WaitlistFollower(props: Props): null {
-  const wishing = useWish(props);
-  const { waiting, wasRemoved, busyWith, refusal } = wishing;
-  useLayoutEffect(() => props.onChange(wishing), [props.client, waiting, wasRemoved, busyWith, refusal]);
+  const waitlistState = useWaitlist(props);
+  const { waiting, wasRemoved, busyWith, refusal } = waitlistState;
+  useLayoutEffect(() => props.onChange(waitlistState), [props.client, waiting, wasRemoved, busyWith, refusal]);
   useLayoutEffect(() => () => props.onChange(null), []);
   return null;
 }
 
-/** Follows the buyer's wish while the page is shown. */
-function useWish({ client, saleId, isLoggedIn, onServed }: Props): Wishing {
+/** Follows the buyer's waitlist entry while the page is shown. */
+function useWaitlist({ client, saleId, isLoggedIn, onServed }: Props): WaitlistState {
   const [found, setFound] = useState<Wish | null>(null);
   const [wasRemoved, setWasRemoved] = useState(false);
   const [busyWith, setBusyWith] = useState<string | null>(null);
-  const [refusal, setRefusal] = useState<Wishing['refusal']>(null);
+  const [refusal, setRefusal] = useState<WaitlistState['refusal']>(null);
   const waiting = found?.state === 'WAITING' ? found : null;
 
   const look = async (): Promise<void> => {
@@ -67,7 +67,7 @@ function useWish({ client, saleId, isLoggedIn, onServed }: Props): Wishing {
     };
   }, [waiting !== null]);
 
-  const wish = async (itemId: string): Promise<void> => {
+  const joinWaitlist = async (itemId: string): Promise<void> => {
     setBusyWith(itemId);
     setRefusal(null);
     setWasRemoved(false);
@@ -85,7 +85,7 @@ function useWish({ client, saleId, isLoggedIn, onServed }: Props): Wishing {
     wasRemoved,
     busyWith,
     refusal,
-    wish: (itemId) => void (busyWith === null && wish(itemId)),
+    wish: (itemId) => void (busyWith === null && joinWaitlist(itemId)),
     remove: () => void remove(),
   };
 }

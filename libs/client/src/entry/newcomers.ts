@@ -6,7 +6,7 @@ import type { Schemas } from '../types.js';
 
 /** After each of these pauses, a page that has no entry token decides at random whether it asks for one. */
 const stepMs = 3_000;
-/** The platform's wish is read again after this time, or after two of its pauses between polls. */
+/** The platform's waitlist entry is read again after this time, or after two of its pauses between polls. */
 const knownMs = 10_000;
 
 /** How long newcomers should wait on average, by sale, as the platform said last. */

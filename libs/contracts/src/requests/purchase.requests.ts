@@ -45,10 +45,10 @@ export const purchaseRequests = {
     accountId,
     ipHash: z.string(),
     items: listOf(itemQuantitySchema, 20),
-  }).outcome<View.WishView>(),
-  /** `order`: what a receipt for the served wish contains; null while it waits. */
+  }).outcome<View.WaitlistEntryView>(),
+  /** `order`: what a receipt for the served waitlist entry contains; null while it waits. */
   'get-wish': toOrder({ saleId, accountId }).outcome<{
-    wish: View.WishView;
+    wish: View.WaitlistEntryView;
     order: { number: number; reservedAtMs: number } | null;
   }>(),
   /** Sets the shop's own reference of an order, for the buyer or the merchant of the sale. Null removes it. */

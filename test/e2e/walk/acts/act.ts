@@ -3,7 +3,7 @@ import { isOver } from '../books.js';
 import type { Scene } from '../purchase.js';
 import type { World } from '../world.js';
 
-/** Something that the story can name: an order, a session, a product, a wish. */
+/** Something that the story can name: an order, a session, a product, a waitlist entry. */
 export interface Subject {
   readonly name: string;
 }

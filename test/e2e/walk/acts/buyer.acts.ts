@@ -1,5 +1,5 @@
 import { hasAccount, isOver, priceOf } from '../books.js';
-import type { Order, Product, Session, Wish } from '../books.js';
+import type { Order, Product, Session, ExpectedWaitlistEntry } from '../books.js';
 import { freeOf } from '../fate.js';
 import { readOffer } from '../offers.js';
 import {
@@ -18,7 +18,8 @@ import type { World } from '../world.js';
 import { act, openSessions, orders, pick } from './act.js';
 
 export const payable = orders(({ state }, { features }) => state === 'unpaid' && features.payment === 'online');
-const waitingWishes = ({ books }: World): Wish[] => books.wishes.filter(({ isWaiting }) => isWaiting);
+const waitingOnWaitlist = ({ books }: World): ExpectedWaitlistEntry[] =>
+  books.waitlist.filter(({ isWaiting }) => isWaiting);
 const withUnits = (world: World): Session[] =>
   !world.books.raffle && inStock(world).length > 0 ? openSessions(world) : [];
 
@@ -119,14 +120,14 @@ export const buyerActs = [
       const body = { items: [{ itemId: session.itemIds.get(product), quantity: 1 }] };
       const offer = await readOffer(scene, session);
       const answer = await scene.caller.send(asBuyer(buyer), 'createWish', { at: [session.id], body });
-      const name = `wish ${scene.books.wishes.length + 1}`;
+      const name = `wish ${scene.books.waitlist.length + 1}`;
       if (answer.isAccepted || answer.isRepeated)
-        scene.books.wishes.push({ name, buyer, session, product, offer, isWaiting: true });
+        scene.books.waitlist.push({ name, buyer, session, product, offer, isWaiting: true });
       return answer.isAccepted ? `${name}, for 1 ${product.name}` : outcomeOf(answer);
     },
   }),
-  act({ does: 'the buyer looks at %', weight: 4, sends: [], on: waitingWishes, play: lookAtWish }),
-  act({ does: 'the buyer deletes %', weight: 1, sends: ['deleteWish'], on: waitingWishes, play: deleteWish }),
+  act({ does: 'the buyer looks at %', weight: 4, sends: [], on: waitingOnWaitlist, play: lookAtWaitlistEntry }),
+  act({ does: 'the buyer deletes %', weight: 1, sends: ['deleteWish'], on: waitingOnWaitlist, play: leaveWaitlist }),
 ];
 
 export async function cancel(scene: Scene, order: Order, who: 'buyer' | 'support'): Promise<string> {
@@ -145,21 +146,30 @@ export async function giveRecipient({ caller }: Scene, order: Order, country = '
   return outcomeOf(answer);
 }
 
-export async function lookAtWish(scene: Scene, wish: Wish): Promise<string> {
-  const { body, isAccepted } = await scene.caller.send(asBuyer(wish.buyer), 'getWish', { at: [wish.session.id] });
+export async function lookAtWaitlistEntry(scene: Scene, waitlistEntry: ExpectedWaitlistEntry): Promise<string> {
+  const { body, isAccepted } = await scene.caller.send(asBuyer(waitlistEntry.buyer), 'getWish', {
+    at: [waitlistEntry.session.id],
+  });
   if (body.state === 'WAITING') return 'it waits';
-  wish.isWaiting = false;
-  return isAccepted ? describe(await receiveOrder(scene, body.reservationId, wish.buyer, wish.offer)) : 'it is gone';
+  waitlistEntry.isWaiting = false;
+  return isAccepted
+    ? describe(await receiveOrder(scene, body.reservationId, waitlistEntry.buyer, waitlistEntry.offer))
+    : 'it is gone';
 }
 
-/** The wish may be served until the last moment. */
-export async function deleteWish(scene: Scene, wish: Wish): Promise<string> {
+/** The waitlist entry may be served until the last moment. */
+export async function leaveWaitlist(scene: Scene, waitlistEntry: ExpectedWaitlistEntry): Promise<string> {
   const { caller, cast } = scene;
-  const at = [wish.session.id];
-  await caller.send(asBuyer(wish.buyer), 'deleteWish', { at });
-  wish.isWaiting = false;
-  const { items } = await caller.read(cast.merchant, 'listSaleOrders', { at, query: { accountId: wish.buyer } });
-  return items[0] ? `it has got ${describe(await receiveOrder(scene, items[0].id, wish.buyer, wish.offer))}` : 'done';
+  const at = [waitlistEntry.session.id];
+  await caller.send(asBuyer(waitlistEntry.buyer), 'deleteWish', { at });
+  waitlistEntry.isWaiting = false;
+  const { items } = await caller.read(cast.merchant, 'listSaleOrders', {
+    at,
+    query: { accountId: waitlistEntry.buyer },
+  });
+  return items[0]
+    ? `it has got ${describe(await receiveOrder(scene, items[0].id, waitlistEntry.buyer, waitlistEntry.offer))}`
+    : 'done';
 }
 
 /** Only what the books say, to draw few acts that must be refused. */

@@ -133,9 +133,9 @@ async function askForRefund(scene: Scene, order: Order, die: number): Promise<{ 
   const itemId = order.items.find(({ price }) => price > 0)?.itemId;
   // If all items are free, the buyer has paid for shipping.
   const part = itemId ? { items: [{ itemId, quantity: 1 }] } : { shipping: true };
-  const wishes = [{ amount: yuan(100) }, { units: 'sell' }, part];
+  const waitlist = [{ amount: yuan(100) }, { units: 'sell' }, part];
   const before = order.refundedByStaff;
-  const words = await refund(scene, order, pick(wishes, die));
+  const words = await refund(scene, order, pick(waitlist, die));
   return { words, isAsked: order.refundedByStaff > before };
 }
 

@@ -151,7 +151,7 @@ export const saleActs = [
   }),
 ];
 
-/** Otherwise the units stay for late payments and wishes, until the session leaves Redis. */
+/** Otherwise the units stay for late payments and waitlist entries, until the session leaves Redis. */
 export const passesUnitsOn = ({ features }: World): boolean =>
   features.returns === 'line' && features.latePayment === 'refund';
 

@@ -22,7 +22,7 @@ import { noSuchOrder, type OrderRow } from '../../purchase/order/order.row.js';
 import { StaffOrders, type FoundOrder } from '../../purchase/staff/staff-orders.js';
 import { HandOverOrder, notPaid } from './hand-over-order.js';
 
-type Wish = Ask<'handOverOrder'>['body'];
+type HandOverRequest = Ask<'handOverOrder'>['body'];
 
 /** Staff hand goods over. If the buyer pays at that moment, this also records the payment. */
 @Controller()
@@ -40,8 +40,8 @@ export class HandOverController {
    * INVALID_TRANSITION, with `handedOverAt` if another till was first.
    */
   @Answers('handOverOrder')
-  async give({ actor, path: { id: rid }, body: wish }: Ask<'handOverOrder'>): Promise<Answer<'handOverOrder'>> {
-    const begun = await orRefusal(() => this.database.transaction((tx) => this.begin(tx, actor, rid, wish)));
+  async give({ actor, path: { id: rid }, body: request }: Ask<'handOverOrder'>): Promise<Answer<'handOverOrder'>> {
+    const begun = await orRefusal(() => this.database.transaction((tx) => this.begin(tx, actor, rid, request)));
     if ('ok' in begun) return begun;
     if (begun.payment) await this.notices.handleAnswer(outsideName, begun.payment);
     return this.database.transaction(async (tx) => {
@@ -53,7 +53,7 @@ export class HandOverController {
         : await this.handOver.fulfil(tx, actor.accountId, found.order);
       if ('ok' in order) return order;
       const { amount, currency } = order;
-      const at = await this.handOver.handedOverAt(tx, order, wish.reference ?? null);
+      const at = await this.handOver.handedOverAt(tx, order, request.reference ?? null);
       const hasWithdrawn = openOf(order, (await readLinesOf(tx, order)).declared).length > 0;
       const more = {
         ...(hasWithdrawn ? { warning: 'The buyer has withdrawn from this purchase, and waits for a refund.' } : {}),
@@ -69,7 +69,7 @@ export class HandOverController {
     tx: Transaction,
     actor: Actor,
     rid: string,
-    { missing = [], reference }: Wish,
+    { missing = [], reference }: HandOverRequest,
   ): Promise<{ order: OrderRow; payment?: ProviderPayment } | Refusal> {
     const found = await this.find(tx, actor, rid);
     if ('ok' in found) return found;

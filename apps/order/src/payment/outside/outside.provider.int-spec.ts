@@ -221,13 +221,13 @@ describe('a refund that only the shop can make', () => {
     (await at.service.get(StuckSagaStore).tally()).find(({ kind }) => kind === 'refunding')?.count,
   ];
   const work = () => at.service.get(RefundWorker).run();
-  const refundOrder = (placed: Placed, wish: Partial<Ask<'refund-order'>>) =>
+  const refundOrder = (placed: Placed, request: Partial<Ask<'refund-order'>>) =>
     at.service.client.ask('refund-order', {
       actor: merchant,
       rid: placed.rid,
       key: randomUUID(),
       reason: 'r',
-      ...wish,
+      ...request,
     });
 
   it('waits until the shop reports it, without an alarm, and then ends the order', async () => {

@@ -24,7 +24,7 @@ import { OrderStore } from '../order/order.store.js';
 import { publicState } from '../order/order.transitions.js';
 import { addWithdrawal } from './buyer-withdrawal.store.js';
 
-interface Wish {
+interface Declaration {
   rid: string;
   accountId: string;
   key: string;
@@ -51,38 +51,38 @@ export class DeclareWithdrawalController {
     headers,
     body,
   }: Ask<'declareBuyerWithdrawal'>): Promise<Answer<'declareBuyerWithdrawal'>> {
-    const wish: Wish = {
+    const request: Declaration = {
       rid: path.id,
       accountId: actor.accountId,
       key: headers['idempotency-key'] ?? '',
       items: body.items ?? null,
       reason: body.reason ?? null,
     };
-    const found = await this.orders.find(wish.rid, wish.accountId);
+    const found = await this.orders.find(request.rid, request.accountId);
     if (!found) return noSuchOrder();
     return this.database.transaction(async (tx) => {
       // A purge waits for the lane, and an erasure for the order.
       await lockStock(tx, found.saleId, new Map([[found.lane, []]]));
       const order = await this.orders.lock(tx, found.rid);
-      if (order?.accountId !== wish.accountId || (await findPurge(tx, found.saleId))) return noSuchOrder();
-      const refusal = await this.addOnce(tx, order, wish);
+      if (order?.accountId !== request.accountId || (await findPurge(tx, found.saleId))) return noSuchOrder();
+      const refusal = await this.addOnce(tx, order, request);
       return refusal ?? accept(buyerWithdrawalsOf(order, await readLinesOf(tx, order)));
     });
   }
 
-  private async addOnce(tx: Transaction, order: OrderRow, wish: Wish): Promise<Refusal | null> {
-    const { accountId, rid, key, reason } = wish;
+  private async addOnce(tx: Transaction, order: OrderRow, request: Declaration): Promise<Refusal | null> {
+    const { accountId, rid, key, reason } = request;
     const scope: KeyScope = { accountId, route: 'declare-buyer-withdrawal', subject: rid, key };
     const fingerprint = createHash('sha256')
-      .update(JSON.stringify([wish.items, reason]))
+      .update(JSON.stringify([request.items, reason]))
       .digest('base64url');
     const [bound] = await this.keys.findAll(tx, [scope]);
     if (bound && bound.fingerprint === fingerprint) return null;
     if (bound) return refuse('IDEMPOTENCY_KEY_REUSED', 'key-reused');
     const facts = await readLinesOf(tx, order);
     const left = withdrawableOf(order, facts);
-    if (!wish.items && left.length === 0 && facts.declared.length > 0) return null;
-    const items = wish.items ?? left;
+    if (!request.items && left.length === 0 && facts.declared.length > 0) return null;
+    const items = request.items ?? left;
     const refusal = faultOfOrder(order, left) ?? faultOfItems(order, items, left);
     if (refusal) return refusal;
     const number = facts.declared.length + 1;

@@ -72,8 +72,8 @@ const handOver = ({ sale, rid }: Bought) =>
   client().ask('handOverOrder', callOf({ actor: merchantOf(sale), path: { id: rid }, body: {} }));
 const redeem = ({ sale }: Bought, codes: string[]) =>
   client().ask('redeem-at-till', { actor: merchantOf(sale), codes });
-const refund = ({ sale, rid }: Bought, wish: Pick<Ask<'refund-order'>, 'items' | 'units'>) =>
-  client().ask('refund-order', { actor: merchantOf(sale), rid, key: randomUUID(), reason: 'asked', ...wish });
+const refund = ({ sale, rid }: Bought, request: Pick<Ask<'refund-order'>, 'items' | 'units'>) =>
+  client().ask('refund-order', { actor: merchantOf(sale), rid, key: randomUUID(), reason: 'asked', ...request });
 const one = (id: string) => ({ items: [{ itemId: id, quantity: 1 }] });
 /** Each line as `[out, dropped, owed]`. */
 const fates = async (order: Placed) =>

@@ -12,7 +12,7 @@ import { accepted } from '../../support/accepted.js';
 import { price, type OrderHarness, type Placed } from '../../support/order.harness.js';
 import { payOrder, SaleExportHarness, saleOfTwoItems, type Export } from '../../support/sale-export.harness.js';
 import { addMoves } from '../order/lines.store.js';
-import { WishStore } from '../wish/wish.store.js';
+import { WaitlistStore } from '../waitlist/waitlist.store.js';
 
 let harness: SaleExportHarness;
 let at: OrderHarness;
@@ -173,7 +173,7 @@ describe('a refunded unit', () => {
     const order = await buyAll({ returns: 'list' });
     for (const accountId of ['ann', 'bob'])
       await at.database.transaction((tx) =>
-        at.service.get(WishStore).add(tx, order.saleId, { accountId, ipHash: '', items: lamps(order, 1) }),
+        at.service.get(WaitlistStore).add(tx, order.saleId, { accountId, ipHash: '', items: lamps(order, 1) }),
       );
     const served = () =>
       at.database.query(`SELECT account_id AS id FROM orders WHERE sale_id = $1 AND state = 'PENDING'`, [order.saleId]);

@@ -2,7 +2,7 @@ import type { Allotment, ItemQuantity } from '@floodgate/contracts';
 import type { Transaction } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
 import type { LedgerEntry } from '../../stock/ledger/entries.js';
-import { keepForWishes } from '../../stock/ledger/kept-units.js';
+import { keepForWaitlist } from '../../stock/ledger/kept-units.js';
 import { lockStock } from '../../stock/ledger/lane-stock.js';
 import { LedgerStore } from '../../stock/ledger/ledger.store.js';
 import { changeRedisAllotments } from '../../stock/ledger/redis-allotments.js';
@@ -15,7 +15,7 @@ import { AccountUsageStore } from '../steps/account-usage.store.js';
 import { CheckInventory } from '../steps/check-inventory.js';
 import { limitsOf } from '../steps/hold-stock.js';
 import { purchaseOf, type PurchaseWork } from '../steps/purchase.js';
-import { keepsForWishes, servesWishes } from '../wish/serve-wishes.js';
+import { keepsForWaitlist, servesWaitlist } from '../waitlist/waitlist.service.js';
 
 /** Frees or writes off the refunded units of an order that has not ended: in the ledger, the limits, the inventory and Redis. */
 @Injectable()
@@ -71,8 +71,8 @@ const entriesOf = ({ lane, rid }: OrderRow, entry: 'RELEASE' | 'BURN', units: re
  */
 async function offerAgain(work: PurchaseWork, order: OrderRow, freed: readonly ItemQuantity[]): Promise<Allotment[]> {
   const raised = await changeRedisAllotments(work.tx, order, 'raise', freed);
-  if (raised.length === 0 || !(servesWishes(work) || keepsForWishes(work))) return raised;
+  if (raised.length === 0 || !(servesWaitlist(work) || keepsForWaitlist(work))) return raised;
   const units = new Map(freed.map(({ itemId, quantity }) => [itemId, quantity]));
-  const kept = await keepForWishes(work.tx, order.saleId, units);
+  const kept = await keepForWaitlist(work.tx, order.saleId, units);
   return raised.map((allotment) => kept.find(({ itemId }) => itemId === allotment.itemId) ?? allotment);
 }

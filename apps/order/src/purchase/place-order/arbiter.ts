@@ -17,7 +17,7 @@ import type { OrderState } from '../order/order.transitions.js';
 import { SagaRunner } from '../saga/saga.runner.js';
 import { agreementOf, type AgreedReservation } from '../steps/order-offer.js';
 import { newPurchase, ordersOf, purchaseOf, type Purchase, type PurchaseWork } from '../steps/purchase.js';
-import { keepsForWishes, servesWishes, ServeWishes } from '../wish/serve-wishes.js';
+import { keepsForWaitlist, servesWaitlist, WaitlistService } from '../waitlist/waitlist.service.js';
 import { PurchaseSaga } from './purchase.saga.js';
 
 type Goal = 'pay' | 'close';
@@ -49,7 +49,7 @@ export class Arbiter {
     private readonly saga: PurchaseSaga,
     private readonly orders: OrderStore,
     private readonly sales: SaleStore,
-    private readonly wishes: ServeWishes,
+    private readonly waitlist: WaitlistService,
     readonly ending: OrderEnding,
   ) {
     this.runner = new SagaRunner(saga.steps);
@@ -144,7 +144,7 @@ export class Arbiter {
   /**
    * Changes PENDING, CLOSING, STUCK and REFUNDING orders to CLOSED, and frees the units that are in the house. CLOSING and REFUNDING
    * orders have a reason already and keep it; the others get `reason`. Ignores orders in other states, and returns the
-   * changed ones. If the sale has a list of wishes, the next ones get the units at once, or after a pause.
+   * changed ones. If the sale has a waitlist, the next ones get the units at once, or after a pause.
    */
   async closeOrders(
     tx: Transaction,
@@ -157,14 +157,14 @@ export class Arbiter {
     if (!locked) return [];
     const { work, purchases } = locked;
     work.cause = cause;
-    const hasList = servesWishes(work) || keepsForWishes(work);
+    const hasList = servesWaitlist(work) || keepsForWaitlist(work);
     if (hasList) [work.together, work.allotments] = [[], []];
     const refunded = ordersOf(purchases).filter(({ state }) => state === 'REFUNDING');
     await this.ending.settleUnits(work, refunded);
     for (const [why, group] of Map.groupBy(purchases, ({ order }) => order.reason ?? reason)) {
       await this.runner.undoFrom('await payment', work, group, why);
     }
-    if (hasList) await this.giveToWishes(work, purchases);
+    if (hasList) await this.giveToWaitlist(work, purchases);
     await this.saga.inventory.returned(work, purchases);
     return ordersOf(purchases);
   }
@@ -203,15 +203,15 @@ export class Arbiter {
   }
 
   /**
-   * Gives the units of these items that were kept for wishes to the next ones, and the rest to Redis.
-   * @returns allotments that the caller must send to Redis, because no wish has got an order
+   * Gives the units of these items that were kept for the waitlist to the next ones, and the rest to Redis.
+   * @returns allotments that the caller must send to Redis, because no waitlist entry has got an order
    */
   async serveKept(tx: Transaction, saleId: string, itemIds: readonly string[]): Promise<Allotment[]> {
     const items = itemIds.map((itemId) => ({ itemId, quantity: 1 }));
     const allotments: Allotment[] = [];
     const work = { ...(await this.lockLanes(tx, saleId, [{ lane: 0, items }])), together: [], allotments };
-    const reservations = await this.wishes.serveKept(work, itemIds);
-    await this.orderWishes(work, 0, reservations);
+    const reservations = await this.waitlist.serveKept(work, itemIds);
+    await this.orderForWaitlist(work, 0, reservations);
     return reservations.length > 0 ? [] : allotments;
   }
 
@@ -233,13 +233,17 @@ export class Arbiter {
   }
 
   /** A sale with a list has one lane. */
-  private async giveToWishes(work: PurchaseWork, closed: readonly Purchase[]): Promise<void> {
+  private async giveToWaitlist(work: PurchaseWork, closed: readonly Purchase[]): Promise<void> {
     const lane = closed[0]?.order.lane ?? 0;
-    if (keepsForWishes(work)) await this.wishes.keep(work, closed);
-    await this.orderWishes(work, lane, servesWishes(work) ? await this.wishes.serve(work, lane, closed) : []);
+    if (keepsForWaitlist(work)) await this.waitlist.keep(work, closed);
+    await this.orderForWaitlist(work, lane, servesWaitlist(work) ? await this.waitlist.serve(work, lane, closed) : []);
   }
 
-  private async orderWishes(work: PurchaseWork, lane: number, reservations: readonly Reservation[]): Promise<void> {
+  private async orderForWaitlist(
+    work: PurchaseWork,
+    lane: number,
+    reservations: readonly Reservation[],
+  ): Promise<void> {
     await this.payFree(work, await this.decide(work, lane, reservations, 'PENDING'));
     await this.saga.order.syncTogether(work);
   }

@@ -4,7 +4,7 @@ import { unlessLocked } from '../../stock/ledger/lane-lock.js';
 import { Arbiter } from './arbiter.js';
 
 /**
- * Gives units that were kept for wishes to them: added units, waves, and units that came back during a pause. Its query also finds
+ * Gives units that were kept for the waitlist to them: added units, waves, and units that came back during a pause. Its query also finds
  * out whether a raffle has work, so that a platform without raffles makes no statement for them.
  */
 @Injectable()

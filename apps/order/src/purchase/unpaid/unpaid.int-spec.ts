@@ -3,7 +3,7 @@ import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import { callOf } from '@floodgate/platform/testing';
 import { SyncRowStore } from '../../records/reconcile/sync-row.store.js';
 import { PurchaseFixture } from '../../support/purchase.fixture.js';
-import { WishController } from '../wish/wish.controller.js';
+import { WaitlistController } from '../waitlist/waitlist.controller.js';
 import { UnpaidController } from './unpaid.controller.js';
 import { UnpaidStore } from './unpaid.store.js';
 
@@ -20,8 +20,8 @@ const freeSale = (more: Partial<SaleDocument>) =>
     items: [{ price: 0 }],
     more: { limits: { perAccount: null, perIp: null, unpaidReservations: 3 }, ...more },
   });
-const wishIn = (saleId: string, accountId: string) =>
-  at.get(WishController).make({ saleId, accountId, ipHash: '', items: [{ itemId: `${saleId}-1`, quantity: 1 }] });
+const waitlistEntryIn = (saleId: string, accountId: string) =>
+  at.get(WaitlistController).make({ saleId, accountId, ipHash: '', items: [{ itemId: `${saleId}-1`, quantity: 1 }] });
 async function order(saleId: string, accountId: string): Promise<string> {
   return (await at.place(saleId, [at.reservation(saleId, { accountId })]))[0]!.rid;
 }
@@ -132,13 +132,13 @@ describe('unpaid reservations', () => {
     expect(await count(saleId, 'ann')).toMatchObject({ value: { open: 0, abandoned: 1 } });
   });
 
-  it('let a wish get its unit while its buyer pays for something else', async () => {
+  it('let a waitlist entry get its unit while its buyer pays for something else', async () => {
     const saleId = await limitedSale(1, { returns: 'list' }, 2);
     const other = await order(saleId, 'bob');
-    expect(await wishIn(saleId, 'ann')).toMatchObject({ ok: true });
+    expect(await waitlistEntryIn(saleId, 'ann')).toMatchObject({ ok: true });
     await order(saleId, 'ann');
     await at.close(saleId, [other]);
-    const found = await at.get(WishController).get({ saleId, accountId: 'ann' });
+    const found = await at.get(WaitlistController).get({ saleId, accountId: 'ann' });
     expect(found).toMatchObject({ value: { wish: { state: 'SERVED' } } });
   });
 
@@ -177,14 +177,14 @@ describe('unpaid reservations', () => {
     expect(await forgive(await limitedSale(1, { closesAtMs: 1 }), 'ann')).toMatchObject({ code: 'INVALID_TRANSITION' });
   });
 
-  it('keep an account off the waitlist, and its earlier wish gets no unit', async () => {
+  it('keep an account off the waitlist, and its earlier waitlist entry gets no unit', async () => {
     const saleId = await limitedSale(2, { returns: 'list' }, 1);
-    const wish = (accountId: string) => wishIn(saleId, accountId);
+    const joinWaitlist = (accountId: string) => waitlistEntryIn(saleId, accountId);
     await at.close(saleId, [await order(saleId, 'hoarder')]);
     const second = await order(saleId, 'hoarder');
-    expect(await wish('hoarder')).toMatchObject({ code: 'LIMIT_REACHED', extra: { unpaidReservations: true } });
+    expect(await joinWaitlist('hoarder')).toMatchObject({ code: 'LIMIT_REACHED', extra: { unpaidReservations: true } });
     await forgive(saleId, 'hoarder');
-    for (const account of ['hoarder', 'bob']) expect(await wish(account)).toMatchObject({ ok: true });
+    for (const account of ['hoarder', 'bob']) expect(await joinWaitlist(account)).toMatchObject({ ok: true });
     await cancelledEarly(saleId, at.reservation(saleId, { accountId: 'hoarder' }));
     await at.close(saleId, [second]);
     expect(await toldRedis(saleId, second)).toEqual([true, true, true]);

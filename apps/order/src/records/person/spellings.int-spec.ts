@@ -1,7 +1,7 @@
 import { randomUUID } from 'node:crypto';
 import type { PersonRule, SaleDocument } from '@floodgate/contracts';
 import { afterAll, beforeAll, describe, expect, it, jest } from '@jest/globals';
-import { WishStore } from '../../purchase/wish/wish.store.js';
+import { WaitlistStore } from '../../purchase/waitlist/waitlist.store.js';
 import { accepted } from '../../support/accepted.js';
 import type { OrderHarness } from '../../support/order.harness.js';
 import { payOrder, SaleExportHarness } from '../../support/sale-export.harness.js';
@@ -63,8 +63,8 @@ describe('the orders of several spellings', () => {
     expect(await client.ask('get-order', { rid: rids.tagged, accountId: plain })).toMatchObject({ ok: false });
 
     const { saleId, items } = sale;
-    const wish = { accountId: plain, ipHash: '', items: [{ itemId: items[0]!.itemId, quantity: 1 }] };
-    await at.service.get(WishStore).add(at.database, saleId, wish);
+    const waitlistEntry = { accountId: plain, ipHash: '', items: [{ itemId: items[0]!.itemId, quantity: 1 }] };
+    await at.service.get(WaitlistStore).add(at.database, saleId, waitlistEntry);
     await at.database.query('UPDATE wish SET rid = $2 WHERE sale_id = $1', [saleId, rids.plain]);
     expect(accepted(await client.ask('get-wish', { saleId, accountId: plain })).wish.reservationId).toBe(rids.plain);
     for (const accountId of [capital, tagged])

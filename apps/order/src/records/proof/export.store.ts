@@ -77,7 +77,7 @@ const sources = {
   passes: passesSql,
   entries: `SELECT pseudonym AS account, item_id AS "itemId", number, rid AS "orderId", out_reason AS out
     FROM raffle_entry WHERE sale_id = $1 ORDER BY pseudonym`,
-  // The numbers of wishes count through all sales, so the export has their places.
+  // The numbers of waitlist entries count through all sales, so the export has their places.
   wishes: `SELECT row_number() OVER (ORDER BY w.number)::int AS number, items, made_at AS "madeAt", rid AS "orderId"
     FROM wish w WHERE sale_id = $1 AND in_sequence ORDER BY w.number`,
 } as const;

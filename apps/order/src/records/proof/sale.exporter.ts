@@ -44,7 +44,7 @@ const formats = {
   seventh: 'floodgate-certificate/7',
   eighth: 'floodgate-certificate/8',
 } as const;
-export const wishesFile = 'wishes.ndjson';
+export const waitlistFile = 'wishes.ndjson';
 const files = {
   ledger: 'ledger.ndjson',
   orders: 'orders.ndjson',
@@ -53,7 +53,7 @@ const files = {
   moves: 'moves.ndjson',
   passes: 'passes.ndjson',
   entries: 'entries.ndjson',
-  wishes: wishesFile,
+  wishes: waitlistFile,
 } as const satisfies Record<ExportSource, string>;
 /** An export has these files only if they have lines. Verifiers that do not know them skip them. */
 const optional: readonly ExportSource[] = ['line', 'moves', 'passes', 'entries', 'wishes'];

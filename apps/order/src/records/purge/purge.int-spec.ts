@@ -90,7 +90,7 @@ describe('a purged sale', () => {
     expect(codes).toEqual([{ code: `${sale.saleId}.used`, length: 0, owner: 'purged' }]);
   });
 
-  it('is proven by an export from the time when wishes still waited', async () => {
+  it('is proven by an export from the time when waitlist entries still waited', async () => {
     const { saleId } = await harness.ended();
     await sql('UPDATE wish SET in_sequence = true WHERE sale_id = $1', saleId);
     const { proof } = await harness.export(saleId);

@@ -24,7 +24,7 @@ export class SessionBuyersStore {
 
 /**
  * Whether no other session that has begun can get further buyers: its last reservations have arrived (`stock_freed`), and neither a late
- * payment nor a wish can buy its units. The two seconds are more than the clocks of Redis and Postgres may differ.
+ * payment nor a waitlist entry can buy its units. The two seconds are more than the clocks of Redis and Postgres may differ.
  */
 const settledSql = `
 SELECT coalesce(bool_and(stock_freed AND least(closes_at_ms, ended_at_ms) + 2000 < extract(epoch FROM clock_timestamp()) * 1000

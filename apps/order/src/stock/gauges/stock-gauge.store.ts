@@ -9,7 +9,7 @@ export interface SaleUnits {
   held: number;
   sold: number;
   burned: number;
-  /** Free units that Redis does not offer yet, because wishes get them first. */
+  /** Free units that Redis does not offer yet, because waitlist entries get them first. */
   forWishes: number;
   /**
    * Units held or sold beyond the quota of an item or the allotment of a lane. The database should refuse these; this

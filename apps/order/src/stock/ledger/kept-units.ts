@@ -4,10 +4,10 @@ import { numbers, texts, type Transaction } from '@floodgate/platform';
 const allotmentColumns = `l.item_id AS "itemId", l.allotment_version AS version, l.allotment - l.written_off AS allotment`;
 
 /**
- * Keeps units that have just become free away from Redis, if a wish waits for their item. Call it under the lane's lock.
+ * Keeps units that have just become free away from Redis, if a waitlist entry waits for their item. Call it under the lane's lock.
  * @returns the allotments that Redis must get together with the change that freed the units
  */
-export async function keepForWishes(
+export async function keepForWaitlist(
   tx: Transaction,
   saleId: string,
   units: ReadonlyMap<string, number>,

@@ -9,7 +9,7 @@ import { descriptionSql } from '../../payment/books/payment-description.js';
 import { orderColumns, type OrderRow } from '../../purchase/order/order.row.js';
 import { EnterRaffle } from '../../purchase/raffle/enter-raffle.js';
 import { GrantUnits } from '../../purchase/raffle/grant-units.js';
-import { WishStore } from '../../purchase/wish/wish.store.js';
+import { WaitlistStore } from '../../purchase/waitlist/waitlist.store.js';
 import { PurchaseFixture } from '../../support/purchase.fixture.js';
 import { ShopTermsConsumer } from '../sale/shop-terms.consumer.js';
 import { NoteOfferConsumer } from './note-offer.consumer.js';
@@ -175,7 +175,7 @@ describe('a buyer who has waited', () => {
   ])('on the waitlist keeps the offer, and pays %s', async (_, newPrice, shipping, price) => {
     const sale = await newSale({ returns: 'list', ...(shipping && { shipping }) }, 1);
     const holder = await order(sale, first);
-    await new WishStore().add(at.database, sale, { accountId: 'ann', ipHash: '', items: holder.items });
+    await new WaitlistStore().add(at.database, sale, { accountId: 'ann', ipHash: '', items: holder.items });
     await at.database.query('UPDATE wish SET made_at = $2 WHERE sale_id = $1', [sale, new Date(second)]);
     await changeOffer(sale, newPrice);
     await at.close(sale, [holder.rid]);

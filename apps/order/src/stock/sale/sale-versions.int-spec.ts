@@ -78,12 +78,12 @@ describe('the price of an order', () => {
     const sale = await at.sale({ returns: 'list' }, 1);
     const { saleId } = sale;
     const holder = await orderOf(sale);
-    const wish = { saleId, accountId: 'ann' };
-    await at.service.client.ask('make-wish', { ...wish, ipHash: '', items: holder.reservation.items });
+    const waitlistEntry = { saleId, accountId: 'ann' };
+    await at.service.client.ask('make-wish', { ...waitlistEntry, ipHash: '', items: holder.reservation.items });
     await change(sale, 5, priced(sale, 900, Date.now() + 1));
     await at.database.transaction((tx) => at.arbiter.closeOrders(tx, saleId, [holder.rid], 'payment-timeout'));
-    const rid = accepted(await at.service.client.ask('get-wish', wish)).wish.reservationId!;
-    await payOrder(at, { ...holder, ...wish, rid });
+    const rid = accepted(await at.service.client.ask('get-wish', waitlistEntry)).wish.reservationId!;
+    await payOrder(at, { ...holder, ...waitlistEntry, rid });
     const dir = await harness.exported(saleId);
     expect(linesOf(dir, 'orders.ndjson')).toContainEqual(
       expect.objectContaining({ id: rid, amount: sale.items[0]!.price, pricedAt: expect.any(String) }),

@@ -148,7 +148,7 @@ describe('the units that are left of a session', () => {
     },
   );
 
-  it('stay there as long as a late payment or a wish can still buy them', async () => {
+  it('stay there as long as a late payment or a waitlist entry can still buy them', async () => {
     for (const changes of [{ latePayment: 'reacquire' }, { returns: 'list' }] as const) {
       const { first, second } = await sessions(changes);
       await end(first);

@@ -147,7 +147,7 @@ WHERE e.sale_id = $1 AND i.item_id = $2 AND NOT EXISTS (SELECT FROM stock_change
 ORDER BY c.decided_at DESC`;
 
 /**
- * Left out are counted SKUs, whose units are free for every sale. While late payments or wishes can still buy units of the ended session,
+ * Left out are counted SKUs, whose units are free for every sale. While late payments or waitlist entries can still buy units of the ended session,
  * they stay there: at the latest until it leaves Redis.
  */
 const leftSql = `

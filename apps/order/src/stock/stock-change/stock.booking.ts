@@ -3,7 +3,7 @@ import { Outbox, type Transaction } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
 import { MissingCodesStore } from '../codes/pool/missing-codes.store.js';
 import type { LedgerEntry } from '../ledger/entries.js';
-import { keepForWishes } from '../ledger/kept-units.js';
+import { keepForWaitlist } from '../ledger/kept-units.js';
 import { allotmentOf, freeUnits, lockAllLanes, lockStock } from '../ledger/lane-stock.js';
 import { SaleMissingError } from '../sale/sale.store.js';
 import { QuotaBooking } from './quota.booking.js';
@@ -37,7 +37,7 @@ export class StockBooking {
   /**
    * Adds units to all lanes in equal shares. A repeated call with the same id changes nothing and returns the stored
    * change. Throws StockShortError if the real stock is too small, except for a wave, whose units are set aside already. Throws
-   * CodesShortError if the sale needs a code for every unit, and lacks some. If wishes wait for the item, the units are kept for them.
+   * CodesShortError if the sale needs a code for every unit, and lacks some. If waitlist entries wait for the item, the units are kept for them.
    */
   async add(tx: Transaction, change: NewStockChange, lanes: number): Promise<StockChange> {
     const { saleId, itemId, rid, delta } = change;
@@ -59,7 +59,7 @@ export class StockBooking {
       if (missing > 0) throw new CodesShortError(missing);
     }
     // A sale with a list has one lane.
-    if (lanes === 1) await keepForWishes(tx, saleId, new Map([[itemId, delta]]));
+    if (lanes === 1) await keepForWaitlist(tx, saleId, new Map([[itemId, delta]]));
     await this.syncAllotments(tx, saleId, entries);
     await this.changes.decide(tx, row, { state: 'BOOKED', answer, taken: null });
     return { ...row, state: 'BOOKED', answer };

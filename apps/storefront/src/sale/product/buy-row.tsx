@@ -4,7 +4,7 @@ import { useState } from 'preact/hooks';
 import { allowanceOf } from '../limits.js';
 import { refusalIn } from '../refusal-in.js';
 import { selection, type Purchase } from '../use-purchase.js';
-import type { Wishing } from '../waitlist-follower.js';
+import type { WaitlistState } from '../waitlist-follower.js';
 import { isBinding } from '../../terms/binding.js';
 import { TermsNote } from '../../terms/terms-note.js';
 import { useWords, type Words } from '../../texts/words.js';
@@ -14,7 +14,7 @@ export interface Buying {
   view: SaleView;
   sale: Sale;
   purchase: Purchase;
-  wishing: Wishing | null;
+  waitlistState: WaitlistState | null;
   /** What a raffle shows instead of the stock and the button. */
   rows?: { stock: (variants: SaleItem[]) => ComponentChildren; buy: (offer: Offer) => ComponentChildren };
 }
@@ -34,7 +34,7 @@ interface Props extends Buying, Offer {
 
 /** The quantity, the button, and why the last press failed. */
 export function BuyRow(props: Props): JSX.Element {
-  const { item, view, sale, purchase, wishing, hasOthers, askForOption } = props;
+  const { item, view, sale, purchase, waitlistState, hasOthers, askForOption } = props;
   const words = useWords();
   const { t } = words;
   const [wanted, setWanted] = useState(1);
@@ -49,7 +49,7 @@ export function BuyRow(props: Props): JSX.Element {
   const binds = !!item && !!usual.press && isBinding(sale, item.price.amount);
   const main: MainButton =
     binds && item.price.amount > 0 && !usual.isOn ? { ...usual, text: t.orderToPay, name: undefined } : usual;
-  const refusal = purchase.refusalOf(id) ?? (wishing?.refusal?.itemId === id ? wishing.refusal.why : null);
+  const refusal = purchase.refusalOf(id) ?? (waitlistState?.refusal?.itemId === id ? waitlistState.refusal.why : null);
   return (
     <div class="row buy">
       {main.reserves && hasOthers && !purchase.later && (
@@ -122,7 +122,7 @@ interface MainButton {
 /** What the one button of an item says and does now. */
 function mainButton(
   { id, title, soldOut, nextUnitsAt }: SaleItem,
-  { view: { phase, canReserve, busy }, purchase, wishing, hasOthers }: Props,
+  { view: { phase, canReserve, busy }, purchase, waitlistState, hasOthers }: Props,
   { left, chosen, quantity, toggle }: Amount,
   { t, time }: Words,
 ): MainButton {
@@ -130,10 +130,10 @@ function mainButton(
   // Units may come back until the buyer's turn.
   const isGone = soldOut && later !== 'turn';
   if (isGone && nextUnitsAt) return { text: t.moreAt(time(nextUnitsAt)) };
-  if (isGone && (!wishing || phase === 'paused' || left === 0)) return { text: t.soldOut };
-  if (isGone && wishing) {
-    if (wishing.waiting?.items.some(({ itemId }) => itemId === id)) return { text: t.onList };
-    return wishing.busyWith === id ? { text: t.wishing } : { text: t.wish, press: () => wishing.wish(id) };
+  if (isGone && (!waitlistState || phase === 'paused' || left === 0)) return { text: t.soldOut };
+  if (isGone && waitlistState) {
+    if (waitlistState.waiting?.items.some(({ itemId }) => itemId === id)) return { text: t.onList };
+    return waitlistState.busyWith === id ? { text: t.wishing } : { text: t.wish, press: () => waitlistState.wish(id) };
   }
   if (left === 0 || purchase.isBarred) return { text: t.limitReached };
   const isPressed = purchase.press?.of === id || (purchase.press?.of === selection && chosen > 0 && !hasOthers);

@@ -96,7 +96,7 @@ function RaffleShowcase(props: ShowcaseProps): JSX.Element {
       view={view}
       sale={offered}
       purchase={{ ...purchase, chosen: entry ? [{ itemId: entry.itemId, quantity: 1 }] : [] }}
-      wishing={null}
+      waitlistState={null}
       pictureBase={client.url}
       rows={{
         stock: (items) => <Chances {...{ items, raffle, stage, entry }} />,

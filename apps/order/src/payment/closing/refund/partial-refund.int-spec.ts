@@ -16,9 +16,9 @@ afterAll(() => vouchers.stop());
 const currency = 'GBP';
 const money = (amount: number) => ({ amount, currency });
 const operator: Actor = { accountId: 'o-1', roles: ['operator'] };
-type Wish = Pick<Ask<'refund-order'>, 'amount' | 'items' | 'units'>;
-const refund = ({ rid }: Pick<Placed, 'rid'>, wish: Wish, key: string = randomUUID()) =>
-  vouchers.at.service.client.ask('refund-order', { actor: operator, rid, key, reason: 'scratched', ...wish });
+type RefundRequest = Pick<Ask<'refund-order'>, 'amount' | 'items' | 'units'>;
+const refund = ({ rid }: Pick<Placed, 'rid'>, request: RefundRequest, key: string = randomUUID()) =>
+  vouchers.at.service.client.ask('refund-order', { actor: operator, rid, key, reason: 'scratched', ...request });
 
 interface Paid extends Placed {
   paymentId: string;
@@ -134,9 +134,9 @@ describe('a partial refund', () => {
       'INVALID_TRANSITION',
       /has 1 of/,
     ],
-  ])('of %s is refused, and changes nothing', async (_, wish, code, detail) => {
+  ])('of %s is refused, and changes nothing', async (_, request, code, detail) => {
     const placed = await paid();
-    expect(await refund(placed, wish(placed))).toMatchObject({
+    expect(await refund(placed, request(placed))).toMatchObject({
       ok: false,
       code,
       detail: expect.stringMatching(detail),

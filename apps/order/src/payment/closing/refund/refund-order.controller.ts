@@ -20,9 +20,9 @@ export class RefundOrderController {
 
   /** Refusals: NOT_FOUND, IDEMPOTENCY_KEY_REUSED, and those of `StartRefund`. */
   @Answers('refund-order')
-  async refund({ actor, rid, key, dayMax, ...wish }: Ask<'refund-order'>): Promise<Answer<'refund-order'>> {
+  async refund({ actor, rid, key, dayMax, ...request }: Ask<'refund-order'>): Promise<Answer<'refund-order'>> {
     const scope: KeyScope = { accountId: actor.accountId, route: 'refund-order', subject: rid, key };
-    const { units, reason, amount, items, itemUnits, shipping } = wish;
+    const { units, reason, amount, items, itemUnits, shipping } = request;
     const options = [shipping && 'shipping', itemUnits].filter(Boolean);
     const fingerprint = createHash('sha256')
       .update(JSON.stringify(units ? [units, reason] : [reason, amount, items, ...options]))
@@ -38,7 +38,7 @@ export class RefundOrderController {
       const { limit } = this.staffOrders;
       const tooMany = await limit.take(actor, found.sale, dayMax, tx);
       if (tooMany) return tooMany;
-      const started = await this.refunds.start(tx, found, wish);
+      const started = await this.refunds.start(tx, found, request);
       if ('ok' in started) {
         await limit.giveBack(actor, found.sale, tx);
         return started;

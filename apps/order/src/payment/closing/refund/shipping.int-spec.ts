@@ -54,9 +54,9 @@ async function paid(sale: SaleDocument, basket: Basket): Promise<Placed> {
 }
 
 const actor: Actor = { accountId: 'o-1', roles: ['operator'] };
-type Wish = Pick<Ask<'refund-order'>, 'amount' | 'items' | 'units' | 'shipping'>;
-const refund = ({ rid }: Placed, wish: Wish, key: string = randomUUID()) =>
-  at.service.client.ask('refund-order', { actor, rid, key, reason: 'late', ...wish });
+type RefundRequest = Pick<Ask<'refund-order'>, 'amount' | 'items' | 'units' | 'shipping'>;
+const refund = ({ rid }: Placed, request: RefundRequest, key: string = randomUUID()) =>
+  at.service.client.ask('refund-order', { actor, rid, key, reason: 'late', ...request });
 const documentOf = async ({ rid }: Placed) =>
   (await at.service.client.ask('describe-orders', { rids: [rid], actor: null })).orders[0]!;
 const returned = (placed: Placed, amount: number) =>
@@ -170,7 +170,7 @@ describe('the proof of a sale with shipping', () => {
 
   it('is broken in the audit if a fee is not that of the terms, or was refunded twice', async () => {
     const placed = await paid(await saleWith(terms), { cup: 2 });
-    for (const wish of [{ shipping: true }, { amount: money(1) }]) accepted(await refund(placed, wish));
+    for (const request of [{ shipping: true }, { amount: money(1) }]) accepted(await refund(placed, request));
     await at.database.query('UPDATE refund SET shipping = amount WHERE rid = $1', [placed.rid]);
     const raised = JSON.stringify({ ...terms, fee: money(400) });
     await at.database.query('UPDATE sale SET shipping = $2 WHERE sale_id = $1', [placed.saleId, raised]);

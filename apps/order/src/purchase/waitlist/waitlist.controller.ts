@@ -6,7 +6,7 @@ import {
   type Answer,
   type Ask,
   type Refusal,
-  type WishView,
+  type WaitlistEntryView,
 } from '@floodgate/contracts';
 import { Answers, Consume, Database, isoTime, type DeliveryOf, type Transaction } from '@floodgate/platform';
 import { Controller } from '@nestjs/common';
@@ -14,58 +14,59 @@ import { SaleStore, type SaleCopy } from '../../stock/sale/sale.store.js';
 import { AccountUsageStore } from '../steps/account-usage.store.js';
 import { demandsOf, type Limits } from '../steps/purchase-limits.js';
 import { UnpaidStore } from '../unpaid/unpaid.store.js';
-import { WishStore, type StoredWish } from './wish.store.js';
+import { WaitlistStore, type StoredWaitlistEntry } from './waitlist.store.js';
 
-type NewWish = Omit<Ask<'make-wish'>, 'saleId'>;
+type NewWaitlistEntry = Omit<Ask<'make-wish'>, 'saleId'>;
 
-/** Buyers make, see and remove their wishes for units that come back. */
+/** Buyers make, see and remove their waitlist entries for units that come back. */
 @Controller()
-export class WishController {
+export class WaitlistController {
   constructor(
     private readonly database: Database,
     private readonly sales: SaleStore,
-    private readonly wishes: WishStore,
+    private readonly waitlist: WaitlistStore,
     private readonly usage: AccountUsageStore,
     private readonly unpaid: UnpaidStore,
   ) {}
 
-  /** Refuses a wish that would break a limit, because it would never get units. */
+  /** Refuses a waitlist entry that would break a limit, because it would never get units. */
   @Answers('make-wish')
-  async make({ saleId, ...wish }: Ask<'make-wish'>): Promise<Answer<'make-wish'>> {
+  async make({ saleId, ...waitlistEntry }: Ask<'make-wish'>): Promise<Answer<'make-wish'>> {
     const refusal = await this.database.transaction(async (tx) => {
       const sale = await this.sales.read(tx, saleId);
-      return sale ? this.refusal(tx, sale, wish) : refuse('SALE_NOT_FOUND', 'sale-not-found');
+      return sale ? this.refusal(tx, sale, waitlistEntry) : refuse('SALE_NOT_FOUND', 'sale-not-found');
     });
     if (refusal) return refusal;
-    await this.wishes.add(this.database, saleId, wish);
-    const made = await this.wishes.find(this.database, saleId, wish.accountId);
+    await this.waitlist.add(this.database, saleId, waitlistEntry);
+    const made = await this.waitlist.find(this.database, saleId, waitlistEntry.accountId);
     return made ? accept(await this.view(saleId, made)) : refuse('UNAVAILABLE', 'waitlist-entry-just-removed');
   }
 
   @Answers('get-wish')
   async get({ saleId, accountId }: Ask<'get-wish'>): Promise<Answer<'get-wish'>> {
-    const wish = await this.wishes.find(this.database, saleId, accountId);
-    if (!wish) return refuse('NOT_FOUND', 'waitlist-entry-not-found');
-    const order = wish.rid === null ? null : await this.wishes.orderOf(this.database, saleId, wish.rid);
-    return accept({ wish: await this.view(saleId, wish), order });
+    const waitlistEntry = await this.waitlist.find(this.database, saleId, accountId);
+    if (!waitlistEntry) return refuse('NOT_FOUND', 'waitlist-entry-not-found');
+    const order =
+      waitlistEntry.rid === null ? null : await this.waitlist.orderOf(this.database, saleId, waitlistEntry.rid);
+    return accept({ wish: await this.view(saleId, waitlistEntry), order });
   }
 
   @Answers('deleteWish')
   async remove({ actor: { accountId }, path: { saleId } }: Ask<'deleteWish'>): Promise<Answer<'deleteWish'>> {
-    await this.wishes.withdraw(this.database, saleId, accountId);
+    await this.waitlist.withdraw(this.database, saleId, accountId);
     return accept(null);
   }
 
-  /** Removes the wishes of accounts that were put on the block list, because blocked accounts may not buy. */
+  /** Removes the waitlist entries of accounts that were put on the block list, because blocked accounts may not buy. */
   @Consume('order.forget-wishes')
   async forget([message]: DeliveryOf<'order.forget-wishes'>[]): Promise<void> {
     const blocked = message!.body.entries.filter((entry) => entry.blocked).map(({ accountId }) => accountId);
-    if (blocked.length > 0) await this.wishes.withdrawAll(this.database, blocked);
+    if (blocked.length > 0) await this.waitlist.withdrawAll(this.database, blocked);
   }
 
-  private async refusal(tx: Transaction, sale: SaleCopy, wish: NewWish): Promise<Refusal | null> {
-    const { accountId, ipHash, items } = wish;
-    const ofItems = await this.wishes.limitsOfItems(tx, sale.saleId, items);
+  private async refusal(tx: Transaction, sale: SaleCopy, waitlistEntry: NewWaitlistEntry): Promise<Refusal | null> {
+    const { accountId, ipHash, items } = waitlistEntry;
+    const ofItems = await this.waitlist.limitsOfItems(tx, sale.saleId, items);
     const unknown = items.find(({ itemId }) => !ofItems.has(itemId));
     if (unknown) return refuse('ITEM_NOT_FOUND', 'item-not-in-sale', { itemId: unknown.itemId });
     const limits: Limits = {
@@ -73,7 +74,7 @@ export class WishController {
       perSale: sale.perAccount,
       ofItem: (itemId) => ofItems.get(itemId),
     };
-    const used = await this.usage.read(tx, sale.saleId, limits, [wish]);
+    const used = await this.usage.read(tx, sale.saleId, limits, [waitlistEntry]);
     const over = demandsOf(limits, items).find(({ counter, units, limit }) => used(accountId, counter) + units > limit);
     if (over)
       return over.scope === 'product'
@@ -82,19 +83,19 @@ export class WishController {
     if (sale.unpaidMax !== null && (await this.unpaid.hasTooMany(tx, sale, accountId)))
       return refuseUnpaid(sale.unpaidMax);
     if (sale.perIp === null) return null;
-    const ofAddress = (await this.wishes.unitsByAddress(tx, sale.saleId, [wish])).get(ipHash) ?? 0;
+    const ofAddress = (await this.waitlist.unitsByAddress(tx, sale.saleId, [waitlistEntry])).get(ipHash) ?? 0;
     const total = items.reduce((sum, { quantity }) => sum + quantity, 0);
     return ofAddress + total > sale.perIp ? limitReached(sale.perIp, 'ip') : null;
   }
 
-  private async view(saleId: string, wish: StoredWish): Promise<WishView> {
+  private async view(saleId: string, waitlistEntry: StoredWaitlistEntry): Promise<WaitlistEntryView> {
     return {
       saleId,
-      items: wish.items,
-      state: wish.rid === null ? 'WAITING' : 'SERVED',
-      place: wish.rid === null ? await this.wishes.placeOf(this.database, saleId, wish) : null,
-      reservationId: wish.rid,
-      madeAt: isoTime(wish.madeAt.getTime()),
+      items: waitlistEntry.items,
+      state: waitlistEntry.rid === null ? 'WAITING' : 'SERVED',
+      place: waitlistEntry.rid === null ? await this.waitlist.placeOf(this.database, saleId, waitlistEntry) : null,
+      reservationId: waitlistEntry.rid,
+      madeAt: isoTime(waitlistEntry.madeAt.getTime()),
     };
   }
 }

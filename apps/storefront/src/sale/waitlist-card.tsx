@@ -3,20 +3,27 @@ import type { JSX } from 'preact';
 import css from '../look/sale/waiting-line.css?inline';
 import { addStyles } from '../look/styles.js';
 import { useWords } from '../texts/words.js';
-import type { Wishing } from './waitlist-follower.js';
-import { useWishCardTexts } from './wish-card-texts.js';
+import type { WaitlistState } from './waitlist-follower.js';
+import { useWaitlistCardTexts } from './waitlist-card-texts.js';
 
 addStyles(css);
 
 /** Where the buyer stands on the waitlist, or that the entry is gone. */
-export function WaitlistStatus({ wishing, sale }: { wishing: Wishing; sale: Sale }): JSX.Element | null {
-  if (wishing.waiting) return <WishCard wish={wishing.waiting} sale={sale} onRemove={wishing.remove} />;
-  return wishing.wasRemoved ? <WishRemoved /> : null;
+export function WaitlistStatus({
+  waitlistState,
+  sale,
+}: {
+  waitlistState: WaitlistState;
+  sale: Sale;
+}): JSX.Element | null {
+  if (waitlistState.waiting)
+    return <WaitlistCard wish={waitlistState.waiting} sale={sale} onRemove={waitlistState.remove} />;
+  return waitlistState.wasRemoved ? <RemovedFromWaitlist /> : null;
 }
 
 /** The buyer's place on the list for units that come back, and what happens next. */
-function WishCard({ wish, sale, onRemove }: { wish: Wish; sale: Sale; onRemove: () => void }): JSX.Element {
-  const t = useWishCardTexts();
+function WaitlistCard({ wish, sale, onRemove }: { wish: Wish; sale: Sale; onRemove: () => void }): JSX.Element {
+  const t = useWaitlistCardTexts();
   const { language, duration } = useWords();
   const titles = new Map(sale.items.map(({ id, title }) => [id, title]));
   const items = wish.items.map(({ itemId }) => titles.get(itemId) ?? itemId).join(', ');
@@ -38,9 +45,9 @@ function WishCard({ wish, sale, onRemove }: { wish: Wish; sale: Sale; onRemove: 
   );
 }
 
-/** The platform deletes a wish that would break a limit. The buyer may also have left the list on another page. */
-function WishRemoved(): JSX.Element {
-  const t = useWishCardTexts();
+/** The platform deletes a waitlist entry that would break a limit. The buyer may also have left the list on another page. */
+function RemovedFromWaitlist(): JSX.Element {
+  const t = useWaitlistCardTexts();
   return (
     <p class="notice" role="status">
       {t.wishRemoved}

@@ -13,10 +13,10 @@ describe('promise: units that come back reach the people who wished for them fir
   });
   afterAll(() => platform?.stop());
 
-  const wishes = (buyer: Buyer, method: string, saleId: string, body?: object) =>
+  const waitlist = (buyer: Buyer, method: string, saleId: string, body?: object) =>
     api.call(method, `/v1/sales/${saleId}/wishes`, { token: buyer.token, ...(body ? { body } : {}) });
-  const wish = (buyer: Buyer, sale: Sale, quantity = 1) =>
-    wishes(buyer, 'POST', sale.id, { items: [{ itemId: sale.items[0]!.id, quantity }] });
+  const joinWaitlist = (buyer: Buyer, sale: Sale, quantity = 1) =>
+    waitlist(buyer, 'POST', sale.id, { items: [{ itemId: sale.items[0]!.id, quantity }] });
   type Sale = Awaited<ReturnType<Api['armedSale']>>;
 
   /** A sale with a list, and the buyers who have reserved all of its units. */
@@ -37,14 +37,16 @@ describe('promise: units that come back reach the people who wished for them fir
     return { sale, first };
   }
 
-  it('2 units come back while 4 people wish for one: the first 2 get them, and nothing comes twice', async () => {
+  it('2 units come back while 4 people wait for one: the first 2 get them, and nothing comes twice', async () => {
     const { sale, first } = await soldOut(2, { limits: { perAccount: 1 } });
     const late = Array.from({ length: 4 }, () => api.buyer());
     // One after the other, because the sequence counts.
     for (const [index, buyer] of late.entries())
-      expect(expectStatus(200, await wish(buyer, sale))).toMatchObject({ state: 'WAITING', place: index + 1 });
+      expect(expectStatus(200, await joinWaitlist(buyer, sale))).toMatchObject({ state: 'WAITING', place: index + 1 });
     for (const [buyer, id] of first) expectStatus(202, await buyer.cancel(id));
-    const served = await Promise.all(late.map(async (buyer) => expectStatus(200, await wishes(buyer, 'GET', sale.id))));
+    const served = await Promise.all(
+      late.map(async (buyer) => expectStatus(200, await waitlist(buyer, 'GET', sale.id))),
+    );
     expect(served.map(({ state }) => state)).toEqual(['SERVED', 'SERVED', 'WAITING', 'WAITING']);
     expect(served.map(({ place }) => place)).toEqual([null, null, 1, 2]);
     for (const [index, { reservationId, receipt }] of served.slice(0, 2).entries()) {
@@ -61,28 +63,28 @@ describe('promise: units that come back reach the people who wished for them fir
     );
   });
 
-  it('refuses a wish with the reason, and keeps one for each account', async () => {
+  it('refuses a waitlist entry with the reason, and keeps one for each account', async () => {
     const { sale, first } = await soldOut(2, { limits: { perAccount: 1 } });
     const [ann, bob] = [api.buyer(), api.buyer()];
-    const codeOf = async (answer: ReturnType<typeof wish>) => (await answer).body.code;
-    expect(await codeOf(wish(first[0]![0], sale))).toBe('LIMIT_REACHED');
-    expect(await codeOf(wish(ann, sale, 2))).toBe('LIMIT_REACHED');
+    const codeOf = async (answer: ReturnType<typeof joinWaitlist>) => (await answer).body.code;
+    expect(await codeOf(joinWaitlist(first[0]![0], sale))).toBe('LIMIT_REACHED');
+    expect(await codeOf(joinWaitlist(ann, sale, 2))).toBe('LIMIT_REACHED');
     const other = { ...sale, items: [{ id: `${sale.id}-9`, skuId: '' }] };
-    expect(await codeOf(wish(ann, other))).toBe('ITEM_NOT_FOUND');
+    expect(await codeOf(joinWaitlist(ann, other))).toBe('ITEM_NOT_FOUND');
     const guest = await api.armedSale([{ quota: 1 }], { returns: 'list', audience: { accounts: ['somebody'] } });
-    expect(await codeOf(wish(ann, guest))).toBe('NOT_ELIGIBLE');
+    expect(await codeOf(joinWaitlist(ann, guest))).toBe('NOT_ELIGIBLE');
     const blocked = api.buyer();
     expectStatus(200, await api.admin('operator', 'PUT', `/block-list/${blocked.accountId}`, { reason: 'resells' }));
-    expect(await codeOf(wish(blocked, sale))).toBe('BUYER_BLOCKED');
+    expect(await codeOf(joinWaitlist(blocked, sale))).toBe('BUYER_BLOCKED');
 
-    for (const buyer of [ann, bob, ann]) expectStatus(200, await wish(buyer, sale));
-    expect(expectStatus(200, await wishes(bob, 'GET', sale.id)).place).toBe(2);
-    expectStatus(204, await wishes(ann, 'DELETE', sale.id));
-    expect((await wishes(ann, 'GET', sale.id)).body.code).toBe('NOT_FOUND');
+    for (const buyer of [ann, bob, ann]) expectStatus(200, await joinWaitlist(buyer, sale));
+    expect(expectStatus(200, await waitlist(bob, 'GET', sale.id)).place).toBe(2);
+    expectStatus(204, await waitlist(ann, 'DELETE', sale.id));
+    expect((await waitlist(ann, 'GET', sale.id)).body.code).toBe('NOT_FOUND');
     // An account that is blocked later loses its place.
     expectStatus(200, await api.admin('operator', 'PUT', `/block-list/${bob.accountId}`, { reason: randomUUID() }));
-    await eventually(async () => expect((await wishes(bob, 'GET', sale.id)).body.code).toBe('NOT_FOUND'));
+    await eventually(async () => expect((await waitlist(bob, 'GET', sale.id)).body.code).toBe('NOT_FOUND'));
     expectStatus(200, await api.admin('operator', 'POST', `/sales/${sale.id}/close`));
-    await eventually(async () => expect(await codeOf(wish(ann, sale))).toBe('SALE_ENDED'));
+    await eventually(async () => expect(await codeOf(joinWaitlist(ann, sale))).toBe('SALE_ENDED'));
   });
 });

@@ -9,9 +9,9 @@ import { Services, isRefusal } from '../services.js';
 import { itemsOnce } from './reservation.request.js';
 import { Receipts } from './reserve-items.js';
 
-/** A buyer's wish for units that come back, in sales that give these units to a list. */
+/** A buyer's waitlist entry for units that come back, in sales that give these units to a list. */
 @Controller()
-export class WishController {
+export class WaitlistController {
   constructor(
     private readonly sales: Sales,
     private readonly eligibility: Eligibility,
@@ -20,7 +20,7 @@ export class WishController {
     private readonly receipts: Receipts,
   ) {}
 
-  /** The same people may wish as may buy. The order service checks the limits. */
+  /** The same people may join the waitlist as may buy. The order service checks the limits. */
   @Operation('createWish', { rule: itemsOnce })
   async createWish({ path, body, actor, request }: Call<'createWish'>): Promise<Answer> {
     const document = await this.sales.catalogue.find(path.saleId);
@@ -32,7 +32,7 @@ export class WishController {
     return this.services.ask('make-wish', { saleId, accountId: actor.accountId, ipHash, items: body.items });
   }
 
-  /** A served wish comes with a receipt, like every other reservation. */
+  /** A served waitlist entry comes with a receipt, like every other reservation. */
   @Operation('getWish')
   async getWish({ path, actor: { accountId } }: Call<'getWish'>): Promise<Answer> {
     const found = await this.services.ask('get-wish', { saleId: path.saleId, accountId });
@@ -57,6 +57,6 @@ export class WishController {
     if (eligible !== 'clear') return refusalAt(eligible);
     const unknown = items.find(({ itemId }) => !document.items.some((item) => item.itemId === itemId));
     if (unknown) return refuse('ITEM_NOT_FOUND', 'item-not-in-sale', { itemId: unknown.itemId });
-    return this.sales.refusalForWish(document, items);
+    return this.sales.refusalForWaitlist(document, items);
   }
 }

@@ -6,14 +6,14 @@ import type { ReservationItem, Wish } from './types.js';
 const pathOf = (saleId: string): string => `/v1/sales/${encodeURIComponent(saleId)}/wishes`;
 
 /**
- * Puts the buyer on the waitlist for units that come back, in sales with `returns: 'list'`. A wish for other items replaces the
+ * Puts the buyer on the waitlist for units that come back, in sales with `returns: 'list'`. A waitlist entry for other items replaces the
  * buyer's first one.
  */
 export const makeWish = (client: Client, saleId: string, items: readonly ReservationItem[]): Promise<Result<Wish>> =>
   retry(client, () => client.request(pathOf(saleId), { method: 'POST', body: { items } }));
 
 /**
- * The buyer's wish in this sale, or null. If it is `SERVED`, `reservationId` is the order to pay: call `refresh` of the sale's session, so
+ * The buyer's waitlist entry in this sale, or null. If it is `SERVED`, `reservationId` is the order to pay: call `refresh` of the sale's session, so
  * that it shows the order.
  */
 export async function getWish(client: Client, saleId: string): Promise<Result<Wish | null>> {
@@ -21,6 +21,6 @@ export async function getWish(client: Client, saleId: string): Promise<Result<Wi
   return !answer.ok && answer.code === 'NOT_FOUND' ? { ok: true, value: null } : answer;
 }
 
-/** Removes the buyer's wish. An order that it got already stays. */
+/** Removes the buyer's waitlist entry. An order that it got already stays. */
 export const removeWish = (client: Client, saleId: string): Promise<Result<unknown>> =>
   retry(client, () => client.request(pathOf(saleId), { method: 'DELETE' }));

@@ -1,6 +1,6 @@
 import { buyerTextsOf } from '@floodgate/pages';
 
-export const useWishCardTexts = buyerTextsOf('wishCard', {
+export const useWaitlistCardTexts = buyerTextsOf('wishCard', {
   en: {
     placeOnList: 'Your place on the list',
     wished: (items: string, payWithin: string) =>

@@ -1,18 +1,18 @@
 import { expect, it } from '@jest/globals';
 import { problem, scriptedClient } from './testing/scripted-client.js';
-import { getWish, makeWish, removeWish } from './wishes.js';
+import { getWish, makeWish, removeWish } from './waitlist.js';
 
-it('makes, reads and removes the wish of a buyer', async () => {
-  let wish: object | null = null;
+it('makes, reads and removes the waitlist entry of a buyer', async () => {
+  let waitlistEntry: object | null = null;
   let isDown = true;
   const { client, sent } = scriptedClient(({ method, body }) => {
     if (method === 'POST' && isDown) {
       isDown = false;
       return problem(503, 'UNAVAILABLE');
     }
-    if (method === 'POST') wish = { state: 'WAITING', place: 1, ...body };
-    if (method === 'DELETE') wish = null;
-    return method === 'DELETE' ? new Response(null, { status: 204 }) : (wish ?? problem(404, 'NOT_FOUND'));
+    if (method === 'POST') waitlistEntry = { state: 'WAITING', place: 1, ...body };
+    if (method === 'DELETE') waitlistEntry = null;
+    return method === 'DELETE' ? new Response(null, { status: 204 }) : (waitlistEntry ?? problem(404, 'NOT_FOUND'));
   });
   const items = [{ itemId: 'S1-1', quantity: 1 }];
   expect(await getWish(client, 'S1')).toEqual({ ok: true, value: null });

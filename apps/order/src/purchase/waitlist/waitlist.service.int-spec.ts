@@ -6,11 +6,11 @@ import { StockBooking } from '../../stock/stock-change/stock.booking.js';
 import { PurchaseFixture } from '../../support/purchase.fixture.js';
 import { OrderAnnouncer } from '../order/order.announcer.js';
 import { ServeKeptUnitsJob } from '../place-order/serve-kept-units.job.js';
-import { servedAfterEndMs } from './serve-wishes.js';
-import { WishStore } from './wish.store.js';
+import { servedAfterEndMs } from './waitlist.service.js';
+import { WaitlistStore } from './waitlist.store.js';
 
 let at: PurchaseFixture;
-const wishes = new WishStore();
+const waitlist = new WaitlistStore();
 beforeAll(async () => {
   at = await PurchaseFixture.start();
 });
@@ -29,8 +29,8 @@ async function soldOut(
   return { sale, orders };
 }
 
-const wish = (sale: string, accountId: string, quantity = 1, { item = 1, ipHash = '' } = {}) =>
-  at.tx((tx) => wishes.add(tx, sale, { accountId, ipHash, items: [{ itemId: `${sale}-${item}`, quantity }] }));
+const joinWaitlist = (sale: string, accountId: string, quantity = 1, { item = 1, ipHash = '' } = {}) =>
+  at.tx((tx) => waitlist.add(tx, sale, { accountId, ipHash, items: [{ itemId: `${sale}-${item}`, quantity }] }));
 const ordersOf = async (sale: string, accountId: string) =>
   at.database.query<{ rid: string; state: string }>(
     'SELECT rid, state FROM orders WHERE sale_id = $1 AND account_id = $2 ORDER BY created_at',
@@ -45,33 +45,36 @@ async function lastSync(sale: string) {
   return { holds: rows.map(({ holds }) => holds), allotment: allotments?.at(-1)?.allotment };
 }
 
-describe('wishes for units that come back', () => {
+describe('waitlist entries for units that come back', () => {
   it.each([
     [1, { holds: [true], allotment: 3 }],
     [3, { holds: [], allotment: 3 }],
-  ])('get added units before Redis offers them, and Redis gets the rest: a wish for %i', async (quantity, synced) => {
-    const { sale } = await soldOut(1);
-    await wish(sale, 'ann', quantity);
-    const booking = at.get(StockBooking);
-    const change = {
-      saleId: sale,
-      rid: `${sale}.more`,
-      lane: 0,
-      itemId: `${sale}-1`,
-      delta: 2,
-      accountId: 'o',
-      reason: 'more',
-    };
-    await at.tx((tx) => booking.add(tx, change, 1));
-    expect(await lastSync(sale)).toEqual({ holds: [], allotment: 1 });
-    await Promise.all([serveKept(), serveKept()]);
-    expect(await lastSync(sale)).toEqual(synced);
-  });
+  ])(
+    'get added units before Redis offers them, and Redis gets the rest: a waitlist entry for %i',
+    async (quantity, synced) => {
+      const { sale } = await soldOut(1);
+      await joinWaitlist(sale, 'ann', quantity);
+      const booking = at.get(StockBooking);
+      const change = {
+        saleId: sale,
+        rid: `${sale}.more`,
+        lane: 0,
+        itemId: `${sale}-1`,
+        delta: 2,
+        accountId: 'o',
+        reason: 'more',
+      };
+      await at.tx((tx) => booking.add(tx, change, 1));
+      expect(await lastSync(sale)).toEqual({ holds: [], allotment: 1 });
+      await Promise.all([serveKept(), serveKept()]);
+      expect(await lastSync(sale)).toEqual(synced);
+    },
+  );
 
   it('become orders with the shipping fee', async () => {
     const shipping = { fee: { amount: 390, currency: 'GBP' }, freeFrom: null, countries: null };
     const { sale, orders } = await soldOut(1, { shipping });
-    await wish(sale, 'ann');
+    await joinWaitlist(sale, 'ann');
     await at.close(sale, [orders[0]!.rid]);
     const [served] = await ordersOf(sale, 'ann');
     expect(await at.orders.find(served!.rid)).toMatchObject({ amount: 640, shipping: 390 });
@@ -79,7 +82,7 @@ describe('wishes for units that come back', () => {
 
   it('get the units that came back during a pause when the sale continues', async () => {
     const { sale, orders } = await soldOut(1);
-    await wish(sale, 'ann');
+    await joinWaitlist(sale, 'ann');
     const setState = (state: string) =>
       at.database.query('UPDATE sale SET state = $2 WHERE sale_id = $1', [sale, state]);
     await setState('PAUSED');
@@ -95,7 +98,7 @@ describe('wishes for units that come back', () => {
     const sale = await at.sale({ items: [{ quota: 2 }], more: list });
     const order = { ...at.reservation(sale), items: [{ itemId: `${sale}-1`, quantity: 2 }] };
     await at.place(sale, [order]);
-    for (const account of ['ann', 'bob']) await wish(sale, account);
+    for (const account of ['ann', 'bob']) await joinWaitlist(sale, account);
     await at.tx(async (tx) => {
       await at.arbiter.markPaid(tx, sale, [order.rid]);
       await tx.query(
@@ -111,7 +114,7 @@ describe('wishes for units that come back', () => {
 
   it('get the units of closed orders in their sequence, in the same transaction and in one message to Redis', async () => {
     const { sale, orders } = await soldOut(3);
-    for (const account of ['ann', 'bob', 'cat']) await wish(sale, account);
+    for (const account of ['ann', 'bob', 'cat']) await joinWaitlist(sale, account);
     const before = (await at.messages('sync-stock', sale)).length;
     await at.close(sale, [orders[1]!.rid, orders[2]!.rid]);
 
@@ -131,7 +134,7 @@ describe('wishes for units that come back', () => {
 
   it('follow each other if one is not paid, and each gets one order', async () => {
     const { sale, orders } = await soldOut(1);
-    for (const account of ['ann', 'bob']) await wish(sale, account);
+    for (const account of ['ann', 'bob']) await joinWaitlist(sale, account);
     await at.close(sale, [orders[0]!.rid]);
     await at.close(sale, [(await ordersOf(sale, 'ann'))[0]!.rid]);
     const [bobs] = await ordersOf(sale, 'bob');
@@ -145,16 +148,16 @@ describe('wishes for units that come back', () => {
     const sale = await at.sale({ items: [{ quota: 5 }], more: list });
     const order = at.reservation(sale);
     await at.place(sale, [order]);
-    for (const account of ['ann', 'bob']) await wish(sale, account);
+    for (const account of ['ann', 'bob']) await joinWaitlist(sale, account);
     await at.close(sale, [order.rid]);
     expect(await gotUnits(sale, 'ann', 'bob')).toEqual([true, false]);
   });
 
   it('are passed over if more units are wished for than came back, and if they are for other items', async () => {
     const { sale, orders } = await soldOut(2, {}, { items: [{ quota: 2 }, { quota: 2 }] });
-    await wish(sale, 'two', 2);
-    await wish(sale, 'other', 1, { item: 2 });
-    await wish(sale, 'one');
+    await joinWaitlist(sale, 'two', 2);
+    await joinWaitlist(sale, 'other', 1, { item: 2 });
+    await joinWaitlist(sale, 'one');
     await at.close(sale, [orders[0]!.rid]);
     expect(await gotUnits(sale, 'two', 'other', 'one')).toEqual([false, false, true]);
     await at.close(sale, [orders[1]!.rid, (await ordersOf(sale, 'one'))[0]!.rid]);
@@ -167,11 +170,11 @@ describe('wishes for units that come back', () => {
     await at.close(sale, [orders[0]!.rid]);
     await at.place(sale, [has]);
     await at.pay(sale, has.rid);
-    await wish(sale, 'ann@x.example');
-    await wish(sale, 'bob');
+    await joinWaitlist(sale, 'ann@x.example');
+    await joinWaitlist(sale, 'bob');
     await at.close(sale, [orders[1]!.rid]);
     expect(await gotUnits(sale, 'ann@x.example', 'bob')).toEqual([false, true]);
-    expect(await wishes.find(at.database, sale, 'ann@x.example')).toBeNull();
+    expect(await waitlist.find(at.database, sale, 'ann@x.example')).toBeNull();
   });
 
   it('keep their place while an unpaid order fills the limit, and leave the sequence of the proof', async () => {
@@ -179,7 +182,7 @@ describe('wishes for units that come back', () => {
     const open = { ...at.reservation(sale), accountId: 'Ann@x.example' };
     await at.close(sale, [orders[0]!.rid]);
     await at.place(sale, [open]);
-    for (const account of ['ann@x.example', 'bob', 'cat']) await wish(sale, account);
+    for (const account of ['ann@x.example', 'bob', 'cat']) await joinWaitlist(sale, account);
     await at.close(sale, [orders[1]!.rid]);
     expect(await gotUnits(sale, 'ann@x.example', 'bob', 'cat')).toEqual([false, true, false]);
     await at.close(sale, [open.rid]);
@@ -190,10 +193,10 @@ describe('wishes for units that come back', () => {
 
   it('count for the limit per address', async () => {
     const { sale, orders } = await soldOut(3, { limits: { perAccount: null, perIp: 1 } });
-    for (const account of ['ann', 'bob']) await wish(sale, account, 1, { ipHash: 'aa' });
-    await wish(sale, 'cat', 1, { ipHash: 'bb' });
+    for (const account of ['ann', 'bob']) await joinWaitlist(sale, account, 1, { ipHash: 'aa' });
+    await joinWaitlist(sale, 'cat', 1, { ipHash: 'bb' });
     await at.close(sale, [orders[0]!.rid, orders[1]!.rid]);
-    await wish(sale, 'dan', 1, { ipHash: 'aa' });
+    await joinWaitlist(sale, 'dan', 1, { ipHash: 'aa' });
     await at.close(sale, [orders[2]!.rid]);
     expect(await gotUnits(sale, 'ann', 'bob', 'cat', 'dan')).toEqual([true, false, true, false]);
   });
@@ -211,7 +214,7 @@ describe('wishes for units that come back', () => {
     );
     const free = at.reservation(sale, { items: [{ itemId: `${sale}-2`, quantity: 1 }] });
     await at.tx((tx) => at.arbiter.park(tx, sale, 0, [free]));
-    await wish(sale, 'ann', 1, { item: 2 });
+    await joinWaitlist(sale, 'ann', 1, { item: 2 });
     await at.close(sale, [free.rid, orders[0]!.rid]);
     expect(await ordersOf(sale, 'ann')).toMatchObject([{ state: 'PAID' }]);
   });
@@ -223,7 +226,7 @@ describe('wishes for units that come back', () => {
     ['over for longer than the limit', 'ARMED', servedAfterEndMs],
   ] as const)('get nothing from a sale that is %s', async (_, state, endedMs) => {
     const { sale, orders } = await soldOut(1);
-    await wish(sale, 'ann');
+    await joinWaitlist(sale, 'ann');
     const closesAtMs = endedMs > 0 ? Date.now() - endedMs : 4e12;
     await at.database.query('UPDATE sale SET state = $2, closes_at_ms = $3 WHERE sale_id = $1', [
       sale,
@@ -237,7 +240,7 @@ describe('wishes for units that come back', () => {
 
   it('get units after the end of the sale, but only units that the merchant has', async () => {
     const { sale, orders } = await soldOut(2, {}, { items: [{ quota: 2, inventory: 2 }] });
-    for (const account of ['ann', 'bob']) await wish(sale, account);
+    for (const account of ['ann', 'bob']) await joinWaitlist(sale, account);
     await at.database.query('UPDATE sale SET closes_at_ms = $2, stock_freed = true WHERE sale_id = $1', [
       sale,
       Date.now() - 60_000,
@@ -247,14 +250,14 @@ describe('wishes for units that come back', () => {
     await at.inventory.count(`${sale}-sku-1`, 'merchant', 1, 'operator');
     await at.close(sale, [orders[1]!.rid]);
     expect(await gotUnits(sale, 'bob')).toEqual([false]);
-    expect(await wishes.find(at.database, sale, 'bob')).toMatchObject({ rid: null });
+    expect(await waitlist.find(at.database, sale, 'bob')).toMatchObject({ rid: null });
   });
 
   it('leave other sales as they were: no query and no message more', async () => {
     const sale = await at.sale({ items: [{ quota: 1 }] });
     const order = at.reservation(sale);
     await at.place(sale, [order]);
-    await wish(sale, 'ann');
+    await joinWaitlist(sale, 'ann');
     const texts: string[] = [];
     await at.tx(async (tx) => {
       const query = jest.spyOn(tx, 'query');
@@ -268,49 +271,49 @@ describe('wishes for units that come back', () => {
   });
 });
 
-describe('a wish', () => {
+describe('a waitlist entry', () => {
   it('is one for each person, keeps its place if it is repeated, and goes to the end if it is for other items', async () => {
     const { sale } = await soldOut(1, {}, { items: [{ quota: 1 }, { quota: 1 }] });
     const place = async (account: string) =>
-      wishes.placeOf(at.database, sale, (await wishes.find(at.database, sale, account))!);
-    for (const account of ['ann@x.example', 'bob', 'Ann@x.example']) await wish(sale, account);
+      waitlist.placeOf(at.database, sale, (await waitlist.find(at.database, sale, account))!);
+    for (const account of ['ann@x.example', 'bob', 'Ann@x.example']) await joinWaitlist(sale, account);
     expect([await place('ann@x.example'), await place('bob')]).toEqual([1, 2]);
-    await wish(sale, 'ann@x.example', 1, { item: 2 });
+    await joinWaitlist(sale, 'ann@x.example', 1, { item: 2 });
     expect([await place('ann@x.example'), await place('bob')]).toEqual([2, 1]);
-    await wishes.withdraw(at.database, sale, 'bob');
-    expect(await wishes.find(at.database, sale, 'bob')).toBeNull();
+    await waitlist.withdraw(at.database, sale, 'bob');
+    expect(await waitlist.find(at.database, sale, 'bob')).toBeNull();
     expect(await place('ann@x.example')).toBe(1);
   });
 
   it("is in the export of a person's data, and is erased with it", async () => {
     const { sale } = await soldOut(1);
     const persons = new PersonStore(at.database, at.get(OrderAnnouncer));
-    await wish(sale, 'eve');
+    await joinWaitlist(sale, 'eve');
     const eve = await persons.find('eve');
     expect((await persons.read(eve))['orders.wish']).toMatchObject([{ sale_id: sale, account_id: 'eve' }]);
     expect(await persons.erase(eve, 'person-1')).toEqual({ kept: [], underPseudonym: [] });
-    expect(await wishes.find(at.database, sale, 'eve')).toBeNull();
+    expect(await waitlist.find(at.database, sale, 'eve')).toBeNull();
   });
 
-  it('gets its number only after the wish before it is committed', async () => {
+  it('gets its number only after the waitlist entry before it is committed', async () => {
     const { sale } = await soldOut(1);
     const { later } = await at.tx(async (tx) => {
-      await wishes.add(tx, sale, { accountId: 'ann', ipHash: '', items: [{ itemId: `${sale}-1`, quantity: 1 }] });
-      const adding = wish(sale, 'bob');
+      await waitlist.add(tx, sale, { accountId: 'ann', ipHash: '', items: [{ itemId: `${sale}-1`, quantity: 1 }] });
+      const adding = joinWaitlist(sale, 'bob');
       const waiting = 'SELECT FROM pg_locks WHERE NOT granted AND pg_backend_pid() = ANY (pg_blocking_pids(pid))';
       await eventually(async () => expect(await tx.query(waiting)).toHaveLength(1), 3_000);
-      await wishes.add(tx, sale, { accountId: 'eve', ipHash: '', items: [{ itemId: `${sale}-1`, quantity: 1 }] });
+      await waitlist.add(tx, sale, { accountId: 'eve', ipHash: '', items: [{ itemId: `${sale}-1`, quantity: 1 }] });
       return { later: adding };
     });
     await later;
-    expect(await wishes.placeOf(at.database, sale, (await wishes.find(at.database, sale, 'bob'))!)).toBe(3);
+    expect(await waitlist.placeOf(at.database, sale, (await waitlist.find(at.database, sale, 'bob'))!)).toBe(3);
   });
 
   it('of a blocked account is deleted, whatever the spelling', async () => {
     const { sale } = await soldOut(1);
-    for (const account of ['Eve@x.example', 'fay']) await wish(sale, account);
-    await wishes.withdrawAll(at.database, ['eve@x.example']);
-    expect(await wishes.find(at.database, sale, 'Eve@x.example')).toBeNull();
-    expect(await wishes.find(at.database, sale, 'fay')).not.toBeNull();
+    for (const account of ['Eve@x.example', 'fay']) await joinWaitlist(sale, account);
+    await waitlist.withdrawAll(at.database, ['eve@x.example']);
+    expect(await waitlist.find(at.database, sale, 'Eve@x.example')).toBeNull();
+    expect(await waitlist.find(at.database, sale, 'fay')).not.toBeNull();
   });
 });

@@ -5,8 +5,8 @@ import type { ItemLimits } from '../steps/purchase-limits.js';
 import { isBurnedSql } from '../order/order.transitions.js';
 import { keptUnitsSql } from '../order/refunded-units.js';
 
-/** A wish that waits for units. */
-export interface Wish {
+/** A waitlist entry that waits for units. */
+export interface WaitlistEntry {
   /** Lower numbers get units first. */
   number: number;
   accountId: string;
@@ -16,8 +16,8 @@ export interface Wish {
   madeAt: Date;
 }
 
-/** What a buyer sees of a wish. `rid`: the order that got the units, or null. */
-export interface StoredWish extends Wish {
+/** What a buyer sees of a waitlist entry. `rid`: the order that got the units, or null. */
+export interface StoredWaitlistEntry extends WaitlistEntry {
   rid: string | null;
 }
 
@@ -28,23 +28,23 @@ const columns = `number::float8 AS number, account_id AS "accountId", ip_hash AS
 /** The key of an account by the rule of the sale `$1`. */
 const keySql = (account: string): string =>
   personKeyInSaleSql('(SELECT person_rule FROM sale WHERE sale_id = $1)', account);
-/** The waiting wish of the person with the account `$2`. The index `wish_of_key` has this expression. */
+/** The waiting entry of the person with the account `$2`. The index `wish_of_key` has this expression. */
 const waitingOfPerson = `sale_id = $1 AND coalesce(person, ${letterCaseKeySql('account_id')}) = (SELECT ${keySql('$2::text')}) AND rid IS NULL`;
-/** The wishes of the account `$2` that got an order. The index `wish_with_order` has this expression. */
+/** The waitlist entries of the account `$2` that got an order. The index `wish_with_order` has this expression. */
 const servedOfAccount = `sale_id = $1 AND ${letterCaseKeySql('account_id')} = ${letterCaseKeySql('$2::text')} AND account_id = $2 AND rid IS NOT NULL`;
 
-/** The wishes for units that come back. A wish that got an order stays, because it explains the order. */
+/** The waitlist entries for units that come back. A waitlist entry that got an order stays, because it explains the order. */
 @Injectable()
-export class WishStore {
+export class WaitlistStore {
   /**
-   * Adds a wish, unless this person has the same one already. A wish for other items takes the place of the earlier one,
-   * and goes to the end. The wishes of a sale commit in the order of their numbers, so that none is served while a lower one
-   * is not visible yet. Call it outside of a transaction: then the next wish waits only for one statement.
+   * Adds a waitlist entry, unless this person has the same one already. A waitlist entry for other items takes the place of the earlier one,
+   * and goes to the end. The waitlist entries of a sale commit in the order of their numbers, so that none is served while a lower one
+   * is not visible yet. Call it outside of a transaction: then the next waitlist entry waits only for one statement.
    */
   async add(
     to: Transaction | Database,
     saleId: string,
-    { accountId, ipHash, items }: Omit<Wish, 'number' | 'madeAt'>,
+    { accountId, ipHash, items }: Omit<WaitlistEntry, 'number' | 'madeAt'>,
   ): Promise<void> {
     // Each part reads the one before it, which fixes their order.
     await to.query(
@@ -56,18 +56,18 @@ export class WishStore {
     );
   }
 
-  /** The waiting wish of this person in the sale, or else the newest served one of this account: no other spelling may see its order. */
-  async find(from: Transaction | Database, saleId: string, accountId: string): Promise<StoredWish | null> {
-    const [wish] = await from.query<StoredWish>({
+  /** The waiting entry of this person in the sale, or else the newest served one of this account: no other spelling may see its order. */
+  async find(from: Transaction | Database, saleId: string, accountId: string): Promise<StoredWaitlistEntry | null> {
+    const [waitlistEntry] = await from.query<StoredWaitlistEntry>({
       name: 'wish-find',
       text: `SELECT ${columns}, rid FROM (SELECT * FROM wish WHERE ${waitingOfPerson} UNION ALL SELECT * FROM wish WHERE ${servedOfAccount}) AS wish
         ORDER BY rid IS NULL DESC, wish.number DESC LIMIT 1`,
       values: [saleId, accountId],
     });
-    return wish ?? null;
+    return waitlistEntry ?? null;
   }
 
-  /** What a receipt says about the order that a wish got. Null if the order was purged. */
+  /** What a receipt says about the order that a waitlist entry got. Null if the order was purged. */
   async orderOf(
     from: Transaction | Database,
     saleId: string,
@@ -81,8 +81,8 @@ export class WishStore {
     return order ? { number: order.number, reservedAtMs: order.reservedAt.getTime() } : null;
   }
 
-  /** The place of a waiting wish, from 1, or null if it is higher than {@link placeMax}. */
-  async placeOf(from: Transaction | Database, saleId: string, { number }: Wish): Promise<number | null> {
+  /** The place of a waiting entry, from 1, or null if it is higher than {@link placeMax}. */
+  async placeOf(from: Transaction | Database, saleId: string, { number }: WaitlistEntry): Promise<number | null> {
     const [row] = await from.query<{ place: number }>({
       name: 'wish-place',
       text: `SELECT count(*)::int AS place FROM (
@@ -92,12 +92,12 @@ export class WishStore {
     return row!.place > placeMax ? null : row!.place;
   }
 
-  /** Deletes the waiting wish of this person, if there is one. */
+  /** Deletes the waiting entry of this person, if there is one. */
   async withdraw(from: Transaction | Database, saleId: string, accountId: string): Promise<void> {
     await from.query(`DELETE FROM wish WHERE ${waitingOfPerson}`, [saleId, accountId]);
   }
 
-  /** Deletes the waiting wishes of these people in all sales. */
+  /** Deletes the waiting entries of these people in all sales. */
   async withdrawAll(from: Transaction | Database, accountIds: readonly string[]): Promise<void> {
     await from.query(`DELETE FROM wish WHERE ${personKeySql('account_id')} = ANY($1) AND rid IS NULL`, [
       texts(accountIds.map(personKey)),
@@ -105,15 +105,15 @@ export class WishStore {
   }
 
   /**
-   * The next waiting wishes whose first item fits into `left`, in their sequence. They cannot change until the
+   * The next waiting entries whose first item fits into `left`, in their sequence. They cannot change until the
    * transaction ends.
    */
   async next(
     tx: Transaction,
     saleId: string,
     { left, after, limit }: { left: ReadonlyMap<string, number>; after: number; limit: number },
-  ): Promise<Wish[]> {
-    return tx.query<Wish>({
+  ): Promise<WaitlistEntry[]> {
+    return tx.query<WaitlistEntry>({
       name: 'wishes-next',
       text: `SELECT w.* FROM unnest($2::text[], $3::int[]) AS free (item_id, units) CROSS JOIN LATERAL (
           SELECT ${columns} FROM wish
@@ -138,36 +138,41 @@ export class WishStore {
     return new Map(rows.map((row) => [row.itemId, row]));
   }
 
-  /** The units that buyers with the addresses of these wishes have reserved or paid, by hash of the address. */
+  /** The units that buyers with the addresses of these waitlist entries have reserved or paid, by hash of the address. */
   async unitsByAddress(
     tx: Transaction,
     saleId: string,
-    wishes: readonly Pick<Wish, 'ipHash'>[],
+    waitlist: readonly Pick<WaitlistEntry, 'ipHash'>[],
   ): Promise<Map<string, number>> {
     const rows = await tx.query<{ ipHash: string; units: number }>({
       name: 'wishes-addresses',
       text: `SELECT o.ip_hash AS "ipHash", sum(${keptUnitsSql})::int AS units
         FROM orders o CROSS JOIN LATERAL jsonb_to_recordset(o.items) AS i("itemId" text, quantity int)
         WHERE o.sale_id = $1 AND o.ip_hash = ANY($2) AND (o.state <> 'CLOSED' OR ${isBurnedSql}) GROUP BY o.ip_hash`,
-      values: [saleId, texts([...new Set(wishes.map(({ ipHash }) => ipHash))])],
+      values: [saleId, texts([...new Set(waitlist.map(({ ipHash }) => ipHash))])],
     });
     return new Map(rows.map(({ ipHash, units }) => [ipHash, units]));
   }
 
-  /** Notes which order each of these wishes got. */
+  /** Notes which order each of these waitlist entries got. */
   async noteOrders(
     tx: Transaction,
     saleId: string,
-    wishes: readonly Wish[],
+    waitlist: readonly WaitlistEntry[],
     orders: readonly { rid: string }[],
     gotKeptUnits: boolean,
   ): Promise<void> {
-    if (wishes.length === 0) return;
+    if (waitlist.length === 0) return;
     await tx.query({
       name: 'wishes-note-orders',
       text: `UPDATE wish w SET rid = n.rid, got_kept_units = $4 FROM unnest($2::bigint[], $3::text[]) AS n (number, rid)
         WHERE w.sale_id = $1 AND w.number = n.number`,
-      values: [saleId, numbers(wishes.map(({ number }) => number)), texts(orders.map(({ rid }) => rid)), gotKeptUnits],
+      values: [
+        saleId,
+        numbers(waitlist.map(({ number }) => number)),
+        texts(orders.map(({ rid }) => rid)),
+        gotKeptUnits,
+      ],
     });
   }
 
@@ -181,26 +186,26 @@ export class WishStore {
   }
 
   /**
-   * Of these wishes, keeps those waiting whose buyer has an unpaid order, because the limit allows them again if that order ends. Later
-   * wishes get units before them, so they leave the sequence that an export proves. Returns their numbers.
+   * Of these waitlist entries, keeps those waiting whose buyer has an unpaid order, because the limit allows them again if that order ends. Later
+   * waitlist entries get units before them, so they leave the sequence that an export proves. Returns their numbers.
    */
-  async skipWhilePaying(tx: Transaction, saleId: string, wishes: readonly Wish[]): Promise<Set<number>> {
-    if (wishes.length === 0) return new Set();
+  async skipWhilePaying(tx: Transaction, saleId: string, waitlist: readonly WaitlistEntry[]): Promise<Set<number>> {
+    if (waitlist.length === 0) return new Set();
     const rows = await tx.query<{ number: number }>(
       `UPDATE wish SET in_sequence = false WHERE sale_id = $1 AND number = ANY($2) AND ${keySql('account_id')} IN (
          SELECT ${keySql('o.account_id')} FROM orders o WHERE o.sale_id = $1 AND (o.state = 'PENDING' OR o.state IN ('CLOSING', 'STUCK')))
        RETURNING number::float8 AS number`,
-      [saleId, numbers(wishes.map(({ number }) => number))],
+      [saleId, numbers(waitlist.map(({ number }) => number))],
     );
     return new Set(rows.map(({ number }) => number));
   }
 
-  async remove(tx: Transaction, saleId: string, wishes: readonly Wish[]): Promise<void> {
-    if (wishes.length === 0) return;
+  async remove(tx: Transaction, saleId: string, waitlist: readonly WaitlistEntry[]): Promise<void> {
+    if (waitlist.length === 0) return;
     await tx.query({
       name: 'wishes-remove',
       text: 'DELETE FROM wish WHERE sale_id = $1 AND number = ANY($2)',
-      values: [saleId, numbers(wishes.map(({ number }) => number))],
+      values: [saleId, numbers(waitlist.map(({ number }) => number))],
     });
   }
 }
