@@ -23,7 +23,7 @@ const layers: Record<string, string[][]> = {
     ['direct', 'sale', 'status'],
     ['entry'],
     ['figures', 'identity'],
-    ['board', 'limits'],
+    ['sale-cache', 'limits'],
     ['switches'],
     ['openapi'],
     ['http'],
@@ -50,7 +50,7 @@ const layers: Record<string, string[][]> = {
   seckill: [
     ['warm-up'],
     ['reserve', 'sync'],
-    ['board', 'records'],
+    ['stock-updates', 'records'],
     ['gauges', 'relay', 'waiting-line'],
     ['codes', 'fence'],
     ['challenge', 'stock'],

@@ -16,9 +16,9 @@ const cases = files('deploy/prometheus/tests/*.yaml').flatMap(({ text }) =>
     tests.map((one) => ({ ...one, series: series.map((each) => each.series) })),
   ),
 );
-const boards = files('deploy/grafana/dashboards/*.json').map((file) => ({
+const dashboards = files('deploy/grafana/dashboards/*.json').map((file) => ({
   name: path.basename(file.path),
-  board: JSON.parse(file.text) as Board,
+  dashboard: JSON.parse(file.text) as Dashboard,
 }));
 const runbooks = files('docs/runbooks/*.md').filter(({ path: name }) => !name.endsWith('/README.md'));
 /** Names of the metrics that the services expose, which a drill compares with a running platform, and of those of other servers. */
@@ -30,7 +30,7 @@ interface CaseFile {
   tests: { input_series: { series: string }[]; alert_rule_test?: { alertname: string; exp_alerts: unknown[] }[] }[];
 }
 
-interface Board {
+interface Dashboard {
   uid: string;
   templating: { list: { type: string; name: string }[] };
   panels: {
@@ -44,12 +44,12 @@ interface Board {
 const kebab = (name: string): string => name.replaceAll(/(?<!^)([A-Z])/g, '-$1').toLowerCase();
 const unknown = (query: string): string[] =>
   metricsOf(query).filter((name) => !exposed.has(name) && !recorded.has(name));
-const boardQueries = boards.flatMap(({ name, board }) =>
-  board.panels.flatMap((panel) =>
+const dashboardQueries = dashboards.flatMap(({ name, dashboard }) =>
+  dashboard.panels.flatMap((panel) =>
     panel.targets.map(({ expr }) => [`${name}: ${panel.title}`, withoutVariables(expr)] as const),
   ),
 );
-const queries = [...rules.map((rule) => [rule.alert ?? rule.record!, rule.expr] as const), ...boardQueries];
+const queries = [...rules.map((rule) => [rule.alert ?? rule.record!, rule.expr] as const), ...dashboardQueries];
 
 describe.each(queries)('%s', (_where, query) => {
   it('is valid PromQL, and uses only metrics that exist', () => {
@@ -117,27 +117,30 @@ describe.each(runbooks.map((page) => [path.basename(page.path), page.text] as co
 /** The paths of the public API, with `{}` for each parameter. */
 const served = new Set(Object.keys(document.paths).map((one) => one.replaceAll(/\{\w+\}/g, '{}')));
 
-describe.each(boards.map(({ name, board }) => [name, board] as const))('dashboard %s', (name, board) => {
-  it('has unique ids, and works with any data source', () => {
-    expect(board.uid).toBe(`floodgate-${path.basename(name, '.json')}`);
-    expect(new Set(board.panels.map(({ id }) => id)).size).toBe(board.panels.length);
-    expect(board.templating.list[0]).toMatchObject({ type: 'datasource', name: 'datasource' });
-    for (const { datasource, targets } of board.panels)
-      for (const one of [datasource, ...targets.map((target) => target.datasource)])
-        expect(one.uid).toBe('${datasource}');
-  });
+describe.each(dashboards.map(({ name, dashboard }) => [name, dashboard] as const))(
+  'dashboard %s',
+  (name, dashboard) => {
+    it('has unique ids, and works with any data source', () => {
+      expect(dashboard.uid).toBe(`floodgate-${path.basename(name, '.json')}`);
+      expect(new Set(dashboard.panels.map(({ id }) => id)).size).toBe(dashboard.panels.length);
+      expect(dashboard.templating.list[0]).toMatchObject({ type: 'datasource', name: 'datasource' });
+      for (const { datasource, targets } of dashboard.panels)
+        for (const one of [datasource, ...targets.map((target) => target.datasource)])
+          expect(one.uid).toBe('${datasource}');
+    });
 
-  it('uses only its own variables', () => {
-    const known = new Set(['datasource', ...board.templating.list.map((variable) => variable.name)]);
-    expect(
-      board.panels
-        .flatMap(({ targets }) =>
-          targets.flatMap(({ expr }) => [...expr.matchAll(/\$(\w+)/g)].map((match) => match[1]!)),
-        )
-        .filter((one) => !known.has(one)),
-    ).toEqual([]);
-  });
-});
+    it('uses only its own variables', () => {
+      const known = new Set(['datasource', ...dashboard.templating.list.map((variable) => variable.name)]);
+      expect(
+        dashboard.panels
+          .flatMap(({ targets }) =>
+            targets.flatMap(({ expr }) => [...expr.matchAll(/\$(\w+)/g)].map((match) => match[1]!)),
+          )
+          .filter((one) => !known.has(one)),
+      ).toEqual([]);
+    });
+  },
+);
 
 describe('the rules', () => {
   it('find invalid PromQL', () => expect(syntaxFault('sum(rate(floodgate_attempts_total[1m])')).toMatch(/not PromQL/));

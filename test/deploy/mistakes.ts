@@ -6,7 +6,7 @@ const podOf = (manifests: Manifest[], app: string): Manifest =>
 const scraping = 'every app is scraped at its metrics address, with the labels that the rules use';
 const asking = 'rules and dashboards use only metrics that exist';
 const sending = 'every alert is sent to notification, with a secret that exists';
-const boards = 'every dashboard is in the ConfigMap that Grafana reads';
+const stockUpdates = 'every dashboard is in the ConfigMap that Grafana reads';
 const queueing = 'every queue of a scaler exists, and KEDA can resolve its broker from another namespace';
 
 /** Mistakes in the manifests, and the rule that must find each. */
@@ -315,14 +315,14 @@ export const mistakes: Mistake[] = [
   ],
   [
     'a missing dashboard',
-    boards,
+    stockUpdates,
     (all) => {
       delete named(all, 'ConfigMap/floodgate-dashboards').data['queues.json'];
     },
   ],
   [
     'dashboards without a label',
-    boards,
+    stockUpdates,
     (all) => {
       delete named(all, 'ConfigMap/floodgate-dashboards').metadata.labels;
     },

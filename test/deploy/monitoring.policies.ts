@@ -55,8 +55,8 @@ export const monitoringPolicies: Record<string, Policy> = {
       (spec as RuleFile).groups.flatMap((group) => group.rules),
     );
     const recorded = rules.flatMap(({ record }) => record ?? []);
-    const boards: string[] = Object.values(named(manifests, 'ConfigMap/floodgate-dashboards').data);
-    const asked = boards.flatMap((text) =>
+    const stockUpdates: string[] = Object.values(named(manifests, 'ConfigMap/floodgate-dashboards').data);
+    const asked = stockUpdates.flatMap((text) =>
       JSON.parse(text).panels.flatMap(({ targets }: Manifest) => targets.map(({ expr }: Manifest) => expr as string)),
     );
     return [

@@ -94,7 +94,7 @@ describe('promise: payments, orders and stock agree', () => {
     const items = [{ itemId: sale.items[0]!.id, quantity: 1 }];
     const bought = async (): Promise<{ buyer: Buyer; id: string }> => {
       const buyer = api.buyer();
-      // A gateway refuses by itself until the next board tells it that a unit has come back.
+      // A gateway refuses by itself until the next stock update tells it that a unit has come back.
       const { reservationId: id } = await eventually(async () =>
         expectStatus(202, await buyer.reserve(sale.id, items)),
       );

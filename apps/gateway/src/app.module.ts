@@ -1,7 +1,7 @@
 import { ConfigModule } from '@floodgate/platform';
 import { Module, type DynamicModule } from '@nestjs/common';
 import { AdminModule } from './admin/admin.module.js';
-import { SaleCacheModule } from './board/sale-cache.module.js';
+import { SaleCacheModule } from './sale-cache/sale-cache.module.js';
 import { gatewayConfigToken, type GatewayConfig } from './config.js';
 import { DirectModule } from './direct/direct.module.js';
 import { DoctorModule } from './doctor/doctor.module.js';

@@ -1,6 +1,6 @@
 import { ConfigModule, configToken, JobsModule } from '@floodgate/platform';
 import { Module, type DynamicModule } from '@nestjs/common';
-import { StockUpdateModule } from './board/stock-update.module.js';
+import { StockUpdateModule } from './stock-updates/stock-update.module.js';
 import { ChallengeModule } from './challenge/challenge.module.js';
 import { CodesModule } from './codes/codes.module.js';
 import type { Config } from './config.js';

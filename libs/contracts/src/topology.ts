@@ -135,7 +135,7 @@ export const exchanges = {
    * exchange would count as a route, so that an unroutable message would be confirmed.
    */
   messages: 'messages',
-  /** Fanout, transient: the board. */
+  /** Fanout, transient: the stock update. */
   board: 'board',
   /** Direct: finds the instances that answer the requests of a name. */
   answerers: 'answerers',

@@ -39,7 +39,7 @@ export { LetterReplayer } from './messaging/failed/letter.replayer.js';
 export {
   Answers,
   Consume,
-  ConsumeBoard,
+  ConsumeStockUpdates,
   ConsumeDeadLetters,
   ConsumeInstance,
   type DeliveryOf,

@@ -5,7 +5,7 @@ export const fairLineMutants: readonly Mutant[] = [
   {
     name: 'new-gateway-knows-no-line',
     guard: 'a new gateway lets no newcomers in ahead of a line',
-    file: 'apps/gateway/src/board/board-keeper.ts',
+    file: 'apps/gateway/src/sale-cache/sale-cache-refresher.ts',
     find: 'this.waitingLines.apply(answer.lines ?? []);',
     replace: '',
     test: {

@@ -27,11 +27,11 @@ export const noLostOrderMutants: readonly Mutant[] = [
   {
     name: 'missed-admission-counts',
     guard: 'a gateway that missed admissions requests them, so that these accounts get their replays',
-    file: 'apps/gateway/src/board/lane-snapshot.ts',
+    file: 'apps/gateway/src/sale-cache/lane-snapshot.ts',
     find: 'if (admittedFrom <= this.admitted) this.admitted',
     replace: 'this.admitted',
     test: {
-      path: 'apps/gateway/src/board/board.spec.ts',
+      path: 'apps/gateway/src/sale-cache/sale-cache.spec.ts',
       name: 'knows how many admissions of a load it has without a gap, so that seckill leaves them out',
     },
   },

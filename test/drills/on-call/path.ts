@@ -65,12 +65,12 @@ export class Path {
 
   /** Waits until the series of a panel have the expected values. `where` selects series by their labels. */
   async checkPanel(
-    board: keyof typeof dashboards,
+    dashboard: keyof typeof dashboards,
     title: string,
     lines: Readonly<Record<string, Shown>>,
     where: Readonly<Record<string, string>> = {},
   ): Promise<void> {
-    const queries = panelOf(dashboards[board]!, title);
+    const queries = panelOf(dashboards[dashboard]!, title);
     await eventually(async () => {
       for (const [legend, shown] of Object.entries(lines)) {
         const samples = await this.prometheus.query(withoutVariables(queries[legend]!));
@@ -88,7 +88,7 @@ export class Path {
       .map((legend) => `\`${queries[legend]}\``)
       .join(', ');
     this.block(
-      `Dashboard *${board}*, panel "${title}" (${asked}):`,
+      `Dashboard *${dashboard}*, panel "${title}" (${asked}):`,
       Object.entries(lines).map(
         ([legend, shown]) => `${named(legend)}: ${typeof shown === 'number' ? shown : `${shown.atLeast} or more`}`,
       ),

@@ -3,7 +3,7 @@ import {
   isRehearsal,
   saleStateAt,
   type Answer,
-  type BoardLane,
+  type LaneUpdate,
   type EventType,
   type SaleState,
 } from '@floodgate/contracts';
@@ -15,8 +15,8 @@ import { SaleNewsStore, type LiveSale } from './sale-news.store.js';
 const everyMs = 500;
 /** The job is not idle from this time before an opening. */
 const soonMs = 10_000;
-const boardMs = 1_000;
-const boardSalesMax = 100;
+const stockTimeoutMs = 1_000;
+const salesPerRequestMax = 100;
 
 /** The event for a sale that has reached this state. Other states are `sale.changed`. */
 const types: Partial<Record<SaleState, EventType>> = {
@@ -49,7 +49,8 @@ export class WatchSalesJob {
     const open = live.filter((sale) => saleStateAt(sale, nowMs) === 'OPEN');
     // The units of a raffle pass from one number to the next, and nobody can buy them in between.
     const races = open.filter((sale) => !isRaffle(sale));
-    for (let at = 0; at < races.length; at += boardSalesMax) await this.watchStock(races.slice(at, at + boardSalesMax));
+    for (let at = 0; at < races.length; at += salesPerRequestMax)
+      await this.watchStock(races.slice(at, at + salesPerRequestMax));
     return open.length > 0 || live.some(({ opensAtMs }) => opensAtMs > nowMs && opensAtMs < nowMs + soonMs);
   }
 
@@ -66,8 +67,8 @@ export class WatchSalesJob {
 
   private async watchStock(open: readonly LiveSale[]): Promise<void> {
     const ask = { saleIds: open.map(({ saleId }) => saleId), known: 'all' } as const;
-    const board = await this.client.ask('get-board', ask, { timeoutMs: boardMs });
-    const lanesOf = Map.groupBy(board.lanes, ({ saleId }) => saleId);
+    const stockUpdate = await this.client.ask('get-board', ask, { timeoutMs: stockTimeoutMs });
+    const lanesOf = Map.groupBy(stockUpdate.lanes, ({ saleId }) => saleId);
     for (const sale of open) {
       const lanes = lanesOf.get(sale.saleId) ?? [];
       // While a lane is loaded, nothing is known of its units.
@@ -80,7 +81,7 @@ export class WatchSalesJob {
   }
 }
 
-function soldOutIn(lanes: readonly BoardLane[]): string[] {
+function soldOutIn(lanes: readonly LaneUpdate[]): string[] {
   const left = new Map<string, number>();
   for (const { items } of lanes)
     for (const [itemId, available] of items) left.set(itemId, (left.get(itemId) ?? 0) + available);

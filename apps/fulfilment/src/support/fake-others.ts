@@ -68,7 +68,7 @@ class FakeOthers {
   }
 
   @Answers('get-board')
-  board({ saleIds }: Ask<'get-board'>): Answer<'get-board'> {
+  stockUpdate({ saleIds }: Ask<'get-board'>): Answer<'get-board'> {
     const atMs = ++this.readMs;
     const lane = { lane: 0, epoch: 1, version: 1, state: 'ARMED', selling: true, atMs, whole: true } as const;
     const lanes = (saleIds ?? []).map((saleId) => ({

@@ -1,7 +1,7 @@
 import { Controller } from '@nestjs/common';
 import type { Ask } from '@floodgate/contracts';
-import { PlatformClock } from '../board/platform-clock.js';
-import { SaleCatalogue } from '../board/sale-catalogue.js';
+import { PlatformClock } from '../sale-cache/platform-clock.js';
+import { SaleCatalogue } from '../sale-cache/sale-catalogue.js';
 import { Operation, type Answer, type Call } from '../openapi/operation.decorator.js';
 import { Services } from '../services.js';
 import { created, keyIn } from './sale-admin.controller.js';

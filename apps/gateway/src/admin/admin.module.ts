@@ -1,5 +1,5 @@
 import { Module } from '@nestjs/common';
-import { SaleCacheModule } from '../board/sale-cache.module.js';
+import { SaleCacheModule } from '../sale-cache/sale-cache.module.js';
 import { EntryModule } from '../entry/entry.module.js';
 import { FiguresModule } from '../figures/figures.module.js';
 import { IdentityModule } from '../identity/identity.module.js';

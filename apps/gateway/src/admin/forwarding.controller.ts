@@ -1,6 +1,6 @@
 import { Controller } from '@nestjs/common';
 import type { ForwardedName } from '@floodgate/contracts';
-import { PlatformClock } from '../board/platform-clock.js';
+import { PlatformClock } from '../sale-cache/platform-clock.js';
 import { operations } from '../openapi/openapi.document.js';
 import { Operation, type Answer, type AnyCall } from '../openapi/operation.decorator.js';
 import { Services } from '../services.js';

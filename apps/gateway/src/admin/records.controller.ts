@@ -1,6 +1,6 @@
 import { accept, may, refuse, saleOfReservation } from '@floodgate/contracts';
 import { Controller } from '@nestjs/common';
-import { PlatformClock } from '../board/platform-clock.js';
+import { PlatformClock } from '../sale-cache/platform-clock.js';
 import { Operation, type Answer, type Call } from '../openapi/operation.decorator.js';
 import { pageQuery } from '../openapi/page-query.js';
 import { Parcels } from '../status/parcels.js';

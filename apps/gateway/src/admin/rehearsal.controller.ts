@@ -1,6 +1,6 @@
 import { Controller } from '@nestjs/common';
-import { PlatformClock } from '../board/platform-clock.js';
-import { SaleCatalogue } from '../board/sale-catalogue.js';
+import { PlatformClock } from '../sale-cache/platform-clock.js';
+import { SaleCatalogue } from '../sale-cache/sale-catalogue.js';
 import { Operation, type Answer, type Call } from '../openapi/operation.decorator.js';
 import { Services } from '../services.js';
 

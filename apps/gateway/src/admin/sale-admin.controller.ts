@@ -1,8 +1,8 @@
 import { Controller } from '@nestjs/common';
 import type { Ask, SaleAction, SaleView } from '@floodgate/contracts';
 import type { OperationName } from '@floodgate/contracts/api';
-import { PlatformClock } from '../board/platform-clock.js';
-import { SaleCatalogue } from '../board/sale-catalogue.js';
+import { PlatformClock } from '../sale-cache/platform-clock.js';
+import { SaleCatalogue } from '../sale-cache/sale-catalogue.js';
 import { seenIn } from '../openapi/page-query.js';
 import { Operation, withReplayHeader, type Answer, type Call } from '../openapi/operation.decorator.js';
 import { Services } from '../services.js';

@@ -1,8 +1,8 @@
 import { Controller } from '@nestjs/common';
 import { accept, type WaitingLineStatusView, type WaitingLinesView } from '@floodgate/contracts';
-import { Sales } from '../board/sales.js';
+import { Sales } from '../sale-cache/sales.js';
 import { waitingLineStatus } from '../entry/waiting-line/waiting-line.view.js';
-import { WaitingLines } from '../board/waiting-lines.js';
+import { WaitingLines } from '../sale-cache/waiting-lines.js';
 import { Operation, type Answer } from '../openapi/operation.decorator.js';
 import { Switches } from '../switches/switches.js';
 
@@ -29,7 +29,7 @@ export class WaitingLinesController {
     const items = waitingLines.flatMap((waitingLine): WaitingLineStatusView[] => {
       const document = this.sales.catalogue.get(waitingLine.saleId);
       if (!document) return [];
-      const lanes = this.sales.board.lanesOf(waitingLine.saleId);
+      const lanes = this.sales.saleCache.lanesOf(waitingLine.saleId);
       const draw = this.waitingLines.drawOf(document, waitingLine);
       return [waitingLineStatus({ document, waitingLine, draw, lanes, drawAtMs: waitingLine.drawAtMs, nowMs })];
     });

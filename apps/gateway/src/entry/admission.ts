@@ -3,7 +3,7 @@ import { actorFor, because, hash32, refuse, type Actor, type Refusal, type Switc
 import type { ServerResponse } from 'node:http';
 import type { FastifyReply, FastifyRequest, RouteOptions } from 'fastify';
 import QuickLRU from 'quick-lru';
-import { Sales } from '../board/sales.js';
+import { Sales } from '../sale-cache/sales.js';
 import type { Incoming } from '../http/incoming.js';
 import { sendProblem } from '../http/problem.js';
 import { rememberedCharactersMax } from '../http/readable-request.js';
@@ -96,7 +96,7 @@ export class EarlyRefusal {
 
   private wasAdmitted(saleId: string, authorization: string | undefined): boolean {
     const account = authorization === undefined ? null : this.claimOf(authorization);
-    return account !== null && this.sales.board.isAdmitted(saleId, account);
+    return account !== null && this.sales.saleCache.isAdmitted(saleId, account);
   }
 
   private claimOf(authorization: string): number | null {

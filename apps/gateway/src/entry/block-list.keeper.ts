@@ -1,6 +1,6 @@
 import { Injectable, type OnApplicationBootstrap } from '@nestjs/common';
 import { Shutdown } from '@floodgate/platform';
-import { PlatformClock } from '../board/platform-clock.js';
+import { PlatformClock } from '../sale-cache/platform-clock.js';
 import { EndedLogins } from '../identity/logout/ended-logins.js';
 import { repeat } from '../repeat.js';
 import { Services, isRefusal } from '../services.js';

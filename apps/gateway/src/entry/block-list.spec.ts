@@ -62,7 +62,7 @@ describe('a gateway', () => {
     gateway.catalogue.approved(sale);
     const lane = aLane(sale);
     gateway.clock.see(lane.atMs);
-    gateway.board.applyWhole({ atMs: lane.atMs, lanes: [lane] }, null);
+    gateway.saleCache.applyWhole({ atMs: lane.atMs, lanes: [lane] }, null);
   });
   afterEach(() => gateway.close());
 

@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, describe, expect, it } from '@jest/globals';
-import type { BoardLane, SaleDocument } from '@floodgate/contracts';
+import type { LaneUpdate, SaleDocument } from '@floodgate/contracts';
 import type { Given } from '../testing/contract.js';
 import { aLane, aSale, bearer, hour, startBuyersGateway } from '../testing/gateway.fixture.js';
 import { buyerHash, codeOf, ReservationFixture } from '../testing/reservation.fixture.js';
@@ -14,14 +14,14 @@ describe('an early refusal', () => {
   const anonymous: Given = { headers: { authorization: '', 'idempotency-key': '' }, body: '{"broken' };
   const upcoming = () => aSale({ opensAtMs: Date.now() + hour, closesAtMs: Date.now() + 2 * hour });
   const over = () => aSale({ opensAtMs: Date.now() - 2 * hour, closesAtMs: Date.now() - hour });
-  const empty: Partial<BoardLane> = {
+  const empty: Partial<LaneUpdate> = {
     items: [
       ['Sale000001-1', 0, 0],
       ['Sale000001-2', -1, 3],
     ],
   };
 
-  it.each<[string, () => SaleDocument, Partial<BoardLane>, number, string, object]>([
+  it.each<[string, () => SaleDocument, Partial<LaneUpdate>, number, string, object]>([
     ['not open yet', upcoming, {}, 425, 'SALE_NOT_OPEN', {}],
     ['over by the clock', over, {}, 409, 'SALE_ENDED', {}],
     ['paused', () => aSale({ state: 'PAUSED' }), {}, 409, 'SALE_PAUSED', {}],
@@ -52,7 +52,7 @@ describe('an early refusal', () => {
     }
   });
 
-  it.each<[string, () => SaleDocument, Partial<BoardLane>]>([
+  it.each<[string, () => SaleDocument, Partial<LaneUpdate>]>([
     ['while Redis is rebuilt', () => aSale(), { ...empty, selling: false }],
     [
       'from a reading before the pause, which lacks the last admitted accounts',
@@ -86,10 +86,10 @@ describe('an early refusal', () => {
     expect((await test.reserve(sale)).status).toBe(409 + 16 * Number(boundary === 'opensAtMs' && offsetMs < 0));
   });
 
-  it('is not given after a missed broadcast until the whole board was received', async () => {
+  it('is not given after a missed broadcast until the whole stock update was received', async () => {
     const sale = test.publish(aSale(), empty);
     expect(codeOf(await test.reserve(sale))).toEqual([409, 'SOLD_OUT']);
-    test.gateway.board.apply({
+    test.gateway.saleCache.apply({
       source: 'seckill',
       seq: 7,
       atMs: Date.now(),
@@ -118,8 +118,8 @@ describe('an early refusal', () => {
 
   it('is not given while another lane has units: seckill transfers them', async () => {
     const sale = test.publish(aSale({ lanes: 2 }), null);
-    const board = (units: number) =>
-      test.gateway.board.applyWhole(
+    const stockUpdate = (units: number) =>
+      test.gateway.saleCache.applyWhole(
         {
           atMs: Date.now(),
           lanes: [0, 1].map((lane) =>
@@ -132,12 +132,12 @@ describe('an early refusal', () => {
             }),
           ),
         },
-        test.gateway.board.gapCount,
+        test.gateway.saleCache.gapCount,
       );
     test.decide({ word: 'reserved', number: 1, reservedAtMs: 1 });
-    board(1);
+    stockUpdate(1);
     expect((await test.reserve(sale)).status).toBe(202);
-    board(0);
+    stockUpdate(0);
     expect(codeOf(await test.reserve(sale, { headers: bearer('another', 'buyer') }))).toEqual([409, 'SOLD_OUT']);
   });
 

@@ -3,7 +3,7 @@ import { refuse, type Refusal, type SaleDocument } from '@floodgate/contracts';
 import { Audiences } from './audience/audiences.js';
 import { SessionBuyers } from './session-buyers.js';
 import { BlockList } from './block-list.js';
-import { PlatformClock } from '../board/platform-clock.js';
+import { PlatformClock } from '../sale-cache/platform-clock.js';
 
 /**
  * Decides whether an account may buy in a sale. Uses the block list, the audience if the sale has one, and the buyers of other sessions if

@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, describe, expect, it } from '@jest/globals';
-import type { BoardLane, SaleDocument } from '@floodgate/contracts';
+import type { LaneUpdate, SaleDocument } from '@floodgate/contracts';
 import { callOperation, type Given } from '../testing/contract.js';
 import { aLane, aSale, bearer, hour, startBuyersGateway, type Gateway } from '../testing/gateway.fixture.js';
 import { FakeClient } from '../testing/fake.client.js';
@@ -13,9 +13,12 @@ beforeEach(async () => {
 });
 afterEach(() => gateway.close());
 
-function ask(sale: SaleDocument, lane: Partial<BoardLane> | null = {}, given: Given = {}) {
+function ask(sale: SaleDocument, lane: Partial<LaneUpdate> | null = {}, given: Given = {}) {
   gateway.catalogue.approved(sale);
-  gateway.board.applyWhole({ atMs: Date.now(), lanes: lane ? [aLane(sale, lane)] : [] }, gateway.board.gapCount);
+  gateway.saleCache.applyWhole(
+    { atMs: Date.now(), lanes: lane ? [aLane(sale, lane)] : [] },
+    gateway.saleCache.gapCount,
+  );
   return callOperation(gateway.app, 'createEntryToken', {
     path: { saleId: sale.saleId },
     headers: bearer('buyer-1', 'buyer'),
@@ -51,7 +54,7 @@ describe('an entry token', () => {
     expect(Date.parse((await ask(aSale({ closesAtMs }))).json.expiresAt)).toBe(closesAtMs);
   });
 
-  it.each<[string, () => SaleDocument, Partial<BoardLane> | null, number, string]>([
+  it.each<[string, () => SaleDocument, Partial<LaneUpdate> | null, number, string]>([
     [
       'not armed and not open',
       () => aSale({ state: 'APPROVED', opensAtMs: Date.now() + hour }),

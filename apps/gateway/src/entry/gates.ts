@@ -8,7 +8,7 @@ import {
   type SaleDocument,
 } from '@floodgate/contracts';
 import { RefusalReport } from './refusal-report.js';
-import { PlatformClock } from '../board/platform-clock.js';
+import { PlatformClock } from '../sale-cache/platform-clock.js';
 import { AttemptLimits } from '../limits/attempt-limits.js';
 import { rateLimited, type Limited } from '../http/rate-limited.js';
 import { Eligibility } from './eligibility.js';

@@ -1,9 +1,9 @@
 import { Injectable } from '@nestjs/common';
 import { isRaffle, isRehearsal, isVirtualBuyer, refuse, type SaleDocument } from '@floodgate/contracts';
 import { isoTime } from '@floodgate/platform';
-import { BoardKeeper } from '../board/board-keeper.js';
-import { refusalIfClosed, refusalOutsideWindow } from '../board/sale-window.js';
-import { Sales } from '../board/sales.js';
+import { SaleCacheRefresher } from '../sale-cache/sale-cache-refresher.js';
+import { refusalIfClosed, refusalOutsideWindow } from '../sale-cache/sale-window.js';
+import { Sales } from '../sale-cache/sales.js';
 import type { Answer, DirectCall } from '../openapi/operation.decorator.js';
 import { isRefusal } from '../services.js';
 import { SolutionCheck } from './challenge/solution-check.js';
@@ -16,7 +16,7 @@ import { Turns } from './waiting-line/turns.js';
 export class IssueEntryToken {
   constructor(
     private readonly sales: Sales,
-    private readonly keeper: BoardKeeper,
+    private readonly keeper: SaleCacheRefresher,
     private readonly turns: Turns,
     private readonly solutions: SolutionCheck,
     private readonly waitingLine: WaitingLineClient,
@@ -33,14 +33,14 @@ export class IssueEntryToken {
     if (isRefusal(document)) return document;
     if (isRehearsal(saleId) && !isVirtualBuyer(saleId, actor.accountId))
       return refuse('SALE_NOT_FOUND', 'sale-not-found');
-    if (!this.sales.board.trustedLanes(document) && document.state !== 'APPROVED')
+    if (!this.sales.saleCache.trustedLanes(document) && document.state !== 'APPROVED')
       await this.keeper.refreshSale(saleId);
     const nowMs = await this.sales.nowForEntry(document);
     if (nowMs === null) return refuse('UNAVAILABLE', 'platform-starting');
     // A raffle has no waiting line. Its token only shows that the challenge is solved.
     const isRace = !isRaffle(document);
     const joins = isRace && body?.join === true;
-    const lanes = this.sales.board.trustedLanes(document) ?? [];
+    const lanes = this.sales.saleCache.trustedLanes(document) ?? [];
     const closed = (isRace ? refusalIfClosed : refusalOutsideWindow)(document, lanes, nowMs);
     const joinsEarly = joins && closed?.code === 'SALE_NOT_OPEN';
     const refusal =

@@ -37,7 +37,7 @@ beforeEach(async () => {
   await gateway.catalogue.refresh();
   const lanes = [aLane(sale), aLane(upcoming)];
   gateway.clock.see(lanes[0]!.atMs);
-  gateway.board.applyWhole({ atMs: lanes[0]!.atMs, lanes }, null);
+  gateway.saleCache.applyWhole({ atMs: lanes[0]!.atMs, lanes }, null);
 });
 afterEach(() => gateway.close());
 

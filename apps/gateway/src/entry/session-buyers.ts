@@ -7,7 +7,7 @@ import {
   type SaleDocument,
 } from '@floodgate/contracts';
 import { Injectable } from '@nestjs/common';
-import { PlatformClock } from '../board/platform-clock.js';
+import { PlatformClock } from '../sale-cache/platform-clock.js';
 import { isRefusal, Services } from '../services.js';
 
 /** The order service is asked at most this often for each sale. */

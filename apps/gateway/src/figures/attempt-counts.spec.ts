@@ -1,6 +1,6 @@
 import { beforeEach, describe, expect, it } from '@jest/globals';
 import { refuse } from '@floodgate/contracts';
-import type { SaleCatalogue } from '../board/sale-catalogue.js';
+import type { SaleCatalogue } from '../sale-cache/sale-catalogue.js';
 import { AttemptCounts } from './attempt-counts.js';
 import type { AttemptTallies } from './attempt-tallies.js';
 

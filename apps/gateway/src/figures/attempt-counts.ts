@@ -1,6 +1,6 @@
 import { Injectable } from '@nestjs/common';
 import type { Refusal, SaleAttempts } from '@floodgate/contracts';
-import { SaleCatalogue } from '../board/sale-catalogue.js';
+import { SaleCatalogue } from '../sale-cache/sale-catalogue.js';
 import { AttemptTallies } from './attempt-tallies.js';
 
 /** Attempts are counted in short periods, so that the sums are recent. */

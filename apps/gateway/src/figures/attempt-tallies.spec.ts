@@ -1,7 +1,7 @@
 import { afterEach, beforeEach, describe, expect, it, jest } from '@jest/globals';
 import { accept, refuse, refuseUnpaid, type Ask, type PlainReason } from '@floodgate/contracts';
 import { Shutdown } from '@floodgate/platform';
-import type { SaleCatalogue } from '../board/sale-catalogue.js';
+import type { SaleCatalogue } from '../sale-cache/sale-catalogue.js';
 import type { Services } from '../services.js';
 import { AttemptCounts } from './attempt-counts.js';
 import { AttemptTallies } from './attempt-tallies.js';

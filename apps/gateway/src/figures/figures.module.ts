@@ -1,5 +1,5 @@
 import { Module } from '@nestjs/common';
-import { SaleCacheModule } from '../board/sale-cache.module.js';
+import { SaleCacheModule } from '../sale-cache/sale-cache.module.js';
 import { ServicesModule } from '../services.module.js';
 import { AttemptCounts } from './attempt-counts.js';
 import { AttemptTallies } from './attempt-tallies.js';

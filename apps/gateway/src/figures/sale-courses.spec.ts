@@ -1,6 +1,6 @@
 import { beforeEach, describe, expect, it } from '@jest/globals';
 import type { OrderNotice } from '@floodgate/contracts';
-import type { Board } from '../board/board.js';
+import type { SaleCache } from '../sale-cache/sale-cache.js';
 import { SaleCourses } from './sale-courses.js';
 
 let lane: { reserved: number; epoch: number };
@@ -9,8 +9,8 @@ let nowMs: number;
 
 beforeEach(() => {
   lane = { reserved: 1_000, epoch: 1 };
-  const board = { all: () => [['S', { lanes: new Map([[0, lane]]) }]], sale: () => ({}) };
-  courses = new SaleCourses(board as unknown as Board);
+  const saleCache = { all: () => [['S', { lanes: new Map([[0, lane]]) }]], sale: () => ({}) };
+  courses = new SaleCourses(saleCache as unknown as SaleCache);
   nowMs = 0;
 });
 

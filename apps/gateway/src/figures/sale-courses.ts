@@ -1,6 +1,6 @@
 import { Injectable } from '@nestjs/common';
 import type { MessageBody, SaleSecond } from '@floodgate/contracts';
-import { Board, type SaleBoard } from '../board/board.js';
+import { SaleCache, type CachedSale } from '../sale-cache/sale-cache.js';
 
 /** Samples are taken twice a second, so that the rates of the last second are recent. */
 export const sampleMs = 500;
@@ -15,7 +15,7 @@ interface Course {
   last: Sample;
   /** Empty if nothing has happened for five minutes. */
   samples: Sample[];
-  /** The reservations that the board showed last, and the loads into Redis that they belong to. */
+  /** The reservations that the sale cache showed last, and the loads into Redis that they belong to. */
   shown: { reserved: number; epochs: number };
   changedMs: number;
 }
@@ -24,14 +24,14 @@ const nothing = (): SaleSecond => ({ reservations: 0, orders: 0, payments: 0, re
 const figures = Object.keys(nothing()) as (keyof SaleSecond)[];
 
 /**
- * The last five minutes of each sale. Every gateway hears of all orders, and has the reservations on its board, so this costs no message. A
+ * The last five minutes of each sale. Every gateway hears of all orders, and has the reservations in its sale cache, so this costs no message. A
  * page that is opened late can still show the opening.
  */
 @Injectable()
 export class SaleCourses {
   private readonly courses = new Map<string, Course>();
 
-  constructor(private readonly board: Board) {}
+  constructor(private readonly saleCache: SaleCache) {}
 
   /** Counts the changes of orders. An order that was fulfilled has been counted as paid. */
   hear({ saleId, orders }: Pick<MessageBody<'order.created'>, 'saleId' | 'orders'>): void {
@@ -45,7 +45,7 @@ export class SaleCourses {
 
   /** @param nowMs monotonic milliseconds */
   sample(nowMs: number): void {
-    for (const [saleId, sale] of this.board.all()) this.countReservations(this.courseOf(saleId), sale);
+    for (const [saleId, sale] of this.saleCache.all()) this.countReservations(this.courseOf(saleId), sale);
     for (const [saleId, course] of this.courses) {
       const { last, now } = course;
       course.last = { ...now, atMs: nowMs };
@@ -55,7 +55,7 @@ export class SaleCourses {
       }
       if (nowMs - course.changedMs > secondsKept * 1_000) {
         course.samples = [];
-        if (!this.board.sale(saleId)) this.courses.delete(saleId);
+        if (!this.saleCache.sale(saleId)) this.courses.delete(saleId);
         continue;
       }
       course.samples.push(course.last);
@@ -78,7 +78,7 @@ export class SaleCourses {
     return from && to && from !== to ? between(from, to) : nothing();
   }
 
-  private countReservations({ now, shown }: Course, { lanes }: SaleBoard): void {
+  private countReservations({ now, shown }: Course, { lanes }: CachedSale): void {
     let [reserved, epochs] = [0, 0];
     for (const lane of lanes.values()) {
       reserved += lane.reserved;

@@ -1,6 +1,6 @@
 import { Readiness, Shutdown } from '@floodgate/platform';
 import { Module } from '@nestjs/common';
-import { SaleCacheModule } from '../board/sale-cache.module.js';
+import { SaleCacheModule } from '../sale-cache/sale-cache.module.js';
 import { gatewayConfigToken, type GatewayConfig } from '../config.js';
 import { LimitsModule } from '../limits/limits.module.js';
 import { ServicesModule } from '../services.module.js';

@@ -6,8 +6,8 @@ import {
   virtualBuyerKey,
   type Actor,
 } from '@floodgate/contracts';
-import { PlatformClock } from '../board/platform-clock.js';
-import { SaleCatalogue } from '../board/sale-catalogue.js';
+import { PlatformClock } from '../sale-cache/platform-clock.js';
+import { SaleCatalogue } from '../sale-cache/sale-catalogue.js';
 import type { Incoming } from '../http/incoming.js';
 import type { Operation } from '../openapi/openapi.document.js';
 import { bearerToken } from './jwt.js';

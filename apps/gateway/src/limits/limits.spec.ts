@@ -40,9 +40,9 @@ async function codes(times: number, send: () => Promise<Got>): Promise<unknown[]
 
 function publish(sale: SaleDocument, admitted: string[] = []): SaleDocument {
   gateway.catalogue.approved(sale);
-  gateway.board.applyWhole(
+  gateway.saleCache.applyWhole(
     { atMs: Date.now(), lanes: [aLane(sale, { admitted: admitted.map(hash32) })] },
-    gateway.board.gapCount,
+    gateway.saleCache.gapCount,
   );
   return sale;
 }
@@ -193,7 +193,7 @@ describe('a reservation beyond a limit', () => {
     expect(codeOf(await reserve(sale, 'a', { key: 'other' }))).toEqual(limited('account'));
   });
 
-  it('still gets the replay after a 202 of this gateway that the board does not contain yet', async () => {
+  it('still gets the replay after a 202 of this gateway that the sale cache does not contain yet', async () => {
     const sale = publish(aSale());
     decide({ word: 'reserved', number: 1, reservedAtMs: 1 });
     expect(codeOf(await reserve(sale, 'a'))).toEqual([202]);
@@ -232,7 +232,7 @@ describe('attempts in a sale', () => {
     const other = publish(
       aSale({ saleId: 'Sale000002', limits: { perAccount: 2, perIp: null, attemptsPerMinute: 2 } }),
     );
-    gateway.board.applyWhole({ atMs: Date.now(), lanes: [aLane(sale), aLane(other)] }, gateway.board.gapCount);
+    gateway.saleCache.applyWhole({ atMs: Date.now(), lanes: [aLane(sale), aLane(other)] }, gateway.saleCache.gapCount);
     decide({ word: 'limit-reached', scope: 'sale', limit: 2 });
     expect(await codes(3, () => reserve(sale, 'a'))).toEqual([
       [409, 'LIMIT_REACHED', 'sale'],

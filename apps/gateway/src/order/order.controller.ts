@@ -1,6 +1,6 @@
 import { Controller } from '@nestjs/common';
 import { accept, refuse, saleOfReservation, type Answer as AnswerOf, type Refusal } from '@floodgate/contracts';
-import { SaleCatalogue } from '../board/sale-catalogue.js';
+import { SaleCatalogue } from '../sale-cache/sale-catalogue.js';
 import { Operation, withReplayHeader, type Answer, type Call } from '../openapi/operation.decorator.js';
 import { pageQuery } from '../openapi/page-query.js';
 import { isRefusal, Services } from '../services.js';

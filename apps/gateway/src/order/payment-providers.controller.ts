@@ -1,6 +1,6 @@
 import { Controller } from '@nestjs/common';
 import { accept, type Answer as AnswerOf, type Refusal } from '@floodgate/contracts';
-import { SaleCatalogue } from '../board/sale-catalogue.js';
+import { SaleCatalogue } from '../sale-cache/sale-catalogue.js';
 import { Operation, type Answer, type Call } from '../openapi/operation.decorator.js';
 import { isRefusal, Services } from '../services.js';
 

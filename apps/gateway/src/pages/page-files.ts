@@ -5,7 +5,7 @@ import { brotliCompressSync, gzipSync } from 'node:zlib';
 import type { SaleDocument } from '@floodgate/contracts';
 import { Inject, Injectable } from '@nestjs/common';
 import type { FastifyInstance, FastifyReply, FastifyRequest } from 'fastify';
-import { SaleCatalogue } from '../board/sale-catalogue.js';
+import { SaleCatalogue } from '../sale-cache/sale-catalogue.js';
 import { gatewayConfigToken, type GatewayConfig } from '../config.js';
 import { PreparedResponse } from '../http/prepared-response.js';
 import { escaped, hasPreview, withPreview } from './link-preview.js';

@@ -1,5 +1,5 @@
 import { Module } from '@nestjs/common';
-import { SaleCacheModule } from '../board/sale-cache.module.js';
+import { SaleCacheModule } from '../sale-cache/sale-cache.module.js';
 import { PageFiles } from './page-files.js';
 
 /** Serves the files of the storefront and the console. */

@@ -1,7 +1,7 @@
 import { Injectable } from '@nestjs/common';
 import { isRaffle, refuse, refuseNoRaffle, type Refusal, type SaleDocument, type Schema } from '@floodgate/contracts';
-import { refusalOutsideWindow } from '../board/sale-window.js';
-import { Sales } from '../board/sales.js';
+import { refusalOutsideWindow } from '../sale-cache/sale-window.js';
+import { Sales } from '../sale-cache/sales.js';
 import { Eligibility } from '../entry/eligibility.js';
 import { EntryTokens } from '../entry/entry-token.js';
 import { refusalAt } from '../entry/gates.js';
@@ -28,7 +28,7 @@ export class EntryChecks {
     const nowMs = await this.sales.nowForEntry(document);
     if (nowMs === null) return refuse('UNAVAILABLE', 'platform-starting');
     const refusal =
-      refusalOutsideWindow(document, this.sales.board.lanesOf(document.saleId), nowMs) ??
+      refusalOutsideWindow(document, this.sales.saleCache.lanesOf(document.saleId), nowMs) ??
       this.tokenRefusal(document, accountId, body.entryToken, nowMs) ??
       (await this.eligibility.ready(document, accountId));
     if (refusal) return refusal;

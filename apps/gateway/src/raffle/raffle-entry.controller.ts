@@ -1,6 +1,6 @@
 import { Controller } from '@nestjs/common';
 import { accept, isRaffle, refuse } from '@floodgate/contracts';
-import { SaleCatalogue } from '../board/sale-catalogue.js';
+import { SaleCatalogue } from '../sale-cache/sale-catalogue.js';
 import { ClientAddresses } from '../limits/client-address.js';
 import { Operation, type Answer, type Call } from '../openapi/operation.decorator.js';
 import { pageQuery } from '../openapi/page-query.js';

@@ -2,7 +2,7 @@ import { promisify } from 'node:util';
 import { gunzip } from 'node:zlib';
 import { Controller } from '@nestjs/common';
 import { hasRight, refuse, type Actor, type Outcome, type Refusal } from '@floodgate/contracts';
-import { PlatformClock } from '../board/platform-clock.js';
+import { PlatformClock } from '../sale-cache/platform-clock.js';
 import { codingsOf } from '../http/codings.js';
 import { Operation, writtenByHandler, type Answer, type Call } from '../openapi/operation.decorator.js';
 import { sendPrepared, sendTagged, type Tagged } from '../openapi/tagged-answer.js';

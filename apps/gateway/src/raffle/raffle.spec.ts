@@ -13,7 +13,7 @@ import {
   type Schema,
 } from '@floodgate/contracts';
 import { eventually } from '@floodgate/platform/testing';
-import { WaitingLines } from '../board/waiting-lines.js';
+import { WaitingLines } from '../sale-cache/waiting-lines.js';
 import { BlockList } from '../entry/block-list.js';
 import { MailAddresses } from '../identity/mail-addresses.js';
 import { readPart } from '../identity/signature.js';
@@ -74,7 +74,7 @@ beforeAll(async () => {
 beforeEach(() => {
   client.asked.length = 0;
   const lanes = sales.map((sale) => aLane(sale, { admitted: [hash32('winner')] }));
-  gateway.board.applyWhole({ atMs: Date.now(), lanes }, gateway.board.gapCount);
+  gateway.saleCache.applyWhole({ atMs: Date.now(), lanes }, gateway.saleCache.gapCount);
 });
 afterAll(() => gateway.close());
 

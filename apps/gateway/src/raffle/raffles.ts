@@ -17,10 +17,10 @@ import {
 } from '@floodgate/contracts';
 import { isoTime } from '@floodgate/platform';
 import QuickLRU from 'quick-lru';
-import { refusalOutsideWindow } from '../board/sale-window.js';
-import { Sales } from '../board/sales.js';
-import { seedHashOf } from '../board/waiting-lines.js';
-import { cachedForASecond, type Recent } from '../board/recent-responses.js';
+import { refusalOutsideWindow } from '../sale-cache/sale-window.js';
+import { Sales } from '../sale-cache/sales.js';
+import { seedHashOf } from '../sale-cache/waiting-lines.js';
+import { cachedForASecond, type Recent } from '../sale-cache/recent-responses.js';
 import type { PreparedResponse } from '../http/prepared-response.js';
 import { preparedJson, tagged, type Tagged } from '../openapi/tagged-answer.js';
 import { isRefusal, Services } from '../services.js';

@@ -7,7 +7,7 @@ import {
   type Refusal,
   type SaleDocument,
 } from '@floodgate/contracts';
-import { Sales } from '../board/sales.js';
+import { Sales } from '../sale-cache/sales.js';
 import { Eligibility } from '../entry/eligibility.js';
 import { refusalAt } from '../entry/gates.js';
 import { MailAddresses } from '../identity/mail-addresses.js';

@@ -1,5 +1,5 @@
 import { Module } from '@nestjs/common';
-import { SaleCacheModule } from '../board/sale-cache.module.js';
+import { SaleCacheModule } from '../sale-cache/sale-cache.module.js';
 import { gatewayConfigToken, type GatewayConfig } from '../config.js';
 import { DirectModule } from '../direct/direct.module.js';
 import { EntryModule } from '../entry/entry.module.js';

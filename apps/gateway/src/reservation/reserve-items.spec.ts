@@ -57,7 +57,7 @@ describe('an admitted attempt', () => {
     test.decide({ word: 'reserved', number: 5, reservedAtMs });
     const first = await test.reserve(sale, { body: { entryToken: test.entryToken(sale.saleId), items } });
     test.decide({ word: 'replayed', number: 5, reservedAtMs });
-    // The board does not contain the admission yet, and the entry token has expired.
+    // The sale cache does not contain the admission yet, and the entry token has expired.
     const second = await test.reserve(sale, {
       body: { entryToken: test.entryToken(sale.saleId, -1), items: items.toReversed() },
     });
@@ -84,7 +84,7 @@ describe('a refused attempt', () => {
    * contract's order.
    */
   it('gets the first refusal in the order of the contract', async () => {
-    const sale = test.publishWithoutBoard(aSale());
+    const sale = test.publishWithoutStockUpdate(aSale());
     const wrong: Given = {
       path: { saleId: 'Unknown001' },
       body: { items: [] },
@@ -145,7 +145,7 @@ describe('a refused attempt', () => {
     const body = { entryToken: tokenOf(sale), items: [{ itemId: `${sale.saleId}-1`, quantity: 1 }] };
     expect(codeOf(await test.reserve(sale, { body }))).toEqual([403, 'ENTRY_TOKEN_INVALID']);
     expect(test.client.bodies('reserve')[0]?.attempts[0]?.gate).toBe(gate);
-    // The board knows that the sale sells and that this account was never admitted, so seckill is not asked.
+    // The sale cache knows that the sale sells and that this account was never admitted, so seckill is not asked.
     test.publish(sale);
     expect(codeOf(await test.reserve(sale, { body }))).toEqual([403, 'ENTRY_TOKEN_INVALID']);
     expect(test.client.count('reserve')).toBe(1);
@@ -201,7 +201,7 @@ describe('a sale that is not in Redis', () => {
       .on('get-sale', () => ({ ok: true, value: { state: 'APPROVED', closesAt: '2099-01-01T00:00:00.000Z' } as never }))
       .on('list-published', () => ({ sales: [sale], next: null }));
     test.decide({ word: 'reserved', number: 1, reservedAtMs: 1 });
-    test.gateway.board.applyWhole({ atMs: Date.now(), lanes: [aLane(sale)] }, null);
+    test.gateway.saleCache.applyWhole({ atMs: Date.now(), lanes: [aLane(sale)] }, null);
     expect((await test.reserve(sale)).status).toBe(202);
   });
 

@@ -21,8 +21,8 @@ import QuickLRU from 'quick-lru';
 import { ClientAddresses } from '../limits/client-address.js';
 import { Gates, type GateVerdict } from '../entry/gates.js';
 import { sign, signingKey, writePart } from '../identity/signature.js';
-import { nextUnitsOf, soldOut } from '../board/next-units.js';
-import { Sales } from '../board/sales.js';
+import { nextUnitsOf, soldOut } from '../sale-cache/next-units.js';
+import { Sales } from '../sale-cache/sales.js';
 import { withReplayHeader, type Answer, type DirectCall } from '../openapi/operation.decorator.js';
 import { isRefusal } from '../services.js';
 import { SeckillClient } from './seckill.client.js';
@@ -74,7 +74,7 @@ const admittedHereMax = 10_000;
 @Injectable()
 export class ReserveItems {
   /**
-   * Accounts whose reservations this gateway has seen succeed. The board contains them up to a second later, and a
+   * Accounts whose reservations this gateway has seen succeed. The sale cache contains them up to a second later, and a
    * retry may come sooner.
    */
   private readonly admittedHere = new QuickLRU<string, true>({ maxSize: admittedHereMax });
@@ -147,7 +147,9 @@ export class ReserveItems {
   }
 
   private mayHold(saleId: string, accountId: string): boolean {
-    return this.admittedHere.has(`${saleId}|${accountId}`) || this.sales.board.isAdmitted(saleId, hash32(accountId));
+    return (
+      this.admittedHere.has(`${saleId}|${accountId}`) || this.sales.saleCache.isAdmitted(saleId, hash32(accountId))
+    );
   }
 
   private attemptOf(

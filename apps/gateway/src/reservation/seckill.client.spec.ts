@@ -2,7 +2,7 @@ import { describe, expect, it, jest } from '@jest/globals';
 import type { Answer, Ask, Attempt, AttemptResult } from '@floodgate/contracts';
 import { currentWork, partOf, workFor, type RequestClient } from '@floodgate/platform';
 import { eventually } from '@floodgate/platform/testing';
-import { PlatformClock } from '../board/platform-clock.js';
+import { PlatformClock } from '../sale-cache/platform-clock.js';
 import { FakeClient } from '../testing/fake.client.js';
 import { SeckillClient, batching } from './seckill.client.js';
 

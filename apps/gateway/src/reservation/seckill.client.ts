@@ -10,7 +10,7 @@ import {
   RequestClient,
   RequestError,
 } from '@floodgate/platform';
-import { PlatformClock } from '../board/platform-clock.js';
+import { PlatformClock } from '../sale-cache/platform-clock.js';
 import { attemptsWaiting, reserveSeconds } from '../metrics.js';
 
 /** Limits per lane, measured to cost the least CPU. */

@@ -1,6 +1,6 @@
 import { Controller } from '@nestjs/common';
 import { isRaffle, packItems, refuse, type ItemQuantity, type Refusal, type SaleDocument } from '@floodgate/contracts';
-import { Sales } from '../board/sales.js';
+import { Sales } from '../sale-cache/sales.js';
 import { Eligibility } from '../entry/eligibility.js';
 import { refusalAt } from '../entry/gates.js';
 import { ClientAddresses } from '../limits/client-address.js';

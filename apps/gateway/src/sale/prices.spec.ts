@@ -17,7 +17,7 @@ function show(...sales: [sale: SaleDocument, units: number][]): void {
   const lanes = sales.map(([sale, units]) =>
     aLane(sale, { items: sale.items.map(({ itemId, quota }, index) => [itemId, index === 0 ? units : quota, 0]) }),
   );
-  gateway.board.applyWhole({ atMs: Date.now(), lanes }, gateway.board.gapCount);
+  gateway.saleCache.applyWhole({ atMs: Date.now(), lanes }, gateway.saleCache.gapCount);
 }
 const get = async (skuIds: string) => {
   const got = await callOperation(gateway.app, 'getPrices', { query: `?merchantId=merchant&skuIds=${skuIds}` });

@@ -1,9 +1,9 @@
 import { isShownPicture, publicTerms, unitsAtOpening, type SaleDocument } from '@floodgate/contracts';
 import { productCountOf } from '@floodgate/contracts/products';
 import { isoTime } from '@floodgate/platform';
-import { nextUnits, nextUnitsOf } from '../board/next-units.js';
-import type { LaneSnapshot } from '../board/lane-snapshot.js';
-import { publicState } from '../board/sale-window.js';
+import { nextUnits, nextUnitsOf } from '../sale-cache/next-units.js';
+import type { LaneSnapshot } from '../sale-cache/lane-snapshot.js';
+import { publicState } from '../sale-cache/sale-window.js';
 
 /** A sale as the public list shows it, with all that a page needs to present it. */
 export function listedSale(document: SaleDocument, lanes: readonly LaneSnapshot[], nowMs: number) {

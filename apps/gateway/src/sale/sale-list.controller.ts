@@ -1,6 +1,6 @@
 import { Controller } from '@nestjs/common';
 import { refuse, refuseField, type Refusal, type SaleDocument } from '@floodgate/contracts';
-import { Sales } from '../board/sales.js';
+import { Sales } from '../sale-cache/sales.js';
 import { Audiences } from '../entry/audience/audiences.js';
 import { sendTagged, tagged, type Tagged } from '../openapi/tagged-answer.js';
 import { Operation, type Answer, type Call, type writtenByHandler } from '../openapi/operation.decorator.js';
@@ -68,7 +68,8 @@ export class SaleListController {
     const nowMs = this.sales.clock.nowMs()!;
     const page = this.list.page(request, nowMs);
     if (!page) return refuseField('/query/cursor', 'cursor-of-other-list');
-    const shown = (document: SaleDocument) => listedSale(document, this.sales.board.lanesOf(document.saleId), nowMs);
+    const shown = (document: SaleDocument) =>
+      listedSale(document, this.sales.saleCache.lanesOf(document.saleId), nowMs);
     return tagged({
       items: page.sales.map(shown),
       nextCursor: page.nextCursor,

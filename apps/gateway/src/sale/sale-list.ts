@@ -1,6 +1,6 @@
 import { Injectable } from '@nestjs/common';
 import { isRehearsal, type SaleDocument } from '@floodgate/contracts';
-import { SaleCatalogue } from '../board/sale-catalogue.js';
+import { SaleCatalogue } from '../sale-cache/sale-catalogue.js';
 
 /** The public list shows a sale for a day after its end. */
 const listedAfterEndMs = 86_400_000;

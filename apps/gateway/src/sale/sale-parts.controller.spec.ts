@@ -18,10 +18,10 @@ beforeEach(async () => {
 });
 afterEach(() => gateway.close());
 
-/** The board's newest reading: free and unpaid units of both items. */
+/** The sale cache's newest reading: free and unpaid units of both items. */
 function show(...units: [free: number, unpaid: number][]): void {
   const items = sale.items.map(({ itemId }, index): [string, number, number] => [itemId, ...units[index]!]);
-  gateway.board.applyWhole({ atMs: Date.now(), lanes: [aLane(sale, { items })] }, gateway.board.gapCount);
+  gateway.saleCache.applyWhole({ atMs: Date.now(), lanes: [aLane(sale, { items })] }, gateway.saleCache.gapCount);
 }
 
 it('the description and the stock together contain everything that the whole sale contains', async () => {

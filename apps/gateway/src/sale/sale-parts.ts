@@ -1,9 +1,9 @@
 import { Injectable } from '@nestjs/common';
 import { accept, refuse, type SaleDocument } from '@floodgate/contracts';
-import type { LaneSnapshot } from '../board/lane-snapshot.js';
-import { PlatformClock } from '../board/platform-clock.js';
-import { RecentLanes } from '../board/recent-lanes.js';
-import { cachedForASecond, RecentResponses, stockAgeMaxMs, type Recent } from '../board/recent-responses.js';
+import type { LaneSnapshot } from '../sale-cache/lane-snapshot.js';
+import { PlatformClock } from '../sale-cache/platform-clock.js';
+import { RecentLanes } from '../sale-cache/recent-lanes.js';
+import { cachedForASecond, RecentResponses, stockAgeMaxMs, type Recent } from '../sale-cache/recent-responses.js';
 import { Newcomers } from '../entry/waiting-line/newcomers.js';
 import type { PreparedResponse } from '../http/prepared-response.js';
 import { PollPace } from '../limits/poll-pace.js';

@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, describe, expect, it } from '@jest/globals';
-import type { BoardLane, SaleDocument } from '@floodgate/contracts';
+import type { LaneUpdate, SaleDocument } from '@floodgate/contracts';
 import { eventually } from '@floodgate/platform/testing';
 import { callOperation, type Given } from '../testing/contract.js';
 import { aLane, aSale, bearer, hour, startBuyersGateway, type Gateway } from '../testing/gateway.fixture.js';
@@ -14,9 +14,12 @@ beforeEach(async () => {
 });
 afterEach(() => gateway.close());
 
-function publish(sale: SaleDocument, lane: Partial<BoardLane> | null = {}): void {
+function publish(sale: SaleDocument, lane: Partial<LaneUpdate> | null = {}): void {
   gateway.catalogue.approved(sale);
-  gateway.board.applyWhole({ atMs: Date.now(), lanes: lane ? [aLane(sale, lane)] : [] }, gateway.board.gapCount);
+  gateway.saleCache.applyWhole(
+    { atMs: Date.now(), lanes: lane ? [aLane(sale, lane)] : [] },
+    gateway.saleCache.gapCount,
+  );
 }
 
 const call = (id: string, given: Given = {}) => callOperation(gateway.app, id, given);

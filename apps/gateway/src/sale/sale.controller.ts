@@ -1,8 +1,8 @@
 import { Controller } from '@nestjs/common';
 import { refuse } from '@floodgate/contracts';
 import { isoTime } from '@floodgate/platform';
-import { RecentLanes } from '../board/recent-lanes.js';
-import { Sales } from '../board/sales.js';
+import { RecentLanes } from '../sale-cache/recent-lanes.js';
+import { Sales } from '../sale-cache/sales.js';
 import { Operation, type Answer, type Call } from '../openapi/operation.decorator.js';
 import { isRefusal } from '../services.js';
 import { viewOf } from './public-sale.js';

@@ -1,8 +1,8 @@
 import { Controller, type OnModuleInit } from '@nestjs/common';
 import { because, refuse } from '@floodgate/contracts';
 import { Readiness, RequestClient } from '@floodgate/platform';
-import { PlatformClock } from '../board/platform-clock.js';
-import { Sales } from '../board/sales.js';
+import { PlatformClock } from '../sale-cache/platform-clock.js';
+import { Sales } from '../sale-cache/sales.js';
 import { EndedLogins } from '../identity/logout/ended-logins.js';
 import { Operation, type Answer } from '../openapi/operation.decorator.js';
 
@@ -43,7 +43,7 @@ export class HealthController implements OnModuleInit {
     const states: Record<string, string> = Object.fromEntries(
       [...dependencies, ...failing].map((name) => [name, failing.includes(name) ? 'failing' : 'ok']),
     );
-    if (states['seckill'] === 'ok' && !this.sales.board.isCurrent()) states['seckill'] = 'silent';
+    if (states['seckill'] === 'ok' && !this.sales.saleCache.isCurrent()) states['seckill'] = 'silent';
     if (states['rabbitmq'] === 'ok' && (this.client.state !== 'up' || this.client.fallback.way !== 'broker'))
       states['rabbitmq'] = 'silent';
     if (failing.length === 0) return { ok: true, value: { status: 'ready', dependencies: states } };

@@ -13,7 +13,7 @@ const escapedId = 'Sale00000%31';
 const client = new FakeClient();
 let gateway: Gateway;
 
-const board = (atMs: number) => ({ atMs, lanes: [aLane(sale, { atMs })] });
+const stockUpdate = (atMs: number) => ({ atMs, lanes: [aLane(sale, { atMs })] });
 const get = (saleId: string, part: string, headers: Record<string, string> = {}) =>
   gateway.app.inject({ url: `/v1/sales/${saleId}/${part}`, headers });
 
@@ -35,7 +35,7 @@ it.each(['stock', 'line', 'description', 'description?revision=unknown'])(
   'sends the %s without Fastify, with the same status, headers and bytes',
   async (part) => {
     stopTime();
-    gateway.board.applyWhole(board(gateway.clock.nowOrLocalMs()), gateway.board.gapCount);
+    gateway.saleCache.applyWhole(stockUpdate(gateway.clock.nowOrLocalMs()), gateway.saleCache.gapCount);
     const throughFastify = jest.spyOn(PreparedResponse.prototype, 'send');
     const read = async (saleId: string, given: Record<string, string>) => {
       const { statusCode, headers, rawPayload } = await get(saleId, part, { 'x-request-id': 'same', ...given });
@@ -60,7 +60,7 @@ it.each(['stock', 'line', 'description', 'description?revision=unknown'])(
 
 it('asks seckill once for a crowd that polls a stock which is too old', async () => {
   stopTime();
-  client.on('get-board', () => board(gateway.clock.nowOrLocalMs()) as never);
+  client.on('get-board', () => stockUpdate(gateway.clock.nowOrLocalMs()) as never);
   const asked = () => client.bodies('get-board').filter(({ saleIds }) => saleIds !== null).length;
   const before = asked();
   const polls = await Promise.all(Array.from({ length: 20 }, () => get(sale.saleId, 'stock')));

@@ -11,7 +11,7 @@ beforeAll(async () => {
   client = new FakeClient();
   gateway = await startGateway(client);
   gateway.catalogue.approved(sale);
-  gateway.board.applyWhole({ atMs: Date.now(), lanes: [aLane(sale)] }, gateway.board.gapCount);
+  gateway.saleCache.applyWhole({ atMs: Date.now(), lanes: [aLane(sale)] }, gateway.saleCache.gapCount);
 });
 afterAll(() => gateway.close());
 

@@ -12,9 +12,9 @@ it('refuses requests that waited too long, unless a replay may be owed', async (
   const gateway = await startGateway(client);
   const sale = aSale();
   gateway.catalogue.approved(sale);
-  gateway.board.applyWhole(
+  gateway.saleCache.applyWhole(
     { atMs: Date.now(), lanes: [aLane(sale, { admitted: [hash32('winner')] })] },
-    gateway.board.gapCount,
+    gateway.saleCache.gapCount,
   );
   const reserve = (accountId: string) =>
     callOperation(gateway.app, 'createReservation', {

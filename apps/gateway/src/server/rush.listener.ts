@@ -1,6 +1,6 @@
 import type { IncomingMessage, RequestListener, Server, ServerResponse } from 'node:http';
 import { Injectable } from '@nestjs/common';
-import { WaitingLines } from '../board/waiting-lines.js';
+import { WaitingLines } from '../sale-cache/waiting-lines.js';
 import { NewcomerRoute } from '../direct/newcomer.route.js';
 import { requestsWaiting } from '../metrics.js';
 import { ReservationRoute } from '../reservation/reservation.route.js';

@@ -1,5 +1,5 @@
 import { Module } from '@nestjs/common';
-import { SaleCacheModule } from '../board/sale-cache.module.js';
+import { SaleCacheModule } from '../sale-cache/sale-cache.module.js';
 import { DirectModule } from '../direct/direct.module.js';
 import { EntryModule } from '../entry/entry.module.js';
 import { IdentityModule } from '../identity/identity.module.js';
@@ -11,7 +11,7 @@ import { ReservationModule } from '../reservation/reservation.module.js';
 import { SaleModule } from '../sale/sale.module.js';
 import { StatusModule } from '../status/status.module.js';
 import { SwitchesModule } from '../switches/switches.module.js';
-import { BoardConsumer } from './board.consumer.js';
+import { SaleCacheConsumer } from './sale-cache.consumer.js';
 import { HealthController } from './health.controller.js';
 import { PublicReads } from './public-reads.js';
 import { RushListener } from './rush.listener.js';
@@ -33,7 +33,7 @@ import { SaleReads } from './sale-reads.js';
     StatusModule,
     SwitchesModule,
   ],
-  controllers: [BoardConsumer, HealthController],
+  controllers: [SaleCacheConsumer, HealthController],
   providers: [PublicReads, RushListener, SaleReads],
 })
 export class ServerModule {}

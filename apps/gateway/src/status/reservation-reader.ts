@@ -16,7 +16,7 @@ import {
   type SaleDocument,
 } from '@floodgate/contracts';
 import { Batcher, isoTime } from '@floodgate/platform';
-import { SaleCatalogue } from '../board/sale-catalogue.js';
+import { SaleCatalogue } from '../sale-cache/sale-catalogue.js';
 import { MailAddresses } from '../identity/mail-addresses.js';
 import { Services, isRefusal } from '../services.js';
 import { OrderProgress } from './order-progress.js';

@@ -31,7 +31,7 @@ beforeEach(async () => {
   client = new FakeClient();
   gateway = await startBuyersGateway(client);
   gateway.catalogue.approved(sale);
-  gateway.board.applyWhole({ atMs: Date.now(), lanes: [aLane(sale)] }, gateway.board.gapCount);
+  gateway.saleCache.applyWhole({ atMs: Date.now(), lanes: [aLane(sale)] }, gateway.saleCache.gapCount);
 });
 afterEach(() => gateway.close());
 

@@ -8,7 +8,7 @@ import {
   type WaitingLineExplanationView,
 } from '@floodgate/contracts';
 import { isoTime } from '@floodgate/platform';
-import { PlatformClock } from '../board/platform-clock.js';
+import { PlatformClock } from '../sale-cache/platform-clock.js';
 import { pageQuery } from '../openapi/page-query.js';
 import { Operation, writtenByHandler, type Answer, type Call } from '../openapi/operation.decorator.js';
 import { Parcels } from './parcels.js';

@@ -1,13 +1,13 @@
 import { NestFactory } from '@nestjs/core';
 import { FastifyAdapter, type NestFastifyApplication } from '@nestjs/platform-fastify';
-import type { BoardLane, SaleDocument } from '@floodgate/contracts';
+import type { LaneUpdate, SaleDocument } from '@floodgate/contracts';
 import { Shutdown } from '@floodgate/platform';
 import inject, { type DispatchFunc, type InjectOptions } from 'light-my-request';
 import { EntryTokens } from '../entry/entry-token.js';
 import { issueJwt } from '../identity/jwt.js';
-import { Board } from '../board/board.js';
-import { PlatformClock } from '../board/platform-clock.js';
-import { SaleCatalogue } from '../board/sale-catalogue.js';
+import { SaleCache } from '../sale-cache/sale-cache.js';
+import { PlatformClock } from '../sale-cache/platform-clock.js';
+import { SaleCatalogue } from '../sale-cache/sale-catalogue.js';
 import { configSchema, type GatewayConfig } from '../config.js';
 import { configureServer, serverOptions } from '../server/server.js';
 import { FakeClient } from './fake.client.js';
@@ -33,7 +33,7 @@ export const testConfig = (changes: Record<string, string> = {}): GatewayConfig 
 export interface Gateway {
   app: NestFastifyApplication;
   client: FakeClient;
-  board: Board;
+  saleCache: SaleCache;
   catalogue: SaleCatalogue;
   clock: PlatformClock;
   entryTokens: EntryTokens;
@@ -65,7 +65,7 @@ async function start(client: FakeClient, config: GatewayConfig, serves: 'all' | 
   return {
     app,
     client,
-    board: get(Board),
+    saleCache: get(SaleCache),
     catalogue: get(SaleCatalogue),
     clock: get(PlatformClock),
     entryTokens: get(EntryTokens),
@@ -138,7 +138,7 @@ export function aSale(changes: Partial<SaleDocument> = {}): SaleDocument {
 }
 
 /** A complete message about a lane, as seckill sends it. */
-export function aLane(sale: SaleDocument, changes: Partial<BoardLane> = {}): BoardLane {
+export function aLane(sale: SaleDocument, changes: Partial<LaneUpdate> = {}): LaneUpdate {
   return {
     saleId: sale.saleId,
     lane: 0,

@@ -1,4 +1,4 @@
-import { hash32, type AttemptResult, type BoardLane, type SaleDocument } from '@floodgate/contracts';
+import { hash32, type AttemptResult, type LaneUpdate, type SaleDocument } from '@floodgate/contracts';
 import { callOperation, type Given, type Got } from './contract.js';
 import { aLane, bearer, startGateway, type Gateway } from './gateway.fixture.js';
 import { FakeClient } from './fake.client.js';
@@ -20,15 +20,15 @@ export class ReservationFixture {
   }
 
   /** Gives the gateway a sale, and the lane that seckill would send. @param lane null if the sale is not in Redis */
-  publish(sale: SaleDocument, lane: Partial<BoardLane> | null = {}): SaleDocument {
-    const { catalogue, board } = this.gateway;
+  publish(sale: SaleDocument, lane: Partial<LaneUpdate> | null = {}): SaleDocument {
+    const { catalogue, saleCache } = this.gateway;
     catalogue.approved(sale);
-    board.applyWhole({ atMs: Date.now(), lanes: lane ? [aLane(sale, lane)] : [] }, board.gapCount);
+    saleCache.applyWhole({ atMs: Date.now(), lanes: lane ? [aLane(sale, lane)] : [] }, saleCache.gapCount);
     return sale;
   }
 
   /** Gives the gateway only the clock and the sale, so that it must ask seckill. */
-  publishWithoutBoard(sale: SaleDocument): SaleDocument {
+  publishWithoutStockUpdate(sale: SaleDocument): SaleDocument {
     this.gateway.catalogue.approved(sale);
     this.gateway.clock.see(Date.now());
     return sale;

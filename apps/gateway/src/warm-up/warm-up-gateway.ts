@@ -1,12 +1,12 @@
 import { once } from 'node:events';
 import type { RequestListener, Server } from 'node:http';
 import { createServer, type AddressInfo } from 'node:net';
-import { accept, type Ask, type BoardLane, type SaleDocument } from '@floodgate/contracts';
+import { accept, type Ask, type LaneUpdate, type SaleDocument } from '@floodgate/contracts';
 import { RequestClient, SeparateObjects, Shutdown, warmUpMaxMs } from '@floodgate/platform';
 import type { NestFastifyApplication } from '@nestjs/platform-fastify';
 import { gatewayModule } from '../app.module.js';
-import { Board } from '../board/board.js';
-import { SaleCatalogue } from '../board/sale-catalogue.js';
+import { SaleCache } from '../sale-cache/sale-cache.js';
+import { SaleCatalogue } from '../sale-cache/sale-catalogue.js';
 import type { GatewayConfig } from '../config.js';
 import { BlockList } from '../entry/block-list.js';
 import { EntryTokens } from '../entry/entry-token.js';
@@ -45,8 +45,8 @@ export async function warmUpGateway(
   const sale = received(saleAt(nowMs));
   objects.get(SaleCatalogue).approved(sale);
   objects.get(BlockList).version = 0;
-  const board = objects.get(Board);
-  board.applyWhole({ atMs: nowMs, lanes: [received(laneOf(sale, nowMs))] }, board.gapCount);
+  const saleCache = objects.get(SaleCache);
+  saleCache.applyWhole({ atMs: nowMs, lanes: [received(laneOf(sale, nowMs))] }, saleCache.gapCount);
   await app.getHttpAdapter().getInstance().ready();
   const http = app.getHttpServer();
   const port = createServer({ allowHalfOpen: true, noDelay: true }, (socket) => http.emit('connection', socket));
@@ -109,7 +109,7 @@ const admitAll = ({ attempts }: Ask<'reserve'>) => ({
   results: attempts.map(() => ({ word: 'reserved', number: ++number, reservedAtMs: Date.now() })),
 });
 
-const laneOf = ({ saleId, version, items }: SaleDocument, atMs: number): BoardLane => ({
+const laneOf = ({ saleId, version, items }: SaleDocument, atMs: number): LaneUpdate => ({
   saleId,
   lane: 0,
   epoch: 1,

@@ -31,7 +31,7 @@ class FakeOthers {
   }
 
   @Answers('get-board')
-  board({ saleIds }: Ask<'get-board'>): Answer<'get-board'> {
+  stockUpdate({ saleIds }: Ask<'get-board'>): Answer<'get-board'> {
     const lanes = (saleIds ?? []).flatMap((saleId) =>
       figures.has(saleId)
         ? [

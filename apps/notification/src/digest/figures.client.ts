@@ -5,8 +5,8 @@ import type { Figures } from './digest.text.js';
 
 const reader = serviceActor('notification');
 const reportMs = 15_000;
-const boardMs = 2_000;
-const boardSalesMax = 100;
+const stockTimeoutMs = 2_000;
+const salesPerRequestMax = 100;
 
 /** Reads the figures of a sale from the other services. If one does not answer, the next run of the job asks again. */
 @Injectable()
@@ -24,12 +24,12 @@ export class FiguresClient {
   /** The free units of the sales by Redis, which cost less than the report. Unknown ones are missing, for example while a lane is being loaded. */
   async remaining(saleIds: readonly string[]): Promise<Map<string, number>> {
     const left = new Map<string, number>();
-    for (let at = 0; at < saleIds.length; at += boardSalesMax) {
-      const part = saleIds.slice(at, at + boardSalesMax);
-      const board = await unlessSilent(
-        this.client.ask('get-board', { saleIds: part, known: 'all' }, { timeoutMs: boardMs }),
+    for (let at = 0; at < saleIds.length; at += salesPerRequestMax) {
+      const part = saleIds.slice(at, at + salesPerRequestMax);
+      const stockUpdate = await unlessSilent(
+        this.client.ask('get-board', { saleIds: part, known: 'all' }, { timeoutMs: stockTimeoutMs }),
       );
-      for (const [saleId, lanes] of Map.groupBy(board?.lanes ?? [], (lane) => lane.saleId))
+      for (const [saleId, lanes] of Map.groupBy(stockUpdate?.lanes ?? [], (lane) => lane.saleId))
         if (lanes.every(({ selling }) => selling))
           left.set(
             saleId,

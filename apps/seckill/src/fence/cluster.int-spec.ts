@@ -41,9 +41,9 @@ const ask = async (lane: LaneFixture, ...attempts: Attempt[]): Promise<string[]>
 };
 const selling = (lane: LaneFixture, epoch: number): Promise<void> =>
   eventually(() => {
-    expect(harness.boards.flatMap(({ lanes }) => lanes).findLast(({ saleId }) => saleId === lane.saleId)).toMatchObject(
-      { selling: true, epoch },
-    );
+    expect(
+      harness.stockUpdates.flatMap(({ lanes }) => lanes).findLast(({ saleId }) => saleId === lane.saleId),
+    ).toMatchObject({ selling: true, epoch });
   }, 60_000);
 
 /** Waits until the test's own Redis client knows that the lane has moved to this server. */

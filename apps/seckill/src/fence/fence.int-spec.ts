@@ -1,5 +1,5 @@
 import { afterAll, beforeAll, beforeEach, describe, expect, it, jest } from '@jest/globals';
-import type { Attempt, BoardLane } from '@floodgate/contracts';
+import type { Attempt, LaneUpdate } from '@floodgate/contracts';
 import { eventually } from '@floodgate/platform/testing';
 import type { Redis } from 'ioredis';
 import { LaneFixture } from '../support/lane.fixture.js';
@@ -44,16 +44,16 @@ const ask = async (lane: LaneFixture, ...attempts: Attempt[]): Promise<string[]>
   return results.map(({ word }) => word);
 };
 /** The last message to the gateways about a lane. */
-const lastBoard = (lane: LaneFixture): BoardLane | undefined =>
-  harness.boards.flatMap(({ lanes }) => lanes).findLast(({ saleId }) => saleId === lane.saleId);
+const lastUpdate = (lane: LaneFixture): LaneUpdate | undefined =>
+  harness.stockUpdates.flatMap(({ lanes }) => lanes).findLast(({ saleId }) => saleId === lane.saleId);
 const selling = async (lane: LaneFixture, epoch: number): Promise<void> => {
-  await eventually(() => expect(lastBoard(lane)).toMatchObject({ selling: true, epoch }), 30_000);
+  await eventually(() => expect(lastUpdate(lane)).toMatchObject({ selling: true, epoch }), 30_000);
 };
 const epochsLoaded = (lane: LaneFixture): number[] =>
   harness.book.loaded.filter(({ saleId }) => saleId === lane.saleId).map(({ epoch }) => epoch);
 
 describe('after a restart of Redis', () => {
-  it('stops selling, updates the board, requests a rebuild, loads the reservations from Postgres, and sells again', async () => {
+  it('stops selling, updates the stock update, requests a rebuild, loads the reservations from Postgres, and sells again', async () => {
     const lanes = [await armed(), await armed()];
     const [kept, released, fresh] = [
       lanes[0]!.attempt('ada', 'k', [[1, 2]]),
@@ -71,7 +71,7 @@ describe('after a restart of Redis', () => {
     });
     for (const lane of lanes) await selling(lane, 2);
     expect(
-      harness.boards
+      harness.stockUpdates
         .flatMap(({ lanes: all }) => all)
         .some(({ saleId, selling: sells }) => saleId === lanes[0]!.saleId && !sells),
     ).toBe(true);
@@ -118,7 +118,7 @@ describe('after a restart of Redis', () => {
     try {
       await reconnected(() => server.restart());
       await eventually(() => expect(requests).toBeGreaterThan(5), 30_000);
-      expect(lastBoard(lane)).toMatchObject({ selling: false });
+      expect(lastUpdate(lane)).toMatchObject({ selling: false });
       unjudged = 0;
       await selling(lane, 2);
     } finally {
@@ -175,7 +175,7 @@ describe('without a restart', () => {
       expect(await ask(lane, lane.attempt('ada', 'k'))).toEqual(['unavailable']);
       expect(performance.now() - before).toBeLessThan(200);
     });
-    expect(lastBoard(lane)).toMatchObject({ selling: false });
+    expect(lastUpdate(lane)).toMatchObject({ selling: false });
     server.signal('SIGCONT');
     await eventually(async () => expect((await ask(lane, lane.attempt('ada', 'k')))[0]).toMatch(/^re(served|played)$/));
     expect(epochsLoaded(lane)).toEqual([1]);
@@ -239,7 +239,7 @@ describe('arming', () => {
     await harness.run({ redis: server.url });
     const sources = (epoch: number) =>
       new Set(
-        harness.boards
+        harness.stockUpdates
           .filter(({ lanes }) =>
             lanes.some((each) => each.saleId === lane.saleId && each.selling && each.epoch === epoch),
           )

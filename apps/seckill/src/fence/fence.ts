@@ -1,6 +1,6 @@
 import { createLogger, InfrastructureError } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
-import { BoardStore } from '../stock/board.store.js';
+import { StockUpdateStore } from '../stock/stock-update.store.js';
 import { LoadStore } from '../stock/load.store.js';
 import { RedisClock } from './redis.clock.js';
 import { LaneRegistry, type Lane } from './lane.registry.js';
@@ -31,7 +31,7 @@ export class Fence {
   constructor(
     private readonly link: RedisLink,
     private readonly lanes: LaneRegistry,
-    private readonly boards: BoardStore,
+    private readonly stockUpdates: StockUpdateStore,
     private readonly loads: LoadStore,
     private readonly clock: RedisClock,
   ) {
@@ -63,7 +63,7 @@ export class Fence {
     for (const listener of this.onClosed) listener();
   }
 
-  /** Registers a function that runs after lanes were closed. It must send the board and check the lanes. */
+  /** Registers a function that runs after lanes were closed. It must send the stock update and check the lanes. */
   whenClosed(listener: () => void): void {
     this.onClosed.push(listener);
   }
@@ -86,7 +86,7 @@ export class Fence {
     const states = new Map(found.flatMap((one) => (one.status === 'fulfilled' ? [[one.value.server, one.value]] : [])));
     const failure = found.find((one) => one.status === 'rejected');
     if (states.size === 0) throw failure?.reason ?? new InfrastructureError('no redis server is known');
-    if (lanes.length === 0) this.clock.set(await this.boards.nowMs());
+    if (lanes.length === 0) this.clock.set(await this.stockUpdates.nowMs());
     const checks = await Promise.allSettled(
       lanes.map(async (lane) => {
         const state = states.get(this.link.servers.of(lane.keys.sale)!);
@@ -132,7 +132,7 @@ export class Fence {
     for (;;) {
       const stock = now.whole || performance.now() - lane.stockReadAtMs > stockKeptMs ? null : lane.view;
       if (!stock) lane.stockReadAtMs = performance.now();
-      const { nowMs, view } = await this.boards.read(
+      const { nowMs, view } = await this.stockUpdates.read(
         lane.keys,
         { load: lane.admittedLoad, count: lane.admittedHashes.length, stock },
         admittedPage,

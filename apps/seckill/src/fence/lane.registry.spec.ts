@@ -1,5 +1,5 @@
 import { describe, expect, it } from '@jest/globals';
-import type { LaneView } from '../stock/board.store.js';
+import type { LaneView } from '../stock/stock-update.store.js';
 import { Lane } from './lane.registry.js';
 
 const second = 1_000;

@@ -2,7 +2,7 @@ import { accountOfHolder, hash32, type LaneLoad } from '@floodgate/contracts';
 import { Injectable } from '@nestjs/common';
 import { backOffDelay } from '@floodgate/platform';
 import { lanesClosed } from '../metrics.js';
-import type { LaneView } from '../stock/board.store.js';
+import type { LaneView } from '../stock/stock-update.store.js';
 import { keysOf, type LaneKeys } from '../stock/lane.keys.js';
 
 /** If a load shows no progress for this time, it counts as lost, for example because its message is a dead letter. */

@@ -2,7 +2,7 @@ import { describe, expect, it } from '@jest/globals';
 import type { Publisher } from '@floodgate/platform';
 import { ReservationRelay } from '../relay/reservation.relay.js';
 import type { Reaper } from '../relay/reaper.js';
-import type { LaneView } from '../stock/board.store.js';
+import type { LaneView } from '../stock/stock-update.store.js';
 import type { RelayStore } from '../stock/relay.store.js';
 import type { Fence } from './fence.js';
 import type { LaneList } from './lane.list.js';

@@ -1,7 +1,7 @@
 import { isStockAccount, type Ask, type AttemptResult, type Reservation } from '@floodgate/contracts';
 import { crashPoint, createLogger, errorText, Publisher } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
-import { BoardBeat } from '../board/board.beat.js';
+import { StockBroadcaster } from '../stock-updates/stock-broadcaster.js';
 import { Fence } from '../fence/fence.js';
 import type { Lane } from '../fence/lane.registry.js';
 import { reservationsConfirmed, vectorAttempts, vectorsInFlight } from '../metrics.js';
@@ -37,7 +37,7 @@ export class LaneReserver {
     private readonly entries: ConfirmedEntries,
     private readonly publisher: Publisher,
     private readonly fence: Fence,
-    private readonly board: BoardBeat,
+    private readonly broadcaster: StockBroadcaster,
   ) {}
 
   /**
@@ -68,7 +68,7 @@ export class LaneReserver {
     const results = reply.results.map((result) => (result.word === 'malformed' ? unavailable : result));
     if (reply.unconfirmed.length === 0) return results;
     crashPoint('reserve.after-lua');
-    this.board.touch(lane);
+    this.broadcaster.touch(lane);
     if (!(await this.confirm(lane, epoch, reply.unconfirmed, reply.relayId)))
       for (const at of reply.waiting) results[at] = outcomeUnknown;
     return results;

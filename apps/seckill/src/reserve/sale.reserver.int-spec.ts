@@ -111,7 +111,7 @@ describe('a lane that lacks units', () => {
     );
   });
 
-  it('does not call units in transfer sold out, nor does the board, however long the transfer takes', async () => {
+  it('does not call units in transfer sold out, nor does the stock update, however long the transfer takes', async () => {
     harness.book.booksTransfers = false;
     const [first, second] = lanes;
     expect(words(await reserve(first, ...buyers(first, 5)))).toEqual(Array(5).fill('reserved'));
@@ -122,8 +122,8 @@ describe('a lane that lacks units', () => {
     expect(harness.book.takenBack.filter(({ saleId }) => saleId === first.saleId)).toMatchObject([
       { lane: 1, takeBacks: [{ toLane: 0, quantity: 5 }] },
     ]);
-    const board = await harness.client.ask('get-board', { saleIds: [first.saleId] });
-    expect(board.lanes.map(({ items }) => items[0])).toEqual([
+    const stockUpdate = await harness.client.ask('get-board', { saleIds: [first.saleId] });
+    expect(stockUpdate.lanes.map(({ items }) => items[0])).toEqual([
       [first.item(1), 0, 5],
       [first.item(1), 5, 0],
     ]);

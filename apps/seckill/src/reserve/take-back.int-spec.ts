@@ -45,7 +45,7 @@ const hold = async (key: string, quantity: number, item = 1) =>
   ).result;
 const takenBack = () => harness.book.takenBack.filter(({ saleId }) => saleId === lane.saleId);
 const available = () =>
-  harness.boards
+  harness.stockUpdates
     .flatMap(({ lanes }) => lanes)
     .filter(({ saleId }) => saleId === lane.saleId)
     .flatMap(({ items }) => items)
@@ -111,7 +111,7 @@ describe('units that an operator takes back', () => {
 });
 
 describe('a changed allotment', () => {
-  it('is shown on the board at once, even if messages are repeated or out of order', async () => {
+  it('is shown on the stock update at once, even if messages are repeated or out of order', async () => {
     for (const [version, allotment] of [
       [2, 7],
       [4, 9],

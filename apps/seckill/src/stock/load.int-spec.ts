@@ -238,7 +238,7 @@ describe('a rebuild', () => {
   });
 });
 
-it('without free memory refuses reservations, but still releases units and answers the board', async () => {
+it('without free memory refuses reservations, but still releases units and answers the stock update', async () => {
   await lane.load();
   const attempt = lane.attempt('ada', 'k');
   await lane.decide(attempt);

@@ -168,7 +168,7 @@ describe('the order of refusals', () => {
 
   it('sells by the newest times of the sale', async () => {
     await lane.load();
-    const nowMs = await lane.boards.nowMs();
+    const nowMs = await lane.stockUpdates.nowMs();
     const times = [
       [nowMs + 60_000, nowMs + 90_000, 'not-open'],
       [nowMs - 60_000, nowMs + 60_000, 'reserved'],
@@ -212,7 +212,7 @@ describe('the order of refusals', () => {
   });
 
   it('opens and closes the sale to the millisecond', async () => {
-    const { nowMs } = await lane.boards.read(lane.keys, { load: '', count: 0, stock: null }, 0);
+    const { nowMs } = await lane.stockUpdates.read(lane.keys, { load: '', count: 0, stock: null }, 0);
     await lane.load({ opensAtMs: nowMs, closesAtMs: nowMs + hourMs });
     expect(await lane.words(lane.attempt('ada', 'k'))).toEqual(['reserved']);
     await redis.hset(lane.keys.sale, 'closesAtMs', String(nowMs));

@@ -13,7 +13,7 @@ export const scripts = {
   beat: new RedisScript('beat.lua'),
   recount: new RedisScript('recount.lua'),
   open: new RedisScript('open.lua'),
-  board: new RedisScript('board.lua'),
+  board: new RedisScript('stock-update.lua'),
   renameBuyer: new RedisScript('rename-buyer.lua'),
   relay: new RedisScript('relay.lua'),
 } as const;

@@ -2,7 +2,7 @@ import { configToken } from '@floodgate/platform';
 import { Module } from '@nestjs/common';
 import type { Config } from '../config.js';
 import { RedisModule } from '../redis/redis.module.js';
-import { BoardStore } from './board.store.js';
+import { StockUpdateStore } from './stock-update.store.js';
 import { LoadStore } from './load.store.js';
 import { RecordStore } from './record.store.js';
 import { RedisPersistence } from './redis.persistence.js';
@@ -14,7 +14,7 @@ import { StockStore } from './stock.store.js';
 @Module({
   imports: [RedisModule],
   providers: [
-    BoardStore,
+    StockUpdateStore,
     LoadStore,
     RecordStore,
     RedisServers,
@@ -26,6 +26,6 @@ import { StockStore } from './stock.store.js';
       inject: [configToken],
     },
   ],
-  exports: [BoardStore, LoadStore, RecordStore, RedisPersistence, RedisServers, RelayStore, StockStore],
+  exports: [StockUpdateStore, LoadStore, RecordStore, RedisPersistence, RedisServers, RelayStore, StockStore],
 })
 export class StockModule {}

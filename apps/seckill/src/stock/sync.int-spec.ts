@@ -254,10 +254,11 @@ describe('the relay', () => {
   });
 });
 
-describe('the board', () => {
+describe('the stock update', () => {
   it('reads the stock of a lane only after a change', async () => {
     const before = await lane.view();
-    const read = async () => (await lane.boards.read(lane.keys, { load: '', count: 0, stock: before }, 0)).view!.items;
+    const read = async () =>
+      (await lane.stockUpdates.read(lane.keys, { load: '', count: 0, stock: before }, 0)).view!.items;
     expect(await read()).toBe(before.items);
     await lane.decide(lane.attempt('ada', 'k'));
     expect(await read()).not.toEqual(before.items);

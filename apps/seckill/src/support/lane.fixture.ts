@@ -9,7 +9,7 @@ import {
   type SyncRow,
 } from '@floodgate/contracts';
 import type { Redis } from 'ioredis';
-import { BoardStore, type LaneView } from '../stock/board.store.js';
+import { StockUpdateStore, type LaneView } from '../stock/stock-update.store.js';
 import { keysOf } from '../stock/lane.keys.js';
 import { LoadStore } from '../stock/load.store.js';
 import { RecordStore } from '../stock/record.store.js';
@@ -51,7 +51,7 @@ export class LaneFixture {
   readonly stock;
   readonly records;
   readonly loads;
-  readonly boards;
+  readonly stockUpdates;
   readonly relay;
   epoch = 0;
   private seen: LaneView | null = null;
@@ -65,7 +65,7 @@ export class LaneFixture {
     this.stock = new StockStore(redis);
     this.records = new RecordStore(redis);
     this.loads = new LoadStore(redis, new RedisServers(redis));
-    this.boards = new BoardStore(redis);
+    this.stockUpdates = new StockUpdateStore(redis);
     this.relay = new RelayStore(redis);
   }
 
@@ -125,9 +125,9 @@ export class LaneFixture {
     return (await this.results(...attempts)).map(({ word }) => word);
   }
 
-  /** The lane as the board reads it; the stock is read again only after a change. */
+  /** The lane as the stock update reads it; the stock is read again only after a change. */
   async view(): Promise<LaneView> {
-    const { view } = await this.boards.read(this.keys, { load: '', count: 0, stock: this.seen }, 100_000);
+    const { view } = await this.stockUpdates.read(this.keys, { load: '', count: 0, stock: this.seen }, 100_000);
     if (!view) throw new Error('no lane');
     return (this.seen = view);
   }

@@ -1,6 +1,6 @@
 import { setTimeout as wait } from 'node:timers/promises';
-import type { Board, LaneLoad } from '@floodgate/contracts';
-import { ConsumeBoard, Publisher, RequestClient } from '@floodgate/platform';
+import type { StockUpdate, LaneLoad } from '@floodgate/contracts';
+import { ConsumeStockUpdates, Publisher, RequestClient } from '@floodgate/platform';
 import {
   borrowNamespace,
   eventually,
@@ -28,7 +28,7 @@ export interface SeckillUrls {
 
 /** One or more real seckill instances in their own namespace, with a simulated order service. */
 export class SeckillHarness {
-  readonly boards: Board[] = [];
+  readonly stockUpdates: StockUpdate[] = [];
   readonly book = new OrderBook();
   private readonly instances: MessagingHarness[] = [];
   private order!: MessagingHarness;
@@ -38,7 +38,7 @@ export class SeckillHarness {
   static async start(urls: SeckillUrls): Promise<SeckillHarness> {
     const harness = new SeckillHarness(await borrowNamespace());
     harness.order = await MessagingHarness.start({
-      controllers: [orderFake(harness.book), boardListener(harness.boards)],
+      controllers: [orderFake(harness.book), stockUpdateListener(harness.stockUpdates)],
       namespace: harness.namespace,
       service: 'order',
       fallback: urls.http?.options,
@@ -117,13 +117,13 @@ export class SeckillHarness {
   }
 }
 
-function boardListener(boards: Board[]): Type {
+function stockUpdateListener(stockUpdates: StockUpdate[]): Type {
   @Controller()
-  class BoardListener {
-    @ConsumeBoard()
-    add(board: Board): void {
-      boards.push(board);
+  class StockUpdateListener {
+    @ConsumeStockUpdates()
+    add(stockUpdate: StockUpdate): void {
+      stockUpdates.push(stockUpdate);
     }
   }
-  return BoardListener;
+  return StockUpdateListener;
 }

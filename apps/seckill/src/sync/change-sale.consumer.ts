@@ -1,6 +1,6 @@
 import { Consume, type DeliveryOf } from '@floodgate/platform';
 import { Controller } from '@nestjs/common';
-import { BoardBeat } from '../board/board.beat.js';
+import { StockBroadcaster } from '../stock-updates/stock-broadcaster.js';
 import { Fence } from '../fence/fence.js';
 import { StockStore } from '../stock/stock.store.js';
 
@@ -12,7 +12,7 @@ export class ChangeSaleConsumer {
   constructor(
     private readonly stock: StockStore,
     private readonly fence: Fence,
-    private readonly board: BoardBeat,
+    private readonly broadcaster: StockBroadcaster,
   ) {}
 
   /**
@@ -26,7 +26,7 @@ export class ChangeSaleConsumer {
       const state = body.state === 'APPROVED' && body.closesAtMs !== undefined ? 'ARMED' : body.state;
       if (!lastingStates.has(state)) continue;
       for (const lane of await this.fence.findLanes(body.saleId)) {
-        if ((await this.stock.changeState(lane.keys, { ...body, state })) === 'changed') this.board.touch(lane);
+        if ((await this.stock.changeState(lane.keys, { ...body, state })) === 'changed') this.broadcaster.touch(lane);
       }
     }
   }

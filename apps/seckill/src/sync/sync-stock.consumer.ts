@@ -1,7 +1,7 @@
 import type { Allotment, Decided, MessageBody, SyncRow } from '@floodgate/contracts';
 import { Consume, crashPoint, type DeliveryOf, type Verdict } from '@floodgate/platform';
 import { Controller } from '@nestjs/common';
-import { BoardBeat } from '../board/board.beat.js';
+import { StockBroadcaster } from '../stock-updates/stock-broadcaster.js';
 import { Fence } from '../fence/fence.js';
 import { LaneRegistry } from '../fence/lane.registry.js';
 import { rowsSynced } from '../metrics.js';
@@ -18,7 +18,7 @@ export class SyncStockConsumer {
     private readonly stock: StockStore,
     private readonly lanes: LaneRegistry,
     private readonly fence: Fence,
-    private readonly board: BoardBeat,
+    private readonly broadcaster: StockBroadcaster,
     private readonly servers: RedisServers,
   ) {}
 
@@ -73,7 +73,7 @@ export class SyncStockConsumer {
     rowsSynced.inc({ outcome: 'adopted' }, adopted);
     const lane = this.lanes.get(saleId, number);
     if (!lane) return;
-    if (applied + restocked > 0) this.board.touch(lane);
+    if (applied + restocked > 0) this.broadcaster.touch(lane);
     // Causes a new load of the lane, which reads these changes from Postgres.
     if (word === 'allotment-unknown') this.fence.distrust(lane, lane.epoch, word);
     // Some rows have higher numbers than Redis has given, so Redis has lost reservations.

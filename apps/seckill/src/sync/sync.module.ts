@@ -1,5 +1,5 @@
 import { Module } from '@nestjs/common';
-import { StockUpdateModule } from '../board/stock-update.module.js';
+import { StockUpdateModule } from '../stock-updates/stock-update.module.js';
 import { FenceModule } from '../fence/fence.module.js';
 import { StockModule } from '../stock/stock.module.js';
 import { ChangeSaleConsumer } from './change-sale.consumer.js';

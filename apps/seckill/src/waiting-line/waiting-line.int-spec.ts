@@ -7,7 +7,7 @@ import {
   joinedDigest,
   pseudonymOf,
   rehearsalId,
-  type Board,
+  type StockUpdate,
   type WaitingLine,
 } from '@floodgate/contracts';
 import { eventually } from '@floodgate/platform/testing';
@@ -102,8 +102,8 @@ describe('a line of a running seckill', () => {
   afterAll(() => seckill.close());
 
   const newest = (of: string): WaitingLine | undefined =>
-    seckill.boards
-      .flatMap((board: Board) => board.lines ?? [])
+    seckill.stockUpdates
+      .flatMap((stockUpdate: StockUpdate) => stockUpdate.lines ?? [])
       .filter((one) => one.saleId === of)
       .toSorted((a, b) => a.version - b.version)
       .at(-1);

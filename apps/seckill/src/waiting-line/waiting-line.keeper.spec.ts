@@ -52,7 +52,7 @@ async function moveWaitingLineOf(state: string, movedMs = 0): Promise<Record<str
         },
       ],
     } as never,
-    { publishBoard: nothing } as never,
+    { publishStockUpdate: nothing } as never,
   );
   keeper.note('Sale000001');
   await keeper.run();

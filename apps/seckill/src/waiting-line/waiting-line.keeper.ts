@@ -107,7 +107,7 @@ export class WaitingLineKeeper {
     const moved = waitingLines.filter((waitingLine) => waitingLine !== null);
     if (moved.length === 0) return;
     const atMs = Math.max(...moved.map((waitingLine) => waitingLine.atMs));
-    this.publisher.publishBoard({ source: this.source, seq: this.seq++, atMs, lanes: [], lines: moved });
+    this.publisher.publishStockUpdate({ source: this.source, seq: this.seq++, atMs, lanes: [], lines: moved });
   }
 
   /** Finds lines that were begun by other processes. */

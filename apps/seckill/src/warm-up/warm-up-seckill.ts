@@ -10,7 +10,7 @@ import {
 } from '@floodgate/platform';
 import { Redis } from 'ioredis';
 import { AppModule } from '../app.module.js';
-import { BoardBeat } from '../board/board.beat.js';
+import { StockBroadcaster } from '../stock-updates/stock-broadcaster.js';
 import { Fence } from '../fence/fence.js';
 import { LaneRegistry } from '../fence/lane.registry.js';
 import { ConfirmedEntries } from '../relay/confirmed.entries.js';
@@ -45,7 +45,7 @@ export async function warmUpSeckill(maxMs: number = warmUpMaxMs('production')): 
     [Shutdown, new Shutdown()],
     [LaneRegistry, lanes],
     [Fence, { findLane: () => Promise.resolve(lane) }],
-    [BoardBeat, { touch: () => undefined }],
+    [StockBroadcaster, { touch: () => undefined }],
     [ConfirmedEntries, { add: () => undefined }],
     [LaneTransfer, {}],
   ]);

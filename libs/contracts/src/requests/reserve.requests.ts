@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { boardLaneSchema, waitingLineSchema } from '../board.js';
+import { laneUpdateSchema, waitingLineSchema } from '../stock-update.js';
 import { accountSchema } from '../account.js';
 import { idSchema } from '../message-fields.js';
 import { lane, listOf, nowMs, rid, saleId } from './fields.js';
@@ -148,14 +148,14 @@ export const reserveRequests = {
     sales: z.array(saleAttemptsSchema).max(1_000).optional(),
     watched: z.array(saleId).max(1_000).optional(),
   }).outcome<SaleAttempts[] | null>(),
-  /** The complete board of these sales, or with null of all sales. Only the board of all sales has the waiting lines. */
+  /** The complete stock update of these sales, or with null of all sales. Only the stock update of all sales has the waiting lines. */
   'get-board': toSeckill({
     saleIds: z.array(saleId).nullable(),
     /** Admissions that the answer leaves out, because the asker has this many of a load, or needs none. */
     known: z
       .union([z.literal('all'), z.array(z.object({ saleId, lane, load: z.string(), admitted: z.int().min(0) }))])
       .optional(),
-  }).checkedAnswer({ atMs: nowMs, lanes: z.array(boardLaneSchema), lines: z.array(waitingLineSchema).optional() }),
+  }).checkedAnswer({ atMs: nowMs, lanes: z.array(laneUpdateSchema), lines: z.array(waitingLineSchema).optional() }),
   /** The hot path: a vector of attempts of one lane, with the results in the same order. Not executed after `deadlineAtMs` by Redis's clock. */
   reserve: toReserver({
     saleId,

@@ -1,6 +1,6 @@
 import { Controller } from '@nestjs/common';
 import { accept, type Outcome, type UploadView } from '@floodgate/contracts';
-import { PlatformClock } from '../../board/platform-clock.js';
+import { PlatformClock } from '../../sale-cache/platform-clock.js';
 import { streamedBody, type StreamedBody } from '../../http/streamed-body.js';
 import { Operation, type Answer, type Call } from '../../openapi/operation.decorator.js';
 import { isRefusal, Services } from '../../services.js';

@@ -8,7 +8,7 @@ import {
   type Outcome,
   type SaleItemView,
 } from '@floodgate/contracts';
-import { PlatformClock } from '../../board/platform-clock.js';
+import { PlatformClock } from '../../sale-cache/platform-clock.js';
 import { Operation, type Answer, type Call } from '../../openapi/operation.decorator.js';
 import { streamedBody } from '../../http/streamed-body.js';
 import { Services } from '../../services.js';

@@ -9,7 +9,7 @@ import {
   type Refusal,
   type SaleView,
 } from '@floodgate/contracts';
-import { PlatformClock } from '../../board/platform-clock.js';
+import { PlatformClock } from '../../sale-cache/platform-clock.js';
 import { Operation, type Answer, type Call } from '../../openapi/operation.decorator.js';
 import { isRefusal, Services } from '../../services.js';
 

@@ -10,10 +10,10 @@ import {
   type SaleSecond,
 } from '@floodgate/contracts';
 import { isoTime } from '@floodgate/platform';
-import { nextUnits } from '../../board/next-units.js';
-import { publicState } from '../../board/sale-window.js';
-import { Sales } from '../../board/sales.js';
-import { WaitingLines } from '../../board/waiting-lines.js';
+import { nextUnits } from '../../sale-cache/next-units.js';
+import { publicState } from '../../sale-cache/sale-window.js';
+import { Sales } from '../../sale-cache/sales.js';
+import { WaitingLines } from '../../sale-cache/waiting-lines.js';
 import { stockOf } from '../../sale/public-sale.js';
 import { Switches } from '../../switches/switches.js';
 import { LiveFigures } from '../../figures/live-figures.js';
@@ -40,7 +40,7 @@ export class LiveSales {
   look(document: SaleDocument): LiveSaleView {
     const { saleId, title, opensAtMs, closesAtMs, entriesCloseAtMs } = document;
     const nowMs = this.sales.clock.nowOrLocalMs();
-    const lanes = document.archived ? [] : this.sales.board.lanesOf(saleId);
+    const lanes = document.archived ? [] : this.sales.saleCache.lanesOf(saleId);
     const state = publicState(document, lanes, nowMs);
     const isOver = state === 'ENDED' || state === 'WITHDRAWN';
     const items = document.items.map((item): LiveItemView => {
@@ -55,7 +55,7 @@ export class LiveSales {
       state,
       isBeforeOpening: nowMs < opensAtMs,
       isEnabled: this.switches.values['reservations.enabled'],
-      isBoardCurrent: this.sales.board.isCurrent(),
+      isCacheCurrent: this.sales.saleCache.isCurrent(),
       isSelling: lanes.length >= document.lanes && lanes.every(({ selling }) => selling),
       left: units.left,
       mayReturn: units.unpaid > 0 || nextUnits(document, nowMs) !== undefined,

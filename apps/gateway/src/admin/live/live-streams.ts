@@ -11,7 +11,7 @@ import {
 } from '@floodgate/contracts';
 import { Shutdown } from '@floodgate/platform';
 import type { FastifyReply, FastifyRequest } from 'fastify';
-import { SaleCatalogue } from '../../board/sale-catalogue.js';
+import { SaleCatalogue } from '../../sale-cache/sale-catalogue.js';
 import { EventStream } from '../../http/event-stream.js';
 import { Callers } from '../../identity/callers.js';
 import { bearerToken } from '../../identity/jwt.js';

@@ -6,8 +6,8 @@ export interface SaleFacts {
   isBeforeOpening: boolean;
   /** The switch `reservations.enabled`. */
   isEnabled: boolean;
-  /** Whether the board is complete and recent. */
-  isBoardCurrent: boolean;
+  /** Whether the sale cache is complete and recent. */
+  isCacheCurrent: boolean;
   /** Whether seckill sells from all lanes. */
   isSelling: boolean;
   left: number;
@@ -46,7 +46,7 @@ const rules: readonly Rule[] = [
   ['waiting', 'paused', ({ state }) => state === 'PAUSED'],
   ['still', 'switched-off', ({ isEnabled }) => !isEnabled],
   ['still', 'not-armed', ({ state }) => state !== 'OPEN'],
-  ['still', 'no-news', ({ isBoardCurrent }) => !isBoardCurrent],
+  ['still', 'no-news', ({ isCacheCurrent }) => !isCacheCurrent],
   ['still', 'redis', ({ isSelling }) => !isSelling],
   ['still', 'postgres', ({ undecidedMs }) => undecidedMs >= undecidedMaxMs],
   ['waiting', 'sold-out', ({ left, mayReturn }) => left === 0 && mayReturn],

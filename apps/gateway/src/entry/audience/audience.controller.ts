@@ -1,7 +1,7 @@
 import { Controller } from '@nestjs/common';
 import { refuse } from '@floodgate/contracts';
 import { RefusalReport } from '../refusal-report.js';
-import { SaleCatalogue } from '../../board/sale-catalogue.js';
+import { SaleCatalogue } from '../../sale-cache/sale-catalogue.js';
 import { Operation, type Answer, type Call } from '../../openapi/operation.decorator.js';
 import { Services, isRefusal } from '../../services.js';
 import { Audiences } from './audiences.js';

@@ -57,7 +57,7 @@ describe('a sale with an audience', () => {
     await gateway.catalogue.refresh();
     const lanes = [aLane(sale), aLane(open)];
     gateway.clock.see(lanes[0]!.atMs);
-    gateway.board.applyWhole({ atMs: lanes[0]!.atMs, lanes }, null);
+    gateway.saleCache.applyWhole({ atMs: lanes[0]!.atMs, lanes }, null);
   });
   afterEach(() => gateway.close());
 

@@ -1,8 +1,8 @@
 import { Injectable, type OnApplicationBootstrap } from '@nestjs/common';
 import { memberHashes, refuse, unpackHashes, type Answer, type Refusal, type SaleDocument } from '@floodgate/contracts';
 import { Shutdown } from '@floodgate/platform';
-import { PlatformClock } from '../../board/platform-clock.js';
-import { SaleCatalogue } from '../../board/sale-catalogue.js';
+import { PlatformClock } from '../../sale-cache/platform-clock.js';
+import { SaleCatalogue } from '../../sale-cache/sale-catalogue.js';
 import { repeat } from '../../repeat.js';
 import { Services, isRefusal } from '../../services.js';
 import { Audience } from './audience.js';

@@ -19,9 +19,9 @@ async function another(document = sale): Promise<Gateway> {
   return gateway;
 }
 
-/** Refreshes the board, which is trusted for only three seconds: solving a puzzle may take longer. */
-function beat({ board, catalogue }: Gateway): void {
-  board.applyWhole({ atMs: Date.now(), lanes: [aLane(catalogue.get(sale.saleId) ?? sale)] }, board.gapCount);
+/** Refreshes the sale cache, which is trusted for only three seconds: solving a puzzle may take longer. */
+function beat({ saleCache, catalogue }: Gateway): void {
+  saleCache.applyWhole({ atMs: Date.now(), lanes: [aLane(catalogue.get(sale.saleId) ?? sale)] }, saleCache.gapCount);
 }
 
 beforeEach(() => {

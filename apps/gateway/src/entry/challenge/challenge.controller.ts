@@ -1,7 +1,7 @@
 import { Controller } from '@nestjs/common';
 import { refuse } from '@floodgate/contracts';
 import { isoTime } from '@floodgate/platform';
-import { Sales } from '../../board/sales.js';
+import { Sales } from '../../sale-cache/sales.js';
 import { Operation, type Answer, type Call } from '../../openapi/operation.decorator.js';
 import { isRefusal } from '../../services.js';
 import { SolutionCheck } from './solution-check.js';

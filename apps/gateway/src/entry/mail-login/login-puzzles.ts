@@ -1,6 +1,6 @@
 import { refuse, type Refusal } from '@floodgate/contracts';
 import { Injectable } from '@nestjs/common';
-import { PlatformClock } from '../../board/platform-clock.js';
+import { PlatformClock } from '../../sale-cache/platform-clock.js';
 import { ChallengeDifficulty } from '../challenge/challenge-difficulty.js';
 import { Challenges } from '../challenge/challenge.js';
 import { SolutionCheck } from '../challenge/solution-check.js';

@@ -1,5 +1,5 @@
 import { Injectable } from '@nestjs/common';
-import { WaitingLines } from '../../board/waiting-lines.js';
+import { WaitingLines } from '../../sale-cache/waiting-lines.js';
 
 /** How many newcomers a gateway wants in a second. While a long line calls its buyers, newcomers would only take time from them. */
 const wantedPerSecond = { withLongLine: 300, otherwise: 3_000 };

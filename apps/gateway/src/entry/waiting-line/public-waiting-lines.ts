@@ -1,10 +1,10 @@
 import { Injectable } from '@nestjs/common';
 import type { SaleDocument } from '@floodgate/contracts';
-import type { LaneSnapshot } from '../../board/lane-snapshot.js';
-import { PlatformClock } from '../../board/platform-clock.js';
-import { RecentLanes } from '../../board/recent-lanes.js';
-import { RecentResponses, type Recent } from '../../board/recent-responses.js';
-import { WaitingLines } from '../../board/waiting-lines.js';
+import type { LaneSnapshot } from '../../sale-cache/lane-snapshot.js';
+import { PlatformClock } from '../../sale-cache/platform-clock.js';
+import { RecentLanes } from '../../sale-cache/recent-lanes.js';
+import { RecentResponses, type Recent } from '../../sale-cache/recent-responses.js';
+import { WaitingLines } from '../../sale-cache/waiting-lines.js';
 import { PollPace } from '../../limits/poll-pace.js';
 import { Switches } from '../../switches/switches.js';
 import { waitingLineView } from './waiting-line.view.js';

@@ -10,7 +10,7 @@ import {
 } from '@floodgate/contracts';
 import QuickLRU from 'quick-lru';
 import { EntryTokens, type Entry, type EntryTokenState } from '../entry-token.js';
-import { WaitingLines } from '../../board/waiting-lines.js';
+import { WaitingLines } from '../../sale-cache/waiting-lines.js';
 
 /** More than the buyers who try too early at one gateway within a few seconds. quick-lru keeps up to twice as many. */
 const pressesMax = 25_000;

@@ -5,7 +5,7 @@ import { Backlog } from '../../limits/backlog.js';
 import { TokenBuckets } from '../../limits/token-buckets.js';
 import { isRefusal, Services, UnansweredError } from '../../services.js';
 import { Switches } from '../../switches/switches.js';
-import { WaitingLines } from '../../board/waiting-lines.js';
+import { WaitingLines } from '../../sale-cache/waiting-lines.js';
 
 /** Time-out for joining a line. It is long, because buyers join long before their turn. */
 const timeoutMs = 3_000;

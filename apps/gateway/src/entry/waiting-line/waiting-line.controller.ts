@@ -1,5 +1,5 @@
 import { Controller } from '@nestjs/common';
-import { SaleCatalogue } from '../../board/sale-catalogue.js';
+import { SaleCatalogue } from '../../sale-cache/sale-catalogue.js';
 import { Operation, type Answer, type Call, type writtenByHandler } from '../../openapi/operation.decorator.js';
 import { sendPrepared } from '../../openapi/tagged-answer.js';
 import { isRefusal } from '../../services.js';

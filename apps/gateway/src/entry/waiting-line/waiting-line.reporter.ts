@@ -6,7 +6,7 @@ import { AttemptCounts } from '../../figures/attempt-counts.js';
 import { Backlog } from '../../limits/backlog.js';
 import { isRefusal, Services } from '../../services.js';
 import { Switches } from '../../switches/switches.js';
-import { WaitingLines } from '../../board/waiting-lines.js';
+import { WaitingLines } from '../../sale-cache/waiting-lines.js';
 import { Turns } from './turns.js';
 
 const everyMs = 250;

@@ -3,7 +3,7 @@ import { drawnNumber, type AttemptResult, type WaitingLine, type SaleDocument } 
 import { Shutdown, type RequestClient } from '@floodgate/platform';
 import { AttemptCounts } from '../../figures/attempt-counts.js';
 import type { AttemptTallies } from '../../figures/attempt-tallies.js';
-import { BoardKeeper } from '../../board/board-keeper.js';
+import { SaleCacheRefresher } from '../../sale-cache/sale-cache-refresher.js';
 import { Services } from '../../services.js';
 import { aLane, aSale, bearer, hour, startGateway } from '../../testing/gateway.fixture.js';
 import { FakeClient } from '../../testing/fake.client.js';
@@ -12,7 +12,7 @@ import { buyer, codeOf, ReservationFixture } from '../../testing/reservation.fix
 import { turnLimits } from '../../direct/turn-limits.js';
 import { EarlyRefusal } from '../admission.js';
 import { WaitingLineReporter, type WaitingLineLoad } from './waiting-line.reporter.js';
-import { WaitingLines } from '../../board/waiting-lines.js';
+import { WaitingLines } from '../../sale-cache/waiting-lines.js';
 import { waitingLineStatus } from './waiting-line.view.js';
 import { Turns } from './turns.js';
 
@@ -74,7 +74,7 @@ const look = async () =>
 
 describe('a sale without a line', () => {
   it('shows that it has none, and issues entry tokens without a number', async () => {
-    // The check of the first answer compiles its schema. On a busy machine, the board is too old afterwards.
+    // The check of the first answer compiles its schema. On a busy machine, the sale cache is too old afterwards.
     await look();
     fixture.publish(sale);
     expect(await look()).toMatchObject({ state: 'none', counter: 0, last: 0, unitsLeft: 15, unitsUnpaid: 0 });
@@ -221,7 +221,7 @@ it('is known to a new gateway from its start, so that newcomers do not get in ah
     .on('join-line', () => ({ ok: true, value: { numbers: [1_001] } }));
   const started = await startGateway(client);
   started.catalogue.approved(sale);
-  await started.app.get(BoardKeeper, { strict: false }).closeGap();
+  await started.app.get(SaleCacheRefresher, { strict: false }).closeGap();
   const { json } = await callOperation(started.app, 'createEntryToken', {
     path: { saleId: sale.saleId },
     headers: bearer(buyer, 'buyer'),

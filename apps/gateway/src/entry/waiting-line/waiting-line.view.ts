@@ -6,10 +6,10 @@ import {
   type WaitingLineStatusView,
 } from '@floodgate/contracts';
 import { isoTime } from '@floodgate/platform';
-import type { LaneSnapshot } from '../../board/lane-snapshot.js';
-import { nextUnits } from '../../board/next-units.js';
-import { publicState } from '../../board/sale-window.js';
-import { seedHashOf, type DrawView } from '../../board/waiting-lines.js';
+import type { LaneSnapshot } from '../../sale-cache/lane-snapshot.js';
+import { nextUnits } from '../../sale-cache/next-units.js';
+import { publicState } from '../../sale-cache/sale-window.js';
+import { seedHashOf, type DrawView } from '../../sale-cache/waiting-lines.js';
 
 /** The speed is shown only after it has been measured for this long. */
 const speedAfterMs = 15_000;

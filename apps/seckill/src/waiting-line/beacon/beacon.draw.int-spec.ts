@@ -58,7 +58,9 @@ describe('a draw with the public beacon', () => {
     for (const lane of seckill.book.lanes) if (lane.saleId === saleId) Object.assign(lane, change);
     await seckill.publisher.publish('sale.changed', change);
     await eventually(() => {
-      const lanes = seckill.boards.flatMap((board) => board.lanes).filter((lane) => lane.saleId === saleId);
+      const lanes = seckill.stockUpdates
+        .flatMap((stockUpdate) => stockUpdate.lanes)
+        .filter((lane) => lane.saleId === saleId);
       if (!lanes.some(({ version }) => version === change.version)) throw new Error(`${saleId} has its old times`);
     });
   };
@@ -72,7 +74,7 @@ describe('a draw with the public beacon', () => {
       accounts: pseudonyms.map((pseudonym) => ({ pseudonym, drawn: 0 })),
     });
   const waitingLinesOf = (saleId: string): WaitingLine[] =>
-    seckill.boards
+    seckill.stockUpdates
       .flatMap(({ lines: waitingLines }) => waitingLines ?? [])
       .filter((waitingLine) => waitingLine.saleId === saleId)
       .toSorted((a, b) => a.version - b.version);

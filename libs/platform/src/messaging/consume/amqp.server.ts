@@ -17,7 +17,7 @@ import { Broker } from '../connection/broker.js';
 import { ConsumerProbes } from './consumer.probes.js';
 import { ConsumerWatchdog } from './consumer.watchdog.js';
 import type { HandlerKind } from './handler.decorators.js';
-import { boardRunner, deadLetterRunner, hintRunner } from './hint.runners.js';
+import { stockUpdateRunner, deadLetterRunner, hintRunner } from './hint.runners.js';
 import { KeptChannel } from '../connection/kept.channel.js';
 import { FallbackServer } from '../fallback/fallback.server.js';
 import { PromiseRunner } from './promise.runner.js';
@@ -45,7 +45,7 @@ export class AmqpServerParts {
   ) {}
 }
 
-/** Nest's transport for the handlers marked @Consume, @ConsumeInstance, @ConsumeBoard, @ConsumeDeadLetters and @Answers. */
+/** Nest's transport for the handlers marked @Consume, @ConsumeInstance, @ConsumeStockUpdates, @ConsumeDeadLetters and @Answers. */
 export class AmqpServer extends Server implements CustomTransportStrategy {
   private readonly consumers: QueueConsumer[] = [];
   private readonly promises: QueueConsumer[] = [];
@@ -172,7 +172,7 @@ export class AmqpServer extends Server implements CustomTransportStrategy {
       this.addHints(
         'board',
         { prefetch: 64, lengthMax: hintsKeptMax.board, binds: [''], exchange: 'board' },
-        boardRunner(handler),
+        stockUpdateRunner(handler),
       );
     } else {
       for (const queue of Object.keys(queues) as QueueName[]) this.addDeadLetters(queue, handler);

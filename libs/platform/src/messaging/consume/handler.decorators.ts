@@ -4,7 +4,7 @@ import {
   queues,
   type Answer,
   type Ask,
-  type Board,
+  type StockUpdate,
   type instanceQueues,
   type InstanceQueueName,
   type QueueName,
@@ -104,8 +104,9 @@ export const Consume = <Q extends QueueName>(queue: Q, options: ConsumeOptions<D
 export const ConsumeInstance = <Q extends InstanceQueueName>(queue: Q) =>
   event(`instance:${queue}`, { kind: 'instance', queue }) as Handler<InstanceDeliveryOf<Q>[], void | Promise<void>>;
 
-/** Handles every board that seckill broadcasts. */
-export const ConsumeBoard = () => event('board', { kind: 'board' }) as Handler<Board, void | Promise<void>>;
+/** Handles every stock update that seckill broadcasts. */
+export const ConsumeStockUpdates = () =>
+  event('board', { kind: 'board' }) as Handler<StockUpdate, void | Promise<void>>;
 
 /** Handles the dead letters of all queues. They stay in the broker until the handler's promise has resolved. */
 export const ConsumeDeadLetters = () =>

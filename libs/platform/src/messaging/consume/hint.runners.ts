@@ -1,4 +1,4 @@
-import { boardSchema, type Board, type MessageName, type QueueName } from '@floodgate/contracts';
+import { stockUpdateSchema, type StockUpdate, type MessageName, type QueueName } from '@floodgate/contracts';
 import { Logger } from '@nestjs/common';
 import { InfrastructureError, errorText } from '../../errors.js';
 import type { ConfirmedPublisher } from '../publish/confirmed.publisher.js';
@@ -38,12 +38,12 @@ export function hintRunner(
   };
 }
 
-export function boardRunner(handler: (board: Board) => Promise<unknown>): BatchRunner {
+export function stockUpdateRunner(handler: (stockUpdate: StockUpdate) => Promise<unknown>): BatchRunner {
   const logger = new Logger('consumer board');
   return async (batch, ack) => {
     for (const received of batch) {
       try {
-        await handler(boardSchema.parse(parseJson(received.message.content)));
+        await handler(stockUpdateSchema.parse(parseJson(received.message.content)));
       } catch (error) {
         logger.error(errorText(error));
       }

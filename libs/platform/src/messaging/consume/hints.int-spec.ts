@@ -1,4 +1,4 @@
-import type { Board } from '@floodgate/contracts';
+import type { StockUpdate } from '@floodgate/contracts';
 import { Controller } from '@nestjs/common';
 import { afterAll, beforeAll, beforeEach, describe, expect, it } from '@jest/globals';
 import { PermanentError } from '../../errors.js';
@@ -9,7 +9,7 @@ import { TcpProxy } from '../../support/tcp.proxy.js';
 import type { DeadLetter } from '../failed/dead.letters.js';
 import {
   Consume,
-  ConsumeBoard,
+  ConsumeStockUpdates,
   ConsumeDeadLetters,
   ConsumeInstance,
   type DeliveryOf,
@@ -17,7 +17,7 @@ import {
 } from './handler.decorators.js';
 
 let events: InstanceDeliveryOf<'gateway.events'>[];
-let boards: Board[];
+let stockUpdates: StockUpdate[];
 let onLetters: (letters: DeadLetter[]) => Promise<void>;
 
 @Controller()
@@ -28,9 +28,9 @@ class TestListeners {
     if (messages.some(({ messageId }) => messageId === 'thrown')) throw new Error('a hint that fails is only logged');
   }
 
-  @ConsumeBoard()
-  async look(board: Board): Promise<void> {
-    boards.push(board);
+  @ConsumeStockUpdates()
+  async look(stockUpdate: StockUpdate): Promise<void> {
+    stockUpdates.push(stockUpdate);
   }
 
   @ConsumeDeadLetters()
@@ -44,9 +44,9 @@ class TestListeners {
   }
 }
 
-const board = (seq: number): Board => ({ source: 's', seq, atMs: 1, lanes: [] });
+const stockUpdate = (seq: number): StockUpdate => ({ source: 's', seq, atMs: 1, lanes: [] });
 
-describe('hints, the board and dead letters', () => {
+describe('hints, the stock update and dead letters', () => {
   const proxy = new TcpProxy(new URL(testUrl('TEST_AMQP_URL')));
   let borrowed: BorrowedNamespace;
   let service: MessagingHarness;
@@ -62,7 +62,7 @@ describe('hints, the board and dead letters', () => {
 
   beforeEach(async () => {
     events = [];
-    boards = [];
+    stockUpdates = [];
     onLetters = () => Promise.resolve();
     await service.ready();
   });
@@ -93,10 +93,10 @@ describe('hints, the board and dead letters', () => {
     });
   });
 
-  it('a board reaches every subscriber', async () => {
+  it('a stock update reaches every subscriber', async () => {
     await eventually(() => {
-      other.publisher.publishBoard(board(7));
-      expect(boards).toContainEqual(board(7));
+      other.publisher.publishStockUpdate(stockUpdate(7));
+      expect(stockUpdates).toContainEqual(stockUpdate(7));
     });
   });
 

@@ -1,5 +1,11 @@
 import { randomUUID } from 'node:crypto';
-import { boardSchema, messages, type Board, type MessageBody, type MessageName } from '@floodgate/contracts';
+import {
+  stockUpdateSchema,
+  messages,
+  type StockUpdate,
+  type MessageBody,
+  type MessageName,
+} from '@floodgate/contracts';
 import { Injectable } from '@nestjs/common';
 import { PublishError } from '../../errors.js';
 import { published, publisherState } from '../../telemetry/metrics.js';
@@ -30,7 +36,7 @@ const states = ['up', 'blocked', 'down'] as const;
 export class Publisher {
   /** Consumers use it to send retries and dead letters on the same channel. */
   readonly confirmed: ConfirmedPublisher;
-  private readonly board: KeptChannel;
+  private readonly stockUpdate: KeptChannel;
 
   constructor(
     private readonly broker: Broker,
@@ -38,7 +44,7 @@ export class Publisher {
   ) {
     this.confirmed = new ConfirmedPublisher(broker);
     fallback.watch.needs(() => this.state === 'up');
-    this.board = new KeptChannel(broker.request, 'plain', { name: 'board' });
+    this.stockUpdate = new KeptChannel(broker.request, 'plain', { name: 'board' });
     // Start at 0: rate() misses a first sample of 1.
     for (const message of Object.keys(messages)) published.inc({ message, outcome: 'UNROUTABLE' }, 0);
     publisherState.read = () => states.map((state) => [{ state }, Number(state === this.state)]);
@@ -87,24 +93,24 @@ export class Publisher {
     await this.confirmed.send(target, letter.body, replayProperties(letter), { what: `${letter.name} again` });
   }
 
-  /** Sends a board to all gateways. While the connection is down, the board is lost; the next one replaces it. */
-  publishBoard(board: Board): void {
-    const channel = this.board.channel;
+  /** Sends a stock update to all gateways. While the connection is down, the stock update is lost; the next one replaces it. */
+  publishStockUpdate(stockUpdate: StockUpdate): void {
+    const channel = this.stockUpdate.channel;
     if (!channel || this.broker.request.blocked) return;
-    const content = Buffer.from(JSON.stringify(boardSchema.parse(board)));
+    const content = Buffer.from(JSON.stringify(stockUpdateSchema.parse(stockUpdate)));
     try {
       channel.publish(this.broker.names.exchange('board'), '', content, {
         persistent: false,
         contentType: 'application/json',
       });
     } catch {
-      // The channel has just closed: this board is lost, too.
+      // The channel has just closed: this stock update is lost, too.
     }
   }
 
   async close(): Promise<void> {
     await this.confirmed.close();
-    await this.board.close();
+    await this.stockUpdate.close();
   }
 
   private async send(name: MessageName, json: string, options: PublishOptions): Promise<void> {

@@ -1,4 +1,4 @@
-import type { Answer, Ask, BoardLane } from '@floodgate/contracts';
+import type { Answer, Ask, LaneUpdate } from '@floodgate/contracts';
 import { Answers, createLogger, errorText } from '@floodgate/platform';
 import { Controller } from '@nestjs/common';
 import { Fence } from '../fence/fence.js';
@@ -7,9 +7,9 @@ import { RedisClock } from '../fence/redis.clock.js';
 import { WaitingLineKeeper } from '../waiting-line/waiting-line.keeper.js';
 import { admissionsIn, wholeLane } from './lane.changes.js';
 
-/** Returns the whole board to a gateway that has just started or has missed a message. */
+/** Returns the whole stock update to a gateway that has just started or has missed a message. */
 @Controller()
-export class BoardController {
+export class StockUpdateController {
   private readonly logger = createLogger('board');
 
   constructor(
@@ -24,14 +24,14 @@ export class BoardController {
    * estimated time of Redis's clock.
    */
   @Answers('get-board')
-  async getBoard({ saleIds, known }: Ask<'get-board'>): Promise<Answer<'get-board'>> {
+  async getStockUpdate({ saleIds, known }: Ask<'get-board'>): Promise<Answer<'get-board'>> {
     const lanes = saleIds === null ? this.lanes.all() : await this.lanesOf(saleIds);
     await this.fence.check(lanes).catch((error: unknown) => this.logger.debug(errorText(error)));
     const atMs = this.clock.now();
     const has = admissionsIn(known);
     return {
       atMs,
-      lanes: lanes.map((lane) => wholeLane(lane, atMs, has(lane))).filter((lane): lane is BoardLane => lane !== null),
+      lanes: lanes.map((lane) => wholeLane(lane, atMs, has(lane))).filter((lane): lane is LaneUpdate => lane !== null),
       ...(saleIds === null ? { lines: [...this.waitingLines.known.values()] } : {}),
     };
   }

@@ -1,7 +1,7 @@
-import type { Ask, BoardLane } from '@floodgate/contracts';
+import type { Ask, LaneUpdate } from '@floodgate/contracts';
 import type { Lane } from '../fence/lane.registry.js';
 import { isAtRest } from '../fence/lane.rounds.js';
-import type { LaneView } from '../stock/board.store.js';
+import type { LaneView } from '../stock/stock-update.store.js';
 
 // If more accounts than this were admitted since the last message, the next one omits them, and each gateway requests them. This happens
 // after a rebuild. In a rush it must not happen, not even if this process stands still for a second: the requests would make that worse.
@@ -18,7 +18,7 @@ export class LaneChanges {
   private lastItems: readonly Item[] = [];
 
   /** Returns the changes since the last call, or null if there is nothing to send yet. */
-  next(lane: Lane, nowMs: number): BoardLane | null {
+  next(lane: Lane, nowMs: number): LaneUpdate | null {
     if (!lane.view) return lostLane(lane, nowMs);
     const { load, items } = lane.view;
     const whole = this.sentLoad !== load;
@@ -39,10 +39,10 @@ export class LaneChanges {
     };
   }
 
-  private changedItems(items: readonly Item[], whole: boolean): BoardLane['items'] {
-    const changed: BoardLane['items'] = [];
+  private changedItems(items: readonly Item[], whole: boolean): LaneUpdate['items'] {
+    const changed: LaneUpdate['items'] = [];
     for (const item of items) {
-      const units = boardItem(item);
+      const units = itemUpdate(item);
       const text = units.join('|');
       if (!whole && this.sentItems.get(item.itemId) === text) continue;
       this.sentItems.set(item.itemId, text);
@@ -56,9 +56,9 @@ export class LaneChanges {
  * Returns the whole lane, or null if there is nothing to send yet.
  * @param known how many of the admitted accounts to leave out. There can be hundreds of thousands
  */
-export function wholeLane(lane: Lane, nowMs: number, known: number): BoardLane | null {
+export function wholeLane(lane: Lane, nowMs: number, known: number): LaneUpdate | null {
   if (!lane.view) return lostLane(lane, nowMs);
-  const items = lane.view.items.map(boardItem);
+  const items = lane.view.items.map(itemUpdate);
   const from = Math.min(known, lane.admittedHashes.length);
   const admitted = lane.admittedHashes.slice(from);
   return { ...stateOf(lane, lane.view, nowMs), whole: true, items, admittedFrom: from, admitted };
@@ -75,7 +75,7 @@ export function admissionsIn(known: Ask<'get-board'>['known'] = []): (lane: Lane
  * Units in transfer to another lane count as available. They arrive there in a moment, so the gateways must not refuse buyers because of
  * the transfer.
  */
-const boardItem = ({ itemId, available, unsettled, moving }: Item): BoardLane['items'][number] => [
+const itemUpdate = ({ itemId, available, unsettled, moving }: Item): LaneUpdate['items'][number] => [
   itemId,
   Math.max(available, 0) + moving,
   unsettled - moving,
@@ -85,7 +85,7 @@ const boardItem = ({ itemId, available, unsettled, moving }: Item): BoardLane['i
  * The message about a lane that Redis has lost before this process could read it: the lane does not sell. Null if the lane was never
  * loaded.
  */
-function lostLane(lane: Lane, nowMs: number): BoardLane | null {
+function lostLane(lane: Lane, nowMs: number): LaneUpdate | null {
   if (!lane.ordered || lane.loadedEpoch === 0) return null;
   const { version, state } = lane.ordered;
   return {

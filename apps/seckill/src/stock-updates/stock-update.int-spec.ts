@@ -1,5 +1,5 @@
 import { afterAll, beforeAll, beforeEach, describe, expect, it, jest } from '@jest/globals';
-import { hash32, type Ask, type Attempt, type BoardLane } from '@floodgate/contracts';
+import { hash32, type Ask, type Attempt, type LaneUpdate } from '@floodgate/contracts';
 import { eventually, testUrl } from '@floodgate/platform/testing';
 import type { Redis } from 'ioredis';
 import { LaneFixture } from '../support/lane.fixture.js';
@@ -22,20 +22,20 @@ afterAll(async () => {
 }, 60_000);
 
 /** All messages to the gateways about the lane. */
-const sent = (): BoardLane[] =>
-  harness.boards.flatMap(({ lanes }) => lanes).filter(({ saleId }) => saleId === lane.saleId);
+const sent = (): LaneUpdate[] =>
+  harness.stockUpdates.flatMap(({ lanes }) => lanes).filter(({ saleId }) => saleId === lane.saleId);
 const ask = (...attempts: Attempt[]) =>
   harness.client.ask('reserve', { saleId: lane.saleId, lane: 0, deadlineAtMs: Date.now() + 60_000, attempts });
 
-it('the board is sent again and again with the time by the clock of Redis, even if there are no lanes', async () => {
-  await eventually(() => expect(harness.boards.length).toBeGreaterThan(2));
-  const [first, second, third] = harness.boards.slice(-3);
+it('the stock update is sent again and again with the time by the clock of Redis, even if there are no lanes', async () => {
+  await eventually(() => expect(harness.stockUpdates.length).toBeGreaterThan(2));
+  const [first, second, third] = harness.stockUpdates.slice(-3);
   expect([second!.seq - first!.seq, third!.seq - second!.seq]).toEqual([1, 1]);
   expect(third!.atMs).toBeGreaterThan(first!.atMs);
   expect(third!.lanes).toEqual([]);
 });
 
-describe('the board of a lane', () => {
+describe('the stock update of a lane', () => {
   beforeEach(async () => {
     lane = new LaneFixture(redis, await harness.arm());
     lane.epoch = 1;

@@ -1,4 +1,4 @@
-import type { BoardLane } from '@floodgate/contracts';
+import type { LaneUpdate } from '@floodgate/contracts';
 
 export interface ItemStock {
   available: number;
@@ -12,7 +12,7 @@ export interface ItemStock {
 export class LaneSnapshot {
   epoch = 0;
   version = 0;
-  state: BoardLane['state'] = 'ARMED';
+  state: LaneUpdate['state'] = 'ARMED';
   selling = false;
   /** Redis's time of the newest reading. */
   atMs = 0;
@@ -31,7 +31,7 @@ export class LaneSnapshot {
   admitted = 0;
 
   /** @returns false if a message between the last one and this one is missing */
-  apply(message: BoardLane, admitted: Set<number>): boolean {
+  apply(message: LaneUpdate, admitted: Set<number>): boolean {
     const begins = message.epoch > this.epoch;
     if (begins) this.begin(message.epoch);
     if (message.epoch === this.epoch) {
@@ -55,13 +55,13 @@ export class LaneSnapshot {
     this.admissions = 0;
   }
 
-  private countAdmitted({ load = '', admittedFrom, admitted }: BoardLane): void {
+  private countAdmitted({ load = '', admittedFrom, admitted }: LaneUpdate): void {
     if (load !== this.load) this.admitted = 0;
     this.load = load;
     if (admittedFrom <= this.admitted) this.admitted = Math.max(this.admitted, admittedFrom + admitted.length);
   }
 
-  private applyState(message: BoardLane): void {
+  private applyState(message: LaneUpdate): void {
     if (message.atMs >= this.atMs) {
       this.atMs = message.atMs;
       this.selling = message.selling;

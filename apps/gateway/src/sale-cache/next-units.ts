@@ -4,7 +4,7 @@ import { isoTime } from '@floodgate/platform';
 type Item = SaleDocument['items'][number];
 
 /**
- * The event that a wave was added can arrive before its units are on the board. So the wave counts as coming for this long, and no page says
+ * The event that a wave was added can arrive before its units are in the sale cache. So the wave counts as coming for this long, and no page says
  * "sold out" in between.
  */
 const arrivesWithinMs = 3_000;

@@ -1,6 +1,6 @@
 import { Injectable } from '@nestjs/common';
 import type { SaleDocument } from '@floodgate/contracts';
-import { BoardKeeper } from './board-keeper.js';
+import { SaleCacheRefresher } from './sale-cache-refresher.js';
 import type { LaneSnapshot } from './lane-snapshot.js';
 import { Sales } from './sales.js';
 
@@ -9,7 +9,7 @@ import { Sales } from './sales.js';
 export class RecentLanes {
   constructor(
     private readonly sales: Sales,
-    private readonly keeper: BoardKeeper,
+    private readonly keeper: SaleCacheRefresher,
   ) {}
 
   /**
@@ -32,11 +32,11 @@ export class RecentLanes {
   private known(document: SaleDocument, ageMaxMs: number): LaneSnapshot[] | null {
     const nowMs = this.sales.clock.nowMs();
     if (nowMs === null) return null;
-    const lanes = this.sales.board.lanesOf(document.saleId);
+    const lanes = this.sales.saleCache.lanesOf(document.saleId);
     if (lanes.length === 0)
-      return document.state === 'APPROVED' || this.sales.board.isCurrent() ? emptyUnlessArmed(document) : null;
+      return document.state === 'APPROVED' || this.sales.saleCache.isCurrent() ? emptyUnlessArmed(document) : null;
     const isRecent = lanes.every((lane) => nowMs - lane.atMs <= ageMaxMs && lane.items.size >= document.items.length);
-    return isRecent && !this.sales.board.hasGap ? lanes : null;
+    return isRecent && !this.sales.saleCache.hasGap ? lanes : null;
   }
 }
 

@@ -1,5 +1,5 @@
 import { afterAll, beforeAll, beforeEach, describe, expect, it } from '@jest/globals';
-import type { BoardLane, SaleDocument } from '@floodgate/contracts';
+import type { LaneUpdate, SaleDocument } from '@floodgate/contracts';
 import { WaitingLines } from './waiting-lines.js';
 import { callOperation } from '../testing/contract.js';
 import { aSale, hour } from '../testing/gateway.fixture.js';
@@ -21,7 +21,7 @@ beforeEach(() => {
   sale = { ...plain, items: [{ ...plain.items[0]!, waves }, plain.items[1]!] };
 });
 
-const empty = (): Partial<BoardLane> => ({ items: sale.items.map(({ itemId }) => [itemId, 0, 0]) });
+const empty = (): Partial<LaneUpdate> => ({ items: sale.items.map(({ itemId }) => [itemId, 0, 0]) });
 const at = (hours: number): string => new Date(sale.opensAtMs + hours * hour).toISOString();
 const get = async (operation: string, saleId = sale.saleId) =>
   (await callOperation(test.gateway.app, operation, { path: { saleId } })).json;

@@ -1,40 +1,40 @@
 import { beforeEach, describe, expect, it } from '@jest/globals';
-import type { BoardLane, SaleDocument } from '@floodgate/contracts';
+import type { LaneUpdate, SaleDocument } from '@floodgate/contracts';
 import { aLane, aSale } from '../testing/gateway.fixture.js';
-import { Board } from './board.js';
+import { SaleCache } from './sale-cache.js';
 import { PlatformClock } from './platform-clock.js';
 
 const sale: SaleDocument = aSale();
 const [first = '', second = ''] = sale.items.map(({ itemId }) => itemId);
 const atMs = Date.now();
 let clock: PlatformClock;
-let board: Board;
+let saleCache: SaleCache;
 let seq: number;
 
 beforeEach(() => {
   seq = 0;
   clock = new PlatformClock();
-  board = new Board(clock);
-  board.applyWhole({ atMs, lanes: [aLane(sale, { atMs, admitted: [1, 2] })] }, board.gapCount);
+  saleCache = new SaleCache(clock);
+  saleCache.applyWhole({ atMs, lanes: [aLane(sale, { atMs, admitted: [1, 2] })] }, saleCache.gapCount);
 });
 
-const lane = (changes: Partial<BoardLane>): BoardLane => ({
+const lane = (changes: Partial<LaneUpdate>): LaneUpdate => ({
   ...aLane(sale, { atMs, whole: false, items: [], admittedFrom: 2 }),
   ...changes,
 });
-const beat = (changes: Partial<BoardLane>, message: { seq?: number; source?: string } = {}): boolean =>
-  board.apply({ source: 'a', seq: seq++, atMs: changes.atMs ?? atMs, lanes: [lane(changes)], ...message });
-const available = (itemId: string) => board.trustedLanes(sale)?.[0]?.items.get(itemId)?.available;
+const beat = (changes: Partial<LaneUpdate>, message: { seq?: number; source?: string } = {}): boolean =>
+  saleCache.apply({ source: 'a', seq: seq++, atMs: changes.atMs ?? atMs, lanes: [lane(changes)], ...message });
+const available = (itemId: string) => saleCache.trustedLanes(sale)?.[0]?.items.get(itemId)?.available;
 
-describe('the board', () => {
+describe('the sale cache', () => {
   it('starts the clock only when it was received as a whole, with the waiting lines', () => {
     clock = new PlatformClock();
-    board = new Board(clock);
+    saleCache = new SaleCache(clock);
     beat({ whole: true });
-    board.see(atMs);
-    board.applyWhole({ atMs, lanes: [aLane(sale, { atMs })] }, null);
+    saleCache.see(atMs);
+    saleCache.applyWhole({ atMs, lanes: [aLane(sale, { atMs })] }, null);
     expect(clock.nowMs()).toBeNull();
-    board.applyWhole({ atMs, lanes: [aLane(sale, { atMs })] }, board.gapCount);
+    saleCache.applyWhole({ atMs, lanes: [aLane(sale, { atMs })] }, saleCache.gapCount);
     expect(clock.nowMs()).toBeGreaterThanOrEqual(atMs);
   });
 
@@ -49,14 +49,14 @@ describe('the board', () => {
     expect(beat({ items: [[first, 3, 2]], admitted: [9] })).toBe(true);
     expect(beat({ items: [[second, 0, 1]], admittedFrom: 3, admitted: [10] })).toBe(true);
     expect([available(first), available(second)]).toEqual([3, 0]);
-    expect([1, 2, 9, 10, 11].map((hash) => board.isAdmitted(sale.saleId, hash))).toEqual([
+    expect([1, 2, 9, 10, 11].map((hash) => saleCache.isAdmitted(sale.saleId, hash))).toEqual([
       true,
       true,
       true,
       true,
       false,
     ]);
-    expect(board.trustedLanes(sale)?.[0]?.itemsLeft).toBe(1);
+    expect(saleCache.trustedLanes(sale)?.[0]?.itemsLeft).toBe(1);
   });
 
   it.each<[string, () => void]>([
@@ -86,19 +86,19 @@ describe('the board', () => {
         [second, 5, 0],
       ],
     });
-    expect(board.trustedLanes(sale)).not.toBeNull();
+    expect(saleCache.trustedLanes(sale)).not.toBeNull();
     miss();
-    expect([board.trustedLanes(sale), board.isCurrent()]).toEqual([null, false]);
-    const gaps = board.gapCount;
-    board.applyWhole({ atMs, lanes: [aLane(sale, { atMs, epoch: 2 })] }, gaps);
-    expect(board.trustedLanes(sale)).not.toBeNull();
+    expect([saleCache.trustedLanes(sale), saleCache.isCurrent()]).toEqual([null, false]);
+    const gaps = saleCache.gapCount;
+    saleCache.applyWhole({ atMs, lanes: [aLane(sale, { atMs, epoch: 2 })] }, gaps);
+    expect(saleCache.trustedLanes(sale)).not.toBeNull();
   });
 
   it('stays untrusted if another message was missed during the request for all lanes', () => {
-    const gaps = board.gapCount;
+    const gaps = saleCache.gapCount;
     beat({}, { seq: 7 });
-    board.applyWhole({ atMs, lanes: [] }, gaps);
-    expect(board.hasGap).toBe(true);
+    saleCache.applyWhole({ atMs, lanes: [] }, gaps);
+    expect(saleCache.hasGap).toBe(true);
   });
 
   it('keeps newer data if answers and broadcasts arrive out of order', () => {
@@ -110,7 +110,7 @@ describe('the board', () => {
       ],
     });
     beat({ atMs: atMs + 10, items: [[first, 2, 0]] });
-    board.applyWhole(
+    saleCache.applyWhole(
       {
         atMs: atMs + 5,
         lanes: [
@@ -125,10 +125,10 @@ describe('the board', () => {
           }),
         ],
       },
-      board.gapCount,
+      saleCache.gapCount,
     );
     expect([available(first), available(second)]).toEqual([2, 1]);
-    expect(board.trustedLanes(sale)?.[0]?.state).toBe('ARMED');
+    expect(saleCache.trustedLanes(sale)?.[0]?.state).toBe('ARMED');
   });
 
   it('counts the items with free units, and the units of unpaid orders, correctly after several changes', () => {
@@ -138,7 +138,7 @@ describe('the board', () => {
       number,
     ][][])
       beat({ items });
-    const known = board.sale(sale.saleId)?.lanes.get(0);
+    const known = saleCache.sale(sale.saleId)?.lanes.get(0);
     expect([known?.itemsLeft, known?.unsettledUnits]).toEqual([0, 0]);
   });
 
@@ -153,14 +153,14 @@ describe('the board', () => {
       admittedFrom: 0,
     });
     beat({ epoch: 1, items: [[first, 10, 0]], admitted: [77] });
-    expect(board.sale(sale.saleId)?.lanes.get(0)?.items.get(first)?.available).toBe(1);
-    expect([1, 77].map((hash) => board.isAdmitted(sale.saleId, hash))).toEqual([true, true]);
+    expect(saleCache.sale(sale.saleId)?.lanes.get(0)?.items.get(first)?.available).toBe(1);
+    expect([1, 77].map((hash) => saleCache.isAdmitted(sale.saleId, hash))).toEqual([true, true]);
   });
 
   it('knows how many admissions of a load it has without a gap, so that seckill leaves them out', () => {
-    const counts = () => board.known(sale.saleId).map(({ load, admitted }) => [load, admitted]);
+    const counts = () => saleCache.known(sale.saleId).map(({ load, admitted }) => [load, admitted]);
     expect(counts()).toEqual([]); // An older version of seckill does not name the load.
-    const steps: [Partial<BoardLane>, number][] = [
+    const steps: [Partial<LaneUpdate>, number][] = [
       [{ load: 'a', admittedFrom: 0, admitted: [1, 2] }, 2],
       [{ load: 'a', admittedFrom: 2, admitted: [3] }, 3],
       [{ load: 'a', admittedFrom: 1, admitted: [2] }, 3],
@@ -174,8 +174,8 @@ describe('the board', () => {
       expect(counts()).toEqual([[changes.load, count]]);
     }
     beat({ epoch: 0, load: 'old', admittedFrom: 0, admitted: [1, 2] });
-    expect([counts(), board.known('Sale000002')]).toEqual([[['b', 1]], []]);
-    expect(board.known()).toEqual(board.known(sale.saleId));
+    expect([counts(), saleCache.known('Sale000002')]).toEqual([[['b', 1]], []]);
+    expect(saleCache.known()).toEqual(saleCache.known(sale.saleId));
   });
 
   it('is trusted for three seconds', () => {
@@ -187,21 +187,21 @@ describe('the board', () => {
       ],
     });
     clock.nowMs = () => atMs + 2_999;
-    expect([board.trustedLanes(sale) !== null, board.isCurrent()]).toEqual([true, true]);
+    expect([saleCache.trustedLanes(sale) !== null, saleCache.isCurrent()]).toEqual([true, true]);
     clock.nowMs = () => atMs + 3_000;
-    expect([board.trustedLanes(sale) !== null, board.isCurrent()]).toEqual([false, false]);
+    expect([saleCache.trustedLanes(sale) !== null, saleCache.isCurrent()]).toEqual([false, false]);
   });
 
   it('forgets a sale that no broadcast named for an hour', () => {
-    board.forgetOld();
-    expect(board.sale(sale.saleId)).toBeDefined();
-    board.apply({ source: 'a', seq: 0, atMs: atMs + 3_600_001, lanes: [] });
-    board.forgetOld();
-    expect(board.sale(sale.saleId)).toBeUndefined();
+    saleCache.forgetOld();
+    expect(saleCache.sale(sale.saleId)).toBeDefined();
+    saleCache.apply({ source: 'a', seq: 0, atMs: atMs + 3_600_001, lanes: [] });
+    saleCache.forgetOld();
+    expect(saleCache.sale(sale.saleId)).toBeUndefined();
   });
 
   it('is not trusted for a sale with a missing lane', () => {
-    expect(board.trustedLanes({ ...sale, lanes: 2 })).toBeNull();
-    expect(board.trustedLanes({ ...sale, saleId: 'Sale000002' })).toBeNull();
+    expect(saleCache.trustedLanes({ ...sale, lanes: 2 })).toBeNull();
+    expect(saleCache.trustedLanes({ ...sale, saleId: 'Sale000002' })).toBeNull();
   });
 });

@@ -4,7 +4,7 @@ import { Shutdown } from '@floodgate/platform';
 import { WaitingLines } from './waiting-lines.js';
 import { repeat } from '../repeat.js';
 import { Services, isRefusal } from '../services.js';
-import { Board } from './board.js';
+import { SaleCache } from './sale-cache.js';
 import { SaleCatalogue } from './sale-catalogue.js';
 
 const retryMs = 500;
@@ -13,20 +13,20 @@ const retryMs = 500;
  * lost.
  */
 const listingMs = 10_000;
-/** Seckill broadcasts each second. After this time without a broadcast, the gateway asks for the board instead. */
+/** Seckill broadcasts each second. After this time without a broadcast, the gateway asks for the sale cache instead. */
 const silentMs = 1_500;
 const pollMs = 500;
 
-/** Keeps board and catalogue complete: requests everything at the start, and again after missed messages. */
+/** Keeps sale cache and catalogue complete: requests everything at the start, and again after missed messages. */
 @Injectable()
-export class BoardKeeper implements OnApplicationBootstrap {
+export class SaleCacheRefresher implements OnApplicationBootstrap {
   private asking: Promise<void> | null = null;
   private readonly refreshing = new Map<string, Promise<boolean>>();
   private stopped = false;
 
   constructor(
     private readonly services: Services,
-    private readonly board: Board,
+    private readonly saleCache: SaleCache,
     private readonly catalogue: SaleCatalogue,
     private readonly shutdown: Shutdown,
     readonly waitingLines: WaitingLines,
@@ -41,7 +41,7 @@ export class BoardKeeper implements OnApplicationBootstrap {
     repeat(this.shutdown, 'silent board', () => this.askIfSilent());
   }
 
-  /** Requests the whole board, one request at a time, until no broadcast is missing. */
+  /** Requests the whole stock update, one request at a time, until no broadcast is missing. */
   closeGap(): Promise<void> {
     this.asking ??= this.askUntilWhole().finally(() => {
       this.asking = null;
@@ -65,45 +65,49 @@ export class BoardKeeper implements OnApplicationBootstrap {
   }
 
   private async askForSale(saleId: string): Promise<boolean> {
-    const answer = await this.services.ask('get-board', { saleIds: [saleId], known: this.board.known(saleId) }, 800);
+    const answer = await this.services.ask(
+      'get-board',
+      { saleIds: [saleId], known: this.saleCache.known(saleId) },
+      800,
+    );
     if (isRefusal(answer) || !hasClock(answer)) return false;
-    this.board.applyWhole(answer, null);
+    this.saleCache.applyWhole(answer, null);
     return true;
   }
 
   private async askUntilWhole(): Promise<void> {
-    while (this.board.hasGap && !this.stopped) {
+    while (this.saleCache.hasGap && !this.stopped) {
       if (!(await this.askForAll())) await wait(retryMs, null, { ref: false });
     }
   }
 
-  /** Only the broker carries broadcasts. Without it, board, clock and waiting lines come from these requests. */
+  /** Only the broker carries broadcasts. Without it, sale cache, clock and waiting lines come from these requests. */
   private async askIfSilent(): Promise<{ pauseMs: number }> {
-    const isSilent = performance.now() - this.board.heardAtMs > silentMs;
+    const isSilent = performance.now() - this.saleCache.heardAtMs > silentMs;
     if (isSilent && !this.asking && this.services.hasFallback) await this.askForAll();
     return { pauseMs: pollMs };
   }
 
   /** @returns whether seckill answered */
   private async askForAll(): Promise<boolean> {
-    const gaps = this.board.gapCount;
-    const answer = await this.services.ask('get-board', { saleIds: null, known: this.board.known() });
+    const gaps = this.saleCache.gapCount;
+    const answer = await this.services.ask('get-board', { saleIds: null, known: this.saleCache.known() });
     if (isRefusal(answer) || !hasClock(answer)) return false;
     // The waiting lines come first, because `applyWhole` sets the clock and so makes a new gateway ready. A ready
     // gateway that does not know a line would let new buyers in ahead of it.
     this.waitingLines.apply(answer.lines ?? []);
-    this.board.applyWhole(answer, gaps);
+    this.saleCache.applyWhole(answer, gaps);
     return true;
   }
 
   private async list(): Promise<{ pauseMs: number }> {
     const listed = await this.catalogue.refresh();
     this.catalogue.forgetPast();
-    this.board.forgetOld();
+    this.saleCache.forgetOld();
     this.waitingLines.forgetOld(Date.now());
     return { pauseMs: listed ? listingMs : retryMs };
   }
 }
 
-/** Before seckill has reached Redis, it sends time 0 and an empty board. */
+/** Before seckill has reached Redis, it sends time 0 and an empty sale cache. */
 const hasClock = ({ atMs }: { atMs: number }): boolean => atMs > 0;

@@ -3,8 +3,8 @@ import { idSchema } from './message-fields.js';
 import { drawSchema } from './waiting-line.js';
 
 const timeMs = z.int().min(0);
-/** A lane on the board that seckill sends to every gateway. All of it comes from one read of Redis. */
-export const boardLaneSchema = z.object({
+/** A lane on the stock update that seckill sends to every gateway. All of it comes from one read of Redis. */
+export const laneUpdateSchema = z.object({
   saleId: idSchema,
   lane: z.int().min(0),
   epoch: z.int().min(0),
@@ -19,7 +19,7 @@ export const boardLaneSchema = z.object({
   whole: z.boolean(),
   /** itemId, available, unsettled (held by unpaid orders, may return). */
   items: z.array(z.tuple([idSchema, z.int(), z.int()])),
-  /** The number of admissions before those in `admitted`. A gateway with another count requests the whole board. */
+  /** The number of admissions before those in `admitted`. A gateway with another count requests the whole stock update. */
   admittedFrom: z.int().min(0),
   /** `hash32` of the accounts admitted since. */
   admitted: z.array(z.int().min(0)),
@@ -29,7 +29,7 @@ export const boardLaneSchema = z.object({
   reserved: z.int().min(0).optional(),
   undecidedSinceMs: timeMs.nullable().optional(),
 });
-export type BoardLane = z.infer<typeof boardLaneSchema>;
+export type LaneUpdate = z.infer<typeof laneUpdateSchema>;
 
 /** What may limit the pace of the waiting lines. `demand`: nothing, the called buyers come no faster. */
 export const paceLimits = ['demand', 'gateways', 'postgres', 'operator'] as const;
@@ -72,13 +72,13 @@ export const waitingLineSchema = z.object({
 });
 export type WaitingLine = z.infer<typeof waitingLineSchema>;
 
-/** Broadcast after changes and each second, never stored. After a gap in a source's `seq` a gateway requests the whole board. */
-export const boardSchema = z.object({
+/** Broadcast after changes and each second, never stored. After a gap in a source's `seq` a gateway requests the whole stock update. */
+export const stockUpdateSchema = z.object({
   source: z.string(),
   seq: z.int().min(0),
   atMs: timeMs,
-  lanes: z.array(boardLaneSchema),
+  lanes: z.array(laneUpdateSchema),
   /** Waiting lines, in messages of their own. */
   lines: z.array(waitingLineSchema).optional(),
 });
-export type Board = z.infer<typeof boardSchema>;
+export type StockUpdate = z.infer<typeof stockUpdateSchema>;

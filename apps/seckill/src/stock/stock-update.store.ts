@@ -64,9 +64,9 @@ type Reply = [
   judgedAtMs: string,
 ];
 
-/** Reads lanes for the board and the fence. */
+/** Reads lanes for the stock update and the fence. */
 @Injectable()
-export class BoardStore {
+export class StockUpdateStore {
   constructor(private readonly redis: Redis) {}
 
   /**

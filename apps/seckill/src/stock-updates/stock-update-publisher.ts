@@ -1,17 +1,17 @@
-import type { Board } from '@floodgate/contracts';
+import type { StockUpdate } from '@floodgate/contracts';
 import { Publisher, Shutdown } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
 
-/** Publishes boards, and stops {@link BoardBeat} before the process ends. */
+/** Publishes stock updates, and stops {@link StockBroadcaster} before the process ends. */
 @Injectable()
-export class BoardOutlet {
+export class StockUpdatePublisher {
   constructor(
     private readonly publisher: Publisher,
     private readonly shutdown: Shutdown,
   ) {}
 
-  publish(board: Board): void {
-    this.publisher.publishBoard(board);
+  publish(stockUpdate: StockUpdate): void {
+    this.publisher.publishStockUpdate(stockUpdate);
   }
 
   whenStopping(run: () => Promise<void>): void {

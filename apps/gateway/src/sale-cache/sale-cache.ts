@@ -1,15 +1,15 @@
 import { Injectable } from '@nestjs/common';
-import type { Board as BoardMessage, BoardLane, SaleDocument } from '@floodgate/contracts';
-import { boardCurrent } from '../metrics.js';
+import type { StockUpdate, LaneUpdate, SaleDocument } from '@floodgate/contracts';
+import { saleCacheCurrent } from '../metrics.js';
 import { LaneSnapshot } from './lane-snapshot.js';
 import { PlatformClock } from './platform-clock.js';
 
 /** A sale that no broadcast named for this long is no longer in Redis. */
 const keptMs = 3_600_000;
-/** A board older than this is not used. The gateway asks seckill instead. */
-const boardTrustedMs = 3_000;
+/** A stock update older than this is not used. The gateway asks seckill instead. */
+const updateTrustedMs = 3_000;
 
-export interface SaleBoard {
+export interface CachedSale {
   lanes: Map<number, LaneSnapshot>;
   /** `hash32` of every account ever admitted in the sale. */
   admitted: Set<number>;
@@ -20,10 +20,10 @@ export interface SaleBoard {
  * never to admit. If it is incomplete or old, they ask seckill.
  */
 @Injectable()
-export class Board {
-  private readonly sales = new Map<string, SaleBoard>();
+export class SaleCache {
+  private readonly sales = new Map<string, CachedSale>();
   private readonly lastSeq = new Map<string, number>();
-  /** Number of gaps in the broadcasts. The start counts as the first gap, because the board is empty then. */
+  /** Number of gaps in the broadcasts. The start counts as the first gap, because the sale cache is empty then. */
   private gaps = 1;
   private gapsClosed = 0;
   private newestMs = 0;
@@ -31,19 +31,19 @@ export class Board {
   heardAtMs = performance.now();
 
   constructor(private readonly clock: PlatformClock) {
-    boardCurrent.read = () => [[{}, Number(this.isCurrent())]];
+    saleCacheCurrent.read = () => [[{}, Number(this.isCurrent())]];
   }
 
   /**
-   * Sets the clock, except before the whole board was received for the first time. Without the clock, a gateway serves
+   * Sets the clock, except before the whole stock update was received for the first time. Without the clock, a gateway serves
    * nobody: it would refuse buyers whose waiting line it does not know yet.
    */
   see(atMs: number): void {
     if (this.gapsClosed > 0) this.clock.see(atMs);
   }
 
-  /** Applies a broadcast. @returns false if messages were missed, so that the whole board must be requested */
-  apply(message: BoardMessage): boolean {
+  /** Applies a broadcast. @returns false if messages were missed, so that the whole stock update must be requested */
+  apply(message: StockUpdate): boolean {
     this.heardAtMs = performance.now();
     this.see(message.atMs);
     this.newestMs = Math.max(this.newestMs, message.atMs);
@@ -61,7 +61,7 @@ export class Board {
    * Applies an answer with whole lanes.
    * @param closes the `gapCount` before the request, or null if not all lanes were requested
    */
-  applyWhole(answer: { atMs: number; lanes: BoardLane[] }, closes: number | null): void {
+  applyWhole(answer: { atMs: number; lanes: LaneUpdate[] }, closes: number | null): void {
     for (const lane of answer.lanes) this.applyLane(lane);
     if (closes !== null) {
       this.newestMs = Math.max(this.newestMs, answer.atMs);
@@ -70,7 +70,7 @@ export class Board {
     this.see(answer.atMs);
   }
 
-  /** Whether a message was missed, so that only an answer with all lanes completes the board. */
+  /** Whether a message was missed, so that only an answer with all lanes completes the sale cache. */
   get hasGap(): boolean {
     return this.gapsClosed < this.gaps;
   }
@@ -79,11 +79,11 @@ export class Board {
     return this.gaps;
   }
 
-  all(): IterableIterator<[saleId: string, SaleBoard]> {
+  all(): IterableIterator<[saleId: string, CachedSale]> {
     return this.sales.entries();
   }
 
-  sale(saleId: string): SaleBoard | undefined {
+  sale(saleId: string): CachedSale | undefined {
     return this.sales.get(saleId);
   }
 
@@ -105,7 +105,7 @@ export class Board {
       .filter(({ load }) => load !== ''); // Older versions of seckill do not name the load.
   }
 
-  /** Whether the board is complete and at most 3 s old. */
+  /** Whether the sale cache is complete and at most 3 s old. */
   isCurrent(): boolean {
     return !this.hasGap && this.isFresh(this.newestMs);
   }
@@ -136,10 +136,10 @@ export class Board {
 
   private isFresh(atMs: number): boolean {
     const nowMs = this.clock.nowMs();
-    return nowMs !== null && nowMs - atMs < boardTrustedMs;
+    return nowMs !== null && nowMs - atMs < updateTrustedMs;
   }
 
-  private applyLane(message: BoardLane): boolean {
+  private applyLane(message: LaneUpdate): boolean {
     const sale = this.sales.get(message.saleId) ?? {
       lanes: new Map<number, LaneSnapshot>(),
       admitted: new Set<number>(),

@@ -218,7 +218,7 @@ export class SaleCatalogue {
     return this.sales.get(saleId) ?? (listed ? notFound() : refuse('UNAVAILABLE', 'sale-list-unavailable'));
   }
 
-  /** It counts as archived: it sells nothing, and the board does not follow it. */
+  /** It counts as archived: it sells nothing, and the sale cache does not follow it. */
   private async lookUpPastRaffle(saleId: string): Promise<SaleDocument | Refusal> {
     const found = await this.services.ask('get-published', { saleId });
     if (isRefusal(found)) return found;

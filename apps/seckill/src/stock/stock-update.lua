@@ -1,5 +1,5 @@
 #!lua flags=no-writes,allow-oom
--- Reads all data of a lane that the board and the fence need.
+-- Reads all data of a lane that the stock update and the fence need.
 --
 -- KEYS[1] sale   KEYS[2] stock   KEYS[3] admitted
 -- ARGV[1] load of the admitted accounts that the caller has   ARGV[2] their number   ARGV[3] the most further accounts to return

@@ -1,12 +1,12 @@
 import { randomUUID } from 'node:crypto';
-import type { BoardLane } from '@floodgate/contracts';
+import type { LaneUpdate } from '@floodgate/contracts';
 import { createLogger, errorText } from '@floodgate/platform';
 import { Injectable, type OnApplicationBootstrap } from '@nestjs/common';
 import { Fence } from '../fence/fence.js';
 import { LaneRegistry, type Lane } from '../fence/lane.registry.js';
 import { LaneWatch } from '../fence/lane.watch.js';
 import { RedisClock } from '../fence/redis.clock.js';
-import { BoardOutlet } from './board.outlet.js';
+import { StockUpdatePublisher } from './stock-update-publisher.js';
 import { LaneChanges } from './lane.changes.js';
 
 const beatMs = 1_000;
@@ -16,9 +16,9 @@ const gatherMs = 25;
 // take at most a tenth of Redis's time.
 const pausePerRead = 9;
 
-/** Sends the board to the gateways: a changed lane after a few milliseconds, and all lanes each second. */
+/** Sends the stock update to the gateways: a changed lane after a few milliseconds, and all lanes each second. */
 @Injectable()
-export class BoardBeat implements OnApplicationBootstrap {
+export class StockBroadcaster implements OnApplicationBootstrap {
   private readonly logger = createLogger('board');
   private readonly source = randomUUID();
   private seq = 0;
@@ -36,7 +36,7 @@ export class BoardBeat implements OnApplicationBootstrap {
     private readonly fence: Fence,
     private readonly lanes: LaneRegistry,
     private readonly clock: RedisClock,
-    private readonly outlet: BoardOutlet,
+    private readonly outlet: StockUpdatePublisher,
   ) {
     watch.whenWoken(() => {
       // Sends the closed lanes before Redis is read again, because that takes a second if Redis does not answer.
@@ -104,13 +104,13 @@ export class BoardBeat implements OnApplicationBootstrap {
 
   private send(lanes: readonly Lane[]): void {
     const nowMs = this.clock.now();
-    if (nowMs === 0) return; // a board needs the time by Redis's clock, but Redis was not reached yet
-    const changed: BoardLane[] = [];
+    if (nowMs === 0) return; // a stock update needs the time by Redis's clock, but Redis was not reached yet
+    const changed: LaneUpdate[] = [];
     for (const lane of lanes) {
       let changes = this.sent.get(lane);
       if (!changes) this.sent.set(lane, (changes = new LaneChanges()));
-      const boardLane = changes.next(lane, nowMs);
-      if (boardLane) changed.push(boardLane);
+      const laneUpdate = changes.next(lane, nowMs);
+      if (laneUpdate) changed.push(laneUpdate);
     }
     this.outlet.publish({ source: this.source, seq: this.seq++, atMs: nowMs, lanes: changed });
   }

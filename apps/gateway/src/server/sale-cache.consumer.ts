@@ -1,31 +1,31 @@
 import { Controller } from '@nestjs/common';
-import type { Board as BoardMessage, MessageBody } from '@floodgate/contracts';
-import { ConsumeBoard, ConsumeInstance, type InstanceDeliveryOf } from '@floodgate/platform';
+import type { StockUpdate, MessageBody } from '@floodgate/contracts';
+import { ConsumeStockUpdates, ConsumeInstance, type InstanceDeliveryOf } from '@floodgate/platform';
 import { BlockList } from '../entry/block-list.js';
 import { OrderNotices } from '../status/order-notices.js';
 import { Switches } from '../switches/switches.js';
-import { BoardKeeper } from '../board/board-keeper.js';
-import { Sales } from '../board/sales.js';
+import { SaleCacheRefresher } from '../sale-cache/sale-cache-refresher.js';
+import { Sales } from '../sale-cache/sales.js';
 
-/** Receives board broadcasts and events. They are only hints: this instance requests later what it has missed. */
+/** Receives stock updates and events. They are only hints: this instance requests later what it has missed. */
 @Controller()
-export class BoardConsumer {
+export class SaleCacheConsumer {
   constructor(
     private readonly sales: Sales,
-    private readonly keeper: BoardKeeper,
+    private readonly keeper: SaleCacheRefresher,
     private readonly notices: OrderNotices,
     private readonly blockList: BlockList,
     private readonly switches: Switches,
   ) {}
 
-  @ConsumeBoard()
-  onBoard(message: BoardMessage): void {
+  @ConsumeStockUpdates()
+  onStockUpdate(message: StockUpdate): void {
     if (message.lines) {
-      this.sales.board.see(message.atMs);
+      this.sales.saleCache.see(message.atMs);
       this.keeper.waitingLines.apply(message.lines);
       return;
     }
-    if (!this.sales.board.apply(message)) void this.keeper.closeGap();
+    if (!this.sales.saleCache.apply(message)) void this.keeper.closeGap();
   }
 
   @ConsumeInstance('gateway.events')

@@ -1,7 +1,7 @@
 import { setTimeout as wait } from 'node:timers/promises';
 import { Injectable } from '@nestjs/common';
 import { hash32, isRaffle, refuse, type ItemQuantity, type Refusal, type SaleDocument } from '@floodgate/contracts';
-import { Board } from './board.js';
+import { SaleCache } from './sale-cache.js';
 import type { LaneSnapshot } from './lane-snapshot.js';
 import { PlatformClock } from './platform-clock.js';
 import { SaleCatalogue } from './sale-catalogue.js';
@@ -14,14 +14,14 @@ import { ended, refusalIfClosed } from './sale-window.js';
 const boundaryMs = 50;
 
 /**
- * Answers questions about sales from the catalogue, the board and the clock, without asking seckill. Its methods return
+ * Answers questions about sales from the catalogue, the sale cache and the clock, without asking seckill. Its methods return
  * null if the answer is not certain.
  */
 @Injectable()
 export class Sales {
   constructor(
     readonly catalogue: SaleCatalogue,
-    readonly board: Board,
+    readonly saleCache: SaleCache,
     readonly clock: PlatformClock,
   ) {}
 
@@ -46,7 +46,7 @@ export class Sales {
     if (nowMs === null || !lanes || isNearBoundary(document, nowMs) || refusalIfClosed(document, lanes, nowMs))
       return null;
     const empty = items.find(({ itemId }) => lanes.every((lane) => (lane.items.get(itemId)?.available ?? 1) <= 0));
-    if (!empty || this.board.isAdmitted(document.saleId, hash32(accountId))) return null;
+    if (!empty || this.saleCache.isAdmitted(document.saleId, hash32(accountId))) return null;
     const mayReturn = lanes.some((lane) => (lane.items.get(empty.itemId)?.unsettled ?? 0) > 0);
     const item = document.items.find(({ itemId }) => itemId === empty.itemId);
     const nextUnitsAt = item && nextUnitsOf(item, document, nowMs);
@@ -56,7 +56,7 @@ export class Sales {
   /** Buyers may join the waitlist for units that come back only while they cannot buy them. Null: they may. */
   refusalForWaitlist(document: SaleDocument, items: readonly ItemQuantity[]): Refusal | null {
     const nowMs = this.clock.nowMs();
-    const lanes = document.archived ? [] : this.board.trustedLanes(document);
+    const lanes = document.archived ? [] : this.saleCache.trustedLanes(document);
     if (nowMs === null || !lanes) return refuse('UNAVAILABLE', 'stock-unknown');
     const left = (itemId: string): number =>
       lanes.reduce((sum, lane) => sum + Math.max(0, lane.items.get(itemId)?.available ?? 0), 0);
@@ -75,8 +75,8 @@ export class Sales {
     if (isRaffle(document)) return onlyByDraw();
     const nowMs = this.clock.nowMs();
     if (nowMs === null) return refuse('UNAVAILABLE', 'platform-starting');
-    if (this.board.sale(document.saleId)) return null;
-    return document.state === 'APPROVED' || this.board.isCurrent() ? refusalIfClosed(document, [], nowMs) : null;
+    if (this.saleCache.sale(document.saleId)) return null;
+    return document.state === 'APPROVED' || this.saleCache.isCurrent() ? refusalIfClosed(document, [], nowMs) : null;
   }
 
   /**
@@ -96,7 +96,7 @@ export class Sales {
 
   /** Whether a running sale has free units of an item. */
   hasUnits(document: SaleDocument, itemId: string): boolean {
-    return this.board.trustedLanes(document)?.some((lane) => (lane.items.get(itemId)?.available ?? 0) > 0) ?? false;
+    return this.saleCache.trustedLanes(document)?.some((lane) => (lane.items.get(itemId)?.available ?? 0) > 0) ?? false;
   }
 
   /**
@@ -113,7 +113,7 @@ export class Sales {
   }
 
   private sellingLanes(document: SaleDocument): LaneSnapshot[] | null {
-    const lanes = this.board.trustedLanes(document);
+    const lanes = this.saleCache.trustedLanes(document);
     return lanes?.every((lane) => lane.selling) ? lanes : null;
   }
 }

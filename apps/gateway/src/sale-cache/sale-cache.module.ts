@@ -1,7 +1,7 @@
 import { Module } from '@nestjs/common';
 import { ServicesModule } from '../services.module.js';
-import { BoardKeeper } from './board-keeper.js';
-import { Board } from './board.js';
+import { SaleCacheRefresher } from './sale-cache-refresher.js';
+import { SaleCache } from './sale-cache.js';
 import { PlatformClock } from './platform-clock.js';
 import { RecentLanes } from './recent-lanes.js';
 import { SaleCatalogue } from './sale-catalogue.js';
@@ -11,7 +11,7 @@ import { WaitingLines } from './waiting-lines.js';
 /** The gateway's copy of the sales, their stock and their waiting lines. */
 @Module({
   imports: [ServicesModule],
-  providers: [Board, BoardKeeper, PlatformClock, RecentLanes, SaleCatalogue, Sales, WaitingLines],
-  exports: [Board, BoardKeeper, PlatformClock, RecentLanes, SaleCatalogue, Sales, WaitingLines],
+  providers: [SaleCache, SaleCacheRefresher, PlatformClock, RecentLanes, SaleCatalogue, Sales, WaitingLines],
+  exports: [SaleCache, SaleCacheRefresher, PlatformClock, RecentLanes, SaleCatalogue, Sales, WaitingLines],
 })
 export class SaleCacheModule {}
