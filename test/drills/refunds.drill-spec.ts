@@ -34,7 +34,7 @@ const laterPoints: readonly CrashPoint[] = [
 ];
 const pointsOf: Partial<Record<ProviderName, readonly CrashPoint[]>> = {
   sandbox: [...providerPoints, ...laterPoints],
-  // It answers that a refund is under way, and finishes it with a notice.
+  // It answers that a refund is under way, and finishes it with a webhook.
   'wechat-pay': providerPoints.filter((point) => !point.startsWith('refund.after-')),
 };
 const patiently = { timeoutMs: 120_000 };

@@ -55,7 +55,7 @@ describe('promise: every secret, key and password can be changed during a sale, 
     platform = await startPlatform({ privateServers: ['rabbitmq', 'postgres'], serviceEnv: async () => environment });
     postgres = new Client(platform.run.postgres.url);
     await postgres.connect();
-    // A stopped provider sends no notices. The order service would ask for missing ones after 30 s; this makes it ask after 2 s.
+    // A stopped provider sends no webhooks. The order service would ask for missing ones after 30 s; this makes it ask after 2 s.
     hurry = setInterval(
       () =>
         void postgres

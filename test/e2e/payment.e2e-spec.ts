@@ -24,7 +24,7 @@ describe('promise: payments, orders and stock agree', () => {
     return { buyer, id: reservationId, saleId: sale.id };
   }
 
-  function notice(order: string, changes: Record<string, unknown> = {}): Record<string, unknown> {
+  function webhook(order: string, changes: Record<string, unknown> = {}): Record<string, unknown> {
     return {
       id: randomUUID(),
       type: 'payment.captured',
@@ -142,18 +142,18 @@ describe('promise: payments, orders and stock agree', () => {
   it.each([
     [
       'a wrong amount',
-      (order: string, paymentId: string) => notice(order, { paymentId, amount: { amount: 1, currency: 'GBP' } }),
+      (order: string, paymentId: string) => webhook(order, { paymentId, amount: { amount: 1, currency: 'GBP' } }),
       200,
     ],
     [
       'another currency',
-      (order: string, paymentId: string) => notice(order, { paymentId, amount: { amount: 250, currency: 'EUR' } }),
+      (order: string, paymentId: string) => webhook(order, { paymentId, amount: { amount: 250, currency: 'EUR' } }),
       200,
     ],
-    ['an unknown order', (_: string, paymentId: string) => notice('none.AAAAAAAAAAAAAAAAAAAAAA', { paymentId }), 200],
+    ['an unknown order', (_: string, paymentId: string) => webhook('none.AAAAAAAAAAAAAAAAAAAAAA', { paymentId }), 200],
     [
       'an unknown type',
-      (order: string, paymentId: string) => notice(order, { paymentId, type: 'payment.dreamt' }),
+      (order: string, paymentId: string) => webhook(order, { paymentId, type: 'payment.dreamt' }),
       200,
     ],
     ['a body that is no notice', () => ({ hello: 'there' }), 400],
@@ -165,14 +165,14 @@ describe('promise: payments, orders and stock agree', () => {
   });
 
   it.each([
-    ['forged', () => callback(notice('x.y'), 'another secret')],
-    ['stale', () => callback(notice('x.y'), undefined, Math.floor(Date.now() / 1000) - 301)],
-    ['missing', () => api.call('POST', '/v1/payments/callbacks/sandbox', { body: notice('x.y') })],
+    ['forged', () => callback(webhook('x.y'), 'another secret')],
+    ['stale', () => callback(webhook('x.y'), undefined, Math.floor(Date.now() / 1000) - 301)],
+    ['missing', () => api.call('POST', '/v1/payments/callbacks/sandbox', { body: webhook('x.y') })],
     [
       'too short',
       () =>
         api.call('POST', '/v1/payments/callbacks/sandbox', {
-          body: notice('x.y'),
+          body: webhook('x.y'),
           headers: { 'x-signature': `t=${Math.floor(Date.now() / 1000)},v1=ab` },
         }),
     ],
@@ -183,7 +183,7 @@ describe('promise: payments, orders and stock agree', () => {
   it('a capture that the provider has no record of makes the audit unexplained', async () => {
     const { buyer, id, saleId } = await ordered();
     const payment = expectStatus(201, await buyer.startPayment(id));
-    expect((await callback(notice(id, { paymentId: payment.paymentId }))).status).toBe(200);
+    expect((await callback(webhook(id, { paymentId: payment.paymentId }))).status).toBe(200);
     await eventually(async () => {
       expect(await api.audit(saleId)).toMatchObject({ verdict: 'broken', unexplained: 1 });
     });

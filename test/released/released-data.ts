@@ -29,7 +29,7 @@ export interface UnderWay {
   itemId: string;
   /** The buyer has opened the provider's page, but not paid. */
   payment: { accountId: string; orderId: string; redirectUrl: string };
-  /** The provider has captured the payment, but not sent the notice. */
+  /** The provider has captured the payment, but not sent the webhook. */
   notice: { accountId: string; orderId: string };
   /** Reserved in Redis, but not yet recorded in Postgres. */
   reservation: { accountId: string; orderId: string };

@@ -1,6 +1,6 @@
 import { Client } from 'pg';
 
-/** `$1`: sales to leave out, `$2`: their SKUs. Notices of providers are left out too, because invalid ones are stored as well. */
+/** `$1`: sales to leave out, `$2`: their SKUs. Webhooks of providers are left out too, because invalid ones are stored as well. */
 const records = `
   SELECT 'order' AS of, sale_id || rid AS id, state || version AS is FROM orders.orders WHERE sale_id <> ALL ($1)
   UNION ALL SELECT 'stock', sale_id || item_id, concat_ws('/', allotment, held, sold, burned) FROM orders.lane_item WHERE sale_id <> ALL ($1)

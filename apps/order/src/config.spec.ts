@@ -83,12 +83,12 @@ describe('the configuration of payment providers', () => {
     const { publicKey, privateKey } = keys.provider;
     const faults = (env: object) =>
       configSchema.safeParse({ ...base, ...wallets, ...env }).error?.issues.map(({ path }) => path[0]) ?? [];
-    const noticeKey = 'n'.repeat(32);
+    const webhookKey = 'n'.repeat(32);
     expect(
       faults({
         ALIPAY_PUBLIC_KEYS: `${publicKey},${keys.merchant.publicKey}`,
         WECHAT_PAY_PUBLIC_KEYS: `PUB_KEY_ID_1:${publicKey}, PUB_KEY_ID_2:${keys.merchant.publicKey}`,
-        WECHAT_PAY_NOTICE_KEYS: `${noticeKey},${noticeKey}`,
+        WECHAT_PAY_NOTICE_KEYS: `${webhookKey},${webhookKey}`,
       }),
     ).toEqual([]);
     expect(faults({ ALIPAY_PUBLIC_KEYS: [1, 2, 3].map(() => publicKey).join(',') })).toEqual(['ALIPAY_PUBLIC_KEYS']);

@@ -3,9 +3,9 @@ import type { SaleDocument } from '@floodgate/contracts';
 import { Jobs } from '@floodgate/platform';
 import { rowsRead } from '@floodgate/platform/testing';
 import { SchedulerRegistry } from '@nestjs/schedule';
-import { NoticeHandler } from './payment/race/notice.handler.js';
+import { PaymentWebhookHandler } from './payment/race/payment-webhook-handler.js';
 import { OrderHarness, type Placed } from './support/order.harness.js';
-import { paymentNotice } from './support/payment-notice.js';
+import { paymentWebhook } from './support/payment-webhook.js';
 
 const openOrders = 2_000;
 /** Rows of one table that may be read for one buyer. */
@@ -29,9 +29,9 @@ beforeEach(async () => {
 });
 afterEach(() => at.stop());
 
-const notice = (placed: Placed, paymentId: string, type: 'captured' | 'declined') => {
+const webhook = (placed: Placed, paymentId: string, type: 'captured' | 'declined') => {
   at.provider.settle(paymentId, type);
-  return at.service.get(NoticeHandler).handle('sandbox', paymentNotice(placed, paymentId, type));
+  return at.service.get(PaymentWebhookHandler).handle('sandbox', paymentWebhook(placed, paymentId, type));
 };
 
 /** An order with an open payment. */
@@ -44,7 +44,7 @@ async function unpaidOrder(sale: SaleDocument): Promise<Placed> {
 async function paidOrder(sale: SaleDocument): Promise<Placed> {
   const placed = await at.order(sale);
   const { paymentId } = await at.payment(placed);
-  expect(await notice(placed, paymentId, 'captured')).toBe('mark-paid');
+  expect(await webhook(placed, paymentId, 'captured')).toBe('mark-paid');
   return placed;
 }
 
@@ -80,7 +80,7 @@ function stepsOf(sale: SaleDocument): Step[] {
       'a declined payment',
       async () => {
         const declined = await at.order(sale);
-        await notice(declined, (await at.payment(declined)).paymentId, 'declined');
+        await webhook(declined, (await at.payment(declined)).paymentId, 'declined');
       },
     ],
     ['a look at the reservation', () => client.ask('get-reservation', paid!)],

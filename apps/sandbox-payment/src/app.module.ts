@@ -1,7 +1,7 @@
 import { Module, StandardSchemaValidationPipe, type DynamicModule } from '@nestjs/common';
 import { APP_PIPE } from '@nestjs/core';
 import { Book } from './book/book.js';
-import { NoticeStore } from './book/notice.store.js';
+import { WebhookStore } from './book/webhook.store.js';
 import { PaymentStore } from './book/payment.store.js';
 import { CallbackRelay } from './callback/callback.relay.js';
 import { Deliveries } from './callback/deliveries.js';
@@ -49,9 +49,9 @@ export class AppModule {
         },
         {
           provide: CallbackRelay,
-          useFactory: (book: Book, notices: NoticeStore, misbehaviour: Misbehaviour, deliveries: Deliveries) =>
-            new CallbackRelay(book, notices, misbehaviour, deliveries, config.SANDBOX_WEBHOOK_SECRET),
-          inject: [Book, NoticeStore, Misbehaviour, Deliveries],
+          useFactory: (book: Book, webhooks: WebhookStore, misbehaviour: Misbehaviour, deliveries: Deliveries) =>
+            new CallbackRelay(book, webhooks, misbehaviour, deliveries, config.SANDBOX_WEBHOOK_SECRET),
+          inject: [Book, WebhookStore, Misbehaviour, Deliveries],
         },
         { provide: Wallets, useFactory: () => new Wallets(config.SANDBOX_WALLETS ?? null) },
         ...alipayParts.providers,
@@ -62,7 +62,7 @@ export class AppModule {
         { provide: Misbehaviour, useFactory: () => new Misbehaviour(config.SANDBOX_MISBEHAVIOUR) },
         ConnectionTrouble,
         PaymentStore,
-        NoticeStore,
+        WebhookStore,
         SettlementTimer,
         PaymentActions,
       ],

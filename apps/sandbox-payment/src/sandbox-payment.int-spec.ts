@@ -1,7 +1,7 @@
 import { createHmac } from 'node:crypto';
 import { afterAll, beforeAll, beforeEach, describe, expect, it } from '@jest/globals';
 import { eventually } from '@floodgate/platform/testing';
-import { SandboxFixture, secret, type Notice } from './support/sandbox.fixture.js';
+import { SandboxFixture, secret, type Webhook } from './support/sandbox.fixture.js';
 
 const minuteMs = 60_000;
 
@@ -119,7 +119,7 @@ describe('the sandbox payment provider', () => {
   ])('sends a signed notice after %s: %s', async (outcome, state) => {
     const { redirectUrl, paymentId, orderId } = await at.open();
     expect((await at.call('POST', redirectUrl, { outcome })).status).toBe(202);
-    await eventually(() => expect(at.noticesOf(paymentId)).toHaveLength(1));
+    await eventually(() => expect(at.webhooksOf(paymentId)).toHaveLength(1));
     const sent = at.shop.received.find(({ body }) => body.includes(paymentId))!;
     const [, t, v1] = /^t=(\d+),v1=([0-9a-f]{64})$/.exec(String(sent.headers['x-signature'])) ?? [];
     expect(v1).toBe(createHmac('sha256', secret).update(`${t}.`).update(sent.body).digest('hex'));
@@ -140,7 +140,7 @@ describe('the sandbox payment provider', () => {
     expect((await at.call('POST', captured.redirectUrl, { outcome: 'capture' })).status).toBe(202);
     expect((await at.call('POST', captured.redirectUrl, { outcome: 'capture' })).status).toBe(202);
     expect((await at.call('POST', captured.redirectUrl, { outcome: 'decline' })).status).toBe(202);
-    await eventually(() => expect(at.noticesOf(captured.paymentId)).toHaveLength(1));
+    await eventually(() => expect(at.webhooksOf(captured.paymentId)).toHaveLength(1));
     expect((await at.read(captured.paymentId)).state).toBe('captured');
 
     const declined = await at.open();
@@ -168,18 +168,18 @@ describe('the sandbox payment provider', () => {
     expect((await at.call('POST', '/v1/payments/unknown/close')).status).toBe(404);
   });
 
-  it('sends the requested number of notices with one event id, and repeats each until the answer is 200', async () => {
+  it('sends the requested number of webhooks with one event id, and repeats each until the answer is 200', async () => {
     const answers = [500, 'nothing', 200, 401, 200, 200] as const;
     let calls = 0;
     const { redirectUrl, paymentId } = await at.open();
     at.shop.answer = async ({ body }) => (body.includes(paymentId) ? answers[calls++]! : 200);
     await at.call('POST', redirectUrl, { outcome: 'capture', repeat: 2 });
     await eventually(() => expect(calls).toBe(answers.length));
-    expect(new Set(at.noticesOf(paymentId).map((notice) => notice.id)).size).toBe(1);
-    // The notice of a later payment arrives, but no more notices of the first event.
+    expect(new Set(at.webhooksOf(paymentId).map((webhook) => webhook.id)).size).toBe(1);
+    // The webhook of a later payment arrives, but no more webhooks of the first event.
     const later = await at.open();
     await at.call('POST', later.redirectUrl, { outcome: 'decline' });
-    await eventually(() => expect(at.noticesOf(later.paymentId)).toHaveLength(1));
+    await eventually(() => expect(at.webhooksOf(later.paymentId)).toHaveLength(1));
     expect(calls).toBe(answers.length);
   });
 
@@ -194,8 +194,8 @@ describe('the sandbox payment provider', () => {
     await eventually(() =>
       expect(
         at
-          .noticesOf(paymentId)
-          .map((notice) => notice.type)
+          .webhooksOf(paymentId)
+          .map((webhook) => webhook.type)
           .sort(),
       ).toEqual(['payment.captured', 'payment.refunded']),
     );
@@ -212,10 +212,10 @@ describe('the sandbox payment provider', () => {
     expect(await refund('r2', 200)).toMatchObject({ status: 200, body: { state: 'refunded', returned: 250 } });
     expect(await refund('r1', 100)).toMatchObject({ status: 200, body: { returned: 250 } });
     expect((await refund('r3', 1)).status).toBe(409);
-    // Notices are sent at the same time, so they can arrive in any order.
-    const notices = () => at.noticesOf(paymentId).map(({ type, amount }) => `${type} ${amount.amount}`);
+    // Webhooks are sent at the same time, so they can arrive in any order.
+    const webhooks = () => at.webhooksOf(paymentId).map(({ type, amount }) => `${type} ${amount.amount}`);
     await eventually(() =>
-      expect(notices().toSorted()).toEqual([
+      expect(webhooks().toSorted()).toEqual([
         'payment.captured 250',
         'payment.partly-refunded 100',
         'payment.refunded 250',
@@ -226,7 +226,9 @@ describe('the sandbox payment provider', () => {
   it('expires a payment without a decision, which then cannot be paid', async () => {
     const { redirectUrl, paymentId } = await at.open({ expiresAt: new Date(Date.now() + 200).toISOString() });
     await at.call('POST', redirectUrl, { outcome: 'capture', delayMs: minuteMs });
-    await eventually(() => expect(at.noticesOf(paymentId).map((notice) => notice.type)).toEqual(['payment.expired']));
+    await eventually(() =>
+      expect(at.webhooksOf(paymentId).map((webhook) => webhook.type)).toEqual(['payment.expired']),
+    );
     expect((await at.call('POST', redirectUrl, { outcome: 'capture' })).status).toBe(409);
     expect((await at.call('POST', `/v1/payments/${paymentId}/close`)).body.state).toBe('expired');
   });
@@ -244,11 +246,11 @@ describe('the sandbox payment provider', () => {
     expect((await at.call('GET', '/v1/book?orderPrefix=BookA.&limit=1')).status).toBe(400);
   });
 
-  it('keeps all decisions, delays and undelivered notices if it is killed and started again', async () => {
+  it('keeps all decisions, delays and undelivered webhooks if it is killed and started again', async () => {
     at.shop.answer = async () => 'nothing';
     const notified = await at.open();
     await at.call('POST', notified.redirectUrl, { outcome: 'capture', repeat: 1 });
-    await eventually(() => expect(at.noticesOf(notified.paymentId).length).toBeGreaterThan(0));
+    await eventually(() => expect(at.webhooksOf(notified.paymentId).length).toBeGreaterThan(0));
     const due = await at.open();
     await at.call('POST', due.redirectUrl, { outcome: 'capture', delayMs: 300 });
     const later = await at.open();
@@ -258,8 +260,8 @@ describe('the sandbox payment provider', () => {
     at.shop.answer = async () => 200;
     await at.provider.restart();
     await eventually(() => {
-      const since = at.shop.bodies<Notice>().slice(before);
-      const types = (id: string) => since.filter((notice) => notice.paymentId === id).map((notice) => notice.type);
+      const since = at.shop.bodies<Webhook>().slice(before);
+      const types = (id: string) => since.filter((webhook) => webhook.paymentId === id).map((webhook) => webhook.type);
       expect(types(notified.paymentId)).toEqual(['payment.captured', 'payment.captured']);
       expect(types(due.paymentId)).toEqual(['payment.captured']);
       expect(types(later.paymentId)).toEqual(['payment.declined']);

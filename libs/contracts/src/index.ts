@@ -14,7 +14,7 @@ export * from './mail-address.js';
 export * from './waiting-line.js';
 export { idSchema, itemQuantitySchema } from './message-fields.js';
 export * from './messages.js';
-export type { OrderNotice } from './order-notices.js';
+export type { OrderEvent } from './order-events.js';
 export { orderCreatedSample } from './order-created.sample.js';
 export * from './money.js';
 export * from './offer.js';
@@ -63,7 +63,7 @@ export { refuseInRaffle, refuseNoRaffle, type RaffleEntryView } from './requests
 export * from './requests/reminder.requests.js';
 export type { MailCheck } from './requests/mail-check.requests.js';
 export * from './requests/code.requests.js';
-export { authorOf, merchantOf, noticesMax, readsMax } from './requests/fields.js';
+export { authorOf, merchantOf, webhooksMax, readsMax } from './requests/fields.js';
 export type { ForwardedName, UntypedCall } from './requests/forwarded.requests.js';
 export * from './requests/released-requests.js';
 export * from './requests/rights.js';

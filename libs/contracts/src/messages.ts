@@ -3,7 +3,7 @@ import { accountSchema } from './account.js';
 import { changedTerms } from './changed-price.js';
 import { idSchema, items, timeMs } from './message-fields.js';
 import { offerMessages } from './offer.js';
-import { orderNotices, orderNoticeSchema, parcelNotices } from './order-notices.js';
+import { orderEvents, orderEventSchema, parcelEvents } from './order-events.js';
 import { personRules } from './person.js';
 import { drawTermsSchema } from './raffle-proof.js';
 import { storedSaleStates } from './sale-state.js';
@@ -260,22 +260,22 @@ export const messages = {
     atMs: timeMs,
   }),
   /** order: orders were created and wait for payment. */
-  'order.created': orderNotices,
+  'order.created': orderEvents,
   /** order: paid; the point of no return. */
-  'order.paid': orderNotices,
+  'order.paid': orderEvents,
   /** order: the goods were handed over. */
-  'order.fulfilled': orderNotices,
+  'order.fulfilled': orderEvents,
   /** order: the refund of a paid order has begun, or its lines or its reference have changed. Its buyer gets no message. */
-  'order.changed': orderNotices,
+  'order.changed': orderEvents,
   /** order: a late payment bought units again under a new order. `replacedBy` is paid, the old order stays released. */
   'order.replaced': z.object({
     saleId: idSchema,
-    orders: z.array(orderNoticeSchema.extend({ replacedBy: idSchema })).min(1),
+    orders: z.array(orderEventSchema.extend({ replacedBy: idSchema })).min(1),
   }),
   /** order: a payment that came too late or twice is being refunded; the order does not change. */
-  'payment.returned': orderNotices,
+  'payment.returned': orderEvents,
   /** order: only the shop itself can return the money of these orders. It is told, and reports when it has done so. */
-  'refund.wanted': orderNotices,
+  'refund.wanted': orderEvents,
   /**
    * order: a part of the money of a paid order was returned; the order does not change. `returned`: all parts so far, in minor units.
    * `items`: the units for which this part was returned, if staff named them. `shipping`: what it returns of the shipping fee.
@@ -284,7 +284,7 @@ export const messages = {
     saleId: idSchema,
     orders: z
       .array(
-        orderNoticeSchema.extend({
+        orderEventSchema.extend({
           part: z.object({
             id: idSchema,
             amount: z.int().min(1),
@@ -298,21 +298,21 @@ export const messages = {
       .min(1),
   }),
   /** order: released, with the reason. */
-  'order.closed': orderNotices,
+  'order.closed': orderEvents,
   /** order: the sale was withdrawn after these orders were handed over. Their buyers keep what they have, and are not refunded. */
-  'order.kept': orderNotices,
+  'order.kept': orderEvents,
   /** order → notification: confirm to a buyer that the withdrawal from a purchase has arrived. */
   'confirm-buyer-withdrawal': z.object({
     saleId: idSchema,
-    order: orderNoticeSchema,
+    order: orderEventSchema,
     withdrawal: z.object({ number: z.int().min(1), items, reason: z.string().nullable(), declaredAtMs: timeMs }),
   }),
   /** fulfilment: these orders are paid, and still lack the address that their sale asks for. */
-  'order.address-requested': orderNotices,
+  'order.address-requested': orderEvents,
   /** fulfilment: the goods are on their way to the buyer. */
-  'order.shipped': parcelNotices,
+  'order.shipped': parcelEvents,
   /** fulfilment: the buyer has the goods. */
-  'order.delivered': parcelNotices,
+  'order.delivered': parcelEvents,
   /** order: these accounts have entered a raffle at `atMs`, or have changed their entries. */
   'raffle.entered': z.object({ saleId: idSchema, atMs: timeMs, accountIds: z.array(accountSchema).min(1).max(1_000) }),
   /** order: a raffle is drawn, and its first winners have their orders. */

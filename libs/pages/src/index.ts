@@ -10,4 +10,4 @@ export { chosenLanguage, languageKey, useLanguageChoice } from './texts/language
 export { laterTexts, loadLaterTexts } from './texts/later-texts.js';
 export { buyerTextsOf, LanguageContext, textsOf } from './texts/texts-of.js';
 export { homePath, homeUrl } from './home.js';
-export type { Preview, PreviewNotice } from './preview.js';
+export type { Preview, PreviewEvent } from './preview.js';

@@ -10,4 +10,4 @@ export interface Preview {
 }
 
 /** What the frame tells the console. `ready`: it waits for the sale. `refused`: somebody has tried to log in or to buy. */
-export type PreviewNotice = 'ready' | 'refused';
+export type PreviewEvent = 'ready' | 'refused';

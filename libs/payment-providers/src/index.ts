@@ -3,7 +3,7 @@ export { AlipayProvider } from './alipay/alipay.provider.js';
 export type { CallLimits } from './call.budget.js';
 export { configuredProviders } from './configured-providers.js';
 export { inTurn } from './in-turn.js';
-export { signatureAgeMaxSeconds, signatureIsGood } from './notice-signature.js';
+export { signatureAgeMaxSeconds, signatureIsGood } from './webhook-signature.js';
 export { parseJson } from './parse-json.js';
 export * from './payment-provider.js';
 export * from './providers.config.js';

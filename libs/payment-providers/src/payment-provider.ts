@@ -63,8 +63,8 @@ export interface Span {
   untilMs: number;
 }
 
-/** A provider's notice with verified signature and valid shape. `type` may be unknown to us. */
-export interface ProviderNotice {
+/** A provider's webhook with verified signature and valid shape. `type` may be unknown to us. */
+export interface ProviderWebhook {
   id: string;
   type: string;
   paymentId: string;
@@ -75,7 +75,7 @@ export interface ProviderNotice {
   refundId?: string;
 }
 
-export type NoticeReading = ProviderNotice | 'bad-signature' | 'malformed';
+export type WebhookReading = ProviderWebhook | 'bad-signature' | 'malformed';
 
 /** The provider could not be reached or did not answer: the effect of the call is unknown. Every call may be repeated. */
 export class ProviderUnavailableError extends Error {
@@ -109,8 +109,8 @@ export class RefundFailedError extends ProviderUnavailableError {
   override readonly name = 'RefundFailedError';
 }
 
-/** The HTTP answer to a notice, for providers that expect a certain one. */
-export interface NoticeReply {
+/** The HTTP answer to a webhook, for providers that expect a certain one. */
+export interface WebhookReply {
   status: number;
   type: string;
   body: string;
@@ -173,13 +173,13 @@ export abstract class PaymentProvider {
   abstract book(orderPrefix: string): AsyncIterable<ProviderPayment>;
 
   /**
-   * The notice in a callback, or why it is not valid. `headers` in lower case; `body` as received. Throws {@link
+   * The webhook in a callback, or why it is not valid. `headers` in lower case; `body` as received. Throws {@link
    * ProviderUnavailableError} if it has to ask the provider and gets no answer.
    */
-  abstract readNotice(headers: Record<string, string>, body: Buffer): NoticeReading | Promise<NoticeReading>;
+  abstract readWebhook(headers: Record<string, string>, body: Buffer): WebhookReading | Promise<WebhookReading>;
 
-  /** `problem`: why the notice was not taken; null if it was. Null: the provider reads only the status. */
-  noticeReply(_problem: string | null): NoticeReply | null {
+  /** `problem`: why the webhook was not taken; null if it was. Null: the provider reads only the status. */
+  webhookReply(_problem: string | null): WebhookReply | null {
     return null;
   }
 

@@ -22,9 +22,9 @@ export const providerConfig = {
   SANDBOX_URL: z.url().optional(),
   /** The bearer token for calls to the sandbox provider. */
   SANDBOX_API_KEY: secret.optional(),
-  /** Verifies the notices of the sandbox provider. Two during a rotation. */
+  /** Verifies the webhooks of the sandbox provider. Two during a rotation. */
   SANDBOX_WEBHOOK_SECRET: secretPair.optional(),
-  /** Where the sandbox provider sends its notices: the gateway's `/v1/payments/callbacks/sandbox`. */
+  /** Where the sandbox provider sends its webhooks: the gateway's `/v1/payments/callbacks/sandbox`. */
   CALLBACK_URL: z
     .url()
     .transform((url) => url.replace(/\/+$/, ''))
@@ -49,7 +49,7 @@ export const providerConfig = {
   STRIPE_CALLS_PER_ENDPOINT: z.coerce.number().int().min(1).default(25),
   /**
    * The storefront's public address, such as `https://shop.example.com`. It serves the payment page, and receives the
-   * notices of Alipay and WeChat Pay. Both need it, and WeChat Pay needs https.
+   * webhooks of Alipay and WeChat Pay. Both need it, and WeChat Pay needs https.
    */
   PUBLIC_URL: z
     .url({ protocol: /^https?$/ })

@@ -27,7 +27,7 @@ type Fault = 'duplicates' | 'repliesLost' | 'lateCaptures';
 /** One order of one unit, its payment here and at the provider, and another buyer who wants the unit. */
 export interface Purchase {
   readonly provider: 'open' | 'closed' | 'captured' | 'refunded';
-  /** "Captured" notices of the provider that have not arrived. */
+  /** "Captured" webhooks of the provider that have not arrived. */
   readonly notices: number;
   readonly payment: PaymentState;
   readonly order: RaceState;
@@ -69,7 +69,7 @@ export function paymentModel(
     broken,
     steps: (state) => [
       ...providerSteps(state),
-      ...noticeSteps(state, latePayment, has),
+      ...webhookSteps(state, latePayment, has),
       ...sweeperSteps(state, latePayment, has),
       ...lateSteps(state, has),
       ...staffSteps(state, has),
@@ -131,7 +131,7 @@ function providerSteps(state: Purchase): Step<Purchase>[] {
   return steps;
 }
 
-function noticeSteps(state: Purchase, latePayment: PaymentBounds['latePayment'], has: Has): Step<Purchase>[] {
+function webhookSteps(state: Purchase, latePayment: PaymentBounds['latePayment'], has: Has): Step<Purchase>[] {
   if (state.notices === 0) return [];
   return [{ name: 'notice arrives', to: captured({ ...state, notices: state.notices - 1 }, latePayment, has) }];
 }

@@ -4,7 +4,7 @@ import type { Mutant } from '../../../tools/commands/src/mutants/mutant.js';
 export const paymentsMutants: readonly Mutant[] = [
   {
     name: 'answer-of-another-notice',
-    guard: 'each notice in a shared message gets its own answer',
+    guard: 'each webhook in a shared message gets its own answer',
     file: 'apps/gateway/src/order/payment-callbacks.service.ts',
     find: ': answer.all;',
     replace: ': answer.all.toReversed();',
@@ -104,16 +104,16 @@ export const paymentsMutants: readonly Mutant[] = [
     file: 'apps/order/src/payment/race/payment-event.store.ts',
     find: 'known.filter((one) => factsOf(one.notice) !== first.get(nameOf(one)))',
     replace: 'known.filter((one) => !first.has(nameOf(one)))',
-    test: { path: 'apps/order/src/payment/race/notice.handler.int-spec.ts', name: 'that comes again as one' },
+    test: { path: 'apps/order/src/payment/race/payment-webhook-handler.int-spec.ts', name: 'that comes again as one' },
   },
   {
     name: 'notice-judged-again',
-    guard: 'a notice of a provider has its effect once',
+    guard: 'a webhook of a provider has its effect once',
     file: 'apps/order/src/payment/race/payment-event.store.ts',
     find: 'return received.filter((one) => recorded.delete(nameOf(one)));',
     replace: 'return [...received].filter(() => recorded.size >= 0);',
     test: {
-      path: 'apps/order/src/payment/race/notice.handler.int-spec.ts',
+      path: 'apps/order/src/payment/race/payment-webhook-handler.int-spec.ts',
       name: 'sent twenty times at once pays once',
     },
   },
@@ -245,22 +245,22 @@ export const paymentsMutants: readonly Mutant[] = [
   {
     name: 'alipay-notice-without-signature',
     guard: 'only Alipay itself can say that a buyer has paid there',
-    file: 'libs/payment-providers/src/alipay/alipay.notices.ts',
+    file: 'libs/payment-providers/src/alipay/alipay.webhooks.ts',
     find: "if (sign === '' || !isSigned(signedText(content), sign)) return 'bad-signature';",
     replace: '',
     test: {
-      path: 'libs/payment-providers/src/alipay/alipay.notices.spec.ts',
+      path: 'libs/payment-providers/src/alipay/alipay.webhooks.spec.ts',
       name: 'are refused if another key has signed them, or if a field was changed afterwards',
     },
   },
   {
     name: 'alipay-money-of-others',
     guard: "a payment to another merchant's account at Alipay pays no order",
-    file: 'libs/payment-providers/src/alipay/alipay.notices.ts',
+    file: 'libs/payment-providers/src/alipay/alipay.webhooks.ts',
     find: "content['app_id'] === appId && content['seller_id'] === sellerId",
     replace: 'appId !== sellerId',
     test: {
-      path: 'libs/payment-providers/src/alipay/alipay.notices.spec.ts',
+      path: 'libs/payment-providers/src/alipay/alipay.webhooks.spec.ts',
       name: 'belong to no payment if they are for another app or merchant',
     },
   },
@@ -327,22 +327,22 @@ export const paymentsMutants: readonly Mutant[] = [
   {
     name: 'wechat-pay-notice-without-signature',
     guard: 'only WeChat Pay itself can say that a buyer has paid there',
-    file: 'libs/payment-providers/src/wechat-pay/wechat-pay.notices.ts',
+    file: 'libs/payment-providers/src/wechat-pay/wechat-pay.webhooks.ts',
     find: "if (!this.client.isSigned(headers, text)) return 'bad-signature';",
     replace: '',
     test: {
-      path: 'libs/payment-providers/src/wechat-pay/wechat-pay.notices.spec.ts',
+      path: 'libs/payment-providers/src/wechat-pay/wechat-pay.webhooks.spec.ts',
       name: 'are refused as the false ones that WeChat Pay sends on purpose',
     },
   },
   {
     name: 'wechat-pay-money-of-others',
     guard: "a payment to another merchant's account at WeChat Pay pays no order",
-    file: 'libs/payment-providers/src/wechat-pay/wechat-pay.notices.ts',
+    file: 'libs/payment-providers/src/wechat-pay/wechat-pay.webhooks.ts',
     find: 'resource.mchid === merchantId && (resource.appid ?? appId) === appId',
     replace: 'merchantId !== appId',
     test: {
-      path: 'libs/payment-providers/src/wechat-pay/wechat-pay.notices.spec.ts',
+      path: 'libs/payment-providers/src/wechat-pay/wechat-pay.webhooks.spec.ts',
       name: 'belong to no payment if they are for another merchant or app',
     },
   },

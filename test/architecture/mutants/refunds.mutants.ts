@@ -104,7 +104,7 @@ export const refundsMutants: readonly Mutant[] = [
   },
   {
     name: 'failed-refund-reopens-another',
-    guard: 'the notice of a failed refund reopens only that refund',
+    guard: 'the webhook of a failed refund reopens only that refund',
     file: 'apps/order/src/payment/books/note-refunds.ts',
     find: 'THEN number = $3 AND failures = $5',
     replace: 'THEN $5::int >= 0',
@@ -292,7 +292,7 @@ export const refundsMutants: readonly Mutant[] = [
     find: "      case 'refund':\n        return this.giveBack(tx, saleId, payments);",
     replace: "      case 'refund':\n        return;",
     test: {
-      path: 'apps/order/src/payment/race/notice.handler.int-spec.ts',
+      path: 'apps/order/src/payment/race/payment-webhook-handler.int-spec.ts',
       name: 'of a second payment is refunded, and the order stays paid',
     },
   },
@@ -325,7 +325,7 @@ export const refundsMutants: readonly Mutant[] = [
     find: 'return this.endRefunded(tx, saleId, payments);',
     replace: 'return;',
     test: {
-      path: 'apps/order/src/payment/race/notice.handler.int-spec.ts',
+      path: 'apps/order/src/payment/race/payment-webhook-handler.int-spec.ts',
       name: 'ends its order once, and the units are free again',
     },
   },
@@ -336,7 +336,7 @@ export const refundsMutants: readonly Mutant[] = [
     find: 'await this.refundedOrders.close();',
     replace: '',
     test: {
-      path: 'apps/order/src/payment/race/notice.handler.int-spec.ts',
+      path: 'apps/order/src/payment/race/payment-webhook-handler.int-spec.ts',
       name: 'and whose order an earlier version left sold, closes it',
     },
   },
@@ -372,13 +372,13 @@ export const refundsMutants: readonly Mutant[] = [
   },
   {
     name: 'test-payment-kept-without-notice',
-    guard: 'a test payment is refunded also if no notice arrives',
+    guard: 'a test payment is refunded also if no webhook arrives',
     file: 'apps/order/src/payment/test-payment/test-payments.ts',
     find: "state === 'captured' || state === 'refunded'",
     replace: 'false',
     test: {
       path: 'apps/order/src/payment/test-payment/test-payment.int-spec.ts',
-      name: 'is refunded without a notice, and only a signed one counts as arrived',
+      name: 'is refunded without a webhook, and only a signed one counts as arrived',
     },
   },
   {
@@ -439,7 +439,10 @@ export const refundsMutants: readonly Mutant[] = [
     file: 'apps/order/src/records/purge/purged-rows.store.ts',
     find: "WHERE state NOT IN ('CAPTURED', 'REFUNDED')",
     replace: 'WHERE false',
-    test: { path: 'apps/order/src/records/purge/purge.int-spec.ts', name: 'is refunded before the notice is accepted' },
+    test: {
+      path: 'apps/order/src/records/purge/purge.int-spec.ts',
+      name: 'is refunded before the webhook is accepted',
+    },
   },
   {
     name: 'surplus-counts-as-refund',
@@ -470,11 +473,11 @@ export const refundsMutants: readonly Mutant[] = [
   },
   {
     name: 'alipay-unreadable-refund-is-zero',
-    guard: 'a notice with an unreadable refund is refused',
-    file: 'libs/payment-providers/src/alipay/alipay.notices.ts',
+    guard: 'a webhook with an unreadable refund is refused',
+    file: 'libs/payment-providers/src/alipay/alipay.webhooks.ts',
     find: "fenOf(content['refund_fee']) : 0",
     replace: "(fenOf(content['refund_fee']) ?? 0) : 0",
-    test: { path: 'libs/payment-providers/src/alipay/alipay.notices.spec.ts', name: 'are malformed with' },
+    test: { path: 'libs/payment-providers/src/alipay/alipay.webhooks.spec.ts', name: 'are malformed with' },
   },
   {
     name: 'alipay-final-refusal-repeated',
@@ -492,7 +495,7 @@ export const refundsMutants: readonly Mutant[] = [
     replace: '',
     test: {
       path: 'apps/order/src/payment/provider/alipay.provider.int-spec.ts',
-      name: 'has a second charge without a notice found by the daily comparison',
+      name: 'has a second charge without a webhook found by the daily comparison',
     },
   },
   {
@@ -536,7 +539,7 @@ export const refundsMutants: readonly Mutant[] = [
     replace: 'this.bills.succeededSince([])',
     test: {
       path: 'apps/order/src/payment/provider/wechat-pay.provider.int-spec.ts',
-      name: 'ends the order without a notice',
+      name: 'ends the order without a webhook',
     },
   },
   {

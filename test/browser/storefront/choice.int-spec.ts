@@ -287,7 +287,7 @@ describe('a page stays true', () => {
     expect(requests.filter((one) => one !== 'GET /v1/time')).toEqual(['GET /v1/sales']);
   });
 
-  it.each(['#/sale/S1', '#/'])('the notice "offline" is in view at the end of %s', async (place) => {
+  it.each(['#/sale/S1', '#/'])('the event "offline" is in view at the end of %s', async (place) => {
     await start({ ...before(), sales: scenes['list']!().sales });
     const page = await open(`${gatewayUrl}/${place}`);
     await page.locator('li.card').last().scrollIntoViewIfNeeded();

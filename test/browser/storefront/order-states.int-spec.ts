@@ -91,12 +91,12 @@ describe.each(Object.entries(orderStates))('an order that is %s', (name, state) 
       const [kind, news] = mail;
       const goods = sale.items.map((item) => ({ ...item, itemId: item.id }));
       const facts = { saleId: sale.id, title: sale.title, goods, isPickup: sale.payment === 'at-pickup' };
-      const notice = {
+      const event = {
         ...{ rid: orderId, accountId: 'Ann', version: 2, number: 1, updatedAtMs: Date.now(), ...order.amount },
         ...{ state: order.state, reason: order.reason, cause: order.cause, items: order.items },
         payByMs: order.payBy === null ? null : Date.parse(order.payBy),
       };
-      const letter = letterOf(kind, { ...notice, ...news }, facts, { language: 'en', timeZone: 'UTC' }, gatewayUrl);
+      const letter = letterOf(kind, { ...event, ...news }, facts, { language: 'en', timeZone: 'UTC' }, gatewayUrl);
       expect(`${letter.heading}.`).toBe(title);
       for (const text of [detail, `Order: ${number}`]) expect(plainText(letter)).toContain(text);
       expect(letter.button?.label === 'Pay now').toBe(isToPay);

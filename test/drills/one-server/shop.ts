@@ -69,8 +69,8 @@ export class Shop extends Api {
     const session = stripe.sessionOf(paymentId);
     stripe.pay(session);
     const event = stripe.event('checkout.session.completed', session, { secret: secrets.STRIPE_WEBHOOK_SECRET });
-    const notice = { body: event.body.toString(), headers: event.headers };
-    expectStatus(200, await this.call('POST', '/v1/payments/callbacks/stripe', notice));
+    const webhook = { body: event.body.toString(), headers: event.headers };
+    expectStatus(200, await this.call('POST', '/v1/payments/callbacks/stripe', webhook));
     await buyer.until(reservationId, ['FULFILLED']);
     return reservationId;
   }

@@ -64,9 +64,9 @@ export class Crowd {
     await reached(client, reservationId, 'ORDERED');
     const payment = await pay(client, reservationId, { provider: 'stripe' });
     if (!payment.ok) return `the payment was refused: ${payment.detail}`;
-    const notice = { method: 'POST', ...this.production.outside.pay(payment.value.paymentId) };
-    // Stripe repeats a notice until it is accepted.
-    while (!(await this.send(new URL('/v1/payments/callbacks/stripe', client.url), notice)).ok) await delay(1_000);
+    const webhook = { method: 'POST', ...this.production.outside.pay(payment.value.paymentId) };
+    // Stripe repeats a webhook until it is accepted.
+    while (!(await this.send(new URL('/v1/payments/callbacks/stripe', client.url), webhook)).ok) await delay(1_000);
     await reached(client, reservationId, 'FULFILLED');
     for (; ; await delay(1_000)) {
       const order = await getOrder(client, reservationId);

@@ -65,7 +65,7 @@ export class Outside {
     this.keys.push(newKey());
   }
 
-  /** Accepts a second secret key, and signs notices with a second secret too. */
+  /** Accepts a second secret key, and signs webhooks with a second secret too. */
   addStripeSecrets({ STRIPE_SECRET_KEY, STRIPE_WEBHOOK_SECRET }: Outside['secrets']): void {
     this.stripe.keys.push(STRIPE_SECRET_KEY);
     this.webhookSecrets.push(STRIPE_WEBHOOK_SECRET);
@@ -77,7 +77,7 @@ export class Outside {
     this.webhookSecrets = this.webhookSecrets.slice(-1);
   }
 
-  /** Completes Stripe's page. @returns Stripe's notice */
+  /** Completes Stripe's page. @returns Stripe's webhook */
   pay(paymentId: string): { body: string; headers: Record<string, string> } {
     const session = this.stripe.sessionOf(paymentId);
     this.stripe.pay(session);

@@ -25,7 +25,7 @@ const firstServiceAddress = 20;
 /** Two gateways, because buyers use both: each must accept the tokens of the other. */
 const instances: Record<string, number> = { gateway: 2 };
 /** For so long, the load balancer still sends requests to a gateway that is about to stop. */
-const noticedAfterMs = 2_000;
+const detectedAfterMs = 2_000;
 
 /**
  * The platform as k8s/rendered/prod.yaml says, with containers of its images. Servers of this machine take the place of what is not
@@ -208,7 +208,7 @@ export class Production {
 
   private async end(app: string, pod: Pod): Promise<void> {
     const forget = async (): Promise<void> => {
-      await delay(noticedAfterMs);
+      await delay(detectedAfterMs);
       this.running.set(
         app,
         this.running.get(app)!.filter((one) => one !== pod),

@@ -48,7 +48,7 @@ export function stripeTests(world: () => Surroundings): void {
       payments: { there: 1, here: 1 },
       differences: [],
     });
-    // The merchant refunds the payment in Stripe's dashboard, and Stripe's notice is late.
+    // The merchant refunds the payment in Stripe's dashboard, and Stripe's webhook is late.
     const late = stripe.refundByHand(session);
     const different = expectStatus(200, await settlement());
     expect(different).toMatchObject({ state: 'different', counts: { 'refund-unasked': 1, 'paid-and-refunded': 1 } });

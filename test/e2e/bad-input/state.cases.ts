@@ -7,7 +7,7 @@ const invalid = { status: 400, code: 'INVALID_REQUEST' } as const;
 const seconds = (): number => Math.floor(Date.now() / 1000);
 const hmac = (secret: string, text: string): string => createHmac('sha256', secret).update(text).digest('hex');
 
-const notice = (w: World, changes: Record<string, unknown> = {}): Record<string, unknown> => ({
+const webhook = (w: World, changes: Record<string, unknown> = {}): Record<string, unknown> => ({
   id: randomUUID(),
   type: 'payment.captured',
   paymentId: 'pay-none',
@@ -23,8 +23,8 @@ const callback = (w: World, body: string, signature: string | undefined): Promis
     body,
     headers: signature === undefined ? {} : { 'x-signature': signature },
   });
-const sendNotice = (w: World, changes: Record<string, unknown>): Promise<Answer> => {
-  const body = JSON.stringify(notice(w, changes));
+const sendWebhook = (w: World, changes: Record<string, unknown>): Promise<Answer> => {
+  const body = JSON.stringify(webhook(w, changes));
   return callback(w, body, header(w, body));
 };
 
@@ -82,20 +82,20 @@ export const stateCases: readonly BadCase[] = [
     n: 106,
     sent: 'a callback without a signature',
     ...badSignature,
-    go: (w) => callback(w, JSON.stringify(notice(w)), undefined),
+    go: (w) => callback(w, JSON.stringify(webhook(w)), undefined),
   },
   {
     n: 106,
     sent: 'a callback with a wrong signature',
     ...badSignature,
-    go: (w) => callback(w, JSON.stringify(notice(w)), `t=${seconds()},v1=${hmac('x', 'x')}`),
+    go: (w) => callback(w, JSON.stringify(webhook(w)), `t=${seconds()},v1=${hmac('x', 'x')}`),
   },
   {
     n: 106,
     sent: 'a callback whose signature is for the same JSON in another format',
     ...badSignature,
     go: (w) => {
-      const body = notice(w);
+      const body = webhook(w);
       return callback(w, JSON.stringify(body, null, 1), header(w, JSON.stringify(body)));
     },
   },
@@ -104,7 +104,7 @@ export const stateCases: readonly BadCase[] = [
     sent: `a callback whose time is ${words}`,
     ...badSignature,
     go: (w) => {
-      const body = JSON.stringify(notice(w));
+      const body = JSON.stringify(webhook(w));
       return callback(w, body, header(w, body, at()));
     },
   })),
@@ -113,7 +113,7 @@ export const stateCases: readonly BadCase[] = [
     sent: 'two signatures, one of them valid (a rotation)',
     status: 200,
     go: (w) => {
-      const body = JSON.stringify(notice(w));
+      const body = JSON.stringify(webhook(w));
       const at = seconds();
       return callback(
         w,
@@ -127,7 +127,7 @@ export const stateCases: readonly BadCase[] = [
     sent: `a signature ${words}`,
     ...badSignature,
     go: (w) => {
-      const body = JSON.stringify(notice(w));
+      const body = JSON.stringify(webhook(w));
       return callback(w, body, spoil(w, body));
     },
   })),
@@ -137,8 +137,8 @@ export const stateCases: readonly BadCase[] = [
     status: 200,
     go: async (w) => {
       const id = randomUUID();
-      await sendNotice(w, { id });
-      return sendNotice(w, { id, amount: { amount: 1, currency: 'GBP' } });
+      await sendWebhook(w, { id });
+      return sendWebhook(w, { id, amount: { amount: 1, currency: 'GBP' } });
     },
   },
   {
@@ -146,11 +146,11 @@ export const stateCases: readonly BadCase[] = [
     sent: "a valid notice at another provider's address",
     status: [401, 404],
     go: (w) => {
-      const body = JSON.stringify(notice(w));
+      const body = JSON.stringify(webhook(w));
       return send(w, 'POST', '/v1/payments/callbacks/other', { body, headers: { 'x-signature': header(w, body) } });
     },
   },
-  { n: 112, sent: 'an unknown event type', status: 200, go: (w) => sendNotice(w, { type: 'payment.teleported' }) },
+  { n: 112, sent: 'an unknown event type', status: 200, go: (w) => sendWebhook(w, { type: 'payment.teleported' }) },
   ...[
     { amount: 0, currency: 'GBP' },
     { amount: 249, currency: 'GBP' },
@@ -159,7 +159,7 @@ export const stateCases: readonly BadCase[] = [
     n: 113,
     sent: `a capture of ${JSON.stringify(amount)}`,
     status: 200,
-    go: (w) => sendNotice(w, { amount }),
+    go: (w) => sendWebhook(w, { amount }),
   })),
   ...[
     { amount: -1, currency: 'GBP' },
@@ -169,9 +169,9 @@ export const stateCases: readonly BadCase[] = [
     n: 113,
     sent: `a capture of ${JSON.stringify(amount)}`,
     status: [200, 400],
-    go: (w) => sendNotice(w, { amount }),
+    go: (w) => sendWebhook(w, { amount }),
   })),
-  { n: 114, sent: 'a capture for an unknown order', status: 200, go: (w) => sendNotice(w, { orderId: 'none.none' }) },
+  { n: 114, sent: 'a capture for an unknown order', status: 200, go: (w) => sendWebhook(w, { orderId: 'none.none' }) },
 
   {
     n: 116,

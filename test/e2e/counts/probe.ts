@@ -14,7 +14,7 @@ const { Clock, startWithoutLimit } = (await beside('clock')) as typeof import('.
 const { watchClients } = (await beside('clients')) as typeof import('./clients.js');
 
 const service = path.basename(path.dirname(process.argv[1] ?? ''));
-// The provider is not a part of the platform. It only must not repeat a notice because the machine is slow.
+// The provider is not a part of the platform. It only must not repeat a webhook because the machine is slow.
 if (service === 'sandbox-payment') Object.assign(globalThis, { setTimeout: startWithoutLimit });
 else if (isMainThread) await probe();
 

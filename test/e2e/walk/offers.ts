@@ -11,7 +11,7 @@ import type { World } from './world.js';
 export const offerRule = 'order, mail, receipt and file name what the page showed at the click';
 
 /** A higher price applies this long after its approval. */
-const priceNoticeMs = 10_000;
+const priceLeadTimeMs = 10_000;
 
 /** What the page of a session shows now. */
 export async function readOffer({ caller }: Scene, { id }: Session): Promise<Offer> {
@@ -54,7 +54,9 @@ export function agreedOffer(
   const isRaise = ({ before, after }: OfferChange): boolean =>
     items.some(({ itemId }) => after.items.get(itemId)!.price > before.items.get(itemId)!.price);
   const sinceClickMs = ({ after }: OfferChange): number => after.seenAtMs - click.seenAtMs;
-  const recent = session.changes.filter((change) => sinceClickMs(change) <= 0 && sinceClickMs(change) > -priceNoticeMs);
+  const recent = session.changes.filter(
+    (change) => sinceClickMs(change) <= 0 && sinceClickMs(change) > -priceLeadTimeMs,
+  );
   const later = session.changes.filter((change) => hasWaited && sinceClickMs(change) > 0);
   const lower =
     recent

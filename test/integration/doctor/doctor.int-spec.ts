@@ -15,8 +15,8 @@ afterAll(() => at.stop());
 type Damage = [what: string, says: string, damage: () => unknown];
 
 const setRecords = (name: string, ...records: string[]): void => void (at.dns.records![name] = records);
-const pay = (state: 'unpaid' | 'paid' | 'refunded', hasNotice: boolean): string[] => {
-  at.setTestPayment({ state, hasNotice, error: state === 'paid' ? 'no balance' : null });
+const pay = (state: 'unpaid' | 'paid' | 'refunded', hasWebhook: boolean): string[] => {
+  at.setTestPayment({ state, hasNotice: hasWebhook, error: state === 'paid' ? 'no balance' : null });
   return ['--pay', 'wechat-pay', '--wait', '1'];
 };
 

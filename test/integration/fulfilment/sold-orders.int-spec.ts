@@ -304,8 +304,8 @@ it('an order can have several parcels, and is delivered with the last one', asyn
   const told = async (name: 'order.shipped' | 'order.delivered', expected: string[]) => {
     await fulfilment.get(Database).query('UPDATE parcel SET tell_at = now() WHERE tell_at IS NOT NULL');
     await eventually(() => {
-      const notices = fulfilment.heard.flatMap((one) => (one.name === name ? one.body.orders : []));
-      expect(notices.map(({ parcel }) => parcel.trackingNumber)).toEqual(expected);
+      const events = fulfilment.heard.flatMap((one) => (one.name === name ? one.body.orders : []));
+      expect(events.map(({ parcel }) => parcel.trackingNumber)).toEqual(expected);
     });
   };
   await told('order.shipped', ['T1']);

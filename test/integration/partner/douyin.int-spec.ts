@@ -49,8 +49,8 @@ describe("Douyin's calls", () => {
       [2, 1],
       [1, 2],
     ]) {
-      const notice = { order_id: id, notice_list: [{ code: codes[2], audit_result: result }] };
-      expect(await at.call('refund-notice', notice)).toMatchObject({ error_code: 0 });
+      const webhook = { order_id: id, notice_list: [{ code: codes[2], audit_result: result }] };
+      expect(await at.call('refund-notice', webhook)).toMatchObject({ error_code: 0 });
       const counts = { total_quantity: 3, used_quantity: 1, refund_quantity: refunded };
       expect(await at.call('query', { order_ids: [id] })).toMatchObject({ result: { [id]: counts } });
     }

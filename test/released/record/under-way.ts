@@ -33,11 +33,11 @@ export async function interrupt(scene: Scene, stop: () => Promise<void>): Promis
   const parked = await scene.park(saleId, 'pia');
   const open = await scene.order(saleId, 'otto');
   const { redirectUrl } = expectStatus(201, await open.buyer.startPayment(open.id));
-  const noticed = await scene.order(saleId, 'nina');
+  const detected = await scene.order(saleId, 'nina');
   const cancelled = await scene.order(saleId, 'olaf');
 
   await sandbox.misbehave({ delayCallback: 1, delayCallbackMs: 600_000 });
-  await scene.settle(noticed, 'capture');
+  await scene.settle(detected, 'capture');
   for (const schema of ['orders', 'promotion', 'notification', 'fulfilment']) await holdOutbox(scene, schema);
   await sql.query('UPDATE fulfilment.parcel SET tell_at = now() WHERE rid = $1', [
     scene.names.orders['two-parcels']?.orderId,
@@ -64,7 +64,7 @@ export async function interrupt(scene: Scene, stop: () => Promise<void>): Promis
   return {
     ...{ saleId, itemId: `${saleId}-1` },
     payment: { ...known(open), redirectUrl },
-    notice: known(noticed),
+    notice: known(detected),
     reservation: known(unrecorded),
     parked: { ...known(parked), letterId: parked.letterId },
   };

@@ -6,7 +6,7 @@ import { Dialog } from '../parts/confirm.js';
 import { Input, Select } from '../parts/field.js';
 import { Form, Submit, type Entered } from '../parts/form.js';
 import { keysOf } from '../parts/keys-of.js';
-import { copy } from '../parts/notice.js';
+import { copy } from '../parts/toast.js';
 import { usePartsTexts } from '../parts/parts.texts.js';
 import { useApiKeyTexts } from './api-keys.texts.js';
 

@@ -1,6 +1,6 @@
 import type { JSX } from 'preact';
 import { useEffect, useRef, useState } from 'preact/hooks';
-import { copy } from '../parts/notice.js';
+import { copy } from '../parts/toast.js';
 import { saveFile } from '../parts/save-file.js';
 import { codesCsv, type Invitation } from './members.js';
 import { useMemberTexts } from './members.texts.js';

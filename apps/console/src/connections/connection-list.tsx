@@ -3,7 +3,7 @@ import { useEffect, useRef, useState } from 'preact/hooks';
 import { may } from '../frame/may.js';
 import type { PageProps } from '../frame/page.js';
 import { Empty } from '../parts/empty.js';
-import { copy } from '../parts/notice.js';
+import { copy } from '../parts/toast.js';
 import { timeText, useLanguage } from '../parts/values.js';
 import { Filters } from '../sections/filters.js';
 import { connectionsMax, type NewSecret } from './connection.js';

@@ -2,7 +2,7 @@ import type { Language } from '@floodgate/client';
 import { LanguageContext, useLanguageChoice } from '@floodgate/pages';
 import type { JSX } from 'preact';
 import { Fault } from '../parts/fault.js';
-import { Notices } from '../parts/notice.js';
+import { Toasts } from '../parts/toast.js';
 import { Frame } from './frame.js';
 import { useFrameTexts } from './frame.texts.js';
 import { LoginBeside } from './login-beside.js';
@@ -18,7 +18,7 @@ export function Console(): JSX.Element {
   return (
     <LanguageContext.Provider value={language}>
       <Door onLanguage={() => chooseLanguage(other)} />
-      <Notices />
+      <Toasts />
     </LanguageContext.Provider>
   );
 }

@@ -1,6 +1,6 @@
 import type { JSX } from 'preact';
 import { useLanguage } from '../parts/values.js';
-import { say } from '../parts/notice.js';
+import { say } from '../parts/toast.js';
 import { useFrameTexts } from './frame.texts.js';
 import { Icon } from './icon.js';
 import { isMailLogin, logins, logOut, logOutEverywhere } from './login.js';

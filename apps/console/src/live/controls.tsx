@@ -3,7 +3,7 @@ import type { JSX } from 'preact';
 import { useAction } from '../parts/action.js';
 import { Confirm } from '../parts/confirm.js';
 import { Fault } from '../parts/fault.js';
-import { say } from '../parts/notice.js';
+import { say } from '../parts/toast.js';
 import { useRaffleTexts } from '../sales/raffle/raffle.texts.js';
 import type { LiveSale } from './live-sale.js';
 import { useLiveTexts } from './live.texts.js';

@@ -5,7 +5,7 @@ import { useAction } from '../parts/action.js';
 import { Confirm } from '../parts/confirm.js';
 import { Input } from '../parts/field.js';
 import { List, type Column } from '../parts/list.js';
-import { say } from '../parts/notice.js';
+import { say } from '../parts/toast.js';
 import { byUrgency, soldOutIn, type LiveItem, type LiveSale } from './live-sale.js';
 import { useLiveTexts } from './live.texts.js';
 

@@ -5,7 +5,7 @@ import { useAction } from '../parts/action.js';
 import { Confirm } from '../parts/confirm.js';
 import { Fault } from '../parts/fault.js';
 import { Input } from '../parts/field.js';
-import { say } from '../parts/notice.js';
+import { say } from '../parts/toast.js';
 import { setSwitch } from '../parts/set-switch.js';
 import type { LiveSale } from './live-sale.js';
 import { useLiveTexts } from './live.texts.js';

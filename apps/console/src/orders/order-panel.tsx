@@ -11,7 +11,7 @@ import { useAnswer } from '../parts/answer.js';
 import { Confirm } from '../parts/confirm.js';
 import { Fault } from '../parts/fault.js';
 import { useKeys } from '../parts/keys.js';
-import { copy } from '../parts/notice.js';
+import { copy } from '../parts/toast.js';
 import { Amount, Time, useLanguage } from '../parts/values.js';
 import { useAddressTexts } from './address/address.texts.js';
 import { AddressDialog, EditAddress, useLacksAddress } from './address/edit-address.js';

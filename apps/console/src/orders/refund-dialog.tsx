@@ -5,7 +5,7 @@ import { useAction } from '../parts/action.js';
 import { Dialog } from '../parts/confirm.js';
 import { Input } from '../parts/field.js';
 import { Form, Submit, type Entered } from '../parts/form.js';
-import { say } from '../parts/notice.js';
+import { say } from '../parts/toast.js';
 import { useLanguage } from '../parts/values.js';
 import { itemsOf, notRefunded, refundableFee, type Order } from './order.js';
 import { useOrdersTexts } from './orders.texts.js';

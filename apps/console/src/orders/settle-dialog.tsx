@@ -6,7 +6,7 @@ import { useLoaded } from '../parts/answer.js';
 import { Dialog } from '../parts/confirm.js';
 import { Fault } from '../parts/fault.js';
 import { Form, Submit, type Entered } from '../parts/form.js';
-import { say } from '../parts/notice.js';
+import { say } from '../parts/toast.js';
 import { usePartsTexts } from '../parts/parts.texts.js';
 import { useLanguage } from '../parts/values.js';
 import { itemsOf, type Order } from './order.js';

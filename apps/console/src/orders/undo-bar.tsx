@@ -3,7 +3,7 @@ import type { JSX } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
 import { useAction } from '../parts/action.js';
 import { Fault } from '../parts/fault.js';
-import { say } from '../parts/notice.js';
+import { say } from '../parts/toast.js';
 import { useShared } from '../parts/shared.js';
 import { useOrdersTexts } from './orders.texts.js';
 import { lastDone, moveParcels, undoMs, type ParcelRow } from './parcels.js';

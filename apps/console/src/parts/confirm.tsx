@@ -3,7 +3,7 @@ import type { ComponentChildren, JSX } from 'preact';
 import { useLayoutEffect, useRef, useState } from 'preact/hooks';
 import { useAction, type Action } from './action.js';
 import { Submit } from './form.js';
-import { say } from './notice.js';
+import { say } from './toast.js';
 import { usePartsTexts } from './parts.texts.js';
 
 interface DialogProps {
@@ -45,7 +45,7 @@ interface ConfirmProps {
   isPrimary?: boolean;
   /** The dialog closes after a success. It shows a refusal, and stays. */
   onConfirm: (run: Action['run']) => Promise<Result<unknown>>;
-  /** The notice after a success. */
+  /** The toast after a success. */
   done?: string;
   /** The consequence, in present numbers. It is rendered when the dialog opens. */
   children: ComponentChildren;

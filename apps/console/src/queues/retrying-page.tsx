@@ -2,7 +2,7 @@ import type { JSX } from 'preact';
 import type { PageProps } from '../frame/page.js';
 import { useAction } from '../parts/action.js';
 import { Fault } from '../parts/fault.js';
-import { say } from '../parts/notice.js';
+import { say } from '../parts/toast.js';
 import { Time } from '../parts/values.js';
 import { ListSection } from '../sections/list-section.js';
 import { QueueName } from './overview.js';

@@ -6,7 +6,7 @@ import { useAction } from '../parts/action.js';
 import { DialogForm } from '../parts/dialog-form.js';
 import { Input, Select } from '../parts/field.js';
 import { keysOf } from '../parts/keys-of.js';
-import { say } from '../parts/notice.js';
+import { say } from '../parts/toast.js';
 import { timeText, useLanguage } from '../parts/values.js';
 import { copiesMax, joins, membersOf, openingFaults, openingsOf, type Rhythm } from './series.js';
 import { useSessionTexts } from './sessions.texts.js';

@@ -8,7 +8,7 @@ import { Confirm } from '../parts/confirm.js';
 import { DialogForm } from '../parts/dialog-form.js';
 import { Field } from '../parts/field.js';
 import type { Entered } from '../parts/form.js';
-import { say } from '../parts/notice.js';
+import { say } from '../parts/toast.js';
 import { useApprovalTexts } from '../sales/publish/approval.texts.js';
 import { useSessionTexts } from './sessions.texts.js';
 

@@ -8,7 +8,7 @@ import { Empty } from '../parts/empty.js';
 import { Fault } from '../parts/fault.js';
 import { Input } from '../parts/field.js';
 import { isoOf } from '../parts/local-time.js';
-import { say } from '../parts/notice.js';
+import { say } from '../parts/toast.js';
 import { Time } from '../parts/values.js';
 import { Facts } from '../parts/facts.js';
 import { Filters } from '../sections/filters.js';

@@ -7,7 +7,7 @@ import { Confirm } from '../parts/confirm.js';
 import { Fault } from '../parts/fault.js';
 import { Input, Select } from '../parts/field.js';
 import { Form, Submit, type Entered } from '../parts/form.js';
-import { say } from '../parts/notice.js';
+import { say } from '../parts/toast.js';
 import { Time } from '../parts/values.js';
 import { ListSection } from '../sections/list-section.js';
 import { useSettingsTexts } from './settings.texts.js';

@@ -5,7 +5,7 @@ import { Empty } from '../parts/empty.js';
 import { Fault } from '../parts/fault.js';
 import { Input, Select } from '../parts/field.js';
 import { Submit } from '../parts/form.js';
-import { copy } from '../parts/notice.js';
+import { copy } from '../parts/toast.js';
 import { timeText, useLanguage } from '../parts/values.js';
 import { useSettingsTexts } from './settings.texts.js';
 

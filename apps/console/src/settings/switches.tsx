@@ -4,7 +4,7 @@ import type { RowOf } from '../frame/api.js';
 import type { PageProps } from '../frame/page.js';
 import { useAction } from '../parts/action.js';
 import { Form } from '../parts/form.js';
-import { say } from '../parts/notice.js';
+import { say } from '../parts/toast.js';
 import { Fault } from '../parts/fault.js';
 import { ListSection } from '../sections/list-section.js';
 import { useSettingsTexts } from './settings.texts.js';

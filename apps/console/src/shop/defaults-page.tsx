@@ -10,7 +10,7 @@ import { Field, Input, Select } from '../parts/field.js';
 import { useFirstFault } from '../parts/first-fault.js';
 import { Form } from '../parts/form.js';
 import { keysOf } from '../parts/keys-of.js';
-import { say } from '../parts/notice.js';
+import { say } from '../parts/toast.js';
 import { CurrencySelect } from '../sales/editor/columns-step.js';
 import '../sales/editor/editor.css';
 import { useFaultTexts } from '../sales/editor/fault.texts.js';

@@ -10,7 +10,7 @@ import { Fault } from '../parts/fault.js';
 import { Field, Input, Select } from '../parts/field.js';
 import { useFirstFault } from '../parts/first-fault.js';
 import { Form } from '../parts/form.js';
-import { say } from '../parts/notice.js';
+import { say } from '../parts/toast.js';
 import { PictureField } from '../pictures/picture-field.js';
 import { PictureLibrary } from '../pictures/picture-library.js';
 import { usePictureTexts } from '../pictures/pictures.texts.js';

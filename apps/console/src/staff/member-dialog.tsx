@@ -7,7 +7,7 @@ import { useAction } from '../parts/action.js';
 import { DialogForm, isRefused } from '../parts/dialog-form.js';
 import { Input } from '../parts/field.js';
 import type { Entered } from '../parts/form.js';
-import { say } from '../parts/notice.js';
+import { say } from '../parts/toast.js';
 import { useStaffTexts } from './staff.texts.js';
 
 /** What the dialog shows at first. */

@@ -11,7 +11,7 @@ import { isRefused } from '../parts/dialog-form.js';
 import { Fault } from '../parts/fault.js';
 import { Input } from '../parts/field.js';
 import { Form, type Entered } from '../parts/form.js';
-import { say } from '../parts/notice.js';
+import { say } from '../parts/toast.js';
 import { usePublishingTexts } from './publishing.texts.js';
 import './staff.css';
 

@@ -8,7 +8,7 @@ import { Confirm } from '../parts/confirm.js';
 import { DialogForm, isRefused } from '../parts/dialog-form.js';
 import { Input } from '../parts/field.js';
 import type { Entered } from '../parts/form.js';
-import { say } from '../parts/notice.js';
+import { say } from '../parts/toast.js';
 import { Time } from '../parts/values.js';
 import { ListSection } from '../sections/list-section.js';
 import { usePublishingTexts } from './publishing.texts.js';

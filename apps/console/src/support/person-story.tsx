@@ -13,7 +13,7 @@ import { useAnswer } from '../parts/answer.js';
 import { Fault } from '../parts/fault.js';
 import { Select } from '../parts/field.js';
 import { useKeys } from '../parts/keys.js';
-import { copy } from '../parts/notice.js';
+import { copy } from '../parts/toast.js';
 import { Time, useLanguage } from '../parts/values.js';
 import { answerFor, answerWithoutOrder, type Reader } from './answer.texts.js';
 import { EndLogins } from './end-logins.js';

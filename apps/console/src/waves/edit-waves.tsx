@@ -4,7 +4,7 @@ import { useState } from 'preact/hooks';
 import { useAction } from '../parts/action.js';
 import { DialogForm } from '../parts/dialog-form.js';
 import { Input, Select } from '../parts/field.js';
-import { say } from '../parts/notice.js';
+import { say } from '../parts/toast.js';
 import { itemsWith, planFaults, planOf, restOf, wavesMax, withWave, type WavePlan, type WaveRow } from './wave-plan.js';
 import { useWaveTexts } from './waves.texts.js';
 

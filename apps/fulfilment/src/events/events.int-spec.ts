@@ -2,7 +2,7 @@ import { afterAll, beforeAll, beforeEach, describe, expect, it } from '@jest/glo
 import type { Actor, EventPageView, MessageName, SaleDocument } from '@floodgate/contracts';
 import { Database, Jobs } from '@floodgate/platform';
 import { callOf, eventually, type RunningService } from '@floodgate/platform/testing';
-import { merchant, noticeOf, others, startBesideOthers } from '../support/fake-others.js';
+import { merchant, orderEventOf, others, startBesideOthers } from '../support/fake-others.js';
 import { EventStore } from './event.store.js';
 import { SaleNewsStore } from './sale-news.store.js';
 
@@ -47,7 +47,7 @@ describe('an order', () => {
     ];
     const types: string[] = [];
     for (const [name, more, type] of steps) {
-      await publish(name, noticeOf(rid, more));
+      await publish(name, orderEventOf(rid, more));
       await expectTypes(after, [...types, type]);
       types.push(type);
     }
@@ -60,7 +60,7 @@ describe('an order', () => {
   it('has events of its parcel and its recipient', async () => {
     const { after } = await page(null);
     const rid = ridOf('Parcel');
-    await publish('order.paid', noticeOf(rid));
+    await publish('order.paid', orderEventOf(rid));
     await expectTypes(after, ['order.paid']);
     await at.client.ask('set-recipient', { rid, recipient: { name: 'Ann' }, isReplaceable: false });
     await at.client.ask('move-parcels', { actor: merchant, step: 'packed', parcels: [{ rid }] });
@@ -73,28 +73,28 @@ describe('an order', () => {
 
   it('is announced as paid, also if it is known only in a later state', async () => {
     const { after } = await page(null);
-    await publish('order.fulfilled', noticeOf(ridOf('Late'), { version: 3, state: 'FULFILLED' }));
+    await publish('order.fulfilled', orderEventOf(ridOf('Late'), { version: 3, state: 'FULFILLED' }));
     await expectTypes(after, ['order.paid', 'order.fulfilled']);
   });
 
   it('is no news if it was paid before there were events: the list of an earlier release is filled with such orders', async () => {
     const { after } = await page(null);
-    await publish('order.paid', noticeOf(ridOf('Old'), { paidAtMs: Date.now() - 3_600_000 }));
-    await publish('order.paid', noticeOf(ridOf('New')));
+    await publish('order.paid', orderEventOf(ridOf('Old'), { paidAtMs: Date.now() - 3_600_000 }));
+    await publish('order.paid', orderEventOf(ridOf('New')));
     await expectTypes(after, ['order.paid']);
     expect((await page(after)).items[0]!.data).toMatchObject({ id: ridOf('New') });
   });
 
   it('whose refund only the shop can make has an event, also if it was paid too late', async () => {
     const { after } = await page(null);
-    await publish('refund.wanted', noticeOf(ridOf('Outside'), { state: 'RELEASED', paidAtMs: undefined }));
+    await publish('refund.wanted', orderEventOf(ridOf('Outside'), { state: 'RELEASED', paidAtMs: undefined }));
     await expectTypes(after, ['refund.wanted']);
     expect((await page(after)).items[0]!.data).toMatchObject({ id: ridOf('Outside') });
   });
 
   it('whose records were deleted has no document', async () => {
     const { after } = await page(null);
-    await publish('order.paid', noticeOf(ridOf('Gone')));
+    await publish('order.paid', orderEventOf(ridOf('Gone')));
     await expectTypes(after, ['order.paid']);
     others.purged.add('Gone');
     expect((await page(after)).items).toMatchObject([{ type: 'order.paid', data: null }]);
@@ -152,7 +152,7 @@ describe('the numbers', () => {
 
   it('that cannot be continued from are refused, and so are the events of others', async () => {
     const { after } = await page(null);
-    await publish('order.paid', noticeOf(ridOf('Last')));
+    await publish('order.paid', orderEventOf(ridOf('Last')));
     await expectTypes(after, ['order.paid']);
     const last = after + 1;
     expect(await ask(last + 1)).toMatchObject({ code: 'NOT_FOUND', detail: expect.stringContaining('no event') });

@@ -2,12 +2,12 @@ import type { OrderDocumentView } from '@floodgate/contracts';
 import { Database, Job, Outbox } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
 import { OrderDocuments } from '../document/order-documents.js';
-import { noticeOf } from './order-notice.js';
+import { eventOf } from './order-event.js';
 import { awaitsRecipientSql } from '../recipient/recipient.store.js';
 
 const ordersMax = 1_000;
 /** The most orders in one message. */
-const noticesMax = 200;
+const webhooksMax = 200;
 
 /** A paid order that was not checked yet. `checkedRid`: the last order of its sale that was. */
 interface DueOrder {
@@ -54,7 +54,7 @@ export class RequestAddressesJob {
   private async request(due: readonly DueOrder[]): Promise<void> {
     const { saleId, checkedRid, rid } = due.at(-1)!;
     const documents = await this.documents.of(due.filter(({ isMissing }) => isMissing).map((order) => order.rid));
-    const orders = documents.filter(stillLacksAddress).map(noticeOf);
+    const orders = documents.filter(stillLacksAddress).map(eventOf);
     await this.database.transaction(async (tx) => {
       // Another instance may have checked these orders meanwhile.
       const moved = await tx.query(
@@ -63,8 +63,8 @@ export class RequestAddressesJob {
         [saleId, checkedRid, rid],
       );
       if (moved.length === 0) return;
-      for (let at = 0; at < orders.length; at += noticesMax)
-        await this.outbox.add(tx, 'order.address-requested', [{ saleId, orders: orders.slice(at, at + noticesMax) }]);
+      for (let at = 0; at < orders.length; at += webhooksMax)
+        await this.outbox.add(tx, 'order.address-requested', [{ saleId, orders: orders.slice(at, at + webhooksMax) }]);
     });
   }
 }

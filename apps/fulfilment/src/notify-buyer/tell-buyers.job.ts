@@ -2,11 +2,11 @@ import { addressLines, type MessageBody, type OrderDocumentView } from '@floodga
 import { Database, Job, Outbox } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
 import { OrderDocuments } from '../document/order-documents.js';
-import { noticeOf } from './order-notice.js';
+import { eventOf } from './order-event.js';
 import type { Parcel } from '../parcel/parcel.js';
 import { ParcelStore, type ToldParcel } from '../parcel/parcel.store.js';
 
-type Notice = MessageBody<'order.shipped'>['orders'][number];
+type ShippedEvent = MessageBody<'order.shipped'>['orders'][number];
 const ordersMax = 200;
 
 /** Announces parcels to their buyers when the time for an undo is over. */
@@ -37,9 +37,9 @@ export class TellBuyersJob {
       const delivered = told.filter(
         ({ rid, parcel }) => parcel.state === 'delivered' && isComplete(documents.get(rid)),
       );
-      await this.outbox.add(tx, 'order.shipped', noticesOf(documents, shipped));
+      await this.outbox.add(tx, 'order.shipped', eventsOf(documents, shipped));
       const completed = [...new Map(delivered.map((one) => [one.rid, one])).values()];
-      await this.outbox.add(tx, 'order.delivered', noticesOf(documents, completed));
+      await this.outbox.add(tx, 'order.delivered', eventsOf(documents, completed));
     });
   }
 }
@@ -47,13 +47,13 @@ export class TellBuyersJob {
 const isComplete = (order: OrderDocumentView | undefined): boolean => order?.parcel?.state === 'delivered';
 
 /** A message for each sale. Orders whose records were deleted meanwhile are left out. */
-function noticesOf(
+function eventsOf(
   documents: ReadonlyMap<string, OrderDocumentView>,
   told: readonly ToldParcel[],
 ): MessageBody<'order.shipped'>[] {
   const known = told.flatMap(({ rid, parcel }) => {
     const order = documents.get(rid);
-    return order ? [{ saleId: order.saleId, notice: parcelNoticeOf(order, parcel) }] : [];
+    return order ? [{ saleId: order.saleId, notice: parcelEventOf(order, parcel) }] : [];
   });
   return [...Map.groupBy(known, ({ saleId }) => saleId)].map(([saleId, ofSale]) => ({
     saleId,
@@ -61,18 +61,18 @@ function noticesOf(
   }));
 }
 
-const parcelNoticeOf = (
+const parcelEventOf = (
   order: OrderDocumentView,
   { carrier, trackingNumber, shippedAt, deliveredAt }: Parcel,
-): Notice => ({
-  ...noticeOf(order),
+): ShippedEvent => ({
+  ...eventOf(order),
   updatedAtMs: Date.parse(deliveredAt ?? shippedAt ?? order.updatedAt),
   items: sentItems(order),
   parcel: { carrier, trackingNumber, to: order.recipient ? addressLines(order.recipient).join(', ') : null },
 });
 
 /** The goods that have left, without refunded units. All items if the parcel has only printed vouchers. */
-function sentItems({ items, lines }: OrderDocumentView): Notice['items'] {
+function sentItems({ items, lines }: OrderDocumentView): ShippedEvent['items'] {
   // An older order service sends no lines.
   const goods = lines?.filter(({ kind, out }) => kind === 'goods' && out > 0) ?? [];
   return goods.length > 0

@@ -32,7 +32,7 @@ const get = async (rid: string) => (await at.client.ask('get-recipient', { rid }
 const publish = (name: MessageName, body: object) => at.publisher.publish(name, body as never);
 
 /** What the order service says about an order. */
-const notice = (rid: string, more: object = {}) => ({
+const event = (rid: string, more: object = {}) => ({
   saleId: rid.split('.')[0]!,
   orders: [
     {
@@ -82,8 +82,8 @@ it('is returned as it was typed, can change until the order is packed, and is st
 
 it('is deleted when its order is released unpaid, and a late request cannot store it again', async () => {
   await set('B.1');
-  await publish('order.closed', notice('B.1'));
-  await publish('order.closed', notice('B.2'));
+  await publish('order.closed', event('B.1'));
+  await publish('order.closed', event('B.2'));
   await eventually(async () => expect(await get('B.1')).toBeNull());
   await eventually(async () => expect(await set('B.2')).toMatchObject({ extra: { state: 'RELEASED' } }));
   expect(await database.query("SELECT rid FROM recipient WHERE rid LIKE 'B.%' AND sealed IS NOT NULL")).toEqual([]);
@@ -91,8 +91,8 @@ it('is deleted when its order is released unpaid, and a late request cannot stor
 
 it('goes over to the order that a late payment has bought', async () => {
   await set('C.1', odd, true);
-  await publish('order.closed', notice('C.1'));
-  await publish('order.replaced', notice('C.1', { replacedBy: 'C.2' }));
+  await publish('order.closed', event('C.1'));
+  await publish('order.replaced', event('C.1', { replacedBy: 'C.2' }));
   await eventually(async () => expect(await get('C.2')).toEqual(odd));
   expect(await get('C.1')).toBeNull();
 });
@@ -103,9 +103,9 @@ it('is kept for 180 days from the end of a paid order, and no longer than the re
   for (const rid of rids) await set(rid);
   await sold(open);
   const lamp = { itemId: 'S-1', kind: 'goods', ordered: 1, out: 0, dropped: 0, owed: 1 };
-  await publish('order.fulfilled', notice(open, { state: 'FULFILLED', paidAtMs: 1, lines: [lamp] }));
-  await publish('order.closed', notice(refunded, { paidAtMs: 1 }));
-  await publish('order.fulfilled', notice(fulfilled, { state: 'FULFILLED', paidAtMs: 1 }));
+  await publish('order.fulfilled', event(open, { state: 'FULFILLED', paidAtMs: 1, lines: [lamp] }));
+  await publish('order.closed', event(refunded, { paidAtMs: 1 }));
+  await publish('order.fulfilled', event(fulfilled, { state: 'FULFILLED', paidAtMs: 1 }));
   const counted = 'SELECT rid FROM recipient WHERE delivered_at IS NOT NULL ORDER BY rid';
   await eventually(async () => expect(await database.query(counted)).toEqual([{ rid: refunded }, { rid: fulfilled }]));
   expect((await recipients.recipientOf([...rids, 'D.none'])).size).toBe(3);

@@ -1,4 +1,4 @@
-import { isRehearsal, owedGoods, type MessageBody, type OrderNotice } from '@floodgate/contracts';
+import { isRehearsal, owedGoods, type MessageBody, type OrderEvent } from '@floodgate/contracts';
 import { Database, deleteRows, type DeliveryOf } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
 import { RecipientStore } from './recipient.store.js';
@@ -67,5 +67,5 @@ export class RecipientKeeper {
   }
 }
 
-const owesGoods = ({ lines = [] }: OrderNotice): boolean => owedGoods(lines).length > 0;
-const wasNeverPaid = ({ state, paidAtMs }: OrderNotice): boolean => state === 'RELEASED' && paidAtMs === undefined;
+const owesGoods = ({ lines = [] }: OrderEvent): boolean => owedGoods(lines).length > 0;
+const wasNeverPaid = ({ state, paidAtMs }: OrderEvent): boolean => state === 'RELEASED' && paidAtMs === undefined;

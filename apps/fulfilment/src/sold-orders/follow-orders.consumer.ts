@@ -1,4 +1,4 @@
-import { isRehearsal, saleOfReservation, type OrderNotice, type SoldOrder } from '@floodgate/contracts';
+import { isRehearsal, saleOfReservation, type OrderEvent, type SoldOrder } from '@floodgate/contracts';
 import { Consume, type DeliveryOf } from '@floodgate/platform';
 import { Controller } from '@nestjs/common';
 import { SaleNewsStore } from '../events/sale-news.store.js';
@@ -36,10 +36,10 @@ export class FollowOrdersConsumer {
       if (isRehearsal(body.saleId) || name === 'order.replaced' || name === 'refund.wanted' || !('orders' in body))
         continue;
       const orders = sameVersion.has(name) ? changed : newest;
-      for (const notice of body.orders) {
+      for (const event of body.orders) {
         // A parcel has its own event.
-        if (!notice.byParcel) keepNewest(orders, notice);
-        keepNewest(moved, notice);
+        if (!event.byParcel) keepNewest(orders, event);
+        keepNewest(moved, event);
       }
     }
     const wanted = all.flatMap(({ name, body }) => (name === 'refund.wanted' ? [body.saleId] : []));
@@ -55,8 +55,8 @@ export class FollowOrdersConsumer {
 }
 
 /** Ignores an order that was never paid. */
-function keepNewest(orders: Map<string, SoldOrder>, notice: OrderNotice): void {
-  const { rid, state, refunding, version, paidAtMs, items, reference = null, lines, linesVersion } = notice;
+function keepNewest(orders: Map<string, SoldOrder>, event: OrderEvent): void {
+  const { rid, state, refunding, version, paidAtMs, items, reference = null, lines, linesVersion } = event;
   if (paidAtMs === undefined || state === 'QUEUED' || state === 'ORDERED') return;
   const known = orders.get(rid);
   if (known && (version - known.version || (linesVersion ?? 0) - (known.linesVersion ?? 0)) < 0) return;

@@ -96,7 +96,7 @@ export const startBesideOthers = (beside?: RunningService['place']): Promise<Run
   );
 
 /** What the order service says of a paid order. */
-export const noticeOf = (rid: string, more: object = {}) => ({
+export const orderEventOf = (rid: string, more: object = {}) => ({
   saleId: saleOfReservation(rid)!,
   orders: [
     {

@@ -11,7 +11,7 @@ import {
 } from '@floodgate/platform/testing';
 import { Webhook } from 'standardwebhooks';
 import { AppModule } from '../app.module.js';
-import { merchant, noticeOf, startBesideOthers } from '../support/fake-others.js';
+import { merchant, orderEventOf, startBesideOthers } from '../support/fake-others.js';
 import { recipientKeys } from '../support/start-fulfilment.js';
 import { WebhookEntity } from './webhook.entity.js';
 import { WebhookSecrets } from './webhook.secrets.js';
@@ -62,7 +62,7 @@ async function sell(count: number): Promise<number[]> {
     valueOf(await at.client.ask('listEvents', callOf({ actor: merchant, query: { limit: 1 } }))).after;
   const before = await read();
   for (let index = 0; index < count; index++)
-    await at.publisher.publish('order.paid', noticeOf(`Sale.${String(++orders).padStart(22, '0')}`));
+    await at.publisher.publish('order.paid', orderEventOf(`Sale.${String(++orders).padStart(22, '0')}`));
   await eventually(async () => expect(await read()).toBe(before + count));
   return Array.from({ length: count }, (_, index) => before + index + 1);
 }
@@ -181,7 +181,7 @@ describe('events', () => {
     const { numbers } = await receive('tills', undefined, ['order.changed']);
     await sell(3);
     const rid = `Sale.${String(orders).padStart(22, '0')}`;
-    await at.publisher.publish('order.changed', noticeOf(rid, { reference: 'R' }));
+    await at.publisher.publish('order.changed', orderEventOf(rid, { reference: 'R' }));
     await eventually(() => expect(numbers()).toHaveLength(1));
   });
 });

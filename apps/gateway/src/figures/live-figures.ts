@@ -13,9 +13,9 @@ export class LiveFigures {
     readonly totals: OrderTotals,
   ) {}
 
-  /** Counts a notice about orders. */
-  hear(notice: Pick<MessageBody<'order.created'>, 'saleId' | 'orders'>): void {
-    this.courses.hear(notice);
-    this.totals.hear(notice);
+  /** Counts an event about orders. */
+  hear(event: Pick<MessageBody<'order.created'>, 'saleId' | 'orders'>): void {
+    this.courses.hear(event);
+    this.totals.hear(event);
   }
 }

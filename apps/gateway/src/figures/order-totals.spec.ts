@@ -1,5 +1,5 @@
 import { beforeEach, describe, expect, it } from '@jest/globals';
-import type { OrderCounts, OrderNotice } from '@floodgate/contracts';
+import type { OrderCounts, OrderEvent } from '@floodgate/contracts';
 import type { RequestClient } from '@floodgate/platform';
 import { Services } from '../services.js';
 import { FakeClient } from '../testing/fake.client.js';
@@ -17,9 +17,9 @@ beforeEach(() => {
   totals.now = () => nowMs;
 });
 
-const notice = (changes: Partial<OrderNotice>): OrderNotice =>
-  ({ state: 'ORDERED', amount: 100, payByMs: 9_000, updatedAtMs: 2_000, ...changes }) as OrderNotice;
-const hear = (changes: Partial<OrderNotice>): void => totals.hear({ saleId: 'S', orders: [notice(changes)] });
+const event = (changes: Partial<OrderEvent>): OrderEvent =>
+  ({ state: 'ORDERED', amount: 100, payByMs: 9_000, updatedAtMs: 2_000, ...changes }) as OrderEvent;
+const hear = (changes: Partial<OrderEvent>): void => totals.hear({ saleId: 'S', orders: [event(changes)] });
 
 describe('the orders of a watched sale', () => {
   it('are unknown until Postgres has counted them', async () => {
@@ -28,7 +28,7 @@ describe('the orders of a watched sale', () => {
     expect(totals.of('S')).toEqual(counted);
   });
 
-  it.each<[string, Partial<OrderNotice>, Partial<OrderCounts>]>([
+  it.each<[string, Partial<OrderEvent>, Partial<OrderCounts>]>([
     ['a new order', { state: 'ORDERED' }, { reserved: 11, ordered: 10, open: 5 }],
     ['a payment', { state: 'PAID', paidAtMs: 1_999 }, { open: 3, paid: 4, amount: 400 }],
     ['a fulfilled order, which was counted as paid', { state: 'FULFILLED', paidAtMs: 1_999 }, {}],

@@ -1,5 +1,5 @@
 import { Injectable } from '@nestjs/common';
-import type { MessageBody, OrderCounts, OrderNotice } from '@floodgate/contracts';
+import type { MessageBody, OrderCounts, OrderEvent } from '@floodgate/contracts';
 import { isRefusal, Services } from '../services.js';
 
 /** A count reads all orders of the sale, so the next one waits this many times as long as the last one took. */
@@ -18,16 +18,16 @@ interface Totals {
   /** By the clock of Postgres. Older changes are in the counts. */
   asOfMs: number;
   /** Changes that came while the orders were counted. */
-  meanwhile: OrderNotice[] | null;
+  meanwhile: OrderEvent[] | null;
   counting: Promise<void> | null;
   nextMs: number;
-  /** When the first and the last notice since the last count came; null: the counts are exact. */
+  /** When the first and the last event since the last count came; null: the counts are exact. */
   changed: { firstMs: number; lastMs: number } | null;
   lookedMs: number;
 }
 
 /**
- * How many orders the watched sales have. Postgres counts them once. From then on, the notices about orders change the sums. A notice may get
+ * How many orders the watched sales have. Postgres counts them once. From then on, the events about orders change the sums. An event may get
  * lost, or cross a count; so Postgres counts again when it is quiet.
  */
 @Injectable()
@@ -106,8 +106,8 @@ export class OrderTotals {
   }
 }
 
-/** Changes the sums by a notice about an order, unless they contain it. */
-function apply(counts: OrderCounts, { state, updatedAtMs, payByMs, paidAtMs, amount }: OrderNotice, asOfMs: number) {
+/** Changes the sums by an event about an order, unless they contain it. */
+function apply(counts: OrderCounts, { state, updatedAtMs, payByMs, paidAtMs, amount }: OrderEvent, asOfMs: number) {
   if (updatedAtMs <= asOfMs) return;
   if (state === 'ORDERED') add(counts, { reserved: 1, ordered: 1, open: 1 });
   else if (state === 'PAID') add(counts, { open: -1, paid: 1, amount });

@@ -1,5 +1,5 @@
 import { beforeEach, describe, expect, it } from '@jest/globals';
-import type { OrderNotice } from '@floodgate/contracts';
+import type { OrderEvent } from '@floodgate/contracts';
 import type { SaleCache } from '../sale-cache/sale-cache.js';
 import { SaleCourses } from './sale-courses.js';
 
@@ -14,8 +14,8 @@ beforeEach(() => {
   nowMs = 0;
 });
 
-const hear = (state: OrderNotice['state'], count = 1): void =>
-  courses.hear({ saleId: 'S', orders: Array.from({ length: count }, () => ({ state }) as OrderNotice) });
+const hear = (state: OrderEvent['state'], count = 1): void =>
+  courses.hear({ saleId: 'S', orders: Array.from({ length: count }, () => ({ state }) as OrderEvent) });
 const pass = (ms: number): void => courses.sample((nowMs += ms));
 
 describe('the course of a sale', () => {

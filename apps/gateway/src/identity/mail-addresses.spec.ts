@@ -1,10 +1,10 @@
 import { afterEach, beforeEach, describe, expect, it } from '@jest/globals';
-import type { OrderNotice } from '@floodgate/contracts';
+import type { OrderEvent } from '@floodgate/contracts';
 import { Shutdown } from '@floodgate/platform';
 import { callOperation } from '../testing/contract.js';
 import { aSale, secrets, startGateway, testConfig, type Gateway } from '../testing/gateway.fixture.js';
 import { FakeClient } from '../testing/fake.client.js';
-import { OrderNotices } from '../status/order-notices.js';
+import { OrderEvents } from '../status/order-events.js';
 import { sign, signingKey, writePart } from './signature.js';
 
 let gateway: Gateway;
@@ -25,9 +25,9 @@ async function visit(accountId: string, email: string): Promise<void> {
   expect((await callOperation(gateway.app, 'listMyOrders', { headers: { authorization } })).status).toBe(200);
 }
 const order = (accountId: string): void =>
-  gateway.app.get(OrderNotices, { strict: false }).receive({
+  gateway.app.get(OrderEvents, { strict: false }).receive({
     saleId: aSale().saleId,
-    orders: [{ rid: 'r', accountId, version: 1, number: 1 } as OrderNotice],
+    orders: [{ rid: 'r', accountId, version: 1, number: 1 } as OrderEvent],
   });
 /** Sends the waiting addresses at once, as a gateway does when it stops. So the tests need no timer. */
 const flush = () => gateway.app.get(Shutdown, { strict: false }).run('drain');

@@ -2,7 +2,7 @@ import { Controller } from '@nestjs/common';
 import type { StockUpdate, MessageBody } from '@floodgate/contracts';
 import { ConsumeStockUpdates, ConsumeInstance, type InstanceDeliveryOf } from '@floodgate/platform';
 import { BlockList } from '../entry/block-list.js';
-import { OrderNotices } from '../status/order-notices.js';
+import { OrderEvents } from '../status/order-events.js';
 import { Switches } from '../switches/switches.js';
 import { SaleCacheRefresher } from '../sale-cache/sale-cache-refresher.js';
 import { Sales } from '../sale-cache/sales.js';
@@ -13,7 +13,7 @@ export class SaleCacheConsumer {
   constructor(
     private readonly sales: Sales,
     private readonly keeper: SaleCacheRefresher,
-    private readonly notices: OrderNotices,
+    private readonly events: OrderEvents,
     private readonly blockList: BlockList,
     private readonly switches: Switches,
   ) {}
@@ -37,7 +37,7 @@ export class SaleCacheConsumer {
       else if (name === 'switches.changed') this.switches.apply(body);
       else if (name === 'stock.changed') this.sales.catalogue.stockChanged(body);
       else if (name === 'sale.archived') this.sales.catalogue.archived(body.saleId);
-      else this.notices.receive(body);
+      else this.events.receive(body);
     }
   }
 

@@ -127,14 +127,14 @@ function unreadable(status: keyof typeof unreadableBecause): Refusal {
   return refuseField(path, cause);
 }
 
-/** Accepts JSON bodies, files, streams and the notices of payment providers, and refuses all other types. Replaces Nest's own parsers. */
+/** Accepts JSON bodies, files, streams and the webhooks of payment providers, and refuses all other types. Replaces Nest's own parsers. */
 function acceptJsonOnly(app: NestFastifyApplication, server: FastifyInstance): void {
   server.removeAllContentTypeParsers();
   app.useBodyParser('application/json', {}, (request, raw, done) => {
     if (isPlainUtf8(request.headers)) done(null, readJsonBody(raw));
     else done(unsupported());
   });
-  // Alipay sends its notices as forms, and WeChat Pay's dashboard as XML. Mail programs unsubscribe with either kind of form.
+  // Alipay sends its webhooks as forms, and WeChat Pay's dashboard as XML. Mail programs unsubscribe with either kind of form.
   // Only an operation that reads the bytes itself accepts them.
   for (const type of ['application/x-www-form-urlencoded', 'multipart/form-data', 'text/xml'])
     app.useBodyParser(type, {}, (request, raw, done) => {

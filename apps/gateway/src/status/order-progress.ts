@@ -12,7 +12,7 @@ export class OrderProgress {
     this.highestNumbers.set(saleId, highest);
   }
 
-  /** The number of reservations that become orders before this one. Null before the first notice of the sale. */
+  /** The number of reservations that become orders before this one. Null before the first event of the sale. */
   ahead(saleId: string, number: number): number | null {
     const highest = this.highestNumbers.get(saleId);
     return highest === undefined ? null : Math.max(0, number - highest - 1);

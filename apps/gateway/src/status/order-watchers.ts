@@ -8,7 +8,7 @@ type Listener = (version: number) => void;
 export class OrderWatchers {
   private readonly listeners = new Map<string, Set<Listener>>();
 
-  /** Calls the listener with the version of each notice about this order. @returns removes the listener */
+  /** Calls the listener with the version of each event about this order. @returns removes the listener */
   watch(rid: string, listener: Listener): () => void {
     const watching = this.listeners.get(rid) ?? new Set();
     this.listeners.set(rid, watching.add(listener));

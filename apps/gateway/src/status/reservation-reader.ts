@@ -53,7 +53,7 @@ export class ReservationReader {
   async read(rid: string, accountId: string): Promise<Outcome<ReservationView>> {
     if (saleOfReservation(rid) === null) return notFound();
     const order = await this.readOrder(rid, accountId);
-    // The gateway that saw the address in a token may have missed the notice of the order.
+    // The gateway that saw the address in a token may have missed the event of the order.
     if (order.ok) this.addresses.haveOrdered([accountId]);
     if (order.ok || order.code !== 'NOT_FOUND') return order;
     const held = await this.findHeld(rid, accountId);

@@ -1,12 +1,12 @@
 import { afterEach, beforeEach, describe, expect, it, jest } from '@jest/globals';
-import { personHashOf, refuse, switchValues, type OrderNotice, type ReservationView } from '@floodgate/contracts';
+import { personHashOf, refuse, switchValues, type OrderEvent, type ReservationView } from '@floodgate/contracts';
 import { Shutdown } from '@floodgate/platform';
 import { callOperation } from '../testing/contract.js';
 import { aSale, bearer, startBuyersGateway, type Gateway } from '../testing/gateway.fixture.js';
 import { FakeClient } from '../testing/fake.client.js';
 import { streaming } from '../http/event-stream.js';
 import { EndedLogins } from '../identity/logout/ended-logins.js';
-import { OrderNotices } from './order-notices.js';
+import { OrderEvents } from './order-events.js';
 
 const sale = aSale();
 const rid = `${sale.saleId}.${'r'.repeat(22)}`;
@@ -38,7 +38,7 @@ beforeEach(async () => {
 });
 afterEach(() => gateway.close());
 
-const notice = (version: number): OrderNotice => ({
+const event = (version: number): OrderEvent => ({
   ...view(version),
   rid,
   accountId: 'buyer-1',
@@ -50,9 +50,9 @@ const notice = (version: number): OrderNotice => ({
   updatedAtMs: 0,
 });
 const hint = (version: number): void =>
-  gateway.app.get(OrderNotices, { strict: false }).receive({ saleId: sale.saleId, orders: [notice(version)] });
+  gateway.app.get(OrderEvents, { strict: false }).receive({ saleId: sale.saleId, orders: [event(version)] });
 
-/** Creates the next version in Postgres, and sends a notice about it. */
+/** Creates the next version in Postgres, and sends an event about it. */
 function move(next: ReservationView): void {
   current = next;
   hint(next.version);
@@ -207,7 +207,7 @@ describe('the stream of a reservation', () => {
     expect(stream.ids()).toEqual([1, 2]);
   });
 
-  it('sends heartbeats, and finds changes without a notice', async () => {
+  it('sends heartbeats, and finds changes without an event', async () => {
     jest.useFakeTimers({ doNotFake: ['setImmediate', 'performance', 'nextTick', 'queueMicrotask', 'Date'] });
     try {
       current = view(1);

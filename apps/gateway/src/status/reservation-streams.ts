@@ -10,7 +10,7 @@ import { OrderWatchers } from './order-watchers.js';
 import { ReservationReader } from './reservation-reader.js';
 
 /**
- * Server-sent events about reservations. Their content is read from Postgres; notices and heartbeats only trigger a
+ * Server-sent events about reservations. Their content is read from Postgres; events and heartbeats only trigger a
  * read.
  */
 @Injectable()
@@ -115,7 +115,7 @@ class ReservationStream extends EventStream {
     return null;
   }
 
-  /** Called when a notice names this version. */
+  /** Called when an event names this version. */
   hint(version: number): void {
     this.hintedVersion = Math.max(this.hintedVersion, version);
     if (this.response && version > this.sentVersion) void this.readAgain();

@@ -3,7 +3,7 @@ import type { Answer, ReservationView } from '@floodgate/contracts';
 import { callOperation } from '../testing/contract.js';
 import { aLane, aSale, bearer, startBuyersGateway, type Gateway } from '../testing/gateway.fixture.js';
 import { FakeClient } from '../testing/fake.client.js';
-import { OrderNotices } from './order-notices.js';
+import { OrderEvents } from './order-events.js';
 import { ReservationReader } from './reservation-reader.js';
 
 const sale = aSale();
@@ -86,10 +86,10 @@ describe('a reservation', () => {
       orderId: null,
       updatedAt: '2026-01-01T00:00:00.000Z',
     });
-    const { amount: _, shipping: _fee, charges: _charges, ...notice } = { ...ordered, number: 4 };
-    gateway.app.get(OrderNotices, { strict: false }).receive({
+    const { amount: _, shipping: _fee, charges: _charges, ...event } = { ...ordered, number: 4 };
+    gateway.app.get(OrderEvents, { strict: false }).receive({
       saleId: sale.saleId,
-      orders: [{ ...notice, rid, accountId: 'a', amount: 1, currency: 'GBP', payByMs: null, updatedAtMs: 0 }],
+      orders: [{ ...event, rid, accountId: 'a', amount: 1, currency: 'GBP', payByMs: null, updatedAtMs: 0 }],
     });
     expect((await get()).json.ahead).toBe(2);
   });

@@ -4,7 +4,7 @@ import { FiguresModule } from '../figures/figures.module.js';
 import { IdentityModule } from '../identity/identity.module.js';
 import { ServicesModule } from '../services.module.js';
 import { SwitchesModule } from '../switches/switches.module.js';
-import { OrderNotices } from './order-notices.js';
+import { OrderEvents } from './order-events.js';
 import { OrderProgress } from './order-progress.js';
 import { OrderWatchers } from './order-watchers.js';
 import { Parcels } from './parcels.js';
@@ -16,7 +16,7 @@ import { StatusController } from './status.controller.js';
 @Module({
   imports: [FiguresModule, IdentityModule, SaleCacheModule, ServicesModule, SwitchesModule],
   controllers: [StatusController],
-  providers: [OrderNotices, OrderProgress, OrderWatchers, Parcels, ReservationReader, ReservationStreams],
-  exports: [OrderNotices, Parcels, ReservationReader],
+  providers: [OrderEvents, OrderProgress, OrderWatchers, Parcels, ReservationReader, ReservationStreams],
+  exports: [OrderEvents, Parcels, ReservationReader],
 })
 export class StatusModule {}

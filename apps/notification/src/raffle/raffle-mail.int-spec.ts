@@ -5,7 +5,7 @@ import {
   type Answer,
   type Ask,
   type MessageBody,
-  type OrderNotice,
+  type OrderEvent,
   type RaffleEntryView,
 } from '@floodgate/contracts';
 import { Answers, Database, Jobs, type DeliveryOf } from '@floodgate/platform';
@@ -260,7 +260,7 @@ describe('many losers', () => {
     const running: Promise<unknown>[] = [service.get(BulkJob).run(stopping.signal)];
     try {
       await eventually(() => expect(server.mails).toHaveLength(2));
-      const order: OrderNotice = {
+      const order: OrderEvent = {
         ...{ rid: `${saleId}.abc`, accountId: 'win@buyers.example', version: 1, state: 'ORDERED', reason: null },
         ...{ amount: 0, currency: 'EUR', payByMs: null, updatedAtMs: 0, items: [{ itemId, quantity: 1 }], number: 1 },
       };

@@ -1,5 +1,5 @@
 import { afterAll, beforeAll, beforeEach, describe, expect, it } from '@jest/globals';
-import { accept, rehearsalId, type Answer, type Ask, type OrderNotice, type SaleView } from '@floodgate/contracts';
+import { accept, rehearsalId, type Answer, type Ask, type OrderEvent, type SaleView } from '@floodgate/contracts';
 import { Answers, Database } from '@floodgate/platform';
 import { callOf, eventually, startService, type RunningService } from '@floodgate/platform/testing';
 import { Controller, Module, type DynamicModule } from '@nestjs/common';
@@ -49,7 +49,7 @@ beforeEach(() => {
   service.get(FakeOrders).offer = new FakeOrders().offer;
 });
 
-const newOrder = (changes: Partial<OrderNotice> = {}): OrderNotice => ({
+const newOrder = (changes: Partial<OrderEvent> = {}): OrderEvent => ({
   rid: `Sale000001.${String(++serial).padStart(22, '0')}`,
   accountId: `buyer-${serial}`,
   version: 1,
@@ -65,7 +65,7 @@ const newOrder = (changes: Partial<OrderNotice> = {}): OrderNotice => ({
 });
 const publish = (
   name: 'order.created' | 'order.paid' | 'order.address-requested' | 'order.fulfilled' | 'order.closed',
-  ...orders: OrderNotice[]
+  ...orders: OrderEvent[]
 ) => service.publisher.publish(name, { saleId: 'Sale000001', orders });
 const toldTo = (rid: string) =>
   channel.delivered.filter((message) => message.rid === rid).map((message) => message.body);

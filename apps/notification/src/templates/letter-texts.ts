@@ -1,4 +1,4 @@
-import type { ItemQuantity, OrderNotice } from '@floodgate/contracts';
+import type { ItemQuantity, OrderEvent } from '@floodgate/contracts';
 import type { DeliveryOf } from '@floodgate/platform';
 
 /** The kind of letter for each event of an order. */
@@ -18,7 +18,7 @@ export const kinds = {
 
 export type LetterKind = (typeof kinds)[keyof typeof kinds];
 
-export type OrderNews = OrderNotice & {
+export type OrderNews = OrderEvent & {
   replacedBy?: string;
   /** A part of the money that was returned, and all parts so far. */
   part?: { id: string; amount: number; items?: readonly ItemQuantity[] | null; shipping?: number | undefined };

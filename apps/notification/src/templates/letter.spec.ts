@@ -1,12 +1,12 @@
 import { buyerLanguages, loadLanguage, orderNumber } from '@floodgate/client';
-import { endCauses, orderMoneyOf, releaseReasons, type MessageLanguage, type OrderNotice } from '@floodgate/contracts';
+import { endCauses, orderMoneyOf, releaseReasons, type MessageLanguage, type OrderEvent } from '@floodgate/contracts';
 import { beforeAll, describe, expect, it } from '@jest/globals';
 import type { OfferedSale } from '../sale/offer.client.js';
 import type { LetterKind, OrderNews } from './letter-texts.js';
 import { isTimeZone, letterOf, letterTexts } from './letter.js';
 import { plainText } from '../compose/letter.layout.js';
 
-const order: OrderNotice = {
+const order: OrderEvent = {
   rid: 'S1.abc',
   accountId: 'ann',
   version: 1,

@@ -49,8 +49,8 @@ import { PaymentBook } from './provider/payment.book.js';
 import { ShareLimitsJob } from './provider/share-limits.job.js';
 import { StripeSessionStore } from './provider/stripe-session.store.js';
 import { WalletTradeStore } from './provider/wallet-trade.store.js';
-import { LaneNoticeHandler } from './race/lane-notice.handler.js';
-import { NoticeHandler } from './race/notice.handler.js';
+import { LaneWebhookHandler } from './race/lane-webhook.handler.js';
+import { PaymentWebhookHandler } from './race/payment-webhook-handler.js';
 import { OrderlessPayments } from './race/orderless-payments.js';
 import { PaymentEventStore } from './race/payment-event.store.js';
 import { PaymentEffects } from './race/payment.effects.js';
@@ -75,7 +75,7 @@ import { TestPayments } from './test-payment/test-payments.js';
 export type PaymentConfig = ProviderConfig & Partial<Pick<Config, 'RETURN_SCHEMES'>>;
 
 const exported = [
-  NoticeHandler,
+  PaymentWebhookHandler,
   OutsideMoneyStore,
   PaymentBook,
   RefundStore,
@@ -133,7 +133,7 @@ const exported = [
     ShareLimitsJob,
     StripeSessionStore,
     WalletTradeStore,
-    LaneNoticeHandler,
+    LaneWebhookHandler,
     PaymentEffects,
     PaymentEventStore,
     OrderlessPayments,

@@ -12,11 +12,11 @@ import { Answers, Jobs } from '@floodgate/platform';
 import { callOf, eventually } from '@floodgate/platform/testing';
 import { expect } from '@jest/globals';
 import { Controller } from '@nestjs/common';
-import { NoticeHandler } from '../payment/race/notice.handler.js';
+import { PaymentWebhookHandler } from '../payment/race/payment-webhook-handler.js';
 import { accepted } from './accepted.js';
 import { fakeLanes, FakeSeckill } from './fake.seckill.js';
 import { OrderHarness, type Placed } from './order.harness.js';
-import { paymentNotice } from './payment-notice.js';
+import { paymentWebhook } from './payment-webhook.js';
 
 /** An answer to a reserve request. `reserves`: the units are held and the order is placed, whatever `word` says. */
 interface ReserveAnswer {
@@ -78,7 +78,7 @@ export class LatePaymentHarness {
     return this.at.stop();
   }
 
-  /** An order that was closed because it was not paid in time. The provider has captured the payment, but sent no notice yet. */
+  /** An order that was closed because it was not paid in time. The provider has captured the payment, but sent no webhook yet. */
   async late(changes: Partial<SaleDocument> = {}, quota = 3): Promise<LatePayment> {
     const { at } = this;
     const sale = await at.sale({ latePayment: 'reacquire', ...changes }, quota);
@@ -102,7 +102,7 @@ export class LatePaymentHarness {
   }
 
   notify({ old, paymentId }: Pick<LatePayment, 'old' | 'paymentId'>, type: string): Promise<string> {
-    return this.at.service.get(NoticeHandler).handle('sandbox', paymentNotice(old, paymentId, type));
+    return this.at.service.get(PaymentWebhookHandler).handle('sandbox', paymentWebhook(old, paymentId, type));
   }
 
   async paymentNow(paymentId: string): Promise<object | undefined> {

@@ -1,7 +1,7 @@
 import type { PaymentProvider } from '@floodgate/payment-providers';
 import type { OrderHarness, Placed } from './order.harness.js';
 
-/** Everything that a notice could change, in our rows and at the provider. */
+/** Everything that a webhook could change, in our rows and at the provider. */
 export async function pictureOf(harness: OrderHarness, provider: PaymentProvider, placed: Placed) {
   const rows = (sql: string) => harness.database.query(sql, [placed.saleId, placed.rid]);
   const book = [];

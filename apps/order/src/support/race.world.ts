@@ -13,7 +13,7 @@ import {
   WechatPayProvider,
   type PaymentOrder,
   type PaymentProvider,
-  type ProviderNotice,
+  type ProviderWebhook,
   type WalletProvider,
 } from '@floodgate/payment-providers';
 import { newFakeKeys, walletSettingsFor, walletsOfSandbox } from '@floodgate/platform';
@@ -22,7 +22,7 @@ import { z } from 'zod';
 import { PaymentProviders } from '../payment/provider/payment-providers.js';
 import { WalletTradeStore } from '../payment/provider/wallet-trade.store.js';
 import { OrderHarness, price } from './order.harness.js';
-import { signatureOf } from './payment-notice.js';
+import { signatureOf } from './payment-webhook.js';
 import { SandboxProviderHarness, statusOf, webhookSecret } from './sandbox-provider.harness.js';
 
 /** A provider with everything that a test of the payment race does there. */
@@ -31,7 +31,7 @@ export interface RaceWorld {
   readonly provider: PaymentProvider;
   /** Opens a payment whose row exists. Returns the address of the page on which the buyer pays. */
   open(payment: PaymentOrder): Promise<string>;
-  /** Delivers a notice as the provider would write it. Returns the status and the outcome. */
+  /** Delivers a webhook as the provider would write it. Returns the status and the outcome. */
   deliver(content: object, how?: { isForged?: boolean; ageSeconds?: number }): Promise<[number, string]>;
   stop(): Promise<void>;
 }
@@ -69,9 +69,9 @@ export class WalletWorld extends LocalServer implements RaceWorld {
   order!: OrderHarness;
   sandbox!: AppProcess;
   provider!: WalletProvider;
-  /** Whether the gateway forwards notices. */
+  /** Whether the gateway forwards webhooks. */
   forwards = false;
-  /** The bodies of all notices that have reached the gateway. */
+  /** The bodies of all webhooks that have reached the gateway. */
   readonly received: string[] = [];
   readonly keys = newFakeKeys();
   /** The settings of the order service. */
@@ -109,14 +109,14 @@ export class WalletWorld extends LocalServer implements RaceWorld {
   }
 
   async deliver(content: object, { isForged = false, ageSeconds = 0 } = {}): Promise<[number, string]> {
-    const notice = this.name === 'alipay' ? inAlipaysWords(content as ProviderNotice) : (content as ProviderNotice);
+    const webhook = this.name === 'alipay' ? inAlipaysWords(content as ProviderWebhook) : (content as ProviderWebhook);
     const refund = this.refunds.findLast(
       ({ paymentId, sum }) =>
-        notice.type.includes('refunded') &&
-        paymentId === (content as ProviderNotice).paymentId &&
-        sum === notice.amount.amount,
+        webhook.type.includes('refunded') &&
+        paymentId === (content as ProviderWebhook).paymentId &&
+        sum === webhook.amount.amount,
     );
-    const stored = { ...notice, ...(refund ? { refund: { ...refund, total: price } } : {}) };
+    const stored = { ...webhook, ...(refund ? { refund: { ...refund, total: price } } : {}) };
     const url = `http://gateway/${this.name}`;
     // Alipay's signatures have no age, so a forged one takes the place of an old one.
     const isOld = this.name === 'alipay' && ageSeconds !== 0;
@@ -149,7 +149,7 @@ export class WalletWorld extends LocalServer implements RaceWorld {
     return content === '' ? null : JSON.parse(content);
   }
 
-  /** Receives a notice, as the gateway would. */
+  /** Receives a webhook, as the gateway would. */
   protected async serve({ url, headers }: IncomingMessage, content: Buffer, response: ServerResponse): Promise<void> {
     const body = content.toString();
     this.received.push(body);
@@ -190,7 +190,7 @@ export class WalletWorld extends LocalServer implements RaceWorld {
     const sandbox = '../../../sandbox-payment/src';
     const { Deliveries } = await load(`${sandbox}/callback/deliveries.ts`);
     const { Wallets } = await load(`${sandbox}/wallets/wallets.ts`);
-    const { AlipayNotices } = await load(`${sandbox}/wallets/alipay/alipay.notices.ts`);
+    const { AlipayWebhooks } = await load(`${sandbox}/wallets/alipay/alipay.webhooks.ts`);
     const { AlipaySigner } = await load(`${sandbox}/wallets/alipay/alipay.signer.ts`);
     await (await load(`${sandbox}/wallets/wechat-pay.sdk.ts`)).loadWechatSdk();
     const wallets = new Wallets(JSON.parse(walletsOfSandbox(this.keys)));
@@ -198,12 +198,12 @@ export class WalletWorld extends LocalServer implements RaceWorld {
     await signer.onModuleInit();
     this.deliveries = new Deliveries(
       wallets,
-      new AlipayNotices(wallets, signer, { dataOf: () => ({ subject: '台灯' }) }),
+      new AlipayWebhooks(wallets, signer, { dataOf: () => ({ subject: '台灯' }) }),
     );
     this.rememberRefunds();
   }
 
-  /** Notices name a refund by its id there, which the tests of the race do not know. */
+  /** Webhooks name a refund by its id there, which the tests of the race do not know. */
   private rememberRefunds(): void {
     const refund = this.provider.refund.bind(this.provider);
     const idOf = this.name === 'alipay' ? toAlipayId : refundNoOf;
@@ -228,11 +228,11 @@ export class WalletWorld extends LocalServer implements RaceWorld {
 }
 
 /** Alipay has neither currencies nor declined payments, and other ids. */
-function inAlipaysWords(notice: ProviderNotice): ProviderNotice {
-  const { type, paymentId, amount } = notice;
+function inAlipaysWords(webhook: ProviderWebhook): ProviderWebhook {
+  const { type, paymentId, amount } = webhook;
   const isForeign = amount.currency !== 'CNY';
   return {
-    ...notice,
+    ...webhook,
     paymentId: toAlipayId(paymentId),
     type: type === 'payment.declined' || type === 'payment.authorised' ? 'payment.expired' : type,
     amount: isForeign ? { amount: amount.amount + 1, currency: 'CNY' } : amount,

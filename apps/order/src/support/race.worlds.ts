@@ -3,7 +3,7 @@ import { sandboxWorld, WalletWorld, type RaceWorld } from './race.world.js';
 
 const allEvents = [...orderEvents];
 /**
- * `events`: what the provider's notices can report. `unheard`: results that none of its notices can have. `neutral`: a notice that
+ * `events`: what the provider's webhooks can report. `unheard`: results that none of its webhooks can have. `neutral`: a webhook that
  * changes nothing, and its outcome.
  */
 export const worlds = [

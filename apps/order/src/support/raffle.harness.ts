@@ -5,7 +5,7 @@ import {
   type Ask,
   type BeaconRound,
   type MessageBody,
-  type OrderNotice,
+  type OrderEvent,
   type RaffleEntryView,
   type SaleDocument,
   type View,
@@ -35,7 +35,7 @@ export const heard = {
   results: [] as MessageBody<'raffle.results'>[],
   entered: [] as MessageBody<'raffle.entered'>[],
   drawn: [] as string[],
-  created: [] as OrderNotice[],
+  created: [] as OrderEvent[],
   acts: [] as MessageBody<'admin.acted'>[],
 };
 

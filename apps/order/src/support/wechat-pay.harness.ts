@@ -4,7 +4,7 @@ import { WechatPayProvider, type PaymentOrder, type WechatPaySettings } from '@f
 import { Jobs, neverSql } from '@floodgate/platform';
 import { expect } from '@jest/globals';
 import { WalletTradeStore } from '../payment/provider/wallet-trade.store.js';
-import { NoticeHandler } from '../payment/race/notice.handler.js';
+import { PaymentWebhookHandler } from '../payment/race/payment-webhook-handler.js';
 import { RefundWorker } from '../payment/refund/refund.worker.js';
 import { accepted } from './accepted.js';
 import type { OrderHarness, Placed } from './order.harness.js';
@@ -68,7 +68,7 @@ export class WechatPayHarness {
     const started = await this.started();
     await decide(await this.world.open(started.payment), { outcome: 'capture' });
     const found = await this.provider.read(started.paymentId);
-    await this.order.service.get(NoticeHandler).handleAnswer('wechat-pay', found!);
+    await this.order.service.get(PaymentWebhookHandler).handleAnswer('wechat-pay', found!);
     expect(await this.order.state(started)).toBe('PAID');
     return started;
   }

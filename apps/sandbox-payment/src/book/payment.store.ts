@@ -1,14 +1,14 @@
 import { randomUUID } from 'node:crypto';
 import { Injectable } from '@nestjs/common';
 import type { Money } from '@floodgate/contracts';
-import { drawFalseNotices } from '../callback/false-notices.js';
+import { drawFalseWebhooks } from '../callback/false-webhooks.js';
 import { Misbehaviour } from '../misbehaviour/misbehaviour.js';
 import { Book } from './book.js';
-import { NoticeStore } from './notice.store.js';
+import { WebhookStore } from './webhook.store.js';
 import {
   dueAction,
   nextState,
-  noticeOf,
+  webhookOf,
   type Decision,
   type PaymentAction,
   type PaymentState,
@@ -59,14 +59,14 @@ type MadeRefund = { amount: number; madeAtMs: number };
 type Row = Omit<Payment, 'amount'> & { amount: number; currency: string };
 
 /**
- * Stores the payments. Methods that write must be called inside `Book.write`, so that a payment's new state and the notice about it are in
+ * Stores the payments. Methods that write must be called inside `Book.write`, so that a payment's new state and the webhook about it are in
  * one commit.
  */
 @Injectable()
 export class PaymentStore {
   constructor(
     private readonly book: Book,
-    private readonly notices: NoticeStore,
+    private readonly webhooks: WebhookStore,
     private readonly misbehaviour: Misbehaviour,
   ) {}
 
@@ -131,7 +131,7 @@ export class PaymentStore {
   }
 
   /**
-   * Changes the state of the payment and adds the notice about it, if the transition is allowed. Otherwise returns the payment unchanged.
+   * Changes the state of the payment and adds the webhook about it, if the transition is allowed. Otherwise returns the payment unchanged.
    */
   apply(payment: Payment, action: PaymentAction, atMs: number, refundId: string | null = null): Payment {
     const state = nextState(payment.state, action);
@@ -145,7 +145,7 @@ export class PaymentStore {
       ...(late ? { lateCaptureAtMs: atMs + this.misbehaviour.settings.captureAfterCloseMs } : {}),
       ...(action === 'refund' ? { refundId, refundedAtMs: atMs } : {}),
     });
-    // Extra notices are sent only for the buyer's decision. Refunds and expiries are reported once.
+    // Extra webhooks are sent only for the buyer's decision. Refunds and expiries are reported once.
     const repeat = action === 'capture' || action === 'decline' ? payment.repeat : 0;
     this.owe(moved, atMs, 1 + repeat);
     return moved;
@@ -197,7 +197,7 @@ export class PaymentStore {
     payment: Payment,
     atMs: number,
     owed: number,
-    { type, amount }: { type: string | null; amount: Money } = { ...payment, type: noticeOf[payment.state] },
+    { type, amount }: { type: string | null; amount: Money } = { ...payment, type: webhookOf[payment.state] },
   ): void {
     const { misbehaviour } = this;
     const { settings } = misbehaviour;
@@ -217,7 +217,7 @@ export class PaymentStore {
       ? misbehaviour.pick('delay', settings.delayCallbackMs + 1)
       : 0;
     const heldMs = misbehaviour.happens('reorderCallback') ? settings.reorderCallbackMs : 0;
-    this.notices.owe({
+    this.webhooks.owe({
       id: body.id,
       paymentId,
       callbackUrl: payment.callbackUrl,
@@ -225,7 +225,7 @@ export class PaymentStore {
       owed: misbehaviour.happens('repeatCallback') ? Math.max(owed, settings.repeatTimes) : owed,
       concurrent: misbehaviour.happens('concurrentCallback') ? 1 : 0,
       nextAtMs: atMs + Math.max(delayMs, heldMs),
-      falseNotices: drawFalseNotices(misbehaviour).join(','),
+      falseNotices: drawFalseWebhooks(misbehaviour).join(','),
     });
   }
 

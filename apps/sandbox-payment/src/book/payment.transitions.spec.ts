@@ -2,7 +2,7 @@ import { describe, expect, it } from '@jest/globals';
 import {
   dueAction,
   nextState,
-  noticeOf,
+  webhookOf,
   paymentStates,
   transitions,
   type PaymentAction,
@@ -28,8 +28,8 @@ describe('transitions', () => {
     ]);
   });
 
-  it('cause a notice for every state that the shop did not cause itself', () => {
-    expect(Object.values(noticeOf).filter(Boolean)).toEqual([
+  it('cause a webhook for every state that the shop did not cause itself', () => {
+    expect(Object.values(webhookOf).filter(Boolean)).toEqual([
       'payment.captured',
       'payment.declined',
       'payment.expired',

@@ -25,9 +25,9 @@ export function nextState(state: PaymentState, action: PaymentAction): PaymentSt
 }
 
 /**
- * The type of the notice that is sent when a payment reaches a state. There is none for `closed`, because the shop itself closes payments.
+ * The type of the webhook that is sent when a payment reaches a state. There is none for `closed`, because the shop itself closes payments.
  */
-export const noticeOf = {
+export const webhookOf = {
   open: null,
   captured: 'payment.captured',
   declined: 'payment.declined',

@@ -3,22 +3,22 @@ import { backOffDelay, createLogger } from '@floodgate/platform';
 import { Injectable, type BeforeApplicationShutdown, type OnApplicationBootstrap } from '@nestjs/common';
 import { Agent, request } from 'undici';
 import { Book } from '../book/book.js';
-import { NoticeStore, type Notice } from '../book/notice.store.js';
+import { WebhookStore, type Webhook } from '../book/webhook.store.js';
 import { Misbehaviour } from '../misbehaviour/misbehaviour.js';
 import { DueTimer } from '../settlement/due-timer.js';
 import { Deliveries } from './deliveries.js';
-import { falseNotice, type FalseNotice } from './false-notices.js';
-import type { Delivery } from './notice.js';
+import { falseWebhook, type FalseWebhook } from './false-webhooks.js';
+import type { Delivery } from './webhook.js';
 
-/** Real providers send a notice for each payment without waiting for the answers to others. */
+/** Real providers send a webhook for each payment without waiting for the answers to others. */
 const inFlightMax = 256;
-/** More than `inFlightMax`, because concurrent deliveries of one notice need their own connections. */
+/** More than `inFlightMax`, because concurrent deliveries of one webhook need their own connections. */
 const connectionsMax = 512;
-/** Each look also reads the notices that are under way, so in a rush one for each payment would cost more than the deliveries. */
+/** Each look also reads the webhooks that are under way, so in a rush one for each payment would cost more than the deliveries. */
 const lookEveryMs = 10;
 const backoffFirstMs = 250;
 const backoffMaxMs = 5_000;
-/** If the receiver takes longer, the delivery has failed, and the same notice is sent again. */
+/** If the receiver takes longer, the delivery has failed, and the same webhook is sent again. */
 const deliveryTimeoutMs = 5_000;
 /**
  * With the fault `earlyCallback`, the request that opens a payment is answered after the callback, or after this time. It is shorter than
@@ -27,8 +27,8 @@ const deliveryTimeoutMs = 5_000;
 const earlyMaxMs = 1_000;
 
 /**
- * Delivers notices to the shop until each was answered with 200 as often as required. If the process crashes after the shop's answer but
- * before its own commit, it delivers the notice again.
+ * Delivers webhooks to the shop until each was answered with 200 as often as required. If the process crashes after the shop's answer but
+ * before its own commit, it delivers the webhook again.
  */
 @Injectable()
 export class CallbackRelay implements OnApplicationBootstrap, BeforeApplicationShutdown {
@@ -45,7 +45,7 @@ export class CallbackRelay implements OnApplicationBootstrap, BeforeApplicationS
 
   constructor(
     private readonly book: Book,
-    private readonly notices: NoticeStore,
+    private readonly webhooks: WebhookStore,
     private readonly misbehaviour: Misbehaviour,
     private readonly deliveries: Deliveries,
     private readonly secret: string,
@@ -57,15 +57,15 @@ export class CallbackRelay implements OnApplicationBootstrap, BeforeApplicationS
     this.wake();
   }
 
-  /** Looks for due notices soon. Call this after adding notices. */
+  /** Looks for due webhooks soon. Call this after adding webhooks. */
   wake(): void {
     this.timer.wakeAt(Date.now() + lookEveryMs);
   }
 
-  /** Resolves when the current notices of the payment were delivered once, or after a short time-out. */
+  /** Resolves when the current webhooks of the payment were delivered once, or after a short time-out. */
   async firstDelivery(paymentId: string): Promise<void> {
     this.pump();
-    const deliveries = this.notices.idsOf(paymentId).map((id) => this.inFlight.get(id) ?? Promise.resolve());
+    const deliveries = this.webhooks.idsOf(paymentId).map((id) => this.inFlight.get(id) ?? Promise.resolve());
     await Promise.race([Promise.all(deliveries), wait(earlyMaxMs, undefined, { ref: false })]);
   }
 
@@ -80,29 +80,29 @@ export class CallbackRelay implements OnApplicationBootstrap, BeforeApplicationS
     // A provider that is simulated to be down sends no callbacks. When the switch changes, `onChange` calls this method again.
     if (this.isStopping || this.misbehaviour.settings.down !== 'no') return;
     const nowMs = Date.now();
-    // The result also contains notices that are being sent. At most `inFlightMax` are sent at a time, so this limit leaves room for others.
-    for (const notice of this.notices.due(nowMs, inFlightMax)) {
-      if (this.inFlight.has(notice.id)) continue;
-      const delivery = this.deliver(notice).catch((error: unknown) =>
-        this.log.error({ err: error, notice: notice.id }, 'a delivery could not be recorded'),
+    // The result also contains webhooks that are being sent. At most `inFlightMax` are sent at a time, so this limit leaves room for others.
+    for (const webhook of this.webhooks.due(nowMs, inFlightMax)) {
+      if (this.inFlight.has(webhook.id)) continue;
+      const delivery = this.deliver(webhook).catch((error: unknown) =>
+        this.log.error({ err: error, notice: webhook.id }, 'a delivery could not be recorded'),
       );
-      this.inFlight.set(notice.id, delivery);
+      this.inFlight.set(webhook.id, delivery);
       void delivery.then(() => {
-        this.inFlight.delete(notice.id);
+        this.inFlight.delete(webhook.id);
         this.wake();
       });
     }
-    this.timer.wakeAt(this.notices.nextAfterMs(nowMs));
+    this.timer.wakeAt(this.webhooks.nextAfterMs(nowMs));
   }
 
-  private async deliver(notice: Notice): Promise<void> {
-    const { callbackUrl, body } = notice;
-    // The answers to false notices are ignored.
-    for (const kind of notice.falseNotices.split(',').filter((word) => word !== '')) {
-      const { body: untrue, atMs, isForged } = falseNotice(kind as FalseNotice, body, Date.now());
+  private async deliver(webhook: Webhook): Promise<void> {
+    const { callbackUrl, body } = webhook;
+    // The answers to false webhooks are ignored.
+    for (const kind of webhook.falseNotices.split(',').filter((word) => word !== '')) {
+      const { body: untrue, atMs, isForged } = falseWebhook(kind as FalseWebhook, body, Date.now());
       await this.send(callbackUrl, this.deliveries.of(callbackUrl, untrue, this.secret, atMs, isForged));
     }
-    const deliveries = notice.concurrent === 1 ? notice.owed : 1;
+    const deliveries = webhook.concurrent === 1 ? webhook.owed : 1;
     const results = await Promise.all(
       Array.from({ length: deliveries }, () =>
         this.send(callbackUrl, this.deliveries.of(callbackUrl, body, this.secret, Date.now())),
@@ -112,14 +112,17 @@ export class CallbackRelay implements OnApplicationBootstrap, BeforeApplicationS
     const problem = results.find((one) => one !== null) ?? null;
     if (this.isStopping && taken === 0) return;
     const nowMs = Date.now();
-    if (taken > 0) await this.book.write(() => this.notices.delivered(notice.id, taken, nowMs));
+    if (taken > 0) await this.book.write(() => this.webhooks.delivered(webhook.id, taken, nowMs));
     if (problem === null) return;
-    const delayMs = backOffDelay(notice.failures + 1, backoffFirstMs, backoffMaxMs);
-    this.log.warn({ notice: notice.id, problem, failures: notice.failures + 1, delayMs }, 'a notice was not accepted');
-    await this.book.write(() => this.notices.failed(notice.id, nowMs + delayMs));
+    const delayMs = backOffDelay(webhook.failures + 1, backoffFirstMs, backoffMaxMs);
+    this.log.warn(
+      { notice: webhook.id, problem, failures: webhook.failures + 1, delayMs },
+      'a notice was not accepted',
+    );
+    await this.book.write(() => this.webhooks.failed(webhook.id, nowMs + delayMs));
   }
 
-  /** Sends a notice once. Returns null if the receiver took it, otherwise a description of the problem. */
+  /** Sends a webhook once. Returns null if the receiver took it, otherwise a description of the problem. */
   private async send(callbackUrl: string, delivery: Delivery | null): Promise<string | null> {
     if (delivery === null) return null;
     try {

@@ -23,7 +23,7 @@ const checkoutSchema = z.strictObject({
   outcome: z.enum(['capture', 'decline']),
   /** Milliseconds until the decision takes effect. */
   delayMs: z.int().min(0).default(0),
-  /** Number of extra notices. */
+  /** Number of extra webhooks. */
   repeat: z.int().min(0).default(0),
 });
 

@@ -15,8 +15,8 @@ afterAll(() => at?.stop());
 
 const broken = expect.objectContaining({ message: expect.stringMatching(/fetch failed/) });
 
-/** Makes another payment and waits for its notice. By then, all earlier notices that were due have been delivered. */
-async function laterNotice(): Promise<void> {
+/** Makes another payment and waits for its webhook. By then, all earlier webhooks that were due have been delivered. */
+async function laterWebhook(): Promise<void> {
   const { paymentId } = await at.captured();
   await eventually(() => expect(at.typesOf(paymentId)).toContain('payment.captured'));
 }
@@ -42,8 +42,8 @@ describe('callbacks', () => {
     await at.misbehave({ dropCallback: 1 });
     const { paymentId } = await at.captured();
     await at.misbehave({});
-    await laterNotice();
-    expect(at.noticesOf(paymentId)).toEqual([]);
+    await laterWebhook();
+    expect(at.webhooksOf(paymentId)).toEqual([]);
     expect(await at.read(paymentId)).toMatchObject({ state: 'captured' });
   });
 
@@ -51,8 +51,8 @@ describe('callbacks', () => {
     await at.misbehave({ delayCallback: 1, delayCallbackMs: 600_000 });
     const { paymentId } = await at.captured();
     await at.misbehave({});
-    await laterNotice();
-    expect(at.noticesOf(paymentId)).toEqual([]);
+    await laterWebhook();
+    expect(at.webhooksOf(paymentId)).toEqual([]);
     await at.misbehave({ delayCallback: 1, delayCallbackMs: 50 });
     const soon = await at.captured();
     await eventually(() => expect(at.typesOf(soon.paymentId)).toEqual(['payment.captured']));
@@ -75,8 +75,8 @@ describe('callbacks', () => {
       return 200;
     };
     const { paymentId } = await at.captured();
-    await eventually(() => expect(at.noticesOf(paymentId)).toHaveLength(20));
-    expect(new Set(at.noticesOf(paymentId).map(({ id }) => id)).size).toBe(1);
+    await eventually(() => expect(at.webhooksOf(paymentId)).toHaveLength(20));
+    expect(new Set(at.webhooksOf(paymentId).map(({ id }) => id)).size).toBe(1);
     expect(most).toBe(concurrentCallback === 1 ? 20 : 1);
   });
 
@@ -104,11 +104,11 @@ describe('callbacks', () => {
     expect(await at.read(input.paymentId)).toMatchObject({ state: 'captured' });
   });
 
-  it('can follow false notices, and the answers to those are ignored', async () => {
+  it('can follow false webhooks, and the answers to those are ignored', async () => {
     await at.misbehave({ wrongAmount: 1, unknownType: 1, staleTimestamp: 1, forgedSignature: 1 });
     at.shop.answer = async ({ body }) => (body.includes('dreamt') ? 500 : 200);
     const { paymentId } = await at.captured();
-    await eventually(() => expect(at.noticesOf(paymentId)).toHaveLength(5));
+    await eventually(() => expect(at.webhooksOf(paymentId)).toHaveLength(5));
     const sent = at.shop.received
       .filter(({ body }) => body.includes(paymentId))
       .map(({ headers, body }) => {
@@ -130,10 +130,10 @@ describe('callbacks', () => {
       ['payment.captured', 250, true, true],
       ['payment.declined', 250, false, false],
     ]);
-    // Only the notice with the old signature has the id of the true notice.
+    // Only the webhook with the old signature has the id of the true notice.
     expect(others.map(({ id }) => id === last.id)).toEqual([false, false, true, false]);
-    await laterNotice();
-    expect(at.noticesOf(paymentId)).toHaveLength(5);
+    await laterWebhook();
+    expect(at.webhooksOf(paymentId)).toHaveLength(5);
   });
 });
 

@@ -28,20 +28,20 @@ export const misbehaviourSchema = z.strictObject({
   captureAfterCloseMs: milliseconds.default(500),
   /** A payment is captured and reported before the answer to the request that opens it. */
   earlyCallback: share,
-  /** No notice is sent. */
+  /** No webhook is sent. */
   dropCallback: share,
-  /** The notice is up to `delayCallbackMs` late. */
+  /** The webhook is up to `delayCallbackMs` late. */
   delayCallback: share,
   delayCallbackMs: milliseconds.default(2_000),
-  /** The notice is sent `repeatTimes` times. */
+  /** The webhook is sent `repeatTimes` times. */
   repeatCallback: share,
   repeatTimes: z.int().min(2).max(100).default(20),
-  /** All deliveries of a repeated notice are sent at the same time, not one after the other. */
+  /** All deliveries of a repeated webhook are sent at the same time, not one after the other. */
   concurrentCallback: share,
-  /** The notice is sent only after a later notice of the same payment was delivered, or after `reorderCallbackMs`. */
+  /** The webhook is sent only after a later notice of the same payment was delivered, or after `reorderCallbackMs`. */
   reorderCallback: share,
   reorderCallbackMs: milliseconds.default(5_000),
-  /** A false notice is sent before the true one: with a wrong amount, an unknown type, an old signature, or a forged signature. */
+  /** A false webhook is sent before the true one: with a wrong amount, an unknown type, an old signature, or a forged signature. */
   wrongAmount: share,
   unknownType: share,
   staleTimestamp: share,

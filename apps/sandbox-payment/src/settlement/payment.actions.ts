@@ -65,7 +65,7 @@ export class PaymentActions {
 
   /**
    * Stores the buyer's decision. Only the first decision counts. It takes effect after `delayMs` if the payment is still open. `repeat` is
-   * the number of extra notices about it.
+   * the number of extra webhooks about it.
    */
   async decide(paymentId: string, outcome: Decision, delayMs: number, repeat: number): Promise<Payment | null> {
     const decided = await this.change(paymentId, (payment, nowMs) => {

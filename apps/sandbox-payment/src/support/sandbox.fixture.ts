@@ -7,7 +7,7 @@ import { AppProcess, CallbackReceiver, freePort } from '@floodgate/platform/test
 const apiKey = 'the key that the shop has';
 export const secret = 'the secret of the callbacks';
 
-export interface Notice {
+export interface Webhook {
   id: string;
   type: string;
   paymentId: string;
@@ -92,12 +92,12 @@ export class SandboxFixture {
     if (answer.status !== 200) throw new Error(`the switches were refused: ${JSON.stringify(answer.body)}`);
   }
 
-  noticesOf(paymentId: string): Notice[] {
-    return this.shop.bodies<Notice>().filter((notice) => notice.paymentId === paymentId);
+  webhooksOf(paymentId: string): Webhook[] {
+    return this.shop.bodies<Webhook>().filter((webhook) => webhook.paymentId === paymentId);
   }
 
   typesOf(paymentId: string): string[] {
-    return this.noticesOf(paymentId).map((notice) => notice.type);
+    return this.webhooksOf(paymentId).map((webhook) => webhook.type);
   }
 
   async stop(): Promise<void> {

@@ -105,24 +105,24 @@ export class WechatPayController implements OnModuleInit {
   }
 
   private async open(way: string, body: any): Promise<Answer> {
-    const { out_trade_no: tradeNo, attach = tradeNo, amount, notify_url: noticeUrl, description } = body;
+    const { out_trade_no: tradeNo, attach = tradeNo, amount, notify_url: webhookUrl, description } = body;
     if (!this.account.products.includes(way)) return refusal(403, 'NO_AUTH');
     if (body.appid !== this.wallets.known.wechat.appId) return refusal(400, 'APPID_MCHID_NOT_MATCH');
     const isRight =
       /^[\w*-]{6,32}$/.test(tradeNo) &&
       isDescription(description) &&
-      !String(noticeUrl).includes('?') &&
+      !String(webhookUrl).includes('?') &&
       (way !== 'jsapi' || body.payer?.openid) &&
       (way !== 'h5' || body.scene_info?.payer_client_ip);
     if (!isRight) return refusal(400, 'PARAM_ERROR');
     if ((this.descriptions.get(tradeNo) ?? description) !== description) return refusal(400, 'INVALID_REQUEST');
-    const returnUrl = `${new URL(noticeUrl).origin}/?pay=${String(tradeNo).split('*')[0]}`;
+    const returnUrl = `${new URL(webhookUrl).origin}/?pay=${String(tradeNo).split('*')[0]}`;
     const expiresAtMs = Date.parse(body.time_expire);
     const url = await this.trades.open({
       tradeNo,
       orderId: attach,
       fen: amount.total,
-      noticeUrl,
+      noticeUrl: webhookUrl,
       returnUrl,
       expiresAtMs,
     });

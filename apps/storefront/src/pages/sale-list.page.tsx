@@ -2,7 +2,7 @@ import { listSales, type Client, type Refusal, type Result, type SaleSummary } f
 import type { JSX } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
 import { addStyles } from '../look/styles.js';
-import { OutdatedNotice } from '../sale/outdated-notice.js';
+import { OutdatedBanner } from '../sale/outdated-banner.js';
 import { useWords } from '../texts/words.js';
 import { pollList } from './poll-list.js';
 import { isOpen, isOver, SaleLink, withCurrentSessions } from './sale-link.js';
@@ -56,7 +56,7 @@ export function SaleListPage({ client, merchantId, onShop }: Props): JSX.Element
   return (
     <>
       <h1>{t.sales}</h1>
-      <OutdatedNotice refusal={refusal} />
+      <OutdatedBanner refusal={refusal} />
       {sales?.length === 0 && (
         <div class="empty card">
           <h2>{own.noSales}</h2>

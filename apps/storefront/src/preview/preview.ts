@@ -3,9 +3,9 @@
  * storefront shows a draft, sends no request, and leaves nothing behind. It imports only types: shared code would split the scripts that
  * buyers load.
  */
-import type { Preview, PreviewNotice } from '@floodgate/pages';
+import type { Preview, PreviewEvent } from '@floodgate/pages';
 
-const tell = (notice: PreviewNotice): void => parent.postMessage(notice, location.origin);
+const tell = (event: PreviewEvent): void => parent.postMessage(event, location.origin);
 
 const given = new Promise<Preview & { sinceMs: number }>((resolve) =>
   addEventListener('message', ({ source, origin, data }: MessageEvent<Preview>) => {

@@ -6,7 +6,7 @@ import { PaymentMeans } from '../checkout/payment-means.js';
 import { GetReady } from '../recipient/get-ready.js';
 import { Reminders } from '../remind/reminders.js';
 import { Dock } from './dock.js';
-import { OutdatedNotice } from './outdated-notice.js';
+import { OutdatedBanner } from './outdated-banner.js';
 import { OwnReservations } from './own-reservations.js';
 import { isOneProduct } from './product/products.js';
 import { Showcase } from './product/showcase.js';
@@ -41,7 +41,7 @@ export function RacePanel(props: Props): JSX.Element {
   const isLoginFirst = phase === 'ended' || sale.acceptsCodes === true;
   return (
     <>
-      <OutdatedNotice refusal={view.outdated} />
+      <OutdatedBanner refusal={view.outdated} />
       <section class="sale">
         <OwnReservations {...{ sale, client, view, purchase }} />
         <Showcase
@@ -87,7 +87,7 @@ function Notes(props: Props & { place: Place | null }): JSX.Element {
   const { client } = logins;
   const { id: saleId, acceptsCodes } = sale;
   const limit = sale.limits.unpaidReservations;
-  const unpaid = useLater(!!limit && !!account, () => import('../unpaid/unpaid-notice.js'));
+  const unpaid = useLater(!!limit && !!account, () => import('../unpaid/unpaid-banner.js'));
   const line = useLater(view.place !== null, () => import('./line-card.js'));
   const waitlistCard = useLater(
     !!waitlistState?.waiting || !!waitlistState?.wasRemoved,
@@ -99,7 +99,7 @@ function Notes(props: Props & { place: Place | null }): JSX.Element {
   return (
     <>
       {unpaid && limit && account && (
-        <unpaid.UnpaidNotice key={account} {...{ client, saleId, limit, view }} onBarred={purchase.setBarred} />
+        <unpaid.UnpaidBanner key={account} {...{ client, saleId, limit, view }} onBarred={purchase.setBarred} />
       )}
       {/* The place already says what to expect. */}
       {place ? (

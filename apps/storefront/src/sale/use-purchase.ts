@@ -41,7 +41,7 @@ export interface Purchase {
   needsLogin: boolean;
   /** Whether that button was "Pay": the login has expired since the reservation. */
   waitsToPay: boolean;
-  /** Whether the limit of unpaid reservations allows no further one. `UnpaidNotice` finds that out, and says why. */
+  /** Whether the limit of unpaid reservations allows no further one. `UnpaidBanner` finds that out, and says why. */
   isBarred: boolean;
   setBarred: (isBarred: boolean) => void;
   /** Whether the shop's page takes the payment. */

@@ -32,7 +32,7 @@ export const nowMs = z.int().min(0);
 /** The most reservations that buyers' pages read with one request. */
 export const readsMax = 128;
 /** The most callbacks of payment providers in one request. Even the largest ones then need only 7 MB; the broker takes 16. */
-export const noticesMax = 64;
+export const webhooksMax = 64;
 
 export const saleId = idSchema;
 export const itemId = idSchema;

@@ -4,10 +4,10 @@ import type { Outcome } from '../errors.js';
 import { itemQuantitySchema } from '../message-fields.js';
 import { reservationSchema } from '../messages.js';
 import type * as View from '../views.js';
-import { accountId, actor, listOf, noticesMax, readsMax, rid, saleId } from './fields.js';
+import { accountId, actor, listOf, webhooksMax, readsMax, rid, saleId } from './fields.js';
 import { toOrder } from './row.js';
 
-const paymentNotice = z.object({ provider: z.string(), headers: z.record(z.string(), z.string()), body: z.string() });
+const paymentWebhook = z.object({ provider: z.string(), headers: z.record(z.string(), z.string()), body: z.string() });
 
 /** A buyer's reservations, orders and payments. */
 export const purchaseRequests = {
@@ -66,7 +66,7 @@ export const purchaseRequests = {
   }).outcome<{ status: 200 | 201; replayed: boolean; payment: View.PaymentView }>(),
   /** The payment providers that buyers can choose for this currency. */
   'list-payment-providers': toOrder({ currency: z.string() }).checkedAnswer({ providers: z.array(z.string()) }),
-  /** Asks the payment provider, for a buyer who returns before the provider's notice. */
+  /** Asks the payment provider, for a buyer who returns before the provider's webhook. */
   'check-payment': toOrder({ rid, accountId }).outcome<{ state: View.PaymentProgress }>(),
   /**
    * What the payment page shows. With a `provider`, the buyer pays there from now on, and the answer says how. The id of the payment is
@@ -87,9 +87,9 @@ export const purchaseRequests = {
     reservation: reservationSchema.extend({ lane: z.int() }).nullable(),
   }).outcome<{ replayed: boolean; cancelled: { id: string; state: string } }>(),
   /** A callback of a payment provider: the raw body in base64, header names in lower case. */
-  'payment-notice': toOrder(paymentNotice.shape).outcome<Record<string, unknown>>(),
+  'payment-notice': toOrder(paymentWebhook.shape).outcome<Record<string, unknown>>(),
   /** The same for many callbacks at once. The answers are in the order of the callbacks. */
-  'payment-notices': toOrder({ notices: listOf(paymentNotice, noticesMax) }).answer<{
+  'payment-notices': toOrder({ notices: listOf(paymentWebhook, webhooksMax) }).answer<{
     all: Outcome<Record<string, unknown>>[];
   }>(),
 };

@@ -17,7 +17,7 @@ const soldOrderSchema = z.object({
   paidAtMs: timeMs,
   items: z.array(itemQuantitySchema),
   reference: z.string().nullable(),
-  /** As in an order's notice. Absent in answers of older services. */
+  /** As in an order's event. Absent in answers of older services. */
   lines: z.array(orderLineSchema).optional(),
   linesVersion: z.int().min(0).optional(),
 });

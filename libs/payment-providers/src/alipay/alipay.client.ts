@@ -21,7 +21,7 @@ export interface AlipayKeys {
 /**
  * Signed requests to Alipay's gateway (https://opendocs.alipay.com/common/02kf5q). Not with the official package `alipay-sdk`: it brings 64
  * packages and a second copy of undici, for what two functions of Node do, and it accepts only one public key, so Alipay's key could not
- * be changed without lost notices.
+ * be changed without lost webhooks.
  */
 export class AlipayClient {
   private readonly certificateFields: Record<string, string>;

@@ -15,7 +15,7 @@ export const alipayConfig = {
    * `PUBLIC_URL`. docs/build/alipay.md says where to find them.
    */
   ALIPAY_APP_ID: matching(/^\d{10,32}$/, 'must be the number of the app').optional(),
-  /** Your account's number: 16 digits that begin with 2088. Notices for other accounts are ignored. */
+  /** Your account's number: 16 digits that begin with 2088. Webhooks for other accounts are ignored. */
   ALIPAY_SELLER_ID: matching(/^2088\d{12}$/, 'must be 16 digits that begin with 2088').optional(),
   /** Your app's private RSA key, as PEM or base64. */
   ALIPAY_PRIVATE_KEY: rsaKeys('private', 1).optional(),

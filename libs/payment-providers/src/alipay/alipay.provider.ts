@@ -6,7 +6,7 @@ import {
   moneyOf,
   ProviderUnavailableError,
   type MovedMoney,
-  type NoticeReading,
+  type WebhookReading,
   type PaymentOrder,
   type ProviderFinding,
   type ProviderPayment,
@@ -26,7 +26,7 @@ import { AlipayBill, billProduct, lacksProduct } from './alipay.bill.js';
 import { checkAlipay } from './alipay.check.js';
 import { AlipayClient, type AlipayKeys } from './alipay.client.js';
 import { tradeNoOf } from './alipay.ids.js';
-import { readAlipayNotice } from './alipay.notices.js';
+import { readAlipayWebhook } from './alipay.webhooks.js';
 import { AlipayRefunds, isTooMuch } from './alipay.refunds.js';
 import { subjectOf } from './alipay.subject.js';
 import { AlipayTrades, tradeNosOf } from './alipay.trades.js';
@@ -60,7 +60,7 @@ export class AlipayProvider extends WalletProvider {
   private readonly atAlipay: AlipayTrades;
   private readonly refunds: AlipayRefunds;
   private readonly bill: AlipayBill;
-  /** Notices that come together share a query. */
+  /** Webhooks that come together share a query. */
   private readonly finder = new Batcher((ids: string[]) => this.trades.findAll(ids), {
     sizeMax: 256,
     batchesInFlightMax: 2,
@@ -115,23 +115,23 @@ export class AlipayProvider extends WalletProvider {
     }
   }
 
-  override async readNotice(_headers: Record<string, string>, body: Buffer): Promise<NoticeReading> {
+  override async readWebhook(_headers: Record<string, string>, body: Buffer): Promise<WebhookReading> {
     const { appId, sellerId } = this.settings;
-    const read = readAlipayNotice(body, { appId, sellerId, isSigned: this.client.isSigned });
+    const read = readAlipayWebhook(body, { appId, sellerId, isSigned: this.client.isSigned });
     if (typeof read === 'string') return read;
-    const { tradeNo, ...notice } = read;
-    const known = await this.finder.ask(notice.paymentId);
-    if (!known) return notice;
+    const { tradeNo, ...webhook } = read;
+    const known = await this.finder.ask(webhook.paymentId);
+    if (!known) return webhook;
     const paymentId = await this.atAlipay.paymentIdOf(known, tradeNo);
     // The buyer pays on another device, so the end of this trade must not end the payment. An authorisation changes nothing.
-    if (paymentId === null && notice.type === 'payment.expired') return { ...notice, type: 'payment.authorised' };
+    if (paymentId === null && webhook.type === 'payment.expired') return { ...webhook, type: 'payment.authorised' };
     if (paymentId === null) throw new ProviderUnavailableError(`alipay does not show the money of ${tradeNo} yet`);
-    if (notice.type === 'payment.partly-refunded') await this.trades.noteReturned(paymentId, notice.amount.amount);
-    return { ...notice, paymentId };
+    if (webhook.type === 'payment.partly-refunded') await this.trades.noteReturned(paymentId, webhook.amount.amount);
+    return { ...webhook, paymentId };
   }
 
-  /** Alipay repeats a notice until it gets exactly these seven characters: https://opendocs.alipay.com/open/270/105902 */
-  override noticeReply(problem: string | null) {
+  /** Alipay repeats a webhook until it gets exactly these seven characters: https://opendocs.alipay.com/open/270/105902 */
+  override webhookReply(problem: string | null) {
     return { status: 200, type: 'text/plain; charset=utf-8', body: problem === null ? 'success' : 'fail' };
   }
 
@@ -196,7 +196,7 @@ export class AlipayProvider extends WalletProvider {
     return { ...payment, state: returned >= payment.amount.amount ? 'refunded' : 'captured', returned };
   }
 
-  /** Only the list shows a refund in the dashboard whose notice was lost. */
+  /** Only the list shows a refund in the dashboard whose webhook was lost. */
   private async catchUpOnRefunds(paymentId: string): Promise<void> {
     const known = await this.trades.find(paymentId);
     const own = known?.trade.way === undefined ? null : await this.atAlipay.own(known);

@@ -3,7 +3,7 @@ import { withTimeLimit } from '@floodgate/platform';
 import { Pool } from 'undici';
 import { z } from 'zod';
 import { isBrokenConnection } from '../broken-connection.js';
-import { signatureIsGood } from '../notice-signature.js';
+import { signatureIsGood } from '../webhook-signature.js';
 import { parseJson } from '../parse-json.js';
 import {
   moneyOf,
@@ -13,7 +13,7 @@ import {
   ProviderUnavailableError,
   type AmountRange,
   type MovedMoney,
-  type NoticeReading,
+  type WebhookReading,
   type PaymentOrder,
   type ProviderFinding,
   type ProviderPayment,
@@ -24,9 +24,9 @@ export interface SandboxSettings {
   /** Origin of the provider's API. */
   url: string;
   apiKey: string;
-  /** Secrets that sign the provider's notices: two while the secret is rotated. */
+  /** Secrets that sign the provider's webhooks: two while the secret is rotated. */
   webhookSecrets: readonly string[];
-  /** Where the provider sends its notices: the gateway. */
+  /** Where the provider sends its webhooks: the gateway. */
   callbackUrl: string;
 }
 
@@ -49,9 +49,9 @@ const paymentSchema = z.object({
 });
 const refusalSchema = z.object({ message: z.string() });
 const pageSchema = z.object({ items: z.array(paymentSchema), nextCursor: z.string().nullable() });
-const noticeSchema = z.strictObject({
+const webhookSchema = z.strictObject({
   id: idSchema,
-  // Postgres cannot store every JSON string. The provider would repeat a notice that cannot be stored for ever.
+  // Postgres cannot store every JSON string. The provider would repeat a webhook that cannot be stored for ever.
   type: z.string().regex(/^[ -~]{1,64}$/),
   paymentId: idSchema,
   orderId: idSchema,
@@ -130,10 +130,10 @@ export class SandboxProvider extends PaymentProvider {
       yield moneyOf(payment);
   }
 
-  override readNotice(headers: Record<string, string>, body: Buffer): NoticeReading {
+  override readWebhook(headers: Record<string, string>, body: Buffer): WebhookReading {
     if (!signatureIsGood(this.settings.webhookSecrets, headers['x-signature'], body, Date.now()))
       return 'bad-signature';
-    return noticeSchema.safeParse(parseJson(body)).data ?? 'malformed';
+    return webhookSchema.safeParse(parseJson(body)).data ?? 'malformed';
   }
 
   /** Asks for yesterday's book, which needs the address and the API key. */

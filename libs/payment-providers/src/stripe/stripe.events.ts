@@ -1,6 +1,6 @@
 import { idSchema, type Money } from '@floodgate/contracts';
 import type { Stripe } from 'stripe';
-import type { MovedMoney, ProviderNotice } from '../payment-provider.js';
+import type { MovedMoney, ProviderWebhook } from '../payment-provider.js';
 import { fromStripe } from './stripe.amounts.js';
 
 /** Connects Stripe's objects to our payments. Stored in each session and its payment intent, which copies it to its charges. */
@@ -117,12 +117,12 @@ export function wholeOrPart(reading: EventReading, intent: Stripe.PaymentIntent)
   return reading.type === chargedBack && isWhole ? { ...reading, type: 'payment.refunded', money: paid } : reading;
 }
 
-/** Converts an event to a notice. If the event is not about a payment of ours, its own id stands for the unknown payment. */
-export function noticeOf(
+/** Converts an event to a webhook. If the event is not about a payment of ours, its own id stands for the unknown payment. */
+export function webhookOf(
   event: Stripe.Event,
   { type, money, refundId }: EventReading,
   ids: OurIds | null,
-): ProviderNotice {
+): ProviderWebhook {
   return {
     id: event.id,
     type,

@@ -8,10 +8,10 @@ import {
   ProviderUnavailableError,
   type AmountRange,
   type MovedMoney,
-  type NoticeReading,
+  type WebhookReading,
   type PaymentOrder,
   type ProviderFinding,
-  type ProviderNotice,
+  type ProviderWebhook,
   type ProviderPayment,
   type ProviderState,
   type Span,
@@ -23,7 +23,7 @@ import { fromStripe, stripeAmounts } from './stripe.amounts.js';
 import { createdIn, StripeCharges } from './stripe.charges.js';
 import { checkStripe } from './stripe.check.js';
 import { asked, stripeClients, type StripeClients } from './stripe.clients.js';
-import { idsIn, noticeOf, readEvent, refundReading, wholeOrPart, type EventReading } from './stripe.events.js';
+import { idsIn, webhookOf, readEvent, refundReading, wholeOrPart, type EventReading } from './stripe.events.js';
 import { StripeRefunds } from './stripe.refunds.js';
 
 export interface StripeSettings {
@@ -135,7 +135,7 @@ export class StripeProvider extends PaymentProvider {
     return (charge && (await this.charges.moneyOf(charge))) ?? moneyOf(await this.paymentOf(session));
   }
 
-  override async readNotice(headers: Record<string, string>, body: Buffer): Promise<NoticeReading> {
+  override async readWebhook(headers: Record<string, string>, body: Buffer): Promise<WebhookReading> {
     let event: Stripe.Event;
     try {
       event = this.clients.later.webhooks.constructEvent(
@@ -149,21 +149,21 @@ export class StripeProvider extends PaymentProvider {
     }
     if (!eventSchema.safeParse(event).success) return 'malformed';
     const reading = readEvent(event);
-    if (reading.of !== null && 'charge' in reading.of) return this.refundNotice(event, reading, reading.of.charge);
-    if (reading.of === null || !('intent' in reading.of)) return noticeOf(event, reading, reading.of);
+    if (reading.of !== null && 'charge' in reading.of) return this.refundWebhook(event, reading, reading.of.charge);
+    if (reading.of === null || !('intent' in reading.of)) return webhookOf(event, reading, reading.of);
     const intent = await asked(this.clients.later.paymentIntents.retrieve(reading.of.intent));
-    return noticeOf(event, wholeOrPart(reading, intent), idsIn(intent.metadata));
+    return webhookOf(event, wholeOrPart(reading, intent), idsIn(intent.metadata));
   }
 
   override check(): Promise<ProviderFinding[]> {
     return checkStripe(this.clients.later, this.settings.secretKey);
   }
 
-  private async refundNotice(event: Stripe.Event, reading: EventReading, chargeId: string): Promise<ProviderNotice> {
+  private async refundWebhook(event: Stripe.Event, reading: EventReading, chargeId: string): Promise<ProviderWebhook> {
     const money = await this.charges.moneyOf(await this.charges.retrieve(chargeId));
-    if (!money) return noticeOf(event, reading, null);
-    // More may have gone back when Stripe repeats the event, so the total belongs to the notice's id.
-    return { ...noticeOf(event, refundReading(reading, money), money), id: `${event.id}.${money.refunded}` };
+    if (!money) return webhookOf(event, reading, null);
+    // More may have gone back when Stripe repeats the event, so the total belongs to the webhook's id.
+    return { ...webhookOf(event, refundReading(reading, money), money), id: `${event.id}.${money.refunded}` };
   }
 
   private async paymentOf(session: Session): Promise<ProviderPayment> {

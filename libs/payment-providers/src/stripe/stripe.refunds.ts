@@ -13,7 +13,7 @@ type Metadata = Stripe.MetadataParam & { refundId: string };
 /**
  * Refunds at Stripe, each once. A refund counts when it has succeeded. If the merchant's balance is too low, it is pending for up to 45
  * days: https://docs.stripe.com/refunds (2026). The methods then throw, and the next call finds the same refund by our id. A refund
- * that has succeeded can still fail later; then Stripe sends a notice.
+ * that has succeeded can still fail later; then Stripe sends a webhook.
  */
 export class StripeRefunds {
   constructor(

@@ -7,7 +7,7 @@ import {
   type AmountRange,
   type MovedMoney,
   type PaymentOrder,
-  type ProviderNotice,
+  type ProviderWebhook,
   type ProviderPayment,
   type ProviderState,
 } from '../payment-provider.js';
@@ -83,8 +83,8 @@ export class FakeProvider extends PaymentProvider {
     for (const payment of this.payments.values()) if (payment.orderId.startsWith(orderPrefix)) yield payment;
   }
 
-  override readNotice(_headers: Record<string, string>, body: Buffer): ProviderNotice {
-    return JSON.parse(body.toString()) as ProviderNotice;
+  override readWebhook(_headers: Record<string, string>, body: Buffer): ProviderWebhook {
+    return JSON.parse(body.toString()) as ProviderWebhook;
   }
 
   /** Ignores the time span: the map has no times. */

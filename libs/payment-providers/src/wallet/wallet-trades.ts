@@ -55,7 +55,7 @@ export interface WalletTrades {
 
   /**
    * Stores another paid trade of a payment as a closed payment of the same order, once. It is due for the poller at once, so its money is
-   * handled even if no notice comes.
+   * handled even if no webhook comes.
    */
   addSecondCharge(paymentId: string, secondId: string, tradeNo: string): Promise<void>;
 

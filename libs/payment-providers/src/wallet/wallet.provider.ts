@@ -52,7 +52,7 @@ export abstract class WalletProvider extends PaymentProvider {
   protected abstract readonly tradeNo: (paymentId: string, number: number) => string;
 
   constructor(
-    /** The gateway's public address, which serves the payment page and receives the notices. */
+    /** The gateway's public address, which serves the payment page and receives the webhooks. */
     private readonly publicUrl: string,
     protected readonly trades: WalletTrades,
   ) {

@@ -12,7 +12,7 @@ export interface WechatPayKeys {
   privateKey: { id: string; key: KeyObject };
   /** WeChat Pay's public keys or platform certificates: two while WeChat Pay changes its key. */
   publicKeys: readonly { id: string; key: KeyObject }[];
-  /** The APIv3 key and the APIv2 key, which decrypt the notices. A key that the merchant changes is here twice. */
+  /** The APIv3 key and the APIv2 key, which decrypt the webhooks. A key that the merchant changes is here twice. */
   noticeKeys: readonly string[];
 }
 
@@ -38,7 +38,7 @@ export interface WechatAnswer {
 }
 
 /**
- * Signed requests to WeChat Pay's API v3, and the signatures and the encryption of its notices. Without a package: the kept ones have an HTTP
+ * Signed requests to WeChat Pay's API v3, and the signatures and the encryption of its webhooks. Without a package: the kept ones have an HTTP
  * client of their own and no limit on calls, and the cryptography is a few functions of Node.
  */
 export class WechatPayClient {

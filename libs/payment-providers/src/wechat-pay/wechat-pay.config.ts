@@ -48,7 +48,7 @@ export const wechatPayConfig = {
     .pipe(namedKeys('public', 2))
     .optional(),
   /**
-   * `V3KEY,V2KEY`: the APIv3 key and the APIv2 key, 32 characters each, which decrypt notices. Only refunds in the
+   * `V3KEY,V2KEY`: the APIv3 key and the APIv2 key, 32 characters each, which decrypt webhooks. Only refunds in the
    * dashboard need the second. A third key is allowed during a rotation.
    */
   WECHAT_PAY_NOTICE_KEYS: z

@@ -6,7 +6,7 @@ import {
   moneyOf,
   PaymentRefusedError,
   type MovedMoney,
-  type NoticeReading,
+  type WebhookReading,
   type PaymentOrder,
   type ProviderFinding,
   type ProviderPayment,
@@ -24,7 +24,7 @@ import { WechatPayClient } from './wechat-pay.client.js';
 import type { WechatPaySettings } from './wechat-pay.config.js';
 import { cleanDescription } from './wechat-pay.description.js';
 import { paymentOfTrade, refundNoOf, tradeNoOf } from './wechat-pay.ids.js';
-import { WechatPayNotices } from './wechat-pay.notices.js';
+import { WechatPayWebhooks } from './wechat-pay.webhooks.js';
 import { madeRefund, WechatPayRefunds } from './wechat-pay.refunds.js';
 
 /**
@@ -58,7 +58,7 @@ export class WechatPayProvider extends WalletProvider {
   private readonly login: WechatLogin;
   private readonly refunds: WechatPayRefunds;
   private readonly bills: WechatPayBills;
-  private readonly notices: WechatPayNotices;
+  private readonly webhooks: WechatPayWebhooks;
 
   constructor(
     readonly settings: WechatPaySettings,
@@ -70,7 +70,7 @@ export class WechatPayProvider extends WalletProvider {
     this.login = new WechatLogin(settings);
     this.refunds = new WechatPayRefunds(this.client);
     this.bills = new WechatPayBills(this.client, this.refunds);
-    this.notices = new WechatPayNotices(this.client, trades, this.refunds, settings);
+    this.webhooks = new WechatPayWebhooks(this.client, trades, this.refunds, settings);
   }
 
   override async wayFor(payment: PaymentOrder, payer: Payer): Promise<PaymentWay | null> {
@@ -107,12 +107,12 @@ export class WechatPayProvider extends WalletProvider {
     yield* inTurn(await this.trades.ofOrders(this.name, orderPrefix), (id) => this.read(id));
   }
 
-  override readNotice(headers: Record<string, string>, body: Buffer): Promise<NoticeReading> {
-    return this.notices.read(headers, body);
+  override readWebhook(headers: Record<string, string>, body: Buffer): Promise<WebhookReading> {
+    return this.webhooks.read(headers, body);
   }
 
   /** https://pay.weixin.qq.com/doc/v3/merchant/4012075249: 200 within five seconds, or an error with this body. */
-  override noticeReply(problem: string | null) {
+  override webhookReply(problem: string | null) {
     const body = problem === null ? { code: 'SUCCESS', message: '成功' } : { code: 'FAIL', message: problem };
     return {
       status: problem === null ? 200 : 400,
@@ -188,7 +188,7 @@ export class WechatPayProvider extends WalletProvider {
     const base = { amount, orderId: found.attach };
     if (found.trade_state === 'CLOSED' || found.trade_state === 'REVOKED') return { ...base, state: 'closed' };
     if (found.trade_state !== 'SUCCESS' && found.trade_state !== 'REFUND') return { ...base, state: 'open' };
-    // The trade does not say how much was returned. Notices, bills and our own refunds do.
+    // The trade does not say how much was returned. Webhooks, bills and our own refunds do.
     const returned = returnedBy(known?.trade.refunds);
     return {
       ...base,

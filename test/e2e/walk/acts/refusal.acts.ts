@@ -45,14 +45,14 @@ const remedies: readonly Remedy[] = [
     situation: 'a refused refund is made in the dashboard',
     sends: [],
     async apply({ dashboards }, payment, { amount }) {
-      // Providers give times in whole seconds, and a notice from the second of the refusal counts as older than it. No person is so fast.
+      // Providers give times in whole seconds, and a webhook from the second of the refusal counts as older than it. No person is so fast.
       await pause(1_000 - (Date.now() % 1_000));
       await dashboards.refund(providerOf(payment), payment.reference, amount.amount);
     },
   },
 ];
 
-/** A notice of an earlier refund in the dashboard may be under way, and would count as the refund that staff ask for now. */
+/** A webhook of an earlier refund in the dashboard may be under way, and would count as the refund that staff ask for now. */
 const refundableAt = (providers: readonly string[]) =>
   orders((order) => {
     const payer = payerOf(order);

@@ -44,7 +44,7 @@ export const withdrawalActs = [
 ];
 
 async function declare(scene: Scene, order: Order, die: number): Promise<string> {
-  // A refund in a provider's dashboard would count for this withdrawal if its notice came later.
+  // A refund in a provider's dashboard would count for this withdrawal if its webhook came later.
   await awaitKeptMoney(scene, order);
   const { itemId } = pick(order.items, Math.floor(die / 3));
   const body = die % 3 === 0 ? {} : { items: [{ itemId, quantity: 1 }], reason: 'Too small' };

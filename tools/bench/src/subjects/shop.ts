@@ -57,7 +57,7 @@ export class Browsers {
     }
   }
 
-  /** Pays on the page of the sandbox provider, which then sends its notice. */
+  /** Pays on the page of the sandbox provider, which then sends its webhook. */
   async pay(redirectUrl: string): Promise<void> {
     const { origin, pathname, search } = new URL(redirectUrl);
     await this.demand(202, { method: 'POST', path: pathname + search, body: { outcome: 'capture' } }, origin);

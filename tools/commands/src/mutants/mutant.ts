@@ -73,10 +73,10 @@ export function judge(report: TestReport | null): Verdict {
   if (ran.length === 0) return { word: 'broken', detail: 'no test has that name' };
   const failures = ran.flatMap((test) => test.failureMessages);
   if (failures.length === 0) return { word: 'survived', detail: '' };
-  const noticed = failures.find((message) => stripVTControlCharacters(message).includes('expect('));
-  return noticed === undefined
+  const detected = failures.find((message) => stripVTControlCharacters(message).includes('expect('));
+  return detected === undefined
     ? { word: 'broken', detail: firstLine(failures[0]!) }
-    : { word: 'killed', detail: firstLine(noticed) };
+    : { word: 'killed', detail: firstLine(detected) };
 }
 
 const firstLine = (text: string): string =>

@@ -7,7 +7,7 @@ import { DialogForm } from '../../parts/dialog-form.js';
 import { Facts } from '../../parts/facts.js';
 import { Input } from '../../parts/field.js';
 import type { Entered } from '../../parts/form.js';
-import { say } from '../../parts/notice.js';
+import { say } from '../../parts/toast.js';
 import { timeText, useLanguage } from '../../parts/values.js';
 import type { CardProps } from '../connection-list.js';
 import { isGivenSecret, targetOf } from '../connection.js';

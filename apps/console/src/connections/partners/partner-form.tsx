@@ -5,7 +5,7 @@ import { useAction } from '../../parts/action.js';
 import { DialogForm, isRefused } from '../../parts/dialog-form.js';
 import { Field, Input, Select } from '../../parts/field.js';
 import type { Entered } from '../../parts/form.js';
-import { say } from '../../parts/notice.js';
+import { say } from '../../parts/toast.js';
 import type { FormProps } from '../connection-list.js';
 import { nameFault, readPartner, targetOf, type Faults, type PartnerField } from '../connection.js';
 import { useConnectionTexts } from '../connections.texts.js';

@@ -9,7 +9,7 @@ import { Fault } from '../../parts/fault.js';
 import { Input } from '../../parts/field.js';
 import { Submit } from '../../parts/form.js';
 import { isoOf, localTime } from '../../parts/local-time.js';
-import { say } from '../../parts/notice.js';
+import { say } from '../../parts/toast.js';
 import { timeText, useLanguage } from '../../parts/values.js';
 import { targetOf } from '../connection.js';
 import { Technical } from '../../parts/technical.js';

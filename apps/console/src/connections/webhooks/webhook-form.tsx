@@ -6,7 +6,7 @@ import { DialogForm, isRefused } from '../../parts/dialog-form.js';
 import { Input } from '../../parts/field.js';
 import type { Entered } from '../../parts/form.js';
 import { keysOf } from '../../parts/keys-of.js';
-import { say } from '../../parts/notice.js';
+import { say } from '../../parts/toast.js';
 import type { FormProps } from '../connection-list.js';
 import { nameFault, targetOf, urlIn, type Faults } from '../connection.js';
 import { useConnectionTexts } from '../connections.texts.js';

@@ -2,7 +2,7 @@ import type { JSX } from 'preact';
 import { useState } from 'preact/hooks';
 import { Field } from '../../parts/field.js';
 import { Form, Submit } from '../../parts/form.js';
-import { say } from '../../parts/notice.js';
+import { say } from '../../parts/toast.js';
 import { linesIn } from '../../parts/typed.js';
 import { listTable } from '../../spreadsheet/lists/list-table.js';
 import { useSalesTexts } from '../sales.texts.js';

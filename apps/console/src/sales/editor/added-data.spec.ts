@@ -43,7 +43,7 @@ const cells = fc.constantFrom(...kinds).chain((kind) => fc.array(kind, { minLeng
 const file = fc.constantFrom(...cleanFiles);
 
 /** The page asks, or the products are others than without the addition. */
-function expectNoticed(before: Workbook, after: Workbook): void {
+function expectDetected(before: Workbook, after: Workbook): void {
   const result = importBook(after);
   if (!result.mayContinue || result.currency !== importBook(before).currency) return;
   expect(sold(after)).not.toEqual(sold(before));
@@ -59,7 +59,7 @@ it('an added column is asked about, or taken into account', () => {
         ...row,
         cells: row.cells.toSpliced(position, 0, at === 0 ? head : values[at % values.length]!),
       }));
-      expectNoticed(book, { ...book, sheets: [{ ...sheet, rows }] });
+      expectDetected(book, { ...book, sheets: [{ ...sheet, rows }] });
     }),
     { seed: 81, numRuns: 400 },
   );

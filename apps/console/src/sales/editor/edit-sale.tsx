@@ -8,14 +8,14 @@ import { Dialog } from '../../parts/confirm.js';
 import { Fault } from '../../parts/fault.js';
 import { useFirstFault } from '../../parts/first-fault.js';
 import { Submit } from '../../parts/form.js';
-import { say } from '../../parts/notice.js';
+import { say } from '../../parts/toast.js';
 import { ReasonText } from '../../reasons/reason.js';
 import { useIsUploading } from '../../pictures/use-upload.js';
 import { blocks } from '../../spreadsheet/products/check.js';
 import { cardsAtOnce, ProductCards } from '../products/product-cards.js';
 import { useProductTexts } from '../products/products.texts.js';
 import { productsOf } from '../products/variant-rows.js';
-import { ChangeRulesNotice, WithChangeRules } from '../terms/change-rules.js';
+import { ChangeRulesBanner, WithChangeRules } from '../terms/change-rules.js';
 import { useTermTexts, wordFor } from '../terms/terms.texts.js';
 import { commonTaxRate, noAssortment, rowsOfItems, type AssortmentChange } from './assortment.js';
 import { CheckStep } from './check-step.js';
@@ -115,9 +115,9 @@ function Editor({ place, edit, isTouched, onChange }: EditorProps): JSX.Element 
         )}
       </div>
       {saving.conflict && (
-        <ConflictNotice conflict={saving.conflict} onKeep={(theirs) => void save(theirs)} onDrop={leave} />
+        <ConflictBanner conflict={saving.conflict} onKeep={(theirs) => void save(theirs)} onDrop={leave} />
       )}
-      <ChangeRulesNotice />
+      <ChangeRulesBanner />
       <Steps shown={steps} current={step} linkOf={(one) => place.link([opened.id, 'edit', one])} />
       {step === 'products' ? (
         <Products {...{ assortment, rows, checked, wasTried }} onChange={change} />
@@ -201,7 +201,7 @@ interface ConflictProps {
 }
 
 /** Says what another person has changed, and lets this person decide. */
-function ConflictNotice({ conflict: { theirs, fields, both }, onKeep, onDrop }: ConflictProps): JSX.Element {
+function ConflictBanner({ conflict: { theirs, fields, both }, onKeep, onDrop }: ConflictProps): JSX.Element {
   const t = useEditorTexts();
   const words = useTermTexts();
   const namesOf = (list: string[]): string => list.map((field) => wordFor(words.fields, field)).join(', ');

@@ -4,7 +4,7 @@ import { useState } from 'preact/hooks';
 import type { PageProps } from '../../frame/page.js';
 import { Fault } from '../../parts/fault.js';
 import { useFirstFault } from '../../parts/first-fault.js';
-import { say } from '../../parts/notice.js';
+import { say } from '../../parts/toast.js';
 import { useIsUploading } from '../../pictures/use-upload.js';
 import { useSaleDefaults } from '../../shop/use-sale-defaults.js';
 import { SaleFields } from '../terms/sale-fields.js';

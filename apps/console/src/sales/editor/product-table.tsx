@@ -2,7 +2,7 @@ import { formatCount, formatMoney } from '@floodgate/client';
 import type { JSX } from 'preact';
 import { useLayoutEffect, useMemo, useRef, useState } from 'preact/hooks';
 import { useKeys } from '../../parts/keys.js';
-import { say } from '../../parts/notice.js';
+import { say } from '../../parts/toast.js';
 import { useLanguage } from '../../parts/values.js';
 import { useColumnTexts } from '../../spreadsheet/columns/columns.texts.js';
 import {

@@ -1,7 +1,7 @@
 import type { JSX } from 'preact';
 import type { PageProps } from '../../frame/page.js';
 import { Field } from '../../parts/field.js';
-import { say } from '../../parts/notice.js';
+import { say } from '../../parts/toast.js';
 import { openFile } from '../../spreadsheet/open-file.js';
 import type { Encoding, Workbook } from '../../spreadsheet/sheet.js';
 import { EarlierProducts } from '../products/earlier-products.js';

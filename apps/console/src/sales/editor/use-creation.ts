@@ -2,7 +2,7 @@ import { useState } from 'preact/hooks';
 import type { PageProps } from '../../frame/page.js';
 import { useAction, type Action } from '../../parts/action.js';
 import { useLanguage } from '../../parts/values.js';
-import { say } from '../../parts/notice.js';
+import { say } from '../../parts/toast.js';
 import { blocks, readLimit } from '../../spreadsheet/products/check.js';
 import { keepWarnings } from '../sale-warnings.js';
 import { itemsFrom, type Assortment } from './assortment.js';

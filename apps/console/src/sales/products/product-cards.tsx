@@ -1,7 +1,7 @@
 import './products.css';
 import type { JSX } from 'preact';
 import { useState } from 'preact/hooks';
-import { say } from '../../parts/notice.js';
+import { say } from '../../parts/toast.js';
 import type { CellFault } from '../../spreadsheet/products/check.js';
 import type { ProductRow } from '../../spreadsheet/products/product-rows.js';
 import { typedRows, type Assortment, type AssortmentChange } from '../editor/assortment.js';

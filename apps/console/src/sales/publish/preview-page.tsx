@@ -1,12 +1,12 @@
 import './publish.css';
-import type { Preview, PreviewNotice } from '@floodgate/pages';
+import type { Preview, PreviewEvent } from '@floodgate/pages';
 import type { JSX } from 'preact';
 import { useEffect, useLayoutEffect, useRef } from 'preact/hooks';
 import type { PageProps } from '../../frame/page.js';
 import { addressOf } from '../../frame/place.js';
 import { useAnswer } from '../../parts/answer.js';
 import { Fault } from '../../parts/fault.js';
-import { say } from '../../parts/notice.js';
+import { say } from '../../parts/toast.js';
 import { useLanguage } from '../../parts/values.js';
 import { useShop } from '../../shop/use-shop.js';
 import { noteDone } from './done-here.js';
@@ -76,7 +76,7 @@ export function Storefront({ preview, isPhone }: { preview: Preview; isPhone: bo
   const t = usePublishTexts();
   const frame = useRef<HTMLIFrameElement>(null);
   useLayoutEffect(() => {
-    const hear = ({ source, origin, data }: MessageEvent<PreviewNotice>): void => {
+    const hear = ({ source, origin, data }: MessageEvent<PreviewEvent>): void => {
       const inner = frame.current?.contentWindow;
       if (!inner || source !== inner || origin !== location.origin) return;
       if (data === 'ready') inner.postMessage(preview, location.origin);

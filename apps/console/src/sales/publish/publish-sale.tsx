@@ -6,7 +6,7 @@ import { useAction } from '../../parts/action.js';
 import { Dialog } from '../../parts/confirm.js';
 import { Fault } from '../../parts/fault.js';
 import { Submit } from '../../parts/form.js';
-import { say } from '../../parts/notice.js';
+import { say } from '../../parts/toast.js';
 import { usePartsTexts } from '../../parts/parts.texts.js';
 import { CheckList, type CheckRow } from '../check-list.js';
 import { Consequence } from '../sale-decisions.js';

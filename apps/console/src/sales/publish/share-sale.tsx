@@ -4,7 +4,7 @@ import type { JSX } from 'preact';
 import { useMemo } from 'preact/hooks';
 import { encode } from 'uqr';
 import type { Me } from '../../frame/page.js';
-import { say } from '../../parts/notice.js';
+import { say } from '../../parts/toast.js';
 import { noteDone } from './done-here.js';
 import { usePublishTexts } from './publish.texts.js';
 

@@ -9,7 +9,7 @@ import { Fault } from '../../parts/fault.js';
 import { Input } from '../../parts/field.js';
 import { List, type Column } from '../../parts/list.js';
 import { More } from '../../parts/more.js';
-import { say } from '../../parts/notice.js';
+import { say } from '../../parts/toast.js';
 import { Time } from '../../parts/values.js';
 import { namesOf } from '../../result/item-names.js';
 import { isOver } from '../code-shortage.js';

@@ -7,7 +7,7 @@ import { Dialog } from '../../parts/confirm.js';
 import { Fault } from '../../parts/fault.js';
 import { Input, Select } from '../../parts/field.js';
 import { Form, Submit } from '../../parts/form.js';
-import { say } from '../../parts/notice.js';
+import { say } from '../../parts/toast.js';
 import { useLanguage } from '../../parts/values.js';
 import { useRaffleTexts } from '../raffle/raffle.texts.js';
 import './steering.css';

@@ -5,7 +5,7 @@ import type { Me } from '../../frame/page.js';
 import { useAction } from '../../parts/action.js';
 import { Confirm } from '../../parts/confirm.js';
 import { Fault } from '../../parts/fault.js';
-import { say } from '../../parts/notice.js';
+import { say } from '../../parts/toast.js';
 import { useRaffleTexts } from '../raffle/raffle.texts.js';
 import { AddUnits } from './add-units.js';
 import { useSteeringTexts } from './steering.texts.js';

@@ -15,7 +15,7 @@ export function WithChangeRules({ sale, children }: { sale: Sale; children: Comp
 }
 
 /** Says why fields are locked, and which changes wait for a second person. */
-export function ChangeRulesNotice(): JSX.Element | null {
+export function ChangeRulesBanner(): JSX.Element | null {
   const t = useOutlookTexts();
   const { fields } = useTermTexts();
   const { isApproved, consent } = useFixed();

@@ -1,7 +1,7 @@
 import { afterEach, beforeEach, describe, expect, it } from '@jest/globals';
-import type { LiveSaleView, OrderNotice, SaleDocument } from '@floodgate/contracts';
+import type { LiveSaleView, OrderEvent, SaleDocument } from '@floodgate/contracts';
 import { Shutdown } from '@floodgate/platform';
-import { OrderNotices } from '../../status/order-notices.js';
+import { OrderEvents } from '../../status/order-events.js';
 import { callOperation, expectContract } from '../../testing/contract.js';
 import { bearer } from '../../testing/gateway.fixture.js';
 import { aSale } from '../../testing/gateway.fixture.js';
@@ -66,8 +66,8 @@ describe('the stream of a live page', () => {
       [`${sale.saleId}-2`, 5],
     ]);
     show(0, 9);
-    const orders = [{ state: 'PAID', amount: 100, updatedAtMs: 1, accountId: 'b', rid: 'r' } as OrderNotice];
-    test.gateway.app.get(OrderNotices, { strict: false }).receive({ saleId: sale.saleId, orders });
+    const orders = [{ state: 'PAID', amount: 100, updatedAtMs: 1, accountId: 'b', rid: 'r' } as OrderEvent];
+    test.gateway.app.get(OrderEvents, { strict: false }).receive({ saleId: sale.saleId, orders });
     step();
     const second = (await page.events())[1]!;
     expect(second).toMatchObject({ units: { left: 5, soldOutItems: 1 }, orders: { open: 1, paid: 2 } });

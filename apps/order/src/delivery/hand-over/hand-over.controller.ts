@@ -14,7 +14,7 @@ import { Controller } from '@nestjs/common';
 import { orRefusal, Refused } from '../../common/refused.js';
 import { ShopMoney } from '../../payment/outside/shop-money.js';
 import { outsideName } from '../../payment/provider/outside.provider.js';
-import { NoticeHandler } from '../../payment/race/notice.handler.js';
+import { PaymentWebhookHandler } from '../../payment/race/payment-webhook-handler.js';
 import { openOf } from '../../purchase/order/buyer-withdrawal.js';
 import { isLive } from '../../purchase/order/lines.js';
 import { readLinesOf } from '../../purchase/order/lines.store.js';
@@ -32,7 +32,7 @@ export class HandOverController {
     private readonly staffOrders: StaffOrders,
     private readonly handOver: HandOverOrder,
     private readonly money: ShopMoney,
-    private readonly notices: NoticeHandler,
+    private readonly webhooks: PaymentWebhookHandler,
   ) {}
 
   /**
@@ -43,7 +43,7 @@ export class HandOverController {
   async give({ actor, path: { id: rid }, body: request }: Ask<'handOverOrder'>): Promise<Answer<'handOverOrder'>> {
     const begun = await orRefusal(() => this.database.transaction((tx) => this.begin(tx, actor, rid, request)));
     if ('ok' in begun) return begun;
-    if (begun.payment) await this.notices.handleAnswer(outsideName, begun.payment);
+    if (begun.payment) await this.webhooks.handleAnswer(outsideName, begun.payment);
     return this.database.transaction(async (tx) => {
       const found = await this.find(tx, actor, begun.order.rid);
       if ('ok' in found) return found;

@@ -2,7 +2,7 @@ import { randomUUID } from 'node:crypto';
 import type { ItemQuantity, SaleDocument } from '@floodgate/contracts';
 import { eventually } from '@floodgate/platform/testing';
 import { afterAll, beforeAll, expect, it } from '@jest/globals';
-import { NoticeHandler } from '../../payment/race/notice.handler.js';
+import { PaymentWebhookHandler } from '../../payment/race/payment-webhook-handler.js';
 import { FakePools } from '../../support/fake.pools.js';
 import { OrderHarness, type Placed } from '../../support/order.harness.js';
 import { payOrder, SaleExportHarness } from '../../support/sale-export.harness.js';
@@ -121,7 +121,7 @@ it('writes off the units whose codes are lost after a refund at the provider, an
   ]);
   at.provider.settle(payment!.id, 'refunded');
   const found = await at.provider.read(payment!.id);
-  expect(await at.service.get(NoticeHandler).handleAnswer('sandbox', found!)).toBe('end-refunded');
+  expect(await at.service.get(PaymentWebhookHandler).handleAnswer('sandbox', found!)).toBe('end-refunded');
   // The buyer has seen three codes, and one is left.
   expect(await units(sale)).toEqual({
     goods: { free: 3, sold: 0, burned: 0 },

@@ -76,7 +76,7 @@ export class NoteRefunds {
   ) {}
 
   /**
-   * Records that payments were refunded completely, also without a request of ours. A notice that is older than the
+   * Records that payments were refunded completely, also without a request of ours. A webhook that is older than the
    * failure of a refund does not settle it.
    */
   async whole(tx: Transaction, news: readonly RefundNews[]): Promise<void> {
@@ -159,7 +159,7 @@ export class NoteRefunds {
 
   /**
    * Reopens a finished refund that did not reach the buyer. It waits for staff, because a repeated refund would fail
-   * again. False: the notice is about no finished refund. The worker learns by itself of a refund that fails before it is finished.
+   * again. False: the webhook is about no finished refund. The worker learns by itself of a refund that fails before it is finished.
    * Reopening another refund in its place would make staff return that money a second time.
    */
   async failed(tx: Transaction, { paymentId, occurredAt, amount, refundId }: RefundNews): Promise<boolean> {

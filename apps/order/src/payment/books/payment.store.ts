@@ -44,7 +44,7 @@ export type NewPayment = Omit<PaymentRow, 'description'>;
 
 export type OrderRef = Pick<PaymentRow, 'saleId' | 'rid'>;
 
-/** What a notice is compared with, and the lane of the payment's order. */
+/** What a webhook is compared with, and the lane of the payment's order. */
 export interface KnownPayment extends Pick<
   PaymentRow,
   'paymentId' | 'saleId' | 'rid' | 'provider' | 'amount' | 'currency' | 'openedFor'

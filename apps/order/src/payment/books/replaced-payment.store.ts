@@ -38,7 +38,7 @@ export class ReplacedPaymentStore {
 
   /**
    * Closes the live payments of these orders, and wakes the job that closes them at their providers. Call it under the
-   * lane's lock, which prevents a deadlock: notices lock payments before their orders.
+   * lane's lock, which prevents a deadlock: webhooks lock payments before their orders.
    */
   async replaceLive(tx: Transaction, orders: readonly OrderRef[]): Promise<void> {
     if (orders.length === 0) return;

@@ -20,7 +20,7 @@ it.each<[string, Partial<ProviderPayment> | null, PaymentProgress, string]>([
   ['a captured payment', { state: 'captured' }, 'captured', 'PAID'],
   ['a declined payment', { state: 'declined' }, 'declined', 'CLOSED payment-declined'],
   ['an expired payment', { state: 'expired' }, 'none', 'PENDING'],
-])('a buyer who returns before the notice of %s %j is told: %s', async (_, change, state, after) => {
+])('a buyer who returns before the webhook of %s %j is told: %s', async (_, change, state, after) => {
   const placed = await at.order();
   if (change) Object.assign(at.provider.payments.get((await at.payment(placed)).paymentId)!, change);
   expect(await check(placed)).toEqual({ ok: true, value: { state } });

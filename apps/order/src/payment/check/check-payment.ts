@@ -5,15 +5,15 @@ import { Controller } from '@nestjs/common';
 import { OrderStore } from '../../purchase/order/order.store.js';
 import { isLive, PaymentStore, type PaymentRow } from '../books/payment.store.js';
 import { PaymentProviders } from '../provider/payment-providers.js';
-import { NoticeHandler } from '../race/notice.handler.js';
+import { PaymentWebhookHandler } from '../race/payment-webhook-handler.js';
 import QuickLRU from 'quick-lru';
 
 /** For this time, repeated questions of a buyer get the same answer, so that reloading a page does not cost calls to the provider. */
 const answerReusedMs = 1_000;
 
 /**
- * Finds out how far the payment of an order is, for buyers who return before the provider's notice. If the payment is settled, the order
- * changes at once, as it would by the notice.
+ * Finds out how far the payment of an order is, for buyers who return before the provider's webhook. If the payment is settled, the order
+ * changes at once, as it would by the webhook.
  */
 @Controller()
 export class CheckPayment {
@@ -24,7 +24,7 @@ export class CheckPayment {
     private readonly orders: OrderStore,
     private readonly payments: PaymentStore,
     private readonly providers: PaymentProviders,
-    private readonly notices: NoticeHandler,
+    private readonly webhooks: PaymentWebhookHandler,
   ) {}
 
   @Answers('check-payment')
@@ -54,7 +54,7 @@ export class CheckPayment {
     const found = payment.state === 'STARTING' ? null : await this.providers.of(payment).read(payment.paymentId);
     if (!found || found.state === 'closed') return 'none';
     if (found.state === 'open') return found.isConfirming ? 'confirming' : 'open';
-    await this.notices.handleAnswer(payment.provider, found);
+    await this.webhooks.handleAnswer(payment.provider, found);
     return found.state === 'captured' || found.state === 'declined' ? found.state : 'none';
   }
 }

@@ -15,7 +15,7 @@ afterEach(() => {
 });
 afterAll(() => at.stop());
 
-/** A payment whose notice never arrives. */
+/** A payment whose webhook never arrives. */
 async function started(provider = 'sandbox'): Promise<{ placed: Placed; paymentId: string }> {
   const placed = await at.order();
   const outcome = await at.startPayment(placed, { provider });
@@ -36,7 +36,7 @@ const asksOf = async (paymentId: string) =>
     )
   )[0]!;
 
-describe('a payment whose notice never arrives', () => {
+describe('a payment whose webhook never arrives', () => {
   it('is read at the provider, and pays the order', async () => {
     const { placed, paymentId } = await started();
     at.provider.settle(paymentId, 'captured');

@@ -3,7 +3,7 @@ import { createLogger, errorText, Job, metrics } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
 import { Counter, Gauge } from 'prom-client';
 import { PaymentProviders } from '../provider/payment-providers.js';
-import { NoticeHandler } from '../race/notice.handler.js';
+import { PaymentWebhookHandler } from '../race/payment-webhook-handler.js';
 import { UnansweredStore, type Unanswered } from './unanswered.store.js';
 
 /** Requests in flight at once, and batches per run: a backlog after an outage must not overload the provider. */
@@ -23,7 +23,7 @@ const asksCounter = new Counter({
   registers: [metrics],
 });
 
-/** Asks providers about payments whose notice did not arrive: a lost callback must not cost the buyer the order or the money. */
+/** Asks providers about payments whose webhook did not arrive: a lost callback must not cost the buyer the order or the money. */
 @Injectable()
 export class PaymentPoller {
   private readonly log = createLogger('payment-poller');
@@ -33,7 +33,7 @@ export class PaymentPoller {
   constructor(
     private readonly unanswered: UnansweredStore,
     private readonly providers: PaymentProviders,
-    private readonly notices: NoticeHandler,
+    private readonly webhooks: PaymentWebhookHandler,
   ) {}
 
   /** Each provider separately, so that one that is down does not delay the others. */
@@ -74,7 +74,7 @@ export class PaymentPoller {
         // order.
         count(found.state);
       } else {
-        count(await this.notices.handleAnswer(provider.name, found));
+        count(await this.webhooks.handleAnswer(provider.name, found));
       }
       return true;
     } catch (error) {

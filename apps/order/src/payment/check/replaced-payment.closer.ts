@@ -3,7 +3,7 @@ import { Injectable } from '@nestjs/common';
 import { paymentOrderOf, type PaymentRow } from '../books/payment.store.js';
 import { closeReplacedJob, ReplacedPaymentStore } from '../books/replaced-payment.store.js';
 import { PaymentProviders } from '../provider/payment-providers.js';
-import { NoticeHandler } from '../race/notice.handler.js';
+import { PaymentWebhookHandler } from '../race/payment-webhook-handler.js';
 
 /**
  * Closes replaced payments at their providers, so that the buyer cannot pay twice. The order does not wait for this. If
@@ -14,7 +14,7 @@ export class ReplacedPaymentCloser {
   constructor(
     private readonly replaced: ReplacedPaymentStore,
     private readonly providers: PaymentProviders,
-    private readonly notices: NoticeHandler,
+    private readonly webhooks: PaymentWebhookHandler,
   ) {}
 
   @Job({ name: closeReplacedJob, everyMs: 1_000, watches: ['replaced_payment'] })
@@ -26,7 +26,7 @@ export class ReplacedPaymentCloser {
     const found = await this.providers.of(payment).close(paymentOrderOf(payment));
     if (found.state === 'open') throw new Error('the provider leaves the payment open');
     if (found.state === 'captured' || found.state === 'refunded')
-      await this.notices.handleAnswer(payment.provider, found);
+      await this.webhooks.handleAnswer(payment.provider, found);
     await this.replaced.done(payment.paymentId);
   }
 }

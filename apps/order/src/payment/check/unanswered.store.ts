@@ -19,7 +19,7 @@ const putBackSeconds = 10;
 export class UnansweredStore {
   constructor(private readonly database: Database) {}
 
-  /** Open payments of a provider whose notice is overdue, the longest overdue first. */
+  /** Open payments of a provider whose webhook is overdue, the longest overdue first. */
   async takeOpen(provider: string, limit: number): Promise<Unanswered[]> {
     return this.database.query<Unanswered>({
       name: 'unanswered-take-open',
@@ -31,7 +31,7 @@ export class UnansweredStore {
   }
 
   /**
-   * Payments that ended here without money. The provider may still capture one and its notice may be lost, so the
+   * Payments that ended here without money. The provider may still capture one and its webhook may be lost, so the
    * poller asks three more times: soon, after ten minutes and after an hour. The daily settlement comparison finds
    * later captures.
    */

@@ -62,7 +62,7 @@ export class LateMoney {
     work: (tx: Transaction, standing: PaymentStanding) => Promise<Settled>,
   ): Promise<Settled> {
     const settled = await this.database.transaction(async (tx) => {
-      // The lane's lock first, as everywhere. While it is held, no notice changes this payment or the two orders.
+      // The lane's lock first, as everywhere. While it is held, no webhook changes this payment or the two orders.
       await lockStock(tx, late.saleId, new Map([[late.lane, []]]));
       const standing = await this.books.standing(tx, late);
       if (!standing) return 'ended';

@@ -11,9 +11,9 @@ import {
   type LatePayment,
 } from '../../support/late-payment.harness.js';
 import { currency, price, type OrderHarness } from '../../support/order.harness.js';
-import { paymentNotice } from '../../support/payment-notice.js';
+import { paymentWebhook } from '../../support/payment-webhook.js';
 import { ReacquisitionStore } from '../books/reacquisition.store.js';
-import { NoticeHandler } from '../race/notice.handler.js';
+import { PaymentWebhookHandler } from '../race/payment-webhook-handler.js';
 import { LateMoney } from './late-money.js';
 import { ReacquireJob } from './reacquire.job.js';
 import { ReserveClient } from './reserve.client.js';
@@ -123,8 +123,8 @@ describe('late money (captured after its order was closed) in a sale that reserv
     // This price would lose the free shipping.
     await reprice(lowered, price - 1);
     for (const { old, paymentId } of [raised, lowered]) {
-      const notice = paymentNotice(old, paymentId, 'captured', { amount: gbp((await at.row(old)).amount) });
-      await at.service.get(NoticeHandler).handle('sandbox', notice);
+      const webhook = paymentWebhook(old, paymentId, 'captured', { amount: gbp((await at.row(old)).amount) });
+      await at.service.get(PaymentWebhookHandler).handle('sandbox', webhook);
     }
     for (const late of [raised, lowered]) await eventually(() => harness.expectReacquired(late));
     const kept = { items: [{ price: gbp(price) }], terms: { version: 'v1' } };

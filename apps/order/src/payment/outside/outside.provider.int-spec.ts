@@ -1,6 +1,6 @@
 import { randomUUID } from 'node:crypto';
 import type { Actor, Ask, ReleaseReason, SaleDocument, View } from '@floodgate/contracts';
-import type { ProviderNotice } from '@floodgate/payment-providers';
+import type { ProviderWebhook } from '@floodgate/payment-providers';
 import { Jobs } from '@floodgate/platform';
 import { callOf, eventually } from '@floodgate/platform/testing';
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
@@ -10,14 +10,14 @@ import { isSold, type OrderState } from '../../purchase/order/order.transitions.
 import { Arbiter } from '../../purchase/place-order/arbiter.js';
 import { accepted } from '../../support/accepted.js';
 import { currency, OrderHarness, price, type Placed } from '../../support/order.harness.js';
-import { paymentNotice } from '../../support/payment-notice.js';
+import { paymentWebhook } from '../../support/payment-webhook.js';
 import { OutsideMoneyStore, shopPaymentId } from '../books/outside-money.store.js';
 import { PaymentStore } from '../books/payment.store.js';
 import { RefundStore } from '../books/refund.store.js';
 import { PaymentPoller } from '../check/payment.poller.js';
 import { Sweeper } from '../closing/sweeper/sweeper.js';
 import { OutsideProvider } from '../provider/outside.provider.js';
-import { NoticeHandler } from '../race/notice.handler.js';
+import { PaymentWebhookHandler } from '../race/payment-webhook-handler.js';
 import {
   orderEvents,
   paymentRace,
@@ -81,7 +81,7 @@ async function orderAt(state: RaceState): Promise<Placed> {
   return at.orderIn(name, { sale, ...(reason ? { reason } : {}) });
 }
 
-const handle = (notice: ProviderNotice) => at.service.get(NoticeHandler).handle('outside', notice);
+const handle = (webhook: ProviderWebhook) => at.service.get(PaymentWebhookHandler).handle('outside', webhook);
 
 /** The order's state after each action, if it changes. */
 const after: Partial<Record<RaceAction, string>> = {
@@ -108,10 +108,10 @@ describe('the payment race with money that the shop took', () => {
     } else if (event === 'refunded' || event === 'extra-refunded') {
       const paymentId = await payment(placed, 'CAPTURED', event === 'refunded');
       await at.database.query(`UPDATE outside_money SET returned = amount WHERE payment_id = $1`, [paymentId]);
-      expect(await handle(paymentNotice(placed, paymentId, 'refunded'))).toBe(action);
+      expect(await handle(paymentWebhook(placed, paymentId, 'refunded'))).toBe(action);
       expect(await refundsOf(placed)).toEqual([{ state: 'DONE', amount: price, isPart: false }]);
     } else {
-      expect(await handle(paymentNotice(placed, await payment(placed, 'OPEN'), event))).toBe(action);
+      expect(await handle(paymentWebhook(placed, await payment(placed, 'OPEN'), event))).toBe(action);
     }
     expect(await at.state(placed)).toBe(expected);
   });
@@ -122,8 +122,8 @@ describe('the payment race with money that the shop took', () => {
       const placed = await orderAt(state);
       const paymentId = await payment(placed, 'CAPTURED');
       const before = await at.row(placed);
-      const first = paymentNotice(placed, paymentId, 'captured');
-      const notices: [string, Partial<ProviderNotice>][] = [
+      const first = paymentWebhook(placed, paymentId, 'captured');
+      const webhooks: [string, Partial<ProviderWebhook>][] = [
         ['old-news', {}],
         ['repeated', {}],
         ['altered', { type: 'payment.refunded' }],
@@ -134,7 +134,7 @@ describe('the payment race with money that the shop took', () => {
         ['part-refunded', { id: randomUUID(), type: 'payment.partly-refunded', amount: { amount: 1, currency } }],
         ['refund-failed', { id: randomUUID(), type: 'payment.refund-failed', amount: { amount: 1, currency } }],
       ];
-      for (const [outcome, changes] of notices) expect(await handle({ ...first, ...changes })).toBe(outcome);
+      for (const [outcome, changes] of webhooks) expect(await handle({ ...first, ...changes })).toBe(outcome);
       const callback = { provider: 'outside', headers: {}, body: Buffer.from('{}').toString('base64') };
       expect(await at.service.client.ask('payment-notice', callback)).toMatchObject({ code: 'BAD_SIGNATURE' });
       expect(await at.row(placed)).toEqual(before);

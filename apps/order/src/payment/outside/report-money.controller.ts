@@ -4,7 +4,7 @@ import { Controller } from '@nestjs/common';
 import { noSuchOrder } from '../../purchase/order/order.row.js';
 import { StaffOrders } from '../../purchase/staff/staff-orders.js';
 import { outsideName } from '../provider/outside.provider.js';
-import { NoticeHandler } from '../race/notice.handler.js';
+import { PaymentWebhookHandler } from '../race/payment-webhook-handler.js';
 import { ShopMoney } from './shop-money.js';
 
 /** A shop's server reports that it has taken or returned the money of an order. */
@@ -14,7 +14,7 @@ export class ReportMoneyController {
     private readonly database: Database,
     private readonly staffOrders: StaffOrders,
     private readonly money: ShopMoney,
-    private readonly notices: NoticeHandler,
+    private readonly webhooks: PaymentWebhookHandler,
   ) {}
 
   /** Answers after the order has changed. After a crash or an error, the shop repeats its report, and the result is the same. */
@@ -35,8 +35,8 @@ export class ReportMoneyController {
     });
     if ('ok' in recorded) return recorded;
     const { payment, refundId, order } = recorded;
-    if (refundId) await this.notices.handleRefund(outsideName, payment, refundId);
-    else await this.notices.handleAnswer(outsideName, payment);
+    if (refundId) await this.webhooks.handleRefund(outsideName, payment, refundId);
+    else await this.webhooks.handleAnswer(outsideName, payment);
     return accept(await this.money.view(order, payment.paymentId));
   }
 }

@@ -3,8 +3,8 @@ import { FakeProvider } from '@floodgate/payment-providers/testing';
 import { afterAll, afterEach, beforeAll, describe, expect, it, jest } from '@jest/globals';
 import { accepted } from '../../support/accepted.js';
 import { OrderHarness, type Placed } from '../../support/order.harness.js';
-import { paymentNotice } from '../../support/payment-notice.js';
-import { NoticeHandler } from '../race/notice.handler.js';
+import { paymentWebhook } from '../../support/payment-webhook.js';
+import { PaymentWebhookHandler } from '../race/payment-webhook-handler.js';
 
 const second = new FakeProvider('second');
 let at: OrderHarness;
@@ -45,7 +45,9 @@ async function pageOf(paymentId: string, provider: string | null = null): Promis
 async function settle(provider: FakeProvider, placed: Placed, paymentId: string, type: 'captured' | 'declined') {
   provider.settle(paymentId, type);
   const { amount } = provider.payments.get(paymentId)!;
-  await at.service.get(NoticeHandler).handle(provider.name, { ...paymentNotice(placed, paymentId, type), amount });
+  await at.service
+    .get(PaymentWebhookHandler)
+    .handle(provider.name, { ...paymentWebhook(placed, paymentId, type), amount });
 }
 
 describe('the payment page', () => {

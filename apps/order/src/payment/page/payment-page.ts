@@ -29,7 +29,7 @@ import { StartPayment } from '../start/start-payment.js';
 import { PaymentPageStore, type PagePayment } from './payment-page.store.js';
 import QuickLRU from 'quick-lru';
 
-/** Open pages look every few seconds. The provider is asked only this often, for the case that its notice was lost. */
+/** Open pages look every few seconds. The provider is asked only this often, for the case that its webhook was lost. */
 const askEveryMs = 10_000;
 
 /**

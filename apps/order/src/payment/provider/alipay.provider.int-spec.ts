@@ -16,7 +16,7 @@ import { AlipaySdk } from 'alipay-sdk';
 import { z } from 'zod';
 import { accepted } from '../../support/accepted.js';
 import { price, type OrderHarness, type Placed } from '../../support/order.harness.js';
-import { paymentNotice } from '../../support/payment-notice.js';
+import { paymentWebhook } from '../../support/payment-webhook.js';
 import { WalletWorld } from '../../support/race.world.js';
 import { decide } from '../../support/sandbox-provider.harness.js';
 import { RefundWorker } from '../refund/refund.worker.js';
@@ -142,7 +142,7 @@ describe('a buyer with a computer and a phone', () => {
     await codeOn('phone', payment);
     await scan(first);
     const second = await codeOn('phone', payment);
-    const closed = paymentNotice(payment.placed, payment.paymentId, 'expired', { amount: yuan(price) });
+    const closed = paymentWebhook(payment.placed, payment.paymentId, 'expired', { amount: yuan(price) });
     expect(await world.deliver(closed)).toEqual([200, 'keep']);
     const rows = await at.database.query('SELECT state FROM payment WHERE payment_id = $1', [payment.paymentId]);
     expect(rows).toEqual([{ state: 'OPEN' }]);
@@ -201,7 +201,7 @@ describe('a payment that an earlier release began', () => {
     expect(await atAlipay(payment)).toEqual([`refunded ${price}`, `refunded ${price}`]);
   });
 
-  it('has a second charge without a notice found by the daily comparison', async () => {
+  it('has a second charge without a webhook found by the daily comparison', async () => {
     const payment = await started();
     const [first, second] = await twoTrades(payment);
     await pay(second);
@@ -228,7 +228,7 @@ describe('the list of trades', () => {
     expect(await world.provider.refund(paymentId, 'rest')).toMatchObject({ state: 'refunded' });
   });
 
-  it('shows refunds in the dashboard whose notices were lost', async () => {
+  it('shows refunds in the dashboard whose webhooks were lost', async () => {
     const payment = await paid({ description: '炉边：台灯' });
     const inDashboard = (refundId: string) =>
       world.control('POST', `/v1/payments/${tradeNoOf(payment.paymentId, 0)}/refund`, { refundId, amount: 30 });
@@ -337,10 +337,10 @@ describe("a merchant's settings", () => {
       fundChange: 'Y',
       refundFee: '1.00',
     });
-    const notice = await eventually(() => {
+    const webhook = await eventually(() => {
       const forms = world.received.map((body) => Object.fromEntries(new URLSearchParams(body)));
       return forms.find((form) => form['out_trade_no'] === outTradeNo) ?? Promise.reject(new Error('no notice yet'));
     });
-    expect(sdk.checkNotifySignV2(notice)).toBe(true);
+    expect(sdk.checkNotifySignV2(webhook)).toBe(true);
   });
 });

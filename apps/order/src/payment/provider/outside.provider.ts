@@ -5,7 +5,7 @@ import {
   RefundElsewhereError,
   type AmountRange,
   type MovedMoney,
-  type NoticeReading,
+  type WebhookReading,
   type PaymentOrder,
   type ProviderPayment,
   type Span,
@@ -55,7 +55,7 @@ export class OutsideProvider extends PaymentProvider {
   }
 
   /** The shop's server calls another route, with the merchant's token. */
-  override readNotice(): NoticeReading {
+  override readWebhook(): WebhookReading {
     return 'bad-signature';
   }
 
@@ -70,7 +70,7 @@ export class OutsideProvider extends PaymentProvider {
   }
 }
 
-/** The payment as a provider would report it. Its amount is the price, because notices with another amount are refused. */
+/** The payment as a provider would report it. Its amount is the price, because webhooks with another amount are refused. */
 export function paymentOf(money: Omit<OutsideMoney, 'refunds' | 'paid'>): ProviderPayment {
   const { paymentId, orderId, amount, currency } = money;
   const payment = { paymentId, orderId, amount: { amount, currency } };

@@ -2,7 +2,7 @@ import { SandboxProvider } from '@floodgate/payment-providers';
 import { eventually } from '@floodgate/platform/testing';
 import { afterAll, beforeAll, beforeEach, describe, expect, it } from '@jest/globals';
 import { price, type OrderHarness } from '../../support/order.harness.js';
-import { signatureOf } from '../../support/payment-notice.js';
+import { signatureOf } from '../../support/payment-webhook.js';
 import { decide, SandboxProviderHarness, statusOf, webhookSecret } from '../../support/sandbox-provider.harness.js';
 import { PaymentBook } from './payment.book.js';
 
@@ -52,7 +52,7 @@ describe('with the sandbox provider', () => {
     expect(await decide(redirectUrl, { outcome: 'capture' })).toBe(409);
   });
 
-  it('a capture whose notice is lost is found by the sweeper before it releases anything', async () => {
+  it('a capture whose webhook is lost is found by the sweeper before it releases anything', async () => {
     all.gateway.answer = async () => 500;
     const placed = await harness.order();
     await decide((await harness.payment(placed)).redirectUrl, { outcome: 'capture' });

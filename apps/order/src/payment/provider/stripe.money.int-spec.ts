@@ -326,7 +326,7 @@ describe('money', () => {
     expect(booked).toEqual([`${payments[7]!.paymentId} captured`]);
   });
 
-  it('whose notice was lost is found by the settlement comparison, and put right before the next one', async () => {
+  it('whose webhook was lost is found by the settlement comparison, and put right before the next one', async () => {
     const { placed, paymentId } = await harness.started();
     stripe.pay(stripe.sessionOf(paymentId));
     const kinds = async () => {

@@ -253,8 +253,8 @@ describe('a webhook', () => {
       const { headers, body } = stripe.event('checkout.session.completed', session);
       return { provider: 'stripe', headers, body: body.toString('base64') };
     });
-    const notices = [first!, { ...second!, headers: first!.headers }, second!, first!];
-    const { all } = await harness.at.service.client.ask('payment-notices', { notices });
+    const webhooks = [first!, { ...second!, headers: first!.headers }, second!, first!];
+    const { all } = await harness.at.service.client.ask('payment-notices', { notices: webhooks });
     expect(all.map((one) => (one.ok ? one.value['outcome'] : one.code))).toEqual([
       'mark-paid',
       'BAD_SIGNATURE',

@@ -11,7 +11,7 @@ import { callOf, eventually } from '@floodgate/platform/testing';
 import { afterAll, afterEach, beforeAll, describe, expect, it, jest } from '@jest/globals';
 import { price } from '../../support/order.harness.js';
 import { operator, WechatPayHarness, type Started } from '../../support/wechat-pay.harness.js';
-import { NoticeHandler } from '../race/notice.handler.js';
+import { PaymentWebhookHandler } from '../race/payment-webhook-handler.js';
 import { refusalsMax } from '../refund/refund.worker.js';
 import { SettlementDesk } from '../settlement/settlement.desk.js';
 import { SettlementStore } from '../settlement/settlement.store.js';
@@ -149,14 +149,14 @@ describe('the comparison', () => {
 });
 
 describe("a refund in the merchant's dashboard", () => {
-  it('ends the order when its notice comes', async () => {
+  it('ends the order when its webhook comes', async () => {
     const paid = await at.paid();
     at.world.forwards = true;
     await refundInDashboard(paid);
     await eventually(async () => expect(await at.order.state(paid)).toBe('CLOSED cancelled-by-buyer'));
   });
 
-  it('ends the order without a notice, although the bill says that it is under way', async () => {
+  it('ends the order without a webhook, although the bill says that it is under way', async () => {
     const paid = await at.paid();
     await refundInDashboard(paid);
     await at.age(paid, daysAgo(10));
@@ -217,7 +217,7 @@ describe('a refused refund', () => {
     const started = await at.started('sandbox');
     const { provider, service } = at.order;
     provider.settle(started.paymentId, 'captured');
-    await service.get(NoticeHandler).handleAnswer('sandbox', provider.payments.get(started.paymentId)!);
+    await service.get(PaymentWebhookHandler).handleAnswer('sandbox', provider.payments.get(started.paymentId)!);
     const requests = jest.spyOn(provider, 'refund').mockRejectedValue(new ProviderUnavailableError('away'));
     await at.refund(started);
     await at.tryRefund(started);

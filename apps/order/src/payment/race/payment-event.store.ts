@@ -1,17 +1,17 @@
 import { hash } from 'node:crypto';
-import type { ProviderNotice } from '@floodgate/payment-providers';
+import type { ProviderWebhook } from '@floodgate/payment-providers';
 import { numbers, texts, type Transaction } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
 import { columnsOf } from '../../common/columns-of.js';
 
-/** A notice and the provider that sent it. */
-export interface ReceivedNotice {
+/** A webhook and the provider that sent it. */
+export interface ReceivedWebhook {
   provider: string;
-  notice: ProviderNotice;
+  notice: ProviderWebhook;
 }
 
-/** The notices that are not mere repetitions. */
-export interface SortedNotices<T extends ReceivedNotice> {
+/** The webhooks that are not mere repetitions. */
+export interface SortedWebhooks<T extends ReceivedWebhook> {
   fresh: T[];
   /** The event was recorded before with other content: one of the two is wrong, and the first one counts. */
   altered: T[];
@@ -22,22 +22,22 @@ interface Recorded {
   eventId: string;
   /** Null in rows of the first release, which kept every body. */
   facts: string | null;
-  body: ProviderNotice;
+  body: ProviderWebhook;
 }
 
-/** The outcome of nearly all notices. Their rows are complete when they are inserted. */
+/** The outcome of nearly all webhooks. Their rows are complete when they are inserted. */
 const usualOutcome = 'mark-paid';
 /**
  * Stored instead of the body if the outcome is the usual one, because the payment's row has the same data. The first
- * release reads bodies. If it runs again, it reports a repeated notice with this body as altered.
+ * release reads bodies. If it runs again, it reports a repeated webhook with this body as altered.
  */
 const noBody = '{"amount":{}}';
 
-/** The inbox: stores each notice once, with its outcome. A payment that we read at the provider counts as a notice too. */
+/** The inbox: stores each webhook once, with its outcome. A payment that we read at the provider counts as a webhook too. */
 @Injectable()
 export class PaymentEventStore {
-  /** Records new notices, each once. Waits for transactions that are recording the same ones. */
-  async receive<T extends ReceivedNotice>(tx: Transaction, received: readonly T[]): Promise<SortedNotices<T>> {
+  /** Records new webhooks, each once. Waits for transactions that are recording the same ones. */
+  async receive<T extends ReceivedWebhook>(tx: Transaction, received: readonly T[]): Promise<SortedWebhooks<T>> {
     const fresh = await this.recordNew(tx, received);
     const known = received.filter((one) => !fresh.includes(one));
     if (known.length === 0) return { fresh, altered: [] };
@@ -47,8 +47,8 @@ export class PaymentEventStore {
     return { fresh, altered };
   }
 
-  /** Every notice that {@link receive} returned as fresh needs an outcome. */
-  async noteOutcomes(tx: Transaction, outcomes: ReadonlyMap<ReceivedNotice, string>): Promise<void> {
+  /** Every webhook that {@link receive} returned as fresh needs an outcome. */
+  async noteOutcomes(tx: Transaction, outcomes: ReadonlyMap<ReceivedWebhook, string>): Promise<void> {
     const unusual = [...outcomes].filter(([, outcome]) => outcome !== usualOutcome);
     if (unusual.length === 0) return;
     const received = unusual.map(([one]) => one);
@@ -65,8 +65,8 @@ export class PaymentEventStore {
     });
   }
 
-  private async recordNew<T extends ReceivedNotice>(tx: Transaction, received: readonly T[]): Promise<T[]> {
-    const notices = received.map(({ notice }) => notice);
+  private async recordNew<T extends ReceivedWebhook>(tx: Transaction, received: readonly T[]): Promise<T[]> {
+    const webhooks = received.map(({ notice }) => notice);
     const rows = await tx.query<{ provider: string; eventId: string }>({
       name: 'payment-event-insert',
       text: `INSERT INTO payment_event (provider, event_id, payment_id, type, amount, facts, body, outcome)
@@ -74,17 +74,17 @@ export class PaymentEventStore {
         ON CONFLICT DO NOTHING RETURNING provider, event_id AS "eventId"`,
       values: [
         texts(received.map(({ provider }) => provider)),
-        ...columnsOf(notices, 'id', 'paymentId', 'type'),
-        numbers(notices.map((n) => n.amount.amount)),
-        texts(notices.map(factsOf)),
+        ...columnsOf(webhooks, 'id', 'paymentId', 'type'),
+        numbers(webhooks.map((n) => n.amount.amount)),
+        texts(webhooks.map(factsOf)),
       ],
     });
     const recorded = new Set(rows.map(({ provider, eventId }) => `${provider}/${eventId}`));
-    // delete(), because the same notice may be in the batch twice.
+    // delete(), because the same webhook may be in the batch twice.
     return received.filter((one) => recorded.delete(nameOf(one)));
   }
 
-  private async read(tx: Transaction, received: readonly ReceivedNotice[]): Promise<Map<string, string>> {
+  private async read(tx: Transaction, received: readonly ReceivedWebhook[]): Promise<Map<string, string>> {
     const rows = await tx.query<Recorded>({
       name: 'payment-event-read',
       text: `SELECT e.provider, e.event_id AS "eventId", e.facts::text AS facts, e.body FROM payment_event e
@@ -94,8 +94,8 @@ export class PaymentEventStore {
     return new Map(rows.map((row) => [`${row.provider}/${row.eventId}`, row.facts ?? factsOf(row.body)]));
   }
 
-  /** Counts altered notices and keeps the last differing body, so that people can see what the provider says now. */
-  private async noteAltered(tx: Transaction, received: readonly ReceivedNotice[]): Promise<void> {
+  /** Counts altered webhooks and keeps the last differing body, so that people can see what the provider says now. */
+  private async noteAltered(tx: Transaction, received: readonly ReceivedWebhook[]): Promise<void> {
     for (const { provider, notice } of received) {
       await tx.query({
         name: 'payment-event-altered',
@@ -106,10 +106,10 @@ export class PaymentEventStore {
   }
 }
 
-const nameOf = ({ provider, notice }: ReceivedNotice): string => `${provider}/${notice.id}`;
+const nameOf = ({ provider, notice }: ReceivedWebhook): string => `${provider}/${notice.id}`;
 
-/** A hash of an event's content, without the time at which the notice was written, as a UUID: the shortest type of Postgres. */
-function factsOf({ type, paymentId, orderId, amount }: ProviderNotice): string {
+/** A hash of an event's content, without the time at which the webhook was written, as a UUID: the shortest type of Postgres. */
+function factsOf({ type, paymentId, orderId, amount }: ProviderWebhook): string {
   const digest = hash('sha256', JSON.stringify([type, paymentId, orderId, amount.amount, amount.currency]));
   return digest.slice(0, 32).replace(/^(.{8})(.{4})(.{4})(.{4})/, '$1-$2-$3-$4-');
 }

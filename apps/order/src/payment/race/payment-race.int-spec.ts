@@ -1,13 +1,13 @@
 import { randomUUID } from 'node:crypto';
 import type { ReleaseReason, SaleDocument } from '@floodgate/contracts';
-import type { PaymentProvider, ProviderNotice } from '@floodgate/payment-providers';
+import type { PaymentProvider, ProviderWebhook } from '@floodgate/payment-providers';
 import { Jobs } from '@floodgate/platform';
 import { eventually } from '@floodgate/platform/testing';
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import type { PaymentState } from '../../purchase/money/payment-states.js';
 import { isSold, type OrderState } from '../../purchase/order/order.transitions.js';
 import { price, type OrderHarness, type Placed } from '../../support/order.harness.js';
-import { paymentNotice as noticeIn } from '../../support/payment-notice.js';
+import { paymentWebhook as webhookIn } from '../../support/payment-webhook.js';
 import { about, pictureOf, type Picture } from '../../support/race.picture.js';
 import { newPaymentId, type RaceWorld } from '../../support/race.world.js';
 import { worlds } from '../../support/race.worlds.js';
@@ -60,7 +60,7 @@ describe.each(worlds)('the payment race at $name', ({ name, currency, start, eve
   let provider: PaymentProvider;
   let refunds: RefundWorker;
 
-  // The provider's own notices are dropped: each test sends its notice itself, with the provider's signature.
+  // The provider's own webhooks are dropped: each test sends its webhook itself, with the provider's signature.
   beforeAll(async () => {
     world = await start();
     harness = world.order;
@@ -73,8 +73,8 @@ describe.each(worlds)('the payment race at $name', ({ name, currency, start, eve
   });
   afterAll(() => world?.stop());
 
-  const paymentNotice = (placed: Placed, paymentId: string, type: string, changes: Partial<ProviderNotice> = {}) =>
-    noticeIn(placed, paymentId, type, { amount: { amount: price, currency }, ...changes });
+  const paymentWebhook = (placed: Placed, paymentId: string, type: string, changes: Partial<ProviderWebhook> = {}) =>
+    webhookIn(placed, paymentId, type, { amount: { amount: price, currency }, ...changes });
 
   /** A payment in our rows and at the provider. */
   async function payment(placed: Placed, state: PaymentState, pays = false): Promise<string> {
@@ -118,7 +118,7 @@ describe.each(worlds)('the payment race at $name', ({ name, currency, start, eve
     return placed;
   }
 
-  /** Does at the provider what each event reports. `from`: the payment's state in our rows before the notice. */
+  /** Does at the provider what each event reports. `from`: the payment's state in our rows before the webhook. */
   const arranged: Record<
     OrderEvent,
     (
@@ -211,7 +211,7 @@ describe.each(worlds)('the payment race at $name', ({ name, currency, start, eve
     const placed = await orderAt(cell, policy);
     const { paymentId, type, from, book } = await arranged[kind](placed);
     const before = await picture(placed);
-    const sent = paymentNotice(placed, paymentId, type);
+    const sent = paymentWebhook(placed, paymentId, type);
     const expected = left[action]!(before, policy);
     const nextState = (paymentSteps[from] as Record<string, PaymentState>)[type];
 
@@ -230,7 +230,7 @@ describe.each(worlds)('the payment race at $name', ({ name, currency, start, eve
       ...expected.payment,
     });
 
-    // The same notice again, and the same event under another id, change nothing.
+    // The same webhook again, and the same event under another id, change nothing.
     expect(await deliver(sent)).toEqual([200, 'repeated']);
     expect(await deliver({ ...sent, id: randomUUID() })).toEqual([200, nextState === from ? action : 'old-news']);
     expect(await picture(placed)).toEqual(after);
@@ -247,37 +247,37 @@ describe.each(worlds)('the payment race at $name', ({ name, currency, start, eve
     });
   });
 
-  /** Sends notices whose result is found before looking at the order, some kinds in several variants. Returns the answers. */
+  /** Sends webhooks whose result is found before looking at the order, some kinds in several variants. Returns the answers. */
   const early: Record<
     Exclude<EarlyOutcome, 'refund-failed' | 'part-refunded'>,
-    (placed: Placed, paymentId: string, first: ProviderNotice) => Promise<[number, string]>[]
+    (placed: Placed, paymentId: string, first: ProviderWebhook) => Promise<[number, string]>[]
   > = {
     'bad-signature': (placed, paymentId) => [
-      deliver(paymentNotice(placed, paymentId, 'captured'), { isForged: true }),
-      deliver(paymentNotice(placed, paymentId, 'captured'), { ageSeconds: 400 }),
-      deliver(paymentNotice(placed, paymentId, 'captured'), { ageSeconds: -400 }),
+      deliver(paymentWebhook(placed, paymentId, 'captured'), { isForged: true }),
+      deliver(paymentWebhook(placed, paymentId, 'captured'), { ageSeconds: 400 }),
+      deliver(paymentWebhook(placed, paymentId, 'captured'), { ageSeconds: -400 }),
     ],
     malformed: (placed, paymentId) => [
       deliver({}),
-      deliver({ ...paymentNotice(placed, paymentId, 'captured'), surprise: 1 }),
+      deliver({ ...paymentWebhook(placed, paymentId, 'captured'), surprise: 1 }),
     ],
     repeated: (_placed, _paymentId, first) => [deliver(first), deliver(first)],
     altered: (_placed, _paymentId, first) => [deliver({ ...first, type: 'payment.captured' })],
-    'unknown-payment': (placed) => [deliver(paymentNotice(placed, 'pay-unknown', 'captured'))],
-    'unknown-type': (placed, paymentId) => [deliver(paymentNotice(placed, paymentId, 'dreamt'))],
+    'unknown-payment': (placed) => [deliver(paymentWebhook(placed, 'pay-unknown', 'captured'))],
+    'unknown-type': (placed, paymentId) => [deliver(paymentWebhook(placed, paymentId, 'dreamt'))],
     'unknown-order': (placed, paymentId) => [
-      deliver({ ...paymentNotice(placed, paymentId, 'captured'), orderId: 'Sale1.AAAAAAAAAAAAAAAAAAAAAA' }),
+      deliver({ ...paymentWebhook(placed, paymentId, 'captured'), orderId: 'Sale1.AAAAAAAAAAAAAAAAAAAAAA' }),
     ],
     'wrong-amount': (placed, paymentId) =>
       [
         { amount: price + 1, currency },
         { amount: 0, currency },
         { amount: price, currency: 'EUR' },
-      ].map((amount) => deliver({ ...paymentNotice(placed, paymentId, 'captured'), amount })),
+      ].map((amount) => deliver({ ...paymentWebhook(placed, paymentId, 'captured'), amount })),
     'old-news': (placed, paymentId) => [
-      deliver(paymentNotice(placed, paymentId, 'declined')),
-      deliver(paymentNotice(placed, paymentId, 'expired')),
-      deliver(paymentNotice(placed, paymentId, 'authorised')),
+      deliver(paymentWebhook(placed, paymentId, 'declined')),
+      deliver(paymentWebhook(placed, paymentId, 'expired')),
+      deliver(paymentWebhook(placed, paymentId, 'authorised')),
     ],
   };
   const words: Partial<Record<EarlyOutcome, string>> = {
@@ -293,7 +293,7 @@ describe.each(worlds)('the payment race at $name', ({ name, currency, start, eve
     async (_state, kind, action, cell) => {
       const placed = await orderAt(cell, 'standard');
       const paymentId = await payment(placed, 'OPEN');
-      const first = paymentNotice(placed, paymentId, neutral[0]);
+      const first = paymentWebhook(placed, paymentId, neutral[0]);
       expect(await deliver(first)).toEqual([200, neutral[1]]);
       const before = await picture(placed);
       const answers = await Promise.all(early[kind](placed, paymentId, first));
@@ -303,7 +303,7 @@ describe.each(worlds)('the payment race at $name', ({ name, currency, start, eve
         "SELECT outcome, altered FROM payment_event WHERE body->>'orderId' = $1 OR payment_id = $2",
         [placed.rid, paymentId],
       );
-      // Reported notices are recorded with their outcome for people to see; refused ones are not recorded.
+      // Reported webhooks are recorded with their outcome for people to see; refused ones are not recorded.
       const flagged = events.filter((event) => event.outcome === kind || event.altered > 0);
       expect(flagged.length > 0).toBe(action === 'report' || kind === 'old-news');
       if (action === 'refuse') expect(events).toEqual([{ outcome: neutral[1], altered: 0 }]);
@@ -327,7 +327,7 @@ describe.each(worlds)('the payment race at $name', ({ name, currency, start, eve
         await provider.refund(paymentId, `theirs.${randomUUID()}`, { amount, currency });
         expected.push({ state: 'DONE', amount, isPart: true });
         const total = expected.reduce((sum, part) => sum + part.amount, 0);
-        const sent = paymentNotice(placed, paymentId, 'partly-refunded', { amount: { amount: total, currency } });
+        const sent = paymentWebhook(placed, paymentId, 'partly-refunded', { amount: { amount: total, currency } });
         expect(await deliver(sent)).toEqual([200, 'part-refunded']);
         expect(await deliver(sent)).toEqual([200, 'repeated']);
         expect(await deliver({ ...sent, id: randomUUID() })).toEqual([200, 'part-refunded']);
@@ -335,10 +335,10 @@ describe.each(worlds)('the payment race at $name', ({ name, currency, start, eve
       }
       const after = await picture(placed);
       expect([after.order, after.entries, after.payments]).toEqual([before.order, before.entries, before.payments]);
-      // The rest ends the payment. A notice that arrives late changes nothing.
+      // The rest ends the payment. A webhook that arrives late changes nothing.
       await provider.refund(paymentId, `theirs.${randomUUID()}`);
-      expect(await deliver(paymentNotice(placed, paymentId, 'refunded'))).toEqual([200, 'keep']);
-      const late = paymentNotice(placed, paymentId, 'partly-refunded', { amount: { amount: 100, currency } });
+      expect(await deliver(paymentWebhook(placed, paymentId, 'refunded'))).toEqual([200, 'keep']);
+      const late = paymentWebhook(placed, paymentId, 'partly-refunded', { amount: { amount: 100, currency } });
       expect(await deliver(late)).toEqual([200, 'part-refunded']);
       expect(await returned()).toEqual([...expected, { state: 'DONE', amount: price - 140, isPart: false }]);
     },
@@ -353,11 +353,11 @@ describe.each(worlds)('the payment race at $name', ({ name, currency, start, eve
         const placed = await orderAt(cell, 'standard');
         const paymentId = await payment(placed, 'CAPTURED');
         await provider.refund(paymentId, `theirs.${paymentId}`);
-        expect(await deliver(paymentNotice(placed, paymentId, 'refund-failed'))).toEqual([200, 'old-news']);
-        expect(await deliver(paymentNotice(placed, paymentId, 'refunded'))).toEqual([200, 'keep']);
+        expect(await deliver(paymentWebhook(placed, paymentId, 'refund-failed'))).toEqual([200, 'old-news']);
+        expect(await deliver(paymentWebhook(placed, paymentId, 'refunded'))).toEqual([200, 'keep']);
         const before = await picture(placed);
-        const late = paymentNotice(placed, paymentId, 'refunded');
-        const sent = paymentNotice(placed, paymentId, 'refund-failed', {
+        const late = paymentWebhook(placed, paymentId, 'refunded');
+        const sent = paymentWebhook(placed, paymentId, 'refund-failed', {
           occurredAt: new Date(Date.parse(late.occurredAt) + 1_000).toISOString(),
         });
         expect(await deliver(sent)).toEqual([200, 'refund-failed']);

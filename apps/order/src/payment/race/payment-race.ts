@@ -28,7 +28,7 @@ export const paymentSteps = {
   REFUNDED: {},
 } as const satisfies Record<PaymentState, Partial<Record<PaymentEvent, PaymentState>>>;
 
-/** What is done about a notice, in the order in which one transaction applies the actions. */
+/** What is done about a webhook, in the order in which one transaction applies the actions. */
 export const raceActions = {
   'mark-paid':
     'this payment pays the order: the point of no return. A payment that is open at another provider is closed. If the sale was withdrawn meanwhile, the order is refunded at once',
@@ -88,7 +88,7 @@ export const orderEvents = ['captured', 'authorised', 'declined', 'expired', 're
 export type OrderEvent = (typeof orderEvents)[number];
 
 /**
- * The order's state when the notice is handled. For a closed order it includes the reason, which decides whether a
+ * The order's state when the webhook is handled. For a closed order it includes the reason, which decides whether a
  * capture is late money or is refunded at once.
  */
 export type RaceState = Exclude<OrderState, 'CLOSED'> | `CLOSED ${ReleaseReason}`;
@@ -142,7 +142,7 @@ export function nextPaymentState(state: PaymentState, event: PaymentEvent): Paym
   return row[event] ?? null;
 }
 
-/** The event that the type of a notice names, or null if we do not know the type. */
+/** The event that the type of a webhook names, or null if we do not know the type. */
 export function eventOfType(type: string): PaymentEvent | null {
   const name = /^payment\.([a-z]+)$/.exec(type)?.[1];
   return paymentEvents.find((event) => event === name) ?? null;

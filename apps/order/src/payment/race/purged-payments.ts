@@ -1,4 +1,4 @@
-import { ProviderUnavailableError, type ProviderNotice } from '@floodgate/payment-providers';
+import { ProviderUnavailableError, type ProviderWebhook } from '@floodgate/payment-providers';
 import { createLogger, Database, errorText, InfrastructureError } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
 import { PaymentProviders } from '../provider/payment-providers.js';
@@ -15,11 +15,11 @@ export class PurgedPayments {
   ) {}
 
   /**
-   * Refunds late money at once. No row is left from which a job could retry the refund, so the notice is accepted only
+   * Refunds late money at once. No row is left from which a job could retry the refund, so the webhook is accepted only
    * after the refund: until then the provider repeats it. Null: no such payment is known.
    * @throws InfrastructureError if the provider does not refund now
    */
-  async settle(provider: string, { paymentId, type }: ProviderNotice): Promise<'refund' | 'old-news' | null> {
+  async settle(provider: string, { paymentId, type }: ProviderWebhook): Promise<'refund' | 'old-news' | null> {
     const known = await this.database.query({
       name: 'purged-payment-find',
       text: 'SELECT FROM purged_payment WHERE payment_id = $1 AND provider = $2',

@@ -13,7 +13,7 @@ import { Gauge } from 'prom-client';
 import { RefundStore, type WaitingRefund } from '../books/refund.store.js';
 import { RequestRefund } from '../books/request-refund.js';
 import { PaymentProviders } from '../provider/payment-providers.js';
-import { NoticeHandler } from '../race/notice.handler.js';
+import { PaymentWebhookHandler } from '../race/payment-webhook-handler.js';
 import { RefundedOrdersCloser } from './refunded-orders.closer.js';
 
 const failedGauge = new Gauge({
@@ -31,7 +31,7 @@ export class RefundWorker {
   constructor(
     private readonly refunds: RefundStore,
     private readonly providers: PaymentProviders,
-    private readonly notices: NoticeHandler,
+    private readonly webhooks: PaymentWebhookHandler,
     private readonly refundedOrders: RefundedOrdersCloser,
     private readonly requests: RequestRefund,
   ) {}
@@ -55,7 +55,7 @@ export class RefundWorker {
         .of({ provider })
         .refund(paymentId, refundId, amount === null ? undefined : { amount, currency });
       crashPoint('refund.after-provider');
-      await this.notices.handleRefund(provider, found, refundId);
+      await this.webhooks.handleRefund(provider, found, refundId);
       crashPoint('refund.after-commit');
       if (moneyOf(found).refunded === 0 && found.amount.amount > 0)
         throw new Error(`the provider says that it is ${found.state}`);

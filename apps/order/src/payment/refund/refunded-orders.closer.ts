@@ -6,7 +6,7 @@ import { RefundStore } from '../books/refund.store.js';
 const ordersMax = 100;
 
 /**
- * Closes orders in REFUNDING for which no notice will come: their payment was refunded at the provider before, or they cost
+ * Closes orders in REFUNDING for which no webhook will come: their payment was refunded at the provider before, or they cost
  * nothing.
  */
 @Injectable()

@@ -7,7 +7,7 @@ import { moneyOf } from '../books/payment.store.js';
 import { RefundStore } from '../books/refund.store.js';
 import { ShopMoney } from '../outside/shop-money.js';
 import { outsideName } from '../provider/outside.provider.js';
-import { NoticeHandler } from '../race/notice.handler.js';
+import { PaymentWebhookHandler } from '../race/payment-webhook-handler.js';
 
 /** Staff settle refunds that the provider refused, that the buyer's bank sent back, or that a shop has made but cannot report. */
 @Controller()
@@ -17,7 +17,7 @@ export class SettleRefundController {
     private readonly refunds: RefundStore,
     private readonly acts: AdminActs,
     private readonly shopMoney: ShopMoney,
-    private readonly notices: NoticeHandler,
+    private readonly webhooks: PaymentWebhookHandler,
   ) {}
 
   @Answers('settleRefund')
@@ -44,7 +44,7 @@ export class SettleRefundController {
     });
     if ('ok' in settled) return settled;
     // After a crash at this point, the refund worker finds the refund in the shop's book.
-    if (settled.ofShop) await this.notices.handleRefund(outsideName, settled.ofShop.payment, settled.ofShop.refundId);
+    if (settled.ofShop) await this.webhooks.handleRefund(outsideName, settled.ofShop.payment, settled.ofShop.refundId);
     return accept(settled.view);
   }
 }

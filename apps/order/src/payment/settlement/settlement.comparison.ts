@@ -1,13 +1,13 @@
 import type { SettlementDifferenceKind, SettlementDifferenceView } from '@floodgate/contracts';
 import { inTurn, type MovedMoney, type PaymentProvider, type Span } from '@floodgate/payment-providers';
 import { Injectable } from '@nestjs/common';
-import { NoticeHandler } from '../race/notice.handler.js';
+import { PaymentWebhookHandler } from '../race/payment-webhook-handler.js';
 import { SettlementRecordsStore, type OrderWithoutMoney, type Pair } from './settlement-records.store.js';
 import { differencesOf, type OurPayment } from './settlement.differences.js';
 import { SettlementStore } from './settlement.store.js';
 
 const pageSize = 500;
-/** Kinds of differences that a lost notice can cause. */
+/** Kinds of differences that a lost webhook can cause. */
 const newsKinds: readonly SettlementDifferenceKind[] = ['state', 'refund-unasked', 'paid-and-refunded'];
 
 /**
@@ -20,7 +20,7 @@ export class SettlementComparison {
   constructor(
     private readonly settlements: SettlementStore,
     private readonly records: SettlementRecordsStore,
-    private readonly notices: NoticeHandler,
+    private readonly webhooks: PaymentWebhookHandler,
   ) {}
 
   /** Records every difference under `id`. Returns how many payments each side has. Throws ProviderUnavailableError. */
@@ -61,11 +61,11 @@ export class SettlementComparison {
     return kinds.map((kind) => ({ kind, paymentId, orderId, here: inOurWords(ours), there: inTheirWords(theirs) }));
   }
 
-  /** Handles the provider's state of a payment like a notice, which corrects our records. The difference stays recorded. */
+  /** Handles the provider's state of a payment like a webhook, which corrects our records. The difference stays recorded. */
   private async applyNews(id: string, provider: PaymentProvider, paymentId: string): Promise<void> {
     const found = await provider.read(paymentId);
     if (found && found.state !== 'open' && found.state !== 'closed')
-      await this.notices.handleAnswer(provider.name, found, `.${id}`);
+      await this.webhooks.handleAnswer(provider.name, found, `.${id}`);
   }
 }
 

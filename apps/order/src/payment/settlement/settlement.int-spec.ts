@@ -35,11 +35,11 @@ async function compare(day: string | null = null): Promise<SettlementView> {
 async function paid(): Promise<{ placed: Placed; paymentId: string }> {
   const placed = await at.order();
   const { paymentId } = await at.payment(placed);
-  await notice(placed, paymentId, 'captured');
+  await webhook(placed, paymentId, 'captured');
   return { placed, paymentId };
 }
 
-async function notice(placed: Placed, paymentId: string, state: 'captured' | 'refunded'): Promise<void> {
+async function webhook(placed: Placed, paymentId: string, state: 'captured' | 'refunded'): Promise<void> {
   at.provider.settle(paymentId, state);
   const body = {
     id: `ev-${state}-${paymentId}`,
@@ -90,7 +90,7 @@ const plants: Record<
     const placed = await at.order();
     const { paymentId } = await at.payment(placed);
     at.provider.settle(paymentId, 'captured');
-    // The comparison handles the found state like a notice, so the next one finds nothing.
+    // The comparison handles the found state like a webhook, so the next one finds nothing.
     return { paymentId, mend: () => undefined };
   },
   amount: async () => {
@@ -177,7 +177,7 @@ describe('a comparison', () => {
     },
   );
 
-  it('handles a capture that it found like a notice', async () => {
+  it('handles a capture that it found like a webhook', async () => {
     const placed = await at.order();
     const { paymentId } = await at.payment(placed);
     at.provider.settle(paymentId, 'captured');
@@ -186,7 +186,7 @@ describe('a comparison', () => {
     expect(await compare()).toMatchObject({ state: 'equal' });
   });
 
-  it('finds a refund that was made at the provider and whose notice was lost, and ends the order', async () => {
+  it('finds a refund that was made at the provider and whose webhook was lost, and ends the order', async () => {
     const { placed, paymentId } = await paid();
     at.provider.settle(paymentId, 'refunded');
     expect(kindsOf(await compare(), paymentId)).toEqual(['paid-and-refunded', 'refund-unasked']);
@@ -209,7 +209,7 @@ describe('a comparison', () => {
     at.provider.settle(paymentId, 'captured');
     const asked = at.provider.money.bind(at.provider);
     at.provider.money = async (id) => {
-      await notice(placed, id, 'captured');
+      await webhook(placed, id, 'captured');
       return asked(id);
     };
     try {

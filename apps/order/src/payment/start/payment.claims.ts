@@ -74,7 +74,7 @@ export class PaymentClaims {
 
   private async replace(start: PaymentStart, { saleId, lane }: OrderToPay): Promise<Claim> {
     const [found] = await this.database.transaction(async (tx) => {
-      // Notices lock payments before their orders. Holding the lane's lock prevents a deadlock with them.
+      // Webhooks lock payments before their orders. Holding the lane's lock prevents a deadlock with them.
       await lockStock(tx, saleId, new Map([[lane, []]]));
       return this.claimIn(tx, [start], true);
     });

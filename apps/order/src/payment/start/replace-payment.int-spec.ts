@@ -4,8 +4,8 @@ import { eventually } from '@floodgate/platform/testing';
 import { afterAll, afterEach, beforeAll, describe, expect, it } from '@jest/globals';
 import { accepted } from '../../support/accepted.js';
 import { OrderHarness, type Placed } from '../../support/order.harness.js';
-import { paymentNotice } from '../../support/payment-notice.js';
-import { NoticeHandler } from '../race/notice.handler.js';
+import { paymentWebhook } from '../../support/payment-webhook.js';
+import { PaymentWebhookHandler } from '../race/payment-webhook-handler.js';
 
 const second = new FakeProvider('second');
 let at: OrderHarness;
@@ -39,9 +39,9 @@ const rowsOf = async ({ rid }: Placed): Promise<string[]> =>
     )
   ).map(({ row }) => row);
 
-const notice = (placed: Placed, provider: FakeProvider, paymentId: string, type: 'captured' | 'declined') => {
+const webhook = (placed: Placed, provider: FakeProvider, paymentId: string, type: 'captured' | 'declined') => {
   provider.settle(paymentId, type);
-  return at.service.get(NoticeHandler).handle(provider.name, paymentNotice(placed, paymentId, type));
+  return at.service.get(PaymentWebhookHandler).handle(provider.name, paymentWebhook(placed, paymentId, type));
 };
 
 const closedAt = (provider: FakeProvider, paymentId: string) =>
@@ -104,7 +104,7 @@ describe('choosing another provider', () => {
         { last_error: expect.stringContaining('away') },
       ]),
     );
-    expect(await notice(placed, second, now.paymentId, 'captured')).toBe('mark-paid');
+    expect(await webhook(placed, second, now.paymentId, 'captured')).toBe('mark-paid');
     first.away = false;
     await eventually(async () => expect(await at.database.query('SELECT FROM replaced_payment')).toEqual([]));
     expect([...first.payments.values()].filter(({ orderId }) => orderId === placed.rid)).toMatchObject([
@@ -117,7 +117,7 @@ describe('choosing another provider', () => {
     const old = await start(placed, 'sandbox');
     first.away = true; // So the capture comes before the close.
     const now = await start(placed, 'second');
-    expect(await notice(placed, first, old.paymentId, 'captured')).toBe('mark-paid');
+    expect(await webhook(placed, first, old.paymentId, 'captured')).toBe('mark-paid');
     await closedAt(second, now.paymentId);
     expect(await at.state(placed)).toBe('PAID');
     expect(await rowsOf(placed)).toEqual(['sandbox CAPTURED', 'second CLOSED']);
@@ -128,8 +128,8 @@ describe('choosing another provider', () => {
     const old = await start(placed, 'sandbox');
     first.away = true;
     const now = await start(placed, 'second');
-    expect(await notice(placed, second, now.paymentId, 'captured')).toBe('mark-paid');
-    expect(await notice(placed, first, old.paymentId, 'captured')).toBe('refund');
+    expect(await webhook(placed, second, now.paymentId, 'captured')).toBe('mark-paid');
+    expect(await webhook(placed, first, old.paymentId, 'captured')).toBe('refund');
     first.away = false;
     await eventually(async () => expect(await rowsOf(placed)).toEqual(['sandbox REFUNDED', 'second CAPTURED']));
     expect(first.refunds.filter((id) => id.includes(old.paymentId))).toHaveLength(1);
@@ -170,7 +170,7 @@ describe('after a declined payment, a sale with "retry"', () => {
   const declined = async () => {
     const placed = await at.order(await at.sale({ afterDecline: 'retry' }));
     const { paymentId } = await start(placed, 'sandbox');
-    expect(await notice(placed, first, paymentId, 'declined')).toBe('decline');
+    expect(await webhook(placed, first, paymentId, 'declined')).toBe('decline');
     expect(await at.state(placed)).toBe('PENDING');
     return { placed, paymentId };
   };
@@ -179,23 +179,23 @@ describe('after a declined payment, a sale with "retry"', () => {
     const { placed } = await declined();
     const again = await start(placed, 'sandbox');
     expect(again.status).toBe(201);
-    expect(await notice(placed, first, again.paymentId, 'declined')).toBe('decline');
+    expect(await webhook(placed, first, again.paymentId, 'declined')).toBe('decline');
     const last = await start(placed, 'second');
-    expect(await notice(placed, second, last.paymentId, 'captured')).toBe('mark-paid');
+    expect(await webhook(placed, second, last.paymentId, 'captured')).toBe('mark-paid');
     expect(await rowsOf(placed)).toEqual(['sandbox DECLINED', 'sandbox DECLINED', 'second CAPTURED']);
   });
 
-  it('ignores old notices about the declined payment while another one is open', async () => {
+  it('ignores old webhooks about the declined payment while another one is open', async () => {
     const { placed, paymentId } = await declined();
     const again = await start(placed, 'sandbox');
-    expect(await notice(placed, first, paymentId, 'declined')).toBe('old-news');
+    expect(await webhook(placed, first, paymentId, 'declined')).toBe('old-news');
     expect(await start(placed, 'sandbox')).toMatchObject({ status: 200, paymentId: again.paymentId });
   });
 
   it('takes a capture of the declined payment, and closes the new one', async () => {
     const { placed, paymentId } = await declined();
     const again = await start(placed, 'second');
-    expect(await notice(placed, first, paymentId, 'captured')).toBe('mark-paid');
+    expect(await webhook(placed, first, paymentId, 'captured')).toBe('mark-paid');
     await closedAt(second, again.paymentId);
     expect(await at.state(placed)).toBe('PAID');
   });

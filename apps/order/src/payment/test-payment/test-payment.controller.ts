@@ -26,7 +26,7 @@ import { TestPayments } from './test-payments.js';
 const timeToPayMs = 600_000;
 const usualCurrencies = ['EUR', 'CNY'];
 
-/** Opens a real payment without an order, with which an operator proves that money, notices and refunds work. */
+/** Opens a real payment without an order, with which an operator proves that money, webhooks and refunds work. */
 @Controller()
 export class TestPaymentController {
   constructor(

@@ -37,7 +37,7 @@ describe('a test payment at Stripe', () => {
     expect(await settle(all.at, id)).toMatchObject({ state: 'unpaid' });
   });
 
-  it('is refunded by its notice, which Stripe must repeat until the refund is made', async () => {
+  it('is refunded by its webhook, which Stripe must repeat until the refund is made', async () => {
     const { id, notice } = await paid();
     jest.spyOn(all.provider, 'refund').mockRejectedValueOnce(new ProviderUnavailableError('down'));
     await expect(all.outcomeOf(notice)).rejects.toThrow();
@@ -46,7 +46,7 @@ describe('a test payment at Stripe', () => {
     expect(await settle(all.at, id)).toEqual({ state: 'refunded', hasNotice: true, error: null });
   });
 
-  it('is refunded without a notice, and only a signed one counts as arrived', async () => {
+  it('is refunded without a webhook, and only a signed one counts as arrived', async () => {
     const { id, notice } = await paid();
     expect(await all.outcomeOf({ ...notice, headers: { 'stripe-signature': 't=1,v1=00' } })).toBe('BAD_SIGNATURE');
     expect(await settle(all.at, id)).toEqual({ state: 'refunded', hasNotice: false, error: null });
@@ -74,7 +74,7 @@ describe('a test payment at a wallet', () => {
   });
   afterAll(() => world.stop());
 
-  it.each(['alipay', 'wechat-pay'])('is one fen, and is refunded after its notice: %s', async (provider) => {
+  it.each(['alipay', 'wechat-pay'])('is one fen, and is refunded after its webhook: %s', async (provider) => {
     const { id, amount, way } = accepted(await start(world.order, provider));
     expect(amount).toEqual({ amount: 1, currency: 'CNY' });
     expect(await settle(world.order, id)).toMatchObject({ state: 'open', error: null });

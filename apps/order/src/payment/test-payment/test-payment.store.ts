@@ -36,7 +36,7 @@ export class TestPaymentStore {
     return row ?? null;
   }
 
-  async noteNotice(paymentId: string): Promise<void> {
+  async noteWebhook(paymentId: string): Promise<void> {
     await this.database.query(
       'UPDATE test_payment SET noticed_at = clock_timestamp() WHERE payment_id = $1 AND noticed_at IS NULL',
       [paymentId],

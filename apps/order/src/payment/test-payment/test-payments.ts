@@ -1,5 +1,5 @@
 import type { View } from '@floodgate/contracts';
-import { providerRefundId, ProviderUnavailableError, type ProviderNotice } from '@floodgate/payment-providers';
+import { providerRefundId, ProviderUnavailableError, type ProviderWebhook } from '@floodgate/payment-providers';
 import { errorText, InfrastructureError } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
 import { PaymentProviders } from '../provider/payment-providers.js';
@@ -10,7 +10,7 @@ type Progress = Omit<View.Schema<'TestPayment'>, 'hasNotice'>;
 /** A provider may take money a little after the end that we gave it. */
 const lateMoneyMs = 120_000;
 
-/** Refunds the payments of `floodgate doctor --pay`: when their notice arrives, or when the doctor asks. */
+/** Refunds the payments of `floodgate doctor --pay`: when their webhook arrives, or when the doctor asks. */
 @Injectable()
 export class TestPayments {
   constructor(
@@ -19,21 +19,21 @@ export class TestPayments {
   ) {}
 
   /**
-   * The doctor may have been stopped, so the notice is accepted only after the refund. Until then the provider repeats it.
+   * The doctor may have been stopped, so the webhook is accepted only after the refund. Until then the provider repeats it.
    * @returns null if this is no test payment
    * @throws InfrastructureError if the provider does not refund now
    */
-  async handle(provider: string, { paymentId, type }: ProviderNotice): Promise<'refund' | 'old-news' | null> {
+  async handle(provider: string, { paymentId, type }: ProviderWebhook): Promise<'refund' | 'old-news' | null> {
     const payment = await this.store.find(paymentId);
     if (payment?.provider !== provider) return null;
     if (type !== 'payment.captured') return 'old-news';
-    await this.store.noteNotice(paymentId);
+    await this.store.noteWebhook(paymentId);
     const { error } = await this.refund(payment);
     if (error !== null) throw new InfrastructureError(`a test payment is not refunded yet: ${error}`);
     return 'refund';
   }
 
-  /** Asks the provider, so that the money goes back also if no notice arrives. */
+  /** Asks the provider, so that the money goes back also if no webhook arrives. */
   async settle(payment: TestPayment): Promise<Progress> {
     if (payment.hasNotice || payment.isRefunded) return this.refund(payment);
     const isLate = Date.now() > payment.expiresAtMs + lateMoneyMs;

@@ -2,10 +2,10 @@ import { randomUUID } from 'node:crypto';
 import { itemId, type Ask, type OrderLineView, type SaleDocument } from '@floodgate/contracts';
 import { callOf, eventually } from '@floodgate/platform/testing';
 import { afterAll, afterEach, beforeAll, describe, expect, it } from '@jest/globals';
-import { NoticeHandler } from '../../payment/race/notice.handler.js';
+import { PaymentWebhookHandler } from '../../payment/race/payment-webhook-handler.js';
 import { pools } from '../../support/fake.pools.js';
 import type { Placed } from '../../support/order.harness.js';
-import { paymentNotice } from '../../support/payment-notice.js';
+import { paymentWebhook } from '../../support/payment-webhook.js';
 import { merchantOf, named, VoucherHarness } from '../../support/voucher.harness.js';
 import { linesSql } from '../order/lines.sql.js';
 import { readLines } from '../order/lines.store.js';
@@ -60,7 +60,9 @@ async function buy({ tickets = 0, mugs = 0, ticketPrice = 250, codes = 20 }): Pr
   await at.database.transaction((tx) => at.arbiter.place(tx, sale.saleId, 0, [placed.reservation]));
   const { paymentId, amount } = await at.payment(placed);
   at.provider.settle(paymentId, 'captured');
-  await at.service.get(NoticeHandler).handle('sandbox', paymentNotice(placed, paymentId, 'captured', { amount }));
+  await at.service
+    .get(PaymentWebhookHandler)
+    .handle('sandbox', paymentWebhook(placed, paymentId, 'captured', { amount }));
   const isIssued = tickets > 0 && !pools.away;
   return { ...placed, sale, ticket, mug, paymentId, codes: isIssued ? await vouchers.fulfilled(placed) : [] };
 }
@@ -90,8 +92,8 @@ const free = async (order: Placed) =>
 async function chargeBack(order: Bought): Promise<void> {
   const { amount } = await vouchers.seen(order);
   await vouchers.at.service
-    .get(NoticeHandler)
-    .handle('sandbox', paymentNotice(order, order.paymentId, 'refunded', { amount }));
+    .get(PaymentWebhookHandler)
+    .handle('sandbox', paymentWebhook(order, order.paymentId, 'refunded', { amount }));
 }
 
 async function withdraw(order: Bought): Promise<void> {

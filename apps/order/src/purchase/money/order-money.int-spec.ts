@@ -1,5 +1,5 @@
 import { randomUUID } from 'node:crypto';
-import type { Actor, Ask, OrderNotice } from '@floodgate/contracts';
+import type { Actor, Ask, OrderEvent } from '@floodgate/contracts';
 import { callOf, eventually } from '@floodgate/platform/testing';
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import { OutsideMoneyStore } from '../../payment/books/outside-money.store.js';
@@ -43,10 +43,10 @@ const refund = async ({ rid }: Placed, what: Pick<Ask<'refund-order'>, 'amount' 
 const documentOf = async ({ rid }: Placed) =>
   (await at.service.client.ask('describe-orders', { rids: [rid], actor: null })).orders[0]!;
 const reportOf = async (saleId: string) => accepted(await at.service.client.ask('get-sale-report', { actor, saleId }));
-const noticeOf = (name: string, { rid }: Placed): OrderNotice | undefined =>
+const eventOf = (name: string, { rid }: Placed): OrderEvent | undefined =>
   at.service.heard
     .filter((message) => message.name === name)
-    .flatMap(({ body }) => (body as { orders: OrderNotice[] }).orders)
+    .flatMap(({ body }) => (body as { orders: OrderEvent[] }).orders)
     .find((order) => order.rid === rid);
 
 it("shows a shop's discount alike to the buyer and to staff, in the receipt, the message and the report", async () => {
@@ -75,7 +75,7 @@ it("shows a shop's discount alike to the buyer and to staff, in the receipt, the
   ];
   for (const view of views) expect(view.money).toEqual(figures);
   await eventually(() =>
-    expect(noticeOf('order.paid', placed)).toMatchObject({
+    expect(eventOf('order.paid', placed)).toMatchObject({
       charges: [{ kind: 'shipping', amount: fee }],
       taken: price + fee - 70,
       money: { discount: 70 },

@@ -5,7 +5,7 @@ import {
   type ItemQuantity,
   type MessageBody,
   type MessageName,
-  type OrderNotice,
+  type OrderEvent,
   type SyncRow,
 } from '@floodgate/contracts';
 import { refundIdOf, type RefundKey } from '@floodgate/payment-providers';
@@ -108,12 +108,12 @@ export class OrderAnnouncer {
 
   /**
    * Sends order.created, order.fulfilled or order.closed, depending on the state. Ignores orders in other states.
-   * @param more fields for all of these notices
+   * @param more fields for all of these events
    */
   async tell(
     tx: Transaction,
     orders: readonly OrderRow[],
-    more: Pick<OrderNotice, 'handedOver' | 'replacedBy' | 'won' | 'passesOn'> = {},
+    more: Pick<OrderEvent, 'handedOver' | 'replacedBy' | 'won' | 'passesOn'> = {},
   ): Promise<void> {
     const announced = orders.filter(({ state }) => Object.hasOwn(events, state));
     if (announced.length > 0) tx.afterCommit(() => countOrders(announced));
@@ -124,7 +124,7 @@ export class OrderAnnouncer {
       if (inState.length === 0) continue;
       const lines = await presentLines(tx, inState);
       const bodies = bodiesOf(inState, (order) => ({
-        ...notice(order, payments.get(order.rid)),
+        ...orderEvent(order, payments.get(order.rid)),
         ...lines.get(order.rid),
         ...money.get(order.rid),
         ...more,
@@ -143,7 +143,7 @@ export class OrderAnnouncer {
     const money = arePaidExactly ? await this.taxOf(tx, orders) : await this.moneyOf(tx, orders);
     const lines = await this.firstLines(tx, orders);
     const bodies = bodiesOf(orders, (order) => ({
-      ...notice(order),
+      ...orderEvent(order),
       ...lines.get(order.rid),
       ...money.get(order.rid),
     }));
@@ -154,14 +154,14 @@ export class OrderAnnouncer {
   async changed(
     tx: Transaction,
     orders: readonly OrderRow[],
-    more: Pick<OrderNotice, 'byParcel' | 'byBuyerWithdrawal'> = {},
+    more: Pick<OrderEvent, 'byParcel' | 'byBuyerWithdrawal'> = {},
   ): Promise<void> {
     const paid = orders.filter(({ paidAt }) => paidAt !== null);
-    const noticeOf = await withLines(tx, paid);
+    const eventOf = await withLines(tx, paid);
     await this.outbox.add(
       tx,
       'order.changed',
-      bodiesOf(paid, (order) => ({ ...noticeOf(order), ...more })),
+      bodiesOf(paid, (order) => ({ ...eventOf(order), ...more })),
     );
   }
 
@@ -172,13 +172,15 @@ export class OrderAnnouncer {
     withdrawal: MessageBody<'confirm-buyer-withdrawal'>['withdrawal'],
   ): Promise<void> {
     await this.changed(tx, [order], { byBuyerWithdrawal: true });
-    await this.outbox.add(tx, 'confirm-buyer-withdrawal', [{ saleId: order.saleId, order: notice(order), withdrawal }]);
+    await this.outbox.add(tx, 'confirm-buyer-withdrawal', [
+      { saleId: order.saleId, order: orderEvent(order), withdrawal },
+    ]);
   }
 
   /** Sends order.replaced: the buyer's late payment bought the units again, as order `newRid`. */
   async replaced(tx: Transaction, order: OrderRow, newRid: string): Promise<void> {
     await this.outbox.add(tx, 'order.replaced', [
-      { saleId: order.saleId, orders: [{ ...notice(order), replacedBy: newRid }] },
+      { saleId: order.saleId, orders: [{ ...orderEvent(order), replacedBy: newRid }] },
     ]);
   }
 
@@ -197,10 +199,10 @@ export class OrderAnnouncer {
     parts: readonly (RefundKey & { amount: number; items: ItemQuantity[] | null; shipping: number | null })[],
     returned: number,
   ): Promise<void> {
-    const noticeOf = await withLines(tx, [order]);
+    const eventOf = await withLines(tx, [order]);
     const money = await this.moneyOf(tx, [order]);
     const orders = parts.map(({ amount, items, shipping, ...key }) => ({
-      ...noticeOf(order),
+      ...eventOf(order),
       ...money.get(order.rid),
       part: { id: refundIdOf(key), amount, items, ...(shipping === null ? {} : { shipping }) },
       returned,
@@ -226,17 +228,17 @@ export class OrderAnnouncer {
     taken: ReadonlyMap<string, number>,
   ): Promise<void> {
     const lines = await presentLines(tx, orders);
-    const noticeOf = (order: OrderRow): OrderNotice => ({
-      ...notice(order, { taken: taken.get(order.rid)!, parts: 0 }),
+    const eventOf = (order: OrderRow): OrderEvent => ({
+      ...orderEvent(order, { taken: taken.get(order.rid)!, parts: 0 }),
       ...lines.get(order.rid),
     });
-    await this.outbox.add(tx, 'payment.returned', bodiesOfSale(saleId, orders, noticeOf));
+    await this.outbox.add(tx, 'payment.returned', bodiesOfSale(saleId, orders, eventOf));
   }
 
   /** The money of those orders that were paid, by id. Earlier releases read only `taken` and `tax`. */
-  private async moneyOf(tx: Transaction, orders: readonly OrderRow[]): Promise<Map<string, NoticeMoney>> {
+  private async moneyOf(tx: Transaction, orders: readonly OrderRow[]): Promise<Map<string, EventMoney>> {
     const paid = orders.filter(({ paidAt }) => paidAt !== null);
-    const found = new Map<string, NoticeMoney>();
+    const found = new Map<string, EventMoney>();
     for (const [rid, money] of await readOrderMoney(tx, paid, await this.taxedItemsOf(tx, paid))) {
       const { discount, surplus, taken, tax } = money;
       found.set(rid, { money, ...(discount + surplus === 0 ? {} : { taken }), ...(tax && { tax }) });
@@ -245,7 +247,7 @@ export class OrderAnnouncer {
   }
 
   /** Only the tax of paid orders, by id. An order without a rate or a charge costs no statement. */
-  private async taxOf(tx: Transaction, orders: readonly OrderRow[]): Promise<Map<string, NoticeMoney>> {
+  private async taxOf(tx: Transaction, orders: readonly OrderRow[]): Promise<Map<string, EventMoney>> {
     const hasTaxedItem = await this.taxedItemsOf(tx, orders);
     const wanted = orders.filter((order) => mayHaveTax(order, hasTaxedItem));
     return new Map([...(await taxOfOrders(tx, wanted))].map(([rid, tax]) => [rid, { tax }]));
@@ -260,8 +262,8 @@ export class OrderAnnouncer {
   }
 
   /** An order that has just been paid has no moves, so its lines cost no statement. */
-  private async firstLines(tx: Transaction, orders: readonly OrderRow[]): Promise<Map<string, NoticeLines>> {
-    const found = new Map<string, NoticeLines>();
+  private async firstLines(tx: Transaction, orders: readonly OrderRow[]): Promise<Map<string, EventOrderLines>> {
+    const found = new Map<string, EventOrderLines>();
     for (const [saleId, ofSale] of Map.groupBy(orders, (order) => order.saleId)) {
       const vouchers = await this.vouchers.ofSale(saleId, tx);
       for (const order of ofSale) found.set(order.rid, { lines: linesOf(order, vouchers), linesVersion: 0 });
@@ -270,30 +272,30 @@ export class OrderAnnouncer {
   }
 }
 
-type NoticeMoney = Pick<OrderNotice, 'money' | 'taken' | 'tax'>;
-type NoticeLines = Pick<OrderNotice, 'lines' | 'linesVersion'>;
+type EventMoney = Pick<OrderEvent, 'money' | 'taken' | 'tax'>;
+type EventOrderLines = Pick<OrderEvent, 'lines' | 'linesVersion'>;
 
 /** The lines of those orders that were paid, by id. */
-async function presentLines(tx: Transaction, orders: readonly OrderRow[]): Promise<Map<string, NoticeLines>> {
+async function presentLines(tx: Transaction, orders: readonly OrderRow[]): Promise<Map<string, EventOrderLines>> {
   const paid = orders.filter(({ paidAt }) => paidAt !== null);
   const found = await readLines(tx, paid);
   return new Map([...found].map(([rid, { lines, moves }]) => [rid, { lines, linesVersion: moves.length }]));
 }
 
-async function withLines(tx: Transaction, orders: readonly OrderRow[]): Promise<(order: OrderRow) => OrderNotice> {
+async function withLines(tx: Transaction, orders: readonly OrderRow[]): Promise<(order: OrderRow) => OrderEvent> {
   const lines = await presentLines(tx, orders);
-  return (order) => ({ ...notice(order), ...lines.get(order.rid) });
+  return (order) => ({ ...orderEvent(order), ...lines.get(order.rid) });
 }
 
 /** The bodies of the messages about these orders. Each is about one sale. */
-const bodiesOf = (orders: readonly OrderRow[], noticeOf?: (order: OrderRow) => OrderNotice) =>
-  [...Map.groupBy(orders, ({ saleId }) => saleId)].flatMap(([saleId, some]) => bodiesOfSale(saleId, some, noticeOf));
+const bodiesOf = (orders: readonly OrderRow[], eventOf?: (order: OrderRow) => OrderEvent) =>
+  [...Map.groupBy(orders, ({ saleId }) => saleId)].flatMap(([saleId, some]) => bodiesOfSale(saleId, some, eventOf));
 
 const bodiesOfSale = (
   saleId: string,
   orders: readonly OrderRow[],
-  noticeOf: (order: OrderRow) => OrderNotice = notice,
-) => chunks(orders, rowsMax).map((chunk) => ({ saleId, orders: chunk.map((order) => noticeOf(order)) }));
+  eventOf: (order: OrderRow) => OrderEvent = orderEvent,
+) => chunks(orders, rowsMax).map((chunk) => ({ saleId, orders: chunk.map((order) => eventOf(order)) }));
 
 /** What Redis has to store for this order. */
 export function syncRow(order: CountedOrder): SyncRow {
@@ -316,7 +318,7 @@ const isRefunded = ({ state, paidAt, amount }: OrderRow): boolean =>
   state === 'CLOSED' && paidAt !== null && amount > 0;
 
 /** @param money of the payment that goes back */
-function notice(order: OrderRow, money?: Pick<PaymentMoney, 'taken' | 'parts'>): OrderNotice {
+function orderEvent(order: OrderRow, money?: Pick<PaymentMoney, 'taken' | 'parts'>): OrderEvent {
   const cause = causeOf(order);
   const charges = chargesOf(order);
   return {

@@ -71,8 +71,8 @@ it('announces orders that are refunded together without an earlier refund', asyn
   const rids = (await at.place(own, [at.reservation(own), at.reservation(own)])).map(({ rid }) => rid);
   await at.tx((tx) => at.arbiter.markPaid(tx, own, rids));
   await at.tx((tx) => at.orders.startRefunding(tx, own, rids, 'sale-withdrawn'));
-  const notices = (await at.messages('order.changed', own)).flatMap(({ orders }) => orders);
-  expect(notices.map(({ returnedBefore }) => returnedBefore)).toEqual([undefined, undefined]);
+  const events = (await at.messages('order.changed', own)).flatMap(({ orders }) => orders);
+  expect(events.map(({ returnedBefore }) => returnedBefore)).toEqual([undefined, undefined]);
 });
 
 it('are so many that Postgres counts their values often, so it reads few of them', async () => {

@@ -93,7 +93,7 @@ describe('the purchase saga on Postgres', () => {
   );
 
   it.each(times(named(pivot, steps.length)))(
-    '%s after "%s" leaves the order unpaid, and the next notice pays it once',
+    '%s after "%s" leaves the order unpaid, and the next event pays it once',
     async (fault, name) => {
       const reservation = at.reservation(sale);
       await at.place(sale, [reservation]);

@@ -3,7 +3,7 @@ import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import type { SaleDocument } from '@floodgate/contracts';
 import { Jobs } from '@floodgate/platform';
 import { eventually } from '@floodgate/platform/testing';
-import { NoticeHandler } from '../../payment/race/notice.handler.js';
+import { PaymentWebhookHandler } from '../../payment/race/payment-webhook-handler.js';
 import { PostgresRecordsStore } from '../../records/reconcile/postgres-records.store.js';
 import { currency, OrderHarness, type Placed, price } from '../../support/order.harness.js';
 
@@ -21,7 +21,7 @@ afterAll(async () => {
 const both = <T>(work: (at: OrderHarness) => Promise<T>): Promise<T[]> => Promise.all([a, b].map(work));
 
 function notify(placed: Placed, paymentId: string, type: string): Promise<unknown> {
-  const notice = {
+  const event = {
     id: randomUUID(),
     type: `payment.${type}`,
     paymentId,
@@ -29,7 +29,7 @@ function notify(placed: Placed, paymentId: string, type: string): Promise<unknow
     amount: { amount: price, currency },
     occurredAt: new Date().toISOString(),
   };
-  return both((at) => at.service.get(NoticeHandler).handle('sandbox', notice));
+  return both((at) => at.service.get(PaymentWebhookHandler).handle('sandbox', event));
 }
 
 /** What happens to an order, at both instances at the same time, and the state in which it ends. */

@@ -81,8 +81,8 @@ describe('a winner', () => {
     await raffle.crowd(entries);
     const entry = await raffle.entry((await raffle.draw())[0]!);
     expect(entry.passesOn ?? false).toBe(passesOn);
-    const notice = expect.objectContaining({ rid: entry.reservationId, passesOn });
-    await eventually(() => expect(heard.created).toContainEqual(notice));
+    const event = expect.objectContaining({ rid: entry.reservationId, passesOn });
+    await eventually(() => expect(heard.created).toContainEqual(event));
   });
 });
 

@@ -131,7 +131,7 @@ const money: Declaration = {
       { rows: mentionsPerson('t.reason'), set: { reason: erased }, isExported: false },
     ],
   },
-  // A body has the ids and the amount that were read from a notice, not the provider's text.
+  // A body has the ids and the amount that were read from a webhook, not the provider's text.
   payment_event: { plain: 'provider event_id payment_id type body outcome altered_body' },
   provider_caller: { plain: 'instance_id' },
   provider_check: { plain: 'provider credentials_hash result problems' },

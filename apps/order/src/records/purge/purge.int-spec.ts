@@ -2,10 +2,10 @@ import type { PurgeHindrance, SaleDocument } from '@floodgate/contracts';
 import { sqlState } from '@floodgate/platform';
 import { callOf, eventually } from '@floodgate/platform/testing';
 import { afterAll, afterEach, beforeAll, describe, expect, it, jest } from '@jest/globals';
-import { NoticeHandler } from '../../payment/race/notice.handler.js';
+import { PaymentWebhookHandler } from '../../payment/race/payment-webhook-handler.js';
 import { accepted } from '../../support/accepted.js';
 import type { OrderHarness, Placed } from '../../support/order.harness.js';
-import { paymentNotice } from '../../support/payment-notice.js';
+import { paymentWebhook } from '../../support/payment-webhook.js';
 import { PurgeHarness, type EndedSale } from '../../support/purge.harness.js';
 
 jest.setTimeout(60_000);
@@ -120,7 +120,7 @@ describe('a purged sale', () => {
 
 describe('a capture that is reported after its sale was purged', () => {
   const notify = (placed: Placed, paymentId: string, type: string) =>
-    at.service.get(NoticeHandler).handle('sandbox', paymentNotice(placed, paymentId, type));
+    at.service.get(PaymentWebhookHandler).handle('sandbox', paymentWebhook(placed, paymentId, type));
   let sale: EndedSale;
   let late: string;
   let paid: string;
@@ -131,7 +131,7 @@ describe('a capture that is reported after its sale was purged', () => {
     at.provider.settle(late, 'captured');
   }, 60_000);
 
-  it('is refunded before the notice is accepted', async () => {
+  it('is refunded before the webhook is accepted', async () => {
     at.provider.away = true;
     await expect(notify(sale.orders.open, late, 'captured')).rejects.toThrow('is not refunded yet');
     at.provider.away = false;

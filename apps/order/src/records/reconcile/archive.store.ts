@@ -33,7 +33,7 @@ const againAfter = `CASE WHEN ${rehearsal} THEN interval '5 seconds' ELSE interv
  * The keys of an archived sale are deleted after this time. By then, all instances of seckill have read the list of
  * lanes again, and do not take the missing keys for lost data.
  */
-const noticedWithinSeconds = 12;
+const detectedWithinSeconds = 12;
 
 /** Records which sales have left Redis. */
 @Injectable()
@@ -107,7 +107,7 @@ export class ArchiveStore {
   async leaving(): Promise<LeavingSale[]> {
     return this.database.query<LeavingSale>(
       `SELECT a.sale_id AS "saleId", s.lanes, ARRAY(SELECT i.item_id FROM sale_item i WHERE i.sale_id = a.sale_id AND i.kind = 'voucher') AS "voucherIds"
-       FROM sale_archive a JOIN sale s USING (sale_id) WHERE a.removed_at IS NULL AND s.archived_at < clock_timestamp() - interval '${noticedWithinSeconds} seconds'`,
+       FROM sale_archive a JOIN sale s USING (sale_id) WHERE a.removed_at IS NULL AND s.archived_at < clock_timestamp() - interval '${detectedWithinSeconds} seconds'`,
     );
   }
 

@@ -215,7 +215,7 @@ describe('the audit', () => {
     expect(view.findings.join('\n')).toMatch(finding);
   });
 
-  it('is unknown while the notice of a capture is late, until the poller has given up', async () => {
+  it('is unknown while the webhook of a capture is late, until the poller has given up', async () => {
     const { sale, open } = await scene();
     const { paymentId } = await at.payment(open);
     at.provider.payments.get(paymentId)!.state = 'captured';

@@ -5,8 +5,8 @@ import type { PostgresRecords } from './postgres-records.store.js';
 /** What a comparison of our payments with the providers' books has found. */
 export interface BookComparison {
   faults: { rid: string; text: string }[];
-  /** Payments that a provider has captured, and whose notice we still expect. */
-  lateNotices: number;
+  /** Payments that a provider has captured, and whose webhook we still expect. */
+  lateWebhooks: number;
 }
 
 /** Compares money: each paid order needs its payment, and each captured payment needs an order. */
@@ -28,15 +28,15 @@ export function compareBook(postgres: PostgresRecords, book: readonly BookedPaym
     )
       report(order.rid, `paid, and ${order.returned} refunded, the provider has refunded ${payment.refunded}`);
   }
-  let lateNotices = 0;
+  let lateWebhooks = 0;
   for (const { paymentId, orderId, captured, refunded } of book) {
     const returned = refunded + (postgres.byStaff.get(paymentId) ?? 0);
     // Payments that are being refunded or reacquire units count as settling.
     if (standing.has(paymentId) || postgres.underWay.has(paymentId) || captured <= returned) continue;
-    if (postgres.polled.has(paymentId)) lateNotices++;
+    if (postgres.polled.has(paymentId)) lateWebhooks++;
     else report(orderId, `the provider captured ${captured} and refunded ${refunded}, no order stands for it`);
   }
-  return { faults, lateNotices };
+  return { faults, lateWebhooks };
 }
 
 export const countPayments = (book: readonly BookedPayment[]): AuditView['payments'] => ({

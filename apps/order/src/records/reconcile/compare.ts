@@ -68,7 +68,7 @@ export function compare(records: Records): Comparison {
   const lost = new Set<string>();
   const differences: Drift[] = [];
   if (Array.isArray(records.redis)) compareRedis(postgres, records.redis, { lost, duplicated, differences });
-  const book = records.book === 'unreachable' ? { faults: [], lateNotices: 0 } : compareBook(postgres, records.book);
+  const book = records.book === 'unreachable' ? { faults: [], lateWebhooks: 0 } : compareBook(postgres, records.book);
   for (const { rid } of book.faults) unexplained.add(rid);
   const bookFaults = book.faults.map(({ text }) => text);
   return {
@@ -82,7 +82,7 @@ export function compare(records: Records): Comparison {
     differences,
     faults: [...faults, ...bookFaults],
     bookFaults,
-    ...settlingOf(records, book.lateNotices),
+    ...settlingOf(records, book.lateWebhooks),
     items: postgres.items.map((item) => ({
       itemId: item.itemId,
       quota: item.quota,
@@ -174,7 +174,7 @@ function compareRedis(
   }
 }
 
-function settlingOf(records: Records, lateNotices: number): { settling: number; open: string[] } {
+function settlingOf(records: Records, lateWebhooks: number): { settling: number; open: string[] } {
   const { outbox, closing, refunding, refunds, reacquiring, codes, stuck } = records.postgres.settling;
   const relay =
     records.relay +
@@ -186,7 +186,7 @@ function settlingOf(records: Records, lateNotices: number): { settling: number; 
     [closing, 'orders being closed'],
     [refunding, 'orders being refunded'],
     [refunds, 'refunds waiting'],
-    [lateNotices, 'captured payments waiting for their notice'],
+    [lateWebhooks, 'captured payments waiting for their notice'],
     [codes, 'orders waiting for codes'],
     [reacquiring, 'late payments waiting for their units'],
   ];

@@ -73,7 +73,7 @@ export interface PostgresRecords {
   unsettled: number;
   paid: PaidOrder[];
   payments: { captured: number; refunded: number; partlyRefunded: number };
-  /** Payments without money that the poller still asks about. If a provider has captured one, its notice is only late. */
+  /** Payments without money that the poller still asks about. If a provider has captured one, its webhook is only late. */
   polled: Set<string>;
   /** Payments whose money is being refunded or moved to a new order, or was given back outside of the provider. */
   underWay: Set<string>;

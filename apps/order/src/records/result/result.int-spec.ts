@@ -2,13 +2,13 @@ import { randomBytes, randomUUID } from 'node:crypto';
 import type { Actor, Ask, SaleDocument } from '@floodgate/contracts';
 import { callOf, eventually } from '@floodgate/platform/testing';
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
-import { NoticeHandler } from '../../payment/race/notice.handler.js';
+import { PaymentWebhookHandler } from '../../payment/race/payment-webhook-handler.js';
 import { addMoves } from '../../purchase/order/lines.store.js';
 import { AddWavesJob } from '../../stock/stock-change/add-waves.job.js';
 import { PassOnUnitsJob } from '../../stock/stock-change/pass-on-units.job.js';
 import { accepted } from '../../support/accepted.js';
 import type { Placed } from '../../support/order.harness.js';
-import { paymentNotice } from '../../support/payment-notice.js';
+import { paymentWebhook } from '../../support/payment-webhook.js';
 import { VoucherHarness } from '../../support/voucher.harness.js';
 import type { Units } from './item-units.js';
 
@@ -54,7 +54,9 @@ async function pay(placed: Placed) {
   const { at } = harness;
   const { paymentId, amount } = await at.payment(placed);
   at.provider.settle(paymentId, 'captured');
-  await at.service.get(NoticeHandler).handle('sandbox', paymentNotice(placed, paymentId, 'captured', { amount }));
+  await at.service
+    .get(PaymentWebhookHandler)
+    .handle('sandbox', paymentWebhook(placed, paymentId, 'captured', { amount }));
   return { ...placed, paymentId, amount };
 }
 

@@ -2,9 +2,9 @@ import { randomUUID } from 'node:crypto';
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import type { Actor, Answer, StoryView } from '@floodgate/contracts';
 import { eventually } from '@floodgate/platform/testing';
-import { NoticeHandler } from '../../payment/race/notice.handler.js';
+import { PaymentWebhookHandler } from '../../payment/race/payment-webhook-handler.js';
 import { OrderHarness, type Placed } from '../../support/order.harness.js';
-import { paymentNotice } from '../../support/payment-notice.js';
+import { paymentWebhook } from '../../support/payment-webhook.js';
 
 let at: OrderHarness;
 beforeAll(async () => {
@@ -40,7 +40,7 @@ async function paid(): Promise<Placed> {
   const placed = await at.order();
   const { paymentId } = await at.payment(placed);
   at.provider.settle(paymentId, 'captured');
-  await at.service.get(NoticeHandler).handle('sandbox', paymentNotice(placed, paymentId, 'captured'));
+  await at.service.get(PaymentWebhookHandler).handle('sandbox', paymentWebhook(placed, paymentId, 'captured'));
   return placed;
 }
 

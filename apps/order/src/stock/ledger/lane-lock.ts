@@ -21,7 +21,7 @@ let isWaitingAgain = false;
 const lockedBy = new WeakMap<Transaction, Set<string>>();
 
 /**
- * Takes the lane's advisory lock until the transaction ends. A transaction that waits occupies a connection, so notices, requests and jobs
+ * Takes the lane's advisory lock until the transaction ends. A transaction that waits occupies a connection, so webhooks, requests and jobs
  * of one blocked lane could use up the pool of all sales. Therefore this is a circuit breaker: while a lane is blocked, transactions
  * take its lock only if it is free.
  * @throws BusyError

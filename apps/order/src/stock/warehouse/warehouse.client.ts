@@ -15,7 +15,7 @@ const answerSchema = z.object({ operationId: z.string(), units: z.int().min(0) }
 /**
  * Sends requests to the outside warehouse: `PUT {url}/operations/{operationId}` `{ kind, merchantId, skuId, units }` →
  * 200 `{ operationId, units }`: the units granted or taken back. A repeated request with the same id gets the same
- * answer and has no further effect. Signed like payment notices: `x-signature: t=<unix seconds>,v1=<hex HMAC-SHA256 of
+ * answer and has no further effect. Signed like payment webhooks: `x-signature: t=<unix seconds>,v1=<hex HMAC-SHA256 of
  * "<t>.<operationId>.<raw body>">`.
  */
 export class WarehouseClient {

@@ -13,7 +13,7 @@ import { editSale } from '../draft/edit-sale.js';
 import type { FieldChange, Sale } from '../sale.js';
 import { draftSale } from '../../support/sale.samples.js';
 import { saleView } from '../sale.view.js';
-import { approveProposal, noticeMs } from './change-sale.js';
+import { approveProposal, leadTimeMs } from './change-sale.js';
 import { nameOf } from './proposal.view.js';
 
 type Field = FieldChange['field'];
@@ -111,21 +111,21 @@ describe('a change of a sale', () => {
   });
 
   it('that comes too late for a time is refused, with the latest possible time', () => {
-    const late = { code: 'INVALID_TRANSITION', detail: expect.stringContaining(iso(closesAtMs - noticeMs.closing)) };
-    expect(change('OPEN', patches.closesAtMs, closesAtMs - noticeMs.closing + 1)).toMatchObject(late);
-    expect(change('OPEN', patches.closesAtMs, closesAtMs - noticeMs.closing)).toMatchObject({ ok: true });
-    expect(change('ARMED', patches.opensAtMs, opensAtMs - noticeMs.opening + 1)).toMatchObject({
-      detail: expect.stringContaining(iso(opensAtMs - noticeMs.opening)),
+    const late = { code: 'INVALID_TRANSITION', detail: expect.stringContaining(iso(closesAtMs - leadTimeMs.closing)) };
+    expect(change('OPEN', patches.closesAtMs, closesAtMs - leadTimeMs.closing + 1)).toMatchObject(late);
+    expect(change('OPEN', patches.closesAtMs, closesAtMs - leadTimeMs.closing)).toMatchObject({ ok: true });
+    expect(change('ARMED', patches.opensAtMs, opensAtMs - leadTimeMs.opening + 1)).toMatchObject({
+      detail: expect.stringContaining(iso(opensAtMs - leadTimeMs.opening)),
     });
     const { sale, nowMs } = saleIn('OPEN');
-    expect(editSale(sale, { closesAt: iso(nowMs + noticeMs.closing - 1) }, merchant, nowMs)).toMatchObject({
+    expect(editSale(sale, { closesAt: iso(nowMs + leadTimeMs.closing - 1) }, merchant, nowMs)).toMatchObject({
       ok: false,
     });
   });
 
   it('cannot move the opening to a time that is too soon, or behind the end', () => {
     const { nowMs } = saleIn('APPROVED');
-    const earliestMs = nowMs + noticeMs.earlierOpening;
+    const earliestMs = nowMs + leadTimeMs.earlierOpening;
     expect(change('APPROVED', { opensAt: iso(earliestMs) })).toMatchObject({ ok: true });
     expect(change('APPROVED', { opensAt: iso(earliestMs - 1) })).toMatchObject({
       ...{ code: 'INVALID_TRANSITION', detail: expect.stringContaining(iso(earliestMs)) },
@@ -167,7 +167,7 @@ describe('a change of a sale', () => {
     const { amount } = first!.price;
     expect([repriced(true, amount - 1), repriced(true, amount + 1), repriced(false, amount + 1)]).toEqual([
       [nowMs + 5, undefined],
-      [nowMs + 5 + noticeMs.higherPrice, undefined],
+      [nowMs + 5 + leadTimeMs.higherPrice, undefined],
       [undefined, undefined],
     ]);
   });
@@ -196,7 +196,7 @@ describe('a change of a sale', () => {
     expect(approveProposal(proposed, same, nowMs, nowMs)).toMatchObject({ code: 'FORBIDDEN' });
     expect(approveProposal(proposed, merchant, nowMs, nowMs)).toMatchObject({ code: 'FORBIDDEN' });
     expect(approveProposal(sale, approver, nowMs, nowMs)).toMatchObject({ code: 'INVALID_TRANSITION' });
-    const lateMs = opensAtMs - noticeMs.opening + 1;
+    const lateMs = opensAtMs - leadTimeMs.opening + 1;
     expect(approveProposal(proposed, approver, nowMs, lateMs)).toMatchObject({ code: 'INVALID_TRANSITION' });
   });
 

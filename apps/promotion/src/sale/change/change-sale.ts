@@ -35,7 +35,7 @@ import { worseForEntrants } from './worse-for-entrants.js';
  * numbers of the waiting line, and to arm the sale. A higher price applies so long after the change, so that buyers do not pay more than
  * their page shows.
  */
-export const noticeMs = {
+export const leadTimeMs = {
   opening: 30_000,
   earlierOpening: armLeadMs + 60_000,
   closing: 5_000,
@@ -98,7 +98,7 @@ function datePrices(sale: Sale, items: readonly SaleItem[], nowMs: number): Sale
   return items.map((item, at) => {
     const { price, listPrice } = sale.items[at]!;
     if (!sale.isCopied || isDeepStrictEqual([price, listPrice], [item.price, item.listPrice])) return item;
-    return { ...item, priceFromMs: nowMs + (item.price.amount > price.amount ? noticeMs.higherPrice : 0) };
+    return { ...item, priceFromMs: nowMs + (item.price.amount > price.amount ? leadTimeMs.higherPrice : 0) };
   });
 }
 
@@ -140,7 +140,7 @@ export function changeRules(sale: Sale, nowMs: number, actor?: CheckedActor): Vi
   const effectFor = (field: keyof typeof allTerms): Effect => {
     const effect = allTerms[field].change[state];
     if (effect === 'draft') return effect;
-    const isTooLate = field === 'opensAtMs' && nowMs > sale.opensAtMs - noticeMs.opening;
+    const isTooLate = field === 'opensAtMs' && nowMs > sale.opensAtMs - leadTimeMs.opening;
     return isTooLate || (field === 'audience' && !sale.audience) ? 'refused' : effect;
   };
   const having = (effect: Effect): string[] =>
@@ -173,15 +173,15 @@ function isLonger({ from, to }: FieldChange): boolean {
 function timeFault(sale: Sale, changes: Partial<Sale>, nowMs: number): Cause | null {
   const { opensAtMs, closesAtMs } = changes;
   if (opensAtMs !== undefined) {
-    if (opensAtMs < sale.opensAtMs && opensAtMs < nowMs + noticeMs.earlierOpening)
-      return because('opening-too-soon', { earliest: isoTime(nowMs + noticeMs.earlierOpening) });
-    if (nowMs > sale.opensAtMs - noticeMs.opening)
-      return because('opening-fixed', { until: isoTime(sale.opensAtMs - noticeMs.opening) });
+    if (opensAtMs < sale.opensAtMs && opensAtMs < nowMs + leadTimeMs.earlierOpening)
+      return because('opening-too-soon', { earliest: isoTime(nowMs + leadTimeMs.earlierOpening) });
+    if (nowMs > sale.opensAtMs - leadTimeMs.opening)
+      return because('opening-fixed', { until: isoTime(sale.opensAtMs - leadTimeMs.opening) });
   }
   if (closesAtMs === undefined) return null;
-  if (nowMs > sale.closesAtMs - noticeMs.closing)
-    return because('closing-fixed', { until: isoTime(sale.closesAtMs - noticeMs.closing) });
-  return closesAtMs < nowMs + noticeMs.closing
-    ? because('closing-too-soon', { earliest: isoTime(nowMs + noticeMs.closing) })
+  if (nowMs > sale.closesAtMs - leadTimeMs.closing)
+    return because('closing-fixed', { until: isoTime(sale.closesAtMs - leadTimeMs.closing) });
+  return closesAtMs < nowMs + leadTimeMs.closing
+    ? because('closing-too-soon', { earliest: isoTime(nowMs + leadTimeMs.closing) })
     : null;
 }

@@ -9,7 +9,7 @@ import { GetReady } from '../../recipient/get-ready.js';
 import { Reminders } from '../../remind/reminders.js';
 import { useWords } from '../../texts/words.js';
 import { Dock } from '../dock.js';
-import { OutdatedNotice } from '../outdated-notice.js';
+import { OutdatedBanner } from '../outdated-banner.js';
 import { OwnReservations } from '../own-reservations.js';
 import { Showcase } from '../product/showcase.js';
 import { SaleLogin } from '../sale-login.js';
@@ -61,7 +61,7 @@ export function RafflePanel(props: Props): JSX.Element {
   const isCardFirst = !!entry && !takesEntries(stage);
   return (
     <>
-      <OutdatedNotice refusal={view.outdated ?? watched.outdated ?? entering.outdated} />
+      <OutdatedBanner refusal={view.outdated ?? watched.outdated ?? entering.outdated} />
       <section class="sale raffle" data-stage={stage}>
         {isCardFirst && card}
         <OwnReservations {...{ sale, client, view, purchase }} />

@@ -28,14 +28,14 @@ describe('a link that carries no more data', () => {
       others.sendToQueue(queue, Buffer.from('{}'));
       await delivered;
       proxy.silence();
-      const noticed = async (check: () => unknown): Promise<number> => {
+      const detected = async (check: () => unknown): Promise<number> => {
         const silentSince = performance.now();
         await eventually(check, 2 * deadLinkMs);
         return performance.now() - silentSince;
       };
       const [service, broker] = await Promise.all([
-        noticed(() => expect(connection.model).toBeUndefined()),
-        noticed(async () => expect((await others.checkQueue(queue)).messageCount).toBe(1)),
+        detected(() => expect(connection.model).toBeUndefined()),
+        detected(async () => expect((await others.checkQueue(queue)).messageCount).toBe(1)),
       ]);
       expect(service).toBeLessThan(deadLinkMs + 4_000);
       expect(broker).toBeLessThan(deadLinkMs + 4_000);

@@ -21,7 +21,7 @@ class GrabController {
   }
 }
 
-/** The other steps of a purchase. It checks no token, and no signature of a notice. */
+/** The other steps of a purchase. It checks no token, and no signature of a webhook. */
 @Controller()
 class PurchaseController {
   private readonly secret = randomBytes(32);
@@ -46,8 +46,8 @@ class PurchaseController {
 
   @Post('notices')
   @HttpCode(200)
-  notice(@Body() notice: object): Promise<unknown> {
-    return firstValueFrom(this.payments.send('payment.notice', notice));
+  webhook(@Body() webhook: object): Promise<unknown> {
+    return firstValueFrom(this.payments.send('payment.notice', webhook));
   }
 }
 

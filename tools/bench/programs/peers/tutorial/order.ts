@@ -73,7 +73,7 @@ class PaymentController {
   }
 
   @MessagePattern('payment.notice')
-  notice(@Payload() { paymentId }: { paymentId: string }): Promise<PeerOrder> {
+  webhook(@Payload() { paymentId }: { paymentId: string }): Promise<PeerOrder> {
     return database.transaction(async (manager) => {
       const payment = await manager.findOneByOrFail(PeerPayment, { id: paymentId });
       await manager.save(Object.assign(payment, { state: 'CAPTURED' }));

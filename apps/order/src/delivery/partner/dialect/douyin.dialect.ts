@@ -108,12 +108,12 @@ export class DouyinDialect implements Dialect {
           ...wanted(body, sku.third_sku_id),
           paid: typeof amount?.pay_amount === 'number' ? { amount: amount.pay_amount, currency: 'CNY' } : null,
         }));
-      // Douyin sends no notice about a refund that we have allowed.
+      // Douyin sends no webhook about a refund that we have allowed.
       case 'refund':
         return readBody(request, bodies.refund, (body) => refundOf(body.order_id, body.certificates, true));
       case 'refund-notice':
-        return readBody(request, bodies.refundNotice, ({ order_id: orderId, notice_list: notices }) => {
-          const made = notices.filter(({ audit_result: result }) => result !== results.no);
+        return readBody(request, bodies.refundNotice, ({ order_id: orderId, notice_list: webhooks }) => {
+          const made = webhooks.filter(({ audit_result: result }) => result !== results.no);
           return made.length > 0 ? refundOf(orderId, made, false) : { kind: 'query', orderIds: [orderId] };
         });
       case 'query':

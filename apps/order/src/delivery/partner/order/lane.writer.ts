@@ -1,7 +1,7 @@
 import type { Refusal } from '@floodgate/contracts';
 import { Batchers, Database, type LaneKey, type Transaction } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
-import { togetherInLane } from '../../../payment/race/notice.handler.js';
+import { togetherInLane } from '../../../payment/race/payment-webhook-handler.js';
 import { lockStock } from '../../../stock/ledger/lane-stock.js';
 import type { RefundCall } from '../dialect/dialect.js';
 import { afterRefund, afterRefusal, nextStep, type Change, type RefusedReservation } from './next-step.js';
@@ -17,7 +17,7 @@ type Write = OrderKey & { cause: Cause };
 /** Makes all changes of partners' orders. Each is decided again under the locks, because the caller's copy of the order may be old. */
 @Injectable()
 export class LaneWriter {
-  /** As for payment notices: a second transaction would only wait for the lane's lock. */
+  /** As for payment webhooks: a second transaction would only wait for the lane's lock. */
   private readonly lanes = new Batchers((lane: LaneKey, writes: Write[]) => this.commit(lane, writes), togetherInLane);
 
   constructor(

@@ -1,7 +1,7 @@
 import { setTimeout as wait } from 'node:timers/promises';
 import { Injectable } from '@nestjs/common';
 import { outsideName, paymentOf } from '../../../payment/provider/outside.provider.js';
-import { NoticeHandler } from '../../../payment/race/notice.handler.js';
+import { PaymentWebhookHandler } from '../../../payment/race/payment-webhook-handler.js';
 import { LaneWriter } from './lane.writer.js';
 import { nextStep, type Step } from './next-step.js';
 import type { PartnerOrder, Voucher } from './partner-order.js';
@@ -24,7 +24,7 @@ export class OrderDriver {
     private readonly orders: PartnerOrderStore,
     private readonly reserver: VoucherReserver,
     private readonly writer: LaneWriter,
-    private readonly notices: NoticeHandler,
+    private readonly webhooks: PaymentWebhookHandler,
   ) {}
 
   /** Resolves when the order is done, and at the latest after `maxMs`, even if a step hangs. */
@@ -62,7 +62,7 @@ export class OrderDriver {
     if (step.next === 'change') await this.writer.write(order, null);
     else if (step.next === 'reserve') await this.reserve(order, step.vouchers, held);
     else if (step.next === 'report-money')
-      await Promise.all(step.vouchers.map(({ money }) => this.notices.handleAnswer(outsideName, paymentOf(money!))));
+      await Promise.all(step.vouchers.map(({ money }) => this.webhooks.handleAnswer(outsideName, paymentOf(money!))));
   }
 
   private async reserve(order: PartnerOrder, vouchers: readonly Voucher[], held: Set<string>): Promise<void> {

@@ -7,9 +7,9 @@ import { recordWithdrawalRefunds } from '../../../migrations/record-withdrawal-r
 import { ShopTermsConsumer } from '../../../stock/sale/shop-terms.consumer.js';
 import { accepted } from '../../../support/accepted.js';
 import { currency } from '../../../support/order.harness.js';
-import { paymentNotice } from '../../../support/payment-notice.js';
+import { paymentWebhook } from '../../../support/payment-webhook.js';
 import { merchantOf, named, VoucherHarness } from '../../../support/voucher.harness.js';
-import { NoticeHandler } from '../../race/notice.handler.js';
+import { PaymentWebhookHandler } from '../../race/payment-webhook-handler.js';
 
 jest.setTimeout(60_000);
 
@@ -54,7 +54,9 @@ async function bought(basket: Basket, { hasFee = true } = {}) {
   const document = async () => (await client().ask('describe-orders', { rids: [rid], actor: null })).orders[0]!;
   const payment = (await document()).amount.amount > 0 ? await at.payment(placed) : null;
   const notify = (type: string, amount = payment!.amount) =>
-    at.service.get(NoticeHandler).handle('sandbox', paymentNotice(placed, payment!.paymentId, type, { amount }));
+    at.service
+      .get(PaymentWebhookHandler)
+      .handle('sandbox', paymentWebhook(placed, payment!.paymentId, type, { amount }));
   if (payment) {
     at.provider.settle(payment.paymentId, 'captured');
     await notify('captured');

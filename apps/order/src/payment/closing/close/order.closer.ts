@@ -5,7 +5,7 @@ import { Injectable } from '@nestjs/common';
 import { Arbiter } from '../../../purchase/place-order/arbiter.js';
 import { paymentOrderOf, PaymentStore, type PaymentRow } from '../../books/payment.store.js';
 import { PaymentProviders } from '../../provider/payment-providers.js';
-import { NoticeHandler } from '../../race/notice.handler.js';
+import { PaymentWebhookHandler } from '../../race/payment-webhook-handler.js';
 
 /** An order in CLOSING, with its reason. */
 export interface ClosingOrder {
@@ -53,7 +53,7 @@ export class OrderCloser {
     private readonly database: Database,
     private readonly payments: PaymentStore,
     private readonly providers: PaymentProviders,
-    private readonly notices: NoticeHandler,
+    private readonly webhooks: PaymentWebhookHandler,
     private readonly arbiter: Arbiter,
   ) {}
 
@@ -87,7 +87,7 @@ export class OrderCloser {
       crashPoint('close.after-provider');
       if (found.state === 'open') return unknown('the provider leaves the payment open');
       if (found.state === 'closed' || found.state === 'expired') return closed;
-      const outcome = await this.notices.handleAnswer(payment.provider, found);
+      const outcome = await this.webhooks.handleAnswer(payment.provider, found);
       // Such a capture (for example of a wrong amount) needs people to look at it. Until then the units stay held.
       if (found.state === 'captured')
         return outcome === 'mark-paid' ? { word: 'paid', problem: null } : unknown(`captured, and judged ${outcome}`);

@@ -3,9 +3,9 @@ import { itemId, type Actor, type Ask, type SaleDocument } from '@floodgate/cont
 import { callOf, eventually } from '@floodgate/platform/testing';
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import type { Placed } from '../../../support/order.harness.js';
-import { paymentNotice } from '../../../support/payment-notice.js';
+import { paymentWebhook } from '../../../support/payment-webhook.js';
 import { merchantOf, named, VoucherHarness } from '../../../support/voucher.harness.js';
-import { NoticeHandler } from '../../race/notice.handler.js';
+import { PaymentWebhookHandler } from '../../race/payment-webhook-handler.js';
 
 let vouchers: VoucherHarness;
 beforeAll(async () => {
@@ -53,7 +53,9 @@ async function pay(placed: Placed): Promise<string> {
   const { paymentId, amount } = await at.payment(placed);
   at.provider.settle(paymentId, 'captured');
   expect(
-    await at.service.get(NoticeHandler).handle('sandbox', paymentNotice(placed, paymentId, 'captured', { amount })),
+    await at.service
+      .get(PaymentWebhookHandler)
+      .handle('sandbox', paymentWebhook(placed, paymentId, 'captured', { amount })),
   ).toBe('mark-paid');
   return paymentId;
 }
@@ -219,18 +221,18 @@ describe('a partial refund', () => {
   it("that the buyer's bank sends back waits for staff, who can return the money in another way", async () => {
     const { at } = vouchers;
     const placed = await paid();
-    const notice = (type: string, amount: number, more = {}) =>
+    const webhook = (type: string, amount: number, more = {}) =>
       at.service
-        .get(NoticeHandler)
-        .handle('sandbox', paymentNotice(placed, placed.paymentId, type, { amount: money(amount), ...more }));
+        .get(PaymentWebhookHandler)
+        .handle('sandbox', paymentWebhook(placed, placed.paymentId, type, { amount: money(amount), ...more }));
     for (const amount of [100, 40]) {
       expect(await refund(placed, { amount: money(amount) })).toMatchObject({ ok: true });
       await eventually(() => expect(heard('order.part-refunded', placed)).toHaveLength(amount === 100 ? 1 : 2));
     }
     // These are about a third refund, about another attempt of the second, and about one in the dashboard.
     for (const refundId of [`refund.${placed.paymentId}~2`, `refund.${placed.paymentId}~1.1`, 'theirs'])
-      expect(await notice('refund-failed', 40, { refundId })).toBe('old-news');
-    expect(await notice('refund-failed', 40, { refundId: `refund.${placed.paymentId}~1` })).toBe('refund-failed');
+      expect(await webhook('refund-failed', 40, { refundId })).toBe('old-news');
+    expect(await webhook('refund-failed', 40, { refundId: `refund.${placed.paymentId}~1` })).toBe('refund-failed');
     const waiting = async () => {
       const answer = await at.service.client.ask('listSagas', callOf({ query: { limit: 100 } }));
       return answer.ok ? answer.value.items.filter(({ orderId }) => orderId === placed.rid) : [];

@@ -15,7 +15,7 @@ interface Props {
 type Counts = Pick<UnpaidReservations, 'open' | 'abandoned' | 'left'>;
 
 /** Warns before the last reservation that the buyer can leave unpaid, and says why there are no more. */
-export function UnpaidNotice(props: Props): JSX.Element | null {
+export function UnpaidBanner(props: Props): JSX.Element | null {
   const t = useUnpaidTexts();
   const counts = useCounts(props);
   const isBarred = counts !== null && counts.left <= 0;

@@ -1,7 +1,7 @@
-import type { OrderDocumentView, OrderNotice } from '@floodgate/contracts';
+import type { OrderDocumentView, OrderEvent } from '@floodgate/contracts';
 
 /** What a message about a paid order says of it. */
-export const noticeOf = (order: OrderDocumentView): OrderNotice => ({
+export const eventOf = (order: OrderDocumentView): OrderEvent => ({
   rid: order.id,
   accountId: order.accountId,
   version: order.version,
@@ -19,5 +19,5 @@ export const noticeOf = (order: OrderDocumentView): OrderNotice => ({
 });
 
 /** An older order service sends no charges. */
-const chargesOf = ({ charges }: Partial<OrderDocumentView['money']> = {}): Pick<OrderNotice, 'charges'> =>
+const chargesOf = ({ charges }: Partial<OrderDocumentView['money']> = {}): Pick<OrderEvent, 'charges'> =>
   charges?.length ? { charges: charges.map(({ kind, amount }) => ({ kind, amount: amount.amount })) } : {};

@@ -1,14 +1,14 @@
 import { createHmac, randomUUID } from 'node:crypto';
-import type { ProviderNotice } from '@floodgate/payment-providers';
+import type { ProviderWebhook } from '@floodgate/payment-providers';
 import { currency, price, type Placed } from './order.harness.js';
 
-/** The notice that a provider would send about a payment of this order. `type` without `payment.`. */
-export function paymentNotice(
+/** The webhook that a provider would send about a payment of this order. `type` without `payment.`. */
+export function paymentWebhook(
   { rid }: Pick<Placed, 'rid'>,
   paymentId: string,
   type: string,
-  changes: Partial<ProviderNotice> = {},
-): ProviderNotice {
+  changes: Partial<ProviderWebhook> = {},
+): ProviderWebhook {
   return {
     id: randomUUID(),
     type: `payment.${type}`,

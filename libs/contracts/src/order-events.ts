@@ -8,7 +8,7 @@ import { shopTermsSchema } from './shop.js';
 import { taxRowSchema } from './tax.js';
 
 /** The public part of an order at one version. */
-export const orderNoticeSchema = z.object({
+export const orderEventSchema = z.object({
   rid: idSchema,
   accountId: accountSchema,
   version: z.int().min(1),
@@ -40,7 +40,7 @@ export const orderNoticeSchema = z.object({
   handedOver: z.boolean().optional(),
   /** The order is paid, and its payment is being given back. */
   refunding: z.boolean().optional(),
-  /** Absent: it was never paid, or an earlier release has sent the notice. */
+  /** Absent: it was never paid, or an earlier release has sent the event. */
   paidAtMs: timeMs.optional(),
   /** Only if the order was paid. `linesVersion` rises with each move, also while `version` stays. */
   lines: z.array(orderLineSchema).optional(),
@@ -62,15 +62,15 @@ export const orderNoticeSchema = z.object({
   /** With `won`: other entries wait for the item, and the raffle still runs at `payByMs`. */
   passesOn: z.boolean().optional(),
 });
-export type OrderNotice = z.infer<typeof orderNoticeSchema>;
-export const orderNotices = z.object({ saleId: idSchema, orders: z.array(orderNoticeSchema).min(1) });
+export type OrderEvent = z.infer<typeof orderEventSchema>;
+export const orderEvents = z.object({ saleId: idSchema, orders: z.array(orderEventSchema).min(1) });
 
 /** An order whose goods are on their way or have arrived. */
-export const parcelNotices = z.object({
+export const parcelEvents = z.object({
   saleId: idSchema,
   orders: z
     .array(
-      orderNoticeSchema.extend({
+      orderEventSchema.extend({
         /** `to`: the recipient in one line. */
         parcel: z.object({
           carrier: z.string().nullable(),

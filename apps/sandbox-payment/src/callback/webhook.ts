@@ -1,5 +1,5 @@
-/** A notice as it is stored. `refund` is set if it is about a refund at a fake provider. */
-export interface StoredNotice {
+/** A webhook as it is stored. `refund` is set if it is about a refund at a fake provider. */
+export interface StoredWebhook {
   id: string;
   type: string;
   paymentId: string;

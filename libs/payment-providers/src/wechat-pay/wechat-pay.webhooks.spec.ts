@@ -2,13 +2,13 @@ import { generateKeyPairSync, type KeyObject } from 'node:crypto';
 import { afterAll, describe, expect, it } from '@jest/globals';
 import { WalletHttp } from '../wallet/wallet.http.js';
 import { WechatPayClient } from './wechat-pay.client.js';
-import { WechatPayNotices } from './wechat-pay.notices.js';
+import { WechatPayWebhooks } from './wechat-pay.webhooks.js';
 import sdk from 'wechatpay-axios-plugin';
 
 const { Aes, Formatter, Hash, Rsa, Transformer } = sdk;
 const [last, next, other] = [1, 2, 3].map(() => generateKeyPairSync('rsa', { modulusLength: 2_048 }));
-const noticeKeys = ['a'.repeat(32), 'b'.repeat(32)];
-const receiver = { appId: 'wx0000000000000009', merchantId: '1900000009', noticeKeys };
+const webhookKeys = ['a'.repeat(32), 'b'.repeat(32)];
+const receiver = { appId: 'wx0000000000000009', merchantId: '1900000009', noticeKeys: webhookKeys };
 const http = new WalletHttp('wechat-pay', 'http://127.0.0.1:1', { perSecond: 1, perEndpoint: 1 });
 const client = new WechatPayClient(http, {
   ...receiver,
@@ -26,7 +26,7 @@ const made = {
   create_time: '2026-12-24T01:05:09+08:00',
   amount: { refund: 880, total: 8_880 },
 };
-const notices = new WechatPayNotices(
+const webhooks = new WechatPayWebhooks(
   client,
   { find: async () => null, noteRefund: async () => null },
   { find: async (refundNo) => (refundNo === '7001' ? made : null) },
@@ -57,7 +57,7 @@ interface Sender {
 }
 function read(
   content: object,
-  { event = 'TRANSACTION.SUCCESS', serial = 'last', key, noticeKey = noticeKeys[0]!, ageSeconds = 0 }: Sender = {},
+  { event = 'TRANSACTION.SUCCESS', serial = 'last', key, noticeKey = webhookKeys[0]!, ageSeconds = 0 }: Sender = {},
 ) {
   const ciphertext = Aes.AesGcm.encrypt(JSON.stringify(content), noticeKey, 'nonce-of-12b', 'transaction');
   const resource = { ciphertext, nonce: 'nonce-of-12b', associated_data: 'transaction' };
@@ -74,10 +74,10 @@ function read(
     'wechatpay-serial': serial,
     'wechatpay-signature': Rsa.sign(Formatter.response(time, 'n', body), key ?? last!.privateKey),
   };
-  return notices.read(headers, Buffer.from(body));
+  return webhooks.read(headers, Buffer.from(body));
 }
 
-describe('notices of WeChat Pay', () => {
+describe('webhooks of WeChat Pay', () => {
   it('name the payment, the order, the amount and the time, with either key of WeChat Pay and of the merchant', async () => {
     const expected = {
       id: 'notice-1',
@@ -88,7 +88,7 @@ describe('notices of WeChat Pay', () => {
       occurredAt: '2026-12-23T17:05:09.000Z',
     };
     await expect(read(paid)).resolves.toEqual(expected);
-    const changed = { serial: 'A57F09E', key: next!.privateKey, noticeKey: noticeKeys[1]! };
+    const changed = { serial: 'A57F09E', key: next!.privateKey, noticeKey: webhookKeys[1]! };
     await expect(read(paid, changed)).resolves.toEqual(expected);
   });
 
@@ -108,7 +108,7 @@ describe('notices of WeChat Pay', () => {
       'wechatpay-serial': 'last',
       'wechatpay-signature': 'WECHATPAY/SIGNTEST/abc',
     };
-    await expect(notices.read(headers, Buffer.from('{}'))).resolves.toBe('bad-signature');
+    await expect(webhooks.read(headers, Buffer.from('{}'))).resolves.toBe('bad-signature');
   });
 
   it('are malformed if no key of the merchant decrypts them', async () => {
@@ -136,15 +136,15 @@ describe('notices of WeChat Pay', () => {
   });
 });
 
-describe("notices of the merchant's dashboard", () => {
+describe("webhooks of the merchant's dashboard", () => {
   function readXml(refundNo: string, key: string) {
     const content = `<root><out_refund_no><![CDATA[${refundNo}]]></out_refund_no><refund_fee>8880</refund_fee></root>`;
     const xml = Transformer.toXml({ return_code: 'SUCCESS', req_info: Aes.AesEcb.encrypt(content, Hash.md5(key)) });
-    return notices.read({}, Buffer.from(xml));
+    return webhooks.read({}, Buffer.from(xml));
   }
 
   it("report the amount of WeChat Pay's answer, not their own", async () => {
-    await expect(readXml('7001', noticeKeys[1]!)).resolves.toMatchObject({
+    await expect(readXml('7001', webhookKeys[1]!)).resolves.toMatchObject({
       type: 'payment.partly-refunded',
       paymentId: 'pay-1',
       amount: { amount: 880, currency: 'CNY' },
@@ -153,6 +153,6 @@ describe("notices of the merchant's dashboard", () => {
 
   it('are refused if no key of the merchant decrypts them, or if WeChat Pay has no such refund', async () => {
     await expect(readXml('7001', 'c'.repeat(32))).resolves.toBe('bad-signature');
-    await expect(readXml('7002', noticeKeys[1]!)).resolves.toBe('bad-signature');
+    await expect(readXml('7002', webhookKeys[1]!)).resolves.toBe('bad-signature');
   });
 });

@@ -1,14 +1,14 @@
 import { idSchema } from '@floodgate/contracts';
 import { z } from 'zod';
 import { parseJson } from '../parse-json.js';
-import { ProviderUnavailableError, type NoticeReading, type ProviderNotice } from '../payment-provider.js';
+import { ProviderUnavailableError, type WebhookReading, type ProviderWebhook } from '../payment-provider.js';
 import type { WalletTrades } from '../wallet/wallet-trades.js';
 import type { WechatPayClient } from './wechat-pay.client.js';
-import { refundNoInNotice } from './wechat-pay.dashboard-notice.js';
+import { refundNoInWebhook } from './wechat-pay.dashboard-webhook.js';
 import { paymentOfTrade, refundOf } from './wechat-pay.ids.js';
 import { madeRefund, type WechatPayRefunds } from './wechat-pay.refunds.js';
 
-const noticeSchema = z.object({
+const webhookSchema = z.object({
   id: idSchema,
   create_time: z.iso.datetime({ offset: true }),
   event_type: z.string().regex(/^[ -~]{1,50}$/),
@@ -26,11 +26,11 @@ const resourceSchema = z.object({
 type Resource = z.infer<typeof resourceSchema>;
 
 /**
- * Reads notices about payments (https://pay.weixin.qq.com/doc/v3/merchant/4012075249) and refunds
- * (https://pay.weixin.qq.com/doc/v3/merchant/4012791865). WeChat Pay repeats a notice up to 15 times within 24 hours, with the same id. Now and then it
+ * Reads webhooks about payments (https://pay.weixin.qq.com/doc/v3/merchant/4012075249) and refunds
+ * (https://pay.weixin.qq.com/doc/v3/merchant/4012791865). WeChat Pay repeats a webhook up to 15 times within 24 hours, with the same id. Now and then it
  * sends a false signature on purpose, and expects an error.
  */
-export class WechatPayNotices {
+export class WechatPayWebhooks {
   constructor(
     private readonly client: WechatPayClient,
     private readonly trades: Pick<WalletTrades, 'find' | 'noteRefund'>,
@@ -38,22 +38,22 @@ export class WechatPayNotices {
     private readonly receiver: { appId: string; merchantId: string; noticeKeys: readonly string[] },
   ) {}
 
-  async read(headers: Record<string, string>, body: Buffer): Promise<NoticeReading> {
+  async read(headers: Record<string, string>, body: Buffer): Promise<WebhookReading> {
     const text = body.toString('utf8');
     if (text.startsWith('<')) return this.ofDashboard(text);
     if (!this.client.isSigned(headers, text)) return 'bad-signature';
-    const notice = noticeSchema.safeParse(parseJson(text)).data;
-    const content = notice && this.client.decrypted(notice.resource);
+    const webhook = webhookSchema.safeParse(parseJson(text)).data;
+    const content = webhook && this.client.decrypted(webhook.resource);
     const resource = content ? resourceSchema.safeParse(parseJson(content)).data : undefined;
     const paymentId = paymentOfTrade(resource?.out_trade_no ?? '');
-    if (!notice || !resource || !idSchema.safeParse(paymentId).success) return 'malformed';
-    const { id, event_type: event, create_time: at } = notice;
+    if (!webhook || !resource || !idSchema.safeParse(paymentId).success) return 'malformed';
+    const { id, event_type: event, create_time: at } = webhook;
     const { appId, merchantId } = this.receiver;
     const isOurs = resource.mchid === merchantId && (resource.appid ?? appId) === appId;
     const orderId = resource.attach ?? (await this.trades.find(paymentId))?.order.orderId;
     return {
       id,
-      // A notice for another merchant or app gets an unknown payment, so that people see it.
+      // A webhook for another merchant or app gets an unknown payment, so that people see it.
       paymentId: isOurs ? paymentId : id,
       orderId: idSchema.safeParse(orderId).data ?? id,
       occurredAt: new Date(at).toISOString(),
@@ -61,9 +61,9 @@ export class WechatPayNotices {
     };
   }
 
-  /** Takes only the refund's number from the notice, and everything else from WeChat Pay's signed answer about it. */
-  private async ofDashboard(xml: string): Promise<NoticeReading> {
-    const refundNo = refundNoInNotice(xml, this.receiver.noticeKeys);
+  /** Takes only the refund's number from the webhook, and everything else from WeChat Pay's signed answer about it. */
+  private async ofDashboard(xml: string): Promise<WebhookReading> {
+    const refundNo = refundNoInWebhook(xml, this.receiver.noticeKeys);
     const refund = refundNo === null ? null : await this.refunds.find(refundNo);
     if (refundNo === null || !refund) return 'bad-signature';
     if (madeRefund(refund).state === 'waiting')
@@ -85,7 +85,7 @@ export class WechatPayNotices {
     event: string,
     paymentId: string,
     { out_refund_no: refundNo, amount: { total, currency, refund = 0 } }: Pick<Resource, 'out_refund_no' | 'amount'>,
-  ): Promise<Pick<ProviderNotice, 'type' | 'amount' | 'refundId'>> {
+  ): Promise<Pick<ProviderWebhook, 'type' | 'amount' | 'refundId'>> {
     if (event === 'TRANSACTION.SUCCESS') return { type: 'payment.captured', amount: { amount: total, currency } };
     if (refundNo === undefined) return { type: `wechat.${event}`, amount: { amount: total, currency } };
     const refundId = refundOf(refundNo);

@@ -1,4 +1,4 @@
-import type { ProviderNotice, ProviderPayment } from '@floodgate/payment-providers';
+import type { ProviderWebhook, ProviderPayment } from '@floodgate/payment-providers';
 import {
   Batcher,
   Batchers,
@@ -10,13 +10,13 @@ import {
 } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
 import { PaymentStore } from '../books/payment.store.js';
-import { LaneNoticeHandler, type NoticeOutcome, type PaymentNotice } from './lane-notice.handler.js';
+import { LaneWebhookHandler, type WebhookOutcome, type PaymentWebhook } from './lane-webhook.handler.js';
 import { OrderlessPayments } from './orderless-payments.js';
 import { PaymentEventStore } from './payment-event.store.js';
 import { earlyOutcomes, type EarlyOutcome } from './payment-race.js';
 
 /**
- * The lane is locked while its notices are handled, so a second transaction would only wait. In a rush, notices that
+ * The lane is locked while its webhooks are handled, so a second transaction would only wait. In a rush, webhooks that
  * come within 50 ms share one, on a busy machine within 200 ms.
  */
 export const togetherInLane: BatcherOptions = {
@@ -26,38 +26,38 @@ export const togetherInLane: BatcherOptions = {
   paceMs: (tookMs) => pauseBetweenBatchesMs(50, tookMs),
 };
 const togetherFound: BatcherOptions = { sizeMax: 256, batchesInFlightMax: 2, gathers: true, paceMs: () => 25 };
-const isAlarming = (outcome: NoticeOutcome): boolean =>
+const isAlarming = (outcome: WebhookOutcome): boolean =>
   outcome === 'report' || (outcome in earlyOutcomes && earlyOutcomes[outcome as EarlyOutcome].action === 'report');
 
-/** Applies what providers report, each event once. Notices of a lane that is busy are collected and handled together. */
+/** Applies what providers report, each event once. Webhooks of a lane that is busy are collected and handled together. */
 @Injectable()
-export class NoticeHandler {
+export class PaymentWebhookHandler {
   private readonly log = createLogger('payment');
   private readonly finder = new Batcher((paymentIds: string[]) => this.payments.findAll(paymentIds), togetherFound);
-  private readonly lanes = new Batchers<LaneKey, PaymentNotice, NoticeOutcome>(
+  private readonly lanes = new Batchers<LaneKey, PaymentWebhook, WebhookOutcome>(
     ([saleId, lane], all) => this.laneHandler.handle(saleId, lane, all),
     togetherInLane,
   );
 
   constructor(
     private readonly database: Database,
-    private readonly laneHandler: LaneNoticeHandler,
+    private readonly laneHandler: LaneWebhookHandler,
     private readonly events: PaymentEventStore,
     private readonly orderless: OrderlessPayments,
     private readonly payments: PaymentStore,
   ) {}
 
   /**
-   * Resolves with the outcome after the commit, also if the notice is refused. Throws only if the database is
+   * Resolves with the outcome after the commit, also if the webhook is refused. Throws only if the database is
    * unavailable, or because of a bug.
    */
-  async handle(provider: string, notice: ProviderNotice): Promise<NoticeOutcome> {
-    const payment = await this.finder.ask(notice.paymentId);
+  async handle(provider: string, webhook: ProviderWebhook): Promise<WebhookOutcome> {
+    const payment = await this.finder.ask(webhook.paymentId);
     const outcome =
       payment?.provider === provider
-        ? await this.lanes.ask([payment.saleId, payment.lane], { provider, notice, payment })
-        : await this.noteUnknown(provider, notice);
-    const { id, type, paymentId } = notice;
+        ? await this.lanes.ask([payment.saleId, payment.lane], { provider, notice: webhook, payment })
+        : await this.noteUnknown(provider, webhook);
+    const { id, type, paymentId } = webhook;
     this.log[isAlarming(outcome) ? 'warn' : 'debug'](
       { provider, notice: id, type, paymentId, outcome },
       'a payment notice was handled',
@@ -69,27 +69,27 @@ export class NoticeHandler {
    * Like {@link handle}, for a payment that we read at the provider. Reading the payment again yields the same event
    * id, unless `occasion` differs.
    */
-  async handleAnswer(provider: string, payment: ProviderPayment, occasion = ''): Promise<NoticeOutcome> {
-    const outcome = await this.handle(provider, noticeOf(payment, payment.state, `${payment.paymentId}${occasion}`));
+  async handleAnswer(provider: string, payment: ProviderPayment, occasion = ''): Promise<WebhookOutcome> {
+    const outcome = await this.handle(provider, webhookOf(payment, payment.state, `${payment.paymentId}${occasion}`));
     if (payment.state === 'captured' && (payment.returned ?? 0) > 0)
       await this.handleRefund(provider, payment, `${payment.paymentId}${occasion}`);
     return outcome;
   }
 
   /** As {@link handleAnswer}, for a payment of which the provider has made the refund `refundId`. */
-  async handleRefund(provider: string, payment: ProviderPayment, refundId: string): Promise<NoticeOutcome> {
+  async handleRefund(provider: string, payment: ProviderPayment, refundId: string): Promise<WebhookOutcome> {
     const { returned = 0, amount } = payment;
     if (payment.state !== 'captured' || returned === 0)
-      return this.handle(provider, noticeOf(payment, payment.state, refundId));
+      return this.handle(provider, webhookOf(payment, payment.state, refundId));
     // Another refund may have been made since the last answer, so the total belongs to the event's id.
-    const notice = noticeOf(payment, 'partly-refunded', `${refundId}.${returned}`);
-    return this.handle(provider, { ...notice, amount: { ...amount, amount: returned }, refundId });
+    const webhook = webhookOf(payment, 'partly-refunded', `${refundId}.${returned}`);
+    return this.handle(provider, { ...webhook, amount: { ...amount, amount: returned }, refundId });
   }
 
-  private async noteUnknown(provider: string, notice: ProviderNotice): Promise<NoticeOutcome> {
-    const outcome = await this.orderless.settle(provider, notice);
+  private async noteUnknown(provider: string, webhook: ProviderWebhook): Promise<WebhookOutcome> {
+    const outcome = await this.orderless.settle(provider, webhook);
     return this.database.transaction(async (tx) => {
-      const { fresh, altered } = await this.events.receive(tx, [{ provider, notice }]);
+      const { fresh, altered } = await this.events.receive(tx, [{ provider, notice: webhook }]);
       const [received] = fresh;
       if (!received) return altered.length > 0 ? 'altered' : 'repeated';
       await this.events.noteOutcomes(tx, new Map([[received, outcome]]));
@@ -98,11 +98,11 @@ export class NoticeHandler {
   }
 }
 
-const noticeOf = (
+const webhookOf = (
   { paymentId, orderId, amount }: ProviderPayment,
   event: string,
   occasion: string,
-): ProviderNotice => ({
+): ProviderWebhook => ({
   id: `asked.${event}.${occasion}`,
   type: `payment.${event}`,
   paymentId,

@@ -4,7 +4,7 @@ import { useEffect, useState } from 'preact/hooks';
 import { useWords } from '../texts/words.js';
 
 /** Says why the page may be out of date. It stays at the top of the screen while the buyer scrolls. */
-export function OutdatedNotice({ refusal }: { refusal: Refusal | null }): JSX.Element | null {
+export function OutdatedBanner({ refusal }: { refusal: Refusal | null }): JSX.Element | null {
   const { t, language } = useWords();
   // The next request may be half a minute away, but the browser knows at once.
   const [isCut, setCut] = useState(false);

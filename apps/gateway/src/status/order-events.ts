@@ -5,9 +5,9 @@ import { MailAddresses } from '../identity/mail-addresses.js';
 import { OrderProgress } from './order-progress.js';
 import { OrderWatchers } from './order-watchers.js';
 
-/** Passes each notice about orders to the parts that need it. */
+/** Passes each event about orders to the parts that need it. */
 @Injectable()
-export class OrderNotices {
+export class OrderEvents {
   constructor(
     private readonly watchers: OrderWatchers,
     private readonly progress: OrderProgress,
@@ -15,10 +15,10 @@ export class OrderNotices {
     private readonly figures: LiveFigures,
   ) {}
 
-  receive(notice: MessageBody<'order.created'>): void {
-    this.watchers.hear(notice);
-    this.progress.hear(notice);
-    this.addresses.haveOrdered(notice.orders.map(({ accountId }) => accountId));
-    this.figures.hear(notice);
+  receive(event: MessageBody<'order.created'>): void {
+    this.watchers.hear(event);
+    this.progress.hear(event);
+    this.addresses.haveOrdered(event.orders.map(({ accountId }) => accountId));
+    this.figures.hear(event);
   }
 }

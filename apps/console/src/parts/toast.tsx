@@ -3,43 +3,43 @@ import { useEffect, useState } from 'preact/hooks';
 import { usePartsTexts } from './parts.texts.js';
 import { Shared, useShared } from './shared.js';
 
-interface Notice {
+interface Toast {
   id: number;
   text: string;
   undo?: (() => unknown) | undefined;
 }
 
-const notices = new Shared<readonly Notice[]>([]);
+const toasts = new Shared<readonly Toast[]>([]);
 let last = 0;
 /** Long enough to read it, and to decide about Undo. The time stops while the pointer or the focus is there. */
 const shownMs = { plain: 6_000, undo: 12_000 };
 
 /** Shows a short notice at the edge of the page. @param options.undo adds the button "Undo" */
 export function say(text: string, { undo }: { undo?: () => unknown } = {}): void {
-  const others = notices.value.filter((notice) => notice.undo || notice.text !== text);
-  notices.value = [...others.slice(-2), { id: ++last, text, undo }];
+  const others = toasts.value.filter((toast) => toast.undo || toast.text !== text);
+  toasts.value = [...others.slice(-2), { id: ++last, text, undo }];
 }
 
-/** Puts a text into the clipboard, and then shows a notice. */
-export function copy(text: string, notice: string): void {
-  void navigator.clipboard.writeText(text).then(() => say(notice));
+/** Puts a text into the clipboard, and then shows a toast. */
+export function copy(text: string, toast: string): void {
+  void navigator.clipboard.writeText(text).then(() => say(toast));
 }
 
 const remove = (id: number): void => {
-  notices.value = notices.value.filter((notice) => notice.id !== id);
+  toasts.value = toasts.value.filter((toast) => toast.id !== id);
 };
 
-export function Notices(): JSX.Element {
+export function Toasts(): JSX.Element {
   return (
     <div class="notices" role="status">
-      {useShared(notices).map((notice) => (
-        <NoticeCard key={notice.id} {...notice} />
+      {useShared(toasts).map((toast) => (
+        <ToastCard key={toast.id} {...toast} />
       ))}
     </div>
   );
 }
 
-function NoticeCard({ id, text, undo }: Notice): JSX.Element {
+function ToastCard({ id, text, undo }: Toast): JSX.Element {
   const t = usePartsTexts();
   const [isHeld, setHeld] = useState(false);
   useEffect(() => {

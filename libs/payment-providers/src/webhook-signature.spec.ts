@@ -3,7 +3,7 @@ import { describe, expect, it } from '@jest/globals';
 import { SandboxProvider } from './sandbox/sandbox.provider.js';
 
 const secret = 'the secret of the callbacks';
-const notice = {
+const webhook = {
   id: 'ev-1',
   type: 'payment.captured',
   paymentId: 'pay-1',
@@ -11,7 +11,7 @@ const notice = {
   amount: { amount: 250, currency: 'GBP' },
   occurredAt: '2026-11-27T10:03:21.007Z',
 };
-const body = JSON.stringify(notice);
+const body = JSON.stringify(webhook);
 const nowSeconds = () => Math.floor(Date.now() / 1000);
 const hex = (t: string | number, bytes: string | Buffer = body, key = secret) =>
   createHmac('sha256', key).update(`${t}.`).update(bytes).digest('hex');
@@ -24,11 +24,11 @@ const provider = new SandboxProvider({
   callbackUrl: 'http://127.0.0.1:9',
 });
 const read = (header: string | undefined, bytes: string | Buffer = body) =>
-  provider.readNotice(header === undefined ? {} : { 'x-signature': header }, Buffer.from(bytes));
+  provider.readWebhook(header === undefined ? {} : { 'x-signature': header }, Buffer.from(bytes));
 
 describe('a signature', () => {
   it('of exactly the received bytes is accepted', () => {
-    expect(read(signed())).toEqual(notice);
+    expect(read(signed())).toEqual(webhook);
   });
 
   it.each([
@@ -42,14 +42,14 @@ describe('a signature', () => {
     ['with an additional scheme', () => `${signed()},v2=whatever`],
     ['with spaces between its parts', () => signed().replace(',', ', ')],
   ])('%s is accepted', (_, header) => {
-    expect(read(header())).toEqual(notice);
+    expect(read(header())).toEqual(webhook);
   });
 
   it.each([
     ['missing', () => undefined],
     ['empty', () => ''],
     ['of another secret', () => `t=${nowSeconds()},v1=${hex(nowSeconds(), body, 'another')}`],
-    ['over the same content, written again', () => signed(nowSeconds(), JSON.stringify(notice, null, 1))],
+    ['over the same content, written again', () => signed(nowSeconds(), JSON.stringify(webhook, null, 1))],
     ['six minutes old', () => signed(nowSeconds() - 360)],
     ['six minutes from the future', () => signed(nowSeconds() + 360)],
     ['in milliseconds', () => signed(Date.now())],
@@ -74,7 +74,7 @@ describe('a signature', () => {
 });
 
 describe('a signed body', () => {
-  const change = (changes: Record<string, unknown>) => JSON.stringify({ ...notice, ...changes });
+  const change = (changes: Record<string, unknown>) => JSON.stringify({ ...webhook, ...changes });
 
   it.each([
     ['no JSON', '{"id":'],
@@ -94,7 +94,7 @@ describe('a signed body', () => {
     expect(read(signed(nowSeconds(), bytes), bytes)).toBe('malformed');
   });
 
-  it('of an unknown type is a valid notice', () => {
+  it('of an unknown type is a valid webhook', () => {
     const bytes = change({ type: 'payment.dreamt' });
     expect(read(signed(nowSeconds(), bytes), bytes)).toMatchObject({ type: 'payment.dreamt' });
   });

@@ -1,12 +1,12 @@
 import { Injectable } from '@nestjs/common';
-import type { Delivery, StoredNotice } from '../../callback/notice.js';
+import type { Delivery, StoredWebhook } from '../../callback/webhook.js';
 import { chinaTime, Wallets, yuanOf } from '../wallets.js';
 import { AlipayTradeStore } from './alipay-trade.store.js';
 import { AlipaySigner } from './alipay.signer.js';
 
-/** Writes the notices of the fake Alipay. */
+/** Writes the webhooks of the fake Alipay. */
 @Injectable()
-export class AlipayNotices {
+export class AlipayWebhooks {
   constructor(
     private readonly wallets: Wallets,
     private readonly signer: AlipaySigner,
@@ -14,9 +14,9 @@ export class AlipayNotices {
   ) {}
 
   /** `isForged`: the signature does not fit. */
-  of(notice: StoredNotice, atMs: number, isForged: boolean): Delivery {
+  of(webhook: StoredWebhook, atMs: number, isForged: boolean): Delivery {
     const { appId, sellerId } = this.wallets.known.alipay;
-    const { id, type, paymentId, orderId, amount, refund } = notice;
+    const { id, type, paymentId, orderId, amount, refund } = webhook;
     const statuses: Record<string, string> = {
       'payment.captured': 'TRADE_SUCCESS',
       'payment.partly-refunded': 'TRADE_SUCCESS',
@@ -34,7 +34,7 @@ export class AlipayNotices {
       seller_id: sellerId,
       trade_no: `2026${paymentId.length}${id.replaceAll(/\D/g, '')}`,
       out_trade_no: paymentId,
-      subject: this.trades.dataOf(notice).subject,
+      subject: this.trades.dataOf(webhook).subject,
       passback_params: orderId,
       trade_status: statuses[type] ?? 'TRADE_DREAMT',
       total_amount: yuanOf(refund?.total ?? amount.amount),

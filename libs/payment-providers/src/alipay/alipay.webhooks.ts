@@ -1,6 +1,6 @@
 import { hash } from 'node:crypto';
 import { idSchema } from '@floodgate/contracts';
-import type { NoticeReading, ProviderNotice } from '../payment-provider.js';
+import type { WebhookReading, ProviderWebhook } from '../payment-provider.js';
 import { fenOf, fromChinaTime } from '../wallet/yuan.js';
 import { signedText } from './alipay.client.js';
 import { fromAlipayId, paymentOfTrade } from './alipay.ids.js';
@@ -12,17 +12,17 @@ interface Receiver {
 }
 
 /** `paymentId` names the payment that began the trade. */
-export type AlipayNotice = ProviderNotice & { tradeNo: string };
+export type AlipayWebhook = ProviderWebhook & { tradeNo: string };
 
 /**
- * Reads a notice of Alipay: a form whose signature covers all fields except `sign` and `sign_type`
- * (https://opendocs.alipay.com/open/270/105902). A repeated notice has the same `notify_id`. Alipay demands to ignore notices for another
+ * Reads a webhook of Alipay: a form whose signature covers all fields except `sign` and `sign_type`
+ * (https://opendocs.alipay.com/open/270/105902). A repeated webhook has the same `notify_id`. Alipay demands to ignore webhooks for another
  * app or merchant: they get an unknown payment, so that people see them.
  */
-export function readAlipayNotice(
+export function readAlipayWebhook(
   body: Buffer,
   receiver: Receiver,
-): AlipayNotice | Exclude<NoticeReading, ProviderNotice> {
+): AlipayWebhook | Exclude<WebhookReading, ProviderWebhook> {
   const { appId, sellerId } = receiver;
   const isSigned = (text: string, signature: string): boolean =>
     receiver.isSigned(Buffer.from(text, 'latin1'), signature);
@@ -66,7 +66,7 @@ function eventOf(
   { trade_status: status = '', out_biz_no: refundNo }: Record<string, string>,
   total: number,
   returned: number,
-): Pick<ProviderNotice, 'type' | 'amount' | 'refundId'> {
+): Pick<ProviderWebhook, 'type' | 'amount' | 'refundId'> {
   const amount = { amount: total, currency: 'CNY' };
   const refundId = refundNo === undefined ? {} : { refundId: fromAlipayId(refundNo) };
   if (returned >= total) return { type: 'payment.refunded', amount, ...refundId };

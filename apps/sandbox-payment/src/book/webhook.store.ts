@@ -1,54 +1,54 @@
 import { Injectable } from '@nestjs/common';
 import { Book } from './book.js';
 
-/** A notice that is not completely delivered yet. `owed` is the number of deliveries that the shop still has to answer with 200. */
-export interface Notice {
+/** A webhook that is not completely delivered yet. `owed` is the number of deliveries that the shop still has to answer with 200. */
+export interface Webhook {
   id: string;
   callbackUrl: string;
   body: string;
   owed: number;
   failures: number;
-  /** 1 if all deliveries of the notice are sent at the same time. */
+  /** 1 if all deliveries of the webhook are sent at the same time. */
   concurrent: 0 | 1;
-  /** False notices to send before the first delivery, comma-separated. */
+  /** False webhooks to send before the first delivery, comma-separated. */
   falseNotices: string;
 }
 
-export interface NewNotice extends Omit<Notice, 'failures'> {
+export interface NewWebhook extends Omit<Webhook, 'failures'> {
   paymentId: string;
   nextAtMs: number;
 }
 
-/** Stores the notices that are not completely delivered yet. Methods that write must be called inside `Book.write`. */
+/** Stores the webhooks that are not completely delivered yet. Methods that write must be called inside `Book.write`. */
 @Injectable()
-export class NoticeStore {
+export class WebhookStore {
   constructor(private readonly book: Book) {}
 
-  /** Adds a notice to deliver. */
-  owe({ id, paymentId, callbackUrl, body, owed, nextAtMs, concurrent, falseNotices }: NewNotice): void {
+  /** Adds a webhook to deliver. */
+  owe({ id, paymentId, callbackUrl, body, owed, nextAtMs, concurrent, falseNotices }: NewWebhook): void {
     const sql = `INSERT INTO notice (id, payment_id, callback_url, body, owed, next_at_ms, concurrent, lies)
       VALUES (?, ?, ?, ?, ?, ?, ?, ?)`;
     this.book.run(sql, id, paymentId, callbackUrl, body, owed, nextAtMs, concurrent, falseNotices);
   }
 
-  /** The ids of a payment's undelivered notices. */
+  /** The ids of a payment's undelivered webhooks. */
   idsOf(paymentId: string): string[] {
     return this.book.all<{ id: string }>('SELECT id FROM notice WHERE payment_id = ?', paymentId).map(({ id }) => id);
   }
 
-  due(nowMs: number, limit: number): Notice[] {
+  due(nowMs: number, limit: number): Webhook[] {
     const sql = `SELECT id, callback_url AS callbackUrl, body, owed, failures, concurrent, lies AS falseNotices
       FROM notice WHERE next_at_ms <= ? ORDER BY next_at_ms LIMIT ?`;
-    return this.book.all<Notice>(sql, nowMs, limit);
+    return this.book.all<Webhook>(sql, nowMs, limit);
   }
 
-  /** When the next notice becomes due after this time, or null if there is none. */
+  /** When the next webhook becomes due after this time, or null if there is none. */
   nextAfterMs(nowMs: number): number | null {
     const sql = 'SELECT min(next_at_ms) AS atMs FROM notice WHERE next_at_ms > ?';
     return this.book.all<{ atMs: number | null }>(sql, nowMs)[0]?.atMs ?? null;
   }
 
-  /** Records deliveries that the shop answered with 200. Other notices of the same payment that waited for this notice become due. */
+  /** Records deliveries that the shop answered with 200. Other webhooks of the same payment that waited for this webhook become due. */
   delivered(id: string, count: number, nowMs: number): void {
     const release = `UPDATE notice SET next_at_ms = min(next_at_ms, ?)
       WHERE payment_id = (SELECT payment_id FROM notice WHERE id = ?)`;

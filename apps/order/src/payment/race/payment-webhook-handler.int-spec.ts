@@ -1,11 +1,11 @@
 import { randomUUID } from 'node:crypto';
-import type { ProviderNotice } from '@floodgate/payment-providers';
+import type { ProviderWebhook } from '@floodgate/payment-providers';
 import { eventually } from '@floodgate/platform/testing';
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import type { PaymentState } from '../../purchase/money/payment-states.js';
 import { currency, OrderHarness, price, type Placed } from '../../support/order.harness.js';
-import { paymentNotice } from '../../support/payment-notice.js';
-import { NoticeHandler } from './notice.handler.js';
+import { paymentWebhook } from '../../support/payment-webhook.js';
+import { PaymentWebhookHandler } from './payment-webhook-handler.js';
 
 let harness: OrderHarness;
 beforeAll(async () => {
@@ -13,7 +13,7 @@ beforeAll(async () => {
 });
 afterAll(() => harness.stop());
 
-const handle = (notice: ProviderNotice) => harness.service.get(NoticeHandler).handle('sandbox', notice);
+const handle = (webhook: ProviderWebhook) => harness.service.get(PaymentWebhookHandler).handle('sandbox', webhook);
 
 async function paymentRow(placed: Placed, state: PaymentState, pays = false): Promise<string> {
   const paymentId = `pay-${randomUUID()}`;
@@ -38,7 +38,7 @@ const paymentNow = async (paymentId: string) =>
     )
   )[0]!;
 
-/** Everything that a notice could change. */
+/** Everything that a webhook could change. */
 const picture = async (placed: Placed, paymentId: string) => ({
   row: await harness.row(placed),
   units: await harness.units(placed),
@@ -46,7 +46,7 @@ const picture = async (placed: Placed, paymentId: string) => ({
   payment: await paymentNow(paymentId),
 });
 
-describe('a notice', () => {
+describe('a webhook', () => {
   it.each([
     ['of a wrong amount', { amount: { amount: price + 1, currency } }, 'wrong-amount'],
     ['of amount 0', { amount: { amount: 0, currency } }, 'wrong-amount'],
@@ -58,7 +58,7 @@ describe('a notice', () => {
     const placed = await harness.order();
     const { paymentId } = await harness.payment(placed);
     const before = await picture(placed, paymentId);
-    const sent = paymentNotice(placed, paymentId, 'captured', changes);
+    const sent = paymentWebhook(placed, paymentId, 'captured', changes);
     expect(await handle(sent)).toBe(outcome);
     expect(await picture(placed, paymentId)).toEqual(before);
     expect(await harness.database.query('SELECT outcome FROM payment_event WHERE event_id = $1', [sent.id])).toEqual([
@@ -74,14 +74,14 @@ describe('a notice', () => {
   ])('that comes again as one %s is flagged as altered and changes nothing', async (_, changes) => {
     const placed = await harness.order();
     const { paymentId } = await harness.payment(placed);
-    const sent = paymentNotice(placed, paymentId, 'expired');
+    const sent = paymentWebhook(placed, paymentId, 'expired');
     expect(await handle(sent)).toBe('keep');
     const stood = await picture(placed, paymentId);
     expect(
       await Promise.all([handle({ ...sent, ...changes }), handle({ ...sent, occurredAt: new Date(0).toISOString() })]),
     ).toEqual(['altered', 'repeated']);
     expect(await picture(placed, paymentId)).toEqual(stood);
-    const [event] = await harness.database.query<{ outcome: string; altered: number; body: ProviderNotice }>(
+    const [event] = await harness.database.query<{ outcome: string; altered: number; body: ProviderWebhook }>(
       'SELECT outcome, altered, altered_body AS body FROM payment_event WHERE event_id = $1',
       [sent.id],
     );
@@ -91,7 +91,7 @@ describe('a notice', () => {
   it('sent twenty times at once pays once', async () => {
     const placed = await harness.order();
     const { paymentId } = await harness.payment(placed);
-    const sent = paymentNotice(placed, paymentId, 'captured');
+    const sent = paymentWebhook(placed, paymentId, 'captured');
     const outcomes = await Promise.all(Array.from({ length: 20 }, () => handle(sent)));
     expect(outcomes.filter((outcome) => outcome !== 'repeated')).toEqual(['mark-paid']);
     expect(await harness.entries(placed)).toEqual(['HOLD', 'SELL']);
@@ -105,25 +105,25 @@ describe('a notice', () => {
   ])('%s ends in the right state', async (_, types, payment, order) => {
     const placed = await harness.order();
     const { paymentId } = await harness.payment(placed);
-    for (const type of types) await handle(paymentNotice(placed, paymentId, type));
+    for (const type of types) await handle(paymentWebhook(placed, paymentId, type));
     expect([(await paymentNow(paymentId)).state, await harness.state(placed)]).toEqual([payment, order]);
   });
 
   it('of a capture for a sale that was withdrawn meanwhile pays the order and refunds it', async () => {
     const placed = await harness.order();
     const { paymentId } = await harness.payment(placed);
-    // The withdrawal counts as done, so only the notice can refund this order.
+    // The withdrawal counts as done, so only the webhook can refund this order.
     await harness.database.query(`UPDATE sale SET state = 'WITHDRAWN', withdrawal_done = true WHERE sale_id = $1`, [
       placed.saleId,
     ]);
     harness.provider.settle(paymentId, 'captured');
-    expect(await handle(paymentNotice(placed, paymentId, 'captured'))).toBe('mark-paid');
+    expect(await handle(paymentWebhook(placed, paymentId, 'captured'))).toBe('mark-paid');
     await eventually(async () => expect(await harness.state(placed)).toBe('CLOSED sale-withdrawn'));
     expect(await harness.entries(placed)).toEqual(['HOLD', 'SELL', 'RELEASE']);
   });
 });
 
-describe('concurrent notices of one lane', () => {
+describe('concurrent webhooks of one lane', () => {
   const many = async (count: number) => {
     const sale = await harness.sale({}, count);
     const orders = await Promise.all(Array.from({ length: count }, () => harness.order(sale)));
@@ -142,7 +142,7 @@ describe('concurrent notices of one lane', () => {
     ];
     const outcomes = await Promise.all(
       placed.flatMap(({ order, paymentId }, i) =>
-        types[i % types.length]!.map((type) => handle(paymentNotice(order, paymentId, type))),
+        types[i % types.length]!.map((type) => handle(paymentWebhook(order, paymentId, type))),
       ),
     );
     expect(outcomes.slice(0, 10)).toEqual([
@@ -168,25 +168,25 @@ describe('concurrent notices of one lane', () => {
     await harness.database.query(`
       CREATE FUNCTION refuse_paid() RETURNS trigger LANGUAGE plpgsql AS $$ BEGIN RAISE EXCEPTION 'this order cannot be paid'; END $$;
       CREATE TRIGGER refuse_paid BEFORE UPDATE ON orders FOR EACH ROW WHEN (NEW.state = 'PAID' AND NEW.rid = '${bad.order.rid}') EXECUTE FUNCTION refuse_paid();`);
-    const notices = placed.map(({ order, paymentId }) => paymentNotice(order, paymentId, 'captured'));
-    const settled = await Promise.allSettled(notices.map(handle));
+    const webhooks = placed.map(({ order, paymentId }) => paymentWebhook(order, paymentId, 'captured'));
+    const settled = await Promise.allSettled(webhooks.map(handle));
     expect(settled.map((one) => (one.status === 'fulfilled' ? one.value : 'failed'))).toEqual(
       placed.map((one) => (one === bad ? 'failed' : 'mark-paid')),
     );
     expect(await harness.units(sale)).toEqual({ held: 1, sold: 11, free: 0 });
     await harness.database.query('DROP TRIGGER refuse_paid ON orders');
     // The failed notice was not recorded, so the provider's retry does not count as repeated.
-    expect(await handle(notices[5]!)).toBe('mark-paid');
+    expect(await handle(webhooks[5]!)).toBe('mark-paid');
   });
 });
 
 describe('money that no order can use', () => {
-  it('is refunded once, also after repeated notices and while the provider is down at first', async () => {
+  it('is refunded once, also after repeated webhooks and while the provider is down at first', async () => {
     const placed = await harness.orderIn('CLOSED');
     const paymentId = await paymentRow(placed, 'CLOSED');
     harness.provider.settle(paymentId, 'captured');
     harness.provider.away = true;
-    await Promise.all([1, 2, 3].map(() => handle(paymentNotice(placed, paymentId, 'captured'))));
+    await Promise.all([1, 2, 3].map(() => handle(paymentWebhook(placed, paymentId, 'captured'))));
     await eventually(async () => {
       const [row] = await harness.database.query<{ attempts: number }>(
         'SELECT attempts FROM refund WHERE payment_id = $1 AND last_error IS NOT NULL',
@@ -198,8 +198,8 @@ describe('money that no order can use', () => {
     await eventually(async () =>
       expect(await paymentNow(paymentId)).toMatchObject({ state: 'REFUNDED', refund: 'DONE' }),
     );
-    await handle(paymentNotice(placed, paymentId, 'captured'));
-    await handle(paymentNotice(placed, paymentId, 'refunded'));
+    await handle(paymentWebhook(placed, paymentId, 'captured'));
+    await handle(paymentWebhook(placed, paymentId, 'refunded'));
     expect(harness.provider.refunds.filter((id) => id.includes(paymentId))).toHaveLength(1);
     expect(await harness.state(placed)).toBe('CLOSED payment-timeout');
   });
@@ -207,10 +207,10 @@ describe('money that no order can use', () => {
   it('of a second payment is refunded, and the order stays paid', async () => {
     const placed = await harness.order();
     const { paymentId } = await harness.payment(placed);
-    await handle(paymentNotice(placed, paymentId, 'captured'));
+    await handle(paymentWebhook(placed, paymentId, 'captured'));
     const second = await paymentRow(placed, 'EXPIRED');
     harness.provider.settle(second, 'captured');
-    expect(await handle(paymentNotice(placed, second, 'captured'))).toBe('refund');
+    expect(await handle(paymentWebhook(placed, second, 'captured'))).toBe('refund');
     await eventually(async () =>
       expect(await paymentNow(second)).toMatchObject({ state: 'REFUNDED', pays: false, refund: 'DONE' }),
     );
@@ -224,10 +224,10 @@ describe('a payment that was refunded at the provider', () => {
     const sale = await harness.sale();
     const placed = await harness.order(sale);
     const { paymentId } = await harness.payment(placed);
-    await handle(paymentNotice(placed, paymentId, 'captured'));
+    await handle(paymentWebhook(placed, paymentId, 'captured'));
     harness.provider.settle(paymentId, 'refunded');
-    expect(await handle(paymentNotice(placed, paymentId, 'refunded'))).toBe('end-refunded');
-    expect(await handle(paymentNotice(placed, paymentId, 'refunded', { id: randomUUID() }))).toBe('old-news');
+    expect(await handle(paymentWebhook(placed, paymentId, 'refunded'))).toBe('end-refunded');
+    expect(await handle(paymentWebhook(placed, paymentId, 'refunded', { id: randomUUID() }))).toBe('old-news');
     expect(await harness.state(placed)).toBe('CLOSED cancelled-by-buyer');
     expect(await harness.units(placed)).toMatchObject({ held: 0, sold: 0 });
     expect(await harness.entries(placed)).toEqual(['HOLD', 'SELL', 'RELEASE']);
@@ -238,7 +238,7 @@ describe('a payment that was refunded at the provider', () => {
     const sale = await harness.sale();
     const placed = await harness.order(sale);
     const { paymentId } = await harness.payment(placed);
-    await handle(paymentNotice(placed, paymentId, 'captured'));
+    await handle(paymentWebhook(placed, paymentId, 'captured'));
     harness.provider.settle(paymentId, 'refunded');
     await harness.database.query(`UPDATE payment SET state = 'REFUNDED' WHERE payment_id = $1`, [paymentId]);
     await harness.service.publisher.publish('sale.changed', {
@@ -252,7 +252,7 @@ describe('a payment that was refunded at the provider', () => {
   });
 });
 
-describe('a lost notice', () => {
+describe('a lost webhook', () => {
   it('is replaced by reading the payment at the provider', async () => {
     const placed = await harness.order();
     const { paymentId } = await harness.payment(placed);
@@ -261,6 +261,6 @@ describe('a lost notice', () => {
       paymentId,
     ]);
     await eventually(async () => expect(await harness.state(placed)).toBe('PAID'));
-    expect(await handle(paymentNotice(placed, paymentId, 'captured'))).toBe('old-news');
+    expect(await handle(paymentWebhook(placed, paymentId, 'captured'))).toBe('old-news');
   });
 });

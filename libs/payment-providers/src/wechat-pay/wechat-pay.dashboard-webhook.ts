@@ -4,11 +4,11 @@ const fieldOf = (xml: string, name: string): string | undefined =>
   new RegExp(`<${name}>(?:<!\\[CDATA\\[)?([^<\\]]+)`).exec(xml)?.[1];
 
 /**
- * The number of the refund that a notice of the merchant's dashboard names. Such a notice has the form of API v2: XML, encrypted with the
+ * The number of the refund that a webhook of the merchant's dashboard names. Such a webhook has the form of API v2: XML, encrypted with the
  * MD5 hash of the APIv2 key (https://pay.weixin.qq.com/wiki/doc/api/wxpay/ch/pay/OfficialPayMent/chapter8_8.shtml). It has no signature,
  * and its cipher does not detect changes, so nothing else in it is trusted. Null: none of the keys fits.
  */
-export function refundNoInNotice(xml: string, keys: readonly string[]): string | null {
+export function refundNoInWebhook(xml: string, keys: readonly string[]): string | null {
   const bytes = Buffer.from(fieldOf(xml, 'req_info') ?? '', 'base64');
   for (const key of keys)
     try {

@@ -4,7 +4,7 @@ import { lockStock } from '../../stock/ledger/lane-stock.js';
 import { NoteRefunds, type RefundNews } from '../books/note-refunds.js';
 import { PaymentStore, type KnownPayment, type PaymentMove, type PaymentStanding } from '../books/payment.store.js';
 import { outsideName } from '../provider/outside.provider.js';
-import { PaymentEventStore, type ReceivedNotice } from './payment-event.store.js';
+import { PaymentEventStore, type ReceivedWebhook } from './payment-event.store.js';
 import {
   eventOfType,
   nextPaymentState,
@@ -17,16 +17,16 @@ import {
 } from './payment-race.js';
 import { PaymentEffects, type Decision } from './payment.effects.js';
 
-/** The outcome of a notice: one that was found without reading the order, or an action of the table in payment-race.ts. */
-export type NoticeOutcome = EarlyOutcome | RaceAction;
+/** The outcome of a webhook: one that was found without reading the order, or an action of the table in payment-race.ts. */
+export type WebhookOutcome = EarlyOutcome | RaceAction;
 
-export interface PaymentNotice extends ReceivedNotice {
+export interface PaymentWebhook extends ReceivedWebhook {
   payment: KnownPayment;
 }
 
-/** Applies the notices of one lane: events, payments, orders and stock change in one transaction. */
+/** Applies the webhooks of one lane: events, payments, orders and stock change in one transaction. */
 @Injectable()
-export class LaneNoticeHandler {
+export class LaneWebhookHandler {
   constructor(
     private readonly database: Database,
     private readonly payments: PaymentStore,
@@ -35,12 +35,12 @@ export class LaneNoticeHandler {
     private readonly effects: PaymentEffects,
   ) {}
 
-  /** Returns the outcomes in the order of the notices, after the commit. If it throws, nothing was changed. */
-  async handle(saleId: string, lane: number, received: readonly PaymentNotice[]): Promise<NoticeOutcome[]> {
+  /** Returns the outcomes in the order of the webhooks, after the commit. If it throws, nothing was changed. */
+  async handle(saleId: string, lane: number, received: readonly PaymentWebhook[]): Promise<WebhookOutcome[]> {
     const result = await this.database.transaction(async (tx) => {
-      // The lane's lock first, as everywhere. It also serializes the notices of one order.
+      // The lane's lock first, as everywhere. It also serializes the webhooks of one order.
       await lockStock(tx, saleId, new Map([[lane, []]]));
-      const outcomes = new Map<PaymentNotice, NoticeOutcome>();
+      const outcomes = new Map<PaymentWebhook, WebhookOutcome>();
       const { fresh, altered } = await this.events.receive(tx, received);
       for (const round of rounds(fresh)) await this.handleRound(tx, saleId, round, outcomes);
       await this.events.noteOutcomes(tx, outcomes);
@@ -51,12 +51,12 @@ export class LaneNoticeHandler {
     return result;
   }
 
-  /** At most one notice per order, so that none changes the state by which another one of the round is decided. */
+  /** At most one webhook per order, so that none changes the state by which another one of the round is decided. */
   private async handleRound(
     tx: Transaction,
     saleId: string,
-    round: readonly PaymentNotice[],
-    outcomes: Map<PaymentNotice, NoticeOutcome>,
+    round: readonly PaymentWebhook[],
+    outcomes: Map<PaymentWebhook, WebhookOutcome>,
   ): Promise<void> {
     const standings = await this.payments.standings(
       tx,
@@ -95,11 +95,11 @@ export class LaneNoticeHandler {
     await this.effects.apply(tx, saleId, decisions);
   }
 
-  /** Applies a notice that changes neither the payment nor its order. */
+  /** Applies a webhook that changes neither the payment nor its order. */
   private async withoutOrder(
     tx: Transaction,
     saleId: string,
-    received: PaymentNotice,
+    received: PaymentWebhook,
     outcome: EarlyOutcome,
   ): Promise<EarlyOutcome> {
     const unrequested = outcome === 'part-refunded' && (await this.refunds.part(tx, saleId, newsOf(received)));
@@ -109,7 +109,7 @@ export class LaneNoticeHandler {
   }
 }
 
-const newsOf = ({ notice: { paymentId, occurredAt, amount, refundId } }: ReceivedNotice): RefundNews => ({
+const newsOf = ({ notice: { paymentId, occurredAt, amount, refundId } }: ReceivedWebhook): RefundNews => ({
   paymentId,
   occurredAt,
   amount: amount.amount,
@@ -119,8 +119,8 @@ const newsOf = ({ notice: { paymentId, occurredAt, amount, refundId } }: Receive
 /** Events of refunds that leave the payment captured. */
 const refundEvents = { 'payment.refund-failed': 'refund-failed', 'payment.partly-refunded': 'part-refunded' } as const;
 
-/** The event that the notice reports for this payment, or why it does not apply. */
-function eventFor(payment: KnownPayment, { notice }: ReceivedNotice): { known: PaymentEvent } | EarlyOutcome {
+/** The event that the webhook reports for this payment, or why it does not apply. */
+function eventFor(payment: KnownPayment, { notice }: ReceivedWebhook): { known: PaymentEvent } | EarlyOutcome {
   const ofRefund = Object.hasOwn(refundEvents, notice.type)
     ? refundEvents[notice.type as keyof typeof refundEvents]
     : null;
@@ -139,9 +139,9 @@ function eventFor(payment: KnownPayment, { notice }: ReceivedNotice): { known: P
 const orderEvent = (event: PaymentEvent, standing: PaymentStanding): OrderEvent =>
   event === 'refunded' && !standing.pays ? 'extra-refunded' : event;
 
-/** Groups the notices into rounds without two notices of the same order. Keeps their order. */
-function rounds(received: readonly PaymentNotice[]): PaymentNotice[][] {
-  const result: PaymentNotice[][] = [];
+/** Groups the webhooks into rounds without two webhooks of the same order. Keeps their order. */
+function rounds(received: readonly PaymentWebhook[]): PaymentWebhook[][] {
+  const result: PaymentWebhook[][] = [];
   const seen = new Map<string, number>();
   for (const one of received) {
     const round = seen.get(one.payment.rid) ?? 0;

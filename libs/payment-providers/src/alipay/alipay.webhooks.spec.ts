@@ -4,7 +4,7 @@ import { AlipaySdk } from 'alipay-sdk';
 import { gbkText, pemOf, signedByAlipay } from '../support/alipay.fixture.js';
 import { isSignedBy } from '../wallet/rsa-keys.js';
 import { fromAlipayId, paymentOfTrade, toAlipayId, tradeNoOf } from './alipay.ids.js';
-import { readAlipayNotice } from './alipay.notices.js';
+import { readAlipayWebhook } from './alipay.webhooks.js';
 
 const [last, next, other] = [1, 2, 3].map(() => generateKeyPairSync('rsa', { modulusLength: 2_048 }));
 const receiver = {
@@ -23,7 +23,7 @@ const paid = {
   trade_status: 'TRADE_SUCCESS',
   subject: '订单',
 };
-/** A notice whose values are sent as UTF-8, or as the given bytes. */
+/** A webhook whose values are sent as UTF-8, or as the given bytes. */
 function form(content: Record<string, string | Buffer>, key = last!.privateKey): Buffer {
   const fields = Object.keys(content)
     .sort()
@@ -35,9 +35,10 @@ function form(content: Record<string, string | Buffer>, key = last!.privateKey):
     [...fields, ['sign', sign], ['sign_type', 'RSA2']].map(([name, value]) => `${name}=${escaped(value)}`).join('&'),
   );
 }
-const read = (more: object = {}, key = last!.privateKey) => readAlipayNotice(form({ ...paid, ...more }, key), receiver);
+const read = (more: object = {}, key = last!.privateKey) =>
+  readAlipayWebhook(form({ ...paid, ...more }, key), receiver);
 
-describe('notices of Alipay', () => {
+describe('webhooks of Alipay', () => {
   it('name the payment, the order, the amount and the time, signed with either of two keys', () => {
     for (const key of [last!, next!])
       expect(read({}, key.privateKey)).toMatchObject({
@@ -61,8 +62,8 @@ describe('notices of Alipay', () => {
   it('are refused if another key has signed them, or if a field was changed afterwards', () => {
     expect(read({}, other!.privateKey)).toBe('bad-signature');
     const changed = form(paid).toString().replace('88.80', '0.01');
-    expect(readAlipayNotice(Buffer.from(changed), receiver)).toBe('bad-signature');
-    expect(readAlipayNotice(Buffer.from('a=1'), receiver)).toBe('bad-signature');
+    expect(readAlipayWebhook(Buffer.from(changed), receiver)).toBe('bad-signature');
+    expect(readAlipayWebhook(Buffer.from('a=1'), receiver)).toBe('bad-signature');
   });
 
   it.each([{ app_id: '2021000000000001' }, { seller_id: '2088000000000001' }])(

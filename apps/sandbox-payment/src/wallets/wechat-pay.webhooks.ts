@@ -1,22 +1,22 @@
-import type { Delivery, StoredNotice } from '../callback/notice.js';
+import type { Delivery, StoredWebhook } from '../callback/webhook.js';
 import { chinaTime, type Wallets } from './wallets.js';
 import { isOfDashboard, refundNoOf } from './wechat-pay.refund-numbers.js';
 import { signatureHeaders, wechatSdk } from './wechat-pay.sdk.js';
 
-/** A notice as WeChat Pay writes it. Null: it sends no notice of this kind. */
-export function wechatPayNotice(
+/** A webhook as WeChat Pay writes it. Null: it sends no webhook of this kind. */
+export function wechatPayWebhook(
   wallets: Wallets,
-  notice: StoredNotice,
+  webhook: StoredWebhook,
   atMs: number,
   isForged: boolean,
 ): Delivery | null {
   const { Aes, Formatter } = wechatSdk();
-  const { id, type, occurredAt, refund } = notice;
+  const { id, type, occurredAt, refund } = webhook;
   if (type === 'payment.declined' || type === 'payment.expired') return null;
-  if (refund && isOfDashboard(refund.id)) return ofDashboard(wallets, notice.paymentId, refund, isForged);
+  if (refund && isOfDashboard(refund.id)) return ofDashboard(wallets, webhook.paymentId, refund, isForged);
   const other = refund ? 'REFUND.SUCCESS' : 'TRANSACTION.DREAMT';
   const [kind, nonce] = [refund ? 'refund' : 'transaction', Formatter.nonce(12)];
-  const content = JSON.stringify(resourceOf(wallets, notice));
+  const content = JSON.stringify(resourceOf(wallets, webhook));
   const body = JSON.stringify({
     id,
     create_time: `${chinaTime(Date.parse(occurredAt)).replace(' ', 'T')}+08:00`,
@@ -37,7 +37,7 @@ export function wechatPayNotice(
   return { headers: { 'content-type': 'application/json', ...headers }, body };
 }
 
-function resourceOf({ known: { wechat } }: Wallets, { paymentId, orderId, amount, refund }: StoredNotice): object {
+function resourceOf({ known: { wechat } }: Wallets, { paymentId, orderId, amount, refund }: StoredWebhook): object {
   const trade = { mchid: wechat.merchantId, out_trade_no: paymentId };
   if (!refund) {
     const paid = { total: amount.amount, currency: amount.currency };
@@ -59,7 +59,7 @@ function resourceOf({ known: { wechat } }: Wallets, { paymentId, orderId, amount
 function ofDashboard(
   { known: { wechat, noticeKey } }: Wallets,
   tradeNo: string,
-  refund: NonNullable<StoredNotice['refund']>,
+  refund: NonNullable<StoredWebhook['refund']>,
   isForged: boolean,
 ): Delivery {
   const { Aes, Formatter, Hash, Transformer } = wechatSdk();
