@@ -43,7 +43,7 @@ describe('promise: no sale holds up another', () => {
     return { buyer, rid, tookMs: performance.now() - acceptedAtMs };
   }
 
-  /** Sends vectors of attempts as gateways do. By HTTP, a slow machine could not reserve so many before the sluice closes. */
+  /** Sends batches of attempts as gateways do. By HTTP, a slow machine could not reserve so many before backpressure refuses buyers. */
   async function flood({ id: saleId, items }: Sale): Promise<void> {
     const attempt = (accountId: string) => ({
       rid: reservationId(saleId, 'secret', accountId, 'key'),
@@ -52,8 +52,8 @@ describe('promise: no sale holds up another', () => {
       gate: 'clear' as const,
       items: packItems([{ itemId: items[0]!.id, quantity: 1 }]),
     });
-    const send = async (vectors: number): Promise<void> => {
-      for (let sent = 0; sent < vectors; sent++) {
+    const send = async (batches: number): Promise<void> => {
+      for (let sent = 0; sent < batches; sent++) {
         const attempts = Array.from({ length: backlog.size }, () => attempt(randomUUID()));
         const ask = { saleId, lane: 0, deadlineAtMs: Date.now() + 30_000, attempts };
         const { results } = await gateway.client.ask('reserve', ask, patience);

@@ -13,7 +13,7 @@ const patiently = { timeoutMs: 60_000 };
 const triedMs = 5_000;
 const worksWithinMs = 30_000;
 /** The promise of docs/operate/operations.md. */
-const otherWayWithinMs = 5_000;
+const otherTransportWithinMs = 5_000;
 
 let platform: Platform;
 let api: Api;
@@ -66,12 +66,12 @@ async function takeAway(part: Part): Promise<() => unknown> {
   return () => process.kill(pid, 'SIGCONT');
 }
 
-async function untilWay(way: string, timeoutMs: number): Promise<void> {
-  const hasWay = async (name: string) =>
+async function untilTransport(transport: string, timeoutMs: number): Promise<void> {
+  const hasTransport = async (name: string) =>
     expect(await (await fetch(`${service(name).internalUrl}/metrics`)).text()).toContain(
-      `floodgate_way{way="${way}",service="${name}"} 1`,
+      `floodgate_way{way="${transport}",service="${name}"} 1`,
     );
-  await Promise.all(serviceNames.map((name) => eventually(() => hasWay(name), { timeoutMs })));
+  await Promise.all(serviceNames.map((name) => eventually(() => hasTransport(name), { timeoutMs })));
 }
 
 /** Repeats an act until it works. @returns 'works', or why it has not within this time */
@@ -87,13 +87,13 @@ describe.each(outages)('promise: the table of outages is true for $name', ({ awa
   let acts: Awaited<ReturnType<typeof prepareActs>>;
 
   beforeAll(async () => {
-    await untilWay('broker', patiently.timeoutMs);
+    await untilTransport('broker', patiently.timeoutMs);
     acts = await prepareActs(api, sql, platform.logDir);
     const ends: (() => unknown)[] = [];
     try {
       for (const part of away) ends.push(await takeAway(part));
       if (away.some((part) => part.endsWith('rabbitmq')))
-        await untilWay(away.includes('fallback') ? 'none' : 'http', otherWayWithinMs);
+        await untilTransport(away.includes('fallback') ? 'none' : 'http', otherTransportWithinMs);
       // Gateways remember things for some seconds. So what must work is tried later, and so is the look at a sale.
       const first: Act[] = stops.filter((act) => act !== 'see');
       for (const some of [first, actNames.filter((act) => !first.includes(act))])

@@ -1,12 +1,12 @@
 import { counter, gauge, gaugeFrom, histogram } from '@floodgate/platform';
 
 export const attemptsDecided = counter('floodgate_attempts_total', 'Attempts by the word of their result.', 'word');
-export const vectorAttempts = histogram(
+export const batchAttempts = histogram(
   'floodgate_vector_attempts',
   'Attempts per vector.',
   [1, 2, 4, 8, 16, 32, 64, 128, 256],
 );
-export const vectorsInFlight = gauge('floodgate_vectors_in_flight', 'Vectors that are being processed.');
+export const batchesInFlight = gauge('floodgate_vectors_in_flight', 'Vectors that are being processed.');
 export const suspicions = counter(
   'floodgate_fence_suspicions_total',
   'How often all lanes were closed, by reason.',
@@ -30,7 +30,7 @@ export const relayOldestSeconds = gaugeFrom(
   'Age of the oldest relay entry, 0 if there is none.',
   'lane',
 );
-export const unspokenOldestSeconds = gaugeFrom(
+export const unconfirmedOldestSeconds = gaugeFrom(
   'floodgate_reservation_unspoken_oldest_seconds',
   'Age of the oldest reservation that Postgres had not decided at the last sweep, once a minute; 0 if there was none.',
 );
@@ -38,7 +38,7 @@ export const judgeLagSeconds = gaugeFrom(
   'floodgate_judge_lag_seconds',
   'For how long more than 256 reservations of a lane have waited for Postgres; the maximum of all lanes.',
 );
-export const sluiceOpening = gaugeFrom(
+export const admittedRatio = gaugeFrom(
   'floodgate_sluice_opening',
   'The sluice: 1 if no reservations wait for Postgres, 0 if new ones are refused until it has caught up.',
 );

@@ -33,7 +33,7 @@ export { deadLinkMs } from './messaging/connection/amqp.connection.js';
 export { Broker } from './messaging/connection/broker.js';
 export { ConsumerProbes } from './messaging/consume/consumer.probes.js';
 export { readReplay, type DeadLetter } from './messaging/failed/dead.letters.js';
-export { Fallback, type Way } from './messaging/fallback/fallback.js';
+export { Fallback, type Transport } from './messaging/fallback/fallback.js';
 export { causeOf } from './messaging/failed/error-cause.js';
 export { LetterReplayer } from './messaging/failed/letter.replayer.js';
 export {

@@ -217,7 +217,7 @@ export const purchaseLimitsMutants: readonly Mutant[] = [
     replace: '',
     test: {
       path: 'apps/seckill/src/stock/stock.model.int-spec.ts',
-      name: 'vectors, syncs and rebuilds in any order agree with the model after each step',
+      name: 'batches, syncs and rebuilds in any order agree with the model after each step',
     },
   },
   {

@@ -493,7 +493,7 @@ export const stockMutants: readonly Mutant[] = [
     file: 'apps/seckill/src/stock/reserve.lua',
     find: 'if laneEpoch ~= epoch then',
     replace: 'if laneEpoch == false then',
-    test: { path: 'apps/seckill/src/stock/reserve.int-spec.ts', name: 'refuses a whole vector, and writes nothing' },
+    test: { path: 'apps/seckill/src/stock/reserve.int-spec.ts', name: 'refuses a whole batch, and writes nothing' },
   },
   {
     name: 'lanes-share-numbers',

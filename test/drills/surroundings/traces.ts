@@ -71,14 +71,14 @@ export function traceTests(world: () => Surroundings): void {
     const tokens = await Promise.all(buyers.map((buyer) => buyer.entryToken(sale.id)));
     await eventually(async () => {
       await Promise.all(buyers.map((buyer, index) => buyer.reserve(sale.id, one(), { entryToken: tokens[index]! })));
-      const vector = collector.spans.find(({ name, links }) => name === 'vector of attempts' && links.length > 0);
-      if (!vector) throw new Error('none has travelled in company yet');
-      expect(vector.links).toHaveLength(Number(vector.attributes['floodgate.attempts']) - 1);
-      for (const { traceId, spanId } of vector.links) {
+      const batch = collector.spans.find(({ name, links }) => name === 'vector of attempts' && links.length > 0);
+      if (!batch) throw new Error('none has travelled in company yet');
+      expect(batch.links).toHaveLength(Number(batch.attributes['floodgate.attempts']) - 1);
+      for (const { traceId, spanId } of batch.links) {
         const attempt = collector.trace(traceId).find((span) => span.spanId === spanId);
         expect(attempt?.attributes['floodgate.rid']).toEqual(expect.any(String));
         expect(attempt?.links).toContainEqual(
-          expect.objectContaining({ traceId: vector.traceId, spanId: vector.spanId }),
+          expect.objectContaining({ traceId: batch.traceId, spanId: batch.spanId }),
         );
       }
     }, within);

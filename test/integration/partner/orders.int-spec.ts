@@ -54,8 +54,8 @@ describe("a partner's order", () => {
       gate: 'readmitted',
       items: `${saleId}-1:1`,
     } as const;
-    const vector = { saleId, lane: 0, deadlineAtMs: Date.now() + 60_000, attempts: [attempt] };
-    expect(await stage.services.order.service.client.ask('reserve', vector)).toMatchObject({
+    const batch = { saleId, lane: 0, deadlineAtMs: Date.now() + 60_000, attempts: [attempt] };
+    expect(await stage.services.order.service.client.ask('reserve', batch)).toMatchObject({
       results: [{ word: 'limit-reached', limit: 0 }],
     });
   });

@@ -14,14 +14,14 @@ const attempt = (number: number): Attempt => ({
   items: 'i:1',
 });
 
-/** Starts a client with a fake for seckill. The fake answers a batch (vector) only when the test calls `answer`. */
+/** Starts a client with a fake for seckill. The fake answers a batch (batch) only when the test calls `answer`. */
 function startClient() {
-  const vectors: { ask: Ask<'reserve'>; answer: (answer?: Answer<'reserve'>) => void }[] = [];
+  const batches: { ask: Ask<'reserve'>; answer: (answer?: Answer<'reserve'>) => void }[] = [];
   const stand = new FakeClient().on(
     'reserve',
     (ask) =>
       new Promise((resolve) => {
-        vectors.push({
+        batches.push({
           ask,
           answer: (
             answer = {
@@ -37,7 +37,7 @@ function startClient() {
   );
   const clock = new PlatformClock();
   clock.see(1_800_000_000_000);
-  return { vectors, client: new SeckillClient(stand as unknown as RequestClient, clock) };
+  return { batches, client: new SeckillClient(stand as unknown as RequestClient, clock) };
 }
 
 const settled = () =>
@@ -48,30 +48,30 @@ const numbers = (from: number, count: number) => Array.from({ length: count }, (
 
 describe('attempts of one lane', () => {
   it('are sent at once if none was sent lately, then in batches', async () => {
-    const { vectors, client } = startClient();
+    const { batches, client } = startClient();
     const all = [client.reserve('sale', 0, attempt(0))];
     await settled();
-    expect(vectors.map(({ ask }) => ask.attempts.length)).toEqual([1]);
+    expect(batches.map(({ ask }) => ask.attempts.length)).toEqual([1]);
     all.push(
-      ...numbers(1, batching.attemptsPerEarlyVector - 1).map((number) => client.reserve('sale', 0, attempt(number))),
+      ...numbers(1, batching.attemptsPerEarlyBatch - 1).map((number) => client.reserve('sale', 0, attempt(number))),
     );
     await settled();
-    expect(vectors).toHaveLength(1);
+    expect(batches).toHaveLength(1);
     all.push(
-      ...numbers(batching.attemptsPerEarlyVector, 301).map((number) => client.reserve('sale', 0, attempt(number))),
+      ...numbers(batching.attemptsPerEarlyBatch, 301).map((number) => client.reserve('sale', 0, attempt(number))),
     );
     await settled();
-    expect(vectors.map(({ ask }) => ask.attempts.length)).toEqual([1, batching.attemptsPerEarlyVector]);
+    expect(batches.map(({ ask }) => ask.attempts.length)).toEqual([1, batching.attemptsPerEarlyBatch]);
     for (let next = 0; next < 4; next++) {
-      await eventually(() => expect(vectors.length).toBeGreaterThan(next));
-      vectors[next]?.answer();
+      await eventually(() => expect(batches.length).toBeGreaterThan(next));
+      batches[next]?.answer();
     }
-    expect(vectors.map(({ ask }) => ask.attempts.length).slice(2)).toEqual([
-      batching.attemptsPerVectorMax,
-      300 - batching.attemptsPerVectorMax,
+    expect(batches.map(({ ask }) => ask.attempts.length).slice(2)).toEqual([
+      batching.attemptsPerBatchMax,
+      300 - batching.attemptsPerBatchMax,
     ]);
     expect((await Promise.all(all)).map((result) => result.number)).toEqual(
-      numbers(0, 301 + batching.attemptsPerEarlyVector),
+      numbers(0, 301 + batching.attemptsPerEarlyBatch),
     );
   });
 
@@ -81,12 +81,12 @@ describe('attempts of one lane', () => {
   ])('of %s wait for a short time after a batch, and are sent together', async (_, fromWaitingLine, paceMs) => {
     jest.useFakeTimers({ doNotFake: ['setImmediate', 'performance'] });
     try {
-      const { vectors, client } = startClient();
-      const sizes = () => vectors.map(({ ask }) => ask.attempts.length);
+      const { batches, client } = startClient();
+      const sizes = () => batches.map(({ ask }) => ask.attempts.length);
       const reserve = (number: number) => void client.reserve('sale', 0, attempt(number), { fromWaitingLine });
       reserve(0);
       await settled();
-      vectors[0]?.answer();
+      batches[0]?.answer();
       await settled();
       for (const number of [1, 2]) {
         reserve(number);
@@ -97,7 +97,7 @@ describe('attempts of one lane', () => {
       await jest.advanceTimersByTimeAsync(1);
       await settled();
       expect(sizes()).toEqual([1, 2]);
-      vectors[1]?.answer();
+      batches[1]?.answer();
       await jest.advanceTimersByTimeAsync(paceMs);
       reserve(3);
       await settled();
@@ -110,12 +110,12 @@ describe('attempts of one lane', () => {
   it('wait longer on a busy machine, where a batch takes long', async () => {
     jest.useFakeTimers({ doNotFake: ['setImmediate'] });
     try {
-      const { vectors, client } = startClient();
+      const { batches, client } = startClient();
       const send = async (number: number, tookMs: number) => {
         void client.reserve('sale', 0, attempt(number));
         await settled();
         await jest.advanceTimersByTimeAsync(tookMs);
-        vectors[number]?.answer();
+        batches[number]?.answer();
         await settled();
       };
       await send(0, 100);
@@ -123,29 +123,29 @@ describe('attempts of one lane', () => {
       void client.reserve('sale', 0, attempt(2));
       await jest.advanceTimersByTimeAsync(batching.paceSlowMs - 2);
       await settled();
-      expect(vectors).toHaveLength(2);
+      expect(batches).toHaveLength(2);
       await jest.advanceTimersByTimeAsync(1);
       await settled();
-      expect(vectors).toHaveLength(3);
+      expect(batches).toHaveLength(3);
     } finally {
       jest.useRealTimers();
     }
   });
 
   it('do not wait for a missing answer: a second batch is sent soon, even with one attempt', async () => {
-    const { vectors, client } = startClient();
+    const { batches, client } = startClient();
     void client.reserve('sale', 0, attempt(0));
     await settled();
     void client.reserve('sale', 0, attempt(1));
-    await eventually(() => expect(vectors.map(({ ask }) => ask.attempts.length)).toEqual([1, 1]));
+    await eventually(() => expect(batches.map(({ ask }) => ask.attempts.length)).toEqual([1, 1]));
   });
 
   it('of different lanes do not wait for each other', async () => {
-    const { vectors, client } = startClient();
+    const { batches, client } = startClient();
     for (const lane of [0, 1, 2])
       for (const number of numbers(0, 3)) void client.reserve('sale', lane, attempt(number));
     await settled();
-    expect(vectors.map(({ ask }) => [ask.lane, ask.attempts.length])).toEqual([
+    expect(batches.map(({ ask }) => [ask.lane, ask.attempts.length])).toEqual([
       [0, 3],
       [1, 3],
       [2, 3],
@@ -153,13 +153,13 @@ describe('attempts of one lane', () => {
   });
 
   it('keep their request id only if they are sent alone', async () => {
-    const vectors: [string[], string | undefined][] = [];
+    const batches: [string[], string | undefined][] = [];
     const answers: (() => void)[] = [];
     const stand = new FakeClient().on(
       'reserve',
       (ask) =>
         new Promise((resolve) => {
-          vectors.push([ask.attempts.map(({ rid }) => rid), currentWork()?.requestId]);
+          batches.push([ask.attempts.map(({ rid }) => rid), currentWork()?.requestId]);
           answers.push(() => resolve({ results: ask.attempts.map(() => ({ word: 'sold-out' })) }));
         }),
     );
@@ -176,26 +176,26 @@ describe('attempts of one lane', () => {
     await eventually(() => expect(answers).toHaveLength(2));
     answers[1]?.();
     await Promise.all(together);
-    expect(vectors).toEqual([
+    expect(batches).toEqual([
       [['r0'], 'request-0'],
       [['r1', 'r2'], undefined],
     ]);
   });
 
   it('have an unknown outcome if the number of results differs from the number of attempts', async () => {
-    const { vectors, client } = startClient();
+    const { batches, client } = startClient();
     const result = client.reserve('sale', 0, attempt(1));
     await settled();
-    vectors[0]?.answer({ results: [] });
+    batches[0]?.answer({ results: [] });
     expect(await result).toEqual({ word: 'outcome-unknown' });
   });
 
   it('are refused at once if too many wait, and after a time-out if seckill does not answer; sent ones are not', async () => {
     jest.useFakeTimers({ doNotFake: ['setImmediate', 'performance'] });
     try {
-      const { vectors, client } = startClient();
+      const { batches, client } = startClient();
       const results: (AttemptResult['word'] | undefined)[] = [];
-      const sent = 2 * batching.attemptsPerEarlyVector;
+      const sent = 2 * batching.attemptsPerEarlyBatch;
       numbers(0, batching.attemptsWaitingMax + sent).forEach(
         (number) =>
           void client.reserve('sale', 0, attempt(number)).then(({ word }) => {
@@ -213,8 +213,8 @@ describe('attempts of one lane', () => {
       await jest.advanceTimersByTimeAsync(batching.waitingMaxMs + 1);
       now.mockRestore();
       expect([results[sent], results.at(batching.attemptsWaitingMax + sent - 1)]).toEqual(['overloaded', 'overloaded']);
-      expect([results[0], results[sent - 1], vectors.length]).toEqual([undefined, undefined, 2]);
-      vectors[0]?.answer();
+      expect([results[0], results[sent - 1], batches.length]).toEqual([undefined, undefined, 2]);
+      batches[0]?.answer();
       await settled();
       expect(results[0]).toBe('reserved');
     } finally {

@@ -15,9 +15,9 @@ import { attemptsWaiting, reserveSeconds } from '../metrics.js';
 
 /** Limits per lane, measured to cost the least CPU. */
 export const batching = {
-  vectorsInFlightMax: 2,
+  batchesInFlightMax: 2,
   /**
-   * Shortest time between two batches, unless {@link attemptsPerEarlyVector} attempts wait. Most of a batch's cost does
+   * Shortest time between two batches, unless {@link attemptsPerEarlyBatch} attempts wait. Most of a batch's cost does
    * not depend on its length.
    */
   paceMs: 8,
@@ -27,8 +27,8 @@ export const batching = {
    * The same for buyers who have waited in line: they do not notice the delay, and the platform serves more of them.
    */
   paceFromWaitingLineMs: 120,
-  attemptsPerEarlyVector: 128,
-  attemptsPerVectorMax: 256,
+  attemptsPerEarlyBatch: 128,
+  attemptsPerBatchMax: 256,
   /** More than a lane decides in 0.1 s. Further attempts would only wait to be refused. */
   attemptsWaitingMax: 4_096,
   /**
@@ -55,15 +55,15 @@ interface Sent {
 /** The attempts of one lane. */
 interface LaneTraffic {
   batcher: Batcher<Sent, AttemptResult>;
-  /** Shortest time between two vectors; the latest attempt sets it. */
+  /** Shortest time between two batches; the latest attempt sets it. */
   paceMs: number;
 }
 
-/** Sends reservation attempts to seckill: the first of a lane at once, later ones in batches (called vectors). */
+/** Sends reservation attempts to seckill: the first of a lane at once, later ones in batches. */
 @Injectable()
 export class SeckillClient {
   private readonly lanes = new Map<string, LaneTraffic>();
-  /** Time until the last vector was answered. */
+  /** Time until the last batch was answered. */
   private tookMs = 0;
 
   constructor(
@@ -106,10 +106,10 @@ export class SeckillClient {
       if (this.lanes.size >= lanesMax) this.lanes.clear(); // Attempts under way still get their results.
       const created: LaneTraffic = {
         paceMs: batching.paceMs,
-        batcher: new Batcher((vector) => this.send(saleId, lane, vector), {
-          sizeMax: batching.attemptsPerVectorMax,
-          sizeEarly: batching.attemptsPerEarlyVector,
-          batchesInFlightMax: batching.vectorsInFlightMax,
+        batcher: new Batcher((batch) => this.send(saleId, lane, batch), {
+          sizeMax: batching.attemptsPerBatchMax,
+          sizeEarly: batching.attemptsPerEarlyBatch,
+          batchesInFlightMax: batching.batchesInFlightMax,
           waitMaxMs: batching.waitingMaxMs,
           gathers: true,
           name: 'vector of attempts',
@@ -122,51 +122,51 @@ export class SeckillClient {
     return traffic;
   }
 
-  /** A vector that takes long shows that the machine is busy. Fewer and larger vectors then need less of its CPU. */
+  /** A batch that takes long shows that the machine is busy. Fewer and larger batches then need less of its CPU. */
   private get paceMs(): number {
     return Math.min(batching.paceSlowMs, Math.max(batching.paceMs, this.tookMs));
   }
 
-  /** Never rejects, because the batcher would send the attempts of a failed vector again. */
-  private async send(saleId: string, lane: number, vector: readonly Sent[]): Promise<readonly AttemptResult[]> {
-    currentSpan()?.set({ 'floodgate.attempts': vector.length });
-    const results = await this.ask(saleId, lane, vector);
-    // One sample per vector is enough: the oldest attempt's time.
-    reserveSeconds.observe((performance.now() - vector[0]!.sinceMs) / 1_000);
-    logUnknown(vector, results);
+  /** Never rejects, because the batcher would send the attempts of a failed batch again. */
+  private async send(saleId: string, lane: number, batch: readonly Sent[]): Promise<readonly AttemptResult[]> {
+    currentSpan()?.set({ 'floodgate.attempts': batch.length });
+    const results = await this.ask(saleId, lane, batch);
+    // One sample per batch is enough: the oldest attempt's time.
+    reserveSeconds.observe((performance.now() - batch[0]!.sinceMs) / 1_000);
+    logUnknown(batch, results);
     return results;
   }
 
-  private async ask(saleId: string, lane: number, vector: readonly Sent[]): Promise<readonly AttemptResult[]> {
+  private async ask(saleId: string, lane: number, batch: readonly Sent[]): Promise<readonly AttemptResult[]> {
     const nowMs = this.clock.nowMs();
-    if (nowMs === null) return vector.map(() => ({ word: 'unavailable' }));
+    if (nowMs === null) return batch.map(() => ({ word: 'unavailable' }));
     try {
       const sentAtMs = performance.now();
       const { results } = await this.client.ask(
         'reserve',
-        { saleId, lane, deadlineAtMs: nowMs + batching.deadlineMs, attempts: vector.map(({ attempt }) => attempt) },
+        { saleId, lane, deadlineAtMs: nowMs + batching.deadlineMs, attempts: batch.map(({ attempt }) => attempt) },
         { timeoutMs: batching.answerTimeoutMs },
       );
       this.tookMs = performance.now() - sentAtMs;
       // Results come in the order of the attempts. If their number differs, none can be assigned.
-      return results.length === vector.length ? results : vector.map(() => ({ word: 'outcome-unknown' }));
+      return results.length === batch.length ? results : batch.map(() => ({ word: 'outcome-unknown' }));
     } catch (error) {
       if (!(error instanceof RequestError)) logger.error(errorText(error));
       const result: AttemptResult = { word: wordOf(error) };
-      return vector.map(() => result);
+      return batch.map(() => result);
     }
   }
 }
 
-/** Logs which reservation each request may have made: a vector does not carry the requests' ids. */
-function logUnknown(vector: readonly Sent[], results: readonly AttemptResult[]): void {
-  const attempts = vector
+/** Logs which reservation each request may have made: a batch does not carry the requests' ids. */
+function logUnknown(batch: readonly Sent[], results: readonly AttemptResult[]): void {
+  const attempts = batch
     .filter((_, index) => results[index]?.word === 'outcome-unknown')
     .map(({ attempt: { rid }, requestId }) => ({ rid, requestId }));
   if (attempts.length > 0) aside(() => logger.warn({ attempts }, 'the outcome is unknown'));
 }
 
-/** The result of all attempts of a vector that got no answer. */
+/** The result of all attempts of a batch that got no answer. */
 function wordOf(error: unknown): AttemptResult['word'] {
   if (!(error instanceof RequestError) || error.outcome === 'unknown') return 'outcome-unknown';
   return error.code === 'OVERLOADED' ? 'overloaded' : 'unavailable';

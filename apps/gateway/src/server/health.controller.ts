@@ -44,7 +44,7 @@ export class HealthController implements OnModuleInit {
       [...dependencies, ...failing].map((name) => [name, failing.includes(name) ? 'failing' : 'ok']),
     );
     if (states['seckill'] === 'ok' && !this.sales.saleCache.isCurrent()) states['seckill'] = 'silent';
-    if (states['rabbitmq'] === 'ok' && (this.client.state !== 'up' || this.client.fallback.way !== 'broker'))
+    if (states['rabbitmq'] === 'ok' && (this.client.state !== 'up' || this.client.fallback.transport !== 'broker'))
       states['rabbitmq'] = 'silent';
     if (failing.length === 0) return { ok: true, value: { status: 'ready', dependencies: states } };
     return refuse('UNAVAILABLE', because('not-ready', { dependencies: failing }), { dependencies: states });

@@ -9,7 +9,7 @@ type Responder<N extends RequestName> = (ask: Ask<N>) => Answer<N> | Promise<Ans
  */
 export class FakeClient {
   state: 'up' | 'down' = 'up';
-  readonly fallback = { isOn: false, way: 'broker', isOutageConfirmed: false };
+  readonly fallback = { isOn: false, transport: 'broker', isOutageConfirmed: false };
   readonly asked: { name: RequestName; body: unknown }[] = [];
   /** The answers of every test: without a block list, a gateway admits no buyers. */
   private readonly responders = new Map<RequestName, Responder<any>>([

@@ -2,7 +2,7 @@ import type { Letter } from '../templates/letter.js';
 import { loginMailTexts } from './login-mail-texts.js';
 
 /** A mail has at least one of them. */
-export interface WaysIn {
+export interface LoginMethods {
   code: string | null;
   link: string | null;
 }
@@ -15,7 +15,7 @@ export interface LoginReader {
 }
 
 /** The code is not in the subject, because mail servers log subjects, and locked phones show them. */
-export function loginLetterOf({ code, link }: WaysIn, { language, shop, isStaff }: LoginReader): Letter {
+export function loginLetterOf({ code, link }: LoginMethods, { language, shop, isStaff }: LoginReader): Letter {
   const t = loginMailTexts(language);
   const heading = code === null ? t.linkHeading : t.heading;
   const subjectFor = code === null ? t.linkSubject : t.subject;

@@ -9,7 +9,7 @@ import { MailComposer, type ComposedMail } from '../compose/mail.composer.js';
 import { sendLoginMail } from '../delivery/send-login-mail.js';
 import { Settings } from '../settings.js';
 import { codeLifeMs } from './code-rules.js';
-import { loginLetterOf, type WaysIn } from './login-letter.js';
+import { loginLetterOf, type LoginMethods } from './login-letter.js';
 
 /** More mails than this would arrive so late that their buyers have asked again. */
 const waitingMax = 2_000;
@@ -47,8 +47,8 @@ export class LoginMails {
   }
 
   /** Returns at once: the time and the answer of the mail server would reveal whether the mailbox exists. */
-  start(request: Request, waysIn: WaysIn): void {
-    const sending = this.send(request, waysIn).finally(() => this.waiting.delete(sending));
+  start(request: Request, methods: LoginMethods): void {
+    const sending = this.send(request, methods).finally(() => this.waiting.delete(sending));
     this.waiting.set(sending, request.client);
   }
 
@@ -58,13 +58,13 @@ export class LoginMails {
     return size < waitingMax || (size < 2 * waitingMax && !this.waiting.values().some((other) => other === client));
   }
 
-  private async send(request: Request, waysIn: WaysIn): Promise<void> {
+  private async send(request: Request, methods: LoginMethods): Promise<void> {
     const { mail: to, area, language = this.settings.reader.language, hasSolvedPuzzle } = request;
     const priority: MailPriority = hasSolvedPuzzle ? 'frequent-login' : 'login';
     const until = AbortSignal.any([this.stopped.signal, AbortSignal.timeout(codeLifeMs)]);
     const write = async (): Promise<ComposedMail> => {
       const reader = { language, shop: await this.composer.shopName(), isStaff: area === 'staff' };
-      return this.composer.compose(loginLetterOf(waysIn, reader), language);
+      return this.composer.compose(loginLetterOf(methods, reader), language);
     };
     await sendLoginMail({ to, priority, until, write }, this.mailer, this.outages);
   }

@@ -54,7 +54,7 @@ export class Lane {
    */
   undecidedSinceMs: number | null = null;
   /** When the oldest reservation was made that Postgres has not decided, by Redis's clock. The reaper updates it. */
-  unspokenSinceMs: number | null = null;
+  unconfirmedSinceMs: number | null = null;
 
   constructor(
     readonly saleId: string,

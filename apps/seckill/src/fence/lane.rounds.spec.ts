@@ -43,7 +43,7 @@ describe('the lanes of 300 sales that ended an hour ago', () => {
     let reads = 0;
     const store = { unconfirmed: async () => ({ length: 0, oldestAgeMs: -1, entries: [], read: reads++ }) };
     const reaper = { sweep: async () => undefined } as unknown as Reaper;
-    const publisher = { hasWay: () => true } as unknown as Publisher;
+    const publisher = { hasTransport: () => true } as unknown as Publisher;
     const relay = new ReservationRelay(store as unknown as RelayStore, lanes, publisher, reaper);
     for (let round = 0; round < rounds; round++) await relay.run(new AbortController().signal);
     expect(reads).toBe(300 + rounds);

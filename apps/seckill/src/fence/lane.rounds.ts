@@ -5,14 +5,14 @@ const restsAfterEndMs = 600_000;
 const restMs = 60_000;
 
 /** Whether the lane hardly changes any more: its sale ended long ago, and no reservation or transfer is unsettled. */
-export function isAtRest({ open, ordered, view, relay, unspokenSinceMs }: Lane): boolean {
+export function isAtRest({ open, ordered, view, relay, unconfirmedSinceMs }: Lane): boolean {
   return (
     open &&
     ordered !== null &&
     view !== null &&
     view.nowMs > ordered.closesAtMs + restsAfterEndMs &&
     relay.length === 0 &&
-    unspokenSinceMs === null &&
+    unconfirmedSinceMs === null &&
     view.items.every((item) => item.unsettled === 0 && item.moving === 0)
   );
 }

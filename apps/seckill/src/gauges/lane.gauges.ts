@@ -7,8 +7,8 @@ import {
   redisUnits,
   relayLength,
   relayOldestSeconds,
-  sluiceOpening,
-  unspokenOldestSeconds,
+  admittedRatio,
+  unconfirmedOldestSeconds,
 } from '../metrics.js';
 
 /** The metrics show a sale until this time after its end. By then, its last orders are paid or closed. */
@@ -29,9 +29,11 @@ export class LaneGauges {
         { lane: name },
         relay.oldestAtMs === null ? 0 : (performance.now() - relay.oldestAtMs) / 1_000,
       ]);
-    unspokenOldestSeconds.read = () => [[{}, clock.oldestSeconds(lanes.all().map((lane) => lane.unspokenSinceMs))]];
+    unconfirmedOldestSeconds.read = () => [
+      [{}, clock.oldestSeconds(lanes.all().map((lane) => lane.unconfirmedSinceMs))],
+    ];
     judgeLagSeconds.read = () => [[{}, lanes.behindMs() / 1_000]];
-    sluiceOpening.read = () => [[{}, Math.max(0, 1 - lanes.behindMs() / judgedWithinMs)]];
+    admittedRatio.read = () => [[{}, Math.max(0, 1 - lanes.behindMs() / judgedWithinMs)]];
     redisUnits.read = () => this.units();
   }
 

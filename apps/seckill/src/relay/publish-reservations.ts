@@ -38,7 +38,8 @@ export async function publishUnlessRefused(...message: Parameters<typeof publish
     await publishReservations(...message);
     return true;
   } catch (error) {
-    if (error instanceof PublishError && error.code === 'NACKED' && message[0].fallback.way === 'http') return false;
+    if (error instanceof PublishError && error.code === 'NACKED' && message[0].fallback.transport === 'http')
+      return false;
     throw error;
   }
 }

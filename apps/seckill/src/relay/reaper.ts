@@ -66,7 +66,7 @@ export class Reaper {
     pass.cursor = cursor;
     pass.seen += rows.length;
     for (const row of rows) if (row.version === 0) pass.oldestMs = Math.min(pass.oldestMs, row.reservedAtMs);
-    if (cursor === null) lane.unspokenSinceMs = pass.oldestMs === Infinity ? null : pass.oldestMs;
+    if (cursor === null) lane.unconfirmedSinceMs = pass.oldestMs === Infinity ? null : pass.oldestMs;
     const nowMs = this.clock.now();
     const overdue = rows.filter((row) => isOverdue(row, nowMs, afterMs)).map(reservationOf);
     for (let from = 0; from < overdue.length; from += 256) {
@@ -79,7 +79,7 @@ export class Reaper {
   private passOf(lane: Lane): Pass | null {
     const nowMs = performance.now();
     const last = this.passes.get(lane);
-    const isAway = this.publisher.fallback.way === 'http';
+    const isAway = this.publisher.fallback.transport === 'http';
     if (last && !isAway) last.broker = 'there';
     const hurries = isAway && (last?.broker ?? 'there') === 'there';
     if (last && !hurries && last.cursor !== null) return last;

@@ -30,7 +30,7 @@ export class ReservationRelay {
   @Job({ name: 'reservation-relay', everyMs: 1_000 })
   async run(stopping: AbortSignal): Promise<void> {
     for (const lane of this.rounds.next(this.lanes.all())) {
-      if (stopping.aborted || !lane.open || !this.publisher.hasWay('place-order')) continue;
+      if (stopping.aborted || !lane.open || !this.publisher.hasTransport('place-order')) continue;
       try {
         await this.relayLane(lane, stopping);
         await this.reaper.sweep(lane);

@@ -39,7 +39,7 @@ beforeEach(async () => {
   await eventually(() => expect(harness.get(LaneRegistry).get(lane.saleId, 0)?.open).toBe(true));
 });
 
-/** Sends several attempts in one request (a vector), as a gateway does, but calls the reserver directly instead of through the broker. */
+/** Sends several attempts in one request, as a gateway does, but calls the reserver directly instead of through the broker. */
 const reserve = (...attempts: Attempt[]): Promise<AttemptResult[]> =>
   harness.get(LaneReserver).reserve({ saleId: lane.saleId, lane: 0, deadlineAtMs: Date.now() + 60_000, attempts });
 const words = async (...attempts: Attempt[]): Promise<string[]> => (await reserve(...attempts)).map(({ word }) => word);

@@ -4,14 +4,14 @@ import { Injectable } from '@nestjs/common';
 import { StockBroadcaster } from '../stock-updates/stock-broadcaster.js';
 import { Fence } from '../fence/fence.js';
 import type { Lane } from '../fence/lane.registry.js';
-import { reservationsConfirmed, vectorAttempts, vectorsInFlight } from '../metrics.js';
+import { reservationsConfirmed, batchAttempts, batchesInFlight } from '../metrics.js';
 import { ConfirmedEntries } from '../relay/confirmed.entries.js';
 import { publishReservations } from '../relay/publish-reservations.js';
-import { StockStore, type ReserveAttempt, type VectorReply } from '../stock/stock.store.js';
+import { StockStore, type ReserveAttempt, type BatchReply } from '../stock/stock.store.js';
 
-// A vector is a request with up to 256 attempts. A process that handles more than this many at a time (16,384 attempts) could answer none
+// A batch is a request with up to 256 attempts. A process that handles more than this many at a time (16,384 attempts) could answer none
 // of them in time.
-const vectorsMax = 64;
+const batchesMax = 64;
 // The broker usually confirms within milliseconds. After this time the outcome counts as unknown, and the relay publishes the message
 // again.
 const confirmTimeoutMs = 2_000;
@@ -20,7 +20,7 @@ const unavailable: AttemptResult = Object.freeze({ word: 'unavailable' });
 const outcomeUnknown: AttemptResult = Object.freeze({ word: 'outcome-unknown' });
 
 /** Several attempts for one lane, in one request. They come from buyers, from an operator, or from a lane that needs units. */
-export type ReserveVector = Omit<Ask<'reserve'>, 'attempts'> & { attempts: ReserveAttempt[] };
+export type ReserveBatch = Omit<Ask<'reserve'>, 'attempts'> & { attempts: ReserveAttempt[] };
 
 /**
  * Reserves units in one lane. First Redis decides, then the broker confirms the message to the order service, and then the attempts get
@@ -44,22 +44,22 @@ export class LaneReserver {
    * Returns one result per attempt, in the same order. Never throws. `unavailable`: nothing was reserved. `outcome-unknown`: units may be
    * reserved; if the same attempt is sent again, it returns the outcome.
    */
-  async reserve(vector: ReserveVector): Promise<AttemptResult[]> {
-    vectorAttempts.observe(vector.attempts.length);
-    vectorsInFlight.inc();
+  async reserve(batch: ReserveBatch): Promise<AttemptResult[]> {
+    batchAttempts.observe(batch.attempts.length);
+    batchesInFlight.inc();
     this.inFlight++;
     try {
-      return await this.decide(vector);
+      return await this.decide(batch);
     } finally {
       this.inFlight--;
-      vectorsInFlight.dec();
+      batchesInFlight.dec();
     }
   }
 
-  private async decide({ saleId, lane: number, deadlineAtMs, attempts }: ReserveVector): Promise<AttemptResult[]> {
+  private async decide({ saleId, lane: number, deadlineAtMs, attempts }: ReserveBatch): Promise<AttemptResult[]> {
     const all = (result: AttemptResult): AttemptResult[] => attempts.map(() => result);
     // While the message has no way to the order service, nothing may be reserved, so no command is sent to Redis.
-    if (this.inFlight > vectorsMax || !this.publisher.hasWay('place-order')) return all(unavailable);
+    if (this.inFlight > batchesMax || !this.publisher.hasTransport('place-order')) return all(unavailable);
     const lane = await this.fence.findLane(saleId, number).catch(() => undefined); // Redis is down
     if (!lane?.open) return all(unavailable);
     const epoch = lane.epoch;
@@ -98,7 +98,7 @@ export class LaneReserver {
   }
 
   /** Returns the result for attempts that Redis did not process. Closes the lane if the reply may mean that Redis has lost data. */
-  private refuse(lane: Lane, epoch: number, reply: Exclude<VectorReply, { word: 'selling' }>): AttemptResult {
+  private refuse(lane: Lane, epoch: number, reply: Exclude<BatchReply, { word: 'selling' }>): AttemptResult {
     switch (reply.word) {
       case 'late':
         return unavailable;

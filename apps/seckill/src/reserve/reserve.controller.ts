@@ -20,7 +20,7 @@ export class ReserveController {
    * taken only once.
    */
   @Answers('hold-take-back')
-  async holdTakeBack({ rid, itemId, quantity, ...vector }: Ask<'hold-take-back'>): Promise<Answer<'hold-take-back'>> {
+  async holdTakeBack({ rid, itemId, quantity, ...batch }: Ask<'hold-take-back'>): Promise<Answer<'hold-take-back'>> {
     const attempt = {
       rid,
       accountId: stockAccount,
@@ -28,7 +28,7 @@ export class ReserveController {
       gate: 'operator' as const,
       items: `${itemId}:${quantity}`,
     };
-    const [result] = await this.sale.reserve({ ...vector, attempts: [attempt] });
+    const [result] = await this.sale.reserve({ ...batch, attempts: [attempt] });
     if (!result) throw new Error(`no result for ${rid}`);
     return { result };
   }

@@ -5,7 +5,7 @@ import { Injectable } from '@nestjs/common';
 import { LaneRegistry, type Lane } from '../fence/lane.registry.js';
 import { attemptsDecided } from '../metrics.js';
 import type { ReserveAttempt } from '../stock/stock.store.js';
-import { LaneReserver, type ReserveVector } from './lane.reserver.js';
+import { LaneReserver, type ReserveBatch } from './lane.reserver.js';
 import { LaneTransfer, type SaleUnits } from './lane.transfer.js';
 
 /**
@@ -36,26 +36,26 @@ export class SaleReserver {
   ) {}
 
   /** As {@link LaneReserver.reserve}, but `remaining` and `mayReturn` of a sold-out item count all lanes of the sale. */
-  async reserve(vector: ReserveVector): Promise<AttemptResult[]> {
-    const results = await this.lane.reserve(vector);
-    const lane = this.lanes.get(vector.saleId, vector.lane);
-    if (lane?.view && lane.view.lanes > 1 && results.some(isSoldOut)) await this.askOtherLanes(lane, vector, results);
+  async reserve(batch: ReserveBatch): Promise<AttemptResult[]> {
+    const results = await this.lane.reserve(batch);
+    const lane = this.lanes.get(batch.saleId, batch.lane);
+    if (lane?.view && lane.view.lanes > 1 && results.some(isSoldOut)) await this.askOtherLanes(lane, batch, results);
     countWords(results);
     return results;
   }
 
   /** Replaces `sold-out` results, which are true only for this lane, by results for the whole sale. */
-  private async askOtherLanes(lane: Lane, vector: ReserveVector, results: AttemptResult[]): Promise<void> {
+  private async askOtherLanes(lane: Lane, batch: ReserveBatch, results: AttemptResult[]): Promise<void> {
     try {
       const endsAtMs = performance.now() + transfersMaxMs;
       for (let round = 0; round < roundsMax && performance.now() < endsAtMs; round++) {
-        const again = await this.bringMissing(lane, vector, results, { endsAtMs, fresh: round > 0 });
+        const again = await this.bringMissing(lane, batch, results, { endsAtMs, fresh: round > 0 });
         if (again.length === 0) break;
-        const decided = await this.lane.reserve({ ...vector, attempts: again.map((at) => vector.attempts[at]!) });
+        const decided = await this.lane.reserve({ ...batch, attempts: again.map((at) => batch.attempts[at]!) });
         for (const [index, at] of again.entries()) results[at] = decided[index]!;
         if (!results.some(isSoldOut)) break;
       }
-      await this.describeSoldOut(vector, results);
+      await this.describeSoldOut(batch, results);
     } catch (error) {
       // The stock of the other lanes is unknown, so "sold out" might be wrong. Nothing was reserved for these attempts.
       this.logger.warn({ lane: lane.name }, errorText(error));
@@ -66,7 +66,7 @@ export class SaleReserver {
   /** Transfers missing units to this lane. @returns the indexes of the attempts that may succeed now */
   private async bringMissing(
     lane: Lane,
-    { saleId, attempts }: ReserveVector,
+    { saleId, attempts }: ReserveBatch,
     results: readonly AttemptResult[],
     { endsAtMs, fresh }: { endsAtMs: number; fresh: boolean },
   ): Promise<number[]> {
@@ -112,7 +112,7 @@ export class SaleReserver {
    * Changes the remaining `sold-out` results, so that their numbers are those of the whole sale. If the sale has enough units, but they are
    * in other lanes or in transfer, the result is `overloaded`, because a retry may succeed.
    */
-  private async describeSoldOut({ saleId, attempts }: ReserveVector, results: AttemptResult[]): Promise<void> {
+  private async describeSoldOut({ saleId, attempts }: ReserveBatch, results: AttemptResult[]): Promise<void> {
     for (const at of [...soldOutByItem(results).values()].flat()) {
       results[at] = { word: 'overloaded' };
       for (const { itemId, quantity } of unpackItems(attempts[at]!.items)) {

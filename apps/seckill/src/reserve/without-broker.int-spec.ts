@@ -1,6 +1,6 @@
 import { afterAll, beforeAll, beforeEach, describe, expect, it, jest } from '@jest/globals';
 import type { Attempt } from '@floodgate/contracts';
-import { Fallback, InfrastructureError, Publisher, type Way } from '@floodgate/platform';
+import { Fallback, InfrastructureError, Publisher, type Transport } from '@floodgate/platform';
 import { eventually, FallbackListeners, gate, TcpProxy, testUrl } from '@floodgate/platform/testing';
 import type { Redis } from 'ioredis';
 import { LaneLoader } from '../fence/lane.loader.js';
@@ -34,20 +34,21 @@ afterAll(async () => {
 beforeEach(async () => {
   Object.assign(harness.book, { lanes: [], unjudged: 0, beforePlacing: () => Promise.resolve() });
   proxy.accept();
-  await untilWay('broker');
+  await untilTransport('broker');
   lane = new LaneFixture(redis, await harness.arm());
   await eventually(() => expect(known().open).toBe(true));
 });
 
 const known = () => harness.get(LaneRegistry).get(lane.saleId, 0)!;
-const untilWay = (way: Way): Promise<void> => eventually(() => expect(harness.get(Fallback).way).toBe(way));
+const untilTransport = (transport: Transport): Promise<void> =>
+  eventually(() => expect(harness.get(Fallback).transport).toBe(transport));
 async function loseBroker(): Promise<void> {
   proxy.refuse();
-  await untilWay('http');
+  await untilTransport('http');
 }
 async function reserve(attempt: Attempt): Promise<string> {
-  const vector = { saleId: lane.saleId, lane: 0, deadlineAtMs: Date.now() + 60_000, attempts: [attempt] };
-  return (await harness.get(LaneReserver).reserve(vector))[0]!.word;
+  const batch = { saleId: lane.saleId, lane: 0, deadlineAtMs: Date.now() + 60_000, attempts: [attempt] };
+  return (await harness.get(LaneReserver).reserve(batch))[0]!.word;
 }
 const placed = ({ rid }: Attempt): number => harness.book.placedRids.filter((one) => one === rid).length;
 
@@ -120,7 +121,7 @@ describe('while the broker is away', () => {
     await eventually(() => expect(harness.book.counts).toBeGreaterThan(counts));
     await loseBroker();
     expect(await ended).toBe('InfrastructureError: lanes stay closed until the broker is back');
-    expect(harness.get(Publisher).hasWay('place-order')).toBe(true);
+    expect(harness.get(Publisher).hasTransport('place-order')).toBe(true);
     expect(await reserve(lane.attempt('ada', 'k'))).toBe('unavailable');
   });
 });

@@ -19,6 +19,6 @@ if tonumber(version) > tonumber(laneVersion) then
   redis.call('HSET', saleKey, 'version', version, 'state', state)
   if closesAtMs ~= '' then redis.call('HSET', saleKey, 'opensAtMs', opensAtMs, 'closesAtMs', closesAtMs) end
 end
--- The sluice starts open: reservations from before the load do not count as waiting.
+-- Backpressure starts open: reservations from before the load do not count as waiting.
 redis.call('HSET', saleKey, 'judgedNumber', redis.call('HINCRBY', saleKey, 'seq', numbersUnjudged * lanes), 'selling', '1')
 return 'selling'

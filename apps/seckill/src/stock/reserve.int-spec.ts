@@ -112,7 +112,7 @@ describe('the reserve script answers an attempt with', () => {
   });
 });
 
-describe('refuses a whole vector, and writes nothing', () => {
+describe('refuses a whole batch, and writes nothing', () => {
   const refusals: [string, string, () => Promise<void>, { epoch: number; deadlineMs: number }][] = [
     // Loads another lane, so that Redis has the selling script.
     [

@@ -197,7 +197,7 @@ describe('a buyer whose payment came too late', () => {
   });
 });
 
-describe('the sluice', () => {
+describe('backpressure', () => {
   const buyer = (name: string) => lane.attempt(name, 'k');
 
   it('refuses no buyers while Postgres is less than 30 s behind, or after a single lost message', async () => {

@@ -1,11 +1,11 @@
 #!lua
--- Decides a vector of attempts of one lane in order, then writes the new reservations, their units and one relay entry.
+-- Decides a batch of attempts of one lane in order, then writes the new reservations, their units and one relay entry.
 -- All attempts are decided before the first write, because Lua has no rollback. Later attempts see what earlier ones took.
 --
 -- KEYS[1] sale   KEYS[2] stock   KEYS[3] resv   KEYS[4] buyer   KEYS[5] ip   KEYS[6] relay   KEYS[7] admitted
 -- ARGV[1] epoch that the caller knows
--- ARGV[2] deadlineAtMs, by Redis's clock: after it the vector is refused
--- ARGV[3] judgedWithinMs: while Postgres is further behind than this, and by more than one vector, buyers get no new reservations
+-- ARGV[2] deadlineAtMs, by Redis's clock: after it the batch is refused
+-- ARGV[3] judgedWithinMs: while Postgres is further behind than this, and by more than one batch, buyers get no new reservations
 -- ARGV[4..] per attempt: rid, accountId, ipHash, gate, items (id:quantity,... in the buyer's sequence)
 --   gate `operator`: takes units out of sale; the buyers' limits, a pause and the opening time do not apply
 --   gate `transfer`: takes units for another lane; as `operator`, and also after the end, when a late payment may need them
@@ -31,8 +31,8 @@ local perAccount, perIp, unpaidMax = tonumber(sale[6] or ''), tonumber(sale[7] o
 local personRule = sale[15]
 -- A lane gives every `lanes`-th number; the other lanes give the numbers in between.
 local number, load, lanes = tonumber(sale[8] or '0'), sale[9], tonumber(sale[13] or '1')
--- The sluice. Postgres must decide every reservation, so without a limit orders would come later and later. Postgres counts as behind
--- since it last decided a newer reservation, or since more than a vector of them wait. A single lost message must not close the sluice.
+-- Backpressure. Postgres must decide every reservation, so without a limit orders would come later and later. Postgres counts as behind
+-- since it last decided a newer reservation, or since more than a batch of them wait. A single lost message must not start the backpressure.
 local unjudged = (number - tonumber(sale[10] or '0')) / lanes
 local behindSinceMs = math.max(tonumber(sale[11] or '0'), tonumber(sale[12] or '0'))
 local overloaded = unjudged > VECTOR_MAX and nowMs - behindSinceMs > judgedWithinMs
@@ -47,7 +47,7 @@ local rids = {}
 for i = 1, count do rids[i] = ARGV[FIRST + (i - 1) * WIDTH] end
 local records = redis.call('HMGET', resvKey, unpack(rids))
 
--- The values that this vector has read and changed; written at the end.
+-- The values that this batch has read and changed; written at the end.
 local available, unsettled, itemLimit = {}, {}, {}
 local used, usedByIp = {}, {}
 local productOf, products = {}, {}
@@ -55,7 +55,7 @@ local fresh, admitted, parsed = {}, {}, {}
 local moving = {}
 local stockForgotten = false
 
--- A product with a limit over its variants. `used` has the units of each person that this vector has looked at.
+-- A product with a limit over its variants. `used` has the units of each person that this batch has looked at.
 local function readProduct(first)
   if not products[first] then
     local limit, itemIds = string.match(redis.call('HGET', stockKey, first .. '|variants'), '^(%d+)|(.*)$')
@@ -118,7 +118,7 @@ local function parse(items, quantities)
   return list
 end
 
--- Cached, because most attempts of a vector want the same items.
+-- Cached, because most attempts of a batch want the same items.
 local function itemsOf(items)
   local list = parsed[items]
   if list == nil then

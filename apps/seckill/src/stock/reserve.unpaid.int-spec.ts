@@ -13,7 +13,7 @@ async function granted(account: string, round: string): Promise<number> {
 }
 
 describe('the limit of unpaid reservations', () => {
-  it('counts open ones of all spellings, also in one vector, and repeats earlier answers', async () => {
+  it('counts open ones of all spellings, also in one batch, and repeats earlier answers', async () => {
     await lane.load(limited());
     const first = lane.attempt('Ann@shop.example', '1');
     expect(await lane.results(first, ...attempts('ann@shop.example', '2', '3'), lane.attempt('bob', '1'))).toEqual([

@@ -113,7 +113,7 @@ const step = fc.oneof(
   { weight: 1, arbitrary: fc.record({ kind: fc.constant('rebuild' as const) }) },
 );
 
-it('vectors, syncs and rebuilds in any order agree with the model after each step', async () => {
+it('batches, syncs and rebuilds in any order agree with the model after each step', async () => {
   await fc.assert(
     fc.asyncProperty(fc.array(step, { minLength: 1, maxLength: 25 }), async (steps) => {
       const lane = new LaneFixture(redis);
@@ -133,8 +133,8 @@ it('vectors, syncs and rebuilds in any order agree with the model after each ste
         const expected = attempts.map((one) =>
           model.reserve(`${one.account}/${one.key}`, one.account, one.ip, one.items),
         );
-        const vector = attempts.map((one) => lane.attempt(one.account, one.key, one.items, { ipHash: one.ip }));
-        expect(vector.length === 0 ? [] : await lane.words(...vector)).toEqual(expected);
+        const batch = attempts.map((one) => lane.attempt(one.account, one.key, one.items, { ipHash: one.ip }));
+        expect(batch.length === 0 ? [] : await lane.words(...batch)).toEqual(expected);
         if (each.kind === 'sync') await lane.sync(...each.rows.map((one): SyncRow => syncRow(lane, model, one)));
         if (each.kind === 'rebuild') await lane.load(load);
         expect(await lane.counts()).toEqual({

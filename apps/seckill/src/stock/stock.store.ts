@@ -33,8 +33,8 @@ export type AttemptWord = (typeof attemptWords)[number];
 /** `malformed`: the attempt has a form that the gateway always refuses. */
 export type StockResult = AttemptResult | { word: 'malformed' };
 
-/** The reply to a request whose attempts were decided. Several attempts in one request are called a vector. */
-export interface DecidedVector {
+/** The reply to a request whose attempts were decided. Several attempts in one request are called a batch. */
+export interface DecidedBatch {
   word: 'selling';
   nowMs: number;
   /** One result per attempt, in the same order. */
@@ -52,8 +52,8 @@ export interface DecidedVector {
  * run. `moved`: another server of the cluster has the lane, or will have it. After all words except `selling` and `unknown`, nothing was
  * changed.
  */
-export type VectorReply =
-  | DecidedVector
+export type BatchReply =
+  | DecidedBatch
   | { word: 'forgotten' | 'stale-epoch' | 'not-selling' | 'late'; nowMs: number; epoch: number }
   | { word: 'no-script' | 'moved' | 'refused' | 'unknown'; detail: string };
 
@@ -100,7 +100,7 @@ export class StockStore {
     deadlineAtMs: number,
     attempts: readonly ReserveAttempt[],
     withinMs = judgedWithinMs,
-  ): Promise<VectorReply> {
+  ): Promise<BatchReply> {
     const args: (string | number)[] = [epoch, deadlineAtMs, withinMs];
     for (const attempt of attempts)
       args.push(attempt.rid, attempt.accountId, attempt.ipHash, attempt.gate, attempt.items);
@@ -217,7 +217,7 @@ const plainResults = new Map<string, StockResult>(
 function readDecided(
   attempts: readonly ReserveAttempt[],
   answers: readonly string[],
-): Pick<DecidedVector, 'results' | 'unconfirmed' | 'waiting'> {
+): Pick<DecidedBatch, 'results' | 'unconfirmed' | 'waiting'> {
   const results: StockResult[] = [];
   const unconfirmed: Reservation[] = [];
   const waiting: number[] = [];

@@ -31,7 +31,7 @@ if seq == 0 and selling and (rowsFrom > 2 or sale[3] == '0') and ARGV[rowsFrom +
   redis.call('HSET', saleKey, 'seq', '1')
 end
 local seqMax = seq
--- The newest reservation that Postgres has decided. The sluice in reserve.lua uses it.
+-- The newest reservation that Postgres has decided. Backpressure in reserve.lua uses it.
 local judgedNumber, judgedAtMs = tonumber(sale[7] or '0'), nil
 local applied, adopted, behind, restocked = 0, 0, 0, 0
 local stockChanged = false

@@ -17,10 +17,10 @@ import { RedisServers } from '../stock/redis.servers.js';
 import { RelayStore } from '../stock/relay.store.js';
 import {
   StockStore,
-  type DecidedVector,
+  type DecidedBatch,
   type ReserveAttempt,
   type StockResult,
-  type VectorReply,
+  type BatchReply,
 } from '../stock/stock.store.js';
 
 export const newSaleId = (): string => randomBytes(8).toString('hex').slice(0, 10);
@@ -106,12 +106,12 @@ export class LaneFixture {
     };
   }
 
-  reserve(...attempts: ReserveAttempt[]): Promise<VectorReply> {
+  reserve(...attempts: ReserveAttempt[]): Promise<BatchReply> {
     return this.stock.reserve(this.keys, this.epoch, Date.now() + 60_000, attempts);
   }
 
   /** As {@link reserve}. @throws Error if the attempts were not decided */
-  async decide(...attempts: ReserveAttempt[]): Promise<DecidedVector> {
+  async decide(...attempts: ReserveAttempt[]): Promise<DecidedBatch> {
     const reply = await this.reserve(...attempts);
     if (reply.word !== 'selling') throw new Error(JSON.stringify(reply));
     return reply;

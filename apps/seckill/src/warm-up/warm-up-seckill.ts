@@ -18,8 +18,8 @@ import { LaneTransfer } from '../reserve/lane.transfer.js';
 import { ReserveController } from '../reserve/reserve.controller.js';
 
 /** The number of simulated requests. It is enough for the JavaScript engine to optimize the code. More would delay the start. */
-const vectors = 1_500;
-const attemptsPerVector = 16;
+const batches = 1_500;
+const attemptsPerBatch = 16;
 const saleId = 'WarmUp';
 
 /**
@@ -35,7 +35,7 @@ export async function warmUpSeckill(maxMs: number = warmUpMaxMs('production')): 
     evalsha: (_sha: string, keys: number, ...args: unknown[]) => Promise.resolve(reply(args.slice(keys))),
   };
   const publisher = {
-    hasWay: () => true,
+    hasTransport: () => true,
     publish: (name: MessageName, body: unknown) => Promise.resolve(void encodeBody(name, body)),
   };
   const objects = new SeparateObjects(AppModule.with({ REDIS_URL: '' }), [
@@ -51,20 +51,20 @@ export async function warmUpSeckill(maxMs: number = warmUpMaxMs('production')): 
   ]);
   const controller = objects.get(ReserveController);
   const untilMs = performance.now() + maxMs;
-  for (let nth = 0; nth < vectors && performance.now() < untilMs; nth++) {
+  for (let nth = 0; nth < batches && performance.now() < untilMs; nth++) {
     // Parses and checks the request and the answer, as the messaging code does.
-    const ask = parseBy(requests.reserve.ask, JSON.parse(JSON.stringify(vector(nth))));
+    const ask = parseBy(requests.reserve.ask, JSON.parse(JSON.stringify(batch(nth))));
     const answer = await controller.reserve(ask.data!);
     JSON.stringify(parseBy(requests.reserve.answer, answer).data);
     if (answer.results[0]?.word !== 'reserved') throw new Error(`the warm-up got ${JSON.stringify(answer.results[0])}`);
   }
 }
 
-const vector = (nth: number): Ask<'reserve'> => ({
+const batch = (nth: number): Ask<'reserve'> => ({
   saleId,
   lane: 0,
   deadlineAtMs: Date.now() + 1_000,
-  attempts: Array.from({ length: attemptsPerVector }, (_, at) => ({
+  attempts: Array.from({ length: attemptsPerBatch }, (_, at) => ({
     rid: `${saleId}.${nth}.${at}`,
     accountId: `buyer-${at}`,
     ipHash: '',

@@ -133,7 +133,7 @@ export interface LaneRecord {
   epoch: number;
   selling: boolean;
   stock: { itemId: string; available: number; unsettled: number }[];
-  /** Vectors whose message is not known to be confirmed. */
+  /** Batches whose message is not known to be confirmed. */
   relayLength: number;
   reservations: number;
 }

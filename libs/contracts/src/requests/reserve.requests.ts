@@ -21,7 +21,7 @@ const gates = [
 ] as const;
 export type Gate = (typeof gates)[number];
 
-/** One attempt to reserve. A request contains a vector of attempts. `items` has the format of {@link packItems}. */
+/** One attempt to reserve. A request contains a batch of attempts. `items` has the format of {@link packItems}. */
 const attemptSchema = z.object({
   rid,
   accountId: accountSchema,
@@ -156,7 +156,7 @@ export const reserveRequests = {
       .union([z.literal('all'), z.array(z.object({ saleId, lane, load: z.string(), admitted: z.int().min(0) }))])
       .optional(),
   }).checkedAnswer({ atMs: nowMs, lanes: z.array(laneUpdateSchema), lines: z.array(waitingLineSchema).optional() }),
-  /** The hot path: a vector of attempts of one lane, with the results in the same order. Not executed after `deadlineAtMs` by Redis's clock. */
+  /** The hot path: a batch of attempts of one lane, with the results in the same order. Not executed after `deadlineAtMs` by Redis's clock. */
   reserve: toReserver({
     saleId,
     lane,

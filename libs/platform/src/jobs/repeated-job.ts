@@ -15,7 +15,7 @@ const idleEveryMs = 5_000;
 export class RepeatedJob {
   private readonly log: Logger;
   private readonly stopping = new AbortController();
-  private underWay: Promise<void> | null = null;
+  private inFlight: Promise<void> | null = null;
   private isWanted = false;
   private failures = 0;
   private restsUntilMs = 0;
@@ -31,7 +31,7 @@ export class RepeatedJob {
   }
 
   get isRunning(): boolean {
-    return this.underWay !== null;
+    return this.inFlight !== null;
   }
 
   /** Called every `everyMs`. Starts a run, unless the job is idle, or still waits after a failure. */
@@ -43,13 +43,13 @@ export class RepeatedJob {
   /** Starts a run unless one is under way, and waits for its end. Never rejects. */
   async run(): Promise<void> {
     // A run belongs to no request, even if a request has started it: its log lines must not have the request's id.
-    if (!this.stopping.signal.aborted) this.underWay ??= aside(() => this.runWhileWanted());
-    await this.underWay;
+    if (!this.stopping.signal.aborted) this.inFlight ??= aside(() => this.runWhileWanted());
+    await this.inFlight;
   }
 
   /** Starts a run now, or after the run under way, which may have missed the caller's change. */
   wake(): void {
-    if (this.underWay) this.isWanted = true;
+    if (this.inFlight) this.isWanted = true;
     else void this.run();
   }
 
@@ -61,7 +61,7 @@ export class RepeatedJob {
   /** Resolves when the run under way has ended. */
   async stop(): Promise<void> {
     this.startStopping();
-    await this.underWay;
+    await this.inFlight;
     if (this.options.stopsLast) await this.runOnce();
   }
 
@@ -75,7 +75,7 @@ export class RepeatedJob {
       this.isWanted = false;
       await this.runOnce();
     } while (this.isWanted && !this.stopping.signal.aborted);
-    this.underWay = null;
+    this.inFlight = null;
   }
 
   private async runOnce(): Promise<void> {

@@ -75,22 +75,24 @@ export class OutboxRelay implements OnApplicationBootstrap {
 
   /** @returns `more`: there are probably more rows; `stuck`: the broker does not accept them now */
   private async relayNext(): Promise<'empty' | 'more' | 'stuck'> {
-    const { way } = this.publisher.fallback;
-    if (way === 'http') return this.relayBatch('http');
+    const { transport } = this.publisher.fallback;
+    if (transport === 'http') return this.relayBatch('http');
     // Without a connection there is no need to lock rows.
-    if (way === 'none' || this.publisher.state !== 'up') return 'stuck';
+    if (transport === 'none' || this.publisher.state !== 'up') return 'stuck';
     this.posted.clear();
     return this.relayBatch('broker');
   }
 
-  private relayBatch(way: 'broker' | 'http'): Promise<'empty' | 'more' | 'stuck'> {
+  private relayBatch(transport: 'broker' | 'http'): Promise<'empty' | 'more' | 'stuck'> {
     return this.database.transaction(
       async (tx) => {
-        const rows = await (way === 'http' ? this.takeForHttp(tx) : this.take(tx));
+        const rows = await (transport === 'http' ? this.takeForHttp(tx) : this.take(tx));
         if (rows.length === 0) return 'empty';
         crashPoint('outbox.before-publish');
         const results = await Promise.allSettled(
-          rows.map((row) => (way === 'http' && !isWholeByHttp(row.name) ? this.postCopy(row) : this.publish(row))),
+          rows.map((row) =>
+            transport === 'http' && !isWholeByHttp(row.name) ? this.postCopy(row) : this.publish(row),
+          ),
         );
         crashPoint('outbox.after-publish');
         tx.afterCommit(() => crashPoint('outbox.after-commit'));

@@ -123,7 +123,7 @@ export const answered = counter(
   'request',
   'outcome',
 );
-export const messageWay = gaugeFrom(
+export const messageTransport = gaugeFrom(
   'floodgate_way',
   '1 for the way of requests and messages from this process (broker, http, none), 0 for the others.',
   'way',

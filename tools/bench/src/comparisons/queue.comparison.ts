@@ -22,14 +22,14 @@ export const queue: Comparison = {
   ],
   async measure(arena, subject, options) {
     const { rabbitmq } = arena.servers;
-    const vector = subjects[subject]!;
-    const env = { AMQP_URL: rabbitmq.url, NAMESPACE: 'bench-queue', VECTOR: String(vector) };
+    const batch = subjects[subject]!;
+    const env = { AMQP_URL: rabbitmq.url, NAMESPACE: 'bench-queue', VECTOR: String(batch) };
     const program = (name: string): Program => ({ name, env });
     const measured = await measurePrograms(
       { asks: program('queue-sender'), answers: [program('queue-consumer')], servers: { rabbitmq: rabbitmq.pid } },
       options,
     );
     const reservationUs = measured.cpuUs['rabbitmq']! / measured.operations;
-    return { ...measured, extra: { 'µs a message': reservationUs * vector, [perCore]: 1e6 / reservationUs } };
+    return { ...measured, extra: { 'µs a message': reservationUs * batch, [perCore]: 1e6 / reservationUs } };
   },
 };

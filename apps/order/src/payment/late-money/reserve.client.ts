@@ -43,9 +43,9 @@ export class ReserveClient {
 
   async reserve({ saleId, lane, newRid, accountId, ipHash, items }: Reacquisition): Promise<ReserveOutcome> {
     const attempt = { rid: newRid, accountId, ipHash, gate: 'readmitted' as const, items: packItems(items) };
-    const vector = { saleId, lane, deadlineAtMs: Date.now() + goodForMs, attempts: [attempt] };
+    const batch = { saleId, lane, deadlineAtMs: Date.now() + goodForMs, attempts: [attempt] };
     try {
-      const [result] = (await this.client.ask('reserve', vector, { timeoutMs })).results;
+      const [result] = (await this.client.ask('reserve', batch, { timeoutMs })).results;
       return result ? { answer: meanings[result.word], word: result.word } : { answer: 'unknown', word: 'no result' };
     } catch (error) {
       if (error instanceof RequestError || error instanceof InfrastructureError)

@@ -78,7 +78,7 @@ export class AmqpConnection extends EventEmitter<ConnectionEvents> {
     const url = new URL(this.url);
     url.searchParams.set('heartbeat', String(heartbeatSeconds));
     const recovering = await amqp.connect(url.toString(), {
-      noDelay: true, // Nagle's algorithm would delay a vector of requests by 40 ms
+      noDelay: true, // Nagle's algorithm would delay a batch of requests by 40 ms
       keepAlive: true,
       timeout: connectTimeoutMs,
       clientProperties: { connection_name: this.name },

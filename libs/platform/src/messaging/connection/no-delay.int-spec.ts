@@ -15,7 +15,7 @@ const socketOf = (model: ChannelModel): Socket => (model.connection as unknown a
 
 /**
  * With Nagle's algorithm, a message of more than one write waits for the other side's delayed acknowledgement, 40 ms in each direction:
- * vectors of requests were 78 times slower. No test would fail because of that, so this one checks the socket option itself.
+ * batches of requests were 78 times slower. No test would fail because of that, so this one checks the socket option itself.
  */
 describe('a connection to the broker', () => {
   const url = testUrl('TEST_AMQP_URL');

@@ -27,7 +27,7 @@ export class BrokerWatch {
   }
 
   /**
-   * @param asks whether to look for silence. Without a second way, it is better to wait for a slow broker
+   * @param asks whether to look for silence. Without a second transport, it is better to wait for a slow broker
    * @param afterBeat runs once a second
    */
   start(asks: boolean, afterBeat: () => void): void {

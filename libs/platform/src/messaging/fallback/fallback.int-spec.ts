@@ -12,7 +12,7 @@ import { TcpProxy } from '../../support/tcp.proxy.js';
 import { currentWork, wholeOf, workFor } from '../../telemetry/work.js';
 import type { MessagingOptions } from '../connection/broker.js';
 import { Answers, Consume, type DeliveryOf } from '../consume/handler.decorators.js';
-import type { Way } from './fallback.js';
+import type { Transport } from './fallback.js';
 
 jest.setTimeout(60_000);
 
@@ -66,10 +66,11 @@ const start = (
   fallback: MessagingOptions['fallback'] = listeners.options,
 ): Promise<MessagingHarness> =>
   MessagingHarness.start({ service, url, controllers, namespace: borrowed.name, fallback });
-const untilWay = (way: Way, of = sender): Promise<void> => eventually(() => expect(of.client.fallback.way).toBe(way));
+const untilTransport = (transport: Transport, of = sender): Promise<void> =>
+  eventually(() => expect(of.client.fallback.transport).toBe(transport));
 async function loseBroker(): Promise<void> {
   senderLink.refuse();
-  await untilWay('http');
+  await untilTransport('http');
 }
 function turn(enabled: boolean): void {
   Object.assign(switches, { version: switches.version + 1, values: { 'fallback.enabled': enabled } });
@@ -93,7 +94,7 @@ async function restoreBroker(): Promise<void> {
     link.accept();
     link.release();
   }
-  for (const one of [sender, order]) await untilWay('broker', await one.ready());
+  for (const one of [sender, order]) await untilTransport('broker', await one.ready());
 }
 afterAll(async () => {
   for (const one of [sender, order, promotion]) await one.close();
@@ -108,7 +109,7 @@ describe('requests and messages go by HTTP', () => {
   ])('while the broker %s, and by the broker again afterwards', async (fault, begin, end) => {
     begin();
     // Heartbeats alone would need 20 s at least.
-    await eventually(() => expect(sender.client.fallback.way).toBe('http'), 15_000);
+    await eventually(() => expect(sender.client.fallback.transport).toBe('http'), 15_000);
     expect(await wholeOf(workFor('of-a-buyer'), () => sender.client.ask('list-lanes', {}))).toEqual({ lanes: [] });
     expect(requestIds.at(-1)).toBe('of-a-buyer');
     const rid = `sale1.${fault.replace(' ', '-')}`;
@@ -120,7 +121,7 @@ describe('requests and messages go by HTTP', () => {
 
   it('if only the answering service has lost the broker', async () => {
     orderLink.refuse();
-    await untilWay('http', order);
+    await untilTransport('http', order);
     expect(await eventually(() => sender.client.ask('list-lanes', {}), 10_000)).toEqual({ lanes: [] });
     await restoreBroker();
   });
@@ -147,14 +148,14 @@ describe('without the broker', () => {
   it.each([
     ['the message', new Error('bad'), 'NACKED', true],
     ['a server', new InfrastructureError('no Postgres'), 'CLOSED', false],
-  ])('a message whose handler fails because of %s has an unknown outcome', async (_, error, code, hasWay) => {
+  ])('a message whose handler fails because of %s has an unknown outcome', async (_, error, code, hasTransport) => {
     work = () => Promise.reject(error);
     await expect(sender.publisher.publish('place-order', placeOrder('sale1.bad'))).rejects.toMatchObject({
       code,
       outcome: 'unknown',
     });
-    expect(sender.publisher.hasWay('place-order')).toBe(hasWay);
-    await eventually(() => expect(sender.publisher.hasWay('place-order')).toBe(true));
+    expect(sender.publisher.hasTransport('place-order')).toBe(hasTransport);
+    await eventually(() => expect(sender.publisher.hasTransport('place-order')).toBe(true));
   });
 
   it('a request without an answer has an unknown outcome', async () => {
@@ -183,19 +184,19 @@ describe('without the broker', () => {
 
   it('the switch ends the way by HTTP, and can be turned on again', async () => {
     turn(false);
-    await eventually(() => expect(sender.client.fallback.way).toBe('none'), 10_000);
+    await eventually(() => expect(sender.client.fallback.transport).toBe('none'), 10_000);
     await expect(sender.client.ask('list-lanes', {})).rejects.toMatchObject({ outcome: 'not-executed' });
     await expect(sender.publisher.publish('place-order', placeOrder('sale1.off'))).rejects.toMatchObject({
       outcome: 'not-published',
     });
     turn(true);
-    await untilWay('http');
+    await untilTransport('http');
   });
 
   it('a service does nothing for a sender with another secret', async () => {
     const stranger = await start('stranger', senderLink.url, [], { ...listeners.options, secrets: ['another'] });
     try {
-      await untilWay('http', stranger);
+      await untilTransport('http', stranger);
       const before = requestIds.length;
       await expect(stranger.client.ask('list-lanes', {})).rejects.toMatchObject({
         message: expect.stringContaining('it has another secret'),
@@ -211,7 +212,7 @@ describe('without the broker', () => {
     const late = await start('late', senderLink.url);
     const failing = () => late.app.get(Readiness).failing();
     try {
-      await untilWay('http', late);
+      await untilTransport('http', late);
       await late.client.fallback.confirmOutage();
       expect(await failing()).toEqual(['broker']);
       orderLink.refuse();

@@ -34,7 +34,7 @@ export class FallbackSwitch implements OnApplicationBootstrap, OnModuleDestroy {
   }
 
   private async beat(): Promise<void> {
-    if (this.fallback.way === 'broker' && performance.now() - this.readAtMs < everyWithBrokerMs) return;
+    if (this.fallback.transport === 'broker' && performance.now() - this.readAtMs < everyWithBrokerMs) return;
     await Promise.all([this.read(), this.fallback.confirmOutage()]);
   }
 

@@ -12,7 +12,7 @@ import {
 } from '@floodgate/contracts';
 import { Logger } from '@nestjs/common';
 import { errorText, PublishError, RequestError } from '../../errors.js';
-import { brokerAwaySeconds, messageWay } from '../../telemetry/metrics.js';
+import { brokerAwaySeconds, messageTransport } from '../../telemetry/metrics.js';
 import { workHeaders } from '../../telemetry/work.js';
 import type { Broker, MessagingOptions } from '../connection/broker.js';
 import type { Envelope } from '../message.codec.js';
@@ -20,9 +20,9 @@ import { BrokerWatch } from './broker.watch.js';
 import { CallCipher, unknownRequest } from './fallback.call.js';
 import { FallbackClient } from './fallback.client.js';
 
-const ways = ['broker', 'http', 'none'] as const;
+const transports = ['broker', 'http', 'none'] as const;
 /** How the requests and messages of this process travel now. */
-export type Way = (typeof ways)[number];
+export type Transport = (typeof transports)[number];
 
 /** They go by HTTP even if the switch is off, so that an operator can turn it on again. */
 const switchRequests: readonly RequestName[] = ['read-switches', 'listSwitches', 'getSwitch', 'set-switch'];
@@ -47,12 +47,12 @@ const serviceOf = (queue: string): string => queue.slice(0, queue.indexOf('.'));
 export const isWholeByHttp = (name: MessageName): boolean => whole.has(name);
 
 /**
- * The second way for requests and messages: by HTTP, while the broker is away. Each process chooses by the state of its own links. That is
+ * The second transport for requests and messages: by HTTP, while the broker is away. Each process chooses by the state of its own links. That is
  * safe because every handler takes a message twice and in any order.
  */
 export class Fallback {
   readonly watch: BrokerWatch;
-  /** Null: the installation has no second way. */
+  /** Null: the installation has no second transport. */
   readonly cipher: CallCipher | null;
   /** The switch `fallback.enabled`. */
   enabled = true;
@@ -61,18 +61,18 @@ export class Fallback {
   private readonly logger = new Logger('fallback');
   private readonly client: FallbackClient | null;
   private readonly restsUntilMs = new Map<string, number>();
-  private logged: Way = 'broker';
+  private logged: Transport = 'broker';
 
   constructor(broker: Broker, { fallback, namespace }: MessagingOptions) {
     this.watch = new BrokerWatch(broker);
     this.cipher = fallback ? new CallCipher(fallback.secrets, namespace) : null;
     this.client = fallback && this.cipher ? new FallbackClient(fallback.urls, this.cipher) : null;
-    messageWay.read = () => ways.map((way) => [{ way }, Number(way === this.way)]);
+    messageTransport.read = () => transports.map((transport) => [{ transport }, Number(transport === this.transport)]);
     brokerAwaySeconds.read = () => [[{}, this.watch.awaySeconds]];
   }
 
   start(): void {
-    this.watch.start(this.client !== null, () => this.logChangedWay());
+    this.watch.start(this.client !== null, () => this.logChangedTransport());
   }
 
   close(): void {
@@ -80,12 +80,12 @@ export class Fallback {
     this.client?.close();
   }
 
-  /** Whether the second way exists and is switched on. */
+  /** Whether the second transport exists and is switched on. */
   get isOn(): boolean {
     return this.client !== null && this.enabled;
   }
 
-  get way(): Way {
+  get transport(): Transport {
     return !this.watch.isAway ? 'broker' : this.isOn ? 'http' : 'none';
   }
 
@@ -141,7 +141,7 @@ export class Fallback {
    */
   async confirmOutage(): Promise<void> {
     const { client } = this;
-    if (!client || this.watch.wasThere || this.isOutageConfirmed || this.way !== 'http') return;
+    if (!client || this.watch.wasThere || this.isOutageConfirmed || this.transport !== 'http') return;
     const replies = await Promise.all(
       // A service that does not answer confirms nothing.
       client.services.map((service) => client.send(service, { kind: 'outage' }, outageTimeoutMs).catch(() => null)),
@@ -149,9 +149,9 @@ export class Fallback {
     this.isOutageConfirmed = replies.some((reply) => reply !== null && 'value' in reply && reply.value === true);
   }
 
-  private logChangedWay(): void {
-    const { way } = this;
-    if (way !== this.logged) this.logger.warn(`the way of requests and messages is now: ${way}`);
-    this.logged = way;
+  private logChangedTransport(): void {
+    const { transport } = this;
+    if (transport !== this.logged) this.logger.warn(`the way of requests and messages is now: ${transport}`);
+    this.logged = transport;
   }
 }

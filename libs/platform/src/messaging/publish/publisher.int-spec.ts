@@ -131,17 +131,17 @@ describe('Publisher', () => {
     const lose = () => failure(publish({ timeoutMs: 50 }));
     const together = await Promise.all(Array.from({ length: 5 }, lose));
     expect([...together, await lose()]).toEqual(Array(6).fill('TIMEOUT, unknown'));
-    const underWay = failure(publish());
+    const inFlight = failure(publish());
     expect(await lose()).toBe('TIMEOUT, unknown');
-    expect(await underWay).toBe('CLOSED, unknown');
+    expect(await inFlight).toBe('CLOSED, unknown');
     await eventually(() => publish());
   });
 
   it('says CLOSED for what is under way when the link breaks, then NOT_CONNECTED, and comes back', async () => {
     proxy.hold();
-    const underWay = failure(publish());
+    const inFlight = failure(publish());
     proxy.refuse();
-    expect(await underWay).toBe('CLOSED, unknown');
+    expect(await inFlight).toBe('CLOSED, unknown');
     expect([service.publisher.state, await failure(publish())]).toEqual(['down', 'NOT_CONNECTED, not-published']);
     proxy.release();
     proxy.accept();

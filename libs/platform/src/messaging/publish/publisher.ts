@@ -56,10 +56,10 @@ export class Publisher {
   }
 
   /** Whether a message with this name has a way now: the broker, or HTTP. If not, accept no work that has to publish it. */
-  hasWay(name: MessageName): boolean {
-    const { way } = this.fallback;
-    if (way === 'http') return isWholeByHttp(name) && this.fallback.isTaken(name);
-    return way === 'broker' && this.state === 'up';
+  hasTransport(name: MessageName): boolean {
+    const { transport } = this.fallback;
+    if (transport === 'http') return isWholeByHttp(name) && this.fallback.isTaken(name);
+    return transport === 'broker' && this.state === 'up';
   }
 
   get pendingCount(): number {
@@ -121,7 +121,7 @@ export class Publisher {
       ...options.origin,
       ...workHeaders(),
     };
-    if (this.fallback.way === 'http' && isWholeByHttp(name))
+    if (this.fallback.transport === 'http' && isWholeByHttp(name))
       return this.fallback.deliver(name, json, envelope, options.timeoutMs ?? publishTimeoutMs);
     const properties = messageProperties(name, envelope);
     const target = { exchange: this.broker.names.exchange('messages'), routingKey: name };

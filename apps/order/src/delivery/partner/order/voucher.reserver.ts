@@ -42,8 +42,8 @@ export class VoucherReserver {
 
   private async send([saleId, lane]: LaneKey, attempts: Attempt[]): Promise<Reserved[]> {
     try {
-      const vector = { saleId, lane, deadlineAtMs: Date.now() + goodForMs, attempts };
-      return (await this.client.ask('reserve', vector, { timeoutMs })).results.map(({ word }) => meanings[word]);
+      const batch = { saleId, lane, deadlineAtMs: Date.now() + goodForMs, attempts };
+      return (await this.client.ask('reserve', batch, { timeoutMs })).results.map(({ word }) => meanings[word]);
     } catch (error) {
       if (error instanceof RequestError || error instanceof InfrastructureError) return attempts.map(() => 'unknown');
       throw error;

@@ -126,7 +126,7 @@ describe('while buyers cannot reach the order service', () => {
     const [overdue, soon, later] = [await harness.order(), await harness.order(), await harness.order()];
     const sweeper = harness.service.get(Sweeper);
     const secondsLeft = async (placed: Placed) => ((await harness.row(placed)).payBy!.getTime() - Date.now()) / 1_000;
-    const way = jest.spyOn(harness.service.get(Fallback), 'way', 'get').mockReturnValue('none');
+    const way = jest.spyOn(harness.service.get(Fallback), 'transport', 'get').mockReturnValue('none');
     try {
       await eventually(async () => expect(await harness.database.query('SELECT FROM payment_pause')).toHaveLength(1));
       // The pause began 1,000 s ago. Then one order was overdue, one had 100 s left, and one 2,000 s.

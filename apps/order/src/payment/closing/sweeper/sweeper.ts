@@ -54,12 +54,12 @@ export class Sweeper {
     }
     await this.backlog.measure();
     // The time to pay stands still while no service can be reached, and must go on without a delay.
-    return this.fallback.way === 'none';
+    return this.fallback.transport === 'none';
   }
 
   private async startClosingDue(): Promise<void> {
-    if (this.fallback.way === 'none') return this.pauses.begin();
-    if (this.fallback.way === 'broker' && !this.fallback.watch.wasThere) return; // This instance is still connecting.
+    if (this.fallback.transport === 'none') return this.pauses.begin();
+    if (this.fallback.transport === 'broker' && !this.fallback.watch.wasThere) return; // This instance is still connecting.
     await this.pauses.end();
     const due = await this.closing.due(dueMax);
     for (const [saleId, group] of Map.groupBy(due, (order) => order.saleId)) {
