@@ -76,7 +76,7 @@ export async function verify(dir, earlier = null, sessions = [], { roots = [], c
   checkMoney(certificate, orders, { payments, moves }, report);
   await checkPasses({ dir, certificate, stocked: ledger.stocked }, sessions, report);
   const trusted = { roots, chains: [quicknet, ...chains] };
-  const [line, raffle] = [new Judgement(report, trusted), new Judgement(report, trusted)];
+  const [line, raffle] = [new Evaluation(report, trusted), new Evaluation(report, trusted)];
   const { draw, notes } = await checkLine(dir, ledger, line);
   const ofWaitlist = await checkWaitlist(dir, ledger, report);
   // Who got the units of a raffle is read from the orders and the ledger, so a fault in them is one of the raffle too.
@@ -89,7 +89,7 @@ export async function verify(dir, earlier = null, sessions = [], { roots = [], c
 const noWitness = 'no witness shows that list, seed and round were fixed before the round was published';
 
 /** Collects what is wrong with one draw, what could not be checked, and what is missing for a proof. */
-class Judgement {
+class Evaluation {
   unchecked = [];
   missing = [];
   isWrong = false;
@@ -486,14 +486,14 @@ async function checkPasses({ dir, certificate, stocked }, sessions, report) {
 }
 
 /** Checks the waiting line. Returns what decided its draw, if it had one, and notes for the reader. */
-async function checkLine(dir, { certificate, earlier }, judgement) {
+async function checkLine(dir, { certificate, earlier }, evaluation) {
   const { line, policy, terms = [] } = certificate;
   if (earlier?.line && earlier.line.key !== line?.key)
-    judgement.report('the waiting line has another draw than in the earlier certificate');
-  if (certificate.files['line.ndjson']) await checkLineNumbers(dir, certificate, judgement.report);
-  else if (line) judgement.unchecked.push('the numbers of the waiting line');
+    evaluation.report('the waiting line has another draw than in the earlier certificate');
+  if (certificate.files['line.ndjson']) await checkLineNumbers(dir, certificate, evaluation.report);
+  else if (line) evaluation.unchecked.push('the numbers of the waiting line');
   if (!line) return { draw: null, notes: [] };
-  const draw = await checkBeacon(line, judgement);
+  const draw = await checkBeacon(line, evaluation);
   const notes = [`hash of the seed of the waiting line: ${sha256(Buffer.from(line.seed, 'hex'))}`];
   const opensAtMs = Math.min(...[policy, ...terms].map(({ opensAt }) => Date.parse(opensAt)));
   // No finding: a line keeps its round if the opening is postponed, and an export has no times from before the arming.
@@ -501,13 +501,13 @@ async function checkLine(dir, { certificate, earlier }, judgement) {
     line.beacon?.chain === quicknet.hash &&
     !(timeOfRound(quicknet, line.beacon.round) > opensAtMs - lineClosesBeforeMsMax)
   ) {
-    judgement.unchecked.push('the time of the round');
+    evaluation.unchecked.push('the time of the round');
     notes.push(
       `round ${line.beacon.round} was known more than an hour before the opening: the draw is WRONG, unless the sale first had an earlier opening`,
     );
   }
-  if (line.beacon) judgement.missing.unshift(noWitness);
-  return { draw, notes: [...notes, judgement.verdict('the draw of the waiting line')] };
+  if (line.beacon) evaluation.missing.unshift(noWitness);
+  return { draw, notes: [...notes, evaluation.verdict('the draw of the waiting line')] };
 }
 
 /** Computes the draw of the waiting line again: the list of accounts in it, the key, and the number of each. */
@@ -533,9 +533,9 @@ async function checkLineNumbers(dir, certificate, report) {
 }
 
 /** Checks a raffle as far as it has come: its list, its draw, and who got its units. Returns notes for the reader. */
-async function checkRaffle(dir, ledger, judgement) {
+async function checkRaffle(dir, ledger, evaluation) {
   const { certificate, earlier } = ledger;
-  const [{ raffle }, { report }] = [certificate, judgement];
+  const [{ raffle }, { report }] = [certificate, evaluation];
   // The end of the entries may change until the opening.
   const wasOpen = earlier && Date.parse(earlier.exportedAt) >= Date.parse(earlier.policy.opensAt);
   const fixed = ['seedHash', 'closedAt', 'digest', 'key', 'roundDelaySeconds', 'root', 'closing'];
@@ -555,8 +555,8 @@ async function checkRaffle(dir, ledger, judgement) {
   const entries = await readEntries(dir, certificate, isProvable, report);
   const size = `raffle of ${entries.length} ${entries.length === 1 ? 'entry' : 'entries'}`;
   checkWinners(entries, ledger, report);
-  if (isProvable) checkTermOfRound(raffle, judgement);
-  const witnessed = isProvable && raffle.root ? await checkWitness(certificate, judgement) : [];
+  if (isProvable) checkTermOfRound(raffle, evaluation);
+  const witnessed = isProvable && raffle.root ? await checkWitness(certificate, evaluation) : [];
   if (!raffle.key) {
     if (entries.some(({ number, orderId }) => number !== null || orderId !== null))
       report('an entry has a number or an order before the draw');
@@ -564,17 +564,17 @@ async function checkRaffle(dir, ledger, judgement) {
     return [`${size}: ${stage}`, ...witnessed];
   }
   checkKey(raffle, report);
-  if (raffle.beacon) checkRound(ledger, isProvable, judgement);
-  if (raffle.beacon && !isProvable) judgement.missing.push(noWitness);
+  if (raffle.beacon) checkRound(ledger, isProvable, evaluation);
+  if (raffle.beacon && !isProvable) evaluation.missing.push(noWitness);
   const ticketOf = ({ account }) => sha256(`${raffle.key}\n${account}`);
   const drawn = inDrawnOrder(entries, ticketOf, report).filter(({ out, orderId }) => !out || orderId !== null);
   checkSequence('number', drawn, ledger, report);
-  if (isProvable) checkUnits(drawn, ledger, judgement);
+  if (isProvable) checkUnits(drawn, ledger, evaluation);
   const won = entries.flatMap(({ orderId }) => ledger.orders.get(orderId) ?? []);
-  const beacon = await checkBeacon(raffle, judgement);
+  const beacon = await checkBeacon(raffle, evaluation);
   const decided = !raffle.beacon && raffle.roundDelaySeconds !== 0 ? wentAhead : beacon;
-  const timeToPay = checkTimeToPay(won, ledger, judgement);
-  const verdict = judgement.verdict('the raffle');
+  const timeToPay = checkTimeToPay(won, ledger, evaluation);
+  const verdict = evaluation.verdict('the raffle');
   return [
     `${size}, list ${raffle.digest}, closed at ${raffle.closedAt}, hash of the seed ${raffle.seedHash}: ${decided}`,
     ...witnessed,
@@ -583,7 +583,7 @@ async function checkRaffle(dir, ledger, judgement) {
     `winners' orders that were ended, taken on trust: ${tally(won.map(({ cause, reason }) => cause ?? reason))}`,
     timeToPay,
     `compare with the sale's public terms: entries until ${raffle.entriesCloseAt}, ${certificate.policy.paymentWindowSeconds} s to pay`,
-    ...(judgement.isProven ? [limitsOfProof] : []),
+    ...(evaluation.isProven ? [limitsOfProof] : []),
     verdict,
   ];
 }

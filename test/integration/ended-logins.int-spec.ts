@@ -3,7 +3,7 @@ import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import { accept } from '@floodgate/contracts';
 import { Database } from '@floodgate/platform';
 import { callOf, eventually, startService, type RunningService } from '@floodgate/platform/testing';
-import { BlockListKeeper } from '../../apps/gateway/src/entry/block-list.keeper.js';
+import { BlockListRefresher } from '../../apps/gateway/src/entry/block-list-refresher.js';
 import { MailLoginTokens } from '../../apps/gateway/src/identity/mail-login.tokens.js';
 import { writePart } from '../../apps/gateway/src/identity/signature.js';
 import { callOperation, type Given } from '../../apps/gateway/src/testing/contract.js';
@@ -55,7 +55,7 @@ function toPromotion(): FakeClient {
 }
 
 const catchUp = ({ app }: Gateway) =>
-  eventually(async () => expect(await app.get(BlockListKeeper).catchUp()).toBe(true));
+  eventually(async () => expect(await app.get(BlockListRefresher).catchUp()).toBe(true));
 
 function mailLogin(mail: string, nowMs = Date.now()): Headers {
   return { authorization: `Bearer ${first.app.get(MailLoginTokens).issue(mail, nowMs).token}` };

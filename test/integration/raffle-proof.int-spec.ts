@@ -95,7 +95,7 @@ beforeAll(async () => {
     raffle.item(2),
   ])) as [{ rid: string }];
   await at.database.transaction((tx) =>
-    at.arbiter.closeOrders(tx, raffle.saleId, [rid], 'cancelled-by-buyer', 'cancelled-by-staff'),
+    at.purchaseService.closeOrders(tx, raffle.saleId, [rid], 'cancelled-by-buyer', 'cancelled-by-staff'),
   );
   await raffle.run();
   dirs = { closed, drawn: await harness.exported(raffle.saleId) };
@@ -150,8 +150,8 @@ describe('a raffle of format 2', () => {
     const [{ stamp, closing }, view] = [await proofOf(raffle), await raffle.view()];
     expect(closing).toMatchObject({ timeToPaySeconds: 600, units: [{ units: 2 }, { units: 1 }] });
     const statement = statementOf({ saleId: raffle.saleId, raffle: { ...view, closing } });
-    const judged = [witness.accepts(stamp!.token, statement), witness.accepts(stamp!.token, `${statement} `)];
-    expect(await Promise.all(judged)).toEqual([true, false]);
+    const evaluated = [witness.accepts(stamp!.token, statement), witness.accepts(stamp!.token, `${statement} `)];
+    expect(await Promise.all(evaluated)).toEqual([true, false]);
   });
 
   it('counts its steering in public', async () => {

@@ -126,7 +126,7 @@ export class BrokerCluster {
   }
 
   join(node: number): Promise<void> {
-    return this.links.mend(aliveName(this.nodes[node]!.nodeName!));
+    return this.links.repair(aliveName(this.nodes[node]!.nodeName!));
   }
 
   /** @returns the names of all nodes that this node can reach, including its own name */

@@ -36,7 +36,7 @@ export class BrokerLinks {
   }
 
   /** Ends {@link cut}. */
-  async mend(node: string): Promise<void> {
+  async repair(node: string): Promise<void> {
     this.alone.delete(node);
     for (const way of await this.waysOf(node)) way.release();
   }

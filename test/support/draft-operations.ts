@@ -63,7 +63,7 @@ function moveActivity(role: AdminOperation['role'], action: string, from: string
 }
 
 /** Proposes another payment window for an approved sale, and lets the approver judge it. */
-const judgeProposal = (action: 'approve' | 'reject', seconds: number): AdminOperation => ({
+const decideProposal = (action: 'approve' | 'reject', seconds: number): AdminOperation => ({
   role: 'approver',
   act: async ({ api }) => {
     const times = { opensAt: inHours(1), closesAt: inHours(2) };
@@ -73,8 +73,8 @@ const judgeProposal = (action: 'approve' | 'reject', seconds: number): AdminOper
     const change = { paymentWindowSeconds: 120 };
     const { proposal } = expectStatus(200, await api.admin('merchant', 'PATCH', `/sales/${id}`, change));
     const seen = action === 'approve' ? { proposedAt: proposal.proposedAt } : undefined;
-    const judged = expectStatus(200, await api.admin('approver', 'POST', `/sales/${id}/proposal/${action}`, seen));
-    expect(judged.paymentWindowSeconds).toBe(seconds);
+    const decided = expectStatus(200, await api.admin('approver', 'POST', `/sales/${id}/proposal/${action}`, seen));
+    expect(decided.paymentWindowSeconds).toBe(seconds);
     return id;
   },
   entry: { action: `${action}-change`, before: some({ proposedBy: 'm-test' }), after: some({}) },
@@ -220,6 +220,6 @@ export const draftOperations: Record<string, AdminOperation> = {
       after: some({ state: 'REJECTED' }),
     },
   },
-  approveProposal: judgeProposal('approve', 120),
-  rejectProposal: judgeProposal('reject', 600),
+  approveProposal: decideProposal('approve', 120),
+  rejectProposal: decideProposal('reject', 600),
 };

@@ -177,14 +177,14 @@ export class FakePlatform {
     whenTried?.();
     const dice = (this.requests++ * 0.6180339887) % 1; // Evenly distributed numbers that are the same in each run.
     if (dice < unavailable) return [503, { code: 'UNAVAILABLE', retryAfterMs: 20 }];
-    const reply = this.judge({ account, network, key }, body.items);
+    const reply = this.decide({ account, network, key }, body.items);
     if (dice < unavailable + loseAnswers) return [0, {}];
     if (dice < unavailable + loseAnswers + outcomeUnknown)
       return [503, { code: 'OUTCOME_UNKNOWN', retryAfterMs: 20, reservationId: this.ridOf(account, key) }];
     return reply;
   }
 
-  private judge({ account, network, key }: Omit<Caller, 'body'>, asked: Row['items']): Reply {
+  private decide({ account, network, key }: Omit<Caller, 'body'>, asked: Row['items']): Reply {
     const known = this.byKey.get(`${account}|${key}`);
     if (known && this.trouble.lie !== 'forget-key') return [202, { reservationId: known.rid, number: known.number }];
     for (const { itemId, quantity } of asked) {

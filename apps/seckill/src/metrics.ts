@@ -34,7 +34,7 @@ export const unconfirmedOldestSeconds = gaugeFrom(
   'floodgate_reservation_unspoken_oldest_seconds',
   'Age of the oldest reservation that Postgres had not decided at the last sweep, once a minute; 0 if there was none.',
 );
-export const judgeLagSeconds = gaugeFrom(
+export const decisionLagSeconds = gaugeFrom(
   'floodgate_judge_lag_seconds',
   'For how long more than 256 reservations of a lane have waited for Postgres; the maximum of all lanes.',
 );

@@ -46,7 +46,7 @@ export const fairLineMutants: readonly Mutant[] = [
   {
     name: 'wish-units-free-in-between',
     guard: 'Redis gets the closed order and that of the waitlist entry in one message, so the unit is never free',
-    file: 'apps/order/src/purchase/place-order/arbiter.ts',
+    file: 'apps/order/src/purchase/place-order/purchase.service.ts',
     find: 'if (hasList) [work.together, work.allotments] = [[], []];',
     replace: '',
     test: {
@@ -57,7 +57,7 @@ export const fairLineMutants: readonly Mutant[] = [
   {
     name: 'pause-passes-the-list',
     guard: 'units that come back during a pause are kept for the waitlist',
-    file: 'apps/order/src/purchase/place-order/arbiter.ts',
+    file: 'apps/order/src/purchase/place-order/purchase.service.ts',
     find: 'if (keepsForWishes(work)) await this.wishes.keep(work, closed);',
     replace: '',
     test: { path: 'apps/order/src/purchase/waitlist/waitlist.service.int-spec.ts', name: 'came back during a pause' },

@@ -45,7 +45,7 @@ export const fairRaffleMutants: readonly Mutant[] = [
   {
     name: 'raffle-reserved-past-draw',
     guard: 'Postgres refuses every reservation in a raffle',
-    file: 'apps/order/src/purchase/place-order/arbiter.ts',
+    file: 'apps/order/src/purchase/place-order/purchase.service.ts',
     find: "if (isRaffle(work.sale)) return this.refuse(work, lane, fresh, 'order-rejected');",
     replace: '',
     test: { path: 'apps/order/src/purchase/raffle/raffle.int-spec.ts', name: 'go to no reservation' },
@@ -53,7 +53,7 @@ export const fairRaffleMutants: readonly Mutant[] = [
   {
     name: 'raffle-parked-past-draw',
     guard: 'a dead letter gets no units of a raffle',
-    file: 'apps/order/src/purchase/place-order/arbiter.ts',
+    file: 'apps/order/src/purchase/place-order/purchase.service.ts',
     find: 'const valid = isRaffle(work.sale)',
     replace: 'const valid = false',
     test: { path: 'apps/order/src/purchase/raffle/raffle.int-spec.ts', name: 'go to no reservation' },
@@ -278,18 +278,18 @@ export const fairRaffleMutants: readonly Mutant[] = [
   {
     name: 'session-becomes-raffle',
     guard: 'a session cannot become a raffle',
-    file: 'apps/promotion/src/sale/judge/judge-sale.ts',
+    file: 'apps/promotion/src/sale/validation/validate-sale.ts',
     find: 'sale.activity !== undefined',
     replace: 'false',
-    test: { path: 'apps/promotion/src/sale/judge/raffle-faults.spec.ts', name: 'cannot be made of a session' },
+    test: { path: 'apps/promotion/src/sale/validation/raffle-faults.spec.ts', name: 'cannot be made of a session' },
   },
   {
     name: 'raffle-with-waitlist',
     guard: 'a raffle has no waitlist',
-    file: 'apps/promotion/src/sale/judge/raffle-faults.ts',
+    file: 'apps/promotion/src/sale/validation/raffle-faults.ts',
     find: 'value !== rule.only',
     replace: 'false',
-    test: { path: 'apps/promotion/src/sale/judge/raffle-faults.spec.ts', name: 'before and after its approval' },
+    test: { path: 'apps/promotion/src/sale/validation/raffle-faults.spec.ts', name: 'before and after its approval' },
   },
   {
     name: 'raffle-ends-before-round',
@@ -297,7 +297,7 @@ export const fairRaffleMutants: readonly Mutant[] = [
     file: 'apps/promotion/src/sale/preflight/raffle-check.ts',
     find: 'drawAtMs >= sale.closesAtMs',
     replace: 'false',
-    test: { path: 'apps/promotion/src/sale/judge/raffle-faults.spec.ts', name: 'closes before the round' },
+    test: { path: 'apps/promotion/src/sale/validation/raffle-faults.spec.ts', name: 'closes before the round' },
   },
   {
     name: 'raffle-approved-without-round',

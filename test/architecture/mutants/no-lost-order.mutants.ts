@@ -109,7 +109,7 @@ export const noLostOrderMutants: readonly Mutant[] = [
   {
     name: 'decided-in-any-epoch',
     guard: 'a Redis that was loaded again gets the whole rows of orders that it may have lost',
-    file: 'apps/order/src/purchase/place-order/arbiter.ts',
+    file: 'apps/order/src/purchase/place-order/purchase.service.ts',
     find: '(await this.sales.holdEpoch(tx, saleId, lane)) === epoch',
     replace: 'epoch > 0',
     test: {
@@ -139,7 +139,7 @@ export const noLostOrderMutants: readonly Mutant[] = [
   {
     name: 'mending-takes-the-young',
     guard: 'a repair ignores reservations whose message may still arrive',
-    file: 'apps/order/src/records/reconcile/plan-mends.ts',
+    file: 'apps/order/src/records/reconcile/plan-repairs.ts',
     find: "row.overdue ? 'republish' : 'wait'",
     replace: "'republish'",
     test: {

@@ -88,7 +88,7 @@ export const pricesMutants: readonly Mutant[] = [
   {
     name: 'late-money-gets-new-offer',
     guard: 'the order that late money buys keeps the offer of the first one',
-    file: 'apps/order/src/purchase/place-order/arbiter.ts',
+    file: 'apps/order/src/purchase/place-order/purchase.service.ts',
     find: "work.sale.latePayment === 'reacquire'",
     replace: "work.sale.latePayment === 'refund'",
     test: { path: 'apps/order/src/payment/late-money/reacquire.int-spec.ts', name: 'keeps the offer' },
@@ -171,15 +171,18 @@ export const pricesMutants: readonly Mutant[] = [
   {
     name: 'currency-changes',
     guard: 'an approved sale keeps its currency',
-    file: 'apps/promotion/src/sale/judge/sale-faults.ts',
+    file: 'apps/promotion/src/sale/validation/sale-faults.ts',
     find: 'price.currency !== currency))',
     replace: 'price.amount < 0))',
-    test: { path: 'apps/promotion/src/sale/judge/judge-sale.spec.ts', name: 'can change only before the approval' },
+    test: {
+      path: 'apps/promotion/src/sale/validation/validate-sale.spec.ts',
+      name: 'can change only before the approval',
+    },
   },
   {
     name: 'fee-in-another-currency',
     guard: 'the fee has the currency of the items',
-    file: 'apps/promotion/src/sale/judge/sale-faults.ts',
+    file: 'apps/promotion/src/sale/validation/sale-faults.ts',
     find: 'items?.[0]?.price.currency ?? shipping.fee.currency',
     replace: 'shipping.fee.currency',
     test: { path: 'apps/promotion/src/sale/draft/shipping.spec.ts', name: 'are refused at' },
@@ -187,7 +190,7 @@ export const pricesMutants: readonly Mutant[] = [
   {
     name: 'fee-at-pickup',
     guard: 'buyers who collect their goods pay no shipping',
-    file: 'apps/promotion/src/sale/judge/sale-faults.ts',
+    file: 'apps/promotion/src/sale/validation/sale-faults.ts',
     find: "if (payment === 'at-pickup') return [fieldError('/shipping'",
     replace: "if (payment === 'online') return [fieldError('/shipping'",
     test: { path: 'apps/promotion/src/sale/draft/shipping.spec.ts', name: 'are refused at' },

@@ -56,7 +56,7 @@ export const purchaseLimitsMutants: readonly Mutant[] = [
   {
     name: 'partner-buyer-wins-twice',
     guard: "one session for each buyer holds for partners' buyers",
-    file: 'apps/order/src/delivery/partner/call/partner.desk.ts',
+    file: 'apps/order/src/delivery/partner/call/partner.service.ts',
     find: 'accounts.length > 0 ?',
     replace: 'accounts.length < 0 ?',
     test: { path: 'test/integration/partner/orders.int-spec.ts', name: 'have none of another session' },
@@ -79,14 +79,14 @@ export const purchaseLimitsMutants: readonly Mutant[] = [
     find: 'if (item?.productLimit) add(',
     replace: 'if (item?.productLimit === 0) add(',
     test: {
-      path: 'apps/order/src/purchase/place-order/arbiter.int-spec.ts',
+      path: 'apps/order/src/purchase/place-order/purchase.service.int-spec.ts',
       name: 'is enforced by Postgres alone, if Redis has accepted too much',
     },
   },
   {
     name: 'repair-forgets-refunded-units',
     guard: "after the repair of a lost message, a refunded unit no longer counts for its buyer's limits",
-    file: 'apps/order/src/records/reconcile/difference.mender.ts',
+    file: 'apps/order/src/records/reconcile/difference-repairer.ts',
     find: 'withRefundedUnits(tx, saleId, lanes)',
     replace: 'withRefundedUnits(tx, saleId, lanes.slice(0, 0))',
     test: {
@@ -101,7 +101,7 @@ export const purchaseLimitsMutants: readonly Mutant[] = [
     find: 'items.map(itemLimitOf)',
     replace: 'items.map((i) => (i.productLimit ? null : itemLimitOf(i)))',
     test: {
-      path: 'apps/order/src/purchase/place-order/arbiter.int-spec.ts',
+      path: 'apps/order/src/purchase/place-order/purchase.service.int-spec.ts',
       name: 'is enforced by Postgres alone, if Redis has accepted too much',
     },
   },

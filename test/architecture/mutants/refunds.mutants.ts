@@ -13,7 +13,7 @@ export const refundsMutants: readonly Mutant[] = [
   {
     name: 'partner-early-refund-forgotten',
     guard: 'a refund that overtakes its order is remembered',
-    file: 'apps/order/src/delivery/partner/call/partner.desk.ts',
+    file: 'apps/order/src/delivery/partner/call/partner.service.ts',
     find: 'if (call.codes === null || call.codes.length === 0)',
     replace: 'if (false)',
     test: { path: 'test/integration/partner/orders.int-spec.ts', name: 'keeps a late issue from selling' },

@@ -293,7 +293,7 @@ export const rightsMutants: readonly Mutant[] = [
   {
     name: 'mending-unrecorded',
     guard: 'the audit log records each repair',
-    file: 'apps/order/src/records/reconcile/difference.mender.ts',
+    file: 'apps/order/src/records/reconcile/difference-repairer.ts',
     find: 'await this.acts.note(tx, {',
     replace: 'Object.freeze({',
     test: {
@@ -320,7 +320,7 @@ export const rightsMutants: readonly Mutant[] = [
   {
     name: 'activity-approved-unread',
     guard: 'an approval counts only for the revision that was read',
-    file: 'apps/promotion/src/activity/judge-sessions.ts',
+    file: 'apps/promotion/src/activity/validate-sessions.ts',
     find: 'seenRevision !== revisionOf(sales)',
     replace: 'false',
     test: {
@@ -331,7 +331,7 @@ export const rightsMutants: readonly Mutant[] = [
   {
     name: 'activity-approves-a-part',
     guard: 'an activity is approved as a whole, or not at all',
-    file: 'apps/promotion/src/activity/judge-sessions.ts',
+    file: 'apps/promotion/src/activity/validate-sessions.ts',
     find: "action === 'approve' && sales.find(",
     replace: 'false && sales.find(',
     test: { path: 'apps/promotion/src/activity/activity.int-spec.ts', name: 'changes nothing if one session' },
@@ -339,7 +339,7 @@ export const rightsMutants: readonly Mutant[] = [
   {
     name: 'activity-takes-approved-sales',
     guard: 'only drafts can join an activity',
-    file: 'apps/promotion/src/activity/judge-sessions.ts',
+    file: 'apps/promotion/src/activity/validate-sessions.ts',
     find: 'return concerned.submit.includes(sale.state) ? null',
     replace: 'return concerned.submit.length > 0 ? null',
     test: { path: 'apps/promotion/src/activity/activity.int-spec.ts', name: 'is stored only if every sale is valid' },

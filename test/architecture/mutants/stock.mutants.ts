@@ -182,7 +182,7 @@ export const stockMutants: readonly Mutant[] = [
   {
     name: 'judged-twice',
     guard: 'a reservation that has a row is not decided again',
-    file: 'apps/order/src/purchase/place-order/arbiter.ts',
+    file: 'apps/order/src/purchase/place-order/purchase.service.ts',
     find: 'for (const order of existing) byRid.delete(order.rid);',
     replace: '',
     test: {
@@ -193,18 +193,18 @@ export const stockMutants: readonly Mutant[] = [
   {
     name: 'no-tombstone',
     guard: 'a reservation that was cancelled before its order existed gets no order',
-    file: 'apps/order/src/purchase/place-order/arbiter.ts',
+    file: 'apps/order/src/purchase/place-order/purchase.service.ts',
     find: 'await this.saga.order.refuse(work, refused);',
     replace: '',
     test: {
-      path: 'apps/order/src/purchase/place-order/arbiter.int-spec.ts',
+      path: 'apps/order/src/purchase/place-order/purchase.service.int-spec.ts',
       name: 'does not create an order for a reservation that was cancelled first',
     },
   },
   {
     name: 'paid-order-is-closed',
     guard: 'a paid order is not released',
-    file: 'apps/order/src/purchase/place-order/arbiter.ts',
+    file: 'apps/order/src/purchase/place-order/purchase.service.ts',
     find: "close: ['PENDING',",
     replace: "close: ['PAID', 'PENDING',",
     test: {
@@ -241,7 +241,7 @@ export const stockMutants: readonly Mutant[] = [
     find: "if (work.sale.state === 'WITHDRAWN') return",
     replace: "if (work.sale.state === 'DRAFT') return",
     test: {
-      path: 'apps/order/src/purchase/place-order/arbiter.int-spec.ts',
+      path: 'apps/order/src/purchase/place-order/purchase.service.int-spec.ts',
       name: 'closes reservations that arrive after the sale was withdrawn',
     },
   },
@@ -281,7 +281,7 @@ export const stockMutants: readonly Mutant[] = [
   {
     name: 'mending-writes-a-counter',
     guard: 'a repair sends messages again, and never writes a counter',
-    file: 'apps/order/src/records/reconcile/difference.mender.ts',
+    file: 'apps/order/src/records/reconcile/difference-repairer.ts',
     find: '      await this.resend(tx, saleId, resend);',
     replace:
       "      for (const { subject } of found.filter(({ mend }) => mend === 'recount')) await tx.query('UPDATE lane_item SET allotment = allotment + 2 WHERE sale_id = $1 AND item_id = $2', [saleId, subject]);\n      await this.resend(tx, saleId, resend);",
@@ -293,7 +293,7 @@ export const stockMutants: readonly Mutant[] = [
   {
     name: 'resend-outranks',
     guard: 'a repair sends the current version of a row, not a higher one',
-    file: 'apps/order/src/records/reconcile/difference.mender.ts',
+    file: 'apps/order/src/records/reconcile/difference-repairer.ts',
     find: 'map(({ lane: _lane, ...row }) => row)',
     replace: 'map(({ lane: _lane, ...row }) => ({ ...row, version: row.version + 1_000 }))',
     test: {

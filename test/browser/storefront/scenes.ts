@@ -117,8 +117,16 @@ export function scene(options: Options = {}, more: Partial<Scene> = {}): Scene {
       const reserved = reservation('ORDERED', { items: wanted });
       made.reservations.push(reserved);
       const { id, number, pollAfterMs } = reserved;
-      const judgedAt = new Date().toISOString();
-      return { reservationId: id, state: 'QUEUED', number, judgedAt, pollAfterMs, statusUrl: '', receipt: '' };
+      const decidedAt = new Date().toISOString();
+      return {
+        reservationId: id,
+        state: 'QUEUED',
+        number,
+        judgedAt: decidedAt,
+        pollAfterMs,
+        statusUrl: '',
+        receipt: '',
+      };
     },
     ...more,
   };

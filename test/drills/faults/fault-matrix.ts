@@ -268,7 +268,7 @@ export const faultMatrix: Readonly<Record<string, readonly FaultRow[]>> = {
       holds: 'one instance at a time decides a lane, and each order ends once',
       tests: [
         ...at(
-          'apps/order/src/purchase/place-order/arbiter.int-spec.ts',
+          'apps/order/src/purchase/place-order/purchase.service.int-spec.ts',
           'never exceeds stock or limits when many consumers decide reservations of one lane',
         ),
         ...at(

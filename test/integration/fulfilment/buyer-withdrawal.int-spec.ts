@@ -64,7 +64,7 @@ async function ordered(sale: SaleDocument, accountId: string = randomUUID()) {
     { itemId: plate, quantity: 1 },
   ];
   await orders.database.transaction((tx) =>
-    orders.arbiter.place(tx, sale.saleId, 0, [{ ...one.reservation, accountId, items }]),
+    orders.purchaseService.place(tx, sale.saleId, 0, [{ ...one.reservation, accountId, items }]),
   );
   return { ...one, accountId, mug, plate, actor: merchantOf(sale) };
 }
@@ -75,7 +75,7 @@ async function bought(sale: SaleDocument): Promise<Ordered> {
   const { paymentId } = await orders.payment(one);
   orders.provider.settle(paymentId, 'captured');
   await orders.database.transaction(async (tx) => {
-    await orders.arbiter.markPaid(tx, sale.saleId, [one.rid]);
+    await orders.purchaseService.markPaid(tx, sale.saleId, [one.rid]);
     await tx.query(`UPDATE payment SET state = 'CAPTURED', pays = true WHERE payment_id = $1`, [paymentId]);
   });
   return one;

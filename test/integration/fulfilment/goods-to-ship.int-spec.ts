@@ -57,11 +57,13 @@ function saleOf(more: Partial<SaleDocument> = {}): Promise<SaleDocument> {
 async function bought(sale: SaleDocument): Promise<string> {
   const one = orders.reserved(sale);
   const items = [{ itemId: sale.items[0]!.itemId, quantity: 3 }];
-  await orders.database.transaction((tx) => orders.arbiter.place(tx, sale.saleId, 0, [{ ...one.reservation, items }]));
+  await orders.database.transaction((tx) =>
+    orders.purchaseService.place(tx, sale.saleId, 0, [{ ...one.reservation, items }]),
+  );
   const { paymentId } = await orders.payment(one);
   orders.provider.settle(paymentId, 'captured');
   await orders.database.transaction(async (tx) => {
-    await orders.arbiter.markPaid(tx, sale.saleId, [one.rid]);
+    await orders.purchaseService.markPaid(tx, sale.saleId, [one.rid]);
     await tx.query(`UPDATE payment SET state = 'CAPTURED', pays = true WHERE payment_id = $1`, [paymentId]);
   });
   await eventually(async () => expect(await listed({ saleId: sale.saleId })).toContain(one.rid), patienceMs);

@@ -39,12 +39,12 @@ const idsOf = (found: Awaited<ReturnType<typeof list>>) =>
 async function pay(items: readonly { itemId: string; quantity: number }[], accountId?: string): Promise<Placed> {
   const one = orders.reserved(sale, accountId);
   await orders.database.transaction((tx) =>
-    orders.arbiter.place(tx, sale.saleId, 0, [{ ...one.reservation, items: [...items] }]),
+    orders.purchaseService.place(tx, sale.saleId, 0, [{ ...one.reservation, items: [...items] }]),
   );
   const { paymentId } = await orders.payment(one);
   orders.provider.settle(paymentId, 'captured');
   await orders.database.transaction(async (tx) => {
-    await orders.arbiter.markPaid(tx, sale.saleId, [one.rid]);
+    await orders.purchaseService.markPaid(tx, sale.saleId, [one.rid]);
     await tx.query(`UPDATE payment SET state = 'CAPTURED', pays = true WHERE payment_id = $1`, [paymentId]);
   });
   return one;

@@ -67,7 +67,7 @@ class FakePlatform {
     this.arrivals.delete(nowMs / tickMs);
     for (let buyer = 0; buyer < coming; buyer++) this.waiting.push(nowMs);
     if (this.batch && this.batch.untilMs > nowMs) return;
-    for (const sinceMs of this.batch?.sinceMs ?? []) this.backlog.judged(nowMs - sinceMs);
+    for (const sinceMs of this.batch?.sinceMs ?? []) this.backlog.decided(nowMs - sinceMs);
     this.served += this.batch?.sinceMs.length ?? 0;
     const inTime = this.waiting.filter((sinceMs) => nowMs - sinceMs <= waitedMaxMs);
     const refused = this.waiting.length - inTime.length;
@@ -79,7 +79,7 @@ class FakePlatform {
   }
 }
 
-/** Plays the opening of a sale for which more buyers wait than can be served. The pace is set as by `WaitingLineKeeper`. */
+/** Plays the opening of a sale for which more buyers wait than can be served. The pace is set as by `WaitingLineService`. */
 function play({ capacityAt, comes, begins = firstPace(0), seconds }: Crowd): Second[] {
   const platform = new FakePlatform();
   const played: Second[] = [];

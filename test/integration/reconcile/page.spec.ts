@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { expect, it } from '@jest/globals';
-import { mends } from '@floodgate/contracts';
+import { repairs } from '@floodgate/contracts';
 import { document } from '../../../apps/gateway/src/openapi/openapi.document.js';
 import { driftKinds } from '../../../apps/order/src/records/reconcile/compare.js';
 
@@ -8,12 +8,12 @@ const page = readFileSync(new URL('../../../docs/runbooks/procedures/repair-diff
 
 it('the runbook describes every kind of difference and every repair', () => {
   const rows = [...page.matchAll(/^\| `([a-z-]+)` +\|/gm)].map(([, name]) => name);
-  expect(rows).toEqual(expect.arrayContaining([...driftKinds, ...Object.keys(mends)]));
-  expect(rows).toHaveLength(driftKinds.length + Object.keys(mends).length);
+  expect(rows).toEqual(expect.arrayContaining([...driftKinds, ...Object.keys(repairs)]));
+  expect(rows).toHaveLength(driftKinds.length + Object.keys(repairs).length);
 });
 
 it('the OpenAPI document has the same kinds and repairs', () => {
   expect(document.components.schemas['Difference']).toMatchObject({
-    properties: { kind: { enum: driftKinds }, mend: { enum: Object.keys(mends) } },
+    properties: { kind: { enum: driftKinds }, mend: { enum: Object.keys(repairs) } },
   });
 });

@@ -1,6 +1,6 @@
 import { randomUUID } from 'node:crypto';
 import { afterAll, beforeAll, describe, expect, it, jest } from '@jest/globals';
-import { mends, type Ask, type Mend, type SaleDocument } from '@floodgate/contracts';
+import { repairs, type Ask, type Repair, type SaleDocument } from '@floodgate/contracts';
 import { eventually } from '@floodgate/platform/testing';
 import { driftKinds, type DriftKind } from '../../../apps/order/src/records/reconcile/compare.js';
 import { payOrder } from '../../../apps/order/src/support/sale-export.harness.js';
@@ -19,13 +19,13 @@ afterAll(() => at?.stop());
 
 interface Case {
   kind: DriftKind;
-  mend: Mend;
+  mend: Repair;
   /** Causes a difference. Returns the expected list, each entry as `kind subject mend`. */
   cause: (sale: SaleDocument) => Promise<string[]>;
   lanes?: number;
 }
 
-const available = (sale: SaleDocument, mend: Mend): string => `available ${sale.items[0]!.itemId} ${mend}`;
+const available = (sale: SaleDocument, repair: Repair): string => `available ${sale.items[0]!.itemId} ${repair}`;
 
 /** All kinds of differences with all their repairs, caused in real data. */
 const cases: Record<string, Case> = {
@@ -153,7 +153,7 @@ const cases: Record<string, Case> = {
 };
 
 /** The advised repair for differences that new messages do not repair. */
-const follow: Partial<Record<Mend, (sale: SaleDocument, lanes: number[]) => Promise<unknown>>> = {
+const follow: Partial<Record<Repair, (sale: SaleDocument, lanes: number[]) => Promise<unknown>>> = {
   recount: () => at.redis.script('FLUSH'),
   reload: (sale, lanes) => at.redis.del(...lanes.flatMap((lane) => Object.values(at.keys(sale, lane)))),
 };
@@ -175,7 +175,7 @@ describe('reconciling a sale', () => {
   it('has a test case for every kind of difference and every repair', () => {
     expect(new Set(Object.values(cases).map(({ kind }) => kind))).toEqual(new Set(driftKinds));
     expect(new Set([...Object.values(cases).map(({ mend }) => mend), 'with-others'])).toEqual(
-      new Set(Object.keys(mends)),
+      new Set(Object.keys(repairs)),
     );
   });
 
@@ -193,7 +193,7 @@ describe('reconciling a sale', () => {
       expect(found.differences[0]).toMatchObject({
         kind,
         mend,
-        advice: mends[mend],
+        advice: repairs[mend],
         redis: expect.any(String),
         postgres: expect.any(String),
       });
@@ -212,9 +212,9 @@ describe('reconciling a sale', () => {
         if (!follow[mend]) return;
       }
       await at.settled(sale);
-      const mended = await everything(sale);
+      const repaired = await everything(sale);
       expect(await at.fix(sale)).toMatchObject({ mended: [], differences: [] });
-      expect(await everything(sale)).toEqual(mended);
+      expect(await everything(sale)).toEqual(repaired);
     },
   );
 

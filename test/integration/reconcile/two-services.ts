@@ -88,12 +88,12 @@ export class TwoServices {
 
   close(sale: SaleDocument, ...rids: string[]): Promise<unknown> {
     return this.order.database.transaction((tx) =>
-      this.order.arbiter.closeOrders(tx, sale.saleId, rids, 'payment-timeout'),
+      this.order.purchaseService.closeOrders(tx, sale.saleId, rids, 'payment-timeout'),
     );
   }
 
   pay(sale: SaleDocument, rid: string): Promise<unknown> {
-    return this.order.database.transaction((tx) => this.order.arbiter.markPaid(tx, sale.saleId, [rid]));
+    return this.order.database.transaction((tx) => this.order.purchaseService.markPaid(tx, sale.saleId, [rid]));
   }
 
   async list({ saleId }: SaleDocument): Promise<ReconciliationView> {

@@ -4,7 +4,7 @@ import { createDatabase } from '@floodgate/platform/testing';
 import { postgres as fulfilment } from '../../../apps/fulfilment/src/app.module.js';
 import { SaleNewsStore } from '../../../apps/fulfilment/src/events/sale-news.store.js';
 import type { RecipientCipher } from '../../../apps/fulfilment/src/recipient/recipient.cipher.js';
-import { RecipientKeeper } from '../../../apps/fulfilment/src/recipient/recipient.keeper.js';
+import { RecipientService } from '../../../apps/fulfilment/src/recipient/recipient.service.js';
 import { RecipientStore } from '../../../apps/fulfilment/src/recipient/recipient.store.js';
 import { SoldSaleStore } from '../../../apps/fulfilment/src/sold-orders/sold-sale.store.js';
 import { postgres as notification } from '../../../apps/notification/src/app.module.js';
@@ -34,7 +34,7 @@ const services = {
   fulfilment: {
     options: fulfilment,
     forget: async (database: Database) => {
-      await new RecipientKeeper(database, new RecipientStore(database, {} as RecipientCipher)).follow([purged]);
+      await new RecipientService(database, new RecipientStore(database, {} as RecipientCipher)).follow([purged]);
       await new SaleNewsStore(database).follow([purged]);
       await new SoldSaleStore(database).remove(purged.body.saleId);
     },

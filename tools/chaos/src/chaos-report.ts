@@ -1,5 +1,5 @@
 import { number } from '@floodgate/scenario/report/counts.js';
-import type { ChaosJudgement, ChaosVerdict } from './chaos-verdict.js';
+import type { ChaosEvaluation, ChaosVerdict } from './chaos-verdict.js';
 import { faultKind, faultNames, type FaultName } from './faults.js';
 import { isLate, type Struck } from './nemesis.js';
 import type { OperationCounts } from './operations.js';
@@ -23,7 +23,7 @@ export interface ChaosReport {
   readonly seconds: number;
   readonly operations: { readonly total: number; readonly ok: number; readonly fail: number; readonly unknown: number };
   readonly operationsByName: OperationCounts;
-  readonly classes: ChaosJudgement['classes'];
+  readonly classes: ChaosEvaluation['classes'];
   /** Number of attempts whose outcome was unknown at first, and which turned out to have reserved units. */
   readonly recovered: number;
   readonly faults: number;

@@ -8,7 +8,7 @@ import {
   accepted,
   type SaleRecords,
 } from '@floodgate/scenario/support/fake-sale.js';
-import { judgeChaos, type RunFacts } from './chaos-verdict.js';
+import { evaluateChaos, type RunFacts } from './chaos-verdict.js';
 import { Operations } from './operations.js';
 
 function facts(change: (sale: SaleRecords) => unknown = () => undefined, more: Partial<RunFacts> = {}): RunFacts {
@@ -31,7 +31,7 @@ function facts(change: (sale: SaleRecords) => unknown = () => undefined, more: P
 
 describe('a run', () => {
   it('is valid if its records agree and every expected operation and crash happened', () => {
-    expect(judgeChaos(facts())).toEqual({
+    expect(evaluateChaos(facts())).toEqual({
       verdict: 'valid',
       classes: { lost: 0, unexpected: 0, duplicated: 0, takenBack: 0, wrong: 0 },
       recovered: 1,
@@ -63,7 +63,7 @@ describe('a run', () => {
     ['a dead letter that the run did not cause', facts(() => undefined, { strangeLetters: 1 })],
     ['an unreadable message that did not become a dead letter', facts(() => undefined, { missingLetters: 1 })],
   ])('is invalid with %s', (_, one) => {
-    expect(judgeChaos(one)).toMatchObject({ verdict: 'invalid', findings: [expect.any(String)] });
+    expect(evaluateChaos(one)).toMatchObject({ verdict: 'invalid', findings: [expect.any(String)] });
   });
 
   it.each<[string, RunFacts]>([
@@ -82,19 +82,19 @@ describe('a run', () => {
       }),
     ],
   ])('is unknown with %s', (_, one) => {
-    expect(judgeChaos(one)).toMatchObject({ verdict: 'unknown', findings: [expect.stringContaining('unknown: ')] });
+    expect(evaluateChaos(one)).toMatchObject({ verdict: 'unknown', findings: [expect.stringContaining('unknown: ')] });
   });
 
   it('is unknown if its records could not be read', () => {
     const run = facts();
-    expect(judgeChaos({ ...run, sales: [{ ...run.sales[0]!, records: { orders: null, audit: null } }] }).verdict).toBe(
-      'unknown',
-    );
+    expect(
+      evaluateChaos({ ...run, sales: [{ ...run.sales[0]!, records: { orders: null, audit: null } }] }).verdict,
+    ).toBe('unknown');
   });
 
   it('is invalid if both faults and unknowns are found', () => {
-    expect(judgeChaos(facts((w) => addAnswers(w, 'k1', accepted('S.r9', 1)), { doubts: ['something'] })).verdict).toBe(
-      'invalid',
-    );
+    expect(
+      evaluateChaos(facts((w) => addAnswers(w, 'k1', accepted('S.r9', 1)), { doubts: ['something'] })).verdict,
+    ).toBe('invalid');
   });
 });

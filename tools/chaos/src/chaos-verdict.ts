@@ -34,7 +34,7 @@ export interface RunFacts {
   readonly missingLetters: number;
 }
 
-export interface ChaosJudgement {
+export interface ChaosEvaluation {
   readonly verdict: ChaosVerdict;
   readonly classes: Readonly<Record<ClassName, number>>;
   readonly recovered: number;
@@ -43,7 +43,7 @@ export interface ChaosJudgement {
 }
 
 /** Decides the verdict: `invalid` if the records show a fault, `unknown` if something expected is missing. */
-export function judgeChaos(facts: RunFacts): ChaosJudgement {
+export function evaluateChaos(facts: RunFacts): ChaosEvaluation {
   const classified = facts.sales.map((sale) => ({ sale, found: classifySale(sale) }));
   const sum = (name: ClassName): number => classified.reduce((all, { found }) => all + found.counts[name], 0);
   const wrong = [

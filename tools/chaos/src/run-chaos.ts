@@ -4,7 +4,7 @@ import type { CrashPoint } from '@floodgate/platform';
 
 import { withArena, type Arena, type ArenaOptions } from './arena.js';
 import { recoveriesOf, type ChaosReport } from './chaos-report.js';
-import { judgeChaos, type SaleFacts } from './chaos-verdict.js';
+import { evaluateChaos, type SaleFacts } from './chaos-verdict.js';
 import { allCrashPoints, storyOf, withdrawalsMax } from './crash-stories.js';
 import { startImpatience } from './impatience.js';
 import { Market } from './market.js';
@@ -151,7 +151,7 @@ class Run {
         : [...new Set(schedule.steps.flatMap(({ point }) => point ?? []))];
     const hits = new Map<CrashPoint, number>(points.map((point) => [point, arena.crashes.hits(point)]));
     const withdrawn: OperationName[] = this.markets.some((market) => market.withdrawn) ? ['withdraw'] : [];
-    const judgement = judgeChaos({
+    const evaluation = evaluateChaos({
       sales,
       counts: operations.counts,
       expectedOperations: [...usual, ...withdrawn],
@@ -171,7 +171,7 @@ class Run {
     });
     const strange = letters.others.slice(0, 20).map((text) => `dead letter: ${text}`);
     return {
-      verdict: judgement.verdict,
+      verdict: evaluation.verdict,
       seed: options.seed,
       minutes: options.minutes,
       seconds: Math.round((Date.now() - this.startedAtMs) / 1_000),
@@ -182,14 +182,14 @@ class Run {
         unknown: operations.total('unknown'),
       },
       operationsByName: operations.counts,
-      classes: judgement.classes,
-      recovered: judgement.recovered,
+      classes: evaluation.classes,
+      recovered: evaluation.recovered,
       faults: nemesis.struck.length,
       recoveries: recoveriesOf(nemesis.struck),
       crashPoints: Object.fromEntries(hits),
       deadLetters: letters.poisoned + letters.others.length,
       steps: nemesis.struck.map((struck) => ({ ...struck, step: nameOf(struck.step) })),
-      findings: [...judgement.findings, ...strange].slice(0, 200),
+      findings: [...evaluation.findings, ...strange].slice(0, 200),
     };
   }
 

@@ -1,6 +1,6 @@
 import { onStage } from '@floodgate/scenario/stage.js';
 import { withArena, type Arena, type ArenaOptions } from './arena.js';
-import { judgeChaos, type ChaosVerdict, type SaleFacts } from './chaos-verdict.js';
+import { evaluateChaos, type ChaosVerdict, type SaleFacts } from './chaos-verdict.js';
 import { KillRush } from './kill-rush.js';
 import { killScenarios } from './kill-scenarios.js';
 import { Operations } from './operations.js';
@@ -91,7 +91,7 @@ function resultOf(
   facts: SaleFacts,
   { units, again, startedAtMs }: { units: number; again: { asked: number; same: number }; startedAtMs: number },
 ): KillResult {
-  const { classes, findings } = judgeChaos({
+  const { classes, findings } = evaluateChaos({
     sales: [facts],
     counts: new Operations().counts,
     expectedOperations: [],

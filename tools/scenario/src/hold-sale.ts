@@ -13,7 +13,7 @@ import { shop } from './plan/presentation.js';
 import { makeReport, type Report } from './report/report.js';
 import type { Scenario } from './plan/scenario-file.js';
 import type { Stage, StagedSale } from './stage.js';
-import { judge } from './verdict/verdict.js';
+import { evaluate } from './verdict/verdict.js';
 
 /** A running sale with its shared state. */
 export interface Scene {
@@ -75,7 +75,7 @@ export async function holdSale(
     if (draw) progress.phase = 'an auditor exports the sale, and runs the verifier';
     const raffle = draw && { ...draw, ...(await readProof(sale.id, staff.auditor)) };
     const history = { items: stage.itemsOf(sale), perAccount, visitors, line, raffle, attempts, purchases };
-    const outcome = { records, judgement: judge(history, records), startedAtMs, line };
+    const outcome = { records, evaluation: evaluate(history, records), startedAtMs, line };
     return makeReport(name, stage, sale, { ...outcome, raffle: raffle && raffleReport(raffle, history.items) });
   } finally {
     siege?.stop();

@@ -50,7 +50,7 @@ function reconciliationLines({ asOf, settling, mended, differences, more }: Reco
   return [
     ...(mended.length > 0 ? [`mended: ${mended.length}`, ...listed(mended), ''] : []),
     ...listed(differences),
-    ...[...advice].map(([mend, text]) => `${mend}: ${text}`),
+    ...[...advice].map(([repair, text]) => `${repair}: ${text}`),
     ...(settling > 0 ? [`${settling} messages or acts are under way: a difference may end by itself`] : []),
     differences.length + more === 0
       ? `nothing differs as of ${asOf}`

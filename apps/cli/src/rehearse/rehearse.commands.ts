@@ -3,7 +3,7 @@ import { integer, saleId } from '../command/options.js';
 import type { Ending } from '../exit-codes.js';
 import { pairs } from '../output/table.js';
 import { play } from './rehearsal.js';
-import { judge, type Figures, type Judgement } from './verdict.js';
+import { evaluate, type Figures, type Evaluation } from './verdict.js';
 
 /** The most virtual buyers without the option --buyers. More than these need several machines. */
 const buyersDefaultMax = 100_000;
@@ -36,7 +36,7 @@ export const rehearseCommands: readonly Command[] = [
   }),
 ];
 
-const endings: Record<Judgement['verdict'], Ending> = { go: 'done', 'no go': 'refused', unknown: 'unknown' };
+const endings: Record<Evaluation['verdict'], Ending> = { go: 'done', 'no go': 'refused', unknown: 'unknown' };
 
 type Options = { buyers: number | undefined; seconds: number; besideSales: true | undefined };
 
@@ -61,28 +61,28 @@ async function rehearse(call: Call<readonly [string], Options>): Promise<Result>
     await end(null).catch(() => undefined); // The platform ends it by itself within minutes.
     throw error;
   }
-  const judgement = judge(figures);
-  await end(judgement.beginWith);
+  const evaluation = evaluate(figures);
+  await end(evaluation.beginWith);
   return {
-    value: { saleId: sale.id, rehearsalId: copy.id, ...judgement, ...figures },
-    lines: resultLines(figures, judgement),
-    ending: endings[judgement.verdict],
+    value: { saleId: sale.id, rehearsalId: copy.id, ...evaluation, ...figures },
+    lines: resultLines(figures, evaluation),
+    ending: endings[evaluation.verdict],
   };
 }
 
-function resultLines(figures: Figures, { verdict, reasons, ...judgement }: Judgement): string[] {
+function resultLines(figures: Figures, { verdict, reasons, ...evaluation }: Evaluation): string[] {
   const { answerMs, errors, pace } = figures;
   return [
     ...pairs([
       ['verdict', verdict],
       ...reasons.map((reason) => ['because', reason] as const),
       ['orders a second', Math.round(figures.ordersPerSecond)],
-      ['limited by', judgement.limitedBy],
+      ['limited by', evaluation.limitedBy],
       ['answers, p50 and p99', `${Math.round(answerMs.p50)} and ${Math.round(answerMs.p99)} ms`],
       ['orders', `${figures.ordered} of ${figures.joined} virtual buyers`],
       ...Object.entries(errors).map(([code, count]) => [`failed ${code}`, count] as const),
-      ['time to sell out', `${judgement.secondsToSellOut} s for ${figures.units} units`],
-      ['pace to begin with', `${judgement.beginWith ?? pace.reservationsPerSecond} reservations a second`],
+      ['time to sell out', `${evaluation.secondsToSellOut} s for ${figures.units} units`],
+      ['pace to begin with', `${evaluation.beginWith ?? pace.reservationsPerSecond} reservations a second`],
     ]),
     'The platform removes the copy within a few minutes.',
   ];

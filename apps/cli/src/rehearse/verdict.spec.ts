@@ -1,6 +1,6 @@
 import { describe, expect, it } from '@jest/globals';
 import { rateOf } from './rehearsal.js';
-import { judge, type Figures } from './verdict.js';
+import { evaluate, type Figures } from './verdict.js';
 
 /** A platform that was kept busy for half a minute. */
 const found: Figures = {
@@ -21,7 +21,7 @@ const found: Figures = {
 
 describe('the verdict of a rehearsal', () => {
   it('is `go`, and waiting lines should begin with four fifths of the measured rate', () => {
-    expect(judge(found)).toEqual({
+    expect(evaluate(found)).toEqual({
       verdict: 'go',
       reasons: [],
       limitedBy: 'postgres',
@@ -42,12 +42,12 @@ describe('the verdict of a rehearsal', () => {
       /takes 1500 s/,
     ],
   ])('is no go if %s', (_, changes, reason) => {
-    const { verdict, reasons } = judge({ ...found, ...changes });
+    const { verdict, reasons } = evaluate({ ...found, ...changes });
     expect([verdict, reasons]).toEqual(['no go', [expect.stringMatching(reason)]]);
   });
 
   it('is still `go` if less than 1 % of the requests failed', () => {
-    expect(judge({ ...found, errors: { OVERLOADED: 150 } }).verdict).toBe('go');
+    expect(evaluate({ ...found, errors: { OVERLOADED: 150 } }).verdict).toBe('go');
   });
 
   it.each<[string, Partial<Figures>, string]>([
@@ -59,13 +59,16 @@ describe('the verdict of a rehearsal', () => {
       'its limit was not found',
     ],
   ])('is unknown if %s', (_, changes, reason) => {
-    const { verdict, reasons } = judge({ ...found, ...changes });
+    const { verdict, reasons } = evaluate({ ...found, ...changes });
     expect([verdict, reasons]).toEqual(['unknown', [expect.stringContaining(reason)]]);
   });
 
   it('names this command as the limit if it was busy and the platform was not', () => {
     const pace = { reservationsPerSecond: 900, limitedBy: 'demand' } as const;
-    expect(judge({ ...found, pace, commandBusy: 0.95 })).toMatchObject({ limitedBy: 'this command', beginWith: null });
+    expect(evaluate({ ...found, pace, commandBusy: 0.95 })).toMatchObject({
+      limitedBy: 'this command',
+      beginWith: null,
+    });
   });
 
   it('recommends no pace after a short rush, which is too short for a measurement', () => {
@@ -74,7 +77,7 @@ describe('the verdict of a rehearsal', () => {
       ordersPerSecond: 40,
       pace: { reservationsPerSecond: 1_000, limitedBy: 'gateways' },
     };
-    expect(judge({ ...found, ...rush } as Figures)).toMatchObject({
+    expect(evaluate({ ...found, ...rush } as Figures)).toMatchObject({
       verdict: 'go',
       beginWith: null,
       limitedBy: 'demand',

@@ -26,7 +26,7 @@ export interface Figures {
   commandBusy: number;
 }
 
-export interface Judgement {
+export interface Evaluation {
   verdict: 'go' | 'no go' | 'unknown';
   reasons: string[];
   /** What kept the platform from selling faster. */
@@ -47,7 +47,7 @@ const measuredSecondsMin = 10;
 const beginShare = 0.8;
 
 /** Whether the platform is ready for the real sale. */
-export function judge(found: Figures): Judgement {
+export function evaluate(found: Figures): Evaluation {
   const { units, saleSeconds, pace, answerMs } = found;
   const isMeasured =
     (pace.limitedBy === 'gateways' || pace.limitedBy === 'postgres') && found.sellingSeconds >= measuredSecondsMin;

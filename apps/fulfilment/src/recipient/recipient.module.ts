@@ -5,7 +5,7 @@ import { Openings } from './openings.js';
 import { RecipientCipher } from './recipient.cipher.js';
 import { RecipientController } from './recipient.controller.js';
 import { RecipientFinder } from './recipient.finder.js';
-import { RecipientKeeper } from './recipient.keeper.js';
+import { RecipientService } from './recipient.service.js';
 import { RecipientStore } from './recipient.store.js';
 import { RehashRecipientsJob } from './rehash-recipients.job.js';
 
@@ -15,7 +15,7 @@ import { RehashRecipientsJob } from './rehash-recipients.job.js';
   providers: [
     Openings,
     RecipientFinder,
-    RecipientKeeper,
+    RecipientService,
     RecipientStore,
     RehashRecipientsJob,
     {
@@ -24,6 +24,6 @@ import { RehashRecipientsJob } from './rehash-recipients.job.js';
       inject: [configToken],
     },
   ],
-  exports: [Openings, RecipientFinder, RecipientKeeper, RecipientStore],
+  exports: [Openings, RecipientFinder, RecipientService, RecipientStore],
 })
 export class RecipientModule {}

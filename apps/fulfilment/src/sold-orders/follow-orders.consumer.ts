@@ -2,7 +2,7 @@ import { isRehearsal, saleOfReservation, type OrderEvent, type SoldOrder } from 
 import { Consume, type DeliveryOf } from '@floodgate/platform';
 import { Controller } from '@nestjs/common';
 import { SaleNewsStore } from '../events/sale-news.store.js';
-import { RecipientKeeper } from '../recipient/recipient.keeper.js';
+import { RecipientService } from '../recipient/recipient.service.js';
 import { SaleFinder } from './sale-finder.js';
 import { SoldOrderStore } from './sold-order.store.js';
 import { SoldSaleStore } from './sold-sale.store.js';
@@ -22,7 +22,7 @@ export class FollowOrdersConsumer {
     private readonly orders: SoldOrderStore,
     private readonly sales: SoldSaleStore,
     private readonly finder: SaleFinder,
-    private readonly recipients: RecipientKeeper,
+    private readonly recipients: RecipientService,
     private readonly news: SaleNewsStore,
   ) {}
 

@@ -1,6 +1,6 @@
 import { Controller } from '@nestjs/common';
 import type { BlockView } from '@floodgate/contracts';
-import { BlockListKeeper } from '../entry/block-list.keeper.js';
+import { BlockListRefresher } from '../entry/block-list-refresher.js';
 import { Operation, type Answer, type Call } from '../openapi/operation.decorator.js';
 import { Services } from '../services.js';
 
@@ -8,7 +8,7 @@ import { Services } from '../services.js';
 export class BlockListController {
   constructor(
     private readonly services: Services,
-    private readonly keeper: BlockListKeeper,
+    private readonly refresher: BlockListRefresher,
   ) {}
 
   /** Answers after this gateway has applied the block, so that the caller's next request sees it. */
@@ -21,14 +21,14 @@ export class BlockListController {
       reason: body?.reason ?? null,
       untilMs,
     });
-    if (blocked.ok) await this.keeper.catchUp();
+    if (blocked.ok) await this.refresher.catchUp();
     return blocked;
   }
 
   @Operation('unblockAccount')
   async unblockAccount({ actor, path }: Call<'unblockAccount'>): Promise<Answer> {
     const lifted = await this.services.ask('lift-block', { actor, accountId: path.accountId });
-    if (lifted.ok) await this.keeper.catchUp();
+    if (lifted.ok) await this.refresher.catchUp();
     return lifted;
   }
 }

@@ -1,6 +1,6 @@
 import { accept, joinRecords, joinRemainders, type StoryView } from '@floodgate/contracts';
 import { Controller } from '@nestjs/common';
-import { BlockListKeeper } from '../entry/block-list.keeper.js';
+import { BlockListRefresher } from '../entry/block-list-refresher.js';
 import { Operation, type Answer, type Call } from '../openapi/operation.decorator.js';
 import { Services } from '../services.js';
 
@@ -9,7 +9,7 @@ import { Services } from '../services.js';
 export class PersonController {
   constructor(
     private readonly services: Services,
-    private readonly keeper: BlockListKeeper,
+    private readonly refresher: BlockListRefresher,
   ) {}
 
   @Operation('getMessageSettings')
@@ -49,7 +49,7 @@ export class PersonController {
     const account = await this.services.ask('erase-account', { actor, accountId });
     if (!account.ok) return account;
     // The erasure has ended the person's logins, and the caller's next request must see that.
-    await this.keeper.catchUp();
+    await this.refresher.catchUp();
     return accept({ accountId, ...joinRemainders([buyer.value ?? {}, account.value]) });
   }
 }

@@ -42,12 +42,12 @@ export class SaleAdminController {
 
   @Operation('approveProposal')
   approveProposal(call: Call<'approveProposal'>): Promise<Answer> {
-    return this.judgeProposal({ proposedAtMs: Date.parse(call.body.proposedAt) }, call);
+    return this.decideProposal({ proposedAtMs: Date.parse(call.body.proposedAt) }, call);
   }
 
   @Operation('rejectProposal')
   rejectProposal(call: Call<'rejectProposal'>): Promise<Answer> {
-    return this.judgeProposal(null, call);
+    return this.decideProposal(null, call);
   }
 
   @Operation('submitSale')
@@ -111,7 +111,7 @@ export class SaleAdminController {
     return this.services.ask('move-sale', { actor, saleId: path.id, action, reason, nowMs, ...seenIn(query) });
   }
 
-  private async judgeProposal(
+  private async decideProposal(
     approves: Ask<'judge-proposal'>['approves'],
     { actor, path }: Call<'approveProposal' | 'rejectProposal'>,
   ): Promise<Answer> {

@@ -54,7 +54,7 @@ export class NewcomerRoute implements RushRoute {
       return 'refused';
     }
     if (!entryTokens.hasPlainBody(raw)) return 'unusual';
-    this.refused.judged(0);
+    this.refused.decided(0);
     this.enter(new DirectRequest(raw, { saleId }, 0), response);
     return 'read';
   }

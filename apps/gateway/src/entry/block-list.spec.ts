@@ -4,7 +4,7 @@ import { RefusalReport } from './refusal-report.js';
 import { callOperation } from '../testing/contract.js';
 import { aLane, aSale, bearer, startBuyersGateway, type Gateway } from '../testing/gateway.fixture.js';
 import { FakeClient } from '../testing/fake.client.js';
-import { BlockListKeeper } from './block-list.keeper.js';
+import { BlockListRefresher } from './block-list-refresher.js';
 import { BlockList } from './block-list.js';
 
 const entry = (accountId: string, version: number, changes: Partial<Block> = {}): Block => ({
@@ -98,7 +98,7 @@ describe('a gateway', () => {
       entries: after < 2 ? [entry(`bot-${after + 1}`, after + 1)] : [],
       more: after < 1,
     }));
-    expect(await gateway.app.get(BlockListKeeper, { strict: false }).catchUp()).toBe(true);
+    expect(await gateway.app.get(BlockListRefresher, { strict: false }).catchUp()).toBe(true);
     const list = gateway.app.get(BlockList, { strict: false });
     expect([list.isBlocked('bot-1', 0), list.isBlocked('bot-2', 0), list.version]).toEqual([true, true, 2]);
   });

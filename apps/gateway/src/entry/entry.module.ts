@@ -11,7 +11,7 @@ import { AudienceController } from './audience/audience.controller.js';
 import { Audiences } from './audience/audiences.js';
 import { WrongCodes } from './audience/wrong-codes.js';
 import { BlockList } from './block-list.js';
-import { BlockListKeeper } from './block-list.keeper.js';
+import { BlockListRefresher } from './block-list-refresher.js';
 import { ChallengeDifficulty } from './challenge/challenge-difficulty.js';
 import { ChallengeController } from './challenge/challenge.controller.js';
 import { Challenges } from './challenge/challenge.js';
@@ -53,7 +53,7 @@ import { WaitingLineLoad, WaitingLineReporter } from './waiting-line/waiting-lin
     Admission,
     Audiences,
     BlockList,
-    BlockListKeeper,
+    BlockListRefresher,
     ChallengeDifficulty,
     EarlyRefusal,
     Eligibility,
@@ -92,7 +92,7 @@ import { WaitingLineLoad, WaitingLineReporter } from './waiting-line/waiting-lin
     Admission,
     Audiences,
     BlockList,
-    BlockListKeeper,
+    BlockListRefresher,
     EarlyRefusal,
     Eligibility,
     EntryTokens,

@@ -89,7 +89,7 @@ export class Gates {
   }
 
   /** Notes the outcome of an attempt for the waiting line, if the sale has one. @param units that the buyer got */
-  judged(document: SaleDocument, entryToken: string, units: number): void {
+  decided(document: SaleDocument, entryToken: string, units: number): void {
     const number = this.turns.numberIn(document, entryToken) ?? 0;
     if (number > 0) this.turns.served(document.saleId, number, units);
   }

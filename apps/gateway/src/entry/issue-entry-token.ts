@@ -16,7 +16,7 @@ import { Turns } from './waiting-line/turns.js';
 export class IssueEntryToken {
   constructor(
     private readonly sales: Sales,
-    private readonly keeper: SaleCacheRefresher,
+    private readonly refresher: SaleCacheRefresher,
     private readonly turns: Turns,
     private readonly solutions: SolutionCheck,
     private readonly waitingLine: WaitingLineClient,
@@ -34,7 +34,7 @@ export class IssueEntryToken {
     if (isRehearsal(saleId) && !isVirtualBuyer(saleId, actor.accountId))
       return refuse('SALE_NOT_FOUND', 'sale-not-found');
     if (!this.sales.saleCache.trustedLanes(document) && document.state !== 'APPROVED')
-      await this.keeper.refreshSale(saleId);
+      await this.refresher.refreshSale(saleId);
     const nowMs = await this.sales.nowForEntry(document);
     if (nowMs === null) return refuse('UNAVAILABLE', 'platform-starting');
     // A raffle has no waiting line. Its token only shows that the challenge is solved.

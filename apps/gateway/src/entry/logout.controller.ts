@@ -1,6 +1,6 @@
 import { refuse } from '@floodgate/contracts';
 import { Controller, Inject } from '@nestjs/common';
-import { BlockListKeeper } from './block-list.keeper.js';
+import { BlockListRefresher } from './block-list-refresher.js';
 import { Operation, type Answer, type Call } from '../openapi/operation.decorator.js';
 import { Services } from '../services.js';
 import { bearerToken, JwtVerifier, leewayMs } from '../identity/jwt.js';
@@ -10,7 +10,7 @@ import { bearerToken, JwtVerifier, leewayMs } from '../identity/jwt.js';
 export class LogoutController {
   constructor(
     private readonly services: Services,
-    private readonly keeper: BlockListKeeper,
+    private readonly refresher: BlockListRefresher,
     @Inject(JwtVerifier) private readonly tokens: JwtVerifier,
   ) {}
 
@@ -23,14 +23,14 @@ export class LogoutController {
       // A token from the far future must not end the logins that come before it.
       issuedMs: Math.min(issuedMs, Date.now() + leewayMs),
     });
-    if (ended.ok) await this.keeper.catchUp();
+    if (ended.ok) await this.refresher.catchUp();
     return ended;
   }
 
   @Operation('endLogins')
   async endLogins({ actor, path, body }: Call<'endLogins'>): Promise<Answer> {
     const ended = await this.services.ask('end-logins', { actor, accountId: path.accountId, reason: body.reason });
-    if (ended.ok) await this.keeper.catchUp();
+    if (ended.ok) await this.refresher.catchUp();
     return ended;
   }
 }

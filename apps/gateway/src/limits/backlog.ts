@@ -41,7 +41,7 @@ export class Backlog {
   private waitedMs = 0;
 
   /** Counts a decided reservation. @param waitedMs time since its arrival */
-  judged(waitedMs: number): void {
+  decided(waitedMs: number): void {
     this.turn();
     this.period.judged++;
     this.period.waitedMs += waitedMs;

@@ -254,8 +254,8 @@ describe('attempts in a sale', () => {
     decide({ word: 'limit-reached', scope: 'sale', limit: 2 });
     setSwitches({ 'limits.sale.attempts-per-minute': ofAll });
     let number = 0;
-    const judged = [409, 'LIMIT_REACHED', 'sale'];
-    expect(await codes(3, () => reserve(sale, `a${number++}`))).toEqual([judged, judged, limited('sale')]);
+    const decided = [409, 'LIMIT_REACHED', 'sale'];
+    expect(await codes(3, () => reserve(sale, `a${number++}`))).toEqual([decided, decided, limited('sale')]);
   });
 
   it('of all accounts are limited by a switch', async () => {

@@ -31,7 +31,7 @@ export class ReservationRoute implements RushRoute {
       reservations,
       async (call, { arrivedMs }) => {
         const answer = await reserveItems.reserve(call);
-        if (answer.ok) backlog.judged(performance.now() - arrivedMs);
+        if (answer.ok) backlog.decided(performance.now() - arrivedMs);
         return answer;
       },
       ({ params }, answer) => attempts.count(params['saleId']!, answer.ok ? null : answer),

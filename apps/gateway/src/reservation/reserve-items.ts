@@ -125,7 +125,7 @@ export class ReserveItems {
     });
     if (result.word === 'gated') this.gates.refused(document, attempt.accountId, attempt.gate);
     if (decided.has(result.word))
-      this.gates.judged(document, entryToken, result.word === 'reserved' ? unitsOf(call.body.items) : 0);
+      this.gates.decided(document, entryToken, result.word === 'reserved' ? unitsOf(call.body.items) : 0);
     return this.answer(document, attempt, { ...result, verdict });
   }
 

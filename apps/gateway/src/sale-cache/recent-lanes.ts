@@ -9,7 +9,7 @@ import { Sales } from './sales.js';
 export class RecentLanes {
   constructor(
     private readonly sales: Sales,
-    private readonly keeper: SaleCacheRefresher,
+    private readonly refresher: SaleCacheRefresher,
   ) {}
 
   /**
@@ -20,13 +20,13 @@ export class RecentLanes {
     if (document.archived) return [];
     const known = this.known(document, ageMaxMs);
     if (known) return known;
-    await this.keeper.refreshSale(document.saleId);
+    await this.refresher.refreshSale(document.saleId);
     return this.known(document, ageMaxMs);
   }
 
   /** Requests newer lanes in the background, if the known ones are older than this. */
   refreshIfOlder(document: SaleDocument, ageMs: number): void {
-    if (!document.archived && !this.known(document, ageMs)) void this.keeper.refreshSale(document.saleId);
+    if (!document.archived && !this.known(document, ageMs)) void this.refresher.refreshSale(document.saleId);
   }
 
   private known(document: SaleDocument, ageMaxMs: number): LaneSnapshot[] | null {

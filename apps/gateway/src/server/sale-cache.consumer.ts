@@ -12,7 +12,7 @@ import { Sales } from '../sale-cache/sales.js';
 export class SaleCacheConsumer {
   constructor(
     private readonly sales: Sales,
-    private readonly keeper: SaleCacheRefresher,
+    private readonly refresher: SaleCacheRefresher,
     private readonly events: OrderEvents,
     private readonly blockList: BlockList,
     private readonly switches: Switches,
@@ -22,10 +22,10 @@ export class SaleCacheConsumer {
   onStockUpdate(message: StockUpdate): void {
     if (message.lines) {
       this.sales.saleCache.see(message.atMs);
-      this.keeper.waitingLines.apply(message.lines);
+      this.refresher.waitingLines.apply(message.lines);
       return;
     }
-    if (!this.sales.saleCache.apply(message)) void this.keeper.closeGap();
+    if (!this.sales.saleCache.apply(message)) void this.refresher.closeGap();
   }
 
   @ConsumeInstance('gateway.events')

@@ -20,7 +20,7 @@ import { PartnerStore } from './partner/account/partner.store.js';
 import { TokenStore } from './partner/account/token.store.js';
 import { NonceStore } from './partner/call/nonce.store.js';
 import { PartnerCallController } from './partner/call/partner-call.controller.js';
-import { PartnerDesk } from './partner/call/partner.desk.js';
+import { PartnerService } from './partner/call/partner.service.js';
 import { LaneWriter } from './partner/order/lane.writer.js';
 import { OfferStore } from './partner/order/offer.store.js';
 import { OrderDriver } from './partner/order/order.driver.js';
@@ -59,7 +59,7 @@ export type DeliveryConfig = Pick<Config, 'CODE_KEYS'> & Partial<Pick<Config, 'N
     PartnerStore,
     TokenStore,
     NonceStore,
-    PartnerDesk,
+    PartnerService,
     LaneWriter,
     OfferStore,
     OrderDriver,

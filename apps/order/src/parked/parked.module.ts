@@ -3,12 +3,12 @@ import { Module, type DynamicModule } from '@nestjs/common';
 import { AdminActs } from '../common/admin-acts.js';
 import { DeadLetterConsumer } from './dead-letter/dead-letter.consumer.js';
 import { DeadLetterController } from './dead-letter/dead-letter.controller.js';
-import { DeadLetterDesk } from './dead-letter/dead-letter.desk.js';
+import { DeadLetterService } from './dead-letter/dead-letter.service.js';
 import { DeadLetterStore } from './dead-letter/dead-letter.store.js';
 import { DeadLetterTimer } from './dead-letter/dead-letter.timer.js';
 import { ParkedOrders } from './dead-letter/parked-orders.js';
 import { ReplayRehearsal } from './dead-letter/replay-rehearsal.js';
-import { RetryDesk } from './dead-letter/retry.desk.js';
+import { RetryService } from './dead-letter/retry.service.js';
 import { LetterGroupController } from './letter-group/letter-group.controller.js';
 import { LetterGroupStore } from './letter-group/letter-group.store.js';
 import { LetterRunStore } from './letter-group/letter-run.store.js';
@@ -22,12 +22,12 @@ import { StuckSagaStore } from './stuck-saga/stuck-saga.store.js';
 @Module({
   controllers: [DeadLetterConsumer, DeadLetterController, LetterGroupController, QueuesController, StuckSagaController],
   providers: [
-    DeadLetterDesk,
+    DeadLetterService,
     DeadLetterStore,
     DeadLetterTimer,
     ParkedOrders,
     ReplayRehearsal,
-    RetryDesk,
+    RetryService,
     LetterGroupStore,
     LetterRunStore,
     LetterRunsJob,

@@ -61,7 +61,7 @@ import { SettleRefundController } from './refund/settle-refund.controller.js';
 import { SettlementRecordsStore } from './settlement/settlement-records.store.js';
 import { SettlementComparison } from './settlement/settlement.comparison.js';
 import { SettlementController } from './settlement/settlement.controller.js';
-import { SettlementDesk } from './settlement/settlement.desk.js';
+import { SettlementService } from './settlement/settlement.service.js';
 import { SettlementStore } from './settlement/settlement.store.js';
 import { OpenedPayments } from './start/opened-payments.js';
 import { PaymentClaims } from './start/payment.claims.js';
@@ -141,7 +141,7 @@ const exported = [
     RefundWorker,
     RefundedOrdersCloser,
     SettlementComparison,
-    SettlementDesk,
+    SettlementService,
     SettlementRecordsStore,
     SettlementStore,
     OpenedPayments,

@@ -11,7 +11,7 @@ import { RefundStock } from './ending/refund-stock.js';
 import { IdempotencyKeyStore } from './idempotency/idempotency-key.store.js';
 import { OrderAnnouncer } from './order/order.announcer.js';
 import { OrderStore } from './order/order.store.js';
-import { Arbiter } from './place-order/arbiter.js';
+import { PurchaseService } from './place-order/purchase.service.js';
 import { PlaceOrderConsumer } from './place-order/place-order.consumer.js';
 import { PurchaseSaga } from './place-order/purchase.saga.js';
 import { ServeKeptUnitsJob } from './place-order/serve-kept-units.job.js';
@@ -48,7 +48,7 @@ import { WaitlistStore } from './waitlist/waitlist.store.js';
 export type PurchaseConfig = DrawConfig;
 
 const exported = [
-  Arbiter,
+  PurchaseService,
   CodeOwnerStore,
   CodeReader,
   DropUnits,

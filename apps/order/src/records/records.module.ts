@@ -20,7 +20,7 @@ import { PurgeStore } from './purge/purge.store.js';
 import { PurgedRowsStore } from './purge/purged-rows.store.js';
 import { ArchiveStore } from './reconcile/archive.store.js';
 import { AuditSale } from './reconcile/audit-sale.js';
-import { DifferenceMender } from './reconcile/difference.mender.js';
+import { DifferenceRepairer } from './reconcile/difference-repairer.js';
 import { DriftJob } from './reconcile/drift.job.js';
 import { FreeStockJob } from './reconcile/free-stock.job.js';
 import { PostgresRecordsStore } from './reconcile/postgres-records.store.js';
@@ -74,7 +74,7 @@ export type RecordsConfig = Partial<Pick<Config, 'ARCHIVE_AFTER_HOURS' | 'DATABA
     PurgedRowsStore,
     ArchiveStore,
     AuditSale,
-    DifferenceMender,
+    DifferenceRepairer,
     DriftJob,
     FreeStockJob,
     PostgresRecordsStore,

@@ -33,10 +33,10 @@ export async function holdLock(at: OrderHarness, statement: string, values: unkn
 }
 
 /** Lets the reservations of this sale wait in the instance that gets them, without a time-out. */
-export function stallPlacing({ arbiter }: OrderHarness, sale: { saleId: string }): HeldLock {
+export function stallPlacing({ purchaseService }: OrderHarness, sale: { saleId: string }): HeldLock {
   const released = Promise.withResolvers<void>();
-  const place = arbiter.place.bind(arbiter);
-  const spy = jest.spyOn(arbiter, 'place').mockImplementation(async (tx, saleId, ...rest) => {
+  const place = purchaseService.place.bind(purchaseService);
+  const spy = jest.spyOn(purchaseService, 'place').mockImplementation(async (tx, saleId, ...rest) => {
     if (saleId === sale.saleId) {
       await tx.query('SET LOCAL idle_in_transaction_session_timeout = 0');
       await released.promise;

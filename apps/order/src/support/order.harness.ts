@@ -20,7 +20,7 @@ import { PaymentProviders } from '../payment/provider/payment-providers.js';
 import type { OrderRow } from '../purchase/order/order.row.js';
 import { OrderStore } from '../purchase/order/order.store.js';
 import { isSold, type OrderState } from '../purchase/order/order.transitions.js';
-import { Arbiter } from '../purchase/place-order/arbiter.js';
+import { PurchaseService } from '../purchase/place-order/purchase.service.js';
 import type { DrawConfig } from '../purchase/raffle/proof/draw-settings.js';
 import { accepted } from './accepted.js';
 
@@ -108,8 +108,8 @@ export class OrderHarness {
   get database(): Database {
     return this.service.get(Database);
   }
-  get arbiter(): Arbiter {
-    return this.service.get(Arbiter);
+  get purchaseService(): PurchaseService {
+    return this.service.get(PurchaseService);
   }
   get orders(): OrderStore {
     return this.service.get(OrderStore);
@@ -175,7 +175,7 @@ export class OrderHarness {
   /** An order that waits for payment. Creates a new sale unless `sale` is given. */
   async order(sale?: SaleDocument): Promise<Placed> {
     const placed = this.reserved(sale ?? (await this.sale()));
-    await this.database.transaction((tx) => this.arbiter.place(tx, placed.saleId, 0, [placed.reservation]));
+    await this.database.transaction((tx) => this.purchaseService.place(tx, placed.saleId, 0, [placed.reservation]));
     expect(await this.state(placed)).toBe('PENDING');
     return placed;
   }
@@ -190,16 +190,16 @@ export class OrderHarness {
   ): Promise<Placed> {
     if (state === 'STUCK') {
       const placed = this.reserved(sale ?? (await this.sale()));
-      await this.database.transaction((tx) => this.arbiter.park(tx, placed.saleId, 0, [placed.reservation]));
+      await this.database.transaction((tx) => this.purchaseService.park(tx, placed.saleId, 0, [placed.reservation]));
       return placed;
     }
     const placed = await this.order(sale);
     const { saleId, rid } = placed;
     await this.database.transaction(async (tx) => {
-      if (isSold(state)) await this.arbiter.markPaid(tx, saleId, [rid]);
+      if (isSold(state)) await this.purchaseService.markPaid(tx, saleId, [rid]);
       if (state === 'FULFILLED') await this.orders.fulfil(tx, saleId, [rid]);
       if (state === 'REFUNDING') await this.orders.startRefunding(tx, saleId, [rid], 'sale-withdrawn');
-      if (state === 'CLOSED') await this.arbiter.closeOrders(tx, saleId, [rid], reason);
+      if (state === 'CLOSED') await this.purchaseService.closeOrders(tx, saleId, [rid], reason);
       if (state !== 'CLOSING') return;
       await this.orders.startClosing(tx, saleId, [rid], 'payment-timeout');
       await tx.query(`UPDATE orders SET next_attempt_at = clock_timestamp() + interval '1 minute' WHERE rid = $1`, [

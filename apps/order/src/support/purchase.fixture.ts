@@ -6,7 +6,7 @@ import { NestFactory } from '@nestjs/core';
 import { migrations } from '../migrations/migrations.js';
 import type { OrderRow } from '../purchase/order/order.row.js';
 import { OrderStore } from '../purchase/order/order.store.js';
-import { Arbiter } from '../purchase/place-order/arbiter.js';
+import { PurchaseService } from '../purchase/place-order/purchase.service.js';
 import { PurchaseSaga } from '../purchase/place-order/purchase.saga.js';
 import { PurchaseModule } from '../purchase/purchase.module.js';
 import { InventoryStore } from '../stock/inventory/inventory.store.js';
@@ -46,7 +46,7 @@ class QuietPlatform {
 /** The modules `stock` and `purchase` on a new database. It copies sales in the same way as the consumer. Messages stay in the outbox. */
 export class PurchaseFixture {
   readonly database = this.get(Database);
-  readonly arbiter = this.get(Arbiter);
+  readonly purchaseService = this.get(PurchaseService);
   readonly saga = this.get(PurchaseSaga);
   readonly sales = this.get(SaleStore);
   readonly orders = this.get(OrderStore);
@@ -194,7 +194,7 @@ export class PurchaseFixture {
   }
 
   place(saleId: string, reservations: Reservation[], lane = 0): Promise<OrderRow[]> {
-    return this.tx((tx) => this.arbiter.place(tx, saleId, lane, reservations));
+    return this.tx((tx) => this.purchaseService.place(tx, saleId, lane, reservations));
   }
 
   close(
@@ -202,11 +202,11 @@ export class PurchaseFixture {
     rids: string[],
     reason: NonNullable<OrderRow['reason']> = 'payment-timeout',
   ): Promise<OrderRow[]> {
-    return this.tx((tx) => this.arbiter.closeOrders(tx, saleId, rids, reason));
+    return this.tx((tx) => this.purchaseService.closeOrders(tx, saleId, rids, reason));
   }
 
   async pay(saleId: string, rid: string): Promise<OrderRow | null> {
-    return (await this.tx((tx) => this.arbiter.markPaid(tx, saleId, [rid])))[0] ?? null;
+    return (await this.tx((tx) => this.purchaseService.markPaid(tx, saleId, [rid])))[0] ?? null;
   }
 
   /** State and reason of each order, such as `PENDING` or `CLOSED order-rejected`; `none` if there is no row. */

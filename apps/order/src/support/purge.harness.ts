@@ -89,7 +89,7 @@ export class PurgeHarness {
     at.provider.settle(paymentId, 'closed');
     await at.database.transaction(async (tx) => {
       await tx.query(`UPDATE payment SET state = 'CLOSED' WHERE payment_id = $1`, [paymentId]);
-      await at.arbiter.closeOrders(tx, saleId, [rid], 'payment-timeout');
+      await at.purchaseService.closeOrders(tx, saleId, [rid], 'payment-timeout');
     });
     for (const statement of hasEntry ? [...moreRows, entryRow] : moreRows)
       await at.database.query(statement, statement.includes('$1') ? [saleId] : []);

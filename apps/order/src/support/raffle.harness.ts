@@ -201,7 +201,9 @@ export class TestRaffle {
   /** The order of a winner is not paid in time. */
   async expire(accountId: string): Promise<void> {
     const rid = (await this.entry(accountId)).reservationId!;
-    await this.at.database.transaction((tx) => this.at.arbiter.closeOrders(tx, this.saleId, [rid], 'payment-timeout'));
+    await this.at.database.transaction((tx) =>
+      this.at.purchaseService.closeOrders(tx, this.saleId, [rid], 'payment-timeout'),
+    );
   }
 
   /** The losers who were told this result. */

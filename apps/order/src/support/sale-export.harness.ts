@@ -122,7 +122,7 @@ export async function exportableSale(at: OrderHarness): Promise<ExportedOrders> 
   ];
   const refused = at.reserved(sale);
   refused.reservation.items[0]!.quantity = 9;
-  await at.database.transaction((tx) => at.arbiter.place(tx, sale.saleId, 0, [refused.reservation]));
+  await at.database.transaction((tx) => at.purchaseService.place(tx, sale.saleId, 0, [refused.reservation]));
   for (const placed of [paid, refunded, burned]) await payOrder(at, placed);
   for (const [placed, reason] of [
     [refunded, 'sale-withdrawn'],
@@ -131,10 +131,12 @@ export async function exportableSale(at: OrderHarness): Promise<ExportedOrders> 
     await at.database.transaction(async (tx) => {
       await at.orders.startRefunding(tx, sale.saleId, [placed.rid], reason);
       await tx.query(`UPDATE payment SET state = 'REFUNDED' WHERE rid = $1`, [placed.rid]);
-      await at.arbiter.closeOrders(tx, sale.saleId, [placed.rid], reason);
+      await at.purchaseService.closeOrders(tx, sale.saleId, [placed.rid], reason);
     });
   }
-  await at.database.transaction((tx) => at.arbiter.closeOrders(tx, sale.saleId, [closed.rid], 'payment-timeout'));
+  await at.database.transaction((tx) =>
+    at.purchaseService.closeOrders(tx, sale.saleId, [closed.rid], 'payment-timeout'),
+  );
   return { open, paid, refunded, burned, closed, refused };
 }
 
@@ -159,7 +161,7 @@ export async function payOrder(at: OrderHarness, placed: Omit<Placed, 'reservati
   const { paymentId } = accepted(await at.startPayment(placed)).payment;
   at.provider.settle(paymentId, 'captured');
   await at.database.transaction(async (tx) => {
-    await at.arbiter.markPaid(tx, placed.saleId, [placed.rid]);
+    await at.purchaseService.markPaid(tx, placed.saleId, [placed.rid]);
     await tx.query(`UPDATE payment SET state = 'CAPTURED', pays = true WHERE payment_id = $1`, [paymentId]);
   });
 }

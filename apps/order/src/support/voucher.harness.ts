@@ -100,7 +100,7 @@ export class VoucherHarness {
     const { paymentId } = await this.at.payment(placed);
     this.at.provider.settle(paymentId, 'captured');
     await this.at.database.transaction(async (tx) => {
-      await this.at.arbiter.markPaid(tx, sale.saleId, [placed.rid]);
+      await this.at.purchaseService.markPaid(tx, sale.saleId, [placed.rid]);
       await tx.query(`UPDATE payment SET state = 'CAPTURED', pays = true WHERE payment_id = $1`, [paymentId]);
     });
     return placed;

@@ -26,7 +26,7 @@ import { isOwner, maySee } from '../sale/sale.transitions.js';
 import { faultOfSession, readActivity, type ActivityInput } from './activity-input.js';
 import { ActivityStore } from './activity.store.js';
 import { activityView, noSuchActivity } from './activity.view.js';
-import { judgeMembers } from './judge-sessions.js';
+import { validateMembers } from './validate-sessions.js';
 
 interface Copies {
   original: Sale | null;
@@ -58,7 +58,7 @@ export class ActivityController {
       { copies: sales, saleIds },
       actor.accountId,
       keyedRequest(key, [actor.accountId, 'create-activity'], input),
-      (drafts) => judgeMembers({ saleIds, activity }, drafts, sales, actor, nowMs),
+      (drafts) => validateMembers({ saleIds, activity }, drafts, sales, actor, nowMs),
     );
     if (!stored.ok) return stored;
     const view = activityView(stored.value.sales, nowMs);

@@ -36,14 +36,14 @@ export class ActivityStore {
   /**
    * Stores a new activity with its sales. If an earlier request with the same key has stored one, returns that activity instead, as it is now.
    * Refuses with `IDEMPOTENCY_KEY_REUSED` if the earlier request was another one.
-   * @param judge whether these drafts may join. It runs while their rows are locked
+   * @param validate whether these drafts may join. It runs while their rows are locked
    */
   async create(
     activity: Activity,
     { copies, saleIds }: Members,
     accountId: string,
     request: KeyedRequest | null,
-    judge: (drafts: readonly Sale[]) => Refusal | null,
+    validate: (drafts: readonly Sale[]) => Refusal | null,
   ): Promise<Outcome<{ sales: Sale[]; isNew: boolean }>> {
     return this.database.transaction(async (tx) => {
       const rows = tx.with(this.rows);
@@ -51,7 +51,7 @@ export class ActivityStore {
       if (earlier && !earlier.ok) return earlier;
       if (earlier) return accept({ sales: await lockSales(rows, { activityId: earlier.value }), isNew: false });
       const drafts = await lockSales(rows, { id: In(saleIds) });
-      const refusal = judge(drafts);
+      const refusal = validate(drafts);
       if (refusal) return refusal;
       await tx.with(this.activities).insert({ ...activity, ...request });
       const sales: Sale[] = copies.map((copy) => ({ ...copy, activity }));

@@ -10,7 +10,7 @@ import { approves } from '../sale/sale.transitions.js';
 import { SelfPublisherStore } from '../sale/self-publisher.store.js';
 import { ActivityStore } from './activity.store.js';
 import { activityView } from './activity.view.js';
-import { judgeSessions } from './judge-sessions.js';
+import { validateSessions } from './validate-sessions.js';
 
 /** Submits, recalls, approves, publishes and rejects all sessions of an activity together. */
 @Controller()
@@ -23,17 +23,17 @@ export class ApprovalController {
     @Inject(lanesMaxToken) private readonly lanesMax: number,
   ) {}
 
-  /** `judgeSessions` lists the refusals. */
+  /** `validateSessions` lists the refusals. */
   @Answers('move-activity')
   async move(ask: Ask<'move-activity'>): Promise<Answer<'move-activity'>> {
     const { activityId, action, reason, nowMs } = ask;
     const actor = await this.publishers.check(ask.actor);
     const change = { accountId: actor.accountId, action, reason };
     const moved = await this.activities.change(activityId, change, (sales) => {
-      const judged = judgeSessions(sales, { ...ask, actor });
-      if (!judged.ok || !approves(action)) return judged;
+      const validated = validateSessions(sales, { ...ask, actor });
+      if (!validated.ok || !approves(action)) return validated;
       return accept(
-        judged.value.map((changes, at) => changes && { ...changes, lanes: lanesFor(sales[at]!, this.lanesMax) }),
+        validated.value.map((changes, at) => changes && { ...changes, lanes: lanesFor(sales[at]!, this.lanesMax) }),
       );
     });
     if (!moved.ok) return moved;

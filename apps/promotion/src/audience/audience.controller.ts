@@ -6,7 +6,7 @@ import { AuditLogStore } from '../audit-log/audit-log.store.js';
 import type { Sale } from '../sale/sale.js';
 import { SaleEntity } from '../sale/sale.entity.js';
 import { findSales, lockSale, publicState, saveAudience, type SaleRepository } from '../sale/sale.rows.js';
-import { isRunningFor, judgeEditor, notFound } from '../sale/draft/edit-sale.js';
+import { isRunningFor, checkEditor, notFound } from '../sale/draft/edit-sale.js';
 import { SaleStore } from '../sale/sale.store.js';
 import { maySee } from '../sale/sale.transitions.js';
 import { AudienceMembers } from '../sale/audience.members.js';
@@ -107,7 +107,7 @@ export class AudienceController {
       const sale = await lockSale(tx.with(this.rows), saleId);
       if (!sale) return notFound();
       const isApproved = canGrow(sale, actor);
-      const editable = judgeEditor(sale, actor, Date.now());
+      const editable = checkEditor(sale, actor, Date.now());
       if (!isApproved && !editable.ok) return editable;
       const { byCode, ...result } = await work(tx, sale);
       const audience = { accounts: sale.audience?.accounts ?? [], byCode };

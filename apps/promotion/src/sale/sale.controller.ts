@@ -25,7 +25,7 @@ import { isPublic } from './sale-news.js';
 import type { Sale } from './sale.js';
 import { lanesMaxToken, lanesFor } from './sale.lanes.js';
 import { SaleStore } from './sale.store.js';
-import { approves, isInReach, judgeAction, loggedAction, maySee } from './sale.transitions.js';
+import { approves, isInReach, checkAction, loggedAction, maySee } from './sale.transitions.js';
 import { briefView, saleDocument, saleView } from './sale.view.js';
 
 /** Lists sales, changes their state, and checks them before arming. Refusals are return values; exceptions mean that a server is down. */
@@ -64,7 +64,7 @@ export class SaleController {
     });
   }
 
-  /** Submits, recalls, approves, publishes, rejects, pauses, resumes, closes or withdraws a sale. `judgeAction` lists the refusals. */
+  /** Submits, recalls, approves, publishes, rejects, pauses, resumes, closes or withdraws a sale. `checkAction` lists the refusals. */
   @Answers('move-sale')
   async move(request: Ask<'move-sale'>): Promise<Answer<'move-sale'>> {
     const { saleId, action, reason, seenVersion, nowMs } = request;
@@ -73,9 +73,9 @@ export class SaleController {
     const change = { accountId: actor.accountId, action: loggedAction(action, actor), reason };
     const outcome = await this.sales.change(saleId, change, (sale) => {
       if (!isInReach(sale, action, actor)) return notFound();
-      const judged = ifSeen(judgeAction(sale, action, actor, reason, nowMs), sale, seenVersion, nowMs);
-      if (!judged.ok || !approves(action)) return judged;
-      const approved = { ...judged.value, lanes: lanesFor(sale, this.lanesMax) };
+      const validated = ifSeen(checkAction(sale, action, actor, reason, nowMs), sale, seenVersion, nowMs);
+      if (!validated.ok || !approves(action)) return validated;
+      const approved = { ...validated.value, lanes: lanesFor(sale, this.lanesMax) };
       if (!isRaffle(sale)) return accept(approved);
       return drawTerms ? accept({ ...approved, drawTerms }) : refuse('UNAVAILABLE', 'draw-round-unavailable');
     });

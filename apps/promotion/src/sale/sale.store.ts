@@ -7,7 +7,7 @@ import { AudienceMembers } from './audience.members.js';
 import { AuditLogStore } from '../audit-log/audit-log.store.js';
 import { notePictureUses, refuseMissingPictures, saleUseChange, withFormerPictures } from './picture-use.js';
 import { notFound } from './draft/edit-sale.js';
-import { judgeSale } from './judge/judge-sale.js';
+import { validateSale } from './validation/validate-sale.js';
 import { madeEarlier, type KeyedRequest } from './keyed-request.js';
 import { SaleNews } from './sale-news.js';
 import { SaleEntity } from './sale.entity.js';
@@ -160,7 +160,7 @@ export class SaleStore {
 
   /**
    * Changes one sale. `decide` returns the new fields or a refusal. It runs while the row is locked, so that concurrent changes cannot
-   * overwrite each other. The version increases by one. If `decide` or `judgeSale` refuses, nothing changes. Refuses with `NOT_FOUND` if there is no such
+   * overwrite each other. The version increases by one. If `decide` or `validateSale` refuses, nothing changes. Refuses with `NOT_FOUND` if there is no such
    * sale.
    */
   async change(id: string, change: Change, decide: (sale: Sale) => Outcome<Partial<Sale>>): Promise<Outcome<Sale>> {
@@ -172,18 +172,18 @@ export class SaleStore {
       // Two sessions that change at the same moment must see each other.
       if (sale.activity?.oneSessionPerBuyer)
         await tx.query('SELECT pg_advisory_xact_lock(hashtextextended($1, 0))', [`sessions of ${sale.activity.id}`]);
-      const refusal = await this.judge(sale, decision.value, tx);
+      const refusal = await this.decide(sale, decision.value, tx);
       return refusal ?? accept(await this.write(tx, sale, change, decision.value));
     });
   }
 
   /** Why {@link change} would refuse these new fields; null if it would not. */
-  async judge(sale: Sale, changes: Partial<Sale>, tx?: Transaction): Promise<Refusal | null> {
+  async decide(sale: Sale, changes: Partial<Sale>, tx?: Transaction): Promise<Refusal | null> {
     const rows = tx?.with(this.rows) ?? this.rows;
     const { activity } = sale;
     const sessions = activity?.oneSessionPerBuyer ? await findSales(rows, { where: { activityId: activity.id } }) : [];
     const pictures = saleUseChange(sale.merchantId, sale, { ...sale, ...changes });
-    return judgeSale(sale, changes, sessions, Date.now()) ?? refuseMissingPictures(tx ?? this.database, pictures);
+    return validateSale(sale, changes, sessions, Date.now()) ?? refuseMissingPictures(tx ?? this.database, pictures);
   }
 
   /** Changes a sale whose row the caller's transaction has locked. */
@@ -199,12 +199,12 @@ export class SaleStore {
   }
 
   /** Deletes a sale with its audience, unless `judge` refuses. Refuses with `NOT_FOUND` if there is no such sale. */
-  async delete(id: string, accountId: string, judge: (sale: Sale) => Outcome<null>): Promise<Outcome<null>> {
+  async delete(id: string, accountId: string, validate: (sale: Sale) => Outcome<null>): Promise<Outcome<null>> {
     return this.database.transaction(async (tx) => {
       const sale = await lockSale(tx.with(this.rows), id);
       if (!sale) return notFound();
-      const judged = judge(sale);
-      if (!judged.ok) return judged;
+      const validated = validate(sale);
+      if (!validated.ok) return validated;
       await this.members.remove(tx, id);
       await tx.with(this.rows).delete(id);
       await notePictureUses(tx, saleUseChange(sale.merchantId, sale, null));
@@ -213,7 +213,7 @@ export class SaleStore {
           sale.activity.id,
         ]);
       await this.auditLog.add(tx, { accountId, action: 'delete', subject: id, before: auditedPart(sale) });
-      return judged;
+      return validated;
     });
   }
 

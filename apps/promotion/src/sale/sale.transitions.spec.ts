@@ -10,7 +10,7 @@ import {
   type StoredSaleState,
 } from '@floodgate/contracts';
 import { draftSale } from '../support/sale.samples.js';
-import { actionRights, isOwner, judgeAction, maySee } from './sale.transitions.js';
+import { actionRights, isOwner, checkAction, maySee } from './sale.transitions.js';
 import type { CheckedActor } from './second-person.js';
 
 const opensAtMs = 1_000;
@@ -36,7 +36,7 @@ describe('transitions of a sale', () => {
     (action, state, when) => {
       const nowMs = times[when];
       const seen = saleStateAt(sale(state), nowMs);
-      const outcome = judgeAction(sale(state), action, holder(action), 'because', nowMs);
+      const outcome = checkAction(sale(state), action, holder(action), 'because', nowMs);
       const from: readonly SaleState[] = saleTransitions[action].from;
       const allowed = from.includes(seen) && !(['approve', 'publish'].includes(action) && when === 'after');
       expect(outcome).toMatchObject(
@@ -50,7 +50,7 @@ describe('transitions of a sale', () => {
   it.each(saleActions)('%s needs its role', (action) => {
     const others = saleActions.map(roleOf).filter((role) => role !== roleOf(action));
     for (const stored of storedSaleStates) {
-      const outcome = judgeAction(
+      const outcome = checkAction(
         sale(stored),
         action,
         { accountId: 'colleague', roles: [...others, 'auditor', 'buyer'] },
@@ -63,7 +63,7 @@ describe('transitions of a sale', () => {
 
   it.each(['approve', 'reject'] as const)('%s is refused for the account that submitted the sale', (action) => {
     const actor = { accountId: 'merchant-1', roles: ['merchant', 'approver'] };
-    expect(judgeAction(sale('SUBMITTED'), action, actor, 'because', times.before)).toMatchObject({
+    expect(checkAction(sale('SUBMITTED'), action, actor, 'because', times.before)).toMatchObject({
       ok: false,
       code: 'FORBIDDEN',
     });
@@ -72,25 +72,25 @@ describe('transitions of a sale', () => {
   it.each(['submittedBy', 'editedBy'] as const)('approve is refused for another spelling of %s', (field) => {
     const submitted = { ...sale('SUBMITTED'), [field]: 'ann.lee@gmail.com' };
     const approve = (accountId: string) =>
-      judgeAction(submitted, 'approve', { accountId, roles: ['approver'] }, null, times.before);
+      checkAction(submitted, 'approve', { accountId, roles: ['approver'] }, null, times.before);
     expect(approve('annlee+approver@googlemail.com')).toMatchObject({ code: 'FORBIDDEN' });
     expect(approve('ann.lee@shop.example')).toMatchObject({ ok: true });
   });
 
   it('store who submitted and who approved', () => {
-    expect(judgeAction(sale('DRAFT'), 'submit', holder('submit'), null, 0)).toMatchObject({
+    expect(checkAction(sale('DRAFT'), 'submit', holder('submit'), null, 0)).toMatchObject({
       value: { submittedBy: 'colleague' },
     });
-    expect(judgeAction(sale('SUBMITTED'), 'approve', holder('approve'), null, 0)).toMatchObject({
+    expect(checkAction(sale('SUBMITTED'), 'approve', holder('approve'), null, 0)).toMatchObject({
       value: { approvedBy: 'colleague' },
     });
   });
 
   it('store the reason of a rejection until the next submission', () => {
-    expect(judgeAction(sale('SUBMITTED'), 'reject', holder('reject'), 'too dear', 0)).toMatchObject({
+    expect(checkAction(sale('SUBMITTED'), 'reject', holder('reject'), 'too dear', 0)).toMatchObject({
       value: { rejectionReason: 'too dear' },
     });
-    expect(judgeAction(sale('DRAFT'), 'submit', holder('submit'), null, 0)).toMatchObject({
+    expect(checkAction(sale('DRAFT'), 'submit', holder('submit'), null, 0)).toMatchObject({
       value: { rejectionReason: null },
     });
   });
@@ -104,12 +104,12 @@ describe('transitions of a sale', () => {
     ['PAUSED', 'during', undefined],
     ['ENDED', 'during', undefined],
   ] as const)('store whether a withdrawn sale never opened: %s, %s its window', (state, when, neverOpened) => {
-    const outcome = judgeAction(sale(state), 'withdraw', holder('withdraw'), null, times[when]);
+    const outcome = checkAction(sale(state), 'withdraw', holder('withdraw'), null, times[when]);
     expect(outcome.ok && outcome.value.neverOpened).toBe(neverOpened);
   });
 
   it.each([null, ''])('refuse a rejection with the reason %p', (reason) => {
-    expect(judgeAction(sale('SUBMITTED'), 'reject', holder('reject'), reason, 0)).toMatchObject({
+    expect(checkAction(sale('SUBMITTED'), 'reject', holder('reject'), reason, 0)).toMatchObject({
       code: 'INVALID_REQUEST',
       extra: { errors: [{ path: '/reason' }] },
     });

@@ -47,7 +47,7 @@ export const loggedAction = (action: SaleAction, actor: Actor): string =>
   forOwnersAlone.includes(action) && !hasRight(actor, actionRights[action]) ? `${action}-alone` : action;
 
 /** Actions that the person who submitted or last edited the sale may not do. */
-const judgements: readonly SaleAction[] = ['approve', 'reject'];
+const decisions: readonly SaleAction[] = ['approve', 'reject'];
 
 export type Changes = Partial<
   Pick<
@@ -61,7 +61,7 @@ export type Changes = Partial<
  * `INVALID_REQUEST` (a rejection without a reason), or `INVALID_TRANSITION` with `state`.
  * @param nowMs the current time, which decides whether the sale is OPEN or ENDED
  */
-export function judgeAction(
+export function checkAction(
   sale: Sale,
   action: SaleAction,
   actor: CheckedActor,
@@ -71,7 +71,7 @@ export function judgeAction(
   const isAsOwner = !hasRight(actor, actionRights[action]);
   const forbidden = refuseActor(sale, action, actor);
   if (forbidden) return forbidden;
-  if (judgements.includes(action) && isAuthor(actor, sale.submittedBy, sale.editedBy)) {
+  if (decisions.includes(action) && isAuthor(actor, sale.submittedBy, sale.editedBy)) {
     return refuse('FORBIDDEN', because('own-sale', { action }));
   }
   if (action === 'reject' && !reason) {
@@ -114,7 +114,7 @@ export const maySee = (sale: Pick<Sale, 'merchantId'>, actor: Actor): boolean =>
 /** Whether the actor may change the sale as its merchant. A merchant with another staff role sees more sales, but may not change them. */
 export const isOwner = (sale: Pick<Sale, 'merchantId'>, actor: Actor): boolean => may(actor, 'sell', sale);
 
-/** Whether the sale exists for an actor who tries this action. An actor without the action's right is refused by `judgeAction`. */
+/** Whether the sale exists for an actor who tries this action. An actor without the action's right is refused by `checkAction`. */
 export function isInReach(sale: Pick<Sale, 'merchantId'>, action: SaleAction, actor: Actor): boolean {
   const right = actionRights[action];
   return hasRight(actor, right) ? may(actor, right, sale) : maySee(sale, actor);

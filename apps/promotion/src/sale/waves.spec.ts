@@ -3,7 +3,7 @@ import * as fc from 'fast-check';
 import { draftSale, saleInput } from '../support/sale.samples.js';
 import { inputOf, readSaleInput, readSalePatch } from './draft/sale-input.js';
 import type { SaleInput } from './draft/sale-input.schema.js';
-import { judgeSale } from './judge/judge-sale.js';
+import { validateSale } from './validation/validate-sale.js';
 import type { SaleContent } from './sale.js';
 import { lanesFor } from './sale.lanes.js';
 
@@ -122,7 +122,7 @@ describe('waves', () => {
     const { items: offered, ...sale } = draftSale({ state: 'ARMED' });
     const waves = [0, 60_000].map((afterMs) => ({ afterMs, units: 250 }));
     const armed = { ...sale, items: [{ ...offered[0]!, waves }] };
-    const approve = (to: number) => judgeSale(armed, { opensAtMs: to, proposal: null }, [], opensAtMs - hourMs);
+    const approve = (to: number) => validateSale(armed, { opensAtMs: to, proposal: null }, [], opensAtMs - hourMs);
     expect(approve(opensAtMs + hourMs - 70_000)).toBeNull();
     expect(approve(opensAtMs + hourMs - 69_999)).toMatchObject({
       code: 'INVALID_TRANSITION',

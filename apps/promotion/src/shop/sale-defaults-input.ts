@@ -10,7 +10,7 @@ import {
 import { z } from 'zod';
 import { invalid } from '../sale/draft/sale-input.js';
 import { faultsOf } from '../sale/draft/schema-faults.js';
-import { saleFaults } from '../sale/judge/sale-faults.js';
+import { saleFaults } from '../sale/validation/sale-faults.js';
 
 /** Each field has the schema of its term, so a sale accepts whatever its defaults accept. */
 const defaultsSchema = z

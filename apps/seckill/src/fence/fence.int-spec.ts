@@ -21,7 +21,7 @@ beforeAll(async () => {
 }, 60_000);
 beforeEach(() => {
   // The lanes of earlier tests are archived.
-  Object.assign(harness.book, { lanes: [], rows: [], unjudged: 0 });
+  Object.assign(harness.book, { lanes: [], rows: [], undecided: 0 });
 });
 afterAll(async () => {
   await harness.close();
@@ -97,29 +97,29 @@ describe('after a restart of Redis', () => {
 
   it('does not sell while the queue has reservations that Postgres has not decided', async () => {
     const lane = await armed();
-    harness.book.unjudged = 3;
+    harness.book.undecided = 3;
     await reconnected(() => server.restart());
     await eventually(() => expect(harness.book.lanes[0]!.epoch).toBe(2));
     await eventually(async () => expect(await ask(lane, lane.attempt('ada', 'k'))).toEqual(['unavailable']));
     // The increasing `beats` show other processes that the load is still running, so they do not request another one.
     await eventually(async () => expect((await lane.view()).beats).toBeGreaterThan(1));
-    harness.book.unjudged = 0;
+    harness.book.undecided = 0;
     await selling(lane, 2);
     expect(await ask(lane, lane.attempt('ada', 'k'))).toEqual(['reserved']);
   });
 
   it('waits also if only the slower one of two order processes has undecided reservations', async () => {
     const lane = await armed();
-    let [unjudged, requests] = [3, 0];
+    let [undecided, requests] = [3, 0];
     const leave = await harness.joinSlowOrder(() => {
       requests++;
-      return unjudged;
+      return undecided;
     });
     try {
       await reconnected(() => server.restart());
       await eventually(() => expect(requests).toBeGreaterThan(5), 30_000);
       expect(lastUpdate(lane)).toMatchObject({ selling: false });
-      unjudged = 0;
+      undecided = 0;
       await selling(lane, 2);
     } finally {
       await leave();

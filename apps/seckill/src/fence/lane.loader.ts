@@ -101,7 +101,7 @@ export class LaneLoader {
     loading: readonly BegunLoad[],
     newest: () => Promise<OrderedLane[]>,
   ): Promise<LaneToLoad[]> {
-    const unjudged = reason === 'rebuild' ? await this.drain() : 0;
+    const undecided = reason === 'rebuild' ? await this.drain() : 0;
     const waiting = loading.values();
     await Promise.all(
       Array.from({ length: filledAtOnce }, async () => {
@@ -115,7 +115,7 @@ export class LaneLoader {
     for (const each of loading) {
       const now = states.get(each.lane.name) ?? each.load;
       await this.stock.sync(each.lane.keys, [], allotmentsOf(now));
-      const word = await this.loads.open(each.lane.keys, each.token, now, unjudged * reservationsPerMessageMax);
+      const word = await this.loads.open(each.lane.keys, each.token, now, undecided * reservationsPerMessageMax);
       if (word === 'restarted') throw new InfrastructureError(`redis restarted while ${each.lane.name} was loaded`);
       if (word === 'selling') {
         selling.push(each);
@@ -173,26 +173,26 @@ export class LaneLoader {
    */
   private async drain(): Promise<number> {
     const timeout = new StallTimeout(drainStalledMs, drainMaxMs, performance.now());
-    let unjudged = 1;
+    let undecided = 1;
     for (let quiet = 0; ;) {
       try {
         const counts = await this.client.askAll('count-unjudged', {}, isComplete);
         const messages = counts.reduce((sum, { placeOrderMessages }) => sum + placeOrderMessages, 0);
         timeout.progress(messages, performance.now());
-        unjudged = Math.max(1, messages);
+        undecided = Math.max(1, messages);
         quiet = messages === 0 ? quiet + 1 : 0;
         // Both of two successive counts must be zero, because during one count a message may move from one instance to another.
-        if (quiet === 2) return unjudged;
+        if (quiet === 2) return undecided;
       } catch (error) {
         quiet = 0;
-        unjudged = Math.max(unjudged, queues['order.place-order'].prefetch); // the most messages of one silent instance
+        undecided = Math.max(undecided, queues['order.place-order'].prefetch); // the most messages of one silent instance
         this.logger.warn(`the number of undecided reservations is unknown: ${errorText(error)}`);
       }
       if (this.client.fallback.watch.isAway)
         throw new InfrastructureError('lanes stay closed until the broker is back');
       if (timeout.isOver(performance.now())) {
-        this.logger.warn({ unjudged }, 'lanes open before Postgres has decided all reservations');
-        return unjudged;
+        this.logger.warn({ unjudged: undecided }, 'lanes open before Postgres has decided all reservations');
+        return undecided;
       }
       await wait(drainPollMs);
     }

@@ -22,8 +22,15 @@ it('a lane knows since when reservations wait for Postgres', () => {
     [4, 2_600, 4_000],
     [0, 4_100, 5_000],
     [1, 4_100, 9_000],
-  ].map(([undecided, judgedAtMs, nowMs]) => {
-    lane.applyView({ load: '1', undecided, judgedAtMs, nowMs, admittedFrom: 0, accounts: [] } as unknown as LaneView);
+  ].map(([undecided, decidedAtMs, nowMs]) => {
+    lane.applyView({
+      load: '1',
+      undecided,
+      judgedAtMs: decidedAtMs,
+      nowMs,
+      admittedFrom: 0,
+      accounts: [],
+    } as unknown as LaneView);
     return lane.undecidedSinceMs;
   });
   expect(since).toEqual([null, 2_000, 2_000, 2_600, null, 9_000]);

@@ -1,9 +1,9 @@
 import { Injectable } from '@nestjs/common';
 import { LaneRegistry, type Lane } from '../fence/lane.registry.js';
 import { RedisClock } from '../fence/redis.clock.js';
-import { judgedWithinMs } from '../stock/stock.store.js';
+import { decidedWithinMs } from '../stock/stock.store.js';
 import {
-  judgeLagSeconds,
+  decisionLagSeconds,
   redisUnits,
   relayLength,
   relayOldestSeconds,
@@ -32,8 +32,8 @@ export class LaneGauges {
     unconfirmedOldestSeconds.read = () => [
       [{}, clock.oldestSeconds(lanes.all().map((lane) => lane.unconfirmedSinceMs))],
     ];
-    judgeLagSeconds.read = () => [[{}, lanes.behindMs() / 1_000]];
-    admittedRatio.read = () => [[{}, Math.max(0, 1 - lanes.behindMs() / judgedWithinMs)]];
+    decisionLagSeconds.read = () => [[{}, lanes.behindMs() / 1_000]];
+    admittedRatio.read = () => [[{}, Math.max(0, 1 - lanes.behindMs() / decidedWithinMs)]];
     redisUnits.read = () => this.units();
   }
 

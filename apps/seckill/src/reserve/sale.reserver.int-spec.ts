@@ -149,13 +149,13 @@ describe('a lane that lacks units', () => {
   it('answers `unavailable`, not `sold-out`, while the stock of another lane is unknown', async () => {
     const [first, second] = lanes;
     const open = async () => (await harness.get(Fence).findLanes(first.saleId)).map((lane) => lane.open);
-    harness.book.unjudged = 1; // the load of the second lane waits until this is 0
+    harness.book.undecided = 1; // the load of the second lane waits until this is 0
     try {
       await redis.del(...Object.values(second.keys));
       await eventually(async () => expect(await open()).toEqual([true, false]));
       expect(words(await reserve(first, ...buyers(first, 6)))).toEqual([...Array(5).fill('reserved'), 'unavailable']);
     } finally {
-      harness.book.unjudged = 0;
+      harness.book.undecided = 0;
     }
     await eventually(async () => expect(await open()).toEqual([true, true]), 30_000);
   });

@@ -32,7 +32,7 @@ afterAll(async () => {
   await Promise.all([proxy.stop(), http.stop(), server.stop()]);
 }, 60_000);
 beforeEach(async () => {
-  Object.assign(harness.book, { lanes: [], unjudged: 0, beforePlacing: () => Promise.resolve() });
+  Object.assign(harness.book, { lanes: [], undecided: 0, beforePlacing: () => Promise.resolve() });
   proxy.accept();
   await untilTransport('broker');
   lane = new LaneFixture(redis, await harness.arm());
@@ -98,7 +98,7 @@ describe('while the broker is away', () => {
   });
 
   it('a lane that Redis has lost stays closed until the broker is back and its messages are decided', async () => {
-    harness.book.unjudged = 1;
+    harness.book.undecided = 1;
     await loseBroker();
     await redis.flushall();
     await eventually(() => expect(known().open).toBe(false));
@@ -108,12 +108,12 @@ describe('while the broker is away', () => {
     proxy.accept();
     await eventually(() => expect(harness.book.counts).toBeGreaterThan(counts + 2));
     expect(await reserve(ada)).toBe('unavailable');
-    harness.book.unjudged = 0;
+    harness.book.undecided = 0;
     await eventually(async () => expect(await reserve(ada)).toBe('reserved'));
   });
 
   it('a rebuild fails at once, instead of opening the lane at its time limit', async () => {
-    harness.book.unjudged = 1;
+    harness.book.undecided = 1;
     const { counts, lanes } = harness.book;
     const load = { ...lanes[0]!, epoch: 2 };
     const loading = harness.get(LaneLoader).load('rebuild', [{ lane: known(), load }], () => Promise.resolve([load]));

@@ -78,17 +78,17 @@ export class LoadStore {
 
   /**
    * Ends a load. `superseded`: another load of the lane began. `restarted`: Redis restarted, so the load must begin again.
-   * @param numbersUnjudged how many reservations Redis may have lost that Postgres has not decided; their numbers are skipped
+   * @param numbersUndecided how many reservations Redis may have lost that Postgres has not decided; their numbers are skipped
    * @throws InfrastructureError
    */
   open(
     keys: LaneKeys,
     token: string,
     { version, state, opensAtMs, closesAtMs }: SaleChange,
-    numbersUnjudged: number,
+    numbersUndecided: number,
   ): Promise<'selling' | 'superseded' | 'restarted'> {
     const times = [opensAtMs ?? '', closesAtMs ?? ''];
-    return scripts.open.run(this.redis, [keys.sale], [token, version, state, numbersUnjudged, ...times]);
+    return scripts.open.run(this.redis, [keys.sale], [token, version, state, numbersUndecided, ...times]);
   }
 
   /**

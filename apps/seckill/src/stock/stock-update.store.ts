@@ -108,7 +108,7 @@ export class StockUpdateStore {
       closesAtMs,
       reserved,
       undecided,
-      judgedAtMs,
+      decidedAtMs,
     ] = reply;
     const nowMs = Number(now);
     if (word === 'no-lane') return { nowMs, view: null };
@@ -134,7 +134,7 @@ export class StockUpdateStore {
         beats,
         reserved,
         undecided,
-        judgedAtMs: Number(judgedAtMs),
+        judgedAtMs: Number(decidedAtMs),
       },
     };
   }

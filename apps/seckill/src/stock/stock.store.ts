@@ -75,7 +75,7 @@ export interface Synced {
  * If Postgres is further behind than this, new reservations are refused, because no buyer should wait longer for the order. It is long
  * enough for a restart of the order service, and for the load at an opening.
  */
-export const judgedWithinMs = 30_000;
+export const decidedWithinMs = 30_000;
 
 const refusals: Readonly<Record<string, 'no-script' | 'moved'>> = {
   NOSCRIPT: 'no-script',
@@ -92,14 +92,14 @@ export class StockStore {
    * Decides several attempts for one lane in one call. Never throws: the reply has a word for every fault.
    * @param epoch the lane's epoch as the caller knows it; if Redis has another epoch, all attempts are refused
    * @param deadlineAtMs by Redis's clock; attempts that arrive later are not decided
-   * @param withinMs see {@link judgedWithinMs}
+   * @param withinMs see {@link decidedWithinMs}
    */
   async reserve(
     keys: LaneKeys,
     epoch: number,
     deadlineAtMs: number,
     attempts: readonly ReserveAttempt[],
-    withinMs = judgedWithinMs,
+    withinMs = decidedWithinMs,
   ): Promise<BatchReply> {
     const args: (string | number)[] = [epoch, deadlineAtMs, withinMs];
     for (const attempt of attempts)

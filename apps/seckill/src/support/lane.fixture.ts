@@ -69,15 +69,15 @@ export class LaneFixture {
     this.relay = new RelayStore(redis);
   }
 
-  /** Loads the lane, with these rows from Postgres. @param unjudged how many reservations Redis may have lost; their numbers are skipped */
-  async load(change: Partial<LaneLoad> = {}, rows: readonly SyncRow[] = [], unjudged = 0): Promise<void> {
+  /** Loads the lane, with these rows from Postgres. @param undecided how many reservations Redis may have lost; their numbers are skipped */
+  async load(change: Partial<LaneLoad> = {}, rows: readonly SyncRow[] = [], undecided = 0): Promise<void> {
     const lane = laneLoad(this.saleId, { lane: this.lane, epoch: this.epoch + 1, ...change });
     const { word, load } = await this.loads.begin(this.keys, lane);
     if (word !== 'loading') throw new Error(word);
     await this.loads.recount(this.keys, load);
     if (rows.length > 0) await this.stock.sync(this.keys, rows);
     await this.loads.loadSellingScript([this]);
-    const opened = await this.loads.open(this.keys, load, lane, unjudged);
+    const opened = await this.loads.open(this.keys, load, lane, undecided);
     if (opened !== 'selling') throw new Error(opened);
     this.epoch = lane.epoch;
   }

@@ -14,7 +14,7 @@ import { Controller, Inject, type Type } from '@nestjs/common';
 export class OrderBook {
   lanes: Answer<'list-lanes'>['lanes'] = [];
   rows: SyncRow[] = [];
-  unjudged = 0;
+  undecided = 0;
   /** The number of order processes that consume reservations. Each counts only its own undecided reservations. */
   instances = 1;
   /** Whether the order service books transfers to another lane. */
@@ -35,8 +35,8 @@ export class OrderBook {
   }
 }
 
-/** A simulated order service on a real broker. @param unjudged returns the number of undecided messages in this instance */
-export function orderFake(book: OrderBook, unjudged: () => number | Promise<number> = () => book.unjudged): Type {
+/** A simulated order service on a real broker. @param undecided returns the number of undecided messages in this instance */
+export function orderFake(book: OrderBook, undecided: () => number | Promise<number> = () => book.undecided): Type {
   @Controller()
   class OrderFake {
     constructor(@Inject(Publisher) private readonly publisher: Publisher) {}
@@ -57,9 +57,9 @@ export function orderFake(book: OrderBook, unjudged: () => number | Promise<numb
     }
 
     @Answers('count-unjudged')
-    async countUnjudged(): Promise<Answer<'count-unjudged'>> {
+    async countUndecided(): Promise<Answer<'count-unjudged'>> {
       book.counts++;
-      return { placeOrderMessages: await unjudged(), instances: book.instances, consumes: true };
+      return { placeOrderMessages: await undecided(), instances: book.instances, consumes: true };
     }
 
     @Consume('order.place-order')

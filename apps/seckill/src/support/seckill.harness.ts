@@ -65,12 +65,12 @@ export class SeckillHarness {
 
   /**
    * Starts a second order process with the same data, which answers slower than the first.
-   * @param unjudged as in {@link orderFake}
+   * @param undecided as in {@link orderFake}
    * @returns a function that stops it
    */
-  async joinSlowOrder(unjudged: () => number): Promise<() => Promise<void>> {
+  async joinSlowOrder(undecided: () => number): Promise<() => Promise<void>> {
     const joined = await MessagingHarness.start({
-      controllers: [orderFake(this.book, () => wait(100, unjudged()))],
+      controllers: [orderFake(this.book, () => wait(100, undecided()))],
       namespace: this.namespace,
       service: 'order',
     });

@@ -207,7 +207,7 @@ describe('the pace', () => {
   });
 
   it('does not hide waiting work if the platform decides fewer reservations at the moment', () => {
-    const seconds = (judged: number) => queuedOf(load({ waiting: 900, judged }), firstPace(0));
+    const seconds = (decided: number) => queuedOf(load({ waiting: 900, judged: decided }), firstPace(0));
     expect([4_000, 1_000, 600, 100].map(seconds)).toEqual([0.9, 0.9, 1.5, 1.8]);
   });
 

@@ -4,7 +4,7 @@ import { Controller } from '@nestjs/common';
 import { RedisClock } from '../fence/redis.clock.js';
 import { unlessAway } from '../unless-away.js';
 import { attemptsAt } from './gateway-reports.js';
-import { WaitingLineKeeper } from './waiting-line.keeper.js';
+import { WaitingLineService } from './waiting-line.service.js';
 import { WaitingLineStore } from './waiting-line.store.js';
 
 /**
@@ -17,7 +17,7 @@ export class WaitingLineController {
 
   constructor(
     private readonly store: WaitingLineStore,
-    private readonly keeper: WaitingLineKeeper,
+    private readonly service: WaitingLineService,
     private readonly clock: RedisClock,
   ) {}
 
@@ -25,7 +25,7 @@ export class WaitingLineController {
   join(ask: Ask<'join-line'>): Promise<Answer<'join-line'>> {
     return this.answer(async () => {
       const numbers = await this.store.join(ask);
-      this.keeper.note(ask.saleId);
+      this.service.note(ask.saleId);
       return { numbers };
     });
   }
@@ -39,8 +39,8 @@ export class WaitingLineController {
   report(ask: Ask<'report-line'>): Promise<Answer<'report-line'>> {
     return this.answer(async () => {
       await this.store.report(ask, this.clock.now());
-      if (ask.lines.length > 0 || ask.judged >= busyFrom) this.keeper.reported();
-      for (const { known } of ask.lines) this.keeper.remember(known);
+      if (ask.lines.length > 0 || ask.judged >= busyFrom) this.service.reported();
+      for (const { known } of ask.lines) this.service.remember(known);
       const { watched = [] } = ask;
       return watched.length === 0 ? null : attemptsAt(await this.store.lookAtPace(), watched);
     });
@@ -49,7 +49,7 @@ export class WaitingLineController {
   @Answers('set-line-pace')
   setPace({ reservationsPerSecond }: Ask<'set-line-pace'>): Promise<Answer<'set-line-pace'>> {
     return this.answer(async () => {
-      await this.keeper.beginWith(reservationsPerSecond);
+      await this.service.beginWith(reservationsPerSecond);
       return null;
     });
   }

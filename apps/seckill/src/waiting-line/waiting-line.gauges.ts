@@ -8,14 +8,14 @@ import {
   waitingLineStillSeconds,
   waitingLineUncalled,
 } from '../metrics.js';
-import { WaitingLineKeeper } from './waiting-line.keeper.js';
+import { WaitingLineService } from './waiting-line.service.js';
 
 /** Metrics of the waiting lines. The values come from memory, not from Redis. */
 @Injectable()
 export class WaitingLineGauges {
-  constructor(keeper: WaitingLineKeeper, clock: RedisClock) {
+  constructor(service: WaitingLineService, clock: RedisClock) {
     const waitingLines = () =>
-      [...keeper.known.values()].map(({ last, counter, atMs, opensAtMs }) => ({
+      [...service.known.values()].map(({ last, counter, atMs, opensAtMs }) => ({
         last,
         counter: atMs < opensAtMs ? 0 : counter, // The first buyers are called before they can buy.
       }));
@@ -23,8 +23,8 @@ export class WaitingLineGauges {
       [{}, waitingLines().reduce((sum, { last, counter }) => sum + Math.max(0, last - counter), 0)],
     ];
     waitingLineCalled.read = () => [[{}, waitingLines().reduce((sum, { counter }) => sum + counter, 0)]];
-    waitingLinePace.read = () => [[{}, keeper.shared.pace.pace]];
-    waitingLineLimit.read = () => paceLimits.map((by) => [{ by }, Number(keeper.shared.pace.limitedBy === by)]);
-    waitingLineStillSeconds.read = () => [[{}, clock.oldestSeconds([...keeper.stillSince.values()])]];
+    waitingLinePace.read = () => [[{}, service.shared.pace.pace]];
+    waitingLineLimit.read = () => paceLimits.map((by) => [{ by }, Number(service.shared.pace.limitedBy === by)]);
+    waitingLineStillSeconds.read = () => [[{}, clock.oldestSeconds([...service.stillSince.values()])]];
   }
 }

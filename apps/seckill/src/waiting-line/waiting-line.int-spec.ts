@@ -15,7 +15,7 @@ import type { Redis } from 'ioredis';
 import { RedisClock } from '../fence/redis.clock.js';
 import { SeckillHarness } from '../support/seckill.harness.js';
 import { PrivateRedis } from '../support/private.redis.js';
-import { WaitingLineKeeper } from './waiting-line.keeper.js';
+import { WaitingLineService } from './waiting-line.service.js';
 import { WaitingLineStore } from './waiting-line.store.js';
 
 let server: PrivateRedis;
@@ -132,7 +132,7 @@ describe('a line of a running seckill', () => {
       ok: true,
       value: [{ saleId: 'S', attempts: 80, refused: { SOLD_OUT: 6 } }],
     });
-    for (const instance of [0, 1]) await seckill.get(WaitingLineKeeper, instance).run();
+    for (const instance of [0, 1]) await seckill.get(WaitingLineService, instance).run();
     expect((await new WaitingLineStore(redis).lookAtPace())!.fields.has('pace')).toBe(false);
     await redis.del('line-pace:floodgate');
   });
@@ -150,7 +150,7 @@ describe('a line of a running seckill', () => {
     // Only one process got the request to join. The other one finds the line by itself.
     for (const instance of [0, 1])
       await eventually(() => {
-        const known = seckill.get(WaitingLineKeeper, instance).known.get(saleId);
+        const known = seckill.get(WaitingLineService, instance).known.get(saleId);
         expect(known).toMatchObject({ counter: 3, stillSinceMs: null });
         // The first buyers are called before the opening too, so the counter does not show that the line has the sale's times.
         expect(known!.opensAtMs).toBeLessThan(Date.now());

@@ -9,7 +9,7 @@ import { BeaconController } from './beacon/beacon.controller.js';
 import { WaitingLineController } from './waiting-line.controller.js';
 import { WaitingLineDraw } from './waiting-line.draw.js';
 import { WaitingLineGauges } from './waiting-line.gauges.js';
-import { WaitingLineKeeper } from './waiting-line.keeper.js';
+import { WaitingLineService } from './waiting-line.service.js';
 import { WaitingLineRecorder } from './waiting-line.recorder.js';
 import { WaitingLineStore } from './waiting-line.store.js';
 
@@ -20,7 +20,7 @@ import { WaitingLineStore } from './waiting-line.store.js';
   providers: [
     WaitingLineDraw,
     WaitingLineGauges,
-    WaitingLineKeeper,
+    WaitingLineService,
     WaitingLineRecorder,
     WaitingLineStore,
     {
@@ -30,6 +30,6 @@ import { WaitingLineStore } from './waiting-line.store.js';
       inject: [configToken],
     },
   ],
-  exports: [BeaconClient, WaitingLineKeeper],
+  exports: [BeaconClient, WaitingLineService],
 })
 export class WaitingLineModule {}

@@ -1,7 +1,7 @@
 import type { Schema } from './schema.js';
 
 /** The repairs of a difference between Redis and Postgres, with the text for operators. The platform itself does only the first two. */
-export const mends = {
+export const repairs = {
   republish: 'the message of the reservation is sent again, as it was; Postgres judges it once',
   resend: 'the word of Postgres is sent again with its version; Redis takes it if it is newer',
   'with-others':
@@ -14,7 +14,7 @@ export const mends = {
   operator:
     'Postgres contradicts itself, or has forgotten what it said: look at the audit and at the last restore before anything is emptied',
 } as const;
-export type Mend = keyof typeof mends;
+export type Repair = keyof typeof repairs;
 
 /** One difference; `redis` and `postgres` describe both records in words. `subject` is a reservation, or an item if `kind` is `available`. */
 export type DifferenceView = Schema<'Difference'>;

@@ -20,7 +20,7 @@ const keys = {
   certificates: null,
 };
 /** With the merchant's key in the place of Alipay's, the package verifies our requests. */
-const judge = new AlipaySdk({
+const validator = new AlipaySdk({
   appId: keys.appId,
   privateKey: pemOf(alipay!.privateKey),
   keyType: 'PKCS8',
@@ -52,11 +52,11 @@ describe('a request to Alipay', () => {
     const alipays = answering(success);
     await query(alipays);
     const [inUrl, inBody] = [fieldsOf(alipays.calls[0]!.path.split('?')[1] ?? ''), fieldsOf(alipays.calls[0]!.body!)];
-    const form = judge.pageExecute('alipay.trade.query', 'POST', { bizContent: { subject: '台灯' } });
+    const form = validator.pageExecute('alipay.trade.query', 'POST', { bizContent: { subject: '台灯' } });
     const theirs = new URL(/action="([^"]+)"/.exec(form)![1]!).searchParams;
     expect(Object.keys(inUrl)).toEqual(expect.arrayContaining([...theirs.keys()]));
     expect([inUrl['charset'], Object.keys(inBody)]).toEqual(['utf-8', ['biz_content']]);
-    expect(judge.checkNotifySignV2({ ...inUrl, ...inBody })).toBe(true);
+    expect(validator.checkNotifySignV2({ ...inUrl, ...inBody })).toBe(true);
   });
 });
 

@@ -4,7 +4,7 @@ import { pathToFileURL } from 'node:url';
 import { repositoryRoot } from '@floodgate/local-platform/config.js';
 import type { InfraUrls } from '@floodgate/local-platform/infra/private-infra.js';
 import { MutantCopy } from '../mutants/mutant-copy.js';
-import { describeMutants, judge, type Mutant, type TestReport } from '../mutants/mutant.js';
+import { describeMutants, evaluate, type Mutant, type TestReport } from '../mutants/mutant.js';
 import type { CommandContext } from './command.js';
 import { jestReport } from './jest-run.js';
 import { serversAtHand, withServers } from './with-servers.js';
@@ -93,7 +93,7 @@ async function killAll(
   for (const mutant of mutants) {
     if (stop.aborted) break;
     const startedAt = Date.now();
-    const { word, detail } = judge(await copy.with(mutant, () => run(copy, [mutant], urls, stop)));
+    const { word, detail } = evaluate(await copy.with(mutant, () => run(copy, [mutant], urls, stop)));
     if (word === 'killed') killed++;
     const seconds = `${((Date.now() - startedAt) / 1000).toFixed(0)} s`;
     note(

@@ -1,5 +1,5 @@
 import { describe, expect, it } from '@jest/globals';
-import { describeMutants, judge, mutate, type Mutant, type TestReport } from './mutant.js';
+import { describeMutants, evaluate, mutate, type Mutant, type TestReport } from './mutant.js';
 
 const mutant: Mutant = {
   name: 'm',
@@ -78,6 +78,6 @@ describe('a mutant is', () => {
     ['not killed if no test runs', report(test('pending')), 'broken'],
     ['not killed without a report', null, 'broken'],
   ])('%s', (_, jestReport, word) => {
-    expect(judge(jestReport).word).toBe(word);
+    expect(evaluate(jestReport).word).toBe(word);
   });
 });

@@ -64,7 +64,7 @@ export interface Verdict {
 }
 
 /** Only a failed assertion counts, because any test fails if the code does not compile, start or end. */
-export function judge(report: TestReport | null): Verdict {
+export function evaluate(report: TestReport | null): Verdict {
   if (!report) return { word: 'broken', detail: 'Jest ended without a report' };
   const tests = report.testResults.flatMap((file) => file.assertionResults);
   const ran = tests.filter(({ status }) => status === 'passed' || status === 'failed');

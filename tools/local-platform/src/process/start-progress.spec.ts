@@ -7,7 +7,7 @@ function verdictOn(sampleAt: (second: number) => Partial<StartSample>): [number,
   const idle = { atMs: 0, cpuMs: 0, isRunnable: false, log: '' };
   const progress = new StartProgress(10_000, idle);
   for (let second = 1; second <= 300; second++) {
-    const reason = progress.judge({ ...idle, atMs: second * 1000, ...sampleAt(second) });
+    const reason = progress.evaluate({ ...idle, atMs: second * 1000, ...sampleAt(second) });
     if (reason !== null) return [second, reason];
   }
   return null;

@@ -28,7 +28,7 @@ export class StartProgress {
   ) {}
 
   /** @returns why the start counts as stuck; null while it makes progress */
-  judge(sample: StartSample): string | null {
+  evaluate(sample: StartSample): string | null {
     const passedMs = sample.atMs - this.last.atMs;
     const usedMs = Math.max(0, sample.cpuMs - this.last.cpuMs); // A restart begins at 0.
     const known = this.lines.size;

@@ -98,7 +98,7 @@ export class SupervisedProcess {
       const sample = this.sample();
       sampledAtMs = sample.atMs;
       progress ??= new StartProgress(this.spec.readyWithinMs, sample);
-      stuck = progress.judge(sample); // One more probe follows, because the server may be idle since it is ready.
+      stuck = progress.evaluate(sample); // One more probe follows, because the server may be idle since it is ready.
     }
   }
 

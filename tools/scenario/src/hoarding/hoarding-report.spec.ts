@@ -1,6 +1,6 @@
 import { expect, it } from '@jest/globals';
 import type { Attempt, Purchase } from '../buyers/history.js';
-import { hoardingOf, judgeHoarding } from './hoarding-report.js';
+import { hoardingOf, evaluateHoarding } from './hoarding-report.js';
 
 type Seen = [buyer: string, end: 'PAID' | 'RELEASED' | 'ORDERED' | 'refused'];
 const hoarder = 'never-pays-1';
@@ -20,7 +20,7 @@ function findingsOf(seen: readonly Seen[]): string[] {
     purchases.set(attempt.key, { ...attempt, rid: attempt.key, shown, payment: 'none', cancelled: false, missing: 0 });
   }
   const report = { sale: 'S', verdict: 'clean', units: { quota: 1, sold: 1, available: 0 } } as const;
-  const { broken, doubts } = judgeHoarding(hoardingOf(report, { attempts, purchases }, 3));
+  const { broken, doubts } = evaluateHoarding(hoardingOf(report, { attempts, purchases }, 3));
   return [...broken, ...doubts];
 }
 

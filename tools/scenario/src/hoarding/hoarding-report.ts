@@ -32,7 +32,7 @@ export function hoardingOf(
 }
 
 /** `broken`: what the platform should have prevented. `doubts`: why the sale proves nothing. */
-export function judgeHoarding(hoarding: HoardingReport): { broken: string[]; doubts: string[] } {
+export function evaluateHoarding(hoarding: HoardingReport): { broken: string[]; doubts: string[] } {
   const { sale, limit, units, stopped, roundsMax, heldAtEnd, soldToBuyers } = hoarding;
   const unsold = `buyers got ${soldToBuyers} of ${units} units`;
   const broken = [

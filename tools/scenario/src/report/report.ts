@@ -8,7 +8,7 @@ import { isUncertain, outcomeOf } from '../buyers/history.js';
 import type { RaffleReport } from '../raffle/raffle-report.js';
 import type { Records } from '../verdict/records.js';
 import type { StagedSale, Stage } from '../stage.js';
-import type { Judgement, Verdict } from '../verdict/verdict.js';
+import type { Evaluation, Verdict } from '../verdict/verdict.js';
 import { count } from './counts.js';
 import { lineReport, type LineReport } from './line-report.js';
 
@@ -101,9 +101,9 @@ export function makeReport(
   name: string,
   stage: Stage,
   sale: StagedSale,
-  outcome: { records: Records; judgement: Judgement; startedAtMs: number; line?: SeenLine; raffle?: RaffleReport },
+  outcome: { records: Records; evaluation: Evaluation; startedAtMs: number; line?: SeenLine; raffle?: RaffleReport },
 ): Report {
-  const { records, judgement, startedAtMs, line, raffle } = outcome;
+  const { records, evaluation, startedAtMs, line, raffle } = outcome;
   const keys = [...stage.attempts.values()].map((attempt) => ({
     outcome: outcomeOf(attempt),
     doubted: attempt.exchanges.some(isUncertain),
@@ -115,7 +115,7 @@ export function makeReport(
     items.reduce((all, item) => all + item[field], 0);
   const payments = records.audit?.payments;
   return {
-    verdict: judgement.verdict,
+    verdict: evaluation.verdict,
     scenario: name,
     seed: stage.plan.seed,
     sale: sale.id,
@@ -129,7 +129,7 @@ export function makeReport(
       sold: sum('sold'),
       available: sum('available'),
     },
-    ...judgement.counts,
+    ...evaluation.counts,
     latencyMs: { p50: stage.tally.latencyMs(50), p99: stage.tally.latencyMs(99) },
     seconds: Math.round((Date.now() - startedAtMs) / 100) / 10,
     versions: { floodgate: ownVersion(), node: process.versions.node },
@@ -148,7 +148,7 @@ export function makeReport(
       },
       ...(line ? { line: lineReport(line, stage, sale) } : {}),
       ...(raffle ? { raffle } : {}),
-      findings: judgement.findings.slice(0, 200),
+      findings: evaluation.findings.slice(0, 200),
     },
   };
 }

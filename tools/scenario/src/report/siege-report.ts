@@ -1,6 +1,6 @@
 import type { BotKind } from '../bots/bot-requests.js';
 import type { BotCounts } from '../bots/bot-sender.js';
-import { judgeHoarding, type Hoarded } from '../hoarding/hoarding-report.js';
+import { evaluateHoarding, type Hoarded } from '../hoarding/hoarding-report.js';
 import { faultKinds } from '../verdict/evidence.js';
 import { add } from './counts.js';
 import type { Report, SiegeReport } from './report.js';
@@ -73,7 +73,7 @@ function verdictOf(
   siege: SiegeReport,
   rules: SiegeRules,
 ): { verdict: Report['verdict']; findings: string[] } {
-  const ofHoarders = hoarded ? judgeHoarding(hoarded.hoarding) : { broken: [], doubts: [] };
+  const ofHoarders = hoarded ? evaluateHoarding(hoarded.hoarding) : { broken: [], doubts: [] };
   const broken = [...held.flatMap(gainsOfBots), ...slowdown(siege), ...ofHoarders.broken];
   const doubts = [
     ...weaknesses(siege),

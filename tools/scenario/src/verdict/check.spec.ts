@@ -17,13 +17,13 @@ import { countFaults, findFaults } from './check.js';
 import { rules } from './check-rules.js';
 import { outcomeOf, type Exchange } from '../buyers/history.js';
 import { violations } from '../support/violations.js';
-import { judge } from './verdict.js';
+import { evaluate } from './verdict.js';
 
 describe('the checker', () => {
   it('finds nothing in a clean sale', () => {
     const sale = cleanSale();
     expect(findFaults(sale)).toEqual([]);
-    expect(judge(sale, sale)).toEqual({
+    expect(evaluate(sale, sale)).toEqual({
       verdict: 'clean',
       counts: { oversold: 0, lost: 0, duplicated: 0, unexplained: 0 },
       findings: [],
@@ -40,7 +40,7 @@ describe('the checker', () => {
       unexplained: 0,
       ...found,
     });
-    expect(judge(sale, sale).verdict).toBe('broken');
+    expect(evaluate(sale, sale).verdict).toBe('broken');
   });
 
   it('is tested with a violation of every rule', () => {
@@ -73,7 +73,7 @@ describe('the checker accepts', () => {
       order('S.r5', [{ itemId: 'S-2', quantity: 1 }], 'RELEASED', 'payment-timeout'),
     );
     expect(findFaults(sale)).toEqual([]);
-    expect(judge(sale, sale)).toMatchObject({
+    expect(evaluate(sale, sale)).toMatchObject({
       verdict: 'unknown',
       findings: ['unknown: 2 keys never had a lasting answer'],
     });
@@ -82,7 +82,7 @@ describe('the checker accepts', () => {
   it('a repeated request after a 202 that the platform could not answer', () => {
     const sale = cleanSale();
     addAnswers(sale, 'k1', answer('UNAVAILABLE'), answer('LOST', { reached: 'maybe' }), accepted('S.r1', 1));
-    expect(judge(sale, sale).verdict).toBe('clean');
+    expect(evaluate(sale, sale).verdict).toBe('clean');
   });
 
   it('a refusal after a 202 if the request had no entry token, and only then', () => {
@@ -182,7 +182,7 @@ describe('the checker accepts, because of an operator, a late payment or a lost 
 });
 
 describe('the verdict', () => {
-  it.each<[string, (sale: SaleRecords) => Parameters<typeof judge>[1]]>([
+  it.each<[string, (sale: SaleRecords) => Parameters<typeof evaluate>[1]]>([
     [
       'an open order',
       (w) => {
@@ -210,7 +210,7 @@ describe('the verdict', () => {
     ],
   ])('is unknown with %s', (_, change) => {
     const sale = cleanSale();
-    expect(judge(sale, change(sale)).verdict).toBe('unknown');
+    expect(evaluate(sale, change(sale)).verdict).toBe('unknown');
   });
 
   it('is broken if Redis does not equal Postgres, or if the audit is broken', () => {
@@ -218,8 +218,8 @@ describe('the verdict', () => {
     one.audit.redisEqualsPostgres = false;
     two.audit.verdict = 'broken';
     two.audit.lost = 2;
-    expect(judge(one, one).verdict).toBe('broken');
-    expect(judge(two, two)).toMatchObject({ verdict: 'broken', counts: { lost: 2 } });
+    expect(evaluate(one, one).verdict).toBe('broken');
+    expect(evaluate(two, two)).toMatchObject({ verdict: 'broken', counts: { lost: 2 } });
   });
 });
 

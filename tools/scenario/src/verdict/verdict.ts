@@ -5,7 +5,7 @@ import { drawIn } from './line-rules.js';
 import type { Records } from './records.js';
 
 export type Verdict = 'clean' | 'broken' | 'unknown';
-export interface Judgement {
+export interface Evaluation {
   verdict: Verdict;
   counts: Record<FaultKind, number>;
   /** All reasons against `clean`. */
@@ -13,7 +13,7 @@ export interface Judgement {
 }
 
 /** Compares all records. `clean` needs all of them without a fault; missing records and open orders make it `unknown`. */
-export function judge(history: Omit<Evidence, 'orders' | 'audit'>, { orders, audit }: Records): Judgement {
+export function evaluate(history: Omit<Evidence, 'orders' | 'audit'>, { orders, audit }: Records): Evaluation {
   const faults: Fault[] = orders && audit ? findFaults({ ...history, orders, audit }) : [];
   const counts = countFaults(faults, audit);
   const findings = [

@@ -55,11 +55,11 @@ export function groupRows(words: StatusWords, sheet: Sheet, headerAt: number, co
     else byText.set(text, [number]);
   }
   const hasDates = column.samples.some(isDate);
-  const judge = judgeOf(words, head, byText.size > groupsMax);
+  const evaluate = evaluatorOf(words, head, byText.size > groupsMax);
   const groups = new Map<string, RowGroup>();
   for (const [text, rows] of byText) {
     if (words.isHandled?.(column.head, text)) continue;
-    const [key, verdict] = hasDates && isDate(text) ? judgeDate(words, head, text) : judge(text);
+    const [key, verdict] = hasDates && isDate(text) ? evaluateDate(words, head, text) : evaluate(text);
     const group = groups.get(key) ?? { key, text, verdict, rows: [] };
     for (const row of rows) group.rows.push(row);
     groups.set(key, group);
@@ -67,16 +67,16 @@ export function groupRows(words: StatusWords, sheet: Sheet, headerAt: number, co
   return [...groups.values()];
 }
 
-type Judged = readonly [key: string, verdict: Verdict];
+type Evaluated = readonly [key: string, verdict: Verdict];
 
-function judgeDate({ dropsIf }: StatusWords, head: string, text: string): Judged {
+function evaluateDate({ dropsIf }: StatusWords, head: string, text: string): Evaluated {
   if (endWords.test(head)) return mayBePast(text) ? [groupKeys.past, 'doubtful'] : [groupKeys.future, 'kept'];
   if (startWords.test(head)) return mayBeFuture(text) ? [groupKeys.future, 'doubtful'] : [groupKeys.past, 'kept'];
   return [groupKeys.dated, dropsIf?.test(head) ? 'dropped' : 'unknown'];
 }
 
 /** @param hasMany whether the column has too many values to list each */
-function judgeOf(words: StatusWords, head: string, hasMany: boolean): (text: string) => Judged {
+function evaluatorOf(words: StatusWords, head: string, hasMany: boolean): (text: string) => Evaluated {
   // The reader does not guess what "no" means below `Not active`.
   const isNegated = /\b(?:not?|non|nicht|kein)\b|[不未]/i.test(head);
   const drops = !isNegated && words.dropsIf?.test(head);

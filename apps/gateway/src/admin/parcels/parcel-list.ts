@@ -69,7 +69,7 @@ export class ParcelList implements UploadedList<ParcelInput> {
     this.options.step !== 'undo' && isVoided(names, cells) ? 'is a label that was voided: it is left out' : null;
 
   /** Numbers of orders are random. Wrong ones are refused, so a warning about those that look unlike the others would only confuse. */
-  readonly unjudgedColumn = 'order';
+  readonly uncheckedColumn = 'order';
 
   /** Also names the orders that have made the step, but need a look. */
   warningsAbout(ignored: readonly string[]): Why[] {

@@ -42,7 +42,7 @@ export interface UploadedList<Item> {
   readonly columns: readonly [Column, ...Column[]];
   readonly rowFault?: RowFault;
   /** A column whose values get no warning for their look. */
-  readonly unjudgedColumn?: string;
+  readonly uncheckedColumn?: string;
   /** What the merchant should know at the end, for example about the columns that were not used. */
   warningsAbout?(ignored: readonly string[]): Why[];
   /** Makes an item of the columns' values. */
@@ -92,7 +92,7 @@ export class Upload<Item> {
     await this.store(1);
     await Promise.all(this.inFlight);
     const ignored = [...this.reader.ignored].slice(0, ignoredMax).map((name) => name.slice(0, ignoredMax));
-    const ofValues = this.values.warnings.filter(({ params }) => params?.['column'] !== this.list.unjudgedColumn);
+    const ofValues = this.values.warnings.filter(({ params }) => params?.['column'] !== this.list.uncheckedColumn);
     const warnings = [...ofValues, ...(this.list.warningsAbout?.(ignored) ?? [])];
     this.view.errors.sort((a, b) => a.line - b.line);
     if (this.failure) return this.failure;

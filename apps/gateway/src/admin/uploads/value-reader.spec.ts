@@ -2,7 +2,7 @@ import { describe, expect, it } from '@jest/globals';
 import { ValueReader } from './value-reader.js';
 
 /** Reads one column. Returns the fault of each value, or null, and the warnings. */
-function judged(values: readonly string[]): { faults: (string | null)[]; warnings: string[] } {
+function validated(values: readonly string[]): { faults: (string | null)[]; warnings: string[] } {
   const reader = new ValueReader([{ name: 'code' }]);
   const read = reader.push(
     values.map((value, at) => ({ line: at + 2, cells: [value] })),
@@ -14,7 +14,7 @@ function judged(values: readonly string[]): { faults: (string | null)[]; warning
     warnings: reader.warnings.map(({ detail }) => detail),
   };
 }
-const faultsOf = (values: readonly string[]) => judged(values).faults;
+const faultsOf = (values: readonly string[]) => validated(values).faults;
 
 describe('a value that a program has changed is refused', () => {
   it.each<[RegExp, string[]]>([
@@ -158,7 +158,7 @@ describe('a warning names the lines', () => {
     ],
     ['of letters that look like others', [...codes, 'GIFT–61', 'GIFТ-62'], /look like others.*lines: 62, 63\./],
   ])('%s', (_, values, warning) => {
-    expect(judged(values)).toEqual({
+    expect(validated(values)).toEqual({
       faults: values.map(() => null),
       warnings: expect.arrayContaining([expect.stringMatching(warning)]),
     });
@@ -169,6 +169,6 @@ describe('a warning names the lines', () => {
     ['several kinds of values', codes.flatMap((code, at) => [code, `A${at}`])],
     ['words', ['LOVE', 'Black Friday', 'SUMMER 26', 'X-MAS']],
   ])('but not for %s', (_, values) => {
-    expect(judged(values)).toEqual({ faults: values.map(() => null), warnings: [] });
+    expect(validated(values)).toEqual({ faults: values.map(() => null), warnings: [] });
   });
 });

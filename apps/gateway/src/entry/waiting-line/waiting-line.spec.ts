@@ -285,13 +285,13 @@ it('the gateway knows whether any line calls buyers', () => {
 });
 
 describe('the load of a gateway', () => {
-  const report = async (judged: number, attempted = false) => {
+  const report = async (decided: number, attempted = false) => {
     const [client, waitingLines, turns] = [
       new FakeClient(),
       new WaitingLines(),
       fixture.gateway.app.get(Turns, { strict: false }),
     ];
-    const load = { judged, waitedMs: 5, waiting: 0, away: 0, calling: true, pace: 0 };
+    const load = { judged: decided, waitedMs: 5, waiting: 0, away: 0, calling: true, pace: 0 };
     client.on('report-line', () => ({ ok: true, value: null }));
     const services = new Services(client as unknown as RequestClient);
     const attempts = new AttemptCounts(fixture.gateway.catalogue, {

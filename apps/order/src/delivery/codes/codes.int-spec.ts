@@ -77,8 +77,8 @@ describe('issuing codes', () => {
     await vouchers.import(sale, ['for-adult']);
     const placed = at.reserved(sale);
     placed.reservation.items = sale.items.map((item) => ({ itemId: item.itemId, quantity: 1 }));
-    await at.database.transaction((tx) => at.arbiter.place(tx, sale.saleId, 0, [placed.reservation]));
-    await at.database.transaction((tx) => at.arbiter.markPaid(tx, sale.saleId, [placed.rid]));
+    await at.database.transaction((tx) => at.purchaseService.place(tx, sale.saleId, 0, [placed.reservation]));
+    await at.database.transaction((tx) => at.purchaseService.markPaid(tx, sale.saleId, [placed.rid]));
     expect(await vouchers.fulfilled(placed)).toEqual(['for-child', 'for-adult']);
     expect((await vouchers.seen(placed)).items.map(({ title, codes }) => [title, codes])).toEqual([
       ['Voucher', ['for-adult']],
@@ -268,8 +268,8 @@ describe('changes to issued codes', () => {
     const sale = await vouchers.sale(named('d', 4));
     const placed = at.reserved(sale);
     placed.reservation.items = [{ itemId: itemOf(sale), quantity: 3 }];
-    await at.database.transaction((tx) => at.arbiter.place(tx, sale.saleId, 0, [placed.reservation]));
-    await at.database.transaction((tx) => at.arbiter.markPaid(tx, sale.saleId, [placed.rid]));
+    await at.database.transaction((tx) => at.purchaseService.place(tx, sale.saleId, 0, [placed.reservation]));
+    await at.database.transaction((tx) => at.purchaseService.markPaid(tx, sale.saleId, [placed.rid]));
     const codes = await vouchers.fulfilled(placed);
     expect(codes).toHaveLength(3);
     const redeem = (some: string[], actor = merchantOf(sale)) =>

@@ -11,13 +11,13 @@ import { OrderAnnouncer } from '../../purchase/order/order.announcer.js';
 import type { OrderRow } from '../../purchase/order/order.row.js';
 import { OrderStore } from '../../purchase/order/order.store.js';
 import { publicState } from '../../purchase/order/order.transitions.js';
-import { Arbiter } from '../../purchase/place-order/arbiter.js';
+import { PurchaseService } from '../../purchase/place-order/purchase.service.js';
 
 /** The steps of handing goods over. Call each under the lane's lock. */
 @Injectable()
 export class HandOverOrder {
   constructor(
-    private readonly arbiter: Arbiter,
+    private readonly purchaseService: PurchaseService,
     private readonly orders: OrderStore,
     private readonly announcer: OrderAnnouncer,
     private readonly acts: AdminActs,
@@ -31,7 +31,7 @@ export class HandOverOrder {
     const fault = faultOf(order, missing);
     if (fault) return fault;
     const rid = `${order.saleId}.${randomBytes(16).toString('base64url')}`;
-    const shorter = await this.arbiter.shorten(tx, order, rid, missing);
+    const shorter = await this.purchaseService.shorten(tx, order, rid, missing);
     if (shorter && shorter.state !== 'CLOSED') return shorter;
     throw new Refused(refuse('INSUFFICIENT_STOCK', 'other-units-gone'));
   }

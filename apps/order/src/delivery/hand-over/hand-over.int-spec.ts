@@ -34,7 +34,7 @@ async function handedOver(placed: Pick<Placed, 'rid'>, changes: Changes = {}) {
 async function orderOf(sale: SaleDocument, items: ItemQuantity[]): Promise<Placed> {
   const placed = at.reserved(sale);
   placed.reservation.items = items;
-  await at.database.transaction((tx) => at.arbiter.place(tx, placed.saleId, 0, [placed.reservation]));
+  await at.database.transaction((tx) => at.purchaseService.place(tx, placed.saleId, 0, [placed.reservation]));
   return placed;
 }
 

@@ -51,7 +51,7 @@ async function bought(sale: SaleDocument, quantities: [things: number, vouchers:
   placed.reservation.items = quantities.flatMap((quantity, index): ItemQuantity[] =>
     quantity > 0 ? [{ itemId: sale.items[index]!.itemId, quantity }] : [],
   );
-  await at.database.transaction((tx) => at.arbiter.place(tx, sale.saleId, 0, [placed.reservation]));
+  await at.database.transaction((tx) => at.purchaseService.place(tx, sale.saleId, 0, [placed.reservation]));
   expect(await at.state(placed)).toBe('PENDING');
   await payOrder(at, placed);
   return placed;
@@ -135,10 +135,10 @@ it('marks an order that costs nothing as paid at once, issues its code, and expo
   await at.database.query('UPDATE sale_item SET price = 0 WHERE sale_id = $1', [sale.saleId]);
   const [placed, second] = [at.reserved(sale), at.reserved(sale)];
   for (const { reservation } of [placed, second]) reservation.items = [{ itemId: sale.items[1]!.itemId, quantity: 1 }];
-  await at.database.transaction((tx) => at.arbiter.place(tx, sale.saleId, 0, [placed.reservation]));
+  await at.database.transaction((tx) => at.purchaseService.place(tx, sale.saleId, 0, [placed.reservation]));
   await ends(placed, 'FULFILLED');
   // There is no second code, and no money to give back.
-  await at.database.transaction((tx) => at.arbiter.place(tx, sale.saleId, 0, [second.reservation]));
+  await at.database.transaction((tx) => at.purchaseService.place(tx, sale.saleId, 0, [second.reservation]));
   await ends(second, 'CLOSED out-of-inventory');
   expect((await at.entries(placed)).join(' ')).toBe('HOLD SELL');
   expect(await harness.verify(await harness.exported(sale.saleId))).toMatchObject({ code: 0 });

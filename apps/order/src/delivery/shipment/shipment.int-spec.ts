@@ -16,7 +16,7 @@ async function paid(sale: SaleDocument): Promise<Placed> {
   const { paymentId } = await at.payment(placed);
   at.provider.settle(paymentId, 'captured');
   await at.database.transaction(async (tx) => {
-    await at.arbiter.markPaid(tx, placed.saleId, [placed.rid]);
+    await at.purchaseService.markPaid(tx, placed.saleId, [placed.rid]);
     await tx.query(`UPDATE payment SET state = 'CAPTURED', pays = true WHERE payment_id = $1`, [paymentId]);
   });
   return placed;

@@ -7,11 +7,11 @@ import { ArchiveStore } from '../../records/reconcile/archive.store.js';
 import { deadLetter, DeadLetterHarness, placeOrderBody } from '../../support/dead-letter.harness.js';
 import type { OrderHarness } from '../../support/order.harness.js';
 
-let desk: DeadLetterHarness;
+let dlq: DeadLetterHarness;
 let harness: OrderHarness;
 beforeAll(async () => {
-  desk = await DeadLetterHarness.start();
-  harness = desk.order;
+  dlq = await DeadLetterHarness.start();
+  harness = dlq.order;
 });
 afterAll(() => harness.stop());
 
@@ -35,14 +35,14 @@ const ofUnknownSale = {
 describe('a message that always fails', () => {
   it('becomes one dead letter with its history; its order is STUCK and keeps its units, and the other orders are created', async () => {
     const sale = await harness.sale();
-    const bad = desk.poisoned(sale);
+    const bad = dlq.poisoned(sale);
     const good = [harness.reserved(sale), harness.reserved(sale)] as const;
     await harness.service.publisher.publish('place-order', placeOrderBody(good[0], bad, good[1]));
     await eventually(async () => {
       for (const one of good) expect(await harness.state(one)).toBe('PENDING');
     });
     const found = await eventually(async () => {
-      const mine = await desk.lettersOf(bad);
+      const mine = await dlq.lettersOf(bad);
       expect(mine).toHaveLength(1);
       return mine[0]!;
     });
@@ -61,41 +61,41 @@ describe('a message that always fails', () => {
 
   it('is processed when it is replayed after its cause was removed, and can then be paid', async () => {
     const sale = await harness.sale();
-    const placed = desk.poisoned(sale);
-    const { id } = await desk.stored(placeOrderBody(placed));
-    expect(await desk.rehearsed(id)).toMatch(/^would-die-again: .*poisoned account/);
-    await desk.setCured(true);
-    expect(await desk.rehearsed(id)).toBe('would-be-processed: 1 STUCK to PENDING');
+    const placed = dlq.poisoned(sale);
+    const { id } = await dlq.stored(placeOrderBody(placed));
+    expect(await dlq.rehearsed(id)).toMatch(/^would-die-again: .*poisoned account/);
+    await dlq.setCured(true);
+    expect(await dlq.rehearsed(id)).toBe('would-be-processed: 1 STUCK to PENDING');
     expect(await harness.state(placed)).toBe('STUCK');
     expect(await harness.units(sale)).toEqual({ held: 1, sold: 0, free: 9 });
-    expect(await desk.replay(id)).toEqual({ ok: true, value: { id, dryRun: false, outcome: 'republished' } });
+    expect(await dlq.replay(id)).toEqual({ ok: true, value: { id, dryRun: false, outcome: 'republished' } });
     await eventually(async () => expect(await harness.state(placed)).toBe('PENDING'));
-    await desk.setCured(false);
+    await dlq.setCured(false);
     expect(await harness.entries(placed)).toEqual(['HOLD']);
-    expect(await desk.get(id)).toMatchObject({ ok: true, value: { state: 'replayed' } });
-    for (const again of [await desk.replay(id), await desk.replay(id, true)])
+    expect(await dlq.get(id)).toMatchObject({ ok: true, value: { state: 'replayed' } });
+    for (const again of [await dlq.replay(id), await dlq.replay(id, true)])
       expect(again).toMatchObject({ ok: true, value: { outcome: 'already-replayed' } });
-    expect(await desk.discard(id)).toMatchObject({ ok: true, value: { state: 'replayed' } });
+    expect(await dlq.discard(id)).toMatchObject({ ok: true, value: { state: 'replayed' } });
     expect(await harness.state(placed)).toBe('PENDING');
-    await desk.setCured(true);
+    await dlq.setCured(true);
     expect(await harness.startPayment(placed)).toMatchObject({ ok: true, value: { status: 201 } });
-    await desk.setCured(false);
+    await dlq.setCured(false);
   });
 
   it('becomes the same dead letter again if it is replayed before its cause was removed', async () => {
     const sale = await harness.sale();
-    const placed = desk.poisoned(sale);
-    const first = await desk.stored(placeOrderBody(placed));
-    expect(await desk.replay(first.id)).toMatchObject({ ok: true });
+    const placed = dlq.poisoned(sale);
+    const first = await dlq.stored(placeOrderBody(placed));
+    expect(await dlq.replay(first.id)).toMatchObject({ ok: true });
     await eventually(async () =>
-      expect(await desk.get(first.id)).toMatchObject({
+      expect(await dlq.get(first.id)).toMatchObject({
         ok: true,
         value: { state: 'waiting', lastError: expect.stringContaining('poisoned') },
       }),
     );
-    expect(await desk.lettersOf(placed)).toHaveLength(1);
+    expect(await dlq.lettersOf(placed)).toHaveLength(1);
     expect(await harness.state(placed)).toBe('STUCK');
-    expect(await desk.discard(first.id)).toMatchObject({ ok: true });
+    expect(await dlq.discard(first.id)).toMatchObject({ ok: true });
     expect(await harness.state(placed)).toBe('CLOSED order-rejected');
   });
 
@@ -119,9 +119,9 @@ describe('a message that always fails', () => {
 describe('discard', () => {
   it('closes the parked order and releases its unit, once', async () => {
     const sale = await harness.sale();
-    const placed = desk.poisoned(sale);
-    const { id } = await desk.stored(placeOrderBody(placed));
-    const outcomes = await Promise.all([desk.discard(id), desk.discard(id), desk.discard(id)]);
+    const placed = dlq.poisoned(sale);
+    const { id } = await dlq.stored(placeOrderBody(placed));
+    const outcomes = await Promise.all([dlq.discard(id), dlq.discard(id), dlq.discard(id)]);
     expect(outcomes.map((outcome) => (outcome.ok ? outcome.value.state : outcome.code))).toEqual([
       'discarded',
       'discarded',
@@ -130,7 +130,7 @@ describe('discard', () => {
     expect(await harness.state(placed)).toBe('CLOSED order-rejected');
     expect(await harness.entries(placed)).toEqual(['HOLD', 'RELEASE']);
     expect(await harness.units(sale)).toEqual({ held: 0, sold: 0, free: 10 });
-    expect(await desk.replay(id)).toMatchObject({ ok: true, value: { outcome: 'already-discarded' } });
+    expect(await dlq.replay(id)).toMatchObject({ ok: true, value: { outcome: 'already-discarded' } });
     expect(
       await harness.database.query('SELECT actor, discard_reason AS reason FROM dead_letter WHERE id = $1', [id]),
     ).toEqual([{ actor: 'operator-1', reason: 'cannot be repaired' }]);
@@ -147,22 +147,22 @@ describe('discard', () => {
 
   it('does not change an order that is no longer parked', async () => {
     const sale = await harness.sale();
-    const [stuck, fine] = [desk.poisoned(sale), await harness.order(sale)];
-    const { id } = await desk.stored(placeOrderBody(stuck, fine));
-    expect(await desk.discard(id)).toMatchObject({ ok: true });
+    const [stuck, fine] = [dlq.poisoned(sale), await harness.order(sale)];
+    const { id } = await dlq.stored(placeOrderBody(stuck, fine));
+    expect(await dlq.discard(id)).toMatchObject({ ok: true });
     expect([await harness.state(stuck), await harness.state(fine)]).toEqual(['CLOSED order-rejected', 'PENDING']);
   });
 
   it('happens automatically after half an hour without a decision', async () => {
     const sale = await harness.sale();
-    const [withLetter, without] = [desk.poisoned(sale), desk.poisoned(sale)];
-    const { id } = await desk.stored(placeOrderBody(withLetter));
+    const [withLetter, without] = [dlq.poisoned(sale), dlq.poisoned(sale)];
+    const { id } = await dlq.stored(placeOrderBody(withLetter));
     const [row] = await harness.database.query<{ minutes: number }>(
       'SELECT (extract(epoch FROM close_at - created_at) / 60)::float8 AS minutes FROM dead_letter WHERE id = $1',
       [id],
     );
     expect(row!.minutes).toBeCloseTo(30, 0);
-    await harness.database.transaction((tx) => harness.arbiter.park(tx, sale.saleId, 0, [without.reservation]));
+    await harness.database.transaction((tx) => harness.purchaseService.park(tx, sale.saleId, 0, [without.reservation]));
     await harness.database.query('UPDATE dead_letter SET close_at = clock_timestamp() WHERE id = $1', [id]);
     await harness.database.query(
       `UPDATE orders SET updated_at = clock_timestamp() - interval '31 minutes' WHERE rid = $1`,
@@ -175,23 +175,23 @@ describe('discard', () => {
         'CLOSED order-rejected',
       ]),
     );
-    expect(await desk.get(id)).toMatchObject({ ok: true, value: { state: 'discarded' } });
+    expect(await dlq.get(id)).toMatchObject({ ok: true, value: { state: 'discarded' } });
     expect(await harness.units(sale)).toEqual({ held: 0, sold: 0, free: 10 });
   });
 });
 
 describe('dead letters', () => {
   it('are stored once, however often they are delivered', async () => {
-    const placed = desk.poisoned(await harness.sale());
+    const placed = dlq.poisoned(await harness.sale());
     const delivered = deadLetter(placeOrderBody(placed));
-    await desk.deliver(delivered, delivered);
-    await desk.deliver(delivered);
-    expect(await desk.lettersOf(placed)).toHaveLength(1);
-    const { id } = (await desk.lettersOf(placed))[0]!;
-    await desk.discard(id);
+    await dlq.deliver(delivered, delivered);
+    await dlq.deliver(delivered);
+    expect(await dlq.lettersOf(placed)).toHaveLength(1);
+    const { id } = (await dlq.lettersOf(placed))[0]!;
+    await dlq.discard(id);
     // The broker delivers the letter again after a crash between commit and acknowledgement. It stays discarded.
-    await desk.deliver(delivered);
-    expect(await desk.lettersOf(placed)).toMatchObject([{ id, state: 'discarded' }]);
+    await dlq.deliver(delivered);
+    expect(await dlq.lettersOf(placed)).toMatchObject([{ id, state: 'discarded' }]);
     expect(await harness.entries(placed)).toEqual(['HOLD', 'RELEASE']);
   });
 
@@ -217,26 +217,23 @@ describe('dead letters', () => {
     ],
   ] as const)('are stored also if the message %s', async (_, content, changes, reservationIds) => {
     const marker = randomUUID();
-    const before = new Set((await desk.letters()).map((one) => one.id));
-    await desk.deliver(deadLetter(content, { firstError: marker, ...(changes as Partial<DeadLetter>) }));
-    const fresh = (await desk.letters()).filter((one) => !before.has(one.id));
+    const before = new Set((await dlq.letters()).map((one) => one.id));
+    await dlq.deliver(deadLetter(content, { firstError: marker, ...(changes as Partial<DeadLetter>) }));
+    const fresh = (await dlq.letters()).filter((one) => !before.has(one.id));
     expect(fresh).toMatchObject([{ firstError: marker, state: 'waiting', reservationIds }]);
-    expect(await desk.get(fresh[0]!.id)).toMatchObject({ ok: true });
+    expect(await dlq.get(fresh[0]!.id)).toMatchObject({ ok: true });
   });
 
   it('keep the records of their sale until an operator has decided', async () => {
     const hasLetters = (saleId: string) => harness.service.get(ArchiveStore).hasDeadLetters(saleId);
     const saleId = randomUUID().slice(0, 8);
-    const { id } = await desk.stored(
-      { saleId, lane: 0, epoch: 1 },
-      { queue: 'order.note-loaded', name: 'lane.loaded' },
-    );
-    await desk.stored(
+    const { id } = await dlq.stored({ saleId, lane: 0, epoch: 1 }, { queue: 'order.note-loaded', name: 'lane.loaded' });
+    await dlq.stored(
       { rows: [{ rid: `${saleId}2.${'x'.repeat(22)}` }] },
       { queue: 'seckill.sync-stock', name: 'sync-stock' },
     );
     expect([await hasLetters(saleId), await hasLetters(`${saleId}2`)]).toEqual([true, true]);
-    await desk.discard(id);
+    await dlq.discard(id);
     expect(await hasLetters(saleId)).toBe(false);
   });
 
@@ -246,7 +243,7 @@ describe('dead letters', () => {
     strange.reservation.items = [{ itemId: 'no-such-item', quantity: 1 }];
     const broken = { rid: `${sale.saleId}.BBBBBBBBBBBBBBBBBBBBBB`, items: 'none' };
     const foreign = { ...whole.reservation, rid: 'other.CCCCCCCCCCCCCCCCCCCCCC' };
-    await desk.deliver(
+    await dlq.deliver(
       deadLetter({
         saleId: sale.saleId,
         lane: 0,
@@ -257,7 +254,7 @@ describe('dead letters', () => {
     expect(await harness.state(strange)).toBe('CLOSED order-rejected');
     expect(await harness.orders.find(broken.rid)).toBeNull();
     expect(await harness.units(sale)).toEqual({ held: 1, sold: 0, free: 9 });
-    expect((await desk.lettersOf(whole))[0]!.reservationIds).toEqual([broken.rid, whole.rid, strange.rid, foreign.rid]);
+    expect((await dlq.lettersOf(whole))[0]!.reservationIds).toEqual([broken.rid, whole.rid, strange.rid, foreign.rid]);
   });
 
   it.each([
@@ -276,16 +273,16 @@ describe('dead letters', () => {
     ['is not for its queue', {}, { name: 'sync-stock' }, /^would-die-again: .*unknown message sync-stock/],
     ['is of an unknown sale', ofUnknownSale, {}, /^would-die-again: SaleMissingError/],
   ] as const)('are predicted to fail again if the message %s', async (_, content, changes, outcome) => {
-    const { id } = await desk.stored(content, changes);
-    expect(await desk.rehearsed(id)).toMatch(outcome);
+    const { id } = await dlq.stored(content, changes);
+    expect(await dlq.rehearsed(id)).toMatch(outcome);
   });
 
   it('have a correct prediction if a replay changes nothing', async () => {
     const placed = await harness.order();
-    const { id } = await desk.stored(placeOrderBody(placed));
+    const { id } = await dlq.stored(placeOrderBody(placed));
     const before = await harness.orders.find(placed.rid);
-    expect(await desk.rehearsed(id)).toMatch(/^would-be-acknowledged: /);
-    expect(await desk.replay(id)).toMatchObject({ ok: true, value: { outcome: 'republished' } });
+    expect(await dlq.rehearsed(id)).toMatch(/^would-be-acknowledged: /);
+    expect(await dlq.replay(id)).toMatchObject({ ok: true, value: { outcome: 'republished' } });
     const { names } = harness.service.get(Broker);
     await eventually(async () =>
       expect((await withChannel((channel) => channel.checkQueue(names.queue('order.place-order')))).messageCount).toBe(
@@ -298,18 +295,18 @@ describe('dead letters', () => {
   it('have a prediction for each reservation, with the broken ones separately', async () => {
     const sale = await harness.sale();
     const [done, fresh, strange] = [await harness.order(sale), harness.reserved(sale), harness.reserved(sale)];
-    const { id } = await desk.stored({ ...placeOrderBody(done, fresh), reservations: [done.reservation] });
+    const { id } = await dlq.stored({ ...placeOrderBody(done, fresh), reservations: [done.reservation] });
     await harness.database.query('UPDATE dead_letter SET body = $2 WHERE id = $1', [
       id,
       Buffer.from(JSON.stringify(placeOrderBody(done, fresh))),
     ]);
-    expect(await desk.rehearsed(id)).toBe('would-be-processed: 1 no order to PENDING');
+    expect(await dlq.rehearsed(id)).toBe('would-be-processed: 1 no order to PENDING');
     strange.reservation.items = [{ itemId: 'no-such-item', quantity: 1 }];
     await harness.database.query('UPDATE dead_letter SET body = $2 WHERE id = $1', [
       id,
       Buffer.from(JSON.stringify(placeOrderBody(done, strange, fresh))),
     ]);
-    expect(await desk.rehearsed(id)).toMatch(
+    expect(await dlq.rehearsed(id)).toMatch(
       /^would-die-again: 1 of 3 reservations, .*; of the others: 1 no order to PENDING$/,
     );
     expect(await harness.orders.find(fresh.rid)).toBeNull();
@@ -317,24 +314,24 @@ describe('dead letters', () => {
   });
 
   it('have no prediction except that the message is sent again, if it is not a place-order message', async () => {
-    const { id } = await desk.stored(
+    const { id } = await dlq.stored(
       { saleId: 'some-sale', lane: 0, epoch: 1 },
       { queue: 'order.note-loaded', name: 'lane.loaded' },
     );
-    expect(await desk.rehearsed(id)).toMatch(/^would-be-republished: .*order\.note-loaded/);
+    expect(await dlq.rehearsed(id)).toMatch(/^would-be-republished: .*order\.note-loaded/);
   });
 
   it('are listed in pages, newest first, without their bodies; a single one has its body', async () => {
-    for (let i = 0; i < 3; i++) await desk.deliver(deadLetter({ n: i }));
-    const all = await desk.letters();
+    for (let i = 0; i < 3; i++) await dlq.deliver(deadLetter({ n: i }));
+    const all = await dlq.letters();
     const paged: DeadLetterView[] = [];
     for (let cursor: string | null = null, first = true; first || cursor !== null; first = false) {
-      const page = await desk.page(2, cursor);
+      const page = await dlq.page(2, cursor);
       paged.push(...page.items);
       cursor = page.nextCursor;
     }
     expect(paged).toEqual(all);
-    expect(await desk.get(all[0]!.id)).toMatchObject({
+    expect(await dlq.get(all[0]!.id)).toMatchObject({
       ok: true,
       value: { body: { n: 2 } },
     });
@@ -344,9 +341,9 @@ describe('dead letters', () => {
       ok: false,
       code: 'INVALID_REQUEST',
     });
-    expect(await desk.get('dl-unknown')).toMatchObject({ ok: false, code: 'NOT_FOUND' });
-    expect(await desk.replay('dl-unknown')).toMatchObject({ ok: false, code: 'NOT_FOUND' });
-    expect(await desk.discard('dl-unknown')).toMatchObject({ ok: false, code: 'NOT_FOUND' });
+    expect(await dlq.get('dl-unknown')).toMatchObject({ ok: false, code: 'NOT_FOUND' });
+    expect(await dlq.replay('dl-unknown')).toMatchObject({ ok: false, code: 'NOT_FOUND' });
+    expect(await dlq.discard('dl-unknown')).toMatchObject({ ok: false, code: 'NOT_FOUND' });
   });
 });
 
@@ -369,24 +366,24 @@ describe('a message that waits for its next attempt', () => {
       reservationIds: [placed.rid],
       body: null,
     });
-    expect(await desk.get(shown!.id)).toMatchObject({ ok: true, value: { body: placeOrderBody(placed) } });
+    expect(await dlq.get(shown!.id)).toMatchObject({ ok: true, value: { body: placeOrderBody(placed) } });
     for (const id of [shown!.id, 'retrying'])
-      expect(await desk.rehearsed(id)).toBe('would-be-processed: 1 no order to PENDING');
-    expect(await desk.discard(shown!.id)).toMatchObject({ ok: false, code: 'NOT_FOUND' });
+      expect(await dlq.rehearsed(id)).toBe('would-be-processed: 1 no order to PENDING');
+    expect(await dlq.discard(shown!.id)).toMatchObject({ ok: false, code: 'NOT_FOUND' });
     read.mockRestore();
-    expect(await desk.get(shown!.id)).toMatchObject({ ok: false, code: 'NOT_FOUND' });
-    expect(await desk.replay(shown!.id)).toMatchObject({ ok: false, code: 'NOT_FOUND' });
-    expect(await desk.replay('retrying')).toMatchObject({ ok: true, value: { outcome: 'republished: 0 messages' } });
+    expect(await dlq.get(shown!.id)).toMatchObject({ ok: false, code: 'NOT_FOUND' });
+    expect(await dlq.replay(shown!.id)).toMatchObject({ ok: false, code: 'NOT_FOUND' });
+    expect(await dlq.replay('retrying')).toMatchObject({ ok: true, value: { outcome: 'republished: 0 messages' } });
   });
 
   it('is not among the dead letters of a state', async () => {
-    const { id } = await desk.stored({ n: 1 });
+    const { id } = await dlq.stored({ n: 1 });
     const ids = async (state: 'waiting' | 'discarded') => {
       const answer = await harness.service.client.ask('listDeadLetters', callOf({ query: { limit: 100, state } }));
       return answer.ok ? answer.value.items.map((one) => one.id) : [];
     };
     expect([(await ids('waiting')).includes(id), (await ids('discarded')).includes(id)]).toEqual([true, false]);
-    await desk.discard(id);
+    await dlq.discard(id);
     expect([(await ids('waiting')).includes(id), (await ids('discarded')).includes(id)]).toEqual([false, true]);
   });
 });

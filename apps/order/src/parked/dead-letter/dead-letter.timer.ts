@@ -1,7 +1,7 @@
 import { classifyFailure, createLogger, Database, Job, metrics } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
 import { Gauge } from 'prom-client';
-import { DeadLetterDesk } from './dead-letter.desk.js';
+import { DeadLetterService } from './dead-letter.service.js';
 import { DeadLetterStore } from './dead-letter.store.js';
 import { ParkedOrders } from './parked-orders.js';
 
@@ -23,7 +23,7 @@ export class DeadLetterTimer {
   constructor(
     private readonly database: Database,
     private readonly letters: DeadLetterStore,
-    private readonly desk: DeadLetterDesk,
+    private readonly service: DeadLetterService,
     private readonly parked: ParkedOrders,
   ) {}
 
@@ -31,7 +31,7 @@ export class DeadLetterTimer {
   async run(stopping: AbortSignal): Promise<void> {
     for (const id of await this.letters.overdue(batchMax)) {
       if (stopping.aborted) return;
-      await this.alone({ id }, () => this.desk.discard(id, 'system', 'no operator decided in time'));
+      await this.alone({ id }, () => this.service.discard(id, 'system', 'no operator decided in time'));
     }
     for (const rid of await this.letters.withoutLetter(parkedMaxMinutes, batchMax)) {
       if (stopping.aborted) return;

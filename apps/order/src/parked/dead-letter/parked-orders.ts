@@ -1,7 +1,7 @@
 import { BusyError, createLogger, Database, isolateFailures, type Transaction } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
 import { lockStock } from '../../stock/ledger/lane-stock.js';
-import { Arbiter } from '../../purchase/place-order/arbiter.js';
+import { PurchaseService } from '../../purchase/place-order/purchase.service.js';
 import type { Affected } from './affected-orders.js';
 import { DeadLetterStore } from './dead-letter.store.js';
 
@@ -12,7 +12,7 @@ export class ParkedOrders {
 
   constructor(
     private readonly database: Database,
-    private readonly arbiter: Arbiter,
+    private readonly purchaseService: PurchaseService,
     private readonly letters: DeadLetterStore,
   ) {}
 
@@ -23,7 +23,7 @@ export class ParkedOrders {
   async park({ saleId, lane, reservations }: NonNullable<Affected['placing']>): Promise<void> {
     await isolateFailures(
       reservations,
-      async (some) => void (await this.database.transaction((tx) => this.arbiter.park(tx, saleId, lane, some))),
+      async (some) => void (await this.database.transaction((tx) => this.purchaseService.park(tx, saleId, lane, some))),
       ({ rid }, error) => {
         if (error instanceof BusyError) throw error;
         this.log.error({ rid, err: error }, 'an order could not be parked, it is only in its dead letter');
@@ -39,7 +39,7 @@ export class ParkedOrders {
       await lockStock(tx, saleId, new Map(group.map((order) => [order.lane, []])));
       // Read again: an order can leave STUCK until its lane is locked.
       const parked = await this.letters.parked(tx, ridsOf(group));
-      closed += (await this.arbiter.closeOrders(tx, saleId, ridsOf(parked), 'order-rejected')).length;
+      closed += (await this.purchaseService.closeOrders(tx, saleId, ridsOf(parked), 'order-rejected')).length;
     }
     return closed;
   }

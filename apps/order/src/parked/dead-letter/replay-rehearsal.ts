@@ -11,7 +11,7 @@ import {
 } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
 import { OrderStore } from '../../purchase/order/order.store.js';
-import { Arbiter } from '../../purchase/place-order/arbiter.js';
+import { PurchaseService } from '../../purchase/place-order/purchase.service.js';
 import { SaleMissingError } from '../../stock/sale/sale.store.js';
 
 type Letter = Omit<DeadLetter, 'reason'>;
@@ -29,7 +29,7 @@ class Rehearsed extends Error {
 export class ReplayRehearsal {
   constructor(
     private readonly database: Database,
-    private readonly arbiter: Arbiter,
+    private readonly purchaseService: PurchaseService,
     private readonly orders: OrderStore,
     private readonly publisher: Publisher,
   ) {}
@@ -85,7 +85,7 @@ export class ReplayRehearsal {
     try {
       return await this.database.transaction(async (tx): Promise<never> => {
         const before = new Map((await this.orders.read(tx, saleId, rids)).map((order) => [order.rid, order.state]));
-        await this.arbiter.place(tx, saleId, lane, reservations);
+        await this.purchaseService.place(tx, saleId, lane, reservations);
         await tx.query('SET CONSTRAINTS ALL IMMEDIATE'); // check now what COMMIT would check
         const after = await this.orders.read(tx, saleId, rids);
         throw new Rehearsed(

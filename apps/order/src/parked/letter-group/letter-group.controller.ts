@@ -12,7 +12,7 @@ import {
 import { Answers, causeOf, Database, isoTime, type Transaction } from '@floodgate/platform';
 import { Controller } from '@nestjs/common';
 import { AdminActs } from '../../common/admin-acts.js';
-import { replayable } from '../dead-letter/dead-letter.desk.js';
+import { replayable } from '../dead-letter/dead-letter.service.js';
 import { parkedMaxMinutes } from '../dead-letter/dead-letter.timer.js';
 import { ReplayRehearsal } from '../dead-letter/replay-rehearsal.js';
 import { LetterGroupStore, type GroupRow, type LetterGroup } from './letter-group.store.js';

@@ -9,11 +9,11 @@ import type { OrderHarness, Placed } from '../../support/order.harness.js';
 const actor: Actor = { accountId: 'operator-1', roles: ['operator'] };
 const queue = 'order.place-order';
 
-let desk: DeadLetterHarness;
+let dlq: DeadLetterHarness;
 let harness: OrderHarness;
 beforeAll(async () => {
-  desk = await DeadLetterHarness.start();
-  harness = desk.order;
+  dlq = await DeadLetterHarness.start();
+  harness = dlq.order;
 });
 afterAll(() => harness.stop());
 
@@ -29,7 +29,7 @@ async function groups(): Promise<DeadLetterGroupView[]> {
 /** Dead letters with the same cause, whose errors name different accounts. The oldest comes first. */
 async function letters(error: string, ...orders: Placed[]): Promise<void> {
   for (const placed of orders)
-    await desk.deliver(
+    await dlq.deliver(
       deadLetter(placeOrderBody(placed), {
         lastError: `Error: account "${placed.accountId}" ${error} ${randomUUID()}`,
       }),
@@ -59,8 +59,8 @@ const many = (count: number, sale: SaleDocument, make: (sale: SaleDocument) => P
 describe('dead letters with the same cause', () => {
   it('are one group with the number of its orders, the time at which they are closed, and what a replay would do', async () => {
     const sale = await harness.sale();
-    await letters('is grouped', ...many(3, sale, (one) => desk.poisoned(one)));
-    await desk.deliver(
+    await letters('is grouped', ...many(3, sale, (one) => dlq.poisoned(one)));
+    await dlq.deliver(
       deadLetter(
         { orders: [] },
         { queue: 'notification.tell-buyer', name: 'order.paid', lastError: 'Error: of another queue' },
@@ -83,7 +83,7 @@ describe('dead letters with the same cause', () => {
   });
 
   it('are also found if a previous release has stored them', async () => {
-    await letters('is old', desk.poisoned(await harness.sale()));
+    await letters('is old', dlq.poisoned(await harness.sale()));
     await harness.database.query('UPDATE dead_letter SET cause = NULL');
     expect(await groups()).toContainEqual(expect.objectContaining({ error: causeOf('is old'), letters: 1 }));
   });
@@ -91,7 +91,7 @@ describe('dead letters with the same cause', () => {
 
 describe('a replay of a group', () => {
   it('tries one letter, and stops if it fails again', async () => {
-    const orders = many(4, await harness.sale(), (sale) => desk.poisoned(sale));
+    const orders = many(4, await harness.sale(), (sale) => dlq.poisoned(sale));
     await letters('is stopped', ...orders);
     expect(await replayed(causeOf('is stopped'))).toMatchObject({
       state: 'stopped',
@@ -114,11 +114,11 @@ describe('a replay of a group', () => {
   });
 
   it('processes all letters when their cause is gone, and notes one action in the audit log', async () => {
-    const orders = many(9, await harness.sale(), (sale) => desk.poisoned(sale));
+    const orders = many(9, await harness.sale(), (sale) => dlq.poisoned(sale));
     await letters('is replayed', ...orders);
-    await desk.setCured(true);
+    await dlq.setCured(true);
     const run = await replayed(causeOf('is replayed'));
-    await desk.setCured(false);
+    await dlq.setCured(false);
     expect(run).toMatchObject({ state: 'done', letters: 9, done: 9, failed: 0, problem: null });
     expect(await states(orders)).toEqual(orders.map(() => 'PENDING'));
     expect((await groups()).map(({ error }) => error)).not.toContain(causeOf('is replayed'));
@@ -133,7 +133,7 @@ describe('a replay of a group', () => {
 
   it('stops when later letters fail, and begins with others the next time', async () => {
     const sale = await harness.sale();
-    const [first, ...bad] = [harness.reserved(sale), ...many(3, sale, (one) => desk.poisoned(one))];
+    const [first, ...bad] = [harness.reserved(sale), ...many(3, sale, (one) => dlq.poisoned(one))];
     await letters('is half', first, ...bad);
     expect(await replayed(causeOf('is half'))).toMatchObject({ state: 'stopped', letters: 4, done: 1, failed: 3 });
     expect(await states([first, ...bad])).toEqual(['PENDING', 'STUCK', 'STUCK', 'STUCK']);
@@ -160,7 +160,7 @@ describe('a replay of a group', () => {
 
 describe('a discard of a group', () => {
   it('closes its orders, with the reason', async () => {
-    const orders = many(2, await harness.sale(), (sale) => desk.poisoned(sale));
+    const orders = many(2, await harness.sale(), (sale) => dlq.poisoned(sale));
     await letters('is discarded', ...orders);
     const group = { queue, error: causeOf('is discarded') };
     const started = await ask('discardDeadLetterGroup', callOf({ actor, body: { ...group, reason: 'a test' } }));
@@ -183,20 +183,20 @@ describe('the time until the orders of dead letters are closed', () => {
   const minutesLeft = (time: string): number => Math.round((Date.parse(time) - Date.now()) / 60_000);
 
   it('can be prolonged, and does not become shorter', async () => {
-    await letters('is prolonged', desk.poisoned(await harness.sale()));
+    await letters('is prolonged', dlq.poisoned(await harness.sale()));
     const group = { queue, error: causeOf('is prolonged') };
     for (const minutes of [120, 5]) {
       const answer = await ask('prolongDeadLetterGroup', callOf({ actor, body: { ...group, minutes } }));
       expect(answer.ok && [answer.value.letters, minutesLeft(answer.value.closesAt)]).toEqual([1, 120]);
     }
-    await desk.deliver(deadLetter({}, { lastError: 'no order waits' }));
+    await dlq.deliver(deadLetter({}, { lastError: 'no order waits' }));
     expect(
       await ask('prolongDeadLetterGroup', callOf({ actor, body: { queue, error: 'no order waits', minutes: 5 } })),
     ).toMatchObject({ ok: false, code: 'INVALID_TRANSITION' });
   });
 
   it('does not end while a replayed letter may still be in its queue', async () => {
-    const placed = desk.poisoned(await harness.sale());
+    const placed = dlq.poisoned(await harness.sale());
     await letters('is late', placed);
     await harness.database.query(
       `UPDATE orders SET updated_at = clock_timestamp() - interval '2 hours' WHERE rid = $1`,

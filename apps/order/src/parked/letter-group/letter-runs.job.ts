@@ -1,6 +1,6 @@
 import { Job, LetterReplayer } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
-import { DeadLetterDesk, replayable } from '../dead-letter/dead-letter.desk.js';
+import { DeadLetterService, replayable } from '../dead-letter/dead-letter.service.js';
 import { LetterGroupStore } from './letter-group.store.js';
 import { LetterRunStore, type Step, type WaitingRun } from './letter-run.store.js';
 
@@ -20,7 +20,7 @@ export class LetterRunsJob {
     private readonly runs: LetterRunStore,
     private readonly groups: LetterGroupStore,
     private readonly replayer: LetterReplayer,
-    private readonly desk: DeadLetterDesk,
+    private readonly service: DeadLetterService,
   ) {}
 
   @Job({ name: 'letter-runs', everyMs: 1_000, watches: ['letter_run'] })
@@ -63,7 +63,7 @@ export class LetterRunsJob {
 
   private async discard(run: WaitingRun): Promise<Step> {
     const letters = await this.groups.next(run, discardsMax);
-    for (const { id } of letters) await this.desk.discardOfGroup(id, run.accountId, run.reason ?? '');
+    for (const { id } of letters) await this.service.discardOfGroup(id, run.accountId, run.reason ?? '');
     const done = letters.length;
     return done === 0 ? { done, ends: { state: 'DONE', failed: 0, problem: null } } : { done };
   }

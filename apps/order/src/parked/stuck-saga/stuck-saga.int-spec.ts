@@ -39,7 +39,7 @@ const stuck = {
     at.provider.settle(paymentId, 'captured');
     at.provider.away = true;
     await at.database.transaction(async (tx) => {
-      await at.arbiter.markPaid(tx, placed.saleId, [placed.rid]);
+      await at.purchaseService.markPaid(tx, placed.saleId, [placed.rid]);
       await tx.query(`UPDATE payment SET state = 'CAPTURED', pays = true WHERE payment_id = $1`, [paymentId]);
       await at.orders.startRefunding(tx, placed.saleId, [placed.rid], 'sale-withdrawn');
     });

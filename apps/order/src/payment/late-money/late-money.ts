@@ -3,7 +3,7 @@ import { Injectable } from '@nestjs/common';
 import { inheritCountry } from '../../purchase/country/order-country.js';
 import { OrderAnnouncer } from '../../purchase/order/order.announcer.js';
 import { OrderStore } from '../../purchase/order/order.store.js';
-import { Arbiter } from '../../purchase/place-order/arbiter.js';
+import { PurchaseService } from '../../purchase/place-order/purchase.service.js';
 import { lockStock } from '../../stock/ledger/lane-stock.js';
 import type { PaymentStanding } from '../books/payment.store.js';
 import type { Reacquisition } from '../books/reacquisition.store.js';
@@ -18,7 +18,7 @@ export class LateMoney {
   constructor(
     private readonly database: Database,
     private readonly orders: OrderStore,
-    private readonly arbiter: Arbiter,
+    private readonly purchaseService: PurchaseService,
     private readonly books: LateMoneyBooks,
     private readonly announcer: OrderAnnouncer,
   ) {}
@@ -34,11 +34,12 @@ export class LateMoney {
       if (!(await this.books.takeOver(tx, late, order)))
         return refund('the money is less than the new order costs, or not there any more');
       await inheritCountry(tx, late.saleId, late.rid, late.newRid);
-      const paid = await this.arbiter.markPaid(tx, late.saleId, [late.newRid]);
+      const paid = await this.purchaseService.markPaid(tx, late.saleId, [late.newRid]);
       if (paid.length === 0) throw new Error(`order ${late.newRid} can no longer be paid`);
       // The sale was withdrawn after the units were reserved: the withdrawal may have read the orders before this one
       // was paid.
-      if (standing.saleWithdrawn) await this.arbiter.ending.begin(tx, late.saleId, [late.newRid], 'sale-withdrawn');
+      if (standing.saleWithdrawn)
+        await this.purchaseService.ending.begin(tx, late.saleId, [late.newRid], 'sale-withdrawn');
       const [replaced] = await this.orders.read(tx, late.saleId, [late.rid]);
       await this.announcer.replaced(tx, replaced!, late.newRid);
       return 'reacquired';
@@ -77,6 +78,6 @@ export class LateMoney {
   private bury(tx: Transaction, late: Reacquisition): Promise<'written' | 'existed'> {
     const { newRid: rid, accountId, ipHash, items, number, reservedAt } = late;
     const reservation = { rid, accountId, ipHash, items, number, reservedAtMs: reservedAt.getTime() };
-    return this.arbiter.tombstone(tx, late.saleId, late.lane, [reservation], 'order-rejected');
+    return this.purchaseService.tombstone(tx, late.saleId, late.lane, [reservation], 'order-rejected');
   }
 }

@@ -185,7 +185,7 @@ describe('late money (captured after its order was closed) in a sale that reserv
     expect(await at.entries(all.renewed)).toEqual([]);
   });
 
-  it('is refunded if the arbiter rejects the order after a successful reservation', async () => {
+  it('is refunded if the purchase service rejects the order after a successful reservation', async () => {
     const all = await harness.late({}, 1);
     const other = await at.order(all.sale);
     await harness.notify(all, 'captured');
@@ -323,7 +323,7 @@ describe('late money (captured after its order was closed) in a sale that reserv
     await harness.notify(all, 'captured');
     const { rid, accountId, reservation } = all.renewed;
     await at.database.transaction((tx) =>
-      at.arbiter.place(tx, all.sale.saleId, 0, [{ ...reservation, rid, accountId }]),
+      at.purchaseService.place(tx, all.sale.saleId, 0, [{ ...reservation, rid, accountId }]),
     );
     // The withdrawal counts as done, so only the late-payment job can refund this order.
     await at.database.query(`UPDATE sale SET state = 'WITHDRAWN', withdrawal_done = true WHERE sale_id = $1`, [

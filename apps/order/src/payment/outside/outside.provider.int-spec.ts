@@ -7,7 +7,7 @@ import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import { StuckSagaStore } from '../../parked/stuck-saga/stuck-saga.store.js';
 import type { PaymentState } from '../../purchase/money/payment-states.js';
 import { isSold, type OrderState } from '../../purchase/order/order.transitions.js';
-import { Arbiter } from '../../purchase/place-order/arbiter.js';
+import { PurchaseService } from '../../purchase/place-order/purchase.service.js';
 import { accepted } from '../../support/accepted.js';
 import { currency, OrderHarness, price, type Placed } from '../../support/order.harness.js';
 import { paymentWebhook } from '../../support/payment-webhook.js';
@@ -200,7 +200,7 @@ describe('a payment that the shop reports', () => {
     expect(await at.state(placed)).toBe('PENDING');
     const free = await at.sale({ items: [{ ...sale.items[0]!, itemId: 'free-1', price: 0 }] });
     const order = at.reserved(free);
-    await at.database.transaction((tx) => at.arbiter.place(tx, free.saleId, 0, [order.reservation]));
+    await at.database.transaction((tx) => at.purchaseService.place(tx, free.saleId, 0, [order.reservation]));
     expect(await report(order)).toMatchObject({ code: 'INVALID_TRANSITION' });
   });
 
@@ -339,7 +339,7 @@ describe('a refund that only the shop can make', () => {
         .addAll(tx, [{ ...money, reference: 'till-7', reportedBy: 'm-1' }], 'CLOSED');
       await tx.query(`UPDATE payment SET state = 'CAPTURED' WHERE payment_id = $1`, [paymentId]);
       await at.service.get(PaymentStore).takeOver(tx, paymentId, { ...inEuros(price), rid: renewed.rid });
-      await at.service.get(Arbiter).markPaid(tx, renewed.saleId, [renewed.rid]);
+      await at.service.get(PurchaseService).markPaid(tx, renewed.saleId, [renewed.rid]);
     });
     expect(await reported(old)).toMatchObject({ orderId: renewed.rid, replaces: old.rid, state: 'PAID' });
     // An erasure leaves only the id.

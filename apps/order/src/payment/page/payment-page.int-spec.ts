@@ -31,7 +31,7 @@ afterAll(() => at.stop());
 async function orderOf(...quantities: number[]): Promise<Placed> {
   const placed = at.reserved(sale);
   placed.reservation.items = quantities.map((quantity, place) => ({ itemId: sale.items[place]!.itemId, quantity }));
-  await at.database.transaction((tx) => at.arbiter.place(tx, sale.saleId, 0, [placed.reservation]));
+  await at.database.transaction((tx) => at.purchaseService.place(tx, sale.saleId, 0, [placed.reservation]));
   return placed;
 }
 

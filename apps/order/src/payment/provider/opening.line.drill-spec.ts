@@ -18,7 +18,7 @@ it('tells each of 500 simultaneous buyers when to try again, and releases all un
   const sale = await harness.at.sale({ paymentWindowMs }, buyers);
   const orders = Array.from({ length: buyers }, () => harness.at.reserved(sale));
   await harness.at.database.transaction((tx) =>
-    harness.at.arbiter.place(
+    harness.at.purchaseService.place(
       tx,
       sale.saleId,
       0,

@@ -13,7 +13,7 @@ import { price } from '../../support/order.harness.js';
 import { operator, WechatPayHarness, type Started } from '../../support/wechat-pay.harness.js';
 import { PaymentWebhookHandler } from '../race/payment-webhook-handler.js';
 import { refusalsMax } from '../refund/refund.worker.js';
-import { SettlementDesk } from '../settlement/settlement.desk.js';
+import { SettlementService } from '../settlement/settlement.service.js';
 import { SettlementStore } from '../settlement/settlement.store.js';
 import sdk from 'wechatpay-axios-plugin';
 
@@ -44,7 +44,7 @@ const settle = ({ paymentId }: Started, by: 'staff' | 'provider') =>
   );
 
 async function compare(day: string) {
-  const id = await at.order.service.get(SettlementDesk).ask(at.provider, day, 60_000);
+  const id = await at.order.service.get(SettlementService).ask(at.provider, day, 60_000);
   return at.order.service.get(SettlementStore).find('wechat-pay', id);
 }
 

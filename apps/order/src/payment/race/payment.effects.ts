@@ -6,7 +6,7 @@ import { readPayingPayments } from '../../purchase/money/paying-payment.js';
 import { standingOuts } from '../../purchase/order/lines.js';
 import { readLines, refundedByItem } from '../../purchase/order/lines.store.js';
 import type { OrderRow } from '../../purchase/order/order.row.js';
-import { Arbiter } from '../../purchase/place-order/arbiter.js';
+import { PurchaseService } from '../../purchase/place-order/purchase.service.js';
 import type { ReturnedPart } from '../books/note-refunds.js';
 import { isLive, type PaymentStanding } from '../books/payment.store.js';
 import { ReacquisitionStore } from '../books/reacquisition.store.js';
@@ -28,7 +28,7 @@ type Standings = readonly PaymentStanding[];
 @Injectable()
 export class PaymentEffects {
   constructor(
-    private readonly arbiter: Arbiter,
+    private readonly purchaseService: PurchaseService,
     private readonly refunds: RequestRefund,
     private readonly reacquisitions: ReacquisitionStore,
     private readonly replaced: ReplacedPaymentStore,
@@ -60,7 +60,7 @@ export class PaymentEffects {
       case 'mark-paid': {
         // Only a shop's own checkout can take another amount than the price.
         const arePaidExactly = payments.every(({ provider }) => provider !== outsideName);
-        const paid = await this.arbiter.markKnownPaid(tx, saleId, payments, { arePaidExactly });
+        const paid = await this.purchaseService.markKnownPaid(tx, saleId, payments, { arePaidExactly });
         if (paid.length < rids.length)
           throw new Error(`${rids.length - paid.length} of ${rids.length} orders can no longer be paid`);
         // An order has at most one live payment. So there can be another only if the paying one had ended.
@@ -79,15 +79,15 @@ export class PaymentEffects {
       }
       case 'decline': {
         const released = payments.filter(({ afterDecline }) => afterDecline === 'release');
-        await this.arbiter.closeOrders(tx, saleId, ridsOf(released), 'payment-declined');
+        await this.purchaseService.closeOrders(tx, saleId, ridsOf(released), 'payment-declined');
         return;
       }
       case 'close':
-        await this.arbiter.closeOrders(tx, saleId, rids, 'payment-declined');
+        await this.purchaseService.closeOrders(tx, saleId, rids, 'payment-declined');
         return;
       case 'finish-refund':
         // The order's own reason (why it is being refunded) takes precedence over this one.
-        await this.arbiter.closeOrders(tx, saleId, rids, 'sale-withdrawn');
+        await this.purchaseService.closeOrders(tx, saleId, rids, 'sale-withdrawn');
         return;
       case 'end-refunded':
         return this.endRefunded(tx, saleId, payments);
@@ -110,7 +110,7 @@ export class PaymentEffects {
   private async endWithdrawn(tx: Transaction, saleId: string, paid: readonly OrderRow[]): Promise<void> {
     const lines = await readLines(tx, paid);
     const ending = paid.filter(({ rid }) => standingOuts(lines.get(rid)!.moves).length === 0).map(({ rid }) => rid);
-    await this.arbiter.ending.begin(tx, saleId, ending, 'sale-withdrawn');
+    await this.purchaseService.ending.begin(tx, saleId, ending, 'sale-withdrawn');
   }
 
   /** Ends orders whose payment was refunded without our request. */
@@ -123,10 +123,10 @@ export class PaymentEffects {
     const rids = ridsOf(payments);
     for (const [isShop, group] of Map.groupBy(payments, ({ provider }) => provider === outsideName)) {
       const cause = isShop ? 'refunded-by-shop' : 'refunded-at-provider';
-      await this.arbiter.ending.begin(tx, saleId, ridsOf(group), cause, group[0]!.saleWithdrawn);
+      await this.purchaseService.ending.begin(tx, saleId, ridsOf(group), cause, group[0]!.saleWithdrawn);
     }
     // Each order has its reason now, and keeps it.
-    const closed = await this.arbiter.closeOrders(tx, saleId, rids, 'cancelled-by-buyer');
+    const closed = await this.purchaseService.closeOrders(tx, saleId, rids, 'cancelled-by-buyer');
     if (closed.length < rids.length)
       throw new Error(`${rids.length - closed.length} of ${rids.length} refunded orders have changed meanwhile`);
   }

@@ -1,6 +1,6 @@
 import { createLogger, Database } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
-import { Arbiter } from '../../purchase/place-order/arbiter.js';
+import { PurchaseService } from '../../purchase/place-order/purchase.service.js';
 import { RefundStore } from '../books/refund.store.js';
 
 const ordersMax = 100;
@@ -16,14 +16,14 @@ export class RefundedOrdersCloser {
   constructor(
     private readonly database: Database,
     private readonly refunds: RefundStore,
-    private readonly arbiter: Arbiter,
+    private readonly purchaseService: PurchaseService,
   ) {}
 
   /** Closes each order in its own transaction, so that an order that cannot be closed does not block the others. */
   async close(): Promise<void> {
     for (const { saleId, rid, reason } of await this.refunds.ordersPaidBack(ordersMax)) {
       try {
-        await this.database.transaction((tx) => this.arbiter.closeOrders(tx, saleId, [rid], reason));
+        await this.database.transaction((tx) => this.purchaseService.closeOrders(tx, saleId, [rid], reason));
       } catch (error) {
         this.log.error({ rid, err: error }, 'a refunded order could not be closed, it will be tried again');
       }

@@ -4,7 +4,7 @@ import { Answers, packCursor } from '@floodgate/platform';
 import { Controller } from '@nestjs/common';
 import { z } from 'zod';
 import { PaymentProviders } from '../provider/payment-providers.js';
-import { SettlementDesk } from './settlement.desk.js';
+import { SettlementService } from './settlement.service.js';
 import { SettlementStore, type DifferencePlace } from './settlement.store.js';
 
 /**
@@ -20,7 +20,7 @@ const placeSchema = z.tuple([z.string(), z.string(), z.string()]);
 export class SettlementController {
   constructor(
     private readonly providers: PaymentProviders,
-    private readonly desk: SettlementDesk,
+    private readonly service: SettlementService,
     private readonly settlements: SettlementStore,
   ) {}
 
@@ -29,7 +29,7 @@ export class SettlementController {
     const { day = null } = query;
     const provider = this.providers.find(name);
     if (!provider) return refuse('NOT_FOUND', 'provider-not-found');
-    const id = await this.desk.ask(provider, day, waitMs);
+    const id = await this.service.ask(provider, day, waitMs);
     return this.read({ path: { provider: name, id }, query: { limit: firstPage } });
   }
 

@@ -45,7 +45,7 @@ async function paid(sale: SaleDocument, country?: string): Promise<Placed> {
   const placed = at.reserved(sale);
   placed.reservation.items = sale.items.map((item) => ({ itemId: item.itemId, quantity: 1 }));
   if (country) await setCountry(placed, country);
-  await at.database.transaction((tx) => at.arbiter.place(tx, sale.saleId, 0, [placed.reservation]));
+  await at.database.transaction((tx) => at.purchaseService.place(tx, sale.saleId, 0, [placed.reservation]));
   await payOrder(at, placed);
   return placed;
 }

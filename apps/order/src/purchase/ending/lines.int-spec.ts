@@ -57,7 +57,7 @@ async function buy({ tickets = 0, mugs = 0, ticketPrice = 250, codes = 20 }): Pr
     { itemId: ticket, quantity: tickets },
     { itemId: mug, quantity: mugs },
   ].filter(({ quantity }) => quantity > 0);
-  await at.database.transaction((tx) => at.arbiter.place(tx, sale.saleId, 0, [placed.reservation]));
+  await at.database.transaction((tx) => at.purchaseService.place(tx, sale.saleId, 0, [placed.reservation]));
   const { paymentId, amount } = await at.payment(placed);
   at.provider.settle(paymentId, 'captured');
   await at.service

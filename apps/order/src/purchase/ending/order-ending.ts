@@ -22,7 +22,7 @@ const reasons = {
 } as const satisfies Partial<Record<EndCause, ReleaseReason>>;
 
 /**
- * Ends paid orders, for every caller. `begin` stops the delivery and starts the refund. When the money is back, the arbiter
+ * Ends paid orders, for every caller. `begin` stops the delivery and starts the refund. When the money is back, the purchase service
  * calls `settleUnits`, which decides from the lines which units are sold again. Callers have no say in that.
  */
 @Injectable()

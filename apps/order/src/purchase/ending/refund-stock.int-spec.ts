@@ -36,7 +36,7 @@ const ended = (order: Placed) => eventually(async () => expect(await at.state(or
 async function place(sale: SaleDocument, quantity: number, accountId?: string): Promise<Placed> {
   const placed = at.reserved(sale, accountId);
   placed.reservation.items = lamps(placed, quantity);
-  await at.database.transaction((tx) => at.arbiter.place(tx, sale.saleId, 0, [placed.reservation]));
+  await at.database.transaction((tx) => at.purchaseService.place(tx, sale.saleId, 0, [placed.reservation]));
   return placed;
 }
 

@@ -141,7 +141,7 @@ describe('after a till has taken more than twice the price', () => {
     await at.service.get(ShopTermsConsumer).note([saved]);
     const placed = at.reserved(sale);
     placed.reservation.items = lamps(placed, 3);
-    await at.database.transaction((tx) => at.arbiter.place(tx, placed.saleId, 0, [placed.reservation]));
+    await at.database.transaction((tx) => at.purchaseService.place(tx, placed.saleId, 0, [placed.reservation]));
     return paidAtTill(placed, 3 * price + surplus);
   }
 

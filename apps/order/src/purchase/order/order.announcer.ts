@@ -34,7 +34,7 @@ import {
 import { allOf } from './refunded-units.js';
 
 /**
- * The most orders in one message. A full batch of the arbiter still needs only a few messages, and no message comes
+ * The most orders in one message. A full batch of the purchase service still needs only a few messages, and no message comes
  * near the broker's frame limit.
  */
 const rowsMax = 256;

@@ -31,8 +31,8 @@ async function orderIn(state: OrderState): Promise<string> {
   const reservation = at.reservation(sale);
   const { rid } = reservation;
   await at.tx(async (tx) => {
-    if (state === 'STUCK') return at.arbiter.park(tx, sale, 0, [reservation]);
-    await at.arbiter.place(tx, sale, 0, [reservation]);
+    if (state === 'STUCK') return at.purchaseService.park(tx, sale, 0, [reservation]);
+    await at.purchaseService.place(tx, sale, 0, [reservation]);
     if (['PAID', 'FULFILLED', 'REFUNDING'].includes(state)) await at.orders.pay(tx, sale, [rid]);
     if (state === 'FULFILLED') await at.orders.fulfil(tx, sale, [rid]);
     if (state === 'REFUNDING') await at.orders.startRefunding(tx, sale, [rid], 'sale-withdrawn');
@@ -69,7 +69,7 @@ describe.each(Object.entries(steps))('%s', (_, { from, take }) => {
 it('announces orders that are refunded together without an earlier refund', async () => {
   const own = await at.sale();
   const rids = (await at.place(own, [at.reservation(own), at.reservation(own)])).map(({ rid }) => rid);
-  await at.tx((tx) => at.arbiter.markPaid(tx, own, rids));
+  await at.tx((tx) => at.purchaseService.markPaid(tx, own, rids));
   await at.tx((tx) => at.orders.startRefunding(tx, own, rids, 'sale-withdrawn'));
   const events = (await at.messages('order.changed', own)).flatMap(({ orders }) => orders);
   expect(events.map(({ returnedBefore }) => returnedBefore)).toEqual([undefined, undefined]);

@@ -116,7 +116,7 @@ describe('place-order', () => {
         reservations.filter(isRefused),
         reservations.filter((reservation) => !isRefused(reservation)),
       ];
-      const place = jest.spyOn(at.arbiter, 'place');
+      const place = jest.spyOn(at.purchaseService, 'place');
       await at.database.query(refusal);
       try {
         await publish(sale, reservations.slice(0, 40));

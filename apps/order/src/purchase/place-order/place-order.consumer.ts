@@ -14,7 +14,7 @@ import {
 } from '@floodgate/platform';
 import { Controller } from '@nestjs/common';
 import { SaleMissingError } from '../../stock/sale/sale.store.js';
-import { Arbiter } from './arbiter.js';
+import { PurchaseService } from './purchase.service.js';
 
 /**
  * The most reservations in one transaction. More would hold the lane's lock for too long; with fewer, the fixed cost of
@@ -43,14 +43,14 @@ interface Group {
 }
 
 /**
- * Creates the orders of reservations. A message is acknowledged after the commit, so it can arrive again. The arbiter
+ * Creates the orders of reservations. A message is acknowledged after the commit, so it can arrive again. The purchase service
  * then finds the existing orders. Lanes do not wait for each other, and the messages of a locked lane are postponed.
  */
 @Controller()
 export class PlaceOrderConsumer {
   constructor(
     private readonly database: Database,
-    private readonly arbiter: Arbiter,
+    private readonly purchaseService: PurchaseService,
   ) {}
 
   /** A reservation that fails does not stop the others: it is tried again as a message of its own. */
@@ -82,7 +82,7 @@ export class PlaceOrderConsumer {
     try {
       await this.database.transaction(
         async (tx) => {
-          await this.arbiter.place(tx, saleId, lane, reservations, epoch);
+          await this.purchaseService.place(tx, saleId, lane, reservations, epoch);
           crashPoint('place.before-commit');
         },
         // The next attempt comes through the broker, so no connection and no prefetch is occupied meanwhile.
@@ -144,7 +144,7 @@ function verdictOn({ body }: Message, failures: ReadonlyMap<Reservation, unknown
   const failed = body.reservations.filter((reservation) => failures.has(reservation));
   if (failed.length === 0) return 'done';
   const errors = [...new Set(failed.map((reservation) => failures.get(reservation)))];
-  // A piece would count an attempt, so the whole message waits. The arbiter then skips the orders that exist.
+  // A piece would count an attempt, so the whole message waits. The purchase service then skips the orders that exist.
   const busy = errors.find((error) => error instanceof BusyError);
   if (busy) return { failed: busy };
   const [error, ...others] = errors;

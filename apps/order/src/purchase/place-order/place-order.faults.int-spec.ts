@@ -55,13 +55,13 @@ const ledgerOf = ({ rid }: Placed) =>
   direct.query<{ entry: string }>('SELECT entry FROM ledger WHERE operation_id = $1', [rid]);
 
 /**
- * Runs `happens` once: after the first call of `arbiter.place`, before its transaction commits. Returns a function that
+ * Runs `happens` once: after the first call of `purchaseService.place`, before its transaction commits. Returns a function that
  * counts the calls so far.
  */
 function beforeCommit(happens: (tx: Transaction) => Promise<void> | void): () => number {
-  const place = at.arbiter.place.bind(at.arbiter);
+  const place = at.purchaseService.place.bind(at.purchaseService);
   let decided = 0;
-  jest.spyOn(at.arbiter, 'place').mockImplementation(async (tx, ...rest) => {
+  jest.spyOn(at.purchaseService, 'place').mockImplementation(async (tx, ...rest) => {
     const rows = await place(tx, ...rest);
     if (++decided === 1) await happens(tx);
     return rows;

@@ -1,7 +1,7 @@
 import { Database, Job, Jobs, Outbox } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
 import { unlessLocked } from '../../stock/ledger/lane-lock.js';
-import { Arbiter } from './arbiter.js';
+import { PurchaseService } from './purchase.service.js';
 
 /**
  * Gives units that were kept for the waitlist to them: added units, waves, and units that came back during a pause. Its query also finds
@@ -11,7 +11,7 @@ import { Arbiter } from './arbiter.js';
 export class ServeKeptUnitsJob {
   constructor(
     private readonly database: Database,
-    private readonly arbiter: Arbiter,
+    private readonly purchaseService: PurchaseService,
     private readonly outbox: Outbox,
     private readonly jobs: Jobs,
   ) {}
@@ -26,7 +26,7 @@ export class ServeKeptUnitsJob {
     for (const { saleId, itemIds } of sales) {
       if (stopping.aborted || itemIds === null) continue;
       const served = this.database.transaction(async (tx) => {
-        const allotments = await this.arbiter.serveKept(tx, saleId, itemIds);
+        const allotments = await this.purchaseService.serveKept(tx, saleId, itemIds);
         if (allotments.length > 0) await this.outbox.add(tx, 'sync-stock', [{ saleId, lane: 0, rows: [], allotments }]);
       });
       await unlessLocked(served);

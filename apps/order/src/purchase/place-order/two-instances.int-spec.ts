@@ -71,7 +71,7 @@ const stories: Record<string, { ends: string; happens: (placed: Placed) => Promi
     happens: (placed) =>
       both((at) =>
         at.database.transaction((tx) =>
-          at.arbiter.place(tx, placed.saleId, 0, [placed.reservation, placed.reservation]),
+          at.purchaseService.place(tx, placed.saleId, 0, [placed.reservation, placed.reservation]),
         ),
       ),
   },

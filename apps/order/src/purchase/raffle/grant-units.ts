@@ -3,7 +3,7 @@ import { crashPoint, Database, numbers, texts, type Transaction } from '@floodga
 import { Injectable } from '@nestjs/common';
 import { MissingCodesStore } from '../../stock/codes/pool/missing-codes.store.js';
 import { freeUnits } from '../../stock/ledger/lane-stock.js';
-import { Arbiter } from '../place-order/arbiter.js';
+import { PurchaseService } from '../place-order/purchase.service.js';
 import { CheckInventory } from '../steps/check-inventory.js';
 import { agreementAt, type AgreedReservation } from '../steps/order-offer.js';
 import { payByOf, type PurchaseWork } from '../steps/purchase.js';
@@ -29,7 +29,7 @@ interface Winner {
 export class GrantUnits {
   constructor(
     private readonly database: Database,
-    private readonly arbiter: Arbiter,
+    private readonly purchaseService: PurchaseService,
     private readonly inventory: CheckInventory,
     private readonly codes: MissingCodesStore,
   ) {}
@@ -41,7 +41,7 @@ export class GrantUnits {
     const result = await this.database.transaction(async (tx) => {
       const raffle = await lockRaffle(tx, saleId);
       if (!raffle || raffle.isOver || raffle.saleState === 'PAUSED') return 'stopped';
-      const orders = await this.arbiter.grant(tx, saleId, itemIds, (work) => this.choose(work, itemIds));
+      const orders = await this.purchaseService.grant(tx, saleId, itemIds, (work) => this.choose(work, itemIds));
       // An entry has only one order, so a refused one would cost its chance.
       const refused = orders.find(({ state }) => state === 'CLOSED');
       if (refused) throw new Error(`the order of a winner of raffle ${saleId} was refused: ${refused.reason}`);

@@ -269,7 +269,7 @@ describe('the units', () => {
     await raffle.crowd(3);
     const drawn = await raffle.draw();
     const rid = (await raffle.entry(drawn[0]!)).reservationId!;
-    await at.database.transaction((tx) => at.arbiter.markPaid(tx, raffle.saleId, [rid]));
+    await at.database.transaction((tx) => at.purchaseService.markPaid(tx, raffle.saleId, [rid]));
     const items = [{ itemId: raffle.item(1), quantity: 1 }];
     await at.database.transaction((tx) => at.service.get(DropUnits).refund(tx, rid, { items, cause: 'refund' }));
     await raffle.run();
@@ -295,8 +295,8 @@ describe('the units', () => {
     const { sale } = await TestRaffle.open(at, [2]);
     const [placed, parked] = [at.reserved(sale), at.reserved(sale)];
     await at.database.transaction(async (tx) => {
-      await at.arbiter.place(tx, sale.saleId, 0, [placed.reservation]);
-      await at.arbiter.park(tx, sale.saleId, 0, [parked.reservation]);
+      await at.purchaseService.place(tx, sale.saleId, 0, [placed.reservation]);
+      await at.purchaseService.park(tx, sale.saleId, 0, [parked.reservation]);
     });
     expect([await at.state(placed), await at.state(parked)]).toEqual([
       'CLOSED order-rejected',

@@ -40,7 +40,7 @@ describe('a winner', () => {
     await raffle.run();
     expect(await raffle.states(drawn)).toEqual([won, waiting, waiting, waiting]);
     const { rid } = await orderOf(raffle, drawn[0]!);
-    await at.database.transaction((tx) => at.arbiter.markPaid(tx, saleId, [rid]));
+    await at.database.transaction((tx) => at.purchaseService.markPaid(tx, saleId, [rid]));
     await raffle.run();
     expect(await raffle.states(drawn)).toEqual([won, waiting, waiting, waiting]);
     await upload(2);
@@ -119,7 +119,7 @@ describe('a raffle that ends', () => {
       await tx.query('UPDATE sale SET closes_at_ms = extract(epoch FROM clock_ms()) * 1000 WHERE sale_id = $1', [
         raffle.saleId,
       ]);
-      await at.arbiter.closeOrders(tx, raffle.saleId, [second!.rid], 'payment-timeout');
+      await at.purchaseService.closeOrders(tx, raffle.saleId, [second!.rid], 'payment-timeout');
     });
     expect(await calledOff(raffle, drawn.slice(2))).toEqual([true, false]);
   });

@@ -4,7 +4,7 @@ import { columnsOf } from '../../common/columns-of.js';
 import { liveSql } from '../money/payment-states.js';
 import type { OrderRow } from '../order/order.row.js';
 
-/** The saga's step `await payment`. The payment module ends the waiting, by a call of the arbiter. */
+/** The saga's step `await payment`. The payment module ends the waiting, by a call of the purchase service. */
 @Injectable()
 export class AwaitPayment {
   /**

@@ -50,22 +50,22 @@ const closed =
   (reason: ReleaseReason, cause?: EndCause): Story =>
   async (saleId, reservation) => {
     await at.place(saleId, [reservation]);
-    await at.tx((tx) => at.arbiter.closeOrders(tx, saleId, [reservation.rid], reason, cause));
+    await at.tx((tx) => at.purchaseService.closeOrders(tx, saleId, [reservation.rid], reason, cause));
   };
 const cancelledEarly: Story = (saleId, one) =>
-  at.tx((tx) => at.arbiter.tombstone(tx, saleId, 0, [one], 'cancelled-by-buyer'));
+  at.tx((tx) => at.purchaseService.tombstone(tx, saleId, 0, [one], 'cancelled-by-buyer'));
 const cancelledWhileStuck: Story = async (saleId, one) => {
-  await at.tx((tx) => at.arbiter.park(tx, saleId, 0, [one]));
+  await at.tx((tx) => at.purchaseService.park(tx, saleId, 0, [one]));
   await at.close(saleId, [one.rid], 'cancelled-by-buyer');
 };
 const repeated: Story = async (saleId, one) => {
   await closed('payment-timeout')(saleId, one);
-  await at.tx((tx) => at.arbiter.place(tx, saleId, 0, [one], 1));
+  await at.tx((tx) => at.purchaseService.place(tx, saleId, 0, [one], 1));
 };
 const paidAndNotCollected: Story = async (saleId, one) => {
   await at.place(saleId, [one]);
   await at.pay(saleId, one.rid);
-  await at.tx((tx) => at.arbiter.ending.begin(tx, saleId, [one.rid], 'not-collected'));
+  await at.tx((tx) => at.purchaseService.ending.begin(tx, saleId, [one.rid], 'not-collected'));
   await at.close(saleId, [one.rid]);
 };
 
@@ -98,7 +98,7 @@ describe('unpaid reservations', () => {
     expect(await toldRedis(saleId, forgotten)).toEqual([true, true, true]);
     expect(await count(saleId, 'ann')).toMatchObject({ value: { open: 2, abandoned: 0 } });
     await at.tx((tx) => at.orders.fulfil(tx, saleId, [collected]));
-    await at.tx((tx) => at.arbiter.ending.begin(tx, saleId, [forgotten], 'not-collected'));
+    await at.tx((tx) => at.purchaseService.ending.begin(tx, saleId, [forgotten], 'not-collected'));
     expect(await toldRedis(saleId, forgotten)).toEqual([true, true, true]);
     await at.close(saleId, [forgotten]);
     expect(await toldRedis(saleId, forgotten)).toEqual([true, true, true]);

@@ -181,7 +181,7 @@ export class OrderListStore {
    * Free units in the order's lane when the order was decided, by item id. Reads the ledger of the sale, so use it only
    * for single orders.
    */
-  async freeWhenJudged(order: OrderRow): Promise<Map<string, number>> {
+  async freeWhenDecided(order: OrderRow): Promise<Map<string, number>> {
     const rows = await this.database.query<{ itemId: string; free: number }>(
       `SELECT DISTINCT ON (item_id) item_id AS "itemId", free_after AS free FROM ledger
        WHERE sale_id = $1 AND lane = $2 AND item_id = ANY($3) AND at <= $4 ORDER BY item_id, seq DESC`,

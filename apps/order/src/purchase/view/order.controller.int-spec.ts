@@ -16,7 +16,7 @@ function value<T>(outcome: Outcome<T>): T {
 
 async function orderOf(sale: SaleDocument, accountId: string): Promise<Placed> {
   const placed = at.reserved(sale, accountId);
-  await at.database.transaction((tx) => at.arbiter.place(tx, sale.saleId, 0, [placed.reservation]));
+  await at.database.transaction((tx) => at.purchaseService.place(tx, sale.saleId, 0, [placed.reservation]));
   return placed;
 }
 
@@ -69,7 +69,9 @@ describe('a buyer', () => {
       state: 'ORDERED',
       reason: null,
     });
-    await at.database.transaction((tx) => at.arbiter.closeOrders(tx, sale.saleId, [placed.rid], 'payment-timeout'));
+    await at.database.transaction((tx) =>
+      at.purchaseService.closeOrders(tx, sale.saleId, [placed.rid], 'payment-timeout'),
+    );
     expect(value(await reservation(placed))).toMatchObject({
       state: 'RELEASED',
       terminal: true,
@@ -115,7 +117,9 @@ describe('a buyer', () => {
     for (const [accountId, role] of strangers)
       expect(await put('x', accountId, role)).toMatchObject({ ok: false, code: 'NOT_FOUND' });
     expect(value(await put(null, sale.merchantId, 'merchant')).reference).toBeNull();
-    await at.database.transaction((tx) => at.arbiter.closeOrders(tx, sale.saleId, [placed.rid], 'payment-timeout'));
+    await at.database.transaction((tx) =>
+      at.purchaseService.closeOrders(tx, sale.saleId, [placed.rid], 'payment-timeout'),
+    );
     expect(await put('late', 'ann', 'buyer')).toMatchObject({
       code: 'INVALID_TRANSITION',
       extra: { state: 'RELEASED' },
@@ -183,9 +187,9 @@ describe('a buyer', () => {
   it('gets the ledger entries that explain how an attempt ended', async () => {
     const sale = await at.sale({}, 2);
     const placed = [await orderOf(sale, 'a'), await orderOf(sale, 'b'), await orderOf(sale, 'c')];
-    await at.database.transaction((tx) => at.arbiter.markPaid(tx, sale.saleId, [placed[0]!.rid]));
+    await at.database.transaction((tx) => at.purchaseService.markPaid(tx, sale.saleId, [placed[0]!.rid]));
     await at.database.transaction((tx) =>
-      at.arbiter.closeOrders(tx, sale.saleId, [placed[1]!.rid], 'payment-declined'),
+      at.purchaseService.closeOrders(tx, sale.saleId, [placed[1]!.rid], 'payment-declined'),
     );
     const entriesOf = async (one: Placed) =>
       value(await explain(one)).entries.map(({ entry, remainingBefore, remainingAfter }) => [
@@ -245,8 +249,10 @@ describe('staff', () => {
       await orderOf(sale, 'bob'),
       await orderOf(sale, 'bob'),
     ];
-    await at.database.transaction((tx) => at.arbiter.markPaid(tx, sale.saleId, [paid.rid]));
-    await at.database.transaction((tx) => at.arbiter.closeOrders(tx, sale.saleId, [closed.rid], 'payment-timeout'));
+    await at.database.transaction((tx) => at.purchaseService.markPaid(tx, sale.saleId, [paid.rid]));
+    await at.database.transaction((tx) =>
+      at.purchaseService.closeOrders(tx, sale.saleId, [closed.rid], 'payment-timeout'),
+    );
     await at.service.client.ask('set-reference', {
       actor: actor('merchant', 'm-1'),
       rid: open.rid,
@@ -283,8 +289,10 @@ describe('staff', () => {
     const sale = await at.sale({}, 3);
     const [paid, closed] = [await at.order(sale), await at.order(sale), await at.order(sale)];
     await orderOf(sale, 'late');
-    await at.database.transaction((tx) => at.arbiter.markPaid(tx, sale.saleId, [paid.rid]));
-    await at.database.transaction((tx) => at.arbiter.closeOrders(tx, sale.saleId, [closed.rid], 'payment-timeout'));
+    await at.database.transaction((tx) => at.purchaseService.markPaid(tx, sale.saleId, [paid.rid]));
+    await at.database.transaction((tx) =>
+      at.purchaseService.closeOrders(tx, sale.saleId, [closed.rid], 'payment-timeout'),
+    );
     const report = value(
       await at.service.client.ask('get-sale-report', { actor: actor('operator'), saleId: sale.saleId }),
     );

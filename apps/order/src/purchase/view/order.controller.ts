@@ -100,7 +100,7 @@ export class OrderController {
 
   /** A refused reservation has no ledger entries. The free units at the time of the decision explain the refusal. */
   private async refused(order: OrderRow): Promise<ExplanationView['entries']> {
-    const free = await this.lists.freeWhenJudged(order);
+    const free = await this.lists.freeWhenDecided(order);
     return order.items.map(({ itemId, quantity }) => {
       const remaining = free.get(itemId) ?? 0;
       return {

@@ -100,12 +100,12 @@ describe('waitlist entries for units that come back', () => {
     await at.place(sale, [order]);
     for (const account of ['ann', 'bob']) await joinWaitlist(sale, account);
     await at.tx(async (tx) => {
-      await at.arbiter.markPaid(tx, sale, [order.rid]);
+      await at.purchaseService.markPaid(tx, sale, [order.rid]);
       await tx.query(
         `INSERT INTO move (sale_id, rid, number, item_id, quantity, kind, cause) VALUES ($1, $2, 1, $1 || '-1', 1, 'out', 'parcel')`,
         [sale, order.rid],
       );
-      await at.arbiter.ending.begin(tx, sale, [order.rid], 'refunded-by-staff');
+      await at.purchaseService.ending.begin(tx, sale, [order.rid], 'refunded-by-staff');
     });
     await at.close(sale, [order.rid]);
     expect(await gotUnits(sale, 'ann', 'bob')).toEqual([true, false]);
@@ -213,7 +213,7 @@ describe('waitlist entries for units that come back', () => {
       },
     );
     const free = at.reservation(sale, { items: [{ itemId: `${sale}-2`, quantity: 1 }] });
-    await at.tx((tx) => at.arbiter.park(tx, sale, 0, [free]));
+    await at.tx((tx) => at.purchaseService.park(tx, sale, 0, [free]));
     await joinWaitlist(sale, 'ann', 1, { item: 2 });
     await at.close(sale, [free.rid, orders[0]!.rid]);
     expect(await ordersOf(sale, 'ann')).toMatchObject([{ state: 'PAID' }]);
@@ -261,7 +261,7 @@ describe('waitlist entries for units that come back', () => {
     const texts: string[] = [];
     await at.tx(async (tx) => {
       const query = jest.spyOn(tx, 'query');
-      await at.arbiter.closeOrders(tx, sale, [order.rid], 'payment-timeout');
+      await at.purchaseService.closeOrders(tx, sale, [order.rid], 'payment-timeout');
       for (const [statement] of query.mock.calls)
         texts.push(typeof statement === 'string' ? statement : statement.text);
     });

@@ -4,7 +4,7 @@ import type { INestApplicationContext } from '@nestjs/common';
 import { LedgerStore } from '../../stock/ledger/ledger.store.js';
 import { SaleStore } from '../../stock/sale/sale.store.js';
 import { PurchaseFixture } from '../../support/purchase.fixture.js';
-import { Arbiter } from '../place-order/arbiter.js';
+import { PurchaseService } from '../place-order/purchase.service.js';
 import { warmUpOrder } from './warm-up-order.js';
 
 let at: PurchaseFixture;
@@ -16,17 +16,17 @@ afterAll(() => at.drop());
 it('the warm-up places orders, and leaves no row, message or metric', async () => {
   const objects = new Map<unknown, unknown>([
     [Database, at.database],
-    [Arbiter, at.arbiter],
+    [PurchaseService, at.purchaseService],
     [SaleStore, at.sales],
     [LedgerStore, at.ledger],
   ]);
-  const place = jest.spyOn(at.arbiter, 'place');
+  const place = jest.spyOn(at.purchaseService, 'place');
   await at.sale();
   const before = [await rows(), await metrics.metrics()];
   await warmUpOrder({ get: (type: unknown) => objects.get(type) } as INestApplicationContext);
   expect([await rows(), await metrics.metrics()]).toEqual(before);
   const placed = (
-    await Promise.all(place.mock.results.map(({ value }) => value as ReturnType<Arbiter['place']>))
+    await Promise.all(place.mock.results.map(({ value }) => value as ReturnType<PurchaseService['place']>))
   ).flat();
   expect(placed.length).toBeGreaterThan(0);
   expect(placed.every(({ state }) => state === 'PENDING')).toBe(true);

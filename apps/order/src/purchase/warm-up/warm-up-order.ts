@@ -5,7 +5,7 @@ import type { INestApplicationContext } from '@nestjs/common';
 import { lockStock } from '../../stock/ledger/lane-stock.js';
 import { LedgerStore } from '../../stock/ledger/ledger.store.js';
 import { SaleStore } from '../../stock/sale/sale.store.js';
-import { Arbiter } from '../place-order/arbiter.js';
+import { PurchaseService } from '../place-order/purchase.service.js';
 
 /** Small batches, because most of the code runs once per batch. */
 const batches = 100;
@@ -33,7 +33,13 @@ export async function warmUpOrder(
         await stock(tx, sale, get(LedgerStore));
         const untilMs = performance.now() + maxMs;
         for (let nth = 0; nth < batches && performance.now() < untilMs; nth++)
-          await get(Arbiter).place(tx, sale.saleId, 0, reservationsOf(sale.saleId, sale.items[0]!.itemId, nth), 1);
+          await get(PurchaseService).place(
+            tx,
+            sale.saleId,
+            0,
+            reservationsOf(sale.saleId, sale.items[0]!.itemId, nth),
+            1,
+          );
         throw new RolledBack();
       },
       { attemptsMax: 1 },

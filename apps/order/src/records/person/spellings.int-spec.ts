@@ -33,7 +33,7 @@ const saleWith = (personRule: PersonRule | undefined, perAccount: number): Promi
 
 async function buy(sale: SaleDocument, accountId: string): Promise<string> {
   const placed = at.reserved(sale, accountId);
-  await at.database.transaction((tx) => at.arbiter.place(tx, sale.saleId, 0, [placed.reservation]));
+  await at.database.transaction((tx) => at.purchaseService.place(tx, sale.saleId, 0, [placed.reservation]));
   await payOrder(at, placed);
   return placed.rid;
 }

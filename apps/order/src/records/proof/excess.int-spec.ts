@@ -21,7 +21,7 @@ beforeAll(async () => {
 afterAll(() => harness.stop());
 
 /** What the audit and the verifier say of a sale. */
-async function judged(saleId: string): Promise<{ oversold: number; findings: string }> {
+async function evaluated(saleId: string): Promise<{ oversold: number; findings: string }> {
   const postgres = (await at.service.get(PostgresRecordsStore).read(saleId))!;
   const { oversold } = compare({ postgres, redis: 'unreachable', book: 'unreachable', messages: 0, relay: 0 });
   return { oversold, findings: await harness.findingsOf(await harness.exported(saleId)) };
@@ -37,21 +37,21 @@ describe('units that have left', () => {
     const { open, paid, burned, refunded } = await exportableSale(at);
     for (const placed of [open, paid, burned, refunded]) await ship(placed);
     await move(refunded, { kind: 'undone', cause: 'parcel', undoes: 1 });
-    expect(await judged(paid.saleId)).toEqual(right);
+    expect(await evaluated(paid.saleId)).toEqual(right);
   });
 
   it.each(['refunded', 'closed'] as const)('are oversold if their order is %s, and holds no unit', async (state) => {
     const placed = (await exportableSale(at))[state];
     await ship(placed);
     const findings = expect.stringContaining(`oversold: the buyer of order ${placed.rid} has 1 of`);
-    expect(await judged(placed.saleId)).toEqual({ oversold: 1, findings });
+    expect(await evaluated(placed.saleId)).toEqual({ oversold: 1, findings });
   });
 
   it('cannot be taken back after a hand-over', async () => {
     const { paid } = await exportableSale(at);
     await move(paid, { kind: 'out', cause: 'receipt' });
     await move(paid, { kind: 'undone', cause: 'parcel', undoes: 1 });
-    expect((await judged(paid.saleId)).findings).toContain('that was not on its way');
+    expect((await evaluated(paid.saleId)).findings).toContain('that was not on its way');
   });
 });
 
@@ -59,7 +59,7 @@ it('the verifier finds a merchant who keeps the money of units that were refunde
   const placed = await at.order(await at.sale());
   await payOrder(at, placed);
   await move(placed, { kind: 'dropped', cause: 'refund' });
-  expect((await judged(placed.saleId)).findings).toMatch(/has given up units for \d+, and only 0 went back/);
+  expect((await evaluated(placed.saleId)).findings).toMatch(/has given up units for \d+, and only 0 went back/);
 });
 
 describe('two sessions of an activity', () => {
@@ -77,7 +77,7 @@ describe('two sessions of an activity', () => {
   }
 
   it('are right if the units that enter one have left the other', async () => {
-    for (const { saleId } of await sessions()) expect(await judged(saleId)).toEqual(right);
+    for (const { saleId } of await sessions()) expect(await evaluated(saleId)).toEqual(right);
   });
 
   it('are both oversold if units enter one and stay in the other, also if the export denies it', async () => {
@@ -86,7 +86,7 @@ describe('two sessions of an activity', () => {
     const left = { accountId: 'platform', reason: 'left', otherSaleId: first.saleId };
     await at.database.transaction((tx) => at.service.get(StockBooking).add(tx, { ...change, ...left }, 1));
     const wrong = { oversold: 2, findings: expect.stringContaining('oversold: 2 more units entered a session') };
-    expect([await judged(first.saleId), await judged(saleId)]).toEqual([wrong, wrong]);
+    expect([await evaluated(first.saleId), await evaluated(saleId)]).toEqual([wrong, wrong]);
 
     const dir = await harness.exported(saleId);
     const file = path.join(dir, 'passes.ndjson');
@@ -107,7 +107,7 @@ describe('the export of a sale with limits', () => {
   it('lets the verifier count all spellings of a mailbox as one person', async () => {
     const sale = await at.sale({ limits: { perAccount: 2, perIp: null } });
     const spellings = ['annlee@gmail.com', 'Ann.Lee+2@gmail.com'].map((one) => at.reserved(sale, one).reservation);
-    await at.database.transaction((tx) => at.arbiter.place(tx, sale.saleId, 0, spellings));
+    await at.database.transaction((tx) => at.purchaseService.place(tx, sale.saleId, 0, spellings));
     const from = await harness.exported(sale.saleId);
     expect(await harness.findingsOf(from)).toBe('');
     const forged = harness.forged(({ certificate }) => void (certificate['policy'].limits.perAccount = 1), { from });

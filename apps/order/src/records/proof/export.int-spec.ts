@@ -68,7 +68,7 @@ describe('the export of a sale', () => {
     await at.database.transaction(async (tx) => {
       const waitlistEntry = { accountId: 'ann', ipHash: '', items: first.reservation.items };
       await at.service.get(WaitlistStore).add(tx, sale.saleId, waitlistEntry);
-      await at.arbiter.closeOrders(tx, sale.saleId, [first.rid], 'payment-timeout');
+      await at.purchaseService.closeOrders(tx, sale.saleId, [first.rid], 'payment-timeout');
     });
     const dir = await harness.exported(sale.saleId);
     const waitlisted = linesOf(dir, 'orders.ndjson').filter((row) => row['wishedAt']);

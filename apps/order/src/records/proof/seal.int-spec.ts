@@ -213,7 +213,7 @@ describe('the chain of a sale', () => {
     const sale = await at.sale();
     await expect(
       at.tx(async (tx) => {
-        await at.arbiter.place(tx, sale, 0, [at.reservation(sale)]);
+        await at.purchaseService.place(tx, sale, 0, [at.reservation(sale)]);
         throw new Error('never mind');
       }),
     ).rejects.toThrow('never mind');

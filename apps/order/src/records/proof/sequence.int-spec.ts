@@ -92,9 +92,15 @@ async function draw(): Promise<void> {
   await at.service.get(GrantUnits).grant(saleId);
   const { entry } = accepted(await at.service.client.ask('get-raffle-entry', { saleId, accountId: cancelled! }));
   await at.database.transaction(async (tx) => {
-    await at.arbiter.closeOrders(tx, saleId, [entry.reservationId!], 'cancelled-by-buyer', 'cancelled-by-staff');
+    await at.purchaseService.closeOrders(
+      tx,
+      saleId,
+      [entry.reservationId!],
+      'cancelled-by-buyer',
+      'cancelled-by-staff',
+    );
     // This reservation is refused, so it has an order without an entry.
-    await at.arbiter.place(tx, saleId, 0, [at.reserved(sale).reservation]);
+    await at.purchaseService.place(tx, saleId, 0, [at.reserved(sale).reservation]);
   });
   await at.service.get(GrantUnits).grant(saleId);
   await erase(cancelled!);
@@ -306,7 +312,9 @@ describe('the export of a waitlist', () => {
     const joinWaitlist = (accountId: string, ...items: ItemQuantity[]) =>
       waitlist.add(at.database, saleId, { accountId, ipHash: '', items });
     const close = (nth: number) =>
-      at.database.transaction((tx) => at.arbiter.closeOrders(tx, saleId, [orders[nth]!.rid], 'payment-timeout'));
+      at.database.transaction((tx) =>
+        at.purchaseService.closeOrders(tx, saleId, [orders[nth]!.rid], 'payment-timeout'),
+      );
     await joinWaitlist('two', { ...first!, quantity: 2 });
     await joinWaitlist('both', first!, second!);
     await joinWaitlist('other', second!);

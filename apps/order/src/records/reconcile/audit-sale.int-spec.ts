@@ -44,9 +44,9 @@ async function scene(): Promise<Scene> {
     state: 'captured',
   });
   await at.database.transaction(async (tx) => {
-    await at.arbiter.markPaid(tx, sale.saleId, [paid.rid]);
+    await at.purchaseService.markPaid(tx, sale.saleId, [paid.rid]);
     await tx.query(`UPDATE payment SET state = 'CAPTURED', pays = true WHERE payment_id = $1`, [paymentId]);
-    await at.arbiter.closeOrders(tx, sale.saleId, [closed.rid], 'payment-timeout');
+    await at.purchaseService.closeOrders(tx, sale.saleId, [closed.rid], 'payment-timeout');
   });
   await eventually(async () => expect((await audit(sale.saleId)).findings).toEqual([]));
   return { sale, open, paid, closed, paymentId };

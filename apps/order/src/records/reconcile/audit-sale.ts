@@ -90,13 +90,13 @@ export class AuditSale {
     const read = await this.counters(saleId, numbers);
     if (read.some((lane) => lane === 'unreachable' || lane.relayLength > 0)) return true;
     const isReloaded = read.some(mayHaveLost);
-    const [unjudged, unsynced] = await Promise.all([
+    const [undecided, unsynced] = await Promise.all([
       this.messages.toPostgres(saleId, isReloaded),
       this.messages.toRedis(saleId),
     ]);
-    if (unjudged === 'unreachable' || unsynced === 'unreachable' || unjudged.own > 0) return true;
-    if (unjudged.ofAnySale + unsynced.ofAnySale === 0) return false;
-    if (isReloaded && unjudged.ofAnySale > 0) return true;
+    if (undecided === 'unreachable' || unsynced === 'unreachable' || undecided.own > 0) return true;
+    if (undecided.ofAnySale + unsynced.ofAnySale === 0) return false;
+    if (isReloaded && undecided.ofAnySale > 0) return true;
     // Redis takes units first, and Postgres returns them first. So both kinds of messages leave Redis with fewer free units.
     const available = new Map(
       (read as LaneRecord[]).flatMap(({ stock }, at) =>
@@ -118,7 +118,7 @@ export class AuditSale {
     const lanes = await this.postgres.lanes(saleId);
     const early = await this.counters(saleId, lanes);
     const isReloaded = early.some(mayHaveLost);
-    const unjudged = await this.messages.toPostgres(saleId, askOthers || isReloaded);
+    const undecided = await this.messages.toPostgres(saleId, askOthers || isReloaded);
     const postgres = await this.postgres.read(saleId);
     if (!postgres) return null;
     const book = withBook ? await this.book.payments(saleId) : 'unreachable';
@@ -126,13 +126,13 @@ export class AuditSale {
     const read = await Promise.all(lanes.map((lane) => this.redis.whole(saleId, lane)));
     const redis = read.includes('unreachable') ? 'unreachable' : (read as RedisLane[]);
     const relay = Math.max(0, ...early.map((lane) => (lane === 'unreachable' ? 0 : lane.relayLength)));
-    if (unjudged === 'unreachable' || unsynced === 'unreachable')
+    if (undecided === 'unreachable' || unsynced === 'unreachable')
       return { postgres, book, relay, messages: 'unreachable', redis };
     const isBehind =
-      unjudged.ofAnySale + unsynced.ofAnySale > 0 && (redis === 'unreachable' || !isInStep(postgres, redis));
+      undecided.ofAnySale + unsynced.ofAnySale > 0 && (redis === 'unreachable' || !isInStep(postgres, redis));
     // A repeated reservation makes its parked order PENDING.
     const mayPlace = isBehind || isReloaded || postgres.settling.stuck > 0;
-    const messages = unjudged.own + (mayPlace ? unjudged.ofAnySale : 0) + (isBehind ? unsynced.ofAnySale : 0);
+    const messages = undecided.own + (mayPlace ? undecided.ofAnySale : 0) + (isBehind ? unsynced.ofAnySale : 0);
     return { postgres, book, relay, messages, redis };
   }
 

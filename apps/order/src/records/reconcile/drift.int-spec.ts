@@ -33,7 +33,9 @@ async function scene(): Promise<Scene> {
   });
   await at.database.query('UPDATE sale SET armed = true WHERE sale_id = $1', [sale.saleId]);
   const [open, closed] = [await at.order(sale), await at.order(sale)];
-  await at.database.transaction((tx) => at.arbiter.closeOrders(tx, sale.saleId, [closed.rid], 'payment-timeout'));
+  await at.database.transaction((tx) =>
+    at.purchaseService.closeOrders(tx, sale.saleId, [closed.rid], 'payment-timeout'),
+  );
   await eventually(async () =>
     expect((await at.service.get(AuditSale).inspect(sale.saleId, false))!.result).toMatchObject({
       differences: [],

@@ -5,8 +5,8 @@ import { Injectable } from '@nestjs/common';
 import { noSuchSale } from '../../stock/sale/sale.store.js';
 import { AuditSale, type Reading } from './audit-sale.js';
 import { itemFaults, type Drift } from './compare.js';
-import { DifferenceMender } from './difference.mender.js';
-import { planMends, type Difference, type Evidence, type LaneEvidence } from './plan-mends.js';
+import { DifferenceRepairer } from './difference-repairer.js';
+import { planRepairs, type Difference, type Evidence, type LaneEvidence } from './plan-repairs.js';
 import { RedisRecordsClient, type RedisLane } from './redis-records.client.js';
 import { SyncRowStore } from './sync-row.store.js';
 
@@ -29,7 +29,7 @@ export class ReconcileSale {
     private readonly database: Database,
     private readonly rows: SyncRowStore,
     private readonly redis: RedisRecordsClient,
-    private readonly mender: DifferenceMender,
+    private readonly repairer: DifferenceRepairer,
   ) {}
 
   /** Refusals: NOT_FOUND; UNAVAILABLE if one of the records cannot be read, since then no difference is certain. */
@@ -47,7 +47,7 @@ export class ReconcileSale {
     const evidence = await this.evidence(saleId, shown, second);
     return evidence === 'unreachable'
       ? unreadable()
-      : accept(view(saleId, second, planMends(shown, evidence), standing.length - shown.length));
+      : accept(view(saleId, second, planRepairs(shown, evidence), standing.length - shown.length));
   }
 
   /**
@@ -57,21 +57,22 @@ export class ReconcileSale {
   async fix(saleId: string, by: { accountId: string; reason: string }): Promise<Outcome<ReconciliationView>> {
     const found = await this.list(saleId);
     if (!found.ok) return found;
-    const mended = await this.mender.mend(saleId, found.value.differences, by);
-    const sent = new Set(mended.map(nameOf));
+    const repaired = await this.repairer.repair(saleId, found.value.differences, by);
+    const sent = new Set(repaired.map(nameOf));
     const deadline = performance.now() + effectWithinMs;
     for (;;) {
       const left = await this.list(saleId);
       // The messages were sent, even if their effect cannot be read now.
       if (!left.ok)
-        return refuse('UNAVAILABLE', because('reconciliation-incomplete', { repaired: mended.length }), {
+        return refuse('UNAVAILABLE', because('reconciliation-incomplete', { repaired: repaired.length }), {
           outcome: 'unknown',
         });
       const { differences } = left.value;
       const underWay =
         differences.some((one) => sent.has(nameOf(one))) ||
         (differences.length > 0 && differences.every(({ mend }) => mend === 'with-others'));
-      if (!underWay || sent.size === 0 || performance.now() > deadline) return accept({ ...left.value, mended });
+      if (!underWay || sent.size === 0 || performance.now() > deadline)
+        return accept({ ...left.value, mended: repaired });
       await wait(lookAgainMs);
     }
   }

@@ -40,7 +40,7 @@ export class ReconcileController {
    * sold before their decision, their units would be promised twice.
    */
   @Answers('count-unjudged')
-  countUnjudged({ saleId }: Ask<'count-unjudged'>): Promise<Answer<'count-unjudged'>> {
-    return this.messages.unjudged(saleId);
+  countUndecided({ saleId }: Ask<'count-unjudged'>): Promise<Answer<'count-unjudged'>> {
+    return this.messages.undecided(saleId);
   }
 }

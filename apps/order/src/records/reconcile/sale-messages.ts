@@ -34,7 +34,7 @@ export class SaleMessages {
   }
 
   /** The answer of this instance to `count-unjudged`. @throws InfrastructureError */
-  async unjudged(saleId?: string): Promise<Answer<'count-unjudged'>> {
+  async undecided(saleId?: string): Promise<Answer<'count-unjudged'>> {
     const instances = await this.queues.instances('order.place-order');
     const depths = Object.values(await this.queues.queueDepths(toPostgres, saleId));
     return {

@@ -157,7 +157,7 @@ async function expectUnits(sale: SaleDocument, fates: Partial<Units>): Promise<v
 async function orderOf(sale: SaleDocument, quantity: number) {
   const placed = harness.at.reserved(sale);
   const reservation = { ...placed.reservation, items: [{ itemId: sale.items[0]!.itemId, quantity }] };
-  await harness.at.database.transaction((tx) => harness.at.arbiter.place(tx, sale.saleId, 0, [reservation]));
+  await harness.at.database.transaction((tx) => harness.at.purchaseService.place(tx, sale.saleId, 0, [reservation]));
   return placed;
 }
 
@@ -207,7 +207,7 @@ describe('the units of a result', () => {
     const sale = await saleOf({ skuId: activity.id }, { activity });
     await saleOf({ skuId: activity.id }, { activity, opensAtMs: Date.now() + 60_000 });
     const { rid } = await orderOf(sale, 10);
-    await at.database.transaction((tx) => at.arbiter.closeOrders(tx, sale.saleId, [rid], 'cancelled-by-buyer'));
+    await at.database.transaction((tx) => at.purchaseService.closeOrders(tx, sale.saleId, [rid], 'cancelled-by-buyer'));
     await at.database.query('UPDATE sale SET armed = true, stock_freed = (sale_id = $1) WHERE activity_id = $2', [
       sale.saleId,
       activity.id,

@@ -192,8 +192,10 @@ describe('a rebuild', () => {
       await at.order(sale),
       await at.order(sale),
     ];
-    await at.database.transaction((tx) => at.arbiter.closeOrders(tx, sale.saleId, [placed[0]!.rid], 'payment-timeout'));
-    await at.database.transaction((tx) => at.arbiter.markPaid(tx, sale.saleId, [placed[1]!.rid]));
+    await at.database.transaction((tx) =>
+      at.purchaseService.closeOrders(tx, sale.saleId, [placed[0]!.rid], 'payment-timeout'),
+    );
+    await at.database.transaction((tx) => at.purchaseService.markPaid(tx, sale.saleId, [placed[1]!.rid]));
     const rows: SyncRow[] = [];
     for (let after: string | null = null, pages = 0; pages === 0 || after !== null; pages++) {
       const page: Answer<'read-rows'> = await at.service.client.ask('read-rows', {

@@ -203,7 +203,9 @@ describe('the ledger', () => {
         for (const step of commands) {
           if (step.do === 'place') await at.place(sale, fresh(step.of));
           else if (step.do === 'park')
-            await at.tx(async (tx) => (step.of.length > 0 ? at.arbiter.park(tx, sale, 0, fresh(step.of)) : null));
+            await at.tx(async (tx) =>
+              step.of.length > 0 ? at.purchaseService.park(tx, sale, 0, fresh(step.of)) : null,
+            );
           else {
             const target = known[step.of % Math.max(1, known.length)];
             if (!target) continue;
@@ -211,7 +213,7 @@ describe('the ledger', () => {
             if (step.do === 'close') await at.close(sale, [target.rid]);
             if (step.do === 'again') await at.place(sale, [target, target]);
             if (step.do === 'tombstone')
-              await at.tx((tx) => at.arbiter.tombstone(tx, sale, 0, [target], 'cancelled-by-buyer'));
+              await at.tx((tx) => at.purchaseService.tombstone(tx, sale, 0, [target], 'cancelled-by-buyer'));
             if (step.do === 'closing')
               await at.tx((tx) => at.orders.startClosing(tx, sale, [target.rid], 'payment-timeout'));
             if (step.do === 'refund')

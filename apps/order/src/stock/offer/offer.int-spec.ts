@@ -200,7 +200,7 @@ describe('a buyer who has waited', () => {
     const agreement = { offeredAtMs: second, pricedAtMs: second };
     const reservation = { ...at.reservation(sale, { accountId: 'ann', quantity: 2 }), agreement };
     const [whole] = await at.place(sale, [reservation]);
-    await at.tx((tx) => at.arbiter.shorten(tx, whole!, `${sale}.rest`, [{ itemId: `${sale}-1`, quantity: 1 }]));
+    await at.tx((tx) => at.purchaseService.shorten(tx, whole!, `${sale}.rest`, [{ itemId: `${sale}-1`, quantity: 1 }]));
     expect(await seenIn(await newestOrder(sale, 'ann'))).toMatchObject({ ...oldOffer, quantity: 1, amount: 250 });
   });
 });

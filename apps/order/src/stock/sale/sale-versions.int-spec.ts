@@ -31,7 +31,7 @@ const priced = (sale: SaleDocument, price: number, fromMs: number) => ({
 async function orderOf(sale: SaleDocument, reservedAtMs = Date.now()): Promise<Placed> {
   const placed = at.reserved(sale);
   placed.reservation.reservedAtMs = reservedAtMs;
-  await at.database.transaction((tx) => at.arbiter.place(tx, placed.saleId, 0, [placed.reservation]));
+  await at.database.transaction((tx) => at.purchaseService.place(tx, placed.saleId, 0, [placed.reservation]));
   return placed;
 }
 const amountOf = async (placed: Placed): Promise<number> => (await at.row(placed)).amount;
@@ -81,7 +81,7 @@ describe('the price of an order', () => {
     const waitlistEntry = { saleId, accountId: 'ann' };
     await at.service.client.ask('make-wish', { ...waitlistEntry, ipHash: '', items: holder.reservation.items });
     await change(sale, 5, priced(sale, 900, Date.now() + 1));
-    await at.database.transaction((tx) => at.arbiter.closeOrders(tx, saleId, [holder.rid], 'payment-timeout'));
+    await at.database.transaction((tx) => at.purchaseService.closeOrders(tx, saleId, [holder.rid], 'payment-timeout'));
     const rid = accepted(await at.service.client.ask('get-wish', waitlistEntry)).wish.reservationId!;
     await payOrder(at, { ...holder, ...waitlistEntry, rid });
     const dir = await harness.exported(saleId);

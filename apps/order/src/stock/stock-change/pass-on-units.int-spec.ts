@@ -57,7 +57,7 @@ describe('the units that are left of a session', () => {
   it('go to the next one after its end, once, and those of unpaid orders follow when they are free', async () => {
     const { first, second } = await sessions();
     const [unpaid, paid] = [await at.order(first), await at.order(first)];
-    await at.database.transaction((tx) => at.arbiter.markPaid(tx, first.saleId, [paid.rid]));
+    await at.database.transaction((tx) => at.purchaseService.markPaid(tx, first.saleId, [paid.rid]));
     await run();
     expect(await quota(second)).toBe(10);
     await end(first);
@@ -65,7 +65,9 @@ describe('the units that are left of a session', () => {
     await run();
     expect(await quota(second)).toBe(18);
     expect(await at.units(second)).toMatchObject({ free: 18 });
-    await at.database.transaction((tx) => at.arbiter.closeOrders(tx, first.saleId, [unpaid.rid], 'payment-timeout'));
+    await at.database.transaction((tx) =>
+      at.purchaseService.closeOrders(tx, first.saleId, [unpaid.rid], 'payment-timeout'),
+    );
     await run();
     await run();
     expect(await quota(second)).toBe(19);
@@ -86,7 +88,7 @@ describe('the units that are left of a session', () => {
     const placed = at.reserved(first);
     const units = (quantity: number) => [{ itemId: first.items[0]!.itemId, quantity }];
     placed.reservation.items = units(4);
-    await at.database.transaction((tx) => at.arbiter.place(tx, first.saleId, 0, [placed.reservation]));
+    await at.database.transaction((tx) => at.purchaseService.place(tx, first.saleId, 0, [placed.reservation]));
     await payOrder(at, placed);
     const refund = async (what: Pick<Ask<'refund-order'>, 'items' | 'units'>) => {
       const request = { actor: { accountId: 'o-1', roles: ['operator'] }, rid: placed.rid, key: newId(), reason: 'r' };

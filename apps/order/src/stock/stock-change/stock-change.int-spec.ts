@@ -177,7 +177,7 @@ describe('removing units', () => {
     const promised = at.reserved(sale);
     lane(sale).rows.set(promised.rid, { ...promised.reservation, version: 0, holds: true, settled: false });
     expect(await change(sale, -10)).toMatchObject({ ok: false, code: 'INSUFFICIENT_STOCK', extra: { available: 9 } });
-    await at.database.transaction((tx) => at.arbiter.place(tx, sale.saleId, 0, [promised.reservation]));
+    await at.database.transaction((tx) => at.purchaseService.place(tx, sale.saleId, 0, [promised.reservation]));
     expect(await at.state(promised)).toBe('PENDING');
   });
 

@@ -67,7 +67,7 @@ export class StockBooking {
 
   /**
    * Takes units that a later session has got out of an ended one. No buyer is admitted there any more, so Redis holds nothing first: if
-   * it still reserves one of them for a partner, the arbiter refuses the order. Takes fewer units if fewer are free.
+   * it still reserves one of them for a partner, the purchase service refuses the order. Takes fewer units if fewer are free.
    * @param change has the rid of the later session's change
    */
   async passOut(tx: Transaction, change: NewStockChange, sale: { lanes: number; isArchived: boolean }): Promise<void> {

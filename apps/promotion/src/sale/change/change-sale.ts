@@ -54,7 +54,7 @@ export function changeSale(sale: Sale, patch: unknown, actor: Actor, nowMs: numb
     ...content.value,
     audience: audience && { ...audience, byCode: sale.audience?.byCode ?? false },
   });
-  const fault = judge(sale, changes, nowMs);
+  const fault = validate(sale, changes, nowMs);
   if (fault) return fault;
   const waits = (change: FieldChange): boolean => effectOf(sale, changes, change, nowMs) === 'consent';
   const proposed = changes.filter(waits);
@@ -87,7 +87,7 @@ export function approveProposal(
     return refuse('INVALID_TRANSITION', because('other-change-proposed', { at: isoTime(atMs) }), {
       state: saleStateAt(sale, nowMs),
     });
-  const fault = judge(sale, changes, nowMs);
+  const fault = validate(sale, changes, nowMs);
   if (fault) return fault;
   const { items, ...others } = applied(sale, changes);
   return accept({ ...others, ...(items ? { items: datePrices(sale, items, nowMs) } : {}), proposal: null });
@@ -105,7 +105,7 @@ function datePrices(sale: Sale, items: readonly SaleItem[], nowMs: number): Sale
 export const nothingProposed = (sale: Sale, nowMs: number): Refusal =>
   refuse('INVALID_TRANSITION', 'no-change-proposed', { state: saleStateAt(sale, nowMs) });
 
-function judge(sale: Sale, changes: readonly FieldChange[], nowMs: number): Refusal | null {
+function validate(sale: Sale, changes: readonly FieldChange[], nowMs: number): Refusal | null {
   const state = saleStateAt(sale, nowMs);
   const refused = changes.find((change) => effectOf(sale, changes, change, nowMs) === 'refused');
   const wanted = applied(sale, changes);

@@ -15,7 +15,7 @@ afterAll(() => at.service.stop());
 
 const patch = (saleId: string, change: object) =>
   at.client.ask('update-sale', { actor: clerk, saleId, patch: change, nowMs: Date.now() });
-const judge = (saleId: string, proposedAt: string | null) =>
+const validator = (saleId: string, proposedAt: string | null) =>
   at.client.ask('judge-proposal', {
     ...{ actor: approver, saleId, nowMs: Date.now() },
     approves: proposedAt === null ? null : { proposedAtMs: Date.parse(proposedAt) },
@@ -33,9 +33,9 @@ async function proposed() {
 describe('a change that waits for a second person', () => {
   it('is in the document that the order service copies if it was approved, and the old value if it was not', async () => {
     const [approved, rejected, waiting] = [await proposed(), await proposed(), await proposed()];
-    expect(await judge(approved.id, approved.proposedAt)).toMatchObject(accept({ paymentWindowSeconds: 120 }));
-    expect(await judge(rejected.id, null)).toMatchObject(accept({ paymentWindowSeconds: 600 }));
-    expect(await judge(rejected.id, rejected.proposedAt)).toMatchObject({ code: 'INVALID_TRANSITION' });
+    expect(await validator(approved.id, approved.proposedAt)).toMatchObject(accept({ paymentWindowSeconds: 120 }));
+    expect(await validator(rejected.id, null)).toMatchObject(accept({ paymentWindowSeconds: 600 }));
+    expect(await validator(rejected.id, rejected.proposedAt)).toMatchObject({ code: 'INVALID_TRANSITION' });
     await at.service.get(ArmJob).armDue(Date.now() + 6 * minuteMs);
     for (const [{ id }, paymentWindowMs] of [
       [approved, 120_000],
@@ -44,7 +44,7 @@ describe('a change that waits for a second person', () => {
     ] as const)
       await eventually(() => expect(at.messagesOf('sale.approved', id)).toMatchObject([{ paymentWindowMs }]));
     // It can still be approved, and then applies to new orders.
-    expect(await judge(waiting.id, waiting.proposedAt)).toMatchObject(accept({ paymentWindowSeconds: 120 }));
+    expect(await validator(waiting.id, waiting.proposedAt)).toMatchObject(accept({ paymentWindowSeconds: 120 }));
     await eventually(() =>
       expect(at.messagesOf('sale.changed', waiting.id).at(-1)).toMatchObject({ paymentWindowMs: 120_000 }),
     );
@@ -52,7 +52,7 @@ describe('a change that waits for a second person', () => {
 
   it('is in the audit log without the account that proposed it', async () => {
     const { id, proposedAt } = await proposed();
-    await judge(id, proposedAt);
+    await validator(id, proposedAt);
     const rows = await at.service
       .get(Database)
       .query<{ before: object }>("SELECT before FROM audit_log WHERE subject = $1 AND action = 'approve-change'", [id]);
@@ -68,7 +68,7 @@ describe('a change that waits for a second person', () => {
     const { amount } = items[0]!.price;
     const proposal = await patch(id, priced(amount - 1));
     if (!proposal.ok) throw new Error(proposal.detail);
-    expect(await judge(id, proposal.value.proposal!.proposedAt)).toMatchObject({ ok: true });
+    expect(await validator(id, proposal.value.proposal!.proposedAt)).toMatchObject({ ok: true });
     expect(await patch(id, { title: 'Another' })).toMatchObject({ ok: true });
     const prices = items.map((item) => ({
       itemId: item.id,

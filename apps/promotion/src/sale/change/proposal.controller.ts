@@ -21,7 +21,7 @@ export class ProposalController {
   ) {}
 
   @Answers('judge-proposal')
-  async judge({ saleId, approves, nowMs, ...request }: Ask<'judge-proposal'>): Promise<Answer<'judge-proposal'>> {
+  async decide({ saleId, approves, nowMs, ...request }: Ask<'judge-proposal'>): Promise<Answer<'judge-proposal'>> {
     const actor = await this.publishers.check(request.actor);
     const change = { accountId: actor.accountId, action: approves ? 'approve-change' : 'reject-change' };
     const outcome = await this.sales.change(saleId, change, (sale) => {

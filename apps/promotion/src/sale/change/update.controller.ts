@@ -72,7 +72,7 @@ export class UpdateController {
     const update = this.updateOf(sale, request);
     if (!update.ok) return update;
     const { changes, proposal } = update.value;
-    const fault = (await this.sales.judge(sale, changes)) ?? (await this.priceFault(sale, proposal));
+    const fault = (await this.sales.decide(sale, changes)) ?? (await this.priceFault(sale, proposal));
     if (fault) return fault;
     const changed = { ...sale, ...changes };
     const warnings = [...(await this.lostData.warnings(sale, changed)), ...pictureWarnings(changed)];

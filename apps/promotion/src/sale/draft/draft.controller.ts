@@ -4,7 +4,7 @@ import { Answers } from '@floodgate/platform';
 import { keyedRequest } from '../keyed-request.js';
 import { SaleStore } from '../sale.store.js';
 import { DraftCodes } from './draft-codes.js';
-import { judgeEditor, notFound } from './edit-sale.js';
+import { checkEditor, notFound } from './edit-sale.js';
 import { createdView, newDraft } from './new-draft.js';
 import { readSaleInput } from './sale-input.js';
 
@@ -36,11 +36,11 @@ export class DraftController {
     if (!hasRight(actor, 'sell')) return notAMerchant();
     const sale = await this.sales.find(saleId);
     if (!sale) return notFound();
-    const editable = judgeEditor(sale, actor, nowMs);
+    const editable = checkEditor(sale, actor, nowMs);
     if (!editable.ok) return editable;
     const removed = await this.codes.remove(sale, actor);
     return removed.ok
-      ? this.sales.delete(saleId, actor.accountId, (current) => judgeEditor(current, actor, nowMs))
+      ? this.sales.delete(saleId, actor.accountId, (current) => checkEditor(current, actor, nowMs))
       : removed;
   }
 }

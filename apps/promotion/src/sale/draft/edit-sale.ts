@@ -34,7 +34,7 @@ export const notFound = (): Refusal => refuse('NOT_FOUND', 'sale-not-found');
 export function editSale(sale: Sale, given: unknown, actor: Actor, nowMs: number): Outcome<Partial<Sale>> {
   const patch = keepHiddenAudience(given, sale, actor);
   if (isRunningFor(sale, actor, nowMs)) return changeSale(sale, patch, actor, nowMs);
-  const editable = judgeEditor(sale, actor, nowMs);
+  const editable = checkEditor(sale, actor, nowMs);
   if (!editable.ok) return editable;
   const content = patchedContent(sale, patch, merchantOf(actor));
   if (!content.ok) return content;
@@ -64,7 +64,7 @@ export const isRunningFor = (sale: Sale, actor: Actor, nowMs: number): boolean =
   isOwner(sale, actor) && !isRehearsal(sale.id) && runningStates.includes(saleStateAt(sale, nowMs));
 
 /** Whether this account may change or delete the sale now. Refuses with `NOT_FOUND`, or with `INVALID_TRANSITION` and `state`. */
-export function judgeEditor(sale: Sale, actor: Actor, nowMs: number): Outcome<null> {
+export function checkEditor(sale: Sale, actor: Actor, nowMs: number): Outcome<null> {
   if (!isOwner(sale, actor)) return notFound();
   const state = saleStateAt(sale, nowMs);
   return editableStates.includes(state)

@@ -20,7 +20,7 @@ import { saleInputSchema, type Fault, type SaleInput } from './sale-input.schema
 import { faultsOf } from './schema-faults.js';
 import type { Sale, SaleContent } from '../sale.js';
 import { termsOf } from '../sale.view.js';
-import { saleFaults } from '../judge/sale-faults.js';
+import { saleFaults } from '../validation/sale-faults.js';
 import { titleOf } from '../variants.js';
 import { movedTime, moveWaves } from '../waves.js';
 

@@ -11,7 +11,7 @@ const last = (result: LastProviderCheck['result'], ...problems: string[]): LastP
 ];
 
 /** @param providerChecks undefined: an older order service answers */
-function judged(providerChecks: LastProviderCheck[] | undefined, sale = draftSale()) {
+function validated(providerChecks: LastProviderCheck[] | undefined, sale = draftSale()) {
   const facts = soundFacts(sale, { stock: { ...soundFacts(sale).stock!, ...(providerChecks && { providerChecks }) } });
   return {
     row: preflight(sale, facts, nowMs).rows.find(({ check }) => check === 'payment-providers'),
@@ -27,7 +27,7 @@ describe('the last checks of the payment providers', () => {
     [last('warning', 'bill'), `alipay passed ${checked}, with warnings (bill).`],
   ])('are a warning with the command, and the sale can be armed: %j', (providerChecks, detail) => {
     const warning = `${detail} An operator checks it with \`floodgate payments check alipay\`.`;
-    expect(judged(providerChecks)).toMatchObject({
+    expect(validated(providerChecks)).toMatchObject({
       row: { check: 'payment-providers', ok: true, detail, warning, reason: 'providers-untested' },
       warnings: [{ check: 'payment-providers', detail: warning, reason: 'providers-untested' }],
       armFault: null,
@@ -42,7 +42,7 @@ describe('the last checks of the payment providers', () => {
     ['buyers pay when they collect the goods', last('missing'), { collectByMs: nowMs + 86_400_000 }, 'needs a check'],
     ['everything is free', last('missing'), { items: freeItems }, 'needs a check'],
   ])('are no warning if %s', (_, providerChecks, changes, detail) => {
-    expect(judged(providerChecks, draftSale(changes))).toEqual({
+    expect(validated(providerChecks, draftSale(changes))).toEqual({
       row: { check: 'payment-providers', ok: true, detail: expect.stringContaining(detail), reason: 'passed' },
       warnings: [],
       armFault: null,

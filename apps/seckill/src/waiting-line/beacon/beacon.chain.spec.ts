@@ -40,7 +40,8 @@ describe('a recorded round of the public beacon', () => {
       return fetchBeacon(client, claimed).then(Boolean, () => false);
     };
     const ours = (claimed: number): Promise<boolean> => isSigned(quicknet, claimed, signature);
-    for (const judge of [theirs, ours]) expect([await judge(round), await judge(round + 1)]).toEqual([true, false]);
+    for (const validator of [theirs, ours])
+      expect([await validator(round), await validator(round + 1)]).toEqual([true, false]);
     const atMs = roundTime(info, round);
     expect([roundFrom(quicknet, atMs), roundAt(atMs, info)]).toEqual([{ round, atMs }, round]);
   });

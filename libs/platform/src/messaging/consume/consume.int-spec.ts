@@ -281,12 +281,12 @@ describe('@Consume', () => {
   });
 
   it('retries only the failed pieces of a message, each by itself', async () => {
-    const judged: [string, number][] = [];
+    const decided: [string, number][] = [];
     onPlaced = async (messages) => {
       const [message] = messages;
       const { body, attempt } = message!;
       const guilty = body.reservations.filter(({ rid }) => attempt === 1 && rid === 's2');
-      for (const { rid } of body.reservations) if (attempt > 1 || rid !== 's2') judged.push([rid, attempt]);
+      for (const { rid } of body.reservations) if (attempt > 1 || rid !== 's2') decided.push([rid, attempt]);
       if (guilty.length > 0)
         throw new SplitError(
           new Map(
@@ -298,7 +298,7 @@ describe('@Consume', () => {
         );
     };
     await service.publisher.publish('place-order', placeOrder('s1', 's2', 's3'));
-    await eventually(() => expect(Object.fromEntries(judged)).toEqual({ s1: 1, s2: 2, s3: 1 }));
+    await eventually(() => expect(Object.fromEntries(decided)).toEqual({ s1: 1, s2: 2, s3: 1 }));
   });
 
   it('pauses the consumer while a server is down, and counts no attempt', async () => {

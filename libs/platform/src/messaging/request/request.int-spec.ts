@@ -19,7 +19,7 @@ let onCount: () => Promise<unknown>;
 @Controller()
 class TestAnswers {
   @Answers('count-unjudged')
-  async countUnjudged(_ask: Ask<'count-unjudged'>): Promise<Answer<'count-unjudged'>> {
+  async countUndecided(_ask: Ask<'count-unjudged'>): Promise<Answer<'count-unjudged'>> {
     return (await onCount()) as Answer<'count-unjudged'>;
   }
 

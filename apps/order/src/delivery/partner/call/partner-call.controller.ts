@@ -6,7 +6,7 @@ import { PartnerStore, type Partner } from '../account/partner.store.js';
 import type { Dialect, PartnerRequest } from '../dialect/dialect.js';
 import { dialects } from '../dialect/dialects.js';
 import { NonceStore } from './nonce.store.js';
-import { PartnerDesk } from './partner.desk.js';
+import { PartnerService } from './partner.service.js';
 
 /** Douyin waits five seconds for a pre-order, and the way to it takes time too. */
 const answerWithinMs = 3_000;
@@ -19,7 +19,7 @@ export class PartnerCallController {
   constructor(
     private readonly partners: PartnerStore,
     private readonly nonces: NonceStore,
-    private readonly desk: PartnerDesk,
+    private readonly service: PartnerService,
   ) {}
 
   @Answers('partner-call')
@@ -45,6 +45,6 @@ export class PartnerCallController {
     if (!(await this.nonces.use(partner.name, nonce, retriedCall)))
       return refuse('BAD_SIGNATURE', 'partner-signature-used');
     const call = dialect.read(request);
-    return 'ok' in call ? call : this.desk.serve(partner, call, untilMs);
+    return 'ok' in call ? call : this.service.serve(partner, call, untilMs);
   }
 }

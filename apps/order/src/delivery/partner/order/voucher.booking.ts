@@ -7,7 +7,7 @@ import { RefundStore } from '../../../payment/books/refund.store.js';
 import { ReplacedPaymentStore } from '../../../payment/books/replaced-payment.store.js';
 import { OrderStore } from '../../../purchase/order/order.store.js';
 import { reporterOf } from '../../../purchase/order/tell-partner.js';
-import { Arbiter } from '../../../purchase/place-order/arbiter.js';
+import { PurchaseService } from '../../../purchase/place-order/purchase.service.js';
 import type { Change } from './next-step.js';
 import type { PartnerOrder, Voucher } from './partner-order.js';
 
@@ -19,7 +19,7 @@ export interface OrderChange extends Change {
 @Injectable()
 export class VoucherBooking {
   constructor(
-    private readonly arbiter: Arbiter,
+    private readonly purchaseService: PurchaseService,
     private readonly orders: OrderStore,
     private readonly money: OutsideMoneyStore,
     private readonly replaced: ReplacedPaymentStore,
@@ -37,8 +37,8 @@ export class VoucherBooking {
     // The public API cannot get a new reason, and this one is the nearest.
     const reason = 'cancelled-by-buyer';
     if (all('close').length > 0)
-      await this.arbiter.closeOrders(tx, saleId, ridsOf(all('close')), reason, 'cancelled-by-partner');
-    await this.arbiter.ending.begin(tx, saleId, ridsOf(all('block')), 'refunded-by-partner');
+      await this.purchaseService.closeOrders(tx, saleId, ridsOf(all('close')), reason, 'cancelled-by-partner');
+    await this.purchaseService.ending.begin(tx, saleId, ridsOf(all('block')), 'refunded-by-partner');
     for (const voucher of all('giveBack')) await this.giveBack(tx, voucher, reason);
     await this.take(
       tx,

@@ -48,7 +48,7 @@ async function bought(basket: Basket, { hasFee = true } = {}) {
     products.flatMap(({ name }, index) => (some[name] ? { itemId: items[index]!.itemId, quantity: some[name] } : []));
   const placed = at.reserved(sale);
   placed.reservation.items = units(basket);
-  await at.database.transaction((tx) => at.arbiter.place(tx, saleId, 0, [placed.reservation]));
+  await at.database.transaction((tx) => at.purchaseService.place(tx, saleId, 0, [placed.reservation]));
   const { rid, accountId } = placed;
   const actor = merchantOf(sale);
   const document = async () => (await client().ask('describe-orders', { rids: [rid], actor: null })).orders[0]!;

@@ -138,7 +138,7 @@ describe('cancel-order', () => {
     const placed = harness.reserved(sale);
     const ask = () => harness.cancel(placed, { reservation: { ...placed.reservation, lane: 0 } });
     const making = harness.database.transaction((tx) =>
-      harness.arbiter.place(tx, placed.saleId, 0, [placed.reservation]),
+      harness.purchaseService.place(tx, placed.saleId, 0, [placed.reservation]),
     );
     const outcomes = await Promise.all([...Array.from({ length: 20 }, ask), making]);
     expect(outcomes.slice(0, 20)).toEqual(Array.from({ length: 20 }, () => cancelled(placed)));

@@ -15,7 +15,7 @@ import { IdempotencyKeyStore, type KeyScope } from '../../../purchase/idempotenc
 import type { OrderRow } from '../../../purchase/order/order.row.js';
 import { OrderStore } from '../../../purchase/order/order.store.js';
 import { publicState } from '../../../purchase/order/order.transitions.js';
-import { Arbiter } from '../../../purchase/place-order/arbiter.js';
+import { PurchaseService } from '../../../purchase/place-order/purchase.service.js';
 import { oneAfterTheOther, OrderCloser } from '../close/order.closer.js';
 
 type WithoutKey = Omit<Ask<'cancel-order'>, 'key'>;
@@ -45,7 +45,7 @@ export class CancelOrder {
     private readonly database: Database,
     private readonly orders: OrderStore,
     private readonly keys: IdempotencyKeyStore,
-    private readonly arbiter: Arbiter,
+    private readonly purchaseService: PurchaseService,
     private readonly closer: OrderCloser,
   ) {}
 
@@ -97,7 +97,7 @@ export class CancelOrder {
       }
       case 'STUCK':
         await this.commit(async (tx) => {
-          const closed = await this.arbiter.closeOrders(tx, saleId, [rid], reason, cause);
+          const closed = await this.purchaseService.closeOrders(tx, saleId, [rid], reason, cause);
           if (closed.length > 0) await started(tx);
         });
         return null;
@@ -126,7 +126,7 @@ export class CancelOrder {
   }
 
   private async tombstone([saleId, lane]: LaneKey, reservations: readonly Reservation[]): Promise<null[]> {
-    await this.commit((tx) => this.arbiter.tombstone(tx, saleId, lane, reservations, reason));
+    await this.commit((tx) => this.purchaseService.tombstone(tx, saleId, lane, reservations, reason));
     return reservations.map(() => null);
   }
 

@@ -2,7 +2,7 @@ import type { ReleaseReason } from '@floodgate/contracts';
 import { ProviderBusyError, ProviderUnavailableError } from '@floodgate/payment-providers';
 import { Batchers, classifyFailure, crashPoint, createLogger, Database, errorText } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
-import { Arbiter } from '../../../purchase/place-order/arbiter.js';
+import { PurchaseService } from '../../../purchase/place-order/purchase.service.js';
 import { paymentOrderOf, PaymentStore, type PaymentRow } from '../../books/payment.store.js';
 import { PaymentProviders } from '../../provider/payment-providers.js';
 import { PaymentWebhookHandler } from '../../race/payment-webhook-handler.js';
@@ -54,7 +54,7 @@ export class OrderCloser {
     private readonly payments: PaymentStore,
     private readonly providers: PaymentProviders,
     private readonly webhooks: PaymentWebhookHandler,
-    private readonly arbiter: Arbiter,
+    private readonly purchaseService: PurchaseService,
   ) {}
 
   /**
@@ -121,7 +121,7 @@ export class OrderCloser {
     const rids = [...new Set(orders.map((order) => order.rid))];
     await this.database.transaction(async (tx) => {
       // The reason stored with each row since CLOSING takes precedence over this one.
-      await this.arbiter.closeOrders(tx, saleId, rids, orders[0]!.reason);
+      await this.purchaseService.closeOrders(tx, saleId, rids, orders[0]!.reason);
       crashPoint('close.before-commit');
     });
     crashPoint('close.after-commit');

@@ -44,7 +44,7 @@ async function paid(): Promise<Paid> {
     { itemId: cups, quantity: 2 },
     { itemId: plates, quantity: 1 },
   ];
-  await at.database.transaction((tx) => at.arbiter.place(tx, saleId, 0, [placed.reservation]));
+  await at.database.transaction((tx) => at.purchaseService.place(tx, saleId, 0, [placed.reservation]));
   return { ...placed, cups, plates, paymentId: await pay(placed) };
 }
 

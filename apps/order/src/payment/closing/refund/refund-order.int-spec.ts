@@ -95,7 +95,7 @@ describe('refunding one order', () => {
     const { at } = vouchers;
     const { saleId, items } = vouchers.draft();
     const placed = at.reserved(await at.sale({ saleId, items: [{ ...items[0]!, kind: 'goods', price: 0 }] }));
-    await at.database.transaction((tx) => at.arbiter.place(tx, saleId, 0, [placed.reservation]));
+    await at.database.transaction((tx) => at.purchaseService.place(tx, saleId, 0, [placed.reservation]));
     expect(await refund(placed)).toMatchObject({ ok: true, value: { refund: { amount: { amount: 0 } } } });
     await closed(placed);
     expect([await at.entries(placed), await refundsOf(placed)]).toEqual([['HOLD', 'SELL', 'RELEASE'], []]);

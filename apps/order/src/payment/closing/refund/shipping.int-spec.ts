@@ -43,7 +43,7 @@ const itemsOf = ({ saleId }: { saleId: string }, basket: Basket) =>
 async function order(sale: SaleDocument, basket: Basket): Promise<Placed> {
   const placed = at.reserved(sale);
   placed.reservation.items = itemsOf(sale, basket);
-  await at.database.transaction((tx) => at.arbiter.place(tx, sale.saleId, 0, [placed.reservation]));
+  await at.database.transaction((tx) => at.purchaseService.place(tx, sale.saleId, 0, [placed.reservation]));
   return placed;
 }
 
@@ -75,7 +75,7 @@ describe('the shipping fee', () => {
       { sticker: 1 },
     ];
     const all = baskets.map((basket) => ({ ...at.reserved(sale).reservation, items: itemsOf(sale, basket) }));
-    await at.database.transaction((tx) => at.arbiter.place(tx, sale.saleId, 0, all));
+    await at.database.transaction((tx) => at.purchaseService.place(tx, sale.saleId, 0, all));
     const rows = await Promise.all(all.map((one) => at.row(one)));
     expect(rows.map(({ state, amount, shipping }) => `${state} ${amount} ${shipping}`)).toEqual([
       ...['PENDING 1140 390', 'PENDING 1000 0', 'PENDING 1000 0', 'PENDING 500 null', 'PENDING 390 390'],

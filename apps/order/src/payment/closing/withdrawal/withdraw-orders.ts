@@ -2,7 +2,7 @@ import type { Transaction } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
 import { isLive } from '../../../purchase/order/lines.js';
 import { OrderStore } from '../../../purchase/order/order.store.js';
-import { Arbiter } from '../../../purchase/place-order/arbiter.js';
+import { PurchaseService } from '../../../purchase/place-order/purchase.service.js';
 import { lockAllLanes } from '../../../stock/ledger/lane-stock.js';
 import { CreditedRefunds } from '../refund/credited-refunds.js';
 import { WithdrawalStore, type OpenOrder, type WithdrawnSale } from './withdrawal.store.js';
@@ -13,7 +13,7 @@ export class WithdrawOrders {
   constructor(
     private readonly orders: OrderStore,
     private readonly withdrawals: WithdrawalStore,
-    private readonly arbiter: Arbiter,
+    private readonly purchaseService: PurchaseService,
     private readonly refunds: CreditedRefunds,
   ) {}
 
@@ -23,7 +23,7 @@ export class WithdrawOrders {
     // A refund by item needs its lane's lock, and lanes are locked before orders.
     if (page.some(isLive)) await lockAllLanes(tx, sale);
     const unpaid = rids(({ state, paying }) => state === 'STUCK' || (state === 'PENDING' && !paying));
-    await this.arbiter.closeOrders(tx, saleId, unpaid, 'sale-withdrawn');
+    await this.purchaseService.closeOrders(tx, saleId, unpaid, 'sale-withdrawn');
     const beingPaid = rids(({ state, paying }) => state === 'PENDING' && paying);
     await this.orders.startClosing(tx, saleId, beingPaid, 'sale-withdrawn');
     await this.refund(tx, saleId, rids(isLive));
@@ -36,7 +36,7 @@ export class WithdrawOrders {
     // An order may have been shipped, or have got its codes, since the job read it.
     const keeping = await this.withdrawals.keeping(tx, saleId, rids);
     const ending = rids.filter((rid) => !keeping.has(rid));
-    await this.arbiter.ending.begin(tx, saleId, ending, 'sale-withdrawn');
+    await this.purchaseService.ending.begin(tx, saleId, ending, 'sale-withdrawn');
     for (const order of orders) if (keeping.has(order.rid)) await this.refunds.ofOwedGoods(tx, order);
   }
 }

@@ -16,7 +16,7 @@ async function pay(placed: Placed): Promise<void> {
   const { paymentId } = await at.payment(placed);
   at.provider.settle(paymentId, 'captured');
   await at.database.transaction(async (tx) => {
-    await at.arbiter.markPaid(tx, placed.saleId, [placed.rid]);
+    await at.purchaseService.markPaid(tx, placed.saleId, [placed.rid]);
     await tx.query(`UPDATE payment SET state = 'CAPTURED', pays = true WHERE payment_id = $1`, [paymentId]);
   });
 }
@@ -35,10 +35,10 @@ describe('withdrawing a sale', () => {
     for (const order of [paid, fulfilled]) await pay(order);
     await at.database.transaction((tx) => at.orders.fulfil(tx, sale.saleId, [fulfilled.rid]));
     await at.database.transaction((tx) =>
-      at.arbiter.closeOrders(tx, sale.saleId, [released.rid], 'cancelled-by-buyer'),
+      at.purchaseService.closeOrders(tx, sale.saleId, [released.rid], 'cancelled-by-buyer'),
     );
     const parked = at.reserved(sale);
-    await at.database.transaction((tx) => at.arbiter.park(tx, sale.saleId, 0, [parked.reservation]));
+    await at.database.transaction((tx) => at.purchaseService.park(tx, sale.saleId, 0, [parked.reservation]));
 
     await at.service.publisher.publish('sale.changed', { saleId: sale.saleId, version: 9, state: 'WITHDRAWN' });
     await eventually(async () => {
@@ -75,7 +75,7 @@ describe('withdrawing a sale', () => {
     const sale = await at.sale({}, count);
     const orders = Array.from({ length: count }, () => at.reserved(sale));
     await at.database.transaction((tx) =>
-      at.arbiter.place(
+      at.purchaseService.place(
         tx,
         sale.saleId,
         0,

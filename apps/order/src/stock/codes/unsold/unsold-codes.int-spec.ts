@@ -158,8 +158,12 @@ describe('a sale that needs a code for every unit', () => {
       reason: 'leaked',
     };
     expect(await at.service.client.ask('reissue-codes', reissue)).toMatchObject({ code: 'INSUFFICIENT_STOCK' });
-    await at.database.transaction((tx) => at.arbiter.ending.begin(tx, sale.saleId, [order.rid], 'refunded-by-staff'));
-    await at.database.transaction((tx) => at.arbiter.closeOrders(tx, sale.saleId, [order.rid], 'cancelled-by-buyer'));
+    await at.database.transaction((tx) =>
+      at.purchaseService.ending.begin(tx, sale.saleId, [order.rid], 'refunded-by-staff'),
+    );
+    await at.database.transaction((tx) =>
+      at.purchaseService.closeOrders(tx, sale.saleId, [order.rid], 'cancelled-by-buyer'),
+    );
     expect((await at.entries(order)).at(-1)).toMatch(/^BURN/);
   });
 });

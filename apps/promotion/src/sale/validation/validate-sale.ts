@@ -6,7 +6,7 @@ import { currencyOf, type Sale } from '../sale.js';
 import { saleFaults } from './sale-faults.js';
 
 const drafts: readonly StoredSaleState[] = ['DRAFT', 'REJECTED'];
-const judgedFields = new Set([...Object.keys(saleTerms), 'items', 'proposal']);
+const validatedFields = new Set([...Object.keys(saleTerms), 'items', 'proposal']);
 
 /**
  * Judges the whole sale that a change leaves, and the one that its proposal would leave. Every change of a stored sale passes here. A
@@ -14,14 +14,14 @@ const judgedFields = new Set([...Object.keys(saleTerms), 'items', 'proposal']);
  * steps. Refuses the change of a draft with `INVALID_REQUEST` and `errors`, others with `INVALID_TRANSITION` and `state`.
  * @param sessions the sales of its activity. Needed only if that allows each buyer one session
  */
-export function judgeSale(
+export function validateSale(
   sale: Sale,
   changes: Partial<Sale>,
   sessions: readonly Sale[],
   nowMs: number,
 ): Refusal | null {
   const advances = changes.state === 'SUBMITTED' || changes.state === 'APPROVED';
-  if (!advances && !Object.keys(changes).some((field) => judgedFields.has(field))) return null;
+  if (!advances && !Object.keys(changes).some((field) => validatedFields.has(field))) return null;
   const after = { ...sale, ...changes };
   const versions = changes.proposal ? [after, { ...after, ...applied(after, changes.proposal.changes) }] : [after];
   const known = new Set(advances ? [] : faultsOfSale(sale, sessions).map(textOf));

@@ -1,9 +1,9 @@
 import {
-  mends,
+  repairs,
   type Allotment,
   type DifferenceView,
   type ItemQuantity,
-  type Mend,
+  type Repair,
   type RecalledRow,
 } from '@floodgate/contracts';
 import { isoTime } from '@floodgate/platform';
@@ -30,17 +30,17 @@ export interface Evidence {
 }
 
 interface Plan {
-  mend: Mend;
+  mend: Repair;
   lane: number | null;
   redis: string;
   postgres: string;
 }
 
 /** Chooses a repair for each difference. Leaves out differences that have disappeared meanwhile. */
-export function planMends(drifts: readonly Drift[], evidence: Evidence): Difference[] {
+export function planRepairs(drifts: readonly Drift[], evidence: Evidence): Difference[] {
   return drifts.flatMap((drift) => {
     const plan = plans[drift.kind](drift, evidence, drifts);
-    return plan ? [{ kind: drift.kind, subject: drift.subject, ...plan, advice: mends[plan.mend] }] : [];
+    return plan ? [{ kind: drift.kind, subject: drift.subject, ...plan, advice: repairs[plan.mend] }] : [];
   });
 }
 
@@ -67,8 +67,8 @@ const plans: Record<DriftKind, (drift: Drift, evidence: Evidence, all: readonly 
   'no-order': ({ subject: rid, lane }, evidence) => {
     const [row, order] = [redisRow(evidence, lane, rid), evidence.postgres.get(rid)];
     if (!row?.holds || order) return null;
-    const mend = row.version > 0 ? 'operator' : row.overdue ? 'republish' : 'wait';
-    return { mend, lane, redis: rowText(row), postgres: rowText(order) };
+    const repair = row.version > 0 ? 'operator' : row.overdue ? 'republish' : 'wait';
+    return { mend: repair, lane, redis: rowText(row), postgres: rowText(order) };
   },
   'held-in-redis': byVersion,
   'held-in-postgres': byVersion,
@@ -83,26 +83,26 @@ const plans: Record<DriftKind, (drift: Drift, evidence: Evidence, all: readonly 
     if (!allotment || available === allotment.free) return null;
     const redis = `${available ?? 'nothing'} available, ${known ? `${known.allotment} in all (version ${known.version})` : 'never told how many in all'}`;
     const postgres = `${allotment.free} free, ${allotment.allotment} in all (version ${allotment.version})`;
-    const mend = counterMend(available, known, allotment, heldMore(itemId, lane!, evidence, all), evidence);
-    return { mend, lane, redis, postgres };
+    const repair = counterRepair(available, known, allotment, heldMore(itemId, lane!, evidence, all), evidence);
+    return { mend: repair, lane, redis, postgres };
   },
 };
 
 function byVersion({ subject: rid, lane }: Drift, evidence: Evidence): Plan | null {
   const [row, order] = [redisRow(evidence, lane, rid), evidence.postgres.get(rid)];
   if (!row || !order || row.holds === order.holds) return null;
-  const mend = order.version > row.version && order.lane === lane ? 'resend' : 'reload';
-  return { mend, lane, redis: rowText(row), postgres: rowText(order) };
+  const repair = order.version > row.version && order.lane === lane ? 'resend' : 'reload';
+  return { mend: repair, lane, redis: rowText(row), postgres: rowText(order) };
 }
 
 /** @param heldMore units of the item that are held in Redis but not in Postgres */
-function counterMend(
+function counterRepair(
   available: number | undefined,
   known: Allotment | undefined,
   allotment: Allotment & { free: number },
   heldMore: number,
   { contradictory }: Evidence,
-): Mend {
+): Repair {
   if (contradictory || (known && known.version > allotment.version)) return 'operator';
   if (available === undefined || !known) return 'recount';
   if (allotment.version > known.version) return 'resend';

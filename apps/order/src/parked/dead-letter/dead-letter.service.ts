@@ -12,7 +12,7 @@ import { ReplayRehearsal } from './replay-rehearsal.js';
  * the earlier decision. A letter's body never changes.
  */
 @Injectable()
-export class DeadLetterDesk {
+export class DeadLetterService {
   private readonly log = createLogger('dead-letter');
 
   constructor(

@@ -5,7 +5,7 @@ import { RecipientStore } from './recipient.store.js';
 
 /** Keeps recipients as long as their orders need them, and notes what each sale asks its buyers for, and when it opens. */
 @Injectable()
-export class RecipientKeeper {
+export class RecipientService {
   constructor(
     private readonly database: Database,
     private readonly recipients: RecipientStore,

@@ -23,7 +23,7 @@ describe('the limit of a product', () => {
   });
 });
 
-describe('the arbiter', () => {
+describe('the purchase service', () => {
   it('turns a reservation into an order: row, ledger, counters, inventory and messages in one transaction', async () => {
     const sale = await at.sale({ items: [{ quota: 5, price: 199 }] });
     const reservation = at.reservation(sale, { quantity: 2 });
@@ -129,7 +129,7 @@ describe('the arbiter', () => {
       { state: 'PAID', amount: 0 },
       { state: 'PENDING', amount: 100 },
     ]);
-    await at.tx((tx) => at.arbiter.park(tx, sale, 0, [parked]));
+    await at.tx((tx) => at.purchaseService.park(tx, sale, 0, [parked]));
     await at.place(sale, [parked]);
     expect(await at.statesOf([parked])).toEqual(['PAID']);
     expect(await at.entries(sale, free.rid)).toEqual(['HOLD 1', 'SELL 1']);
@@ -151,7 +151,7 @@ describe('the arbiter', () => {
   it('does not create an order for a reservation that was cancelled first', async () => {
     const sale = await at.sale();
     const reservation = at.reservation(sale);
-    const cancel = () => at.tx((tx) => at.arbiter.tombstone(tx, sale, 0, [reservation], 'cancelled-by-buyer'));
+    const cancel = () => at.tx((tx) => at.purchaseService.tombstone(tx, sale, 0, [reservation], 'cancelled-by-buyer'));
     expect(await cancel()).toBe('written');
     expect(await cancel()).toBe('existed');
     await at.place(sale, [reservation]);
@@ -166,7 +166,7 @@ describe('the arbiter', () => {
     const sale = await at.sale({ items: [{ quota: 2 }] });
     const [replayed, closed, short] = [at.reservation(sale), at.reservation(sale), at.reservation(sale)];
     const invalid = at.reservation(sale, { items: [{ itemId: `${sale}-9`, quantity: 1 }] });
-    const result = await at.tx((tx) => at.arbiter.park(tx, sale, 0, [replayed, closed, short, invalid]));
+    const result = await at.tx((tx) => at.purchaseService.park(tx, sale, 0, [replayed, closed, short, invalid]));
     expect(result).toEqual({ parked: [replayed.rid, closed.rid], rejected: [short.rid, invalid.rid] });
     expect(await at.counters(sale)).toEqual({ held: 2, sold: 0, free: 0, taken: 2 });
     await at.place(sale, [replayed]);

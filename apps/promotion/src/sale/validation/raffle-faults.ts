@@ -24,19 +24,20 @@ export function raffleFaults(sale: Partial<SaleInput>, isSession: boolean): Faul
   return [...termFaults(sale, faultInRaffle), ...broken];
 }
 
-type Judge = (rule: Term['raffles'], value: unknown) => Cause | null;
+type TermValidator = (rule: Term['raffles'], value: unknown) => Cause | null;
 
 /** Applies the rules of the table of terms. */
-function termFaults(given: Record<string, unknown>, judge: Judge): Fault[] {
+function termFaults(given: Record<string, unknown>, validate: TermValidator): Fault[] {
   return namesOf(saleTerms).flatMap((term) => {
-    const cause = judge(saleTerms[term].raffles, given[apiName(term)]);
+    const cause = validate(saleTerms[term].raffles, given[apiName(term)]);
     return cause === null ? [] : [fieldError(`/${apiName(term)}`, cause)];
   });
 }
 
-const faultInRace: Judge = (rule, value) => (rule === 'needed' && value !== undefined ? 'only-for-raffle' : null);
+const faultInRace: TermValidator = (rule, value) =>
+  rule === 'needed' && value !== undefined ? 'only-for-raffle' : null;
 
-const faultInRaffle: Judge = (rule, value) => {
+const faultInRaffle: TermValidator = (rule, value) => {
   if (value === undefined) return rule === 'needed' ? 'needed-for-raffle' : null;
   return typeof rule === 'object' && 'only' in rule && value !== rule.only
     ? because('raffle-setting-fixed', { value: JSON.stringify(rule.only) })

@@ -28,7 +28,7 @@ const sendWithinMs = 1_500;
  * their ids begin with `retry-`.
  */
 @Injectable()
-export class RetryDesk {
+export class RetryService {
   private readonly log = createLogger('retry');
 
   constructor(

@@ -2,7 +2,7 @@ import type { MessageBody } from '@floodgate/contracts';
 import { createLogger, Database, hashForLog, Outbox, type Transaction } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
 import { AdminActs } from '../../common/admin-acts.js';
-import type { Difference } from './plan-mends.js';
+import type { Difference } from './plan-repairs.js';
 import { RedisRecordsClient } from './redis-records.client.js';
 import { SyncRowStore } from './sync-row.store.js';
 
@@ -15,12 +15,12 @@ const rowsMax = 200;
 const namedMax = 100;
 
 /**
- * Repairs differences only by repeating earlier messages: a reservation to the arbiter, or Postgres's state with its
+ * Repairs differences only by repeating earlier messages: a reservation to the purchase service, or Postgres's state with its
  * version to Redis. Receivers skip what they already have, so a repetition changes nothing, even if the first message
  * is still in transit.
  */
 @Injectable()
-export class DifferenceMender {
+export class DifferenceRepairer {
   private readonly log = createLogger('reconcile');
 
   constructor(
@@ -32,7 +32,7 @@ export class DifferenceMender {
   ) {}
 
   /** Returns the differences for which messages were sent. An attempt without such differences is recorded too. */
-  async mend(
+  async repair(
     saleId: string,
     found: readonly Difference[],
     by: { accountId: string; reason: string },
@@ -56,12 +56,12 @@ export class DifferenceMender {
       const rids = differences.map(({ subject }) => subject);
       for (const rid of await this.redis.republish(saleId, lane, rids)) confirmed.add(rid);
     }
-    const mended = [...resend, ...republish.filter(({ subject }) => confirmed.has(subject))];
+    const repaired = [...resend, ...republish.filter(({ subject }) => confirmed.has(subject))];
     this.log.info(
-      { saleId, actor: hashForLog(by.accountId), found: found.length, mended: mended.length },
+      { saleId, actor: hashForLog(by.accountId), found: found.length, mended: repaired.length },
       'differences between Redis and Postgres were mended',
     );
-    return mended;
+    return repaired;
   }
 
   /** Sends the present state in Postgres to Redis. It may be newer than the state that was compared. */

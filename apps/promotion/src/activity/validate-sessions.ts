@@ -15,9 +15,9 @@ import {
 } from '@floodgate/contracts';
 import { isoTime } from '@floodgate/platform';
 import { invalid } from '../sale/draft/sale-input.js';
-import { faultsOfSale, judgeSale, textOf } from '../sale/judge/judge-sale.js';
+import { faultsOfSale, validateSale, textOf } from '../sale/validation/validate-sale.js';
 import type { Sale } from '../sale/sale.js';
-import { isInReach, isOwner, judgeAction, type Changes } from '../sale/sale.transitions.js';
+import { isInReach, isOwner, checkAction, type Changes } from '../sale/sale.transitions.js';
 import type { ActivityInput } from './activity-input.js';
 import { noSuchActivity, revisionOf } from './activity.view.js';
 
@@ -31,7 +31,7 @@ const sizeOf = (sales: readonly Sale[]): number =>
  * Whether a merchant may make an activity of these sales. Refuses with `INVALID_REQUEST` and `errors`.
  * @param drafts the stored sales among `saleIds`
  */
-export function judgeMembers(
+export function validateMembers(
   { saleIds, activity }: Pick<ActivityInput, 'saleIds'> & { activity: Activity },
   drafts: readonly Sale[],
   copies: readonly Sale[],
@@ -84,9 +84,9 @@ const concerned: Record<ActivityAction, readonly StoredSaleState[]> = {
 
 /**
  * Returns the new fields of each session, null for those that the action does not concern. If one session is refused, all are: like a single
- * sale (`judgeAction`, `judgeSale`), or with `NOT_FOUND`.
+ * sale (`checkAction`, `validateSale`), or with `NOT_FOUND`.
  */
-export function judgeSessions(
+export function validateSessions(
   sales: readonly Sale[],
   { actor, action, reason, seenRevision, nowMs }: Omit<Ask<'move-activity'>, 'activityId'>,
 ): Outcome<(Changes | null)[]> {
@@ -107,13 +107,13 @@ export function judgeSessions(
   for (const sale of sales) {
     const isConcerned = concerned[action].includes(sale.state);
     // A rejected activity can be submitted again after a change of one session. The others need no change.
-    const judged = isConcerned
-      ? judgeAction(sale.state === 'REJECTED' ? { ...sale, state: 'DRAFT' } : sale, action, actor, reason, nowMs)
+    const validated = isConcerned
+      ? checkAction(sale.state === 'REJECTED' ? { ...sale, state: 'DRAFT' } : sale, action, actor, reason, nowMs)
       : accept(null);
-    if (!judged.ok) return { ...judged, detail: `Session ${sale.id}: ${judged.detail}` };
-    const refusal = judged.value && judgeSale(sale, judged.value, sales, nowMs);
+    if (!validated.ok) return { ...validated, detail: `Session ${sale.id}: ${validated.detail}` };
+    const refusal = validated.value && validateSale(sale, validated.value, sales, nowMs);
     if (refusal) return { ...refusal, detail: `Session ${sale.id}: ${refusal.detail}` };
-    changes.push(judged.value);
+    changes.push(validated.value);
   }
   if (changes.some((change) => change !== null)) return accept(changes);
   const state = saleStateAt(first, nowMs);

@@ -16,7 +16,7 @@ const forgetEveryMs = 60_000;
 
 /** Keeps the block list and the ended logins complete: loads all of both at the start, then the changes. */
 @Injectable()
-export class BlockListKeeper implements OnApplicationBootstrap {
+export class BlockListRefresher implements OnApplicationBootstrap {
   private forgottenMs = 0;
 
   constructor(

@@ -37,7 +37,7 @@ interface Shared {
  * only one process writes each step.
  */
 @Injectable()
-export class WaitingLineKeeper {
+export class WaitingLineService {
   /** The lines as they were last sent. They are used for metrics, and to restore lines that Redis has lost. */
   readonly known = new Map<string, WaitingLine>();
   /** See `Counter.stillSinceMs`. */
@@ -125,11 +125,11 @@ export class WaitingLineKeeper {
     if (!seen) return;
     const { reports, gone } = reportsIn(seen);
     const settings = settingsIn(seen, reports);
-    const judged = sum(reports, (report) => report.judged);
+    const decided = sum(reports, (report) => report.judged);
     const load: Load = {
       calls,
-      judged,
-      waitedMs: judged === 0 ? 0 : sum(reports, (report) => report.waitedMs * report.judged) / judged,
+      judged: decided,
+      waitedMs: decided === 0 ? 0 : sum(reports, (report) => report.waitedMs * report.judged) / decided,
       waiting: sum(reports, (report) => report.waiting),
       soon: sum(reports, ({ soon = 0 }) => soon),
       behindMs: this.lanes.behindMs(),

@@ -3,7 +3,7 @@ import type { WaitingLine } from '@floodgate/contracts';
 import { quicknet } from './beacon/beacon.chain.js';
 import { BeaconClient } from './beacon/beacon.client.js';
 import { WaitingLineDraw } from './waiting-line.draw.js';
-import { WaitingLineKeeper, partOf } from './waiting-line.keeper.js';
+import { WaitingLineService, partOf } from './waiting-line.service.js';
 
 const opensAtMs = 1_000_000;
 const waitingLine = (changes: Partial<WaitingLine> = {}) =>
@@ -39,7 +39,7 @@ async function moveWaitingLineOf(state: string, movedMs = 0): Promise<Record<str
     },
   };
   const nothing = () => undefined;
-  const keeper = new WaitingLineKeeper(
+  const service = new WaitingLineService(
     store as never,
     { drawIfDue: nothing, nameRound: () => ({}) } as never,
     { next: nothing, beginIfDue: nothing } as never,
@@ -54,8 +54,8 @@ async function moveWaitingLineOf(state: string, movedMs = 0): Promise<Record<str
     } as never,
     { publishStockUpdate: nothing } as never,
   );
-  keeper.note('Sale000001');
-  await keeper.run();
+  service.note('Sale000001');
+  await service.run();
   return written;
 }
 
@@ -85,16 +85,16 @@ it("an operator's stop and pace stay in force while no gateway reports, also in 
       forgetGateways: (names: string[]) => names.forEach((name) => fields.delete(name)),
     };
     const [recorder, lanes] = [{ next: () => undefined }, { all: () => [], behindMs: () => 0 }];
-    const keeper = new WaitingLineKeeper(
+    const service = new WaitingLineService(
       store as never,
       null as never,
       recorder as never,
       lanes as never,
       null as never,
     );
-    keeper.reported();
-    await keeper.run();
-    return { calling: keeper.shared.calling, pace: keeper.shared.pace.pace };
+    service.reported();
+    await service.run();
+    return { calling: service.shared.calling, pace: service.shared.pace.pace };
   };
   report(1_000, { calling: false, pace: 2 });
   for (const nowMs of [1_000, 5_000, 60_000])

@@ -21,7 +21,7 @@ export interface Surroundings {
 
 /**
  * All rules that concern several fields of a sale, or its activity. Every sale passes them before it is stored: a request's body in
- * `readSaleInput`, a stored sale in `judgeSale`.
+ * `readSaleInput`, a stored sale in `validateSale`.
  * @param sale lacks the fields that are malformed
  */
 export function saleFaults(

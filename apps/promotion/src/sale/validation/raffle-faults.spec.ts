@@ -8,7 +8,7 @@ import { editSale } from '../draft/edit-sale.js';
 import { copiedContent } from '../draft/new-draft.js';
 import { preflight } from '../preflight/preflight.js';
 import type { Sale } from '../sale.js';
-import { judgeSale } from './judge-sale.js';
+import { validateSale } from './validate-sale.js';
 
 const merchant: Actor = { accountId: 'merchant-1', roles: ['merchant'] };
 const { opensAtMs, closesAtMs } = draftSale();
@@ -37,7 +37,9 @@ describe('a raffle', () => {
 
   it('cannot be made of a session', () => {
     const session = draftSale({ activity: { id: 'Activity01', title: 'Happy hours' } });
-    expect(judgeSale(session, { mode: 'lottery', entriesCloseAtMs }, [], nowMs)?.detail).toMatch(/cannot be a session/);
+    expect(validateSale(session, { mode: 'lottery', entriesCloseAtMs }, [], nowMs)?.detail).toMatch(
+      /cannot be a session/,
+    );
   });
 
   it('loses its closing of entries if its draft becomes a race', () => {

@@ -6,7 +6,7 @@ import { editSale } from '../draft/edit-sale.js';
 import { copiedContent } from '../draft/new-draft.js';
 import type { Sale } from '../sale.js';
 import { saleView } from '../sale.view.js';
-import { judgeSale } from './judge-sale.js';
+import { validateSale } from './validate-sale.js';
 
 const merchant: Actor = { accountId: 'merchant-1', roles: ['merchant'] };
 const approver: Actor = { accountId: 'approver-1', roles: ['approver'] };
@@ -19,7 +19,7 @@ const items = draftSale().items.map(({ number: _, ...item }) => item);
 /** The sale after a change, as the store would write it; or the detail of the refusal. */
 function stored(sale: Sale, change: Outcome<Partial<Sale>>, sessions: Sale[] = []): Sale | string {
   if (!change.ok) return change.detail;
-  return judgeSale(sale, change.value, sessions, nowMs)?.detail ?? { ...sale, ...change.value };
+  return validateSale(sale, change.value, sessions, nowMs)?.detail ?? { ...sale, ...change.value };
 }
 const patched = (sale: Sale, patch: object, sessions: Sale[] = []) =>
   stored(sale, editSale(sale, patch, merchant, nowMs), sessions);
@@ -74,7 +74,9 @@ describe('a session of an activity with one session for each buyer', () => {
   it('can be edited with a fault that it had before, but not approved', () => {
     const sale = draftSale({ activity, returns: 'list' });
     expect(patched(sale, { title: 'Other' })).toMatchObject({ title: 'Other' });
-    expect(judgeSale({ ...sale, state: 'SUBMITTED' }, { state: 'APPROVED' }, [], nowMs)?.detail).toContain('/returns');
+    expect(validateSale({ ...sale, state: 'SUBMITTED' }, { state: 'APPROVED' }, [], nowMs)?.detail).toContain(
+      '/returns',
+    );
   });
 });
 

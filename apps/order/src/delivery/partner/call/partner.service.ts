@@ -14,7 +14,7 @@ type Answer = Outcome<View.PartnerOrderView[]>;
 
 /** Serves the calls of partners: first stores what the partner wants, then works on the order until the answer is due. */
 @Injectable()
-export class PartnerDesk {
+export class PartnerService {
   constructor(
     private readonly orders: PartnerOrderStore,
     private readonly offers: OfferStore,

@@ -42,7 +42,7 @@ const startStates: Record<Goal, readonly OrderState[]> = {
  * inventory rows, orders. Call it before your transaction locks an order row; otherwise transactions can deadlock.
  */
 @Injectable()
-export class Arbiter {
+export class PurchaseService {
   private readonly runner: SagaRunner<Purchase, PurchaseWork, ReleaseReason>;
 
   constructor(

@@ -27,7 +27,7 @@ const dayMs = 86_400_000;
 
 /** Runs comparisons in the background: each day, and when an auditor asks. */
 @Injectable()
-export class SettlementDesk {
+export class SettlementService {
   private readonly log = createLogger('settlement');
   private readonly running = new Map<string, Promise<void>>();
 
