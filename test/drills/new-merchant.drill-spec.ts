@@ -225,8 +225,10 @@ describe('promise: one person gets from an empty platform to the results of a sa
 
   step("the sale ends early, and the money of its result equals the provider's book", async () => {
     await confirm(page, 'End now');
-    const book = await new Sandbox(platform.run.sandboxPayment.url, secretsOf(platform).sandboxApiKey).book(saleId);
-    const paid = book.filter(({ state }) => state === 'captured');
+    const statement = await new Sandbox(platform.run.sandboxPayment.url, secretsOf(platform).sandboxApiKey).statement(
+      saleId,
+    );
+    const paid = statement.filter(({ state }) => state === 'captured');
     const kept = paid.reduce((sum, { amount, returned }) => sum + amount.amount - returned, 0);
     expect(kept).toBe(2 * 7_990);
     const figures = page.locator('.result-figures b');

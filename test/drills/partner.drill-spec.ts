@@ -37,10 +37,10 @@ describe("promise: each voucher is sold once, no paid voucher is missing, and th
   const pidOf = (name: string): number =>
     name === 'redis' ? platform.run.redis.pid : platform.run.services.find((service) => service.name === name)!.pid;
 
-  async function killInTurn(book: ReadonlyMap<string, Entry>): Promise<void> {
+  async function killInTurn(statement: ReadonlyMap<string, Entry>): Promise<void> {
     for (const [nth, name] of victims.entries()) {
       const soldMin = ((nth + 1) * orders) / (victims.length + 2);
-      await eventually(() => expect(book.size).toBeGreaterThan(soldMin), patiently);
+      await eventually(() => expect(statement.size).toBeGreaterThan(soldMin), patiently);
       const victim = pidOf(name);
       process.kill(victim, 'SIGKILL');
       await eventually(() => expect([0, victim]).not.toContain(pidOf(name)), patiently);
@@ -48,15 +48,15 @@ describe("promise: each voucher is sold once, no paid voucher is missing, and th
   }
 
   /** What the platform says of each order, in the form of the partner's book. */
-  async function ourBook(ids: readonly string[]): Promise<Map<string, Pick<Entry, 'codes' | 'refunded'>>> {
-    const book = new Map<string, Pick<Entry, 'codes' | 'refunded'>>();
+  async function ourRecords(ids: readonly string[]): Promise<Map<string, Pick<Entry, 'codes' | 'refunded'>>> {
+    const statement = new Map<string, Pick<Entry, 'codes' | 'refunded'>>();
     for (let at = 0; at < ids.length; at += 100)
       for (const { id, vouchers } of (await client.call('POST', 'query', { ids: ids.slice(at, at + 100) })).body.items)
-        book.set(id, {
+        statement.set(id, {
           codes: vouchers.map(({ code }: any) => code),
           refunded: vouchers.filter(({ state }: any) => state !== 'ISSUED').map(({ code }: any) => code),
         });
-    return book;
+    return statement;
   }
 
   /** By the partner's order: how many of our orders have their code, and the money that was not returned. */
@@ -109,7 +109,7 @@ describe("promise: each voucher is sold once, no paid voucher is missing, and th
       return vouchers > 0 ? [[id, [vouchers, vouchers * 990]]] : [];
     });
     await eventually(async () => expect(await kept()).toEqual(Object.fromEntries(valid)), { timeoutMs: 120_000 });
-    const ours = await ourBook([...partner.book.keys()]);
+    const ours = await ourRecords([...partner.book.keys()]);
     // A cancelled order may have got its codes just before, which are then refunded.
     const differs = ({ id, codes: got, refunded, failure }: Entry): boolean => {
       const our = ours.get(id)!;

@@ -198,9 +198,9 @@ describe('promise: a shop with only a mail server and a payment provider can sel
   );
 
   it(
-    "the receipt's sums equal the provider's book, the export and the proof",
+    "the receipt's sums equal the provider's statement, the export and the proof",
     step(async () => {
-      expect(await stripe.book(saleId)).toMatchObject([{ amount: eur(printed.total), returned: 0 }]);
+      expect(await stripe.statement(saleId)).toMatchObject([{ amount: eur(printed.total), returned: 0 }]);
 
       const start = { token: api.as('m-test', 'merchant'), key: randomUUID(), body: { format: 'csv' } };
       const file = `/order-exports/${expectStatus(202, await api.call('POST', '/v1/admin/order-exports', start)).id}`;
@@ -250,7 +250,7 @@ describe('promise: a shop with only a mail server and a payment provider can sel
       };
       expectStatus(202, await api.call('POST', `/v1/admin/orders/${order.id}/refund`, refund));
       expect(await open()).toEqual([]);
-      await eventually(async () => expect(await stripe.book(saleId)).toMatchObject([{ returned: printed.total }]));
+      await eventually(async () => expect(await stripe.statement(saleId)).toMatchObject([{ returned: printed.total }]));
     }),
     120_000,
   );

@@ -106,7 +106,7 @@ describe(`promise: after ${refunds} refunds, whole and partial, with crashes bet
   }
 
   async function refundByHand(sale: PaidSale, id: string, amount: number): Promise<number> {
-    const { paymentId } = (await dashboards.book(sale.id)).find(({ orderId }) => orderId === id)!;
+    const { paymentId } = (await dashboards.statement(sale.id)).find(({ orderId }) => orderId === id)!;
     return (await dashboards.refund(sale.provider, paymentId, amount)) ? amount : 0;
   }
 
@@ -153,13 +153,13 @@ describe(`promise: after ${refunds} refunds, whole and partial, with crashes bet
       const settlement = expectStatus<any>(200, await api.admin('auditor', 'GET', `/settlements/${sale.provider}`));
       expect([settlement.state, settlement.differences]).toEqual(['equal', []]);
     }, patiently);
-    const book = new Map((await dashboards.book(sale.id)).map((payment) => [payment.orderId, payment]));
+    const statement = new Map((await dashboards.statement(sale.id)).map((payment) => [payment.orderId, payment]));
     const states = new Set<string>();
     for (const [id, amount] of sale.returned) {
       const order = expectStatus<any>(200, await api.admin('operator', 'GET', `/orders/${id}`));
       const state = amount >= units * price ? 'RELEASED' : 'PAID';
-      expect([id, book.get(id)!.returned, order.state]).toEqual([id, Math.min(amount, units * price), state]);
-      expect([id, order.refund?.amount.amount ?? 0]).toEqual([id, book.get(id)!.returned]);
+      expect([id, statement.get(id)!.returned, order.state]).toEqual([id, Math.min(amount, units * price), state]);
+      expect([id, order.refund?.amount.amount ?? 0]).toEqual([id, statement.get(id)!.returned]);
       states.add(state);
     }
     // The run proves nothing about a state that no order has.

@@ -41,7 +41,7 @@ describe("promise: a merchant's machine can do what its key allows, and nothing 
     const planner = await newKey('Planner', 'manage-sales');
     const till = await newKey('Till', 'report-money', 'hand-over');
     const warehouse = await newKey('Warehouse', 'ship');
-    const books = await newKey('Books', 'read-orders');
+    const accounting = await newKey('Books', 'read-orders');
     const input = api.saleInput([{}], { merchantId, recipient: 'address' });
     const sale = expectStatus(201, await callAs(planner.secret, 'POST', '/sales', input));
     expectStatus(200, await callAs(planner.secret, 'POST', `/sales/${sale.id}/submit`));
@@ -80,7 +80,7 @@ describe("promise: a merchant's machine can do what its key allows, and nothing 
       expect((await callAs(warehouse.secret, 'POST', '/parcels?step=shipped', { parcels })).body.added).toBe(1),
     );
     await eventually(async () =>
-      expect((await callAs(books.secret, 'GET', '/events?after=0&limit=100')).body.items).toContainEqual(
+      expect((await callAs(accounting.secret, 'GET', '/events?after=0&limit=100')).body.items).toContainEqual(
         expect.objectContaining({ type: 'order.shipped' }),
       ),
     );

@@ -123,9 +123,9 @@ export function platformData({
         text.replaceAll(gatewayName, addresses.gateway).replaceAll(sandboxName, addresses.sandbox);
       await Promise.all([restorePostgres(addresses.postgres, local(postgres)), restoreRedis(addresses.redis, redis)]);
       mkdirSync(path.join(stateDir, 'sandbox'), { recursive: true });
-      const book = new DatabaseSync(path.join(stateDir, 'sandbox', 'book.sqlite'));
-      book.exec(local(sandbox));
-      book.close();
+      const database = new DatabaseSync(path.join(stateDir, 'sandbox', 'book.sqlite'));
+      database.exec(local(sandbox));
+      database.close();
     },
   };
 }

@@ -122,7 +122,7 @@ export const orderCases = (
     expect((await ended(0, refund)).out).toBe(out);
     expect((await ended(0, `orders show ${id}`)).out).toMatch(/^refund +2\.50 GBP, \d/m);
 
-    // All records agree about the refund: audit, export, and the provider's book.
+    // All records agree about the refund: audit, export, and the provider's statement.
     const [saleId, records] = [id.split('.')[0]!, path.join(dir, 'refunded')];
     const patiently = { timeoutMs: 60_000 };
     await eventually(async () => expect(await api.audit(saleId)).toMatchObject({ verdict: 'clean' }), patiently);

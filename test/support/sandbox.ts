@@ -1,5 +1,5 @@
 /** A payment in the records of the sandbox provider. */
-export interface BookedPayment {
+export interface StatementPayment {
   paymentId: string;
   orderId: string;
   state: 'open' | 'captured' | 'declined' | 'closed' | 'expired' | 'refunded';
@@ -22,10 +22,10 @@ export class Sandbox {
   }
 
   /** Returns every payment of a sale, also those at the wallets. Throws if the connection breaks, which a misbehaviour of the provider can cause. */
-  async book(saleId: string): Promise<BookedPayment[]> {
-    const found: BookedPayment[] = [];
+  async statement(saleId: string): Promise<StatementPayment[]> {
+    const found: StatementPayment[] = [];
     for (let cursor: string | null = null; ;) {
-      const page: { items: BookedPayment[]; nextCursor: string | null } = await this.call(
+      const page: { items: StatementPayment[]; nextCursor: string | null } = await this.call(
         'GET',
         `/v1/book?wallets=true&orderPrefix=${saleId}.${cursor === null ? '' : `&cursor=${cursor}`}`,
       );

@@ -1,8 +1,8 @@
 import { Module, StandardSchemaValidationPipe, type DynamicModule } from '@nestjs/common';
 import { APP_PIPE } from '@nestjs/core';
-import { Book } from './book/book.js';
-import { WebhookStore } from './book/webhook.store.js';
-import { PaymentStore } from './book/payment.store.js';
+import { SandboxDatabase } from './database/sandbox-database.js';
+import { WebhookStore } from './database/webhook.store.js';
+import { PaymentStore } from './database/payment.store.js';
 import { CallbackRelay } from './callback/callback.relay.js';
 import { Deliveries } from './callback/deliveries.js';
 import { CheckoutUrls } from './checkout/checkout-urls.js';
@@ -41,7 +41,7 @@ export class AppModule {
       ],
       providers: [
         { provide: APP_PIPE, useFactory: () => new StandardSchemaValidationPipe() },
-        { provide: Book, useFactory: () => new Book(config.BOOK_FILE) },
+        { provide: SandboxDatabase, useFactory: () => new SandboxDatabase(config.BOOK_FILE) },
         { provide: ApiKey, useFactory: () => new ApiKey(config.SANDBOX_API_KEY) },
         {
           provide: CheckoutUrls,
@@ -49,9 +49,13 @@ export class AppModule {
         },
         {
           provide: CallbackRelay,
-          useFactory: (book: Book, webhooks: WebhookStore, misbehaviour: Misbehaviour, deliveries: Deliveries) =>
-            new CallbackRelay(book, webhooks, misbehaviour, deliveries, config.SANDBOX_WEBHOOK_SECRET),
-          inject: [Book, WebhookStore, Misbehaviour, Deliveries],
+          useFactory: (
+            database: SandboxDatabase,
+            webhooks: WebhookStore,
+            misbehaviour: Misbehaviour,
+            deliveries: Deliveries,
+          ) => new CallbackRelay(database, webhooks, misbehaviour, deliveries, config.SANDBOX_WEBHOOK_SECRET),
+          inject: [SandboxDatabase, WebhookStore, Misbehaviour, Deliveries],
         },
         { provide: Wallets, useFactory: () => new Wallets(config.SANDBOX_WALLETS ?? null) },
         ...alipayParts.providers,

@@ -1,15 +1,15 @@
 import { Controller, Get, ServiceUnavailableException } from '@nestjs/common';
 import { Readiness } from '@floodgate/platform';
-import { Book } from './book/book.js';
+import { SandboxDatabase } from './database/sandbox-database.js';
 
 /** Health checks on the public port. They are needed when the provider runs without the platform. */
 @Controller()
 export class ReadinessController {
   constructor(
-    private readonly book: Book,
+    private readonly database: SandboxDatabase,
     readiness: Readiness,
   ) {
-    readiness.register('book', () => book.readable());
+    readiness.register('book', () => database.readable());
   }
 
   @Get('livez')
@@ -19,7 +19,7 @@ export class ReadinessController {
 
   @Get('readyz')
   ready(): object {
-    const dependencies = { book: this.book.readable() };
+    const dependencies = { book: this.database.readable() };
     if (!dependencies.book) throw new ServiceUnavailableException({ dependencies });
     return { dependencies };
   }

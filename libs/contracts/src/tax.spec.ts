@@ -3,7 +3,7 @@ import fc from 'fast-check';
 import { addTax, taxedLines, taxOf, type RatedOrder, type TaxedOrder, type TaxRow } from './tax.js';
 
 const line = (itemId: string, price: number, rate: number | null, quantity = 1) => ({ itemId, price, rate, quantity });
-const [shoe, book] = [line('shoe', 11_900, 19), line('book', 1_070, 7, 2)];
+const [shoe, novel] = [line('shoe', 11_900, 19), line('book', 1_070, 7, 2)];
 const sum = (numbers: readonly number[]): number => numbers.reduce((total, one) => total + one, 0);
 const priceOf = (lines: TaxedOrder['lines']): number => sum(lines.map(({ price, quantity }) => price * quantity));
 const orderOf = (lines: TaxedOrder['lines'], more: Partial<TaxedOrder> = {}): TaxedOrder => ({
@@ -21,7 +21,7 @@ describe('the tax of an order', () => {
   it.each<[string, TaxedOrder, string]>([
     [
       'has a row for each rate, the highest first',
-      orderOf([book, shoe]),
+      orderOf([novel, shoe]),
       '19: 10000 + 1900 = 11900, 7: 2000 + 140 = 2140',
     ],
     ['is rounded once for a rate, not for each line', orderOf([line('a', 3, 19), line('b', 3, 19)]), '19: 5 + 1 = 6'],
@@ -29,7 +29,7 @@ describe('the tax of an order', () => {
     ['is exact for a rate with decimals', orderOf([line('a', 10_770, 7.7)]), '7.7: 10000 + 770 = 10770'],
     ['tells a rate of 0 from none', orderOf([line('a', 5, null), line('b', 7, 0)]), '0: 7 + 0 = 7, null: 5 + 0 = 5'],
     ['is absent without any rate', orderOf([line('a', 5, null)]), ''],
-    ['shrinks with a discount', orderOf([book, shoe], { taken: 7_020 }), '19: 5000 + 950 = 5950, 7: 1000 + 70 = 1070'],
+    ['shrinks with a discount', orderOf([novel, shoe], { taken: 7_020 }), '19: 5000 + 950 = 5950, 7: 1000 + 70 = 1070'],
     ['ignores what a shop took beyond the price', orderOf([shoe], { taken: 12_500 }), '19: 10000 + 1900 = 11900'],
   ])('%s', (_, order, charged) => {
     expect(shown(taxOf(order), 'charged')).toBe(charged);
@@ -59,12 +59,12 @@ describe('the tax of an order', () => {
       '19: 0 + 0 = 0, 7: 1000 + 70 = 1070',
     ],
   ])('after a refund: %s', (_, more, refunded) => {
-    expect(shown(taxOf(orderOf([shoe, book], more)), 'refunded')).toBe(refunded);
+    expect(shown(taxOf(orderOf([shoe, novel], more)), 'refunded')).toBe(refunded);
   });
 
   it('is added over orders without rounding again', () => {
     const [small] = taxOf(orderOf([line('a', 3, 20)]));
-    const rows = addTax([{ ...small!, times: 3 }, ...taxOf(orderOf([book])), small!]);
+    const rows = addTax([{ ...small!, times: 3 }, ...taxOf(orderOf([novel])), small!]);
     expect(shown(rows, 'kept')).toBe('20: 8 + 4 = 12, 7: 2000 + 140 = 2140');
   });
 });

@@ -170,7 +170,7 @@ export abstract class PaymentProvider {
   abstract refund(paymentId: string, refundId: string, amount?: Money): Promise<ProviderPayment>;
 
   /** Every payment whose order id starts with the prefix. Throws {@link ProviderUnavailableError}. */
-  abstract book(orderPrefix: string): AsyncIterable<ProviderPayment>;
+  abstract statement(orderPrefix: string): AsyncIterable<ProviderPayment>;
 
   /**
    * The webhook in a callback, or why it is not valid. `headers` in lower case; `body` as received. Throws {@link

@@ -64,7 +64,7 @@ export function postgresSteps(state: State, party: Party, at: number, has: Has):
   if (party.kind === 'wish' && row === 'none' && !has('a wish gets only a unit that came back') && free(state) > 0)
     steps.push({ name: `${name}: the wish gets a free unit`, to: serve(state, at, [syncOf(1, true)]) });
   if (party.kind === 'operator' && !has('a take-back reserves in Redis first') && row === 'none' && free(state) > 0) {
-    steps.push({ name: `${name}: takes a unit back in Postgres first`, to: book(state, party, at, has) });
+    steps.push({ name: `${name}: takes a unit back in Postgres first`, to: record(state, party, at, has) });
   }
   return steps;
 }
@@ -90,7 +90,7 @@ function decide(state: State, party: Party, at: number, has: Has): State {
   const arrived = { ...party, queued };
   if (free(state) < 1 && (has('the arbiter checks the stock') || party.kind === 'operator'))
     return change(state, at, { queued, row: 'rejected', version: 1, syncs: [...party.syncs, syncOf(1, false)] });
-  if (party.kind === 'operator') return book(state, arrived, at, has);
+  if (party.kind === 'operator') return record(state, arrived, at, has);
   return change(
     state,
     at,
@@ -100,7 +100,7 @@ function decide(state: State, party: Party, at: number, has: Has): State {
 }
 
 /** Reduces the allotment, and releases the units in Redis. */
-function book(state: State, party: Party, at: number, has: Has): State {
+function record(state: State, party: Party, at: number, has: Has): State {
   const allotment = { units: state.allotment.units - 1, version: state.allotment.version + 1 };
   const row: Holding = { version: 1, holds: false };
   const together: Sync[] = [{ row, allotment }];

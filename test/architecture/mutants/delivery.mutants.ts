@@ -190,7 +190,7 @@ export const deliveryMutants: readonly Mutant[] = [
     file: 'apps/order/src/delivery/hand-over/hand-over-order.ts',
     find: 'move.causeId === receipt ||',
     replace: 'move.causeId !== null ||',
-    test: { path: 'test/e2e/walk/walk.e2e-spec.ts', name: 'the platform agrees with the books of scripted walks' },
+    test: { path: 'test/e2e/walk/walk.e2e-spec.ts', name: 'the platform agrees with the records of scripted walks' },
   },
   {
     name: 'refund-takes-back-hand-over-answer',
@@ -388,7 +388,7 @@ export const deliveryMutants: readonly Mutant[] = [
     file: 'apps/order/src/purchase/steps/claim-codes.ts',
     find: 'if (spareIds.length === 0) return [];',
     replace: 'if (spareIds.length >= 0) return [];',
-    test: { path: 'test/e2e/walk/walk.e2e-spec.ts', name: 'the platform agrees with the books of scripted walks' },
+    test: { path: 'test/e2e/walk/walk.e2e-spec.ts', name: 'the platform agrees with the records of scripted walks' },
   },
   {
     name: 'douyin-unsettled-purged',
@@ -447,7 +447,7 @@ export const deliveryMutants: readonly Mutant[] = [
   {
     name: 'added-unit-without-code',
     guard: 'a sale with all codes gets no unit without one',
-    file: 'apps/order/src/stock/stock-change/stock.booking.ts',
+    file: 'apps/order/src/stock/stock-change/stock-recorder.ts',
     find: 'if (missing > 0) throw',
     replace: 'if (missing < 0) throw',
     test: { path: 'apps/order/src/stock/codes/unsold/unsold-codes.int-spec.ts', name: 'gets no unit without one' },

@@ -140,7 +140,7 @@ export const fairLineMutants: readonly Mutant[] = [
   {
     name: 'added-units-pass-the-list',
     guard: 'added units and waves go to the waitlist first',
-    file: 'apps/order/src/stock/stock-change/stock.booking.ts',
+    file: 'apps/order/src/stock/stock-change/stock-recorder.ts',
     find: 'if (lanes === 1) await',
     replace: 'if (lanes === 0) await',
     test: {

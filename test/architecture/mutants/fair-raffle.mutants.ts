@@ -169,7 +169,7 @@ export const fairRaffleMutants: readonly Mutant[] = [
     file: 'apps/order/src/purchase/raffle/grant-units.ts',
     find: 'ORDER BY e.number LIMIT',
     replace: 'ORDER BY e.number DESC LIMIT',
-    test: { path: 'test/e2e/walk/walk.e2e-spec.ts', name: 'the platform agrees with the books of scripted walks' },
+    test: { path: 'test/e2e/walk/walk.e2e-spec.ts', name: 'the platform agrees with the records of scripted walks' },
   },
   {
     name: 'path-ends-in-its-block',

@@ -79,7 +79,7 @@ export const paymentsMutants: readonly Mutant[] = [
   {
     name: 'late-money-settled-twice',
     guard: 'a late payment is settled once',
-    file: 'apps/order/src/payment/late-money/late-money.books.ts',
+    file: 'apps/order/src/payment/late-money/late-money.records.ts',
     find: 'if (!(await this.rows.isWaiting(tx, late.paymentId))) return null;',
     replace: '',
     test: {

@@ -150,7 +150,7 @@ export const pricesMutants: readonly Mutant[] = [
     file: 'apps/order/src/stock/offer/offer.sql.ts',
     find: 'AND item_id = ${itemId} AND from_at <= ${offeredAtSql(order)}',
     replace: 'AND item_id = ${itemId}',
-    test: { path: 'test/e2e/walk/walk.e2e-spec.ts', name: 'the platform agrees with the books of scripted walks' },
+    test: { path: 'test/e2e/walk/walk.e2e-spec.ts', name: 'the platform agrees with the records of scripted walks' },
   },
   {
     name: 'late-terms-miss-their-order',

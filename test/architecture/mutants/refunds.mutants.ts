@@ -75,7 +75,7 @@ export const refundsMutants: readonly Mutant[] = [
   {
     name: 'partner-refund-beside-till',
     guard: 'a refund waits for a till that redeems the same voucher',
-    file: 'apps/order/src/delivery/partner/order/voucher.booking.ts',
+    file: 'apps/order/src/delivery/partner/order/voucher-recorder.ts',
     find: 'await this.orders.lockAll(tx, saleId, rids);',
     replace: '',
     test: {
@@ -105,7 +105,7 @@ export const refundsMutants: readonly Mutant[] = [
   {
     name: 'failed-refund-reopens-another',
     guard: 'the webhook of a failed refund reopens only that refund',
-    file: 'apps/order/src/payment/books/note-refunds.ts',
+    file: 'apps/order/src/payment/money-records/note-refunds.ts',
     find: 'THEN number = $3 AND failures = $5',
     replace: 'THEN $5::int >= 0',
     test: {
@@ -116,7 +116,7 @@ export const refundsMutants: readonly Mutant[] = [
   {
     name: 'surplus-uses-up-the-price',
     guard: "a shop's payment is refunded only when all that the shop took is back",
-    file: 'apps/order/src/payment/books/outside-money.store.ts',
+    file: 'apps/order/src/payment/money-records/outside-money.store.ts',
     find: '$3::bigint < taken THEN',
     replace: '$3::bigint < least(taken, b.amount) THEN',
     test: { path: 'apps/order/src/purchase/money/order-money.int-spec.ts', name: 'staff return the surplus' },
@@ -124,7 +124,7 @@ export const refundsMutants: readonly Mutant[] = [
   {
     name: 'refused-refund-repeated-for-ever',
     guard: 'a refund goes to staff after many refusals',
-    file: 'apps/order/src/payment/books/refund.store.ts',
+    file: 'apps/order/src/payment/money-records/refund.store.ts',
     find: 'SET refusals = refusals + 1',
     replace: 'SET refusals = refusals',
     test: {
@@ -149,7 +149,7 @@ export const refundsMutants: readonly Mutant[] = [
     file: 'apps/order/src/payment/closing/buyer-withdrawal/assign-units.ts',
     find: 'declared.filter(({ answeredAtMs }) => answeredAtMs === null)',
     replace: 'declared',
-    test: { path: 'test/e2e/walk/walk.e2e-spec.ts', name: 'the platform agrees with the books of scripted walks' },
+    test: { path: 'test/e2e/walk/walk.e2e-spec.ts', name: 'the platform agrees with the records of scripted walks' },
   },
   {
     name: 'withdrawal-settled-twice',
@@ -201,7 +201,7 @@ export const refundsMutants: readonly Mutant[] = [
     file: 'apps/order/src/payment/closing/buyer-withdrawal/withdrawal-settlement.ts',
     find: '(await moneyLeftOf(tx, order)) > 0;',
     replace: '(await moneyLeftOf(tx, order)) < 0;',
-    test: { path: 'test/e2e/walk/walk.e2e-spec.ts', name: 'the platform agrees with the books of scripted walks' },
+    test: { path: 'test/e2e/walk/walk.e2e-spec.ts', name: 'the platform agrees with the records of scripted walks' },
   },
   {
     name: 'fee-refunded-twice',
@@ -239,7 +239,7 @@ export const refundsMutants: readonly Mutant[] = [
     file: 'apps/order/src/payment/closing/refund/start-refund.ts',
     find: '!payment || part.amount === 0 || rest === 0',
     replace: 'items.length > 0',
-    test: { path: 'test/e2e/walk/walk.e2e-spec.ts', name: 'the platform agrees with the books of scripted walks' },
+    test: { path: 'test/e2e/walk/walk.e2e-spec.ts', name: 'the platform agrees with the records of scripted walks' },
   },
   {
     name: 'withdrawal-refunds-shipped-order',
@@ -361,13 +361,13 @@ export const refundsMutants: readonly Mutant[] = [
   },
   {
     name: 'test-payment-hidden-before-refund',
-    guard: "the provider's books show a test payment that was not refunded",
+    guard: "the provider's statement show a test payment that was not refunded",
     file: 'apps/order/src/payment/settlement/settlement-records.store.ts',
     find: ' AND t.refunded_at IS NOT NULL',
     replace: '',
     test: {
       path: 'apps/order/src/payment/test-payment/test-payment.int-spec.ts',
-      name: "is a difference in the provider's books only until it is refunded",
+      name: "is a difference in the provider's statement only until it is refunded",
     },
   },
   {

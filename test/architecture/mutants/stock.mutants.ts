@@ -136,7 +136,7 @@ export const stockMutants: readonly Mutant[] = [
     file: 'apps/order/src/purchase/ending/drop-units.ts',
     find: 'const freed = areMissing ?',
     replace: 'const freed = areMissing || rid ?',
-    test: { path: 'test/e2e/walk/walk.e2e-spec.ts', name: 'the platform agrees with the books of scripted walks' },
+    test: { path: 'test/e2e/walk/walk.e2e-spec.ts', name: 'the platform agrees with the records of scripted walks' },
   },
   {
     name: 'left-unit-sold-again',
@@ -166,7 +166,7 @@ export const stockMutants: readonly Mutant[] = [
     file: 'apps/order/src/purchase/ending/order-ending.ts',
     find: 'Math.min(ordered, out + unitsOf(',
     replace: 'Math.min(ordered, unitsOf(',
-    test: { path: 'test/e2e/walk/walk.e2e-spec.ts', name: 'the platform agrees with the books of scripted walks' },
+    test: { path: 'test/e2e/walk/walk.e2e-spec.ts', name: 'the platform agrees with the records of scripted walks' },
   },
   {
     name: 'no-compare-and-set',
@@ -372,16 +372,16 @@ export const stockMutants: readonly Mutant[] = [
     file: 'apps/order/src/stock/stock-change/pass-on-units.job.ts',
     find: 'await this.booking.passOut(tx, change, { lanes, isArchived });',
     replace: '',
-    test: { path: 'test/e2e/walk/walk.e2e-spec.ts', name: 'the platform agrees with the books of scripted walks' },
+    test: { path: 'test/e2e/walk/walk.e2e-spec.ts', name: 'the platform agrees with the records of scripted walks' },
   },
   {
     name: 'transfer-makes-units',
     guard: 'units that are added to a lane are removed from another one',
-    file: 'apps/order/src/stock/stock-change/transfer.booking.ts',
+    file: 'apps/order/src/stock/stock-change/transfer-recorder.ts',
     find: "[{ ...moved, lane, entry: 'STOCK_OUT' }, { ...moved, lane: toLane, entry: 'STOCK_IN' }]",
     replace: "[{ ...moved, lane: toLane, entry: 'STOCK_IN' }]",
     test: {
-      path: 'apps/order/src/stock/stock-change/transfer.booking.int-spec.ts',
+      path: 'apps/order/src/stock/stock-change/transfer-recorder.int-spec.ts',
       name: 'moves the units once, with entries of the same id in both lanes',
     },
   },

@@ -2,22 +2,22 @@ import { parse } from 'csv-parse/sync';
 import { hasGoodsToShip } from './acts/delivery.acts.js';
 import { returnedOf } from './acts/money.acts.js';
 
-import { hasAccount, isVoucher, priceOf, sum, takesOwnMoney } from './books.js';
-import type { Item, Order, Session } from './books.js';
+import { hasAccount, isVoucher, priceOf, sum, takesOwnMoney } from './records.js';
+import type { Item, Order, Session } from './records.js';
 import { hasEnded, haveGoodsLeft, isStanding, keptOf, paidFor, payerOf, redeemedOf, toShip, usable } from './fate.js';
 import { offeredItems, offerRule } from './offers.js';
 import { asBuyer, type Scene } from './purchase.js';
 import { awaited, same } from './waiting.js';
 
-// Each function compares the books with one thing that the platform shows.
+// Each function compares the records with one thing that the platform shows.
 
-const paidOrders = ({ books }: Scene, session?: Session): Order[] =>
-  books.orders.filter((order) => order.state === 'paid' && (session === undefined || order.session === session));
+const paidOrders = ({ records }: Scene, session?: Session): Order[] =>
+  records.orders.filter((order) => order.state === 'paid' && (session === undefined || order.session === session));
 
-/** What each buyer has paid and not got back, by the books of the providers, the shop, the partner and staff. */
-export async function compareMoney({ books, dashboards }: Scene): Promise<void> {
-  const online = (await Promise.all(books.sessions.map(({ id }) => dashboards.book(id)))).flat();
-  for (const order of books.orders) {
+/** What each buyer has paid and not got back, by the records of the providers, the shop, the partner and staff. */
+export async function compareMoney({ records, dashboards }: Scene): Promise<void> {
+  const online = (await Promise.all(records.sessions.map(({ id }) => dashboards.statement(id)))).flat();
+  for (const order of records.orders) {
     const atProviders = online
       .filter(({ orderId }) => orderId === order.id)
       .map(({ amount, returned }) => amount.amount - returned);
@@ -31,8 +31,8 @@ export async function compareMoney({ books, dashboards }: Scene): Promise<void> 
   }
 }
 
-export async function compareOrders({ caller, cast, books }: Scene): Promise<void> {
-  for (const order of books.orders) {
+export async function compareOrders({ caller, cast, records }: Scene): Promise<void> {
+  for (const order of records.orders) {
     const shown = await caller.read(cast.merchant, 'getStaffOrder', { at: [order.id] });
     const waiting = shown.refunds.filter(({ madeAt }: any) => madeAt === null).length;
     const state = { stands: shown.state !== 'RELEASED', refunding: shown.refunding, waiting };
@@ -75,8 +75,8 @@ function compareLine(order: Order, item: Item, line: any): void {
   awaited(line.out >= min && line.out <= max, rule, `${line.out} ${subject} are out, by the books ${min} to ${max}`);
 }
 
-export async function compareCodes({ caller, books }: Scene): Promise<void> {
-  for (const order of books.orders.filter((one) => hasAccount(one) && isStanding(one) && one.items.some(isVoucher))) {
+export async function compareCodes({ caller, records }: Scene): Promise<void> {
+  for (const order of records.orders.filter((one) => hasAccount(one) && isStanding(one) && one.items.some(isVoucher))) {
     const { items } = await caller.read(asBuyer(order.buyer), 'getOrder', { at: [order.id] });
     same(
       'a buyer sees only codes that are used or still valid',
@@ -88,10 +88,10 @@ export async function compareCodes({ caller, books }: Scene): Promise<void> {
 }
 
 export async function compareLists(scene: Scene): Promise<void> {
-  const { caller, cast, books } = scene;
+  const { caller, cast, records } = scene;
   const namesIn = async (query: Record<string, string>): Promise<string[]> => {
     const { items } = await caller.read(cast.merchant, 'listSoldOrders', { query: { ...query, limit: '100' } });
-    return items.map((one: any) => books.orders.find(({ id }) => id === one.id)?.name ?? one.id).toSorted();
+    return items.map((one: any) => records.orders.find(({ id }) => id === one.id)?.name ?? one.id).toSorted();
   };
   const names = (fits: (order: Order) => boolean): string[] =>
     paidOrders(scene)
@@ -105,7 +105,7 @@ export async function compareLists(scene: Scene): Promise<void> {
     ...(await namesIn({ state: 'PAID', delivery: 'packed' })),
   ].toSorted();
   same('the list to ship has the orders with goods that are owed', 'to ship', open, names(hasGoodsToShip));
-  for (const session of books.sessions) {
+  for (const session of records.sessions) {
     const { items } = await caller.read(cast.merchant, 'countSoldItems', { at: [session.id] });
     for (const [product, itemId] of session.itemIds) {
       const owed = paidOrders(scene, session).flatMap((order) =>
@@ -119,7 +119,7 @@ export async function compareLists(scene: Scene): Promise<void> {
 
 /** The report counts an order with its price, also if the shop gave a coupon. */
 export async function compareReport(scene: Scene): Promise<void> {
-  for (const session of scene.books.sessions) {
+  for (const session of scene.records.sessions) {
     const { funnel, amount, refunded, money, shipping } = await scene.caller.read(
       scene.cast.merchant,
       'getSaleReport',
@@ -128,7 +128,7 @@ export async function compareReport(scene: Scene): Promise<void> {
       },
     );
     const standing = paidOrders(scene, session).filter(isStanding);
-    const booked = {
+    const recorded = {
       paid: standing.length,
       amount: sum(standing.map(priceOf)),
       refunded: sum(standing.map(refundedOf)),
@@ -138,7 +138,7 @@ export async function compareReport(scene: Scene): Promise<void> {
       'the report has the right sums',
       session.name,
       { paid: funnel.paid, amount: amount.amount, refunded: refunded.amount, shipping: shipping?.amount ?? 0 },
-      booked,
+      recorded,
     );
     same('the report has the right sums', session.name, amountsIn(money), moneyOf(paidOrders(scene, session)));
   }

@@ -7,8 +7,8 @@ import { takeEntryBack } from './acts/raffle.acts.js';
 import { finishRefusedRefunds } from './acts/refusal.acts.js';
 import { passesUnitsOn, uploadAgain, vouchers } from './acts/sale.acts.js';
 import { settle } from './acts/withdrawal.acts.js';
-import { isOver, takesOwnMoney } from './books.js';
-import type { Product, Session } from './books.js';
+import { isOver, takesOwnMoney } from './records.js';
+import type { Product, Session } from './records.js';
 import { Caller, type Stage } from './caller.js';
 import {
   compareCodes,
@@ -34,7 +34,7 @@ import type { World } from './world.js';
 
 type Phase = (scene: Scene, story: string[]) => Promise<void>;
 
-/** These finish all open business, sell what is left, and compare the books with the platform. */
+/** These finish all open business, sell what is left, and compare the records with the platform. */
 export const closingPhases: readonly Phase[] = [
   passOnFreeUnits,
   endOpenOrders,
@@ -85,7 +85,7 @@ export async function runPhases(
   }
 }
 
-const free = ({ books, features }: World, product: Product) => freeOf(books, product, features.codes === 'spare');
+const free = ({ records, features }: World, product: Product) => freeOf(records, product, features.codes === 'spare');
 
 /** The units of a refunded order are free only when its money is back. Then they must reach the buyers who wait. */
 async function passOnFreeUnits(scene: Scene): Promise<void> {
@@ -94,9 +94,9 @@ async function passOnFreeUnits(scene: Scene): Promise<void> {
   await serveEntries(scene);
 }
 
-/** No waitlist entry may wait while a unit is free. The books can tell only in a single sale, because they count all sessions together. */
+/** No waitlist entry may wait while a unit is free. The records can tell only in a single sale, because they count all sessions together. */
 async function serveWaitlist(scene: Scene): Promise<void> {
-  const { waitlist, sessions } = scene.books;
+  const { waitlist, sessions } = scene.records;
   for (const waitlistEntry of waitlist) if (waitlistEntry.isWaiting) await lookAtWaitlistEntry(scene, waitlistEntry);
   if (sessions.length > 1 || sessions.some(isOver)) return;
   for (const { name, product } of waitlist.filter(({ isWaiting }) => isWaiting))
@@ -108,7 +108,7 @@ async function serveWaitlist(scene: Scene): Promise<void> {
 }
 
 async function endOpenOrders(scene: Scene): Promise<void> {
-  const { waitlist, preOrders, orders } = scene.books;
+  const { waitlist, preOrders, orders } = scene.records;
   for (const waitlistEntry of waitlist) if (waitlistEntry.isWaiting) await leaveWaitlist(scene, waitlistEntry);
   if (openSessions(scene).length > 0) for (const entry of waitingEntries(scene)) await takeEntryBack(scene, entry);
   for (const preOrder of preOrders) if (preOrder.isOpen) await cancelPreOrder(scene, preOrder);
@@ -124,7 +124,7 @@ async function settleMoney(scene: Scene): Promise<void> {
 /** Providers, the shop and the partner return what they are told to. */
 async function finishRefunds(scene: Scene): Promise<void> {
   await finishRefusedRefunds(scene);
-  for (const order of scene.books.orders.filter(({ payments }) => payments.some(takesOwnMoney))) {
+  for (const order of scene.records.orders.filter(({ payments }) => payments.some(takesOwnMoney))) {
     const payer = payerOf(order);
     if (payer?.takenBy === 'partner' && hasEnded(order) && !payer.isReturned) await returnAll(scene, order);
     await returnMoney(scene, order, false);
@@ -133,23 +133,23 @@ async function finishRefunds(scene: Scene): Promise<void> {
 
 /** The merchant does all that To do asks for. */
 async function settleWithdrawals(scene: Scene, story: string[]): Promise<void> {
-  for (const order of scene.books.orders)
+  for (const order of scene.records.orders)
     while (hasOpenWithdrawal(order)) {
       const outcome = await settle(scene, order, false);
       story.push(`at the end the merchant settles a withdrawal from ${order.name}: ${outcome}`);
       demand(outcome !== 'nothing is due', 'an open withdrawal can be settled', order.name);
     }
-  if (scene.books.orders.some(({ withdrawals }) => withdrawals.length > 0)) await settleMoney(scene);
+  if (scene.records.orders.some(({ withdrawals }) => withdrawals.length > 0)) await settleMoney(scene);
 }
 
 async function uploadCodesAgain(scene: Scene): Promise<void> {
   for (const product of vouchers(scene)) await uploadAgain(scene, product);
 }
 
-/** New buyers buy until nothing is left. They must get all units that are free by the books, and no other. */
+/** New buyers buy until nothing is left. They must get all units that are free by the records, and no other. */
 async function sellTheRest(scene: Scene, story: string[]): Promise<void> {
-  const { caller, cast, books } = scene;
-  const selling = books.raffle ? [] : openSessions(scene);
+  const { caller, cast, records } = scene;
+  const selling = records.raffle ? [] : openSessions(scene);
   for (const session of selling) {
     const { items } = await caller.read(cast.auditor, 'auditSale', { at: [session.id] });
     for (const [product, itemId] of session.itemIds) {
@@ -158,9 +158,9 @@ async function sellTheRest(scene: Scene, story: string[]): Promise<void> {
     }
   }
   // Units of a session that is over can be bought only if the next one gets them.
-  const [first, last] = [books.sessions[0]!, books.sessions.at(-1)!];
+  const [first, last] = [records.sessions[0]!, records.sessions.at(-1)!];
   const areAllOffered = selling.includes(last) && (!isOver(first) || (!first.isWithdrawn && passesUnitsOn(scene)));
-  for (const product of books.products) {
+  for (const product of records.products) {
     const [min, max] = free(scene, product);
     demand(max >= 0, 'no unit is sold twice', `buyers have got ${-max} ${product.name} more than there were`);
     awaited(min === 0 || !areAllOffered, 'each free unit can be bought', `${min} ${product.name} are not offered`);
@@ -184,7 +184,7 @@ async function buy(scene: Scene, session: Session, product: Product, units: numb
 
 /** The merchant can ship all that is owed, no goods are collected twice, and the till accepts exactly the codes that are paid and unused. */
 async function deliverTheRest(scene: Scene): Promise<void> {
-  for (const order of scene.books.orders) {
+  for (const order of scene.records.orders) {
     // An erasure removes the receipt, by which a second till is told from the first.
     if (order.isHandedOver && !order.isErased) await collectAgain(scene, order);
     if (hasGoodsToShip(order)) {

@@ -1,10 +1,10 @@
-import { isOver, isVoucher, priceOf, sum, takesOwnMoney } from './books.js';
-import type { Books, Item, Order, Payment, Product } from './books.js';
+import { isOver, isVoucher, priceOf, sum, takesOwnMoney } from './records.js';
+import type { Records, Item, Order, Payment, Product } from './records.js';
 import { shippingTerms, type Features } from './features.js';
 
 // The rules of docs/build/payments.md, written a second time. This file imports nothing of the platform, so a wrong rule there is not wrong here.
 
-/** The least and the most. They differ where the books cannot know which of two events the platform has handled first. */
+/** The least and the most. They differ where the records cannot know which of two events the platform has handled first. */
 export type Range = readonly [min: number, max: number];
 
 /** The shipping fee of an order with these items. */
@@ -61,12 +61,12 @@ export function keptOf(order: Order): number {
 }
 
 /** The units of a product that can still be sold, in all sessions. A negative maximum means that a unit was sold twice. */
-export function freeOf(books: Books, product: Product, hasSpareCodes: boolean): Range {
-  const gone = books.orders.flatMap((order) =>
+export function freeOf(records: Records, product: Product, hasSpareCodes: boolean): Range {
+  const gone = records.orders.flatMap((order) =>
     order.items.filter((item) => item.product === product).map((item) => goneOf(order, item)),
   );
-  const held = sum(books.preOrders.filter((one) => one.isOpen && one.product === product).map((one) => one.quantity));
-  const lostWaves = sum(books.sessions.filter(isOver).map(({ waveUnits }) => waveUnits));
+  const held = sum(records.preOrders.filter((one) => one.isOpen && one.product === product).map((one) => one.quantity));
+  const lostWaves = sum(records.sessions.filter(isOver).map(({ waveUnits }) => waveUnits));
   const min = product.units - lostWaves - held - sum(gone.map(([, most]) => most));
   // A voucher without a code may be written off.
   const isSure = product.kind === 'goods' || hasSpareCodes;

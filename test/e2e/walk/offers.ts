@@ -1,8 +1,8 @@
 import { isDeepStrictEqual } from 'node:util';
 import { orderNumber } from '@floodgate/contracts';
 import { readMail } from '../../../tools/local-platform/src/mailbox/read-mail.js';
-import { hasAccount, priceOf } from './books.js';
-import type { Offer, OfferChange, Order, Session } from './books.js';
+import { hasAccount, priceOf } from './records.js';
+import type { Offer, OfferChange, Order, Session } from './records.js';
 import { feeOf } from './fate.js';
 import type { Scene } from './purchase.js';
 import { awaited, same } from './waiting.js';
@@ -75,12 +75,12 @@ export function agreedOffer(
 export const offeredItems = ({ items }: Order, offer: Offer) => items.map(({ itemId }) => offer.items.get(itemId)!);
 
 export async function compareOffers(scene: Scene): Promise<void> {
-  for (const order of scene.books.orders) {
+  for (const order of scene.records.orders) {
     const { offer, name } = order;
     if (!offer) continue;
-    const compare = (what: string, shown: any, fields: object, booked: object): void => {
+    const compare = (what: string, shown: any, fields: object, recorded: object): void => {
       const items = shown.items.map(({ title, price }: any) => ({ title, price: price.amount }));
-      same(offerRule, `${what} ${name}`, { items, ...fields }, { items: offeredItems(order, offer), ...booked });
+      same(offerRule, `${what} ${name}`, { items, ...fields }, { items: offeredItems(order, offer), ...recorded });
     };
     const at = [order.id];
     const shown = await scene.caller.read(scene.cast.merchant, 'getStaffOrder', { at });

@@ -13,7 +13,7 @@ export interface Page {
   readonly url: string;
 }
 
-/** `reference`: the id of the payment in the provider's book. A wallet may have several for one payment of ours. */
+/** `reference`: the id of the payment in the provider's statement. A wallet may have several for one payment of ours. */
 export interface Pressed {
   readonly provider: ProviderName;
   readonly reference: string;

@@ -3,40 +3,40 @@ import { appendFileSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from 
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { promisify } from 'node:util';
-import { isOver, sum, type Session } from './books.js';
+import { isOver, sum, type Session } from './records.js';
 import { freeOf } from './fate.js';
 import type { Scene } from './purchase.js';
 import { awaited, demand } from './waiting.js';
 
 const verifier = path.resolve(import.meta.dirname, '../../../tools/verify.mjs');
 
-/** The audit of each session is clean, and has the free units of the books. */
-export async function compareAudit({ caller, cast, books, features }: Scene): Promise<void> {
+/** The audit of each session is clean, and has the free units of the records. */
+export async function compareAudit({ caller, cast, records, features }: Scene): Promise<void> {
   const items: { itemId: string; available: number }[] = [];
-  for (const session of books.sessions) {
+  for (const session of records.sessions) {
     const audit = await caller.read(cast.auditor, 'auditSale', { at: [session.id] });
     awaited(audit.verdict === 'clean', 'the audit is clean', `${session.name}: ${JSON.stringify(audit)}`);
     items.push(...audit.items);
   }
-  for (const product of books.products) {
+  for (const product of records.products) {
     const freeIn = (session: Session): number =>
       items.find(({ itemId }) => itemId === session.itemIds.get(product))!.available;
-    const [min, max] = freeOf(books, product, features.codes === 'spare');
-    const offered = sum(books.sessions.filter((session) => !isOver(session)).map(freeIn));
+    const [min, max] = freeOf(records, product, features.codes === 'spare');
+    const offered = sum(records.sessions.filter((session) => !isOver(session)).map(freeIn));
     awaited(
       offered <= max,
       'no unit is sold twice',
       `${offered} ${product.name} are on offer, by the books at most ${max}`,
     );
-    const shown = sum(books.sessions.map(freeIn));
+    const shown = sum(records.sessions.map(freeIn));
     const detail = `${shown} ${product.name} are free, by the books ${min} to ${max}`;
     awaited(shown >= min && shown <= max, 'the stock has the units that no buyer has', detail);
   }
 }
 
 /** The verifier accepts the export of each session. */
-export async function compareProof({ caller, cast, books }: Scene): Promise<void> {
-  for (const { id, name } of books.sessions) {
+export async function compareProof({ caller, cast, records }: Scene): Promise<void> {
+  for (const { id, name } of records.sessions) {
     const output = await verifierOutput((cursor) =>
       caller.read(cast.auditor, 'exportSale', { at: [id], query: cursor ? { cursor } : {} }),
     );

@@ -1,7 +1,7 @@
 import { randomUUID } from 'node:crypto';
 import { providerNames, type ProviderName } from '../../support/payments/dashboards.js';
-import { addPayment, isVoucher, priceOf, withoutPin } from './books.js';
-import type { Item, Offer, Order, Product, Session } from './books.js';
+import { addPayment, isVoucher, priceOf, withoutPin } from './records.js';
+import type { Item, Offer, Order, Product, Session } from './records.js';
 import type { Actor, Answer, Caller } from './caller.js';
 import { feeOf, hasEnded } from './fate.js';
 import { agreedOffer, readOffer } from './offers.js';
@@ -55,7 +55,7 @@ export async function reserve(
 }
 
 /**
- * Writes an order into the books, with the items and prices that its buyer was told.
+ * Writes an order into the records, with the items and prices that its buyer was told.
  * @param click what the page showed when the buyer asked for the units
  */
 export async function receiveOrder(
@@ -65,12 +65,12 @@ export async function receiveOrder(
   click: Offer | null,
   hasWaited = true,
 ): Promise<Order> {
-  const { caller, cast, books } = scene;
+  const { caller, cast, records } = scene;
   const told = await caller.read(cast.merchant, 'getStaffOrder', { at: [id] });
-  const known = books.orders.find((order) => order.id === id);
+  const known = records.orders.find((order) => order.id === id);
   if (known) return known;
   const items = told.items.map(({ skuId, itemId, quantity, price }: any): Item => ({
-    product: books.products.find((product) => product.skuId === skuId)!,
+    product: records.products.find((product) => product.skuId === skuId)!,
     itemId,
     quantity,
     price: price.amount,
@@ -80,10 +80,10 @@ export async function receiveOrder(
     writeOffsAsked: 0,
     missing: 0,
   }));
-  const session = books.sessions.find((one) => one.id === told.saleId)!;
+  const session = records.sessions.find((one) => one.id === told.saleId)!;
   const offer = click && agreedOffer(scene, { session, items }, click, hasWaited);
   const order: Order = {
-    name: `order ${books.orders.length + 1}`,
+    name: `order ${records.orders.length + 1}`,
     id,
     buyer,
     items,
@@ -108,7 +108,7 @@ export async function receiveOrder(
     isErased: false,
     isAbandoned: false,
   };
-  books.orders.push(order);
+  records.orders.push(order);
   const charged = `${order.name} costs ${told.amount.amount} with a fee of ${told.shipping?.amount}, by the books ${priceOf(order)} with ${order.fee}`;
   demand(
     told.amount.amount === priceOf(order) && (told.shipping?.amount ?? 0) === order.fee,
@@ -153,12 +153,12 @@ export async function learnOutcome(scene: Scene, order: Order): Promise<string> 
   });
 }
 
-/** Writes codes into the books. Each must be one of the merchant's, with its PIN, and no other buyer's. */
-export function receiveCodes({ books, features }: World, item: Item, texts: readonly string[]): void {
+/** Writes codes into the records. Each must be one of the merchant's, with its PIN, and no other buyer's. */
+export function receiveCodes({ records, features }: World, item: Item, texts: readonly string[]): void {
   for (const text of texts.filter((one) => !item.codes.some((code) => code.text === one))) {
     const isWhole = item.product.codes.includes(withoutPin(text)) && text.includes('PIN') === features.pins;
     demand(isWhole, 'a buyer gets a code as it was uploaded', text);
-    for (const order of books.orders)
+    for (const order of records.orders)
       for (const { codes, refunded } of order.items)
         for (const code of codes.filter((one) => withoutPin(one.text) === withoutPin(text) && one.state !== 'resold')) {
           const isGivenUp = item.product.resellsCodes && code.state === 'issued' && (hasEnded(order) || refunded > 0);
@@ -170,9 +170,9 @@ export function receiveCodes({ books, features }: World, item: Item, texts: read
 }
 
 /** Each order has its provider, so that two acts at the same moment cannot both take money online. */
-export function providerOf({ books, features }: World, order: Order, shift = 0): ProviderName {
+export function providerOf({ records, features }: World, order: Order, shift = 0): ProviderName {
   const place =
-    features.provider === 'in turn' ? books.orders.indexOf(order) : providerNames.indexOf(features.provider);
+    features.provider === 'in turn' ? records.orders.indexOf(order) : providerNames.indexOf(features.provider);
   return providerNames[(place + shift) % providerNames.length]!;
 }
 

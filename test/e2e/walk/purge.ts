@@ -1,4 +1,4 @@
-import { isOver, type Session } from './books.js';
+import { isOver, type Session } from './records.js';
 import { compareOffers } from './offers.js';
 import { compareProof } from './proofs.js';
 import type { Scene } from './purchase.js';
@@ -10,8 +10,8 @@ const slowArchive = 3;
 
 /** The first session leaves Redis, and is purged. Until then its orders stay as they are, and those of the other session for ever. */
 export async function purgeFirstSession(scene: Scene): Promise<void> {
-  const { caller, cast, books } = scene;
-  const session = books.sessions[0]!;
+  const { caller, cast, records } = scene;
+  const session = records.sessions[0]!;
   const at = [session.id];
   if (!isOver(session)) await caller.must(cast.operator, 'closeSale', { at });
   session.isClosed = true;
@@ -28,13 +28,13 @@ export async function purgeFirstSession(scene: Scene): Promise<void> {
     awaited(body.state === 'purged', 'a purge ends', body.state);
   }, slowArchive);
 
-  for (const { id, name } of books.orders.filter((order) => order.session === session))
+  for (const { id, name } of records.orders.filter((order) => order.session === session))
     await caller.until(async () => {
       const { status } = await caller.send(cast.merchant, 'getStaffOrder', { at: [id] });
       awaited(status === 404, 'a purge deletes all orders of its sale', name);
     });
-  const orders = books.orders.filter((order) => order.session !== session);
-  const rest = { ...scene, books: { ...books, sessions: books.sessions.slice(1), orders } };
+  const orders = records.orders.filter((order) => order.session !== session);
+  const rest = { ...scene, records: { ...records, sessions: records.sessions.slice(1), orders } };
   await compareOffers(rest);
   await compareProof(rest);
 }

@@ -1,5 +1,5 @@
 import { hash } from 'node:crypto';
-import { isOver, type Entry } from './books.js';
+import { isOver, type Entry } from './records.js';
 
 import { freeOf } from './fate.js';
 import { asBuyer, receiveOrder, type Scene } from './purchase.js';
@@ -8,14 +8,15 @@ import type { World } from './world.js';
 
 // The rules of a raffle, written a second time, and the steps that its acts and the end of a walk share.
 
-export const waitingEntries = ({ books }: World): Entry[] => books.entries.filter(({ state }) => state === 'waiting');
+export const waitingEntries = ({ records }: World): Entry[] =>
+  records.entries.filter(({ state }) => state === 'waiting');
 /** A raffle is the only session of its walk. */
-export const raffleId = ({ books }: World): string[] => [books.sessions[0]!.id];
+export const raffleId = ({ records }: World): string[] => [records.sessions[0]!.id];
 
-/** The closed list must have exactly the entries of the books. Gives each the number that follows from the list and the seed. */
-export function numberEntries({ books }: World, { digest, seed }: { digest: string; seed: string }): void {
-  const listed = books.entries.filter(({ state }) => state !== 'deleted');
-  const lines = listed.map(({ pseudonym, product }) => `${pseudonym} ${books.sessions[0]!.itemIds.get(product)}\n`);
+/** The closed list must have exactly the entries of the records. Gives each the number that follows from the list and the seed. */
+export function numberEntries({ records }: World, { digest, seed }: { digest: string; seed: string }): void {
+  const listed = records.entries.filter(({ state }) => state !== 'deleted');
+  const lines = listed.map(({ pseudonym, product }) => `${pseudonym} ${records.sessions[0]!.itemIds.get(product)}\n`);
   same(
     'the closed list has all entries, and no other',
     'the digest',
@@ -32,7 +33,7 @@ export const canWin = (state: string): boolean => state === 'ENTERED' || state =
 export const readEntry = (scene: Scene, { buyer }: Entry) =>
   scene.caller.send(asBuyer(buyer), 'getRaffleEntry', { at: raffleId(scene) });
 
-/** The buyer looks at the entry, and the books get its order if it has won. Returns the state that the platform shows. */
+/** The buyer looks at the entry, and the records get its order if it has won. Returns the state that the platform shows. */
 export async function lookAtEntry(scene: Scene, entry: Entry): Promise<string> {
   const { body, isAccepted } = await readEntry(scene, entry);
   if (!isAccepted) return 'gone';
@@ -49,12 +50,12 @@ export async function lookAtEntry(scene: Scene, entry: Entry): Promise<string> {
 
 /** Learns who has won. The highest numbers look first, so a lower one cannot seem to be skipped only because it has looked earlier. */
 export async function learnWinners(scene: Scene): Promise<void> {
-  if (scene.books.raffle !== 'drawn') return;
+  if (scene.records.raffle !== 'drawn') return;
   for (const entry of waitingEntries(scene).toSorted((a, b) => b.number! - a.number!)) {
     const state = await lookAtEntry(scene, entry);
     if (state === 'WON') continue;
     demand(state === 'WAITING' || state === 'LOST', 'an entry waits until it wins', `${entry.name} is ${state}`);
-    const higher = scene.books.entries.find(
+    const higher = scene.records.entries.find(
       ({ state, product, number }) => state === 'won' && product === entry.product && number! > entry.number!,
     );
     const detail = `number ${higher?.number} has ${entry.product.name}, and number ${entry.number} has none`;
@@ -64,14 +65,14 @@ export async function learnWinners(scene: Scene): Promise<void> {
 
 /** No entry may wait while a unit of its product is free, or when the raffle is over. */
 export async function serveEntries(scene: Scene): Promise<void> {
-  const { books, features } = scene;
+  const { records, features } = scene;
   await learnWinners(scene);
   for (const entry of waitingEntries(scene))
-    if (books.sessions.some(isOver))
+    if (records.sessions.some(isOver))
       awaited((await lookAtEntry(scene, entry)) !== 'WAITING', 'a raffle ends with its sale', entry.name);
     else
       awaited(
-        freeOf(books, entry.product, features.codes === 'spare')[0] === 0,
+        freeOf(records, entry.product, features.codes === 'spare')[0] === 0,
         'each free unit goes to the lowest waiting number',
         `${entry.name} waits for ${entry.product.name}`,
       );
@@ -82,14 +83,14 @@ export function learnExit(scene: Scene, entry: Entry): Promise<string> {
   return scene.caller.until(async () => {
     const state = await lookAtEntry(scene, entry);
     if (state === 'WON') return 'it has won';
-    const [shown, booked] = scene.books.raffle === 'open' ? ['gone', 'deleted' as const] : ['OUT', 'out' as const];
+    const [shown, recorded] = scene.records.raffle === 'open' ? ['gone', 'deleted' as const] : ['OUT', 'out' as const];
     awaited(
       state === shown,
       'an entry that leaves is deleted, or is out if the list is closed',
       `${entry.name} is ${state}`,
     );
-    entry.state = booked;
-    return `it is ${booked}`;
+    entry.state = recorded;
+    return `it is ${recorded}`;
   });
 }
 
@@ -109,7 +110,7 @@ export function learnReturn(scene: Scene, entry: Entry): Promise<string> {
 
 /** Entries that have left stay without a unit, whatever has happened since. */
 export async function compareEntries(scene: Scene): Promise<void> {
-  for (const entry of scene.books.entries.filter(({ state }) => state === 'deleted' || state === 'out'))
+  for (const entry of scene.records.entries.filter(({ state }) => state === 'deleted' || state === 'out'))
     same(
       'an entry that has left stays away',
       entry.name,

@@ -1,5 +1,5 @@
-import { isVoucher, unitsIn } from './books.js';
-import type { Order, Units } from './books.js';
+import { isVoucher, unitsIn } from './records.js';
+import type { Order, Units } from './records.js';
 import { haveGoodsLeft, keptOf, payerOf } from './fate.js';
 import { outcomeOf, type Scene } from './purchase.js';
 import { writeOffRule } from './units.js';
@@ -16,7 +16,7 @@ export async function refund(
 ): Promise<string> {
   const units = unitsIn(order, what['items']);
   const isMissing = what['units'] === 'missing';
-  const bookUnits = unitsRefund(order, isMissing);
+  const recordUnits = unitsRefund(order, isMissing);
   const response = await caller.send(cast.merchant, 'refundOrder', {
     at: [order.id],
     body: { reason: 'Walk', ...what },
@@ -35,7 +35,7 @@ export async function refund(
   if (left.amount === 0 && !ends) order.goesOnWithoutMoney = true;
   order.refundedByStaff += amount.amount;
   if (amount.amount > 0) reached.push(['staff refund', payerOf(order)?.takenBy ?? '']);
-  bookUnits(units, unitsIn(order, writtenOff));
+  recordUnits(units, unitsIn(order, writtenOff));
   if (what['shipping']) {
     demand(!order.isFeeRefunded, 'a shipping fee is refunded once', order.name);
     order.isFeeRefunded = true;

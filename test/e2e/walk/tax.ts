@@ -1,4 +1,4 @@
-import { isVoucher, priceOf, sum, type Order } from './books.js';
+import { isVoucher, priceOf, sum, type Order } from './records.js';
 import { keptOf, paidFor } from './fate.js';
 import { countryTaxRates, hasCountryRates, shippingTaxRate, type Features } from './features.js';
 import type { Scene } from './purchase.js';
@@ -53,13 +53,13 @@ function linesOf({ items, fee, isFeeRefunded, country }: Order, features: Featur
 }
 
 /**
- * The books do not know the sequence of refunds, so they do not know how a plain amount was divided. But no rate keeps what was refunded by
+ * The records do not know the sequence of refunds, so they do not know how a plain amount was divided. But no rate keeps what was refunded by
  * name, and all rates together keep what the merchant keeps. Without plain amounts, that leaves one answer.
  */
 function compareOrder(order: Order, rows: readonly Row[], features: Features): void {
   const lines = linesOf(order, features);
-  const booked = Map.groupBy(lines.every(({ rate }) => rate === null) ? [] : lines, nameOf);
-  same(rule, `the rates of ${order.name}`, rows.map(nameOf).toSorted(), [...booked.keys()].toSorted());
+  const recorded = Map.groupBy(lines.every(({ rate }) => rate === null) ? [] : lines, nameOf);
+  same(rule, `the rates of ${order.name}`, rows.map(nameOf).toSorted(), [...recorded.keys()].toSorted());
   if (rows.length === 0) return;
   const totals = {
     charged: sum(rows.map(({ charged }) => charged.gross)),
@@ -72,7 +72,7 @@ function compareOrder(order: Order, rows: readonly Row[], features: Features): v
   for (const row of rows) {
     const { rate, charged, refunded, kept } = row;
     const subject = `${nameOf(row)} of ${order.name}`;
-    const own = booked.get(nameOf(row))!;
+    const own = recorded.get(nameOf(row))!;
     const paid = share(sum(own.map(({ price }) => price)));
     const most = Math.max(0, paid - share(sum(own.map(({ named }) => named))));
     awaited(Math.abs(charged.gross - paid) <= rounding, rule, `${subject} has ${charged.gross}, by the books ${paid}`);
@@ -83,11 +83,11 @@ function compareOrder(order: Order, rows: readonly Row[], features: Features): v
   }
 }
 
-/** Compares the tax of each paid order with the books, and the report with the sums of these orders. */
-export async function compareTax({ caller, cast, books, features }: Scene): Promise<void> {
-  for (const session of books.sessions) {
+/** Compares the tax of each paid order with the records, and the report with the sums of these orders. */
+export async function compareTax({ caller, cast, records, features }: Scene): Promise<void> {
+  for (const session of records.sessions) {
     const all: Row[] = [];
-    for (const order of books.orders.filter((one) => one.state === 'paid' && one.session === session)) {
+    for (const order of records.orders.filter((one) => one.state === 'paid' && one.session === session)) {
       const { tax = [] } = await caller.read(cast.merchant, 'getStaffOrder', { at: [order.id] });
       compareOrder(order, tax, features);
       all.push(...tax);

@@ -1,5 +1,5 @@
 import pg from 'pg';
-import type { Order, Session } from './books.js';
+import type { Order, Session } from './records.js';
 import type { World } from './world.js';
 
 // No request can move these times, and waiting for them would take minutes or days. So a walk moves them in the database.

@@ -1,4 +1,4 @@
-import type { Order, Withdrawal } from './books.js';
+import type { Order, Withdrawal } from './records.js';
 import type { Scene } from './purchase.js';
 import { awaited } from './waiting.js';
 import { amountDue, hasOpenWithdrawal, isEverything, openWithdrawals } from './withdrawals.js';
@@ -22,20 +22,20 @@ export function amountCheck(order: Order, withdrawal: Withdrawal): (amount: numb
   ];
 }
 
-/** To do has exactly the withdrawals that are open by the books, and asks for the money that they still lack. */
-export async function compareToDo({ caller, cast, books }: Scene): Promise<void> {
+/** To do has exactly the withdrawals that are open by the records, and asks for the money that they still lack. */
+export async function compareToDo({ caller, cast, records }: Scene): Promise<void> {
   const query = { buyerWithdrawal: 'open', limit: '100' };
   const { items } = await caller.read(cast.merchant, 'listSoldOrders', { query });
-  for (const order of books.orders) {
+  for (const order of records.orders) {
     const listed = items.find(({ id }: any) => id === order.id);
     const shown: number[] = (listed?.buyerWithdrawals ?? []).flatMap(({ number, state }: any) =>
       state === 'open' ? [number] : [],
     );
-    const booked = openWithdrawals(order);
-    const surplus = shown.filter((number) => !booked.some((one) => one.number === number));
+    const recorded = openWithdrawals(order);
+    const surplus = shown.filter((number) => !recorded.some((one) => one.number === number));
     const isRight = surplus.length === 0 && (!listed || hasOpenWithdrawal(order));
     awaited(isRight, returnedRule, `it has ${order.name}, with the withdrawals ${shown.join(', ')}`);
-    for (const withdrawal of booked) {
+    for (const withdrawal of recorded) {
       const { number } = withdrawal;
       const detail = `To do lacks withdrawal ${number} from ${order.name}, which asks for ${amountDue(order, withdrawal)}`;
       awaited(shown.includes(number), shortfallRule(order, withdrawal), detail);

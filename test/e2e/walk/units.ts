@@ -1,6 +1,6 @@
 import { personKey } from '@floodgate/contracts';
-import { isOver, isVoucher, sum } from './books.js';
-import type { Item, Order, Product, Session } from './books.js';
+import { isOver, isVoucher, sum } from './records.js';
+import type { Item, Order, Product, Session } from './records.js';
 import { goneOf, redeemedOf, soldOf } from './fate.js';
 import { productLimitOf } from './features.js';
 import type { Scene } from './purchase.js';
@@ -11,24 +11,24 @@ const sumRule = 'offered = kept by buyers + free + written off + passed on';
 
 /** No order may be unpaid. A voucher for which no code is left may be written off, too. */
 export async function compareWriteOffs(scene: Scene): Promise<void> {
-  const { caller, cast, books, features } = scene;
+  const { caller, cast, records, features } = scene;
   const audits = await Promise.all(
-    books.sessions.map(({ id }) => caller.read(cast.auditor, 'auditSale', { at: [id] })),
+    records.sessions.map(({ id }) => caller.read(cast.auditor, 'auditSale', { at: [id] })),
   );
-  for (const product of books.products) {
+  for (const product of records.products) {
     const lines = linesOf(scene, (item) => item.product === product);
     const hasCodes = product.kind === 'goods' || features.codes === 'spare';
     for (const [order, item] of lines) if (isVoucher(item)) compareVoucher(order, item, hasCodes);
     const most = sum(lines.map(([order, item]) => goneOf(order, item)[1] - soldOf(order, item)));
-    const shown = sum(books.sessions.map(({ itemIds }, at) => rowOf(audits[at], itemIds.get(product)!).burned));
+    const shown = sum(records.sessions.map(({ itemIds }, at) => rowOf(audits[at], itemIds.get(product)!).burned));
     const detail = `${shown} ${product.name} are written off, by the books at most ${most}`;
     awaited(shown <= most || !hasCodes, writeOffRule, detail);
   }
 }
 
-/** Result, lists and audit must have the same units, and those of the books. No order may be unpaid. */
+/** Result, lists and audit must have the same units, and those of the records. No order may be unpaid. */
 export async function compareUnits(scene: Scene): Promise<void> {
-  const { products, sessions } = scene.books;
+  const { products, sessions } = scene.records;
   const kept = await Promise.all(sessions.map((session) => compareSession(scene, session)));
   const lostWaves = sum(sessions.filter(isOver).map(({ waveUnits }) => waveUnits));
   for (const product of products) {
@@ -39,9 +39,9 @@ export async function compareUnits(scene: Scene): Promise<void> {
 }
 
 /** The goods are the sizes of one product. No order may be unpaid. */
-export async function compareProductLimit({ books, features }: Scene): Promise<void> {
+export async function compareProductLimit({ records, features }: Scene): Promise<void> {
   const limit = productLimitOf(features) ?? Infinity;
-  const byPerson = Map.groupBy(books.orders, ({ session, buyer }) => `${session.id} ${personKey(buyer)}`);
+  const byPerson = Map.groupBy(records.orders, ({ session, buyer }) => `${session.id} ${personKey(buyer)}`);
   for (const orders of byPerson.values()) {
     const kept = sum(orders.flatMap((order) => order.items.map((item) => (isVoucher(item) ? 0 : soldOf(order, item)))));
     const detail = `${orders.map(({ name }) => name).join(', ')} have ${kept} units`;
@@ -66,9 +66,9 @@ async function compareSession(scene: Scene, session: Session): Promise<Map<Produ
 
     const { units, sold, left, writtenOff, passedOn } = rowOf(result, itemId);
     const audited = rowOf(audit, itemId);
-    const booked = sum(linesOf(scene, (item) => item.itemId === itemId).map(([order, item]) => soldOf(order, item)));
+    const recorded = sum(linesOf(scene, (item) => item.itemId === itemId).map(([order, item]) => soldOf(order, item)));
     const shown = { result: sold, list: rowOf(list, itemId)?.sold ?? 0, audit: audited.sold };
-    same(sumRule, `sold ${subject}`, shown, { result: booked, list: booked, audit: booked });
+    same(sumRule, `sold ${subject}`, shown, { result: recorded, list: recorded, audit: recorded });
     const terms = `${sold} + ${left} + ${writtenOff} + ${passedOn}`;
     awaited(units === sold + left + writtenOff + passedOn, sumRule, `the result of ${subject}: ${units} ≠ ${terms}`);
     const isAudited = writtenOff === audited.burned && left === audited.available;
@@ -93,5 +93,5 @@ function compareVoucher(order: Order, item: Item, hasCodes: boolean): void {
 
 const rowOf = ({ items }: any, itemId: string) => items.find((item: any) => item.itemId === itemId);
 
-const linesOf = ({ books }: Scene, fits: (item: Item) => boolean): [Order, Item][] =>
-  books.orders.flatMap((order) => order.items.filter(fits).map((item): [Order, Item] => [order, item]));
+const linesOf = ({ records }: Scene, fits: (item: Item) => boolean): [Order, Item][] =>
+  records.orders.flatMap((order) => order.items.filter(fits).map((item): [Order, Item] => [order, item]));

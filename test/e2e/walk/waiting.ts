@@ -22,9 +22,9 @@ export function awaited(isTrue: boolean, rule: string, detail: string): void {
   if (!isTrue) throw new NotYet(rule, detail);
 }
 
-export function same(rule: string, subject: string, shown: unknown, booked: unknown): void {
-  const detail = `${subject}: the platform has ${JSON.stringify(shown)}, the books have ${JSON.stringify(booked)}`;
-  awaited(isDeepStrictEqual(shown, booked), rule, detail);
+export function same(rule: string, subject: string, shown: unknown, recorded: unknown): void {
+  const detail = `${subject}: the platform has ${JSON.stringify(shown)}, the books have ${JSON.stringify(recorded)}`;
+  awaited(isDeepStrictEqual(shown, recorded), rule, detail);
 }
 
 /**

@@ -46,7 +46,7 @@ describe('promise: whatever people do, no unit is sold twice, and every cent is 
 
   if (!given)
     it(
-      'the platform agrees with the books of scripted walks, which reach each situation with each provider',
+      'the platform agrees with the records of scripted walks, which reach each situation with each provider',
       async () => {
         const { stories, reached } = await runScripts(stage, scripts);
         expect(stories.flatMap((story) => story.split('\n'))).toEqual([]);
@@ -56,7 +56,7 @@ describe('promise: whatever people do, no unit is sold twice, and every cent is 
     );
 
   it(
-    'the platform agrees with the books of random walks',
+    'the platform agrees with the records of random walks',
     async () => {
       const walks = {
         seeds: Array.from({ length: seeds }, (_, at) => firstSeed + at),

@@ -39,7 +39,7 @@ interface Draw {
 
 export type Plan = readonly [Features, Iterable<fc.AsyncCommand<World, Run>>];
 
-/** About half of the steps are skipped, because the books allow no subject for them. */
+/** About half of the steps are skipped, because the records allow no subject for them. */
 export const stepsMin = 35;
 const stepsMax = 50;
 
@@ -65,7 +65,7 @@ class Step implements fc.AsyncCommand<World, Run> {
         result: act.play({ ...world, caller: new Caller(stage, this.repetition, act.sends) }, subject, die),
       };
     };
-    // The first act may write into the books at its start, so the second is chosen after that.
+    // The first act may write into the records at its start, so the second is chosen after that.
     const parts = [start({ ...this.first, subject }), ...this.companion(world, subject).map(start)];
     const results = await Promise.allSettled(parts.map(({ result }) => result));
     const lines = parts.map(({ act, subject }, at) => {
@@ -168,7 +168,7 @@ export const anyPlan = (): fc.Arbitrary<Plan> =>
     )
     .map(([steps, features, start]) => [features, features.mode === 'race' ? steps : [...start, ...steps]] as const);
 
-/** Opens a sale, plays the steps, and compares the books with the platform, except with audit and verifier. */
+/** Opens a sale, plays the steps, and compares the records with the platform, except with audit and verifier. */
 export async function walk(stage: Stage, [features, steps]: Plan): Promise<Outcome> {
   const run: Run = { stage, story: [`the sale has ${describeFeatures(features)}`], played: [] };
   const outcome = { ...run, faults: [] as Fault[], reached: [] as Reached[], prove: () => Promise.resolve() };

@@ -1,5 +1,5 @@
-import { priceOf, sum } from './books.js';
-import type { Item, Order, Units, Withdrawal } from './books.js';
+import { priceOf, sum } from './records.js';
+import type { Item, Order, Units, Withdrawal } from './records.js';
 import { isStanding, keptOf, owedOf, paidFor, soldOf } from './fate.js';
 
 // The rules of a buyer's withdrawal, written a second time. They depend on the sequence of refunds, so an act that refunds an order
@@ -22,7 +22,7 @@ export const isEverything = (order: Order, units: Units): boolean =>
 export const amountDue = (order: Order, withdrawal: Withdrawal): number =>
   isEverything(order, withdrawal.due) ? keptOf(order) : Math.min(keptOf(order), dueForItems(order, withdrawal));
 
-/** Call it when the books have the refund. A unit counts for the oldest withdrawal that it completes, or else for the oldest that names it. */
+/** Call it when the records have the refund. A unit counts for the oldest withdrawal that it completes, or else for the oldest that names it. */
 export function creditUnits(order: Order, refunded: Units): void {
   const rest = new Map(refunded);
   const credit = (withdrawal: Withdrawal): void => {

@@ -2,7 +2,7 @@ import { randomBytes } from 'node:crypto';
 import type { MailServer } from '../../../apps/notification/src/support/mail.server.js';
 import { Dashboards } from '../../support/payments/dashboards.js';
 import type { StripeAccount } from '../../support/payments/stripe-account.js';
-import type { Books, Product, Session } from './books.js';
+import type { Records, Product, Session } from './records.js';
 import { Caller, type Actor, type Stage } from './caller.js';
 import {
   catalogue,
@@ -18,13 +18,13 @@ import { awaited } from './waiting.js';
 const staffRoles = ['merchant', 'operator', 'approver', 'support', 'auditor'] as const;
 export type Cast = Record<(typeof staffRoles)[number] | 'partner', Actor>;
 
-/** One walk's own merchant with a sale, and the books about it. */
+/** One walk's own merchant with a sale, and the records about it. */
 export interface World {
   /** Unique, so it can be the name of the merchant and the partner, and the beginning of other names. */
   readonly name: string;
   readonly features: Features;
   readonly cast: Cast;
-  readonly books: Books;
+  readonly records: Records;
   readonly dashboards: Dashboards;
   readonly stripe: StripeAccount;
   readonly mailServer: MailServer;
@@ -60,7 +60,7 @@ export async function openWorld(stage: Stage, features: Features, reached: Reach
   }));
   const sessions: Session[] = [];
   const raffle = features.mode === 'lottery' ? 'open' : null;
-  const books: Books = {
+  const records: Records = {
     products,
     sessions,
     orders: [],
@@ -73,7 +73,7 @@ export async function openWorld(stage: Stage, features: Features, reached: Reach
   const { platform, stripe, mailServer } = stage;
   const dashboards = new Dashboards(platform, stripe);
   const postgresUrl = platform.run.postgres.url;
-  const world = { name, features, cast, books, dashboards, stripe, mailServer, postgresUrl, reached };
+  const world = { name, features, cast, records, dashboards, stripe, mailServer, postgresUrl, reached };
   const caller = new Caller({ ...stage, patienceMs: openingPatienceMs });
 
   if (features.terms) await saveShop(caller, world);
@@ -92,8 +92,8 @@ export async function openWorld(stage: Stage, features: Features, reached: Reach
 }
 
 /** Gives the shop a new company and new terms. Returns the name of the company. */
-export async function saveShop(caller: Caller, { name, cast, books }: World): Promise<string> {
-  const version = ++books.shopVersion;
+export async function saveShop(caller: Caller, { name, cast, records }: World): Promise<string> {
+  const version = ++records.shopVersion;
   const body = { name, legalName: `Walk ${version} Ltd`, termsUrl: `https://walk.example/terms/${version}` };
   await caller.must(cast.merchant, 'saveShop', { body });
   return body.legalName;
@@ -121,21 +121,21 @@ export function uploadCodes(
 }
 
 async function draft(caller: Caller, world: World, opensAtMs: number): Promise<Session> {
-  const { name, features, cast, books } = world;
+  const { name, features, cast, records } = world;
   const { mode, units, payment, returns, latePayment, afterDecline, recipient, codes, unpaidReservations } = features;
-  const waveUnits = features.waves && books.sessions.length === 0 ? 1 : 0;
+  const waveUnits = features.waves && records.sessions.length === 0 ? 1 : 0;
   const waves = [
     { at: timeOf(opensAtMs), units: units - waveUnits },
     { at: timeOf(Date.now() + waveAfterMs), units: waveUnits },
   ];
   const items = features.products.map((title, at) => ({
-    skuId: books.products[at]!.skuId,
+    skuId: records.products[at]!.skuId,
     ...(features.variants && catalogue[title].kind === 'goods'
       ? { product: 'Runner', options: [{ name: 'Size', value: String(42 + at) }], productLimit: features.productLimit }
       : { title }),
     kind: catalogue[title].kind,
     price: yuan(catalogue[title].price),
-    taxRate: books.products[at]!.taxRate,
+    taxRate: records.products[at]!.taxRate,
     ...(waveUnits > 0 ? { waves } : { quota: units }),
   }));
   const terms = shippingTerms[features.shipping];
@@ -161,7 +161,7 @@ async function draft(caller: Caller, world: World, opensAtMs: number): Promise<S
     ...(codes === 'all' && { codes }),
   };
   const sale = await caller.must(cast.merchant, 'createSale', { body });
-  const itemIds = new Map(books.products.map((product, at) => [product, sale.items[at].id as string]));
+  const itemIds = new Map(records.products.map((product, at) => [product, sale.items[at].id as string]));
   for (const [product, itemId] of itemIds) {
     product.units += units;
     if (product.kind === 'goods') continue;
@@ -173,7 +173,7 @@ async function draft(caller: Caller, world: World, opensAtMs: number): Promise<S
     );
   }
   const facts = { changes: [], isClosed: false, isWithdrawn: false };
-  return { name: `session ${books.sessions.length + 1}`, id: sale.id, opensAtMs, itemIds, waveUnits, ...facts };
+  return { name: `session ${records.sessions.length + 1}`, id: sale.id, opensAtMs, itemIds, waveUnits, ...facts };
 }
 
 /** Lets the merchant do something without a second person. Afterwards it needs one again, as the other acts expect. */
@@ -190,8 +190,8 @@ export async function withoutSecondPerson<T>(
 }
 
 async function approve(caller: Caller, world: World): Promise<void> {
-  const { cast, books } = world;
-  const saleIds = books.sessions.map(({ id }) => id);
+  const { cast, records } = world;
+  const saleIds = records.sessions.map(({ id }) => id);
   const isActivity = saleIds.length > 1;
   const activity =
     isActivity && (await caller.must(cast.merchant, 'createActivity', { body: { title: 'Walk', saleIds } }));
@@ -202,8 +202,8 @@ async function approve(caller: Caller, world: World): Promise<void> {
   await caller.must(cast.approver, isActivity ? 'approveActivity' : 'approveSale', { at });
 }
 
-async function connectPartner(caller: Caller, { name, cast, books }: World): Promise<void> {
-  const body = { skuIds: books.products.map(({ skuId }) => skuId) };
+async function connectPartner(caller: Caller, { name, cast, records }: World): Promise<void> {
+  const body = { skuIds: records.products.map(({ skuId }) => skuId) };
   const { secret } = await caller.must(cast.merchant, 'savePartner', { at: [name], body });
   // Only the first answer has the secret, and it may be lost.
   const partnerSecret =

@@ -81,14 +81,14 @@ export class DouyinStage {
     const id = body.order_id;
     const { codes } = await this.until('issue', body, { result: 1 });
     const [{ rids }] = await this.stage.sql('SELECT rids FROM partner_order WHERE order_id = $1', id);
-    return { id, codes, rids, certificates: this.douyin.book(id, isAnswerLost ? codes.map(() => '') : codes) };
+    return { id, codes, rids, certificates: this.douyin.record(id, isAnswerLost ? codes.map(() => '') : codes) };
   }
 
   /** Douyin asks for the refund of these vouchers. Returns what it makes of the answer. */
   async refund({ id, certificates }: Sold, ...places: number[]): Promise<string> {
     const asked = places.map((at) => certificates[at]!);
     const listed = asked.map(({ id: certificateId, code }) => ({ certificate_id: certificateId, code }));
-    return this.douyin.bookRefund(asked, await this.call('refund', { order_id: id, certificates: listed }));
+    return this.douyin.recordRefund(asked, await this.call('refund', { order_id: id, certificates: listed }));
   }
 
   /** The numbers of redeemed and refunded vouchers in our books. */

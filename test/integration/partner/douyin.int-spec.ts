@@ -41,7 +41,7 @@ describe("Douyin's calls", () => {
     await at.until('pre-order', body, { error_code: 0, ext_order_id: id });
     const paid = { ...body, open_id: 'u1', amount: { pay_amount: 600 } };
     const { codes } = await at.until('issue', paid, { error_code: 0, result: 1 });
-    const sold = { id, codes, rids: [], certificates: douyin.book(id, codes) };
+    const sold = { id, codes, rids: [], certificates: douyin.record(id, codes) };
     await stage.redeem(codes[0]);
     const results = [await at.refund(sold, 0), await at.refund(sold, 1), await at.refund(sold, 1)];
     expect(results).toEqual(['refused', 'allowed', 'allowed']);
@@ -95,7 +95,7 @@ describe("Douyin's calls", () => {
     const { codes } = await at.call('issue', body);
     const sent = () => douyin.results.splice(0).filter((one: any) => one.order_id === id);
     expect(sent()).toContainEqual({ order_id: id, third_order_id: id, result: 1, codes });
-    douyin.book(id, codes);
+    douyin.record(id, codes);
     await stage.redeem(codes[0]);
     await at.finishTasks();
     expect(sent()).toEqual([]);

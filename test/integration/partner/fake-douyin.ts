@@ -57,15 +57,15 @@ export class FakeDouyin extends LocalServer {
     };
   }
 
-  /** Books a paid order. `codes` are those that Douyin has got, with an empty text for each missing one. */
-  book(orderId: string, codes: readonly string[]): Certificate[] {
+  /** Records a paid order. `codes` are those that Douyin has got, with an empty text for each missing one. */
+  record(orderId: string, codes: readonly string[]): Certificate[] {
     const certificates = codes.map((code): Certificate => ({ id: randomUUID(), code, state: 'unused', settledAt: [] }));
     this.orders.set(orderId, certificates);
     return certificates;
   }
 
-  /** Books the answer to a refund. A refusal counts only with a reason and the missing codes; otherwise Douyin refunds after a day. */
-  bookRefund(asked: readonly Certificate[], answer: any): 'allowed' | 'refused' | 'allowed after a day' {
+  /** Records the answer to a refund. A refusal counts only with a reason and the missing codes; otherwise Douyin refunds after a day. */
+  recordRefund(asked: readonly Certificate[], answer: any): 'allowed' | 'refused' | 'allowed after a day' {
     const codeOf = ({ id, code }: Certificate): string =>
       code || answer.certificate?.find((one: any) => one.certificate_id === id)?.code;
     const isRefused = answer.error_code === 0 && answer.result === 2 && answer.reason && asked.every(codeOf);

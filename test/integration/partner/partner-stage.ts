@@ -3,7 +3,7 @@ import { randomBytes, randomUUID } from 'node:crypto';
 import { itemId, problems, type Actor, type Ask, type RequestName, type SaleDocument } from '@floodgate/contracts';
 import type { Database } from '@floodgate/platform';
 import { CallbackReceiver, callOf, eventually } from '@floodgate/platform/testing';
-import { OutsideMoneyStore } from '../../../apps/order/src/payment/books/outside-money.store.js';
+import { OutsideMoneyStore } from '../../../apps/order/src/payment/money-records/outside-money.store.js';
 import { OutsideProvider } from '../../../apps/order/src/payment/provider/outside.provider.js';
 import { signatureOf, type SignedCall } from '../../../tools/scenario/src/partner/partner-client.js';
 import { TwoServices } from '../reconcile/two-services.js';

@@ -6,8 +6,8 @@ import type { Redis } from 'ioredis';
 import { PostgresRecordsStore } from '../../../apps/order/src/records/reconcile/postgres-records.store.js';
 import { SyncRowStore } from '../../../apps/order/src/records/reconcile/sync-row.store.js';
 import { changeId, StockChangeStore } from '../../../apps/order/src/stock/stock-change/stock-change.store.js';
-import { StockBooking } from '../../../apps/order/src/stock/stock-change/stock.booking.js';
-import { isTransfer, TransferBooking } from '../../../apps/order/src/stock/stock-change/transfer.booking.js';
+import { StockRecorder } from '../../../apps/order/src/stock/stock-change/stock-recorder.js';
+import { isTransfer, TransferRecorder } from '../../../apps/order/src/stock/stock-change/transfer-recorder.js';
 import { PurchaseFixture } from '../../../apps/order/src/support/purchase.fixture.js';
 import type { ReserveAttempt } from '../../../apps/seckill/src/stock/stock.store.js';
 import { LaneFixture } from '../../../apps/seckill/src/support/lane.fixture.js';
@@ -22,15 +22,15 @@ const actor = 'operator';
 
 let at: PurchaseFixture;
 let redis: Redis;
-let booking: StockBooking;
-let transfers: TransferBooking;
+let recorder: StockRecorder;
+let transfers: TransferRecorder;
 let changes: StockChangeStore;
 beforeAll(async () => {
   at = await PurchaseFixture.start();
   redis = await connectRedis(testUrl('TEST_REDIS_URL'));
   changes = at.get(StockChangeStore);
-  booking = at.get(StockBooking);
-  transfers = at.get(TransferBooking);
+  recorder = at.get(StockRecorder);
+  transfers = at.get(TransferRecorder);
 });
 afterAll(async () => {
   await redis.quit();
@@ -120,14 +120,14 @@ class TestSale {
   }
 
   /** Delivers the message of a take-back, which removes units from the sale. It may be delivered again. */
-  async book(which: number): Promise<void> {
+  async record(which: number): Promise<void> {
     const takeBack = [...this.takeBacks.values()][which % Math.max(1, this.takeBacks.size)];
     if (!takeBack) return;
     const { lane, ...message } = takeBack;
     await at.tx(async (tx) =>
       isTransfer(message)
-        ? transfers.book(tx, this.saleId, lane, message)
-        : booking.takeBack(tx, this.saleId, lane, message),
+        ? transfers.record(tx, this.saleId, lane, message)
+        : recorder.takeBack(tx, this.saleId, lane, message),
     );
   }
 
@@ -139,7 +139,7 @@ class TestSale {
   async add(key: number, units: number): Promise<void> {
     const rid = changeId(this.saleId, this.item, 'ab'.repeat(16), actor, `add-${key}`);
     await at.tx((tx) =>
-      booking.add(
+      recorder.add(
         tx,
         { saleId: this.saleId, rid, lane: 0, itemId: this.item, delta: units, accountId: actor, reason: 'test' },
         lanes,
@@ -162,7 +162,7 @@ class TestSale {
 
   async settle(): Promise<void> {
     for (let which = 0; which < this.orders.size; which++) await this.place(which);
-    for (let which = 0; which < this.takeBacks.size; which++) await this.book(which);
+    for (let which = 0; which < this.takeBacks.size; which++) await this.record(which);
     await this.sync('again');
   }
 
@@ -246,7 +246,7 @@ it('never promises a unit twice, keeps every promise, and ends with equal stock 
         else if (step.do === 'sync') await sale.sync(step.how);
         else if (step.do === 'rebuild') await sale.load(step.lane);
         else if (step.do === 'place') await sale.place(step.of);
-        else if (step.do === 'book') await sale.book(step.of);
+        else if (step.do === 'book') await sale.record(step.of);
         else {
           const rid = sale.rid(step.of);
           if (rid === undefined) continue;

@@ -14,7 +14,7 @@ const shoe = (size: string) => ({
   quota: 30,
   taxRate: 19,
 });
-const book = { title: 'Book', price: gbp(2_140), quota: 30, taxRate: 7 };
+const novel = { title: 'Book', price: gbp(2_140), quota: 30, taxRate: 7 };
 const onePixel = Buffer.from(
   'iVBORw0KGgoAAAANSUhEUgAAAAEAAAABCAYAAAAfFcSJAAAADUlEQVR42mNk+M9QDwADhgGAWjR9awAAAABJRU5ErkJggg==',
   'base64',
@@ -44,22 +44,22 @@ async function withdraw(scene: Scene, order: Ordered, body: object = {}): Promis
 export async function consumerStories(scene: Scene): Promise<void> {
   await publishTerms(scene, 'v1');
   const shipping = { fee: gbp(490), countries: ['DE', 'AT'] };
-  const shop = await Counter.open(scene, 'consumers', [shoe('42'), shoe('43'), book], {
+  const shop = await Counter.open(scene, 'consumers', [shoe('42'), shoe('43'), novel], {
     recipient: 'address',
     shipping,
   });
-  const oneBook = { items: shop.items([0, 0, 1]) };
+  const oneNovel = { items: shop.items([0, 0, 1]) };
   await shop.buy('fee-without-rate', [1, 0, 1]);
-  await withdraw(scene, await shop.buy('withdrawal-open', [0, 0, 2]), oneBook);
-  const answered = await withdraw(scene, await shop.buy('withdrawal-answered', [0, 0, 2]), oneBook);
+  await withdraw(scene, await shop.buy('withdrawal-open', [0, 0, 2]), oneNovel);
+  const answered = await withdraw(scene, await shop.buy('withdrawal-answered', [0, 0, 2]), oneNovel);
   await scene.act('merchant', 'POST', `/orders/${answered.id}/buyer-withdrawals/answer`, { number: 1 });
-  await shop.refund(await withdraw(scene, await shop.buy('withdrawal-refunded', [1, 0, 1]), oneBook), oneBook);
-  await shop.refund(await withdraw(scene, await shop.buy('withdrawal-without-fee', [0, 0, 1])), oneBook);
+  await shop.refund(await withdraw(scene, await shop.buy('withdrawal-refunded', [1, 0, 1]), oneNovel), oneNovel);
+  await shop.refund(await withdraw(scene, await shop.buy('withdrawal-without-fee', [0, 0, 1])), oneNovel);
   await shop.refund(await shop.buy('fee-refunded', [0, 1]), { shipping: true });
   await changeOffer(scene, shop);
   await shop.buy('after-the-change', [1, 0, 1]);
 
-  const taxed = await Counter.open(scene, 'taxed-fee', [shoe('42'), book], {
+  const taxed = await Counter.open(scene, 'taxed-fee', [shoe('42'), novel], {
     recipient: 'address',
     shipping: { ...shipping, taxRate: 19 },
   });

@@ -44,21 +44,21 @@ export async function dumpRedis(url: string): Promise<RedisKey[]> {
 
 /** Dumps the sandbox provider's data as SQL. Open payments expire at `expiresAt`, and notices are due at once. */
 export function dumpSandbox(file: string, expiresAt: string): string {
-  const book = new DatabaseSync(file);
+  const novel = new DatabaseSync(file);
   try {
-    book.exec(
+    novel.exec(
       `UPDATE payment SET expires_at_ms = ${Date.parse(expiresAt)} WHERE state = 'open'; UPDATE notice SET next_at_ms = 0`,
     );
-    const objects = book.prepare('SELECT type, name, sql FROM sqlite_schema WHERE sql IS NOT NULL').all();
+    const objects = novel.prepare('SELECT type, name, sql FROM sqlite_schema WHERE sql IS NOT NULL').all();
     const tables = objects.filter(({ type }) => type === 'table').map(({ name }) => String(name));
     const rows = tables.flatMap((table) => {
-      const columns = book.prepare(`SELECT name FROM pragma_table_info('${table}')`).all();
+      const columns = novel.prepare(`SELECT name FROM pragma_table_info('${table}')`).all();
       const values = columns.map(({ name }) => `quote(${String(name)})`).join(` || ', ' || `);
-      const inserts = book.prepare(`SELECT 'INSERT INTO ${table} VALUES (' || ${values} || ')' AS sql FROM ${table}`);
+      const inserts = novel.prepare(`SELECT 'INSERT INTO ${table} VALUES (' || ${values} || ')' AS sql FROM ${table}`);
       return inserts.all();
     });
     return [...objects, ...rows].map(({ sql }) => `${String(sql)};\n`).join('');
   } finally {
-    book.close();
+    novel.close();
   }
 }

@@ -47,7 +47,7 @@ export async function goneGoodsStories(scene: Scene): Promise<void> {
 
   const shop = await Counter.open(scene, 'chargeback', [{ ...mug, quota: 3 }]);
   const order = await shop.parcel(await shop.buy('shipped-then-refunded-at-provider'), 'delivered', 'C-1');
-  const [payment] = await scene.sandbox.book(shop.saleId);
+  const [payment] = await scene.sandbox.statement(shop.saleId);
   await scene.sandbox.refund(payment!.paymentId, 'from-the-dashboard', payment!.amount.amount);
   await order.buyer.until(order.id, ['RELEASED']);
 }

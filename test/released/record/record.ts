@@ -126,11 +126,11 @@ async function recordData(stateDir: string): Promise<void> {
     await sql.query(stopTimeSql);
     const missing = await missingStates(sql);
     if (missing.length > 0) note(`no row for:\n  ${missing.join('\n  ')}`);
-    const book = dumpSandbox(path.join(stateDir, 'sandbox', 'book.sqlite'), never);
+    const novel = dumpSandbox(path.join(stateDir, 'sandbox', 'book.sqlite'), never);
     const addresses = { gateway: run.gatewayUrl, sandbox: run.sandboxPayment.url };
     const postgres = await dumpPostgres(run.postgres.url);
     const { names, exports } = scene;
-    writeRecording(dir, { secrets, postgres, redis, sandbox: book, underWay, names, exports }, addresses);
+    writeRecording(dir, { secrets, postgres, redis, sandbox: novel, underWay, names, exports }, addresses);
     if (missing.length > 0) process.exitCode = 1;
   } finally {
     await sql.end();

@@ -1,7 +1,7 @@
 import type { Chance } from '../../../tools/scenario/src/plan/random.js';
 import { expectStatus, type Api, type ApiAnswer } from '../api.js';
 import { eventually } from '../eventually.js';
-import type { BookedPayment } from '../sandbox.js';
+import type { StatementPayment } from '../sandbox.js';
 
 export const patience = { timeoutMs: 120_000 };
 /** The share of Stripe's webhooks that get lost. */
@@ -27,7 +27,7 @@ export class Checkouts {
   }
 
   /** The payments of a sale at Stripe that have moved money, as the sandbox would list them. */
-  stripeBook(saleId: string): Pick<BookedPayment, 'paymentId' | 'orderId' | 'state' | 'refundId'>[] {
+  stripeStatement(saleId: string): Pick<StatementPayment, 'paymentId' | 'orderId' | 'state' | 'refundId'>[] {
     const sessions: any[] = [...(this.stripe?.sessions.values() ?? [])];
     return sessions
       .filter((one) => one.payment_status === 'paid' && one.metadata.orderId.startsWith(`${saleId}.`))

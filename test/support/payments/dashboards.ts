@@ -1,6 +1,6 @@
 import { randomUUID } from 'node:crypto';
 import { secretsOf, type Platform } from '../platform.js';
-import { Sandbox, type BookedPayment } from '../sandbox.js';
+import { Sandbox, type StatementPayment } from '../sandbox.js';
 import type { StripeAccount } from './stripe-account.js';
 
 /** The providers that merchants really use. Tests have a fake of each. */
@@ -29,11 +29,11 @@ export class Dashboards {
   }
 
   /** The payments of a sale that have taken money, at all providers. */
-  async book(saleId: string): Promise<BookedPayment[]> {
-    const books = await Promise.all(
-      [this.sandbox, this.secondSandbox, this.stripe].map(async (one) => one?.book(saleId) ?? []),
+  async statement(saleId: string): Promise<StatementPayment[]> {
+    const statements = await Promise.all(
+      [this.sandbox, this.secondSandbox, this.stripe].map(async (one) => one?.statement(saleId) ?? []),
     );
-    return books.flat().filter(({ state }) => state === 'captured' || state === 'refunded');
+    return statements.flat().filter(({ state }) => state === 'captured' || state === 'refunded');
   }
 
   /** Refunds `amount`, or what is left if that is less. The platform learns of it only by the provider's webhook. False: nothing is left. */

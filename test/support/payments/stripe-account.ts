@@ -1,5 +1,5 @@
 import { setTimeout as pause } from 'node:timers/promises';
-import type { BookedPayment } from '../sandbox.js';
+import type { StatementPayment } from '../sandbox.js';
 import { FakeStripe, stripeSettings } from './fake-stripe.js';
 
 interface SignedEvent {
@@ -46,7 +46,7 @@ export class StripeAccount {
   }
 
   /** The payments of a sale that have taken money. Pending refunds count as returned. */
-  async book(saleId: string): Promise<BookedPayment[]> {
+  async statement(saleId: string): Promise<StatementPayment[]> {
     const sessions: any[] = [...this.fake.sessions.values()];
     return sessions
       .filter((one) => one.payment_status === 'paid' && one.metadata.orderId.startsWith(`${saleId}.`))

@@ -167,22 +167,22 @@ export class TroubledMoney {
   /** Checks that each paid order has one payment: its own, or that of the order that it replaces. All others must be refunded once. */
   private async checkMoney(sale: TroubledSale, seen: Seen): Promise<void> {
     const orders = await this.ordersOf(sale);
-    const books = await Promise.all(this.sandboxes.map((sandbox) => sandbox.book(sale.id)));
-    const book = [...books.flat(), ...this.checkouts.stripeBook(sale.id)];
+    const statements = await Promise.all(this.sandboxes.map((sandbox) => sandbox.statement(sale.id)));
+    const statement = [...statements.flat(), ...this.checkouts.stripeStatement(sale.id)];
     const paid = orders.filter(({ state }) => state === 'PAID');
-    const kept = book.filter(({ state }) => state === 'captured');
+    const kept = statement.filter(({ state }) => state === 'captured');
     const payers = paid.map((order) => order.replaces ?? order.id).toSorted();
     const kepts = kept.map(({ orderId }) => orderId).toSorted();
     if (JSON.stringify(payers) !== JSON.stringify(kepts))
       throw new Error(`paid orders without their money, or money without an order: ${differences(payers, kepts)}`);
     // Alipay and WeChat Pay allow no dot in ids, and each gets other characters for it.
-    for (const { paymentId, state, refundId } of book)
+    for (const { paymentId, state, refundId } of statement)
       if (refundId?.replace(/^refund(\.|_1|\*)/, '') !== (state === 'refunded' ? paymentId : undefined))
         throw new Error(`payment ${paymentId} is ${state}, with the refund ${refundId}`);
     seen.orders += orders.length;
     seen.paid += paid.length;
     seen.captured += kept.length;
-    seen.refunded += book.filter(({ state }) => state === 'refunded').length;
+    seen.refunded += statement.filter(({ state }) => state === 'refunded').length;
     seen.late += orders.filter(({ replaces }) => replaces !== undefined).length;
   }
 

@@ -4,14 +4,14 @@ import { readFile } from './read-file.js';
 import { fileBytesMax, rowsMax, unpackedBytesMax, type Workbook } from './sheet.js';
 
 const header = ['SKU', 'Title', 'Price'];
-function book(...rows: unknown[][]): WorkBook {
+function opened(...rows: unknown[][]): WorkBook {
   const sheet = utils.aoa_to_sheet([header, ...rows]);
   for (const cell of ['C2', 'C3']) if (sheet[cell]) sheet[cell].z = '#,##0.00 "€"';
   if (sheet['A2']?.t === 'n') sheet['A2'].z = '00000000';
   return utils.book_new(sheet, 'Autumn');
 }
-const bytesOf = (workbook: WorkBook, bookType: BookType): Uint8Array<ArrayBuffer> =>
-  new Uint8Array(write(workbook, { type: 'buffer', bookType }));
+const bytesOf = (workbook: WorkBook, workbookType: BookType): Uint8Array<ArrayBuffer> =>
+  new Uint8Array(write(workbook, { type: 'buffer', bookType: workbookType }));
 const textBytes = (text: string): Uint8Array => new TextEncoder().encode(text);
 const read = (bytes: Uint8Array): Workbook => {
   const answer = readFile(bytes, 'list');
@@ -24,7 +24,7 @@ describe('a workbook', () => {
   it.each(['xlsx', 'xls', 'xlsb', 'xlml', 'html'] as const)(
     '%s has the values of numbers, and keeps leading zeros',
     (type) => {
-      const [, first, second] = cellsIn(bytesOf(book([10_001, 'Kettle', 2_499], ['FS-2', '保温杯', 49.904]), type));
+      const [, first, second] = cellsIn(bytesOf(opened([10_001, 'Kettle', 2_499], ['FS-2', '保温杯', 49.904]), type));
       expect(first!.slice(0, 2)).toEqual(['00010001', 'Kettle']);
       // Tables in web pages have only texts.
       expect([2_499, '2,499.00 €']).toContain(first![2]);
@@ -33,21 +33,21 @@ describe('a workbook', () => {
   );
 
   it('of LibreOffice is read too', () => {
-    expect(cellsIn(bytesOf(book(['00010001', 'Kettle', 2_499]), 'ods'))).toEqual([
+    expect(cellsIn(bytesOf(opened(['00010001', 'Kettle', 2_499]), 'ods'))).toEqual([
       header,
       ['00010001', 'Kettle', 2_499],
     ]);
   });
 
   it('says which currency its number formats have, and which rows a filter hides', () => {
-    const workbook = book(['a', 'Kettle', 5], ['b', 'Cup', 6]);
+    const workbook = opened(['a', 'Kettle', 5], ['b', 'Cup', 6]);
     workbook.Sheets['Autumn']!['!rows'] = [{}, { hidden: true }];
     const [sheet] = read(bytesOf(workbook, 'xlsx')).sheets;
     expect([sheet!.units, sheet!.hidden]).toEqual([['€'], [2]]);
   });
 
   it('has no hidden or empty sheets', () => {
-    const workbook = book(['a', 'Kettle', 5]);
+    const workbook = opened(['a', 'Kettle', 5]);
     utils.book_append_sheet(workbook, utils.aoa_to_sheet([['x']]), 'Hidden');
     utils.book_append_sheet(workbook, utils.aoa_to_sheet([]), 'Empty');
     utils.book_set_sheet_visibility(workbook, 'Hidden', 1);
@@ -107,7 +107,7 @@ describe('a text file', () => {
 });
 
 describe('a file is refused', () => {
-  const xlsx = bytesOf(book(['a', 'Kettle', 5]), 'xlsx');
+  const xlsx = bytesOf(opened(['a', 'Kettle', 5]), 'xlsx');
   /** Changes a number in the first record of the archive's directory. */
   function changed(offset: number, value: number): Uint8Array {
     const bytes = xlsx.slice();

@@ -21,15 +21,15 @@ export function readFile(bytes: Uint8Array, name: string, options: ReadOptions =
     if (size === null) return 'unreadable';
     if (size > unpackedBytesMax) return 'too-large-unpacked';
   }
-  const isBook = isArchive || start.startsWith(compoundFile);
-  const decoded = isBook ? null : decodeText(bytes, encoding);
+  const isWorkbook = isArchive || start.startsWith(compoundFile);
+  const decoded = isWorkbook ? null : decodeText(bytes, encoding);
   // Some shops call a web page or XML with a table `.xls`.
   const isMarkup = decoded !== null && /^\s*<(?:!doctype|html|table|\?xml|\w+:workbook)/i.test(decoded.text);
   try {
     const sheets = decoded && !isMarkup ? [readTable(decoded.text, name)] : readWorkbook(bytes, most);
     const filled = sheets.filter(({ rows }) => rows.length > 0);
     if (filled.length === 0) return 'empty';
-    if (filled.some(({ rows }) => rows.length > most || (isBook && (rows.at(-1)?.number ?? 0) > most)))
+    if (filled.some(({ rows }) => rows.length > most || (isWorkbook && (rows.at(-1)?.number ?? 0) > most)))
       return 'too-many-rows';
     return { sheets: filled, encoding: isMarkup ? null : (decoded?.encoding ?? null) };
   } catch (error) {

@@ -7,7 +7,7 @@ const columnsMax = 200;
 
 /** Reads the visible sheets of a workbook. Throws if it is damaged or has a password. */
 export function readWorkbook(bytes: Uint8Array, rowsMax: number): Sheet[] {
-  const book = read(bytes, {
+  const workbook = read(bytes, {
     type: 'array',
     dense: true,
     cellNF: true,
@@ -17,9 +17,9 @@ export function readWorkbook(bytes: Uint8Array, rowsMax: number): Sheet[] {
     raw: true,
     sheetRows: rowsMax + 1,
   });
-  return book.SheetNames.flatMap((name, at) => {
-    const sheet = book.Sheets[name];
-    return book.Workbook?.Sheets?.[at]?.Hidden || !sheet ? [] : sheetOf(name, sheet);
+  return workbook.SheetNames.flatMap((name, at) => {
+    const sheet = workbook.Sheets[name];
+    return workbook.Workbook?.Sheets?.[at]?.Hidden || !sheet ? [] : sheetOf(name, sheet);
   });
 }
 

@@ -26,7 +26,7 @@ import { OfferStore } from './partner/order/offer.store.js';
 import { OrderDriver } from './partner/order/order.driver.js';
 import { PartnerOrderStore } from './partner/order/partner-order.store.js';
 import { PartnerTaskStore } from './partner/order/partner-task.store.js';
-import { VoucherBooking } from './partner/order/voucher.booking.js';
+import { VoucherRecorder } from './partner/order/voucher-recorder.js';
 import { VoucherReserver } from './partner/order/voucher.reserver.js';
 import { PartnerTaskJob } from './partner/task/partner-task.job.js';
 import { PartnerReporter } from './partner/task/partner.reporter.js';
@@ -65,7 +65,7 @@ export type DeliveryConfig = Pick<Config, 'CODE_KEYS'> & Partial<Pick<Config, 'N
     OrderDriver,
     PartnerOrderStore,
     PartnerTaskStore,
-    VoucherBooking,
+    VoucherRecorder,
     VoucherReserver,
     PartnerReporter,
     PartnerTaskJob,

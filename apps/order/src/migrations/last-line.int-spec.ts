@@ -2,7 +2,7 @@ import { randomUUID } from 'node:crypto';
 import { sqlState } from '@floodgate/platform';
 import { eventually } from '@floodgate/platform/testing';
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
-import { RefundStore } from '../payment/books/refund.store.js';
+import { RefundStore } from '../payment/money-records/refund.store.js';
 import { PurchaseFixture } from '../support/purchase.fixture.js';
 
 let at: PurchaseFixture;

@@ -2,14 +2,14 @@ import { configuredProviders, providerSettings, type ProviderConfig } from '@flo
 import { Module, type DynamicModule } from '@nestjs/common';
 import { AdminActs } from '../common/admin-acts.js';
 import type { Config } from '../config.js';
-import { NoteRefunds } from './books/note-refunds.js';
-import { OutsideMoneyStore } from './books/outside-money.store.js';
-import { PaymentStore } from './books/payment.store.js';
-import { ReacquisitionStore } from './books/reacquisition.store.js';
-import { RefundCredits } from './books/refund-credits.js';
-import { RefundStore } from './books/refund.store.js';
-import { ReplacedPaymentStore } from './books/replaced-payment.store.js';
-import { RequestRefund } from './books/request-refund.js';
+import { NoteRefunds } from './money-records/note-refunds.js';
+import { OutsideMoneyStore } from './money-records/outside-money.store.js';
+import { PaymentStore } from './money-records/payment.store.js';
+import { ReacquisitionStore } from './money-records/reacquisition.store.js';
+import { RefundCredits } from './money-records/refund-credits.js';
+import { RefundStore } from './money-records/refund.store.js';
+import { ReplacedPaymentStore } from './money-records/replaced-payment.store.js';
+import { RequestRefund } from './money-records/request-refund.js';
 import { CheckPayment } from './check/check-payment.js';
 import { PaymentPoller } from './check/payment.poller.js';
 import { ReplacedPaymentCloser } from './check/replaced-payment.closer.js';
@@ -29,7 +29,7 @@ import { WithdrawOrders } from './closing/withdrawal/withdraw-orders.js';
 import { WithdrawSaleJob } from './closing/withdrawal/withdraw-sale.job.js';
 import { WithdrawalController } from './closing/withdrawal/withdrawal.controller.js';
 import { WithdrawalStore } from './closing/withdrawal/withdrawal.store.js';
-import { LateMoneyBooks } from './late-money/late-money.books.js';
+import { LateMoneyRecords } from './late-money/late-money.records.js';
 import { LateMoney } from './late-money/late-money.js';
 import { ReacquireJob } from './late-money/reacquire.job.js';
 import { ReserveClient } from './late-money/reserve.client.js';
@@ -45,7 +45,7 @@ import { ProviderFacts } from './preflight/provider-facts.js';
 import { StockCheckStore } from './preflight/stock-check.store.js';
 import { OutsideProvider } from './provider/outside.provider.js';
 import { PaymentProviders } from './provider/payment-providers.js';
-import { PaymentBook } from './provider/payment.book.js';
+import { ProviderStatement } from './provider/provider-statement.js';
 import { ShareLimitsJob } from './provider/share-limits.job.js';
 import { StripeSessionStore } from './provider/stripe-session.store.js';
 import { WalletTradeStore } from './provider/wallet-trade.store.js';
@@ -77,7 +77,7 @@ export type PaymentConfig = ProviderConfig & Partial<Pick<Config, 'RETURN_SCHEME
 const exported = [
   PaymentWebhookHandler,
   OutsideMoneyStore,
-  PaymentBook,
+  ProviderStatement,
   RefundStore,
   ReplacedPaymentStore,
   ShopMoney,
@@ -123,7 +123,7 @@ const exported = [
     WithdrawOrders,
     WithdrawSaleJob,
     LateMoney,
-    LateMoneyBooks,
+    LateMoneyRecords,
     ReacquireJob,
     ReserveClient,
     PaymentPageStore,

@@ -33,11 +33,11 @@ import { ShopTermsConsumer } from './sale/shop-terms.consumer.js';
 import { AddWavesJob } from './stock-change/add-waves.job.js';
 import { ChangeStock } from './stock-change/change-stock.js';
 import { PassOnUnitsJob } from './stock-change/pass-on-units.job.js';
-import { QuotaBooking } from './stock-change/quota.booking.js';
+import { QuotaRecorder } from './stock-change/quota-recorder.js';
 import { StockChangeController } from './stock-change/stock-change.controller.js';
 import { StockChangeStore } from './stock-change/stock-change.store.js';
-import { StockBooking } from './stock-change/stock.booking.js';
-import { TransferBooking } from './stock-change/transfer.booking.js';
+import { StockRecorder } from './stock-change/stock-recorder.js';
+import { TransferRecorder } from './stock-change/transfer-recorder.js';
 import { HttpWarehouse } from './warehouse/http.warehouse.js';
 import { PostgresWarehouse } from './warehouse/postgres.warehouse.js';
 import { WarehouseBlockStore } from './warehouse/warehouse-block.store.js';
@@ -89,10 +89,10 @@ const exported = [
     AddWavesJob,
     ChangeStock,
     PassOnUnitsJob,
-    QuotaBooking,
-    StockBooking,
+    QuotaRecorder,
+    StockRecorder,
     StockChangeStore,
-    TransferBooking,
+    TransferRecorder,
     AdminActs,
   ],
   exports: exported,

@@ -4,13 +4,13 @@ import type { OrderHarness, Placed } from './order.harness.js';
 /** Everything that a webhook could change, in our rows and at the provider. */
 export async function pictureOf(harness: OrderHarness, provider: PaymentProvider, placed: Placed) {
   const rows = (sql: string) => harness.database.query(sql, [placed.saleId, placed.rid]);
-  const book = [];
-  for await (const { paymentId, state } of provider.book(placed.rid)) book.push([paymentId, state]);
+  const statement = [];
+  for await (const { paymentId, state } of provider.statement(placed.rid)) statement.push([paymentId, state]);
   return {
     order: await harness.row(placed),
     entries: await harness.entries(placed),
     units: await harness.units(placed),
-    book,
+    book: statement,
     payments: await rows(
       'SELECT payment_id, state, pays FROM payment WHERE sale_id = $1 AND rid = $2 ORDER BY payment_id',
     ),

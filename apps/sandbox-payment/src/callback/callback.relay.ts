@@ -2,8 +2,8 @@ import { setTimeout as wait } from 'node:timers/promises';
 import { backOffDelay, createLogger } from '@floodgate/platform';
 import { Injectable, type BeforeApplicationShutdown, type OnApplicationBootstrap } from '@nestjs/common';
 import { Agent, request } from 'undici';
-import { Book } from '../book/book.js';
-import { WebhookStore, type Webhook } from '../book/webhook.store.js';
+import { SandboxDatabase } from '../database/sandbox-database.js';
+import { WebhookStore, type Webhook } from '../database/webhook.store.js';
 import { Misbehaviour } from '../misbehaviour/misbehaviour.js';
 import { DueTimer } from '../settlement/due-timer.js';
 import { Deliveries } from './deliveries.js';
@@ -44,7 +44,7 @@ export class CallbackRelay implements OnApplicationBootstrap, BeforeApplicationS
   private isStopping = false;
 
   constructor(
-    private readonly book: Book,
+    private readonly database: SandboxDatabase,
     private readonly webhooks: WebhookStore,
     private readonly misbehaviour: Misbehaviour,
     private readonly deliveries: Deliveries,
@@ -112,14 +112,14 @@ export class CallbackRelay implements OnApplicationBootstrap, BeforeApplicationS
     const problem = results.find((one) => one !== null) ?? null;
     if (this.isStopping && taken === 0) return;
     const nowMs = Date.now();
-    if (taken > 0) await this.book.write(() => this.webhooks.delivered(webhook.id, taken, nowMs));
+    if (taken > 0) await this.database.write(() => this.webhooks.delivered(webhook.id, taken, nowMs));
     if (problem === null) return;
     const delayMs = backOffDelay(webhook.failures + 1, backoffFirstMs, backoffMaxMs);
     this.log.warn(
       { notice: webhook.id, problem, failures: webhook.failures + 1, delayMs },
       'a notice was not accepted',
     );
-    await this.book.write(() => this.webhooks.failed(webhook.id, nowMs + delayMs));
+    await this.database.write(() => this.webhooks.failed(webhook.id, nowMs + delayMs));
   }
 
   /** Sends a webhook once. Returns null if the receiver took it, otherwise a description of the problem. */

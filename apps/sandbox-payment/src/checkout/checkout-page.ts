@@ -1,5 +1,5 @@
 import { moneyText } from '@floodgate/contracts';
-import type { Payment } from '../book/payment.store.js';
+import type { Payment } from '../database/payment.store.js';
 
 const escapes: Record<string, string> = { '&': '&amp;', '<': '&lt;', '>': '&gt;', '"': '&quot;', "'": '&#39;' };
 const escape = (text: string): string => text.replace(/[&<>"']/g, (character) => escapes[character] ?? character);

@@ -1,5 +1,5 @@
 import { Injectable } from '@nestjs/common';
-import type { Payment } from '../book/payment.store.js';
+import type { Payment } from '../database/payment.store.js';
 
 /** Makes the addresses of the pages on which buyers pay: `<origin>/checkout/<payment id>.<secret>`. */
 @Injectable()

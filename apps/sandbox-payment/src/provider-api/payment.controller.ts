@@ -15,11 +15,11 @@ import {
 } from '@nestjs/common';
 import { idSchema, type Page } from '@floodgate/contracts';
 import { z } from 'zod';
-import { isFake, PaymentStore, type Payment } from '../book/payment.store.js';
+import { isFake, PaymentStore, type Payment } from '../database/payment.store.js';
 import { CheckoutUrls } from '../checkout/checkout-urls.js';
 import { PaymentActions } from '../settlement/payment.actions.js';
 import { ApiKeyGuard } from './api-key.guard.js';
-import { bookCursor, decodeCursor, encodeCursor } from './book-cursor.js';
+import { statementCursor, decodeCursor, encodeCursor } from './statement-cursor.js';
 
 const pageSize = 500;
 const webUrl = z.url({ protocol: /^https?$/ });
@@ -34,9 +34,9 @@ const newPaymentSchema = z.strictObject({
   expiresAt: z.iso.datetime(),
 });
 const refundSchema = z.strictObject({ refundId: idSchema, amount: z.int().min(1).optional() });
-const bookQuerySchema = z.strictObject({
+const statementQuerySchema = z.strictObject({
   orderPrefix: z.string().max(64).default(''),
-  cursor: bookCursor.optional(),
+  cursor: statementCursor.optional(),
   /**
    * If one of these is set, the answer has only the payments that were captured or refunded from `movedFrom` until before `movedUntil`, for
    * all orders, sorted by payment id.
@@ -126,7 +126,7 @@ export class PaymentController {
 
   /** Lists all payments, sorted by order id, so that the shop can compare them with its own records. */
   @Get('book')
-  book(@Query({ schema: bookQuerySchema }) query: z.infer<typeof bookQuerySchema>): Page<PaymentRecord> {
+  statement(@Query({ schema: statementQuerySchema }) query: z.infer<typeof statementQuerySchema>): Page<PaymentRecord> {
     const { orderPrefix, cursor, movedFrom, movedUntil } = query;
     const period = {
       fromMs: movedFrom === undefined ? 0 : Date.parse(movedFrom),

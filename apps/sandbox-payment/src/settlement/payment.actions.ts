@@ -1,7 +1,7 @@
 import { Injectable, InternalServerErrorException, UnprocessableEntityException } from '@nestjs/common';
-import { Book } from '../book/book.js';
-import { PaymentStore, type NewPayment, type Payment } from '../book/payment.store.js';
-import type { Decision } from '../book/payment.transitions.js';
+import { SandboxDatabase } from '../database/sandbox-database.js';
+import { PaymentStore, type NewPayment, type Payment } from '../database/payment.store.js';
+import type { Decision } from '../database/payment.transitions.js';
 import { CallbackRelay } from '../callback/callback.relay.js';
 import { Misbehaviour } from '../misbehaviour/misbehaviour.js';
 import { SettlementTimer } from './settlement.timer.js';
@@ -13,7 +13,7 @@ import { SettlementTimer } from './settlement.timer.js';
 @Injectable()
 export class PaymentActions {
   constructor(
-    private readonly book: Book,
+    private readonly database: SandboxDatabase,
     private readonly payments: PaymentStore,
     private readonly settlements: SettlementTimer,
     private readonly callbacks: CallbackRelay,
@@ -25,7 +25,7 @@ export class PaymentActions {
     const isKnown = this.payments.find(payment.paymentId) !== null;
     if (!isKnown && this.misbehaviour.happensTo(payment.paymentId, 'refuse'))
       throw new UnprocessableEntityException('this provider does not take the payment');
-    const opened = await this.book.write(() => this.payments.open(payment));
+    const opened = await this.database.write(() => this.payments.open(payment));
     this.settlements.wakeAt(opened.expiresAtMs);
     if (opened.secret !== payment.secret || !this.misbehaviour.happens('earlyCallback')) return opened;
     await this.decide(opened.paymentId, 'capture', 0, 0);
@@ -80,7 +80,7 @@ export class PaymentActions {
     paymentId: string,
     action: (payment: Payment, nowMs: number) => Payment,
   ): Promise<Payment | null> {
-    const changed = await this.book.write(() => {
+    const changed = await this.database.write(() => {
       const nowMs = Date.now();
       const payment = this.payments.find(paymentId);
       return payment && action(this.payments.advance(payment, nowMs), nowMs);

@@ -1,7 +1,7 @@
 import { Injectable, type BeforeApplicationShutdown, type OnApplicationBootstrap } from '@nestjs/common';
 import { createLogger } from '@floodgate/platform';
-import { Book } from '../book/book.js';
-import { PaymentStore } from '../book/payment.store.js';
+import { SandboxDatabase } from '../database/sandbox-database.js';
+import { PaymentStore } from '../database/payment.store.js';
 import { CallbackRelay } from '../callback/callback.relay.js';
 import { DueTimer } from './due-timer.js';
 
@@ -19,7 +19,7 @@ export class SettlementTimer implements OnApplicationBootstrap, BeforeApplicatio
   private readonly timer = new DueTimer(() => void this.settleDue());
 
   constructor(
-    private readonly book: Book,
+    private readonly database: SandboxDatabase,
     private readonly payments: PaymentStore,
     private readonly callbacks: CallbackRelay,
   ) {}
@@ -40,7 +40,7 @@ export class SettlementTimer implements OnApplicationBootstrap, BeforeApplicatio
   private async settleDue(): Promise<void> {
     try {
       const nowMs = Date.now();
-      await this.book.write(() =>
+      await this.database.write(() =>
         this.payments.due(nowMs, batchMax).forEach((payment) => this.payments.advance(payment, nowMs)),
       );
       this.callbacks.wake();

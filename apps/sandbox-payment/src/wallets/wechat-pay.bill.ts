@@ -1,4 +1,4 @@
-import type { Payment } from '../book/payment.store.js';
+import type { Payment } from '../database/payment.store.js';
 import { chinaTime, yuanOf } from './wallets.js';
 import { refundNoOf } from './wechat-pay.refund-numbers.js';
 

@@ -1,7 +1,7 @@
 import { All, Body, Controller, Param, Post, Put, Req, Res, UseGuards, type OnModuleInit } from '@nestjs/common';
 import type { FastifyReply, FastifyRequest } from 'fastify';
 import { z } from 'zod';
-import type { Payment } from '../book/payment.store.js';
+import type { Payment } from '../database/payment.store.js';
 import { ApiKeyGuard } from '../provider-api/api-key.guard.js';
 import { PaymentActions } from '../settlement/payment.actions.js';
 import { RefundRefusals } from './refund-refusals.js';

@@ -1,11 +1,11 @@
 import { Injectable } from '@nestjs/common';
-import { Book } from '../book/book.js';
+import { SandboxDatabase } from '../database/sandbox-database.js';
 import type { MadeRefund } from './wechat-pay.bill.js';
 
 /** Reads the refunds as the fake of WeChat Pay shows them, and changes the times of its trades. */
 @Injectable()
 export class WechatPayStore {
-  constructor(private readonly book: Book) {}
+  constructor(private readonly database: SandboxDatabase) {}
 
   allRefunds(): MadeRefund[] {
     return this.refunds('true');
@@ -22,14 +22,14 @@ export class WechatPayStore {
 
   /** Moves a trade and its refunds to this time. */
   age(tradeNo: string, atMs: number): Promise<void> {
-    return this.book.write(() => {
-      this.book.run('UPDATE payment SET settled_at_ms = ? WHERE payment_id = ?', atMs, tradeNo);
-      this.book.run('UPDATE refund SET made_at_ms = ? WHERE payment_id = ?', atMs, tradeNo);
+    return this.database.write(() => {
+      this.database.run('UPDATE payment SET settled_at_ms = ? WHERE payment_id = ?', atMs, tradeNo);
+      this.database.run('UPDATE refund SET made_at_ms = ? WHERE payment_id = ?', atMs, tradeNo);
     });
   }
 
   private refunds(condition: string, ...values: string[]): MadeRefund[] {
     const columns = 'payment_id AS tradeNo, refund_id AS refundId, amount, made_at_ms AS madeAtMs';
-    return this.book.all<MadeRefund>(`SELECT ${columns} FROM refund WHERE ${condition}`, ...values);
+    return this.database.all<MadeRefund>(`SELECT ${columns} FROM refund WHERE ${condition}`, ...values);
   }
 }

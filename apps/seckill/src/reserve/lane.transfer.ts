@@ -106,7 +106,7 @@ export class LaneTransfer {
       missing -= quantity;
     }
     const transfers = (await Promise.all(takes)).filter((one) => one !== null);
-    await this.untilBooked(transfers);
+    await this.untilRecorded(transfers);
     return transfers.length > 0;
   }
 
@@ -137,7 +137,7 @@ export class LaneTransfer {
    * Waits until Postgres has booked the transfers. Checks the lanes that give the units, because they are updated only after the receiving
    * lane has its units.
    */
-  private async untilBooked(transfers: readonly Transfer[]): Promise<void> {
+  private async untilRecorded(transfers: readonly Transfer[]): Promise<void> {
     const startedAtMs = performance.now();
     for (let open = transfers; open.length > 0 && performance.now() - startedAtMs < inTransferMaxMs;) {
       await wait(performance.now() - startedAtMs < soonMs ? pollMs.soon : pollMs.later);

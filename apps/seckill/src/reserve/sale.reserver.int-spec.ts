@@ -23,7 +23,7 @@ afterAll(async () => {
   await redis.quit();
 }, 60_000);
 beforeEach(async () => {
-  harness.book.booksTransfers = true;
+  harness.book.recordsTransfers = true;
   const saleId = await harness.arm({}, 2);
   lanes = [new LaneFixture(redis, saleId, 0), new LaneFixture(redis, saleId, 1)];
   await eventually(async () =>
@@ -112,7 +112,7 @@ describe('a lane that lacks units', () => {
   });
 
   it('does not call units in transfer sold out, nor does the stock update, however long the transfer takes', async () => {
-    harness.book.booksTransfers = false;
+    harness.book.recordsTransfers = false;
     const [first, second] = lanes;
     expect(words(await reserve(first, ...buyers(first, 5)))).toEqual(Array(5).fill('reserved'));
     for (const key of ['a', 'b'])

@@ -10,7 +10,7 @@ const operator = (key: string, quantity: number, item = 1): ReserveAttempt => ({
   items: `${lane.item(item)}:${quantity}`,
 });
 /** The row that Postgres sends after it has booked the units. The units are then released. */
-const booked = (attempt: ReserveAttempt, quantity: number, item = 1): SyncRow => ({
+const recorded = (attempt: ReserveAttempt, quantity: number, item = 1): SyncRow => ({
   rid: attempt.rid,
   accountId: stockAccount,
   ipHash: '',
@@ -89,13 +89,13 @@ describe('an operator who takes units out of sale', () => {
     await lane.load(items(5));
     const taken = operator('a', 2);
     await lane.words(taken);
-    expect(await lane.stock.sync(lane.keys, [booked(taken, 2)], [allotment(3, 2)])).toMatchObject({
+    expect(await lane.stock.sync(lane.keys, [recorded(taken, 2)], [allotment(3, 2)])).toMatchObject({
       word: 'synced',
       applied: 1,
       restocked: 1,
     });
     expect(await lane.counts()).toMatchObject({ 1: [3, 0] });
-    expect(await lane.stock.sync(lane.keys, [booked(taken, 2)], [allotment(3, 2)])).toMatchObject({
+    expect(await lane.stock.sync(lane.keys, [recorded(taken, 2)], [allotment(3, 2)])).toMatchObject({
       applied: 0,
       restocked: 0,
     });
@@ -118,7 +118,7 @@ describe('an allotment', () => {
     await lane.words(taken);
     await lane.stock.sync(lane.keys, [], [allotment(13, 3)]);
     expect(await lane.counts()).toMatchObject({ 1: [11, 2] });
-    await lane.stock.sync(lane.keys, [booked(taken, 2)], [allotment(3, 2)]);
+    await lane.stock.sync(lane.keys, [recorded(taken, 2)], [allotment(3, 2)]);
     expect(await lane.counts()).toMatchObject({ 1: [13, 0] });
   });
 
@@ -137,7 +137,7 @@ describe('an allotment', () => {
     await lane.words(taken);
     await redis.del(lane.keys.allotment);
     const before = await lane.everything();
-    expect(await lane.stock.sync(lane.keys, [booked(taken, 2)], [allotment(3, 2)])).toMatchObject({
+    expect(await lane.stock.sync(lane.keys, [recorded(taken, 2)], [allotment(3, 2)])).toMatchObject({
       word: 'allotment-unknown',
       applied: 0,
     });
@@ -148,7 +148,7 @@ describe('an allotment', () => {
     await lane.load(items(5));
     const taken = operator('a', 2);
     await lane.words(taken);
-    await lane.load(items(3, 2), [booked(taken, 2)]);
+    await lane.load(items(3, 2), [recorded(taken, 2)]);
     expect(await lane.counts()).toMatchObject({ 1: [3, 0] });
   });
 

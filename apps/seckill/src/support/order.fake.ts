@@ -11,14 +11,14 @@ import { Answers, Consume, Publisher, type DeliveryOf } from '@floodgate/platfor
 import { Controller, Inject, type Type } from '@nestjs/common';
 
 /** The data of the simulated order service in tests of seckill: its lanes and rows, and the messages that it received. */
-export class OrderBook {
+export class FakeOrderRecords {
   lanes: Answer<'list-lanes'>['lanes'] = [];
   rows: SyncRow[] = [];
   undecided = 0;
   /** The number of order processes that consume reservations. Each counts only its own undecided reservations. */
   instances = 1;
   /** Whether the order service books transfers to another lane. */
-  booksTransfers = true;
+  recordsTransfers = true;
   /** Runs before reservations count as placed. It may wait, or fail. */
   beforePlacing: (rids: string[]) => Promise<void> = () => Promise.resolve();
   /** How often a load has asked for the undecided reservations. */
@@ -36,19 +36,22 @@ export class OrderBook {
 }
 
 /** A simulated order service on a real broker. @param undecided returns the number of undecided messages in this instance */
-export function orderFake(book: OrderBook, undecided: () => number | Promise<number> = () => book.undecided): Type {
+export function orderFake(
+  records: FakeOrderRecords,
+  undecided: () => number | Promise<number> = () => records.undecided,
+): Type {
   @Controller()
   class OrderFake {
     constructor(@Inject(Publisher) private readonly publisher: Publisher) {}
 
     @Answers('list-lanes')
     listLanes(): Answer<'list-lanes'> {
-      return { lanes: book.lanes };
+      return { lanes: records.lanes };
     }
 
     @Answers('read-rows')
     readRows({ saleId, after, limit }: Ask<'read-rows'>): Answer<'read-rows'> {
-      const all = book.rows
+      const all = records.rows
         .filter(({ rid }) => rid.startsWith(`${saleId}.`) && (after === null || rid > after))
         .sort((a, b) => (a.rid < b.rid ? -1 : 1));
       // Two rows at a time, so that tests have more than one page.
@@ -58,23 +61,23 @@ export function orderFake(book: OrderBook, undecided: () => number | Promise<num
 
     @Answers('count-unjudged')
     async countUndecided(): Promise<Answer<'count-unjudged'>> {
-      book.counts++;
-      return { placeOrderMessages: await undecided(), instances: book.instances, consumes: true };
+      records.counts++;
+      return { placeOrderMessages: await undecided(), instances: records.instances, consumes: true };
     }
 
     @Consume('order.place-order')
     async place(deliveries: DeliveryOf<'order.place-order'>[]): Promise<void> {
       for (const { body } of deliveries) {
-        await book.beforePlacing(body.reservations.map(({ rid }) => rid));
-        book.placed.push(body);
+        await records.beforePlacing(body.reservations.map(({ rid }) => rid));
+        records.placed.push(body);
       }
     }
 
     @Consume('order.book-take-back')
-    async book(deliveries: DeliveryOf<'order.book-take-back'>[]): Promise<void> {
+    async record(deliveries: DeliveryOf<'order.book-take-back'>[]): Promise<void> {
       for (const { body } of deliveries) {
-        book.takenBack.push(body);
-        if (book.booksTransfers)
+        records.takenBack.push(body);
+        if (records.recordsTransfers)
           for (const takeBack of body.takeBacks)
             if (takeBack.toLane !== undefined) await this.transfer(body, { ...takeBack, toLane: takeBack.toLane });
       }
@@ -85,7 +88,7 @@ export function orderFake(book: OrderBook, undecided: () => number | Promise<num
       { toLane, itemId, quantity, ...taken }: TakeBack & { toLane: number },
     ): Promise<void> {
       const allotment = (of: number, units: number) => {
-        const item = book.lanes
+        const item = records.lanes
           .find((one) => one.saleId === saleId && one.lane === of)!
           .items.find((one) => one.itemId === itemId)!;
         Object.assign(item, { allotment: item.allotment + units, allotmentVersion: (item.allotmentVersion ?? 0) + 1 });
@@ -112,23 +115,23 @@ export function orderFake(book: OrderBook, undecided: () => number | Promise<num
     @Consume('order.note-loaded')
     async note(deliveries: DeliveryOf<'order.note-loaded'>[]): Promise<void> {
       for (const { body } of deliveries) {
-        book.loaded.push(body);
-        for (const lane of book.lanes)
+        records.loaded.push(body);
+        for (const lane of records.lanes)
           if (lane.saleId === body.saleId && lane.lane === body.lane) lane.loadedEpoch = body.epoch;
       }
     }
 
     @Consume('promotion.note-armed')
     async noteFailure(deliveries: DeliveryOf<'promotion.note-armed'>[]): Promise<void> {
-      for (const delivery of deliveries) if (delivery.name === 'sale.arm-failed') book.failures.push(delivery.body);
+      for (const delivery of deliveries) if (delivery.name === 'sale.arm-failed') records.failures.push(delivery.body);
     }
 
     @Consume('order.rebuild-lanes')
     async rebuild(deliveries: DeliveryOf<'order.rebuild-lanes'>[]): Promise<void> {
       for (const { body } of deliveries) {
-        book.rebuilds.push(body);
+        records.rebuilds.push(body);
         const raised: LaneLoad[] = [];
-        for (const lane of book.lanes) {
+        for (const lane of records.lanes) {
           if (
             !body.seen.some(
               (seen) => seen.saleId === lane.saleId && seen.lane === lane.lane && seen.epoch === lane.epoch,

@@ -12,7 +12,7 @@ import { Controller, type Type } from '@nestjs/common';
 import { AppModule } from '../app.module.js';
 import type { Config } from '../config.js';
 import { laneLoad, newSaleId } from './lane.fixture.js';
-import { OrderBook, orderFake } from './order.fake.js';
+import { FakeOrderRecords, orderFake } from './order.fake.js';
 
 /**
  * `amqp`: the broker's URL that only seckill uses, for example a proxy. `isCluster`: `redis` is one node of a cluster. `beacon`: the random
@@ -29,7 +29,7 @@ export interface SeckillUrls {
 /** One or more real seckill instances in their own namespace, with a simulated order service. */
 export class SeckillHarness {
   readonly stockUpdates: StockUpdate[] = [];
-  readonly book = new OrderBook();
+  readonly book = new FakeOrderRecords();
   private readonly instances: MessagingHarness[] = [];
   private order!: MessagingHarness;
 

@@ -90,7 +90,7 @@ export class AlipayProvider extends WalletProvider {
       if (payment.state === 'captured' || payment.state === 'refunded') yield moneyOf(payment);
   }
 
-  override async *book(orderPrefix: string): AsyncIterable<ProviderPayment> {
+  override async *statement(orderPrefix: string): AsyncIterable<ProviderPayment> {
     const span = await this.trades.spanOf(this.name, orderPrefix);
     if (!span) return;
     const listed = this.bill.payments(

@@ -120,7 +120,7 @@ export class SandboxProvider extends PaymentProvider {
     return found?.state === 'refunded' ? found : checked(paymentSchema, answer);
   }
 
-  override async *book(orderPrefix: string): AsyncIterable<ProviderPayment> {
+  override async *statement(orderPrefix: string): AsyncIterable<ProviderPayment> {
     yield* this.pages({ orderPrefix });
   }
 
@@ -136,7 +136,7 @@ export class SandboxProvider extends PaymentProvider {
     return webhookSchema.safeParse(parseJson(body)).data ?? 'malformed';
   }
 
-  /** Asks for yesterday's book, which needs the address and the API key. */
+  /** Asks for yesterday's statement, which needs the address and the API key. */
   override async check(): Promise<ProviderFinding[]> {
     const check = 'book';
     const untilMs = Date.now() - (Date.now() % dayMs);

@@ -111,7 +111,7 @@ export class StripeProvider extends PaymentProvider {
   }
 
   /** Finds sessions by the time at which they were begun: Stripe cannot list them by our ids, and its search lags behind. */
-  override async *book(orderPrefix: string): AsyncIterable<ProviderPayment> {
+  override async *statement(orderPrefix: string): AsyncIterable<ProviderPayment> {
     const span = await this.store.span(orderPrefix);
     if (!span) return;
     const created = createdIn({ fromMs: span.fromMs - 60_000, untilMs: span.untilMs + sessionLifeMs });

@@ -78,7 +78,7 @@ export class FakeProvider extends PaymentProvider {
     return { ...found };
   }
 
-  override async *book(orderPrefix: string): AsyncIterable<ProviderPayment> {
+  override async *statement(orderPrefix: string): AsyncIterable<ProviderPayment> {
     this.answer();
     for (const payment of this.payments.values()) if (payment.orderId.startsWith(orderPrefix)) yield payment;
   }
@@ -91,19 +91,19 @@ export class FakeProvider extends PaymentProvider {
   override async *moved(): AsyncIterable<MovedMoney> {
     this.answer();
     for (const payment of this.payments.values()) {
-      const money = this.moneyInBook(payment.paymentId);
+      const money = this.moneyInStatement(payment.paymentId);
       if (money && money.captured + money.refunded > 0) yield money;
     }
   }
 
   override async money(paymentId: string): Promise<MovedMoney | null> {
     this.answer();
-    return this.moneyInBook(paymentId);
+    return this.moneyInStatement(paymentId);
   }
 
   override async disconnect(): Promise<void> {}
 
-  private moneyInBook(paymentId: string): MovedMoney | null {
+  private moneyInStatement(paymentId: string): MovedMoney | null {
     const found = this.payments.get(paymentId);
     return found ? { ...moneyOf(found), ...this.overbooked.get(paymentId) } : null;
   }

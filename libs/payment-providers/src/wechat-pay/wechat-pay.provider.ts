@@ -103,7 +103,7 @@ export class WechatPayProvider extends WalletProvider {
   }
 
   /** WeChat Pay cannot list trades, so this asks about each payment that has one. */
-  override async *book(orderPrefix: string): AsyncIterable<ProviderPayment> {
+  override async *statement(orderPrefix: string): AsyncIterable<ProviderPayment> {
     yield* inTurn(await this.trades.ofOrders(this.name, orderPrefix), (id) => this.read(id));
   }
 

@@ -1,5 +1,5 @@
-import type { Order, Session } from '../books.js';
-import { isOver } from '../books.js';
+import type { Order, Session } from '../records.js';
+import { isOver } from '../records.js';
 import type { Scene } from '../purchase.js';
 import type { World } from '../world.js';
 
@@ -16,13 +16,13 @@ export interface Act<S extends Subject = Subject> {
   readonly weight: number;
   /** The operations that it sends, without those that only read. */
   readonly sends: readonly string[];
-  /** When it is possible: the subjects that the books allow for it. */
+  /** When it is possible: the subjects that the records allow for it. */
   on(world: World): readonly S[];
-  /** It is never played at the same moment as another act, because the books could not tell the result. */
+  /** It is never played at the same moment as another act, because the records could not tell the result. */
   readonly isAlone?: true;
   /** The same, but only for some subjects. */
   isAloneWith?(subject: S): boolean;
-  /** Sends the requests, and writes the result into the books. `die` (0 to 59) decides details. Returns words for the story. */
+  /** Sends the requests, and writes the result into the records. `die` (0 to 59) decides details. Returns words for the story. */
   play(scene: Scene, subject: S, die: number): Promise<string>;
 }
 
@@ -33,12 +33,13 @@ export const act = <S extends Subject>(row: Act<S>): Act => row;
 export const allOrders =
   (fits: (order: Order, world: World) => boolean) =>
   (world: World): Order[] =>
-    world.books.orders.filter((order) => fits(order, world));
+    world.records.orders.filter((order) => fits(order, world));
 
 export const orders = (fits: (order: Order, world: World) => boolean) =>
   allOrders((order, world) => !order.isErased && fits(order, world));
 
-export const runningSessions = ({ books }: World): Session[] => books.sessions.filter((session) => !isOver(session));
+export const runningSessions = ({ records }: World): Session[] =>
+  records.sessions.filter((session) => !isOver(session));
 export const openSessions = (world: World): Session[] =>
   runningSessions(world).filter(({ opensAtMs }) => opensAtMs < Date.now());
 

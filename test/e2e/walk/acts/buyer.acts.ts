@@ -1,5 +1,5 @@
-import { hasAccount, isOver, priceOf } from '../books.js';
-import type { Order, Product, Session, ExpectedWaitlistEntry } from '../books.js';
+import { hasAccount, isOver, priceOf } from '../records.js';
+import type { Order, Product, Session, ExpectedWaitlistEntry } from '../records.js';
 import { freeOf } from '../fate.js';
 import { readOffer } from '../offers.js';
 import {
@@ -18,10 +18,10 @@ import type { World } from '../world.js';
 import { act, openSessions, orders, pick } from './act.js';
 
 export const payable = orders(({ state }, { features }) => state === 'unpaid' && features.payment === 'online');
-const waitingOnWaitlist = ({ books }: World): ExpectedWaitlistEntry[] =>
-  books.waitlist.filter(({ isWaiting }) => isWaiting);
+const waitingOnWaitlist = ({ records }: World): ExpectedWaitlistEntry[] =>
+  records.waitlist.filter(({ isWaiting }) => isWaiting);
 const withUnits = (world: World): Session[] =>
-  !world.books.raffle && inStock(world).length > 0 ? openSessions(world) : [];
+  !world.records.raffle && inStock(world).length > 0 ? openSessions(world) : [];
 
 export const buyerActs = [
   act({
@@ -120,9 +120,9 @@ export const buyerActs = [
       const body = { items: [{ itemId: session.itemIds.get(product), quantity: 1 }] };
       const offer = await readOffer(scene, session);
       const answer = await scene.caller.send(asBuyer(buyer), 'createWish', { at: [session.id], body });
-      const name = `wish ${scene.books.waitlist.length + 1}`;
+      const name = `wish ${scene.records.waitlist.length + 1}`;
       if (answer.isAccepted || answer.isRepeated)
-        scene.books.waitlist.push({ name, buyer, session, product, offer, isWaiting: true });
+        scene.records.waitlist.push({ name, buyer, session, product, offer, isWaiting: true });
       return answer.isAccepted ? `${name}, for 1 ${product.name}` : outcomeOf(answer);
     },
   }),
@@ -172,16 +172,16 @@ export async function leaveWaitlist(scene: Scene, waitlistEntry: ExpectedWaitlis
     : 'done';
 }
 
-/** Only what the books say, to draw few acts that must be refused. */
-function leftOf({ books }: World, product: Product): number {
-  const unpaid = books.orders.filter(({ state, session }) => state === 'unpaid' && !isOver(session));
+/** Only what the records say, to draw few acts that must be refused. */
+function leftOf({ records }: World, product: Product): number {
+  const unpaid = records.orders.filter(({ state, session }) => state === 'unpaid' && !isOver(session));
   const held = unpaid.flatMap(({ items }) => items).filter((item) => item.product === product);
-  return held.reduce((left, { quantity }) => left - quantity, freeOf(books, product, true)[1]);
+  return held.reduce((left, { quantity }) => left - quantity, freeOf(records, product, true)[1]);
 }
 
 export const inStock = (world: World): Product[] =>
-  world.books.products.filter((product) => leftOf(world, product) > 0);
-const soldOut = (world: World): Product[] => world.books.products.filter((product) => leftOf(world, product) <= 0);
+  world.records.products.filter((product) => leftOf(world, product) > 0);
+const soldOut = (world: World): Product[] => world.records.products.filter((product) => leftOf(world, product) <= 0);
 
 /** One of everything, one product alone, or two units of one and one of the others. */
 function basket(world: World, die: number): Map<Product, number> {

@@ -1,4 +1,4 @@
-import type { Order, Product, Session } from '../books.js';
+import type { Order, Product, Session } from '../records.js';
 import { productLimitOf } from '../features.js';
 import { newBuyer, reserve, spellingOf, type Scene } from '../purchase.js';
 import { awaited, demand } from '../waiting.js';
@@ -16,7 +16,7 @@ export const collectorActs = [
     weight: 5,
     sends: ['createEntryToken', 'createReservation', 'cancelOrder'],
     on: (world) =>
-      productLimitOf(world.features) && !world.books.raffle && sizesOf(world).length > 0 ? openSessions(world) : [],
+      productLimitOf(world.features) && !world.records.raffle && sizesOf(world).length > 0 ? openSessions(world) : [],
     play: collect,
     isAlone: true,
   }),

@@ -13,7 +13,7 @@ export const counterActs = [
     sends: ['changeStock', 'importCodes'],
     on: openSessions,
     async play(scene, session, die) {
-      const product = pick(scene.books.products, die);
+      const product = pick(scene.records.products, die);
       const at = [session.id, session.itemIds.get(product)!];
       if (product.kind === 'voucher' && scene.features.codes === 'all')
         await uploadCodes(scene.caller, scene, at, newCodes(product, 1));

@@ -1,5 +1,5 @@
-import { hasAccount, isVoucher, sum, withoutPin } from '../books.js';
-import type { Code, Item, Order } from '../books.js';
+import { hasAccount, isVoucher, sum, withoutPin } from '../records.js';
+import type { Code, Item, Order } from '../records.js';
 import { hasEnded, isStanding, redeemedOf, toShip } from '../fate.js';
 import { handOver, outcomeOf, receiveCodes, type Scene } from '../purchase.js';
 import { awaited, demand } from '../waiting.js';

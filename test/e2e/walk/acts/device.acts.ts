@@ -1,4 +1,4 @@
-import { addPayment, priceOf, type Order } from '../books.js';
+import { addPayment, priceOf, type Order } from '../records.js';
 import { hasTaken, openPage, press, scan, type Page, type Pressed } from '../pages.js';
 import { asBuyer, learnOutcome, outcomeOf, providerOf, type Scene } from '../purchase.js';
 import type { Situation } from '../situations.js';
@@ -53,7 +53,7 @@ export const deviceActs = habits.map((habit) =>
     sends: ['startPayment', 'usePaymentPage'],
     on: payable,
     play: (scene, order, die) => payOnTwoDevices(scene, order, habit, die),
-    // The books learn only at its end which payment pays the order.
+    // The records learn only at its end which payment pays the order.
     isAlone: true,
   }),
 );
@@ -83,9 +83,9 @@ async function payOnTwoDevices(scene: Scene, order: Order, habit: Habit, die: nu
 /** Waits until at most one of the charges has its money, and returns that one. If the order has ended, it may be any. */
 function keptCharge({ caller, dashboards }: Scene, order: Order, charges: readonly Pressed[]): Promise<Pressed> {
   return caller.until(async () => {
-    const book = charges.length > 1 ? await dashboards.book(order.session.id) : [];
+    const statement = charges.length > 1 ? await dashboards.statement(order.session.id) : [];
     const kept = charges.filter(({ reference }) =>
-      book.some(({ paymentId, state }) => paymentId === reference && state === 'captured'),
+      statement.some(({ paymentId, state }) => paymentId === reference && state === 'captured'),
     );
     awaited(kept.length <= 1, 'a buyer who is charged twice gets one charge back', order.name);
     return kept[0] ?? charges[0]!;

@@ -1,5 +1,5 @@
 import { personKey } from '@floodgate/contracts';
-import { hasAccount, isOver, takesOwnMoney, type Order } from '../books.js';
+import { hasAccount, isOver, takesOwnMoney, type Order } from '../records.js';
 import { outcomeOf, spellingOf, type Scene } from '../purchase.js';
 import { ageOrders } from '../time-travel.js';
 import { awaited, demand } from '../waiting.js';
@@ -7,8 +7,8 @@ import type { World } from '../world.js';
 import { act, orders } from './act.js';
 import { hasGoodsToShip } from './delivery.acts.js';
 
-const ordersOfBuyer = ({ books }: World, { buyer }: Order): Order[] =>
-  books.orders.filter((order) => personKey(order.buyer) === personKey(buyer));
+const ordersOfBuyer = ({ records }: World, { buyer }: Order): Order[] =>
+  records.orders.filter((order) => personKey(order.buyer) === personKey(buyer));
 
 export const erasureActs = [
   act({
@@ -20,7 +20,7 @@ export const erasureActs = [
         hasAccount(order) &&
         ordersOfBuyer(world, order).every(({ session, state }) => isOver(session) && state !== 'unpaid'),
     ),
-    // In a withdrawn sale the books could not tell whether goods were refunded or given up.
+    // In a withdrawn sale the records could not tell whether goods were refunded or given up.
     play: (scene, order, die) =>
       erase(scene, order, spellingOf(order.buyer, die), die % 2 === 1 && !order.session.isWithdrawn),
     isAlone: true,

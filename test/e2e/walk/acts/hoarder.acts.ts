@@ -1,4 +1,4 @@
-import type { Order, Product, Session } from '../books.js';
+import type { Order, Product, Session } from '../records.js';
 import { catalogue, type ProductName } from '../features.js';
 import { asBuyer, newBuyer, reserve, spellingOf, type Scene } from '../purchase.js';
 import { awaited, demand } from '../waiting.js';

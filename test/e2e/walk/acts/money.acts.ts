@@ -1,6 +1,6 @@
 import type { ProviderName } from '../../../support/payments/dashboards.js';
-import { hasAccount, addPayment, priceOf, sum, takesOwnMoney } from '../books.js';
-import type { Order, Payment } from '../books.js';
+import { hasAccount, addPayment, priceOf, sum, takesOwnMoney } from '../records.js';
+import type { Order, Payment } from '../records.js';
 import { isStanding, keptOf, payerOf } from '../fate.js';
 import { learnOutcome, receiveSuccessor, type Scene } from '../purchase.js';
 import { awaitKeptMoney, refund } from '../refunds.js';
@@ -113,8 +113,8 @@ export const moneyActs = [
 
 /** The order may have ended, so the money may be late. Some orders have a coupon of 10%, so that each unit's share is whole. */
 async function takeMoney(scene: Scene, order: Order): Promise<string> {
-  const { caller, cast, books, features } = scene;
-  const hasCoupon = books.orders.indexOf(order) % 3 === 2 && features.latePayment === 'refund';
+  const { caller, cast, records, features } = scene;
+  const hasCoupon = records.orders.indexOf(order) % 3 === 2 && features.latePayment === 'refund';
   const coupon = hasCoupon ? priceOf(order) / 10 : 0;
   const payment = addPayment(order, { takenBy: 'shop', reference: 'web-1', taken: priceOf(order) - coupon });
   const body = { state: 'captured', reference: 'web-1', ...(coupon > 0 && { paid: yuan(payment.taken) }) };
@@ -138,7 +138,7 @@ async function takeMoney(scene: Scene, order: Order): Promise<string> {
   return `${payment.taken}, late: it buys ${successor.name}, ${await learnOutcome(scene, successor)}`;
 }
 
-/** The surplus is no money of the order, so the books do not count its return as a refund. */
+/** The surplus is no money of the order, so the records do not count its return as a refund. */
 async function takeSurplus(scene: Scene, order: Order): Promise<string> {
   const { caller, cast } = scene;
   const at = [order.id];

@@ -1,4 +1,4 @@
-import type { Session } from '../books.js';
+import type { Session } from '../records.js';
 import { awaitNewOffer, readOffer } from '../offers.js';
 import { outcomeOf, type Scene } from '../purchase.js';
 import { awaited, demand } from '../waiting.js';

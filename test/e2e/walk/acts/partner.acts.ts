@@ -1,15 +1,15 @@
 import { randomUUID } from 'node:crypto';
-import { addPayment, priceOf } from '../books.js';
-import type { Order, PreOrder, Product } from '../books.js';
+import { addPayment, priceOf } from '../records.js';
+import type { Order, PreOrder, Product } from '../records.js';
 import { isStanding, payerOf } from '../fate.js';
 import { outcomeOf, receiveCodes, receiveOrder, type Scene } from '../purchase.js';
 import { awaited, demand } from '../waiting.js';
 import type { World } from '../world.js';
 import { act, orders, pick } from './act.js';
 
-const offers = ({ features, books }: World): Product[] =>
-  features.partner ? books.products.filter(({ name }) => name === 'ticket') : [];
-const preOrders = ({ books }: World): PreOrder[] => books.preOrders.filter(({ isOpen }) => isOpen);
+const offers = ({ features, records }: World): Product[] =>
+  features.partner ? records.products.filter(({ name }) => name === 'ticket') : [];
+const preOrders = ({ records }: World): PreOrder[] => records.preOrders.filter(({ isOpen }) => isOpen);
 
 const noSaleInRaffle = 'a partner sells no unit of a raffle';
 
@@ -26,12 +26,12 @@ export const partnerActs = [
     weight: 2,
     sends: ['preOrderForPartner'],
     on: offers,
-    async play({ caller, cast, books, name }, product) {
+    async play({ caller, cast, records, name }, product) {
       const preOrder = { name: newId(), product, quantity: 1, isOpen: true };
       const request = { at: [name, preOrder.name], body: { skuId: product.skuId, quantity: 1 } };
       const { state } = await caller.must(cast.partner, 'preOrderForPartner', request);
-      demand(!books.raffle || state === 'REFUSED', noSaleInRaffle, state);
-      if (!books.raffle) books.preOrders.push(preOrder);
+      demand(!records.raffle || state === 'REFUSED', noSaleInRaffle, state);
+      if (!records.raffle) records.preOrders.push(preOrder);
       return `${preOrder.name}, ${state}`;
     },
   }),
@@ -94,7 +94,7 @@ async function issue(scene: Scene, wanted: PreOrder): Promise<string> {
     awaited(result.state !== 'ISSUING', "a partner's order gets its result", wanted.name);
     return result;
   });
-  demand(!scene.books.raffle || state === 'FAILED', noSaleInRaffle, state);
+  demand(!scene.records.raffle || state === 'FAILED', noSaleInRaffle, state);
   wanted.isOpen = false;
   if (state === 'FAILED' && scene.features.codes === 'few') await returnFailed(scene, wanted);
   if (state !== 'ISSUED') return `${state} (${reason})`;
@@ -111,8 +111,8 @@ async function issue(scene: Scene, wanted: PreOrder): Promise<string> {
 
 /** An order that fails for lack of codes was paid first. The partner returns all of its money. */
 async function returnFailed(scene: Scene, { name: reference }: PreOrder): Promise<void> {
-  const { caller, cast, books, name } = scene;
-  for (const session of books.sessions) {
+  const { caller, cast, records, name } = scene;
+  for (const session of records.sessions) {
     const { items } = await caller.read(cast.merchant, 'listSaleOrders', { at: [session.id], query: { reference } });
     for (const { id } of items) {
       if ((await caller.read(cast.merchant, 'getStaffOrder', { at: [id] })).paidAt === null) continue;

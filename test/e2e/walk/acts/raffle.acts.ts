@@ -1,4 +1,4 @@
-import type { Entry, Offer, Product, Session } from '../books.js';
+import type { Entry, Offer, Product, Session } from '../records.js';
 import { readOffer } from '../offers.js';
 import { asBuyer, newBuyer, outcomeOf, spellingOf, type Scene } from '../purchase.js';
 import {
@@ -17,9 +17,9 @@ import type { World } from '../world.js';
 import { withoutSecondPerson } from '../world.js';
 import { act, openSessions, pick } from './act.js';
 
-const raffles = (world: World): Session[] => (world.books.raffle ? openSessions(world) : []);
-const inStage = (stage: World['books']['raffle']) => (world: World) =>
-  world.books.raffle === stage ? raffles(world) : [];
+const raffles = (world: World): Session[] => (world.records.raffle ? openSessions(world) : []);
+const inStage = (stage: World['records']['raffle']) => (world: World) =>
+  world.records.raffle === stage ? raffles(world) : [];
 const running = (world: World): Entry[] => (raffles(world).length > 0 ? waitingEntries(world) : []);
 
 /** The acts with the weight 0 are not drawn among the others. Each walk of a raffle begins with them: see walk.ts. */
@@ -31,7 +31,7 @@ export const raffleActs = {
     on: inStage('open'),
     async play(scene, session) {
       const offer = await readOffer(scene, session);
-      const wanted = scene.books.products.flatMap((product) =>
+      const wanted = scene.records.products.flatMap((product) =>
         Array.from({ length: product.units + 4 }, () => product),
       );
       await Promise.all(wanted.map((product) => enter(scene, product, offer)));
@@ -43,10 +43,10 @@ export const raffleActs = {
     does: 'the buyer enters again, with another spelling and any product, and so changes %',
     weight: 0,
     sends: ['enterRaffle'],
-    on: (world) => (world.books.raffle === 'open' ? running(world) : []),
+    on: (world) => (world.records.raffle === 'open' ? running(world) : []),
     async play(scene, entry, die) {
-      const [buyer, product] = [spellingOf(entry.mailbox, die), pick(scene.books.products, Math.floor(die / 3))];
-      const offer = await readOffer(scene, scene.books.sessions[0]!);
+      const [buyer, product] = [spellingOf(entry.mailbox, die), pick(scene.records.products, Math.floor(die / 3))];
+      const offer = await readOffer(scene, scene.records.sessions[0]!);
       const { pseudonym } = await scene.caller.must(asBuyer(buyer), 'enterRaffle', requestFor(scene, product));
       Object.assign(entry, { buyer, product, pseudonym, offer });
       return product.name;
@@ -93,7 +93,7 @@ export const raffleActs = {
     sends: ['allowSelfPublishing', 'drawRaffleWithoutBeacon', 'forbidSelfPublishing'],
     on: inStage('closed'),
     async play(scene) {
-      const { caller, cast, books } = scene;
+      const { caller, cast, records } = scene;
       const at = raffleId(scene);
       const isAlone = scene.features.alone;
       const goAhead = () =>
@@ -110,7 +110,7 @@ export const raffleActs = {
         const isServed = ({ units, entries, lastNumber }: any) => lastNumber !== null || units === 0 || entries === 0;
         awaited(raffle.items.some(isServed), 'the draw gives out units', JSON.stringify(raffle.items));
       });
-      books.raffle = 'drawn';
+      records.raffle = 'drawn';
       return 'done';
     },
     isAlone: true,
@@ -123,7 +123,7 @@ export const raffleActs = {
     on: inStage('drawn'),
     async play(scene) {
       await scene.caller.until(() => serveEntries(scene));
-      return `${scene.books.orders.length} have won`;
+      return `${scene.records.orders.length} have won`;
     },
     isAlone: true,
   }),
@@ -132,7 +132,7 @@ export const raffleActs = {
     weight: 1,
     sends: ['createEntryToken', 'createReservation', 'createWish', 'enterRaffle'],
     on: raffles,
-    play: (scene, _session, die) => bypass(scene, pick(scene.books.products, die)),
+    play: (scene, _session, die) => bypass(scene, pick(scene.records.products, die)),
   }),
 };
 
@@ -143,14 +143,14 @@ export async function takeEntryBack(scene: Scene, entry: Entry, die = 0): Promis
 
 const requestFor = (world: World, product: Product) => ({
   at: raffleId(world),
-  body: { itemId: world.books.sessions[0]!.itemIds.get(product) },
+  body: { itemId: world.records.sessions[0]!.itemIds.get(product) },
 });
 
 async function enter(scene: Scene, product: Product, offer: Offer): Promise<void> {
   const mailbox = `${newBuyer(scene).slice(0, 30)}@walk.example`;
   const { pseudonym } = await scene.caller.must(asBuyer(mailbox), 'enterRaffle', requestFor(scene, product));
-  const name = `entry ${scene.books.entries.length + 1}`;
-  scene.books.entries.push({
+  const name = `entry ${scene.records.entries.length + 1}`;
+  scene.records.entries.push({
     name,
     mailbox,
     buyer: mailbox,
@@ -163,14 +163,14 @@ async function enter(scene: Scene, product: Product, offer: Offer): Promise<void
 }
 
 async function bypass(scene: Scene, product: Product): Promise<string> {
-  const { caller, books } = scene;
+  const { caller, records } = scene;
   const [buyer, { at, body }] = [asBuyer(newBuyer(scene)), requestFor(scene, product)];
   const { token: entryToken } = await caller.must(buyer, 'createEntryToken', { at, body: { join: true } });
   const items = [{ ...body, quantity: 1 }];
   const answers = [
     await caller.send(buyer, 'createReservation', { at, body: { entryToken, items }, isInvalid: true }),
     await caller.send(buyer, 'createWish', { at, body: { items } }),
-    ...(books.raffle === 'open' ? [] : [await caller.send(buyer, 'enterRaffle', { at, body })]),
+    ...(records.raffle === 'open' ? [] : [await caller.send(buyer, 'enterRaffle', { at, body })]),
   ];
   const outcomes = answers.map(outcomeOf).join(', ');
   demand(!answers.some(({ isAccepted }) => isAccepted), 'only the draw gives out the units of a raffle', outcomes);
@@ -178,7 +178,7 @@ async function bypass(scene: Scene, product: Product): Promise<string> {
 }
 
 async function closeEntries(scene: Scene, session: Session): Promise<string> {
-  const { caller, cast, books } = scene;
+  const { caller, cast, records } = scene;
   const { id } = session;
   await endTimeToEnter(scene, session);
   await caller.must(cast.merchant, 'updateSale', { at: [id], body: { description: 'The list is closed.' } });
@@ -186,6 +186,6 @@ async function closeEntries(scene: Scene, session: Session): Promise<string> {
     const { digest, state } = await caller.read(cast.merchant, 'getAdminRaffle', { at: [id] });
     awaited(digest !== null, 'the list of a raffle is closed at its time', state);
   });
-  books.raffle = 'closed';
+  records.raffle = 'closed';
   return 'the list is closed';
 }

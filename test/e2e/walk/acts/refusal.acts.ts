@@ -1,6 +1,6 @@
 import { setTimeout as pause } from 'node:timers/promises';
 import { realProviders, type RealProvider } from '../../../support/payments/dashboards.js';
-import type { Order, Payment } from '../books.js';
+import type { Order, Payment } from '../records.js';
 import { keptOf, payerOf } from '../fate.js';
 import type { Scene } from '../purchase.js';
 import { refund } from '../refunds.js';
@@ -111,7 +111,7 @@ export const refusalActs = [
 
 /** At the end of a walk, providers make all refunds that they have refused. */
 export async function finishRefusedRefunds(scene: Scene): Promise<void> {
-  for (const order of scene.books.orders) {
+  for (const order of scene.records.orders) {
     const payment = payerOf(order);
     if (!payment || payment.refusal === 'never') continue;
     await acceptRefunds(scene, payment);

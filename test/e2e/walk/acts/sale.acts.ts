@@ -1,5 +1,5 @@
-import { isOver, sum } from '../books.js';
-import type { Product, Session } from '../books.js';
+import { isOver, sum } from '../records.js';
+import type { Product, Session } from '../records.js';
 import { keptOf, owedOf, toShip } from '../fate.js';
 import { outcomeOf, type Scene } from '../purchase.js';
 import { awaited, demand } from '../waiting.js';
@@ -7,13 +7,14 @@ import { creditUnits, hasOpenWithdrawal } from '../withdrawals.js';
 import { hourMs, newCodes, timeOf, uploadCodes, withoutSecondPerson, type World } from '../world.js';
 import { act, openSessions, pick } from './act.js';
 
-const lastSession = ({ books }: World): Session => books.sessions.at(-1)!;
+const lastSession = ({ records }: World): Session => records.sessions.at(-1)!;
 /** Codes are uploaded to the last session, because it passes none on. */
 export const vouchers = (world: World): Product[] =>
-  isOver(lastSession(world)) ? [] : world.books.products.filter(({ kind }) => kind === 'voucher');
+  isOver(lastSession(world)) ? [] : world.records.products.filter(({ kind }) => kind === 'voucher');
 const placeOf = (session: Session, product: Product): string[] => [session.id, session.itemIds.get(product)!];
 /** Acts that end the selling wait for some orders, or the rest of the walk would have nothing to do. */
-const afterOrders = (count: number) => (world: World) => (world.books.orders.length < count ? [] : openSessions(world));
+const afterOrders = (count: number) => (world: World) =>
+  world.records.orders.length < count ? [] : openSessions(world);
 
 export const saleActs = [
   act({
@@ -22,7 +23,7 @@ export const saleActs = [
     sends: ['changeStock', 'importCodes'],
     on: openSessions,
     async play(scene, session, die) {
-      const [product, delta] = [pick(scene.books.products, Math.floor(die / 4)), pick([1, 2, 1, -1], die)];
+      const [product, delta] = [pick(scene.records.products, Math.floor(die / 4)), pick([1, 2, 1, -1], die)];
       const at = placeOf(session, product);
       if (product.kind === 'voucher' && scene.features.codes === 'all' && delta > 0)
         await uploadCodes(scene.caller, scene, at, newCodes(product, delta));
@@ -39,7 +40,7 @@ export const saleActs = [
     weight: 1,
     sends: ['setInventory'],
     // Units of a counted SKU are not passed on to the next session.
-    on: ({ books }) => (books.sessions.length === 1 ? books.products.filter(({ kind }) => kind === 'goods') : []),
+    on: ({ records }) => (records.sessions.length === 1 ? records.products.filter(({ kind }) => kind === 'goods') : []),
     play: async ({ caller, cast }, { skuId }) =>
       outcomeOf(await caller.send(cast.operator, 'setInventory', { at: [skuId], body: { units: 100 } })),
   }),
@@ -129,7 +130,7 @@ export const saleActs = [
     does: 'the merchant removes the unsold codes for %, and uploads all codes again',
     weight: 1,
     sends: ['removeCodes', 'importCodes'],
-    on: (world) => (world.features.codes === 'spare' && world.books.sessions.length === 1 ? vouchers(world) : []),
+    on: (world) => (world.features.codes === 'spare' && world.records.sessions.length === 1 ? vouchers(world) : []),
     async play(scene, product) {
       const at = placeOf(lastSession(scene), product);
       await scene.caller.must(scene.cast.merchant, 'removeCodes', { at });
@@ -162,8 +163,8 @@ export async function uploadAgain(scene: Scene, product: Product): Promise<strin
 }
 
 async function withdraw(scene: Scene, session: Session, by = scene.cast.operator): Promise<string> {
-  const { caller, cast, books } = scene;
-  const waiting = books.orders.filter((order) => order.session === session && hasOpenWithdrawal(order));
+  const { caller, cast, records } = scene;
+  const waiting = records.orders.filter((order) => order.session === session && hasOpenWithdrawal(order));
   const refunded = waiting.map((order) => new Map(order.items.map((item) => [item, toShip(order, item)])));
   session.isWithdrawn = true;
   await caller.must(by, 'withdrawSale', { at: [session.id] });
@@ -188,8 +189,8 @@ async function close({ caller, cast }: Scene, session: Session, by = cast.operat
 
 /** Waits for the job, so that the next acts meet units that were passed on. Vouchers without a code stay. */
 async function untilPassedOn(scene: Scene, session: Session): Promise<string> {
-  const { caller, cast, features, books } = scene;
-  const moving = books.products.filter(({ kind }) => kind === 'goods' || features.codes === 'spare');
+  const { caller, cast, features, records } = scene;
+  const moving = records.products.filter(({ kind }) => kind === 'goods' || features.codes === 'spare');
   if (isOver(lastSession(scene))) return 'no session follows';
   return caller.until(async () => {
     const { items } = await caller.read(cast.auditor, 'auditSale', { at: [session.id] });

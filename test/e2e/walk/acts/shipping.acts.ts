@@ -1,4 +1,4 @@
-import { hasAccount, isVoucher, type Order } from '../books.js';
+import { hasAccount, isVoucher, type Order } from '../records.js';
 import { haveGoodsLeft, isStanding, payerOf, redeemedOf } from '../fate.js';
 import { asBuyer, outcomeOf } from '../purchase.js';
 import { refund } from '../refunds.js';

@@ -1,5 +1,5 @@
-import { hasAccount, haveSameUnits, unitsIn } from '../books.js';
-import type { Order } from '../books.js';
+import { hasAccount, haveSameUnits, unitsIn } from '../records.js';
+import type { Order } from '../records.js';
 import { isStanding } from '../fate.js';
 import { asBuyer, outcomeOf, type Scene } from '../purchase.js';
 import { awaitKeptMoney, unitsRefund } from '../refunds.js';
@@ -60,10 +60,10 @@ async function declare(scene: Scene, order: Order, die: number): Promise<string>
 export async function settle(scene: Scene, order: Order, isMissing: boolean): Promise<string> {
   const withdrawal = openWithdrawals(order)[0]!;
   const { number, due } = withdrawal;
-  // An act at the same moment may end the order, so the books are read first.
+  // An act at the same moment may end the order, so the records are read first.
   const checkAmount = amountCheck(order, withdrawal);
   const isLast = isEverything(order, due);
-  const bookUnits = unitsRefund(order, isMissing);
+  const recordUnits = unitsRefund(order, isMissing);
   const body = { number, ...(isMissing && { units: 'missing' }) };
   const settled = await scene.caller.must(scene.cast.merchant, 'settleBuyerWithdrawal', { at: [order.id], body });
   const amount: number = settled.amount.amount;
@@ -72,7 +72,7 @@ export async function settle(scene: Scene, order: Order, isMissing: boolean): Pr
   demand(...checkAmount(amount));
   const units = unitsIn(order, settled.items);
   demand(haveSameUnits(units, due), 'a withdrawal is settled with its own items', JSON.stringify(settled.items));
-  bookUnits(units, unitsIn(order, settled.writtenOff));
+  recordUnits(units, unitsIn(order, settled.writtenOff));
   order.refundedByStaff += amount;
   if (settled.shipping) order.isFeeRefunded = true;
   if (isLast) order.end ??= 'sell';

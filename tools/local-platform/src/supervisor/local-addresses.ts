@@ -12,7 +12,7 @@ const origin = '^http://[^/]+';
 export interface SandboxAddress {
   readonly provider: string;
   readonly url: string;
-  readonly bookFile: string;
+  readonly databaseFile: string;
 }
 
 /**
@@ -26,7 +26,7 @@ export async function correctAddresses(
   sandboxes: readonly SandboxAddress[],
 ): Promise<void> {
   await inPostgres(postgresUrl, (client) => correctPayments(client, sandboxes));
-  for (const { bookFile } of sandboxes) if (existsSync(bookFile)) correctBook(bookFile, gateway);
+  for (const { databaseFile } of sandboxes) if (existsSync(databaseFile)) correctDatabase(databaseFile, gateway);
 }
 
 async function correctPayments(client: Client, sandboxes: readonly SandboxAddress[]): Promise<void> {
@@ -46,12 +46,12 @@ async function correctPayments(client: Client, sandboxes: readonly SandboxAddres
     );
 }
 
-function correctBook(file: string, gateway: string): void {
-  const book = new DatabaseSync(file, { timeout: 5_000 });
+function correctDatabase(file: string, gateway: string): void {
+  const database = new DatabaseSync(file, { timeout: 5_000 });
   try {
-    const tables = book.prepare(`SELECT name FROM sqlite_master WHERE name IN ('payment', 'notice')`).all();
+    const tables = database.prepare(`SELECT name FROM sqlite_master WHERE name IN ('payment', 'notice')`).all();
     for (const { name } of tables)
-      book
+      database
         .prepare(
           // The path begins at the first slash after 'http://'.
           `UPDATE ${String(name)} SET callback_url = ?1 || substr(callback_url, 7 + instr(substr(callback_url, 8), '/'))
@@ -59,6 +59,6 @@ function correctBook(file: string, gateway: string): void {
         )
         .run(gateway);
   } finally {
-    book.close();
+    database.close();
   }
 }

@@ -14,7 +14,7 @@ import { correctAddresses, type SandboxAddress } from './local-addresses.js';
 import { onlyHere, urlForBuyers, urlHere, type Reach } from './reach.js';
 import type { RunFile } from './run-file.js';
 import {
-  bookFile,
+  databaseFile,
   localUrl,
   nodeFlagsOf,
   sandboxName,
@@ -197,10 +197,10 @@ export class Platform {
 
   private sandboxes(stateDir: string): SandboxAddress[] {
     const { sandbox, secondSandbox } = this.ports;
-    const first = { provider: 'sandbox', url: urlForBuyers(this.reach, sandbox), bookFile: bookFile(stateDir) };
+    const first = { provider: 'sandbox', url: urlForBuyers(this.reach, sandbox), databaseFile: databaseFile(stateDir) };
     if (secondSandbox === undefined) return [first];
     const url = urlForBuyers(this.reach, secondSandbox);
-    return [first, { provider: 'sandbox-2', url, bookFile: bookFile(stateDir, secondSandboxName) }];
+    return [first, { provider: 'sandbox-2', url, databaseFile: databaseFile(stateDir, secondSandboxName) }];
   }
 
   private async joinInstance(): Promise<void> {
@@ -304,7 +304,8 @@ function appSpec(
   return {
     name,
     launch: () => {
-      if (isSandbox(name)) mkdirSync(path.dirname(bookFile(context.stateDir, name)), { recursive: true, mode: 0o700 });
+      if (isSandbox(name))
+        mkdirSync(path.dirname(databaseFile(context.stateDir, name)), { recursive: true, mode: 0o700 });
       const args = [...nodeFlagsOf(name), ...nodeFlags, main];
       // Node writes compiled code to this folder when a service ends, and reads it at the next start. All platforms share it.
       const compiled = { NODE_COMPILE_CACHE: path.join(floodgateDir(), 'compiled') };

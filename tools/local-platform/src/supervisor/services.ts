@@ -98,7 +98,7 @@ const fallbackUrls = ({ internal }: PlatformPorts): string =>
     .join(',');
 
 /** The database of a sandbox provider. */
-export function bookFile(stateDir: string, name: SandboxName = sandboxName): string {
+export function databaseFile(stateDir: string, name: SandboxName = sandboxName): string {
   return path.join(stateDir, name === sandboxName ? 'sandbox' : 'second-sandbox', 'book.sqlite');
 }
 
@@ -170,7 +170,7 @@ function ownEnvironment(
       return {
         PORT: String(port),
         PUBLIC_URL: urlForBuyers(reach, port),
-        BOOK_FILE: bookFile(stateDir, app),
+        BOOK_FILE: databaseFile(stateDir, app),
         SANDBOX_API_KEY: secrets.sandboxApiKey,
         SANDBOX_WEBHOOK_SECRET: secrets.sandboxWebhook,
         ...(wallets && app === sandboxName ? { SANDBOX_WALLETS: walletsOfSandbox(wallets) } : {}),

@@ -1,8 +1,8 @@
 import { expect, it } from '@jest/globals';
 import fc from 'fast-check';
-import { bookOf } from '../../spreadsheet/samples/read.sample.js';
+import { sampleWorkbook } from '../../spreadsheet/samples/read.sample.js';
 import type { Cell, Sheet, Workbook } from '../../spreadsheet/sheet.js';
-import { importBook } from './import.harness.js';
+import { importWorkbook } from './import.harness.js';
 
 const cleanFiles = [
   'SKU,Name,Price,Qty\nA-1,Mug,14,40\nA-2,Tee,29,10\nA-3,Cap,19,5',
@@ -10,15 +10,15 @@ const cleanFiles = [
   '序号,商品名称,分类,尺码,价格(元),库存\n1,跑鞋,鞋,41,399,5\n2,跑鞋,鞋,42,399,8',
   'shopify-export.csv',
   'woo-de.csv',
-].map(bookOf);
+].map(sampleWorkbook);
 
-const sold = (book: Workbook) => {
-  const { mayContinue, items, faults } = importBook(book);
+const sold = (workbook: Workbook) => {
+  const { mayContinue, items, faults } = importWorkbook(workbook);
   return { mayContinue, items, faults };
 };
 
 it('a clean file needs no question but the one for its currency', () => {
-  for (const book of cleanFiles) expect(sold(book)).toMatchObject({ mayContinue: true, faults: [] });
+  for (const workbook of cleanFiles) expect(sold(workbook)).toMatchObject({ mayContinue: true, faults: [] });
 });
 
 /** Headings that people use, and words that no rule can know. */
@@ -44,22 +44,22 @@ const file = fc.constantFrom(...cleanFiles);
 
 /** The page asks, or the products are others than without the addition. */
 function expectDetected(before: Workbook, after: Workbook): void {
-  const result = importBook(after);
-  if (!result.mayContinue || result.currency !== importBook(before).currency) return;
+  const result = importWorkbook(after);
+  if (!result.mayContinue || result.currency !== importWorkbook(before).currency) return;
   expect(sold(after)).not.toEqual(sold(before));
 }
 
 it('an added column is asked about, or taken into account', () => {
   fc.assert(
-    fc.property(file, heading, cells, fc.nat(8), (book, head, values, position) => {
-      const [sheet] = book.sheets as [Sheet];
+    fc.property(file, heading, cells, fc.nat(8), (workbook, head, values, position) => {
+      const [sheet] = workbook.sheets as [Sheet];
       // An export has each of its own headings once.
       fc.pre(!sheet.rows[0]!.cells.includes(head));
       const rows = sheet.rows.map((row, at) => ({
         ...row,
         cells: row.cells.toSpliced(position, 0, at === 0 ? head : values[at % values.length]!),
       }));
-      expectDetected(book, { ...book, sheets: [{ ...sheet, rows }] });
+      expectDetected(workbook, { ...workbook, sheets: [{ ...sheet, rows }] });
     }),
     { seed: 81, numRuns: 400 },
   );
@@ -68,11 +68,11 @@ it('an added column is asked about, or taken into account', () => {
 it('an added sheet is asked about', () => {
   const heads = fc.oneof(fc.constant(['SKU', 'Name', 'Price']), fc.array(heading, { minLength: 1, maxLength: 3 }));
   fc.assert(
-    fc.property(file, heads, cells, fc.boolean(), (book, first, values, isFirst) => {
+    fc.property(file, heads, cells, fc.boolean(), (workbook, first, values, isFirst) => {
       const rows = [first, ['Mug', ...values]].map((row, at) => ({ number: at + 1, cells: row }));
       const added: Sheet = { name: 'More', rows, units: [], hidden: [] };
-      const sheets = isFirst ? [added, ...book.sheets] : [...book.sheets, added];
-      expect(importBook({ ...book, sheets }).mayContinue).toBe(false);
+      const sheets = isFirst ? [added, ...workbook.sheets] : [...workbook.sheets, added];
+      expect(importWorkbook({ ...workbook, sheets }).mayContinue).toBe(false);
     }),
     { seed: 81, numRuns: 100 },
   );

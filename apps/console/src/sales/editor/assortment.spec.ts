@@ -5,18 +5,18 @@ import { readTable } from '../../spreadsheet/text-file.js';
 import { itemsFrom, opened, rowsOf, withEdit, withFile, withNewRow, type SaleItem } from './assortment.js';
 
 const text = 'SKU;Title;Price (GBP)\na;Kettle;49,90\nb;Cup;5\n';
-const book = { sheets: [readTable(text, 'A'), readTable(text.replace('GBP', '€'), 'B')], encoding: null };
+const workbook = { sheets: [readTable(text, 'A'), readTable(text.replace('GBP', '€'), 'B')], encoding: null };
 
 describe('the products of a new sale', () => {
   it('come from the likeliest sheet, in the currency that it names', () => {
-    const assortment = opened('list.csv', book);
+    const assortment = opened('list.csv', workbook);
     expect(assortment.rules.currency).toBe('GBP');
     expect(withFile(assortment, withSheets(productLayout, assortment.file!, [1])).rules.currency).toBe('EUR');
     expect(rowsOf(assortment)).toMatchObject([{ number: 2, values: { skuId: 'a', price: '49,90' } }, { number: 3 }]);
   });
 
   it('keep what was typed if a column gets another meaning', () => {
-    const assortment = withEdit(opened('list.csv', book), 2, 'title', 'Glass kettle');
+    const assortment = withEdit(opened('list.csv', workbook), 2, 'title', 'Glass kettle');
     const file = withColumn(productLayout, assortment.file!, 'listPrice', 2);
     expect(file.header.columns).toEqual({ skuId: 0, title: 1, listPrice: 2 });
     expect(withColumn(productLayout, file, 'title', 0).header.columns).toEqual({ listPrice: 2, title: 0 });
@@ -25,12 +25,12 @@ describe('the products of a new sale', () => {
   });
 
   it('can be removed and added', () => {
-    const assortment = withNewRow(opened('list.csv', book));
+    const assortment = withNewRow(opened('list.csv', workbook));
     expect(rowsOf({ ...assortment, removed: [2] }).map(({ number }) => number)).toEqual([3, 4]);
   });
 
   it('can be without the rows that a filter hides', () => {
-    const hiding = { ...book, sheets: [{ ...book.sheets[0]!, hidden: [3] }] };
+    const hiding = { ...workbook, sheets: [{ ...workbook.sheets[0]!, hidden: [3] }] };
     const { file, ...others } = opened('list.xlsx', hiding);
     expect(rowsOf({ ...others, file })).toHaveLength(2);
     expect(rowsOf({ ...others, file: { ...file!, withoutHidden: true } })).toHaveLength(1);

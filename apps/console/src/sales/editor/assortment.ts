@@ -1,7 +1,7 @@
 import type { Money, Schemas } from '@floodgate/client';
 import { productCountOf } from '@floodgate/contracts/products';
 import { amountText } from '@floodgate/contracts/tables';
-import { isSettled, openBook, sheetOf, type OpenedFile } from '../../spreadsheet/columns/opened-file.js';
+import { isSettled, openWorkbook, sheetOf, type OpenedFile } from '../../spreadsheet/columns/opened-file.js';
 import { productLimitOf, type Product } from '../../spreadsheet/products/check.js';
 import { possibleCurrencies } from '../../spreadsheet/products/currency.js';
 import { optionFields, productLayout, type Field } from '../../spreadsheet/products/product-columns.js';
@@ -34,10 +34,10 @@ export const emptyRow = (number: number): ProductRow => ({ number, values: {} })
 export const noAssortment: Assortment = { file: null, rows: [], rules: noRules, edits: {}, removed: [] };
 
 /** Opens a file with the sheet, header and columns that fit best. */
-export const opened = (name: string, book: Workbook): Assortment =>
+export const opened = (name: string, workbook: Workbook): Assortment =>
   withFile(
     noAssortment,
-    openBook(productLayout, name, book, (sheet) => fromSizeColumns(fromShop(sheet))),
+    openWorkbook(productLayout, name, workbook, (sheet) => fromSizeColumns(fromShop(sheet))),
   );
 
 /** Whether the merchant has answered everything about the file, so that its rows can be checked. */

@@ -8,7 +8,7 @@ import { useEditorTexts } from './editor.texts.js';
 
 interface Props {
   /** @param file null for pasted rows */
-  onOpen: (name: string, book: Workbook, file: File | null) => void;
+  onOpen: (name: string, workbook: Workbook, file: File | null) => void;
 }
 
 /** Takes a spreadsheet as a file, dropped or chosen, or as copied rows. */
@@ -23,10 +23,10 @@ export function FileStep({ onOpen }: Props): JSX.Element {
     if (!file) return;
     setFault(null);
     setReading(file.name);
-    const book = await openFile(file);
+    const workbook = await openFile(file);
     setReading(null);
-    if (typeof book === 'string') setFault(book);
-    else onOpen(file.name, book, file);
+    if (typeof workbook === 'string') setFault(workbook);
+    else onOpen(file.name, workbook, file);
   };
   useEffect(() => {
     const paste = ({ clipboardData, target }: ClipboardEvent): void => {

@@ -3,24 +3,24 @@ import { describe, expect, it } from '@jest/globals';
 import { check } from '../../spreadsheet/products/check.js';
 import type { Rules } from '../../spreadsheet/products/read-numbers.js';
 import { readFile } from '../../spreadsheet/read-file.js';
-import { bookOf } from '../../spreadsheet/samples/read.sample.js';
+import { sampleWorkbook } from '../../spreadsheet/samples/read.sample.js';
 import type { Workbook } from '../../spreadsheet/sheet.js';
 import { isMapped, opened, rowsOf, withEdit, withFile } from './assortment.js';
-import { importBook, type Answers } from './import.harness.js';
+import { importWorkbook, type Answers } from './import.harness.js';
 
 /** Expects exactly these questions, and that the merchant cannot continue without the answers. */
 function imported(source: string | Workbook, answers: Answers = {}, rules: Partial<Rules> = {}) {
-  const book = typeof source === 'string' ? bookOf(source) : source;
-  const result = importBook(book, answers, rules);
+  const workbook = typeof source === 'string' ? sampleWorkbook(source) : source;
+  const result = importWorkbook(workbook, answers, rules);
   expect([result.asked, result.open, result.mayContinue]).toEqual([Object.keys(answers), [], true]);
-  expect(importBook(book).mayContinue).toBe(result.asked.length === 0);
+  expect(importWorkbook(workbook).mayContinue).toBe(result.asked.length === 0);
   return result;
 }
 
 function workbookOf(...sheets: WorkSheet[]): Workbook {
-  const book = utils.book_new();
-  for (const [at, sheet] of sheets.entries()) utils.book_append_sheet(book, sheet, 'ABC'[at]);
-  return readFile(new Uint8Array(write(book, { type: 'buffer', bookType: 'xlsx' })), 'list') as Workbook;
+  const workbook = utils.book_new();
+  for (const [at, sheet] of sheets.entries()) utils.book_append_sheet(workbook, sheet, 'ABC'[at]);
+  return readFile(new Uint8Array(write(workbook, { type: 'buffer', bookType: 'xlsx' })), 'list') as Workbook;
 }
 const sheetOf = (text: string, ...merges: string[]): WorkSheet => ({
   ...utils.aoa_to_sheet(text.split('\n').map((line) => line.split(',').map((cell) => Number(cell) || cell))),
@@ -45,7 +45,10 @@ describe('headings', () => {
   });
 
   it('with an unknown remark are asked about', () => {
-    expect(importBook(bookOf('Name,Price (per 100),Stock / Berlin\nMug,9,2')).open).toEqual(['price', 'quota']);
+    expect(importWorkbook(sampleWorkbook('Name,Price (per 100),Stock / Berlin\nMug,9,2')).open).toEqual([
+      'price',
+      'quota',
+    ]);
   });
 });
 
@@ -63,7 +66,7 @@ describe('sheets', () => {
     const both = { sheets: 'A+B' };
     const joined = imported(workbookOf(first, sheetOf('Menge,Titel,Preis (EUR)\n2,Cap,6\nx,Hat,7')), both);
     expect(joined).toMatchObject({ sold: ['Mug 500 × 1', 'Cap 600 × 2'], faults: ['B 3 quota no-number'] });
-    expect(importBook(workbookOf(first, sheetOf('Name,Price (USD),Qty\nCap,6,2')), both).open).toEqual(['price']);
+    expect(importWorkbook(workbookOf(first, sheetOf('Name,Price (USD),Qty\nCap,6,2')), both).open).toEqual(['price']);
   });
 });
 
@@ -103,8 +106,8 @@ describe('variants', () => {
   });
 
   it('are not made of prices for quantities, and a wrong total is asked about', () => {
-    expect(importBook(bookOf('Name,Price,Qty,10,50,100\nTee,9,5,8,7,6')).open).toEqual(['unused']);
-    expect(importBook(bookOf('Name,Price,S,M,Total\nTee,9,1,2,30')).open).toEqual(['unused']);
+    expect(importWorkbook(sampleWorkbook('Name,Price,Qty,10,50,100\nTee,9,5,8,7,6')).open).toEqual(['unused']);
+    expect(importWorkbook(sampleWorkbook('Name,Price,S,M,Total\nTee,9,1,2,30')).open).toEqual(['unused']);
   });
 
   it.each([
@@ -174,8 +177,8 @@ describe('prices', () => {
   });
 
   it('can be net by a note on another sheet', () => {
-    const book = workbookOf(sheetOf('All prices excl. VAT'), sheetOf('Name,Price,Qty\nMug,10,1'));
-    expect(importBook(book).open).toEqual(['unused', 'net']);
+    const workbook = workbookOf(sheetOf('All prices excl. VAT'), sheetOf('Name,Price,Qty\nMug,10,1'));
+    expect(importWorkbook(workbook).open).toEqual(['unused', 'net']);
   });
 
   it('get a discount after a question', () => {
@@ -215,13 +218,13 @@ describe('rows', () => {
   ])('can have a note above, between or below them: %s', (note, open) => {
     for (const at of [0, 2, 3]) {
       const lines = ['Name,Price,Qty', 'Mug,5,1', 'Cap,6,2'].toSpliced(at, 0, note);
-      expect(importBook(bookOf(lines.join('\n'))).open).toEqual(open);
+      expect(importWorkbook(sampleWorkbook(lines.join('\n'))).open).toEqual(open);
     }
   });
 
   it('that are hidden are asked about', () => {
-    const book = bookOf('Name,Price,Qty\nMug,€5,1\nCap,€5,1');
-    const assortment = opened('list', { ...book, sheets: [{ ...book.sheets[0]!, hidden: [3] }] });
+    const workbook = sampleWorkbook('Name,Price,Qty\nMug,€5,1\nCap,€5,1');
+    const assortment = opened('list', { ...workbook, sheets: [{ ...workbook.sheets[0]!, hidden: [3] }] });
     const answered = { ...assortment, file: { ...assortment.file!, withoutHidden: true } };
     expect([isMapped(assortment), isMapped(answered)]).toEqual([false, true]);
   });

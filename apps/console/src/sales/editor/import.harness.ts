@@ -22,7 +22,7 @@ type OpenQuestion = [name: string, answer: (text: string) => ProductFile];
 function openQuestions(file: ProductFile): OpenQuestion[] {
   const review = reviewOf(productLayout, file);
   const positionsOf = (names: string): number[] =>
-    names.split('+').map((name) => file.book.sheets.findIndex((sheet) => sheet.name === name));
+    names.split('+').map((name) => file.workbook.sheets.findIndex((sheet) => sheet.name === name));
   if (!isSheetChosen(productLayout, file))
     return [['sheets', (names) => withSheets(productLayout, file, positionsOf(names))]];
   const heads = sheetOf(file).rows[file.header.at]?.cells ?? [];
@@ -45,8 +45,8 @@ function openQuestions(file: ProductFile): OpenQuestion[] {
 }
 
 /** Imports a workbook as a merchant who gives these answers. The currency is euro, unless the file or `rules` names one. */
-export function importBook(book: Workbook, answers: Answers = {}, rules: Partial<Rules> = {}) {
-  let assortment = opened('list', book);
+export function importWorkbook(workbook: Workbook, answers: Answers = {}, rules: Partial<Rules> = {}) {
+  let assortment = opened('list', workbook);
   const asked: string[] = [];
   for (;;) {
     const next = openQuestions(assortment.file!).find(([name]) => name in answers && !asked.includes(name));

@@ -3,12 +3,12 @@ import { isSettled, sheetOf, withColumn } from '../../spreadsheet/columns/opened
 import { check } from '../../spreadsheet/products/check.js';
 import { productLayout, type Field } from '../../spreadsheet/products/product-columns.js';
 import type { Rules } from '../../spreadsheet/products/read-numbers.js';
-import { bookOf } from '../../spreadsheet/samples/read.sample.js';
+import { sampleWorkbook } from '../../spreadsheet/samples/read.sample.js';
 import { currenciesOf, opened, resultOf, rowsOf, withFile } from './assortment.js';
 
 /** Imports a file as a merchant who gives these answers. `open` has the questions that are left. */
 function imported(source: string, headings: Partial<Record<Field, string>> = {}, rules: Partial<Rules> = {}) {
-  let assortment = opened('list', bookOf(source));
+  let assortment = opened('list', sampleWorkbook(source));
   const heads = sheetOf(assortment.file!).rows[assortment.file!.header.at]!.cells;
   for (const field of productLayout.fields) {
     const heading = headings[field];

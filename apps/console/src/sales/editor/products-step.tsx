@@ -69,13 +69,13 @@ function ImportedProducts({ me, place, page, sale, list }: Props): JSX.Element {
     change(next);
     place.go(['new', to]);
   };
-  const open = (name: string, book: Workbook, opening: File | null): void => {
+  const open = (name: string, workbook: Workbook, opening: File | null): void => {
     source = opening;
-    replace(opened(name, book), 'columns');
+    replace(opened(name, workbook), 'columns');
   };
   const readAgain = async (encoding: Encoding): Promise<void> => {
-    const book = await openFile(source!, { encoding });
-    if (typeof book !== 'string') change(opened(file!.name, book));
+    const workbook = await openFile(source!, { encoding });
+    if (typeof workbook !== 'string') change(opened(file!.name, workbook));
   };
   if (page === 'file' || !file)
     return (

@@ -165,14 +165,14 @@ function Preview<Field extends ColumnName>({ layout, file, columns, onChange }: 
 /** Where the table is, for files that are unlike most others. */
 function FileSettings<Field extends ColumnName>({ layout, file, onChange, onEncoding }: Props<Field>): JSX.Element {
   const t = useColumnTexts();
-  const { book, header } = file;
+  const { workbook, header } = file;
   const { rows, known } = sheetOf(file);
   return (
     <div class="file-settings">
-      {book.sheets.length > Math.max(1, reviewOf(layout, file).lists.length) && !file.joined && (
+      {workbook.sheets.length > Math.max(1, reviewOf(layout, file).lists.length) && !file.joined && (
         <Select
           label={t.sheet}
-          options={book.sheets.map(({ name }, at) => [at, name])}
+          options={workbook.sheets.map(({ name }, at) => [at, name])}
           value={file.sheet}
           onChoose={(at) => onChange(withSheets(layout, file, [at]))}
         />
@@ -188,12 +188,12 @@ function FileSettings<Field extends ColumnName>({ layout, file, onChange, onEnco
           onChoose={(at) => onChange(withHeaderAt(layout, file, at))}
         />
       )}
-      {book.encoding && book.encoding !== 'utf-8' && onEncoding && (
+      {workbook.encoding && workbook.encoding !== 'utf-8' && onEncoding && (
         <Select
           label={t.encoding}
           hint={t.encodingHint}
           options={encodings.map((encoding) => [encoding, t.encodings[encoding]])}
-          value={book.encoding}
+          value={workbook.encoding}
           onChoose={onEncoding}
         />
       )}

@@ -5,7 +5,7 @@ import { productLayout } from '../products/product-columns.js';
 import type { Sheet } from '../sheet.js';
 import { headerAt } from './header.js';
 import { headingsIn, type Layout } from './layout.js';
-import { isSettled, openBook, withColumn } from './opened-file.js';
+import { isSettled, openWorkbook, withColumn } from './opened-file.js';
 
 const sheetOf = (heads: readonly string[]): Sheet => ({
   ...{ name: 'A', units: [], hidden: [] },
@@ -68,7 +68,7 @@ it.each(layouts)('if two columns fit a field, the page asks: %s', (_, layout) =>
       const fitting = columns.flatMap(({ fits }, at) => (fits ? [at] : []));
       const sheet = sheetOf(columns.map(({ text }) => text));
       const file = {
-        ...openBook(layout, 'A', { sheets: [sheet], encoding: null }),
+        ...openWorkbook(layout, 'A', { sheets: [sheet], encoding: null }),
         header: headerAt(layout, sheet, 0),
       };
       expect(file.header.questions).toContainEqual({ field, cause: 'several', columns: fitting, isOpen: true });

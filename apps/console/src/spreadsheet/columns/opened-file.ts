@@ -8,7 +8,7 @@ import { joinSheets, listSheets, notesOf } from './sheets.js';
 /** A file, and what the merchant has said about it. It is stored as JSON, so that it survives a reload. */
 export interface OpenedFile<Field extends string> {
   name: string;
-  book: Workbook;
+  workbook: Workbook;
   /** The position of the sheet that is read, or of the first one. */
   sheet: number;
   /** The positions of the sheets that the merchant has chosen. Absent or empty: none yet. */
@@ -26,33 +26,36 @@ export interface OpenedFile<Field extends string> {
   replies?: Readonly<Record<string, string>>;
 }
 
-export const sheetOf = ({ book, sheet, joined }: Pick<OpenedFile<string>, 'book' | 'sheet' | 'joined'>): Sheet =>
-  joined ?? book.sheets[sheet]!;
+export const sheetOf = ({
+  workbook,
+  sheet,
+  joined,
+}: Pick<OpenedFile<string>, 'workbook' | 'sheet' | 'joined'>): Sheet => joined ?? workbook.sheets[sheet]!;
 
 /**
  * Opens the sheet that looks most like such a list.
  * @param reshape gives a sheet one row for each entry
  */
-export function openBook<Field extends string>(
+export function openWorkbook<Field extends string>(
   layout: Layout<Field>,
   name: string,
   source: Workbook,
   reshape = (sheet: Sheet): Sheet => sheet,
 ): OpenedFile<Field> {
-  const book = { ...source, sheets: source.sheets.map((sheet) => reshape(joinHeadings(layout, sheet))) };
-  const sheet = book.sheets.length > 1 ? likelySheet(layout, book.sheets) : 0;
-  return { name, book, sheet, header: findHeader(layout, sheetOf({ book, sheet })) };
+  const workbook = { ...source, sheets: source.sheets.map((sheet) => reshape(joinHeadings(layout, sheet))) };
+  const sheet = workbook.sheets.length > 1 ? likelySheet(layout, workbook.sheets) : 0;
+  return { name, workbook, sheet, header: findHeader(layout, sheetOf({ workbook, sheet })) };
 }
 
 /** Reads these sheets as one list. Answers about the rows and columns of other sheets do not count for them. */
 export function withSheets<Field extends string>(
   layout: Layout<Field>,
-  { name, book, sheet: before }: OpenedFile<Field>,
+  { name, workbook, sheet: before }: OpenedFile<Field>,
   chosen: readonly number[],
 ): OpenedFile<Field> {
-  const sheets = book.sheets.filter((_, at) => chosen.includes(at));
+  const sheets = workbook.sheets.filter((_, at) => chosen.includes(at));
   const sheet = chosen.length > 0 ? Math.min(...chosen) : before;
-  const file = { name, book, sheet, chosen, ...(sheets.length > 1 && { joined: joinSheets(layout, sheets) }) };
+  const file = { name, workbook, sheet, chosen, ...(sheets.length > 1 && { joined: joinSheets(layout, sheets) }) };
   return { ...file, header: findHeader(layout, sheetOf(file)) };
 }
 
@@ -112,7 +115,7 @@ const reviews = new WeakMap<object, FileReview>();
 export function reviewOf<Field extends string>(layout: Layout<Field>, file: OpenedFile<Field>): FileReview {
   const known = reviews.get(file);
   if (known) return known;
-  const { sheets } = file.book;
+  const { sheets } = file.workbook;
   const lists = listSheets(layout, sheets, file.sheet);
   const otherSheets = sheets.filter((_, at) => !lists.includes(at));
   const columns = reviewColumns(layout.others, sheetOf(file), file.header, file.picks ?? {}, widthOf(file));
@@ -155,7 +158,7 @@ export function isSettled<Field extends string>(layout: Layout<Field>, file: Ope
 
 /** In a text file, no row is wider than the header. */
 const widthOf = (file: OpenedFile<string>): number =>
-  file.book.encoding === null ? Infinity : (sheetOf(file).rows[Math.max(0, file.header.at)]?.cells.length ?? 0);
+  file.workbook.encoding === null ? Infinity : (sheetOf(file).rows[Math.max(0, file.header.at)]?.cells.length ?? 0);
 
 /** A row below the header. */
 export interface FieldRow<Field extends string> extends SheetRow {

@@ -3,7 +3,7 @@ import { useMemo, useRef, useState } from 'preact/hooks';
 import { ColumnsStep } from '../columns/columns-step.js';
 import { useColumnTexts, type ColumnName } from '../columns/columns.texts.js';
 import type { Layout } from '../columns/layout.js';
-import { fieldRows, isSettled, openBook, type FieldRow, type OpenedFile } from '../columns/opened-file.js';
+import { fieldRows, isSettled, openWorkbook, type FieldRow, type OpenedFile } from '../columns/opened-file.js';
 import { rowList } from '../columns/question.js';
 import { openFile } from '../open-file.js';
 import { fileTypes, type Encoding, type FileFault } from '../sheet.js';
@@ -48,11 +48,11 @@ export function ListFile<Field extends ColumnName>({ list, children }: Props<Fie
     source.current = chosen;
     setReading(true);
     if (!encoding) setFile(null);
-    const book = await openFile(chosen, { encoding, rowsMax });
+    const workbook = await openFile(chosen, { encoding, rowsMax });
     if (source.current !== chosen) return;
     setReading(false);
-    setFault(typeof book === 'string' ? book : null);
-    setFile(typeof book === 'string' ? null : openBook(layout, chosen.name, book));
+    setFault(typeof workbook === 'string' ? workbook : null);
+    setFile(typeof workbook === 'string' ? null : openWorkbook(layout, chosen.name, workbook));
   };
   return (
     <div class="list-file">

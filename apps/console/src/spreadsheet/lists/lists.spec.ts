@@ -1,13 +1,21 @@
 import { describe, expect, it } from '@jest/globals';
 import type { Layout } from '../columns/layout.js';
-import { fieldRows, isSettled, openBook, withColumn, withHeaderAt, type OpenedFile } from '../columns/opened-file.js';
-import { bookOf } from '../samples/read.sample.js';
+import {
+  fieldRows,
+  isSettled,
+  openWorkbook,
+  withColumn,
+  withHeaderAt,
+  type OpenedFile,
+} from '../columns/opened-file.js';
+import { sampleWorkbook } from '../samples/read.sample.js';
 import { accountsIn } from './accounts.js';
 import { courierRows } from './courier-rows.js';
 import { accountLayout, codeLayout, courierLayout } from './list-layouts.js';
 import { listTable } from './list-table.js';
 
-const open = <Field extends string>(layout: Layout<Field>, source: string) => openBook(layout, 'list', bookOf(source));
+const open = <Field extends string>(layout: Layout<Field>, source: string) =>
+  openWorkbook(layout, 'list', sampleWorkbook(source));
 const valuesOf = <Field extends string>(layout: Layout<Field>, file: OpenedFile<Field>) =>
   isSettled(layout, file) ? fieldRows(layout, file).map(({ values }) => Object.values(values).join(' ')) : 'asks';
 

@@ -1,6 +1,6 @@
 import { describe, expect, it } from '@jest/globals';
 import { findHeader } from '../columns/header.js';
-import { openBook } from '../columns/opened-file.js';
+import { openWorkbook } from '../columns/opened-file.js';
 import type { Cell, Sheet } from '../sheet.js';
 import { productLayout } from './product-columns.js';
 
@@ -64,6 +64,6 @@ describe('the columns of an assortment', () => {
 
   it('are in the sheet that looks most like an assortment', () => {
     const sheets = [sheetOf(['Notes', 'by Ann']), sheetOf(['SKU', 'Title', 'Price'], ['a', 'b', 1])];
-    expect(openBook(productLayout, 'A', { sheets, encoding: null }).sheet).toBe(1);
+    expect(openWorkbook(productLayout, 'A', { sheets, encoding: null }).sheet).toBe(1);
   });
 });

@@ -27,7 +27,7 @@ export function SheetQuestion<Field extends string>({ layout, file, onChange }: 
       title={t.sheets}
       hint={t.sheetsHint}
       all={t.allSheets}
-      choices={lists.map((at) => ({ value: at, text: file.book.sheets[at]!.name }))}
+      choices={lists.map((at) => ({ value: at, text: file.workbook.sheets[at]!.name }))}
       picked={file.chosen ?? []}
       onPick={(chosen) => onChange(withSheets(layout, file, chosen))}
     />

@@ -3,10 +3,10 @@ import { readFile } from '../read-file.js';
 import type { Workbook } from '../sheet.js';
 
 /** Reads a made-up file of this folder, or a table that is given as text. */
-export function bookOf(nameOrText: string): Workbook {
+export function sampleWorkbook(nameOrText: string): Workbook {
   const isText = nameOrText.includes('\n');
   const bytes = isText ? Buffer.from(nameOrText) : readFileSync(new URL(nameOrText, import.meta.url));
-  const book = readFile(new Uint8Array(bytes), 'list');
-  if (typeof book === 'string') throw new Error(book);
-  return book;
+  const workbook = readFile(new Uint8Array(bytes), 'list');
+  if (typeof workbook === 'string') throw new Error(workbook);
+  return workbook;
 }

@@ -4,7 +4,7 @@ import { isoTime, type Transaction } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
 import { AdminActs } from '../../common/admin-acts.js';
 import { Refused } from '../../common/refused.js';
-import { shopPaymentId } from '../../payment/books/outside-money.store.js';
+import { shopPaymentId } from '../../payment/money-records/outside-money.store.js';
 import { standingOuts } from '../../purchase/order/lines.js';
 import { addMoves, readLinesOf, undoParcels } from '../../purchase/order/lines.store.js';
 import { OrderAnnouncer } from '../../purchase/order/order.announcer.js';

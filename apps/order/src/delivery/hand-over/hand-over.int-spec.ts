@@ -2,7 +2,7 @@ import { randomUUID } from 'node:crypto';
 import { itemId, type Actor, type Ask, type ItemQuantity, type SaleDocument, type View } from '@floodgate/contracts';
 import { callOf, eventually } from '@floodgate/platform/testing';
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
-import { OutsideMoneyStore } from '../../payment/books/outside-money.store.js';
+import { OutsideMoneyStore } from '../../payment/money-records/outside-money.store.js';
 import { OutsideProvider } from '../../payment/provider/outside.provider.js';
 import { addMoves } from '../../purchase/order/lines.store.js';
 import { itemFaults } from '../../records/reconcile/compare.js';

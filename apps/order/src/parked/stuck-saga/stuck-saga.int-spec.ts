@@ -2,7 +2,7 @@ import { randomUUID } from 'node:crypto';
 import { Jobs, metrics } from '@floodgate/platform';
 import { callOf, eventually } from '@floodgate/platform/testing';
 import { afterAll, beforeAll, beforeEach, describe, expect, it } from '@jest/globals';
-import { ReacquisitionStore } from '../../payment/books/reacquisition.store.js';
+import { ReacquisitionStore } from '../../payment/money-records/reacquisition.store.js';
 import { accepted } from '../../support/accepted.js';
 import { OrderHarness, type Placed } from '../../support/order.harness.js';
 import { stuckKinds } from './stuck-saga.store.js';

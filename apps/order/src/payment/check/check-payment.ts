@@ -3,7 +3,7 @@ import { ProviderUnavailableError } from '@floodgate/payment-providers';
 import { Answers, Database } from '@floodgate/platform';
 import { Controller } from '@nestjs/common';
 import { OrderStore } from '../../purchase/order/order.store.js';
-import { isLive, PaymentStore, type PaymentRow } from '../books/payment.store.js';
+import { isLive, PaymentStore, type PaymentRow } from '../money-records/payment.store.js';
 import { PaymentProviders } from '../provider/payment-providers.js';
 import { PaymentWebhookHandler } from '../race/payment-webhook-handler.js';
 import QuickLRU from 'quick-lru';

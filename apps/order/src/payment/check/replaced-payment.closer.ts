@@ -1,7 +1,7 @@
 import { Job } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
-import { paymentOrderOf, type PaymentRow } from '../books/payment.store.js';
-import { closeReplacedJob, ReplacedPaymentStore } from '../books/replaced-payment.store.js';
+import { paymentOrderOf, type PaymentRow } from '../money-records/payment.store.js';
+import { closeReplacedJob, ReplacedPaymentStore } from '../money-records/replaced-payment.store.js';
 import { PaymentProviders } from '../provider/payment-providers.js';
 import { PaymentWebhookHandler } from '../race/payment-webhook-handler.js';
 

@@ -5,9 +5,9 @@ import { OrderAnnouncer } from '../../purchase/order/order.announcer.js';
 import { OrderStore } from '../../purchase/order/order.store.js';
 import { PurchaseService } from '../../purchase/place-order/purchase.service.js';
 import { lockStock } from '../../stock/ledger/lane-stock.js';
-import type { PaymentStanding } from '../books/payment.store.js';
-import type { Reacquisition } from '../books/reacquisition.store.js';
-import { LateMoneyBooks } from './late-money.books.js';
+import type { PaymentStanding } from '../money-records/payment.store.js';
+import type { Reacquisition } from '../money-records/reacquisition.store.js';
+import { LateMoneyRecords } from './late-money.records.js';
 
 /** `waiting`: the new order is stuck or was created just now; try again later. `ended`: another instance has finished it. */
 export type Settled = 'reacquired' | 'refunded' | 'waiting' | 'ended';
@@ -19,7 +19,7 @@ export class LateMoney {
     private readonly database: Database,
     private readonly orders: OrderStore,
     private readonly purchaseService: PurchaseService,
-    private readonly books: LateMoneyBooks,
+    private readonly records: LateMoneyRecords,
     private readonly announcer: OrderAnnouncer,
   ) {}
 
@@ -28,10 +28,10 @@ export class LateMoney {
     return this.commit(late, async (tx, standing) => {
       const [order] = await this.orders.read(tx, late.saleId, [late.newRid]);
       if (!order || order.state === 'STUCK') return 'waiting';
-      const refund = (reason: string) => this.books.giveBack(tx, late, standing, reason);
+      const refund = (reason: string) => this.records.giveBack(tx, late, standing, reason);
       if (order.state !== 'PENDING' && order.state !== 'CLOSING')
         return refund(`the new order was ${[order.state, order.reason].filter(Boolean).join(' ')}`);
-      if (!(await this.books.takeOver(tx, late, order)))
+      if (!(await this.records.takeOver(tx, late, order)))
         return refund('the money is less than the new order costs, or not there any more');
       await inheritCountry(tx, late.saleId, late.rid, late.newRid);
       const paid = await this.purchaseService.markPaid(tx, late.saleId, [late.newRid]);
@@ -54,7 +54,7 @@ export class LateMoney {
   async giveUp(late: Reacquisition, reason: string, unsure: boolean): Promise<Settled> {
     return this.commit(late, async (tx, standing) => {
       if (unsure && (await this.bury(tx, late)) === 'existed') return 'waiting';
-      return this.books.giveBack(tx, late, standing, reason);
+      return this.records.giveBack(tx, late, standing, reason);
     });
   }
 
@@ -65,7 +65,7 @@ export class LateMoney {
     const settled = await this.database.transaction(async (tx) => {
       // The lane's lock first, as everywhere. While it is held, no webhook changes this payment or the two orders.
       await lockStock(tx, late.saleId, new Map([[late.lane, []]]));
-      const standing = await this.books.standing(tx, late);
+      const standing = await this.records.standing(tx, late);
       if (!standing) return 'ended';
       const result = await work(tx, standing);
       crashPoint('reacquire.before-commit');

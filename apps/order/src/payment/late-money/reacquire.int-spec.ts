@@ -12,7 +12,7 @@ import {
 } from '../../support/late-payment.harness.js';
 import { currency, price, type OrderHarness } from '../../support/order.harness.js';
 import { paymentWebhook } from '../../support/payment-webhook.js';
-import { ReacquisitionStore } from '../books/reacquisition.store.js';
+import { ReacquisitionStore } from '../money-records/reacquisition.store.js';
 import { PaymentWebhookHandler } from '../race/payment-webhook-handler.js';
 import { LateMoney } from './late-money.js';
 import { ReacquireJob } from './reacquire.job.js';

@@ -2,7 +2,7 @@ import { crashPoint, createLogger, Job, metrics } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
 import { Counter } from 'prom-client';
 import { OrderStore } from '../../purchase/order/order.store.js';
-import { ReacquisitionStore, type Reacquisition } from '../books/reacquisition.store.js';
+import { ReacquisitionStore, type Reacquisition } from '../money-records/reacquisition.store.js';
 import { LateMoney, type Settled } from './late-money.js';
 import { ReserveClient } from './reserve.client.js';
 

@@ -1,6 +1,6 @@
 import type { RequestClient } from '@floodgate/platform';
 import { expect, it } from '@jest/globals';
-import type { Reacquisition } from '../books/reacquisition.store.js';
+import type { Reacquisition } from '../money-records/reacquisition.store.js';
 import { ReserveClient } from './reserve.client.js';
 
 it.each([

@@ -1,7 +1,7 @@
 import { packItems, type AttemptResult } from '@floodgate/contracts';
 import { InfrastructureError, RequestClient, RequestError } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
-import type { Reacquisition } from '../books/reacquisition.store.js';
+import type { Reacquisition } from '../money-records/reacquisition.store.js';
 
 /**
  * `held`: the units are reserved and their order is being created. `refused`: this buyer gets none, and a retry cannot

@@ -11,9 +11,9 @@ import { PurchaseService } from '../../purchase/place-order/purchase.service.js'
 import { accepted } from '../../support/accepted.js';
 import { currency, OrderHarness, price, type Placed } from '../../support/order.harness.js';
 import { paymentWebhook } from '../../support/payment-webhook.js';
-import { OutsideMoneyStore, shopPaymentId } from '../books/outside-money.store.js';
-import { PaymentStore } from '../books/payment.store.js';
-import { RefundStore } from '../books/refund.store.js';
+import { OutsideMoneyStore, shopPaymentId } from '../money-records/outside-money.store.js';
+import { PaymentStore } from '../money-records/payment.store.js';
+import { RefundStore } from '../money-records/refund.store.js';
 import { PaymentPoller } from '../check/payment.poller.js';
 import { Sweeper } from '../closing/sweeper/sweeper.js';
 import { OutsideProvider } from '../provider/outside.provider.js';
@@ -347,7 +347,7 @@ describe('a refund that only the shop can make', () => {
     expect(await report(renewed, { state: 'refunded' })).toMatchObject({ value: { paymentId, state: 'RELEASED' } });
   });
 
-  it('leaves the book and our records equal', async () => {
+  it('leaves the statement and our records equal', async () => {
     const ask = { path: { provider: 'outside' } };
     const answer = await at.service.client.ask('compareSettlement', callOf(ask), { timeoutMs: 20_000 });
     if (!answer.ok) throw new Error(answer.detail);

@@ -16,14 +16,14 @@ import { AdminActs } from '../../common/admin-acts.js';
 import { refundIdSql } from '../../purchase/money/payment-money.js';
 import type { OrderRow } from '../../purchase/order/order.row.js';
 import { publicState } from '../../purchase/order/order.transitions.js';
-import { OutsideMoneyStore, shopPaymentId } from '../books/outside-money.store.js';
-import { RefundStore, type RefundRow } from '../books/refund.store.js';
-import { ReplacedPaymentStore } from '../books/replaced-payment.store.js';
+import { OutsideMoneyStore, shopPaymentId } from '../money-records/outside-money.store.js';
+import { RefundStore, type RefundRow } from '../money-records/refund.store.js';
+import { ReplacedPaymentStore } from '../money-records/replaced-payment.store.js';
 import { outsideName, paymentOf } from '../provider/outside.provider.js';
 
 type Report = Ask<'reportMoney'>['body'];
 
-/** What the book contains after a report. `refundId`: the refund that the report is about, as `providerRefundId` names it. */
+/** What the statement contains after a report. `refundId`: the refund that the report is about, as `providerRefundId` names it. */
 export interface Recorded {
   payment: ProviderPayment;
   refundId?: string;
@@ -54,7 +54,7 @@ export class ShopMoney {
   }
 
   /**
-   * Books a refund that staff have settled for the shop. It is then the same refund as one that the shop reports, so a later report
+   * Records a refund that staff have settled for the shop. It is then the same refund as one that the shop reports, so a later report
    * changes nothing. Null: the shop did not take this payment.
    */
   async settle(tx: Transaction, refund: RefundRow): Promise<Required<Recorded> | null> {

@@ -4,8 +4,8 @@ import { Injectable } from '@nestjs/common';
 import { chargeColumnsSql } from '../../common/charges.sql.js';
 import { liveSql } from '../../purchase/money/payment-states.js';
 import type { OrderState } from '../../purchase/order/order.transitions.js';
-import { goodsSql, shopNameSql } from '../books/payment-description.js';
-import { paymentColumns, type PaymentRow } from '../books/payment.store.js';
+import { goodsSql, shopNameSql } from '../money-records/payment-description.js';
+import { paymentColumns, type PaymentRow } from '../money-records/payment.store.js';
 
 /** A payment with its order. */
 export interface PagePayment extends PaymentRow {

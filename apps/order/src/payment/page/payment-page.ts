@@ -21,7 +21,7 @@ import {
 import { Answers, isoTime } from '@floodgate/platform';
 import { Controller } from '@nestjs/common';
 import { isSold } from '../../purchase/order/order.transitions.js';
-import { moneyOf, paymentOrderOf } from '../books/payment.store.js';
+import { moneyOf, paymentOrderOf } from '../money-records/payment.store.js';
 import { CheckPayment } from '../check/check-payment.js';
 import { PaymentProviders } from '../provider/payment-providers.js';
 import { takersOf } from '../start/amount-fault.js';

@@ -20,7 +20,7 @@ import { paymentWebhook } from '../../support/payment-webhook.js';
 import { WalletWorld } from '../../support/race.world.js';
 import { decide } from '../../support/sandbox-provider.harness.js';
 import { RefundWorker } from '../refund/refund.worker.js';
-import { PaymentBook } from './payment.book.js';
+import { ProviderStatement } from './provider-statement.js';
 import { WalletTradeStore } from './wallet-trade.store.js';
 
 let world: WalletWorld;
@@ -94,9 +94,9 @@ const untilRefunded = (payment: Started, trades: string[]) =>
 
 /** What the audit reads of an order at Alipay: captured and refunded money by payment. */
 async function audited({ placed }: Started): Promise<Record<string, number[]>> {
-  const book = await at.service.get(PaymentBook).payments(sale.saleId);
-  if (book === 'unreachable') throw new Error('the book cannot be read');
-  const own = book.filter(({ orderId }) => orderId === placed.rid);
+  const statement = await at.service.get(ProviderStatement).payments(sale.saleId);
+  if (statement === 'unreachable') throw new Error('the book cannot be read');
+  const own = statement.filter(({ orderId }) => orderId === placed.rid);
   return Object.fromEntries(own.map(({ paymentId, captured, refunded }) => [paymentId, [captured, refunded]]));
 }
 

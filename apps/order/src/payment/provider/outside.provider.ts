@@ -10,13 +10,13 @@ import {
   type ProviderPayment,
   type Span,
 } from '@floodgate/payment-providers';
-import type { OutsideMoney, OutsideMoneyStore } from '../books/outside-money.store.js';
+import type { OutsideMoney, OutsideMoneyStore } from '../money-records/outside-money.store.js';
 
 export const outsideName = 'outside';
 
 /**
  * Money that the shop takes itself: in its own checkout, at a till, through a sales partner. The shop's server reports it
- * (report-money.controller.ts). This class reads the book of these reports, and cannot move any money.
+ * (report-money.controller.ts). This class reads the statement of these reports, and cannot move any money.
  */
 export class OutsideProvider extends PaymentProvider {
   readonly name = outsideName;
@@ -50,7 +50,7 @@ export class OutsideProvider extends PaymentProvider {
     throw new RefundElsewhereError('the shop has not reported that it has returned this money');
   }
 
-  override async *book(orderPrefix: string): AsyncIterable<ProviderPayment> {
+  override async *statement(orderPrefix: string): AsyncIterable<ProviderPayment> {
     for await (const money of this.records.ofOrders(orderPrefix)) yield withSurplus(money);
   }
 
@@ -79,7 +79,7 @@ export function paymentOf(money: Omit<OutsideMoney, 'refunds' | 'paid'>): Provid
   return { ...payment, state: 'captured', ...(returned > 0 ? { returned } : {}) };
 }
 
-/** The payment for audit and settlement. Its amount includes a surplus, so that its refunds never exceed it. See `capturedInBookSql`. */
+/** The payment for audit and settlement. Its amount includes a surplus, so that its refunds never exceed it. See `capturedInStatementSql`. */
 function withSurplus(money: OutsideMoney): ProviderPayment {
   const { amount, currency, paid } = money;
   const captured = paid?.currency === currency ? Math.max(amount, paid.amount) : amount;

@@ -4,7 +4,7 @@ import { afterAll, beforeAll, beforeEach, describe, expect, it } from '@jest/glo
 import { price, type OrderHarness } from '../../support/order.harness.js';
 import { signatureOf } from '../../support/payment-webhook.js';
 import { decide, SandboxProviderHarness, statusOf, webhookSecret } from '../../support/sandbox-provider.harness.js';
-import { PaymentBook } from './payment.book.js';
+import { ProviderStatement } from './provider-statement.js';
 
 describe('with the sandbox provider', () => {
   let all: SandboxProviderHarness;
@@ -25,7 +25,7 @@ describe('with the sandbox provider', () => {
     await eventually(() => expect(all.gateway.received.filter(({ body }) => body.includes(paymentId))).toHaveLength(6));
     await eventually(async () => expect(await harness.state(placed)).toBe('PAID'));
     expect(await harness.entries(placed)).toEqual(['HOLD', 'SELL']);
-    expect(await harness.service.get(PaymentBook).payments(placed.saleId)).toEqual([
+    expect(await harness.service.get(ProviderStatement).payments(placed.saleId)).toEqual([
       { paymentId, orderId: placed.rid, captured: price, refunded: 0 },
     ]);
   });
@@ -67,11 +67,11 @@ describe('with the sandbox provider', () => {
     expect(await harness.cancel(placed)).toMatchObject({ ok: false, code: 'UNAVAILABLE' });
     const other = await harness.order();
     expect(await harness.startPayment(other)).toMatchObject({ ok: false, code: 'UNAVAILABLE' });
-    expect(await harness.service.get(PaymentBook).payments(placed.saleId)).toBe('unreachable');
+    expect(await harness.service.get(ProviderStatement).payments(placed.saleId)).toBe('unreachable');
     expect(await harness.state(placed)).toBe('CLOSING cancelled-by-buyer');
     await all.sandbox.restart();
     await eventually(async () => expect(await harness.state(placed)).toBe('CLOSED cancelled-by-buyer'), 30_000);
-    expect(await harness.service.get(PaymentBook).payments(placed.saleId)).toEqual([
+    expect(await harness.service.get(ProviderStatement).payments(placed.saleId)).toEqual([
       { paymentId, orderId: placed.rid, captured: 0, refunded: 0 },
     ]);
     expect(await harness.startPayment(other)).toMatchObject({ ok: true, value: { status: 201 } });
@@ -91,7 +91,7 @@ describe('with the sandbox provider', () => {
     });
     await eventually(async () => expect(await harness.state(placed)).toBe('CLOSED sale-withdrawn'));
     expect(await harness.entries(placed)).toEqual(['HOLD', 'SELL', 'RELEASE']);
-    expect(await harness.service.get(PaymentBook).payments(sale.saleId)).toEqual([
+    expect(await harness.service.get(ProviderStatement).payments(sale.saleId)).toEqual([
       { paymentId, orderId: placed.rid, captured: price, refunded: price },
     ]);
   });

@@ -4,7 +4,7 @@ import { afterAll, afterEach, beforeAll, describe, expect, it } from '@jest/glob
 import { price } from '../../support/order.harness.js';
 import { paymentOrder, StripeHarness } from '../../support/stripe.harness.js';
 import { RefundWorker } from '../refund/refund.worker.js';
-import { PaymentBook } from './payment.book.js';
+import { ProviderStatement } from './provider-statement.js';
 
 const harness = new StripeHarness();
 const { stripe } = harness;
@@ -290,7 +290,7 @@ describe('money', () => {
     });
     await eventually(async () => expect(await harness.at.state(placed)).toBe('CLOSED sale-withdrawn'));
     expect(harness.posts(`refund.${paymentId}`)).toHaveLength(1);
-    expect(await harness.at.service.get(PaymentBook).payments(sale.saleId)).toEqual([
+    expect(await harness.at.service.get(ProviderStatement).payments(sale.saleId)).toEqual([
       { paymentId, orderId: placed.rid, captured: price, refunded: price },
     ]);
   });
@@ -320,10 +320,10 @@ describe('money', () => {
       ...Array.from({ length: 129 }, () => 250),
     ]);
     expect([...found.keys()].every((id) => id.startsWith('pay-'))).toBe(true);
-    const booked: string[] = [];
-    for await (const { paymentId, state } of harness.provider.book(payments[7]!.orderId))
-      booked.push(`${paymentId} ${state}`);
-    expect(booked).toEqual([`${payments[7]!.paymentId} captured`]);
+    const recorded: string[] = [];
+    for await (const { paymentId, state } of harness.provider.statement(payments[7]!.orderId))
+      recorded.push(`${paymentId} ${state}`);
+    expect(recorded).toEqual([`${payments[7]!.paymentId} captured`]);
   });
 
   it('whose webhook was lost is found by the settlement comparison, and put right before the next one', async () => {

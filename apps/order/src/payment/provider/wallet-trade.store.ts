@@ -7,7 +7,7 @@ import {
 } from '@floodgate/payment-providers';
 import { Database, stateIs, texts } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
-import { paymentColumns, paymentOrderOf, type PaymentRow } from '../books/payment.store.js';
+import { paymentColumns, paymentOrderOf, type PaymentRow } from '../money-records/payment.store.js';
 
 const tradeSql = `coalesce(p.wallet, '{}')`;
 

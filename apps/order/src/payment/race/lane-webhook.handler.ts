@@ -1,8 +1,13 @@
 import { crashPoint, Database, type Transaction } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
 import { lockStock } from '../../stock/ledger/lane-stock.js';
-import { NoteRefunds, type RefundNews } from '../books/note-refunds.js';
-import { PaymentStore, type KnownPayment, type PaymentMove, type PaymentStanding } from '../books/payment.store.js';
+import { NoteRefunds, type RefundNews } from '../money-records/note-refunds.js';
+import {
+  PaymentStore,
+  type KnownPayment,
+  type PaymentMove,
+  type PaymentStanding,
+} from '../money-records/payment.store.js';
 import { outsideName } from '../provider/outside.provider.js';
 import { PaymentEventStore, type ReceivedWebhook } from './payment-event.store.js';
 import {

@@ -9,7 +9,7 @@ import {
   type LaneKey,
 } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
-import { PaymentStore } from '../books/payment.store.js';
+import { PaymentStore } from '../money-records/payment.store.js';
 import { LaneWebhookHandler, type WebhookOutcome, type PaymentWebhook } from './lane-webhook.handler.js';
 import { OrderlessPayments } from './orderless-payments.js';
 import { PaymentEventStore } from './payment-event.store.js';

@@ -7,12 +7,12 @@ import { standingOuts } from '../../purchase/order/lines.js';
 import { readLines, refundedByItem } from '../../purchase/order/lines.store.js';
 import type { OrderRow } from '../../purchase/order/order.row.js';
 import { PurchaseService } from '../../purchase/place-order/purchase.service.js';
-import type { ReturnedPart } from '../books/note-refunds.js';
-import { isLive, type PaymentStanding } from '../books/payment.store.js';
-import { ReacquisitionStore } from '../books/reacquisition.store.js';
-import { RefundCredits } from '../books/refund-credits.js';
-import { ReplacedPaymentStore } from '../books/replaced-payment.store.js';
-import { RequestRefund } from '../books/request-refund.js';
+import type { ReturnedPart } from '../money-records/note-refunds.js';
+import { isLive, type PaymentStanding } from '../money-records/payment.store.js';
+import { ReacquisitionStore } from '../money-records/reacquisition.store.js';
+import { RefundCredits } from '../money-records/refund-credits.js';
+import { ReplacedPaymentStore } from '../money-records/replaced-payment.store.js';
+import { RequestRefund } from '../money-records/request-refund.js';
 import { outsideName } from '../provider/outside.provider.js';
 import { raceActions, raceStateOf, type RaceAction } from './payment-race.js';
 

@@ -10,8 +10,8 @@ import {
 import { crashPoint, errorText, Job, metrics } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
 import { Gauge } from 'prom-client';
-import { RefundStore, type WaitingRefund } from '../books/refund.store.js';
-import { RequestRefund } from '../books/request-refund.js';
+import { RefundStore, type WaitingRefund } from '../money-records/refund.store.js';
+import { RequestRefund } from '../money-records/request-refund.js';
 import { PaymentProviders } from '../provider/payment-providers.js';
 import { PaymentWebhookHandler } from '../race/payment-webhook-handler.js';
 import { RefundedOrdersCloser } from './refunded-orders.closer.js';

@@ -1,7 +1,7 @@
 import { createLogger, Database } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
 import { PurchaseService } from '../../purchase/place-order/purchase.service.js';
-import { RefundStore } from '../books/refund.store.js';
+import { RefundStore } from '../money-records/refund.store.js';
 
 const ordersMax = 100;
 

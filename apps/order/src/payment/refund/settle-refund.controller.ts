@@ -3,8 +3,8 @@ import { refundKeyOf } from '@floodgate/payment-providers';
 import { Answers, Database } from '@floodgate/platform';
 import { Controller } from '@nestjs/common';
 import { AdminActs } from '../../common/admin-acts.js';
-import { moneyOf } from '../books/payment.store.js';
-import { RefundStore } from '../books/refund.store.js';
+import { moneyOf } from '../money-records/payment.store.js';
+import { RefundStore } from '../money-records/refund.store.js';
 import { ShopMoney } from '../outside/shop-money.js';
 import { outsideName } from '../provider/outside.provider.js';
 import { PaymentWebhookHandler } from '../race/payment-webhook-handler.js';
@@ -43,7 +43,7 @@ export class SettleRefundController {
       return { view: { paymentId, orderId: refund.rid, amount: moneyOf(refund), state }, ofShop };
     });
     if ('ok' in settled) return settled;
-    // After a crash at this point, the refund worker finds the refund in the shop's book.
+    // After a crash at this point, the refund worker finds the refund in the shop's statement.
     if (settled.ofShop) await this.webhooks.handleRefund(outsideName, settled.ofShop.payment, settled.ofShop.refundId);
     return accept(settled.view);
   }

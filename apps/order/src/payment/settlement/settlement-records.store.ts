@@ -1,7 +1,7 @@
 import type { MovedMoney, Span } from '@floodgate/payment-providers';
 import { Database } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
-import { capturedInBookSql, moneySql, returnedInBookSql } from '../../purchase/money/payment-money.js';
+import { capturedInStatementSql, moneySql, returnedInStatementSql } from '../../purchase/money/payment-money.js';
 import { isRefundedByItemSql } from '../../purchase/order/lines.sql.js';
 import { soldStatesSql, type OrderState } from '../../purchase/order/order.transitions.js';
 import type { OurPayment } from './settlement.differences.js';
@@ -31,9 +31,9 @@ interface StagedRow extends OurRow {
 }
 
 /** `orderId` is the order id that the provider has. Late money may pay a different order. */
-const ourColumns = `p.payment_id AS "paymentId", coalesce(p.opened_for, p.rid) AS "orderId", ${capturedInBookSql}::float8 AS amount, p.currency, p.state, p.pays, o.state AS "orderState",
+const ourColumns = `p.payment_id AS "paymentId", coalesce(p.opened_for, p.rid) AS "orderId", ${capturedInStatementSql}::float8 AS amount, p.currency, p.state, p.pays, o.state AS "orderState",
   CASE WHEN m.parts > 0 THEN ${isRefundedByItemSql} ELSE false END AS "isRefundedByItem",
-  ${returnedInBookSql} AS made, m.waiting AS owed, m."byStaff" AS outside`;
+  ${returnedInStatementSql} AS made, m.waiting AS owed, m."byStaff" AS outside`;
 const ourJoins = `JOIN orders o USING (sale_id, rid) JOIN ${moneySql}`;
 const pageSize = 500;
 

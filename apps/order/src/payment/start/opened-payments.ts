@@ -6,7 +6,7 @@ import {
   type BoundAnswer,
   type KeyScope,
 } from '../../purchase/idempotency/idempotency-key.store.js';
-import { PaymentStore, type PaymentRow } from '../books/payment.store.js';
+import { PaymentStore, type PaymentRow } from '../money-records/payment.store.js';
 import { together } from './payment.claims.js';
 import { fingerprintOf, startAnswer } from './start-answer.js';
 

@@ -12,8 +12,8 @@ import type { OrderToPay } from '../../purchase/order/order.row.js';
 import { OrderStore } from '../../purchase/order/order.store.js';
 import { publicState } from '../../purchase/order/order.transitions.js';
 import { lockStock } from '../../stock/ledger/lane-stock.js';
-import { isLive, moneyOf, PaymentStore, type NewPayment, type PaymentRow } from '../books/payment.store.js';
-import { ReplacedPaymentStore } from '../books/replaced-payment.store.js';
+import { isLive, moneyOf, PaymentStore, type NewPayment, type PaymentRow } from '../money-records/payment.store.js';
+import { ReplacedPaymentStore } from '../money-records/replaced-payment.store.js';
 import { amountFault } from './amount-fault.js';
 import { startAnswer } from './start-answer.js';
 

@@ -1,7 +1,7 @@
 import type { View } from '@floodgate/contracts';
 import { isoTime } from '@floodgate/platform';
 import type { BoundAnswer } from '../../purchase/idempotency/idempotency-key.store.js';
-import { moneyOf, type PaymentRow } from '../books/payment.store.js';
+import { moneyOf, type PaymentRow } from '../money-records/payment.store.js';
 
 /** Identifies what a request asks for. Requests with the same idempotency key must have the same fingerprint. */
 export const fingerprintOf = ({ provider, returnUrl }: Pick<PaymentRow, 'provider' | 'returnUrl'>): string =>

@@ -3,7 +3,7 @@ import { WalletProvider } from '@floodgate/payment-providers';
 import { Injectable } from '@nestjs/common';
 import { OrderStore } from '../../purchase/order/order.store.js';
 import { PickupSales } from '../../stock/sale/pickup-sales.js';
-import { moneyOf } from '../books/payment.store.js';
+import { moneyOf } from '../money-records/payment.store.js';
 import { PaymentProviders } from '../provider/payment-providers.js';
 import { takersOf } from './amount-fault.js';
 import type { PaymentStart } from './payment.claims.js';

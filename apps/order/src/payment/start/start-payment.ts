@@ -14,7 +14,7 @@ import { Injectable } from '@nestjs/common';
 import type { BoundAnswer } from '../../purchase/idempotency/idempotency-key.store.js';
 import { OrderStore } from '../../purchase/order/order.store.js';
 import { publicState } from '../../purchase/order/order.transitions.js';
-import { paymentOrderOf, type PaymentRow } from '../books/payment.store.js';
+import { paymentOrderOf, type PaymentRow } from '../money-records/payment.store.js';
 import { PaymentProviders } from '../provider/payment-providers.js';
 import { OpenedPayments } from './opened-payments.js';
 import { PaymentClaims, scopeOf } from './payment.claims.js';

@@ -53,7 +53,7 @@ describe('a test payment at Stripe', () => {
     expect(await all.provider.money(id)).toMatchObject({ captured: 50, refunded: 50 });
   });
 
-  it("is a difference in the provider's books only until it is refunded", async () => {
+  it("is a difference in the provider's statement only until it is refunded", async () => {
     const differences = async () =>
       accepted(await all.at.service.client.ask('compareSettlement', callOf({ path: { provider: 'stripe' } })))
         .differences;

@@ -18,7 +18,7 @@ const actor: Actor = { accountId: 'o-1', roles: ['operator'] };
 const money = (amount: number) => ({ amount, currency });
 
 /** A mug at 19 % and a book at 7 %, with a fee of 600. Austria has 20 % instead of 19 %. */
-function mugsAndBooks(): Promise<SaleDocument> {
+function mugsAndNovels(): Promise<SaleDocument> {
   const saleId = randomUUID().slice(0, 8);
   const items = [
     { title: 'Mug', price: 1_000, taxRate: 19 },
@@ -60,7 +60,7 @@ const heard = (name: string, { rid }: Placed): string =>
 
 describe('the tax of an order', () => {
   it('follows a country that was given while it was queued, in its items, its message and the report', async () => {
-    const sale = await mugsAndBooks();
+    const sale = await mugsAndNovels();
     const austrian = await paid(sale, 'AT');
     await paid(sale, 'DE');
     expect(await taxOf(austrian)).toBe('7: 2400, AT20: 1200');
@@ -71,7 +71,7 @@ describe('the tax of an order', () => {
   });
 
   it('follows a country that is given or removed after the payment', async () => {
-    const placed = await paid(await mugsAndBooks());
+    const placed = await paid(await mugsAndNovels());
     expect(await taxOf(placed)).toBe('19: 1200, 7: 2400');
     await setCountry(placed, 'AT');
     expect(await taxOf(placed)).toBe('7: 2400, AT20: 1200');
@@ -80,7 +80,7 @@ describe('the tax of an order', () => {
   });
 
   it('stays the same when its buyer is erased', async () => {
-    const placed = await paid(await mugsAndBooks(), 'AT');
+    const placed = await paid(await mugsAndNovels(), 'AT');
     // An erasure waits for the end of the sale, and for a minute after the order's last change.
     await at.database.query(`UPDATE sale SET state = 'ENDED' WHERE sale_id = '${placed.saleId}';
       ALTER TABLE orders DISABLE TRIGGER orders_transition;
@@ -94,7 +94,7 @@ describe('the tax of an order', () => {
   });
 
   it('has no rate for the fee in a sale that was armed by an earlier release', async () => {
-    const sale = await mugsAndBooks();
+    const sale = await mugsAndNovels();
     await at.database.query('UPDATE sale SET charges_follow_goods = false WHERE sale_id = $1', [sale.saleId]);
     expect(await taxOf(await paid(sale))).toBe('19: 1000, 7: 2000, null: 600');
   });
@@ -105,7 +105,7 @@ describe('the cancellation of a paid order without an address', () => {
     at.service.client.ask('cancel-paid-order', { rid, accountId, key });
 
   it('returns all money once, and frees the units', async () => {
-    const placed = await paid(await mugsAndBooks());
+    const placed = await paid(await mugsAndNovels());
     const responses = await Promise.all([cancel(placed, 'same'), cancel(placed, 'same'), cancel(placed)]);
     expect(responses.filter((one) => accepted(one).replayed)).toHaveLength(1);
     await eventually(async () => expect(await at.state(placed)).toBe('CLOSED cancelled-by-buyer'), 20_000);
@@ -117,7 +117,7 @@ describe('the cancellation of a paid order without an address', () => {
   });
 
   it('is refused for another account, and after a part of it has left', async () => {
-    const placed = await paid(await mugsAndBooks());
+    const placed = await paid(await mugsAndNovels());
     expect(await cancel(placed, 'key', 'stranger')).toMatchObject({ code: 'NOT_FOUND' });
     const items = placed.reservation.items.slice(0, 1);
     await at.database.transaction((tx) =>

@@ -2,10 +2,10 @@ import { randomUUID } from 'node:crypto';
 import type { Actor, Ask, OrderEvent } from '@floodgate/contracts';
 import { callOf, eventually } from '@floodgate/platform/testing';
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
-import { OutsideMoneyStore } from '../../payment/books/outside-money.store.js';
+import { OutsideMoneyStore } from '../../payment/money-records/outside-money.store.js';
 import { OutsideProvider } from '../../payment/provider/outside.provider.js';
-import { PaymentBook } from '../../payment/provider/payment.book.js';
-import { compareBook } from '../../records/reconcile/compare-book.js';
+import { ProviderStatement } from '../../payment/provider/provider-statement.js';
+import { compareStatement } from '../../records/reconcile/compare-statement.js';
 import { PostgresRecordsStore } from '../../records/reconcile/postgres-records.store.js';
 import { ShopTermsConsumer } from '../../stock/sale/shop-terms.consumer.js';
 import { accepted } from '../../support/accepted.js';
@@ -160,10 +160,10 @@ describe('after a till has taken more than twice the price', () => {
           );
       expect(await documentOf(placed)).toMatchObject({ state, money: { kept: money(kept), waiting: money(0) } });
     });
-    const book = await at.service.get(PaymentBook).payments(saleId);
-    if (book === 'unreachable') throw new Error('the book cannot be read');
-    expect(book).toMatchObject([{ captured: 3 * price + surplus, refunded: 3 * price + surplus - kept }]);
-    expect(compareBook((await at.service.get(PostgresRecordsStore).read(saleId))!, book).faults).toEqual([]);
+    const statement = await at.service.get(ProviderStatement).payments(saleId);
+    if (statement === 'unreachable') throw new Error('the book cannot be read');
+    expect(statement).toMatchObject([{ captured: 3 * price + surplus, refunded: 3 * price + surplus - kept }]);
+    expect(compareStatement((await at.service.get(PostgresRecordsStore).read(saleId))!, statement).faults).toEqual([]);
     expect(await harness.findingsOf(await harness.exported(saleId))).toBe('');
     const compared = await at.service.client.ask('compareSettlement', callOf({ path: { provider: 'outside' } }), {
       timeoutMs: 20_000,

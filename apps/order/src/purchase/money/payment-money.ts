@@ -2,7 +2,7 @@ import type { PaymentFacts } from '@floodgate/contracts';
 
 /** The money of one payment, in minor units. An order's money follows from that of the payment that pays for it. */
 export interface PaymentMoney extends PaymentFacts {
-  /** Of `returned`: what staff gave back without the provider, so that the provider's book does not have it. */
+  /** Of `returned`: what staff gave back without the provider, so that the provider's statement does not have it. */
   byStaff: number;
   /** Of `returned` and `waiting`: the refunds that did not end the order. */
   parts: number;
@@ -29,11 +29,11 @@ export const moneyColumns = 'm.taken, m.returned, m.waiting, m."byStaff", m.part
  */
 export const payingPaymentSql = `LATERAL (SELECT * FROM payment WHERE sale_id = o.sale_id AND rid = o.rid AND pays OFFSET 0) AS p ON true`;
 
-/** What the provider's book must have as captured. A shop's book has the price, or what the shop took if that is more. */
-export const capturedInBookSql = 'greatest(p.amount, m.taken)';
+/** What the provider's statement must have as captured. A shop's statement has the price, or what the shop took if that is more. */
+export const capturedInStatementSql = 'greatest(p.amount, m.taken)';
 
-/** What the provider's book must have as returned. Once all is back, a shop's book has all that it captured, also after a discount. */
-export const returnedInBookSql = `CASE WHEN p.provider = 'outside' AND p.state = 'REFUNDED' THEN ${capturedInBookSql} ELSE m.returned - m."byStaff" END`;
+/** What the provider's statement must have as returned. Once all is back, a shop's statement has all that it captured, also after a discount. */
+export const returnedInStatementSql = `CASE WHEN p.provider = 'outside' AND p.state = 'REFUNDED' THEN ${capturedInStatementSql} ELSE m.returned - m."byStaff" END`;
 
 /** The public id of a refund (`refundIdOf`) in SQL, for `refund` with the alias r. */
 export const refundIdSql = `CASE r.number WHEN 0 THEN r.payment_id ELSE r.payment_id || '~' || r.number END`;

@@ -2,7 +2,7 @@ import type { Reservation, SaleDocument } from '@floodgate/contracts';
 import { eventually } from '@floodgate/platform/testing';
 import { afterAll, beforeAll, describe, expect, it, jest } from '@jest/globals';
 import { PersonStore } from '../../records/person/person.store.js';
-import { StockBooking } from '../../stock/stock-change/stock.booking.js';
+import { StockRecorder } from '../../stock/stock-change/stock-recorder.js';
 import { PurchaseFixture } from '../../support/purchase.fixture.js';
 import { OrderAnnouncer } from '../order/order.announcer.js';
 import { ServeKeptUnitsJob } from '../place-order/serve-kept-units.job.js';
@@ -54,7 +54,7 @@ describe('waitlist entries for units that come back', () => {
     async (quantity, synced) => {
       const { sale } = await soldOut(1);
       await joinWaitlist(sale, 'ann', quantity);
-      const booking = at.get(StockBooking);
+      const recorder = at.get(StockRecorder);
       const change = {
         saleId: sale,
         rid: `${sale}.more`,
@@ -64,7 +64,7 @@ describe('waitlist entries for units that come back', () => {
         accountId: 'o',
         reason: 'more',
       };
-      await at.tx((tx) => booking.add(tx, change, 1));
+      await at.tx((tx) => recorder.add(tx, change, 1));
       expect(await lastSync(sale)).toEqual({ holds: [], allotment: 1 });
       await Promise.all([serveKept(), serveKept()]);
       expect(await lastSync(sale)).toEqual(synced);

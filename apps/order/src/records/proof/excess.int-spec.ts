@@ -5,7 +5,7 @@ import type { SaleDocument } from '@floodgate/contracts';
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import { addMoves, type NewMove } from '../../purchase/order/lines.store.js';
 import { PassOnUnitsJob } from '../../stock/stock-change/pass-on-units.job.js';
-import { StockBooking } from '../../stock/stock-change/stock.booking.js';
+import { StockRecorder } from '../../stock/stock-change/stock-recorder.js';
 import type { OrderHarness, Placed } from '../../support/order.harness.js';
 import { exportableSale, payOrder, SaleExportHarness } from '../../support/sale-export.harness.js';
 import { compare } from '../reconcile/compare.js';
@@ -84,7 +84,7 @@ describe('two sessions of an activity', () => {
     const [first, { saleId, items }] = await sessions();
     const change = { saleId, itemId: items[0]!.itemId, rid: `${saleId}.twice`, lane: 0, delta: 2 };
     const left = { accountId: 'platform', reason: 'left', otherSaleId: first.saleId };
-    await at.database.transaction((tx) => at.service.get(StockBooking).add(tx, { ...change, ...left }, 1));
+    await at.database.transaction((tx) => at.service.get(StockRecorder).add(tx, { ...change, ...left }, 1));
     const wrong = { oversold: 2, findings: expect.stringContaining('oversold: 2 more units entered a session') };
     expect([await evaluated(first.saleId), await evaluated(saleId)]).toEqual([wrong, wrong]);
 

@@ -13,7 +13,7 @@ import {
   type Row,
 } from '../../support/sale-export.harness.js';
 import { WaitlistStore } from '../../purchase/waitlist/waitlist.store.js';
-import { TransferBooking } from '../../stock/stock-change/transfer.booking.js';
+import { TransferRecorder } from '../../stock/stock-change/transfer-recorder.js';
 
 let harness: SaleExportHarness;
 let at: OrderHarness;
@@ -56,7 +56,7 @@ describe('the export of a sale', () => {
       reservation: { number, reservedAtMs },
     } = at.reserved(sale);
     const transfer = { rid, itemId: sale.items[0]!.itemId, quantity: 3, number, reservedAtMs, toLane: 0 };
-    await at.database.transaction((tx) => at.service.get(TransferBooking).book(tx, sale.saleId, 1, transfer));
+    await at.database.transaction((tx) => at.service.get(TransferRecorder).record(tx, sale.saleId, 1, transfer));
     for (let units = 0; units < 7; units++) await at.order(sale);
     const { code, text } = await harness.verify(await harness.exported(sale.saleId));
     expect([code, text]).toEqual([0, expect.stringMatching(/8 units put in = 1 free \+ 7 held/)]);

@@ -2,9 +2,9 @@ import { setTimeout as wait } from 'node:timers/promises';
 import type { AuditView, LaneRecord } from '@floodgate/contracts';
 import { isoTime } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
-import { PaymentBook } from '../../payment/provider/payment.book.js';
+import { ProviderStatement } from '../../payment/provider/provider-statement.js';
 import { ArchiveStore, type LastReading } from './archive.store.js';
-import { countPayments } from './compare-book.js';
+import { countPayments } from './compare-statement.js';
 import { compare, isInStep, type Comparison, type Records } from './compare.js';
 import { PostgresRecordsStore } from './postgres-records.store.js';
 import { RedisRecordsClient, type RedisLane } from './redis-records.client.js';
@@ -43,7 +43,7 @@ export class AuditSale {
   constructor(
     private readonly postgres: PostgresRecordsStore,
     private readonly redis: RedisRecordsClient,
-    private readonly book: PaymentBook,
+    private readonly statement: ProviderStatement,
     private readonly messages: SaleMessages,
     private readonly archives: ArchiveStore,
   ) {}
@@ -55,16 +55,16 @@ export class AuditSale {
   }
 
   /**
-   * The comparison behind the verdict. Null: no such sale. @param withBook also reads the provider's records; they are
+   * The comparison behind the verdict. Null: no such sale. @param withStatement also reads the provider's records; they are
    * large and remote, so the periodic check leaves them out
    */
-  async inspect(saleId: string, withBook = true): Promise<Inspection | null> {
+  async inspect(saleId: string, withStatement = true): Promise<Inspection | null> {
     let before: string | undefined;
     for (let readings = 1; ; readings++) {
-      const reading = await this.once(saleId, withBook, readings > 1);
+      const reading = await this.once(saleId, withStatement, readings > 1);
       if (!reading) return null;
       const { records, result } = reading;
-      const differences = [...result.differences.map(({ text }) => text), ...result.bookFaults].join('\n');
+      const differences = [...result.differences.map(({ text }) => text), ...result.statementErrors].join('\n');
       const stable = differences === '' || differences === before;
       if (stable || result.settling > 0 || readings === readingsMax) return { records, result, stable };
       before = differences;
@@ -76,11 +76,11 @@ export class AuditSale {
    * Reads and compares the records once. Data in transit looks like a difference. Null: no such sale.
    * @param askOthers also counts the messages that other instances have
    */
-  async once(saleId: string, withBook: boolean, askOthers = false): Promise<Reading | null> {
+  async once(saleId: string, withStatement: boolean, askOthers = false): Promise<Reading | null> {
     const last = await this.archives.find(saleId);
     const records = await (last
-      ? this.readArchived(saleId, withBook, last)
-      : this.readLive(saleId, withBook, askOthers));
+      ? this.readArchived(saleId, withStatement, last)
+      : this.readLive(saleId, withStatement, askOthers));
     return records && { records, result: compare(records) };
   }
 
@@ -108,32 +108,32 @@ export class AuditSale {
     );
   }
 
-  private async readArchived(saleId: string, withBook: boolean, redis: LastReading): Promise<Records | null> {
+  private async readArchived(saleId: string, withStatement: boolean, redis: LastReading): Promise<Records | null> {
     const postgres = await this.postgres.read(saleId);
-    const book = withBook ? await this.book.payments(saleId) : 'unreachable';
-    return postgres && { postgres, book, relay: 0, messages: 0, redis };
+    const statement = withStatement ? await this.statement.payments(saleId) : 'unreachable';
+    return postgres && { postgres, book: statement, relay: 0, messages: 0, redis };
   }
 
-  private async readLive(saleId: string, withBook: boolean, askOthers: boolean): Promise<Records | null> {
+  private async readLive(saleId: string, withStatement: boolean, askOthers: boolean): Promise<Records | null> {
     const lanes = await this.postgres.lanes(saleId);
     const early = await this.counters(saleId, lanes);
     const isReloaded = early.some(mayHaveLost);
     const undecided = await this.messages.toPostgres(saleId, askOthers || isReloaded);
     const postgres = await this.postgres.read(saleId);
     if (!postgres) return null;
-    const book = withBook ? await this.book.payments(saleId) : 'unreachable';
+    const statement = withStatement ? await this.statement.payments(saleId) : 'unreachable';
     const unsynced = await this.messages.toRedis(saleId);
     const read = await Promise.all(lanes.map((lane) => this.redis.whole(saleId, lane)));
     const redis = read.includes('unreachable') ? 'unreachable' : (read as RedisLane[]);
     const relay = Math.max(0, ...early.map((lane) => (lane === 'unreachable' ? 0 : lane.relayLength)));
     if (undecided === 'unreachable' || unsynced === 'unreachable')
-      return { postgres, book, relay, messages: 'unreachable', redis };
+      return { postgres, book: statement, relay, messages: 'unreachable', redis };
     const isBehind =
       undecided.ofAnySale + unsynced.ofAnySale > 0 && (redis === 'unreachable' || !isInStep(postgres, redis));
     // A repeated reservation makes its parked order PENDING.
     const mayPlace = isBehind || isReloaded || postgres.settling.stuck > 0;
     const messages = undecided.own + (mayPlace ? undecided.ofAnySale : 0) + (isBehind ? unsynced.ofAnySale : 0);
-    return { postgres, book, relay, messages, redis };
+    return { postgres, book: statement, relay, messages, redis };
   }
 
   private counters(saleId: string, lanes: readonly number[]): Promise<(LaneRecord | 'unreachable')[]> {
@@ -148,7 +148,7 @@ const mayHaveLost = (lane: LaneRecord | 'unreachable'): boolean =>
 function view(saleId: string, { records, result, stable }: Inspection): AuditView {
   const { items, oversold, duplicated, unexplained, faults, differences } = result;
   // Differences that changed with each reading are data in transit that no counter shows.
-  const settling = result.settling + (stable ? 0 : differences.length + result.bookFaults.length);
+  const settling = result.settling + (stable ? 0 : differences.length + result.statementErrors.length);
   const readable =
     records.redis !== 'unreachable' && records.book !== 'unreachable' && records.messages !== 'unreachable';
   const lost = settling > 0 ? 0 : result.lost;

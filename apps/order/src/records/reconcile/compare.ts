@@ -1,7 +1,7 @@
 import type { AuditView } from '@floodgate/contracts';
-import type { BookedPayment } from '../../payment/provider/payment.book.js';
+import type { StatementPayment } from '../../payment/provider/provider-statement.js';
 import type { LastReading } from './archive.store.js';
-import { compareBook } from './compare-book.js';
+import { compareStatement } from './compare-statement.js';
 import type { ItemRecord, PostgresRecords } from './postgres-records.store.js';
 import type { RedisLane } from './redis-records.client.js';
 
@@ -10,7 +10,7 @@ export interface Records {
   postgres: PostgresRecords;
   /** If the sale has left Redis, this is the last reading, which agreed with Postgres. */
   redis: RedisLane[] | LastReading | 'unreachable';
-  book: BookedPayment[] | 'unreachable';
+  book: StatementPayment[] | 'unreachable';
   /** Messages between Redis and Postgres that can still change the sale, retries included; `unreachable`: the broker does not answer. */
   messages: number | 'unreachable';
   /** Reservations whose message was not yet confirmed when the reading began. */
@@ -46,8 +46,8 @@ export interface Comparison {
   /** Differences between Redis and Postgres. They are read one after the other, so only differences that stay are real. */
   differences: Drift[];
   faults: string[];
-  /** Those of `faults` that are differences from a provider's book. It is read after Postgres, so they too are real only if they stay. */
-  bookFaults: string[];
+  /** Those of `faults` that are differences from a provider's statement. It is read after Postgres, so they too are real only if they stay. */
+  statementErrors: string[];
   settling: number;
   /** What is in progress or could not be read, for people. */
   open: string[];
@@ -68,9 +68,10 @@ export function compare(records: Records): Comparison {
   const lost = new Set<string>();
   const differences: Drift[] = [];
   if (Array.isArray(records.redis)) compareRedis(postgres, records.redis, { lost, duplicated, differences });
-  const book = records.book === 'unreachable' ? { faults: [], lateWebhooks: 0 } : compareBook(postgres, records.book);
-  for (const { rid } of book.faults) unexplained.add(rid);
-  const bookFaults = book.faults.map(({ text }) => text);
+  const statement =
+    records.book === 'unreachable' ? { faults: [], lateWebhooks: 0 } : compareStatement(postgres, records.book);
+  for (const { rid } of statement.faults) unexplained.add(rid);
+  const statementErrors = statement.faults.map(({ text }) => text);
   return {
     oversold: [...postgres.items.map(oversoldUnits), ...postgres.excess.map(({ units }) => units)].reduce(
       (sum, units) => sum + units,
@@ -80,9 +81,9 @@ export function compare(records: Records): Comparison {
     duplicated: duplicated.size,
     unexplained: unexplained.size,
     differences,
-    faults: [...faults, ...bookFaults],
-    bookFaults,
-    ...settlingOf(records, book.lateWebhooks),
+    faults: [...faults, ...statementErrors],
+    statementErrors,
+    ...settlingOf(records, statement.lateWebhooks),
     items: postgres.items.map((item) => ({
       itemId: item.itemId,
       quota: item.quota,

@@ -3,10 +3,10 @@ import { Database, type Transaction } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
 import { chargeTermsSql } from '../../common/charges.sql.js';
 import {
-  capturedInBookSql,
+  capturedInStatementSql,
   moneySql,
   payingPaymentSql,
-  returnedInBookSql,
+  returnedInStatementSql,
 } from '../../purchase/money/payment-money.js';
 import { isBurnedSql, isSettled, soldStatesSql, type OrderState } from '../../purchase/order/order.transitions.js';
 import { keptUnitsSql, refundedUnitsSql } from '../../purchase/order/refunded-units.js';
@@ -223,8 +223,8 @@ export class PostgresRecordsStore {
     saleId: string,
   ): Promise<Pick<PostgresRecords, 'paid' | 'payments' | 'polled' | 'underWay' | 'byStaff'>> {
     const paid = await tx.query<PaidOrder>(
-      `SELECT o.rid, o.state, greatest(o.amount, ${capturedInBookSql}) AS amount, p.payment_id AS "paymentId", coalesce(p.opened_for, p.rid) AS "openedFor",
-         ${returnedInBookSql} AS returned, m.waiting AS owed FROM orders o LEFT JOIN ${payingPaymentSql} JOIN ${moneySql}
+      `SELECT o.rid, o.state, greatest(o.amount, ${capturedInStatementSql}) AS amount, p.payment_id AS "paymentId", coalesce(p.opened_for, p.rid) AS "openedFor",
+         ${returnedInStatementSql} AS returned, m.waiting AS owed FROM orders o LEFT JOIN ${payingPaymentSql} JOIN ${moneySql}
        WHERE o.sale_id = $1 AND o.state IN ${soldStatesSql} AND o.amount > 0`,
       [saleId],
     );

@@ -61,7 +61,7 @@ async function pay(placed: Placed) {
 }
 
 describe('the result of a sale', () => {
-  it("has the money of the provider's book, the units and the time to sell out, and so has the list", async () => {
+  it("has the money of the provider's statement, the units and the time to sell out, and so has the list", async () => {
     const { at } = harness;
     const sale = await at.sale({}, 2);
     await at.orderIn('CLOSED', { sale });

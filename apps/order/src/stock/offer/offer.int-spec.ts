@@ -5,7 +5,7 @@ import { beforeMigration } from '@floodgate/platform/testing';
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import { addOffers } from '../../migrations/add-offers.migration.js';
 import { migrations } from '../../migrations/migrations.js';
-import { descriptionSql } from '../../payment/books/payment-description.js';
+import { descriptionSql } from '../../payment/money-records/payment-description.js';
 import { orderColumns, type OrderRow } from '../../purchase/order/order.row.js';
 import { EnterRaffle } from '../../purchase/raffle/enter-raffle.js';
 import { GrantUnits } from '../../purchase/raffle/grant-units.js';

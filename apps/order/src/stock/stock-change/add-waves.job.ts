@@ -2,7 +2,7 @@ import { Database, Job } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
 import { unlessLocked } from '../ledger/lane-lock.js';
 import { changeId } from './stock-change.store.js';
-import { StockBooking } from './stock.booking.js';
+import { StockRecorder } from './stock-recorder.js';
 
 interface DueWave {
   saleId: string;
@@ -21,7 +21,7 @@ const planner = '';
 export class AddWavesJob {
   constructor(
     private readonly database: Database,
-    private readonly booking: StockBooking,
+    private readonly recorder: StockRecorder,
   ) {}
 
   @Job({ name: 'add-waves', everyMs: 1_000, watches: ['sale', 'sale_item'] })
@@ -43,7 +43,7 @@ export class AddWavesJob {
       reason: `wave ${number}: ${units} units`,
       isWave: true,
     };
-    await this.database.transaction((tx) => this.booking.add(tx, change, lanes));
+    await this.database.transaction((tx) => this.recorder.add(tx, change, lanes));
   }
 }
 

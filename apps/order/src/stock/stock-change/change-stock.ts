@@ -17,7 +17,7 @@ import { StockShortError } from '../inventory/inventory.store.js';
 import { SaleStore, type SaleCopy } from '../sale/sale.store.js';
 import { unitsMax } from '../warehouse/warehouse.js';
 import { changeId, StockChangeStore, type NewStockChange, type StockChange } from './stock-change.store.js';
-import { CodesShortError, StockBooking } from './stock.booking.js';
+import { CodesShortError, StockRecorder } from './stock-recorder.js';
 
 export type StockChanged = { replayed: boolean; change: StockChangeView };
 
@@ -38,7 +38,7 @@ export class ChangeStock {
     private readonly database: Database,
     private readonly sales: SaleStore,
     private readonly changes: StockChangeStore,
-    private readonly booking: StockBooking,
+    private readonly recorder: StockRecorder,
     private readonly client: RequestClient,
   ) {}
 
@@ -76,8 +76,8 @@ export class ChangeStock {
     );
     if (item!.quota + wanted.delta > unitsMax) return tooMany();
     try {
-      const booked = await this.database.transaction((tx) => this.booking.add(tx, wanted, lanes));
-      return boundAnswer(booked, wanted, false) ?? unknown();
+      const recorded = await this.database.transaction((tx) => this.recorder.add(tx, wanted, lanes));
+      return boundAnswer(recorded, wanted, false) ?? unknown();
     } catch (error) {
       if (!(error instanceof StockShortError || error instanceof CodesShortError)) throw error;
       const { missing } = error instanceof StockShortError ? error.short[0]! : error;
@@ -99,8 +99,8 @@ export class ChangeStock {
         number: result.number ?? 1,
         reservedAtMs: result.reservedAtMs ?? nowMs,
       };
-      const booked = await this.database.transaction((tx) => this.booking.takeBack(tx, saleId, lane, takeBack));
-      return boundAnswer(booked, wanted, false) ?? unknown();
+      const recorded = await this.database.transaction((tx) => this.recorder.takeBack(tx, saleId, lane, takeBack));
+      return boundAnswer(recorded, wanted, false) ?? unknown();
     }
     if (result.word === 'key-reused') return reused();
     // Redis was down or slow, and an earlier request may have held the units.

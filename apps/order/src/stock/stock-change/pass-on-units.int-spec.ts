@@ -7,7 +7,7 @@ import { accepted } from '../../support/accepted.js';
 import { OrderHarness, price } from '../../support/order.harness.js';
 import { payOrder } from '../../support/sale-export.harness.js';
 import { PassOnUnitsJob } from './pass-on-units.job.js';
-import { StockBooking } from './stock.booking.js';
+import { StockRecorder } from './stock-recorder.js';
 
 let at: OrderHarness;
 let job: PassOnUnitsJob;
@@ -138,7 +138,7 @@ describe('the units that are left of a session', () => {
       const reason = `10 units left of session ${first.saleId}`;
       await at.database.transaction(async (tx) => {
         const change = { ...to!, rid, lane: 0, delta: 10, accountId: 'platform', reason };
-        await at.service.get(StockBooking).add(tx, change, 1);
+        await at.service.get(StockRecorder).add(tx, change, 1);
         await tx.query('UPDATE sale_item SET passed_on = 10 WHERE sale_id = $1', [first.saleId]);
       });
       expect(await job.passOn({ ...second, from: from!, to: to!, kind: 'goods' })).toBe(0);

@@ -5,7 +5,7 @@ import { CodeTarget } from '../codes/unsold/unsold-codes.js';
 import { unlessLocked } from '../ledger/lane-lock.js';
 import { lockAllLanes } from '../ledger/lane-stock.js';
 import { changeId } from './stock-change.store.js';
-import { StockBooking } from './stock.booking.js';
+import { StockRecorder } from './stock-recorder.js';
 
 /** An item of a session that has ended. */
 interface EndedItem {
@@ -45,7 +45,7 @@ const codesMax = 1_000;
 export class PassOnUnitsJob {
   constructor(
     private readonly database: Database,
-    private readonly booking: StockBooking,
+    private readonly recorder: StockRecorder,
     private readonly unsoldCodes: UnsoldCodeStore,
     private readonly codes: CodeTarget,
   ) {}
@@ -86,7 +86,7 @@ export class PassOnUnitsJob {
         reason: `${units} units left of session ${from.saleId}`,
         otherSaleId: from.saleId,
       };
-      await this.booking.add(tx, change, left.lanes);
+      await this.recorder.add(tx, change, left.lanes);
       await this.passOut(tx, from, { ...counts, passedOn: counts.passedOn + units });
       return units;
     });
@@ -110,7 +110,7 @@ export class PassOnUnitsJob {
     for (const { rid, units, otherSaleId } of received) {
       const reason = `unsold units went to session ${otherSaleId}`;
       const change = { saleId, rid, lane: 0, itemId, delta: -units, accountId: 'platform', reason, otherSaleId };
-      await this.booking.passOut(tx, change, { lanes, isArchived });
+      await this.recorder.passOut(tx, change, { lanes, isArchived });
     }
     await tx.query('UPDATE sale_item SET passed_on = $3, passed_out = $3 WHERE sale_id = $1 AND item_id = $2', [
       saleId,

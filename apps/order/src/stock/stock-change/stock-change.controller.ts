@@ -3,16 +3,16 @@ import { Answers, Consume, Database, type DeliveryOf } from '@floodgate/platform
 import { Controller } from '@nestjs/common';
 import { CodePoolStore } from '../codes/pool/code-pool.store.js';
 import { ChangeStock } from './change-stock.js';
-import { StockBooking } from './stock.booking.js';
-import { isTransfer, TransferBooking } from './transfer.booking.js';
+import { StockRecorder } from './stock-recorder.js';
+import { isTransfer, TransferRecorder } from './transfer-recorder.js';
 
 /** Changes the stock of a sale: on request of an operator or its merchant, or after Redis has held the units. */
 @Controller()
 export class StockChangeController {
   constructor(
     private readonly changeStock: ChangeStock,
-    private readonly booking: StockBooking,
-    private readonly transfers: TransferBooking,
+    private readonly recorder: StockRecorder,
+    private readonly transfers: TransferRecorder,
     private readonly codes: CodePoolStore,
     private readonly database: Database,
   ) {}
@@ -28,16 +28,16 @@ export class StockChangeController {
   }
 
   /**
-   * Books units that Redis holds for an operator or for another lane. The request of an operator usually books its
+   * Records units that Redis holds for an operator or for another lane. The request of an operator usually records its
    * units itself; this finishes the work when that process has died.
    */
   @Consume('order.book-take-back')
-  async book([message]: DeliveryOf<'order.book-take-back'>[]): Promise<void> {
+  async record([message]: DeliveryOf<'order.book-take-back'>[]): Promise<void> {
     const { saleId, lane, takeBacks } = message!.body;
     for (const takeBack of takeBacks) {
       await this.database.transaction(async (tx) => {
-        if (isTransfer(takeBack)) await this.transfers.book(tx, saleId, lane, takeBack);
-        else await this.booking.takeBack(tx, saleId, lane, takeBack);
+        if (isTransfer(takeBack)) await this.transfers.record(tx, saleId, lane, takeBack);
+        else await this.recorder.takeBack(tx, saleId, lane, takeBack);
       });
     }
   }

@@ -145,7 +145,7 @@ describe('adding units', () => {
 });
 
 describe('removing units', () => {
-  it('holds them in Redis, then books them, then releases them in Redis', async () => {
+  it('holds them in Redis, then records them, then releases them in Redis', async () => {
     const sale = await armed();
     expect(await change(sale, -4)).toMatchObject({
       ok: true,

@@ -1,5 +1,5 @@
 import { Injectable } from '@nestjs/common';
-import { PaymentStore, type Payment } from '../../book/payment.store.js';
+import { PaymentStore, type Payment } from '../../database/payment.store.js';
 import { PaymentActions } from '../../settlement/payment.actions.js';
 import { RefundRefusals } from '../refund-refusals.js';
 import { chinaTime, fenOf, fromChinaTime, yuanOf } from '../wallets.js';

@@ -1,5 +1,5 @@
 import { Injectable } from '@nestjs/common';
-import { PaymentStore, type Payment } from '../../book/payment.store.js';
+import { PaymentStore, type Payment } from '../../database/payment.store.js';
 import { WalletTrades } from '../wallet-trades.js';
 import { fenOf, fromChinaTime } from '../wallets.js';
 import { AlipayTradeStore } from './alipay-trade.store.js';

@@ -8,7 +8,7 @@ import { afterRefund, afterRefusal, nextStep, type Change, type RefusedReservati
 import type { OrderKey, PartnerOrder } from './partner-order.js';
 import { PartnerOrderStore, roundsOf } from './partner-order.store.js';
 import { PartnerTaskStore } from './partner-task.store.js';
-import { VoucherBooking, type OrderChange } from './voucher.booking.js';
+import { VoucherRecorder, type OrderChange } from './voucher-recorder.js';
 
 /** Null: the order's next step. */
 type Cause = RefundCall | RefusedReservation | null;
@@ -23,7 +23,7 @@ export class LaneWriter {
   constructor(
     private readonly database: Database,
     private readonly orders: PartnerOrderStore,
-    private readonly booking: VoucherBooking,
+    private readonly recorder: VoucherRecorder,
     private readonly tasks: PartnerTaskStore,
   ) {}
 
@@ -40,7 +40,7 @@ export class LaneWriter {
   private commit([saleId, lane]: LaneKey, writes: readonly Write[]): Promise<(Refusal | null)[]> {
     return this.database.transaction(async (tx) => {
       await lockStock(tx, saleId, new Map([[lane, []]]));
-      await this.booking.lock(tx, saleId, await this.orders.lock(tx, writes));
+      await this.recorder.lock(tx, saleId, await this.orders.lock(tx, writes));
       const refusals = new Map<Write, Refusal>();
       for (const round of roundsOf(writes)) await this.writeRound(tx, saleId, round, refusals);
       return writes.map((write) => refusals.get(write) ?? null);
@@ -61,7 +61,7 @@ export class LaneWriter {
       if (change.refusal) refusals.set(round[index]!, change.refusal);
       changes.push({ ...change, order });
     }
-    await this.booking.apply(tx, saleId, changes);
+    await this.recorder.apply(tx, saleId, changes);
     await this.orders.change(
       tx,
       changes.flatMap(({ order: { partner, orderId }, row }) => (row ? [{ partner, orderId, ...row }] : [])),

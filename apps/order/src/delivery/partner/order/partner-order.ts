@@ -1,6 +1,6 @@
 import type { Money, ReleaseReason, View } from '@floodgate/contracts';
 import { texts } from '@floodgate/platform';
-import type { OutsideMoney } from '../../../payment/books/outside-money.store.js';
+import type { OutsideMoney } from '../../../payment/money-records/outside-money.store.js';
 import type { PaymentMoney } from '../../../purchase/money/payment-money.js';
 import type { PaymentState } from '../../../purchase/money/payment-states.js';
 import type { OrderState } from '../../../purchase/order/order.transitions.js';

@@ -18,7 +18,7 @@ import { OrderStore } from '../../../purchase/order/order.store.js';
 import { minus } from '../../../purchase/order/refunded-units.js';
 import type { FoundOrder } from '../../../purchase/staff/staff-orders.js';
 import { SaleStore } from '../../../stock/sale/sale.store.js';
-import type { OtherRefund, RefundCredits } from '../../books/refund-credits.js';
+import type { OtherRefund, RefundCredits } from '../../money-records/refund-credits.js';
 import { itemsShare, shippingShare } from '../refund/refund-shares.js';
 import { StartRefund, type StartedRefund } from '../refund/start-refund.js';
 import { assignUnits } from './assign-units.js';

@@ -3,7 +3,7 @@ import { ProviderBusyError, ProviderUnavailableError } from '@floodgate/payment-
 import { Batchers, classifyFailure, crashPoint, createLogger, Database, errorText } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
 import { PurchaseService } from '../../../purchase/place-order/purchase.service.js';
-import { paymentOrderOf, PaymentStore, type PaymentRow } from '../../books/payment.store.js';
+import { paymentOrderOf, PaymentStore, type PaymentRow } from '../../money-records/payment.store.js';
 import { PaymentProviders } from '../../provider/payment-providers.js';
 import { PaymentWebhookHandler } from '../../race/payment-webhook-handler.js';
 

@@ -3,7 +3,7 @@ import type { Transaction } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
 import type { OrderRow } from '../../../purchase/order/order.row.js';
 import type { FoundOrder } from '../../../purchase/staff/staff-orders.js';
-import { RefundCredits } from '../../books/refund-credits.js';
+import { RefundCredits } from '../../money-records/refund-credits.js';
 import { StartRefund, type StartedRefund } from './start-refund.js';
 
 type RefundRequest = Parameters<StartRefund['start']>[2];

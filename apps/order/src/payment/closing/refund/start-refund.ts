@@ -26,7 +26,7 @@ import { quantityOf } from '../../../purchase/order/refunded-units.js';
 import type { FoundOrder } from '../../../purchase/staff/staff-orders.js';
 import { orderView } from '../../../purchase/view/order.views.js';
 import { readOffer } from '../../../stock/offer/read-offers.js';
-import { RefundStore, type RefundedPart } from '../../books/refund.store.js';
+import { RefundStore, type RefundedPart } from '../../money-records/refund.store.js';
 import { PaymentProviders } from '../../provider/payment-providers.js';
 import { itemsShare, shippingShare, type RefundBasis } from './refund-shares.js';
 

@@ -3,7 +3,7 @@ import path from 'node:path';
 import { DatabaseSync, type SQLInputValue, type StatementSync } from 'node:sqlite';
 import { Injectable, type OnApplicationShutdown } from '@nestjs/common';
 
-const schema = readFileSync(new URL('./book.sql', import.meta.url), 'utf8');
+const schema = readFileSync(new URL('./sandbox-database.sql', import.meta.url), 'utf8');
 
 const added = [
   ['payment', 'late_capture_at_ms', 'INTEGER'],
@@ -24,7 +24,7 @@ interface Waiting {
  * each commit is synced to the disk. Concurrent writes share a commit, because a sync is slow.
  */
 @Injectable()
-export class Book implements OnApplicationShutdown {
+export class SandboxDatabase implements OnApplicationShutdown {
   private readonly db: DatabaseSync;
   private readonly statements = new Map<string, StatementSync>();
   private waiting: Waiting[] = [];

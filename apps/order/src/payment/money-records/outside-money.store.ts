@@ -38,7 +38,7 @@ const pageSize = 500;
 export const shopPaymentId = (rid: string, reference: string): string =>
   `shop-${createHash('sha256').update(`${rid}\n${reference}`).digest('base64url').slice(0, 22)}`;
 
-/** The book of the money that shops took and returned themselves. */
+/** The statement of the money that shops took and returned themselves. */
 @Injectable()
 export class OutsideMoneyStore {
   constructor(private readonly database: Database) {}

@@ -6,7 +6,7 @@ import type { LedgerEntry } from '../ledger/entries.js';
 import { keepForWaitlist } from '../ledger/kept-units.js';
 import { allotmentOf, freeUnits, lockAllLanes, lockStock } from '../ledger/lane-stock.js';
 import { SaleMissingError } from '../sale/sale.store.js';
-import { QuotaBooking } from './quota.booking.js';
+import { QuotaRecorder } from './quota-recorder.js';
 import { StockChangeStore, takeBackRow, type NewStockChange, type StockChange } from './stock-change.store.js';
 
 /** Thrown if added units would have no code, in a sale that needs one for every unit. */
@@ -22,14 +22,14 @@ export class CodesShortError extends Error {
 }
 
 /**
- * Books a change of stock: allotment, quota, ledger and messages in one transaction. The messages have versions, so it
+ * Records a change of stock: allotment, quota, ledger and messages in one transaction. The messages have versions, so it
  * does not matter if they arrive in another order.
  */
 @Injectable()
-export class StockBooking {
+export class StockRecorder {
   constructor(
     private readonly changes: StockChangeStore,
-    private readonly quota: QuotaBooking,
+    private readonly quota: QuotaRecorder,
     private readonly codes: MissingCodesStore,
     private readonly outbox: Outbox,
   ) {}
@@ -52,7 +52,7 @@ export class StockBooking {
       entry: 'STOCK_IN',
       quantity: allotmentOf(delta, lane, lanes),
     })).filter(({ quantity }) => quantity > 0);
-    const answer = await this.quota.book(tx, stock, change, entries);
+    const answer = await this.quota.record(tx, stock, change, entries);
     // A wave has had its codes since the arming, and units of an earlier session bring theirs.
     if (answer.kind === 'voucher' && !change.isWave && !change.otherSaleId) {
       const missing = await this.codes.shortage(tx, saleId, itemId);
@@ -84,13 +84,13 @@ export class StockBooking {
     if (entries.length === 0) return;
     const taken = { ...change, delta };
     await this.changes.write(tx, taken);
-    const answer = await this.quota.book(tx, stock, taken, entries);
+    const answer = await this.quota.record(tx, stock, taken, entries);
     if (!sale.isArchived) await this.syncAllotments(tx, saleId, entries);
     await this.changes.decide(tx, taken, { state: 'BOOKED', answer, taken: null });
   }
 
   /**
-   * Books units that Redis holds for an operator: the ledger gets a STOCK_OUT entry, and Redis gets the smaller
+   * Records units that Redis holds for an operator: the ledger gets a STOCK_OUT entry, and Redis gets the smaller
    * allotment and releases the units. If the units are not free in Postgres, because Redis had lost data, nothing is
    * booked, and Redis only releases the units. A repeated call sends the result again.
    */
@@ -106,7 +106,7 @@ export class StockBooking {
     }
     const isFree = freeUnits(item) >= quantity;
     const answer = isFree
-      ? await this.quota.book(tx, stock, row, [{ lane, operationId: rid, itemId, entry: 'STOCK_OUT', quantity }])
+      ? await this.quota.record(tx, stock, row, [{ lane, operationId: rid, itemId, entry: 'STOCK_OUT', quantity }])
       : null;
     const state = isFree ? 'BOOKED' : 'REJECTED';
     await this.changes.decide(tx, row, { state, answer, taken: takeBack });

@@ -3,7 +3,7 @@ import { Injectable } from '@nestjs/common';
 import type { Money } from '@floodgate/contracts';
 import { drawFalseWebhooks } from '../callback/false-webhooks.js';
 import { Misbehaviour } from '../misbehaviour/misbehaviour.js';
-import { Book } from './book.js';
+import { SandboxDatabase } from './sandbox-database.js';
 import { WebhookStore } from './webhook.store.js';
 import {
   dueAction,
@@ -59,13 +59,13 @@ type MadeRefund = { amount: number; madeAtMs: number };
 type Row = Omit<Payment, 'amount'> & { amount: number; currency: string };
 
 /**
- * Stores the payments. Methods that write must be called inside `Book.write`, so that a payment's new state and the webhook about it are in
+ * Stores the payments. Methods that write must be called inside `SandboxDatabase.write`, so that a payment's new state and the webhook about it are in
  * one commit.
  */
 @Injectable()
 export class PaymentStore {
   constructor(
-    private readonly book: Book,
+    private readonly database: SandboxDatabase,
     private readonly webhooks: WebhookStore,
     private readonly misbehaviour: Misbehaviour,
   ) {}
@@ -76,7 +76,18 @@ export class PaymentStore {
     const { amount, currency } = payment.amount;
     const sql = `INSERT INTO payment (payment_id, order_id, amount, currency, callback_url, return_url, secret, state, created_at_ms, expires_at_ms)
       VALUES (?, ?, ?, ?, ?, ?, ?, 'open', ?, ?) ON CONFLICT DO NOTHING`;
-    this.book.run(sql, paymentId, orderId, amount, currency, callbackUrl, returnUrl, secret, createdAtMs, expiresAtMs);
+    this.database.run(
+      sql,
+      paymentId,
+      orderId,
+      amount,
+      currency,
+      callbackUrl,
+      returnUrl,
+      secret,
+      createdAtMs,
+      expiresAtMs,
+    );
     const found = this.find(paymentId);
     if (!found) throw new Error(`payment ${paymentId} is neither new nor known`);
     return found;
@@ -98,7 +109,7 @@ export class PaymentStore {
   nextDueMs(): number | null {
     const sql = `SELECT min(atMs) AS atMs FROM (SELECT min(${dueAt}) AS atMs FROM payment WHERE state = 'open'
       UNION ALL SELECT min(late_capture_at_ms) FROM payment WHERE late_capture_at_ms IS NOT NULL AND state = 'closed')`;
-    return this.book.all<{ atMs: number | null }>(sql)[0]?.atMs ?? null;
+    return this.database.all<{ atMs: number | null }>(sql)[0]?.atMs ?? null;
   }
 
   /**
@@ -157,7 +168,7 @@ export class PaymentStore {
     const left = payment.amount.amount - payment.returned;
     const given = Math.min(amount ?? left, left);
     const sql = 'INSERT INTO refund (payment_id, refund_id, amount, made_at_ms) VALUES (?, ?, ?, ?)';
-    this.book.run(sql, payment.paymentId, refundId, given, atMs);
+    this.database.run(sql, payment.paymentId, refundId, given, atMs);
     const returned = payment.returned + given;
     if (given === left) return this.apply({ ...payment, returned }, 'refund', atMs, refundId);
     const moved = this.save({ ...payment, returned, refundId, refundedAtMs: atMs });
@@ -173,13 +184,13 @@ export class PaymentStore {
   /** A refund of the payment, and when it was made. */
   refundOf(paymentId: string, refundId: string): MadeRefund | null {
     const sql = 'SELECT amount, made_at_ms AS madeAtMs FROM refund WHERE payment_id = ? AND refund_id = ?';
-    return this.book.all<MadeRefund>(sql, paymentId, refundId)[0] ?? null;
+    return this.database.all<MadeRefund>(sql, paymentId, refundId)[0] ?? null;
   }
 
   /** The refund with this id, of any payment. WeChat Pay finds refunds by their own id alone. */
   findRefund(refundId: string): MadeRefund | null {
     const sql = 'SELECT amount, made_at_ms AS madeAtMs FROM refund WHERE refund_id = ?';
-    return this.book.all<MadeRefund>(sql, refundId)[0] ?? null;
+    return this.database.all<MadeRefund>(sql, refundId)[0] ?? null;
   }
 
   private lastRefund({ paymentId, refundId }: Payment): { id: string; amount: number } | null {
@@ -230,12 +241,12 @@ export class PaymentStore {
   }
 
   private where(condition: string, ...values: (string | number)[]): Payment[] {
-    const rows = this.book.all<Row>(`SELECT ${columns} FROM payment WHERE ${condition}`, ...values);
+    const rows = this.database.all<Row>(`SELECT ${columns} FROM payment WHERE ${condition}`, ...values);
     return rows.map(({ currency, ...row }) => ({ ...row, amount: { amount: row.amount, currency } }));
   }
 
   private save(payment: Payment): Payment {
-    this.book.run(
+    this.database.run(
       `UPDATE payment SET state = ?, outcome = ?, settle_at_ms = ?, repeat = ?, settled_at_ms = ?, refund_id = ?, refunded_at_ms = ?,
         late_capture_at_ms = ?, refund_failures = ?, returned = ? WHERE payment_id = ?`,
       payment.state,

@@ -10,7 +10,7 @@ import { StockChangeStore, type NewStockChange } from './stock-change.store.js';
 
 /** Writes what every change of an item's quota needs: ledger, quota, real stock, and the event `stock.changed`. */
 @Injectable()
-export class QuotaBooking {
+export class QuotaRecorder {
   constructor(
     private readonly changes: StockChangeStore,
     private readonly ledger: LedgerStore,
@@ -23,7 +23,7 @@ export class QuotaBooking {
    * The caller has locked the stock, and tells Redis. Throws StockShortError if the real stock is too small, except for a wave, whose
    * units are set aside already.
    */
-  async book(
+  async record(
     tx: Transaction,
     stock: LaneStock,
     change: NewStockChange,

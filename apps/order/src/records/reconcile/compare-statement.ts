@@ -1,19 +1,22 @@
 import type { AuditView } from '@floodgate/contracts';
-import type { BookedPayment } from '../../payment/provider/payment.book.js';
+import type { StatementPayment } from '../../payment/provider/provider-statement.js';
 import type { PostgresRecords } from './postgres-records.store.js';
 
-/** What a comparison of our payments with the providers' books has found. */
-export interface BookComparison {
+/** What a comparison of our payments with the providers' statement has found. */
+export interface StatementComparison {
   faults: { rid: string; text: string }[];
   /** Payments that a provider has captured, and whose webhook we still expect. */
   lateWebhooks: number;
 }
 
 /** Compares money: each paid order needs its payment, and each captured payment needs an order. */
-export function compareBook(postgres: PostgresRecords, book: readonly BookedPayment[]): BookComparison {
-  const faults: BookComparison['faults'] = [];
+export function compareStatement(
+  postgres: PostgresRecords,
+  statement: readonly StatementPayment[],
+): StatementComparison {
+  const faults: StatementComparison['faults'] = [];
   const report = (rid: string, fault: string) => faults.push({ rid, text: `${rid}: ${fault}` });
-  const byId = new Map(book.map((payment) => [payment.paymentId, payment]));
+  const byId = new Map(statement.map((payment) => [payment.paymentId, payment]));
   const standing = new Set<string>();
   for (const order of postgres.paid) {
     const payment = order.paymentId === null ? undefined : byId.get(order.paymentId);
@@ -29,7 +32,7 @@ export function compareBook(postgres: PostgresRecords, book: readonly BookedPaym
       report(order.rid, `paid, and ${order.returned} refunded, the provider has refunded ${payment.refunded}`);
   }
   let lateWebhooks = 0;
-  for (const { paymentId, orderId, captured, refunded } of book) {
+  for (const { paymentId, orderId, captured, refunded } of statement) {
     const returned = refunded + (postgres.byStaff.get(paymentId) ?? 0);
     // Payments that are being refunded or reacquire units count as settling.
     if (standing.has(paymentId) || postgres.underWay.has(paymentId) || captured <= returned) continue;
@@ -39,8 +42,8 @@ export function compareBook(postgres: PostgresRecords, book: readonly BookedPaym
   return { faults, lateWebhooks };
 }
 
-export const countPayments = (book: readonly BookedPayment[]): AuditView['payments'] => ({
-  captured: book.filter(({ captured }) => captured > 0).length,
-  refunded: book.filter(({ captured, refunded }) => captured > 0 && refunded === captured).length,
-  partlyRefunded: book.filter(({ captured, refunded }) => refunded > 0 && refunded < captured).length,
+export const countPayments = (statement: readonly StatementPayment[]): AuditView['payments'] => ({
+  captured: statement.filter(({ captured }) => captured > 0).length,
+  refunded: statement.filter(({ captured, refunded }) => captured > 0 && refunded === captured).length,
+  partlyRefunded: statement.filter(({ captured, refunded }) => refunded > 0 && refunded < captured).length,
 });

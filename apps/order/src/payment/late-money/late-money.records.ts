@@ -3,10 +3,10 @@ import type { Transaction } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
 import { IdempotencyKeyStore } from '../../purchase/idempotency/idempotency-key.store.js';
 import type { OrderRow } from '../../purchase/order/order.row.js';
-import { PaymentStore, type PaymentStanding } from '../books/payment.store.js';
-import { ReacquisitionStore, type Reacquisition } from '../books/reacquisition.store.js';
-import { ReplacedPaymentStore } from '../books/replaced-payment.store.js';
-import { RequestRefund } from '../books/request-refund.js';
+import { PaymentStore, type PaymentStanding } from '../money-records/payment.store.js';
+import { ReacquisitionStore, type Reacquisition } from '../money-records/reacquisition.store.js';
+import { ReplacedPaymentStore } from '../money-records/replaced-payment.store.js';
+import { RequestRefund } from '../money-records/request-refund.js';
 import { startAnswer } from '../start/start-answer.js';
 
 /**
@@ -14,7 +14,7 @@ import { startAnswer } from '../start/start-answer.js';
  * refunded.
  */
 @Injectable()
-export class LateMoneyBooks {
+export class LateMoneyRecords {
   constructor(
     private readonly rows: ReacquisitionStore,
     private readonly payments: PaymentStore,

@@ -1,7 +1,7 @@
 import type { ProviderName } from '../../support/payments/dashboards.js';
 
-// The books contain what people outside of the platform know: what they asked for, paid and received. Two acts may run at the same
-// moment, so the books store facts whose sequence does not matter. fate.ts derives from them what the platform must show.
+// The records contain what people outside of the platform know: what they asked for, paid and received. Two acts may run at the same
+// moment, so the records store facts whose sequence does not matter. fate.ts derives from them what the platform must show.
 
 export interface Product {
   readonly name: string;
@@ -69,12 +69,12 @@ export interface Item {
 
 export interface Payment {
   readonly takenBy: ProviderName | 'shop' | 'partner';
-  /** The id in the provider's book, or the reference of the shop or the partner. */
+  /** The id in the provider's statement, or the reference of the shop or the partner. */
   reference: string;
   readonly taken: number;
   /** It came when the order was paid already or had ended, so all of it must go back. */
   isSpare: boolean;
-  /** What the shop, the partner or staff have given back, by refund. Providers have their own books. */
+  /** What the shop, the partner or staff have given back, by refund. Providers have their own records. */
   readonly returns: Map<string, number>;
   /** The shop or the partner has given back all that was left. */
   isReturned: boolean;
@@ -164,7 +164,7 @@ export interface PreOrder {
   isOpen: boolean;
 }
 
-export interface Books {
+export interface Records {
   readonly products: readonly Product[];
   readonly sessions: readonly Session[];
   readonly orders: Order[];
@@ -197,7 +197,7 @@ export const unitsIn = (
 export const haveSameUnits = (one: Units, other: Units): boolean =>
   [...one.keys(), ...other.keys()].every((item) => (one.get(item) ?? 0) === (other.get(item) ?? 0));
 
-/** Adds a payment, unless the books have it. */
+/** Adds a payment, unless the records have it. */
 export function addPayment(order: Order, facts: Pick<Payment, 'takenBy' | 'reference' | 'taken'>): Payment {
   const known = order.payments.find(({ reference }) => reference === facts.reference);
   if (known) return known;

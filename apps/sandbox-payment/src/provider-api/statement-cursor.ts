@@ -6,7 +6,7 @@ interface Place {
   paymentId: string;
 }
 
-export const bookCursor = z
+export const statementCursor = z
   .string()
   .max(256)
   .regex(/^[A-Za-z0-9_-]+$/);

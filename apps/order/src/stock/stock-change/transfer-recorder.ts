@@ -10,10 +10,10 @@ export type Transfer = TakeBack & { toLane: number };
 export const isTransfer = (takeBack: TakeBack): takeBack is Transfer => takeBack.toLane !== undefined;
 
 /**
- * Books units that move from one lane of a sale to another: STOCK_OUT and STOCK_IN under one id, in one transaction.
+ * Records units that move from one lane of a sale to another: STOCK_OUT and STOCK_IN under one id, in one transaction.
  */
 @Injectable()
-export class TransferBooking {
+export class TransferRecorder {
   constructor(
     private readonly changes: StockChangeStore,
     private readonly ledger: LedgerStore,
@@ -26,7 +26,7 @@ export class TransferBooking {
    * its larger one. If the units are not free in Postgres, because Redis had lost data, they stay in the first lane. A
    * repeated call changes nothing and sends the result again.
    */
-  async book(tx: Transaction, saleId: string, lane: number, transfer: Transfer): Promise<'BOOKED' | 'REJECTED'> {
+  async record(tx: Transaction, saleId: string, lane: number, transfer: Transfer): Promise<'BOOKED' | 'REJECTED'> {
     const { rid, itemId, quantity, toLane } = transfer;
     const stock = await lockStock(tx, saleId, new Map([lane, toLane].map((one) => [one, [itemId]])));
     const sale = await this.sales.read(tx, saleId);

@@ -2,9 +2,13 @@ import type { Money } from '@floodgate/contracts';
 import { providerRefundId } from '@floodgate/payment-providers';
 import { texts, type Transaction } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
-import { OutsideMoneyStore, shopPaymentId, type ReportedMoney } from '../../../payment/books/outside-money.store.js';
-import { RefundStore } from '../../../payment/books/refund.store.js';
-import { ReplacedPaymentStore } from '../../../payment/books/replaced-payment.store.js';
+import {
+  OutsideMoneyStore,
+  shopPaymentId,
+  type ReportedMoney,
+} from '../../../payment/money-records/outside-money.store.js';
+import { RefundStore } from '../../../payment/money-records/refund.store.js';
+import { ReplacedPaymentStore } from '../../../payment/money-records/replaced-payment.store.js';
 import { OrderStore } from '../../../purchase/order/order.store.js';
 import { reporterOf } from '../../../purchase/order/tell-partner.js';
 import { PurchaseService } from '../../../purchase/place-order/purchase.service.js';
@@ -17,7 +21,7 @@ export interface OrderChange extends Change {
 
 /** Changes our orders of vouchers, and the book of outside money. */
 @Injectable()
-export class VoucherBooking {
+export class VoucherRecorder {
   constructor(
     private readonly purchaseService: PurchaseService,
     private readonly orders: OrderStore,
