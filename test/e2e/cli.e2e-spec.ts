@@ -24,7 +24,7 @@ import { eventually } from '../support/eventually.js';
 import { sharedPlatform, type Platform } from '../support/platform.js';
 import { saleCases } from '../support/sale.cases.js';
 import { steerCases } from '../support/steer.cases.js';
-import { SaleStories } from '../support/sale-stories.js';
+import { SaleFixtures } from '../support/sale-fixtures.js';
 import { unsoldCodeCases } from '../support/unsold-code.cases.js';
 
 /** Long, because the machine may be busy. */
@@ -34,20 +34,20 @@ let platform: Platform;
 let api: Api;
 let dir: string;
 let sql: pg.Client;
-let stories: SaleStories;
+let fixtures: SaleFixtures;
 beforeAll(async () => {
   platform = await sharedPlatform();
   api = new Api(platform.run);
   dir = mkdtempSync(path.join(tmpdir(), 'floodgate-cli-'));
   sql = new pg.Client({ connectionString: platform.run.postgres.url });
   await sql.connect();
-  stories = new SaleStories(api, sql, patiently);
-  await stories.poison();
-  await stories.oldSale();
+  fixtures = new SaleFixtures(api, sql, patiently);
+  await fixtures.poison();
+  await fixtures.oldSale();
 });
 afterAll(async () => {
   await api?.resetSwitches();
-  await stories?.cure();
+  await fixtures?.cure();
   await sql?.end();
   await platform?.stop();
   if (dir) rmSync(dir, { recursive: true, force: true });
@@ -71,7 +71,7 @@ const cases: Record<string, () => Promise<void>> = {
   'raffle show': raffles['raffle show'],
   ...codeFileCases(() => ({ api, dir, ended })),
   ...unsoldCodeCases(() => api, ended),
-  ...saleCases(() => ({ api, stories, ended })),
+  ...saleCases(() => ({ api, fixtures, ended })),
   ...steerCases(() => ({ api, dir, ended })),
   ...pictureCases(() => ({ api, dir, ended })),
   ...lineCases(() => ({ api, ended })),
@@ -81,23 +81,23 @@ const cases: Record<string, () => Promise<void>> = {
   ...eventCases(() => ({ api, ended })),
   ...apiKeyCases(() => ({ ended })),
   ...staffCases(() => ({ api, dir, ended })),
-  ...deadLetterCases(() => ({ stories, sql, ended })),
+  ...deadLetterCases(() => ({ fixtures, sql, ended })),
   // Complete rehearsals take long. rehearsal.drill-spec.ts has them.
   rehearse: async () => {
     await ended(2, 'rehearse x --buyers 0');
     expect((await ended(1, 'rehearse no-such-sale')).err).toContain('NOT_FOUND');
-    const { id } = await stories.keptSale();
+    const { id } = await fixtures.keptSale();
     expect((await ended(1, `rehearse ${id}`)).err).toContain('is open during the rehearsal');
   },
   'sagas stuck': async () => {
-    const { orderId } = await stories.keptOrder();
+    const { orderId } = await fixtures.keptOrder();
     expect((await ended(0, 'sagas stuck')).out).toMatch(new RegExp(`^${orderId} +parked `, 'm'));
     expect((await ended(0, 'sagas stuck --json --limit 1000')).json().items).toContainEqual(
       expect.objectContaining({ orderId, kind: 'parked' }),
     );
   },
   'refunds settle': async () => {
-    const payment = await failedRefund(sql, (await stories.soldSale()).id);
+    const payment = await failedRefund(sql, (await fixtures.soldSale()).id);
     await ended(2, `refunds settle ${payment} --by provider`);
     const settled = `refunds settle ${payment} --by provider --reason asked`;
     expect((await ended(0, settled)).out).toBe(`the refund of ${payment} is being made again\n`);
@@ -143,7 +143,7 @@ const cases: Record<string, () => Promise<void>> = {
     await ended(1, 'channels remove on-call --yes');
   },
   report: async () => {
-    const { id } = await stories.keptSale();
+    const { id } = await fixtures.keptSale();
     await eventually(async () => expect(await api.audit(id)).toMatchObject({ verdict: 'clean' }), patiently);
     const file = path.join(dir, 'report.html');
     expect((await ended(0, `report ${id} --out ${file}`)).out).toContain('the audit says clean');
@@ -181,7 +181,7 @@ const cases: Record<string, () => Promise<void>> = {
     }, patiently);
   },
   tail: async () => {
-    const { id } = await stories.soldSale();
+    const { id } = await fixtures.soldSale();
     const [line] = (await ended(0, `tail ${id} --count 1`)).out.split('\n');
     expect(line).toMatch(
       /OPEN  remaining \d of 3 \(sold out: 0 of 1 items\)  reserved 1  ordered 1  open 0  paid 1  released 0$/,
@@ -225,7 +225,7 @@ const cases: Record<string, () => Promise<void>> = {
   'raffle draw': raffles['raffle draw'],
   'raffle check': raffles['raffle check'],
   // These are the last cases, because one of their sales needs time to leave Redis.
-  ...recordCases(() => ({ api, stories, dir, ended, sql, redisUrl: platform.run.redis.url })),
+  ...recordCases(() => ({ api, fixtures, dir, ended, sql, redisUrl: platform.run.redis.url })),
 };
 
 describe('promise: operators can work with the command `floodgate` in terminals and scripts', () => {

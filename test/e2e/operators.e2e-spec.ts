@@ -6,7 +6,7 @@ import type { Stage } from '../support/draft-operations.js';
 import { Api, expectStatus } from '../support/api.js';
 import { eventually } from '../support/eventually.js';
 import { sharedPlatform, type Platform } from '../support/platform.js';
-import { SaleStories } from '../support/sale-stories.js';
+import { SaleFixtures } from '../support/sale-fixtures.js';
 
 interface Entry {
   accountId: string;
@@ -30,7 +30,7 @@ describe('promise: the audit log records who changed a sale, and each attempt wi
     api = new Api(platform.run);
     sql = new pg.Client({ connectionString: platform.run.postgres.url });
     await sql.connect();
-    ({ id: oldSaleId } = await new SaleStories(api, sql, { timeoutMs: 90_000 }).oldSale());
+    ({ id: oldSaleId } = await new SaleFixtures(api, sql, { timeoutMs: 90_000 }).oldSale());
     const document = expectStatus(200, await api.call('GET', '/openapi.json'));
     served = Object.entries(document.paths as Record<string, Record<string, { operationId: string }>>)
       .flatMap(([path, item]) =>

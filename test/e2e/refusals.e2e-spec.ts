@@ -185,8 +185,8 @@ describe('promise: a refusal has the code of the first failed check in docs/buil
     const { reservationId } = expectStatus(202, await reserve());
     expectProblem(await reserve(), 'LIMIT_REACHED', { limit: 2, scope: 'sale', unpaidReservations: true });
     await buyer.until(reservationId, ['ORDERED']);
-    const story = expectStatus(200, await api.admin('support', 'GET', `/persons/${buyer.accountId}/story`));
-    expect(story.unpaidReservations).toMatchObject([{ saleId: sale.id, open: 1, abandoned: 1, left: 0 }]);
+    const timeline = expectStatus(200, await api.admin('support', 'GET', `/persons/${buyer.accountId}/story`));
+    expect(timeline.unpaidReservations).toMatchObject([{ saleId: sale.id, open: 1, abandoned: 1, left: 0 }]);
     await buyer.pay(reservationId);
     await eventually(async () => expectStatus(202, await reserve()));
     expectProblem(await reserve(), 'LIMIT_REACHED', { unpaidReservations: true });

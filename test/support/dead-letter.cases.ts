@@ -3,10 +3,10 @@ import { expect } from '@jest/globals';
 import type { CliOptions, CliRun } from './cli.js';
 import { addDeadLetter } from './dead-letter-operations.js';
 import { eventually } from './eventually.js';
-import type { SaleStories } from './sale-stories.js';
+import type { SaleFixtures } from './sale-fixtures.js';
 
 export interface LetterStage {
-  readonly stories: SaleStories;
+  readonly fixtures: SaleFixtures;
   readonly sql: pg.Client;
   readonly ended: (exit: number, args: string, options?: CliOptions) => Promise<CliRun>;
 }
@@ -21,13 +21,13 @@ export const deadLetterCases = (stage: () => LetterStage): Record<string, () => 
     expect((await stage().ended(0, 'queues list')).out).toMatch(/^order\.place-order +\d+ +\S+ +\S+ +\d+ +\d+ +1$/m);
   },
   'dead-letters groups': async () => {
-    await stage().stories.keptOrder();
+    await stage().fixtures.keptOrder();
     expect((await stage().ended(0, 'dead-letters groups')).out).toMatch(
       /^order\.place-order +\d+ +\d+ +2.+Z +2.+Z +would-die-again +error: poisoned account$/m,
     );
   },
   'dead-letters prolong': async () => {
-    await stage().stories.keptOrder();
+    await stage().fixtures.keptOrder();
     await stage().ended(2, `dead-letters prolong ${ofPoisoned}`);
     await stage().ended(2, `dead-letters prolong ${ofPoisoned} --minutes 1441`);
     expect((await stage().ended(0, `dead-letters prolong ${ofPoisoned} --minutes 90`)).out).toMatch(
@@ -35,7 +35,7 @@ export const deadLetterCases = (stage: () => LetterStage): Record<string, () => 
     );
   },
   'dead-letters list': async () => {
-    const { letter } = await stage().stories.keptOrder();
+    const { letter } = await stage().fixtures.keptOrder();
     expect((await stage().ended(0, 'dead-letters list')).out).toMatch(
       new RegExp(`^${letter} +waiting +order\\.place-order +place-order +8 +1 .*poisoned account`, 'm'),
     );
@@ -46,21 +46,21 @@ export const deadLetterCases = (stage: () => LetterStage): Record<string, () => 
     );
   },
   'dead-letters show': async () => {
-    const { letter, orderId } = await stage().stories.keptOrder();
+    const { letter, orderId } = await stage().fixtures.keptOrder();
     expect((await stage().ended(0, `dead-letters show ${letter}`)).out).toMatch(
       new RegExp(`^body +\\{.*${orderId}`, 'm'),
     );
     expect((await stage().ended(1, 'dead-letters show dl-none')).err).toMatch(/NOT_FOUND.*\(request .+\)/);
   },
   'dead-letters replay': async () => {
-    const { letter, orderId, buyer } = await stage().stories.poisonedOrder();
+    const { letter, orderId, buyer } = await stage().fixtures.poisonedOrder();
     const outcome = async (exit: number, args = '') =>
       (await stage().ended(exit, `dead-letters replay ${letter} --json${args}`)).json().outcome as string;
     expect(await outcome(1, ' --dry-run')).toMatch(/^would-die-again: .*poisoned account/);
-    const settled = await stage().stories.letterRow(letter);
+    const settled = await stage().fixtures.letterRow(letter);
     expect(await outcome(0)).toBe('republished');
     await eventually(async () => {
-      const { state, changed } = await stage().stories.letterRow(letter);
+      const { state, changed } = await stage().fixtures.letterRow(letter);
       expect([state, changed > settled.changed]).toEqual(['waiting', true]);
     }, patiently);
     await stage().sql.query(`UPDATE public.poison SET active = false`);
@@ -75,7 +75,7 @@ export const deadLetterCases = (stage: () => LetterStage): Record<string, () => 
     expect((await buyer.reservation(orderId)).body).toEqual(ordered);
     expect(await outcome(0, ' --dry-run')).toBe('already-replayed');
     await stage().sql.query(`UPDATE public.poison SET active = true`);
-    await stage().stories.keptOrder();
+    await stage().fixtures.keptOrder();
     expect((await stage().ended(1, `dead-letters replay ${ofPoisoned} --dry-run`)).out).toContain('would-die-again');
     expect((await stage().ended(1, `dead-letters replay ${ofPoisoned}`)).out).toMatch(
       /^0 of \d+ dead letters of order\.place-order processed; stopped, because 1 failed again: .*poisoned account$/m,
@@ -85,7 +85,7 @@ export const deadLetterCases = (stage: () => LetterStage): Record<string, () => 
     await stage().ended(1, 'dead-letters replay --queue order.place-order --error no-such-error');
   },
   'dead-letters discard': async () => {
-    const { letter, orderId, buyer } = await stage().stories.poisonedOrder();
+    const { letter, orderId, buyer } = await stage().fixtures.poisonedOrder();
     await stage().ended(2, `dead-letters discard ${letter} --yes`);
     await stage().ended(2, `dead-letters discard ${letter} --reason broken`);
     expect((await stage().ended(0, `dead-letters discard ${letter} --reason broken --yes`)).out).toBe(

@@ -9,11 +9,11 @@ import type { Api } from './api.js';
 import { untilArchived } from './archived-sale.js';
 import type { CliOptions, CliRun } from './cli.js';
 import { eventually } from './eventually.js';
-import type { SaleStories } from './sale-stories.js';
+import type { SaleFixtures } from './sale-fixtures.js';
 
 export interface RecordsStage {
   readonly api: Api;
-  readonly stories: SaleStories;
+  readonly fixtures: SaleFixtures;
   readonly dir: string;
   readonly sql: Client;
   readonly redisUrl: string;
@@ -26,8 +26,8 @@ const patiently = { timeoutMs: 90_000 };
 /** Test cases of the commands that audit, compare, export and verify records. */
 export const recordCases = (stage: () => RecordsStage): Record<string, () => Promise<void>> => ({
   audit: async () => {
-    const { api, stories, ended, sql } = stage();
-    const { id } = await stories.soldSale();
+    const { api, fixtures, ended, sql } = stage();
+    const { id } = await fixtures.soldSale();
     await eventually(async () => expect(await api.audit(id)).toMatchObject({ verdict: 'clean' }), patiently);
     expect((await ended(0, `audit ${id}`)).out).toMatch(
       new RegExp(`^${id}-1 +3 +2 +0 +1 +0 +2$[^]*^verdict +clean$`, 'm'),
@@ -39,8 +39,8 @@ export const recordCases = (stage: () => RecordsStage): Record<string, () => Pro
     expect((await ended(1, `audit ${id}`, { roles: ['operator'] })).err).toContain('FORBIDDEN');
   },
   reconcile: async () => {
-    const { api, stories, ended, redisUrl } = stage();
-    const { id } = await stories.soldSale();
+    const { api, fixtures, ended, redisUrl } = stage();
+    const { id } = await fixtures.soldSale();
     await eventually(async () => expect(await api.audit(id)).toMatchObject({ verdict: 'clean' }), patiently);
     expect((await ended(0, `reconcile ${id}`, { roles: ['auditor'] })).out).toMatch(/^nothing differs as of /);
     const redis = createRedis(redisUrl, { name: 'test', commandTimeoutMs: 10_000 });
@@ -74,8 +74,8 @@ export const recordCases = (stage: () => RecordsStage): Record<string, () => Pro
     }
   },
   'payments reconcile': async () => {
-    const { stories, ended } = stage();
-    await stories.keptSale();
+    const { fixtures, ended } = stage();
+    await fixtures.keptSale();
     await eventually(
       async () =>
         expect((await ended(0, 'payments reconcile')).out).toMatch(/^sandbox, all time: [^]*^verdict: equal$/m),
@@ -86,8 +86,8 @@ export const recordCases = (stage: () => RecordsStage): Record<string, () => Pro
     await ended(1, 'payments reconcile --provider no-such-provider');
   },
   'sale export': async () => {
-    const { stories, ended, dir } = stage();
-    const { id } = await stories.keptSale();
+    const { fixtures, ended, dir } = stage();
+    const { id } = await fixtures.keptSale();
     const out = path.join(dir, 'export');
     expect((await ended(0, `sale export ${id} --out ${out}`)).out).toMatch(
       /orders\.ndjson: 1 line, .*certificate\.json in /,
@@ -96,14 +96,14 @@ export const recordCases = (stage: () => RecordsStage): Record<string, () => Pro
     expect((await ended(2, `sale export ${id} --out ${out}`)).err).toContain('is not empty');
   },
   'sale purge': async () => {
-    const { api, stories, ended, dir, sql } = stage();
-    const { id } = await stories.oldSale();
+    const { api, fixtures, ended, dir, sql } = stage();
+    const { id } = await fixtures.oldSale();
     const out = path.join(dir, 'purged');
     await ended(2, `sale purge ${id} --yes --certificate ${out}`);
     await untilArchived(sql, id);
     expect((await ended(1, `sale purge ${id} --yes`)).err).toContain('Give the certificate');
     await ended(0, `sale export ${id} --out ${out}`);
-    expect((await ended(2, `sale purge ${(await stories.keptSale()).id} --yes --certificate ${out}`)).err).toContain(
+    expect((await ended(2, `sale purge ${(await fixtures.keptSale()).id} --yes --certificate ${out}`)).err).toContain(
       `is the certificate of the sale ${id}`,
     );
     await ended(1, `sale purge ${id} --yes --certificate ${out}`, { roles: ['auditor'] });
@@ -124,8 +124,8 @@ export const recordCases = (stage: () => RecordsStage): Record<string, () => Pro
     expect((await api.admin('auditor', 'GET', `/sales/${id}/export`)).status).toBe(404);
   },
   'sale verify': async () => {
-    const { stories, ended, dir } = stage();
-    const { id } = await stories.keptSale();
+    const { fixtures, ended, dir } = stage();
+    const { id } = await fixtures.keptSale();
     const out = path.join(dir, 'verified');
     await ended(0, `sale export ${id} --out ${out}`);
     const apart = { apart: true }; // Only the built command has the verifier.

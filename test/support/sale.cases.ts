@@ -2,11 +2,11 @@ import { randomUUID } from 'node:crypto';
 import { expect } from '@jest/globals';
 import { expectStatus, type Api } from './api.js';
 import type { CliOptions, CliRun } from './cli.js';
-import type { SaleStories } from './sale-stories.js';
+import type { SaleFixtures } from './sale-fixtures.js';
 
 export interface SaleStage {
   readonly api: Api;
-  readonly stories: SaleStories;
+  readonly fixtures: SaleFixtures;
   readonly ended: (exit: number, args: string, options?: CliOptions) => Promise<CliRun>;
 }
 
@@ -27,8 +27,8 @@ const draftActivity = async (api: Api): Promise<string> => {
 /** Test cases of the commands about sales, their stock and the inventory. */
 export const saleCases = (stage: () => SaleStage): Record<string, () => Promise<void>> => ({
   'sale list': async () => {
-    const { stories, ended } = stage();
-    const ids = [await stories.submittedSale({ title: 'First\u001b[31m' }), await stories.submittedSale()];
+    const { fixtures, ended } = stage();
+    const ids = [await fixtures.submittedSale({ title: 'First\u001b[31m' }), await fixtures.submittedSale()];
     const listed = (await ended(0, 'sale list --json --limit 1000')).json();
     expect(listed).toMatchObject({
       more: false,
@@ -40,8 +40,8 @@ export const saleCases = (stage: () => SaleStage): Record<string, () => Promise<
     expect((await ended(0, 'sale list --limit 1')).out).toContain('there is more');
   },
   'sale show': async () => {
-    const { stories, ended } = stage();
-    const id = await stories.submittedSale();
+    const { fixtures, ended } = stage();
+    const id = await fixtures.submittedSale();
     const { out } = await ended(0, `sale show ${id}`);
     expect(out).toMatch(/^state +SUBMITTED$/m);
     expect(out).toMatch(new RegExp(`^${id}-1 +sku-.* Kettle +goods +2\\.50 GBP +5 +-$`, 'm'));
@@ -52,8 +52,8 @@ export const saleCases = (stage: () => SaleStage): Record<string, () => Promise<
     });
   },
   'sale copy': async () => {
-    const { api, stories, ended } = stage();
-    const id = await stories.submittedSale({ description: 'For tea' });
+    const { api, fixtures, ended } = stage();
+    const id = await fixtures.submittedSale({ description: 'For tea' });
     const asMerchant = { env: { FLOODGATE_TOKEN: api.as('m-test', 'merchant') } };
     const copyTo = (exit: number, opensAt: string) =>
       ended(exit, `sale copy ${id} --opens ${opensAt} --closes 2090-01-02T00:00:00Z`, asMerchant);
@@ -67,8 +67,8 @@ export const saleCases = (stage: () => SaleStage): Record<string, () => Promise<
     expect((await copyTo(1, 'tomorrow')).err).toContain('/opensAt');
   },
   'activity create': async () => {
-    const { api, stories, ended } = stage();
-    const id = await stories.submittedSale();
+    const { api, fixtures, ended } = stage();
+    const id = await fixtures.submittedSale();
     const asMerchant = { env: { FLOODGATE_TOKEN: api.as('m-test', 'merchant') } };
     const hourly = `activity create ${id} 2090-01-01T11:00:00+01:00 --every 60 --count 3 --minutes 30 --title Hours --one-session-per-buyer`;
     expect((await ended(0, `${hourly} --json`, asMerchant)).json()).toMatchObject({
@@ -125,8 +125,8 @@ export const saleCases = (stage: () => SaleStage): Record<string, () => Promise<
     expect((await ended(0, `activity approve ${id}`)).out.match(/ APPROVED /g)).toHaveLength(2);
   },
   'sale reminders': async () => {
-    const { stories, ended } = stage();
-    expect((await ended(0, `sale reminders ${await stories.submittedSale()}`)).out).toMatch(/^waiting +0\nsent +0$/m);
+    const { fixtures, ended } = stage();
+    expect((await ended(0, `sale reminders ${await fixtures.submittedSale()}`)).out).toMatch(/^waiting +0\nsent +0$/m);
     await ended(1, 'sale reminders nothing');
   },
   'sale waves': async () => {
@@ -142,8 +142,8 @@ export const saleCases = (stage: () => SaleStage): Record<string, () => Promise<
     await ended(2, `sale waves ${id} cup noon`, asMerchant);
   },
   'sale arm': async () => {
-    const { api, stories, ended } = stage();
-    const id = await stories.submittedSale();
+    const { api, fixtures, ended } = stage();
+    const id = await fixtures.submittedSale();
     expect((await ended(1, `sale arm ${id}`, { roles: ['operator'] })).err).toContain('FORBIDDEN');
     expect(await stateOf(api, id)).toBe('SUBMITTED');
     expect((await ended(0, `sale arm ${id} --wait 120`)).out).toMatch(/ is OPEN\n$/);
@@ -163,7 +163,7 @@ export const saleCases = (stage: () => SaleStage): Record<string, () => Promise<
       (
         await ended(
           0,
-          `sale arm ${await stories.submittedSale({ opensAt: new Date(Date.now() + 86_400_000).toISOString(), closesAt: new Date(Date.now() + 90_000_000).toISOString() })}`,
+          `sale arm ${await fixtures.submittedSale({ opensAt: new Date(Date.now() + 86_400_000).toISOString(), closesAt: new Date(Date.now() + 90_000_000).toISOString() })}`,
         )
       ).out,
     ).toContain('ten minutes before');

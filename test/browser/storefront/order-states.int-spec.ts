@@ -88,7 +88,7 @@ describe.each(Object.entries(orderStates))('an order that is %s', (name, state) 
   if (mail)
     it('says so in the mail', () => {
       const { order, sale } = sceneOf(state);
-      const [kind, news] = mail;
+      const [kind, update] = mail;
       const goods = sale.items.map((item) => ({ ...item, itemId: item.id }));
       const facts = { saleId: sale.id, title: sale.title, goods, isPickup: sale.payment === 'at-pickup' };
       const event = {
@@ -96,7 +96,7 @@ describe.each(Object.entries(orderStates))('an order that is %s', (name, state) 
         ...{ state: order.state, reason: order.reason, cause: order.cause, items: order.items },
         payByMs: order.payBy === null ? null : Date.parse(order.payBy),
       };
-      const letter = letterOf(kind, { ...event, ...news }, facts, { language: 'en', timeZone: 'UTC' }, gatewayUrl);
+      const letter = letterOf(kind, { ...event, ...update }, facts, { language: 'en', timeZone: 'UTC' }, gatewayUrl);
       expect(`${letter.heading}.`).toBe(title);
       for (const text of [detail, `Order: ${number}`]) expect(plainText(letter)).toContain(text);
       expect(letter.button?.label === 'Pay now').toBe(isToPay);

@@ -32,7 +32,7 @@ import { awaited, demand, Fault } from './waiting.js';
 import { hasOpenWithdrawal } from './withdrawals.js';
 import type { World } from './world.js';
 
-type Phase = (scene: Scene, story: string[]) => Promise<void>;
+type Phase = (scene: Scene, timeline: string[]) => Promise<void>;
 
 /** These finish all open business, sell what is left, and compare the records with the platform. */
 export const closingPhases: readonly Phase[] = [
@@ -72,12 +72,12 @@ export async function runPhases(
   phases: readonly Phase[],
   stage: Stage,
   world: World,
-  { story, faults }: { story: string[]; faults: Fault[] },
+  { timeline, faults }: { timeline: string[]; faults: Fault[] },
 ): Promise<void> {
   for (const phase of phases) {
     const caller = new Caller(faults.length === 0 ? stage : { ...stage, patienceMs: patienceAfterFaultMs });
     try {
-      await caller.until(() => phase({ ...world, caller }, story));
+      await caller.until(() => phase({ ...world, caller }, timeline));
     } catch (error) {
       if (!(error instanceof Fault)) throw error;
       if (!faults.some(({ rule }) => rule === error.rule)) faults.push(error);
@@ -132,11 +132,11 @@ async function finishRefunds(scene: Scene): Promise<void> {
 }
 
 /** The merchant does all that To do asks for. */
-async function settleWithdrawals(scene: Scene, story: string[]): Promise<void> {
+async function settleWithdrawals(scene: Scene, timeline: string[]): Promise<void> {
   for (const order of scene.records.orders)
     while (hasOpenWithdrawal(order)) {
       const outcome = await settle(scene, order, false);
-      story.push(`at the end the merchant settles a withdrawal from ${order.name}: ${outcome}`);
+      timeline.push(`at the end the merchant settles a withdrawal from ${order.name}: ${outcome}`);
       demand(outcome !== 'nothing is due', 'an open withdrawal can be settled', order.name);
     }
   if (scene.records.orders.some(({ withdrawals }) => withdrawals.length > 0)) await settleMoney(scene);
@@ -147,14 +147,14 @@ async function uploadCodesAgain(scene: Scene): Promise<void> {
 }
 
 /** New buyers buy until nothing is left. They must get all units that are free by the records, and no other. */
-async function sellTheRest(scene: Scene, story: string[]): Promise<void> {
+async function sellTheRest(scene: Scene, timeline: string[]): Promise<void> {
   const { caller, cast, records } = scene;
   const selling = records.raffle ? [] : openSessions(scene);
   for (const session of selling) {
     const { items } = await caller.read(cast.auditor, 'auditSale', { at: [session.id] });
     for (const [product, itemId] of session.itemIds) {
       const { available } = items.find((item: any) => item.itemId === itemId);
-      await buy(scene, session, product, available, story);
+      await buy(scene, session, product, available, timeline);
     }
   }
   // Units of a session that is over can be bought only if the next one gets them.
@@ -167,7 +167,7 @@ async function sellTheRest(scene: Scene, story: string[]): Promise<void> {
   }
 }
 
-async function buy(scene: Scene, session: Session, product: Product, units: number, story: string[]): Promise<void> {
+async function buy(scene: Scene, session: Session, product: Product, units: number, timeline: string[]): Promise<void> {
   // An order gets all of its codes or none.
   const most = product.kind === 'voucher' && scene.features.codes !== 'spare' ? 1 : units;
   const quantity = Math.min(most, (product.kind === 'goods' && productLimitOf(scene.features)) || most);
@@ -176,7 +176,7 @@ async function buy(scene: Scene, session: Session, product: Product, units: numb
     if (typeof order === 'string') return awaited(false, 'each free unit can be bought', `${product.name}: ${order}`);
     const isOnline = scene.features.payment === 'online';
     if (order.state === 'unpaid') await (isOnline ? payOnline(scene, order, 'capture') : handOver(scene, order, null));
-    story.push(
+    timeline.push(
       `at the end a new buyer buys ${quantity} ${product.name} in ${session.name}: ${order.name}, ${order.end ?? order.state}`,
     );
   }

@@ -30,7 +30,7 @@ const walksAtOnce = 24;
 /** A smaller walk that fails only because it has waited too briefly is no harm: it must break the same rule. */
 const shrinkingPatienceMs = 12_000;
 
-/** Walks once for each seed, and returns the story of each walk that has failed. */
+/** Walks once for each seed, and returns the timeline of each walk that has failed. */
 export async function runWalks(stage: Stage, walks: Walks): Promise<string[]> {
   const { shrinkMs, note } = walks;
   const all = await walkAll(stage, walks);
@@ -48,20 +48,20 @@ export async function runWalks(stage: Stage, walks: Walks): Promise<string[]> {
   const failed = all.filter(hasFailed);
   const [first] = failed.toSorted((a, b) => a.outcome.played.length - b.outcome.played.length);
   if (first && shrinkMs > 0) {
-    note(`${storyOf(first)}\nshrinking this walk, for at most ${shrinkMs / 60_000} minutes`);
+    note(`${timelineOf(first)}\nshrinking this walk, for at most ${shrinkMs / 60_000} minutes`);
     const onShorter = ({ played }: Outcome): void => note(`${played.length} acts break the same rule`);
     const calm = { ...stage, patienceMs: shrinkingPatienceMs };
     first.outcome = await shrink(calm, first.plans, first, { withinMs: shrinkMs, onShorter });
   }
-  // The shortest story comes last, where a terminal shows it.
-  return failed.toSorted((a, b) => b.outcome.played.length - a.outcome.played.length).map(storyOf);
+  // The shortest timeline comes last, where a terminal shows it.
+  return failed.toSorted((a, b) => b.outcome.played.length - a.outcome.played.length).map(timelineOf);
 }
 
-/** Walks each script. The first that fails stops the others. Returns its story, and the situations that were reached. */
+/** Walks each script. The first that fails stops the others. Returns its timeline, and the situations that were reached. */
 export async function runScripts(
   stage: Stage,
   scripts: readonly Script[],
-): Promise<{ stories: string[]; reached: Reached[] }> {
+): Promise<{ timelines: string[]; reached: Reached[] }> {
   const failed = new AbortController();
   const all: { name: string; outcome: Outcome }[] = [];
   await eachOf(scripts, async (script) => {
@@ -72,7 +72,7 @@ export async function runScripts(
   });
   if (!failed.signal.aborted) await eachOf(all, ({ outcome }) => outcome.prove());
   return {
-    stories: all.filter(hasFailed).map(({ name, outcome }) => told(name, outcome)),
+    timelines: all.filter(hasFailed).map(({ name, outcome }) => told(name, outcome)),
     reached: all.flatMap(({ outcome }) => outcome.reached),
   };
 }
@@ -109,9 +109,10 @@ async function eachOf<T>(values: readonly T[], work: (value: T) => Promise<void>
 
 const hasFailed = ({ outcome }: { outcome: Outcome }): boolean => outcome.faults.length > 0;
 
-const storyOf = ({ seed, outcome }: Walked): string => told(`seed ${seed} (npm run walk -- --seed ${seed})`, outcome);
+const timelineOf = ({ seed, outcome }: Walked): string =>
+  told(`seed ${seed} (npm run walk -- --seed ${seed})`, outcome);
 
-function told(title: string, { story, faults }: Outcome): string {
-  const lines = [...story, ...faults.map(({ message }) => `BROKEN: ${message}`)];
+function told(title: string, { timeline, faults }: Outcome): string {
+  const lines = [...timeline, ...faults.map(({ message }) => `BROKEN: ${message}`)];
   return [title, ...lines.map((line) => `  ${line}`)].join('\n');
 }

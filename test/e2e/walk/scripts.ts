@@ -2,7 +2,7 @@ import { realProviders, type RealProvider } from '../../support/payments/dashboa
 import type { Features } from './features.js';
 
 /**
- * An act by its words, what the story must say of its result, and its die. The act is played with its newest subject. If a change of the
+ * An act by its words, what the timeline must say of its result, and its die. The act is played with its newest subject. If a change of the
  * act gives the die another meaning, the result no longer fits, and the walk fails.
  */
 export type ScriptedAct = readonly [does: string, result: RegExp, die?: number];

@@ -48,8 +48,8 @@ describe('promise: whatever people do, no unit is sold twice, and every cent is 
     it(
       'the platform agrees with the records of scripted walks, which reach each situation with each provider',
       async () => {
-        const { stories, reached } = await runScripts(stage, scripts);
-        expect(stories.flatMap((story) => story.split('\n'))).toEqual([]);
+        const { timelines, reached } = await runScripts(stage, scripts);
+        expect(timelines.flatMap((timeline) => timeline.split('\n'))).toEqual([]);
         expect(tally(reached).filter(({ count }) => count === 0)).toEqual([]);
       },
       timeoutMs,
@@ -66,11 +66,11 @@ describe('promise: whatever people do, no unit is sold twice, and every cent is 
         shrinkMs: shrinkMinutes * 60_000,
         note,
       };
-      const stories = await runWalks(stage, walks);
-      for (const story of stories) note(`\n${story}`);
-      if (stories.length > 0) note(`\nlogs: ${platform.logDir}`);
-      // The command has printed the stories already.
-      expect(stories.flatMap((story) => story.split('\n').slice(0, given ? 1 : undefined))).toEqual([]);
+      const timelines = await runWalks(stage, walks);
+      for (const timeline of timelines) note(`\n${timeline}`);
+      if (timelines.length > 0) note(`\nlogs: ${platform.logDir}`);
+      // The command has printed the timelines already.
+      expect(timelines.flatMap((timeline) => timeline.split('\n').slice(0, given ? 1 : undefined))).toEqual([]);
     },
     timeoutMs,
   );

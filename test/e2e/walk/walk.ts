@@ -14,7 +14,7 @@ import { openWorld, type World } from './world.js';
 
 /** What a walk has done, and which rules the platform broke. */
 export interface Outcome {
-  readonly story: readonly string[];
+  readonly timeline: readonly string[];
   readonly faults: readonly Fault[];
   readonly played: readonly Act[];
   readonly reached: readonly Reached[];
@@ -26,7 +26,7 @@ export interface Outcome {
 
 interface Run {
   readonly stage: Stage;
-  readonly story: string[];
+  readonly timeline: string[];
   readonly played: Act[];
 }
 
@@ -55,7 +55,7 @@ class Step implements fc.AsyncCommand<World, Run> {
     return this.first.act.on(world).length > 0;
   }
 
-  async run(world: World, { stage, story, played }: Run): Promise<void> {
+  async run(world: World, { stage, timeline, played }: Run): Promise<void> {
     const subject = subjectOf(world, this.first);
     const start = ({ act, subject, die }: Draw & { subject: Subject }) => {
       played.push(act);
@@ -73,7 +73,7 @@ class Step implements fc.AsyncCommand<World, Run> {
       const manner = this.repetition === 'once' ? '' : ` (sent ${this.repetition})`;
       return `${act.does.replace('%', subject.name)}${manner}: ${result.status === 'fulfilled' ? result.value : 'FAULT'}`;
     });
-    story.push(lines.join('\n    at the same moment '));
+    timeline.push(lines.join('\n    at the same moment '));
     for (const result of results) if (result.status === 'rejected') throw result.reason;
     await learnWinners({ ...world, caller: new Caller(stage) });
   }
@@ -107,7 +107,7 @@ function scriptedStep([does, result, die = 0]: ScriptedAct): fc.AsyncCommand<Wor
     async run(world, run) {
       demand(step.check(world), 'the script can be played', `the books have no subject for "${does}"`);
       await step.run(world, run);
-      const line = run.story.at(-1)!;
+      const line = run.timeline.at(-1)!;
       demand(result.test(line.slice(line.indexOf(': ') + 2)), 'the script can be played', `${result} does not fit`);
     },
   };
@@ -170,7 +170,7 @@ export const anyPlan = (): fc.Arbitrary<Plan> =>
 
 /** Opens a sale, plays the steps, and compares the records with the platform, except with audit and verifier. */
 export async function walk(stage: Stage, [features, steps]: Plan): Promise<Outcome> {
-  const run: Run = { stage, story: [`the sale has ${describeFeatures(features)}`], played: [] };
+  const run: Run = { stage, timeline: [`the sale has ${describeFeatures(features)}`], played: [] };
   const outcome = { ...run, faults: [] as Fault[], reached: [] as Reached[], prove: () => Promise.resolve() };
   const note = (error: Error): void =>
     void outcome.faults.push(error instanceof Fault ? error : new Fault('the walk runs', String(error.stack)));

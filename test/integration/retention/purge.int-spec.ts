@@ -2,7 +2,7 @@ import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import { Database, migrate, type DeliveryOf } from '@floodgate/platform';
 import { createDatabase } from '@floodgate/platform/testing';
 import { postgres as fulfilment } from '../../../apps/fulfilment/src/app.module.js';
-import { SaleNewsStore } from '../../../apps/fulfilment/src/events/sale-news.store.js';
+import { SaleUpdateStore } from '../../../apps/fulfilment/src/events/sale-update.store.js';
 import type { RecipientCipher } from '../../../apps/fulfilment/src/recipient/recipient.cipher.js';
 import { RecipientService } from '../../../apps/fulfilment/src/recipient/recipient.service.js';
 import { RecipientStore } from '../../../apps/fulfilment/src/recipient/recipient.store.js';
@@ -35,7 +35,7 @@ const services = {
     options: fulfilment,
     forget: async (database: Database) => {
       await new RecipientService(database, new RecipientStore(database, {} as RecipientCipher)).follow([purged]);
-      await new SaleNewsStore(database).follow([purged]);
+      await new SaleUpdateStore(database).follow([purged]);
       await new SoldSaleStore(database).remove(purged.body.saleId);
     },
     rows: {

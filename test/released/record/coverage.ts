@@ -12,7 +12,7 @@ interface Column {
 
 /**
  * Lists states without a row as `schema.table.column: STATE`, and empty tables. The states come from the tables' check
- * constraints and the contract, so a new state is reported until a story covers it.
+ * constraints and the contract, so a new state is reported until a seed covers it.
  */
 export async function missingStates(sql: Client): Promise<string[]> {
   const { rows: constraints } = await sql.query<Column>(constraintSql);

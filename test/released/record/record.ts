@@ -17,26 +17,19 @@ import {
   type RedisKey,
   type UnderWay,
 } from '../released-data.js';
-import { announcedSaleStory, consumerStories, hoardingStory, raffleStories } from './consumer.stories.js';
+import { announcedSaleSeed, consumerSeeds, hoardingSeed, raffleSeeds } from './consumer-seeds.js';
 import { missingPublicStates, missingStates } from './coverage.js';
 import { dumpPostgres, dumpRedis, dumpSandbox } from './dump.js';
-import { archiveStories, closedMailbox, lineStory, mailStory } from './ended.stories.js';
+import { archiveSeeds, closedMailbox, lineSeed, mailSeed } from './ended-seeds.js';
 import { Listener } from './listener.js';
-import { sessionStory, shopProfileStory, waveStory, waitlistSeed } from './offer.stories.js';
-import { codeStories, latePaymentStories, orderStories, release } from './order.stories.js';
-import { orderFileStory, partnerStories, shopMoneyStories, walletStories, webhookStory } from './outside.stories.js';
-import {
-  exportStory,
-  goneGoodsStories,
-  parcelStories,
-  partialRefundStories,
-  pickupStories,
-  pinStories,
-} from './paid.stories.js';
+import { sessionSeed, shopProfileSeed, waveSeed, waitlistSeed } from './offer-seeds.js';
+import { codeSeeds, latePaymentSeeds, orderSeeds, release } from './order-seeds.js';
+import { orderFileSeed, partnerSeeds, shopMoneySeeds, walletSeeds, webhookSeed } from './outside-seeds.js';
+import { exportSeed, goneGoodsSeeds, parcelSeeds, partialRefundSeeds, pickupSeeds, pinSeeds } from './paid-seeds.js';
 import { questions, untilSettled } from './questions.js';
-import { audienceStory, saleStories, stockStory } from './sale.stories.js';
+import { audienceSeed, saleSeeds, stockSeed } from './sale-seeds.js';
 import { never, Scene } from './scene.js';
-import { letterRunStory, outsideStories, settingStories, settlementStories } from './staff.stories.js';
+import { deadLetterRunSeed, outsideSeeds, settingSeeds, settlementSeeds } from './staff-seeds.js';
 import { interrupt, stopTimeSql, waitForProvider } from './under-way.js';
 
 const note = (line: string): void => console.log(line);
@@ -50,43 +43,43 @@ function secretsOf(stateDir: string): Record<string, string> {
   return Object.fromEntries(Object.entries(all).filter(([name]) => !['redis', 'rabbitmq', 'postgres'].includes(name)));
 }
 
-const stories: Record<string, (scene: Scene) => Promise<unknown>> = {
-  saleStories,
-  settlementStories,
-  parcelStories,
-  goneGoodsStories,
-  partialRefundStories,
-  pickupStories,
-  pinStories,
-  exportStory,
-  shopMoneyStories,
-  partnerStories,
-  walletStories,
-  webhookStory,
-  orderFileStory,
+const seeds: Record<string, (scene: Scene) => Promise<unknown>> = {
+  saleSeeds,
+  settlementSeeds,
+  parcelSeeds,
+  goneGoodsSeeds,
+  partialRefundSeeds,
+  pickupSeeds,
+  pinSeeds,
+  exportSeed,
+  shopMoneySeeds,
+  partnerSeeds,
+  walletSeeds,
+  webhookSeed,
+  orderFileSeed,
   waitlistSeed,
-  sessionStory,
-  waveStory,
-  shopProfileStory,
-  consumerStories,
-  hoardingStory,
-  announcedSaleStory,
-  raffleStories,
-  letterRunStory,
-  audienceStory,
-  stockStory,
-  orderStories,
-  lineStory,
-  archiveStories,
-  mailStory,
-  latePaymentStories,
-  codeStories,
-  settingStories,
-  outsideStories,
+  sessionSeed,
+  waveSeed,
+  shopProfileSeed,
+  consumerSeeds,
+  hoardingSeed,
+  announcedSaleSeed,
+  raffleSeeds,
+  deadLetterRunSeed,
+  audienceSeed,
+  stockSeed,
+  orderSeeds,
+  lineSeed,
+  archiveSeeds,
+  mailSeed,
+  latePaymentSeeds,
+  codeSeeds,
+  settingSeeds,
+  outsideSeeds,
   waitForProvider,
 };
 
-/** Plays every story on a new platform, stops it during the last, and records its data. */
+/** Plays every seed on a new platform, stops it during the last, and records its data. */
 async function recordData(stateDir: string): Promise<void> {
   const mail = await MailServer.start();
   mail.answers.set(closedMailbox, { code: 550, text: 'no such mailbox' });
@@ -107,7 +100,7 @@ async function recordData(stateDir: string): Promise<void> {
   const listener = await Listener.start();
   const scene = new Scene(new Api(run), sql, listener, key, run.sandboxPayment.url);
   try {
-    for (const [name, play] of Object.entries(stories)) {
+    for (const [name, play] of Object.entries(seeds)) {
       const startedAt = Date.now();
       // Continue after a failure, so that all problems are reported.
       const failure = await play(scene).then(

@@ -18,7 +18,7 @@ export interface Ordered {
   id: string;
 }
 
-/** Helpers for the stories. They use the API, and SQL for states that need time or a fault. */
+/** Helpers for the seeds. They use the API, and SQL for states that need time or a fault. */
 export class Scene {
   readonly names: Names = { sales: {}, orders: {}, partnerSecrets: {} };
   readonly exports: Recording['exports'] = {};

@@ -1,6 +1,6 @@
 import { expectStatus } from '../../support/api.js';
 import type { UnderWay } from '../released-data.js';
-import { release } from './order.stories.js';
+import { release } from './order-seeds.js';
 import { never, type Scene } from './scene.js';
 
 /** Creates orders that wait for an unavailable provider to open, close or refund their payment. */

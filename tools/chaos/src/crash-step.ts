@@ -3,7 +3,7 @@ import type { CrashPoint } from '@floodgate/platform';
 import type { AppName } from '@floodgate/local-platform/supervisor/services.js';
 import type { Arena } from './arena.js';
 import { causes } from './causes.js';
-import { storyOf, type Story } from './crash-stories.js';
+import { crashCaseOf, type CrashCase } from './crash-cases.js';
 import { startsWithinMs } from './crashes.js';
 import { eventually } from '@floodgate/local-platform/support/eventually.js';
 import type { FaultName } from './faults.js';
@@ -31,7 +31,7 @@ export async function crash(arena: Arena, staging: Staging, step: Step): Promise
   const before = arena.crashes.hits(point);
   const hit = (): boolean => arena.crashes.hits(point) > before;
   const arm = (quietMs?: number): Promise<void> => arena.crashes.arm(target, point, step.nth, quietMs);
-  await stories[storyOf(point)](arena, { arm, hit, step, staging });
+  await crashCases[crashCaseOf(point)](arena, { arm, hit, step, staging });
   await arena.pauses.poll(hit, Boolean, { everyMs: pollMs, withinMs: hitWithinMs });
   await back(arena, target);
   return hit();
@@ -44,7 +44,7 @@ interface Preparation {
   readonly staging: Staging;
 }
 
-const stories: Readonly<Record<Story, (arena: Arena, preparation: Preparation) => Promise<void>>> = {
+const crashCases: Readonly<Record<CrashCase, (arena: Arena, preparation: Preparation) => Promise<void>>> = {
   buyers: (_, { arm }) => arm(),
   redis: async (arena, { arm, step }) => {
     await arm();

@@ -5,7 +5,7 @@ import type { CrashPoint } from '@floodgate/platform';
 import { withArena, type Arena, type ArenaOptions } from './arena.js';
 import { recoveriesOf, type ChaosReport } from './chaos-report.js';
 import { evaluateChaos, type SaleFacts } from './chaos-verdict.js';
-import { allCrashPoints, storyOf, withdrawalsMax } from './crash-stories.js';
+import { allCrashPoints, crashCaseOf, withdrawalsMax } from './crash-cases.js';
 import { startImpatience } from './impatience.js';
 import { Market } from './market.js';
 import { nameOf, Nemesis } from './nemesis.js';
@@ -113,7 +113,7 @@ class Run {
     const late = await open(lateTerms);
     const operated = await open(operatedTerms);
     const withdrawals = schedule.steps.filter(
-      ({ point }) => point !== undefined && storyOf(point) === 'withdrawal',
+      ({ point }) => point !== undefined && crashCaseOf(point) === 'withdrawal',
     ).length;
     const doomed: Market[] = [];
     // Two sales per withdrawal, because it may have to be tried again.

@@ -1,6 +1,6 @@
 import { describe, expect, it } from '@jest/globals';
 
-import { allCrashPoints, passersOf } from './crash-stories.js';
+import { allCrashPoints, passersOf } from './crash-cases.js';
 import { faultKind, faultNames, lengthsOf } from './faults.js';
 import { completeMinutes, makeSchedule, secondsOf } from './schedule.js';
 

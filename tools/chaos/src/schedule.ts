@@ -2,7 +2,7 @@ import type { CrashPoint } from '@floodgate/platform';
 
 import { Chance } from '@floodgate/scenario/plan/random.js';
 import type { AppName } from '@floodgate/local-platform/supervisor/services.js';
-import { allCrashPoints, isSeldom, passersOf, storyOf } from './crash-stories.js';
+import { allCrashPoints, isSeldom, passersOf, crashCaseOf } from './crash-cases.js';
 import { faultKind, faultNames, lengthsOf, type FaultName } from './faults.js';
 
 /** One fault of a run. Times in milliseconds. */
@@ -42,9 +42,9 @@ const forgetful = faultNames.filter((name) => faultKind(name).forgets && name !=
 /** This fault is scheduled separately, at the end of the run. */
 const losing: FaultName = 'broker-loses-messages';
 const ordinaryKinds = faultNames.filter((name) => name !== 'crash' && name !== losing);
-const ordinaryPoints = allCrashPoints.filter((point) => storyOf(point) !== 'forgotten');
+const ordinaryPoints = allCrashPoints.filter((point) => crashCaseOf(point) !== 'forgotten');
 /** No withdrawals, because each needs its own sale. */
-const repeatablePoints = ordinaryPoints.filter((point) => storyOf(point) !== 'withdrawal');
+const repeatablePoints = ordinaryPoints.filter((point) => crashCaseOf(point) !== 'withdrawal');
 
 /**
  * Plans the faults of a run. The same seed and minutes give the same plan. From `completeMinutes` on it contains every kind of
@@ -92,7 +92,7 @@ function fill(kinds: readonly Step[], crashes: readonly Step[], seconds: number)
  * disturbed until they are recovered.
  */
 function complete(make: StepMaker, { kinds, crashes }: { kinds: Step[]; crashes: Step[] }, seconds: number): Step[] {
-  const quietly = crashes.filter((step) => step.target === 'order' && storyOf(step.point!) === 'buyers');
+  const quietly = crashes.filter((step) => step.target === 'order' && crashCaseOf(step.point!) === 'buyers');
   const ending: Step[] = [make.fault(losing, 'ending')];
   for (let spent = 0; spent < undisturbedSeconds && quietly.length > 0;) {
     const step = quietly.pop()!;
@@ -135,15 +135,15 @@ class StepMaker {
   }
 
   crash(point: CrashPoint, label: string): Step {
-    const story = storyOf(point);
+    const crashCase = crashCaseOf(point);
     return {
       fault: 'crash',
       point,
       target: this.pick(`passer|${label}`, passersOf(point)),
       lastsMs: 0,
       pauseMs: this.pause(label),
-      nth: story !== 'buyers' || isSeldom(point) ? 1 : this.chance.between(`nth|${label}`, [1, 6]),
-      ...(story === 'redis' ? { by: this.pick(`by|${label}`, forgetful) } : {}),
+      nth: crashCase !== 'buyers' || isSeldom(point) ? 1 : this.chance.between(`nth|${label}`, [1, 6]),
+      ...(crashCase === 'redis' ? { by: this.pick(`by|${label}`, forgetful) } : {}),
     };
   }
 

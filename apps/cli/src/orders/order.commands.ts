@@ -4,7 +4,7 @@ import { command, type Call, type Command, type Parameter } from '../command/com
 import { auditReason, limitOption } from '../command/options.js';
 import { pagedTable } from '../output/list.js';
 import { pairs } from '../output/table.js';
-import { storyLines } from '../persons/story.lines.js';
+import { timelineLines } from '../persons/timeline.lines.js';
 import { chargePairs, paymentPairs } from './money-pairs.js';
 import { taxPairs } from './tax-pairs.js';
 import { filterOptions, filtersIn } from './order-filters.js';
@@ -75,8 +75,8 @@ export const orderCommands: readonly Command[] = [
     parameters: [idOrNumber],
     async run({ gateway, args: [text] }) {
       const id = await idOf(gateway, text);
-      const story = await gateway.call('explainReservation', { path: { id } });
-      return { value: story, lines: storyLines(story) };
+      const timeline = await gateway.call('explainReservation', { path: { id } });
+      return { value: timeline, lines: timelineLines(timeline) };
     },
   }),
   refundOrderCommand,

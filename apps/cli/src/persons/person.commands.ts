@@ -1,6 +1,6 @@
 import { command, type Command, type Parameter } from '../command/command.js';
 import { auditReason } from '../command/options.js';
-import { storyLines, unpaidLine } from './story.lines.js';
+import { timelineLines, unpaidLine } from './timeline.lines.js';
 
 const account: Parameter = { name: 'account', about: "the person's account id" };
 
@@ -12,8 +12,8 @@ export const personCommands: readonly Command[] = [
     parameters: [account],
     options: [{ flags: '--sale <id>', about: 'only this sale, also if the person got nothing' }],
     async run({ gateway, args: [accountId], options }) {
-      const story = await gateway.call('tellPerson', { path: { accountId }, query: { saleId: options.sale } });
-      return { value: story, lines: storyLines(story) };
+      const timeline = await gateway.call('tellPerson', { path: { accountId }, query: { saleId: options.sale } });
+      return { value: timeline, lines: timelineLines(timeline) };
     },
   }),
   command({

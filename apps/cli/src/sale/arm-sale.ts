@@ -59,8 +59,8 @@ function resultOf(sale: SaleView): Result {
   return told(sale, 'refused', `is not armed: ${armError}`, ['It is tried again by itself once that is mended.']);
 }
 
-function told(sale: SaleView, ending: Ending, news: string, more: readonly string[] = []): Result {
-  return { value: sale, lines: [`${sale.id} ${news}`, ...more], ending };
+function told(sale: SaleView, ending: Ending, update: string, more: readonly string[] = []): Result {
+  return { value: sale, lines: [`${sale.id} ${update}`, ...more], ending };
 }
 
 const isWaiting = (sale: SaleView): boolean => sale.state === 'APPROVED' && sale.armError === null;

@@ -6,7 +6,7 @@ import { Confirm } from '../parts/confirm.js';
 import { Time, useLanguage } from '../parts/values.js';
 import { openWithdrawals, type Order } from './order.js';
 import { SettleDialog } from './settle-dialog.js';
-import { unitsText } from './story.texts.js';
+import { unitsText } from './timeline.texts.js';
 import { useWithdrawalTexts } from './withdrawal.texts.js';
 
 /** The buyer's withdrawals from an order, and what staff can do about the open ones. */

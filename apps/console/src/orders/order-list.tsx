@@ -18,7 +18,7 @@ import { OrderAmount } from './order-refunds.js';
 import { filtersIn, isShippable, remaining, type Filters, type Order } from './order.js';
 import { useOrdersTexts } from './orders.texts.js';
 import { StandingChips } from './standing.js';
-import { itemsText } from './story.texts.js';
+import { itemsText } from './timeline.texts.js';
 import { UndoBar } from './undo-bar.js';
 import { useWithdrawalTexts } from './withdrawal.texts.js';
 

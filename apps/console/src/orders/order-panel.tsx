@@ -26,7 +26,7 @@ import { RefundDialog } from './refund-dialog.js';
 import { Results } from './results.js';
 import { ShipDialog } from './ship-dialog.js';
 import { StandingChip } from './standing.js';
-import { storyOf } from './story.texts.js';
+import { timelineOf } from './timeline.texts.js';
 import { useWithdrawalTexts } from './withdrawal.texts.js';
 
 interface Props {
@@ -221,7 +221,7 @@ function Details({ order, me }: { order: Order; me: Me }): JSX.Element {
         </dd>
       </dl>
       <h2>{t.happened}</h2>
-      <Story order={order} />
+      <Timeline order={order} />
       <OrderMails id={order.id} heading="h2" maySend={may(me, 'sendMailAgain', order.sale)} />
     </>
   );
@@ -283,10 +283,10 @@ function Address({ recipient }: { recipient: Recipient }): JSX.Element {
 }
 
 /** What happened to an order, oldest first. */
-export function Story({ order }: { order: Order }): JSX.Element {
+export function Timeline({ order }: { order: Order }): JSX.Element {
   return (
     <ol class="story">
-      {storyOf(order, useLanguage()).map(({ at, text }, index) => (
+      {timelineOf(order, useLanguage()).map(({ at, text }, index) => (
         <li key={index}>
           <Time iso={at} withSeconds /> <span dir="auto">{text}</span>
         </li>

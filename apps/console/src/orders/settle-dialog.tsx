@@ -10,7 +10,7 @@ import { say } from '../parts/toast.js';
 import { usePartsTexts } from '../parts/parts.texts.js';
 import { useLanguage } from '../parts/values.js';
 import { itemsOf, type Order } from './order.js';
-import { unitsText } from './story.texts.js';
+import { unitsText } from './timeline.texts.js';
 import { useWithdrawalTexts } from './withdrawal.texts.js';
 
 type Settlement = Schemas['BuyerWithdrawalSettlement'];

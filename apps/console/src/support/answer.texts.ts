@@ -1,8 +1,8 @@
 import { formatMoney, type Language, type Schemas } from '@floodgate/client';
 import { remaining, standingOf, type Order, type Standing } from '../orders/order.js';
-import { itemsText } from '../orders/story.texts.js';
+import { itemsText } from '../orders/timeline.texts.js';
 
-type Story = Schemas['Story'];
+type Timeline = Schemas['Story'];
 export type RaffleEntry = NonNullable<Schemas['StoryEvent']['raffleEntry']>;
 
 /** How the buyer reads times. */
@@ -173,7 +173,7 @@ export function answerFor(order: Order, reader: Reader, needsRecipient = false):
 }
 
 /** A message to somebody who got nothing in a sale. */
-export function answerWithoutOrder(events: Story['events'], sale: string, reader: Reader): string {
+export function answerWithoutOrder(events: Timeline['events'], sale: string, reader: Reader): string {
   const t = words[reader.language];
   const time = timeFor(reader);
   // In a raffle, the number explains the result, and not the time at which a product sold out.

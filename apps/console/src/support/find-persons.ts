@@ -25,6 +25,8 @@ export async function findPersons(call: Call, text: string): Promise<Result<Pers
     const order = await call('getStaffOrder', { path: { id: text } });
     if (order.ok) return found({ accountId: order.value.accountId, name: order.value.recipient?.name ?? null });
   }
-  const story = await call('tellPerson', { path: { accountId: text } });
-  return story.ok && story.value.events.length > 0 ? found({ accountId: story.value.accountId, name: null }) : found();
+  const timeline = await call('tellPerson', { path: { accountId: text } });
+  return timeline.ok && timeline.value.events.length > 0
+    ? found({ accountId: timeline.value.accountId, name: null })
+    : found();
 }

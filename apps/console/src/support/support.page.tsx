@@ -8,7 +8,7 @@ import { Empty } from '../parts/empty.js';
 import { Fault } from '../parts/fault.js';
 import { Form } from '../parts/form.js';
 import { findPersons, type Person } from './find-persons.js';
-import { PersonStory } from './person-story.js';
+import { PersonTimeline } from './person-timeline.js';
 import './support.css';
 import { useSupportTexts } from './support.texts.js';
 
@@ -74,7 +74,7 @@ export default function SupportPage({ place }: PageProps): JSX.Element {
       {!person && persons?.length === 0 && <Empty next={t.nobodyHint}>{t.nobody}</Empty>}
       {!person && persons !== null && persons.length > 1 && links(t.several, persons)}
       {!person && q === '' && last.length > 0 && links(t.last, last)}
-      {person && <PersonStory key={person.accountId} person={person} place={place} />}
+      {person && <PersonTimeline key={person.accountId} person={person} place={place} />}
     </>
   );
 }

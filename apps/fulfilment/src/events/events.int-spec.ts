@@ -4,7 +4,7 @@ import { Database, Jobs } from '@floodgate/platform';
 import { callOf, eventually, type RunningService } from '@floodgate/platform/testing';
 import { merchant, orderEventOf, others, startBesideOthers } from '../support/fake-others.js';
 import { EventStore } from './event.store.js';
-import { SaleNewsStore } from './sale-news.store.js';
+import { SaleUpdateStore } from './sale-update.store.js';
 
 let at: RunningService;
 let database: Database;
@@ -233,7 +233,7 @@ it('a raffle is drawn once, and its units that pass on are no news', async () =>
   await at.get(Jobs).run('watch-sales');
   await publish('raffle.drawn', { saleId });
   await expectTypes(after, ['sale.opened', 'sale.drawn']);
-  await at.get(SaleNewsStore).tellDraw(saleId);
+  await at.get(SaleUpdateStore).tellDraw(saleId);
   await publish('sale.changed', { saleId, version: 5, state: 'ENDED' });
   await expectTypes(after, ['sale.opened', 'sale.drawn', 'sale.ended']);
   expect((await page(after)).items[1]!.data).toMatchObject({ id: saleId, mode: 'lottery' });

@@ -5,14 +5,14 @@ import { EventStore } from './event.store.js';
 import { EventsController } from './events.controller.js';
 import { NoteDrawConsumer } from './note-draw.consumer.js';
 import { NumberEventsJob } from './number-events.job.js';
-import { SaleNewsStore } from './sale-news.store.js';
+import { SaleUpdateStore } from './sale-update.store.js';
 import { WatchSalesJob } from './watch-sales.job.js';
 
 /** What has happened to each merchant's orders, sales and items, for the merchants' own systems. */
 @Module({
   imports: [DocumentModule],
   controllers: [EventsController, NoteDrawConsumer],
-  providers: [EventDocuments, EventStore, NumberEventsJob, SaleNewsStore, WatchSalesJob],
-  exports: [EventDocuments, SaleNewsStore],
+  providers: [EventDocuments, EventStore, NumberEventsJob, SaleUpdateStore, WatchSalesJob],
+  exports: [EventDocuments, SaleUpdateStore],
 })
 export class EventsModule {}

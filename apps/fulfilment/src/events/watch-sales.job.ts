@@ -9,7 +9,7 @@ import {
 } from '@floodgate/contracts';
 import { Job, RequestClient } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
-import { SaleNewsStore, type LiveSale } from './sale-news.store.js';
+import { SaleUpdateStore, type LiveSale } from './sale-update.store.js';
 
 /** With the time until the events have their numbers, merchants learn within a second that an item is sold out. */
 const everyMs = 500;
@@ -32,7 +32,7 @@ export class WatchSalesJob {
 
   constructor(
     private readonly client: RequestClient,
-    private readonly sales: SaleNewsStore,
+    private readonly sales: SaleUpdateStore,
   ) {}
 
   @Job({ name: 'watch-sales', everyMs, watches: ['sale_news'] })
@@ -56,11 +56,11 @@ export class WatchSalesJob {
 
   /** Adds the sales that were approved before this service knew of events. Merchants are not told what those are like now. */
   private async fill(): Promise<void> {
-    const isNews = !(await this.sales.isEmpty());
+    const isUpdate = !(await this.sales.isEmpty());
     for (let cursor: string | null = null, isFirst = true; isFirst || cursor !== null; isFirst = false) {
       const page: Answer<'list-published'> = await this.client.ask('list-published', { cursor });
       for (const sale of page.sales)
-        if (!isRehearsal(sale.saleId)) await this.sales.note(sale, isNews ? '' : saleStateAt(sale, Date.now()));
+        if (!isRehearsal(sale.saleId)) await this.sales.note(sale, isUpdate ? '' : saleStateAt(sale, Date.now()));
       cursor = page.next;
     }
   }

@@ -11,7 +11,7 @@ let database: Database;
 let job: RequestAddressesJob;
 const asked: string[] = [];
 /** What the order service and a buyer have changed since the list was written. */
-const news: Record<string, Partial<OrderDocumentView>> = {
+const update: Record<string, Partial<OrderDocumentView>> = {
   'A.just-given': { recipient: { name: 'Ann' } },
   'A.just-refunded': { refunding: true },
 };
@@ -21,7 +21,7 @@ beforeAll(async () => {
   service = await startFulfilment((builder) => builder.overrideProvider(RequestAddressesJob).useValue({}));
   database = service.get(Database);
   const documents = {
-    of: async (rids: string[]) => rids.map((id) => ({ id, state: 'PAID', amount: {}, items: [], ...news[id] })),
+    of: async (rids: string[]) => rids.map((id) => ({ id, state: 'PAID', amount: {}, items: [], ...update[id] })),
   };
   const outbox = {
     add: async (_tx: unknown, _name: string, bodies: MessageBody<'order.address-requested'>[]) =>
@@ -43,7 +43,7 @@ const paid = (rids: string[], ago: string, state = 'PAID') =>
   );
 
 it('asks once for an address that is still missing 15 minutes after the payment', async () => {
-  await paid(['A.missing', 'A.given', 'A.erased', ...Object.keys(news), 'C.contact', 'N.none'], '20 minutes');
+  await paid(['A.missing', 'A.given', 'A.erased', ...Object.keys(update), 'C.contact', 'N.none'], '20 minutes');
   await paid(['A.refunded'], '20 minutes', 'RELEASED');
   await paid(['A.vouchers'], '20 minutes', 'FULFILLED');
   await paid(['A.old'], '25 hours');

@@ -1,7 +1,7 @@
 import { isRehearsal, saleOfReservation, type OrderEvent, type SoldOrder } from '@floodgate/contracts';
 import { Consume, type DeliveryOf } from '@floodgate/platform';
 import { Controller } from '@nestjs/common';
-import { SaleNewsStore } from '../events/sale-news.store.js';
+import { SaleUpdateStore } from '../events/sale-update.store.js';
 import { RecipientService } from '../recipient/recipient.service.js';
 import { SaleFinder } from './sale-finder.js';
 import { SoldOrderStore } from './sold-order.store.js';
@@ -23,7 +23,7 @@ export class FollowOrdersConsumer {
     private readonly sales: SoldSaleStore,
     private readonly finder: SaleFinder,
     private readonly recipients: RecipientService,
-    private readonly news: SaleNewsStore,
+    private readonly updates: SaleUpdateStore,
   ) {}
 
   @Consume('fulfilment.follow-orders', { batch: { sizeMax: 50, waitMs: 500 } })
@@ -49,7 +49,7 @@ export class FollowOrdersConsumer {
     ]);
     await this.orders.follow([...newest.values()], [...changed.values()], [...moved.values()]);
     await this.recipients.follow(all);
-    await this.news.follow(all);
+    await this.updates.follow(all);
     for (const { name, body } of all) if (name === 'sale.purged') await this.sales.remove(body.saleId);
   }
 }

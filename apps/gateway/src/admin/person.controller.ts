@@ -1,4 +1,4 @@
-import { accept, joinRecords, joinRemainders, type StoryView } from '@floodgate/contracts';
+import { accept, joinRecords, joinRemainders, type TimelineView } from '@floodgate/contracts';
 import { Controller } from '@nestjs/common';
 import { BlockListRefresher } from '../entry/block-list-refresher.js';
 import { Operation, type Answer, type Call } from '../openapi/operation.decorator.js';
@@ -19,14 +19,14 @@ export class PersonController {
 
   /** Support answers in the buyer's language. */
   @Operation('tellPerson')
-  async tellPerson({ path, query }: Call<'tellPerson'>): Promise<Answer<StoryView>> {
+  async tellPerson({ path, query }: Call<'tellPerson'>): Promise<Answer<TimelineView>> {
     const accountId = path.accountId;
     const saleId = query.saleId ?? null;
-    const [story, settings] = await Promise.all([
+    const [timeline, settings] = await Promise.all([
       this.services.ask('tell-person', { accountId, saleId }),
       this.services.ask('get-message-settings', { accountId }),
     ]);
-    return story.ok && settings.ok ? accept({ ...story.value, ...settings.value }) : story;
+    return timeline.ok && settings.ok ? accept({ ...timeline.value, ...settings.value }) : timeline;
   }
 
   @Operation('exportPerson')

@@ -9,7 +9,7 @@ import { Injectable, type OnModuleInit } from '@nestjs/common';
 import { Settings } from '../settings.js';
 import { TeamMessageStore } from '../team/team-message.store.js';
 import { Runbooks } from './runbooks.js';
-import { newsOf, notificationSchema, watchdogName, type Alert } from './alertmanager.js';
+import { updateOf, notificationSchema, watchdogName, type Alert } from './alertmanager.js';
 import { WatchdogJob } from './watchdog.job.js';
 
 /**
@@ -43,8 +43,8 @@ export class AlertIntake implements OnModuleInit {
     const isWatchdog = ({ labels }: Alert): boolean => labels['alertname'] === watchdogName;
     if (data.alerts.some((alert) => isWatchdog(alert) && alert.status === 'firing')) await this.watchdog.noteAlert();
     const alerts = data.alerts.filter((alert) => !isWatchdog(alert));
-    const news = alerts.map((alert) => newsOf(alert, data.externalURL, this.runbooks));
-    const added = await this.messages.addAll('alerts', news);
+    const updates = alerts.map((alert) => updateOf(alert, data.externalURL, this.runbooks));
+    const added = await this.messages.addAll('alerts', updates);
     if (alerts.length > 0)
       this.log.info(
         { alerts: alerts.map(({ status, labels }) => `${status} ${labels['alertname']}`), added },

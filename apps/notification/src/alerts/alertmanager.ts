@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import type { TeamNews } from '../team/team-message.store.js';
+import type { TeamUpdate } from '../team/team-message.store.js';
 import type { Runbooks } from './runbooks.js';
 
 /** The fields that we use of an Alertmanager webhook (prometheus.io/docs/alerting/latest/configuration/#webhook_config). */
@@ -32,11 +32,11 @@ const known = new Set(['alertname', 'severity', 'role', 'job', 'instance', 'prom
  * Turns an alert into a message for the team. The team gets one message when an alert starts and one when it is resolved, even if
  * Alertmanager repeats the alert, or two Alertmanagers send it.
  */
-export function newsOf(
+export function updateOf(
   { fingerprint, status, startsAt, labels, annotations }: Alert,
   externalUrl: string | undefined,
   runbooks: Runbooks,
-): TeamNews {
+): TeamUpdate {
   const details = Object.entries(labels)
     .filter(([name]) => !known.has(name))
     .map(([name, value]) => `${name}=${value}`)

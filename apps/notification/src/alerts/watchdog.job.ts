@@ -3,7 +3,7 @@ import { Injectable } from '@nestjs/common';
 import { AlertDeliveryStore } from './alert-delivery.store.js';
 import { Runbooks } from './runbooks.js';
 import { Settings } from '../settings.js';
-import { TeamMessageStore, type TeamNews } from '../team/team-message.store.js';
+import { TeamMessageStore, type TeamUpdate } from '../team/team-message.store.js';
 
 const watchdogAlerts = counter(
   'floodgate_watchdog_alerts_total',
@@ -35,7 +35,7 @@ export class WatchdogJob {
       await tx.query(
         'INSERT INTO watchdog DEFAULT VALUES ON CONFLICT (id) DO UPDATE SET seen_at = clock_timestamp(), told_at = NULL',
       );
-      if (before?.toldAt) await this.messages.add(tx, 'alerts', [backNews(before.seenAt)]);
+      if (before?.toldAt) await this.messages.add(tx, 'alerts', [backUpdate(before.seenAt)]);
     });
     watchdogAlerts.inc({ delivery: await this.alertDelivery.read() });
   }
@@ -48,14 +48,14 @@ export class WatchdogJob {
         `UPDATE watchdog SET told_at = clock_timestamp() WHERE told_at IS NULL AND seen_at < clock_timestamp() - $1::int * interval '1 millisecond' RETURNING seen_at AS "seenAt"`,
         [this.settings.watchdogAwayMs],
       );
-      if (away) await this.messages.add(tx, 'alerts', [awayNews(away.seenAt, this.runbooks)]);
+      if (away) await this.messages.add(tx, 'alerts', [awayUpdate(away.seenAt, this.runbooks)]);
       return away !== undefined;
     });
     if (isAway) this.log.error('the watchdog of the alerts is away');
   }
 }
 
-const awayNews = (seenAt: Date, runbooks: Runbooks): TeamNews => ({
+const awayUpdate = (seenAt: Date, runbooks: Runbooks): TeamUpdate => ({
   occasion: `watchdog:away:${seenAt.toISOString()}`,
   title: 'FIRING page: alerts do not arrive',
   lines: [
@@ -64,7 +64,7 @@ const awayNews = (seenAt: Date, runbooks: Runbooks): TeamNews => ({
   ],
   link: null,
 });
-const backNews = (seenAt: Date): TeamNews => ({
+const backUpdate = (seenAt: Date): TeamUpdate => ({
   occasion: `watchdog:back:${seenAt.toISOString()}`,
   title: 'resolved: alerts arrive again',
   lines: [`The watchdog had been away since ${seenAt.toISOString()}.`],

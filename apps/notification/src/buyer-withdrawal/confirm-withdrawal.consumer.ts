@@ -4,7 +4,7 @@ import { Controller } from '@nestjs/common';
 import { Channel } from '../channels/channel.js';
 import { OfferClient } from '../sale/offer.client.js';
 import { Settings } from '../settings.js';
-import { BuyerMessageStore, type News } from '../delivery/buyer-message.store.js';
+import { BuyerMessageStore, type BuyerUpdate } from '../delivery/buyer-message.store.js';
 import { ContactStore } from '../contact/contact.store.js';
 import { plainText } from '../compose/letter.layout.js';
 import { confirmationOf } from './confirmation.js';
@@ -34,14 +34,14 @@ export class ConfirmWithdrawalConsumer {
     // An instant channel is a log, and the reason is personal.
     const told = channel.isInstant ? { ...withdrawal, reason: null } : withdrawal;
     const letter = confirmationOf({ saleId, order, withdrawal: told }, sale, reader, this.settings.orderLink);
-    const news: News = {
+    const update: BuyerUpdate = {
       ...{ rid, accountId, language: reader.language, mail: null, letter, body: plainText(letter) },
       kind: `buyer-withdrew ${withdrawal.number}`,
       // It is older than any version of the order, so it makes no other message outdated.
       version: 0,
     };
-    if (channel.isInstant) return channel.deliver(news, never);
-    const unknown = await this.messages.unknown([news]);
-    await this.messages.keep(unknown.map((one) => ({ ...one.news, fate: 'pending' })));
+    if (channel.isInstant) return channel.deliver(update, never);
+    const unknown = await this.messages.unknown([update]);
+    await this.messages.keep(unknown.map((one) => ({ ...one.update, fate: 'pending' })));
   }
 }

@@ -1,5 +1,5 @@
 import type { MessageLanguage } from '@floodgate/contracts';
-import type { LetterKind, SaleNews } from '../templates/letter-texts.js';
+import type { LetterKind, SaleUpdate } from '../templates/letter-texts.js';
 import type { Letter } from '../templates/letter.js';
 import type { RaffleMailKind } from '../templates/raffle-texts.js';
 
@@ -9,7 +9,7 @@ export interface BuyerMessage {
   /** A buyer gets one message of each kind about an order. An order can have several partial refunds, so theirs has the refund's id. A corrected tracking number is told, too. */
   kind:
     | LetterKind
-    | SaleNews['kind']
+    | SaleUpdate['kind']
     | RaffleMailKind
     | `part-refunded ${string}`
     | `shipped ${string}`
@@ -27,7 +27,7 @@ export interface BuyerMessage {
 }
 
 /** The kinds of messages that go to all buyers in a waiting line. They are bulk mails. */
-export const lineNewsKinds: readonly string[] = ['moved', 'called-off'] satisfies SaleNews['kind'][];
+export const waitingLineUpdateKinds: readonly string[] = ['moved', 'called-off'] satisfies SaleUpdate['kind'][];
 
 /** Delivers messages to buyers: to a log in development, by mail elsewhere. */
 export abstract class Channel {

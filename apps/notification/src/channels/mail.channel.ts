@@ -1,6 +1,6 @@
 import { parseMailAddress } from '@floodgate/contracts';
 import type { MailComposer } from '../compose/mail.composer.js';
-import { Channel, lineNewsKinds, type BuyerMessage } from './channel.js';
+import { Channel, waitingLineUpdateKinds, type BuyerMessage } from './channel.js';
 import { DeliveryError } from './delivery-error.js';
 import { LogChannel } from './log.channel.js';
 import type { Mailer } from './mailer.js';
@@ -29,7 +29,13 @@ export class MailChannel extends Channel {
     const content = letter === null ? { subject: body, text: body } : await this.composer.compose(letter, language);
     // Mailboxes hide a mail whose id they know, so a mail that staff send again gets a new one.
     const id = resentAtMs ? `${rid}.${kind}.${resentAtMs}` : `${rid}.${kind}`;
-    await this.mailer.send({ ...content, to, id, priority: lineNewsKinds.includes(kind) ? 'bulk' : 'usual', until });
+    await this.mailer.send({
+      ...content,
+      to,
+      id,
+      priority: waitingLineUpdateKinds.includes(kind) ? 'bulk' : 'usual',
+      until,
+    });
   }
 }
 

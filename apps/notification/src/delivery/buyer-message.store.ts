@@ -1,6 +1,6 @@
 import { Injectable } from '@nestjs/common';
 import { Database, numbers, stateIs, texts } from '@floodgate/platform';
-import { lineNewsKinds, type BuyerMessage } from '../channels/channel.js';
+import { waitingLineUpdateKinds, type BuyerMessage } from '../channels/channel.js';
 import type { MailStream } from '../channels/smtp/outage.store.js';
 import { claimSetSql, MailRows, noProblemSql } from './mail-rows.js';
 
@@ -13,7 +13,7 @@ export interface ClaimedMessage extends BuyerMessage {
 }
 
 /** A message, and the version of the order that it is about. */
-export interface News extends BuyerMessage {
+export interface BuyerUpdate extends BuyerMessage {
   version: number;
 }
 
@@ -34,38 +34,38 @@ export class BuyerMessageStore {
    * Returns the messages that are not stored yet, each once and in the given order. `isOld`: a message about a newer version of the order
    * is stored.
    */
-  async unknown(news: readonly News[]): Promise<{ news: News; isOld: boolean }[]> {
+  async unknown(updates: readonly BuyerUpdate[]): Promise<{ update: BuyerUpdate; isOld: boolean }[]> {
     const known = await this.database.query<{ rid: string; kind: string; version: number }>({
       name: 'known-buyer-messages',
       text: knownSql,
-      values: [texts(news.map(({ rid }) => rid))],
+      values: [texts(updates.map(({ rid }) => rid))],
     });
     const kinds = new Set(known.map(({ rid, kind }) => `${rid} ${kind}`));
     const newest = new Map<string, number>();
     for (const { rid, version } of known) newest.set(rid, Math.max(version, newest.get(rid) ?? 0));
-    return news.flatMap((one) => {
+    return updates.flatMap((one) => {
       const key = `${one.rid} ${one.kind}`;
       if (kinds.has(key) || kinds.has(`${one.rid} ${erasedKind}`)) return [];
       kinds.add(key);
-      return [{ news: one, isOld: (newest.get(one.rid) ?? 0) > one.version }];
+      return [{ update: one, isOld: (newest.get(one.rid) ?? 0) > one.version }];
     });
   }
 
   /** Stores the messages. The text is stored only for pending messages. */
-  async keep(news: readonly (News & { fate: Fate })[]): Promise<void> {
-    if (news.length === 0) return;
+  async keep(update: readonly (BuyerUpdate & { fate: Fate })[]): Promise<void> {
+    if (update.length === 0) return;
     await this.database.query({
       name: 'keep-buyer-messages',
       text: keepSql,
       values: [
-        texts(news.map(({ rid }) => rid)),
-        texts(news.map(({ kind }) => kind)),
-        texts(news.map(({ accountId }) => accountId)),
-        numbers(news.map(({ version }) => version)),
-        texts(news.map(({ body, fate }) => (fate === 'pending' ? body : null))),
-        texts(news.map(({ fate }) => fate)),
-        texts(news.map(({ language }) => language)),
-        texts(news.map(({ letter, fate }) => (fate === 'pending' ? JSON.stringify(letter) : null))),
+        texts(update.map(({ rid }) => rid)),
+        texts(update.map(({ kind }) => kind)),
+        texts(update.map(({ accountId }) => accountId)),
+        numbers(update.map(({ version }) => version)),
+        texts(update.map(({ body, fate }) => (fate === 'pending' ? body : null))),
+        texts(update.map(({ fate }) => fate)),
+        texts(update.map(({ language }) => language)),
+        texts(update.map(({ letter, fate }) => (fate === 'pending' ? JSON.stringify(letter) : null))),
       ],
     });
   }
@@ -112,7 +112,7 @@ export class BuyerMessageStore {
 const isPending = stateIs('state', 'pending');
 
 /** The first column of the index `buyer_message_due`. */
-const streamSql = `(CASE WHEN kind IN (${lineNewsKinds.map((kind) => `'${kind}'`).join(', ')}) THEN 'bulk' ELSE 'transactional' END)`;
+const streamSql = `(CASE WHEN kind IN (${waitingLineUpdateKinds.map((kind) => `'${kind}'`).join(', ')}) THEN 'bulk' ELSE 'transactional' END)`;
 export const isPendingIn = (stream: MailStream): string => `state = 'pending' AND ${streamSql} = '${stream}'`;
 
 const knownSql = `

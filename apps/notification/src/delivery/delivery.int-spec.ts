@@ -130,11 +130,11 @@ describe('a server that takes no mails', () => {
   });
 
   it('may be down for days; a mail is given up only after 30, and news to a waiting line after one', async () => {
-    const [waiting, old, news] = [...(await addMails(2)), ...(await addMails(1, 'moved'))];
+    const [waiting, old, update] = [...(await addMails(2)), ...(await addMails(1, 'moved'))];
     await query("UPDATE buyer_message SET created_at = now() - interval '29 days'");
     await query("UPDATE buyer_message SET created_at = now() - interval '31 days' WHERE rid = $1", old);
     await service.get(DeliverJob).tidy();
-    const states = await Promise.all([waiting!, old!, news!].map(async (rid) => (await historyOf(rid))[0]!.state));
+    const states = await Promise.all([waiting!, old!, update!].map(async (rid) => (await historyOf(rid))[0]!.state));
     expect(states).toEqual(['pending', 'given-up', 'given-up']);
   });
 });

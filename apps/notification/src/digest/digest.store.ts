@@ -1,6 +1,6 @@
 import { Database } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
-import { TeamMessageStore, type TeamNews } from '../team/team-message.store.js';
+import { TeamMessageStore, type TeamUpdate } from '../team/team-message.store.js';
 import type { DigestSale } from './digest.text.js';
 
 /** A sale that is open, or that has ended but whose last digest was not sent yet. Times are by Postgres's clock. */
@@ -36,13 +36,13 @@ export class DigestStore {
    * @param keys the first names this digest; the others name digests that it makes unnecessary
    * @param last no more digests of this sale will follow
    */
-  async tell(saleId: string, keys: readonly string[], news: TeamNews, last: boolean): Promise<void> {
+  async tell(saleId: string, keys: readonly string[], update: TeamUpdate, last: boolean): Promise<void> {
     await this.database.transaction(async (tx) => {
       const added = await tx.query<{ occasion: string }>(
         'INSERT INTO digest (sale_id, occasion) SELECT $1, unnest($2::text[]) ON CONFLICT DO NOTHING RETURNING occasion',
         [saleId, keys],
       );
-      if (added.some(({ occasion }) => occasion === keys[0])) await this.messages.add(tx, 'digests', [news]);
+      if (added.some(({ occasion }) => occasion === keys[0])) await this.messages.add(tx, 'digests', [update]);
       if (last) await tx.query('UPDATE digest_sale SET done = true WHERE sale_id = $1', [saleId]);
     });
   }

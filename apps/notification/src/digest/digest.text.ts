@@ -1,6 +1,6 @@
 import { moneyText, type ReportView } from '@floodgate/contracts';
 import { isoTime } from '@floodgate/platform';
-import type { TeamNews } from '../team/team-message.store.js';
+import type { TeamUpdate } from '../team/team-message.store.js';
 
 /** The reason of a digest. */
 export type Occasion = 'opening' | 'stock' | 'figures' | 'sold-out' | 'end';
@@ -37,7 +37,7 @@ export function digestOf(
   key: string,
   figures: Figures | null,
   link: string | null,
-): TeamNews {
+): TeamUpdate {
   return {
     occasion: `digest:${sale.saleId}:${key}`,
     title: `${sale.state === 'WITHDRAWN' ? 'WITHDRAWN' : heads[occasion]}: ${sale.title}`,

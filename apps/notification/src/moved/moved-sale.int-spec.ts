@@ -78,7 +78,7 @@ const told = (saleId: string, version: number) =>
       { version, moved_in: null },
     ]),
   );
-const teamNews = (saleId: string) =>
+const teamUpdates = (saleId: string) =>
   query<{ title: string; lines: string[] }>(
     'SELECT title, lines FROM team_message WHERE occasion LIKE $1 ORDER BY id',
     `moved:${saleId}:%`,
@@ -90,12 +90,12 @@ describe('a sale that is moved', () => {
     const saleId = newId();
     await change(saleId, 3);
     await told(saleId, 3);
-    expect(await teamNews(saleId)).toEqual([]);
+    expect(await teamUpdates(saleId)).toEqual([]);
     await change(saleId, 4, { opensAtMs: opensAtMs + hourMs / 2 });
     await change(saleId, 5, { opensAtMs: opensAtMs + hourMs / 2, reworded: true });
     await told(saleId, 5);
     const lines = ['opens 2099-12-24T18:30:00.000Z, not 2099-12-24T18:00:00.000Z'];
-    expect(await teamNews(saleId)).toEqual([{ title: 'TIME CHANGED: Ten phones', lines }]);
+    expect(await teamUpdates(saleId)).toEqual([{ title: 'TIME CHANGED: Ten phones', lines }]);
     await eventually(() => expect(mailsOf(saleId)).toHaveLength(2));
     const texts = new Map(mailsOf(saleId).map(({ accountId, body }) => [accountId, body]));
     expect(texts.get('ann')).toContain('It opens on Thursday 24 December at 19:30 CET, and not on');
@@ -106,7 +106,7 @@ describe('a sale that is moved', () => {
       saleId,
     );
     await told(saleId, 5);
-    expect(await teamNews(saleId)).toHaveLength(1);
+    expect(await teamUpdates(saleId)).toHaveLength(1);
     expect(await query('SELECT FROM buyer_message WHERE rid LIKE $1', `${saleId}.%`)).toHaveLength(2);
   });
 
@@ -116,7 +116,9 @@ describe('a sale that is moved', () => {
     await told(saleId, 3);
     await change(saleId, 4, { closesAtMs: closesAtMs + hourMs });
     await told(saleId, 4);
-    expect(await teamNews(saleId)).toMatchObject([{ lines: [expect.stringMatching(/^ends .*21:00.*, not .*20:00/)] }]);
+    expect(await teamUpdates(saleId)).toMatchObject([
+      { lines: [expect.stringMatching(/^ends .*21:00.*, not .*20:00/)] },
+    ]);
     expect(mailsOf(saleId)).toEqual([]);
   });
 
@@ -126,7 +128,7 @@ describe('a sale that is moved', () => {
     await told(saleId, 3);
     await change(saleId, 4, { state: 'WITHDRAWN', neverOpened: true });
     await told(saleId, 4);
-    expect(await teamNews(saleId)).toEqual([{ title: 'WITHDRAWN: Ten phones', lines: ['it will not open'] }]);
+    expect(await teamUpdates(saleId)).toEqual([{ title: 'WITHDRAWN: Ten phones', lines: ['it will not open'] }]);
     await eventually(() => expect(mailsOf(saleId).map(({ kind }) => kind)).toEqual(['called-off', 'called-off']));
     expect(await service.client.ask('find-buyer-contact', { accountId: 'ann' })).toMatchObject({
       'notification.buyer_message': expect.arrayContaining([expect.objectContaining({ kind: 'called-off' })]),

@@ -3,7 +3,7 @@ import { Injectable } from '@nestjs/common';
 import { saleReader } from '../sale/sale.store.js';
 import { Settings } from '../settings.js';
 import { TeamMessageStore } from '../team/team-message.store.js';
-import { LineNews } from './line-news.js';
+import { WaitingLineUpdates } from './waiting-line-updates.js';
 import { MovedSaleStore, type MovedSale } from './moved-sale.store.js';
 
 /**
@@ -16,7 +16,7 @@ export class MovedSaleJob {
     private readonly sales: MovedSaleStore,
     private readonly client: RequestClient,
     private readonly team: TeamMessageStore,
-    private readonly line: LineNews,
+    private readonly line: WaitingLineUpdates,
     private readonly settings: Settings,
   ) {}
 
@@ -43,8 +43,8 @@ export class MovedSaleJob {
     if (lines.length === 0) return true;
     const title = sale.title ?? (await this.titleOf(saleId));
     const occasion = `moved:${saleId}:${movedIn}`;
-    const news = { occasion, title: `${isCalledOff ? 'WITHDRAWN' : 'TIME CHANGED'}: ${title}`, lines, link: null };
-    await this.team.addAll('digests', [news]);
+    const update = { occasion, title: `${isCalledOff ? 'WITHDRAWN' : 'TIME CHANGED'}: ${title}`, lines, link: null };
+    await this.team.addAll('digests', [update]);
     // Buyers know the closing time only from the pages, which show the new one.
     if ((!isCalledOff && opensAtMs === toldOpensAtMs) || Math.max(opensAtMs, toldOpensAtMs) <= nowMs) return true;
     const kind = isCalledOff ? 'called-off' : 'moved';

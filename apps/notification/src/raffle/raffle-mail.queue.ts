@@ -1,10 +1,10 @@
 import { Database, numbers, stateIs, texts } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
 import { claimSetSql, MailRows, noProblemSql } from '../delivery/mail-rows.js';
-import type { RaffleNews } from './raffle.letter.js';
+import type { RaffleUpdate } from './raffle.letter.js';
 
 /** A mail to an entrant that one instance sends. */
-export interface ClaimedResult extends Pick<RaffleNews, 'kind' | 'entries'> {
+export interface ClaimedResult extends Pick<RaffleUpdate, 'kind' | 'entries'> {
   saleId: string;
   accountId: string;
   attempts: number;
@@ -31,7 +31,7 @@ export class RaffleMailQueue {
   async add(
     saleId: string,
     entries: number,
-    mails: readonly { accountId: string; kind: RaffleNews['kind']; waitMs: number }[],
+    mails: readonly { accountId: string; kind: RaffleUpdate['kind']; waitMs: number }[],
   ): Promise<void> {
     await this.database.query(addSql, [
       saleId,

@@ -8,7 +8,7 @@ import { raffleTexts, type RaffleMailKind } from '../templates/raffle-texts.js';
 type OfEntry = Partial<Pick<RaffleEntryView, 'ahead' | 'place' | 'itemEntries' | 'pseudonym' | 'round'>>;
 
 /** What an entrant without an order is told. `number` is null before the draw. */
-export interface RaffleNews extends OfEntry {
+export interface RaffleUpdate extends OfEntry {
   kind: RaffleMailKind;
   itemId: string;
   number: number | null;
@@ -19,13 +19,13 @@ type Words = Pick<Letter, 'heading' | 'sentences' | 'details'>;
 
 /** @param link the raffle's page; null: none is configured */
 export function raffleLetterOf(
-  news: RaffleNews,
+  update: RaffleUpdate,
   sale: StoredSale,
   reader: MessageSettingsView,
   link: string | null,
 ): Letter {
-  const { kind, itemId } = news;
-  const { heading, sentences, details } = (kind === 'raffle-entered' ? confirmationOf : resultOf)(news, sale, reader);
+  const { kind, itemId } = update;
+  const { heading, sentences, details } = (kind === 'raffle-entered' ? confirmationOf : resultOf)(update, sale, reader);
   const title = oneLine(sale.title);
   const label = raffleTexts(reader.language).goToRaffle;
   return {
@@ -41,7 +41,7 @@ export function raffleLetterOf(
 }
 
 /** It is the entrant's evidence from before the draw. A raffle of an earlier release names its round only at the closing. */
-function confirmationOf({ pseudonym, round }: RaffleNews, sale: StoredSale, reader: MessageSettingsView): Words {
+function confirmationOf({ pseudonym, round }: RaffleUpdate, sale: StoredSale, reader: MessageSettingsView): Words {
   const t = raffleTexts(reader.language);
   const sentences = [t.changeUntil(timeFor(sale.entriesCloseAtMs ?? sale.closesAtMs, reader))];
   if (round) sentences.push(t.drawnBy(String(round.round), timeFor(Date.parse(round.at), reader)));
@@ -53,8 +53,8 @@ function confirmationOf({ pseudonym, round }: RaffleNews, sale: StoredSale, read
 }
 
 /** The place for the chosen item decides. The number ranks the entries of all items together, so it only stands in the details. */
-function resultOf(news: RaffleNews, sale: StoredSale, reader: MessageSettingsView): Words {
-  const { kind, number, entries, place, itemEntries, ahead = null } = news;
+function resultOf(update: RaffleUpdate, sale: StoredSale, reader: MessageSettingsView): Words {
+  const { kind, number, entries, place, itemEntries, ahead = null } = update;
   const t = raffleTexts(reader.language);
   if (kind === 'raffle-cancelled') return { heading: t.cancelled, sentences: [t.entryEnded, t.thanks], details: [] };
   const count = (value: number): string => formatCount(value, buyerLanguage([reader.language]));

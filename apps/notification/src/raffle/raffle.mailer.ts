@@ -63,8 +63,8 @@ export class RaffleMailer {
     // Mail programs hide a mail whose id they know, so each change of an entry has its own.
     const about = kind === 'raffle-entered' ? `${accountId} ${entry.enteredAt}` : accountId;
     const id = `${saleId}.${hash('sha256', `${saleId} ${about}`, 'hex').slice(0, 32)}.${kind}`;
-    const news = { ...entry, kind, entries };
-    await this.mailer.send(result, id, (reader, link) => raffleLetterOf(news, sale, reader, link), until);
+    const update = { ...entry, kind, entries };
+    await this.mailer.send(result, id, (reader, link) => raffleLetterOf(update, sale, reader, link), until);
     return 'sent';
   }
 }

@@ -7,10 +7,10 @@ import { SaleStore } from '../sale/sale.store.js';
 import { Settings } from '../settings.js';
 import { plainText } from '../compose/letter.layout.js';
 import { RaffleMailQueue } from './raffle-mail.queue.js';
-import { raffleLetterOf, type RaffleNews } from './raffle.letter.js';
+import { raffleLetterOf, type RaffleUpdate } from './raffle.letter.js';
 
 type Results = MessageBody<'raffle.results'>;
-type Loser = RaffleNews & { accountId: string };
+type Loser = RaffleUpdate & { accountId: string };
 
 /** Stores the mails for entrants who have not won. If mail cannot reach an entrant, a result goes to the log, and nothing is stored. */
 @Controller()
@@ -68,7 +68,7 @@ export class TellEntrantsConsumer {
   }
 }
 
-function kindOf({ step, withdrawn }: Results, { number, calledOff }: Results['losers'][number]): RaffleNews['kind'] {
+function kindOf({ step, withdrawn }: Results, { number, calledOff }: Results['losers'][number]): RaffleUpdate['kind'] {
   if (withdrawn || calledOff || number === null) return 'raffle-cancelled';
   return step === 'drawn' ? 'not-drawn' : 'raffle-over';
 }

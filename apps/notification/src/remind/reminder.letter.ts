@@ -5,32 +5,33 @@ import { reminderTexts } from './reminder-texts.js';
 import type { ClaimedReminder } from './reminder.queue.js';
 import type { LinkedReminder } from './reminder.store.js';
 
-type News = Pick<ClaimedReminder, 'isCalledOff' | 'opensAtMs' | 'toldOpensAtMs'>;
+type ReminderUpdate = Pick<ClaimedReminder, 'isCalledOff' | 'opensAtMs' | 'toldOpensAtMs'>;
 
-export function kindOf({ isCalledOff, opensAtMs, toldOpensAtMs }: News): 'reminder' | 'moved' | 'called-off' {
+export function kindOf({ isCalledOff, opensAtMs, toldOpensAtMs }: ReminderUpdate): 'reminder' | 'moved' | 'called-off' {
   if (isCalledOff) return 'called-off';
   return toldOpensAtMs === null || toldOpensAtMs === opensAtMs ? 'reminder' : 'moved';
 }
 
 export function reminderLetterOf(
-  news: News & Partial<Pick<ClaimedReminder, 'mode' | 'entriesCloseAtMs'>> & { saleId: string; title: string },
+  update: ReminderUpdate &
+    Partial<Pick<ClaimedReminder, 'mode' | 'entriesCloseAtMs'>> & { saleId: string; title: string },
   reader: MessageSettingsView,
   links: { sale: string; stop: string },
 ): Letter {
   const usual = reminderTexts(reader.language);
-  const t = isRaffle(news) ? { ...usual, ...usual.raffle } : usual;
-  const advice = isRaffle(news) ? t.raffle.noHurry(timeFor(news.entriesCloseAtMs!, reader)) : t.comeEarly;
-  const kind = kindOf(news);
-  const opensAt = timeFor(news.opensAtMs, reader);
-  const told = timeFor(news.toldOpensAtMs ?? news.opensAtMs, reader);
+  const t = isRaffle(update) ? { ...usual, ...usual.raffle } : usual;
+  const advice = isRaffle(update) ? t.raffle.noHurry(timeFor(update.entriesCloseAtMs!, reader)) : t.comeEarly;
+  const kind = kindOf(update);
+  const opensAt = timeFor(update.opensAtMs, reader);
+  const told = timeFor(update.toldOpensAtMs ?? update.opensAtMs, reader);
   const { heading, sentences } = {
     reminder: { heading: t.soon, sentences: [t.opensAt(opensAt), advice] },
     moved: { heading: t.moved, sentences: [t.movedTo(opensAt, told)] },
     'called-off': { heading: t.calledOff, sentences: [t.willNotOpen(told)] },
   }[kind];
-  const title = oneLine(news.title);
+  const title = oneLine(update.title);
   return {
-    saleId: news.saleId,
+    saleId: update.saleId,
     picture: { itemId: null },
     subject: `${heading}: ${title}`,
     heading,

@@ -2,9 +2,9 @@ import { hash } from 'node:crypto';
 import type { MessageSettingsView, View } from '@floodgate/contracts';
 import { confirmationOf } from '../buyer-withdrawal/confirmation.js';
 import { loginLetterOf } from '../login/login-letter.js';
-import { raffleLetterOf, type RaffleNews } from '../raffle/raffle.letter.js';
+import { raffleLetterOf, type RaffleUpdate } from '../raffle/raffle.letter.js';
 import { reminderLetterOf } from '../remind/reminder.letter.js';
-import type { LetterKind, OrderNews, SaleNews } from '../templates/letter-texts.js';
+import type { LetterKind, OrderUpdate, SaleUpdate } from '../templates/letter-texts.js';
 import { letterOf, saleLetterOf, type Letter } from '../templates/letter.js';
 import type { SampledSale, SampleOrder } from './sample-order.js';
 
@@ -23,17 +23,17 @@ type Write = (sample: Sample) => Letter;
 const hourMs = 3_600_000;
 
 const aboutOrder =
-  (kind: LetterKind, newsOf: (order: SampleOrder) => OrderNews, { isPickup = false } = {}): Write =>
+  (kind: LetterKind, updateOf: (order: SampleOrder) => OrderUpdate, { isPickup = false } = {}): Write =>
   ({ order, reader, links }) =>
-    letterOf(kind, newsOf(order), { ...order.sale, isPickup }, reader, links.order);
+    letterOf(kind, updateOf(order), { ...order.sale, isPickup }, reader, links.order);
 
-const withParcel = ({ paid }: SampleOrder): OrderNews => ({
+const withParcel = ({ paid }: SampleOrder): OrderUpdate => ({
   ...paid,
   parcel: { carrier: 'DHL', trackingNumber: '00340434161094000001', to: null },
 });
 
 /** Nothing is shipped at a pickup, so the order has no charges. */
-function atPickup({ unpaid, paid }: SampleOrder): OrderNews {
+function atPickup({ unpaid, paid }: SampleOrder): OrderUpdate {
   return { ...unpaid, amount: paid.money!.items, charges: [], payByMs: unpaid.updatedAtMs + 72 * hourMs };
 }
 
@@ -58,17 +58,17 @@ const entriesCloseAtMsOf = ({ entriesCloseAt, closesAt }: SampledSale): number =
   Date.parse(entriesCloseAt ?? closesAt);
 
 const reminder =
-  (kind: 'reminder' | SaleNews['kind']): Write =>
+  (kind: 'reminder' | SaleUpdate['kind']): Write =>
   ({ sale, reader, links }) => {
     const { id, title, opensAt, mode = 'race' } = sale;
     const opensAtMs = Date.parse(opensAt);
     const toldOpensAtMs = kind === 'moved' ? opensAtMs - hourMs : null;
-    const news = { saleId: id, title, opensAtMs, toldOpensAtMs, isCalledOff: kind === 'called-off' };
-    return reminderLetterOf({ ...news, mode, entriesCloseAtMs: entriesCloseAtMsOf(sale) }, reader, links);
+    const update = { saleId: id, title, opensAtMs, toldOpensAtMs, isCalledOff: kind === 'called-off' };
+    return reminderLetterOf({ ...update, mode, entriesCloseAtMs: entriesCloseAtMsOf(sale) }, reader, links);
   };
 
 const toLine =
-  (kind: SaleNews['kind']): Write =>
+  (kind: SaleUpdate['kind']): Write =>
   ({ sale: { id, title, opensAt }, reader, links }) => {
     const opensAtMs = Date.parse(opensAt);
     const toldOpensAtMs = kind === 'moved' ? opensAtMs - hourMs : opensAtMs;
@@ -76,14 +76,14 @@ const toLine =
   };
 
 const toEntrant =
-  (kind: RaffleNews['kind']): Write =>
+  (kind: RaffleUpdate['kind']): Write =>
   ({ sale, order, reader, links }) => {
     const entriesCloseAtMs = entriesCloseAtMsOf(sale);
     const round = { chain: '', round: 76_543_210, at: new Date(entriesCloseAtMs + hourMs / 6).toISOString() };
     const entry = { itemId: sale.items[0]!.id, pseudonym: hash('sha256', sale.id), round };
-    const news = { kind, ...entry, number: 312, entries: 4_800, place: 63, itemEntries: 960, ahead: 12 };
+    const update = { kind, ...entry, number: 312, entries: 4_800, place: 63, itemEntries: 960, ahead: 12 };
     const raffle = { ...order.sale, closesAtMs: Date.parse(sale.closesAt), entriesCloseAtMs, isReworded: false };
-    return raffleLetterOf(news, raffle, reader, links.sale);
+    return raffleLetterOf(update, raffle, reader, links.sale);
   };
 
 /** Every kind of mail to a buyer, in the sequence in which a buyer could get them. The functions of the real mails write them. */
@@ -115,7 +115,7 @@ export const sampleLetters = {
   replaced: aboutOrder('replaced', ({ unpaid }) => ({ ...unpaid, replacedBy: `${unpaid.rid.split('.')[0]}.new` })),
   returned: aboutOrder('returned', ({ unpaid }) => unpaid),
   kept: aboutOrder('kept', ({ paid }) => paid),
-} satisfies Record<LetterKind | SaleNews['kind'] | RaffleNews['kind'], Write> & Record<SampleKind, Write>;
+} satisfies Record<LetterKind | SaleUpdate['kind'] | RaffleUpdate['kind'], Write> & Record<SampleKind, Write>;
 
 export type SampleKind = View.Schema<'MailKind'>;
 export const sampleKinds = Object.keys(sampleLetters) as SampleKind[];

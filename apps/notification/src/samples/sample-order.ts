@@ -12,7 +12,7 @@ import {
   type ShopProfile,
 } from '@floodgate/contracts';
 import type { OfferedSale } from '../sale/offer.client.js';
-import type { OrderNews } from '../templates/letter-texts.js';
+import type { OrderUpdate } from '../templates/letter-texts.js';
 
 /** What the samples need of a sale. A `SaleView` fits. */
 export type SampledSale = Pick<SaleView, 'id' | 'title' | 'opensAt' | 'closesAt' | 'imageUrls' | 'shipping'> &
@@ -48,11 +48,11 @@ export const sampleRecipient: Recipient = {
 
 export interface SampleOrder {
   sale: OfferedSale & { offer: OrderOffer };
-  unpaid: OrderNews;
-  paid: OrderNews;
+  unpaid: OrderUpdate;
+  paid: OrderUpdate;
   /** One unit of the first item was refunded. */
-  partRefunded: OrderNews;
-  refunded: OrderNews;
+  partRefunded: OrderUpdate;
+  refunded: OrderUpdate;
 }
 
 const payWithinMs = 900_000;
@@ -68,7 +68,7 @@ export function sampleOrder(sale: SampledSale, shop: ShopProfile | null): Sample
   const lines = taxedLines({ items, charges: rated, shipping, country: null });
   const taxAfter = (...refunds: Parameters<typeof taxOf>[0]['refunds']) =>
     taxOf({ lines, taken: amount, surplus: 0, refunds });
-  const unpaid: OrderNews = {
+  const unpaid: OrderUpdate = {
     rid: `${sale.id}.${hash('sha256', sale.id, 'base64url').slice(0, 22)}`,
     accountId: 'sample',
     version: 1,
@@ -84,7 +84,7 @@ export function sampleOrder(sale: SampledSale, shop: ShopProfile | null): Sample
   };
   const payment = { taken: amount, returned: 0, waiting: 0, plainRefunds: 0 };
   const money = orderMoneyOf({ price: amount, charges, payment });
-  const paid: OrderNews = { ...unpaid, state: 'PAID', payByMs: null, money, tax: taxAfter() };
+  const paid: OrderUpdate = { ...unpaid, state: 'PAID', payByMs: null, money, tax: taxAfter() };
   const part = { id: 'sample', amount: items[0]!.price, items: [{ itemId: items[0]!.itemId, quantity: 1 }] };
   const goods = sale.items
     .slice(0, 2)

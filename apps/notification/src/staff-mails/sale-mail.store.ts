@@ -42,7 +42,7 @@ const resultsSql =
   'SELECT kind, sale_id, state, problem, last_error, claimed_until FROM raffle_mail WHERE account_id = $1';
 
 /** The condition is that of the index `buyer_message_line_news`. */
-const lineNewsSql = `
+const waitingLineUpdatesSql = `
 SELECT kind, split_part(rid, '.', 1),
   CASE state WHEN 'pending' THEN 'waiting' WHEN 'delivered' THEN 'sent' WHEN 'given-up' THEN 'failed' ELSE 'skipped' END,
   problem, last_error, coalesce(delivered_at, created_at)
@@ -52,4 +52,4 @@ const mailsSql = `
 SELECT kind, sale_id AS "saleId", (SELECT title FROM digest_sale s WHERE s.sale_id = mail.sale_id) AS "saleTitle",
   state, problem, last_error AS "lastError",
   CASE WHEN state = 'sent' AND at <= statement_timestamp() THEN (extract(epoch FROM at) * 1000)::bigint END AS "sentAtMs"
-FROM (${remindersSql} UNION ALL ${resultsSql} UNION ALL ${lineNewsSql}) AS mail ORDER BY at DESC LIMIT ${mailsMax}`;
+FROM (${remindersSql} UNION ALL ${resultsSql} UNION ALL ${waitingLineUpdatesSql}) AS mail ORDER BY at DESC LIMIT ${mailsMax}`;

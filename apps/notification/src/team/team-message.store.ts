@@ -4,7 +4,7 @@ import type { TeamMessage } from '../channels/team-channel.js';
 import type { Topic } from './channel.store.js';
 
 /** A message for the team. Messages with the same `occasion` are sent once. */
-export interface TeamNews extends TeamMessage {
+export interface TeamUpdate extends TeamMessage {
   occasion: string;
 }
 
@@ -26,9 +26,9 @@ export class TeamMessageStore {
    * Adds the messages for each channel that gets this topic. A channel never gets a message with the same `occasion` twice.
    * @returns the number of new rows
    */
-  async add(tx: Transaction, topic: Topic, news: readonly TeamNews[]): Promise<number> {
+  async add(tx: Transaction, topic: Topic, updates: readonly TeamUpdate[]): Promise<number> {
     let added = 0;
-    for (const { occasion, title, lines, link } of news) {
+    for (const { occasion, title, lines, link } of updates) {
       const rows = await tx.query(
         `INSERT INTO team_message (channel, occasion, title, lines, link) SELECT name, $2, $3, $4, $5 FROM channel WHERE $1 = ANY (hears)
          ON CONFLICT (channel, occasion) DO NOTHING RETURNING id`,
@@ -40,12 +40,12 @@ export class TeamMessageStore {
   }
 
   /** As {@link add}, in a transaction of its own: all messages are added, or none. */
-  addAll(topic: Topic, news: readonly TeamNews[]): Promise<number> {
-    return this.database.transaction((tx) => this.add(tx, topic, news));
+  addAll(topic: Topic, updates: readonly TeamUpdate[]): Promise<number> {
+    return this.database.transaction((tx) => this.add(tx, topic, updates));
   }
 
   /** Adds a message for one channel, even if the channel gets none of the topics. */
-  async addFor(tx: Transaction, channel: string, { occasion, title, lines, link }: TeamNews): Promise<void> {
+  async addFor(tx: Transaction, channel: string, { occasion, title, lines, link }: TeamUpdate): Promise<void> {
     await tx.query('INSERT INTO team_message (channel, occasion, title, lines, link) VALUES ($1, $2, $3, $4, $5)', [
       channel,
       occasion,

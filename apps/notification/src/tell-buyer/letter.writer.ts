@@ -2,9 +2,9 @@ import { buyerLanguages, loadLanguage } from '@floodgate/client';
 import { Injectable, type OnModuleInit } from '@nestjs/common';
 import { OfferClient } from '../sale/offer.client.js';
 import { Settings } from '../settings.js';
-import type { News } from '../delivery/buyer-message.store.js';
+import type { BuyerUpdate } from '../delivery/buyer-message.store.js';
 import { ContactStore } from '../contact/contact.store.js';
-import type { LetterKind, OrderNews } from '../templates/letter-texts.js';
+import type { LetterKind, OrderUpdate } from '../templates/letter-texts.js';
 import { letterOf } from '../templates/letter.js';
 import { plainText } from '../compose/letter.layout.js';
 
@@ -12,7 +12,7 @@ import { plainText } from '../compose/letter.layout.js';
 export interface OrderChange {
   kind: LetterKind;
   saleId: string;
-  order: OrderNews;
+  order: OrderUpdate;
 }
 
 /** Writes the messages about changed orders, each in the buyer's language and time zone. */
@@ -30,7 +30,7 @@ export class LetterWriter implements OnModuleInit {
   }
 
   /** @param isPersonal false: the messages are for the log. They have the default language and time zone, and no prices of items */
-  async write(changes: readonly OrderChange[], { isPersonal }: { isPersonal: boolean }): Promise<News[]> {
+  async write(changes: readonly OrderChange[], { isPersonal }: { isPersonal: boolean }): Promise<BuyerUpdate[]> {
     const orders = changes.map(({ saleId, order }) => ({ saleId, rid: order.rid }));
     const sales = await this.offers.salesOf(orders, { isForLog: !isPersonal });
     const accounts = isPersonal ? changes.map(({ order }) => order.accountId) : [];
@@ -53,7 +53,7 @@ export class LetterWriter implements OnModuleInit {
   }
 }
 
-function storedKind(kind: LetterKind, { part, parcel }: OrderNews): News['kind'] {
+function storedKind(kind: LetterKind, { part, parcel }: OrderUpdate): BuyerUpdate['kind'] {
   if (part) return `part-refunded ${part.id}`;
   return kind === 'shipped' && parcel?.trackingNumber ? `shipped ${parcel.trackingNumber}` : kind;
 }

@@ -36,12 +36,12 @@ export class TellBuyerConsumer {
   private async tellBy(channel: Channel, changes: readonly OrderChange[]): Promise<void> {
     if (channel.countOnly(changes)) return;
     // An instant channel is a log that no buyer reads, so the buyers' settings are not queried.
-    const news = await this.letters.write(changes, { isPersonal: !channel.isInstant });
-    if (channel.isInstant) return channel.deliverAll(news, this.shutdown.stopping);
-    const unknown = await this.messages.unknown(news);
+    const update = await this.letters.write(changes, { isPersonal: !channel.isInstant });
+    if (channel.isInstant) return channel.deliverAll(update, this.shutdown.stopping);
+    const unknown = await this.messages.unknown(update);
     // The mail about the payment confirms the contract, so newer news does not replace it.
     await this.messages.keep(
-      unknown.map(({ news: one, isOld }) => ({
+      unknown.map(({ update: one, isOld }) => ({
         ...one,
         fate: isOld && one.kind !== 'paid' ? 'superseded' : 'pending',
       })),

@@ -18,7 +18,7 @@ export const kinds = {
 
 export type LetterKind = (typeof kinds)[keyof typeof kinds];
 
-export type OrderNews = OrderEvent & {
+export type OrderUpdate = OrderEvent & {
   replacedBy?: string;
   /** A part of the money that was returned, and all parts so far. */
   part?: { id: string; amount: number; items?: readonly ItemQuantity[] | null; shipping?: number | undefined };
@@ -28,7 +28,7 @@ export type OrderNews = OrderEvent & {
 };
 
 /** News for everybody in the waiting line of a sale: it opens at another time, or not at all. */
-export interface SaleNews {
+export interface SaleUpdate {
   kind: 'moved' | 'called-off';
   saleId: string;
   version: number;
@@ -40,7 +40,7 @@ export interface SaleNews {
 
 /** What the sentences say, already written in the buyer's language and time zone. */
 export interface Wording {
-  order: OrderNews;
+  order: OrderUpdate;
   /** What the buyer has paid, or has to pay. */
   amount: string;
   /** The money that has just been returned. */
@@ -67,7 +67,7 @@ export interface LetterTexts {
   /** What a letter adds to the description of its order. Only news that is no state of the order has a `heading` of its own. */
   readonly letters: Readonly<Record<LetterKind, (wording: Wording) => { heading?: string; sentences: string[] }>>;
   readonly saleLetters: Readonly<
-    Record<SaleNews['kind'], (times: { opensAt: string; told: string }) => { heading: string; sentences: string[] }>
+    Record<SaleUpdate['kind'], (times: { opensAt: string; told: string }) => { heading: string; sentences: string[] }>
   >;
   readonly goods: (quantity: number, title: string) => string;
   readonly names: Readonly<Record<'sale' | 'order' | 'orderedOn', string>>;

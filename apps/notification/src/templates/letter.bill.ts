@@ -1,7 +1,7 @@
 import { chargeRows, moneyTexts, paymentRows, type Billed } from '@floodgate/client';
 import { chargeFields, moneyView, totalOfCharges, type ItemQuantity, type Money } from '@floodgate/contracts';
 import type { OfferedSale } from '../sale/offer.client.js';
-import type { LetterKind, LetterTexts, OrderNews } from './letter-texts.js';
+import type { LetterKind, LetterTexts, OrderUpdate } from './letter-texts.js';
 import { moneyFor, oneLine, percentFor } from './letter.formats.js';
 import { taxDetails } from './tax-details.js';
 
@@ -23,9 +23,9 @@ export interface Item extends ItemQuantity {
   taxRate?: number | null;
 }
 
-interface BilledNews {
+interface BilledUpdate {
   kind: LetterKind;
-  order: OrderNews;
+  order: OrderUpdate;
   items: readonly Item[];
   /** The order has ended, and its money goes back. */
   isRefunded: boolean;
@@ -36,7 +36,7 @@ const withMoney: readonly LetterKind[] = ['created', 'paid', 'fulfilled', 'part-
 const aboutParcel: readonly LetterKind[] = ['address-missing', 'shipped', 'delivered'];
 
 /** The units that a letter is about: those that a refund names, those in the parcel, or else the whole order. */
-export function itemsOf(kind: LetterKind, order: OrderNews, sale: OfferedSale | undefined): Item[] {
+export function itemsOf(kind: LetterKind, order: OrderUpdate, sale: OfferedSale | undefined): Item[] {
   if (order.part) return describeUnits(order.part.items ?? [], sale);
   const offer = aboutParcel.includes(kind) ? sale?.offer : undefined;
   const isGoods = ({ itemId }: ItemQuantity): boolean =>
@@ -61,8 +61,8 @@ export const listOf = (items: readonly Item[], texts: LetterTexts): Bill => ({
   notes: [],
 });
 
-export function billOf(news: BilledNews, texts: LetterTexts, language: string): Bill {
-  const { kind, order, items } = news;
+export function billOf(update: BilledUpdate, texts: LetterTexts, language: string): Bill {
+  const { kind, order, items } = update;
   if (!withMoney.includes(kind) || order.amount === 0) return listOf(items, texts);
   const money = (minorUnits: number): string => moneyFor(minorUnits, order.currency, language);
   const percent = (rate: number): string => percentFor(rate, language);
@@ -72,7 +72,7 @@ export function billOf(news: BilledNews, texts: LetterTexts, language: string): 
   return {
     title: order.part ? texts.bill.refund : texts.bill.ordered,
     items: items.map((item) => ({ ...lineOf(item, texts), ...pricesOf(item, sums) })),
-    sums: order.part ? partSums(order.part, sums) : [...orderSums(order, sums), ...refundSums(news, sums)],
+    sums: order.part ? partSums(order.part, sums) : [...orderSums(order, sums), ...refundSums(update, sums)],
     notes: hasUnstatedTax ? [[texts.bill.inclTax]] : tax.map(([name, value]) => [`${name}:`, value]),
   };
 }
@@ -94,7 +94,7 @@ function pricesOf({ price, quantity }: Item, { texts, money }: Writing): { price
 }
 
 /** The charges of an order, its price, and what its buyer really paid. */
-function orderSums(order: OrderNews, { texts, language, money }: Writing): Bill['sums'] {
+function orderSums(order: OrderUpdate, { texts, language, money }: Writing): Bill['sums'] {
   const billed = billedOf(order);
   const format = ({ amount }: Money): string => money(amount);
   const sumOf = ({ name, text }: { name: string; text: string }) => ({ name, value: text });
@@ -108,14 +108,14 @@ function orderSums(order: OrderNews, { texts, language, money }: Writing): Bill[
   ];
 }
 
-function billedOf({ money, charges, shipping, currency }: OrderNews): Billed {
+function billedOf({ money, charges, shipping, currency }: OrderUpdate): Billed {
   if (money) return { money: moneyView(money, currency) };
   if (charges) return chargeFields(charges, currency);
   // An earlier release has sent the message.
   return shipping === undefined ? {} : { shipping: { amount: shipping, currency } };
 }
 
-function refundSums({ order, isRefunded }: BilledNews, { texts, money }: Writing): Bill['sums'] {
+function refundSums({ order, isRefunded }: BilledUpdate, { texts, money }: Writing): Bill['sums'] {
   if (!isRefunded) return [];
   const { taken = order.amount, returnedBefore = 0 } = order;
   return [
@@ -124,7 +124,7 @@ function refundSums({ order, isRefunded }: BilledNews, { texts, money }: Writing
   ];
 }
 
-function partSums(part: NonNullable<OrderNews['part']>, { texts, language, money }: Writing): Bill['sums'] {
+function partSums(part: NonNullable<OrderUpdate['part']>, { texts, language, money }: Writing): Bill['sums'] {
   const shipping = moneyTexts(language).charges.shipping.name;
   return [
     ...(part.shipping ? [{ name: shipping, value: money(part.shipping) }] : []),

@@ -2,7 +2,7 @@ import { buyerLanguages, loadLanguage, orderNumber } from '@floodgate/client';
 import { endCauses, orderMoneyOf, releaseReasons, type MessageLanguage, type OrderEvent } from '@floodgate/contracts';
 import { beforeAll, describe, expect, it } from '@jest/globals';
 import type { OfferedSale } from '../sale/offer.client.js';
-import type { LetterKind, OrderNews } from './letter-texts.js';
+import type { LetterKind, OrderUpdate } from './letter-texts.js';
 import { isTimeZone, letterOf, letterTexts } from './letter.js';
 import { plainText } from '../compose/letter.layout.js';
 
@@ -28,7 +28,7 @@ const page = 'https://shop.example/#/orders?of={saleId}&id={orderId}';
 const kinds = Object.keys(letterTexts('en').letters) as LetterKind[];
 
 interface Case {
-  changes?: Partial<OrderNews>;
+  changes?: Partial<OrderUpdate>;
   language?: MessageLanguage;
   timeZone?: string;
   link?: string | null;
@@ -64,7 +64,7 @@ describe('the message to the winner of a raffle', () => {
 
 describe('the money in a message', () => {
   const charges = [{ kind: 'shipping', amount: 490 }];
-  const paidWith = (taken: number): Partial<OrderNews> => {
+  const paidWith = (taken: number): Partial<OrderUpdate> => {
     const payment = { taken, returned: 0, waiting: 0, plainRefunds: 0 };
     return { amount: 2_490, taken, charges, money: orderMoneyOf({ price: 2_490, charges, payment }) };
   };

@@ -4,7 +4,7 @@ import { raffleTexts } from './raffle-texts.js';
 import type { OfferedSale } from '../sale/offer.client.js';
 import { chinese } from './chinese.js';
 import { english } from './english.js';
-import type { LetterKind, LetterTexts, OrderNews, SaleNews, Wording } from './letter-texts.js';
+import type { LetterKind, LetterTexts, OrderUpdate, SaleUpdate, Wording } from './letter-texts.js';
 import { billOf, itemsOf, type Bill } from './letter.bill.js';
 import { dayFor, moneyFor, oneLine, timeFor } from './letter.formats.js';
 import { factsOf } from './order-facts.js';
@@ -61,7 +61,7 @@ export function isTimeZone(name: string): boolean {
 /** @param link the page with the buyer's order, with `{orderId}` and `{saleId}` in it; null: none is configured */
 export function letterOf(
   kind: LetterKind,
-  order: OrderNews,
+  order: OrderUpdate,
   sale: OfferedSale | undefined,
   reader: Reader,
   link: string | null,
@@ -107,20 +107,20 @@ const saleIdOf = (orderId: string): string => orderId.split('.', 1)[0]!;
 type Sender = Pick<Letter, 'saleId' | 'seller' | 'termsUrl'>;
 
 /** The shop that sends a letter about this order, and the seller and the terms of its offer. */
-export function senderOf({ rid, terms }: OrderNews, sale: OfferedSale | undefined): Sender {
+export function senderOf({ rid, terms }: OrderUpdate, sale: OfferedSale | undefined): Sender {
   const seller = sale?.offer?.seller;
   return { saleId: saleIdOf(rid), ...(seller && { seller }), termsUrl: (sale?.offer?.terms ?? terms)?.url ?? null };
 }
 
 /** What each letter about an order names. */
-export function orderDetails({ rid, reference }: OrderNews, sale: OfferedSale | undefined, reader: Reader): Detail[] {
+export function orderDetails({ rid, reference }: OrderUpdate, sale: OfferedSale | undefined, reader: Reader): Detail[] {
   const { names } = letterTexts(reader.language);
   const number = orderNumber(rid);
   const order: Detail = [names.order, reference ? `${oneLine(reference)} (${number})` : number];
   return sale ? [order, [names.sale, oneLine(sale.title)]] : [order];
 }
 
-function buttonOf(kind: LetterKind, order: OrderNews, isToCollect: boolean): keyof LetterTexts['buttons'] {
+function buttonOf(kind: LetterKind, order: OrderUpdate, isToCollect: boolean): keyof LetterTexts['buttons'] {
   if (kind === 'address-missing') return 'address';
   if (kind === 'created' && order.amount > 0 && !isToCollect) return 'pay';
   return kind === 'fulfilled' && !order.handedOver ? 'codes' : 'order';
@@ -131,7 +131,7 @@ function showsAddress(kind: LetterKind, sale: OfferedSale | undefined): boolean 
   return kind === 'paid' && !sale?.isPickup && (sale?.offer?.items.some((item) => item.kind === 'goods') ?? false);
 }
 
-function partFor({ part, shipping, lines }: OrderNews): Wording['partFor'] {
+function partFor({ part, shipping, lines }: OrderUpdate): Wording['partFor'] {
   if (part?.shipping) return part.items ? 'itemsAndShipping' : 'shipping';
   if (!part?.items) return 'amount';
   return shipping && lines?.every(({ ordered, refunded }) => refunded === ordered) ? 'allItems' : 'items';
@@ -140,7 +140,7 @@ function partFor({ part, shipping, lines }: OrderNews): Wording['partFor'] {
 /** The order's state in the words of the pages, and what only this letter says. */
 function wordsOf(
   kind: LetterKind,
-  order: OrderNews,
+  order: OrderUpdate,
   sale: OfferedSale | undefined,
   reader: Reader,
 ): Pick<Letter, 'heading' | 'sentences'> & { isToCollect: boolean; isRefunded: boolean } {
@@ -181,12 +181,12 @@ function wordsOf(
 }
 
 /** @param link the sale's page; null: none is configured */
-export function saleLetterOf(news: SaleNews, reader: Reader, link: string | null): Letter {
-  const { kind, saleId, opensAtMs, toldOpensAtMs } = news;
+export function saleLetterOf(update: SaleUpdate, reader: Reader, link: string | null): Letter {
+  const { kind, saleId, opensAtMs, toldOpensAtMs } = update;
   const texts = letterTexts(reader.language);
   const times = { opensAt: timeFor(opensAtMs, reader), told: timeFor(toldOpensAtMs, reader) };
   const { heading, sentences } = texts.saleLetters[kind](times);
-  const title = oneLine(news.title);
+  const title = oneLine(update.title);
   return {
     saleId,
     subject: `${heading}: ${title}`,

@@ -37,8 +37,8 @@ import { SaleTotals } from './result/sale-totals.js';
 import { SessionBuyersController } from './sessions/session-buyers.controller.js';
 import { SessionBuyersStore } from './sessions/session-buyers.store.js';
 import { Standby, standbyUrlToken } from './standby/standby.js';
-import { StoryController } from './story/story.controller.js';
-import { StoryStore } from './story/story.store.js';
+import { TimelineController } from './timeline/timeline.controller.js';
+import { TimelineStore } from './timeline/timeline.store.js';
 import { WaitingLineConsumer } from './waiting-line/waiting-line.consumer.js';
 import { WaitingLineStore } from './waiting-line/waiting-line.store.js';
 
@@ -56,7 +56,7 @@ export type RecordsConfig = Partial<Pick<Config, 'ARCHIVE_AFTER_HOURS' | 'DATABA
     ReportController,
     ResultController,
     SessionBuyersController,
-    StoryController,
+    TimelineController,
     WaitingLineConsumer,
   ],
   providers: [
@@ -87,7 +87,7 @@ export type RecordsConfig = Partial<Pick<Config, 'ARCHIVE_AFTER_HOURS' | 'DATABA
     SaleTotals,
     SessionBuyersStore,
     Standby,
-    StoryStore,
+    TimelineStore,
     WaitingLineStore,
     AdminActs,
   ],

@@ -21,7 +21,7 @@ import { PreflightFacts } from './preflight/preflight.facts.js';
 import { preflight, visibleChecks, warnings } from './preflight/preflight.js';
 import { ifSeen, notFound } from './draft/edit-sale.js';
 import { pictureWarnings } from './pictures.js';
-import { isPublic } from './sale-news.js';
+import { isPublic } from './sale-updates.js';
 import type { Sale } from './sale.js';
 import { lanesMaxToken, lanesFor } from './sale.lanes.js';
 import { SaleStore } from './sale.store.js';

@@ -18,7 +18,7 @@ import { LostData } from './draft/lost-data.js';
 import { LineController } from './line.controller.js';
 import { CodeShortageController } from './preflight/code-shortage.controller.js';
 import { PreflightFacts } from './preflight/preflight.facts.js';
-import { SaleNews } from './sale-news.js';
+import { SaleUpdates } from './sale-updates.js';
 import { SaleController } from './sale.controller.js';
 import { SaleEntity } from './sale.entity.js';
 import { lanesMaxToken } from './sale.lanes.js';
@@ -54,7 +54,7 @@ import { StockConsumer } from './stock.consumer.js';
     DraftCodes,
     LostData,
     PreflightFacts,
-    SaleNews,
+    SaleUpdates,
     SaleStore,
     SaleWords,
     SelfPublisherStore,

@@ -9,7 +9,7 @@ import { notePictureUses, refuseMissingPictures, saleUseChange, withFormerPictur
 import { notFound } from './draft/edit-sale.js';
 import { validateSale } from './validation/validate-sale.js';
 import { madeEarlier, type KeyedRequest } from './keyed-request.js';
-import { SaleNews } from './sale-news.js';
+import { SaleUpdates } from './sale-updates.js';
 import { SaleEntity } from './sale.entity.js';
 import type { Sale } from './sale.js';
 import {
@@ -54,7 +54,7 @@ export class SaleStore {
     @InjectRepository(SaleEntity) private readonly rows: SaleRepository,
     private readonly auditLog: AuditLogStore,
     private readonly members: AudienceMembers,
-    private readonly news: SaleNews,
+    private readonly updates: SaleUpdates,
   ) {}
 
   /**
@@ -194,7 +194,7 @@ export class SaleStore {
     if (after.audience !== before.audience) await this.members.change(tx, after, before.audience);
     const entry = { ...change, subject: after.id, before: auditedPart(before), after: auditedPart(after) };
     await this.auditLog.add(tx, entry);
-    await this.news.announce(tx, before, after);
+    await this.updates.announce(tx, before, after);
     return after;
   }
 

@@ -20,7 +20,7 @@ export function ReservationList({ reservations, nowMs, children }: Props): JSX.E
   const held = reservations.filter(isHeld).toSorted((a, b) => places[a.state] - places[b.state]);
   const over = reservations.filter((one) => !isHeld(one));
   // The buyer must learn why a reservation has just ended.
-  const shown = held.length === 0 && over[0] && isNews(over[0], nowMs) ? over.splice(0, 1) : held;
+  const shown = held.length === 0 && over[0] && isUpdate(over[0], nowMs) ? over.splice(0, 1) : held;
   return (
     <section class="mine">
       {shown.length > 0 && (
@@ -40,5 +40,5 @@ export function ReservationList({ reservations, nowMs, children }: Props): JSX.E
 }
 
 const places: Record<MyReservation['state'], number> = { QUEUED: 0, ORDERED: 0, PAID: 1, FULFILLED: 1, RELEASED: 2 };
-const isNews = ({ reason, updatedAt }: MyReservation, nowMs: number): boolean =>
+const isUpdate = ({ reason, updatedAt }: MyReservation, nowMs: number): boolean =>
   reason !== 'cancelled-by-buyer' && nowMs - Date.parse(updatedAt) < recentMs;

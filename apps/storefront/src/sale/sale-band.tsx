@@ -9,13 +9,13 @@ interface Props {
   /** Whether the sale is open or will open. Then the band has the shop's colour. */
   isLive: boolean;
   /** Shown instead of the title, such as the place in the line. */
-  news?: string | null;
+  update?: string | null;
   /** The countdown. */
   children: ComponentChildren;
 }
 
 /** The title of a sale or raffle, its state, and the time until that changes. */
-export function SaleBand({ sale: { title, items }, state, isLive, news, children }: Props): JSX.Element {
+export function SaleBand({ sale: { title, items }, state, isLive, update, children }: Props): JSX.Element {
   const isRepeated = isOneProduct(items) && items[0] && nameOf(items[0]) === title;
   return (
     <div class={`band ${isLive ? 'live' : ''}`}>
@@ -23,10 +23,10 @@ export function SaleBand({ sale: { title, items }, state, isLive, news, children
         <p class="chip" role="status">
           {state}
         </p>
-        <h1 dir="auto" class={isRepeated || news ? 'unseen' : ''}>
+        <h1 dir="auto" class={isRepeated || update ? 'unseen' : ''}>
           {title}
         </h1>
-        {news && <b class="news">{news}</b>}
+        {update && <b class="news">{update}</b>}
       </div>
       {children}
     </div>

@@ -19,7 +19,7 @@ export function SaleStatus({ sale, view: { phase }, clock, place }: Props & { pl
   if (phase === 'loading') return <></>;
   const more = phase === 'sold-out' ? nextUnitsAt(sale) : null;
   // On a product page, the card of the line is below the button.
-  function news(): string | null {
+  function update(): string | null {
     if (!place || !isOneProduct(sale.items)) return null;
     if (place.state === 'called') return t.yourTurn;
     const isAhead = place.number !== null && place.ahead > 0 && place.state !== 'over';
@@ -30,7 +30,7 @@ export function SaleStatus({ sale, view: { phase }, clock, place }: Props & { pl
       sale={sale}
       state={more ? t.moreAt(time(more)) : t.phases[phase]}
       isLive={phase === 'upcoming' || phase === 'open'}
-      news={news()}
+      update={update()}
     >
       {phase === 'upcoming' && <Countdown clock={clock} label={t.opensAt(time(sale.opensAt))} time={sale.opensAt} />}
       {(phase === 'open' || phase === 'sold-out') && <Countdown clock={clock} label={t.endsIn} time={sale.closesAt} />}

@@ -21,7 +21,7 @@ const pollMs = { least: 2_000, most: 6_000, factor: 1.5 };
 const streamFailuresMax = 3;
 
 /** A message between tabs that follow the same reservation. */
-interface News {
+interface Update {
   /** Null if the stream has only shown that it still works, or has ended. */
   reservation: Reservation | null;
   /** Whether a stream is open, so that polling is not needed. */
@@ -51,7 +51,7 @@ export function follow(
     clearTimeout(timer);
     if (!signal.aborted) timer = setTimeout(() => void look(), ms);
   };
-  const hear = ({ reservation, streaming }: News): void => {
+  const hear = ({ reservation, streaming }: Update): void => {
     if (signal.aborted) return;
     if (refused) onRefusal(null);
     refused = false;
@@ -70,10 +70,10 @@ export function follow(
     }
     onChange(reservation);
   };
-  const channel = client.tabs.channel(`reservation ${reservationId}`, (news) => hear(news as News));
-  const tell = (news: News): void => {
-    channel.send(news);
-    hear(news);
+  const channel = client.tabs.channel(`reservation ${reservationId}`, (update) => hear(update as Update));
+  const tell = (update: Update): void => {
+    channel.send(update);
+    hear(update);
   };
 
   async function look(): Promise<void> {
@@ -106,7 +106,7 @@ export function follow(
 async function stream(
   client: Client,
   reservationId: string,
-  tell: (news: News) => void,
+  tell: (update: Update) => void,
   signal: AbortSignal,
 ): Promise<void> {
   const onData = (reservation: Reservation | null): void => tell({ reservation, streaming: true });

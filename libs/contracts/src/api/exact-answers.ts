@@ -14,7 +14,7 @@ export interface ExactAnswers {
   Sale: View.SaleView;
   SaleReport: View.ReportView;
   StockChange: View.StockChangeView;
-  Story: View.StoryView;
+  Story: View.TimelineView;
   Switch: View.SwitchView;
   SwitchPage: View.Page<View.SwitchView>;
 }

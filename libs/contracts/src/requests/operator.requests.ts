@@ -63,9 +63,9 @@ export const operatorRequests = {
     dayMax,
   }).outcome<{ replayed: boolean; refund: View.RefundedOrderView }>(),
   /** What happened to an order, in words. */
-  'tell-order': toOrder({ actor, rid }).outcome<View.StoryView>(),
+  'tell-order': toOrder({ actor, rid }).outcome<View.TimelineView>(),
   /** What happened to a person, in one sale or in the newest orders. */
-  'tell-person': toOrder({ accountId: accountSchema, saleId: saleId.nullable() }).outcome<View.StoryView>(),
+  'tell-person': toOrder({ accountId: accountSchema, saleId: saleId.nullable() }).outcome<View.TimelineView>(),
   /** Cancels an unpaid order for its buyer. */
   'cancel-buyers-order': toOrder({ actor, rid, reason, dayMax, paymentFailed: z.boolean().optional() }).outcome<{
     id: string;

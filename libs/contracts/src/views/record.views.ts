@@ -2,13 +2,13 @@ import type { Always, Schema } from './schema.js';
 
 export interface ExplanationView extends Always<'Explanation', 'id' | 'state' | 'reason' | 'number'> {
   entries: Required<Always<'Explanation'>['entries'][number]>[];
-  events?: StoryEvent[];
+  events?: TimelineEvent[];
 }
 /** The number of an account in a waiting line. `draw` has everything from which it can be computed again; null: it came after the draw. */
 export type WaitingLineExplanationView = Always<'Explanation'>['line'];
 
 /** Something that happened to a person. `at` is null if the time is not known. */
-export interface StoryEvent extends Schema<'StoryEvent'> {
+export interface TimelineEvent extends Schema<'StoryEvent'> {
   /** What happened without an order, for pages in other languages. */
   about?:
     | { kind: 'line'; number: number }
@@ -17,8 +17,8 @@ export interface StoryEvent extends Schema<'StoryEvent'> {
 }
 
 /** What happened to a person, in words, for staff. `language` is absent if it is not known at the moment. */
-export interface StoryView extends Schema<'Story'> {
-  events: StoryEvent[];
+export interface TimelineView extends Schema<'Story'> {
+  events: TimelineEvent[];
 }
 
 export interface AuditView extends Schema<'Audit'> {

@@ -3,7 +3,7 @@ import { isOver } from '../records.js';
 import type { Scene } from '../purchase.js';
 import type { World } from '../world.js';
 
-/** Something that the story can name: an order, a session, a product, a waitlist entry. */
+/** Something that the timeline can name: an order, a session, a product, a waitlist entry. */
 export interface Subject {
   readonly name: string;
 }
@@ -22,7 +22,7 @@ export interface Act<S extends Subject = Subject> {
   readonly isAlone?: true;
   /** The same, but only for some subjects. */
   isAloneWith?(subject: S): boolean;
-  /** Sends the requests, and writes the result into the records. `die` (0 to 59) decides details. Returns words for the story. */
+  /** Sends the requests, and writes the result into the records. `die` (0 to 59) decides details. Returns words for the timeline. */
   play(scene: Scene, subject: S, die: number): Promise<string>;
 }
 

@@ -10,7 +10,7 @@ import { OrderStore } from '../../purchase/order/order.store.js';
 import { refundRestSql } from './refund.store.js';
 
 /** What a provider reports of a refund. `occurredAt` by the provider's clock, `amount` in minor units. */
-export interface RefundNews {
+export interface RefundUpdate {
   paymentId: string;
   occurredAt: string;
   /** All that the provider has returned of the payment so far. For a failed refund, the amount of this refund. */
@@ -79,9 +79,9 @@ export class NoteRefunds {
    * Records that payments were refunded completely, also without a request of ours. A webhook that is older than the
    * failure of a refund does not settle it.
    */
-  async whole(tx: Transaction, news: readonly RefundNews[]): Promise<void> {
-    if (news.length === 0) return;
-    const values = [texts(news.map((one) => one.paymentId)), texts(news.map((one) => one.occurredAt))];
+  async whole(tx: Transaction, updates: readonly RefundUpdate[]): Promise<void> {
+    if (updates.length === 0) return;
+    const values = [texts(updates.map((one) => one.paymentId)), texts(updates.map((one) => one.occurredAt))];
     const made = await tx.query<ReturnedPart & { saleId: string; isPart: boolean }>({
       name: 'refund-made',
       text: `UPDATE refund r SET state = 'DONE', updated_at = clock_timestamp() FROM unnest($1::text[], $2::timestamptz[]) AS n (payment_id, at)
@@ -108,9 +108,9 @@ export class NoteRefunds {
    * A part does not change its order. If the order is being refunded, the buyer hears of the whole refund at its end.
    * Returns the part that went back without a request of ours, if there is one.
    */
-  async part(tx: Transaction, saleId: string, news: RefundNews): Promise<ReturnedPart | undefined> {
-    const { requested, unrequested } = await this.partMade(tx, news);
-    await this.tell(tx, saleId, news.paymentId, unrequested ? [...requested, unrequested] : requested);
+  async part(tx: Transaction, saleId: string, update: RefundUpdate): Promise<ReturnedPart | undefined> {
+    const { requested, unrequested } = await this.partMade(tx, update);
+    await this.tell(tx, saleId, update.paymentId, unrequested ? [...requested, unrequested] : requested);
     return unrequested;
   }
 
@@ -130,9 +130,9 @@ export class NoteRefunds {
   /** Records that a part of a payment was returned. Returns the parts that are new. */
   private async partMade(
     tx: Transaction,
-    news: RefundNews,
+    update: RefundUpdate,
   ): Promise<{ requested: ReturnedPart[]; unrequested?: ReturnedPart | undefined }> {
-    const { paymentId, occurredAt, amount, refundId } = news;
+    const { paymentId, occurredAt, amount, refundId } = update;
     const refunds = await tx.query<KnownRefund & { failedLater: boolean | null }>(
       `SELECT number, amount::float8 AS amount, state, settled_by IS NOT NULL AS "isOutside", state = 'WAITING' AND next_attempt_at = ${neverSql} AS "isFailed",
          failed_at >= $2 AS "failedLater" FROM refund WHERE payment_id = $1 ORDER BY number`,
@@ -162,7 +162,7 @@ export class NoteRefunds {
    * again. False: the webhook is about no finished refund. The worker learns by itself of a refund that fails before it is finished.
    * Reopening another refund in its place would make staff return that money a second time.
    */
-  async failed(tx: Transaction, { paymentId, occurredAt, amount, refundId }: RefundNews): Promise<boolean> {
+  async failed(tx: Transaction, { paymentId, occurredAt, amount, refundId }: RefundUpdate): Promise<boolean> {
     const rows = await tx.query(
       `UPDATE refund r SET state = 'WAITING', failures = r.failures + 1, failed_at = $2, next_attempt_at = ${neverSql},
           last_error = 'the buyer''s bank sent the money back', updated_at = clock_timestamp()

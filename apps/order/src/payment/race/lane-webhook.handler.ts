@@ -1,7 +1,7 @@
 import { crashPoint, Database, type Transaction } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
 import { lockStock } from '../../stock/ledger/lane-stock.js';
-import { NoteRefunds, type RefundNews } from '../money-records/note-refunds.js';
+import { NoteRefunds, type RefundUpdate } from '../money-records/note-refunds.js';
 import {
   PaymentStore,
   type KnownPayment,
@@ -69,7 +69,7 @@ export class LaneWebhookHandler {
     );
     const moves: PaymentMove[] = [];
     const decisions: Decision[] = [];
-    const refunded: RefundNews[] = [];
+    const refunded: RefundUpdate[] = [];
     for (const received of round) {
       const { payment } = received;
       const { paymentId } = payment;
@@ -81,7 +81,7 @@ export class LaneWebhookHandler {
         continue;
       }
       const next = nextPaymentState(standing.state, event.known);
-      if (event.known === 'refunded') refunded.push(newsOf(received));
+      if (event.known === 'refunded') refunded.push(updateOf(received));
       if (next === null) {
         outcomes.set(received, 'old-news');
         continue;
@@ -107,14 +107,14 @@ export class LaneWebhookHandler {
     received: PaymentWebhook,
     outcome: EarlyOutcome,
   ): Promise<EarlyOutcome> {
-    const unrequested = outcome === 'part-refunded' && (await this.refunds.part(tx, saleId, newsOf(received)));
+    const unrequested = outcome === 'part-refunded' && (await this.refunds.part(tx, saleId, updateOf(received)));
     if (unrequested) await this.effects.applyUnrequestedPart(tx, saleId, unrequested);
-    if (outcome === 'refund-failed' && !(await this.refunds.failed(tx, newsOf(received)))) return 'old-news';
+    if (outcome === 'refund-failed' && !(await this.refunds.failed(tx, updateOf(received)))) return 'old-news';
     return outcome;
   }
 }
 
-const newsOf = ({ notice: { paymentId, occurredAt, amount, refundId } }: ReceivedWebhook): RefundNews => ({
+const updateOf = ({ notice: { paymentId, occurredAt, amount, refundId } }: ReceivedWebhook): RefundUpdate => ({
   paymentId,
   occurredAt,
   amount: amount.amount,

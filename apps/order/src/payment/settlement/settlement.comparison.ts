@@ -8,7 +8,7 @@ import { SettlementStore } from './settlement.store.js';
 
 const pageSize = 500;
 /** Kinds of differences that a lost webhook can cause. */
-const newsKinds: readonly SettlementDifferenceKind[] = ['state', 'refund-unasked', 'paid-and-refunded'];
+const updateKinds: readonly SettlementDifferenceKind[] = ['state', 'refund-unasked', 'paid-and-refunded'];
 
 /**
  * Compares a provider's records with our payments, orders and refunds. The two sides are read one after the other, so a
@@ -56,13 +56,13 @@ export class SettlementComparison {
     // Stripe finds a payment only by an id that we have stored. If a restore has lost that, only its list knows the payment.
     const theirs = found ?? (ours ? null : pair.theirs);
     const kinds = differencesOf(ours, theirs);
-    if (kinds.some((kind) => newsKinds.includes(kind))) await this.applyNews(id, provider, paymentId);
+    if (kinds.some((kind) => updateKinds.includes(kind))) await this.applyUpdates(id, provider, paymentId);
     const orderId = (ours ?? theirs ?? pair.ours ?? pair.theirs)!.orderId;
     return kinds.map((kind) => ({ kind, paymentId, orderId, here: inOurWords(ours), there: inTheirWords(theirs) }));
   }
 
   /** Handles the provider's state of a payment like a webhook, which corrects our records. The difference stays recorded. */
-  private async applyNews(id: string, provider: PaymentProvider, paymentId: string): Promise<void> {
+  private async applyUpdates(id: string, provider: PaymentProvider, paymentId: string): Promise<void> {
     const found = await provider.read(paymentId);
     if (found && found.state !== 'open' && found.state !== 'closed')
       await this.webhooks.handleAnswer(provider.name, found, `.${id}`);

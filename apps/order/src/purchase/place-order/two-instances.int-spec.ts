@@ -33,7 +33,7 @@ function notify(placed: Placed, paymentId: string, type: string): Promise<unknow
 }
 
 /** What happens to an order, at both instances at the same time, and the state in which it ends. */
-const stories: Record<string, { ends: string; happens: (placed: Placed) => Promise<unknown> }> = {
+const flows: Record<string, { ends: string; happens: (placed: Placed) => Promise<unknown> }> = {
   'the buyer does not pay': { ends: 'CLOSED payment-timeout', happens: due },
   'a payment is started and abandoned': {
     ends: 'CLOSED payment-timeout',
@@ -88,21 +88,21 @@ async function capture(placed: Placed, paymentId: string, times = 1): Promise<vo
 }
 
 describe('two instances of the order service on one database', () => {
-  const perStory = 6;
+  const perFlow = 6;
   let sale: SaleDocument;
-  const orders: { placed: Placed; story: string }[] = [];
+  const orders: { placed: Placed; flow: string }[] = [];
 
   it('end every order in the same state as a single instance does', async () => {
-    sale = await a.sale({}, perStory * Object.keys(stories).length);
-    for (const story of Object.keys(stories))
-      for (let n = 0; n < perStory; n++) orders.push({ placed: await [a, b][n % 2]!.order(sale), story });
-    await Promise.all(orders.map(({ placed, story }) => stories[story]!.happens(placed)));
+    sale = await a.sale({}, perFlow * Object.keys(flows).length);
+    for (const flow of Object.keys(flows))
+      for (let n = 0; n < perFlow; n++) orders.push({ placed: await [a, b][n % 2]!.order(sale), flow });
+    await Promise.all(orders.map(({ placed, flow }) => flows[flow]!.happens(placed)));
     await eventually(async () => {
-      const ends = await Promise.all(orders.map(async ({ placed, story }) => [story, await a.state(placed)]));
-      expect(ends).toEqual(orders.map(({ story }) => [story, stories[story]!.ends]));
+      const ends = await Promise.all(orders.map(async ({ placed, flow }) => [flow, await a.state(placed)]));
+      expect(ends).toEqual(orders.map(({ flow }) => [flow, flows[flow]!.ends]));
     }, 60_000);
     expect(a.provider.refunds).toEqual([]);
-    expect(await a.units(sale)).toEqual({ held: perStory, sold: 3 * perStory, free: 4 * perStory });
+    expect(await a.units(sale)).toEqual({ held: perFlow, sold: 3 * perFlow, free: 4 * perFlow });
   }, 120_000);
 
   it('withdraw a sale together: each payment is refunded once, and each unit is given back once', async () => {
@@ -128,8 +128,8 @@ describe('two instances of the order service on one database', () => {
         },
       });
     }, 60_000);
-    expect(a.provider.refunds).toHaveLength(3 * perStory);
-    expect(new Set(a.provider.refunds).size).toBe(3 * perStory);
+    expect(a.provider.refunds).toHaveLength(3 * perFlow);
+    expect(new Set(a.provider.refunds).size).toBe(3 * perFlow);
     expect(await a.units(sale)).toEqual({ held: 0, sold: 0, free: orders.length });
     const { contradictions, faults } = (await a.service.get(PostgresRecordsStore).read(sale.saleId))!;
     expect({ contradictions, faults }).toEqual({ contradictions: [], faults: [] });

@@ -161,8 +161,10 @@ describe('the draw', () => {
     expect(rows.filter(({ pseudonym, number }) => numbers.get(pseudonym) !== number)).toEqual([]);
     const { number, ahead } = await raffle.entry(account!);
     expect(ahead).toBe(list.filter(([one, item]) => item === raffle.item(1) && numbers.get(one)! < number!).length);
-    const story = accepted(await at.service.client.ask('tell-person', { accountId: account!, saleId: raffle.saleId }));
-    expect(story.events[0]).toMatchObject({ text: `entered the raffle for Size 1; drew number ${number}` });
+    const timeline = accepted(
+      await at.service.client.ask('tell-person', { accountId: account!, saleId: raffle.saleId }),
+    );
+    expect(timeline.events[0]).toMatchObject({ text: `entered the raffle for Size 1; drew number ${number}` });
   });
 
   it('waits for the round, until an operator lets it go ahead after the time of the round', async () => {

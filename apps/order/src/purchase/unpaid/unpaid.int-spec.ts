@@ -45,24 +45,24 @@ async function toldRedis(saleId: string, rid: string): Promise<boolean[]> {
     .map((row) => row.countsAsUnpaid ?? (!row.settled || row.abandoned === true));
 }
 
-type Story = (saleId: string, reservation: Reservation) => Promise<unknown>;
+type Flow = (saleId: string, reservation: Reservation) => Promise<unknown>;
 const closed =
-  (reason: ReleaseReason, cause?: EndCause): Story =>
+  (reason: ReleaseReason, cause?: EndCause): Flow =>
   async (saleId, reservation) => {
     await at.place(saleId, [reservation]);
     await at.tx((tx) => at.purchaseService.closeOrders(tx, saleId, [reservation.rid], reason, cause));
   };
-const cancelledEarly: Story = (saleId, one) =>
+const cancelledEarly: Flow = (saleId, one) =>
   at.tx((tx) => at.purchaseService.tombstone(tx, saleId, 0, [one], 'cancelled-by-buyer'));
-const cancelledWhileStuck: Story = async (saleId, one) => {
+const cancelledWhileStuck: Flow = async (saleId, one) => {
   await at.tx((tx) => at.purchaseService.park(tx, saleId, 0, [one]));
   await at.close(saleId, [one.rid], 'cancelled-by-buyer');
 };
-const repeated: Story = async (saleId, one) => {
+const repeated: Flow = async (saleId, one) => {
   await closed('payment-timeout')(saleId, one);
   await at.tx((tx) => at.purchaseService.place(tx, saleId, 0, [one], 1));
 };
-const paidAndNotCollected: Story = async (saleId, one) => {
+const paidAndNotCollected: Flow = async (saleId, one) => {
   await at.place(saleId, [one]);
   await at.pay(saleId, one.rid);
   await at.tx((tx) => at.purchaseService.ending.begin(tx, saleId, [one.rid], 'not-collected'));
@@ -70,7 +70,7 @@ const paidAndNotCollected: Story = async (saleId, one) => {
 };
 
 describe('unpaid reservations', () => {
-  it.each<[string, boolean, Story]>([
+  it.each<[string, boolean, Flow]>([
     ['expires', true, closed('payment-timeout')],
     ['is declined', true, closed('payment-declined')],
     ['is cancelled by its buyer', true, closed('cancelled-by-buyer')],
@@ -83,10 +83,10 @@ describe('unpaid reservations', () => {
     ['lacks its units', false, closed('out-of-inventory')],
     ['is cancelled while it is stuck', false, cancelledWhileStuck],
     ['was paid', false, paidAndNotCollected],
-  ])('count only what the buyer has caused: an order that %s', async (_, counts, story) => {
+  ])('count only what the buyer has caused: an order that %s', async (_, counts, flow) => {
     const saleId = await limitedSale(3);
     const reservation = at.reservation(saleId);
-    await story(saleId, reservation);
+    await flow(saleId, reservation);
     expect(await toldRedis(saleId, reservation.rid)).toEqual([counts, counts, counts]);
     expect(await count(saleId, reservation.accountId)).toMatchObject({ value: { open: 0, abandoned: Number(counts) } });
   });

@@ -34,7 +34,7 @@ export interface ExplainedEntry {
   freeAfter: number;
 }
 
-type LaterNews = Replacement & Pick<OrderView, 'refund'>;
+type LaterUpdate = Replacement & Pick<OrderView, 'refund'>;
 interface LaterRow {
   rid: string;
   newRid: string | null;
@@ -134,7 +134,7 @@ export class OrderListStore {
    * order, and so can a pickup at which units are missing; then each of the two names the other one. `refund` is the money that goes back: of an ended order everything, otherwise parts
    * of it. Of an order that was paid, only its own payment counts; of others, the newest refund. One statement, because the page of each paid order needs it.
    */
-  async later(orders: readonly OrderRow[]): Promise<Map<string, LaterNews>> {
+  async later(orders: readonly OrderRow[]): Promise<Map<string, LaterUpdate>> {
     if (orders.length === 0) return new Map();
     const rows = await this.database.query<LaterRow>({
       name: 'order-later',
@@ -154,8 +154,8 @@ export class OrderListStore {
         orders.map(({ amount }) => amount === 0),
       ],
     });
-    const found = new Map<string, LaterNews>();
-    const note = (rid: string, news: LaterNews) => found.set(rid, { ...found.get(rid), ...news });
+    const found = new Map<string, LaterUpdate>();
+    const note = (rid: string, update: LaterUpdate) => found.set(rid, { ...found.get(rid), ...update });
     const byRid = new Map(orders.map((order) => [order.rid, order]));
     for (const { rid, newRid, amount, madeAt } of rows) {
       const order = byRid.get(rid);

@@ -49,9 +49,9 @@ describe('the orders of several spellings', () => {
   });
 
   it('are all found by support', async () => {
-    const story = accepted(await at.service.client.ask('tell-person', { accountId: capital, saleId: sale.saleId }));
-    expect(new Set(story.events.map(({ orderId }) => orderId))).toEqual(new Set(Object.values(rids)));
-    expect(story.otherAccounts?.toSorted()).toEqual([tagged, plain]);
+    const timeline = accepted(await at.service.client.ask('tell-person', { accountId: capital, saleId: sale.saleId }));
+    expect(new Set(timeline.events.map(({ orderId }) => orderId))).toEqual(new Set(Object.values(rids)));
+    expect(timeline.otherAccounts?.toSorted()).toEqual([tagged, plain]);
     const found = await at.service.client.ask('find-paid-orders', { text: ` ${capital} ` });
     expect(new Set(found.rids)).toEqual(new Set(Object.values(rids)));
   });

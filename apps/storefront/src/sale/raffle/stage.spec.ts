@@ -1,5 +1,5 @@
 import { expect, it } from '@jest/globals';
-import { hasNews, pauseOf } from './stage.js';
+import { hasUpdate, pauseOf } from './stage.js';
 
 it.each([
   ['ENTERED', 'CLOSED', null, false],
@@ -15,7 +15,7 @@ it.each([
     { ...item, itemId: 'other', lastNumber: 2_000 },
     { ...item, itemId: 'own', lastNumber },
   ];
-  expect(hasNews({ state: own, itemId: 'own', number: 812 }, { state, items })).toBe(isRead);
+  expect(hasUpdate({ state: own, itemId: 'own', number: 812 }, { state, items })).toBe(isRead);
 });
 
 it('the pages of a large raffle ask rarely', () => {

@@ -24,7 +24,7 @@ export const itemOf = (raffle: Pick<Raffle, 'items'> | null, itemId: string): Ra
   raffle?.items.find((item) => item.itemId === itemId);
 
 /** Whether the public state shows that the entry has changed. No cache has entries, so a page reads its own only then. */
-export function hasNews(
+export function hasUpdate(
   { state, itemId, number }: Pick<RaffleEntry, 'state' | 'itemId' | 'number'>,
   raffle: Pick<Raffle, 'state' | 'items'>,
 ): boolean {

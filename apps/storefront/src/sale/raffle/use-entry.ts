@@ -4,7 +4,7 @@ import { useEffect, useRef, useState } from 'preact/hooks';
 import { isOwnLogin, isShopLogin, type Logins } from '../../login/logins.js';
 import { tellLanguage } from '../../login/mail-language.js';
 import type { TellStep } from '../sale-steps.js';
-import { hasNews } from './stage.js';
+import { hasUpdate } from './stage.js';
 import type { WatchedRaffle } from './use-raffle.js';
 
 /** A press that has waited longer for the login was probably forgotten. */
@@ -128,7 +128,7 @@ function useOwnEntry(
     return () => document.removeEventListener('visibilitychange', readIfShown);
   }, [account, isUpcoming]);
   useEffect(() => {
-    if (entry && raffle && hasNews(entry, raffle)) void read();
+    if (entry && raffle && hasUpdate(entry, raffle)) void read();
   }, [raffle]);
   useEffect(() => {
     if (!outdated) return undefined;

@@ -114,8 +114,8 @@ describe('settling a withdrawal', () => {
       units: 'sell',
     });
     await ended(order);
-    const story = await client().ask('tell-order', { actor: order.actor, rid: order.placed.rid });
-    expect(JSON.stringify(story)).toContain('withdrawal 2 was settled');
+    const timeline = await client().ask('tell-order', { actor: order.actor, rid: order.placed.rid });
+    expect(JSON.stringify(timeline)).toContain('withdrawal 2 was settled');
   });
 
   it('accepts items and orders that cost nothing', async () => {

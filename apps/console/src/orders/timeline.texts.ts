@@ -2,7 +2,7 @@ import { formatMoney, type Language, type Money, type ReservationItem } from '@f
 import { itemsOf, type Order } from './order.js';
 import { refundReasonText } from './refund-reasons.texts.js';
 
-export interface StoryEvent {
+export interface TimelineEvent {
   at: string;
   text: string;
 }
@@ -101,7 +101,7 @@ export const unitsText = ({ items }: Order, units: readonly ReservationItem[], l
     .join(words[language].and);
 
 /** What happened to an order, oldest first. */
-export function storyOf(order: Order, language: Language): StoryEvent[] {
+export function timelineOf(order: Order, language: Language): TimelineEvent[] {
   const t = words[language];
   const money = (value: Money): string => formatMoney(value, language);
   const hasVouchers = itemsOf(order).some(({ kind }) => kind === 'voucher');

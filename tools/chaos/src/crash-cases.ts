@@ -7,9 +7,9 @@ import type { AppName } from '@floodgate/local-platform/supervisor/services.js';
  * loaded again. `unconfirmed`: seckill dies before it has published a reservation. `forgotten`: the broker loses reservations, so
  * Postgres does not have them after a minute. `withdrawal`: an operator withdraws a sale.
  */
-export type Story = 'buyers' | 'redis' | 'unconfirmed' | 'forgotten' | 'withdrawal';
+export type CrashCase = 'buyers' | 'redis' | 'unconfirmed' | 'forgotten' | 'withdrawal';
 
-const special: Partial<Record<CrashPoint, Story>> = {
+const special: Partial<Record<CrashPoint, CrashCase>> = {
   'rebuild.after-begin': 'redis',
   'rebuild.after-fill': 'redis',
   'rebuild.after-open': 'redis',
@@ -25,7 +25,7 @@ const special: Partial<Record<CrashPoint, Story>> = {
 /** Crash points that processes reach seldom. So a process dies the first time that it reaches one. */
 const seldom = /^(?:refund|reacquire|withdraw|rebuild|relay|reap|cancel|notice|payment)\./;
 
-export const storyOf = (point: CrashPoint): Story => special[point] ?? 'buyers';
+export const crashCaseOf = (point: CrashPoint): CrashCase => special[point] ?? 'buyers';
 export const isSeldom = (point: CrashPoint): boolean => seldom.test(point);
 /** All crash points, without those that have their own tests. */
 export const allCrashPoints = Object.entries<CrashPointRow>(crashPoints).flatMap(([point, { hitBy }]) =>
@@ -40,4 +40,4 @@ export function passersOf(point: CrashPoint): readonly AppName[] {
 }
 
 /** Number of crash points that need a withdrawn sale. Each needs its own sale. */
-export const withdrawalsMax = allCrashPoints.filter((point) => storyOf(point) === 'withdrawal').length;
+export const withdrawalsMax = allCrashPoints.filter((point) => crashCaseOf(point) === 'withdrawal').length;

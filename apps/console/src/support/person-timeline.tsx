@@ -3,12 +3,12 @@ import type { JSX } from 'preact';
 import { useState } from 'preact/hooks';
 import { addressOf, type Place } from '../frame/place.js';
 import { OrderMails, SaleMails } from '../mails/mail-list.js';
-import { CancelOrder, Story } from '../orders/order-panel.js';
+import { CancelOrder, Timeline } from '../orders/order-panel.js';
 import type { Order } from '../orders/order.js';
 import '../orders/orders.css';
 import { RefundDialog } from '../orders/refund-dialog.js';
 import { StandingChip } from '../orders/standing.js';
-import { itemsText } from '../orders/story.texts.js';
+import { itemsText } from '../orders/timeline.texts.js';
 import { useAnswer } from '../parts/answer.js';
 import { Fault } from '../parts/fault.js';
 import { Select } from '../parts/field.js';
@@ -21,17 +21,17 @@ import type { Person } from './find-persons.js';
 import { useSupportTexts } from './support.texts.js';
 import { UnpaidCard } from './unpaid-card.js';
 
-type StoryOf = Schemas['Story'];
+type PersonEvents = Schemas['Story'];
 
 /** The orders of a buyer, the newest first, each with what can be done and what to answer. */
-export function PersonStory({ person, place }: { person: Person; place: Place }): JSX.Element {
+export function PersonTimeline({ person, place }: { person: Person; place: Place }): JSX.Element {
   const t = useSupportTexts();
   const pageLanguage = useLanguage();
   const { accountId } = person;
   const saleId = place.query['saleId'] || undefined;
-  const { value: story, fault, reload } = useAnswer('tellPerson', { path: { accountId }, query: { saleId } });
-  const orderIds = [...new Set((story?.events ?? []).flatMap(({ orderId }) => orderId ?? []))];
-  const reader: Reader = { language: story?.language ?? pageLanguage, timeZone: story?.timeZone };
+  const { value: timeline, fault, reload } = useAnswer('tellPerson', { path: { accountId }, query: { saleId } });
+  const orderIds = [...new Set((timeline?.events ?? []).flatMap(({ orderId }) => orderId ?? []))];
+  const reader: Reader = { language: timeline?.language ?? pageLanguage, timeZone: timeline?.timeZone };
   return (
     <article class="person">
       <div class="head">
@@ -39,25 +39,25 @@ export function PersonStory({ person, place }: { person: Person; place: Place })
         {person.name && <small>{accountId}</small>}
       </div>
       <Fault fault={fault} onRetry={reload} />
-      {story?.otherAccounts && (
+      {timeline?.otherAccounts && (
         <p class="other-accounts">
-          {t.otherAccounts} <b>{story.otherAccounts.join(', ')}</b>
+          {t.otherAccounts} <b>{timeline.otherAccounts.join(', ')}</b>
         </p>
       )}
-      {story?.unpaidReservations?.map(
+      {timeline?.unpaidReservations?.map(
         (counts) => counts.abandoned > 0 && <UnpaidCard key={counts.saleId} {...{ accountId, counts }} />,
       )}
       {orderIds.map((id, at) => (
         <OrderCard key={id} id={id} reader={reader} isFirst={at === 0} />
       ))}
-      {story && orderIds.length === 0 && !saleId && (
+      {timeline && orderIds.length === 0 && !saleId && (
         <p>
           {person.name ?? accountId} {t.noOrders}
         </p>
       )}
-      {story && <SaleMails accountId={accountId} />}
-      {story && <SaleChoice place={place} story={story} reader={reader} isNeeded={orderIds.length === 0} />}
-      {story && (
+      {timeline && <SaleMails accountId={accountId} />}
+      {timeline && <SaleChoice place={place} timeline={timeline} reader={reader} isNeeded={orderIds.length === 0} />}
+      {timeline && (
         <div>
           <EndLogins accountId={accountId} />
         </div>
@@ -94,7 +94,7 @@ function OrderCard({ id, reader, isFirst }: { id: string; reader: Reader; isFirs
           {isOpen && (
             <div class="told">
               <div>
-                <Story order={order} />
+                <Timeline order={order} />
                 <div class="row">
                   {isPaid && order.money.left.amount > 0 && (
                     <button onClick={() => setRefunding(true)}>{t.refund}</button>
@@ -165,22 +165,22 @@ function AnswerBox({
 /** For somebody who got nothing in a sale: the place in its line, and when the items were sold out. */
 function SaleChoice({
   place,
-  story,
+  timeline,
   reader,
   isNeeded,
 }: {
   place: Place;
-  story: StoryOf;
+  timeline: PersonEvents;
   reader: Reader;
   isNeeded: boolean;
 }): JSX.Element {
   const t = useSupportTexts();
   const { value: sales } = useAnswer('listAdminSales', { query: { brief: true, limit: 100 } });
   const saleId = place.query['saleId'] ?? '';
-  const told = story.events.filter(({ orderId, about, raffleEntry }) => orderId === null && (about ?? raffleEntry));
+  const told = timeline.events.filter(({ orderId, about, raffleEntry }) => orderId === null && (about ?? raffleEntry));
   const title = sales?.items.find(({ id }) => id === saleId)?.title ?? saleId;
   const titles = (sales?.items ?? []).map((sale) => [sale.id, sale.title] as const);
-  const choose = (id: string): void => place.go([story.accountId], { saleId: id });
+  const choose = (id: string): void => place.go([timeline.accountId], { saleId: id });
   return (
     <section class={`card case ${isNeeded ? 'needed' : ''}`}>
       <Select label={t.whichSale} options={[['', t.chooseSale], ...titles]} value={saleId} onChoose={choose} />
@@ -194,9 +194,9 @@ function SaleChoice({
               </li>
             ))}
           </ul>
-          {story.events.every(({ orderId }) => orderId === null) && (
+          {timeline.events.every(({ orderId }) => orderId === null) && (
             <AnswerBox
-              write={(language) => answerWithoutOrder(story.events, title, { ...reader, language })}
+              write={(language) => answerWithoutOrder(timeline.events, title, { ...reader, language })}
               reader={reader}
               hasKey
             />
@@ -207,7 +207,7 @@ function SaleChoice({
   );
 }
 
-type About = NonNullable<StoryOf['events'][number]['about']>;
+type About = NonNullable<PersonEvents['events'][number]['about']>;
 
 function explained(
   t: ReturnType<typeof useSupportTexts>['explained'],

@@ -5,11 +5,11 @@ import { age } from './archived-sale.js';
 import { eventually } from './eventually.js';
 
 /** Creates sales for tests of operators' work: submitted ones, partly sold ones, and one with an order that cannot be processed. */
-export class SaleStories {
+export class SaleFixtures {
   private readonly kept: {
     sold?: Promise<{ id: string }>;
     old?: Promise<{ id: string }>;
-    poisoned?: ReturnType<SaleStories['poisonedOrder']>;
+    poisoned?: ReturnType<SaleFixtures['poisonedOrder']>;
   } = {};
 
   constructor(
@@ -48,7 +48,7 @@ export class SaleStories {
   }
 
   /** Like {@link poisonedOrder}, but returns the same order each time, for tests that only read it. */
-  keptOrder(): ReturnType<SaleStories['poisonedOrder']> {
+  keptOrder(): ReturnType<SaleFixtures['poisonedOrder']> {
     return (this.kept.poisoned ??= this.poisonedOrder());
   }
 

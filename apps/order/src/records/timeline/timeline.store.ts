@@ -8,7 +8,7 @@ import { OrderListStore } from '../../purchase/view/order-list.store.js';
 import { itemOf } from '../../stock/offer/read-offers.js';
 import { ReportStore } from '../report/report.store.js';
 import { WaitingLineStore } from '../waiting-line/waiting-line.store.js';
-import { orderStory, type PaymentFacts } from './order-story.js';
+import { orderTimeline, type PaymentFacts } from './order-timeline.js';
 
 /** The columns of a refund; `amount` is null if there is none. */
 interface Refund {
@@ -24,7 +24,7 @@ interface Refund {
 
 /** Reads what happened to a person, in words. */
 @Injectable()
-export class StoryStore {
+export class TimelineStore {
   constructor(
     private readonly database: Database,
     private readonly lists: OrderListStore,
@@ -33,7 +33,7 @@ export class StoryStore {
   ) {}
 
   /** What happened to these orders, one after the other. */
-  async ofOrders(orders: readonly OrderRow[]): Promise<View.StoryEvent[]> {
+  async ofOrders(orders: readonly OrderRow[]): Promise<View.TimelineEvent[]> {
     if (orders.length === 0) return [];
     const [offers, payments, lines] = await Promise.all([
       this.lists.offers(orders),
@@ -42,7 +42,7 @@ export class StoryStore {
     ]);
     return orders.flatMap((order) => {
       const titleOf = (itemId: string): string => itemOf(offers.get(order.rid)!, itemId).title;
-      return orderStory(order, titleOf, payments.get(order.rid) ?? [], lines.get(order.rid)!.declared);
+      return orderTimeline(order, titleOf, payments.get(order.rid) ?? [], lines.get(order.rid)!.declared);
     });
   }
 
@@ -51,7 +51,11 @@ export class StoryStore {
    * the likely spellings.
    * @param otherAccounts the spellings that have orders
    */
-  async inLine(saleId: string, accountId: string, otherAccounts: readonly string[] = []): Promise<View.StoryEvent[]> {
+  async inLine(
+    saleId: string,
+    accountId: string,
+    otherAccounts: readonly string[] = [],
+  ): Promise<View.TimelineEvent[]> {
     const plain = parseMailbox(accountId) ? [accountId.toLowerCase(), personKey(accountId)] : [];
     for (const spelling of new Set([accountId, ...otherAccounts, ...plain])) {
       const place = await this.lines.explain(this.database, saleId, spelling);
@@ -63,13 +67,13 @@ export class StoryStore {
   }
 
   /** Refused attempts leave no record. So this says when the items of the sale were sold out, which explains most of them. */
-  async withoutOrder(saleId: string): Promise<View.StoryEvent[]> {
+  async withoutOrder(saleId: string): Promise<View.TimelineEvent[]> {
     const items = await this.database.query<{ itemId: string; title: string }>(
       'SELECT item_id AS "itemId", title FROM sale_item WHERE sale_id = $1',
       [saleId],
     );
     const titles = new Map(items.map(({ itemId, title }) => [itemId, title]));
-    const soldOut = (await this.reports.soldOut(saleId)).map(({ itemId, soldOutAt }): View.StoryEvent => {
+    const soldOut = (await this.reports.soldOut(saleId)).map(({ itemId, soldOutAt }): View.TimelineEvent => {
       const title = titles.get(itemId) ?? itemId;
       const text = `${title} was ${soldOutAt ? 'sold out for the first time' : 'never sold out'}`;
       const about = { kind: soldOutAt ? ('sold-out' as const) : ('never-sold-out' as const), title };
@@ -79,7 +83,7 @@ export class StoryStore {
     return [{ at: null, saleId, orderId: null, about: { kind: 'no-order' }, text }, ...soldOut];
   }
 
-  private async inRaffle(saleId: string, accountId: string): Promise<View.StoryEvent[]> {
+  private async inRaffle(saleId: string, accountId: string): Promise<View.TimelineEvent[]> {
     const [entry] = await findEntries(this.database, [{ saleId, accountId }]);
     if (!entry) return [];
     const [item] = await this.database.query<{ title: string }>(

@@ -3,7 +3,7 @@ import { never, skuOf, type Scene } from './scene.js';
 const aYearBefore = '2098-01-01T00:00:00.000Z';
 
 /** Creates sales in every state. */
-export async function saleStories(scene: Scene): Promise<void> {
+export async function saleSeeds(scene: Scene): Promise<void> {
   const { api } = scene;
   const draft = async (title: string, changes: Record<string, unknown> = {}): Promise<string> => {
     const input = api.saleInput([{ skuId: skuOf(title), title }], { title, closesAt: never, ...changes });
@@ -38,7 +38,7 @@ export async function saleStories(scene: Scene): Promise<void> {
 }
 
 /** Creates a sale for invited accounts and holders of a code, with limits and a puzzle. */
-export async function audienceStory(scene: Scene): Promise<void> {
+export async function audienceSeed(scene: Scene): Promise<void> {
   const { api } = scene;
   const input = api.saleInput([{ skuId: 'invited', perAccount: 1 }], {
     title: 'For the invited',
@@ -59,7 +59,7 @@ export async function audienceStory(scene: Scene): Promise<void> {
 }
 
 /** Creates stock changes: units added, removed, refused, and moved between lanes. */
-export async function stockStory(scene: Scene): Promise<void> {
+export async function stockSeed(scene: Scene): Promise<void> {
   const id = await scene.sale('Two lanes', [{ quota: 200 }]);
   const change = (delta: number, status: number) =>
     scene.actOnce(`/sales/${id}/items/${id}-1/stock`, { delta, reason: `by ${delta}` }, status);

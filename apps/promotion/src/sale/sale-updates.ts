@@ -10,7 +10,7 @@ export const isPublic = ({ state }: Sale): boolean => !unpublished.includes(stat
 
 /** Passes the changes of sales on to the search and to other services. */
 @Injectable()
-export class SaleNews {
+export class SaleUpdates {
   constructor(
     private readonly outbox: Outbox,
     private readonly words: SaleWords,

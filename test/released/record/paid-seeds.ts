@@ -1,7 +1,7 @@
 import { expectStatus } from '../../support/api.js';
 import { exportOf } from '../exports.js';
 import { Counter, gbp } from './counter.js';
-import { holdNew, release } from './order.stories.js';
+import { holdNew, release } from './order-seeds.js';
 import type { Scene } from './scene.js';
 
 const mug = { title: 'Mug', quota: 30 };
@@ -9,7 +9,7 @@ const teapot = { title: 'Teapot', price: gbp(1_000) };
 const voucher = { title: 'Voucher', kind: 'voucher', price: gbp(500), quota: 14 };
 
 /** Creates parcels after every step, and refunds of orders whose goods have left. */
-export async function parcelStories(scene: Scene): Promise<void> {
+export async function parcelSeeds(scene: Scene): Promise<void> {
   const shop = await Counter.open(scene, 'parcels', [mug, teapot], { recipient: 'address' });
   await shop.buy('to-ship', [2, 1]);
   await shop.buy('without-address', [1], null);
@@ -38,7 +38,7 @@ export async function parcelStories(scene: Scene): Promise<void> {
 }
 
 /** Creates orders that were shipped before their sale was withdrawn, or before their money went back at the provider. */
-export async function goneGoodsStories(scene: Scene): Promise<void> {
+export async function goneGoodsSeeds(scene: Scene): Promise<void> {
   const withdrawn = await Counter.open(scene, 'withdrawn-after-shipping', [mug]);
   await withdrawn.parcel(await withdrawn.buy('withdrawn-shipped'), 'shipped', 'W-1');
   const open = await withdrawn.buy('withdrawn-not-shipped');
@@ -53,7 +53,7 @@ export async function goneGoodsStories(scene: Scene): Promise<void> {
 }
 
 /** Creates refunds of a part of the money, and orders with a voucher and goods. */
-export async function partialRefundStories(scene: Scene): Promise<void> {
+export async function partialRefundSeeds(scene: Scene): Promise<void> {
   const shop = await Counter.open(scene, 'refunds', [mug, teapot, voucher]);
   const byItem = (...quantities: number[]) => ({ items: shop.items(quantities) });
   await shop.refund(await shop.buy('refunded-by-amount', [2]), { amount: gbp(100) });
@@ -91,7 +91,7 @@ export async function partialRefundStories(scene: Scene): Promise<void> {
 }
 
 /** Creates orders that are paid at the counter: waiting, collected, and collected with missing units. */
-export async function pickupStories(scene: Scene): Promise<void> {
+export async function pickupSeeds(scene: Scene): Promise<void> {
   const terms = { payment: 'at-pickup', collectBy: '2099-01-02T00:00:00.000Z', recipient: 'contact' };
   const shop = await Counter.open(scene, 'pickup', [mug, teapot], terms);
   await shop.order('pickup-waits', [2]);
@@ -104,7 +104,7 @@ export async function pickupStories(scene: Scene): Promise<void> {
 }
 
 /** Creates gift cards with PINs. The unsold ones move to another sale, which sells one. */
-export async function pinStories(scene: Scene): Promise<void> {
+export async function pinSeeds(scene: Scene): Promise<void> {
   const old = await Counter.open(scene, 'cards', [{ ...voucher, quota: 4 }], { codeFile: 'with-pins' });
   await old.codesOf(await old.buy('card-with-pin'));
   await old.redeem(await old.buy('card-with-pin-redeemed'));
@@ -117,7 +117,7 @@ export async function pinStories(scene: Scene): Promise<void> {
 }
 
 /** Creates an ended sale whose orders were shipped, handed over, redeemed and refunded, and keeps its export. */
-export async function exportStory(scene: Scene): Promise<void> {
+export async function exportSeed(scene: Scene): Promise<void> {
   const shop = await Counter.open(scene, 'exported', [mug, { ...voucher, quota: 4 }], { recipient: 'address' });
   await shop.parcel(await shop.buy('exported-shipped', [2]), 'shipped', 'E-1', 'E-2');
   await shop.handOver(await shop.buy('exported-handed-over'));

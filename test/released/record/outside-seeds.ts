@@ -4,11 +4,11 @@ import { expectStatus } from '../../support/api.js';
 import { eventually } from '../../support/eventually.js';
 import { partnerClient } from '../partner.client.js';
 import { Counter, gbp, patience } from './counter.js';
-import { holdNew, release } from './order.stories.js';
+import { holdNew, release } from './order-seeds.js';
 import type { Ordered, Scene } from './scene.js';
 
 /** Creates payments that a shop has taken itself, and refunds that only the shop can make. */
-export async function shopMoneyStories(scene: Scene): Promise<void> {
+export async function shopMoneySeeds(scene: Scene): Promise<void> {
   const shop = await Counter.open(scene, 'shop-money', [{ quota: 20 }]);
   const report = ({ id, buyer }: Ordered, state: string, more: object = {}) =>
     scene.act('merchant', 'POST', `/orders/${id}/money`, { state, reference: `till-${buyer.accountId}`, ...more });
@@ -39,7 +39,7 @@ export async function shopMoneyStories(scene: Scene): Promise<void> {
 }
 
 /** Creates orders of sales partners in every state, and a partner that was removed. */
-export async function partnerStories(scene: Scene): Promise<void> {
+export async function partnerSeeds(scene: Scene): Promise<void> {
   const [skuId, slowSkuId] = ['partner-voucher', 'waiting-partner-voucher'];
   await Counter.open(scene, 'partners', [{ skuId, kind: 'voucher', quota: 10 }]);
   // For the orders that are under way, so that the audit of the first sale has a verdict.
@@ -89,7 +89,7 @@ async function connect(scene: Scene, name: string, terms: object) {
 }
 
 /** Creates payments at Alipay and WeChat Pay: open, captured, and refunded in part and wholly. */
-export async function walletStories(scene: Scene): Promise<void> {
+export async function walletSeeds(scene: Scene): Promise<void> {
   const shop = await Counter.open(scene, 'wallets', [{ price: { amount: 12_900, currency: 'CNY' } }]);
   const open = async (name: string, provider: string) => {
     const order = await shop.order(name);
@@ -113,7 +113,7 @@ export async function walletStories(scene: Scene): Promise<void> {
 }
 
 /** Creates webhooks of a second merchant, with refused events: one accepted later, one waiting, and one skipped. */
-export async function webhookStory(scene: Scene): Promise<void> {
+export async function webhookSeed(scene: Scene): Promise<void> {
   const { listener } = scene;
   const save = (name: string, url: string, types?: string[]) =>
     scene.act('operator', 'PUT', `/webhooks/${name}?merchantId=m-shop`, { url, types });
@@ -135,7 +135,7 @@ export async function webhookStory(scene: Scene): Promise<void> {
 }
 
 /** Creates the merchant's files with orders: complete in each format, waiting, and failed. */
-export async function orderFileStory(scene: Scene): Promise<void> {
+export async function orderFileSeed(scene: Scene): Promise<void> {
   const start = async (format: string): Promise<string> =>
     (await scene.act('merchant', 'POST', '/order-exports', { format, saleId: scene.names.sales['parcels'] }, 202)).id;
   for (const format of ['csv', 'xlsx'])

@@ -4,7 +4,7 @@ import { eventually } from '../../support/eventually.js';
 import { never, type Scene } from './scene.js';
 
 /** Creates a waiting line whose numbers were drawn. */
-export async function lineStory(scene: Scene): Promise<void> {
+export async function lineSeed(scene: Scene): Promise<void> {
   const { api } = scene;
   await scene.act('operator', 'PUT', '/switches/line.draw-seconds', { value: 2 });
   const opensAt = new Date(Date.now() + 6_000).toISOString();
@@ -19,7 +19,7 @@ export async function lineStory(scene: Scene): Promise<void> {
 }
 
 /** Creates a sale that has left Redis, and one whose records were deleted after an export. */
-export async function archiveStories(scene: Scene): Promise<void> {
+export async function archiveSeeds(scene: Scene): Promise<void> {
   const ended = async (title: string): Promise<string> => {
     const closesAt = new Date(Date.now() + 600_000).toISOString();
     const id = await scene.sale(title, [{ quota: 3 }], { closesAt });
@@ -49,7 +49,7 @@ export async function archiveStories(scene: Scene): Promise<void> {
 export const closedMailbox = 'moved@shop.example';
 
 /** Creates mails to buyers, also to one without a mailbox. */
-export async function mailStory(scene: Scene): Promise<void> {
+export async function mailSeed(scene: Scene): Promise<void> {
   const { api, sql } = scene;
   const id = await scene.sale('With mails', [{}]);
   for (const [name, email, state] of [

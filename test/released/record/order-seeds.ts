@@ -3,7 +3,7 @@ import { eventually } from '../../support/eventually.js';
 import { never, skuOf, type Scene } from './scene.js';
 
 /** Creates orders with every possible end, and their payments. */
-export async function orderStories(scene: Scene): Promise<void> {
+export async function orderSeeds(scene: Scene): Promise<void> {
   const { sql } = scene;
   const id = await scene.sale('Every end', [{ quota: 30, perAccount: 5 }, { quota: 5 }], { limits: { perAccount: 9 } });
   await scene.buy(id, 'ada', { quantity: 2 });
@@ -34,7 +34,7 @@ export async function orderStories(scene: Scene): Promise<void> {
 }
 
 /** Creates payments that arrive after the order was closed. They are refunded, or get their units again if any are free. */
-export async function latePaymentStories(scene: Scene): Promise<void> {
+export async function latePaymentSeeds(scene: Scene): Promise<void> {
   const late = async (title: string, latePayment: string, captureAfterCloseMs: number): Promise<string> => {
     await scene.sandbox.misbehave({ captureAfterClose: 1, captureAfterCloseMs });
     const saleId = await scene.sale(title, [{ quota: 1 }], { latePayment });
@@ -59,7 +59,7 @@ export async function latePaymentStories(scene: Scene): Promise<void> {
 }
 
 /** Creates redemption codes in every state: free, issued, redeemed, replaced, missing, and owed. */
-export async function codeStories(scene: Scene): Promise<void> {
+export async function codeSeeds(scene: Scene): Promise<void> {
   const { api } = scene;
   const vouchers = async (title: string, codes: string[], onRefund = 'burn'): Promise<string> => {
     const sku = { skuId: skuOf(title), kind: 'voucher', quota: 3 };

@@ -6,19 +6,19 @@ import { OrderStore } from '../../purchase/order/order.store.js';
 import { UnpaidStore } from '../../purchase/unpaid/unpaid.store.js';
 import { OrderListStore } from '../../purchase/view/order-list.store.js';
 import { noSuchSale, SaleStore } from '../../stock/sale/sale.store.js';
-import { StoryStore } from './story.store.js';
+import { TimelineStore } from './timeline.store.js';
 
 /** The newest orders of a person that are told. */
 const ordersMax = 20;
 
 /** Tells staff what happened to a person and why, from the waiting line to the refund. */
 @Controller()
-export class StoryController {
+export class TimelineController {
   constructor(
     private readonly sales: SaleStore,
     private readonly orders: OrderStore,
     private readonly lists: OrderListStore,
-    private readonly stories: StoryStore,
+    private readonly timelines: TimelineStore,
     private readonly unpaid: UnpaidStore,
   ) {}
 
@@ -28,8 +28,8 @@ export class StoryController {
     const [sale, order] = await Promise.all([this.sales.find(saleId, actor), this.orders.find(rid)]);
     if (!sale || !order) return noSuchOrder();
     const { accountId } = order;
-    const line = await this.stories.inLine(saleId, accountId);
-    return accept({ accountId, events: [...line, ...(await this.stories.ofOrders([order]))] });
+    const line = await this.timelines.inLine(saleId, accountId);
+    return accept({ accountId, events: [...line, ...(await this.timelines.ofOrders([order]))] });
   }
 
   /** Covers all spellings of the account. With `saleId`, also tells why the person may have got nothing in this sale. */
@@ -37,7 +37,7 @@ export class StoryController {
   async ofPerson({ accountId, saleId }: Ask<'tell-person'>): Promise<Answer<'tell-person'>> {
     if (saleId !== null && !(await this.sales.find(saleId))) return noSuchSale();
     const orders = await this.lists.ofPerson(accountId, saleId, ordersMax);
-    const events = await this.stories.ofOrders(orders);
+    const events = await this.timelines.ofOrders(orders);
     const counts = await this.unpaid.inRunningSales(accountId);
     const otherAccounts = [...new Set(orders.map((order) => order.accountId))].filter((one) => one !== accountId);
     const person = {
@@ -46,8 +46,8 @@ export class StoryController {
       ...(counts.length > 0 && { unpaidReservations: counts }),
     };
     if (saleId === null) return accept({ ...person, events });
-    const line = await this.stories.inLine(saleId, accountId, otherAccounts);
-    const none = orders.length === 0 ? await this.stories.withoutOrder(saleId) : [];
+    const line = await this.timelines.inLine(saleId, accountId, otherAccounts);
+    const none = orders.length === 0 ? await this.timelines.withoutOrder(saleId) : [];
     return accept({ ...person, events: [...line, ...events, ...none] });
   }
 }

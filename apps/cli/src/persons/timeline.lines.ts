@@ -1,13 +1,13 @@
-import type { StoryView, View } from '@floodgate/contracts';
+import type { TimelineView, View } from '@floodgate/contracts';
 import { table } from '../output/table.js';
 
 /** What happened to a person, one event a line. */
-export const storyLines = ({
+export const timelineLines = ({
   accountId,
   otherAccounts = [],
   events = [],
   unpaidReservations = [],
-}: Partial<StoryView>): string[] => [
+}: Partial<TimelineView>): string[] => [
   `buyer ${accountId}`,
   ...otherAccounts.map((other) => `has ordered as ${other}`),
   ...table(

@@ -41,7 +41,7 @@ async function withdraw(scene: Scene, order: Ordered, body: object = {}): Promis
 }
 
 /** Creates orders with variants, a shipping fee, tax and terms, and withdrawals of buyers in each state. */
-export async function consumerStories(scene: Scene): Promise<void> {
+export async function consumerSeeds(scene: Scene): Promise<void> {
   await publishTerms(scene, 'v1');
   const shipping = { fee: gbp(490), countries: ['DE', 'AT'] };
   const shop = await Counter.open(scene, 'consumers', [shoe('42'), shoe('43'), novel], {
@@ -84,7 +84,7 @@ async function changeOffer(scene: Scene, { saleId }: Counter): Promise<void> {
 }
 
 /** Creates an order that counts as abandoned, and one that staff have forgiven. */
-export async function hoardingStory(scene: Scene): Promise<void> {
+export async function hoardingSeed(scene: Scene): Promise<void> {
   const shop = await Counter.open(scene, 'hoarding', [{ quota: 5 }], { limits: { unpaidReservations: 2 } });
   for (const name of ['abandoned', 'forgiven']) {
     const { buyer, id } = await shop.order(name);
@@ -96,7 +96,7 @@ export async function hoardingStory(scene: Scene): Promise<void> {
 }
 
 /** Creates a sale of 2098 with an uploaded picture and a reminder, and an API key. */
-export async function announcedSaleStory(scene: Scene): Promise<void> {
+export async function announcedSaleSeed(scene: Scene): Promise<void> {
   const { api } = scene;
   const uploaded = await fetch(new URL('/v1/admin/pictures', api.run.gatewayUrl), {
     method: 'POST',
@@ -116,7 +116,7 @@ export async function announcedSaleStory(scene: Scene): Promise<void> {
 }
 
 /** Creates a raffle that has ended, one whose winner may still pay, and one that takes entries. */
-export async function raffleStories(scene: Scene): Promise<void> {
+export async function raffleSeeds(scene: Scene): Promise<void> {
   const entriesCloseAt = new Date(Date.now() + 30_000).toISOString();
   const ended = await openRaffle(scene, 'raffle-ended', entriesCloseAt);
   const drawn = await openRaffle(scene, 'raffle-drawn', entriesCloseAt);

@@ -3,9 +3,9 @@ import { InfrastructureError, RequestClient } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
 import { Channel } from '../channels/channel.js';
 import { ReminderStore } from '../remind/reminder.store.js';
-import { BuyerMessageStore, type News } from '../delivery/buyer-message.store.js';
+import { BuyerMessageStore, type BuyerUpdate } from '../delivery/buyer-message.store.js';
 import { ContactStore, type Contact } from '../contact/contact.store.js';
-import type { SaleNews } from '../templates/letter-texts.js';
+import type { SaleUpdate } from '../templates/letter-texts.js';
 import { saleLetterOf } from '../templates/letter.js';
 import { plainText } from '../compose/letter.layout.js';
 
@@ -17,7 +17,7 @@ const contactsAtOnce = 1_000;
  * buyers are in it.
  */
 @Injectable()
-export class LineNews {
+export class WaitingLineUpdates {
   constructor(
     private readonly client: RequestClient,
     private readonly contacts: ContactStore,
@@ -30,8 +30,8 @@ export class LineNews {
    * @param link the sale's page; null: none is configured
    * @returns whether all were told; if not, a repeated call tells only the others
    */
-  async tell(news: SaleNews, link: string | null, stopping: AbortSignal): Promise<boolean> {
-    const { saleId } = news;
+  async tell(update: SaleUpdate, link: string | null, stopping: AbortSignal): Promise<boolean> {
+    const { saleId } = update;
     for (let after = ''; ;) {
       if (stopping.aborted) return false;
       const contacts = await this.contacts.page(after, contactsAtOnce);
@@ -47,7 +47,7 @@ export class LineNews {
       const waiting = new Set(answer.value.accountIds).difference(reminded);
       const letters = contacts
         .filter(({ accountId }) => waiting.has(accountId))
-        .map((one) => this.write(news, link, one));
+        .map((one) => this.write(update, link, one));
       for (const [channel, some] of Map.groupBy(letters, ({ accountId }) => this.channel.of(accountId))) {
         if (channel.isInstant) await channel.deliverAll(some, stopping);
         else await this.messages.keep(some.map((letter) => ({ ...letter, fate: 'pending' })));
@@ -55,9 +55,9 @@ export class LineNews {
     }
   }
 
-  private write(news: SaleNews, link: string | null, { accountId, ...reader }: Contact): News {
-    const { saleId, version, kind } = news;
-    const letter = saleLetterOf(news, reader, link);
+  private write(update: SaleUpdate, link: string | null, { accountId, ...reader }: Contact): BuyerUpdate {
+    const { saleId, version, kind } = update;
+    const letter = saleLetterOf(update, reader, link);
     const account = createHash('sha256').update(accountId).digest('base64url').slice(0, 22);
     const rid = `${saleId}.${version}.${account}`;
     return { rid, kind, accountId, language: reader.language, mail: null, version, letter, body: plainText(letter) };

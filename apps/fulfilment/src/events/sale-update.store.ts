@@ -25,7 +25,7 @@ export interface LiveSale {
 
 /** What merchants were told of their sales. Messages may come twice and in any order. */
 @Injectable()
-export class SaleNewsStore {
+export class SaleUpdateStore {
   constructor(private readonly database: Database) {}
 
   async follow(all: DeliveryOf<'fulfilment.follow-orders'>[]): Promise<void> {

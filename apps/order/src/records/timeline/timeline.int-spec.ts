@@ -1,6 +1,6 @@
 import { randomUUID } from 'node:crypto';
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
-import type { Actor, Answer, StoryView } from '@floodgate/contracts';
+import type { Actor, Answer, TimelineView } from '@floodgate/contracts';
 import { eventually } from '@floodgate/platform/testing';
 import { PaymentWebhookHandler } from '../../payment/race/payment-webhook-handler.js';
 import { OrderHarness, type Placed } from '../../support/order.harness.js';
@@ -30,7 +30,7 @@ const refund = (placed: Placed, changes: object = {}) =>
 
 function textsOf(answer: Answer<'tell-order'>): string[] {
   if (!answer.ok) throw new Error(answer.detail);
-  const { events }: StoryView = answer.value;
+  const { events }: TimelineView = answer.value;
   const times = events.flatMap(({ at: time }) => time ?? []);
   expect(times).toEqual(times.toSorted());
   return events.map(({ text }) => text);
@@ -44,7 +44,7 @@ async function paid(): Promise<Placed> {
   return placed;
 }
 
-describe('the story of a person', () => {
+describe('the timeline of a person', () => {
   it('tells an order from the reservation to the refund, each event with its reason', async () => {
     const placed = await paid();
     await refund(placed);

@@ -25,7 +25,7 @@ export async function waitlistSeed(scene: Scene): Promise<void> {
 }
 
 /** Creates an activity whose first session has ended, and has passed goods and vouchers on to the second. */
-export async function sessionStory(scene: Scene): Promise<void> {
+export async function sessionSeed(scene: Scene): Promise<void> {
   const items = [
     { skuId: 'session-goods', quota: 3 },
     { skuId: 'session-voucher', kind: 'voucher', quota: 3 },
@@ -47,7 +47,7 @@ export async function sessionStory(scene: Scene): Promise<void> {
 }
 
 /** Creates an item with three waves: two have come, and one is due in 2098. */
-export async function waveStory(scene: Scene): Promise<void> {
+export async function waveSeed(scene: Scene): Promise<void> {
   const opensAt = new Date(Date.now() - 1_000).toISOString();
   const times = [opensAt, new Date(Date.now() + 15_000).toISOString(), '2098-01-01T00:00:00.000Z'];
   const waves = times.map((at) => ({ at, units: 2 }));
@@ -57,7 +57,7 @@ export async function waveStory(scene: Scene): Promise<void> {
 }
 
 /** Creates the profile of a shop, and a copy of a sale. */
-export async function shopProfileStory(scene: Scene): Promise<void> {
+export async function shopProfileSeed(scene: Scene): Promise<void> {
   await scene.act('merchant', 'PUT', '/shop', { name: 'The test shop', accentColor: '#0a5c36' });
   const opensAt = '2098-01-01T00:00:00.000Z';
   const { saleId } = await Counter.open(scene, 'copied', [{}], { description: 'It comes again in 2098.' });

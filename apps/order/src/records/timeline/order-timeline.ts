@@ -45,12 +45,12 @@ const unpaid: Partial<Record<PaymentState, string>> = {
 };
 
 /** What happened to an order, in words, oldest first. */
-export function orderStory(
+export function orderTimeline(
   order: OrderRow,
   titleOf: (itemId: string) => string,
   payments: readonly PaymentFacts[],
   withdrawals: readonly Declared[],
-): View.StoryEvent[] {
+): View.TimelineEvent[] {
   const { saleId, rid: orderId, currency, amount, state, reason, payBy, paidAt } = order;
   const money = (minor: number): string => moneyText({ amount: minor, currency });
   const goods = (items: OrderRow['items']): string =>
@@ -58,7 +58,7 @@ export function orderStory(
   const told: [at: Date | null, text: string][] = [
     [order.reservedAt, `reserved ${goods(order.items)}`],
     [payBy && order.createdAt, `got the order of ${money(amount)}, to be paid by ${payBy && isoTime(payBy.getTime())}`],
-    ...payments.flatMap((payment) => paymentStory(payment, money)),
+    ...payments.flatMap((payment) => paymentTimeline(payment, money)),
     [paidAt, `the order was paid with ${money(amount)}`],
     [state === 'FULFILLED' ? order.updatedAt : null, 'the order was handed over'],
     ...withdrawals.flatMap(
@@ -80,7 +80,7 @@ export function orderStory(
 const why = ({ reason, paidAt }: Pick<OrderRow, 'reason' | 'paidAt'>): string =>
   reason === 'cancelled-by-buyer' && paidAt ? 'its money was refunded' : ends[reason ?? 'order-rejected'];
 
-function paymentStory(
+function paymentTimeline(
   { provider, state, pays, createdAt, updatedAt, refunds }: PaymentFacts,
   money: (minor: number) => string,
 ): [Date | null, string][] {

@@ -1,6 +1,6 @@
 import { expect, it } from '@jest/globals';
 import type { Order } from './order.js';
-import { storyOf } from './story.texts.js';
+import { timelineOf } from './timeline.texts.js';
 
 const at = (minute: number): string => `2026-11-27T10:${String(minute).padStart(2, '0')}:00.000Z`;
 const money = (amount: number) => ({ amount, currency: 'EUR' });
@@ -23,7 +23,7 @@ const order = {
 } as unknown as Order;
 
 it('the history of an order is told in words, oldest first', () => {
-  expect(storyOf(order, 'en').map(({ text }) => text)).toEqual([
+  expect(timelineOf(order, 'en').map(({ text }) => text)).toEqual([
     'Reserved 2 × Kettle, Cup',
     'Order of €49.90',
     'Started payment with stripe',
@@ -35,7 +35,7 @@ it('the history of an order is told in words, oldest first', () => {
     '€49.90 refunded to the buyer',
     'Ended, because staff refunded it',
   ]);
-  expect(storyOf(order, 'zh-CN')).toHaveLength(10);
+  expect(timelineOf(order, 'zh-CN')).toHaveLength(10);
 });
 
 it.each([
@@ -43,5 +43,7 @@ it.each([
   ['captured while the order was CLOSED', 'the payment came too late'],
 ])('a refund by the platform has its reason in words: %s', (reason, words) => {
   const refunds = [{ ...order.refunds[0]!, reason }];
-  expect(storyOf({ ...order, refunds }, 'en').map(({ text }) => text)).toContain(`Refund of €49.90 started: ${words}`);
+  expect(timelineOf({ ...order, refunds }, 'en').map(({ text }) => text)).toContain(
+    `Refund of €49.90 started: ${words}`,
+  );
 });

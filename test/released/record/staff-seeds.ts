@@ -1,9 +1,9 @@
 import { expectStatus } from '../../support/api.js';
-import { holdNew, release } from './order.stories.js';
+import { holdNew, release } from './order-seeds.js';
 import { never, type Scene } from './scene.js';
 
 /** Creates switches, blocked accounts, and messages to the team. */
-export async function settingStories(scene: Scene): Promise<void> {
+export async function settingSeeds(scene: Scene): Promise<void> {
   const { api, sql } = scene;
   await scene.act('operator', 'PUT', '/switches/streams.open-max', { value: 19_999 });
   await scene.act('operator', 'PUT', '/switches/streams.enabled', { value: false });
@@ -43,7 +43,7 @@ export async function settingStories(scene: Scene): Promise<void> {
 }
 
 /** Creates settlements with every result: equal, different, unknown, and running. */
-export async function settlementStories(scene: Scene): Promise<void> {
+export async function settlementSeeds(scene: Scene): Promise<void> {
   const { sql, sandbox, api } = scene;
   const compare = async (state: string): Promise<void> => {
     const found = await scene.act('auditor', 'GET', '/settlements/sandbox');
@@ -71,7 +71,7 @@ export async function settlementStories(scene: Scene): Promise<void> {
 }
 
 /** Creates rows of features that this platform does not use: another payment provider and a warehouse. */
-export async function outsideStories({ sql }: Scene): Promise<void> {
+export async function outsideSeeds({ sql }: Scene): Promise<void> {
   await sql.query(`
     INSERT INTO orders.stripe_session (payment_id, order_id, session_id) VALUES ('pay-by-card', 'card.order', 'cs_test_1');
     INSERT INTO orders.warehouse_block (operation_id, kind, sku_id, units, state, granted, done_at, next_attempt_at) VALUES
@@ -79,7 +79,7 @@ export async function outsideStories({ sql }: Scene): Promise<void> {
 }
 
 /** Creates runs for groups of dead letters: done, stopped, and waiting. */
-export async function letterRunStory(scene: Scene): Promise<void> {
+export async function deadLetterRunSeed(scene: Scene): Promise<void> {
   const saleId = await scene.sale('Groups of letters', [{}]);
   const run = async (action: string, state: string, more: object = {}): Promise<void> => {
     const [{ queue, error }] = (await scene.act('operator', 'GET', '/dead-letter-groups')).items;
