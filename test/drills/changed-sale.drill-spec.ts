@@ -106,13 +106,13 @@ describe('promise: every order is explained, also if the sale changes all the ti
   it(`seed ${seed}: ${buyers} buyers, random changes of every field, each service killed in turn`, async () => {
     expect(fields.filter((field) => !changes[field] && sampleInputs(allTerms[field]).length === 0)).toEqual([]);
     const { id: saleId, items } = await api.armedSale([{ quota: buyers }, { quota: buyers }]);
-    const told: { id: string; amount: number }[] = [];
+    const reported: { id: string; amount: number }[] = [];
     const bought = new AbortController();
     let started = 0;
     const buying = Promise.all(
       Array.from({ length: buyersAtOnce }, async () => {
         for (let nth = started++; nth < buyers; nth = started++)
-          told.push(await buy(saleId, items[nth % 2]!.id, nth % 5 !== 0));
+          reported.push(await buy(saleId, items[nth % 2]!.id, nth % 5 !== 0));
       }),
     ).finally(() => bought.abort());
     const changed = new Set<string>();
@@ -131,8 +131,8 @@ describe('promise: every order is explained, also if the sale changes all the ti
     })();
     const pidOf = (name: string): number => platform.run.services.find((service) => service.name === name)!.pid;
     for (const name of services) {
-      const goal = told.length + buyers / 10;
-      await Promise.race([buying, eventually(() => expect(told.length).toBeGreaterThanOrEqual(goal), patiently)]);
+      const goal = reported.length + buyers / 10;
+      await Promise.race([buying, eventually(() => expect(reported.length).toBeGreaterThanOrEqual(goal), patiently)]);
       const victim = pidOf(name);
       process.kill(victim, 'SIGKILL');
       await eventually(() => expect(pidOf(name)).not.toBe(victim), patiently);
@@ -147,7 +147,7 @@ describe('promise: every order is explained, also if the sale changes all the ti
       for (const { id, amount } of page.items) orders.set(id, amount.amount);
       cursor = page.nextCursor;
     }
-    expect(told.filter(({ id, amount }) => orders.get(id) !== amount)).toEqual([]);
+    expect(reported.filter(({ id, amount }) => orders.get(id) !== amount)).toEqual([]);
     const dir = path.join(folder, 'export');
     expect(await floodgate(platform.run, ['sale', 'export', saleId, '--out', dir])).toMatchObject({ exit: 0 });
     const verdict = await floodgate(platform.run, ['sale', 'verify', dir], { apart: true });

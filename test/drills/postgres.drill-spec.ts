@@ -59,7 +59,7 @@ describe('promise: a slow Postgres loses no accepted buyer, and the platform can
     const winners = await administer(async (client) => {
       await client.query('BEGIN');
       await client.query('LOCK TABLE orders.orders IN SHARE MODE');
-      const told = await Promise.all(['a', 'b', 'c'].map((key) => winner(sale, key)));
+      const reported = await Promise.all(['a', 'b', 'c'].map((key) => winner(sale, key)));
       // Wait until the order service waits for the lock.
       await eventually(async () => {
         const { rows } = await client.query(
@@ -70,10 +70,10 @@ describe('promise: a slow Postgres loses no accepted buyer, and the platform can
       for (const {
         buyer,
         told: { reservationId },
-      } of told)
+      } of reported)
         expect(await buyer.until(reservationId, ['QUEUED'])).toMatchObject({ state: 'QUEUED' });
       await client.query('ROLLBACK');
-      return told;
+      return reported;
     }, platform.run.postgres.url);
     await Promise.all(
       winners.map(({ buyer, told: { reservationId } }) => buyer.until(reservationId, ['ORDERED'], patiently.timeoutMs)),

@@ -5,7 +5,7 @@ import path from 'node:path';
 import pg from 'pg';
 import { loadScenario, type Scenario } from '../../tools/scenario/src/plan/scenario-file.js';
 import { play } from '../../tools/scenario/src/play.js';
-import { toldBuyers } from './faults/acts.js';
+import { notifiedBuyers } from './faults/acts.js';
 import { eventually } from '../support/eventually.js';
 import { startPlatform, type OwnPlatform } from '../support/platform.js';
 
@@ -112,9 +112,9 @@ describe('promise: the sale goes on while the broker is away', () => {
       expect(meanwhile.closed).toBeGreaterThan(0);
       // The events that waited in the outbox have arrived.
       await eventually(async () => {
-        const told = new Set(toldBuyers(platform.logDir, 'paid'));
+        const reported = new Set(notifiedBuyers(platform.logDir, 'paid'));
         const { rows } = await sql.query('SELECT rid FROM orders.orders WHERE paid_at IS NOT NULL');
-        expect(rows.filter(({ rid }) => !told.has(rid))).toEqual([]);
+        expect(rows.filter(({ rid }) => !reported.has(rid))).toEqual([]);
         expect((await sql.query('SELECT FROM orders.outbox')).rowCount).toBe(0);
       }, patiently);
     } catch (error) {

@@ -28,17 +28,17 @@ describe('promise: a sale in several lanes works like one with a single lane', (
   it('sells every unit exactly once, including the last one, whichever lane a buyer is in', async () => {
     const sale = await api.armedSale([{ quota: units }], { limits: { perAccount: 1 } });
     expect(await lanesOf(sale.id)).toBe(4);
-    const told: ApiAnswer[] = [];
+    const reported: ApiAnswer[] = [];
     await Promise.all(
       Array.from({ length: 50 }, async () => {
-        for (let turn = 0; turn < 10; turn++) told.push(await buy(api.buyer(), sale.id, sale.items[0]!.id));
+        for (let turn = 0; turn < 10; turn++) reported.push(await buy(api.buyer(), sale.id, sale.items[0]!.id));
       }),
     );
-    const won = told.filter(({ status }) => status === 202);
+    const won = reported.filter(({ status }) => status === 202);
     expect(won).toHaveLength(units);
     expect(new Set(won.map(({ body }) => body.number)).size).toBe(units);
     expect(
-      new Set(told.filter(({ status }) => status !== 202).map(({ body }) => `${body.code} ${body.remaining}`)),
+      new Set(reported.filter(({ status }) => status !== 202).map(({ body }) => `${body.code} ${body.remaining}`)),
     ).toEqual(new Set(['SOLD_OUT 0']));
     await eventually(async () =>
       expect(await api.audit(sale.id)).toMatchObject({

@@ -22,18 +22,18 @@ describe('promise: no unit is sold twice, and no accepted reservation is lost', 
         return { buyer, entryToken: await buyer.entryToken(sale.id) };
       }),
     );
-    const told: { buyer: string; key: string; answer: ApiAnswer }[] = [];
+    const reported: { buyer: string; key: string; answer: ApiAnswer }[] = [];
     await Promise.all(
       buyers.flatMap(({ buyer, entryToken }) =>
         [randomUUID(), randomUUID()].map(async (key) => {
           const answer = await buyer.reserve(sale.id, [{ itemId, quantity: 1 }], { key, entryToken });
-          told.push({ buyer: buyer.accountId, key, answer });
+          reported.push({ buyer: buyer.accountId, key, answer });
         }),
       ),
     );
 
-    const won = told.filter((one) => one.answer.status === 202);
-    const refused = told.filter((one) => one.answer.status !== 202);
+    const won = reported.filter((one) => one.answer.status === 202);
+    const refused = reported.filter((one) => one.answer.status !== 202);
     expect(won).toHaveLength(40);
     expect(new Set(won.map((one) => one.buyer)).size).toBe(40);
     expect(new Set(won.map((one) => one.answer.body.reservationId)).size).toBe(40);

@@ -19,7 +19,7 @@ describe('promise: the units of a raffle go to the lowest numbers, and nobody ca
   afterAll(() => platform?.stop());
 
   /** The first line of each message to a buyer. The platform has no mail server, so messages go to the log. */
-  const told = ({ accountId }: Buyer): string[] =>
+  const reported = ({ accountId }: Buyer): string[] =>
     readFileSync(path.join(platform.logDir, 'notification.log'), 'utf8')
       .split('\n')
       .filter((line) => line.includes(hashForLog(accountId)))
@@ -53,12 +53,12 @@ describe('promise: the units of a raffle go to the lowest numbers, and nobody ca
     expectStatus(202, await first.cancel(declined));
     await second.pay(await orderOf(second));
 
-    await eventually(() => expect(told(third)).toEqual(['You have not won yet']), patiently);
+    await eventually(() => expect(reported(third)).toEqual(['You have not won yet']), patiently);
     expectStatus(200, await api.admin('operator', 'POST', `/sales/${id}/close`));
     await eventually(async () => {
       expect((await entryOf(third, id)).state).toBe('LOST');
-      expect(told(third)).toEqual(['You have not won yet', 'The raffle is over']);
-      expect(told(second)).toContain('You won the raffle');
+      expect(reported(third)).toEqual(['You have not won yet', 'The raffle is over']);
+      expect(reported(second)).toContain('You won the raffle');
       expect(await api.audit(id)).toMatchObject({ verdict: 'clean', items: [{ sold: 1, held: 0, available: 0 }] });
     }, patiently);
   });

@@ -47,8 +47,8 @@ describe('promise: order, mail, receipt, events, export and report have the same
   const mailOf = (orderId: string, kind: string): Promise<string> =>
     eventually(() => {
       const lines = readFileSync(path.join(platform.logDir, 'notification.log'), 'utf8').split('\n');
-      const told = lines.filter((line) => line.includes(orderId)).flatMap((line) => JSON.parse(line).told ?? []);
-      const mail = told.find((one) => one.rid === orderId && one.kind.startsWith(kind));
+      const reported = lines.filter((line) => line.includes(orderId)).flatMap((line) => JSON.parse(line).told ?? []);
+      const mail = reported.find((one) => one.rid === orderId && one.kind.startsWith(kind));
       expect(mail).toBeDefined();
       return mail.body;
     });

@@ -47,8 +47,8 @@ export class SchemaWriter {
   /** A list item with the type and the description, and below it the fields that are shown in place. */
   item(label: string, given: Schema, about?: string): string[] {
     const schema = this.inPlace(given);
-    const told = new Set([about, ...this.descriptions(given)]);
-    const text = sentences(`${this.type(schema)}.`, ...told, schema['x-open'] && 'May change.');
+    const reported = new Set([about, ...this.descriptions(given)]);
+    const text = sentences(`${this.type(schema)}.`, ...reported, schema['x-open'] && 'May change.');
     return [`- ${label}: ${text}`, ...this.fields(schema).map((line) => `  ${line}`)];
   }
 

@@ -27,7 +27,7 @@ import { Settings } from './settings.js';
 import { StaffMailsModule } from './staff-mails/staff-mails.module.js';
 import { ChannelEntity } from './team/channel.entity.js';
 import { TeamModule } from './team/team.module.js';
-import { NotifyBuyerModule } from './tell-buyer/notify-buyer.module.js';
+import { NotifyBuyerModule } from './notify-buyer/notify-buyer.module.js';
 
 /** The connection options for the Postgres schema of this app. */
 export const postgres: Omit<PostgresOptions, 'url'> = {

@@ -79,9 +79,9 @@ function broken({ sale, copy, redis, seen }: MovedSale, settled: boolean): Broke
 function changes(state: MovedSale, has: (guard: TimesGuard) => boolean): Step<MovedSale>[] {
   const { sale, left } = state;
   const steps: Step<MovedSale>[] = [];
-  const announce = (after: MovedSale, moves: number, told: number | null): MovedSale => {
+  const announce = (after: MovedSale, moves: number, reported: number | null): MovedSale => {
     const version = sale.version + 1;
-    const message = { version, moves: told };
+    const message = { version, moves: reported };
     return {
       ...after,
       sale: { version, moves },

@@ -99,11 +99,11 @@ export const personalDataMutants: readonly Mutant[] = [
   {
     name: 'erased-buyer-is-told',
     guard: 'an event that was on its way makes no message to an erased buyer',
-    file: 'apps/notification/src/tell-buyer/buyer-data.controller.ts',
+    file: 'apps/notification/src/notify-buyer/buyer-data.controller.ts',
     find: '    await this.messages.noteErased(rids);\n',
     replace: '',
     test: {
-      path: 'apps/notification/src/tell-buyer/tell-buyer.consumer.int-spec.ts',
+      path: 'apps/notification/src/notify-buyer/notify-buyer.consumer.int-spec.ts',
       name: 'an erased buyer gets no message',
     },
   },

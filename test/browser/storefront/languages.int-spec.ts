@@ -20,17 +20,17 @@ describe("the languages of buyers' pages", () => {
   /** Opens a sale, and notes the files of texts that it loads and the languages that it chooses for mails. */
   async function open(look: Look, { query = '', made = scene(), broken = /^$/ }: Options = {}) {
     const { stored, answer } = fake(made, shopPage);
-    const [loaded, told]: [string[], string[]] = [[], []];
+    const [loaded, reported]: [string[], string[]] = [[], []];
     const noting: typeof answer = (route) => {
       const request = route.request();
       loaded.push(...(textFiles.exec(request.url())?.slice(1) ?? []));
       if (request.url().endsWith('/v1/me/messages')) {
         const { language, translation = language } = request.postDataJSON();
-        told.push(translation);
+        reported.push(translation);
       }
       return broken.test(request.url()) ? route.abort() : answer(route);
     };
-    return { page: await tabs.open({ stored, answer: noting }, `/${query}#/sale/S1`, look), loaded, told };
+    return { page: await tabs.open({ stored, answer: noting }, `/${query}#/sale/S1`, look), loaded, told: reported };
   }
   const shows = (page: Page, name: string): Promise<void> =>
     eventually(async () => expect(await page.getByRole('button', { name }).count()).toBe(1));

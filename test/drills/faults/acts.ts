@@ -11,7 +11,7 @@ const patiently = { timeoutMs: 60_000 };
 
 /** The orders whose buyers got a message of this kind. Without a mail server, the messages are in the log;
  * those of large batches only at the level `debug`. */
-export const toldBuyers = (logDir: string, kind: string): string[] =>
+export const notifiedBuyers = (logDir: string, kind: string): string[] =>
   [
     ...readFileSync(path.join(logDir, 'notification.log'), 'utf8').matchAll(
       new RegExp(`"rid":"([^"]+)","kind":"${kind}"`, 'g'),
@@ -39,7 +39,7 @@ export async function prepareActs(
     await buyer.until(id, ['ORDERED'], patiently.timeoutMs);
     return { buyer, id };
   }
-  const [seen, paid, cancelled, told] = await Promise.all([order(), order(), order(), order(), order(toPause)]);
+  const [seen, paid, cancelled, reported] = await Promise.all([order(), order(), order(), order(), order(toPause)]);
   const draft = () => api.admin('merchant', 'POST', '/sales', api.saleInput([{}]));
   const toArm: string = expectStatus(201, await draft()).id;
   expectStatus(200, await api.admin('merchant', 'POST', `/sales/${toArm}/submit`));
@@ -64,9 +64,9 @@ export async function prepareActs(
     letter: async () => {
       await sql.query(
         `UPDATE orders.orders SET pay_by = now() WHERE rid = $1 AND state = 'PENDING' AND pay_by > now()`,
-        [told.id],
+        [reported.id],
       );
-      expect(toldBuyers(logDir, 'closed')).toContain(told.id);
+      expect(notifiedBuyers(logDir, 'closed')).toContain(reported.id);
     },
     draft: async () => expectStatus(201, await draft()),
     list: async () => expectStatus(200, await api.admin('merchant', 'GET', '/orders?limit=10')),

@@ -30,8 +30,8 @@ export async function expectSellsOutThrough(platform: Platform, faults: readonly
   for (const fault of [...faults, () => undefined]) winners.push(...(await wave(api, sale, fault)));
 
   expect(winners).toHaveLength(quota);
-  const told = winners.map(({ rid, pays }) => `${rid} ${pays ? 'PAID' : 'PENDING'}`);
-  expect((await ordersOf(platform, sale)).toSorted()).toEqual(told.toSorted());
+  const reported = winners.map(({ rid, pays }) => `${rid} ${pays ? 'PAID' : 'PENDING'}`);
+  expect((await ordersOf(platform, sale)).toSorted()).toEqual(reported.toSorted());
   for (const { rid, again } of winners) expect(expectStatus(202, await again()).reservationId).toBe(rid);
   const sold = winners.filter(({ pays }) => pays).length;
   await expectClean(api, sale, { sold, held: quota - sold, available: 0, redisAvailable: 0 });

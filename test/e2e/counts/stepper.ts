@@ -50,7 +50,7 @@ export class Stepper {
   }
 
   async stopClock(): Promise<void> {
-    await this.tell(() => ({ do: 'stop-clock' }));
+    await this.notify(() => ({ do: 'stop-clock' }));
     await this.deliver();
   }
 
@@ -61,7 +61,7 @@ export class Stepper {
       const next = [...this.services.values()].map(({ nextMs }) => nextMs ?? untilMs);
       const toMs = Math.max(this.nowMs, Math.min(untilMs, ...next));
       this.nowMs = toMs;
-      await this.tell(() => ({ do: 'advance', toMs }));
+      await this.notify(() => ({ do: 'advance', toMs }));
       await this.deliver();
     } while (this.nowMs < untilMs);
   }
@@ -92,21 +92,21 @@ export class Stepper {
   }
 
   private async settle(): Promise<void> {
-    for (let ran = 1; ran > 0;) ran = (await this.tell(() => ({ do: 'flush' }))) + (await this.deliver());
+    for (let ran = 1; ran > 0;) ran = (await this.notify(() => ({ do: 'flush' }))) + (await this.deliver());
   }
 
   /** Delivers messages in rounds. A round begins when the broker has brought them all, so that their order is always the same. */
   private async deliver(): Promise<number> {
     for (let total = 0; ;) {
       while (this.inBroker !== 0) await once(this.reports, 'line');
-      const ran = await this.tell(({ held }) => (held > 0 ? { do: 'deliver', count: held } : null));
+      const ran = await this.notify(({ held }) => (held > 0 ? { do: 'deliver', count: held } : null));
       if (ran === 0) return total;
       total += ran;
     }
   }
 
   /** @returns the number of timers and messages that the services ran */
-  private async tell(orderFor: (service: Service) => Order | null): Promise<number> {
+  private async notify(orderFor: (service: Service) => Order | null): Promise<number> {
     const runs = [...this.services.values()].map((service) => {
       const order = orderFor(service);
       if (order === null) return Promise.resolve(0);

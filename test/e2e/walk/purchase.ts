@@ -66,10 +66,10 @@ export async function receiveOrder(
   hasWaited = true,
 ): Promise<Order> {
   const { caller, cast, records } = scene;
-  const told = await caller.read(cast.merchant, 'getStaffOrder', { at: [id] });
+  const reported = await caller.read(cast.merchant, 'getStaffOrder', { at: [id] });
   const known = records.orders.find((order) => order.id === id);
   if (known) return known;
-  const items = told.items.map(({ skuId, itemId, quantity, price }: any): Item => ({
+  const items = reported.items.map(({ skuId, itemId, quantity, price }: any): Item => ({
     product: records.products.find((product) => product.skuId === skuId)!,
     itemId,
     quantity,
@@ -80,7 +80,7 @@ export async function receiveOrder(
     writeOffsAsked: 0,
     missing: 0,
   }));
-  const session = records.sessions.find((one) => one.id === told.saleId)!;
+  const session = records.sessions.find((one) => one.id === reported.saleId)!;
   const offer = click && agreedOffer(scene, { session, items }, click, hasWaited);
   const order: Order = {
     name: `order ${records.orders.length + 1}`,
@@ -109,13 +109,13 @@ export async function receiveOrder(
     isAbandoned: false,
   };
   records.orders.push(order);
-  const charged = `${order.name} costs ${told.amount.amount} with a fee of ${told.shipping?.amount}, by the books ${priceOf(order)} with ${order.fee}`;
+  const charged = `${order.name} costs ${reported.amount.amount} with a fee of ${reported.shipping?.amount}, by the books ${priceOf(order)} with ${order.fee}`;
   demand(
-    told.amount.amount === priceOf(order) && (told.shipping?.amount ?? 0) === order.fee,
+    reported.amount.amount === priceOf(order) && (reported.shipping?.amount ?? 0) === order.fee,
     'an order costs its items and one fee',
     charged,
   );
-  if (told.state !== 'ORDERED' && !buyer.startsWith('partner:')) await learnOutcome(scene, order);
+  if (reported.state !== 'ORDERED' && !buyer.startsWith('partner:')) await learnOutcome(scene, order);
   return order;
 }
 

@@ -72,7 +72,7 @@ export async function runScripts(
   });
   if (!failed.signal.aborted) await eachOf(all, ({ outcome }) => outcome.prove());
   return {
-    timelines: all.filter(hasFailed).map(({ name, outcome }) => told(name, outcome)),
+    timelines: all.filter(hasFailed).map(({ name, outcome }) => reported(name, outcome)),
     reached: all.flatMap(({ outcome }) => outcome.reached),
   };
 }
@@ -110,9 +110,9 @@ async function eachOf<T>(values: readonly T[], work: (value: T) => Promise<void>
 const hasFailed = ({ outcome }: { outcome: Outcome }): boolean => outcome.faults.length > 0;
 
 const timelineOf = ({ seed, outcome }: Walked): string =>
-  told(`seed ${seed} (npm run walk -- --seed ${seed})`, outcome);
+  reported(`seed ${seed} (npm run walk -- --seed ${seed})`, outcome);
 
-function told(title: string, { timeline, faults }: Outcome): string {
+function reported(title: string, { timeline, faults }: Outcome): string {
   const lines = [...timeline, ...faults.map(({ message }) => `BROKEN: ${message}`)];
   return [title, ...lines.map((line) => `  ${line}`)].join('\n');
 }

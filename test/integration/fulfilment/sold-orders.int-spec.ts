@@ -301,17 +301,17 @@ it('an order can have several parcels, and is delivered with the last one', asyn
   expect(idsOf(await list({ delivery: 'shipped' }))).toContain(rid);
 
   // Each parcel on its way has a message. The one about the delivery comes with the last parcel.
-  const told = async (name: 'order.shipped' | 'order.delivered', expected: string[]) => {
+  const reported = async (name: 'order.shipped' | 'order.delivered', expected: string[]) => {
     await fulfilment.get(Database).query('UPDATE parcel SET tell_at = now() WHERE tell_at IS NOT NULL');
     await eventually(() => {
       const events = fulfilment.heard.flatMap((one) => (one.name === name ? one.body.orders : []));
       expect(events.map(({ parcel }) => parcel.trackingNumber)).toEqual(expected);
     });
   };
-  await told('order.shipped', ['T1']);
-  await told('order.delivered', []);
+  await reported('order.shipped', ['T1']);
+  await reported('order.delivered', []);
   expect(await move('delivered', {})).toEqual(['moved']);
-  await told('order.delivered', ['T1']);
+  await reported('order.delivered', ['T1']);
 });
 
 it('a purged sale leaves the list, and questions about it say so', async () => {

@@ -67,7 +67,7 @@ function play({ drawn, late, comes, paceAt }: Crowd): Map<number, number> {
   const joinsAtMs = Array.from({ length: late.count }, () => random() * late.within * 1_000).sort((a, b) => a - b);
   const calledAtMs: number[] = [0];
   const arrivals: number[] = [];
-  const told: { second: number; number: number; waitMs: number }[] = [];
+  const reported: { second: number; number: number; waitMs: number }[] = [];
   let counter = newCounter(opensAtMs - stepMs, paceAt(0));
   let [last, came, waiting] = [drawn, 0, 0];
   for (let ms = 0; calledAtMs.length <= drawn + late.count; ms += stepMs) {
@@ -99,12 +99,12 @@ function play({ drawn, late, comes, paceAt }: Crowd): Map<number, number> {
     if (looksAt.includes(ms / 1_000)) {
       const waitingLine = waitingLineOf(counter, last);
       for (let number = calledAtMs.length; number <= last; number += askedOneIn)
-        told.push({ second: ms / 1_000, number, waitMs: placeOf(waitingLine, number).waitMs! });
+        reported.push({ second: ms / 1_000, number, waitMs: placeOf(waitingLine, number).waitMs! });
     }
   }
   const shares = new Map<number, number>();
   for (const second of looksAt) {
-    const asked = told.filter((one) => one.second === second);
+    const asked = reported.filter((one) => one.second === second);
     const right = asked.filter(({ number, waitMs }) => {
       const realMs = calledAtMs[number]! - second * 1_000;
       return Math.abs(waitMs - realMs) <= realMs / 4;

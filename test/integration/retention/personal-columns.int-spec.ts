@@ -4,7 +4,7 @@ import { createDatabase } from '@floodgate/platform/testing';
 import { postgres as fulfilment } from '../../../apps/fulfilment/src/app.module.js';
 import { personalColumns as ofFulfilment } from '../../../apps/fulfilment/src/person/personal-columns.js';
 import { postgres as notification } from '../../../apps/notification/src/app.module.js';
-import { personalColumns as ofNotification } from '../../../apps/notification/src/tell-buyer/personal-columns.js';
+import { personalColumns as ofNotification } from '../../../apps/notification/src/notify-buyer/personal-columns.js';
 import { postgres as order } from '../../../apps/order/src/app.module.js';
 import { personalColumns as ofOrder } from '../../../apps/order/src/records/person/personal-columns.js';
 import { postgres as promotion } from '../../../apps/promotion/src/app.module.js';

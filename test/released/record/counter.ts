@@ -98,7 +98,7 @@ export class Counter {
   }
 
   /** Ends the five minutes in which a step can be undone, so the buyer is told. */
-  async tell({ id }: Ordered): Promise<void> {
+  async notify({ id }: Ordered): Promise<void> {
     await this.scene.sql.query('UPDATE fulfilment.parcel SET tell_at = now() WHERE rid = $1', [id]);
     await this.scene.untilFound('SELECT FROM fulfilment.parcel WHERE rid = $1 AND tell_at IS NULL', [id]);
   }

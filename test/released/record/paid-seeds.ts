@@ -14,9 +14,9 @@ export async function parcelSeeds(scene: Scene): Promise<void> {
   await shop.buy('to-ship', [2, 1]);
   await shop.buy('without-address', [1], null);
   await shop.parcel(await shop.buy('packed'), 'packed');
-  await shop.tell(await shop.parcel(await shop.buy('shipped', [2, 1]), 'shipped', 'T-1'));
+  await shop.notify(await shop.parcel(await shop.buy('shipped', [2, 1]), 'shipped', 'T-1'));
   await shop.parcel(await shop.buy('shipped-undoable'), 'shipped', 'T-2');
-  await shop.tell(await shop.parcel(await shop.buy('delivered'), 'delivered', 'T-3'));
+  await shop.notify(await shop.parcel(await shop.buy('delivered'), 'delivered', 'T-3'));
   const two = await shop.parcel(await shop.buy('two-parcels', [2, 1]), 'shipped', 'T-4', 'T-5');
   await shop.parcel(two, 'delivered', 'T-4');
   await shop.handOver(await shop.buy('handed-over', [2]));

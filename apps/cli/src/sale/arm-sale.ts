@@ -42,9 +42,9 @@ function forecast(sale: SaleView, preflight: PreflightView): Result {
   const failing = preflight.rows.filter(({ ok }) => !ok);
   const when = `ten minutes before it opens at ${sale.opensAt}`;
   if (failing.length === 0)
-    return told(sale, 'done', `is approved; it will be armed by itself ${when}`, checkWarnings(preflight));
+    return describeEnding(sale, 'done', `is approved; it will be armed by itself ${when}`, checkWarnings(preflight));
   const reasons = failing.map(({ check, detail }) => `${check}: ${detail}`);
-  return told(sale, 'refused', `is approved, but as it is now it will not be armed ${when}:`, [
+  return describeEnding(sale, 'refused', `is approved, but as it is now it will not be armed ${when}:`, [
     ...reasons,
     ...checkWarnings(preflight),
   ]);
@@ -52,14 +52,17 @@ function forecast(sale: SaleView, preflight: PreflightView): Result {
 
 function resultOf(sale: SaleView): Result {
   const { state, armError } = sale;
-  if (armed.includes(state)) return told(sale, 'done', `is ${state}`);
-  if (state !== 'APPROVED') return told(sale, 'refused', `is ${state}: only a submitted or approved sale can be armed`);
+  if (armed.includes(state)) return describeEnding(sale, 'done', `is ${state}`);
+  if (state !== 'APPROVED')
+    return describeEnding(sale, 'refused', `is ${state}: only a submitted or approved sale can be armed`);
   if (armError === null)
-    return told(sale, 'unknown', 'is approved and not armed yet: ask again, or give --wait more seconds');
-  return told(sale, 'refused', `is not armed: ${armError}`, ['It is tried again by itself once that is mended.']);
+    return describeEnding(sale, 'unknown', 'is approved and not armed yet: ask again, or give --wait more seconds');
+  return describeEnding(sale, 'refused', `is not armed: ${armError}`, [
+    'It is tried again by itself once that is mended.',
+  ]);
 }
 
-function told(sale: SaleView, ending: Ending, update: string, more: readonly string[] = []): Result {
+function describeEnding(sale: SaleView, ending: Ending, update: string, more: readonly string[] = []): Result {
   return { value: sale, lines: [`${sale.id} ${update}`, ...more], ending };
 }
 

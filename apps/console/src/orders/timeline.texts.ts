@@ -105,7 +105,7 @@ export function timelineOf(order: Order, language: Language): TimelineEvent[] {
   const t = words[language];
   const money = (value: Money): string => formatMoney(value, language);
   const hasVouchers = itemsOf(order).some(({ kind }) => kind === 'voucher');
-  const told: [at: string | null, text: string][] = [
+  const timeline: [at: string | null, text: string][] = [
     [order.reservedAt, t.reserved(itemsText(order, language))],
     [order.payBy && order.createdAt, t.ordered(money(order.amount))],
     ...order.payments.flatMap(({ provider, state, createdAt, updatedAt }): [string, string][] => [
@@ -136,7 +136,7 @@ export function timelineOf(order: Order, language: Language): TimelineEvent[] {
       t.ended[order.cause ?? ''] ?? t.ended[order.reason ?? 'order-rejected']!,
     ],
   ];
-  const events = told.flatMap(([at, text]) => (at ? [{ at, text }] : []));
+  const events = timeline.flatMap(([at, text]) => (at ? [{ at, text }] : []));
   // Several parcels are often packed together.
   return [...new Map(events.map((event) => [`${event.at} ${event.text}`, event])).values()].sort(
     (one, other) => Date.parse(one.at) - Date.parse(other.at),

@@ -30,13 +30,13 @@ export function UndoBar(): JSX.Element | null {
     if (back.length > 0) say(t.undone(back.length));
     setRefused(rows.filter(({ result }) => result === 'refused'));
   };
-  const tellAt = done && timeText(new Date(done.atMs + undoMs).toISOString(), language);
+  const notifyAt = done && timeText(new Date(done.atMs + undoMs).toISOString(), language);
   return (
     <>
       {done && (
         <div class="notice undo-bar" role="status">
           <span>
-            <b>{t.done[done.step](done.parcels.length)}</b> {done.step !== 'packed' && t.toldAt(tellAt!)}
+            <b>{t.done[done.step](done.parcels.length)}</b> {done.step !== 'packed' && t.toldAt(notifyAt!)}
           </span>
           <button aria-busy={isBusy} onClick={() => void undo()}>
             {t.undo}

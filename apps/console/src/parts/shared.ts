@@ -12,13 +12,13 @@ export class Shared<T> {
 
   set value(next: T) {
     this.current = next;
-    for (const tell of this.subscribers) tell(next);
+    for (const notify of this.subscribers) notify(next);
   }
 
   /** @returns stop */
-  subscribe(tell: (value: T) => void): () => void {
-    this.subscribers.add(tell);
-    return () => void this.subscribers.delete(tell);
+  subscribe(notify: (value: T) => void): () => void {
+    this.subscribers.add(notify);
+    return () => void this.subscribers.delete(notify);
   }
 }
 

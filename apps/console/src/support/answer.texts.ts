@@ -179,10 +179,10 @@ export function answerWithoutOrder(events: Timeline['events'], sale: string, rea
   // In a raffle, the number explains the result, and not the time at which a product sold out.
   const entry = events.find(({ raffleEntry }) => raffleEntry)?.raffleEntry;
   if (entry) return letter([t.noOrder(sale), t.entered(entry)], null, reader);
-  const told = events.flatMap(({ at, about }) => {
+  const reported = events.flatMap(({ at, about }) => {
     if (about?.kind === 'line') return [t.line(about.number ?? 0)];
     if (about?.kind === 'sold-out' && at) return [t.soldOut(about.title ?? '', time(at))];
     return about?.kind === 'never-sold-out' ? [t.neverSoldOut(about.title ?? '')] : [];
   });
-  return letter([t.noOrder(sale), ...told], null, reader);
+  return letter([t.noOrder(sale), ...reported], null, reader);
 }

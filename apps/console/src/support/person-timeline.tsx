@@ -177,17 +177,19 @@ function SaleChoice({
   const t = useSupportTexts();
   const { value: sales } = useAnswer('listAdminSales', { query: { brief: true, limit: 100 } });
   const saleId = place.query['saleId'] ?? '';
-  const told = timeline.events.filter(({ orderId, about, raffleEntry }) => orderId === null && (about ?? raffleEntry));
+  const entries = timeline.events.filter(
+    ({ orderId, about, raffleEntry }) => orderId === null && (about ?? raffleEntry),
+  );
   const title = sales?.items.find(({ id }) => id === saleId)?.title ?? saleId;
   const titles = (sales?.items ?? []).map((sale) => [sale.id, sale.title] as const);
   const choose = (id: string): void => place.go([timeline.accountId], { saleId: id });
   return (
     <section class={`card case ${isNeeded ? 'needed' : ''}`}>
       <Select label={t.whichSale} options={[['', t.chooseSale], ...titles]} value={saleId} onChoose={choose} />
-      {saleId && told.length > 0 && (
+      {saleId && entries.length > 0 && (
         <div class="told">
           <ul>
-            {told.map(({ at, about, raffleEntry }, index) => (
+            {entries.map(({ at, about, raffleEntry }, index) => (
               <li key={index}>
                 {at && <Time iso={at} withSeconds />} {about && explained(t.explained, about)}
                 {raffleEntry && t.entered(raffleEntry)}

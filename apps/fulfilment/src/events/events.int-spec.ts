@@ -233,7 +233,7 @@ it('a raffle is drawn once, and its units that pass on are no news', async () =>
   await at.get(Jobs).run('watch-sales');
   await publish('raffle.drawn', { saleId });
   await expectTypes(after, ['sale.opened', 'sale.drawn']);
-  await at.get(SaleUpdateStore).tellDraw(saleId);
+  await at.get(SaleUpdateStore).publishDraw(saleId);
   await publish('sale.changed', { saleId, version: 5, state: 'ENDED' });
   await expectTypes(after, ['sale.opened', 'sale.drawn', 'sale.ended']);
   expect((await page(after)).items[1]!.data).toMatchObject({ id: saleId, mode: 'lottery' });

@@ -9,6 +9,6 @@ export class NoteDrawConsumer {
 
   @Consume('fulfilment.note-draw')
   async note(messages: DeliveryOf<'fulfilment.note-draw'>[]): Promise<void> {
-    for (const { body } of messages) await this.sales.tellDraw(body.saleId);
+    for (const { body } of messages) await this.sales.publishDraw(body.saleId);
   }
 }

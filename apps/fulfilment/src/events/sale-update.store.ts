@@ -34,16 +34,16 @@ export class SaleUpdateStore {
       if (name === 'sale.approved') await this.note(body);
       else if (name === 'sale.changed') await this.noteChange(body);
       else if (name === 'sale.purged') await this.forget(body.saleId);
-      else if (name === 'refund.wanted') await this.tellOrders(name, body);
+      else if (name === 'refund.wanted') await this.publishOrders(name, body);
       else if (name === 'order.changed') {
         const orders = body.orders.filter(({ byBuyerWithdrawal }) => byBuyerWithdrawal);
-        if (orders.length > 0) await this.tellOrders('order.buyer-withdrew', { ...body, orders });
+        if (orders.length > 0) await this.publishOrders('order.buyer-withdrew', { ...body, orders });
       }
     }
   }
 
   /** Stores an approved sale. @param toldState the state that is no news; empty: each is */
-  async note(sale: SaleDocument, toldState = ''): Promise<void> {
+  async note(sale: SaleDocument, notifiedState = ''): Promise<void> {
     const { saleId, merchantId, lanes, version, state, opensAtMs, closesAtMs } = sale;
     await this.database.query('INSERT INTO merchant (merchant_id) VALUES ($1) ON CONFLICT DO NOTHING', [merchantId]);
     await this.database.query(
@@ -54,7 +54,7 @@ export class SaleUpdateStore {
          version = greatest(s.version, excluded.version), state = CASE WHEN s.version < excluded.version THEN excluded.state ELSE s.state END,
          opens_at = CASE WHEN s.version < excluded.version THEN excluded.opens_at ELSE coalesce(s.opens_at, excluded.opens_at) END,
          closes_at = CASE WHEN s.version < excluded.version THEN excluded.closes_at ELSE coalesce(s.closes_at, excluded.closes_at) END`,
-      [saleId, merchantId, lanes, version, state, opensAtMs, closesAtMs, toldState, sale.mode],
+      [saleId, merchantId, lanes, version, state, opensAtMs, closesAtMs, notifiedState, sale.mode],
     );
   }
 
@@ -68,7 +68,7 @@ export class SaleUpdateStore {
     );
   }
 
-  private async tellOrders(type: EventType, { saleId, orders }: MessageBody<'order.changed'>): Promise<void> {
+  private async publishOrders(type: EventType, { saleId, orders }: MessageBody<'order.changed'>): Promise<void> {
     await this.database.query(
       `INSERT INTO new_event (merchant_no, type, subject) SELECT merchant_no, $3, unnest($2::text[]) FROM sold_sale WHERE sale_id = $1`,
       [saleId, texts(orders.map(({ rid }) => rid)), type],
@@ -94,7 +94,7 @@ export class SaleUpdateStore {
   }
 
   /** Writes an event, unless another instance has written it. */
-  async tell({ saleId, version, toldVersion, toldState }: LiveSale, state: string, type: EventType): Promise<void> {
+  async notify({ saleId, version, toldVersion, toldState }: LiveSale, state: string, type: EventType): Promise<void> {
     await this.database.query(
       `WITH told AS (
          UPDATE sale_news SET told_version = $2, told_state = $3 WHERE sale_id = $1 AND told_version = $4 AND told_state = $5 RETURNING merchant_no
@@ -104,7 +104,7 @@ export class SaleUpdateStore {
   }
 
   /** Writes the event of a raffle's draw, once. */
-  async tellDraw(saleId: string): Promise<void> {
+  async publishDraw(saleId: string): Promise<void> {
     await this.database.query(
       `WITH told AS (
          UPDATE sale_news SET told_draw = true WHERE sale_id = $1 AND NOT told_draw AND merchant_no IS NOT NULL RETURNING merchant_no
@@ -114,7 +114,7 @@ export class SaleUpdateStore {
   }
 
   /** Writes an event for each item that was sold out or came back since the last reading. Ignores older readings. */
-  async tellStock(saleId: string, soldOut: readonly string[], readAtMs: number): Promise<void> {
+  async publishStock(saleId: string, soldOut: readonly string[], readAtMs: number): Promise<void> {
     await this.database.query(
       `WITH before AS (SELECT merchant_no, sold_out FROM sale_news WHERE sale_id = $1 AND read_at_ms < $3 FOR UPDATE),
          changed AS (UPDATE sale_news s SET sold_out = $2::text[], read_at_ms = $3 FROM before WHERE s.sale_id = $1)

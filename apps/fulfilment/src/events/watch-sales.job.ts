@@ -44,7 +44,7 @@ export class WatchSalesJob {
     for (const sale of live) {
       const state = saleStateAt(sale, nowMs);
       if (state !== sale.toldState || sale.version > sale.toldVersion)
-        await this.sales.tell(sale, state, (state !== sale.toldState && types[state]) || 'sale.changed');
+        await this.sales.notify(sale, state, (state !== sale.toldState && types[state]) || 'sale.changed');
     }
     const open = live.filter((sale) => saleStateAt(sale, nowMs) === 'OPEN');
     // The units of a raffle pass from one number to the next, and nobody can buy them in between.
@@ -74,9 +74,9 @@ export class WatchSalesJob {
       // While a lane is loaded, nothing is known of its units.
       if (lanes.length < sale.lanes || lanes.some(({ selling }) => !selling)) continue;
       const soldOut = soldOutIn(lanes);
-      const told = new Set(sale.soldOut);
-      if (soldOut.length !== told.size || soldOut.some((itemId) => !told.has(itemId)))
-        await this.sales.tellStock(sale.saleId, soldOut, Math.min(...lanes.map(({ atMs }) => atMs)));
+      const notified = new Set(sale.soldOut);
+      if (soldOut.length !== notified.size || soldOut.some((itemId) => !notified.has(itemId)))
+        await this.sales.publishStock(sale.saleId, soldOut, Math.min(...lanes.map(({ atMs }) => atMs)));
     }
   }
 }

@@ -18,7 +18,7 @@ export interface DeliveredOrder {
 }
 
 /** A parcel whose buyer is told of its last step. */
-export interface ToldParcel {
+export interface NotifiedParcel {
   rid: string;
   parcel: Parcel;
 }
@@ -105,7 +105,7 @@ export class ParcelStore {
   }
 
   /** Orders whose buyers are to be told now. */
-  async toTell(limit: number): Promise<string[]> {
+  async toNotify(limit: number): Promise<string[]> {
     const rows = await this.database.query<{ rid: string }>(
       'SELECT rid FROM parcel WHERE tell_at <= clock_timestamp() ORDER BY tell_at LIMIT $1',
       [limit],
@@ -114,8 +114,8 @@ export class ParcelStore {
   }
 
   /** Notes that the buyers are told, which ends the time for an undo. Returns the parcels about which no other instance tells them. */
-  noteTold(tx: Transaction, rids: readonly string[]): Promise<ToldParcel[]> {
-    return tx.query<ToldParcel>(
+  markNotified(tx: Transaction, rids: readonly string[]): Promise<NotifiedParcel[]> {
+    return tx.query<NotifiedParcel>(
       `UPDATE parcel SET tell_at = NULL, parcel = parcel || '{"tellAt": null, "before": null}'
        WHERE rid = ANY ($1::text[]) AND tell_at <= clock_timestamp() RETURNING rid, parcel`,
       [texts(rids)],
@@ -124,6 +124,6 @@ export class ParcelStore {
 }
 
 const viewOf = ({ number, parcel }: { number: number; parcel: Parcel }): ParcelView => {
-  const { tellAt: _tellAt, before: _before, ...view } = parcel;
+  const { tellAt: _notifyAt, before: _before, ...view } = parcel;
   return { number, ...view };
 };

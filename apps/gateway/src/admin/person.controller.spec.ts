@@ -14,11 +14,11 @@ beforeAll(async () => {
 afterAll(() => gateway.close());
 
 it('tells what happened to a person with the language of the messages, and without it while that is unknown', async () => {
-  const tell = async () =>
+  const timelineOf = async () =>
     (await callOperation(gateway.app, 'tellPerson', { path: { accountId: 'ann' }, headers: bearer('s', 'support') }))
       .json;
-  expect(await tell()).toEqual({ accountId: 'ann', events: [] });
+  expect(await timelineOf()).toEqual({ accountId: 'ann', events: [] });
   const settings = { language: 'zh-CN', timeZone: 'Asia/Shanghai' } as const;
   client.on('get-message-settings', () => ({ ok: true, value: settings }));
-  expect(await tell()).toEqual({ accountId: 'ann', events: [], ...settings });
+  expect(await timelineOf()).toEqual({ accountId: 'ann', events: [], ...settings });
 });

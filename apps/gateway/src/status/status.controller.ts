@@ -58,9 +58,9 @@ export class StatusController {
       return { ok: true, value: { ...explained.value, ...(await this.waitingLineOf(rid, actor.accountId)) } };
     if (explained.code !== 'NOT_FOUND') return explained;
     if (hasRight(actor, 'see')) {
-      const told = await this.explainToStaff(rid, actor);
+      const reported = await this.explainToStaff(rid, actor);
       // Staff who also buy may ask about their own reservation, which has no order yet.
-      if (told.ok || told.code !== 'NOT_FOUND' || !hasRight(actor, 'buy')) return told;
+      if (reported.ok || reported.code !== 'NOT_FOUND' || !hasRight(actor, 'buy')) return reported;
     }
     const held = await this.reader.findHeld(rid, actor.accountId);
     // The order does not exist yet, so the ledger has no entries.
@@ -71,9 +71,9 @@ export class StatusController {
 
   /** Staff also read in words what happened to the order. */
   private async explainToStaff(rid: string, actor: Actor): Promise<Answer> {
-    const told = await this.services.ask('tell-order', { actor, rid });
-    if (!told.ok) return told;
-    const { accountId, events } = told.value;
+    const reported = await this.services.ask('tell-order', { actor, rid });
+    if (!reported.ok) return reported;
+    const { accountId, events } = reported.value;
     const explained = await this.services.ask('explain-reservation', { rid, accountId });
     if (!explained.ok) return explained;
     const line = await this.waitingLineOf(rid, accountId);

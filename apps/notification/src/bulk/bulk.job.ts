@@ -3,7 +3,7 @@ import { Injectable } from '@nestjs/common';
 import { RaffleMailer } from '../raffle/raffle.mailer.js';
 import { ReminderMailer } from '../remind/reminder.mailer.js';
 import { ReminderQueue } from '../remind/reminder.queue.js';
-import { MessageMailer } from '../tell-buyer/message.mailer.js';
+import { MessageMailer } from '../notify-buyer/message.mailer.js';
 import type { MailQueue } from '../delivery/mail-queue.js';
 import { MailDispatcher } from '../delivery/mail.dispatcher.js';
 

@@ -2,7 +2,7 @@ import { Module } from '@nestjs/common';
 import { DeliveryModule } from '../delivery/delivery.module.js';
 import { RaffleModule } from '../raffle/raffle.module.js';
 import { ReminderModule } from '../remind/reminder.module.js';
-import { NotifyBuyerModule } from '../tell-buyer/notify-buyer.module.js';
+import { NotifyBuyerModule } from '../notify-buyer/notify-buyer.module.js';
 import { BulkJob } from './bulk.job.js';
 
 /** Sends the mails that go to many buyers, the most urgent list first. */

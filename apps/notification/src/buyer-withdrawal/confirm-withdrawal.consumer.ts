@@ -32,8 +32,8 @@ export class ConfirmWithdrawalConsumer {
     const sale = (await this.offers.salesOf([{ saleId, rid }], { isForLog: channel.isInstant })).get(rid);
     const reader = (await this.contacts.settingsOf([accountId])).get(accountId) ?? this.settings.reader;
     // An instant channel is a log, and the reason is personal.
-    const told = channel.isInstant ? { ...withdrawal, reason: null } : withdrawal;
-    const letter = confirmationOf({ saleId, order, withdrawal: told }, sale, reader, this.settings.orderLink);
+    const notified = channel.isInstant ? { ...withdrawal, reason: null } : withdrawal;
+    const letter = confirmationOf({ saleId, order, withdrawal: notified }, sale, reader, this.settings.orderLink);
     const update: BuyerUpdate = {
       ...{ rid, accountId, language: reader.language, mail: null, letter, body: plainText(letter) },
       kind: `buyer-withdrew ${withdrawal.number}`,

@@ -26,9 +26,9 @@ it('logs the texts of a few messages, and the number of many, but never an accou
     await channel.deliverAll([...messages(30, 'created'), ...messages(1, 'closed')]);
     const lines = write.mock.calls.map(([line]) => line);
     expect(lines.join('')).not.toContain('ann@shop');
-    const told = [{ rid: 'paid-0', kind: 'paid', account: hashForLog('ann@shop.example'), body: 'Pay soon.' }];
+    const notified = [{ rid: 'paid-0', kind: 'paid', account: hashForLog('ann@shop.example'), body: 'Pay soon.' }];
     expect(lines.map((line) => JSON.parse(line) as object)).toMatchObject([
-      { msg: 'a buyer was told', told },
+      { msg: 'a buyer was told', told: notified },
       { msg: '31 buyers were told', kinds: { created: 30, closed: 1 } },
     ]);
     expect(lines[1]!.length).toBeLessThan(300);

@@ -18,13 +18,13 @@ export class LogChannel extends Channel {
 
   override async deliverAll(messages: readonly BuyerMessage[]): Promise<void> {
     if (messages.length === 0 || this.countOnly(messages)) return;
-    const told = messages.map(({ rid, kind, accountId, body }) => ({
+    const notified = messages.map(({ rid, kind, accountId, body }) => ({
       rid,
       kind,
       account: hashForLog(accountId),
       body,
     }));
-    this.logger.info({ told }, textOf(messages));
+    this.logger.info({ told: notified }, textOf(messages));
   }
 
   override countOnly(messages: readonly Pick<BuyerMessage, 'kind'>[]): boolean {

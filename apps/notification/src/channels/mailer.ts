@@ -94,7 +94,7 @@ export class Mailer implements OnApplicationShutdown {
   }
 
   /** @param url `mailto:` with one mailbox */
-  async tell(url: string, { title, lines, link }: TeamMessage): Promise<Sent> {
+  async notify(url: string, { title, lines, link }: TeamMessage): Promise<Sent> {
     try {
       const text = [...lines, ...(link === null ? [] : ['', link])].join('\n');
       await this.send({

@@ -9,7 +9,7 @@ import { mailOptions } from '../config.js';
 import { MailServer } from '../support/mail.server.js';
 import { outageReplies, recipientReplies } from '../support/smtp-refusals.js';
 import { BuyerMessageStore } from './buyer-message.store.js';
-import { DeliverJob } from '../tell-buyer/deliver.job.js';
+import { DeliverJob } from '../notify-buyer/deliver.job.js';
 import type { Letter } from '../templates/letter.js';
 import { MailHistoryStore } from '../staff-mails/mail-history.store.js';
 import { BulkJob } from '../bulk/bulk.job.js';

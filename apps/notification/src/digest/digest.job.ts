@@ -34,25 +34,25 @@ export class DigestJob {
     const over = sale.closesAtMs <= sale.nowMs || ['ENDED', 'WITHDRAWN', 'REJECTED'].includes(sale.state);
     if (over && (!hasChannel || !opened || sale.state === 'REJECTED')) return this.digests.drop(sale.saleId);
     if (!hasChannel) return;
-    if (over) return this.tell(sale, 'end', ['end'], remaining);
+    if (over) return this.notify(sale, 'end', ['end'], remaining);
     const changed = sale.stockChanges === 0 ? [] : [`stock-${sale.stockChanges}`];
     const isNew = ([key]: string[]): boolean => key !== undefined && !sale.sent.includes(key);
-    if (isNew(['opening'])) await this.tell(sale, 'opening', ['opening', ...changed], null);
-    else if (isNew(changed)) await this.tell(sale, 'stock', changed, remaining);
+    if (isNew(['opening'])) await this.notify(sale, 'opening', ['opening', ...changed], null);
+    else if (isNew(changed)) await this.notify(sale, 'stock', changed, remaining);
     // With more stock, a sale can sell out again.
     const soldOut = ['sold-out', ...changed].join('-');
     if (remaining === 0 && !sale.releasesMore && isNew([soldOut]))
-      await this.tell(sale, 'sold-out', [soldOut], remaining);
+      await this.notify(sale, 'sold-out', [soldOut], remaining);
     const turn = `figures-${Math.floor((sale.nowMs - sale.opensAtMs) / this.settings.digestEveryMs)}`;
     if (turn !== 'figures-0' && !sale.takesEntries && isNew([turn]))
-      await this.tell(sale, 'figures', [turn], remaining);
+      await this.notify(sale, 'figures', [turn], remaining);
   }
 
   /** If the figures are not available, the next run tries again. The digest at the opening contains no figures. */
-  private async tell(sale: DueSale, occasion: Occasion, keys: string[], remaining: number | null): Promise<void> {
+  private async notify(sale: DueSale, occasion: Occasion, keys: string[], remaining: number | null): Promise<void> {
     const figures: Figures | null = occasion === 'opening' ? null : await this.figures.read(sale.saleId, remaining);
     if (occasion !== 'opening' && figures === null) return;
     const link = this.settings.saleLink?.replaceAll('{saleId}', sale.saleId) ?? null;
-    await this.digests.tell(sale.saleId, keys, digestOf(sale, occasion, keys[0]!, figures, link), occasion === 'end');
+    await this.digests.notify(sale.saleId, keys, digestOf(sale, occasion, keys[0]!, figures, link), occasion === 'end');
   }
 }

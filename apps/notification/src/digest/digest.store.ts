@@ -36,7 +36,7 @@ export class DigestStore {
    * @param keys the first names this digest; the others name digests that it makes unnecessary
    * @param last no more digests of this sale will follow
    */
-  async tell(saleId: string, keys: readonly string[], update: TeamUpdate, last: boolean): Promise<void> {
+  async notify(saleId: string, keys: readonly string[], update: TeamUpdate, last: boolean): Promise<void> {
     await this.database.transaction(async (tx) => {
       const added = await tx.query<{ occasion: string }>(
         'INSERT INTO digest (sale_id, occasion) SELECT $1, unnest($2::text[]) ON CONFLICT DO NOTHING RETURNING occasion',

@@ -72,7 +72,7 @@ const change = (saleId: string, version: number, changes: Partial<MessageBody<'s
     ...changes,
   });
 /** Waits until this version has arrived, and everybody was told about it. */
-const told = (saleId: string, version: number) =>
+const notified = (saleId: string, version: number) =>
   eventually(async () =>
     expect(await query('SELECT version, moved_in FROM digest_sale WHERE sale_id = $1', saleId)).toEqual([
       { version, moved_in: null },
@@ -89,11 +89,11 @@ describe('a sale that is moved', () => {
   it('is one correction for the team and for each buyer in the line, in the language and time zone of the buyer', async () => {
     const saleId = newId();
     await change(saleId, 3);
-    await told(saleId, 3);
+    await notified(saleId, 3);
     expect(await teamUpdates(saleId)).toEqual([]);
     await change(saleId, 4, { opensAtMs: opensAtMs + hourMs / 2 });
     await change(saleId, 5, { opensAtMs: opensAtMs + hourMs / 2, reworded: true });
-    await told(saleId, 5);
+    await notified(saleId, 5);
     const lines = ['opens 2099-12-24T18:30:00.000Z, not 2099-12-24T18:00:00.000Z'];
     expect(await teamUpdates(saleId)).toEqual([{ title: 'TIME CHANGED: Ten phones', lines }]);
     await eventually(() => expect(mailsOf(saleId)).toHaveLength(2));
@@ -105,7 +105,7 @@ describe('a sale that is moved', () => {
       'UPDATE digest_sale SET moved_in = 4, told_opens_at = to_timestamp(0), told_closes_at = closes_at WHERE sale_id = $1',
       saleId,
     );
-    await told(saleId, 5);
+    await notified(saleId, 5);
     expect(await teamUpdates(saleId)).toHaveLength(1);
     expect(await query('SELECT FROM buyer_message WHERE rid LIKE $1', `${saleId}.%`)).toHaveLength(2);
   });
@@ -113,9 +113,9 @@ describe('a sale that is moved', () => {
   it('to another end is news only for the team, because buyers know the end only from the pages', async () => {
     const saleId = newId();
     await change(saleId, 3);
-    await told(saleId, 3);
+    await notified(saleId, 3);
     await change(saleId, 4, { closesAtMs: closesAtMs + hourMs });
-    await told(saleId, 4);
+    await notified(saleId, 4);
     expect(await teamUpdates(saleId)).toMatchObject([
       { lines: [expect.stringMatching(/^ends .*21:00.*, not .*20:00/)] },
     ]);
@@ -125,9 +125,9 @@ describe('a sale that is moved', () => {
   it('or called off before its opening is news for the same people', async () => {
     const saleId = newId();
     await change(saleId, 3);
-    await told(saleId, 3);
+    await notified(saleId, 3);
     await change(saleId, 4, { state: 'WITHDRAWN', neverOpened: true });
-    await told(saleId, 4);
+    await notified(saleId, 4);
     expect(await teamUpdates(saleId)).toEqual([{ title: 'WITHDRAWN: Ten phones', lines: ['it will not open'] }]);
     await eventually(() => expect(mailsOf(saleId).map(({ kind }) => kind)).toEqual(['called-off', 'called-off']));
     expect(await service.client.ask('find-buyer-contact', { accountId: 'ann' })).toMatchObject({

@@ -24,13 +24,13 @@ export class MovedSaleJob {
   async run(stopping: AbortSignal): Promise<void> {
     for (const sale of await this.sales.due()) {
       if (stopping.aborted) return;
-      if (!(await this.tell(sale, stopping))) continue;
+      if (!(await this.notify(sale, stopping))) continue;
       await this.sales.finish(sale);
     }
   }
 
   /** @returns whether everybody was told */
-  private async tell(sale: MovedSale, stopping: AbortSignal): Promise<boolean> {
+  private async notify(sale: MovedSale, stopping: AbortSignal): Promise<boolean> {
     const { saleId, movedIn, state, opensAtMs, closesAtMs, toldOpensAtMs, toldClosesAtMs, nowMs } = sale;
     const isCalledOff = state === 'WITHDRAWN';
     const lines = isCalledOff
@@ -49,7 +49,7 @@ export class MovedSaleJob {
     if ((!isCalledOff && opensAtMs === toldOpensAtMs) || Math.max(opensAtMs, toldOpensAtMs) <= nowMs) return true;
     const kind = isCalledOff ? 'called-off' : 'moved';
     const link = this.settings.reminders?.saleLink.replaceAll('{saleId}', saleId) ?? null;
-    return this.line.tell({ saleId, version: movedIn, title, kind, opensAtMs, toldOpensAtMs }, link, stopping);
+    return this.line.notify({ saleId, version: movedIn, title, kind, opensAtMs, toldOpensAtMs }, link, stopping);
   }
 
   private async titleOf(saleId: string): Promise<string> {

@@ -30,7 +30,7 @@ export class WaitingLineUpdates {
    * @param link the sale's page; null: none is configured
    * @returns whether all were told; if not, a repeated call tells only the others
    */
-  async tell(update: SaleUpdate, link: string | null, stopping: AbortSignal): Promise<boolean> {
+  async notify(update: SaleUpdate, link: string | null, stopping: AbortSignal): Promise<boolean> {
     const { saleId } = update;
     for (let after = ''; ;) {
       if (stopping.aborted) return false;
@@ -43,7 +43,7 @@ export class WaitingLineUpdates {
         throw new InfrastructureError(`the buyers who wait for the sale ${saleId} are not known: ${answer.detail}`);
       if (answer.value.accountIds === null) return true; // The sale has no line.
       // Buyers who have had a reminder get its correction instead.
-      const reminded = await this.reminders.toldAmong(saleId, answer.value.accountIds);
+      const reminded = await this.reminders.notifiedAmong(saleId, answer.value.accountIds);
       const waiting = new Set(answer.value.accountIds).difference(reminded);
       const letters = contacts
         .filter(({ accountId }) => waiting.has(accountId))

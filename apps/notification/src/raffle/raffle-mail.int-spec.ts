@@ -19,9 +19,9 @@ import { SaleStore } from '../sale/sale.store.js';
 import { Settings } from '../settings.js';
 import { FakeOrders } from '../support/fake.orders.js';
 import { MailServer } from '../support/mail.server.js';
-import { DeliverJob } from '../tell-buyer/deliver.job.js';
+import { DeliverJob } from '../notify-buyer/deliver.job.js';
 import { RaffleMailQueue } from './raffle-mail.queue.js';
-import { TellEntrantsConsumer } from './tell-entrants.consumer.js';
+import { NotifyEntrantsConsumer } from './notify-entrants.consumer.js';
 
 const saleId = 'Raffle1';
 const itemId = `${saleId}-1`;
@@ -88,8 +88,8 @@ function resultsOf(step: Results['step'], names: string[], more: Partial<Results
   return { saleId, step, entries: 5_000, losers, ...more };
 }
 
-const announce = (body: Results, consumer = service.get(TellEntrantsConsumer)) =>
-  consumer.tell([{ name: 'raffle.results', body } as DeliveryOf<'notification.tell-entrants'>]);
+const announce = (body: Results, consumer = service.get(NotifyEntrantsConsumer)) =>
+  consumer.notify([{ name: 'raffle.results', body } as DeliveryOf<'notification.tell-entrants'>]);
 
 /** Lets all waiting times pass, and runs the job. @returns the receiver and the subject's first part of each new mail */
 async function sent(): Promise<string[]> {
@@ -109,7 +109,7 @@ describe('the confirmation of an entry', () => {
   const entered = (atMs: number) => ({ saleId, atMs, accountIds: ['ann@buyers.example', 'demo'] });
   const enter = (atMs: number) => {
     enteredAt = new Date(atMs).toISOString();
-    return service.get(TellEntrantsConsumer).confirm([{ body: entered(atMs) } as never]);
+    return service.get(NotifyEntrantsConsumer).confirm([{ body: entered(atMs) } as never]);
   };
 
   it('names the item, the closing, the round and the line in the list', async () => {
@@ -213,7 +213,7 @@ describe('an entrant without an order', () => {
     const [queue, sales] = [service.get(RaffleMailQueue), service.get(SaleStore)];
     await announce(
       resultsOf('drawn', ['ann']),
-      new TellEntrantsConsumer(queue, sales, new LogChannel(), new Settings({})),
+      new NotifyEntrantsConsumer(queue, sales, new LogChannel(), new Settings({})),
     );
     await announce(resultsOf('drawn', [], { losers: [{ accountId: 'demo', itemId, number: 2 }] }));
     expect(await stored()).toEqual([]);

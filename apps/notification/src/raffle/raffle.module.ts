@@ -4,12 +4,12 @@ import { DeliveryModule } from '../delivery/delivery.module.js';
 import { SaleModule } from '../sale/sale.module.js';
 import { RaffleMailQueue } from './raffle-mail.queue.js';
 import { RaffleMailer } from './raffle.mailer.js';
-import { TellEntrantsConsumer } from './tell-entrants.consumer.js';
+import { NotifyEntrantsConsumer } from './notify-entrants.consumer.js';
 
 /** Mails to the entrants of a raffle. */
 @Module({
   imports: [ChannelsModule, DeliveryModule, SaleModule],
-  controllers: [TellEntrantsConsumer],
+  controllers: [NotifyEntrantsConsumer],
   providers: [RaffleMailQueue, RaffleMailer],
   exports: [RaffleMailer],
 })

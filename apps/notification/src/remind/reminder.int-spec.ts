@@ -17,7 +17,7 @@ import { MovedSaleJob } from '../moved/moved-sale.job.js';
 import { SaleStore } from '../sale/sale.store.js';
 import { MailServer } from '../support/mail.server.js';
 import { ContactStore } from '../contact/contact.store.js';
-import { DeliverJob } from '../tell-buyer/deliver.job.js';
+import { DeliverJob } from '../notify-buyer/deliver.job.js';
 import { ReminderQueue } from './reminder.queue.js';
 
 @Controller()

@@ -23,11 +23,11 @@ export function reminderLetterOf(
   const advice = isRaffle(update) ? t.raffle.noHurry(timeFor(update.entriesCloseAtMs!, reader)) : t.comeEarly;
   const kind = kindOf(update);
   const opensAt = timeFor(update.opensAtMs, reader);
-  const told = timeFor(update.toldOpensAtMs ?? update.opensAtMs, reader);
+  const notified = timeFor(update.toldOpensAtMs ?? update.opensAtMs, reader);
   const { heading, sentences } = {
     reminder: { heading: t.soon, sentences: [t.opensAt(opensAt), advice] },
-    moved: { heading: t.moved, sentences: [t.movedTo(opensAt, told)] },
-    'called-off': { heading: t.calledOff, sentences: [t.willNotOpen(told)] },
+    moved: { heading: t.moved, sentences: [t.movedTo(opensAt, notified)] },
+    'called-off': { heading: t.calledOff, sentences: [t.willNotOpen(notified)] },
   }[kind];
   const title = oneLine(update.title);
   return {

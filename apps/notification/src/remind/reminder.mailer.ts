@@ -50,7 +50,7 @@ export class ReminderMailer {
       attempts,
       about: { saleId },
       send: (until) => this.send(reminder, until),
-      finish: () => this.queue.noteTold(reminder, kind === 'called-off' ? kind : remindsAgain ? 'waiting' : 'sent'),
+      finish: () => this.queue.markNotified(reminder, kind === 'called-off' ? kind : remindsAgain ? 'waiting' : 'sent'),
     };
   }
 

@@ -65,7 +65,7 @@ export class ReminderQueue {
     return undefined;
   }
 
-  async noteTold(reminder: ClaimedReminder, state: 'waiting' | 'sent' | 'called-off'): Promise<void> {
+  async markNotified(reminder: ClaimedReminder, state: 'waiting' | 'sent' | 'called-off'): Promise<void> {
     await this.database.query(
       `UPDATE reminder SET state = $3, told_opens_at = to_timestamp($4::bigint / 1000.0), attempts = 0, claimed_until = clock_timestamp(), ${noProblemSql}
        WHERE sale_id = $1 AND account_id = $2`,
@@ -85,7 +85,7 @@ const msOf = (time: string): string => `(extract(epoch FROM ${time}) * 1000)::bi
 // Conditions for a reminder `r` and its sale `s`. Those for `r` repeat the conditions of the two partial indexes.
 const isFree = 'NOT r.is_stopped AND r.claimed_until <= statement_timestamp()';
 const isWaiting = `r.state = 'waiting' AND ${isFree}`;
-const wasTold = `r.told_opens_at IS NOT NULL AND r.state IN ('waiting', 'sent') AND ${isFree}`;
+const wasNotified = `r.told_opens_at IS NOT NULL AND r.state IN ('waiting', 'sent') AND ${isFree}`;
 const isCurrent = 's.closes_at > statement_timestamp()';
 const isPlanned = "s.state IN ('APPROVED', 'ARMED')";
 const isInTime = `${isPlanned} AND s.opens_at > ${after(reminderLeavesByMs)}`;
@@ -106,7 +106,7 @@ const corrections = [
 const needsCorrection = corrections
   .map(
     ({ sale, told, than }) =>
-      `${sale} AND (SELECT true FROM reminder r WHERE r.sale_id = s.sale_id AND ${wasTold} AND r.told_opens_at ${told} ${than} ORDER BY r.told_opens_at LIMIT 1)`,
+      `${sale} AND (SELECT true FROM reminder r WHERE r.sale_id = s.sale_id AND ${wasNotified} AND r.told_opens_at ${told} ${than} ORDER BY r.told_opens_at LIMIT 1)`,
   )
   .join(' OR ');
 
@@ -137,5 +137,5 @@ FROM claimed r JOIN digest_sale s USING (sale_id) LEFT JOIN buyer_contact USING 
 
 const claimReminderSql = claimSql(`${isWaiting} AND ${ofSale('true', isInTime)}`, 'r.claimed_until');
 const claimCorrectionSqls = corrections.map(({ sale, told, than }) =>
-  claimSql(`${wasTold} AND r.told_opens_at ${told} ${ofSale(than, sale)}`, 'r.told_opens_at'),
+  claimSql(`${wasNotified} AND r.told_opens_at ${told} ${ofSale(than, sale)}`, 'r.told_opens_at'),
 );

@@ -76,7 +76,7 @@ export class ReminderStore {
   }
 
   /** Those of the accounts that have had a mail about the sale, and so get a correction from here. */
-  async toldAmong(saleId: string, accountIds: readonly string[]): Promise<Set<string>> {
+  async notifiedAmong(saleId: string, accountIds: readonly string[]): Promise<Set<string>> {
     const rows = await this.database.query<{ accountId: string }>(
       `SELECT account_id AS "accountId" FROM reminder
        WHERE sale_id = $1 AND account_id = ANY ($2::text[]) AND told_opens_at IS NOT NULL AND state <> 'failed' AND NOT is_stopped`,

@@ -62,8 +62,14 @@ const reminder =
   ({ sale, reader, links }) => {
     const { id, title, opensAt, mode = 'race' } = sale;
     const opensAtMs = Date.parse(opensAt);
-    const toldOpensAtMs = kind === 'moved' ? opensAtMs - hourMs : null;
-    const update = { saleId: id, title, opensAtMs, toldOpensAtMs, isCalledOff: kind === 'called-off' };
+    const announcedOpensAtMs = kind === 'moved' ? opensAtMs - hourMs : null;
+    const update = {
+      saleId: id,
+      title,
+      opensAtMs,
+      toldOpensAtMs: announcedOpensAtMs,
+      isCalledOff: kind === 'called-off',
+    };
     return reminderLetterOf({ ...update, mode, entriesCloseAtMs: entriesCloseAtMsOf(sale) }, reader, links);
   };
 
@@ -71,8 +77,12 @@ const toLine =
   (kind: SaleUpdate['kind']): Write =>
   ({ sale: { id, title, opensAt }, reader, links }) => {
     const opensAtMs = Date.parse(opensAt);
-    const toldOpensAtMs = kind === 'moved' ? opensAtMs - hourMs : opensAtMs;
-    return saleLetterOf({ kind, saleId: id, version: 1, title, opensAtMs, toldOpensAtMs }, reader, links.sale);
+    const announcedOpensAtMs = kind === 'moved' ? opensAtMs - hourMs : opensAtMs;
+    return saleLetterOf(
+      { kind, saleId: id, version: 1, title, opensAtMs, toldOpensAtMs: announcedOpensAtMs },
+      reader,
+      links.sale,
+    );
   };
 
 const toEntrant =

@@ -17,7 +17,7 @@ import { AppModule } from '../app.module.js';
 import { OutageStore } from '../channels/smtp/outage.store.js';
 import { MailServer } from '../support/mail.server.js';
 import { pottery, potterySale } from '../support/sample-shops.js';
-import { DeliverJob } from '../tell-buyer/deliver.job.js';
+import { DeliverJob } from '../notify-buyer/deliver.job.js';
 import type { Letter } from '../templates/letter.js';
 
 const person = (accountId: string, role: string): Actor => ({ accountId, roles: [role] });

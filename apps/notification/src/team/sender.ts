@@ -86,7 +86,7 @@ export class Sender {
 
   private async send(channel: SavedChannel, message: TeamMessage): Promise<Sent> {
     try {
-      if (!isRobotKind(channel.kind)) return await this.mailer.tell(channel.url, message);
+      if (!isRobotKind(channel.kind)) return await this.mailer.notify(channel.url, message);
       const robot: Robot = robots[channel.kind];
       const { url, headers, body } = robot.write(message, channel, Date.now());
       const { isStatusEnough = false } = robot;

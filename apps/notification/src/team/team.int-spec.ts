@@ -76,7 +76,7 @@ const update = (title: string, lines: string[] = []): TeamUpdate => ({
   lines,
   link: null,
 });
-const tell = (...list: TeamUpdate[]) =>
+const notify = (...list: TeamUpdate[]) =>
   service.get(Database).transaction((tx) => service.get(TeamMessageStore).add(tx, 'alerts', list));
 const send = () => service.get(Jobs).run('team-messages');
 /** Simulates that this time passes, for the channel and for the robot. */
@@ -103,7 +103,7 @@ it.each(['slack', 'webhook'] as const)(
   (kind) =>
     withRobot(kind, async (robot) => {
       robot.broken = { status: 200, body: 'x'.repeat(100_000) };
-      await tell(update(randomUUID()));
+      await notify(update(randomUUID()));
       await eventually(async () => expect(await the()).toMatchObject({ waiting: 0, lastError: null }));
     }),
 );
@@ -112,9 +112,9 @@ describe.each(kinds)('a %s channel', (kind) => {
   it('gets each message once, in the format of its kind, and signed if its kind supports that', () =>
     withRobot(kind, async (robot) => {
       const one = update(`Redis does not answer <!channel> & "more" ${randomUUID()}`, ['page', 'since 10:00']);
-      expect([await tell(one), await tell(one)]).toEqual([1, 0]);
+      expect([await notify(one), await notify(one)]).toEqual([1, 0]);
       await eventually(() => expect(robot.texts).toEqual([`${one.title}\npage\nsince 10:00`]));
-      expect(await tell(one)).toBe(0);
+      expect(await notify(one)).toBe(0);
       await send();
       expect(robot.heard).toHaveLength(1);
       await eventually(async () =>
@@ -125,7 +125,7 @@ describe.each(kinds)('a %s channel', (kind) => {
   it('gets all waiting messages in one when its rate limit allows the next message', () =>
     withRobot(kind, async (robot) => {
       await service.get(Database).query("UPDATE channel SET next_at = clock_timestamp() + interval '1 hour'");
-      await tell(
+      await notify(
         ...Array.from({ length: 60 }, (_, index) => update(`Alert ${index} of ${robot.url}`, ['x'.repeat(60)])),
       );
       await send();
@@ -145,7 +145,7 @@ describe.each(kinds)('a %s channel', (kind) => {
         kind === 'slack' || kind === 'webhook'
           ? { status: 500, body: 'broken' }
           : { status: 200, body: '{"errcode":-1,"errmsg":"system busy","code":9499,"msg":"busy"}' };
-      await tell(update(`A ${robot.url}`));
+      await notify(update(`A ${robot.url}`));
       await eventually(async () =>
         expect(await the()).toMatchObject({
           waiting: 1,
@@ -153,7 +153,7 @@ describe.each(kinds)('a %s channel', (kind) => {
           lastSentAt: null,
         }),
       );
-      await tell(update(`B ${robot.url}`));
+      await notify(update(`B ${robot.url}`));
       robot.broken = null;
       await pass(robot, 20 * 60_000);
       await send();
@@ -166,7 +166,7 @@ describe('a limit', () => {
   it('of twenty messages a minute delays the next message until the first is a minute old', () =>
     withRobot('wecom', async (robot) => {
       for (let message = 1; message <= 20; message++) {
-        await tell(update(`N${message} of ${robot.url}`));
+        await notify(update(`N${message} of ${robot.url}`));
         await send();
         await eventually(() => expect(robot.heard).toHaveLength(message));
         await eventually(async () => expect(await the()).toMatchObject({ waiting: 0 }));
@@ -177,7 +177,7 @@ describe('a limit', () => {
           'SELECT extract(epoch FROM next_at - sent_at[20])::float8 AS wait, cardinality(sent_at) AS count FROM channel',
         );
       expect(row).toEqual({ wait: 60, count: 20 });
-      await tell(update(`N21 of ${robot.url}`));
+      await notify(update(`N21 of ${robot.url}`));
       await pass(robot, 60_000);
       await eventually(() => expect(robot.heard).toHaveLength(21));
       expect(robot.tooMany).toBe(0);
@@ -186,7 +186,7 @@ describe('a limit', () => {
   it('that the robot reports stops messages to the channel for the time that the robot requires', () =>
     withRobot('dingtalk', async (robot) => {
       robot.broken = { status: 200, body: '{"errcode":130101,"errmsg":"send too fast"}' };
-      await tell(update(`A ${robot.url}`));
+      await notify(update(`A ${robot.url}`));
       await eventually(async () =>
         expect(await the()).toMatchObject({ lastError: 'HTTP 200, code 130101: send too fast' }),
       );
@@ -214,7 +214,7 @@ describe('an internal address', () => {
   it('is refused again for each message, even if it was public when it was saved', () =>
     withRobot('webhook', async (robot) => {
       isLenient = false;
-      await tell(update(`A ${robot.url}`));
+      await notify(update(`A ${robot.url}`));
       await eventually(async () =>
         expect(await the()).toMatchObject({
           waiting: 1,
@@ -252,7 +252,7 @@ describe('a channel', () => {
       expect(JSON.stringify(await channels())).not.toMatch(/the-key|SEC-/);
       await save({ hears: ['digests'] });
       expect(await the()).toMatchObject({ kind: 'wecom', signed: false, hears: ['digests'] });
-      expect(await tell(update('without a channel'))).toBe(0);
+      expect(await notify(update('without a channel'))).toBe(0);
       expect(await service.client.ask('removeChannel', callOf({ actor, path: { name: 'on-call' } }))).toEqual({
         ok: true,
         value: null,
@@ -277,7 +277,7 @@ describe('a channel', () => {
   it('that does not answer does not delay the others', () =>
     withRobot('wecom', async (robot) => {
       await save({ name: 'away', url: 'http://127.0.0.1:9/' });
-      await tell(update(`A ${robot.url}`));
+      await notify(update(`A ${robot.url}`));
       await eventually(() => expect(robot.heard).toHaveLength(1));
       await eventually(async () =>
         expect(await the('away')).toMatchObject({ waiting: 1, lastError: expect.any(String) }),
@@ -288,7 +288,7 @@ describe('a channel', () => {
     withRobot('webhook', async (robot) => {
       const other = await start(service.place);
       try {
-        await tell(update(`A ${robot.url}`), update(`B ${robot.url}`));
+        await notify(update(`A ${robot.url}`), update(`B ${robot.url}`));
         await Promise.all([send(), other.get(Jobs).run('team-messages'), send(), other.get(Jobs).run('team-messages')]);
         await eventually(async () => expect(await the()).toMatchObject({ waiting: 0 }));
         expect(robot.texts.join('\n').match(/\b[AB] http/g)).toHaveLength(2);
@@ -301,7 +301,7 @@ describe('a channel', () => {
 describe('mail', () => {
   it("keeps a sale's title as text, also for a mail program", async () => {
     const title = '<b>陶</b> =?UTF-8?Q?decoded?=';
-    await service.get(Mailer).tell('mailto:on-call@shop.example', { title, lines: [title], link: null });
+    await service.get(Mailer).notify('mailto:on-call@shop.example', { title, lines: [title], link: null });
     const { subject, text, html } = await PostalMime.parse(mail.mails.pop()!.text);
     expect([subject?.replace('\u2060', ''), text?.trim(), html]).toEqual([title, title, undefined]);
   });
@@ -316,7 +316,7 @@ describe('mail', () => {
       value: { leadsTo: 'mail at shop.example' },
     });
     mail.isBusy = true;
-    await tell(update('Redis does not answer\r\nBcc: me@elsewhere.example', ['since 10:00']));
+    await notify(update('Redis does not answer\r\nBcc: me@elsewhere.example', ['since 10:00']));
     await eventually(async () =>
       expect(await the()).toMatchObject({ waiting: 1, lastError: expect.stringContaining('busy') }),
     );

@@ -25,7 +25,7 @@ import { RaffleWitness } from './raffle/proof/raffle.witness.js';
 import { RaffleController } from './raffle/raffle.controller.js';
 import { RaffleDraw } from './raffle/raffle.draw.js';
 import { RaffleJob } from './raffle/raffle.job.js';
-import { TellLosers } from './raffle/tell-losers.js';
+import { NotifyLosers } from './raffle/notify-losers.js';
 import { WithdrawEntry } from './raffle/withdraw-entry.js';
 import { StaffOrders } from './staff/staff-orders.js';
 import { SupportLimit } from './staff/support-limit.js';
@@ -97,7 +97,7 @@ const exported = [
     RaffleDraw,
     RaffleWitness,
     GrantUnits,
-    TellLosers,
+    NotifyLosers,
     RaffleJob,
     AdminActs,
   ],

@@ -207,7 +207,7 @@ export class TestRaffle {
   }
 
   /** The losers who were told this result. */
-  told(step: 'drawn' | 'over'): MessageBody<'raffle.results'>['losers'] {
+  announced(step: 'drawn' | 'over'): MessageBody<'raffle.results'>['losers'] {
     return heard.results.flatMap((one) => (one.saleId === this.saleId && one.step === step ? one.losers : []));
   }
 }

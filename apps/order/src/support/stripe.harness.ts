@@ -65,7 +65,7 @@ export class StripeHarness {
   }
 
   /** Starts a payment, and tries again after the time in each answer. */
-  async payWhenTold(placed: Placed): Promise<PatientBuyer> {
+  async payOnSignal(placed: Placed): Promise<PatientBuyer> {
     const waits: number[] = [];
     for (;;) {
       const outcome = await this.at.startPayment(placed, { provider: 'stripe' }).catch((error: unknown) => {

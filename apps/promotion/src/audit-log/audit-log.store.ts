@@ -16,7 +16,7 @@ export const platformAccount = 'system';
 type NewEntry = Pick<AuditEntry, 'accountId' | 'action' | 'subject'> & Partial<AuditEntry>;
 
 /** An entry from another service. It may arrive twice, with the same `sourceId`. */
-export interface ToldEntry extends AuditEntry {
+export interface ReportedAuditEntry extends AuditEntry {
   sourceId: string;
   atMs: number;
 }
@@ -43,9 +43,9 @@ export class AuditLogStore {
   }
 
   /** Adds an entry from another service, once for each `sourceId`. */
-  async noteTold(told: ToldEntry, tx?: Transaction): Promise<void> {
-    if (!tx) return this.database.transaction((own) => this.noteTold(told, own));
-    await this.insert(tx, told, { sourceId: told.sourceId, at: new Date(told.atMs) });
+  async markNotified(reported: ReportedAuditEntry, tx?: Transaction): Promise<void> {
+    if (!tx) return this.database.transaction((own) => this.markNotified(reported, own));
+    await this.insert(tx, reported, { sourceId: reported.sourceId, at: new Date(reported.atMs) });
   }
 
   /**

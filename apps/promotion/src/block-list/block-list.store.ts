@@ -71,7 +71,7 @@ export class BlockListStore {
       before: before && { ...before },
       after: { ...after },
     });
-    await this.tell(tx, changed);
+    await this.notify(tx, changed);
     return after;
   }
 
@@ -85,7 +85,7 @@ export class BlockListStore {
       for (const spelling of spellings)
         await blocks.update({ accountId: spelling }, { blocked: false, version: nextVersion });
       await this.auditLog.add(tx, { accountId: actor, action: 'unblock', subject: accountId, before: { ...before } });
-      await this.tell(tx, await blocks.findBy({ accountId: In(spellings) }));
+      await this.notify(tx, await blocks.findBy({ accountId: In(spellings) }));
       return accept(null);
     });
   }
@@ -106,7 +106,7 @@ export class BlockListStore {
     return this.find(accountId, tx.with(this.blocks));
   }
 
-  private async tell(tx: Transaction, rows: BlockListEntity[]): Promise<void> {
+  private async notify(tx: Transaction, rows: BlockListEntity[]): Promise<void> {
     await this.outbox.add(tx, 'block-list.changed', [{ entries: rows.map(entryOf) }]);
   }
 }

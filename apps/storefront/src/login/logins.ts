@@ -1,5 +1,5 @@
 import { LoginStore } from '@floodgate/pages';
-import { tellLanguage } from './mail-language.js';
+import { sendLanguage } from './mail-language.js';
 import type { ShopLogin } from './shop-login.js';
 
 /** Knows whether a buyer is logged in, and has the client that sends this buyer's requests. */
@@ -22,7 +22,7 @@ export function loginStoreOf(url: string): LoginStore {
     stores.get(url) ??
     new LoginStore(url, '', (client) => {
       sessionStorage.setItem(ownLoginKey, store.current?.name ?? '');
-      void tellLanguage(client);
+      void sendLanguage(client);
     });
   stores.set(url, store);
   return store;

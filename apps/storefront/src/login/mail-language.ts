@@ -2,7 +2,7 @@ import { browserLanguage, type BuyerLanguage, type Client, type Schemas } from '
 import { useEffect } from 'preact/hooks';
 import { useWords } from '../texts/words.js';
 
-const toldKey = 'floodgate mail language';
+const sentKey = 'floodgate mail language';
 let shown: BuyerLanguage = 'en';
 
 /**
@@ -14,23 +14,23 @@ export function useMailLanguage(client: Client, account: string | null | undefin
   shown = language;
   useEffect(() => {
     if (!account) return;
-    const told = client.storage.getItem(`${toldKey} ${account}`) ?? (isShopLogin ? 'en' : browserLanguage());
-    if (told !== language) void tellLanguage(client);
+    const reported = client.storage.getItem(`${sentKey} ${account}`) ?? (isShopLogin ? 'en' : browserLanguage());
+    if (reported !== language) void sendLanguage(client);
   }, [client, account, language]);
 }
 
-let telling = '';
+let sending = '';
 
 /** Sends the language of the page, and the time zone of this device. If this fails, the next visit tries again. */
-export async function tellLanguage(client: Client): Promise<void> {
-  const [key, language] = [`${toldKey} ${await client.account()}`, shown];
+export async function sendLanguage(client: Client): Promise<void> {
+  const [key, language] = [`${sentKey} ${await client.account()}`, shown];
   // A login, the page and its sales all notice the same change.
-  if (telling === key + language) return;
-  telling = key + language;
+  if (sending === key + language) return;
+  sending = key + language;
   const { timeZone } = Intl.DateTimeFormat().resolvedOptions();
   const builtIn = browserLanguage([language]);
   const body = { language: builtIn, translation: builtIn === language ? undefined : language, timeZone };
-  const told = await client.request<Schemas['MessageSettings']>('/v1/me/messages', { method: 'PUT', body });
-  client.storage.setItem(key, told.ok ? (told.value.translation ?? told.value.language) : '');
-  telling = '';
+  const reported = await client.request<Schemas['MessageSettings']>('/v1/me/messages', { method: 'PUT', body });
+  client.storage.setItem(key, reported.ok ? (reported.value.translation ?? reported.value.language) : '');
+  sending = '';
 }

@@ -5,7 +5,7 @@
  */
 import type { Preview, PreviewEvent } from '@floodgate/pages';
 
-const tell = (event: PreviewEvent): void => parent.postMessage(event, location.origin);
+const emit = (event: PreviewEvent): void => parent.postMessage(event, location.origin);
 
 const given = new Promise<Preview & { sinceMs: number }>((resolve) =>
   addEventListener('message', ({ source, origin, data }: MessageEvent<Preview>) => {
@@ -24,7 +24,7 @@ async function answer(url: string, method: string): Promise<Response> {
   const { description, stock, login, nowMs, sinceMs } = await given;
   if (method !== 'GET' && method !== 'HEAD') {
     // One press can cause several requests.
-    if (performance.now() - refusedAtMs > 3_000) tell('refused');
+    if (performance.now() - refusedAtMs > 3_000) emit('refused');
     refusedAtMs = performance.now();
     return refusal(403, 'FORBIDDEN');
   }
@@ -63,4 +63,4 @@ function follow(event: MouseEvent): void {
 globalThis.fetch = (url, init) => answer(url instanceof Request ? url.url : String(url), init?.method ?? 'GET');
 for (const name of ['localStorage', 'sessionStorage']) Object.defineProperty(globalThis, name, { value: memory() });
 addEventListener('click', follow, { capture: true });
-tell('ready');
+emit('ready');

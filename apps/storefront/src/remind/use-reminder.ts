@@ -2,7 +2,7 @@ import { getReminder, removeReminder, setReminder, type Refusal, type Reminder }
 import { useStoredState } from '@floodgate/pages';
 import { useEffect, useRef, useState } from 'preact/hooks';
 import { isOwnLogin, isShopLogin, type Logins } from '../login/logins.js';
-import { tellLanguage } from '../login/mail-language.js';
+import { sendLanguage } from '../login/mail-language.js';
 
 /** A press that has waited longer for the login was probably forgotten. */
 const forgottenMs = 30 * 60_000;
@@ -35,7 +35,7 @@ export function useReminder(logins: Logins, saleId: string, account: string | nu
     if (!answer.ok) return;
     setState(answer.value.state);
     // After a shop's own login, the platform may not know the buyer's time zone.
-    if (action === 'set') await tellLanguage(client);
+    if (action === 'set') await sendLanguage(client);
   };
 
   useEffect(() => {

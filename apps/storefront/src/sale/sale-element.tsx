@@ -69,7 +69,7 @@ class FloodgateSale extends HTMLElement {
               key={saleId}
               saleId={saleId}
               logins={this.logins}
-              tell={this.tell}
+              emit={this.emit}
               isPaidInShop={this.getAttribute('checkout') === 'shop'}
             />
             {Below && <Below logins={this.logins} saleId={saleId} />}
@@ -85,7 +85,7 @@ class FloodgateSale extends HTMLElement {
     return FloodgateSale.embedding?.shopLoginOf(this, gateway, this.source) ?? loginStoreOf(gateway);
   }
 
-  private readonly tell = <Step extends keyof SaleSteps>(step: Step, detail: SaleSteps[Step]): void => {
+  private readonly emit = <Step extends keyof SaleSteps>(step: Step, detail: SaleSteps[Step]): void => {
     if (step === 'shown') showShopLook(this, (detail as SaleSteps['shown']).shop);
     this.dispatchEvent(new CustomEvent(`floodgate-${step}`, { detail, bubbles: true, composed: true }));
   };

@@ -7,40 +7,40 @@ import { useMailLanguage } from '../login/mail-language.js';
 import { useAccount } from '../login/use-account.js';
 import { useWords } from '../texts/words.js';
 import { RacePanel } from './race-panel.js';
-import { beginSteps, tellStates, type TellStep } from './sale-steps.js';
+import { beginSteps, emitStates, type EmitStep } from './sale-steps.js';
 import { usePurchase } from './use-purchase.js';
 import type { WaitlistState } from './waitlist-follower.js';
 
 interface Props {
   saleId: string;
   logins: Logins;
-  tell: TellStep;
+  emit: EmitStep;
   /** The shop's page takes the payment: it hears `floodgate-ordered`. */
   isPaidInShop?: boolean;
 }
 
 /** Loads and follows a sale, and shows it as a race or as a raffle. */
-export function SalePanel({ saleId, logins, tell, isPaidInShop = false }: Props): JSX.Element {
+export function SalePanel({ saleId, logins, emit, isPaidInShop = false }: Props): JSX.Element {
   const { client } = logins;
   const session = useMemo(() => openSale(client, saleId), [client, saleId]);
   const view = useView(session);
   // A login loads the reservations of its account.
   const account = useAccount(logins, session.refresh, view.sale);
   useMailLanguage(client, account, isShopLogin(logins));
-  const purchase = usePurchase(session, view, { saleId, logins, account, tell, isPaidInShop });
-  const onServed = (reservationId: string): void => showServed(reservationId, session, tell);
+  const purchase = usePurchase(session, view, { saleId, logins, account, emit, isPaidInShop });
+  const onServed = (reservationId: string): void => showServed(reservationId, session, emit);
   const hasWaitlist = view.sale?.returns === 'list';
   const waitlist = useFirstViewPart(hasWaitlist, () => import('./waitlist-follower.js'));
   const [waitlistState, setWaitlistState] = useState<WaitlistState | null>(null);
   const showsRaffle = isRaffle(view.sale);
   const raffle = useLater(showsRaffle, () => import('./raffle/raffle-panel.js'));
-  useEffect(() => tellStates(view.reservations, tell), [view.reservations]);
+  useEffect(() => emitStates(view.reservations, emit), [view.reservations]);
   const { sale, phase } = view;
-  useTellShown(sale, tell);
+  useEmitShown(sale, emit);
   if (!sale || phase === 'loading' || (showsRaffle && !raffle))
     return <Loading refusal={view.outdated} onRetry={() => void session.refresh()} />;
   if (raffle && showsRaffle)
-    return <raffle.RafflePanel {...{ session, view, sale, logins, account, purchase, tell, onServed }} />;
+    return <raffle.RafflePanel {...{ session, view, sale, logins, account, purchase, emit, onServed }} />;
   return (
     <>
       {hasWaitlist && waitlist && (
@@ -58,18 +58,18 @@ export function SalePanel({ saleId, logins, tell, isPaidInShop = false }: Props)
 }
 
 /** Shows a reservation that the platform has made for a waitlist entry or a winner. */
-function showServed(reservationId: string, session: SaleSession, tell: TellStep): void {
+function showServed(reservationId: string, session: SaleSession, emit: EmitStep): void {
   beginSteps(reservationId);
-  tell('reserved', { reservationId });
+  emit('reserved', { reservationId });
   void session.refresh();
 }
 
 /** Tells the page around the panel which sale it shows. */
-function useTellShown(sale: SaleView['sale'], tell: TellStep): void {
+function useEmitShown(sale: SaleView['sale'], emit: EmitStep): void {
   const { title, shop, activityId, activityTitle } = sale ?? {};
   // Before the browser paints, so that the sale appears in the shop's colours and font.
   useLayoutEffect(() => {
-    if (title !== undefined) tell('shown', { title, shop, activityId, activityTitle });
+    if (title !== undefined) emit('shown', { title, shop, activityId, activityTitle });
   }, [title, JSON.stringify(shop)]);
 }
 

@@ -16,7 +16,7 @@ export interface SaleSteps {
   refused: Refusal;
 }
 
-export type TellStep = <Step extends keyof SaleSteps>(step: Step, detail: SaleSteps[Step]) => void;
+export type EmitStep = <Step extends keyof SaleSteps>(step: Step, detail: SaleSteps[Step]) => void;
 
 const stepOf = { ORDERED: 'ordered', PAID: 'paid', FULFILLED: 'fulfilled', RELEASED: 'released' } as const;
 
@@ -24,7 +24,7 @@ const stepOf = { ORDERED: 'ordered', PAID: 'paid', FULFILLED: 'fulfilled', RELEA
  * Sends an event for each new state of the reservations, once per tab, even if the buyer was on the payment provider's page when the state
  * changed.
  */
-export function tellStates(reservations: readonly Reservation[], tell: TellStep): void {
+export function emitStates(reservations: readonly Reservation[], emit: EmitStep): void {
   for (const reservation of reservations) {
     const { id, state } = reservation;
     const key = `floodgate state ${id}`;
@@ -32,7 +32,7 @@ export function tellStates(reservations: readonly Reservation[], tell: TellStep)
     if (before === state) continue;
     sessionStorage.setItem(key, state);
     // Without an earlier state, the reservation was made in another tab or session, which has sent the event.
-    if (before !== null && state !== 'QUEUED') tell(stepOf[state], reservation);
+    if (before !== null && state !== 'QUEUED') emit(stepOf[state], reservation);
   }
 }
 

@@ -3,7 +3,7 @@ import { useStoredState } from '@floodgate/pages';
 import { useEffect, useRef, useState } from 'preact/hooks';
 import { isOwnLogin, isShopLogin, type Logins } from '../login/logins.js';
 import { laterIn, noChoice, textOf, withinLimit, withoutProductOf, type Later } from './choice.js';
-import { beginSteps, type TellStep } from './sale-steps.js';
+import { beginSteps, type EmitStep } from './sale-steps.js';
 import { useChoice, type KeptChoice } from './use-choice.js';
 import { useReservationActions, type ReservationAction } from './use-reservation-actions.js';
 import { useTurn } from './use-turn.js';
@@ -62,7 +62,7 @@ interface Options {
   saleId: string;
   logins: Logins;
   account: string | null | undefined;
-  tell: TellStep;
+  emit: EmitStep;
   isPaidInShop: boolean;
 }
 
@@ -142,7 +142,7 @@ export function usePurchase(session: SaleSession, view: SaleView, options: Optio
 
 /** Reserves at a press or at the buyer's turn, and keeps the choice in step with the result. */
 function useReserving(session: SaleSession, view: SaleView, kept: KeptChoice, options: Options) {
-  const { saleId, logins, account, tell } = options;
+  const { saleId, logins, account, emit } = options;
   const [press, setPress] = useState<Press | null>(null);
   const [newest, setNewest] = useState<string | null>(null);
   const isPressed = useRef(false);
@@ -151,7 +151,7 @@ function useReserving(session: SaleSession, view: SaleView, kept: KeptChoice, op
     kept.write({ items: kept.read().items.filter((one) => !items.some(({ itemId }) => itemId === one.itemId)) });
     beginSteps(reservationId);
     setNewest(reservationId);
-    tell('reserved', { reservationId });
+    emit('reserved', { reservationId });
   };
   const reserve = async (of: string, items: readonly ReservationItem[], isByPress = true): Promise<void> => {
     setPress({ of, action: 'buy', items });
@@ -160,7 +160,7 @@ function useReserving(session: SaleSession, view: SaleView, kept: KeptChoice, op
     if (result.ok) return reserved(result.value.reservationId, items);
     if (wasReplaced(result)) return;
     if (!isByPress && !passing.includes(result.code)) kept.write({ items: kept.read().items });
-    tell('refused', result);
+    emit('refused', result);
   };
   useTurn(kept, view, {
     client: logins.client,

@@ -3,14 +3,14 @@ import { useStoredState } from '@floodgate/pages';
 import { useEffect, useRef, useState } from 'preact/hooks';
 import { isOwnLogin, isShopLogin, type Logins } from '../login/logins.js';
 import { useWords } from '../texts/words.js';
-import type { TellStep } from './sale-steps.js';
+import type { EmitStep } from './sale-steps.js';
 
 export type ReservationAction = 'pay' | 'cancel';
 
 interface Options {
   saleId: string;
   logins: Logins;
-  tell: TellStep;
+  emit: EmitStep;
   isPaidInShop: boolean;
 }
 
@@ -24,14 +24,14 @@ interface ReservationActions {
 export function useReservationActions(
   session: SaleSession,
   view: SaleView,
-  { saleId, logins, tell, isPaidInShop }: Options,
+  { saleId, logins, emit, isPaidInShop }: Options,
   setPress: (press: { of: string; action: ReservationAction }) => void,
 ): ReservationActions {
   const { language } = useWords();
   const [waitingId, setWaitingId] = useStoredState<string | null>(`floodgate pay ${saleId}`, null);
   const act = async (reservationId: string, action: ReservationAction): Promise<void> => {
     const reservation = view.reservations.find(({ id }) => id === reservationId);
-    if (action === 'pay' && isPaidInShop) return reservation && tell('ordered', reservation);
+    if (action === 'pay' && isPaidInShop) return reservation && emit('ordered', reservation);
     // The card of the reservation has loaded this already.
     const { payWhenShown, openProvider } = await import('../checkout/open-provider.js');
     const pay = async (): Promise<void> => {

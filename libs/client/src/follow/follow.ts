@@ -71,7 +71,7 @@ export function follow(
     onChange(reservation);
   };
   const channel = client.tabs.channel(`reservation ${reservationId}`, (update) => hear(update as Update));
-  const tell = (update: Update): void => {
+  const notify = (update: Update): void => {
     channel.send(update);
     hear(update);
   };
@@ -82,7 +82,7 @@ export function follow(
     const answer = await getReservation(client, reservationId, signal);
     if (signal.aborted) return;
     pauseMs = Math.min(pauseMs * pollMs.factor, pollMs.most);
-    if (answer.ok) return tell({ reservation: answer.value, streaming: false });
+    if (answer.ok) return notify({ reservation: answer.value, streaming: false });
     refused = true;
     if (answer.code === 'NOT_FOUND') stop();
     else lookIn(Math.max(pauseMs, answer.retryAfterMs ?? 0));
@@ -98,7 +98,7 @@ export function follow(
   }
 
   lookIn(pollMs.least);
-  if (client.tabs.connected) void stream(client, reservationId, tell, signal);
+  if (client.tabs.connected) void stream(client, reservationId, notify, signal);
   return stop;
 }
 
@@ -106,14 +106,14 @@ export function follow(
 async function stream(
   client: Client,
   reservationId: string,
-  tell: (update: Update) => void,
+  notify: (update: Update) => void,
   signal: AbortSignal,
 ): Promise<void> {
-  const onData = (reservation: Reservation | null): void => tell({ reservation, streaming: true });
+  const onData = (reservation: Reservation | null): void => notify({ reservation, streaming: true });
   for (let failures = 0; failures < streamFailuresMax && !signal.aborted;) {
     const worked = await client.tabs.alone('stream', () => readEvents(client, reservationId, onData, signal), signal);
     if (signal.aborted) return;
-    tell({ reservation: null, streaming: false });
+    notify({ reservation: null, streaming: false });
     failures = worked ? 0 : failures + 1;
     // A random pause: when a gateway stops, all its streams end at the same time.
     await pause(pollMs.least * 2 ** failures * Math.random(), signal);

@@ -204,7 +204,7 @@ const asOther = (made: StampedRaffle): StampedRaffle => {
   return Object.assign(made, { entry, line });
 };
 /** The buyer has place 1, and the platform says this about the entry. */
-const toldFirst = (state: StampedRaffle['entry']['state'], from: number) => async (made: StampedRaffle) => {
+const reportedFirst = (state: StampedRaffle['entry']['state'], from: number) => async (made: StampedRaffle) => {
   (await redrawn(made, { place: 1 })).entry.state = state;
   made.winners = made.ranked.slice(from, from + 3).map(({ line }) => line);
 };
@@ -221,10 +221,10 @@ const ofTheBuyer: Cheat[] = [
   ['took the entry after the round', 'wrong: beacon', ({ entry }) => (entry.enteredAt = years)],
   ['has named another round in the entry', 'wrong: unchanged', ({ entry }) => entry.round!.round++],
   ['tells a loser a winning number', 'wrong: number', ({ entry }) => (entry.number = 1)],
-  ['lists number 1 as a winner, and tells it "not drawn"', 'wrong: passed-over', toldFirst('LOST', 0)],
-  ['lets number 1 wait for the draw for ever', 'wrong: passed-over', toldFirst('ENTERED', 1)],
-  ['tells number 1 that it has won, and gives the unit to the next', 'wrong: passed-over', toldFirst('WON', 1)],
-  ['blocks number 1', 'consistent result', toldFirst('OUT', 1)],
+  ['lists number 1 as a winner, and tells it "not drawn"', 'wrong: passed-over', reportedFirst('LOST', 0)],
+  ['lets number 1 wait for the draw for ever', 'wrong: passed-over', reportedFirst('ENTERED', 1)],
+  ['tells number 1 that it has won, and gives the unit to the next', 'wrong: passed-over', reportedFirst('WON', 1)],
+  ['blocks number 1', 'consistent result', reportedFirst('OUT', 1)],
   [
     'blocks the buyer when a unit comes back',
     'consistent result',

@@ -8,13 +8,13 @@ import { TcpProxy } from '../support/tcp.proxy.js';
 import { handled } from '../telemetry/metrics.js';
 import { exchangeMessages } from './exchange-messages.js';
 
-let told = 0;
+let reported = 0;
 
 @Controller()
 class TestConsumer {
   @Consume('notification.tell-buyer')
-  async tell(): Promise<void> {
-    told++;
+  async notify(): Promise<void> {
+    reported++;
   }
 }
 
@@ -40,7 +40,7 @@ it('a service receives the messages that it sends to itself, and its handlers do
   const before = await done();
   await exchange();
   expect(await done()).toBeGreaterThan(before);
-  expect(told).toBe(0);
+  expect(reported).toBe(0);
 });
 
 it('a service starts also if it cannot exchange messages, because the broker is down', async () => {

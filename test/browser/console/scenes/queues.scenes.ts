@@ -11,7 +11,7 @@ const place = {
   replay: 'would-be-processed: 1 STUCK to PENDING',
   runId: null,
 };
-const tell = {
+const person = {
   queue: 'notification.tell-buyer',
   error: 'Error: 451 4.7.1 Greylisting in action, please come back in …',
   letters: 12,
@@ -66,7 +66,7 @@ const page = (...items: object[]) => ({ items, nextCursor: null });
 const quiet = { 'GET /v1/admin/sales': page() };
 const answers = {
   ...quiet,
-  'GET /v1/admin/dead-letter-groups': page(tell, place),
+  'GET /v1/admin/dead-letter-groups': page(person, place),
   'GET /v1/admin/sagas': page(
     stuck('refunding'),
     stuck('refunding', {

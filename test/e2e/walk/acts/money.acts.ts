@@ -126,10 +126,14 @@ async function takeMoney(scene: Scene, order: Order): Promise<string> {
     return `${payment.taken}, ${outcome}${payment.isSpare ? ', and the money must go back' : ''}`;
   }
   const replacedBy = await caller.until(async () => {
-    const told = await caller.read(cast.merchant, 'getStaffOrder', { at });
-    const isRefunded = told.refunds.some((one: any) => one.paymentId === paymentId);
-    awaited(told.replacedBy !== undefined || isRefunded, 'late money buys the units again, or goes back', order.name);
-    return told.replacedBy as string | undefined;
+    const reported = await caller.read(cast.merchant, 'getStaffOrder', { at });
+    const isRefunded = reported.refunds.some((one: any) => one.paymentId === paymentId);
+    awaited(
+      reported.replacedBy !== undefined || isRefunded,
+      'late money buys the units again, or goes back',
+      order.name,
+    );
+    return reported.replacedBy as string | undefined;
   });
   if (replacedBy === undefined) return `${payment.taken}, too late`;
   const successor = await receiveSuccessor(scene, order, replacedBy);
@@ -181,14 +185,14 @@ async function refundAtProvider(scene: Scene, order: Order, isWhole: boolean): P
  */
 export async function returnMoney({ caller, cast }: Scene, order: Order, isSettled: boolean): Promise<string> {
   const at = [order.id];
-  const told = await caller.read(cast.merchant, 'getStaffOrder', { at });
+  const reported = await caller.read(cast.merchant, 'getStaffOrder', { at });
   const made: number[] = [];
-  for (const { id, paymentId, amount, madeAt } of told.refunds) {
-    const { reference } = told.payments.find((one: any) => one.id === paymentId) ?? {};
+  for (const { id, paymentId, amount, madeAt } of reported.refunds) {
+    const { reference } = reported.payments.find((one: any) => one.id === paymentId) ?? {};
     const payment = order.payments.find((one) => takesOwnMoney(one) && one.reference === reference);
     if (!payment || madeAt !== null) continue;
     // The refund that ends a partner's order is the partner's. What still waits after its report is a part.
-    const isShops = payment.takenBy === 'partner' ? !told.refunding || payment.isReturned : !payment.isReturned;
+    const isShops = payment.takenBy === 'partner' ? !reported.refunding || payment.isReturned : !payment.isReturned;
     if (!isShops) continue;
     payment.returns.set(id, amount.amount);
     made.push(amount.amount);

@@ -29,7 +29,7 @@ const raffleWith = (changes: Partial<SeenRaffle>) => (sale: SaleRecords) => {
     ...changes,
   };
 };
-const told = (itemId: string, number: number) => raffleWith({ entrants: new Map([['b', { itemId, number }]]) });
+const reported = (itemId: string, number: number) => raffleWith({ entrants: new Map([['b', { itemId, number }]]) });
 
 /** Changes with exactly one violation each, and the faults that the checker must report. */
 export const violations: {
@@ -226,8 +226,8 @@ export const violations: {
     apply: raffleWith({ ranked: [...ranked, { pseudonym: 'd', itemId: 'S-1', number: 4 }] }),
     found: { unexplained: 1 },
   },
-  { name: 'an entry that is listed with another item', apply: told('S-2', 3), found: { lost: 1 } },
-  { name: 'an entry that was told another number', apply: told('S-1', 1), found: { unexplained: 1 } },
+  { name: 'an entry that is listed with another item', apply: reported('S-2', 3), found: { lost: 1 } },
+  { name: 'an entry that was told another number', apply: reported('S-1', 1), found: { unexplained: 1 } },
   { name: 'a skipped number', apply: raffleWith(wins('c', 'b')), found: { lost: 1 } },
   { name: 'an entry with two orders', apply: raffleWith(wins('c', 'c')), found: { duplicated: 1 } },
   { name: 'a rejected export', apply: raffleWith({ verifier: ['NOT verified'] }), found: { unexplained: 1 } },

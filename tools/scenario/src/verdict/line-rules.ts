@@ -30,7 +30,7 @@ export function numberOf(line: SeenLine, place: SeenPlace): number | null {
 /** An account gets another number only if the old one has expired. */
 function* eachAccountHasOneNumber(evidence: Evidence): Iterable<Fault> {
   const validFrom = validFromOf(evidence.line);
-  for (const [buyer, numbers] of numbersTold(evidence)) {
+  for (const [buyer, numbers] of reportedNumbers(evidence)) {
     const valid = [...numbers].filter((number) => number >= validFrom);
     if (valid.length > 1)
       yield fault('duplicated', buyer, `account ${buyer} has the numbers ${valid.join(' and ')}`, valid.length - 1);
@@ -57,7 +57,7 @@ function* drawnNumbersFollowFromTheKey(evidence: Evidence): Iterable<Fault> {
   const { line } = evidence;
   const draw = line && drawIn(line);
   if (!draw) return;
-  for (const [buyer, numbers] of numbersTold(evidence)) {
+  for (const [buyer, numbers] of reportedNumbers(evidence)) {
     const place = line.places.get(buyer)!;
     if (!isDrawn(place, draw)) continue;
     const drawn = drawnNumber(draw.key, place.pseudonym, draw.joined);
@@ -93,11 +93,11 @@ function* laterNumbersWait({ line, attempts }: Evidence): Iterable<Fault> {
 const validFromOf = (line: SeenLine | undefined): number => line?.looks.at(-1)?.line.validFrom ?? 1;
 
 /** All numbers that each account got in answers: when it joined, and when an attempt was too early. */
-function numbersTold({ line, attempts }: Evidence): Map<string, Set<number>> {
-  const told = new Map([...(line?.places ?? [])].map(([buyer, { numbers }]) => [buyer, new Set(numbers)]));
+function reportedNumbers({ line, attempts }: Evidence): Map<string, Set<number>> {
+  const reported = new Map([...(line?.places ?? [])].map(([buyer, { numbers }]) => [buyer, new Set(numbers)]));
   for (const { buyer, exchanges } of attempts.values())
-    for (const { early } of exchanges) if (early) told.get(buyer)?.add(early.number);
-  return told;
+    for (const { early } of exchanges) if (early) reported.get(buyer)?.add(early.number);
+  return reported;
 }
 
 /**

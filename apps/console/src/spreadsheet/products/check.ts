@@ -1,7 +1,7 @@
 import { ColumnCheck, type DamageKind } from '@floodgate/contracts/tables';
 import { itemsMax } from '../sheet.js';
 import { readTaxRate } from '../tax-rate.js';
-import type { FaultKind, Tell } from './fault-kind.js';
+import type { FaultKind, ReportError } from './fault-kind.js';
 import { markOf, type DecimalMark } from './number-text.js';
 import { optionFields, type Field } from './product-columns.js';
 import { oneLine, textOf, type ProductRow } from './product-rows.js';
@@ -145,7 +145,7 @@ interface List extends NumberList {
 
 function readRow(row: ProductRow, list: List): { product: Product | null; faults: CellFault[] } {
   const faults: CellFault[] = [];
-  const fault: Tell = (field, kind, detail) => {
+  const fault: ReportError = (field, kind, detail) => {
     faults.push({ row: row.number, field, kind, ...(detail === undefined ? {} : { detail }) });
     return null;
   };
@@ -179,7 +179,7 @@ function readRow(row: ProductRow, list: List): { product: Product | null; faults
   };
 }
 
-function noteLimit({ number }: ProductRow, product: string, limit: number, { limits }: List, fault: Tell): void {
+function noteLimit({ number }: ProductRow, product: string, limit: number, { limits }: List, fault: ReportError): void {
   const first = limits.get(product);
   if (!first) limits.set(product, { row: number, limit });
   else if (first.limit !== limit) fault('perAccount', 'other-limit', first.row);
@@ -199,7 +199,7 @@ export const productLimitOf = (item: {
 /** Whether a sale can be made only without this fault. */
 export const blocks = ({ kind }: CellFault): boolean => !notes.has(kind);
 
-function readText({ values }: ProductRow, field: Field, most: number, fault: Tell): string {
+function readText({ values }: ProductRow, field: Field, most: number, fault: ReportError): string {
   const text = textOf(values[field]);
   if (text.length > most) fault(field, 'too-long', most);
   return text;
@@ -209,7 +209,7 @@ function readText({ values }: ProductRow, field: Field, most: number, fault: Tel
 export const picturesIn = ({ values }: ProductRow): string[] =>
   [...new Set(textOf(values.imageUrl).split(/[\s,;|，；]+(?=https?:\/\/)|\s+(?=\/)/i))].filter(Boolean);
 
-function readPictures(row: ProductRow, fault: Tell): Pick<Product, 'imageUrl' | 'moreImageUrls'> {
+function readPictures(row: ProductRow, fault: ReportError): Pick<Product, 'imageUrl' | 'moreImageUrls'> {
   if (!row.values.imageUrl) return { imageUrl: null };
   const all = picturesIn(row);
   const isShown = (url: string): boolean => /^(?:https:\/\/\S|\/)/i.test(url);
@@ -221,7 +221,11 @@ function readPictures(row: ProductRow, fault: Tell): Pick<Product, 'imageUrl' | 
 }
 
 /** Rows with the same title and different options are the variants of one product. A list without SKUs takes the titles as SKUs. */
-function readNames(row: ProductRow, list: List, fault: Tell): Pick<Product, 'skuId' | 'title' | 'product' | 'options'> {
+function readNames(
+  row: ProductRow,
+  list: List,
+  fault: ReportError,
+): Pick<Product, 'skuId' | 'title' | 'product' | 'options'> {
   const options = list.variants.spelled(row);
   const isVariant = options.length > 0;
   const title = oneLine(readText(row, 'title', charactersMax[isVariant ? 'product' : 'title'], fault));

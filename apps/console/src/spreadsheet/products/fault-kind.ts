@@ -26,4 +26,4 @@ export type FaultKind =
   | 'refused';
 
 /** Notes a fault in the row that is being read. */
-export type Tell = (field: Field, kind: FaultKind, detail?: string | number) => null;
+export type ReportError = (field: Field, kind: FaultKind, detail?: string | number) => null;

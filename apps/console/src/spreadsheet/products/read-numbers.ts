@@ -1,7 +1,7 @@
 import { currencyDecimals, readInteger } from '@floodgate/contracts/tables';
 import type { Cell } from '../sheet.js';
 import { currenciesIn } from './currency.js';
-import type { Tell } from './fault-kind.js';
+import type { ReportError } from './fault-kind.js';
 import { readNumber, type DecimalMark, type ReadNumber } from './number-text.js';
 import { textOf, type ProductRow } from './product-rows.js';
 
@@ -92,7 +92,7 @@ export function readAs(
 export const factorOf = (word: string, { factors = {} }: Rules): number | undefined =>
   word === '' ? 1 : Object.hasOwn(factors, word) ? factors[word] : numerals.get(word);
 
-function readCell(row: ProductRow, field: NumberField, list: NumberList, fault: Tell): number | null {
+function readCell(row: ProductRow, field: NumberField, list: NumberList, fault: ReportError): number | null {
   const { rules, shownMark } = list;
   const cell = row.values[field] ?? '';
   const { word } = split(cell, field);
@@ -116,7 +116,12 @@ function readCell(row: ProductRow, field: NumberField, list: NumberList, fault: 
   return rules.isFree ? 0 : fault(field, rules.isFree === undefined ? 'asked' : 'free');
 }
 
-export function readPrice(row: ProductRow, field: 'price' | 'listPrice', list: NumberList, fault: Tell): number | null {
+export function readPrice(
+  row: ProductRow,
+  field: 'price' | 'listPrice',
+  list: NumberList,
+  fault: ReportError,
+): number | null {
   const text = textOf(row.values[field]);
   const { currency } = list.rules;
   if (field === 'listPrice' && nothing.test(text)) return null;
@@ -135,7 +140,7 @@ export function readCount(
   row: ProductRow,
   field: 'quota' | 'perAccount' | 'variantLimit',
   list: NumberList,
-  fault: Tell,
+  fault: ReportError,
 ): number | null {
   const text = textOf(row.values[field]);
   const { quota } = list.rules;

@@ -1,4 +1,4 @@
-import type { Tell } from './fault-kind.js';
+import type { ReportError } from './fault-kind.js';
 import { optionFields } from './product-columns.js';
 import { oneLine, textOf, type ProductRow } from './product-rows.js';
 
@@ -29,7 +29,7 @@ export const lookOf = (text: string): string => text.normalize('NFKC').toLowerCa
 export class TitleCheck {
   private readonly first = new Map<string, { row: number; title: string; isVariant: boolean }>();
 
-  add({ number }: ProductRow, title: string, isVariant: boolean, fault: Tell): void {
+  add({ number }: ProductRow, title: string, isVariant: boolean, fault: ReportError): void {
     if (title === '') return;
     const look = lookOf(title);
     const twin = this.first.get(look);
@@ -68,7 +68,7 @@ export class VariantCheck {
   }
 
   /** @returns false if an earlier row is the same variant */
-  add(row: ProductRow, fault: Tell): boolean {
+  add(row: ProductRow, fault: ReportError): boolean {
     const product = this.products.size > 0 ? this.products.get(titleOf(row)) : undefined;
     if (!product) return true;
     const values = valuesOf(row);

@@ -33,15 +33,15 @@ function play(
   newcomers.now = () => nowMs;
   const due = new Map<number, number>();
   const played: { asked: number; waitMs: number; waiting: number }[] = [];
-  let [toldMs, nextMs, waiting] = [newcomers.waitMsOf('S'), newcomers.waitMsOf('S'), 0];
+  let [reportedMs, nextMs, waiting] = [newcomers.waitMsOf('S'), newcomers.waitMsOf('S'), 0];
   for (let at = 0; at < seconds; at++) {
     const deciding = (at < until ? perSecond : 0) + (due.get(at) ?? 0);
-    const asked = Math.round(deciding * Math.min(1, (3 * second) / (toldMs || 1)));
+    const asked = Math.round(deciding * Math.min(1, (3 * second) / (reportedMs || 1)));
     for (let nth = 0; nth < asked; nth++) newcomers.came();
     due.set(at + 3, deciding - asked);
     waiting += (at < until ? perSecond : 0) - asked;
     nowMs += second;
-    [toldMs, nextMs] = [nextMs, newcomers.waitMsOf('S')];
+    [reportedMs, nextMs] = [nextMs, newcomers.waitMsOf('S')];
     played.push({ asked, waitMs: nextMs, waiting });
   }
   return played;

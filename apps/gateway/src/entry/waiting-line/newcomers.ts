@@ -28,7 +28,7 @@ export class Newcomers {
   /** How many pages wait, as far as this gateway can tell. */
   private pages = 0;
   /** The last waits that pages were told. */
-  private told: number[] = [];
+  private reported: number[] = [];
 
   constructor(private readonly waitingLines: WaitingLines) {}
 
@@ -47,21 +47,21 @@ export class Newcomers {
     if (!this.waitingLines.isOpen(saleId)) return 0;
     const passedMs = this.now() - this.steppedMs;
     if (passedMs >= stepMs) this.step(passedMs);
-    return this.told.at(-1)!;
+    return this.reported.at(-1)!;
   }
 
   private step(passedMs: number): void {
     const wantedPerMs = (this.areLimited ? wantedPerSecond.withLongLine : wantedPerSecond.otherwise) / 1_000;
     if (passedMs > stepMs * 10) {
       // The opening, or no page has read the wait for long.
-      this.told = [];
+      this.reported = [];
       this.pages = this.waitingLines.waitingLong * expected;
     } else {
-      const seenMs = Math.max(waitMinMs, this.told.reduce((sum, ms) => sum + ms, 0) / this.told.length);
+      const seenMs = Math.max(waitMinMs, this.reported.reduce((sum, ms) => sum + ms, 0) / this.reported.length);
       this.pages += ((this.asked / passedMs) * seenMs - this.pages) * learnt;
     }
     const waitMs = Math.round(this.pages / wantedPerMs);
-    this.told = [...this.told.slice(1 - stepsRead), waitMs < waitMinMs ? 0 : Math.min(waitMs, waitMaxMs)];
+    this.reported = [...this.reported.slice(1 - stepsRead), waitMs < waitMinMs ? 0 : Math.min(waitMs, waitMaxMs)];
     this.steppedMs = this.now();
     this.asked = 0;
   }

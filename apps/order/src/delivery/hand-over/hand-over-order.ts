@@ -97,7 +97,7 @@ export class HandOverOrder {
     if (order.state !== 'PAID') return notPaid(order);
     const [handedOver] = await this.orders.fulfil(tx, order.saleId, [order.rid]);
     await this.announcer.sync(tx, [handedOver!]);
-    await this.announcer.tell(tx, [handedOver!], { handedOver: true });
+    await this.announcer.notify(tx, [handedOver!], { handedOver: true });
     await this.noteAct(tx, accountId, order);
     return handedOver!;
   }

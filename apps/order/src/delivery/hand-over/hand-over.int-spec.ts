@@ -70,11 +70,11 @@ describe('goods that are handed over', () => {
     };
     expect([...answers, await handedOver(placed)]).toEqual([answer, answer, answer]);
     expect(await seen(placed)).toMatchObject({ state: 'FULFILLED' });
-    const told = () =>
+    const reported = () =>
       at.service.heard.filter(
         ({ name, body }) => name === 'order.fulfilled' && JSON.stringify(body).includes(placed.rid),
       );
-    await eventually(() => expect(told()).toHaveLength(1));
+    await eventually(() => expect(reported()).toHaveLength(1));
     const refund = { actor: merchant, rid: placed.rid, key: randomUUID(), reason: 'r', units: 'sell' } as const;
     expect(await at.service.client.ask('refund-order', refund)).toMatchObject({ code: 'INVALID_TRANSITION' });
   });

@@ -97,7 +97,7 @@ export class IssueCodes {
     const those = (outcome: ClaimOutcome) => [...found].filter(([, each]) => each === outcome).map(([rid]) => rid);
     const fulfilled = await this.orders.fulfil(tx, saleId, those('issued'));
     await this.announcer.sync(tx, fulfilled);
-    await this.announcer.tell(tx, fulfilled);
+    await this.announcer.notify(tx, fulfilled);
     await this.stores.claims.end(tx, saleId, those('issued'), 'ISSUED');
     await this.stores.claims.end(tx, saleId, those('short'), 'SHORT');
     await this.stores.claims.end(tx, saleId, those('void'), 'VOID');

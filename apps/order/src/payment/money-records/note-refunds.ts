@@ -100,7 +100,7 @@ export class NoteRefunds {
     );
     for (const paymentId of await refundedByItem(tx, [...parts.keys()])) {
       const own = parts.get(paymentId)!;
-      await this.tell(tx, own[0]!.saleId, paymentId, own);
+      await this.notify(tx, own[0]!.saleId, paymentId, own);
     }
   }
 
@@ -110,11 +110,11 @@ export class NoteRefunds {
    */
   async part(tx: Transaction, saleId: string, update: RefundUpdate): Promise<ReturnedPart | undefined> {
     const { requested, unrequested } = await this.partMade(tx, update);
-    await this.tell(tx, saleId, update.paymentId, unrequested ? [...requested, unrequested] : requested);
+    await this.notify(tx, saleId, update.paymentId, unrequested ? [...requested, unrequested] : requested);
     return unrequested;
   }
 
-  private async tell(
+  private async notify(
     tx: Transaction,
     saleId: string,
     paymentId: string,

@@ -7,7 +7,7 @@ import { moneySql } from '../../purchase/money/payment-money.js';
 import { OrderAnnouncer } from '../../purchase/order/order.announcer.js';
 import type { OrderRow } from '../../purchase/order/order.row.js';
 import { OrderStore } from '../../purchase/order/order.store.js';
-import { tellPartner } from '../../purchase/order/tell-partner.js';
+import { notifyPartner } from '../../purchase/order/notify-partner.js';
 import { RefundStore } from './refund.store.js';
 
 /** Requests refunds of money that its order cannot use, and notifies the buyers. */
@@ -56,7 +56,7 @@ export class RequestRefund {
       const order = await this.refunds.leaveToShop(tx, refund, why);
       if (!order) return;
       await this.announcer.refundWanted(tx, order.saleId, await this.orders.read(tx, order.saleId, [order.rid]));
-      await tellPartner(tx, order.rid);
+      await notifyPartner(tx, order.rid);
     });
   }
 }

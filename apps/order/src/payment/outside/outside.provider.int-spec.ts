@@ -173,8 +173,8 @@ describe('a payment that the shop reports', () => {
   it('pays the order also if its time to pay ends before the report is handled', async () => {
     const placed = await at.order(sale);
     const order = await at.row(placed);
-    const told = { state: 'captured', reference: 'till-8' } as const;
-    await at.database.transaction((tx) => at.service.get(ShopMoney).record(tx, merchant, order, told));
+    const reported = { state: 'captured', reference: 'till-8' } as const;
+    await at.database.transaction((tx) => at.service.get(ShopMoney).record(tx, merchant, order, reported));
     await at.database.query('UPDATE orders SET pay_by = clock_timestamp() WHERE rid = $1', [placed.rid]);
     // Like the job, which runs twice a second: a run closes nothing while the service doubts that buyers can reach it.
     await eventually(async () => {

@@ -26,10 +26,10 @@ it('tells each of 500 simultaneous buyers when to try again, and releases all un
     ),
   );
   const overAtMs = Date.now() + paymentWindowMs;
-  const told = await Promise.all(orders.map((placed) => harness.payWhenTold(placed)));
+  const reported = await Promise.all(orders.map((placed) => harness.payOnSignal(placed)));
 
-  expect(told.filter(({ end }) => end === 'nothing')).toEqual([]);
-  const open = told.filter(({ end }) => end === 'open');
+  expect(reported.filter(({ end }) => end === 'nothing')).toEqual([]);
+  const open = reported.filter(({ end }) => end === 'open');
   // Four fifths of the calls may open payments, less a tenth that keeps them below the limit. None opens a payment in
   // the last seconds.
   expect(open.length).toBeGreaterThan((callsPerSecond * 0.8 * 0.9 * paymentWindowMs) / 1_000 / 2);

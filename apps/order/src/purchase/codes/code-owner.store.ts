@@ -2,7 +2,7 @@ import { Database, numbers, texts, type Transaction } from '@floodgate/platform'
 import { Injectable } from '@nestjs/common';
 import { OldCodeStore } from '../../stock/codes/import/old-code.store.js';
 import { isRefundedByItemSql } from '../order/lines.sql.js';
-import { tellPartner } from '../order/tell-partner.js';
+import { notifyPartner } from '../order/notify-partner.js';
 
 /** A code that belongs to an order. */
 export interface OwnedCode {
@@ -151,6 +151,6 @@ export class CodeOwnerStore {
       'INSERT INTO code_event (event, actor, owner, reason, code_ids) VALUES ($1, $2, $3, $4, $5::bigint[])',
       [event, entry.actor, entry.owner, entry.reason ?? '', numbers(entry.codeIds)],
     );
-    if (event === 'redeemed' || event === 'reissued') await tellPartner(tx, entry.owner);
+    if (event === 'redeemed' || event === 'reissued') await notifyPartner(tx, entry.owner);
   }
 }

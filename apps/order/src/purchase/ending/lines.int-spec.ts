@@ -217,11 +217,11 @@ describe('a refund by item', () => {
   it('leaves a free ticket valid, although it returns all money', async () => {
     const order = await buy({ tickets: 1, mugs: 1, ticketPrice: 0 });
     await refund(order, one(order.mug));
-    const told = () =>
+    const reported = () =>
       vouchers.at.service.heard.filter(
         ({ name, body }) => name === 'order.part-refunded' && JSON.stringify(body).includes(order.rid),
       );
-    await eventually(() => expect(told()).toHaveLength(1), 20_000);
+    await eventually(() => expect(reported()).toHaveLength(1), 20_000);
     expect(await sql('SELECT state FROM payment WHERE sale_id = $1', order)).toEqual([{ state: 'REFUNDED' }]);
     expect(await ship(order)).toEqual(['NOTHING_OWED']);
     expect(await redeem(order, order.codes)).toMatchObject({ ok: true });

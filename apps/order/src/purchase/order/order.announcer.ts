@@ -110,7 +110,7 @@ export class OrderAnnouncer {
    * Sends order.created, order.fulfilled or order.closed, depending on the state. Ignores orders in other states.
    * @param more fields for all of these events
    */
-  async tell(
+  async notify(
     tx: Transaction,
     orders: readonly OrderRow[],
     more: Pick<OrderEvent, 'handedOver' | 'replacedBy' | 'won' | 'passesOn'> = {},

@@ -40,7 +40,7 @@ describe('place-order', () => {
 
   it('tells Redis only the numbers of the orders that it had promised, and whole rows if it was loaded again', async () => {
     const sale = await at.sale({}, 3);
-    const told = (): { rids: string[]; numbers: number[] | undefined }[] =>
+    const reported = (): { rids: string[]; numbers: number[] | undefined }[] =>
       at.service.heard
         .filter(({ name, body }) => name === 'sync-stock' && (body as { saleId: string }).saleId === sale.saleId)
         .map(({ body }) => body as MessageBody<'sync-stock'>)
@@ -53,16 +53,16 @@ describe('place-order', () => {
     // The fourth gets no unit.
     await publish(sale, [one!, two!, three!, four!]);
     await eventually(() =>
-      expect(told()).toEqual([
+      expect(reported()).toEqual([
         { rids: rids(three), numbers: [1, 2, 3] },
         { rids: rids(four), numbers: [4] },
       ]),
     );
     await publish(sale, [one!, two!]);
-    await eventually(() => expect(told().slice(2)).toEqual([{ rids: rids(one, two), numbers: undefined }]));
+    await eventually(() => expect(reported().slice(2)).toEqual([{ rids: rids(one, two), numbers: undefined }]));
     await at.database.query('UPDATE lane SET epoch = 2 WHERE sale_id = $1', [sale.saleId]);
     await publish(sale, [late!]);
-    await eventually(() => expect(told().slice(3)).toEqual([{ rids: rids(late), numbers: undefined }]));
+    await eventually(() => expect(reported().slice(3)).toEqual([{ rids: rids(late), numbers: undefined }]));
   });
 
   it('creates each order once when the same message arrives five times', async () => {

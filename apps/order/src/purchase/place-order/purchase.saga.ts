@@ -31,7 +31,7 @@ export class PurchaseSaga {
       { name: 'await payment',   until: 'payment.captured',            undo: (w, p) => payments.closeLive(w.tx, ordersOf(p)) },
       { name: 'mark paid',       run: (w, p) => order.pay(w, p).then(() => stock.sell(w, p))                         }, // point of no return
       { name: 'issue codes',     run: (w, p) => codes.claim(w, p)                                                    }, // code-issuer.ts issues what is claimed here
-      { name: 'tell buyer',      run: (w, p) => order.tell(w, p)                                                     },
+      { name: 'tell buyer',      run: (w, p) => order.notify(w, p)                                                     },
     ];
   }
 }

@@ -211,7 +211,7 @@ describe('the units', () => {
     await raffle.endEntries();
     await eventually(async () => expect((await raffle.view()).digest).not.toBeNull());
     await raffle.passRound();
-    await eventually(() => expect(raffle.told('drawn')).toHaveLength(5));
+    await eventually(() => expect(raffle.announced('drawn')).toHaveLength(5));
     const entries = await Promise.all(accounts.map((account) => raffle.entry(account)));
     const ofItem = (item: number) =>
       entries.filter(({ itemId }) => itemId === raffle.item(item)).sort((a, b) => a.number! - b.number!);
@@ -318,20 +318,20 @@ describe('the losers', () => {
     await raffle.change({ state: 'PAUSED' });
     const drawn = await raffle.draw();
     await raffle.change({ state: 'ARMED' });
-    const told = (step: 'drawn' | 'over') =>
+    const reported = (step: 'drawn' | 'over') =>
       raffle
-        .told(step)
+        .announced(step)
         .sort((a, b) => a.number! - b.number!)
         .map(({ accountId }) => accountId);
-    await raffle.until(() => expect(told('drawn')).toEqual(drawn.slice(260)));
+    await raffle.until(() => expect(reported('drawn')).toEqual(drawn.slice(260)));
     accepted(await raffle.withdraw(drawn.at(-1)!));
     await raffle.change({ closesAtMs: Date.now() - 1_000 });
     await raffle.expire(drawn[0]!);
-    await raffle.until(() => expect(told('over')).toEqual(drawn.slice(260, -1)));
+    await raffle.until(() => expect(reported('over')).toEqual(drawn.slice(260, -1)));
     await raffle.change({ closesAtMs: Date.now() + 600_000 });
     await raffle.run();
     expect(await raffle.states(drawn.slice(259, 261))).toEqual(['WON', 'LOST']);
-    expect(told('drawn')).toHaveLength(1_040);
+    expect(reported('drawn')).toHaveLength(1_040);
   });
 
   it('are told without a number if the sale is withdrawn before the draw, which then never happens', async () => {

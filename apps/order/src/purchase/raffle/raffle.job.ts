@@ -3,7 +3,7 @@ import { Injectable } from '@nestjs/common';
 import { GrantUnits } from './grant-units.js';
 import { RaffleDraw } from './raffle.draw.js';
 import { takesNoEntries, unfinishedRaffles, type Raffle } from './raffle.row.js';
-import { TellLosers } from './tell-losers.js';
+import { NotifyLosers } from './notify-losers.js';
 
 /** Transactions of one kind for one raffle in one run. Then the other raffles have their turn, and so have the outbox's other messages. */
 const batchesMax = 10;
@@ -23,7 +23,7 @@ export class RaffleJob {
     private readonly database: Database,
     private readonly draws: RaffleDraw,
     private readonly grants: GrantUnits,
-    private readonly losers: TellLosers,
+    private readonly losers: NotifyLosers,
   ) {}
 
   /** `ServeKeptUnitsJob` wakes it while a raffle has work. A raffle that fails does not stop the others. */
@@ -39,7 +39,7 @@ export class RaffleJob {
 
   private async advance(raffle: Raffle, stopping: AbortSignal): Promise<void> {
     const { saleId } = raffle;
-    if (raffle.isOver) return this.tell(saleId, 'over', stopping);
+    if (raffle.isOver) return this.notify(saleId, 'over', stopping);
     if (!takesNoEntries(raffle)) return;
     if (!raffle.closedAt) return this.draws.close(raffle);
     if (!raffle.drawnAt && !(await this.draws.draw(raffle))) return;
@@ -47,12 +47,12 @@ export class RaffleJob {
     for (let batches = 1; result === 'granted' && batches < batchesMax && !stopping.aborted; batches++)
       result = await this.grants.grant(saleId);
     // An entry that is about to win must not be told that it has lost.
-    if (result === 'none' && raffle.toldUntil !== null) await this.tell(saleId, 'drawn', stopping);
+    if (result === 'none' && raffle.toldUntil !== null) await this.notify(saleId, 'drawn', stopping);
   }
 
-  private async tell(saleId: string, step: Raffle['telling'], stopping: AbortSignal): Promise<void> {
+  private async notify(saleId: string, step: Raffle['telling'], stopping: AbortSignal): Promise<void> {
     for (let batches = 0; batches < batchesMax && !stopping.aborted; batches++)
-      if (!(await this.losers.tell(saleId, step))) return;
+      if (!(await this.losers.notify(saleId, step))) return;
   }
 }
 

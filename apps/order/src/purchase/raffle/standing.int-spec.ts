@@ -91,9 +91,9 @@ describe('a raffle that ends', () => {
   async function calledOff(raffle: TestRaffle, accounts: readonly string[]): Promise<boolean[]> {
     const shown = async () => (await entriesOf(raffle, accounts)).map((entry) => entry.calledOff ?? false);
     const before = await shown();
-    await raffle.until(() => expect(raffle.told('over')).toHaveLength(accounts.length));
-    const told = new Map(raffle.told('over').map((loser) => [loser.accountId, loser.calledOff ?? false]));
-    expect([await shown(), accounts.map((account) => told.get(account))]).toEqual([before, before]);
+    await raffle.until(() => expect(raffle.announced('over')).toHaveLength(accounts.length));
+    const reported = new Map(raffle.announced('over').map((loser) => [loser.accountId, loser.calledOff ?? false]));
+    expect([await shown(), accounts.map((account) => reported.get(account))]).toEqual([before, before]);
     return before;
   }
 

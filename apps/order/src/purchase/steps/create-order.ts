@@ -25,9 +25,9 @@ export class CreateOrder {
     const orders = ordersOf(purchases);
     if (work.epoch === undefined) await this.sync(work, orders);
     else await this.announcer.confirm(work.tx, orders, work.epoch);
-    if (!work.areWon) return this.announcer.tell(work.tx, orders);
+    if (!work.areWon) return this.announcer.notify(work.tx, orders);
     for (const [passesOn, some] of Map.groupBy(orders, ({ items }) => work.passingOn?.has(items[0]!.itemId) ?? false))
-      await this.announcer.tell(work.tx, some, { won: true, passesOn });
+      await this.announcer.notify(work.tx, some, { won: true, passesOn });
   }
 
   /** Sends the state of existing orders to Redis again. Their reservations came again, so Redis may not know it. */
@@ -53,7 +53,7 @@ export class CreateOrder {
     // these rows.
     const whole = existing.filter(({ order }) => order.missing === null);
     await this.sync(work, ordersOf(whole));
-    await this.announcer.tell(work.tx, ordersOf(existing), work.replacedBy ? { replacedBy: work.replacedBy } : {});
+    await this.announcer.notify(work.tx, ordersOf(existing), work.replacedBy ? { replacedBy: work.replacedBy } : {});
   }
 
   /** Changes the orders to PAID. A later step informs the buyers, after their voucher codes are claimed. */
@@ -62,7 +62,7 @@ export class CreateOrder {
     await this.sync(work, ordersOf(purchases));
   }
 
-  async tell(work: PurchaseWork, purchases: readonly Purchase[]): Promise<void> {
+  async notify(work: PurchaseWork, purchases: readonly Purchase[]): Promise<void> {
     await this.announcer.paid(work.tx, ordersOf(purchases), work.arePaidExactly ?? false);
   }
 
@@ -90,7 +90,7 @@ export class CreateOrder {
     const payBy = payByOf(work.sale, work.nowMs);
     const rows = await this.orders.unpark(work.tx, work.sale.saleId, stuck, payBy);
     await this.announcer.sync(work.tx, rows);
-    await this.announcer.tell(work.tx, rows);
+    await this.announcer.notify(work.tx, rows);
     return rows;
   }
 }

@@ -32,7 +32,7 @@ const forgive = (saleId: string, accountId: string) =>
   at.get(UnpaidController).forgive(callOf({ actor, path: { accountId }, body: { saleId, reason: 'asked' } }));
 
 /** Whether the order counts for Redis: by the last message about it, and by the rows of a rebuild and of a repair. */
-async function toldRedis(saleId: string, rid: string): Promise<boolean[]> {
+async function sentToRedis(saleId: string, rid: string): Promise<boolean[]> {
   const store = new SyncRowStore(at.database);
   const sent = (await at.messages('sync-stock', saleId)).flatMap(({ rows }) => rows);
   const ways = [
@@ -87,7 +87,7 @@ describe('unpaid reservations', () => {
     const saleId = await limitedSale(3);
     const reservation = at.reservation(saleId);
     await flow(saleId, reservation);
-    expect(await toldRedis(saleId, reservation.rid)).toEqual([counts, counts, counts]);
+    expect(await sentToRedis(saleId, reservation.rid)).toEqual([counts, counts, counts]);
     expect(await count(saleId, reservation.accountId)).toMatchObject({ value: { open: 0, abandoned: Number(counts) } });
   });
 
@@ -95,21 +95,21 @@ describe('unpaid reservations', () => {
     const saleId = await freeSale({ collectByMs: 4e12 });
     const collected = await order(saleId, 'ann');
     const forgotten = await order(saleId, 'ann');
-    expect(await toldRedis(saleId, forgotten)).toEqual([true, true, true]);
+    expect(await sentToRedis(saleId, forgotten)).toEqual([true, true, true]);
     expect(await count(saleId, 'ann')).toMatchObject({ value: { open: 2, abandoned: 0 } });
     await at.tx((tx) => at.orders.fulfil(tx, saleId, [collected]));
     await at.tx((tx) => at.purchaseService.ending.begin(tx, saleId, [forgotten], 'not-collected'));
-    expect(await toldRedis(saleId, forgotten)).toEqual([true, true, true]);
+    expect(await sentToRedis(saleId, forgotten)).toEqual([true, true, true]);
     await at.close(saleId, [forgotten]);
-    expect(await toldRedis(saleId, forgotten)).toEqual([true, true, true]);
+    expect(await sentToRedis(saleId, forgotten)).toEqual([true, true, true]);
     expect(await count(saleId, 'ann')).toMatchObject({ value: { open: 0, abandoned: 1 } });
     expect(await forgive(saleId, 'ann')).toMatchObject({ value: { abandoned: 0 } });
-    expect(await toldRedis(saleId, forgotten)).toEqual([false, false, false]);
+    expect(await sentToRedis(saleId, forgotten)).toEqual([false, false, false]);
   });
 
   it('do not count free goods that are shipped', async () => {
     const saleId = await freeSale({});
-    expect(await toldRedis(saleId, await order(saleId, 'ann'))).toEqual([false, false, false]);
+    expect(await sentToRedis(saleId, await order(saleId, 'ann'))).toEqual([false, false, false]);
     expect(await count(saleId, 'ann')).toMatchObject({ value: { open: 0, abandoned: 0 } });
   });
 
@@ -125,10 +125,10 @@ describe('unpaid reservations', () => {
       [saleId, first, late],
     );
     // While the lane sells, the reserve script exempts the order. A rebuild and a repair must say it.
-    expect((await toldRedis(saleId, late)).slice(1)).toEqual([false, false]);
+    expect((await sentToRedis(saleId, late)).slice(1)).toEqual([false, false]);
     expect(await count(saleId, 'ann')).toMatchObject({ value: { open: 0, abandoned: 1 } });
     await at.close(saleId, [late]);
-    expect((await toldRedis(saleId, late)).slice(1)).toEqual([false, false]);
+    expect((await sentToRedis(saleId, late)).slice(1)).toEqual([false, false]);
     expect(await count(saleId, 'ann')).toMatchObject({ value: { open: 0, abandoned: 1 } });
   });
 
@@ -146,7 +146,7 @@ describe('unpaid reservations', () => {
     const [saleId, limited] = [await at.sale(), await limitedSale(3)];
     const rid = await order(saleId, 'ann');
     await at.close(saleId, [rid]);
-    expect(await toldRedis(saleId, rid)).toEqual([false, false, false]);
+    expect(await sentToRedis(saleId, rid)).toEqual([false, false, false]);
     expect(await count(saleId, 'ann')).toMatchObject({ code: 'NOT_FOUND' });
     const loads = await at.sales.laneLoads(
       at.database,
@@ -167,7 +167,7 @@ describe('unpaid reservations', () => {
       { saleId, open: 1, abandoned: 0, left: 2 },
       { saleId: other, open: 0, abandoned: 1, left: 0 },
     ]);
-    expect(await toldRedis(saleId, rids[0]!)).toEqual([false, false, false]);
+    expect(await sentToRedis(saleId, rids[0]!)).toEqual([false, false, false]);
     const acts = await at.database.query<{ body: string }>(`SELECT body FROM outbox WHERE name = 'admin.acted'`);
     const subjects = acts.map(({ body }) => String(JSON.parse(body).subject));
     expect(subjects.filter((rid) => rid.startsWith(saleId) || rid.startsWith(other)).sort()).toEqual(rids);
@@ -187,7 +187,7 @@ describe('unpaid reservations', () => {
     for (const account of ['hoarder', 'bob']) expect(await joinWaitlist(account)).toMatchObject({ ok: true });
     await cancelledEarly(saleId, at.reservation(saleId, { accountId: 'hoarder' }));
     await at.close(saleId, [second]);
-    expect(await toldRedis(saleId, second)).toEqual([true, true, true]);
+    expect(await sentToRedis(saleId, second)).toEqual([true, true, true]);
     const holders = `SELECT account_id FROM orders WHERE sale_id = $1 AND state = 'PENDING'`;
     expect(await at.database.query(holders, [saleId])).toEqual([{ account_id: 'bob' }]);
   });

@@ -55,7 +55,7 @@ export function orderTimeline(
   const money = (minor: number): string => moneyText({ amount: minor, currency });
   const goods = (items: OrderRow['items']): string =>
     items.map(({ itemId, quantity }) => `${quantity} x ${titleOf(itemId)}`).join(', ');
-  const told: [at: Date | null, text: string][] = [
+  const timeline: [at: Date | null, text: string][] = [
     [order.reservedAt, `reserved ${goods(order.items)}`],
     [payBy && order.createdAt, `got the order of ${money(amount)}, to be paid by ${payBy && isoTime(payBy.getTime())}`],
     ...payments.flatMap((payment) => paymentTimeline(payment, money)),
@@ -71,7 +71,7 @@ export function orderTimeline(
     [state === 'CLOSING' || state === 'REFUNDING' ? order.closingSince : null, `the order began to end: ${why(order)}`],
     [state === 'CLOSED' ? order.updatedAt : null, `the order ended: ${why({ reason, paidAt })}`],
   ];
-  return told
+  return timeline
     .flatMap(([at, text]) => (at ? [{ at: isoTime(at.getTime()), saleId, orderId, text }] : []))
     .sort((a, b) => (a.at < b.at ? -1 : a.at > b.at ? 1 : 0));
 }

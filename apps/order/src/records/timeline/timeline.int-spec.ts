@@ -13,9 +13,9 @@ beforeAll(async () => {
 afterAll(() => at.stop());
 
 const support: Actor = { accountId: 's-1', roles: ['support'] };
-const tell = (placed: Pick<Placed, 'rid'>, actor = support) =>
+const timelineOf = (placed: Pick<Placed, 'rid'>, actor = support) =>
   at.service.client.ask('tell-order', { actor, rid: placed.rid });
-const tellPerson = (accountId: string, saleId: string | null) =>
+const getTimeline = (accountId: string, saleId: string | null) =>
   at.service.client.ask('tell-person', { accountId, saleId });
 const refund = (placed: Placed, changes: object = {}) =>
   at.service.client.ask('refund-order', {
@@ -48,10 +48,10 @@ describe('the timeline of a person', () => {
   it('tells an order from the reservation to the refund, each event with its reason', async () => {
     const placed = await paid();
     await refund(placed);
-    await eventually(async () => expect(textsOf(await tell(placed))).toContain('sandbox returned 0.50 GBP'));
+    await eventually(async () => expect(textsOf(await timelineOf(placed))).toContain('sandbox returned 0.50 GBP'));
     await refund(placed, { amount: undefined, units: 'sell' });
     await eventually(async () => expect(await at.state(placed)).toBe('CLOSED cancelled-by-buyer'));
-    expect(textsOf(await tell(placed))).toEqual([
+    expect(textsOf(await timelineOf(placed))).toEqual([
       'reserved 1 x Item',
       expect.stringMatching(/^got the order of 2\.50 GBP, to be paid by \d{4}-.*Z$/),
       'began to pay with sandbox',
@@ -63,7 +63,7 @@ describe('the timeline of a person', () => {
       expect.any(String),
     ]);
     expect(
-      textsOf(await tell(placed))
+      textsOf(await timelineOf(placed))
         .slice(-2)
         .toSorted(),
     ).toEqual(['sandbox returned 2.00 GBP', 'the order ended: its money was refunded']);
@@ -74,29 +74,29 @@ describe('the timeline of a person', () => {
     ['payment-declined', 'the order ended: the payment was declined'],
     ['sale-withdrawn', 'the order ended: the merchant has withdrawn the sale'],
   ] as const)('says why an order ended: %s', async (reason, text) => {
-    expect(textsOf(await tell(await at.orderIn('CLOSED', { reason }))).at(-1)).toBe(text);
+    expect(textsOf(await timelineOf(await at.orderIn('CLOSED', { reason }))).at(-1)).toBe(text);
   });
 
   it('says when the items were sold out if the person has no order in the sale', async () => {
     const sale = await at.sale({}, 1);
-    expect(textsOf(await tellPerson('late', sale.saleId))).toEqual([
+    expect(textsOf(await getTimeline('late', sale.saleId))).toEqual([
       'has no order in this sale. Refused attempts leave no record',
       'Item was never sold out',
     ]);
     const { accountId, rid } = await at.order(sale);
-    const told = await tellPerson('late', sale.saleId);
-    expect(told).toMatchObject({ value: { events: [{ at: null }, { at: expect.stringMatching(/Z$/) }] } });
-    expect(textsOf(told)[1]).toBe('Item was sold out for the first time');
-    expect(await tellPerson(accountId, null)).toMatchObject({ value: { accountId, events: [{ orderId: rid }, {}] } });
-    expect(await tellPerson('late', 'no-such-sale')).toMatchObject({ code: 'NOT_FOUND' });
+    const timeline = await getTimeline('late', sale.saleId);
+    expect(timeline).toMatchObject({ value: { events: [{ at: null }, { at: expect.stringMatching(/Z$/) }] } });
+    expect(textsOf(timeline)[1]).toBe('Item was sold out for the first time');
+    expect(await getTimeline(accountId, null)).toMatchObject({ value: { accountId, events: [{ orderId: rid }, {}] } });
+    expect(await getTimeline('late', 'no-such-sale')).toMatchObject({ code: 'NOT_FOUND' });
   });
 
   it('is not told to another merchant, and an unknown order has none', async () => {
     const placed = await at.order();
     const merchant = (accountId: string): Actor => ({ accountId, roles: ['merchant'] });
-    expect(await tell(placed, merchant('m-1'))).toMatchObject({ ok: true });
-    expect(await tell(placed, merchant('m-2'))).toMatchObject({ code: 'NOT_FOUND' });
-    expect(await tell({ rid: 'x' })).toMatchObject({ code: 'NOT_FOUND' });
+    expect(await timelineOf(placed, merchant('m-1'))).toMatchObject({ ok: true });
+    expect(await timelineOf(placed, merchant('m-2'))).toMatchObject({ code: 'NOT_FOUND' });
+    expect(await timelineOf({ rid: 'x' })).toMatchObject({ code: 'NOT_FOUND' });
   });
 });
 

@@ -13,7 +13,7 @@ import { OutdatedBanner } from '../outdated-banner.js';
 import { OwnReservations } from '../own-reservations.js';
 import { Showcase } from '../product/showcase.js';
 import { SaleLogin } from '../sale-login.js';
-import type { TellStep } from '../sale-steps.js';
+import type { EmitStep } from '../sale-steps.js';
 import type { Purchase } from '../use-purchase.js';
 import { Chances, EnterRow } from './enter-row.js';
 import { EntryCard } from './entry-card.js';
@@ -34,19 +34,19 @@ interface Props {
   logins: Logins;
   account: string | null | undefined;
   purchase: Purchase;
-  tell: TellStep;
+  emit: EmitStep;
   /** Called with the reservation that the entry wins while the page is open. */
   onServed: (reservationId: string) => void;
 }
 
 /** A whole raffle: its state, the buyer's entry and order, and the items. */
 export function RafflePanel(props: Props): JSX.Element {
-  const { view, sale, logins, account, purchase, tell } = props;
+  const { view, sale, logins, account, purchase, emit } = props;
   const { client } = logins;
   const { phase } = view;
   const { loading } = useWords().t;
   const watched = useRaffle(client, sale, phase);
-  const entering = useEntry({ saleId: sale.id, logins, account, tell }, watched);
+  const entering = useEntry({ saleId: sale.id, logins, account, emit }, watched);
   const { raffle, stage } = watched;
   const { entry } = entering;
   useWin(entering, props);

@@ -2,8 +2,8 @@ import { enterRaffle, getRaffleEntry, withdrawRaffleEntry, type RaffleEntry, typ
 import { useStoredState } from '@floodgate/pages';
 import { useEffect, useRef, useState } from 'preact/hooks';
 import { isOwnLogin, isShopLogin, type Logins } from '../../login/logins.js';
-import { tellLanguage } from '../../login/mail-language.js';
-import type { TellStep } from '../sale-steps.js';
+import { sendLanguage } from '../../login/mail-language.js';
+import type { EmitStep } from '../sale-steps.js';
 import { hasUpdate } from './stage.js';
 import type { WatchedRaffle } from './use-raffle.js';
 
@@ -37,11 +37,11 @@ interface Options {
   saleId: string;
   logins: Logins;
   account: string | null | undefined;
-  tell: TellStep;
+  emit: EmitStep;
 }
 
 /** The buyer's entry, and what changes it. A press without a login continues after the login, unless the account has an entry. */
-export function useEntry({ saleId, logins, account, tell }: Options, watched: WatchedRaffle): Entering {
+export function useEntry({ saleId, logins, account, emit }: Options, watched: WatchedRaffle): Entering {
   const { client } = logins;
   const { entry, outdated, read, show } = useOwnEntry(logins, saleId, account, watched);
   const [press, setPress] = useState<(Press & { account: string }) | null>(null);
@@ -56,11 +56,11 @@ export function useEntry({ saleId, logins, account, tell }: Options, watched: Wa
     if (entered?.ok) show(entered.value);
     // A refusal may mean that the page is behind, or that an answer was lost.
     else await read();
-    if (!answer.ok) tell('refused', answer);
+    if (!answer.ok) emit('refused', answer);
     setPress({ account, itemId, isBusy: false, refusal: answer.ok ? null : answer });
     watched.look();
     // The result comes by mail. After a shop's own login, the platform may not know the buyer's time zone.
-    if (entered?.ok) await tellLanguage(client);
+    if (entered?.ok) await sendLanguage(client);
   };
   const enter = (itemId: string): void => {
     if (account !== null) return void act(itemId);

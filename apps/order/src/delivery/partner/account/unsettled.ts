@@ -1,6 +1,6 @@
 import type { View } from '@floodgate/contracts';
 import { texts, type Transaction } from '@floodgate/platform';
-import { addTasksSql } from '../../../purchase/order/tell-partner.js';
+import { addTasksSql } from '../../../purchase/order/notify-partner.js';
 import { dialects } from '../dialect/dialects.js';
 
 /** The most orders that a refusal names. */

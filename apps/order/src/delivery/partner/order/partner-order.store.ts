@@ -2,7 +2,7 @@ import type { Money } from '@floodgate/contracts';
 import { Batcher, Database, pauseBetweenBatchesMs, type BatcherOptions, type Transaction } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
 import { moneySql } from '../../../purchase/money/payment-money.js';
-import { addTasksSql } from '../../../purchase/order/tell-partner.js';
+import { addTasksSql } from '../../../purchase/order/notify-partner.js';
 import { CodeCipher, type SealedCode } from '../../../stock/codes/pool/code-cipher.js';
 import type { Change } from './next-step.js';
 import {

@@ -1,6 +1,6 @@
 import { Batcher, Database, LeasedRows, type Transaction } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
-import { addTasksSql, type TaskCause } from '../../../purchase/order/tell-partner.js';
+import { addTasksSql, type TaskCause } from '../../../purchase/order/notify-partner.js';
 import { keyText, keyValues, type OrderKey, type PartnerOrder } from './partner-order.js';
 
 export interface PartnerTask extends OrderKey {

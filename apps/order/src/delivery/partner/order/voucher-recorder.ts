@@ -10,7 +10,7 @@ import {
 import { RefundStore } from '../../../payment/money-records/refund.store.js';
 import { ReplacedPaymentStore } from '../../../payment/money-records/replaced-payment.store.js';
 import { OrderStore } from '../../../purchase/order/order.store.js';
-import { reporterOf } from '../../../purchase/order/tell-partner.js';
+import { reporterOf } from '../../../purchase/order/notify-partner.js';
 import { PurchaseService } from '../../../purchase/place-order/purchase.service.js';
 import type { Change } from './next-step.js';
 import type { PartnerOrder, Voucher } from './partner-order.js';

@@ -48,12 +48,12 @@ export class WithdrawSaleJob {
       after = page.at(-1)?.rid;
     }
     if (seen > 0) return;
-    if (!isTold) await this.tellKept(saleId);
+    if (!isTold) await this.announceKept(saleId);
     await this.withdrawals.noteDone(saleId);
   }
 
   /** Tells the buyers who keep their vouchers. After a crash they are told again, and notification sends no message twice. */
-  private async tellKept(saleId: string): Promise<void> {
+  private async announceKept(saleId: string): Promise<void> {
     for (let after: string | undefined = ''; after !== undefined;) {
       const page: OrderRow[] = await this.withdrawals.kept(saleId, after, pageMax);
       if (page.length > 0) await this.database.transaction((tx) => this.announcer.kept(tx, saleId, page));

@@ -4,14 +4,14 @@ import { Injectable } from '@nestjs/common';
 import { OrderDocuments } from '../document/order-documents.js';
 import { eventOf } from './order-event.js';
 import type { Parcel } from '../parcel/parcel.js';
-import { ParcelStore, type ToldParcel } from '../parcel/parcel.store.js';
+import { ParcelStore, type NotifiedParcel } from '../parcel/parcel.store.js';
 
 type ShippedEvent = MessageBody<'order.shipped'>['orders'][number];
 const ordersMax = 200;
 
 /** Announces parcels to their buyers when the time for an undo is over. */
 @Injectable()
-export class TellBuyersJob {
+export class NotifyBuyersJob {
   constructor(
     private readonly database: Database,
     private readonly parcels: ParcelStore,
@@ -22,19 +22,19 @@ export class TellBuyersJob {
   @Job({ name: 'tell-buyers', everyMs: 2_000, watches: ['parcel'] })
   async run(stopping: AbortSignal): Promise<void> {
     for (let left = ordersMax; left === ordersMax && !stopping.aborted;) {
-      const rids = await this.parcels.toTell(ordersMax);
+      const rids = await this.parcels.toNotify(ordersMax);
       left = rids.length;
-      if (left > 0) await this.tell(rids);
+      if (left > 0) await this.notify(rids);
     }
   }
 
-  private async tell(rids: readonly string[]): Promise<void> {
+  private async notify(rids: readonly string[]): Promise<void> {
     const documents = new Map((await this.documents.of(rids)).map((order) => [order.id, order]));
     await this.database.transaction(async (tx) => {
-      const told = await this.parcels.noteTold(tx, rids);
-      const shipped = told.filter(({ parcel }) => parcel.state === 'shipped');
+      const notified = await this.parcels.markNotified(tx, rids);
+      const shipped = notified.filter(({ parcel }) => parcel.state === 'shipped');
       // Of several parcels, the last one that arrives completes the order.
-      const delivered = told.filter(
+      const delivered = notified.filter(
         ({ rid, parcel }) => parcel.state === 'delivered' && isComplete(documents.get(rid)),
       );
       await this.outbox.add(tx, 'order.shipped', eventsOf(documents, shipped));
@@ -49,9 +49,9 @@ const isComplete = (order: OrderDocumentView | undefined): boolean => order?.par
 /** A message for each sale. Orders whose records were deleted meanwhile are left out. */
 function eventsOf(
   documents: ReadonlyMap<string, OrderDocumentView>,
-  told: readonly ToldParcel[],
+  notified: readonly NotifiedParcel[],
 ): MessageBody<'order.shipped'>[] {
-  const known = told.flatMap(({ rid, parcel }) => {
+  const known = notified.flatMap(({ rid, parcel }) => {
     const order = documents.get(rid);
     return order ? [{ saleId: order.saleId, notice: parcelEventOf(order, parcel) }] : [];
   });

@@ -11,7 +11,7 @@ import { LetterWriter, type OrderChange } from './letter.writer.js';
  * stored: if an event arrives twice, its message is delivered twice.
  */
 @Controller()
-export class TellBuyerConsumer {
+export class NotifyBuyerConsumer {
   constructor(
     private readonly messages: BuyerMessageStore,
     private readonly letters: LetterWriter,
@@ -20,7 +20,7 @@ export class TellBuyerConsumer {
   ) {}
 
   @Consume('notification.tell-buyer', { batch: { sizeMax: 50, waitMs: 500 } })
-  async tell(all: DeliveryOf<'notification.tell-buyer'>[]): Promise<void> {
+  async notify(all: DeliveryOf<'notification.tell-buyer'>[]): Promise<void> {
     // The buyers of a rehearsal are virtual, so they get no messages.
     const changes = all
       .filter(({ body }) => !isRehearsal(body.saleId))
@@ -30,10 +30,10 @@ export class TellBuyerConsumer {
       .filter(({ kind, order }) => kind !== 'created' || order.amount > 0 || order.won)
       .sort((a, b) => a.order.version - b.order.version);
     for (const [channel, some] of Map.groupBy(changes, ({ order }) => this.channel.of(order.accountId)))
-      await this.tellBy(channel, some);
+      await this.notifyBy(channel, some);
   }
 
-  private async tellBy(channel: Channel, changes: readonly OrderChange[]): Promise<void> {
+  private async notifyBy(channel: Channel, changes: readonly OrderChange[]): Promise<void> {
     if (channel.countOnly(changes)) return;
     // An instant channel is a log that no buyer reads, so the buyers' settings are not queried.
     const update = await this.letters.write(changes, { isPersonal: !channel.isInstant });

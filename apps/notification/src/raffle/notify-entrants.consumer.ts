@@ -14,7 +14,7 @@ type Loser = RaffleUpdate & { accountId: string };
 
 /** Stores the mails for entrants who have not won. If mail cannot reach an entrant, a result goes to the log, and nothing is stored. */
 @Controller()
-export class TellEntrantsConsumer {
+export class NotifyEntrantsConsumer {
   private readonly log = new LogChannel();
 
   constructor(
@@ -33,7 +33,7 @@ export class TellEntrantsConsumer {
   }
 
   @Consume('notification.tell-entrants')
-  async tell(messages: DeliveryOf<'notification.tell-entrants'>[]): Promise<void> {
+  async notify(messages: DeliveryOf<'notification.tell-entrants'>[]): Promise<void> {
     const { reminders } = this.settings;
     for (const { body } of messages) {
       const { saleId, entries } = body;

@@ -67,7 +67,7 @@ const publish = (
   name: 'order.created' | 'order.paid' | 'order.address-requested' | 'order.fulfilled' | 'order.closed',
   ...orders: OrderEvent[]
 ) => service.publisher.publish(name, { saleId: 'Sale000001', orders });
-const toldTo = (rid: string) =>
+const sentTo = (rid: string) =>
   channel.delivered.filter((message) => message.rid === rid).map((message) => message.body);
 const stateOf = async (rid: string) =>
   (
@@ -82,7 +82,7 @@ describe('messages to buyers', () => {
   it('confirm a withdrawal once, with its content and time, also after newer news', async () => {
     const order = newOrder({ version: 2, state: 'PAID', terms: { url: 'https://shop.example/terms', version: 'v7' } });
     await publish('order.paid', order);
-    await eventually(() => expect(toldTo(order.rid)).toHaveLength(1));
+    await eventually(() => expect(sentTo(order.rid)).toHaveLength(1));
     expect(channel.delivered.find(({ rid }) => rid === order.rid)!.letter!.terms).toMatchObject(order.terms!);
     const withdrawal = {
       number: 1,
@@ -99,8 +99,8 @@ describe('messages to buyers', () => {
     for (const number of [1, 1, 2]) await confirm(number);
     const all = ['buyer-withdrew 1 delivered', 'buyer-withdrew 2 delivered', 'paid delivered'];
     await eventually(async () => expect((await stateOf(order.rid)).toSorted()).toEqual(all));
-    const told = expect.stringMatching(/on 27 November 2026 at \d\d:05:09 .*1 × .*Your reason: Too small/s);
-    expect(toldTo(order.rid).slice(1)).toEqual([told, told]);
+    const notified = expect.stringMatching(/on 27 November 2026 at \d\d:05:09 .*1 × .*Your reason: Too small/s);
+    expect(sentTo(order.rid).slice(1)).toEqual([notified, notified]);
   });
 
   it('report the order, the payment and the release, each once', async () => {
@@ -114,12 +114,12 @@ describe('messages to buyers', () => {
     await eventually(async () =>
       expect(await stateOf(paid.rid)).toEqual(['created delivered', 'paid delivered', 'fulfilled delivered']),
     );
-    expect(toldTo(paid.rid)).toEqual([
+    expect(sentTo(paid.rid)).toEqual([
       expect.stringContaining('Please pay £1.99 by Friday 27 November at 10:00 UTC.'),
       expect.stringContaining('We have received £1.99.'),
       expect.stringContaining('Your codes are ready'),
     ]);
-    expect(toldTo(closed.rid).at(-1)).toMatch(/The time to pay is over[^]*Large teapot/);
+    expect(sentTo(closed.rid).at(-1)).toMatch(/The time to pay is over[^]*Large teapot/);
   });
 
   it('are sent once, even if the event arrives several times, in one batch or later', async () => {
@@ -130,20 +130,20 @@ describe('messages to buyers', () => {
       publish('order.created', order),
       publish('order.created', order),
     ]);
-    await eventually(() => expect(toldTo(order.rid)).toHaveLength(1));
+    await eventually(() => expect(sentTo(order.rid)).toHaveLength(1));
     await publish('order.created', order, last);
-    await eventually(() => expect(toldTo(last.rid)).toHaveLength(1));
-    expect(toldTo(order.rid)).toHaveLength(1);
+    await eventually(() => expect(sentTo(last.rid)).toHaveLength(1));
+    expect(sentTo(order.rid)).toHaveLength(1);
   });
 
   it('ask once for a missing address, after the payment', async () => {
     const [order, last] = [newOrder({ version: 2, state: 'PAID' }), newOrder()];
     await publish('order.paid', order);
-    await eventually(() => expect(toldTo(order.rid)).toHaveLength(1));
+    await eventually(() => expect(sentTo(order.rid)).toHaveLength(1));
     await publish('order.address-requested', order, order);
     await publish('order.created', last);
-    await eventually(() => expect([toldTo(order.rid).length, toldTo(last.rid).length]).toEqual([2, 1]));
-    expect(toldTo(order.rid)[1]).toContain('We still need your address');
+    await eventually(() => expect([sentTo(order.rid).length, sentTo(last.rid).length]).toEqual([2, 1]));
+    expect(sentTo(order.rid)[1]).toContain('We still need your address');
   });
 
   it('name the goods, also if an earlier release stored the sale without them', async () => {
@@ -153,7 +153,7 @@ describe('messages to buyers', () => {
       .query("INSERT INTO digest_sale (sale_id, version, state, title) VALUES ('Sale000001', 1, 'APPROVED', 'Autumn')");
     const order = newOrder({ items: [{ itemId: 'Sale000001-1', quantity: 3 }] });
     await publish('order.created', order);
-    await eventually(() => expect(toldTo(order.rid)).toEqual([expect.stringMatching(/^3 × Teapot$[^]*Autumn/m)]));
+    await eventually(() => expect(sentTo(order.rid)).toEqual([expect.stringMatching(/^3 × Teapot$[^]*Autumn/m)]));
     expect(channel.delivered.at(-1)!.letter!.subject).toBe('Reserved for you. Please pay in time: 3 × Teapot');
   });
 
@@ -167,15 +167,15 @@ describe('messages to buyers', () => {
     });
     const order = newOrder({ state: 'PAID' });
     await publish('order.paid', order);
-    await eventually(() => expect(toldTo(order.rid)).toEqual([expect.stringContaining('Ships on Friday')]));
-    expect(toldTo(order.rid)[0]).toMatch(/Large teapot.*Tea days/s);
+    await eventually(() => expect(sentTo(order.rid)).toEqual([expect.stringContaining('Ships on Friday')]));
+    expect(sentTo(order.rid)[0]).toMatch(/Large teapot.*Tea days/s);
   });
 
   it("say once that an order without a price is the buyer's", async () => {
     const order = newOrder({ amount: 0 });
     await publish('order.created', order);
     await publish('order.paid', { ...order, version: 2, state: 'PAID' });
-    await eventually(() => expect(toldTo(order.rid)).toEqual([expect.stringMatching(/^It is yours/)]));
+    await eventually(() => expect(sentTo(order.rid)).toEqual([expect.stringMatching(/^It is yours/)]));
     await eventually(async () => expect(await stateOf(order.rid)).toEqual(['paid delivered']));
   });
 
@@ -185,7 +185,7 @@ describe('messages to buyers', () => {
     await eventually(async () => expect(await stateOf(order.rid)).toEqual(['closed delivered']));
     await publish('order.created', order);
     await eventually(async () => expect(await stateOf(order.rid)).toEqual(['created superseded', 'closed delivered']));
-    expect(toldTo(order.rid)).toHaveLength(1);
+    expect(sentTo(order.rid)).toHaveLength(1);
   });
 
   it('confirm the payment also after newer news', async () => {
@@ -221,9 +221,9 @@ describe('a buyer', () => {
     expect(await settings(accountId)).toEqual({ ok: true, value: { language: 'zh-CN', timeZone: 'Asia/Shanghai' } });
     const other = newOrder();
     await publish('order.created', order, other);
-    await eventually(() => expect([toldTo(order.rid), toldTo(other.rid)].map((one) => one.length)).toEqual([1, 1]));
-    expect(toldTo(order.rid)[0]).toMatch(/^已抢到[^]*18:00/);
-    expect(toldTo(other.rid)[0]).toMatch(/^Reserved for you[^]*10:00 UTC/);
+    await eventually(() => expect([sentTo(order.rid), sentTo(other.rid)].map((one) => one.length)).toEqual([1, 1]));
+    expect(sentTo(order.rid)[0]).toMatch(/^已抢到[^]*18:00/);
+    expect(sentTo(other.rid)[0]).toMatch(/^Reserved for you[^]*10:00 UTC/);
     expect(channel.delivered.find(({ rid }) => rid === order.rid)).toMatchObject({ accountId, language: 'zh-CN' });
   });
 
@@ -241,8 +241,8 @@ describe('a buyer', () => {
       detail: expect.stringContaining('zh-CN, de'),
     });
     await publish('order.created', order);
-    await eventually(() => expect(toldTo(order.rid)).toHaveLength(1));
-    expect(toldTo(order.rid)[0]).toMatch(/^Für Sie reserviert/);
+    await eventually(() => expect(sentTo(order.rid)).toHaveLength(1));
+    expect(sentTo(order.rid)[0]).toMatch(/^Für Sie reserviert/);
     expect(await choose()).toEqual({ ok: true, value: { language: 'en', timeZone: 'UTC' } });
   });
 
@@ -269,7 +269,7 @@ describe('an instant channel', () => {
     const order = newOrder();
     await publish('order.created', order);
     await publish('order.paid', { ...order, version: 2, state: 'PAID' });
-    await eventually(() => expect(toldTo(order.rid)).toHaveLength(2));
+    await eventually(() => expect(sentTo(order.rid)).toHaveLength(2));
     expect(await stateOf(order.rid)).toEqual([]);
   });
 });
@@ -278,15 +278,15 @@ it('a message is not made for virtual buyers', async () => {
   const [virtual, real] = [newOrder({ rid: `${rehearsalId('0000001')}.${'0'.repeat(22)}` }), newOrder()];
   await service.publisher.publish('order.created', { saleId: rehearsalId('0000001'), orders: [virtual] });
   await publish('order.created', real);
-  await eventually(() => expect(toldTo(real.rid)).toHaveLength(1));
-  expect([toldTo(virtual.rid), await stateOf(virtual.rid)]).toEqual([[], []]);
+  await eventually(() => expect(sentTo(real.rid)).toHaveLength(1));
+  expect([sentTo(virtual.rid), await stateOf(virtual.rid)]).toEqual([[], []]);
 });
 
 it('an erased buyer gets no message, neither for an event that was on its way nor under the pseudonym', async () => {
   const [late, renamed, other] = [newOrder(), newOrder({ accountId: `person-${'0'.repeat(32)}` }), newOrder()];
   await service.client.ask('erase-buyer-messages', { rids: [late.rid] });
   await publish('order.created', late, renamed, other);
-  await eventually(() => expect(toldTo(other.rid)).toHaveLength(1));
+  await eventually(() => expect(sentTo(other.rid)).toHaveLength(1));
   const stored = await service
     .get(Database)
     .query('SELECT FROM buyer_message WHERE account_id IN ($1, $2)', [late.accountId, renamed.accountId]);

@@ -7,12 +7,12 @@ import { BuyerDataController } from './buyer-data.controller.js';
 import { DeliverJob } from './deliver.job.js';
 import { LetterWriter } from './letter.writer.js';
 import { MessageMailer } from './message.mailer.js';
-import { TellBuyerConsumer } from './tell-buyer.consumer.js';
+import { NotifyBuyerConsumer } from './notify-buyer.consumer.js';
 
 /** Mails about orders, and the export and erasure of a buyer's data. */
 @Module({
   imports: [ChannelsModule, ContactModule, DeliveryModule, SaleModule],
-  controllers: [BuyerDataController, TellBuyerConsumer],
+  controllers: [BuyerDataController, NotifyBuyerConsumer],
   providers: [DeliverJob, LetterWriter, MessageMailer],
   exports: [MessageMailer],
 })

@@ -13,15 +13,15 @@ type Loser = MessageBody<'raffle.results'>['losers'][number];
 
 /** Publishes the results of the entries that have no order. The raffle's row says how far this is, so any instance can continue. */
 @Injectable()
-export class TellLosers {
+export class NotifyLosers {
   constructor(
     private readonly database: Database,
     private readonly outbox: Outbox,
   ) {}
 
   /** Tells the next losers, and returns whether more follow. After the end, all get `over`, and none gets `drawn` any more. */
-  async tell(saleId: string, step: Raffle['telling']): Promise<boolean> {
-    const toldUntil = await this.database.transaction(async (tx) => {
+  async notify(saleId: string, step: Raffle['telling']): Promise<boolean> {
+    const reportedUntil = await this.database.transaction(async (tx) => {
       const raffle = await lockRaffle(tx, saleId);
       if (!raffle || raffle.isOver !== (step === 'over')) return null;
       const after = raffle.telling === step ? raffle.toldUntil : '';
@@ -49,6 +49,6 @@ export class TellLosers {
       tx.afterCommit(() => crashPoint('raffle.after-tell-commit'));
       return last;
     });
-    return toldUntil !== null;
+    return reportedUntil !== null;
   }
 }
