@@ -5,7 +5,7 @@ import { addDeadLetter } from './dead-letter-operations.js';
 import { eventually } from './eventually.js';
 import type { SaleFixtures } from './sale-fixtures.js';
 
-export interface LetterStage {
+export interface DeadLetterStage {
   readonly fixtures: SaleFixtures;
   readonly sql: pg.Client;
   readonly ended: (exit: number, args: string, options?: CliOptions) => Promise<CliRun>;
@@ -16,7 +16,7 @@ const patiently = { timeoutMs: 90_000 };
 const ofPoisoned = '--queue order.place-order --error poisoned';
 
 /** Test cases of the commands about queues and dead letters. */
-export const deadLetterCases = (stage: () => LetterStage): Record<string, () => Promise<void>> => ({
+export const deadLetterCases = (stage: () => DeadLetterStage): Record<string, () => Promise<void>> => ({
   'queues list': async () => {
     expect((await stage().ended(0, 'queues list')).out).toMatch(/^order\.place-order +\d+ +\S+ +\S+ +\d+ +\d+ +1$/m);
   },

@@ -13,7 +13,7 @@ import { anyMailAddress, isMailAddress, parseMailAddress } from '@floodgate/cont
 import { z } from 'zod';
 import type { MailOptions } from './channels/smtp/smtp-client.js';
 import type { Sender } from './channels/smtp/smtp-message.js';
-import { isTimeZone } from './templates/letter.js';
+import { isTimeZone } from './templates/mail-content.js';
 
 const sender = z.string().transform((text, context): Sender => {
   const [, name = '', given = text] = /^([^<>]*)<([^<>]*)>$/.exec(text) ?? [];

@@ -32,10 +32,10 @@ export { AmqpServerParts } from './messaging/consume/amqp.server.js';
 export { deadLinkMs } from './messaging/connection/amqp.connection.js';
 export { Broker } from './messaging/connection/broker.js';
 export { ConsumerProbes } from './messaging/consume/consumer.probes.js';
-export { readReplay, type DeadLetter } from './messaging/failed/dead.letters.js';
+export { readReplay, type DeadLetter } from './messaging/failed/dead-letters.js';
 export { Fallback, type Transport } from './messaging/fallback/fallback.js';
 export { causeOf } from './messaging/failed/error-cause.js';
-export { LetterReplayer } from './messaging/failed/letter.replayer.js';
+export { DeadLetterReplayer } from './messaging/failed/dead-letter.replayer.js';
 export {
   Answers,
   Consume,

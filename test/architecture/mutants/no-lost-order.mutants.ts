@@ -80,18 +80,18 @@ export const noLostOrderMutants: readonly Mutant[] = [
     find: "WHERE d.state = 'replayed' AND",
     replace: 'WHERE false AND',
     test: {
-      path: 'apps/order/src/parked/letter-group/letter-group.int-spec.ts',
+      path: 'apps/order/src/parked/dead-letter-group/dead-letter-group.int-spec.ts',
       name: 'does not end while a replayed letter may still be in its queue',
     },
   },
   {
     name: 'deadline-moves-back',
     guard: 'the time until orders of dead letters are closed does not become shorter',
-    file: 'apps/order/src/parked/letter-group/letter-group.store.ts',
+    file: 'apps/order/src/parked/dead-letter-group/dead-letter-group.store.ts',
     find: 'greatest(close_at, ',
     replace: 'greatest(NULL, ',
     test: {
-      path: 'apps/order/src/parked/letter-group/letter-group.int-spec.ts',
+      path: 'apps/order/src/parked/dead-letter-group/dead-letter-group.int-spec.ts',
       name: 'can be prolonged, and does not become shorter',
     },
   },

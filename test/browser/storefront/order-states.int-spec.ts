@@ -2,8 +2,8 @@ import { orderNumber, type Schemas } from '@floodgate/client';
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import type { Locator, Page, Route } from 'playwright-core';
 import { renderSVG } from 'uqr';
-import { letterOf } from '../../../apps/notification/src/templates/letter.js';
-import { plainText } from '../../../apps/notification/src/compose/letter.layout.js';
+import { mailOf } from '../../../apps/notification/src/templates/mail-content.js';
+import { plainText } from '../../../apps/notification/src/compose/mail.layout.js';
 import { eventually } from '../../support/eventually.js';
 import { withPicturesOnFailure } from '../../support/picture.js';
 import { gatewayUrl, layoutFaults, looks, SceneTabs, type Look } from '../scene-tabs.js';
@@ -96,7 +96,7 @@ describe.each(Object.entries(orderStates))('an order that is %s', (name, state) 
         ...{ state: order.state, reason: order.reason, cause: order.cause, items: order.items },
         payByMs: order.payBy === null ? null : Date.parse(order.payBy),
       };
-      const letter = letterOf(kind, { ...event, ...update }, facts, { language: 'en', timeZone: 'UTC' }, gatewayUrl);
+      const letter = mailOf(kind, { ...event, ...update }, facts, { language: 'en', timeZone: 'UTC' }, gatewayUrl);
       expect(`${letter.heading}.`).toBe(title);
       for (const text of [detail, `Order: ${number}`]) expect(plainText(letter)).toContain(text);
       expect(letter.button?.label === 'Pay now').toBe(isToPay);

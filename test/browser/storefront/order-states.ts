@@ -1,5 +1,5 @@
 import type { Order, Reservation, Schemas } from '@floodgate/client';
-import type { LetterKind, OrderUpdate } from '../../../apps/notification/src/templates/letter-texts.js';
+import type { MailKind, OrderUpdate } from '../../../apps/notification/src/templates/mail-texts.js';
 import { reservation, scene, type Scene } from './scenes.js';
 
 /** A state of an order, as each place learns of it, and what the buyer must read there. */
@@ -17,7 +17,7 @@ export interface OrderState {
   /** The answer for the payment page. Absent: the order has no payment. */
   payPage?: Partial<Schemas['PaymentPage']>;
   /** The event that sends a mail. Absent: the state has none. */
-  mail?: [kind: LetterKind, news?: Partial<OrderUpdate>];
+  mail?: [kind: MailKind, news?: Partial<OrderUpdate>];
 }
 
 export const orderId = 'S1.Kq7w2M8dTn0ZbQx4LrYvAg';

@@ -11,7 +11,7 @@ export async function boughtAgain(arena: Arena): Promise<ReadonlySet<string>> {
 }
 
 /** Counts the dead letters of unreadable messages, and lists all others. Waits a while until all unreadable ones are there. */
-export async function countLetters(
+export async function countDeadLetters(
   arena: Arena,
   poisoned: number,
 ): Promise<{ poisoned: number; others: readonly string[] }> {

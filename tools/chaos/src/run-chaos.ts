@@ -11,7 +11,7 @@ import { Market } from './market.js';
 import { nameOf, Nemesis } from './nemesis.js';
 import { Operations, operationNames, type OperationName } from './operations.js';
 import { Operator } from './operator.js';
-import { boughtAgain, countLetters } from './own-records.js';
+import { boughtAgain, countDeadLetters } from './own-records.js';
 import { completeMinutes, makeSchedule, type Schedule } from './schedule.js';
 import { lateTerms, mainTerms, operatedTerms, withdrawnTerms, type Terms } from './terms.js';
 
@@ -144,7 +144,7 @@ class Run {
       history: { ...market.history, boughtAgain: again },
       records,
     }));
-    const letters = await countLetters(arena, nemesis.poisoned);
+    const letters = await countDeadLetters(arena, nemesis.poisoned);
     const points =
       options.minutes >= completeMinutes
         ? allCrashPoints

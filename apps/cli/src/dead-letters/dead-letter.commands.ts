@@ -3,7 +3,7 @@ import { auditReason, integer, limitOption } from '../command/options.js';
 import type { Ending } from '../exit-codes.js';
 import { pagedTable } from '../output/list.js';
 import { pairs } from '../output/table.js';
-import { followRun, groupOf, groupOptions, letterOrGroup } from './letter-group.js';
+import { followRun, groupOf, groupOptions, deadLetterOrGroup } from './dead-letter-group.js';
 
 const letterId: Parameter = { name: 'letter-id', about: 'the dead letter, or a message that is tried again later' };
 const replayDetails = [
@@ -98,7 +98,7 @@ export const deadLetterCommands: readonly Command[] = [
     options: [...groupOptions, { flags: '--dry-run', about: 'only predict the result' }],
     async run(call) {
       const { gateway, options } = call;
-      const chosen = await letterOrGroup(call);
+      const chosen = await deadLetterOrGroup(call);
       if (typeof chosen === 'string') {
         const answer = await gateway.call('replayDeadLetter', {
           path: { id: chosen },
@@ -127,7 +127,7 @@ export const deadLetterCommands: readonly Command[] = [
         : `Give the message ${id} up, and close the orders that wait for it?`,
     async run(call) {
       const { gateway, options } = call;
-      const chosen = await letterOrGroup(call);
+      const chosen = await deadLetterOrGroup(call);
       if (typeof chosen !== 'string') {
         const body = { queue: chosen.queue, error: chosen.error, reason: options.reason };
         return followRun(call, await gateway.call('discardDeadLetterGroup', { body }));

@@ -1,7 +1,7 @@
 import type { JSX } from 'preact';
 import type { PageProps } from '../frame/page.js';
 import { GroupPage } from './group-page.js';
-import { LetterPage } from './letter-page.js';
+import { DeadLetterPage } from './dead-letter-page.js';
 import { Overview } from './overview.js';
 import { RetryingPage } from './retrying-page.js';
 import { RunPage } from './run-page.js';
@@ -10,7 +10,7 @@ import './queues.css';
 
 const pages: Readonly<Record<string, (props: PageProps) => JSX.Element>> = {
   group: GroupPage,
-  letter: LetterPage,
+  letter: DeadLetterPage,
   retrying: RetryingPage,
   run: RunPage,
 };

@@ -6,7 +6,7 @@ import { OfferClient } from '../sale/offer.client.js';
 import { Settings } from '../settings.js';
 import { BuyerMessageStore, type BuyerUpdate } from '../delivery/buyer-message.store.js';
 import { ContactStore } from '../contact/contact.store.js';
-import { plainText } from '../compose/letter.layout.js';
+import { plainText } from '../compose/mail.layout.js';
 import { confirmationOf } from './confirmation.js';
 
 /** An instant channel never waits, so nothing has to stop it. */
@@ -33,9 +33,9 @@ export class ConfirmWithdrawalConsumer {
     const reader = (await this.contacts.settingsOf([accountId])).get(accountId) ?? this.settings.reader;
     // An instant channel is a log, and the reason is personal.
     const notified = channel.isInstant ? { ...withdrawal, reason: null } : withdrawal;
-    const letter = confirmationOf({ saleId, order, withdrawal: notified }, sale, reader, this.settings.orderLink);
+    const content = confirmationOf({ saleId, order, withdrawal: notified }, sale, reader, this.settings.orderLink);
     const update: BuyerUpdate = {
-      ...{ rid, accountId, language: reader.language, mail: null, letter, body: plainText(letter) },
+      ...{ rid, accountId, language: reader.language, mail: null, letter: content, body: plainText(content) },
       kind: `buyer-withdrew ${withdrawal.number}`,
       // It is older than any version of the order, so it makes no other message outdated.
       version: 0,

@@ -1,9 +1,9 @@
 import { orderNumber } from '@floodgate/client';
 import type { MessageBody, MessageSettingsView } from '@floodgate/contracts';
 import type { OfferedSale } from '../sale/offer.client.js';
-import { describeUnits, listOf } from '../templates/letter.bill.js';
-import { oneLine } from '../templates/letter.formats.js';
-import { letterTexts, orderDetails, orderPageOf, senderOf, type Letter } from '../templates/letter.js';
+import { describeUnits, listOf } from '../templates/mail.bill.js';
+import { oneLine } from '../templates/mail.formats.js';
+import { mailTexts, orderDetails, orderPageOf, senderOf, type MailContent } from '../templates/mail-content.js';
 import { confirmationTexts } from './confirmation-texts.js';
 
 /**
@@ -15,17 +15,17 @@ export function confirmationOf(
   sale: OfferedSale | undefined,
   reader: MessageSettingsView,
   link: string | null,
-): Letter {
+): MailContent {
   const { language, timeZone } = reader;
   const t = confirmationTexts(language);
-  const texts = letterTexts(language);
+  const texts = mailTexts(language);
   const format = { timeZone, dateStyle: 'long', timeStyle: 'long' } as const;
   const at = new Date(withdrawal.declaredAtMs).toLocaleString(language === 'en' ? 'en-GB' : language, format);
   const number = orderNumber(order.rid);
   // The confirmation must name every item, so an unknown one gets its id as its title.
   const items = withdrawal.items.map((units) => describeUnits([units], sale)[0] ?? { ...units, title: units.itemId });
   const bill = listOf(items, texts);
-  const reason: Letter['details'] = withdrawal.reason ? [[t.reason, oneLine(withdrawal.reason)]] : [];
+  const reason: MailContent['details'] = withdrawal.reason ? [[t.reason, oneLine(withdrawal.reason)]] : [];
   const page = orderPageOf(link, order.rid);
   return {
     ...senderOf(order, sale),

@@ -1,6 +1,6 @@
 import type { MessageLanguage } from '@floodgate/contracts';
-import type { LetterKind, SaleUpdate } from '../templates/letter-texts.js';
-import type { Letter } from '../templates/letter.js';
+import type { MailKind, SaleUpdate } from '../templates/mail-texts.js';
+import type { MailContent } from '../templates/mail-content.js';
 import type { RaffleMailKind } from '../templates/raffle-texts.js';
 
 export interface BuyerMessage {
@@ -8,7 +8,7 @@ export interface BuyerMessage {
   rid: string;
   /** A buyer gets one message of each kind about an order. An order can have several partial refunds, so theirs has the refund's id. A corrected tracking number is told, too. */
   kind:
-    | LetterKind
+    | MailKind
     | SaleUpdate['kind']
     | RaffleMailKind
     | `part-refunded ${string}`
@@ -21,7 +21,7 @@ export interface BuyerMessage {
   /** The whole message as plain text. */
   body: string;
   /** Null for a message that an earlier release stored. */
-  letter: Letter | null;
+  letter: MailContent | null;
   /** When staff had the message sent again. */
   resentAtMs?: number | null;
 }

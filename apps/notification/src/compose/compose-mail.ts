@@ -1,6 +1,6 @@
-import { oneLine } from '../templates/letter.formats.js';
-import type { Letter } from '../templates/letter.js';
-import { plainText } from './letter.layout.js';
+import { oneLine } from '../templates/mail.formats.js';
+import type { MailContent } from '../templates/mail-content.js';
+import { plainText } from './mail.layout.js';
 import { frameOf, type MailFacts } from './frame.js';
 import { htmlMail } from './html-mail.js';
 
@@ -14,15 +14,15 @@ export interface ComposedMail {
   html: string;
 }
 
-export function composeMail(letter: Letter, language: string, facts: MailFacts): ComposedMail {
-  const frame = frameOf(letter, language, facts);
-  const name = facts.shop?.name ?? letter.seller?.name ?? '';
+export function composeMail(content: MailContent, language: string, facts: MailFacts): ComposedMail {
+  const frame = frameOf(content, language, facts);
+  const name = facts.shop?.name ?? content.seller?.name ?? '';
   return {
     senderName: headerText(name) || null,
     replyTo: facts.shop?.replyTo ?? null,
-    subject: headerText(letter.subject),
-    text: plainText(letter, frame),
-    html: htmlMail(letter, frame, language, facts),
+    subject: headerText(content.subject),
+    text: plainText(content, frame),
+    html: htmlMail(content, frame, language, facts),
   };
 }
 

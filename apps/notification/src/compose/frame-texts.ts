@@ -1,6 +1,6 @@
 import { textTable } from '@floodgate/client';
 
-/** The texts around a letter, in which the shop speaks of itself. */
+/** The texts around a mail, in which the shop speaks of itself. */
 export const frameTexts = textTable('shopMails', {
   en: {
     address: 'Delivery address',

@@ -1,14 +1,14 @@
 import { addressLines, sellerOf, type Recipient, type Seller, type ShopProfile } from '@floodgate/contracts';
-import { oneLine } from '../templates/letter.formats.js';
-import type { Letter } from '../templates/letter.js';
+import { oneLine } from '../templates/mail.formats.js';
+import type { MailContent } from '../templates/mail-content.js';
 import { frameTexts } from './frame-texts.js';
 
 /** What other services know about a mail when it is sent. */
 export interface MailFacts {
   shop: ShopProfile | null;
-  /** The picture that the letter asks for. */
+  /** The picture that the mail asks for. */
   imageUrl: string | null;
-  /** The text of the terms that the letter names. */
+  /** The text of the terms that the mail names. */
   termsText: string | null;
   recipient: Recipient | null;
   /** The gateway's address, for pictures on its host. */
@@ -29,7 +29,7 @@ export interface Section {
   links?: Link[];
 }
 
-/** What a mail shows besides its letter, in the buyer's language. */
+/** What a mail shows besides its mail, in the buyer's language. */
 export interface Frame {
   /** It may be empty. */
   name: string;
@@ -45,19 +45,19 @@ export interface Frame {
 
 type Texts = ReturnType<typeof frameTexts>;
 
-export function frameOf(letter: Letter, language: string, facts: MailFacts): Frame {
+export function frameOf(content: MailContent, language: string, facts: MailFacts): Frame {
   const { shop, recipient, termsText } = facts;
   const t = frameTexts(language);
-  const seller = letter.seller ?? (shop && sellerOf(shop));
+  const seller = content.seller ?? (shop && sellerOf(shop));
   const address = recipient?.lines && addressLines(recipient, language).map(oneLine);
   // An order keeps its terms, which may be older than those of the shop. The confirmation has their link in a section of its own.
-  const { termsUrl = shop?.termsUrl } = letter;
-  const pages = { ...shop, termsUrl: letter.terms ? undefined : (termsUrl ?? undefined) };
+  const { termsUrl = shop?.termsUrl } = content;
+  const pages = { ...shop, termsUrl: content.terms ? undefined : (termsUrl ?? undefined) };
   return {
     name: oneLine(shop?.name ?? seller?.name ?? facts.platformName),
     sections: [
       ...(address ? [{ title: t.address, lines: address }] : []),
-      ...(letter.terms ? [termsSection(letter.terms, termsText !== null, t)] : []),
+      ...(content.terms ? [termsSection(content.terms, termsText !== null, t)] : []),
     ],
     questions: shop?.replyTo ? t.questions(shop.replyTo) : null,
     seller: seller && { title: t.seller, lines: linesOfSeller(seller, t) },
@@ -71,7 +71,7 @@ export function frameOf(letter: Letter, language: string, facts: MailFacts): Fra
 const linesOfSeller = ({ name, legalName = name, address = [], taxNumber }: Seller, t: Texts): string[] =>
   [legalName, ...address, ...(taxNumber ? [t.taxNumber(taxNumber)] : [])].map(oneLine);
 
-const termsSection = ({ url, version }: NonNullable<Letter['terms']>, hasText: boolean, t: Texts): Section => ({
+const termsSection = ({ url, version }: NonNullable<MailContent['terms']>, hasText: boolean, t: Texts): Section => ({
   title: t.terms,
   lines: [[t.agreed(version ? oneLine(version) : null), t.withdraw, ...(hasText ? [t.keep] : [])].join(' ')],
   links: linkTo(url, t.links.termsUrl),

@@ -1,7 +1,7 @@
 import { textOn } from '@floodgate/contracts';
 import { orderNumber } from '@floodgate/client';
 import { wholePictureUrl, type PictureSize } from '@floodgate/contracts';
-import type { Letter } from '../templates/letter.js';
+import type { MailContent } from '../templates/mail-content.js';
 import { buttonColours, palettes } from './colours.js';
 import type { Frame, Link, MailFacts, Section } from './frame.js';
 import { billHtml } from './html-bill.js';
@@ -17,7 +17,7 @@ const logoPixels = 40;
  * The one layout of all mails: a single column, which fits on a phone. No fact stands only in a picture. All buyers of a sale load the
  * same addresses, so a picture does not tell who has read the mail.
  */
-export function htmlMail(letter: Letter, frame: Frame, language: string, facts: MailFacts): string {
+export function htmlMail(content: MailContent, frame: Frame, language: string, facts: MailFacts): string {
   const accent = facts.shop?.accentColor;
   // Inboxes show the first text of a mail beside its subject. Outlook knows no maximal width, so it gets a table.
   return markup`<!doctype html>
@@ -28,21 +28,21 @@ export function htmlMail(letter: Letter, frame: Frame, language: string, facts: 
 <meta name="color-scheme" content="light dark">
 <meta name="supported-color-schemes" content="light dark">
 <meta name="format-detection" content="telephone=no,date=no,address=no">
-<title>${letter.subject}</title>
+<title>${content.subject}</title>
 ${styleSheet(accent)}
 </head>
 <body class="page" style="margin:0;padding:0;background:${light.page}">
-<div style="display:none;max-height:0;overflow:hidden">${letter.sentences[0]}</div>
+<div style="display:none;max-height:0;overflow:hidden">${content.sentences[0]}</div>
 <div class="page" style="padding:16px 12px 24px;background:${light.page};color:${light.text};font-family:${fonts};font-size:16px;line-height:1.5;word-break:break-word">
 <!--[if mso]><table role="presentation" width="${widthPixels}" align="center"><tr><td><![endif]-->
 <div style="max-width:${widthPixels}px;margin:0 auto">
 <div class="card" style="padding:24px 20px;border-top:4px solid ${buttonColours(accent, 'light').edge};border-radius:4px 4px 12px 12px;background:${light.card};color:${light.text}">
 ${header(frame, facts)}
-${message(letter, facts)}
-${contents(letter, facts)}
+${message(content, facts)}
+${contents(content, facts)}
 ${frame.sections.map(section)}
 </div>
-${footer(letter, frame)}
+${footer(content, frame)}
 </div>
 <!--[if mso]></td></tr></table><![endif]-->
 </div>
@@ -63,7 +63,7 @@ function header({ name }: Frame, facts: MailFacts): Markup {
 }
 
 /** What has happened, and what the buyer can do. */
-function message({ heading, code, sentences, button, shown }: Letter, facts: MailFacts): Markup {
+function message({ heading, code, sentences, button, shown }: MailContent, facts: MailFacts): Markup {
   const { fill, text, edge } = buttonColours(facts.shop?.accentColor, 'light');
   const large = (digits: string): Markup =>
     markup`<p style="margin:12px 0;font-family:${fixedFonts};font-size:28px;font-weight:700;line-height:1.2;letter-spacing:2px">${digits}</p>`;
@@ -75,7 +75,7 @@ ${button && markup`<p style="margin:20px 0 0"><a class="button" href="${button.l
 }
 
 /** What the mail is about: the bill of an order or the picture of a sale, and the details. */
-function contents({ bill, goods, details }: Letter, facts: MailFacts): Markup {
+function contents({ bill, goods, details }: MailContent, facts: MailFacts): Markup {
   const picture = pictureUrl(facts.imageUrl ?? undefined, 'share.jpg', facts);
   const listed = bill ?? { items: goods.map((text) => ({ text })), sums: [], notes: [] };
   const rows = details.map(
@@ -102,7 +102,7 @@ const linksOf = (links: readonly Link[]): Markup[] =>
       markup`<a href="${url}" style="display:inline-block;margin-right:12px;padding:4px 0;color:inherit">${label}</a> `,
   );
 
-function footer({ stop }: Letter, { questions, seller, links, termsText }: Frame): Markup {
+function footer({ stop }: MailContent, { questions, seller, links, termsText }: Frame): Markup {
   const paragraphs = [
     questions,
     stop && markup`${stop.reason} ${linksOf([{ label: stop.label, url: stop.link }])}`,

@@ -3,7 +3,7 @@ import { InfrastructureError, RequestError, type RequestClient } from '@floodgat
 import { afterEach, expect, it, jest } from '@jest/globals';
 import { sampleRecipient } from '../samples/sample-order.js';
 import { pottery, potterySale, shopSettings } from '../support/sample-shops.js';
-import type { Letter } from '../templates/letter.js';
+import type { MailContent } from '../templates/mail-content.js';
 import { MailComposer } from './mail.composer.js';
 import { RecipientClient } from './recipient.client.js';
 import { ShopClient } from './shop.client.js';
@@ -11,7 +11,7 @@ import { ShopClient } from './shop.client.js';
 afterEach(() => void jest.restoreAllMocks());
 
 /** As earlier releases have stored it. */
-const oldLetter: Letter = {
+const oldContent: MailContent = {
   subject: 'Paid',
   heading: 'Paid',
   sentences: [],
@@ -19,9 +19,9 @@ const oldLetter: Letter = {
   details: [['Amount', '€18.00']],
   button: null,
 };
-const letter: Letter = { ...oldLetter, saleId: potterySale.id };
-const confirmation: Letter = {
-  ...letter,
+const content: MailContent = { ...oldContent, saleId: potterySale.id };
+const confirmation: MailContent = {
+  ...content,
   seller: { name: 'Former GmbH' },
   terms: { url: 'https://pottery.example/former', textId: 'former' },
   addressOf: 'order-1',
@@ -41,7 +41,7 @@ function setUp() {
   });
   const client = { ask } as unknown as RequestClient;
   const composer = new MailComposer(new ShopClient(client), new RecipientClient(client), shopSettings);
-  return { responses, ask, compose: (one: Letter) => composer.compose(one, 'en') };
+  return { responses, ask, compose: (one: MailContent) => composer.compose(one, 'en') };
 }
 
 const letTimePass = (): void => void jest.spyOn(performance, 'now').mockReturnValue(performance.now() + 60_000);
@@ -55,11 +55,11 @@ it('a confirmation has the seller and the terms of its order, and not the presen
 
 it('a later mail about an order links to the terms of that order, or to none', async () => {
   const { compose } = setUp();
-  expect((await compose(letter)).text).toContain(pottery.termsUrl);
-  const { text } = await compose({ ...letter, termsUrl: 'https://pottery.example/former' });
+  expect((await compose(content)).text).toContain(pottery.termsUrl);
+  const { text } = await compose({ ...content, termsUrl: 'https://pottery.example/former' });
   expect(text).toContain('https://pottery.example/former');
   expect(text).not.toContain(pottery.termsUrl);
-  expect((await compose({ ...letter, termsUrl: null })).text).not.toContain(pottery.termsUrl);
+  expect((await compose({ ...content, termsUrl: null })).text).not.toContain(pottery.termsUrl);
 });
 
 it('a confirmation waits for the text of its terms', async () => {
@@ -85,17 +85,17 @@ it('while fulfilment is away, mails leave without the address, and only one wait
 
 it('the mails of a sale share one request for their look, keep it while promotion is away, and follow a change', async () => {
   const { responses, ask, compose } = setUp();
-  await Promise.all([compose(letter), compose(letter)]);
+  await Promise.all([compose(content), compose(content)]);
   expect(ask.mock.calls.map(([name]) => name)).toEqual(['get-sale', 'find-shop']);
   responses['find-shop'] = undefined;
   letTimePass();
-  expect(await compose(letter)).toMatchObject({ senderName: pottery.name });
+  expect(await compose(content)).toMatchObject({ senderName: pottery.name });
   responses['find-shop'] = () => ({ shop: { name: 'Renamed' } });
   letTimePass();
-  expect(await compose(letter)).toMatchObject({ senderName: 'Renamed', replyTo: null });
+  expect(await compose(content)).toMatchObject({ senderName: 'Renamed', replyTo: null });
 });
 
-it('a letter of an earlier release keeps its goods and details', async () => {
-  const { text, html } = await setUp().compose(oldLetter);
+it('a mail of an earlier release keeps its goods and details', async () => {
+  const { text, html } = await setUp().compose(oldContent);
   for (const part of [text, html]) expect(part).toMatch(/1 × Mug.*Amount.*€18.00/s);
 });

@@ -67,6 +67,6 @@ export function lookOfSale({ imageUrls, items }: PicturedSale, shop: ShopProfile
   return { shop, imageUrl: imageUrls?.[0] ?? itemImageUrls.values().next().value ?? null, itemImageUrls };
 }
 
-/** The picture that a letter asks for. */
+/** The picture that a mail asks for. */
 export const pictureIn = (look: SaleLook, wanted: { itemId: string | null } | undefined): string | null =>
   wanted ? (look.itemImageUrls.get(wanted.itemId ?? '') ?? look.imageUrl) : null;

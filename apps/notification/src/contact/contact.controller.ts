@@ -5,7 +5,7 @@ import { Answers } from '@floodgate/platform';
 import { Channel } from '../channels/channel.js';
 import { Settings } from '../settings.js';
 import { ContactStore } from './contact.store.js';
-import { isTimeZone } from '../templates/letter.js';
+import { isTimeZone } from '../templates/mail-content.js';
 
 /** Reads and changes how a buyer gets messages, and stores mail addresses from buyers' tokens. */
 @Controller()

@@ -142,7 +142,7 @@ WHERE (rid, kind) IN (SELECT rid, kind ${dueMessagesSql(stream)} LIMIT $1 FOR UP
 RETURNING rid, kind, account_id AS "accountId", body, letter, attempts, language, (extract(epoch FROM resent_at) * 1000)::bigint AS "resentAtMs",
   (SELECT mail FROM buyer_contact AS contact WHERE contact.account_id = buyer_message.account_id) AS mail`;
 
-/** The letter stays for support. The body can be written again from it. */
+/** The mail stays for support. The body can be written again from it. */
 const deliveredSql = `
 UPDATE buyer_message SET state = 'delivered', delivered_at = clock_timestamp(), body = NULL, ${noProblemSql}
 WHERE rid = $1 AND kind = $2 AND ${isPending}`;

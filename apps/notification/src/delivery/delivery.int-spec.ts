@@ -10,7 +10,7 @@ import { MailServer } from '../support/mail.server.js';
 import { outageReplies, recipientReplies } from '../support/smtp-refusals.js';
 import { BuyerMessageStore } from './buyer-message.store.js';
 import { DeliverJob } from '../notify-buyer/deliver.job.js';
-import type { Letter } from '../templates/letter.js';
+import type { MailContent } from '../templates/mail-content.js';
 import { MailHistoryStore } from '../staff-mails/mail-history.store.js';
 import { BulkJob } from '../bulk/bulk.job.js';
 import { MailBacklogJob } from './mail-backlog.job.js';
@@ -184,8 +184,15 @@ describe('a mail', () => {
 
   it('is kept, so that support can send it again with a new Message-ID, until the buyer is erased', async () => {
     const [rid] = (await addMails(1, 'buyer-withdrew 1')) as [string];
-    const letter: Letter = { subject: 'Hello', heading: 'Hi', sentences: [], goods: [], details: [], button: null };
-    await query('UPDATE buyer_message SET letter = $1', JSON.stringify(letter));
+    const content: MailContent = {
+      subject: 'Hello',
+      heading: 'Hi',
+      sentences: [],
+      goods: [],
+      details: [],
+      button: null,
+    };
+    await query('UPDATE buyer_message SET letter = $1', JSON.stringify(content));
     const sendAgain = () => service.get(MailHistoryStore).sendAgain(rid, 'buyer-withdrew 1', support);
     expect(await sendAgain()).toBe('waiting');
     await sendOrders();

@@ -7,10 +7,10 @@ import { Mailer } from '../channels/mailer.js';
 import { MailComposer } from '../compose/mail.composer.js';
 import { Settings } from '../settings.js';
 import { ContactStore } from '../contact/contact.store.js';
-import type { Letter } from '../templates/letter.js';
+import type { MailContent } from '../templates/mail-content.js';
 
 type Buyer = Pick<BuyerMessage, 'accountId' | 'mail'>;
-export type WriteLetter = (reader: MessageSettingsView, saleLink: string) => Letter;
+export type WriteMail = (reader: MessageSettingsView, saleLink: string) => MailContent;
 
 /** Sends one mail of a sale's list: a reminder, or the result of a raffle. It is written at its turn, in the buyer's language. */
 @Injectable()
@@ -32,16 +32,16 @@ export class ListMailer {
   }
 
   /** @throws DeliveryError */
-  async send(buyer: Buyer & { saleId: string }, id: string, write: WriteLetter, until: AbortSignal): Promise<void> {
+  async send(buyer: Buyer & { saleId: string }, id: string, write: WriteMail, until: AbortSignal): Promise<void> {
     const { saleId, accountId } = buyer;
     const { reminders } = this.settings;
     if (!reminders) throw new Error('the mails of lists need PUBLIC_URL');
     const to = this.addressOf(buyer);
     if (to === null) throw new DeliveryError('no-address', 'the buyer has no mail address');
     const reader = (await this.contacts.settingsOf([accountId])).get(accountId) ?? this.settings.reader;
-    const letter = write(reader, reminders.saleLink.replaceAll('{saleId}', saleId));
-    const content = await this.composer.compose(letter, reader.language);
-    const stop = letter.stop && { stopLink: letter.stop.link };
+    const mailContent = write(reader, reminders.saleLink.replaceAll('{saleId}', saleId));
+    const content = await this.composer.compose(mailContent, reader.language);
+    const stop = mailContent.stop && { stopLink: mailContent.stop.link };
     await this.mailer.send({ ...content, ...stop, to, id, priority: 'bulk', until });
   }
 }

@@ -9,7 +9,7 @@ import { MailComposer, type ComposedMail } from '../compose/mail.composer.js';
 import { sendLoginMail } from '../delivery/send-login-mail.js';
 import { Settings } from '../settings.js';
 import { codeLifeMs } from './code-rules.js';
-import { loginLetterOf, type LoginMethods } from './login-letter.js';
+import { loginMailOf, type LoginMethods } from './login-mail.js';
 
 /** More mails than this would arrive so late that their buyers have asked again. */
 const waitingMax = 2_000;
@@ -64,7 +64,7 @@ export class LoginMails {
     const until = AbortSignal.any([this.stopped.signal, AbortSignal.timeout(codeLifeMs)]);
     const write = async (): Promise<ComposedMail> => {
       const reader = { language, shop: await this.composer.shopName(), isStaff: area === 'staff' };
-      return this.composer.compose(loginLetterOf(methods, reader), language);
+      return this.composer.compose(loginMailOf(methods, reader), language);
     };
     await sendLoginMail({ to, priority, until, write }, this.mailer, this.outages);
   }

@@ -5,9 +5,9 @@ import { Channel } from '../channels/channel.js';
 import { ReminderStore } from '../remind/reminder.store.js';
 import { BuyerMessageStore, type BuyerUpdate } from '../delivery/buyer-message.store.js';
 import { ContactStore, type Contact } from '../contact/contact.store.js';
-import type { SaleUpdate } from '../templates/letter-texts.js';
-import { saleLetterOf } from '../templates/letter.js';
-import { plainText } from '../compose/letter.layout.js';
+import type { SaleUpdate } from '../templates/mail-texts.js';
+import { saleMailOf } from '../templates/mail-content.js';
+import { plainText } from '../compose/mail.layout.js';
 
 /** As many accounts as one request may ask about. */
 const contactsAtOnce = 1_000;
@@ -45,21 +45,30 @@ export class WaitingLineUpdates {
       // Buyers who have had a reminder get its correction instead.
       const reminded = await this.reminders.notifiedAmong(saleId, answer.value.accountIds);
       const waiting = new Set(answer.value.accountIds).difference(reminded);
-      const letters = contacts
+      const contents = contacts
         .filter(({ accountId }) => waiting.has(accountId))
         .map((one) => this.write(update, link, one));
-      for (const [channel, some] of Map.groupBy(letters, ({ accountId }) => this.channel.of(accountId))) {
+      for (const [channel, some] of Map.groupBy(contents, ({ accountId }) => this.channel.of(accountId))) {
         if (channel.isInstant) await channel.deliverAll(some, stopping);
-        else await this.messages.keep(some.map((letter) => ({ ...letter, fate: 'pending' })));
+        else await this.messages.keep(some.map((content) => ({ ...content, fate: 'pending' })));
       }
     }
   }
 
   private write(update: SaleUpdate, link: string | null, { accountId, ...reader }: Contact): BuyerUpdate {
     const { saleId, version, kind } = update;
-    const letter = saleLetterOf(update, reader, link);
+    const content = saleMailOf(update, reader, link);
     const account = createHash('sha256').update(accountId).digest('base64url').slice(0, 22);
     const rid = `${saleId}.${version}.${account}`;
-    return { rid, kind, accountId, language: reader.language, mail: null, version, letter, body: plainText(letter) };
+    return {
+      rid,
+      kind,
+      accountId,
+      language: reader.language,
+      mail: null,
+      version,
+      letter: content,
+      body: plainText(content),
+    };
   }
 }

@@ -3,8 +3,8 @@ import { Consume, Shutdown, type DeliveryOf } from '@floodgate/platform';
 import { Controller } from '@nestjs/common';
 import { Channel } from '../channels/channel.js';
 import { BuyerMessageStore } from '../delivery/buyer-message.store.js';
-import { kinds } from '../templates/letter-texts.js';
-import { LetterWriter, type OrderChange } from './letter.writer.js';
+import { kinds } from '../templates/mail-texts.js';
+import { MailWriter, type OrderChange } from './mail.writer.js';
 
 /**
  * Stores a message to the buyer for each event of an order. A job delivers the messages. An instant channel gets them here, and nothing is
@@ -14,7 +14,7 @@ import { LetterWriter, type OrderChange } from './letter.writer.js';
 export class NotifyBuyerConsumer {
   constructor(
     private readonly messages: BuyerMessageStore,
-    private readonly letters: LetterWriter,
+    private readonly writer: MailWriter,
     private readonly channel: Channel,
     private readonly shutdown: Shutdown,
   ) {}
@@ -36,7 +36,7 @@ export class NotifyBuyerConsumer {
   private async notifyBy(channel: Channel, changes: readonly OrderChange[]): Promise<void> {
     if (channel.countOnly(changes)) return;
     // An instant channel is a log that no buyer reads, so the buyers' settings are not queried.
-    const update = await this.letters.write(changes, { isPersonal: !channel.isInstant });
+    const update = await this.writer.write(changes, { isPersonal: !channel.isInstant });
     if (channel.isInstant) return channel.deliverAll(update, this.shutdown.stopping);
     const unknown = await this.messages.unknown(update);
     // The mail about the payment confirms the contract, so newer news does not replace it.

@@ -5,7 +5,7 @@ import { DeliveryModule } from '../delivery/delivery.module.js';
 import { SaleModule } from '../sale/sale.module.js';
 import { BuyerDataController } from './buyer-data.controller.js';
 import { DeliverJob } from './deliver.job.js';
-import { LetterWriter } from './letter.writer.js';
+import { MailWriter } from './mail.writer.js';
 import { MessageMailer } from './message.mailer.js';
 import { NotifyBuyerConsumer } from './notify-buyer.consumer.js';
 
@@ -13,7 +13,7 @@ import { NotifyBuyerConsumer } from './notify-buyer.consumer.js';
 @Module({
   imports: [ChannelsModule, ContactModule, DeliveryModule, SaleModule],
   controllers: [BuyerDataController, NotifyBuyerConsumer],
-  providers: [DeliverJob, LetterWriter, MessageMailer],
+  providers: [DeliverJob, MailWriter, MessageMailer],
   exports: [MessageMailer],
 })
 export class NotifyBuyerModule {}

@@ -5,9 +5,9 @@ import { Channel } from '../channels/channel.js';
 import { LogChannel } from '../channels/log.channel.js';
 import { SaleStore } from '../sale/sale.store.js';
 import { Settings } from '../settings.js';
-import { plainText } from '../compose/letter.layout.js';
+import { plainText } from '../compose/mail.layout.js';
 import { RaffleMailQueue } from './raffle-mail.queue.js';
-import { raffleLetterOf, type RaffleUpdate } from './raffle.letter.js';
+import { raffleMailOf, type RaffleUpdate } from './raffle.mail.js';
 
 type Results = MessageBody<'raffle.results'>;
 type Loser = RaffleUpdate & { accountId: string };
@@ -61,8 +61,16 @@ export class NotifyEntrantsConsumer {
     await this.log.deliverAll(
       losers.map((loser) => {
         const { kind, accountId } = loser;
-        const letter = raffleLetterOf(loser, sale, reader, null);
-        return { rid: saleId, kind, accountId, language: reader.language, mail: null, letter, body: plainText(letter) };
+        const content = raffleMailOf(loser, sale, reader, null);
+        return {
+          rid: saleId,
+          kind,
+          accountId,
+          language: reader.language,
+          mail: null,
+          letter: content,
+          body: plainText(content),
+        };
       }),
     );
   }

@@ -1,7 +1,7 @@
 import { Database, numbers, stateIs, texts } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
 import { claimSetSql, MailRows, noProblemSql } from '../delivery/mail-rows.js';
-import type { RaffleUpdate } from './raffle.letter.js';
+import type { RaffleUpdate } from './raffle.mail.js';
 
 /** A mail to an entrant that one instance sends. */
 export interface ClaimedResult extends Pick<RaffleUpdate, 'kind' | 'entries'> {

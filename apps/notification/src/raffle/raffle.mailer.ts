@@ -6,7 +6,7 @@ import { ListMailer } from '../delivery/list.mailer.js';
 import type { ClaimedMail, MailQueue } from '../delivery/mail-queue.js';
 import { SaleStore } from '../sale/sale.store.js';
 import { RaffleMailQueue, type ClaimedResult } from './raffle-mail.queue.js';
-import { raffleLetterOf } from './raffle.letter.js';
+import { raffleMailOf } from './raffle.mail.js';
 
 /** The states of an entry in which a mail is still true. */
 const trueIn: Record<ClaimedResult['kind'], readonly RaffleEntryView['state'][]> = {
@@ -64,7 +64,7 @@ export class RaffleMailer {
     const about = kind === 'raffle-entered' ? `${accountId} ${entry.enteredAt}` : accountId;
     const id = `${saleId}.${hash('sha256', `${saleId} ${about}`, 'hex').slice(0, 32)}.${kind}`;
     const update = { ...entry, kind, entries };
-    await this.mailer.send(result, id, (reader, link) => raffleLetterOf(update, sale, reader, link), until);
+    await this.mailer.send(result, id, (reader, link) => raffleMailOf(update, sale, reader, link), until);
     return 'sent';
   }
 }

@@ -5,7 +5,7 @@ import { ListMailer } from '../delivery/list.mailer.js';
 import { SaleStore } from '../sale/sale.store.js';
 import { Settings } from '../settings.js';
 import { ContactStore } from '../contact/contact.store.js';
-import { stopPageOf } from './reminder.letter.js';
+import { stopPageOf } from './reminder.mail.js';
 import { ReminderStore } from './reminder.store.js';
 
 /** Buyers ask for reminders and stop them, and merchants count them. */

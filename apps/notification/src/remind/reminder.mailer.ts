@@ -1,10 +1,10 @@
 import { createHash } from 'node:crypto';
 import { Injectable } from '@nestjs/common';
-import { ListMailer, type WriteLetter } from '../delivery/list.mailer.js';
+import { ListMailer, type WriteMail } from '../delivery/list.mailer.js';
 import type { ClaimedMail, MailQueue } from '../delivery/mail-queue.js';
 import { SaleStore } from '../sale/sale.store.js';
 import { Settings } from '../settings.js';
-import { kindOf, reminderLetterOf } from './reminder.letter.js';
+import { kindOf, reminderMailOf } from './reminder.mail.js';
 import { ReminderQueue, type ClaimedReminder } from './reminder.queue.js';
 import { dueReminders, type ReminderList } from './schedule.js';
 
@@ -61,7 +61,7 @@ export class ReminderMailer {
     const stop = `${this.settings.reminders?.gatewayUrl}/v1/reminders/${token}/stop`;
     // Servers log ids, so the id must not have the token.
     const id = `${createHash('sha256').update(token).digest('hex').slice(0, 32)}.${kindOf(reminder)}.${version}`;
-    const write: WriteLetter = (reader, sale) => reminderLetterOf({ ...reminder, title }, reader, { sale, stop });
+    const write: WriteMail = (reader, sale) => reminderMailOf({ ...reminder, title }, reader, { sale, stop });
     await this.mailer.send(reminder, id, write, until);
     return 'sent';
   }

@@ -7,7 +7,7 @@ import { smtpMessageOf } from '../channels/smtp/smtp-message.js';
 import type { ComposedMail } from '../compose/compose-mail.js';
 import { Settings } from '../settings.js';
 import { pottery, potterySale, shopSettings, withText } from '../support/sample-shops.js';
-import { sampleKinds, type SampleKind } from './sample-letters.js';
+import { sampleKinds, type SampleKind } from './sample-mails.js';
 import { sampleMail, type SampleRequest } from './sample-mail.js';
 import { sampleOrder } from './sample-order.js';
 

@@ -3,8 +3,8 @@ import { composeMail, type ComposedMail } from '../compose/compose-mail.js';
 import { frameTexts } from '../compose/frame-texts.js';
 import { lookOfSale, pictureIn } from '../compose/shop.client.js';
 import type { Settings } from '../settings.js';
-import type { Letter } from '../templates/letter.js';
-import { sampleLetters, type SampleKind } from './sample-letters.js';
+import type { MailContent } from '../templates/mail-content.js';
+import { sampleMails, type SampleKind } from './sample-mails.js';
 import { sampleOrder, sampleRecipient, sampleSale, type SampledSale } from './sample-order.js';
 
 export interface SampleRequest {
@@ -23,24 +23,24 @@ export function sampleMail(kind: SampleKind, request: SampleRequest, settings: S
   const sale = request.sale ?? sampleSale;
   const { gatewayUrl: publicUrl, orderLink, reminders, shopName: platformName } = settings;
   const salePage = reminders?.saleLink.replaceAll('{saleId}', sale.id) ?? publicUrl ?? 'https://shop.example/';
-  const letter = sampleLetters[kind]({
+  const content = sampleMails[kind]({
     sale,
     order: sampleOrder(sale, shop),
     shopName: shop?.name ?? platformName,
     reader,
     links: { order: orderLink, sale: salePage, stop: salePage },
   });
-  return composeMail(request.isTest ? asTest(letter, reader.language) : letter, reader.language, {
+  return composeMail(request.isTest ? asTest(content, reader.language) : content, reader.language, {
     shop,
-    imageUrl: pictureIn(lookOfSale(sale, shop), letter.picture),
-    termsText: (letter.terms && shop?.termsText) ?? null,
-    recipient: letter.addressOf === undefined ? null : sampleRecipient,
+    imageUrl: pictureIn(lookOfSale(sale, shop), content.picture),
+    termsText: (content.terms && shop?.termsText) ?? null,
+    recipient: content.addressOf === undefined ? null : sampleRecipient,
     publicUrl,
     platformName,
   });
 }
 
-function asTest(letter: Letter, language: string): Letter {
+function asTest(content: MailContent, language: string): MailContent {
   const { testMark, testNotice } = frameTexts(language);
-  return { ...letter, subject: `${testMark} ${letter.subject}`, sentences: [testNotice, ...letter.sentences] };
+  return { ...content, subject: `${testMark} ${content.subject}`, sentences: [testNotice, ...content.sentences] };
 }

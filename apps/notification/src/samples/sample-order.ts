@@ -12,7 +12,7 @@ import {
   type ShopProfile,
 } from '@floodgate/contracts';
 import type { OfferedSale } from '../sale/offer.client.js';
-import type { OrderUpdate } from '../templates/letter-texts.js';
+import type { OrderUpdate } from '../templates/mail-texts.js';
 
 /** What the samples need of a sale. A `SaleView` fits. */
 export type SampledSale = Pick<SaleView, 'id' | 'title' | 'opensAt' | 'closesAt' | 'imageUrls' | 'shipping'> &

@@ -5,8 +5,8 @@ import type { MailProblem } from '../channels/delivery-error.js';
 import { kindName } from '../channels/mail.metrics.js';
 import { actOf } from './mail-act.js';
 import { erasedKind } from '../delivery/buyer-message.store.js';
-import type { Letter } from '../templates/letter.js';
-import { plainText } from '../compose/letter.layout.js';
+import type { MailContent } from '../templates/mail-content.js';
+import { plainText } from '../compose/mail.layout.js';
 
 /** Enough for a buyer who cannot find a mail, and too few to flood a mailbox. */
 export const resendsMax = 5;
@@ -57,7 +57,7 @@ export class MailHistoryStore {
   /** Queues the mail with its first text, for the buyer's present address. */
   sendAgain(rid: string, kind: string, actor: Actor): Promise<'queued' | 'not-found' | Obstacle> {
     return this.database.transaction(async (tx) => {
-      const [mail] = await tx.query<{ obstacle: Obstacle | null; letter: Letter }>(
+      const [mail] = await tx.query<{ obstacle: Obstacle | null; letter: MailContent }>(
         `SELECT ${obstacleSql} AS obstacle, letter FROM buyer_message AS mail WHERE rid = $1 AND kind = $2 AND ${isMail} FOR UPDATE`,
         [rid, kind],
       );

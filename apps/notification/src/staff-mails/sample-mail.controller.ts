@@ -19,7 +19,7 @@ import { DeliveryError } from '../channels/delivery-error.js';
 import { countMail } from '../channels/mail.metrics.js';
 import { Mailer } from '../channels/mailer.js';
 import type { ComposedMail } from '../compose/compose-mail.js';
-import { bulkKinds, sampleKinds } from '../samples/sample-letters.js';
+import { bulkKinds, sampleKinds } from '../samples/sample-mails.js';
 import { sampleMail, type SampleRequest } from '../samples/sample-mail.js';
 import { Settings } from '../settings.js';
 import { TestMailStore } from './test-mail.store.js';

@@ -18,7 +18,7 @@ import { OutageStore } from '../channels/smtp/outage.store.js';
 import { MailServer } from '../support/mail.server.js';
 import { pottery, potterySale } from '../support/sample-shops.js';
 import { DeliverJob } from '../notify-buyer/deliver.job.js';
-import type { Letter } from '../templates/letter.js';
+import type { MailContent } from '../templates/mail-content.js';
 
 const person = (accountId: string, role: string): Actor => ({ accountId, roles: [role] });
 const [potter, rival] = [person('potter', 'merchant'), person('rival', 'merchant')];
@@ -89,12 +89,12 @@ function valueOf<T>(outcome: Outcome<T>): T {
 }
 
 describe('the mails about an order', () => {
-  const letter: Letter = { subject: 'Hello', heading: 'Hi', sentences: [], goods: [], details: [], button: null };
+  const content: MailContent = { subject: 'Hello', heading: 'Hi', sentences: [], goods: [], details: [], button: null };
   const store = (kind: string, version = 1) =>
     query(
       `INSERT INTO buyer_message (rid, kind, account_id, version, body, letter, state, claimed_until)
        VALUES ($1, $2, 'ann', $3, 'Hi', $4, 'pending', now())`,
-      ...[rid, kind, version, JSON.stringify(letter)],
+      ...[rid, kind, version, JSON.stringify(content)],
     );
   const setAddress = (mail: string) =>
     query(

@@ -1,4 +1,4 @@
-import type { LetterTexts } from './letter-texts.js';
+import type { MailTexts } from './mail-texts.js';
 
 const untilItArrives = '视银行而定，最长 10 个工作日到账。';
 const parts = {
@@ -9,7 +9,7 @@ const parts = {
   itemsAndShipping: '这是部分商品和运费的退款。',
 };
 
-export const chinese: LetterTexts = {
+export const chinese: MailTexts = {
   letters: {
     created: ({ amount, payBy, isFree, isPickup }) => ({
       sentences:

@@ -1,4 +1,4 @@
-import type { LetterTexts } from './letter-texts.js';
+import type { MailTexts } from './mail-texts.js';
 
 const untilItArrives = 'Depending on your bank, it takes up to 10 working days until you see it on your account.';
 const parts = {
@@ -9,7 +9,7 @@ const parts = {
   itemsAndShipping: 'It is for some of your items and the shipping fee.',
 };
 
-export const english: LetterTexts = {
+export const english: MailTexts = {
   letters: {
     created: ({ amount, payBy, isFree, isPickup }) => ({
       sentences:

@@ -1,9 +1,9 @@
 import type { OrderFacts } from '@floodgate/client';
 import type { SaleFacts } from '../sale/sale.store.js';
-import type { LetterKind, OrderUpdate } from './letter-texts.js';
+import type { MailKind, OrderUpdate } from './mail-texts.js';
 
-/** What an event says about its order, for `describeOrder`. A letter speaks of its event, so it leaves out the facts of other events. */
-export function factsOf(kind: LetterKind, order: OrderUpdate, sale: SaleFacts | undefined): OrderFacts {
+/** What an event says about its order, for `describeOrder`. A mail speaks of its event, so it leaves out the facts of other events. */
+export function factsOf(kind: MailKind, order: OrderUpdate, sale: SaleFacts | undefined): OrderFacts {
   const { reason, cause, payByMs, parcel, refunded, paidBack, handedOver, updatedAtMs } = order;
   const amount = { amount: order.amount, currency: order.currency };
   const refund = { amount, madeAt: null, arrivesBy: null };

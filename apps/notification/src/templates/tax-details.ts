@@ -1,9 +1,9 @@
 import { countryName, type TaxRow } from '@floodgate/contracts';
-import type { LetterKind } from './letter-texts.js';
+import type { MailKind } from './mail-texts.js';
 import { taxTexts } from './tax-texts.js';
 
-/** Which figures a letter has. The others are not about money. */
-const parts: Partial<Record<LetterKind, readonly ('charged' | 'refunded' | 'kept')[]>> = {
+/** Which figures a mail has. The others are not about money. */
+const parts: Partial<Record<MailKind, readonly ('charged' | 'refunded' | 'kept')[]>> = {
   paid: ['charged'],
   fulfilled: ['charged'],
   'part-refunded': ['refunded', 'kept'],
@@ -17,7 +17,7 @@ interface Formats {
 
 /** A name and a value for each rate that has money. */
 export function taxDetails(
-  kind: LetterKind,
+  kind: MailKind,
   rows: readonly TaxRow[],
   language: string,
   { money, percent }: Formats,

@@ -1,4 +1,4 @@
-import { LetterReplayer } from '@floodgate/platform';
+import { DeadLetterReplayer } from '@floodgate/platform';
 import { Module, type DynamicModule } from '@nestjs/common';
 import { AdminActs } from '../common/admin-acts.js';
 import { DeadLetterConsumer } from './dead-letter/dead-letter.consumer.js';
@@ -9,10 +9,10 @@ import { DeadLetterTimer } from './dead-letter/dead-letter.timer.js';
 import { ParkedOrders } from './dead-letter/parked-orders.js';
 import { ReplayRehearsal } from './dead-letter/replay-rehearsal.js';
 import { RetryService } from './dead-letter/retry.service.js';
-import { LetterGroupController } from './letter-group/letter-group.controller.js';
-import { LetterGroupStore } from './letter-group/letter-group.store.js';
-import { LetterRunStore } from './letter-group/letter-run.store.js';
-import { LetterRunsJob } from './letter-group/letter-runs.job.js';
+import { DeadLetterGroupController } from './dead-letter-group/dead-letter-group.controller.js';
+import { DeadLetterGroupStore } from './dead-letter-group/dead-letter-group.store.js';
+import { DeadLetterRunStore } from './dead-letter-group/dead-letter-run.store.js';
+import { DeadLetterRunsJob } from './dead-letter-group/dead-letter-runs.job.js';
 import { QueuesController } from './queues/queues.controller.js';
 import { StuckSagaController } from './stuck-saga/stuck-saga.controller.js';
 import { StuckSagaGauge } from './stuck-saga/stuck-saga.gauge.js';
@@ -20,7 +20,13 @@ import { StuckSagaStore } from './stuck-saga/stuck-saga.store.js';
 
 /** What waits for an operator: messages of any service that could not be processed, and orders that cannot proceed. */
 @Module({
-  controllers: [DeadLetterConsumer, DeadLetterController, LetterGroupController, QueuesController, StuckSagaController],
+  controllers: [
+    DeadLetterConsumer,
+    DeadLetterController,
+    DeadLetterGroupController,
+    QueuesController,
+    StuckSagaController,
+  ],
   providers: [
     DeadLetterService,
     DeadLetterStore,
@@ -28,13 +34,13 @@ import { StuckSagaStore } from './stuck-saga/stuck-saga.store.js';
     ParkedOrders,
     ReplayRehearsal,
     RetryService,
-    LetterGroupStore,
-    LetterRunStore,
-    LetterRunsJob,
+    DeadLetterGroupStore,
+    DeadLetterRunStore,
+    DeadLetterRunsJob,
     StuckSagaGauge,
     StuckSagaStore,
     AdminActs,
-    LetterReplayer,
+    DeadLetterReplayer,
   ],
 })
 export class ParkedModule {

@@ -1,7 +1,7 @@
 import { describe, expect, it } from '@jest/globals';
 import type { ConsumeMessage } from 'amqplib';
 import { PermanentError } from '../errors.js';
-import { deadLetterProperties, readDeadLetter, retryProperties } from './failed/dead.letters.js';
+import { deadLetterProperties, readDeadLetter, retryProperties } from './failed/dead-letters.js';
 import { decodeMessage, encodeBody, envelopeOf, messageProperties } from './message.codec.js';
 
 const body = { saleId: 's', lane: 0, epoch: 1 };

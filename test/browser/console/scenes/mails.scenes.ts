@@ -1,5 +1,5 @@
 import type { Schemas } from '@floodgate/client';
-import type { SampleKind } from '../../../../apps/notification/src/samples/sample-letters.js';
+import type { SampleKind } from '../../../../apps/notification/src/samples/sample-mails.js';
 import { sampleMail } from '../../../../apps/notification/src/samples/sample-mail.js';
 import { pottery, shopSettings } from '../../../../apps/notification/src/support/sample-shops.js';
 import { inMinutes, refused, type GivenAnswer, type Scene, type Scenes } from '../scene.js';

@@ -3,7 +3,7 @@ import { createLogger, Database, hashForLog, isoTime, PublishError, type Transac
 import { Injectable } from '@nestjs/common';
 import { AdminActs } from '../../common/admin-acts.js';
 import { readableBody } from './affected-orders.js';
-import { DeadLetterStore, type LetterFilter, type LetterRow } from './dead-letter.store.js';
+import { DeadLetterStore, type DeadLetterFilter, type DeadLetterRow } from './dead-letter.store.js';
 import { ParkedOrders } from './parked-orders.js';
 import { ReplayRehearsal } from './replay-rehearsal.js';
 
@@ -24,7 +24,7 @@ export class DeadLetterService {
   ) {}
 
   /** Newest first. Lists leave out the bodies (null). */
-  async list(limit: number, cursor: string | null, filter: LetterFilter): Promise<Answer<'listDeadLetters'>> {
+  async list(limit: number, cursor: string | null, filter: DeadLetterFilter): Promise<Answer<'listDeadLetters'>> {
     if (cursor !== null && !/^\d{1,15}$/.test(cursor)) return refuseCursor();
     const rows = await this.letters.page(limit + 1, cursor === null ? null : Number(cursor), filter);
     const items = rows.slice(0, limit).map((row) => ({ ...viewOf(row), body: null }));
@@ -86,7 +86,7 @@ export class DeadLetterService {
     });
   }
 
-  private async giveUp(tx: Transaction, letter: LetterRow, actor: string, reason: string): Promise<number> {
+  private async giveUp(tx: Transaction, letter: DeadLetterRow, actor: string, reason: string): Promise<number> {
     const { id, queue, reservationIds } = letter;
     const closed = await this.parked.close(tx, reservationIds);
     await this.letters.settle(tx, id, 'discarded', actor, reason);
@@ -96,7 +96,7 @@ export class DeadLetterService {
 
   private decide<T>(
     id: string,
-    decision: (tx: Transaction, letter: LetterRow) => Promise<Outcome<T>>,
+    decision: (tx: Transaction, letter: DeadLetterRow) => Promise<Outcome<T>>,
   ): Promise<Outcome<T>> {
     return this.database.transaction(async (tx) => {
       const letter = await this.letters.lock(tx, id);
@@ -105,16 +105,16 @@ export class DeadLetterService {
   }
 }
 
-export const replayable = (letter: LetterRow) => ({ ...letter, occurredAtMs: letter.occurredAt.getTime() });
+export const replayable = (letter: DeadLetterRow) => ({ ...letter, occurredAtMs: letter.occurredAt.getTime() });
 
 /** A decision about a letter, for the audit log. */
-const changeOf = ({ id, state, queue }: LetterRow, after: Record<string, unknown>) => ({
+const changeOf = ({ id, state, queue }: DeadLetterRow, after: Record<string, unknown>) => ({
   subject: id,
   before: { state, queue },
   after: { queue, ...after },
 });
 
-const viewOf = (row: LetterRow): View.DeadLetterView => ({
+const viewOf = (row: DeadLetterRow): View.DeadLetterView => ({
   id: row.id,
   queue: row.queue,
   message: row.name,

@@ -3,17 +3,17 @@ import { causeOf, Database, storableJson, type DeadLetter, type Transaction } fr
 import { Injectable } from '@nestjs/common';
 import type { Affected } from './affected-orders.js';
 
-type LetterState = 'waiting' | 'replayed' | 'discarded';
+type DeadLetterState = 'waiting' | 'replayed' | 'discarded';
 
 /** Null: any. `error`: the cause, or an error with this cause. */
-export interface LetterFilter {
-  state: LetterState | null;
+export interface DeadLetterFilter {
+  state: DeadLetterState | null;
   queue: string | null;
   error: string | null;
 }
 
 /** One row of `dead_letter`. */
-export interface LetterRow {
+export interface DeadLetterRow {
   id: string;
   seq: number;
   queue: DeadLetter['queue'];
@@ -25,19 +25,19 @@ export interface LetterRow {
   firstError: string;
   lastError: string;
   attempts: number;
-  state: LetterState;
+  state: DeadLetterState;
   reservationIds: string[];
   occurredAt: Date;
 }
 
-export const letterColumns = `d.id, d.seq::float8 AS seq, d.queue, d.name, d.message_id AS "messageId", d.body, d.headers, d.reason, d.first_error AS "firstError",
+export const deadLetterColumns = `d.id, d.seq::float8 AS seq, d.queue, d.name, d.message_id AS "messageId", d.body, d.headers, d.reason, d.first_error AS "firstError",
   d.last_error AS "lastError", d.attempts, d.state, d.reservation_ids AS "reservationIds", d.occurred_at AS "occurredAt"`;
 
 /** Postgres does not accept NUL in text. Without this, such a letter would fail again and again. */
 const clean = (text: string): string => text.replaceAll('\u0000', '\uFFFD');
 
 /** A message without an id is identified by its content. */
-export const letterKey = (letter: DeadLetter): string =>
+export const deadLetterKey = (letter: DeadLetter): string =>
   clean(letter.messageId) || `sha256.${createHash('sha256').update(letter.body).digest('hex')}`;
 
 /** Dead letters, one row per message and queue. */
@@ -69,7 +69,7 @@ export class DeadLetterStore {
         `dl-${randomBytes(12).toString('base64url')}`,
         letter.queue,
         clean(letter.name),
-        letterKey(letter),
+        deadLetterKey(letter),
         letter.body,
         storableJson(letter.headers),
         letter.reason,
@@ -86,30 +86,34 @@ export class DeadLetterStore {
     });
   }
 
-  async find(id: string): Promise<LetterRow | null> {
-    const rows = await this.database.query<LetterRow>({
+  async find(id: string): Promise<DeadLetterRow | null> {
+    const rows = await this.database.query<DeadLetterRow>({
       name: 'dead-letter-find',
-      text: `SELECT ${letterColumns} FROM dead_letter d WHERE d.id = $1`,
+      text: `SELECT ${deadLetterColumns} FROM dead_letter d WHERE d.id = $1`,
       values: [id],
     });
     return rows[0] ?? null;
   }
 
   /** Newest first; `before` is the `seq` of the last letter on the previous page. */
-  async page(limit: number, before: number | null, { state, queue, error }: LetterFilter): Promise<LetterRow[]> {
-    return this.database.query<LetterRow>({
+  async page(
+    limit: number,
+    before: number | null,
+    { state, queue, error }: DeadLetterFilter,
+  ): Promise<DeadLetterRow[]> {
+    return this.database.query<DeadLetterRow>({
       name: 'dead-letter-page',
-      text: `SELECT ${letterColumns} FROM dead_letter d WHERE ($2::bigint IS NULL OR d.seq < $2) AND ($3::text IS NULL OR d.state = $3)
+      text: `SELECT ${deadLetterColumns} FROM dead_letter d WHERE ($2::bigint IS NULL OR d.seq < $2) AND ($3::text IS NULL OR d.state = $3)
         AND ($4::text IS NULL OR d.queue = $4) AND ($5::text IS NULL OR d.cause = $5) ORDER BY d.seq DESC LIMIT $1`,
       values: [limit, before, state, queue, error === null ? null : causeOf(error)],
     });
   }
 
   /** Locks the letter, so that only one operator at a time decides on it. */
-  async lock(tx: Transaction, id: string): Promise<LetterRow | null> {
-    const rows = await tx.query<LetterRow>({
+  async lock(tx: Transaction, id: string): Promise<DeadLetterRow | null> {
+    const rows = await tx.query<DeadLetterRow>({
       name: 'dead-letter-lock',
-      text: `SELECT ${letterColumns} FROM dead_letter d WHERE d.id = $1 FOR UPDATE`,
+      text: `SELECT ${deadLetterColumns} FROM dead_letter d WHERE d.id = $1 FOR UPDATE`,
       values: [id],
     });
     return rows[0] ?? null;

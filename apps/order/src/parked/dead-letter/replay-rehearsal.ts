@@ -14,7 +14,7 @@ import { OrderStore } from '../../purchase/order/order.store.js';
 import { PurchaseService } from '../../purchase/place-order/purchase.service.js';
 import { SaleMissingError } from '../../stock/sale/sale.store.js';
 
-type Letter = Omit<DeadLetter, 'reason'>;
+type Replayed = Omit<DeadLetter, 'reason'>;
 type PlaceOrder = DeliveryOf<'order.place-order'>['body'];
 
 /** Thrown to roll back the transaction of a rehearsal. Contains the result. */
@@ -35,7 +35,7 @@ export class ReplayRehearsal {
   ) {}
 
   /** @throws PublishError if the broker has not confirmed the message */
-  send(letter: Letter): Promise<void> {
+  send(letter: Replayed): Promise<void> {
     return this.publisher.replay(letter);
   }
 
@@ -50,7 +50,7 @@ export class ReplayRehearsal {
    *
    * @throws InfrastructureError if a server is unavailable
    */
-  async rehearse(letter: Letter): Promise<string> {
+  async rehearse(letter: Replayed): Promise<string> {
     let message: ReturnType<typeof readReplay>;
     try {
       message = readReplay(letter);

@@ -13,7 +13,7 @@ import {
 import { Injectable } from '@nestjs/common';
 import { AdminActs } from '../../common/admin-acts.js';
 import { affectedOrders, readableBody } from './affected-orders.js';
-import { letterKey } from './dead-letter.store.js';
+import { deadLetterKey } from './dead-letter.store.js';
 import { ReplayRehearsal } from './replay-rehearsal.js';
 
 /** In place of an id: all messages that wait for a retry. */
@@ -110,7 +110,7 @@ async function reachable<T>(work: () => Promise<Outcome<T>>): Promise<Outcome<T>
 
 const idOf = (letter: DeadLetter): string =>
   `retry-${createHash('sha256')
-    .update(`${letter.queue} ${letterKey(letter)}`)
+    .update(`${letter.queue} ${deadLetterKey(letter)}`)
     .digest('base64url')
     .slice(0, 16)}`;
 

@@ -16,7 +16,7 @@ import { isBurnedSql } from '../../purchase/order/order.transitions.js';
 import { keptUnitsSql } from '../../purchase/order/refunded-units.js';
 import { ordersOfPersonSql } from '../../purchase/order/orders-of-person.sql.js';
 import { entriesOfPerson, lockRafflesOf, takeOut } from '../../purchase/raffle/entries.sql.js';
-import { isLetterOfPerson, personalColumns } from './personal-columns.js';
+import { isDeadLetterOfPerson, personalColumns } from './personal-columns.js';
 import { furtherPseudonyms } from './pseudonyms.js';
 
 export interface PersonOrder {
@@ -61,7 +61,10 @@ export class PersonStore {
       (await from.query<{ id: string }>(...bindPerson(sql, values))).map(({ id }) => id);
     const paymentIds = await idsOf(paymentsSql, known);
     const refundIds = await idsOf(refundsSql, { paymentIds });
-    const letterIds = await idsOf(`SELECT id FROM dead_letter t WHERE ${isLetterOfPerson}`, { ...known, paymentIds });
+    const letterIds = await idsOf(`SELECT id FROM dead_letter t WHERE ${isDeadLetterOfPerson}`, {
+      ...known,
+      paymentIds,
+    });
     const plain = parseMailbox(accountId)
       ? [accountId.toLowerCase(), ...(match === 'address' ? [] : [personKey(accountId)])]
       : [];

@@ -17,7 +17,7 @@ const ofEntries = `t.mailbox = ANY (:mailboxes) AND ${isPerson('t.account_id')}`
 const partnerNumber = 'a sales partner asks about its orders, and refunds them, by its own numbers';
 
 /** Whether the dead letter `t` is about the person. */
-export const isLetterOfPerson = `(t.reservation_ids && :rids OR ${namesPerson(`encode(t.body, 'escape')`)}
+export const isDeadLetterOfPerson = `(t.reservation_ids && :rids OR ${namesPerson(`encode(t.body, 'escape')`)}
   OR EXISTS (SELECT FROM unnest(:rids || :paymentIds) AS id WHERE position(convert_to(id, 'UTF8') IN t.body) > 0))`;
 
 const purchases: Declaration = {
@@ -195,7 +195,7 @@ const messages: Declaration = {
     staff: 'actor',
     rules: [
       {
-        rows: isLetterOfPerson,
+        rows: isDeadLetterOfPerson,
         set: { body: `''`, headers: `'{}'`, first_error: erased, last_error: erased, cause: erased },
       },
       {

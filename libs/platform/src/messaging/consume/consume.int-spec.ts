@@ -14,7 +14,7 @@ import {
 } from '../../support/messaging.harness.js';
 import { currentWork, wholeOf, workFor } from '../../telemetry/work.js';
 import { ConsumerProbes } from './consumer.probes.js';
-import { readDeadLetter, type DeadLetter } from '../failed/dead.letters.js';
+import { readDeadLetter, type DeadLetter } from '../failed/dead-letters.js';
 import { Consume, type DeliveryOf, type Verdict } from './handler.decorators.js';
 
 type Loaded = DeliveryOf<'order.note-loaded'>;

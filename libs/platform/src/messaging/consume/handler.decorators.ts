@@ -11,7 +11,7 @@ import {
   type RequestName,
 } from '@floodgate/contracts';
 import { throwError, type Observable } from 'rxjs';
-import type { DeadLetter } from '../failed/dead.letters.js';
+import type { DeadLetter } from '../failed/dead-letters.js';
 import type { Delivery } from '../message.codec.js';
 
 /** The messages that a queue can hold. */

@@ -2,7 +2,7 @@ import { stockUpdateSchema, type StockUpdate, type MessageName, type QueueName }
 import { Logger } from '@nestjs/common';
 import { InfrastructureError, errorText } from '../../errors.js';
 import type { ConfirmedPublisher } from '../publish/confirmed.publisher.js';
-import { readDeadLetter, type DeadLetter } from '../failed/dead.letters.js';
+import { readDeadLetter, type DeadLetter } from '../failed/dead-letters.js';
 import { decodeMessage, parseJson, type Delivery } from '../message.codec.js';
 import { together } from '../../telemetry/trace.js';
 import type { BatchRunner } from './queue.consumer.js';

@@ -6,7 +6,7 @@ import { borrowNamespace, type BorrowedNamespace } from '../../support/borrowed.
 import { eventually } from '../../support/eventually.js';
 import { MessagingHarness, laneLoaded, testUrl, withChannel } from '../../support/messaging.harness.js';
 import { TcpProxy } from '../../support/tcp.proxy.js';
-import type { DeadLetter } from '../failed/dead.letters.js';
+import type { DeadLetter } from '../failed/dead-letters.js';
 import {
   Consume,
   ConsumeStockUpdates,

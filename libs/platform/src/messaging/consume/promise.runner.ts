@@ -9,7 +9,7 @@ import { together } from '../../telemetry/trace.js';
 import { partOf, workFor } from '../../telemetry/work.js';
 import type { ConfirmedPublisher } from '../publish/confirmed.publisher.js';
 import type { ReplyBody } from '../request/reply.js';
-import { deadLetterProperties, retryProperties, type DeadReason } from '../failed/dead.letters.js';
+import { deadLetterProperties, retryProperties, type DeadReason } from '../failed/dead-letters.js';
 import { postponed } from '../failed/postponed.messages.js';
 import type { LaneOptions, OfLane, Verdict } from './handler.decorators.js';
 import { LaneScheduler } from './lane.scheduler.js';

@@ -4,7 +4,7 @@ import type { Channel, GetMessage, Options } from 'amqplib';
 import { InfrastructureError } from '../../errors.js';
 import { Broker } from '../connection/broker.js';
 import { Publisher } from '../publish/publisher.js';
-import { readDeadLetter, type DeadLetter } from './dead.letters.js';
+import { readDeadLetter, type DeadLetter } from './dead-letters.js';
 import { QueueInspector } from '../consume/queue.inspector.js';
 
 /** Messages that are taken from a retry queue together. */

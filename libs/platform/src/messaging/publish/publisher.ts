@@ -13,7 +13,7 @@ import { resumed, traced } from '../../telemetry/trace.js';
 import { workHeaders } from '../../telemetry/work.js';
 import { Broker } from '../connection/broker.js';
 import { ConfirmedPublisher, publishTimeoutMs } from './confirmed.publisher.js';
-import { replayProperties, type ReplayableLetter } from '../failed/dead.letters.js';
+import { replayProperties, type ReplayableDeadLetter } from '../failed/dead-letters.js';
 import { Fallback, isWholeByHttp } from '../fallback/fallback.js';
 import { KeptChannel } from '../connection/kept.channel.js';
 import { encodeBody, messageProperties } from '../message.codec.js';
@@ -88,7 +88,7 @@ export class Publisher {
    * Sends a dead letter to the queue in which it failed, and to no other: the same bytes, id and version, with attempts counted from 1 again.
    * @throws PublishError with code and outcome
    */
-  async replay(letter: ReplayableLetter): Promise<void> {
+  async replay(letter: ReplayableDeadLetter): Promise<void> {
     const target = { exchange: '', routingKey: this.broker.names.queue(letter.queue) };
     await this.confirmed.send(target, letter.body, replayProperties(letter), { what: `${letter.name} again` });
   }

@@ -1,11 +1,11 @@
 import { chargeRows, moneyTexts, paymentRows, type Billed } from '@floodgate/client';
 import { chargeFields, moneyView, totalOfCharges, type ItemQuantity, type Money } from '@floodgate/contracts';
 import type { OfferedSale } from '../sale/offer.client.js';
-import type { LetterKind, LetterTexts, OrderUpdate } from './letter-texts.js';
-import { moneyFor, oneLine, percentFor } from './letter.formats.js';
+import type { MailKind, MailTexts, OrderUpdate } from './mail-texts.js';
+import { moneyFor, oneLine, percentFor } from './mail.formats.js';
 import { taxDetails } from './tax-details.js';
 
-/** The items that a letter is about, and their money, in the buyer's language. */
+/** The items that a mail is about, and their money, in the buyer's language. */
 export interface Bill {
   title?: string;
   /** `text`: quantity and title. `price`: that of all units. `note`: that of one. */
@@ -24,19 +24,19 @@ export interface Item extends ItemQuantity {
 }
 
 interface BilledUpdate {
-  kind: LetterKind;
+  kind: MailKind;
   order: OrderUpdate;
   items: readonly Item[];
   /** The order has ended, and its money goes back. */
   isRefunded: boolean;
 }
 
-/** The other letters name items without prices, so that buyers do not take them for a new bill. */
-const withMoney: readonly LetterKind[] = ['created', 'paid', 'fulfilled', 'part-refunded', 'closed'];
-const aboutParcel: readonly LetterKind[] = ['address-missing', 'shipped', 'delivered'];
+/** The other mails name items without prices, so that buyers do not take them for a new bill. */
+const withMoney: readonly MailKind[] = ['created', 'paid', 'fulfilled', 'part-refunded', 'closed'];
+const aboutParcel: readonly MailKind[] = ['address-missing', 'shipped', 'delivered'];
 
-/** The units that a letter is about: those that a refund names, those in the parcel, or else the whole order. */
-export function itemsOf(kind: LetterKind, order: OrderUpdate, sale: OfferedSale | undefined): Item[] {
+/** The units that a mail is about: those that a refund names, those in the parcel, or else the whole order. */
+export function itemsOf(kind: MailKind, order: OrderUpdate, sale: OfferedSale | undefined): Item[] {
   if (order.part) return describeUnits(order.part.items ?? [], sale);
   const offer = aboutParcel.includes(kind) ? sale?.offer : undefined;
   const isGoods = ({ itemId }: ItemQuantity): boolean =>
@@ -55,13 +55,13 @@ export function describeUnits(units: readonly ItemQuantity[], sale: OfferedSale 
 }
 
 /** A list of items without money. */
-export const listOf = (items: readonly Item[], texts: LetterTexts): Bill => ({
+export const listOf = (items: readonly Item[], texts: MailTexts): Bill => ({
   items: items.map((item) => lineOf(item, texts)),
   sums: [],
   notes: [],
 });
 
-export function billOf(update: BilledUpdate, texts: LetterTexts, language: string): Bill {
+export function billOf(update: BilledUpdate, texts: MailTexts, language: string): Bill {
   const { kind, order, items } = update;
   if (!withMoney.includes(kind) || order.amount === 0) return listOf(items, texts);
   const money = (minorUnits: number): string => moneyFor(minorUnits, order.currency, language);
@@ -78,12 +78,12 @@ export function billOf(update: BilledUpdate, texts: LetterTexts, language: strin
 }
 
 interface Writing {
-  texts: LetterTexts['bill'];
+  texts: MailTexts['bill'];
   language: string;
   money: (minorUnits: number) => string;
 }
 
-const lineOf = ({ quantity, title, imageUrl }: Item, texts: LetterTexts): Bill['items'][number] => ({
+const lineOf = ({ quantity, title, imageUrl }: Item, texts: MailTexts): Bill['items'][number] => ({
   text: texts.goods(quantity, title),
   ...(imageUrl && { imageUrl }),
 });

@@ -1,7 +1,7 @@
 import { randomUUID } from 'node:crypto';
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import type { Actor, DeadLetterGroupView, DeadLetterRunView, SaleDocument } from '@floodgate/contracts';
-import { Broker, Jobs, LetterReplayer, QueueInspector } from '@floodgate/platform';
+import { Broker, Jobs, DeadLetterReplayer, QueueInspector } from '@floodgate/platform';
 import { callOf, eventually } from '@floodgate/platform/testing';
 import { deadLetter, DeadLetterHarness, placeOrderBody } from '../../support/dead-letter.harness.js';
 import type { OrderHarness, Placed } from '../../support/order.harness.js';
@@ -154,7 +154,7 @@ describe('a replay of a group', () => {
 
   it('does not wait for ever for a consumer', async () => {
     const letter = deadLetter({ saleId: 'x' }, { queue: 'promotion.note-armed', name: 'sale.armed' });
-    expect(await harness.service.get(LetterReplayer).replay([letter], 50)).toEqual(['unanswered']);
+    expect(await harness.service.get(DeadLetterReplayer).replay([letter], 50)).toEqual(['unanswered']);
   });
 });
 

@@ -1,4 +1,4 @@
-import type { Letter } from '../templates/letter.js';
+import type { MailContent } from '../templates/mail-content.js';
 import { loginMailTexts } from './login-mail-texts.js';
 
 /** A mail has at least one of them. */
@@ -15,7 +15,7 @@ export interface LoginReader {
 }
 
 /** The code is not in the subject, because mail servers log subjects, and locked phones show them. */
-export function loginLetterOf({ code, link }: LoginMethods, { language, shop, isStaff }: LoginReader): Letter {
+export function loginMailOf({ code, link }: LoginMethods, { language, shop, isStaff }: LoginReader): MailContent {
   const t = loginMailTexts(language);
   const heading = code === null ? t.linkHeading : t.heading;
   const subjectFor = code === null ? t.linkSubject : t.subject;

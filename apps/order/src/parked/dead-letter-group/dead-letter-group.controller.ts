@@ -15,8 +15,8 @@ import { AdminActs } from '../../common/admin-acts.js';
 import { replayable } from '../dead-letter/dead-letter.service.js';
 import { parkedMaxMinutes } from '../dead-letter/dead-letter.timer.js';
 import { ReplayRehearsal } from '../dead-letter/replay-rehearsal.js';
-import { LetterGroupStore, type GroupRow, type LetterGroup } from './letter-group.store.js';
-import { LetterRunStore, type WaitingRun } from './letter-run.store.js';
+import { DeadLetterGroupStore, type GroupRow, type DeadLetterGroup } from './dead-letter-group.store.js';
+import { DeadLetterRunStore, type WaitingRun } from './dead-letter-run.store.js';
 
 /** A rehearsal locks the lane of its orders. So a list with many groups has predictions only for those that fit into this time. */
 const rehearseWithinMs = 1_000;
@@ -29,11 +29,11 @@ interface Named {
 
 /** The operators' actions on dead letters with the same cause. The gateway has checked their role. */
 @Controller()
-export class LetterGroupController {
+export class DeadLetterGroupController {
   constructor(
     private readonly database: Database,
-    private readonly groups: LetterGroupStore,
-    private readonly runs: LetterRunStore,
+    private readonly groups: DeadLetterGroupStore,
+    private readonly runs: DeadLetterRunStore,
     private readonly replays: ReplayRehearsal,
     private readonly acts: AdminActs,
   ) {}
@@ -108,7 +108,7 @@ export class LetterGroupController {
 
   private async withGroup<T>(
     { queue, error }: Named,
-    work: (tx: Transaction, group: LetterGroup, letters: number) => Promise<Outcome<T>>,
+    work: (tx: Transaction, group: DeadLetterGroup, letters: number) => Promise<Outcome<T>>,
   ): Promise<Outcome<T>> {
     const group = { queue, cause: causeOf(error) };
     return this.database.transaction(async (tx) => {

@@ -4,22 +4,22 @@ import { raffleTexts } from './raffle-texts.js';
 import type { OfferedSale } from '../sale/offer.client.js';
 import { chinese } from './chinese.js';
 import { english } from './english.js';
-import type { LetterKind, LetterTexts, OrderUpdate, SaleUpdate, Wording } from './letter-texts.js';
-import { billOf, itemsOf, type Bill } from './letter.bill.js';
-import { dayFor, moneyFor, oneLine, timeFor } from './letter.formats.js';
+import type { MailKind, MailTexts, OrderUpdate, SaleUpdate, Wording } from './mail-texts.js';
+import { billOf, itemsOf, type Bill } from './mail.bill.js';
+import { dayFor, moneyFor, oneLine, timeFor } from './mail.formats.js';
 import { factsOf } from './order-facts.js';
 
 /**
- * What a message to a buyer says, in its parts. All of it is plain text. Letters are stored until they are sent, and earlier releases
+ * What a message to a buyer says, in its parts. All of it is plain text. Mails are stored until they are sent, and earlier releases
  * read and write them too, so each new field is optional. The shop's look and the delivery address are added when the mail is sent.
  */
-export interface Letter {
+export interface MailContent {
   subject: string;
   heading: string;
   /** A code to type, below the heading. */
   code?: string;
   sentences: string[];
-  /** What the letter is about, one line for each item. They are shown if there is no `bill`. */
+  /** What the mail is about, one line for each item. They are shown if there is no `bill`. */
   goods: string[];
   bill?: Bill;
   /** Names and values, such as the order's number. */
@@ -43,7 +43,7 @@ export interface Letter {
   addressOf?: string;
 }
 
-export const letterTexts = textTable('mails', { en: english, 'zh-CN': chinese });
+export const mailTexts = textTable('mails', { en: english, 'zh-CN': chinese });
 
 /** Who reads a message, and where. */
 type Reader = MessageSettingsView;
@@ -59,14 +59,14 @@ export function isTimeZone(name: string): boolean {
 }
 
 /** @param link the page with the buyer's order, with `{orderId}` and `{saleId}` in it; null: none is configured */
-export function letterOf(
-  kind: LetterKind,
+export function mailOf(
+  kind: MailKind,
   order: OrderUpdate,
   sale: OfferedSale | undefined,
   reader: Reader,
   link: string | null,
-): Letter {
-  const texts = letterTexts(reader.language);
+): MailContent {
+  const texts = mailTexts(reader.language);
   const { heading, sentences, isToCollect, isRefunded } = wordsOf(kind, order, sale, reader);
   const items = itemsOf(kind, order, sale);
   const goods = items.map(({ quantity, title }) => texts.goods(quantity, title));
@@ -94,7 +94,7 @@ export function letterOf(
   };
 }
 
-type Detail = Letter['details'][number];
+type Detail = MailContent['details'][number];
 
 /** The storefront's list of orders needs no placeholder: it shows the order that `id` names. */
 export function orderPageOf(link: string | null, orderId: string): string | null {
@@ -104,29 +104,29 @@ export function orderPageOf(link: string | null, orderId: string): string | null
 
 const saleIdOf = (orderId: string): string => orderId.split('.', 1)[0]!;
 
-type Sender = Pick<Letter, 'saleId' | 'seller' | 'termsUrl'>;
+type Sender = Pick<MailContent, 'saleId' | 'seller' | 'termsUrl'>;
 
-/** The shop that sends a letter about this order, and the seller and the terms of its offer. */
+/** The shop that sends a mail about this order, and the seller and the terms of its offer. */
 export function senderOf({ rid, terms }: OrderUpdate, sale: OfferedSale | undefined): Sender {
   const seller = sale?.offer?.seller;
   return { saleId: saleIdOf(rid), ...(seller && { seller }), termsUrl: (sale?.offer?.terms ?? terms)?.url ?? null };
 }
 
-/** What each letter about an order names. */
+/** What each mail about an order names. */
 export function orderDetails({ rid, reference }: OrderUpdate, sale: OfferedSale | undefined, reader: Reader): Detail[] {
-  const { names } = letterTexts(reader.language);
+  const { names } = mailTexts(reader.language);
   const number = orderNumber(rid);
   const order: Detail = [names.order, reference ? `${oneLine(reference)} (${number})` : number];
   return sale ? [order, [names.sale, oneLine(sale.title)]] : [order];
 }
 
-function buttonOf(kind: LetterKind, order: OrderUpdate, isToCollect: boolean): keyof LetterTexts['buttons'] {
+function buttonOf(kind: MailKind, order: OrderUpdate, isToCollect: boolean): keyof MailTexts['buttons'] {
   if (kind === 'address-missing') return 'address';
   if (kind === 'created' && order.amount > 0 && !isToCollect) return 'pay';
   return kind === 'fulfilled' && !order.handedOver ? 'codes' : 'order';
 }
 
-function showsAddress(kind: LetterKind, sale: OfferedSale | undefined): boolean {
+function showsAddress(kind: MailKind, sale: OfferedSale | undefined): boolean {
   if (kind === 'shipped' || kind === 'delivered') return true;
   return kind === 'paid' && !sale?.isPickup && (sale?.offer?.items.some((item) => item.kind === 'goods') ?? false);
 }
@@ -137,13 +137,13 @@ function partFor({ part, shipping, lines }: OrderUpdate): Wording['partFor'] {
   return shipping && lines?.every(({ ordered, refunded }) => refunded === ordered) ? 'allItems' : 'items';
 }
 
-/** The order's state in the words of the pages, and what only this letter says. */
+/** The order's state in the words of the pages, and what only this mail says. */
 function wordsOf(
-  kind: LetterKind,
+  kind: MailKind,
   order: OrderUpdate,
   sale: OfferedSale | undefined,
   reader: Reader,
-): Pick<Letter, 'heading' | 'sentences'> & { isToCollect: boolean; isRefunded: boolean } {
+): Pick<MailContent, 'heading' | 'sentences'> & { isToCollect: boolean; isRefunded: boolean } {
   const money = (minorUnits: number): string => moneyFor(minorUnits, order.currency, reader.language);
   const { status, title, details } = describeOrder(factsOf(kind, order, sale), buyerLanguage([reader.language]), {
     time: (time) => timeFor(Date.parse(time), reader),
@@ -153,7 +153,7 @@ function wordsOf(
   const taken = order.taken ?? order.amount;
   const returned = order.part?.amount ?? taken - (order.returnedBefore ?? 0);
   const returnedInAll = order.returned ?? taken;
-  const { heading = title.replace(/[.。]$/, ''), sentences } = letterTexts(reader.language).letters[kind]({
+  const { heading = title.replace(/[.。]$/, ''), sentences } = mailTexts(reader.language).letters[kind]({
     order,
     amount: money(taken),
     returned: money(returned),
@@ -181,9 +181,9 @@ function wordsOf(
 }
 
 /** @param link the sale's page; null: none is configured */
-export function saleLetterOf(update: SaleUpdate, reader: Reader, link: string | null): Letter {
+export function saleMailOf(update: SaleUpdate, reader: Reader, link: string | null): MailContent {
   const { kind, saleId, opensAtMs, toldOpensAtMs } = update;
-  const texts = letterTexts(reader.language);
+  const texts = mailTexts(reader.language);
   const times = { opensAt: timeFor(opensAtMs, reader), told: timeFor(toldOpensAtMs, reader) };
   const { heading, sentences } = texts.saleLetters[kind](times);
   const title = oneLine(update.title);

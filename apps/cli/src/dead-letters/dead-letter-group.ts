@@ -15,7 +15,7 @@ export const groupOptions = [
  * The id of the letter that the argument names, or the group that the options name.
  * @throws Failure usage if both or neither are named, or if several groups match
  */
-export async function letterOrGroup({
+export async function deadLetterOrGroup({
   gateway,
   args: [id],
   options: { queue, error },

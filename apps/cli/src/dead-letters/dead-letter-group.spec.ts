@@ -1,6 +1,6 @@
 import { describe, expect, it } from '@jest/globals';
 import type { DeadLetterGroupView, DeadLetterRunView } from '@floodgate/contracts';
-import { chooseGroup, progressOf } from './letter-group.js';
+import { chooseGroup, progressOf } from './dead-letter-group.js';
 
 const group = (queue: string, error: string) => ({ queue, error }) as DeadLetterGroupView;
 const groups = [

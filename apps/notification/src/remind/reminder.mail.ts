@@ -1,6 +1,6 @@
 import { isRaffle, type MessageSettingsView, type StopPage } from '@floodgate/contracts';
-import { oneLine, timeFor } from '../templates/letter.formats.js';
-import type { Letter } from '../templates/letter.js';
+import { oneLine, timeFor } from '../templates/mail.formats.js';
+import type { MailContent } from '../templates/mail-content.js';
 import { reminderTexts } from './reminder-texts.js';
 import type { ClaimedReminder } from './reminder.queue.js';
 import type { LinkedReminder } from './reminder.store.js';
@@ -12,12 +12,12 @@ export function kindOf({ isCalledOff, opensAtMs, toldOpensAtMs }: ReminderUpdate
   return toldOpensAtMs === null || toldOpensAtMs === opensAtMs ? 'reminder' : 'moved';
 }
 
-export function reminderLetterOf(
+export function reminderMailOf(
   update: ReminderUpdate &
     Partial<Pick<ClaimedReminder, 'mode' | 'entriesCloseAtMs'>> & { saleId: string; title: string },
   reader: MessageSettingsView,
   links: { sale: string; stop: string },
-): Letter {
+): MailContent {
   const usual = reminderTexts(reader.language);
   const t = isRaffle(update) ? { ...usual, ...usual.raffle } : usual;
   const advice = isRaffle(update) ? t.raffle.noHurry(timeFor(update.entriesCloseAtMs!, reader)) : t.comeEarly;

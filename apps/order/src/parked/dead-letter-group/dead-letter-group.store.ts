@@ -1,14 +1,14 @@
 import { causeOf, Database, type Transaction } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
-import { letterColumns, type LetterRow } from '../dead-letter/dead-letter.store.js';
+import { deadLetterColumns, type DeadLetterRow } from '../dead-letter/dead-letter.store.js';
 
 /** Waiting letters of a queue with the same cause. */
-export interface LetterGroup {
+export interface DeadLetterGroup {
   queue: string;
   cause: string;
 }
 
-export interface GroupRow extends LetterGroup {
+export interface GroupRow extends DeadLetterGroup {
   letters: number;
   orders: number;
   since: Date;
@@ -23,7 +23,7 @@ const namedAtOnce = 1_000;
 
 /** Dead letters by cause. */
 @Injectable()
-export class LetterGroupStore {
+export class DeadLetterGroupStore {
   constructor(private readonly database: Database) {}
 
   /** The group with the oldest letter first. */
@@ -42,15 +42,15 @@ export class LetterGroupStore {
   }
 
   /** Those that were tried last come last, so that letters that fail again and again do not keep the others from being replayed. */
-  next({ queue, cause }: LetterGroup, limit: number): Promise<LetterRow[]> {
-    return this.database.query<LetterRow>({
+  next({ queue, cause }: DeadLetterGroup, limit: number): Promise<DeadLetterRow[]> {
+    return this.database.query<DeadLetterRow>({
       name: 'letter-group-next',
-      text: `SELECT ${letterColumns} FROM dead_letter d WHERE state = 'waiting' AND queue = $1 AND cause = $2 ORDER BY updated_at, seq LIMIT $3`,
+      text: `SELECT ${deadLetterColumns} FROM dead_letter d WHERE state = 'waiting' AND queue = $1 AND cause = $2 ORDER BY updated_at, seq LIMIT $3`,
       values: [queue, cause, limit],
     });
   }
 
-  async count(tx: Transaction, { queue, cause }: LetterGroup): Promise<number> {
+  async count(tx: Transaction, { queue, cause }: DeadLetterGroup): Promise<number> {
     await this.nameCauses();
     const [row] = await tx.query<{ count: number }>(
       `SELECT count(*)::int AS count FROM dead_letter WHERE state = 'waiting' AND queue = $1 AND cause = $2`,
@@ -71,7 +71,7 @@ export class LetterGroupStore {
   /** Gives an operator more time before the orders of the group are closed; never less. @returns the letters with such orders */
   async prolong(
     tx: Transaction,
-    { queue, cause }: LetterGroup,
+    { queue, cause }: DeadLetterGroup,
     minutes: number,
   ): Promise<{ letters: number; closesAt: Date | null }> {
     const [row] = await tx.query<{ letters: number; closesAt: Date | null }>(

@@ -1,14 +1,14 @@
 import { hash } from 'node:crypto';
 import type { MessageSettingsView, View } from '@floodgate/contracts';
 import { confirmationOf } from '../buyer-withdrawal/confirmation.js';
-import { loginLetterOf } from '../login/login-letter.js';
-import { raffleLetterOf, type RaffleUpdate } from '../raffle/raffle.letter.js';
-import { reminderLetterOf } from '../remind/reminder.letter.js';
-import type { LetterKind, OrderUpdate, SaleUpdate } from '../templates/letter-texts.js';
-import { letterOf, saleLetterOf, type Letter } from '../templates/letter.js';
+import { loginMailOf } from '../login/login-mail.js';
+import { raffleMailOf, type RaffleUpdate } from '../raffle/raffle.mail.js';
+import { reminderMailOf } from '../remind/reminder.mail.js';
+import type { MailKind, OrderUpdate, SaleUpdate } from '../templates/mail-texts.js';
+import { mailOf, saleMailOf, type MailContent } from '../templates/mail-content.js';
 import type { SampledSale, SampleOrder } from './sample-order.js';
 
-/** What the sample letters are written from. */
+/** What the sample mails are written from. */
 export interface Sample {
   sale: SampledSale;
   order: SampleOrder;
@@ -18,14 +18,14 @@ export interface Sample {
   links: { order: string | null; sale: string; stop: string };
 }
 
-type Write = (sample: Sample) => Letter;
+type Write = (sample: Sample) => MailContent;
 
 const hourMs = 3_600_000;
 
 const aboutOrder =
-  (kind: LetterKind, updateOf: (order: SampleOrder) => OrderUpdate, { isPickup = false } = {}): Write =>
+  (kind: MailKind, updateOf: (order: SampleOrder) => OrderUpdate, { isPickup = false } = {}): Write =>
   ({ order, reader, links }) =>
-    letterOf(kind, updateOf(order), { ...order.sale, isPickup }, reader, links.order);
+    mailOf(kind, updateOf(order), { ...order.sale, isPickup }, reader, links.order);
 
 const withParcel = ({ paid }: SampleOrder): OrderUpdate => ({
   ...paid,
@@ -41,7 +41,7 @@ function atPickup({ unpaid, paid }: SampleOrder): OrderUpdate {
 const login =
   (code: string | null): Write =>
   ({ reader: { language }, shopName: shop, links }) =>
-    loginLetterOf({ code, link: links.sale }, { language, shop, isStaff: false });
+    loginMailOf({ code, link: links.sale }, { language, shop, isStaff: false });
 
 const withdrawal: Write = ({ sale, order, reader, links }) => {
   const { paid } = order;
@@ -70,7 +70,7 @@ const reminder =
       toldOpensAtMs: announcedOpensAtMs,
       isCalledOff: kind === 'called-off',
     };
-    return reminderLetterOf({ ...update, mode, entriesCloseAtMs: entriesCloseAtMsOf(sale) }, reader, links);
+    return reminderMailOf({ ...update, mode, entriesCloseAtMs: entriesCloseAtMsOf(sale) }, reader, links);
   };
 
 const toLine =
@@ -78,7 +78,7 @@ const toLine =
   ({ sale: { id, title, opensAt }, reader, links }) => {
     const opensAtMs = Date.parse(opensAt);
     const announcedOpensAtMs = kind === 'moved' ? opensAtMs - hourMs : opensAtMs;
-    return saleLetterOf(
+    return saleMailOf(
       { kind, saleId: id, version: 1, title, opensAtMs, toldOpensAtMs: announcedOpensAtMs },
       reader,
       links.sale,
@@ -93,11 +93,11 @@ const toEntrant =
     const entry = { itemId: sale.items[0]!.id, pseudonym: hash('sha256', sale.id), round };
     const update = { kind, ...entry, number: 312, entries: 4_800, place: 63, itemEntries: 960, ahead: 12 };
     const raffle = { ...order.sale, closesAtMs: Date.parse(sale.closesAt), entriesCloseAtMs, isReworded: false };
-    return raffleLetterOf(update, raffle, reader, links.sale);
+    return raffleMailOf(update, raffle, reader, links.sale);
   };
 
 /** Every kind of mail to a buyer, in the sequence in which a buyer could get them. The functions of the real mails write them. */
-export const sampleLetters = {
+export const sampleMails = {
   'login-code': login('481516'),
   'login-link': login(null),
   reminder: reminder('reminder'),
@@ -125,10 +125,10 @@ export const sampleLetters = {
   replaced: aboutOrder('replaced', ({ unpaid }) => ({ ...unpaid, replacedBy: `${unpaid.rid.split('.')[0]}.new` })),
   returned: aboutOrder('returned', ({ unpaid }) => unpaid),
   kept: aboutOrder('kept', ({ paid }) => paid),
-} satisfies Record<LetterKind | SaleUpdate['kind'] | RaffleUpdate['kind'], Write> & Record<SampleKind, Write>;
+} satisfies Record<MailKind | SaleUpdate['kind'] | RaffleUpdate['kind'], Write> & Record<SampleKind, Write>;
 
 export type SampleKind = View.Schema<'MailKind'>;
-export const sampleKinds = Object.keys(sampleLetters) as SampleKind[];
+export const sampleKinds = Object.keys(sampleMails) as SampleKind[];
 
 /** The kinds that go to whole lists of buyers. */
 export const bulkKinds: ReadonlySet<string> = new Set<SampleKind>([

@@ -12,7 +12,7 @@ import { QueueName } from './overview.js';
 import { useQueueTexts } from './queues.texts.js';
 
 /** One message with its errors and its content. */
-export function LetterPage({ place }: PageProps): JSX.Element {
+export function DeadLetterPage({ place }: PageProps): JSX.Element {
   const t = useQueueTexts();
   const { value: letter, fault, reload } = useAnswer('getDeadLetter', { path: { id: place.parts[1] ?? '' } });
   return (

@@ -1,11 +1,11 @@
 import { orderNumber } from '@floodgate/client';
 import type { Frame, Link, Section } from './frame.js';
-import type { Bill } from '../templates/letter.bill.js';
-import type { Letter } from '../templates/letter.js';
+import type { Bill } from '../templates/mail.bill.js';
+import type { MailContent } from '../templates/mail-content.js';
 
-/** The letter as plain text. The log gets it alone, and a mail with its frame. */
-export function plainText(letter: Letter, frame?: Frame): string {
-  const { heading, code, sentences, goods, bill, details, button, shown, stop } = letter;
+/** The mail as plain text. The log gets it alone, and a mail with its frame. */
+export function plainText(content: MailContent, frame?: Frame): string {
+  const { heading, code, sentences, goods, bill, details, button, shown, stop } = content;
   const parts = [
     heading,
     code,

@@ -2,9 +2,9 @@ import { buyerLanguages, loadLanguage, orderNumber } from '@floodgate/client';
 import { endCauses, orderMoneyOf, releaseReasons, type MessageLanguage, type OrderEvent } from '@floodgate/contracts';
 import { beforeAll, describe, expect, it } from '@jest/globals';
 import type { OfferedSale } from '../sale/offer.client.js';
-import type { LetterKind, OrderUpdate } from './letter-texts.js';
-import { isTimeZone, letterOf, letterTexts } from './letter.js';
-import { plainText } from '../compose/letter.layout.js';
+import type { MailKind, OrderUpdate } from './mail-texts.js';
+import { isTimeZone, mailOf, mailTexts } from './mail-content.js';
+import { plainText } from '../compose/mail.layout.js';
 
 const order: OrderEvent = {
   rid: 'S1.abc',
@@ -25,7 +25,7 @@ const sale = (title = 'Autumn', item = 'Teapot') => ({
   goods: [{ itemId: 'S1-1', title: item, quota: 9 }],
 });
 const page = 'https://shop.example/#/orders?of={saleId}&id={orderId}';
-const kinds = Object.keys(letterTexts('en').letters) as LetterKind[];
+const kinds = Object.keys(mailTexts('en').letters) as MailKind[];
 
 interface Case {
   changes?: Partial<OrderUpdate>;
@@ -34,16 +34,16 @@ interface Case {
   link?: string | null;
   of?: OfferedSale;
 }
-const letter = (kind: LetterKind, { changes = {}, language = 'en', timeZone = 'UTC', link = page, of }: Case = {}) =>
-  letterOf(kind, { ...order, ...changes }, of ?? sale(), { language, timeZone }, link);
-const text = (kind: LetterKind, about: Case = {}): string => plainText(letter(kind, about));
+const mail = (kind: MailKind, { changes = {}, language = 'en', timeZone = 'UTC', link = page, of }: Case = {}) =>
+  mailOf(kind, { ...order, ...changes }, of ?? sale(), { language, timeZone }, link);
+const text = (kind: MailKind, about: Case = {}): string => plainText(mail(kind, about));
 
 const builtInLanguages = ['en', 'zh-CN'];
 
 beforeAll(() => Promise.all(buyerLanguages().map(loadLanguage)));
 describe('the message to the winner of a raffle', () => {
   it('says what was won, until when to pay, and what happens after that', () => {
-    expect(letter('created', { changes: { won: true, passesOn: true } })).toMatchObject({
+    expect(mail('created', { changes: { won: true, passesOn: true } })).toMatchObject({
       subject: 'You won the raffle: 3 × Teapot',
       sentences: [expect.stringMatching(/£12.34 by .*27 November at 10:32/), expect.stringContaining('next number')],
       button: { label: 'Pay now' },
@@ -55,7 +55,7 @@ describe('the message to the winner of a raffle', () => {
   });
 
   it('asks for no payment if the item is free', () => {
-    expect(letter('created', { changes: { won: true, passesOn: true, amount: 0 } })).toMatchObject({
+    expect(mail('created', { changes: { won: true, passesOn: true, amount: 0 } })).toMatchObject({
       sentences: ['There is nothing to pay.'],
       button: { label: 'See my order' },
     });
@@ -91,7 +91,7 @@ describe('the money in a message', () => {
       items: [...order.items, { ...lamp, quantity: 2 }],
       part: { id: 'r', amount: 500, items: [lamp] },
     };
-    expect(letter('part-refunded', { changes, of }).subject).toMatch(/: 1 × Lamp$/);
+    expect(mail('part-refunded', { changes, of }).subject).toMatch(/: 1 × Lamp$/);
     expect(text('part-refunded', { changes, of })).toContain('What was refunded\n1 × Lamp\n\nRefunded: £5.00');
     expect(text('part-refunded', { changes, of })).not.toContain('Teapot');
   });
@@ -123,38 +123,38 @@ describe('a message about an order whose offer is known', () => {
   });
 
   it('has the terms if it confirms the order: at the payment, or at once if it is paid at the counter', () => {
-    expect(kinds.filter((kind) => letter(kind, about).terms)).toEqual(['paid']);
-    expect(letter('created', { ...about, of: { ...about.of, isPickup: true } }).terms).toEqual(offer.terms);
+    expect(kinds.filter((kind) => mail(kind, about).terms)).toEqual(['paid']);
+    expect(mail('created', { ...about, of: { ...about.of, isPickup: true } }).terms).toEqual(offer.terms);
   });
 
   it("has the terms of the order's offer, which may correct those of an earlier message", () => {
     const changes = { ...about.changes, terms: { url: 'https://shop.example/old-terms' } };
-    expect(letter('paid', { ...about, changes }).terms).toEqual(offer.terms);
+    expect(mail('paid', { ...about, changes }).terms).toEqual(offer.terms);
   });
 
   it('has the address of its terms in every kind', () => {
-    expect(new Set(kinds.map((kind) => letter(kind, about).termsUrl))).toEqual(new Set([offer.terms.url]));
+    expect(new Set(kinds.map((kind) => mail(kind, about).termsUrl))).toEqual(new Set([offer.terms.url]));
   });
 
   it('names in a parcel neither vouchers nor refunded units', () => {
-    expect(letter('shipped', about).goods).toEqual(['2 × Teapot (blue)']);
+    expect(mail('shipped', about).goods).toEqual(['2 × Teapot (blue)']);
   });
 
   it('names no item if only an amount was refunded', () => {
-    const refund = letter('part-refunded', { ...about, changes: { part: { id: 'r', amount: 100, items: null } } });
+    const refund = mail('part-refunded', { ...about, changes: { part: { id: 'r', amount: 100, items: null } } });
     expect(refund.subject + plainText(refund)).not.toContain('Teapot');
   });
 });
 
 describe('the link in a message', () => {
   it("names the order also if it is set to the storefront's list", () => {
-    expect(letter('paid', { link: 'https://shop.example/#/orders' }).button?.link).toBe(
+    expect(mail('paid', { link: 'https://shop.example/#/orders' }).button?.link).toBe(
       'https://shop.example/#/orders?id=S1.abc',
     );
   });
 
   it('leads to the new order after a late payment', () => {
-    expect(letter('replaced', { changes: { replacedBy: 'S1.new' } }).button?.link).toMatch(/id=S1.new$/);
+    expect(mail('replaced', { changes: { replacedBy: 'S1.new' } }).button?.link).toMatch(/id=S1.new$/);
   });
 });
 
@@ -205,17 +205,17 @@ Sale: Autumn`);
     (language, kind) => {
       for (const fact of ['3 × Teapot', 'Autumn', orderNumber('S1.abc'), 'https://shop.example/#/orders'])
         expect(text(kind, { language })).toContain(fact);
-      expect(letter(kind, { language }).subject).toContain('3 × Teapot');
+      expect(mail(kind, { language }).subject).toContain('3 × Teapot');
     },
   );
 
   it('says where to pay an order that is collected, and shows its code', () => {
     const of = { ...sale(), isPickup: true };
-    const made = letter('created', { of });
+    const made = mail('created', { of });
     expect(plainText(made)).toContain('Please collect it by Friday 27 November at 10:32 UTC.\nYou pay £12.34 when');
     expect(plainText(made)).toContain('Show this when you collect your order:\n' + orderNumber(order.rid));
     expect(plainText(made)).not.toContain('Pay now');
-    expect(letter('paid', { of }).shown).toBeUndefined();
+    expect(mail('paid', { of }).shown).toBeUndefined();
   });
 
   it('speaks of codes only if the order has some', () => {
@@ -276,12 +276,12 @@ Sale: Autumn`);
   it('names the parcel, and leaves its address out of what is stored and logged', () => {
     const parcel = { carrier: 'DHL', trackingNumber: '00340434161094000001', to: 'Ann, 01067 Dresden' };
     expect(text('shipped', { changes: { parcel } })).toContain('DHL 00340434161094000001');
-    expect(JSON.stringify(letter('shipped', { changes: { parcel } }))).not.toContain('Dresden');
+    expect(JSON.stringify(mail('shipped', { changes: { parcel } }))).not.toContain('Dresden');
   });
 
   it('says where the order is if no link is configured', () => {
     expect(text('fulfilled', { link: null })).toContain('in the shop, under your orders');
-    expect(letter('fulfilled', { link: null }).button).toBeNull();
+    expect(mail('fulfilled', { link: null }).button).toBeNull();
   });
 });
 

@@ -26,7 +26,10 @@ export interface DeadLetter {
 }
 
 /** The part of a dead letter that a replay needs. */
-export type ReplayableLetter = Pick<DeadLetter, 'queue' | 'name' | 'messageId' | 'body' | 'headers' | 'occurredAtMs'>;
+export type ReplayableDeadLetter = Pick<
+  DeadLetter,
+  'queue' | 'name' | 'messageId' | 'body' | 'headers' | 'occurredAtMs'
+>;
 
 export type DeadReason = 'permanent' | 'attempts-exhausted' | 'broker';
 
@@ -58,7 +61,7 @@ export function deadLetterProperties(
 
 /** What a replay sends with the body: the same id and version. Its attempts are counted from `attempt` on. */
 export function replayProperties(
-  { name, messageId, occurredAtMs, headers: { v, requestId, traceparent } }: ReplayableLetter,
+  { name, messageId, occurredAtMs, headers: { v, requestId, traceparent } }: ReplayableDeadLetter,
   attempt = 1,
 ): Options.Publish {
   const properties = messageProperties(name, { messageId, occurredAtMs, attempt });
@@ -70,7 +73,7 @@ export function replayProperties(
  * Reads the letter as its consumer would read the replayed message.
  * @throws PermanentError if the replay would become a dead letter at once
  */
-export function readReplay(letter: ReplayableLetter): Delivery {
+export function readReplay(letter: ReplayableDeadLetter): Delivery {
   if (!Object.hasOwn(queues, letter.queue)) throw new PermanentError(`there is no queue ${letter.queue} any more`);
   const message = { content: letter.body, properties: replayProperties(letter), fields: { routingKey: letter.queue } };
   return decodeMessage(message as ConsumeMessage, queues[letter.queue].binds);

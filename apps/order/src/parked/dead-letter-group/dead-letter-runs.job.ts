@@ -1,8 +1,8 @@
-import { Job, LetterReplayer } from '@floodgate/platform';
+import { Job, DeadLetterReplayer } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
 import { DeadLetterService, replayable } from '../dead-letter/dead-letter.service.js';
-import { LetterGroupStore } from './letter-group.store.js';
-import { LetterRunStore, type Step, type WaitingRun } from './letter-run.store.js';
+import { DeadLetterGroupStore } from './dead-letter-group.store.js';
+import { DeadLetterRunStore, type Step, type WaitingRun } from './dead-letter-run.store.js';
 
 /** The most letters that are in their queue at the same time. If their cause is not gone, as many fail again. */
 const replaysMax = 100;
@@ -15,11 +15,11 @@ const turnMs = 10_000;
 
 /** Replays and discards groups of dead letters. */
 @Injectable()
-export class LetterRunsJob {
+export class DeadLetterRunsJob {
   constructor(
-    private readonly runs: LetterRunStore,
-    private readonly groups: LetterGroupStore,
-    private readonly replayer: LetterReplayer,
+    private readonly runs: DeadLetterRunStore,
+    private readonly groups: DeadLetterGroupStore,
+    private readonly replayer: DeadLetterReplayer,
     private readonly service: DeadLetterService,
   ) {}
 

@@ -2,10 +2,10 @@ import { randomUUID } from 'node:crypto';
 import type { View } from '@floodgate/contracts';
 import { Database, isoTime, LeasedRows, type Transaction } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
-import type { LetterGroup } from './letter-group.store.js';
+import type { DeadLetterGroup } from './dead-letter-group.store.js';
 
 /** A replay or discard of a group that is not finished. */
-export interface WaitingRun extends LetterGroup {
+export interface WaitingRun extends DeadLetterGroup {
   id: string;
   action: View.DeadLetterRunView['action'];
   accountId: string;
@@ -33,7 +33,7 @@ const columns = `run_id AS id, action, queue, cause AS error, account_id AS "acc
 
 /** Replays and discards of groups. They continue after a crash. */
 @Injectable()
-export class LetterRunStore {
+export class DeadLetterRunStore {
   readonly waiting = new LeasedRows<WaitingRun>(this.database, {
     name: 'letter-run',
     table: 'letter_run',

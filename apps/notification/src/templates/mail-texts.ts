@@ -1,7 +1,7 @@
 import type { ItemQuantity, OrderEvent } from '@floodgate/contracts';
 import type { DeliveryOf } from '@floodgate/platform';
 
-/** The kind of letter for each event of an order. */
+/** The kind of mail for each event of an order. */
 export const kinds = {
   'order.created': 'created',
   'order.paid': 'paid',
@@ -16,7 +16,7 @@ export const kinds = {
   'order.delivered': 'delivered',
 } as const satisfies Record<DeliveryOf<'notification.tell-buyer'>['name'], string>;
 
-export type LetterKind = (typeof kinds)[keyof typeof kinds];
+export type MailKind = (typeof kinds)[keyof typeof kinds];
 
 export type OrderUpdate = OrderEvent & {
   replacedBy?: string;
@@ -63,9 +63,9 @@ export interface Wording {
 }
 
 /** All texts in one language. A missing kind does not compile. */
-export interface LetterTexts {
-  /** What a letter adds to the description of its order. Only news that is no state of the order has a `heading` of its own. */
-  readonly letters: Readonly<Record<LetterKind, (wording: Wording) => { heading?: string; sentences: string[] }>>;
+export interface MailTexts {
+  /** What a mail adds to the description of its order. Only news that is no state of the order has a `heading` of its own. */
+  readonly letters: Readonly<Record<MailKind, (wording: Wording) => { heading?: string; sentences: string[] }>>;
   readonly saleLetters: Readonly<
     Record<SaleUpdate['kind'], (times: { opensAt: string; told: string }) => { heading: string; sentences: string[] }>
   >;

@@ -6,7 +6,7 @@ import { Broker } from '../connection/broker.js';
 import { KeptChannel } from '../connection/kept.channel.js';
 import type { ReplyBody } from '../request/reply.js';
 import { replyTo } from '../request/request.client.js';
-import { readReplay, replayProperties, type ReplayableLetter } from './dead.letters.js';
+import { readReplay, replayProperties, type ReplayableDeadLetter } from './dead-letters.js';
 
 /** What became of a replayed message. `unanswered`: its consumer has not taken it yet, and may still process it. */
 export type Replayed = 'processed' | 'unanswered' | { failed: string };
@@ -16,7 +16,7 @@ export type Replayed = 'processed' | 'unanswered' | { failed: string };
  * again at once. The broker does not confirm these messages, so a letter must be kept until it is processed.
  */
 @Injectable()
-export class LetterReplayer implements OnApplicationShutdown {
+export class DeadLetterReplayer implements OnApplicationShutdown {
   private readonly kept: KeptChannel;
   private readonly waiting = new Map<string, (result: Replayed) => void>();
   private sequence = 0;
@@ -43,7 +43,7 @@ export class LetterReplayer implements OnApplicationShutdown {
   }
 
   /** @returns a result for each letter, in their order. @throws InfrastructureError if the broker takes no messages; nothing was sent then */
-  async replay(letters: readonly ReplayableLetter[], withinMs: number): Promise<Replayed[]> {
+  async replay(letters: readonly ReplayableDeadLetter[], withinMs: number): Promise<Replayed[]> {
     const { channel } = this.kept;
     if (!channel || this.broker.request.blocked) throw new InfrastructureError('the broker takes no messages');
     return Promise.all(letters.map((letter) => this.send(channel, letter, withinMs)));
@@ -53,7 +53,7 @@ export class LetterReplayer implements OnApplicationShutdown {
     await this.kept.close();
   }
 
-  private send(channel: Channel, letter: ReplayableLetter, withinMs: number): Promise<Replayed> {
+  private send(channel: Channel, letter: ReplayableDeadLetter, withinMs: number): Promise<Replayed> {
     try {
       readReplay(letter);
     } catch (error) {

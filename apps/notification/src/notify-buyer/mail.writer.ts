@@ -4,20 +4,20 @@ import { OfferClient } from '../sale/offer.client.js';
 import { Settings } from '../settings.js';
 import type { BuyerUpdate } from '../delivery/buyer-message.store.js';
 import { ContactStore } from '../contact/contact.store.js';
-import type { LetterKind, OrderUpdate } from '../templates/letter-texts.js';
-import { letterOf } from '../templates/letter.js';
-import { plainText } from '../compose/letter.layout.js';
+import type { MailKind, OrderUpdate } from '../templates/mail-texts.js';
+import { mailOf } from '../templates/mail-content.js';
+import { plainText } from '../compose/mail.layout.js';
 
 /** A change of an order that its buyer should hear of. */
 export interface OrderChange {
-  kind: LetterKind;
+  kind: MailKind;
   saleId: string;
   order: OrderUpdate;
 }
 
 /** Writes the messages about changed orders, each in the buyer's language and time zone. */
 @Injectable()
-export class LetterWriter implements OnModuleInit {
+export class MailWriter implements OnModuleInit {
   constructor(
     private readonly offers: OfferClient,
     private readonly contacts: ContactStore,
@@ -38,7 +38,7 @@ export class LetterWriter implements OnModuleInit {
     return changes.map(({ kind, order }) => {
       const { rid, accountId, version } = order;
       const reader = chosen.get(accountId) ?? this.settings.reader;
-      const letter = letterOf(kind, order, sales.get(rid), reader, this.settings.orderLink);
+      const content = mailOf(kind, order, sales.get(rid), reader, this.settings.orderLink);
       return {
         rid,
         kind: storedKind(kind, order),
@@ -46,14 +46,14 @@ export class LetterWriter implements OnModuleInit {
         language: reader.language,
         mail: null,
         version,
-        letter,
-        body: plainText(letter),
+        letter: content,
+        body: plainText(content),
       };
     });
   }
 }
 
-function storedKind(kind: LetterKind, { part, parcel }: OrderUpdate): BuyerUpdate['kind'] {
+function storedKind(kind: MailKind, { part, parcel }: OrderUpdate): BuyerUpdate['kind'] {
   if (part) return `part-refunded ${part.id}`;
   return kind === 'shipped' && parcel?.trackingNumber ? `shipped ${parcel.trackingNumber}` : kind;
 }

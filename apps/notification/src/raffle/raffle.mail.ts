@@ -1,8 +1,8 @@
 import { buyerLanguage, formatCount } from '@floodgate/client';
 import type { MessageSettingsView, RaffleEntryView } from '@floodgate/contracts';
 import type { StoredSale } from '../sale/sale.store.js';
-import { oneLine, timeFor } from '../templates/letter.formats.js';
-import { letterTexts, type Letter } from '../templates/letter.js';
+import { oneLine, timeFor } from '../templates/mail.formats.js';
+import { mailTexts, type MailContent } from '../templates/mail-content.js';
 import { raffleTexts, type RaffleMailKind } from '../templates/raffle-texts.js';
 
 type OfEntry = Partial<Pick<RaffleEntryView, 'ahead' | 'place' | 'itemEntries' | 'pseudonym' | 'round'>>;
@@ -15,15 +15,15 @@ export interface RaffleUpdate extends OfEntry {
   entries: number;
 }
 
-type Words = Pick<Letter, 'heading' | 'sentences' | 'details'>;
+type Words = Pick<MailContent, 'heading' | 'sentences' | 'details'>;
 
 /** @param link the raffle's page; null: none is configured */
-export function raffleLetterOf(
+export function raffleMailOf(
   update: RaffleUpdate,
   sale: StoredSale,
   reader: MessageSettingsView,
   link: string | null,
-): Letter {
+): MailContent {
   const { kind, itemId } = update;
   const { heading, sentences, details } = (kind === 'raffle-entered' ? confirmationOf : resultOf)(update, sale, reader);
   const title = oneLine(sale.title);
@@ -35,7 +35,7 @@ export function raffleLetterOf(
     heading,
     sentences,
     goods: sale.goods?.filter((item) => item.itemId === itemId).map((item) => oneLine(item.title)) ?? [],
-    details: [...details, [letterTexts(reader.language).names.sale, title]],
+    details: [...details, [mailTexts(reader.language).names.sale, title]],
     button: kind === 'raffle-cancelled' || link === null ? null : { label, link },
   };
 }
