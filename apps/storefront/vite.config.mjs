@@ -50,12 +50,12 @@ const inlineEntry = {
 const common =
   /preact|libs.client.src|libs.pages.src|storefront.src.(texts|login|look|shipping|sale.outdated|terms.terms-note|pages.(start|route|storefront|shop-frame))/;
 const ofSale =
-  /libs.client.src.(session.(?!sale-view)|reserve|line.(?!place)|entry|follow|reminders)|storefront.src.(sale.(?!outdated)|remind|look.linked)/;
+  /libs.client.src.(session.(?!sale-view)|reserve|waiting-line.(?!place)|entry|follow|reminders)|storefront.src.(sale.(?!outdated)|remind|look.linked)/;
 const later = [
   /libs.client.src.(entry.puzzle|session.blocked|order[/\\]|languages.(?!list))/,
   /libs.client.src.(texts.(state-texts|english|chinese|built-in)|recipient|receipt|logout|mail-login|raffle|waitlist|buyer-withdrawal)/,
   /libs.pages.src.(login.(openid|mail-login|use-mail-login|login-(form|sheet|texts))|look.login-sheet)/,
-  /storefront.src.sale.(choice-bar|line-card|chime|call-buyer|codes|code-form|waitlist-card|waitlist|raffle|product.zoom)/,
+  /storefront.src.sale.(choice-bar|waiting-line-card|chime|call-buyer|codes|code-form|waitlist-card|waitlist|raffle|product.zoom)/,
   /storefront.src.sale.(reservation-|pay-bar|order-|use-order-facts|incl-tax)/,
   /storefront.src.(texts.(english|chinese)|login.shop-login|look.(while-visible|calendar|login-dialog|sessions|sale.(waiting-line|choice|reservation|dock)))/,
 ];
@@ -72,7 +72,7 @@ const laterGroups = {
     /storefront.src.(terms.terms-links|recipient.before-paying|receipt.receipt-(button|texts))|libs.contracts.*shipping/,
   ],
   recipient: [/storefront.src.recipient.(?!get-ready)/],
-  purchase: [/storefront.src.sale.(choice-bar|line-card|reservation-|pay-bar)/],
+  purchase: [/storefront.src.sale.(choice-bar|waiting-line-card|reservation-|pay-bar)/],
   providers: [/storefront.src.checkout.provider-/],
 };
 

@@ -15,7 +15,7 @@ import { codeFileCases } from '../support/code-file.cases.js';
 import { deadLetterCases } from '../support/dead-letter.cases.js';
 import { doctorCases } from '../support/doctor.cases.js';
 import { eventCases } from '../support/event.cases.js';
-import { lineCases } from '../support/line.cases.js';
+import { waitingLineCases } from '../support/waiting-line.cases.js';
 import { mailCases } from '../support/mail.cases.js';
 import { orderCases } from '../support/order.cases.js';
 import { raffleCases } from '../support/raffle.cases.js';
@@ -74,7 +74,7 @@ const cases: Record<string, () => Promise<void>> = {
   ...saleCases(() => ({ api, fixtures, ended })),
   ...steerCases(() => ({ api, dir, ended })),
   ...pictureCases(() => ({ api, dir, ended })),
-  ...lineCases(() => ({ api, ended })),
+  ...waitingLineCases(() => ({ api, ended })),
   ...orderCases(() => ({ api, dir, ended })),
   ...mailCases(() => ({ api, sql, ended })),
   ...doctorCases(() => ({ api, ended })),

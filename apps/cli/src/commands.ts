@@ -12,7 +12,7 @@ import { doctorCommands } from './doctor/doctor.commands.js';
 import { eventCommands } from './events/event.commands.js';
 import { webhookCommands } from './events/webhook.commands.js';
 import { inventoryCommands } from './inventory/inventory.commands.js';
-import { lineCommands } from './line/line.commands.js';
+import { waitingLineCommands } from './waiting-line/waiting-line.commands.js';
 import { mailCommands } from './mails/mail.commands.js';
 import { orderExportCommands } from './orders/export.commands.js';
 import { orderCommands } from './orders/order.commands.js';
@@ -45,7 +45,7 @@ export const commands: readonly Command[] = [
   ...pictureCommands,
   ...rehearseCommands,
   ...tailCommands,
-  ...lineCommands,
+  ...waitingLineCommands,
   ...raffleCommands,
   ...auditCommands,
   ...exportCommands,

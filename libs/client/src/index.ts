@@ -2,9 +2,9 @@ export { createClient, type Client, type ClientOptions, type RequestOptions } fr
 export type { ServerClock } from './clock.js';
 export { entryToken, prepareEntry } from './entry/entry.js';
 export { lookAgainMsOf } from './entry/newcomers.js';
-export { lineWatch, type LineWatch } from './line/line-watch.js';
-export { nextLineLookMs } from './line/pace.js';
-export { numberOf, placeOf, type Odds, type Place, type PlaceState } from './line/place.js';
+export { lineWatch, type LineWatch } from './waiting-line/waiting-line-watch.js';
+export { nextLineLookMs } from './waiting-line/pace.js';
+export { numberOf, placeOf, type Odds, type Place, type PlaceState } from './waiting-line/place.js';
 export { eventsIn } from './follow/event-stream.js';
 export { follow } from './follow/follow.js';
 export { logOutEverywhere } from './logout.js';

@@ -19,11 +19,11 @@ export const taxRowSchema = z.object({
 export type TaxRow = z.infer<typeof taxRowSchema>;
 
 /** Units with one rate. A charge that has several rates has a line for each, all with its kind as `itemId`. */
-export type TaxedLine = ItemQuantity & AppliedRate & { price: number };
+export type TaxedOrderLine = ItemQuantity & AppliedRate & { price: number };
 
 /** A paid order. All amounts are in minor units, and include the tax. */
 export interface TaxedOrder {
-  lines: readonly TaxedLine[];
+  lines: readonly TaxedOrderLine[];
   /** What the buyer paid. It can differ from the price. */
   taken: number;
   /** The part of `taken` that exceeds the price. It has no tax, so its return lowers none. */
@@ -46,7 +46,7 @@ export interface RatedOrder {
 const stepsPerPercent = 1_000;
 
 /** The items and charges of an order with their rates. A voucher is not delivered, so no country changes its rate. */
-export function taxedLines({ items, charges, shipping, country }: RatedOrder): TaxedLine[] {
+export function taxedLines({ items, charges, shipping, country }: RatedOrder): TaxedOrderLine[] {
   const lines = items.map(({ kind, taxRate, ...units }) => ({
     ...units,
     ...deliveredRate(shipping, kind === 'goods' ? country : null, taxRate),
@@ -63,7 +63,7 @@ export function taxedLines({ items, charges, shipping, country }: RatedOrder): T
 }
 
 /** Splits a charge among the rates of goods in proportion to their prices, or to their units if all are free. */
-function splitLike(goods: readonly TaxedLine[], amount: number): (AppliedRate & { price: number })[] {
+function splitLike(goods: readonly TaxedOrderLine[], amount: number): (AppliedRate & { price: number })[] {
   if (goods.length === 0) return [{ rate: null, price: amount }];
   const rates = distinctRates(goods);
   const areFree = goods.every(({ price }) => price === 0);
@@ -85,7 +85,7 @@ function splitLike(goods: readonly TaxedLine[], amount: number): (AppliedRate & 
 export function taxOf({ lines, taken, surplus, refunds }: TaxedOrder): TaxRow[] {
   if (lines.every(({ rate }) => rate === null)) return [];
   const rates = distinctRates(lines);
-  const pricesOf = (quantityOf: (line: TaxedLine) => number): number[] =>
+  const pricesOf = (quantityOf: (line: TaxedOrderLine) => number): number[] =>
     rates.map((rate) => sum(withRate(lines, rate).map((line) => line.price * quantityOf(line))));
   const charged = divide(
     taken,

@@ -117,7 +117,7 @@ export const deliveryMutants: readonly Mutant[] = [
     find: 'if (spare) return',
     replace: 'if (spare && orders.length < 0) return',
     test: {
-      path: 'apps/order/src/purchase/ending/lines.int-spec.ts',
+      path: 'apps/order/src/purchase/ending/order-lines.int-spec.ts',
       name: 'limits the tickets of an order that still has all of its codes',
     },
   },
@@ -221,7 +221,7 @@ export const deliveryMutants: readonly Mutant[] = [
     find: '!items || !order.refundedUnits',
     replace: '!items || order.rid',
     test: {
-      path: 'apps/order/src/purchase/ending/lines.int-spec.ts',
+      path: 'apps/order/src/purchase/ending/order-lines.int-spec.ts',
       name: 'gives no code for a ticket that was refunded',
     },
   },
@@ -331,12 +331,15 @@ export const deliveryMutants: readonly Mutant[] = [
     file: 'apps/order/src/purchase/ending/drop-units.ts',
     find: 'minus(inStock, withoutCode)',
     replace: 'minus(inStock, withoutCode.slice(0, 0))',
-    test: { path: 'apps/order/src/purchase/ending/lines.int-spec.ts', name: 'frees a ticket only if a code is left' },
+    test: {
+      path: 'apps/order/src/purchase/ending/order-lines.int-spec.ts',
+      name: 'frees a ticket only if a code is left',
+    },
   },
   {
     name: 'fee-refund-ends-a-gift',
     guard: 'a buyer of free goods still gets them after a refund of the fee',
-    file: 'apps/order/src/purchase/order/lines.sql.ts',
+    file: 'apps/order/src/purchase/order/order-lines.sql.ts',
     find: ' OR r.shipping IS NOT NULL',
     replace: '',
     test: { path: 'apps/order/src/payment/closing/refund/shipping.int-spec.ts', name: 'only if no unit is left' },
@@ -344,11 +347,11 @@ export const deliveryMutants: readonly Mutant[] = [
   {
     name: 'undo-takes-back-hand-over',
     guard: 'undoing a parcel leaves a hand-over alone',
-    file: 'apps/order/src/purchase/order/lines.store.ts',
+    file: 'apps/order/src/purchase/order/order-lines.store.ts',
     find: "cause === 'parcel');",
     replace: "cause !== 'code');",
     test: {
-      path: 'apps/order/src/purchase/ending/lines.int-spec.ts',
+      path: 'apps/order/src/purchase/ending/order-lines.int-spec.ts',
       name: 'stay out after a hand-over when their parcel is undone, and get no further parcel',
     },
   },
@@ -378,7 +381,7 @@ export const deliveryMutants: readonly Mutant[] = [
     find: 'if (spareIds.length === 0) return [];',
     replace: 'if (spareIds.length >= 0) return [];',
     test: {
-      path: 'apps/order/src/purchase/ending/lines.int-spec.ts',
+      path: 'apps/order/src/purchase/ending/order-lines.int-spec.ts',
       name: 'ends a ticket, and tells staff of tickets that were used',
     },
   },

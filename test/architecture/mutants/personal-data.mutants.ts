@@ -118,7 +118,7 @@ export const personalDataMutants: readonly Mutant[] = [
   {
     name: 'open-withdrawal-is-finished',
     guard: 'an open withdrawal keeps its order from being erased or purged',
-    file: 'apps/order/src/purchase/order/lines.sql.ts',
+    file: 'apps/order/src/purchase/order/order-lines.sql.ts',
     find: 'AND NOT ${hasOpenBuyerWithdrawalSql}',
     replace: '',
     test: {

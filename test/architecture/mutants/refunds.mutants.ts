@@ -90,7 +90,7 @@ export const refundsMutants: readonly Mutant[] = [
     find: 'await this.withdrawals.reopen(tx, saleId);',
     replace: ';',
     test: {
-      path: 'apps/order/src/purchase/ending/lines.int-spec.ts',
+      path: 'apps/order/src/purchase/ending/order-lines.int-spec.ts',
       name: 'refunds an order whose shipping is undone later',
     },
   },
@@ -270,7 +270,7 @@ export const refundsMutants: readonly Mutant[] = [
     find: 'k.keeps AND NOT k.owes',
     replace: 'k.keeps',
     test: {
-      path: 'apps/order/src/purchase/ending/lines.int-spec.ts',
+      path: 'apps/order/src/purchase/ending/order-lines.int-spec.ts',
       name: 'refunds the goods of an order whose buyer keeps a voucher',
     },
   },
@@ -303,7 +303,7 @@ export const refundsMutants: readonly Mutant[] = [
     find: '!goingOn.has(paymentId)',
     replace: 'paymentId',
     test: {
-      path: 'apps/order/src/purchase/ending/lines.int-spec.ts',
+      path: 'apps/order/src/purchase/ending/order-lines.int-spec.ts',
       name: 'leaves a free ticket valid, although it returns all money',
     },
   },

@@ -63,7 +63,7 @@ export const stockMutants: readonly Mutant[] = [
     find: '> units_of(NEW.missing, item_id)',
     replace: '< 0',
     test: {
-      path: 'apps/order/src/purchase/ending/lines.int-spec.ts',
+      path: 'apps/order/src/purchase/ending/order-lines.int-spec.ts',
       name: 'cannot be freed by an instance of the previous release',
     },
   },
@@ -145,7 +145,7 @@ export const stockMutants: readonly Mutant[] = [
     find: 'Math.min(ordered, out + unitsOf(',
     replace: 'Math.min(ordered, unitsOf(',
     test: {
-      path: 'apps/order/src/purchase/ending/lines.int-spec.ts',
+      path: 'apps/order/src/purchase/ending/order-lines.int-spec.ts',
       name: 'are not sold again after a chargeback, and nothing more is shipped',
     },
   },

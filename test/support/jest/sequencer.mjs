@@ -23,7 +23,7 @@ const secondsOf = {
   'cli.e2e': 55,
   'operators.e2e': 45,
   'console.e2e': 40,
-  'line-pages.e2e': 30,
+  'waiting-line-pages.e2e': 30,
   // The next eight mostly wait, so they are good neighbours for the first one, which builds images.
   'containers.drill': 500,
   'chart-containers.drill': 300,

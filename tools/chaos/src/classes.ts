@@ -1,6 +1,6 @@
 import * as rule from '@floodgate/scenario/verdict/check-rules.js';
 import type { Evidence, Fault, Rule } from '@floodgate/scenario/verdict/evidence.js';
-import { lineRules } from '@floodgate/scenario/verdict/line-rules.js';
+import { waitingLineRules } from '@floodgate/scenario/verdict/waiting-line-rules.js';
 import { raffleRules } from '@floodgate/scenario/verdict/raffle-rules.js';
 import { isUncertain, outcomeOf } from '@floodgate/scenario/buyers/history.js';
 
@@ -32,7 +32,7 @@ export const classOf: ReadonlyMap<Rule, ClassName> = new Map<Rule, ClassName>([
   [rule.limitsHold, 'wrong'],
   [rule.paidOrdersAreCaptured, 'wrong'],
   [rule.lastViewMatchesOrder, 'wrong'],
-  ...[...lineRules, ...raffleRules].map((one): [Rule, ClassName] => [one, 'wrong']),
+  ...[...waitingLineRules, ...raffleRules].map((one): [Rule, ClassName] => [one, 'wrong']),
 ]);
 
 /** Compares the buyers' answers with the platform's records, by class. */

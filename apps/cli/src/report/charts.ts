@@ -9,7 +9,7 @@ export interface Bar {
   readonly shown?: string;
   readonly kind?: string;
 }
-export interface Line {
+export interface ChartSeries {
   readonly name: string;
   readonly kind: string;
   readonly points: readonly (readonly [x: number, y: number])[];
@@ -37,7 +37,7 @@ export function bars(title: string, rows: readonly Bar[]): string {
 }
 
 /** A line chart over the seconds of a sale. A missing second counts as 0. */
-export function lines(title: string, all: readonly Line[], secondsMax: number): string {
+export function lines(title: string, all: readonly ChartSeries[], secondsMax: number): string {
   const most = Math.max(1, ...all.flatMap(({ points }) => points.map(([, y]) => y)));
   const x = (second: number): number => round((second / Math.max(1, secondsMax)) * width);
   const y = (value: number): number => round(height - (value / most) * height);

@@ -10,7 +10,7 @@ import {
 import { refundsText } from '../audit/refunds-text.js';
 import { rateText } from '../orders/tax-pairs.js';
 import type { Raffle } from '../raffle/raffle-text.js';
-import { bars, escapeHtml, lines, type Bar, type Line } from './charts.js';
+import { bars, escapeHtml, lines, type Bar, type ChartSeries } from './charts.js';
 import { releaseCounts, stages } from './report-funnel.js';
 import { saleMoneyPairs } from './report-money.js';
 import { style } from './report-style.js';
@@ -135,7 +135,7 @@ function soldOut(sale: SaleView, report: ReportView): string {
   const says = `<p><b data-figure="soldOutItems">${gone.length}</b> of <b data-figure="items">${report.items.length}</b> items had no free unit at some time; when for the first time, counted from the first reservation.</p>`;
   if (gone.length === 0) return says;
   const last = Math.ceil(gone.at(-1)!.value);
-  const curve: Line = {
+  const curve: ChartSeries = {
     name: 'items sold out so far',
     kind: 'c',
     points: Array.from(

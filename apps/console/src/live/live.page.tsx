@@ -16,7 +16,7 @@ import { Curves } from './curves.js';
 import { Figures } from './figures.js';
 import { useLiveSale } from './follow-sale.js';
 import { Items } from './items.js';
-import { Line } from './line.js';
+import { WaitingLinePanel } from './waiting-line.js';
 import './live.css';
 import './wall.css';
 import { useLiveTexts } from './live.texts.js';
@@ -108,7 +108,7 @@ function FollowedSale({ saleId, sales, place, me }: FollowedProps): JSX.Element 
       <div class="live-parts">
         {isRacing && <Curves sale={sale} />}
         {isRacing && <Refusals sale={sale} />}
-        <Line sale={sale} isOperator={isOperator} />
+        <WaitingLinePanel sale={sale} isOperator={isOperator} />
       </div>
       <Items sale={sale} isOperator={isOperator} />
     </div>

@@ -1,7 +1,7 @@
 import type { Migration } from '@floodgate/platform';
 
 const tablesSql = `
-  -- The type Move in lines.ts. The moves of one act have the same number.
+  -- The type Move in order-lines.ts. The moves of one act have the same number.
   CREATE TABLE move (
     sale_id   text COLLATE "C" NOT NULL,
     rid       text COLLATE "C" NOT NULL,

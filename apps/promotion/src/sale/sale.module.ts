@@ -15,7 +15,7 @@ import { CopyController } from './draft/copy.controller.js';
 import { DraftCodes } from './draft/draft-codes.js';
 import { DraftController } from './draft/draft.controller.js';
 import { LostData } from './draft/lost-data.js';
-import { LineController } from './line.controller.js';
+import { WaitingLineController } from './waiting-line.controller.js';
 import { CodeShortageController } from './preflight/code-shortage.controller.js';
 import { PreflightFacts } from './preflight/preflight.facts.js';
 import { SaleUpdates } from './sale-updates.js';
@@ -40,7 +40,7 @@ import { StockConsumer } from './stock.consumer.js';
     CopyController,
     DraftController,
     EarlierProductsController,
-    LineController,
+    WaitingLineController,
     ProposalController,
     SaleController,
     SearchController,

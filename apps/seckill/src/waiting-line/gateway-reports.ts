@@ -21,16 +21,16 @@ export function reportsIn({ fields, nowMs }: Looked): { reports: Report[]; gone:
 }
 
 /** What operators have set for all lines: the switches `line.calling` and `line.reservations-per-second`. */
-export type LineSettings = Pick<Report, 'calling' | 'pace'>;
+export type WaitingLineSettings = Pick<Report, 'calling' | 'pace'>;
 
 /**
  * The operators' settings, which only gateways know. While no gateway reports, the stored ones stay in force: operators stop the lines in
  * an overload, and that is when reports get lost.
  */
-export function settingsIn({ fields }: Looked, reports: readonly Report[]): LineSettings {
+export function settingsIn({ fields }: Looked, reports: readonly Report[]): WaitingLineSettings {
   if (reports[0]) return { calling: reports.every(({ calling }) => calling), pace: reports[0].pace };
   const stored = fields.get('settings');
-  return stored ? (JSON.parse(stored) as LineSettings) : { calling: true, pace: 0 };
+  return stored ? (JSON.parse(stored) as WaitingLineSettings) : { calling: true, pace: 0 };
 }
 
 /** The attempts at all gateways in these sales. */

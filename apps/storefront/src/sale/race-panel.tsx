@@ -88,7 +88,7 @@ function Notes(props: Props & { place: Place | null }): JSX.Element {
   const { id: saleId, acceptsCodes } = sale;
   const limit = sale.limits.unpaidReservations;
   const unpaid = useLater(!!limit && !!account, () => import('../unpaid/unpaid-banner.js'));
-  const line = useLater(view.place !== null, () => import('./line-card.js'));
+  const line = useLater(view.place !== null, () => import('./waiting-line-card.js'));
   const waitlistCard = useLater(
     !!waitlistState?.waiting || !!waitlistState?.wasRemoved,
     () => import('./waitlist-card.js'),
@@ -103,7 +103,7 @@ function Notes(props: Props & { place: Place | null }): JSX.Element {
       )}
       {/* The place already says what to expect. */}
       {place ? (
-        line && <line.LineCard {...{ place, needsChoice }} onRecall={session.recallPlace} />
+        line && <line.WaitingLineCard {...{ place, needsChoice }} onRecall={session.recallPlace} />
       ) : (
         <SaleHint sale={sale} view={view} />
       )}

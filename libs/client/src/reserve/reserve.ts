@@ -4,7 +4,7 @@ import { getReservation } from '../orders.js';
 import { perClient } from '../per-client.js';
 import type { Refusal, RefusalCode, Result } from '../http/refusal.js';
 import { isUncertain, pause, retry } from '../http/retry.js';
-import { isSoldOutInLine, lineWatch, mustWait, untilCalled } from '../line/line-watch.js';
+import { isSoldOutInLine, lineWatch, mustWait, untilCalled } from '../waiting-line/waiting-line-watch.js';
 import type { Accepted, ReservationItem } from '../types.js';
 import { attemptFor, attemptName, isSame, readAttempt, writeAttempt, type Attempt } from './attempt.js';
 

@@ -1,5 +1,5 @@
 import type { Refusal } from '../http/refusal.js';
-import { waits, type Place } from '../line/place.js';
+import { waits, type Place } from '../waiting-line/place.js';
 import type { MyReservation, ReservationItem, Sale } from '../types.js';
 
 /** Everything that a sale's page shows. Each change makes a new object. */

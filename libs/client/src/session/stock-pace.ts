@@ -1,5 +1,5 @@
-import { followsLine, secondaryFactor, spread } from '../line/pace.js';
-import type { Place } from '../line/place.js';
+import { followsLine, secondaryFactor, spread } from '../waiting-line/pace.js';
+import type { Place } from '../waiting-line/place.js';
 import type { SalePhase } from './sale-view.js';
 
 /** What decides how often a page polls the stock. */

@@ -20,7 +20,7 @@ const lookalike =
 const linesMax = 10;
 
 /** Lines that a warning names. */
-class Lines {
+class DamagedLines {
   count = 0;
   private readonly first: number[] = [];
 
@@ -47,8 +47,8 @@ export class ColumnCheck {
   private length = 0;
   private values = 0;
   /** The lines of values that are unlike nearly all others. */
-  private readonly unlike = new Lines();
-  private readonly lookalikes = new Lines();
+  private readonly unlike = new DamagedLines();
+  private readonly lookalikes = new DamagedLines();
   /** The zeros at the ends of long numbers; null once one was not rounded. */
   private zeros: number | null = 0;
 

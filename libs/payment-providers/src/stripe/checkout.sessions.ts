@@ -6,7 +6,7 @@ import {
   ProviderUnavailableError,
   type PaymentOrder,
 } from '../payment-provider.js';
-import type { OpeningLine } from './opening.line.js';
+import type { OpeningQueue } from './opening-queue.js';
 import type { SessionRecord, StripeSessions } from './stripe-sessions.js';
 import { toStripe } from './stripe.amounts.js';
 import { answerTimeoutMs, asked, listed, StripeFault, StripeRefusal, type StripeClients } from './stripe.clients.js';
@@ -42,7 +42,7 @@ export class CheckoutSessions {
   constructor(
     private readonly clients: StripeClients,
     private readonly store: StripeSessions,
-    private readonly line: OpeningLine,
+    private readonly line: OpeningQueue,
     /** The return address for payments that have none of their own. */
     private readonly returnUrl: string,
   ) {}

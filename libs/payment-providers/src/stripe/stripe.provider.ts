@@ -17,7 +17,7 @@ import {
   type Span,
 } from '../payment-provider.js';
 import { CheckoutSessions, type Session } from './checkout.sessions.js';
-import { OpeningLine } from './opening.line.js';
+import { OpeningQueue } from './opening-queue.js';
 import type { StripeSessions } from './stripe-sessions.js';
 import { fromStripe, stripeAmounts } from './stripe.amounts.js';
 import { createdIn, StripeCharges } from './stripe.charges.js';
@@ -60,7 +60,7 @@ export class StripeProvider extends PaymentProvider {
     super();
     this.budget = new CallBudget(settings.limits);
     this.clients = stripeClients(settings.secretKey, settings.apiUrl, this.budget);
-    const line = new OpeningLine(this.budget, store);
+    const line = new OpeningQueue(this.budget, store);
     this.sessions = new CheckoutSessions(this.clients, store, line, settings.returnUrl);
     this.charges = new StripeCharges(this.clients);
     this.refunds = new StripeRefunds(this.clients, this.charges);

@@ -30,7 +30,7 @@ interface Code {
 /** The storefront of one version, without its appearance. */
 export type Storefront = Table & Code;
 
-/** In these tables, a script has no hash: `line-card.js`. */
+/** In these tables, a script has no hash: `waiting-line-card.js`. */
 const tables = {
   own: 'tools/bench/src/opening/requests.json',
   /** For the last release that has no table. */

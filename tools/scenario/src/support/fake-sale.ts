@@ -2,7 +2,7 @@ import type { SaleLine } from '@floodgate/client';
 import { drawKey, joinedDigest, seedHash, type View } from '@floodgate/contracts';
 
 import type { Evidence, SeenPlace } from '../verdict/evidence.js';
-import { numberOf } from '../verdict/line-rules.js';
+import { numberOf } from '../verdict/waiting-line-rules.js';
 import type { Attempt, Exchange, Purchase } from '../buyers/history.js';
 
 /** The records of one sale, which tests change before checking them. */

@@ -42,7 +42,7 @@ export interface SeenPlace {
 }
 
 /** What the buyers have learned about the waiting line. */
-export interface SeenLine {
+export interface SeenWaitingLine {
   /** By account. */
   places: ReadonlyMap<string, SeenPlace>;
   /** The line as the buyers' pages saw it, at most once a second. */
@@ -83,7 +83,7 @@ export interface Evidence {
   /** People could buy in the browser. Their orders have no attempts here. */
   visitors?: boolean;
   /** Only for a sale with a waiting line. */
-  line?: SeenLine;
+  line?: SeenWaitingLine;
   /** Only for a raffle. */
   raffle?: SeenRaffle;
   attempts: ReadonlyMap<string, Attempt>;

@@ -1,7 +1,7 @@
 import { countFaults, findFaults } from './check.js';
 import type { Evidence, Fault, FaultKind } from './evidence.js';
 import { outcomeOf } from '../buyers/history.js';
-import { drawIn } from './line-rules.js';
+import { drawIn } from './waiting-line-rules.js';
 import type { Records } from './records.js';
 
 export type Verdict = 'clean' | 'broken' | 'unknown';

@@ -4,7 +4,7 @@ import { Injectable } from '@nestjs/common';
 import { AdminActs } from '../../common/admin-acts.js';
 import { CodeOwnerStore, type OwnedCode } from '../../purchase/codes/code-owner.store.js';
 import { openOf, unrefundedOf } from '../../purchase/order/buyer-withdrawal.js';
-import { readLines } from '../../purchase/order/lines.store.js';
+import { readOrderLines } from '../../purchase/order/order-lines.store.js';
 import { OrderAnnouncer } from '../../purchase/order/order.announcer.js';
 import type { OrderRow } from '../../purchase/order/order.row.js';
 import { quantityOf } from '../../purchase/order/refunded-units.js';
@@ -60,7 +60,7 @@ export class CodeRedeemer {
     orders: readonly OrderRow[],
     picked: readonly PickedCode[],
   ): Promise<Record<'spare' | 'withdrawn', PickedCode | undefined>> {
-    const found = await readLines(tx, orders);
+    const found = await readOrderLines(tx, orders);
     const items = [...Map.groupBy(picked, ({ order, code }) => `${order.rid} ${code.itemId}`).values()].map((codes) => {
       const { order, code } = codes[0]!;
       const { lines, declared } = found.get(order.rid)!;

@@ -5,8 +5,8 @@ import { Injectable } from '@nestjs/common';
 import { AdminActs } from '../../common/admin-acts.js';
 import { Refused } from '../../common/refused.js';
 import { shopPaymentId } from '../../payment/money-records/outside-money.store.js';
-import { standingOuts } from '../../purchase/order/lines.js';
-import { addMoves, readLinesOf, undoParcels } from '../../purchase/order/lines.store.js';
+import { standingOuts } from '../../purchase/order/order-lines.js';
+import { addMoves, readOrderLinesOf, undoParcels } from '../../purchase/order/order-lines.store.js';
 import { OrderAnnouncer } from '../../purchase/order/order.announcer.js';
 import type { OrderRow } from '../../purchase/order/order.row.js';
 import { OrderStore } from '../../purchase/order/order.store.js';
@@ -59,7 +59,7 @@ export class HandOverOrder {
    * without a receipt cannot be told apart.
    */
   async handedOverAt(tx: Transaction, order: OrderRow, receipt: string | null): Promise<string | Refusal | null> {
-    const { moves } = await readLinesOf(tx, order);
+    const { moves } = await readOrderLinesOf(tx, order);
     const move = standingOuts(moves).find(({ cause }) => cause === 'receipt');
     if (!move) return null;
     const handedOverAt = isoTime(move.atMs);
@@ -72,7 +72,7 @@ export class HandOverOrder {
   /** Records that the goods leave. At a pickup this comes before the payment is handled, so that a second till is refused. */
   async takeOut(tx: Transaction, accountId: string, order: OrderRow, receipt: string | null): Promise<Refusal | null> {
     const { saleId, rid, state } = order;
-    const before = await readLinesOf(tx, order);
+    const before = await readOrderLinesOf(tx, order);
     if (state === 'PAID' && before.lines.some(({ kind }) => kind === 'voucher'))
       return refuse('INVALID_TRANSITION', 'order-has-only-codes', { state });
     const goods = before.lines.filter(({ kind }) => kind === 'goods');
@@ -82,7 +82,7 @@ export class HandOverOrder {
       });
     // The goods may have come to the counter in a parcel. From now on, undoing that parcel takes nothing back.
     await addMoves(tx, saleId, undoParcels(rid, before.moves));
-    const items = state === 'PENDING' ? order.items : owedGoods((await readLinesOf(tx, order)).lines);
+    const items = state === 'PENDING' ? order.items : owedGoods((await readOrderLinesOf(tx, order)).lines);
     await addMoves(tx, saleId, [{ rid, kind: 'out', cause: 'receipt', causeId: receipt, items }]);
     // An order with codes is FULFILLED already, so only its lines change.
     if (state !== 'FULFILLED' || items.length === 0) return null;

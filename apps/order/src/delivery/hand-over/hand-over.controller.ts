@@ -16,8 +16,8 @@ import { ShopMoney } from '../../payment/outside/shop-money.js';
 import { outsideName } from '../../payment/provider/outside.provider.js';
 import { PaymentWebhookHandler } from '../../payment/race/payment-webhook-handler.js';
 import { openOf } from '../../purchase/order/buyer-withdrawal.js';
-import { isLive } from '../../purchase/order/lines.js';
-import { readLinesOf } from '../../purchase/order/lines.store.js';
+import { isLive } from '../../purchase/order/order-lines.js';
+import { readOrderLinesOf } from '../../purchase/order/order-lines.store.js';
 import { noSuchOrder, type OrderRow } from '../../purchase/order/order.row.js';
 import { StaffOrders, type FoundOrder } from '../../purchase/staff/staff-orders.js';
 import { HandOverOrder, notPaid } from './hand-over-order.js';
@@ -54,7 +54,7 @@ export class HandOverController {
       if ('ok' in order) return order;
       const { amount, currency } = order;
       const at = await this.handOver.handedOverAt(tx, order, request.reference ?? null);
-      const hasWithdrawn = openOf(order, (await readLinesOf(tx, order)).declared).length > 0;
+      const hasWithdrawn = openOf(order, (await readOrderLinesOf(tx, order)).declared).length > 0;
       const more = {
         ...(hasWithdrawn ? { warning: 'The buyer has withdrawn from this purchase, and waits for a refund.' } : {}),
         ...(order.rid === rid ? {} : { replaces: rid }),

@@ -4,7 +4,7 @@ import { callOf, eventually } from '@floodgate/platform/testing';
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import { OutsideMoneyStore } from '../../payment/money-records/outside-money.store.js';
 import { OutsideProvider } from '../../payment/provider/outside.provider.js';
-import { addMoves } from '../../purchase/order/lines.store.js';
+import { addMoves } from '../../purchase/order/order-lines.store.js';
 import { itemFaults } from '../../records/reconcile/compare.js';
 import { PostgresRecordsStore } from '../../records/reconcile/postgres-records.store.js';
 import { accepted } from '../../support/accepted.js';

@@ -1,11 +1,11 @@
 import { Database, Job, type Transaction } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
 import { OrderEnding } from '../../purchase/ending/order-ending.js';
-import { hasLineSql } from '../../purchase/order/lines.sql.js';
+import { hasOrderLineSql } from '../../purchase/order/order-lines.sql.js';
 import { OrderStore } from '../../purchase/order/order.store.js';
 
 const ordersMax = 500;
-const waitsSql = `o.sale_id = $1 AND o.state = 'PAID' AND o.amount = 0 AND NOT ${hasLineSql('l.out > 0')}`;
+const waitsSql = `o.sale_id = $1 AND o.state = 'PAID' AND o.amount = 0 AND NOT ${hasOrderLineSql('l.out > 0')}`;
 
 /**
  * Ends free orders that were not collected in time. They are paid as soon as they exist, so the sweeper does not see

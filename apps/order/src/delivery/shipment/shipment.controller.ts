@@ -3,8 +3,14 @@ import { Answers, Database, type Transaction } from '@floodgate/platform';
 import { Controller } from '@nestjs/common';
 import { WithdrawalStore } from '../../payment/closing/withdrawal/withdrawal.store.js';
 import { openOf } from '../../purchase/order/buyer-withdrawal.js';
-import { isLive, standingOuts } from '../../purchase/order/lines.js';
-import { addMoves, readLines, undoParcels, type NewMove, type OrderLines } from '../../purchase/order/lines.store.js';
+import { isLive, standingOuts } from '../../purchase/order/order-lines.js';
+import {
+  addMoves,
+  readOrderLines,
+  undoParcels,
+  type NewMove,
+  type OrderLines,
+} from '../../purchase/order/order-lines.store.js';
 import { OrderAnnouncer } from '../../purchase/order/order.announcer.js';
 import type { OrderRow } from '../../purchase/order/order.row.js';
 import { OrderStore } from '../../purchase/order/order.store.js';
@@ -38,7 +44,7 @@ export class ShipmentController {
   private async move(tx: Transaction, saleId: string, ask: Ask<'note-shipments'>): Promise<Noted> {
     if (!ask.isShipped) await this.lockLanes(tx, saleId, ask.rids);
     const orders = new Map((await this.orders.lockAll(tx, saleId, ask.rids)).map((order) => [order.rid, order]));
-    const found = await readLines(tx, [...orders.values()]);
+    const found = await readOrderLines(tx, [...orders.values()]);
     const isWithdrawn = (await this.sales.read(tx, saleId))?.state === 'WITHDRAWN';
     const refused: Noted['refused'] = [];
     const moves = ask.rids.flatMap((rid): NewMove[] => {

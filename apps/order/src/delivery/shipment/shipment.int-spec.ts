@@ -2,7 +2,7 @@ import { randomUUID } from 'node:crypto';
 import type { SaleDocument } from '@floodgate/contracts';
 import { eventually } from '@floodgate/platform/testing';
 import { afterAll, beforeAll, expect, it } from '@jest/globals';
-import { addMoves } from '../../purchase/order/lines.store.js';
+import { addMoves } from '../../purchase/order/order-lines.store.js';
 import { OrderHarness, type Placed } from '../../support/order.harness.js';
 
 let at: OrderHarness;

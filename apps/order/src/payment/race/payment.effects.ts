@@ -3,8 +3,8 @@ import { refundIdOf } from '@floodgate/payment-providers';
 import type { Transaction } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
 import { readPayingPayments } from '../../purchase/money/paying-payment.js';
-import { standingOuts } from '../../purchase/order/lines.js';
-import { readLines, refundedByItem } from '../../purchase/order/lines.store.js';
+import { standingOuts } from '../../purchase/order/order-lines.js';
+import { readOrderLines, refundedByItem } from '../../purchase/order/order-lines.store.js';
 import type { OrderRow } from '../../purchase/order/order.row.js';
 import { PurchaseService } from '../../purchase/place-order/purchase.service.js';
 import type { ReturnedPart } from '../money-records/note-refunds.js';
@@ -108,7 +108,7 @@ export class PaymentEffects {
    * the goods keeps them.
    */
   private async endWithdrawn(tx: Transaction, saleId: string, paid: readonly OrderRow[]): Promise<void> {
-    const lines = await readLines(tx, paid);
+    const lines = await readOrderLines(tx, paid);
     const ending = paid.filter(({ rid }) => standingOuts(lines.get(rid)!.moves).length === 0).map(({ rid }) => rid);
     await this.purchaseService.ending.begin(tx, saleId, ending, 'sale-withdrawn');
   }

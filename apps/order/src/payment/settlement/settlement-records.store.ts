@@ -2,7 +2,7 @@ import type { MovedMoney, Span } from '@floodgate/payment-providers';
 import { Database } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
 import { capturedInStatementSql, moneySql, returnedInStatementSql } from '../../purchase/money/payment-money.js';
-import { isRefundedByItemSql } from '../../purchase/order/lines.sql.js';
+import { isRefundedByItemSql } from '../../purchase/order/order-lines.sql.js';
 import { soldStatesSql, type OrderState } from '../../purchase/order/order.transitions.js';
 import type { OurPayment } from './settlement.differences.js';
 

@@ -3,7 +3,7 @@ import { Answers, Database } from '@floodgate/platform';
 import { Controller } from '@nestjs/common';
 import { AdminActs } from '../../common/admin-acts.js';
 import { buyerWithdrawalsOf, stateOfDeclared } from '../order/buyer-withdrawal.js';
-import { readLinesOf } from '../order/lines.store.js';
+import { readOrderLinesOf } from '../order/order-lines.store.js';
 import { OrderAnnouncer } from '../order/order.announcer.js';
 import { StaffOrders } from '../staff/staff-orders.js';
 import { findOpenWithdrawals, markAnswered } from './buyer-withdrawal.store.js';
@@ -34,7 +34,7 @@ export class AnswerWithdrawalController {
       const found = await this.staffOrders.lock(tx, actor, rid);
       if ('ok' in found) return found;
       const { order } = found;
-      const declared = (await readLinesOf(tx, order)).declared.find((one) => one.number === number);
+      const declared = (await readOrderLinesOf(tx, order)).declared.find((one) => one.number === number);
       if (!declared) return refuse('NOT_FOUND', because('withdrawal-not-found', { number }));
       if (stateOfDeclared(order, declared) === 'open') {
         await markAnswered(tx, order, number);
@@ -42,7 +42,7 @@ export class AnswerWithdrawalController {
         const { accountId } = actor;
         await this.acts.note(tx, { accountId, action: 'answer-buyer-withdrawal', subject: rid, after: { number } });
       }
-      return accept(buyerWithdrawalsOf(order, await readLinesOf(tx, order)));
+      return accept(buyerWithdrawalsOf(order, await readOrderLinesOf(tx, order)));
     });
   }
 }

@@ -16,8 +16,8 @@ import { lockStock } from '../../stock/ledger/lane-stock.js';
 import { findPurge } from '../../stock/sale/sale-purge.js';
 import { IdempotencyKeyStore, type KeyScope } from '../idempotency/idempotency-key.store.js';
 import { buyerWithdrawalsOf, unitsGone, withdrawableOf } from '../order/buyer-withdrawal.js';
-import { isLive } from '../order/lines.js';
-import { readLinesOf } from '../order/lines.store.js';
+import { isLive } from '../order/order-lines.js';
+import { readOrderLinesOf } from '../order/order-lines.store.js';
 import { OrderAnnouncer } from '../order/order.announcer.js';
 import { noSuchOrder, type OrderRow } from '../order/order.row.js';
 import { OrderStore } from '../order/order.store.js';
@@ -66,7 +66,7 @@ export class DeclareWithdrawalController {
       const order = await this.orders.lock(tx, found.rid);
       if (order?.accountId !== request.accountId || (await findPurge(tx, found.saleId))) return noSuchOrder();
       const refusal = await this.addOnce(tx, order, request);
-      return refusal ?? accept(buyerWithdrawalsOf(order, await readLinesOf(tx, order)));
+      return refusal ?? accept(buyerWithdrawalsOf(order, await readOrderLinesOf(tx, order)));
     });
   }
 
@@ -79,7 +79,7 @@ export class DeclareWithdrawalController {
     const [bound] = await this.keys.findAll(tx, [scope]);
     if (bound && bound.fingerprint === fingerprint) return null;
     if (bound) return refuse('IDEMPOTENCY_KEY_REUSED', 'key-reused');
-    const facts = await readLinesOf(tx, order);
+    const facts = await readOrderLinesOf(tx, order);
     const left = withdrawableOf(order, facts);
     if (!request.items && left.length === 0 && facts.declared.length > 0) return null;
     const items = request.items ?? left;

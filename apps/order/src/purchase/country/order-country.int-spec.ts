@@ -6,7 +6,7 @@ import { PersonStore } from '../../records/person/person.store.js';
 import { accepted } from '../../support/accepted.js';
 import { currency, OrderHarness, type Placed } from '../../support/order.harness.js';
 import { payOrder } from '../../support/sale-export.harness.js';
-import { addMoves } from '../order/lines.store.js';
+import { addMoves } from '../order/order-lines.store.js';
 
 let at: OrderHarness;
 beforeAll(async () => {

@@ -1,7 +1,7 @@
 import { owedGoods, type ItemQuantity, type OrderLineView } from '@floodgate/contracts';
 import type { Transaction } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
-import { addMoves, readLinesOf, type NewMove } from '../order/lines.store.js';
+import { addMoves, readOrderLinesOf, type NewMove } from '../order/order-lines.store.js';
 import { OrderAnnouncer } from '../order/order.announcer.js';
 import { OrderStore } from '../order/order.store.js';
 import { keptUnits, minus, quantityOf, type RefundedUnits } from '../order/refunded-units.js';
@@ -36,7 +36,7 @@ export class DropUnits {
     if (move.items.length === 0) return { freed: [], writtenOff: [] };
     const order = (await this.orders.lock(tx, rid))!;
     const work = await this.stock.lock(tx, order);
-    const owed = owedUnits((await readLinesOf(tx, order)).lines);
+    const owed = owedUnits((await readOrderLinesOf(tx, order)).lines);
     const inStock = atMost(move.items, owed);
     await addMoves(tx, order.saleId, [{ rid, kind: 'dropped', ...move }]);
     const withoutCode = await this.codes.takeSpare(work, rid, minus(owed, inStock), inStock);
@@ -52,7 +52,7 @@ export class DropUnits {
   async dropOwedGoods(tx: Transaction, rid: string): Promise<ItemQuantity[]> {
     const order = await this.orders.lock(tx, rid);
     if (!order) return [];
-    const items = owedGoods((await readLinesOf(tx, order)).lines);
+    const items = owedGoods((await readOrderLinesOf(tx, order)).lines);
     if (items.length === 0) return [];
     await addMoves(tx, order.saleId, [{ rid, kind: 'dropped', cause: 'missing', items }]);
     await this.announcer.changed(tx, [order]);

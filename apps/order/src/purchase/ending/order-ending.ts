@@ -1,8 +1,8 @@
 import type { EndCause, ItemQuantity, OrderLineView, ReleaseReason } from '@floodgate/contracts';
 import { texts, type Transaction } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
-import { unitsOf } from '../order/lines.js';
-import { addMoves, readLines, type OrderLines } from '../order/lines.store.js';
+import { unitsOf } from '../order/order-lines.js';
+import { addMoves, readOrderLines, type OrderLines } from '../order/order-lines.store.js';
 import type { OrderRow } from '../order/order.row.js';
 import { OrderStore } from '../order/order.store.js';
 import { freedAtEnd, plus, quantityOf } from '../order/refunded-units.js';
@@ -56,7 +56,7 @@ export class OrderEnding {
     // A trigger keeps releases that do not say this from closing such orders.
     if (orders.some(({ refundedUnits }) => refundedUnits))
       await work.tx.query(`SET LOCAL floodgate.refunded_units = 'known'`);
-    const found = await readLines(work.tx, orders);
+    const found = await readOrderLines(work.tx, orders);
     const gone = new Map(orders.map((order) => [order.rid, goneUnits(order, found.get(order.rid)!)]));
     const known = orders.filter((order) => gone.get(order.rid)!.length > 0 || needsList(order));
     await this.store(work, new Map(known.map(({ rid }) => [rid, gone.get(rid)!])));

@@ -11,7 +11,7 @@ import { ShopTermsConsumer } from '../../stock/sale/shop-terms.consumer.js';
 import { accepted } from '../../support/accepted.js';
 import { currency, price, type OrderHarness, type Placed } from '../../support/order.harness.js';
 import { SaleExportHarness } from '../../support/sale-export.harness.js';
-import { addMoves } from '../order/lines.store.js';
+import { addMoves } from '../order/order-lines.store.js';
 
 let harness: SaleExportHarness;
 let at: OrderHarness;

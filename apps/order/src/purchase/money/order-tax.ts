@@ -8,12 +8,12 @@ import {
   type ChargeAmounts,
   type ChargeTerms,
   type ItemQuantity,
-  type TaxedLine,
+  type TaxedOrderLine,
   type TaxRow,
 } from '@floodgate/contracts';
 import { texts, type Database, type Transaction } from '@floodgate/platform';
 import { chargeColumnsSql, chargeTermsSql } from '../../common/charges.sql.js';
-import { countrySql, pricedLinesSql, type PricedLine } from '../../stock/offer/offer.sql.js';
+import { countrySql, pricedLinesSql, type PricedOrderLine } from '../../stock/offer/offer.sql.js';
 import { moneySql, payingPaymentSql } from './payment-money.js';
 
 /* The tax of paid orders is not stored. It follows from the rates of their sale, which never change, their country and their money. */
@@ -29,7 +29,7 @@ interface Order {
 
 /** What the tax of an order follows from, besides its sale. Amounts are in minor units. */
 interface Facts extends ChargeAmounts {
-  lines: PricedLine[];
+  lines: PricedOrderLine[];
   amount: number;
   country: string | null;
   taken: number;
@@ -76,7 +76,7 @@ async function readTaxed(
   from: From,
   saleId: string,
   paid: readonly Pick<Order, 'rid' | 'items'>[],
-): Promise<{ facts: Facts & { rid: string }; lines: TaxedLine[] }[]> {
+): Promise<{ facts: Facts & { rid: string }; lines: TaxedOrderLine[] }[]> {
   const sale = await ratesOf(from, saleId, [
     ...new Set(paid.flatMap(({ items }) => items.map(({ itemId }) => itemId))),
   ]);
@@ -137,7 +137,7 @@ const factsSql = (orders: string): string =>
        FROM refund r WHERE r.payment_id = p.payment_id) AS refunds
    FROM ${orders} LEFT JOIN ${payingPaymentSql} JOIN ${moneySql}`;
 
-function linesFrom(order: Facts, sale: SaleRates): TaxedLine[] {
+function linesFrom(order: Facts, sale: SaleRates): TaxedOrderLine[] {
   const charges = chargesOf(order).map((charge) => ({
     ...charge,
     taxRate: sale[charge.kind]?.taxRate ?? (sale.chargesFollowGoods ? ('like-goods' as const) : null),
@@ -145,7 +145,7 @@ function linesFrom(order: Facts, sale: SaleRates): TaxedLine[] {
   return taxedLines({ items: order.lines, charges, shipping: sale.shipping ?? null, country: order.country });
 }
 
-function taxFrom(order: Facts, lines: readonly TaxedLine[]): TaxRow[] {
+function taxFrom(order: Facts, lines: readonly TaxedOrderLine[]): TaxRow[] {
   return taxOf({
     lines,
     taken: order.taken,

@@ -1,6 +1,6 @@
 import type { BuyerWithdrawalsView, BuyerWithdrawalView, ItemQuantity, OrderLineView } from '@floodgate/contracts';
 import { isoTime } from '@floodgate/platform';
-import { isLive } from './lines.js';
+import { isLive } from './order-lines.js';
 import type { OrderRow } from './order.row.js';
 import { minus, quantityOf } from './refunded-units.js';
 

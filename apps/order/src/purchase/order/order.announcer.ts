@@ -18,8 +18,8 @@ import { taxOfOrders } from '../money/order-tax.js';
 import type { PaymentMoney } from '../money/payment-money.js';
 import { mayHaveTax, readOrderMoney, type PricedOrder } from '../money/read-order-money.js';
 import { unpaidFields, type CountedOrder } from './abandoned.js';
-import { linesOf } from './lines.js';
-import { readLines } from './lines.store.js';
+import { orderLinesOf } from './order-lines.js';
+import { readOrderLines } from './order-lines.store.js';
 import { countOrders } from './order.metrics.js';
 import type { OrderRow } from './order.row.js';
 import {
@@ -266,7 +266,7 @@ export class OrderAnnouncer {
     const found = new Map<string, EventOrderLines>();
     for (const [saleId, ofSale] of Map.groupBy(orders, (order) => order.saleId)) {
       const vouchers = await this.vouchers.ofSale(saleId, tx);
-      for (const order of ofSale) found.set(order.rid, { lines: linesOf(order, vouchers), linesVersion: 0 });
+      for (const order of ofSale) found.set(order.rid, { lines: orderLinesOf(order, vouchers), linesVersion: 0 });
     }
     return found;
   }
@@ -278,7 +278,7 @@ type EventOrderLines = Pick<OrderEvent, 'lines' | 'linesVersion'>;
 /** The lines of those orders that were paid, by id. */
 async function presentLines(tx: Transaction, orders: readonly OrderRow[]): Promise<Map<string, EventOrderLines>> {
   const paid = orders.filter(({ paidAt }) => paidAt !== null);
-  const found = await readLines(tx, paid);
+  const found = await readOrderLines(tx, paid);
   return new Map([...found].map(([rid, { lines, moves }]) => [rid, { lines, linesVersion: moves.length }]));
 }
 

@@ -4,8 +4,8 @@ import { Injectable } from '@nestjs/common';
 import { readOffers, type Offer } from '../../stock/offer/read-offers.js';
 import { readOrderMoney } from '../money/read-order-money.js';
 import { buyerWithdrawalsOf } from '../order/buyer-withdrawal.js';
-import { linesOf, standingOuts } from '../order/lines.js';
-import { readLines } from '../order/lines.store.js';
+import { orderLinesOf, standingOuts } from '../order/order-lines.js';
+import { readOrderLines } from '../order/order-lines.store.js';
 import { orderColumns, type OrderRow } from '../order/order.row.js';
 import { publicStateSql } from '../order/order.transitions.js';
 import { ordersOfPersonSql } from '../order/orders-of-person.sql.js';
@@ -105,7 +105,7 @@ export class OrderListStore {
     const [offers, later, moved] = await Promise.all([
       known ?? this.offers(orders),
       this.later(orders),
-      readLines(this.database, paid),
+      readOrderLines(this.database, paid),
     ]);
     const money = await readOrderMoney(this.database, orders, ({ rid }) =>
       offers.get(rid)!.items.some(({ taxRate }) => taxRate !== null),
@@ -113,7 +113,7 @@ export class OrderListStore {
     return orders.map((order) => {
       const offer = offers.get(order.rid)!;
       const vouchers = new Set(offer.items.filter(({ kind }) => kind === 'voucher').map(({ itemId }) => itemId));
-      const lines = moved.get(order.rid)?.lines ?? linesOf(order, vouchers);
+      const lines = moved.get(order.rid)?.lines ?? orderLinesOf(order, vouchers);
       const withdrawals = buyerWithdrawalsOf(order, { lines, declared: moved.get(order.rid)?.declared ?? [] });
       const view = {
         ...orderView(order, offer, { ...later.get(order.rid), lines, ...withdrawals }),

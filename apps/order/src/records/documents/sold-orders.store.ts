@@ -13,7 +13,7 @@ import {
 } from '@floodgate/contracts';
 import { bindPerson, Database } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
-import { readLines } from '../../purchase/order/lines.store.js';
+import { readOrderLines } from '../../purchase/order/order-lines.store.js';
 import { orderColumns, type OrderRow } from '../../purchase/order/order.row.js';
 import { ordersOfPersonSql } from '../../purchase/order/orders-of-person.sql.js';
 import { CodeSearch } from './code-search.js';
@@ -122,7 +122,7 @@ export class SoldOrdersStore {
        WHERE o.sale_id = $1 AND o.rid > $2 AND o.rid < $3 AND o.paid_at IS NOT NULL ORDER BY o.rid LIMIT ${ordersMax}`,
       [saleId, after || `${saleId}.${part}`, `${saleId}.${part}~`],
     );
-    const found = await readLines(this.database, rows);
+    const found = await readOrderLines(this.database, rows);
     const orders = rows.map(({ rid, soldState: state, version, paidAt, items, reference }): SoldOrder => {
       const { lines, moves } = found.get(rid)!;
       return { rid, state, version, paidAtMs: paidAt!.getTime(), items, reference, lines, linesVersion: moves.length };

@@ -9,7 +9,7 @@ import {
 import { bindPerson, Database, PersonalData, texts, type Person, type Transaction } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
 import { refundIdSql } from '../../purchase/money/payment-money.js';
-import { moneyWaitsSql } from '../../purchase/order/lines.sql.js';
+import { moneyWaitsSql } from '../../purchase/order/order-lines.sql.js';
 import { OrderAnnouncer } from '../../purchase/order/order.announcer.js';
 import { orderColumns, type OrderRow } from '../../purchase/order/order.row.js';
 import { isBurnedSql } from '../../purchase/order/order.transitions.js';

@@ -3,7 +3,7 @@ import { randomBytes } from 'node:crypto';
 import { readFileSync, symlinkSync, writeFileSync } from 'node:fs';
 import type { SaleDocument } from '@floodgate/contracts';
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
-import { addMoves, type NewMove } from '../../purchase/order/lines.store.js';
+import { addMoves, type NewMove } from '../../purchase/order/order-lines.store.js';
 import { PassOnUnitsJob } from '../../stock/stock-change/pass-on-units.job.js';
 import { StockRecorder } from '../../stock/stock-change/stock-recorder.js';
 import type { OrderHarness, Placed } from '../../support/order.harness.js';

@@ -1,13 +1,13 @@
 import { chargeKinds, chargeName, priceOf, type ChargeAmounts, type ChargeTerms } from '@floodgate/contracts';
 import type { Transaction } from '@floodgate/platform';
 import { chargeColumn, chargeColumnsSql } from '../../common/charges.sql.js';
-import { pricedLinesSql, type PricedLine } from '../../stock/offer/offer.sql.js';
+import { pricedLinesSql, type PricedOrderLine } from '../../stock/offer/offer.sql.js';
 
 /** Orders with the same lines and the same charges. `rid` is one of them. */
 interface OrderGroup extends ChargeAmounts {
   rid: string;
   count: number;
-  lines: PricedLine[];
+  lines: PricedOrderLine[];
 }
 
 /** The orders with a charge that is not the one of the sale's terms, or whose shipping fee was refunded more than once. For people. */

@@ -3,7 +3,7 @@ import type { Actor, Ask, SaleDocument } from '@floodgate/contracts';
 import { callOf, eventually } from '@floodgate/platform/testing';
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import { PaymentWebhookHandler } from '../../payment/race/payment-webhook-handler.js';
-import { addMoves } from '../../purchase/order/lines.store.js';
+import { addMoves } from '../../purchase/order/order-lines.store.js';
 import { AddWavesJob } from '../../stock/stock-change/add-waves.job.js';
 import { PassOnUnitsJob } from '../../stock/stock-change/pass-on-units.job.js';
 import { accepted } from '../../support/accepted.js';

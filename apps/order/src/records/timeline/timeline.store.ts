@@ -1,7 +1,7 @@
 import { parseMailbox, personKey, type View } from '@floodgate/contracts';
 import { Database, texts } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
-import { readLines } from '../../purchase/order/lines.store.js';
+import { readOrderLines } from '../../purchase/order/order-lines.store.js';
 import type { OrderRow } from '../../purchase/order/order.row.js';
 import { findEntries } from '../../purchase/raffle/entries.sql.js';
 import { OrderListStore } from '../../purchase/view/order-list.store.js';
@@ -38,7 +38,7 @@ export class TimelineStore {
     const [offers, payments, lines] = await Promise.all([
       this.lists.offers(orders),
       this.payments(orders),
-      readLines(this.database, orders),
+      readOrderLines(this.database, orders),
     ]);
     return orders.flatMap((order) => {
       const titleOf = (itemId: string): string => itemOf(offers.get(order.rid)!, itemId).title;

@@ -28,7 +28,7 @@ export const unitPriceSql = (order: string, itemId: string): string => `coalesce
 export const countrySql = (order: string): string =>
   `(SELECT country FROM order_country WHERE sale_id = ${order}.sale_id AND rid = ${order}.rid)`;
 
-/** The {@link PricedLine}s of the order, as jsonb. */
+/** The {@link PricedOrderLine}s of the order, as jsonb. */
 export const pricedLinesSql = (order: string): string => `(
   SELECT jsonb_agg(jsonb_build_object('itemId', ordered.item->'itemId', 'quantity', ordered.item->'quantity', 'kind', offered.kind,
       'price', ${unitPriceSql(order, `ordered.item->>'itemId'`)}, 'taxRate', offered.tax_rate) ORDER BY ordered.place)
@@ -36,7 +36,7 @@ export const pricedLinesSql = (order: string): string => `(
     LATERAL (SELECT kind, tax_rate FROM sale_item WHERE sale_id = ${order}.sale_id AND item_id = ordered.item->>'itemId' OFFSET 0) AS offered)`;
 
 /** Units of one item in an order. `price` is that of one unit, in minor units. `taxRate` null: nothing is said about tax. */
-export interface PricedLine {
+export interface PricedOrderLine {
   itemId: string;
   quantity: number;
   kind: 'goods' | 'voucher';

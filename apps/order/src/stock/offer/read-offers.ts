@@ -16,7 +16,7 @@ import {
   termsSql,
   unitPriceSql,
   wordingSql,
-  type PricedLine,
+  type PricedOrderLine,
 } from './offer.sql.js';
 
 /** An order, as far as it names its offer. */
@@ -43,7 +43,7 @@ export interface Offer extends ChargeTerms {
   terms: ShopTerms | null;
 }
 
-export interface OfferedItem extends PricedLine, Pick<ItemWording, 'title' | 'imageUrl'> {
+export interface OfferedItem extends PricedOrderLine, Pick<ItemWording, 'title' | 'imageUrl'> {
   skuId: string;
   options: NonNullable<ItemWording['options']> | null;
 }

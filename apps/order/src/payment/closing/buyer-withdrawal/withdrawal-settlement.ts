@@ -10,8 +10,8 @@ import type { Transaction } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
 import { readPayingPayments } from '../../../purchase/money/paying-payment.js';
 import { among, openOf, unrefundedOf, type Declared } from '../../../purchase/order/buyer-withdrawal.js';
-import { isLive } from '../../../purchase/order/lines.js';
-import { readLinesOf } from '../../../purchase/order/lines.store.js';
+import { isLive } from '../../../purchase/order/order-lines.js';
+import { readOrderLinesOf } from '../../../purchase/order/order-lines.store.js';
 import { OrderAnnouncer } from '../../../purchase/order/order.announcer.js';
 import type { OrderRow } from '../../../purchase/order/order.row.js';
 import { OrderStore } from '../../../purchase/order/order.store.js';
@@ -51,7 +51,7 @@ export class WithdrawalSettlement implements RefundCredits {
   ) {}
 
   async dueOf(tx: Transaction, order: OrderRow, withdrawal: Declared): Promise<Due> {
-    const kept = unrefundedUnits((await readLinesOf(tx, order)).lines);
+    const kept = unrefundedUnits((await readOrderLinesOf(tx, order)).lines);
     const items = among(unrefundedOf(withdrawal), kept);
     const payment = (await readPayingPayments(tx, [order])).get(order.rid);
     const basis = await this.refunds.basisOf(tx, order, payment);
@@ -86,7 +86,7 @@ export class WithdrawalSettlement implements RefundCredits {
 
   async credit(tx: Transaction, rid: string, { refundId, items, plainAmount }: OtherRefund): Promise<void> {
     const order = (await this.orders.lock(tx, rid))!;
-    const declared = (await readLinesOf(tx, order)).declared.filter(({ refundedAtMs }) => refundedAtMs === null);
+    const declared = (await readOrderLinesOf(tx, order)).declared.filter(({ refundedAtMs }) => refundedAtMs === null);
     if (declared.length === 0) return;
     if (!isLive(order)) {
       for (const one of declared) await recordRefund(tx, order, one, { refundId, items: one.items, isComplete: true });
@@ -105,7 +105,7 @@ export class WithdrawalSettlement implements RefundCredits {
     assigned: ReadonlyMap<Declared, ItemQuantity[]>,
     refundId: string | null,
   ): Promise<void> {
-    const keepsUnits = unrefundedUnits((await readLinesOf(tx, order)).lines).length > 0;
+    const keepsUnits = unrefundedUnits((await readOrderLinesOf(tx, order)).lines).length > 0;
     const isMoneyDue = !keepsUnits && (await moneyLeftOf(tx, order)) > 0;
     const staysOpen = isMoneyDue ? openOf(order, [...assigned.keys()]).at(-1) : undefined;
     for (const [withdrawal, items] of assigned) {
@@ -117,7 +117,7 @@ export class WithdrawalSettlement implements RefundCredits {
   /** Settles the oldest open withdrawal that the amount covers, and then the next. The rest lowers what the oldest one asks for. */
   private async creditAmount(tx: Transaction, order: OrderRow, amount: number, refundId: string | null): Promise<void> {
     const owed: { withdrawal: Declared; due: Due }[] = [];
-    for (const withdrawal of openOf(order, (await readLinesOf(tx, order)).declared)) {
+    for (const withdrawal of openOf(order, (await readOrderLinesOf(tx, order)).declared)) {
       const due = await this.dueOf(tx, order, withdrawal);
       if (due.forItems > 0 || due.isEverything) owed.push({ withdrawal, due });
     }

@@ -3,8 +3,8 @@ import { Answers, Database } from '@floodgate/platform';
 import { Controller } from '@nestjs/common';
 import { OrderEnding } from '../../../purchase/ending/order-ending.js';
 import { IdempotencyKeyStore, type KeyScope } from '../../../purchase/idempotency/idempotency-key.store.js';
-import { isLive } from '../../../purchase/order/lines.js';
-import { readLinesOf } from '../../../purchase/order/lines.store.js';
+import { isLive } from '../../../purchase/order/order-lines.js';
+import { readOrderLinesOf } from '../../../purchase/order/order-lines.store.js';
 import { noSuchOrder } from '../../../purchase/order/order.row.js';
 import { OrderStore } from '../../../purchase/order/order.store.js';
 import { publicState } from '../../../purchase/order/order.transitions.js';
@@ -37,7 +37,7 @@ export class CancelPaidController {
       if (!order || !sale) return noSuchOrder();
       const isCancelled = !isLive(order) && order.cause === 'cancelled-by-buyer';
       if (!isCancelled) {
-        const { lines } = await readLinesOf(tx, order);
+        const { lines } = await readOrderLinesOf(tx, order);
         if (sale.collectByMs !== null || !awaitsFirstDelivery(lines))
           return refuse('INVALID_TRANSITION', 'order-not-cancellable', {
             state: publicState(order.state, order.payBy),

@@ -18,8 +18,8 @@ import type { Transaction } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
 import { DropUnits } from '../../../purchase/ending/drop-units.js';
 import { readPayingPayments, type PayingPayment } from '../../../purchase/money/paying-payment.js';
-import { isLive } from '../../../purchase/order/lines.js';
-import { addMoves, readLinesOf } from '../../../purchase/order/lines.store.js';
+import { isLive } from '../../../purchase/order/order-lines.js';
+import { addMoves, readOrderLinesOf } from '../../../purchase/order/order-lines.store.js';
 import type { OrderRow } from '../../../purchase/order/order.row.js';
 import { publicState } from '../../../purchase/order/order.transitions.js';
 import { quantityOf } from '../../../purchase/order/refunded-units.js';
@@ -74,7 +74,7 @@ export class StartRefund {
     { units, reason }: { units?: UnitsChoice | undefined; reason: string },
   ): Promise<StartedRefund | Refusal> {
     const { order } = found;
-    const { lines } = await readLinesOf(tx, order);
+    const { lines } = await readOrderLinesOf(tx, order);
     const items = part.items ?? [];
     if (units === 'sell' && hasGoodsOut(lines.filter(({ itemId, owed }) => quantityOf(items, itemId) > owed)))
       return shipped('units-shipped');
@@ -108,7 +108,7 @@ export class StartRefund {
    * the rest. Returns these goods, and the id of the refund if money goes back.
    */
   async ofOwedGoods(tx: Transaction, order: OrderRow): Promise<{ refundId: string | null; items: ItemQuantity[] }> {
-    const { lines } = await readLinesOf(tx, order);
+    const { lines } = await readOrderLinesOf(tx, order);
     const items = owedGoods(lines);
     const isFeeUnused = Boolean(order.shipping) && !hasGoodsOut(lines);
     if (items.length === 0 && !isFeeUnused) return { refundId: null, items };
@@ -137,7 +137,7 @@ export class StartRefund {
   /** What the shares of a refund are calculated from. The lines also know the units that were refunded without money. */
   async basisOf(tx: Transaction, row: OrderRow, payment?: PayingPayment): Promise<RefundBasis> {
     const order = orderView(row, await readOffer(tx, row));
-    const { lines } = await readLinesOf(tx, row);
+    const { lines } = await readOrderLinesOf(tx, row);
     const items = lines.map(({ itemId, refunded = 0 }) => ({ itemId, quantity: refunded }));
     const { hasShipping } = await this.refunds.namedIn(tx, row);
     return { order, payment, earlier: { items, hasShipping } };
@@ -146,7 +146,7 @@ export class StartRefund {
   /** The units stay sold until the money is back. */
   private async startWhole(tx: Transaction, found: FoundOrder, units: UnitsChoice): Promise<StartedRefund | Refusal> {
     const { order } = found;
-    const { lines } = await readLinesOf(tx, order);
+    const { lines } = await readOrderLinesOf(tx, order);
     if (units === 'sell' && hasGoodsOut(lines)) return shipped('order-shipped');
     const payment = await paymentOf(tx, order);
     const rest = payment ? keptOf(payment) : 0;

@@ -1,6 +1,6 @@
 import type { Transaction } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
-import { isLive } from '../../../purchase/order/lines.js';
+import { isLive } from '../../../purchase/order/order-lines.js';
 import { OrderStore } from '../../../purchase/order/order.store.js';
 import { PurchaseService } from '../../../purchase/place-order/purchase.service.js';
 import { lockAllLanes } from '../../../stock/ledger/lane-stock.js';

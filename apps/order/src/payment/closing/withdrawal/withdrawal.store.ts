@@ -3,7 +3,7 @@ import { Database, type Transaction } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
 import { moneySql } from '../../../purchase/money/payment-money.js';
 import { liveSql } from '../../../purchase/money/payment-states.js';
-import { isRefundedByItemSql, linesSql } from '../../../purchase/order/lines.sql.js';
+import { isRefundedByItemSql, orderLinesSql } from '../../../purchase/order/order-lines.sql.js';
 import { orderColumns, type OrderRow } from '../../../purchase/order/order.row.js';
 
 /** States that a withdrawal has to change: unpaid orders are closed, paid ones refunded. */
@@ -31,7 +31,7 @@ const keptSql = `LEFT JOIN LATERAL (
   SELECT bool_or(l.out > 0 OR l.issued > 0 AND l.owed > 0) AND NOT EXISTS (SELECT FROM payment p
       WHERE p.sale_id = o.sale_id AND p.rid = o.rid AND p.pays AND p.state = 'REFUNDED' AND NOT ${isRefundedByItemSql}) AS keeps,
     bool_or(l.kind = 'goods' AND l.owed > 0) AS owes, bool_or(l.kind = 'goods' AND l.out > 0) AS shipped
-  FROM ${linesSql} AS l WHERE o.state IN ('PAID', 'FULFILLED')) AS k ON true`;
+  FROM ${orderLinesSql} AS l WHERE o.state IN ('PAID', 'FULFILLED')) AS k ON true`;
 /** Whether the buyer has paid for a delivery that will not happen, and has not got the fee back. */
 const owesFeeSql = `CASE WHEN o.shipping > 0 AND NOT k.shipped THEN EXISTS (SELECT FROM payment p JOIN ${moneySql}
   WHERE p.sale_id = o.sale_id AND p.rid = o.rid AND p.pays AND m.returned + m.waiting < m.taken

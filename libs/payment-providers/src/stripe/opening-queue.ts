@@ -16,7 +16,7 @@ const openEndpoint = 'POST /v1/checkout/sessions';
  * If more buyers start to pay than Stripe accepts calls, each buyer gets a turn, in order of arrival: a time at which
  * to try again. The time is stored with the payment, so it is also valid at other instances.
  */
-export class OpeningLine {
+export class OpeningQueue {
   private nextAtMs = 0;
   private readonly entries = new Batcher<PaymentOrder, SessionRecord>((payments) => this.enterAll(payments), {
     sizeMax: 128,

@@ -14,7 +14,7 @@ type UsedField =
   | 'perSecond'
   | 'unitsLeft';
 
-export type LineLook = Pick<AnswerOf<'getSaleLine'>, UsedField> &
+export type WaitingLineLook = Pick<AnswerOf<'getSaleLine'>, UsedField> &
   Pick<WaitingLineStatusView, 'waiting' | 'stillSince'> &
   Omit<WaitingLinesView, 'items'>;
 
@@ -34,7 +34,7 @@ export function paceText({ reservationsPerSecond, limitedBy, calling }: Omit<Wai
   return calling ? pace : `${pace}; stopped by an operator`;
 }
 
-export const rowsOf = (line: LineLook): (readonly [name: string, value: Cell])[] => [
+export const rowsOf = (line: WaitingLineLook): (readonly [name: string, value: Cell])[] => [
   ['sale', line.saleId],
   ['state', line.state],
   ['draw', line.drawAt],
@@ -50,7 +50,7 @@ export const rowsOf = (line: LineLook): (readonly [name: string, value: Cell])[]
 ];
 
 /** The state of a waiting line as one line of a log. */
-export const lineText = (line: LineLook): string =>
+export const waitingLineText = (line: WaitingLineLook): string =>
   [
     `${line.at} ${line.state}`,
     `called ${line.counter} of ${line.last}`,

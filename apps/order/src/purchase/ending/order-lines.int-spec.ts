@@ -7,8 +7,8 @@ import { pools } from '../../support/fake.pools.js';
 import type { Placed } from '../../support/order.harness.js';
 import { paymentWebhook } from '../../support/payment-webhook.js';
 import { merchantOf, named, VoucherHarness } from '../../support/voucher.harness.js';
-import { linesSql } from '../order/lines.sql.js';
-import { readLines } from '../order/lines.store.js';
+import { orderLinesSql } from '../order/order-lines.sql.js';
+import { readOrderLines } from '../order/order-lines.store.js';
 import { orderColumns, type OrderRow } from '../order/order.row.js';
 
 let vouchers: VoucherHarness;
@@ -21,8 +21,10 @@ afterAll(() => vouchers.stop());
 afterEach(() =>
   vouchers.at.database.transaction(async (tx) => {
     const orders = await tx.query<OrderRow>(`SELECT ${orderColumns} FROM orders o ORDER BY rid FOR UPDATE`);
-    const found = await readLines(tx, orders);
-    const inSql = await tx.query(`SELECT o.rid, l.* FROM orders o, LATERAL ${linesSql} AS l ORDER BY o.rid, l.item_id`);
+    const found = await readOrderLines(tx, orders);
+    const inSql = await tx.query(
+      `SELECT o.rid, l.* FROM orders o, LATERAL ${orderLinesSql} AS l ORDER BY o.rid, l.item_id`,
+    );
     const rowOf = ({ itemId: id, refunded = 0, issued = 0, redeemed: _, ...line }: OrderLineView) => ({
       item_id: id,
       refunded,

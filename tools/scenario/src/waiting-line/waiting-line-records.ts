@@ -2,13 +2,13 @@ import type { LinePlace, SaleLine } from '@floodgate/client';
 
 import type { Answer, Call } from '../buyers/http-client.js';
 import type { StagedSale, Stage } from '../stage.js';
-import type { SeenLine, SeenPlace } from '../verdict/evidence.js';
+import type { SeenWaitingLine, SeenPlace } from '../verdict/evidence.js';
 
 /** How long the gateway's answer may be cached (`max-age`). */
 const cachedMs = 1_000;
 
 /** Requests the state of the waiting line as buyers' pages do, and records the answers for the verdict. */
-export class LineRecords implements SeenLine {
+export class WaitingLineRecords implements SeenWaitingLine {
   readonly places = new Map<string, SeenPlace>();
   readonly looks: { atMs: number; line: SaleLine }[] = [];
   private cached: { untilMs: number; answer: Promise<Answer> } | null = null;

@@ -18,7 +18,7 @@ const texts = {
   toPay: 'Reserved for you. Please pay in time.',
 };
 
-// libs/client/src/line/line.spec.ts has the other states of a place, and test/integration/line the waiting times.
+// libs/client/src/waiting-line/waiting-line.spec.ts has the other states of a place, and test/integration/waiting-line the waiting times.
 describe("promise: a page shows the buyer's real place in the waiting line, and reserves at the buyer's turn", () => {
   let platform: Platform;
   let api: Api;

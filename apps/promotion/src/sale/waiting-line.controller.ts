@@ -6,7 +6,7 @@ import { SaleStore } from './sale.store.js';
 
 /** Finds accounts in a waiting line, which has only pseudonyms. They follow from the sale's secret, which stays in this service. */
 @Controller()
-export class LineController {
+export class WaitingLineController {
   constructor(
     private readonly sales: SaleStore,
     private readonly client: RequestClient,

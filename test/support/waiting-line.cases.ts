@@ -3,13 +3,13 @@ import { expectStatus, type Api } from './api.js';
 import type { CliOptions, CliRun } from './cli.js';
 import { eventually } from './eventually.js';
 
-export interface LineStage {
+export interface WaitingLineStage {
   readonly api: Api;
   readonly ended: (exit: number, args: string, options?: CliOptions) => Promise<CliRun>;
 }
 
 /** Test cases of the commands about waiting lines. */
-export function lineCases(stage: () => LineStage): Record<string, () => Promise<void>> {
+export function waitingLineCases(stage: () => WaitingLineStage): Record<string, () => Promise<void>> {
   let begun: Promise<string> | undefined;
   /** Returns a sale that opens later, with one buyer in its line. All cases share it. */
   const saleWithLine = (): Promise<string> => (begun ??= joinLine(stage().api));

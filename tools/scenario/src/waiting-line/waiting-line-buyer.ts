@@ -15,17 +15,17 @@ import type { Answer, Call } from '../buyers/http-client.js';
 import { toExchange } from '../buyers/press.js';
 import type { Press, Stay } from '../plan/attempt-rules.js';
 import type { StagedSale, Stage } from '../stage.js';
-import type { LineRecords } from './line-records.js';
+import type { WaitingLineRecords } from './waiting-line-records.js';
 
 /** Pause between two attempts of an impatient buyer. */
 const impatientMs = 3_000;
 /** Pause after a SOLD_OUT, until the buyer looks at the waiting line again. By then the page has a newer state of the line. */
 const againMs = 2_000;
 
-export interface LineScene {
+export interface WaitingLineScene {
   stage: Stage;
   sale: StagedSale;
-  line: LineRecords;
+  line: WaitingLineRecords;
   /** Called for each 202. */
   onAccepted: (attempt: Attempt, rid: string) => void;
 }
@@ -34,7 +34,7 @@ export interface LineScene {
  * Plays a buyer with the client that shops use: joins the waiting line, presses the button soon after the opening, and reserves when the
  * buyer's number is called. If no units are left, the buyer waits for units that return. Resolves when the buyer has a unit, or has left.
  */
-export async function waitInLine(scene: LineScene, what: Press, stay: Stay): Promise<void> {
+export async function waitInLine(scene: WaitingLineScene, what: Press, stay: Stay): Promise<void> {
   const { stage, sale } = scene;
   const client = clientOf(scene, what);
   const items = what.items.map(({ item, quantity }) => ({ itemId: sale.items[item]!.id, quantity }));
@@ -63,7 +63,7 @@ export async function waitInLine(scene: LineScene, what: Press, stay: Stay): Pro
 
 /** Sends attempts until the answer is definite, like a program that ignores the waiting line. */
 async function pressAgainAndAgain(
-  { stage, sale }: LineScene,
+  { stage, sale }: WaitingLineScene,
   client: Client,
   items: readonly ReservationItem[],
   signal: AbortSignal,
@@ -105,7 +105,7 @@ function nextTurn(watch: LineWatch, signal: AbortSignal): Promise<'called' | 'ov
  * The client of one device. It records the buyer's place in the line and the attempts. Idempotency keys are derived from the plan, so
  * they are the same in each run.
  */
-function clientOf(scene: LineScene, what: Press): Client {
+function clientOf(scene: WaitingLineScene, what: Press): Client {
   const { stage, line } = scene;
   const keys = new Map<string, string>();
   return buyerClient(stage, what.buyer, true, async (call) => {
@@ -118,7 +118,7 @@ function clientOf(scene: LineScene, what: Press): Client {
   });
 }
 
-async function attempt({ stage, sale, onAccepted }: LineScene, what: Press, call: Call): Promise<Answer> {
+async function attempt({ stage, sale, onAccepted }: WaitingLineScene, what: Press, call: Call): Promise<Answer> {
   const { tally } = stage;
   const record = stage.attemptOf(what, sale);
   tally.attempts++;

@@ -5,11 +5,11 @@ import { checkedId } from '../gateway/checked-input.js';
 import type { Gateway } from '../gateway/gateway.client.js';
 import { pairs, table } from '../output/table.js';
 import { watch } from '../output/watch.js';
-import { lineText, paceText, rowsOf, type LineLook } from './line-text.js';
+import { waitingLineText, paceText, rowsOf, type WaitingLineLook } from './waiting-line-text.js';
 
 const pace = integer('the pace', 0, 1_000_000);
 
-export const lineCommands: readonly Command[] = [
+export const waitingLineCommands: readonly Command[] = [
   command({
     name: 'line list',
     about: 'the waiting lines of all sales, and their pace',
@@ -43,7 +43,7 @@ export const lineCommands: readonly Command[] = [
         const line = await lookAt(gateway, name);
         return {
           value: line,
-          line: lineText(line),
+          line: waitingLineText(line),
           frame: (columns) => pairs(rowsOf(line)).map((row) => row.slice(0, Math.max(1, columns - 1))),
           over: line.state === 'over',
         };
@@ -94,7 +94,7 @@ const linesTable = (items: readonly WaitingLineStatusView[]): string[] =>
   );
 
 /** Reads the public state of a waiting line, and the details that only operators can see. */
-async function lookAt(gateway: Gateway, saleName: string): Promise<LineLook> {
+async function lookAt(gateway: Gateway, saleName: string): Promise<WaitingLineLook> {
   const [line, { items, ...shared }] = await Promise.all([
     gateway.call('getSaleLine', { path: { saleId: saleName } }),
     gateway.call('listLines'),

@@ -6,7 +6,7 @@ import { addStyles } from '../look/styles.js';
 import { useWords } from '../texts/words.js';
 import { useTabTitle } from './call-buyer.js';
 import { chime, isSoundOn, switchSound } from './chime.js';
-import { useLineCardTexts } from './line-card-texts.js';
+import { useWaitingLineCardTexts } from './waiting-line-card-texts.js';
 
 addStyles(css);
 
@@ -18,9 +18,9 @@ interface Props {
 }
 
 /** The buyer's place in the waiting line, and what happens when the buyer's number is called. */
-export function LineCard({ place, needsChoice, onRecall }: Props): JSX.Element {
+export function WaitingLineCard({ place, needsChoice, onRecall }: Props): JSX.Element {
   const { t, language } = useWords();
-  const own = useLineCardTexts();
+  const own = useWaitingLineCardTexts();
   const { state, number, ahead } = place;
   const isAhead = number !== null && ['drawn', 'waiting', 'paused', 'sold-out'].includes(state);
   const isWaiting = isAhead || state === 'joining' || state === 'draw';
@@ -58,7 +58,7 @@ export function LineCard({ place, needsChoice, onRecall }: Props): JSX.Element {
 }
 
 function Sound(): JSX.Element {
-  const t = useLineCardTexts();
+  const t = useWaitingLineCardTexts();
   const [isOn, setOn] = useState(isSoundOn);
   return (
     <label class="sound">

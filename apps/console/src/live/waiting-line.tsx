@@ -14,7 +14,7 @@ const rounded = (perSecond: number): string =>
   perSecond >= 10 ? formatCount(Math.round(perSecond)) : String(Math.round(perSecond * 10) / 10);
 
 /** The waiting line, and the switches that change it. */
-export function Line({ sale, isOperator }: { sale: LiveSale; isOperator: boolean }): JSX.Element | null {
+export function WaitingLinePanel({ sale, isOperator }: { sale: LiveSale; isOperator: boolean }): JSX.Element | null {
   const t = useLiveTexts();
   const { run, fault } = useAction();
   const { line } = sale;

@@ -1,6 +1,6 @@
 import { buyerTextsOf } from '@floodgate/pages';
 
-export const useLineCardTexts = buyerTextsOf('lineCard', {
+export const useWaitingLineCardTexts = buyerTextsOf('lineCard', {
   en: {
     yourPlace: 'Your place',
     /** For a buyer without a place who may have one from another device. */

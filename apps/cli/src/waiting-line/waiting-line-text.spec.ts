@@ -1,8 +1,8 @@
 import { describe, expect, it } from '@jest/globals';
-import { lineText, paceText, type LineLook } from './line-text.js';
+import { waitingLineText, paceText, type WaitingLineLook } from './waiting-line-text.js';
 
 const at = '2026-11-11T00:00:01.000Z';
-const line: LineLook = {
+const line: WaitingLineLook = {
   saleId: 's1',
   at,
   state: 'calling',
@@ -21,7 +21,7 @@ const line: LineLook = {
 };
 
 describe('the pace', () => {
-  it.each<[Partial<LineLook>, string]>([
+  it.each<[Partial<WaitingLineLook>, string]>([
     [{}, '42 reservations a second, limited by Postgres: reservations wait for it'],
     [{ limitedBy: 'operator', calling: false }, '42 reservations a second, set by hand; stopped by an operator'],
     [{ reservationsPerSecond: null, limitedBy: null }, 'there is no pace yet'],
@@ -31,8 +31,8 @@ describe('the pace', () => {
 });
 
 it('a line in a log says where it is, and since when it stands still', () => {
-  expect(lineText(line)).toBe(
+  expect(waitingLineText(line)).toBe(
     `${at} calling  called 100 of 1000  waiting 900  units left 5  42 reservations a second, limited by Postgres: reservations wait for it`,
   );
-  expect(lineText({ ...line, stillSince: at })).toContain(`  stands still since ${at}  `);
+  expect(waitingLineText({ ...line, stillSince: at })).toContain(`  stands still since ${at}  `);
 });

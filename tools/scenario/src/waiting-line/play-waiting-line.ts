@@ -1,19 +1,19 @@
 import { Purchases } from '../buyers/purchase.js';
 import type { Progress } from '../report/progress.js';
 import type { StagedSale, Stage } from '../stage.js';
-import { waitInLine } from './line-buyer.js';
-import { LineRecords } from './line-records.js';
+import { waitInLine } from './waiting-line-buyer.js';
+import { WaitingLineRecords } from './waiting-line-records.js';
 
 /**
  * Plays buyers who join the waiting line of a sale, before its opening and after it. Resolves with what they have learned about the
  * line when all have bought something, or have left.
  */
-export async function playLine(
+export async function playWaitingLine(
   { stage, sale }: { stage: Stage; sale: StagedSale },
   progress: Progress,
-): Promise<LineRecords> {
+): Promise<WaitingLineRecords> {
   const { plan, pauses, tally } = stage;
-  const line = new LineRecords(stage, sale);
+  const line = new WaitingLineRecords(stage, sale);
   const purchases = new Purchases(stage, sale);
   const scene = { stage, sale, line, onAccepted: purchases.begin };
   progress.phase = 'buyers join the waiting line';

@@ -36,7 +36,7 @@ const spreadMs = (buyer: number): number => ((buyer * 0.618_033_988_75) % 1) * 1
  * Buyers who join the waiting line of a sale, and reserve when their number is called. The first ones are impatient: they try every
  * second from the opening on. Other buyers join after the opening. All use the gateways in turn, and every answer is recorded.
  */
-export class LineCrowd {
+export class WaitingLineCrowd {
   readonly presses: Press[] = [];
   /** The numbers of buyers who joined after the opening; null: the buyer could reserve at once. */
   readonly newcomers: (number | null)[] = [];

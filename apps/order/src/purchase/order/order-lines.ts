@@ -23,11 +23,11 @@ export type LinedOrder = Pick<OrderRow, 'items' | 'state' | 'paidAt' | 'missing'
 export const isLive = ({ state }: Pick<OrderRow, 'state'>): boolean => state === 'PAID' || state === 'FULFILLED';
 
 /**
- * What became of each item of an order. `linesSql` is the same rule in SQL.
+ * What became of each item of an order. `orderLinesSql` is the same rule in SQL.
  * @param vouchers the ids of the voucher items
  * @param unusedCodes the number of codes that the buyer has and can still redeem, by item
  */
-export function linesOf(
+export function orderLinesOf(
   order: LinedOrder,
   vouchers: ReadonlySet<string>,
   unusedCodes: Readonly<Record<string, number>> = {},

@@ -12,9 +12,9 @@ export const unusedCodesSql = `(SELECT p.item_id FROM code c JOIN code_pool p US
 
 /**
  * The same rule as `linesOf`, as a subquery with a row for each item: `item_id`, `kind`, `ordered`, `out`, `dropped`,
- * `owed`, `refunded`, `issued`. Use it as `CROSS JOIN LATERAL ${linesSql} AS l`.
+ * `owed`, `refunded`, `issued`. Use it as `CROSS JOIN LATERAL ${orderLinesSql} AS l`.
  */
-export const linesSql = `(
+export const orderLinesSql = `(
   SELECT n."itemId" AS item_id, coalesce(i.kind, 'goods') AS kind, n.quantity AS ordered, m.out, d.dropped,
     CASE WHEN ${isLiveSql} THEN n.quantity - m.out - d.dropped ELSE 0 END AS owed, m.refunded,
     CASE WHEN i.kind = 'voucher' THEN m.out + (SELECT count(*)::int FROM ${unusedCodesSql} AS u WHERE u.item_id = n."itemId") ELSE 0 END AS issued
@@ -30,10 +30,11 @@ export const linesSql = `(
       ELSE units_of(o.missing, n."itemId") END) AS dropped) AS d)`;
 
 /** Whether the order has a line `l` that meets the condition. */
-export const hasLineSql = (condition: string): string => `EXISTS (SELECT FROM ${linesSql} AS l WHERE ${condition})`;
+export const hasOrderLineSql = (condition: string): string =>
+  `EXISTS (SELECT FROM ${orderLinesSql} AS l WHERE ${condition})`;
 
 /** Whether the buyer still waits for goods, or has a voucher that is not used. */
-const owesSql = `(${isLiveSql} AND ${hasLineSql('l.owed > 0')})`;
+const owesSql = `(${isLiveSql} AND ${hasOrderLineSql('l.owed > 0')})`;
 
 /**
  * Whether all money of the payment `p` goes back in parts, because staff have refunded by item everything that cost

@@ -14,7 +14,7 @@ import { Facts } from '../parts/facts.js';
 import { useSettingsTexts } from './settings.texts.js';
 
 /** The waiting lines of all sales, and the pace that they share. */
-export function Lines(): JSX.Element {
+export function WaitingLineSettings(): JSX.Element {
   const t = useSettingsTexts();
   const { value, fault, reload } = useAnswer('listLines', {}, { everyMs: 2_000 });
   return (

@@ -1,8 +1,8 @@
 import type { ItemQuantity, OrderLineView } from '@floodgate/contracts';
 import { texts, type Database, type Transaction } from '@floodgate/platform';
 import type { Declared } from './buyer-withdrawal.js';
-import { linesOf, standingOuts, type LinedOrder, type Move } from './lines.js';
-import { buyerWithdrawalsSql, isRefundedByItemSql, movesSql, unusedCodesSql } from './lines.sql.js';
+import { orderLinesOf, standingOuts, type LinedOrder, type Move } from './order-lines.js';
+import { buyerWithdrawalsSql, isRefundedByItemSql, movesSql, unusedCodesSql } from './order-lines.sql.js';
 import type { OrderRow } from './order.row.js';
 
 /*
@@ -33,7 +33,7 @@ interface Row {
 }
 
 /** The lines of each of these orders, by id. One statement. */
-export async function readLines(
+export async function readOrderLines(
   from: Transaction | Database,
   orders: readonly (LinedOrder & Pick<OrderRow, 'saleId' | 'rid'>)[],
 ): Promise<Map<string, OrderLines>> {
@@ -60,14 +60,14 @@ export async function readLines(
   return new Map(
     orders.map((order) => {
       const { vouchers, unusedCodes, moves, declared } = found.get(order.rid)!;
-      const lines = linesOf(order, new Set(vouchers), unusedCodes ?? {}, moves ?? []);
+      const lines = orderLinesOf(order, new Set(vouchers), unusedCodes ?? {}, moves ?? []);
       return [order.rid, { lines, moves: moves ?? [], declared: declared ?? [] }];
     }),
   );
 }
 
-export const readLinesOf = async (from: Transaction | Database, order: OrderRow): Promise<OrderLines> =>
-  (await readLines(from, [order])).get(order.rid)!;
+export const readOrderLinesOf = async (from: Transaction | Database, order: OrderRow): Promise<OrderLines> =>
+  (await readOrderLines(from, [order])).get(order.rid)!;
 
 /** Adds moves to locked orders of one sale. The caller announces the orders, so that fulfilment gets their new lines. */
 export async function addMoves(tx: Transaction, saleId: string, moves: readonly NewMove[]): Promise<void> {

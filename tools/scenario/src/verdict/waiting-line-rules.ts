@@ -1,11 +1,11 @@
 import type { SaleLine } from '@floodgate/client';
 import { drawKey, drawnNumber, joinedDigest, seedHash } from '@floodgate/contracts';
-import { fault, type Evidence, type Fault, type Rule, type SeenLine, type SeenPlace } from './evidence.js';
+import { fault, type Evidence, type Fault, type Rule, type SeenWaitingLine, type SeenPlace } from './evidence.js';
 
 type Draw = NonNullable<SaleLine['draw']>;
 
 /** The guarantees of the waiting line, checked with the answers that buyers got. */
-export const lineRules: readonly Rule[] = [
+export const waitingLineRules: readonly Rule[] = [
   eachAccountHasOneNumber,
   drawIsThePromisedOne,
   drawnNumbersFollowFromTheKey,
@@ -13,14 +13,14 @@ export const lineRules: readonly Rule[] = [
 ];
 
 /** The draw as it was published; null before that. */
-export const drawIn = ({ looks }: SeenLine): Draw | null => looks.at(-1)?.line.draw ?? null;
+export const drawIn = ({ looks }: SeenWaitingLine): Draw | null => looks.at(-1)?.line.draw ?? null;
 
 /** Whether the account took part in the draw. If the first answer was lost, a later one contained the account's number. */
 export const isDrawn = ({ inDraw, numbers }: SeenPlace, draw: Draw): boolean =>
   inDraw || [...numbers].some((number) => number <= draw.joined);
 
 /** The account's number: from the public key if it took part in the draw, otherwise the last one that an answer contained. */
-export function numberOf(line: SeenLine, place: SeenPlace): number | null {
+export function numberOf(line: SeenWaitingLine, place: SeenPlace): number | null {
   const draw = drawIn(line);
   const last = Math.max(0, ...place.numbers);
   if (!draw || !isDrawn(place, draw) || last > draw.joined) return last || null;
@@ -90,7 +90,7 @@ function* laterNumbersWait({ line, attempts }: Evidence): Iterable<Fault> {
 }
 
 /** Lower numbers have expired. */
-const validFromOf = (line: SeenLine | undefined): number => line?.looks.at(-1)?.line.validFrom ?? 1;
+const validFromOf = (line: SeenWaitingLine | undefined): number => line?.looks.at(-1)?.line.validFrom ?? 1;
 
 /** All numbers that each account got in answers: when it joined, and when an attempt was too early. */
 function reportedNumbers({ line, attempts }: Evidence): Map<string, Set<number>> {
@@ -104,5 +104,5 @@ function reportedNumbers({ line, attempts }: Evidence): Map<string, Set<number>>
  * How far a served number may be ahead of the counter: one that is reached within a second is on time. This is half of what the counter
  * has moved in three looks, because its speed changes, and gateways hear of it a moment later.
  */
-const reachOf = ({ looks }: SeenLine): number =>
+const reachOf = ({ looks }: SeenWaitingLine): number =>
   Math.max(0, ...looks.map(({ line }, at) => (line.counter - (looks[at - 3]?.line.counter ?? 0)) / 2));

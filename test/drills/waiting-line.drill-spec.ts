@@ -3,7 +3,7 @@ import { AppProcess, freePort, TcpProxy } from '@floodgate/platform/testing';
 import { randomUUID } from 'node:crypto';
 import { Api, expectStatus } from '../support/api.js';
 import { eventually } from '../support/eventually.js';
-import { LineCrowd, overtaken, type Press } from '../support/line-crowd.js';
+import { WaitingLineCrowd, overtaken, type Press } from '../support/waiting-line-crowd.js';
 import { startPlatform, type Platform } from '../support/platform.js';
 
 /**
@@ -32,7 +32,7 @@ describe('promise: whatever fails during a rush, buyers are served in the order 
   let second: AppProcess;
   let api: Api;
   let secondApi: Api;
-  let crowd: LineCrowd;
+  let crowd: WaitingLineCrowd;
 
   beforeAll(async () => {
     platform = await startPlatform({
@@ -119,7 +119,7 @@ describe('promise: whatever fails during a rush, buyers are served in the order 
     const opensAtMs = Date.now() + opensInMs;
     const sale = await api.armedSale([{ quota: buyers }], { opensAt: new Date(opensAtMs).toISOString() });
     const gateways = [api];
-    crowd = new LineCrowd(gateways, { id: sale.id, itemId: sale.items[0]!.id }, { buyers, impatient });
+    crowd = new WaitingLineCrowd(gateways, { id: sale.id, itemId: sale.items[0]!.id }, { buyers, impatient });
     const rate = () => crowd.perSecond(Date.now() - measuredMs, Date.now());
     await crowd.join();
     await crowd.start();

@@ -1,7 +1,7 @@
 import { describe, expect, it } from '@jest/globals';
 import type { SaleLine } from '@floodgate/client';
 import { moveCounter, newCounter, type Counter } from '../../../apps/seckill/src/waiting-line/counter.js';
-import { placeOf } from '../../../libs/client/src/line/place.js';
+import { placeOf } from '../../../libs/client/src/waiting-line/place.js';
 
 /** A sale that opens to a crowd. Times are seconds from the opening. */
 interface Crowd {

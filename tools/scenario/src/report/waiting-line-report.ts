@@ -1,13 +1,13 @@
 import type { Stage, StagedSale } from '../stage.js';
-import type { SeenLine, SeenPlace } from '../verdict/evidence.js';
-import { drawIn, isDrawn, numberOf } from '../verdict/line-rules.js';
+import type { SeenWaitingLine, SeenPlace } from '../verdict/evidence.js';
+import { drawIn, isDrawn, numberOf } from '../verdict/waiting-line-rules.js';
 import { number } from './counts.js';
 
 /** Interval between the figures in `calledUpTo`. */
 const everySeconds = 10;
 
 /** How the waiting line moved. */
-export interface LineReport {
+export interface WaitingLineReport {
   /** Accounts in the draw, and those that came later. */
   joined: { drawn: number; later: number };
   /** Accounts whose number was called, and those of them that got a unit. */
@@ -19,7 +19,11 @@ export interface LineReport {
   calledUpTo: number[];
 }
 
-export function lineReport(line: SeenLine, { attempts }: Stage, { opensAtMs }: StagedSale): LineReport {
+export function waitingLineReport(
+  line: SeenWaitingLine,
+  { attempts }: Stage,
+  { opensAtMs }: StagedSale,
+): WaitingLineReport {
   const draw = drawIn(line);
   const places = [...line.places.values()];
   const drawn = draw ? places.filter((place) => isDrawn(place, draw)).length : 0;
@@ -48,7 +52,13 @@ export function lineReport(line: SeenLine, { attempts }: Stage, { opensAtMs }: S
 }
 
 /** The report as rows of text. */
-export function lineRows({ joined, called, served, longestWaitSeconds, calledUpTo }: LineReport): [string, string][] {
+export function waitingLineRows({
+  joined,
+  called,
+  served,
+  longestWaitSeconds,
+  calledUpTo,
+}: WaitingLineReport): [string, string][] {
   return [
     [
       'line',
