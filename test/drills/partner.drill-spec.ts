@@ -2,7 +2,7 @@ import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import { CallbackReceiver } from '@floodgate/platform/testing';
 import pg from 'pg';
 import type { PartnerClient } from '../../tools/scenario/src/partner/partner-client.js';
-import { FakePartner, troubled, type Entry } from '../../tools/scenario/src/partner/fake-partner.js';
+import { FakePartner, troubled, type PartnerRecord } from '../../tools/scenario/src/partner/fake-partner.js';
 import { VoucherShop } from '../../tools/scenario/src/partner/voucher-shop.js';
 import { Api } from '../support/api.js';
 import { eventually } from '../support/eventually.js';
@@ -37,7 +37,7 @@ describe("promise: each voucher is sold once, no paid voucher is missing, and th
   const pidOf = (name: string): number =>
     name === 'redis' ? platform.run.redis.pid : platform.run.services.find((service) => service.name === name)!.pid;
 
-  async function killInTurn(statement: ReadonlyMap<string, Entry>): Promise<void> {
+  async function killInTurn(statement: ReadonlyMap<string, PartnerRecord>): Promise<void> {
     for (const [nth, name] of victims.entries()) {
       const soldMin = ((nth + 1) * orders) / (victims.length + 2);
       await eventually(() => expect(statement.size).toBeGreaterThan(soldMin), patiently);
@@ -48,8 +48,8 @@ describe("promise: each voucher is sold once, no paid voucher is missing, and th
   }
 
   /** What the platform says of each order, in the form of the partner's book. */
-  async function ourRecords(ids: readonly string[]): Promise<Map<string, Pick<Entry, 'codes' | 'refunded'>>> {
-    const statement = new Map<string, Pick<Entry, 'codes' | 'refunded'>>();
+  async function ourRecords(ids: readonly string[]): Promise<Map<string, Pick<PartnerRecord, 'codes' | 'refunded'>>> {
+    const statement = new Map<string, Pick<PartnerRecord, 'codes' | 'refunded'>>();
     for (let at = 0; at < ids.length; at += 100)
       for (const { id, vouchers } of (await client.call('POST', 'query', { ids: ids.slice(at, at + 100) })).body.items)
         statement.set(id, {
@@ -111,7 +111,7 @@ describe("promise: each voucher is sold once, no paid voucher is missing, and th
     await eventually(async () => expect(await kept()).toEqual(Object.fromEntries(valid)), { timeoutMs: 120_000 });
     const ours = await ourRecords([...partner.book.keys()]);
     // A cancelled order may have got its codes just before, which are then refunded.
-    const differs = ({ id, codes: got, refunded, failure }: Entry): boolean => {
+    const differs = ({ id, codes: got, refunded, failure }: PartnerRecord): boolean => {
       const our = ours.get(id)!;
       return (
         JSON.stringify(our) !==

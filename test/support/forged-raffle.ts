@@ -9,14 +9,14 @@ import {
   raffleTicket,
   roundOfRaffle,
   shownRound,
-  type ListedEntry,
+  type ListedRaffleEntry,
 } from '@floodgate/contracts';
 import type { Export, Row } from '../../apps/order/src/support/sale-export.harness.js';
 import { signedRound, testChain } from '../../apps/seckill/src/support/beacon.server.js';
 
 export const chain = { hash: testChain.hash, genesis_time: testChain.genesis_time, period: testChain.period };
 
-export const listOf = (entries: Row[]): ListedEntry[] =>
+export const listOf = (entries: Row[]): ListedRaffleEntry[] =>
   entries.map((entry) => ({ pseudonym: entry['account'], itemId: entry['itemId'] }));
 export const treeOf = (entries: Row[]): MerkleTree =>
   new MerkleTree(listOf(entries).map((entry) => merkleLeaf(raffleLine(entry))));

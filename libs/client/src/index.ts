@@ -1,6 +1,6 @@
 export { createClient, type Client, type ClientOptions, type RequestOptions } from './client.js';
 export type { ServerClock } from './clock.js';
-export { entryToken, prepareEntry } from './entry/entry.js';
+export { entryToken, prepareEntry } from './entry/entry-token.js';
 export { lookAgainMsOf } from './entry/newcomers.js';
 export { lineWatch, type LineWatch } from './waiting-line/waiting-line-watch.js';
 export { nextLineLookMs } from './waiting-line/pace.js';

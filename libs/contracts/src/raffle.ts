@@ -8,7 +8,7 @@ export const raffleEntriesMax = 1_000_000;
 export const rafflePageSize = 10_000;
 
 /** An entry as the published list has it. */
-export interface ListedEntry {
+export interface ListedRaffleEntry {
   pseudonym: string;
   itemId: string;
 }
@@ -18,13 +18,13 @@ export const raffleEntryKey = ({ personRule }: CountingSale, accountId: string):
   personRule === 'mailbox' ? personKey(accountId) : letterCaseKey(accountId).replace(/^([^+@]+)\+[^@]*@/, '$1@');
 
 /** The line of an entry in the list. */
-export const raffleLine = ({ pseudonym, itemId }: ListedEntry): string => `${pseudonym} ${itemId}\n`;
+export const raffleLine = ({ pseudonym, itemId }: ListedRaffleEntry): string => `${pseudonym} ${itemId}\n`;
 
 /**
  * SHA-256 of the list, hex. It is part of the draw's key, so no entry and no choice can change after the closing.
  * @param sorted all entries, sorted by pseudonym
  */
-export function raffleDigest(sorted: Iterable<ListedEntry>): string {
+export function raffleDigest(sorted: Iterable<ListedRaffleEntry>): string {
   const digest = createHash('sha256');
   for (const entry of sorted) digest.update(raffleLine(entry));
   return digest.digest('hex');

@@ -106,7 +106,7 @@ export const deliveryMutants: readonly Mutant[] = [
     find: 'Math.max(0, owed - withdrawn)',
     replace: 'Math.max(owed, withdrawn)',
     test: {
-      path: 'apps/order/src/payment/closing/buyer-withdrawal/settle-withdrawal.int-spec.ts',
+      path: 'apps/order/src/payment/closing/buyer-withdrawal/settle-buyer-withdrawal.int-spec.ts',
       name: 'is redeemed only on purpose',
     },
   },

@@ -21,7 +21,7 @@ export const fairRaffleMutants: readonly Mutant[] = [
   {
     name: 'raffle-entry-without-puzzle',
     guard: 'an entry needs the solved challenge',
-    file: 'apps/gateway/src/raffle/entry-checks.ts',
+    file: 'apps/gateway/src/raffle/raffle-entry-checks.ts',
     find: "if (state === 'valid') return null;",
     replace: 'return null;',
     test: { path: 'apps/gateway/src/raffle/raffle.spec.ts', name: 'needs a valid entry token' },
@@ -29,7 +29,7 @@ export const fairRaffleMutants: readonly Mutant[] = [
   {
     name: 'raffle-entry-of-stranger',
     guard: 'only the audience enters a raffle',
-    file: 'apps/gateway/src/raffle/entry-checks.ts',
+    file: 'apps/gateway/src/raffle/raffle-entry-checks.ts',
     find: "eligible !== 'clear'",
     replace: "eligible === 'buyer-blocked'",
     test: { path: 'apps/gateway/src/raffle/raffle.spec.ts', name: 'is only for the audience' },
@@ -96,7 +96,7 @@ export const fairRaffleMutants: readonly Mutant[] = [
   {
     name: 'raffle-closed-list-changes',
     guard: 'an entry of the closed list is never deleted',
-    file: 'apps/order/src/purchase/raffle/entries.sql.ts',
+    file: 'apps/order/src/purchase/raffle/raffle-entries.sql.ts',
     find: 'if (!raffle?.isClosed) {',
     replace: 'if (true) {',
     test: { path: 'apps/order/src/purchase/raffle/raffle.int-spec.ts', name: 'is deleted before the closing' },
@@ -104,7 +104,7 @@ export const fairRaffleMutants: readonly Mutant[] = [
   {
     name: 'raffle-block-is-final',
     guard: 'an entry counts again when its block is lifted',
-    file: 'apps/order/src/purchase/raffle/entries.sql.ts',
+    file: 'apps/order/src/purchase/raffle/raffle-entries.sql.ts',
     find: 'CASE WHEN $4 THEN',
     replace: 'CASE WHEN $4 OR true THEN',
     test: { path: 'apps/order/src/purchase/raffle/standing.int-spec.ts', name: 'counts again when its block' },
@@ -112,7 +112,7 @@ export const fairRaffleMutants: readonly Mutant[] = [
   {
     name: 'raffle-old-block-returns',
     guard: 'an older message does not block an entry again',
-    file: 'apps/order/src/purchase/raffle/entries.sql.ts',
+    file: 'apps/order/src/purchase/raffle/raffle-entries.sql.ts',
     find: ' AND coalesce(block_version, 0) < $3',
     replace: '',
     test: { path: 'apps/order/src/purchase/raffle/standing.int-spec.ts', name: 'counts again when its block' },

@@ -145,7 +145,7 @@ export const personalDataMutants: readonly Mutant[] = [
   {
     name: 'erasure-takes-entry-of-stranger',
     guard: 'an erasure leaves the entry of a stranger whose id had the same key in an earlier release',
-    file: 'apps/order/src/purchase/raffle/entries.sql.ts',
+    file: 'apps/order/src/purchase/raffle/raffle-entries.sql.ts',
     find: "WHERE ${isPerson('e.account_id')}",
     replace: '',
     test: { path: 'apps/order/src/purchase/raffle/raffle.int-spec.ts', name: 'of a raffle of an earlier release' },

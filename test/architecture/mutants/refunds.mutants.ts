@@ -139,7 +139,7 @@ export const refundsMutants: readonly Mutant[] = [
     find: 'answeredAtMs === null',
     replace: 'answeredAtMs !== 0',
     test: {
-      path: 'apps/order/src/payment/closing/buyer-withdrawal/settle-withdrawal.int-spec.ts',
+      path: 'apps/order/src/payment/closing/buyer-withdrawal/settle-buyer-withdrawal.int-spec.ts',
       name: 'settles the oldest open withdrawal',
     },
   },
@@ -154,51 +154,51 @@ export const refundsMutants: readonly Mutant[] = [
   {
     name: 'withdrawal-settled-twice',
     guard: 'a repeated request gets the first response, and refunds nothing',
-    file: 'apps/order/src/payment/closing/buyer-withdrawal/settle-withdrawal.controller.ts',
+    file: 'apps/order/src/payment/closing/buyer-withdrawal/settle-buyer-withdrawal.controller.ts',
     find: "if (state === 'refunded')",
     replace: "if (state === 'refunded' && number < 0)",
     test: {
-      path: 'apps/order/src/payment/closing/buyer-withdrawal/settle-withdrawal.int-spec.ts',
+      path: 'apps/order/src/payment/closing/buyer-withdrawal/settle-buyer-withdrawal.int-spec.ts',
       name: 'refunds its own items once',
     },
   },
   {
     name: 'settlement-keeps-fee',
     guard: 'the fee goes back when no unit stays with the buyer',
-    file: 'apps/order/src/payment/closing/buyer-withdrawal/withdrawal-settlement.ts',
+    file: 'apps/order/src/payment/closing/buyer-withdrawal/buyer-withdrawal-refunds.ts',
     find: 'isEverything ? rest : Math.min(forItems, rest)',
     replace: 'Math.min(forItems, rest)',
     test: {
-      path: 'apps/order/src/payment/closing/buyer-withdrawal/settle-withdrawal.int-spec.ts',
+      path: 'apps/order/src/payment/closing/buyer-withdrawal/settle-buyer-withdrawal.int-spec.ts',
       name: 'refunds its own items once',
     },
   },
   {
     name: 'fee-leaves-to-do',
     guard: 'a withdrawal from everything stays open until the fee is back',
-    file: 'apps/order/src/payment/closing/buyer-withdrawal/withdrawal-settlement.ts',
+    file: 'apps/order/src/payment/closing/buyer-withdrawal/buyer-withdrawal-refunds.ts',
     find: '(await moneyLeftOf(tx, order)) > 0',
     replace: '(await moneyLeftOf(tx, order)) < 0',
     test: {
-      path: 'apps/order/src/payment/closing/buyer-withdrawal/settle-withdrawal.int-spec.ts',
+      path: 'apps/order/src/payment/closing/buyer-withdrawal/settle-buyer-withdrawal.int-spec.ts',
       name: 'leaves the withdrawal open for the fee',
     },
   },
   {
     name: 'amount-refunded-twice',
     guard: 'a settlement deducts the amounts that went back before',
-    file: 'apps/order/src/payment/closing/buyer-withdrawal/withdrawal-settlement.ts',
+    file: 'apps/order/src/payment/closing/buyer-withdrawal/buyer-withdrawal-refunds.ts',
     find: 'share - withdrawal.credit',
     replace: 'share',
     test: {
-      path: 'apps/order/src/payment/closing/buyer-withdrawal/settle-withdrawal.int-spec.ts',
+      path: 'apps/order/src/payment/closing/buyer-withdrawal/settle-buyer-withdrawal.int-spec.ts',
       name: 'counts as an amount',
     },
   },
   {
     name: 'walk-fee-is-forgotten',
     guard: 'a withdrawal from everything stays open until the fee is back',
-    file: 'apps/order/src/payment/closing/buyer-withdrawal/withdrawal-settlement.ts',
+    file: 'apps/order/src/payment/closing/buyer-withdrawal/buyer-withdrawal-refunds.ts',
     find: '(await moneyLeftOf(tx, order)) > 0;',
     replace: '(await moneyLeftOf(tx, order)) < 0;',
     test: { path: 'test/e2e/walk/walk.e2e-spec.ts', name: 'the platform agrees with the records of scripted walks' },
@@ -244,7 +244,7 @@ export const refundsMutants: readonly Mutant[] = [
   {
     name: 'withdrawal-refunds-shipped-order',
     guard: 'a withdrawal looks again which orders are shipped, after it has locked them',
-    file: 'apps/order/src/payment/closing/withdrawal/withdraw-orders.ts',
+    file: 'apps/order/src/payment/closing/sale-withdrawal/withdraw-orders.ts',
     find: 'rids.filter((rid) => !keeping.has(rid))',
     replace: 'rids',
     test: {
@@ -255,7 +255,7 @@ export const refundsMutants: readonly Mutant[] = [
   {
     name: 'withdrawal-refunds-vouchers',
     guard: 'a withdrawal refunds no voucher that was handed over',
-    file: 'apps/order/src/payment/closing/withdrawal/withdrawal.store.ts',
+    file: 'apps/order/src/payment/closing/sale-withdrawal/sale-withdrawal.store.ts',
     find: ' AND NOT ${isKeptSql} ORDER BY',
     replace: ' ORDER BY',
     test: {
@@ -266,7 +266,7 @@ export const refundsMutants: readonly Mutant[] = [
   {
     name: 'withdrawal-forgets-goods',
     guard: 'a withdrawal refunds the goods beside a voucher',
-    file: 'apps/order/src/payment/closing/withdrawal/withdrawal.store.ts',
+    file: 'apps/order/src/payment/closing/sale-withdrawal/sale-withdrawal.store.ts',
     find: 'k.keeps AND NOT k.owes',
     replace: 'k.keeps',
     test: {
@@ -384,7 +384,7 @@ export const refundsMutants: readonly Mutant[] = [
   {
     name: 'withdrawal-declared-twice',
     guard: 'a repeated request declares no second withdrawal',
-    file: 'apps/order/src/purchase/buyer-withdrawal/declare-withdrawal.controller.ts',
+    file: 'apps/order/src/purchase/buyer-withdrawal/declare-buyer-withdrawal.controller.ts',
     find: 'await this.keys.bind(tx, scope,',
     replace: 'await this.keys.bind(tx, { ...scope, key: `${number}` },',
     test: { path: 'test/integration/fulfilment/buyer-withdrawal.int-spec.ts', name: 'is declared once, moves nothing' },
@@ -392,7 +392,7 @@ export const refundsMutants: readonly Mutant[] = [
   {
     name: 'withdrawal-of-more-units',
     guard: 'a buyer withdraws only from units of the order',
-    file: 'apps/order/src/purchase/buyer-withdrawal/declare-withdrawal.controller.ts',
+    file: 'apps/order/src/purchase/buyer-withdrawal/declare-buyer-withdrawal.controller.ts',
     find: 'if (quantity > remaining)',
     replace: 'if (quantity > remaining + 1)',
     test: {
@@ -407,7 +407,7 @@ export const refundsMutants: readonly Mutant[] = [
     find: "['PAID', 'FULFILLED'], cause",
     replace: "['PAID'], cause",
     test: {
-      path: 'apps/order/src/payment/closing/withdrawal/withdraw-sale.int-spec.ts',
+      path: 'apps/order/src/payment/closing/sale-withdrawal/withdraw-sale.int-spec.ts',
       name: 'closes unpaid orders, also with an open payment, refunds paid ones, and refuses later ones',
     },
   },

@@ -244,11 +244,11 @@ export const rightsMutants: readonly Mutant[] = [
   {
     name: 'settlement-without-limit',
     guard: "a settlement counts for the support's limit",
-    file: 'apps/order/src/payment/closing/buyer-withdrawal/settle-withdrawal.controller.ts',
+    file: 'apps/order/src/payment/closing/buyer-withdrawal/settle-buyer-withdrawal.controller.ts',
     find: 'if (tooMany) return tooMany;',
     replace: 'if (tooMany && number < 0) return tooMany;',
     test: {
-      path: 'apps/order/src/payment/closing/buyer-withdrawal/settle-withdrawal.int-spec.ts',
+      path: 'apps/order/src/payment/closing/buyer-withdrawal/settle-buyer-withdrawal.int-spec.ts',
       name: 'is refused for strangers',
     },
   },

@@ -6,7 +6,7 @@ import { cancelPreOrder, returnAll } from './acts/partner.acts.js';
 import { takeEntryBack } from './acts/raffle.acts.js';
 import { finishRefusedRefunds } from './acts/refusal.acts.js';
 import { passesUnitsOn, uploadAgain, vouchers } from './acts/sale.acts.js';
-import { settle } from './acts/withdrawal.acts.js';
+import { settle } from './acts/buyer-withdrawal.acts.js';
 import { isOver, takesOwnMoney } from './records.js';
 import type { Product, Session } from './records.js';
 import { Caller, type Stage } from './caller.js';
@@ -29,7 +29,7 @@ import { compareTax } from './tax.js';
 import { compareToDo } from './to-do.js';
 import { compareProductLimit, compareUnits, compareWriteOffs } from './units.js';
 import { awaited, demand, Fault } from './waiting.js';
-import { hasOpenWithdrawal } from './withdrawals.js';
+import { hasOpenWithdrawal } from './buyer-withdrawals.js';
 import type { World } from './world.js';
 
 type Phase = (scene: Scene, timeline: string[]) => Promise<void>;

@@ -1,5 +1,5 @@
 import { hash } from 'node:crypto';
-import { isOver, type Entry } from './records.js';
+import { isOver, type ExpectedRaffleEntry } from './records.js';
 
 import { freeOf } from './fate.js';
 import { asBuyer, receiveOrder, type Scene } from './purchase.js';
@@ -8,7 +8,7 @@ import type { World } from './world.js';
 
 // The rules of a raffle, written a second time, and the steps that its acts and the end of a walk share.
 
-export const waitingEntries = ({ records }: World): Entry[] =>
+export const waitingEntries = ({ records }: World): ExpectedRaffleEntry[] =>
   records.entries.filter(({ state }) => state === 'waiting');
 /** A raffle is the only session of its walk. */
 export const raffleId = ({ records }: World): string[] => [records.sessions[0]!.id];
@@ -24,17 +24,17 @@ export function numberEntries({ records }: World, { digest, seed }: { digest: st
     hash('sha256', lines.toSorted().join('')),
   );
   const key = hash('sha256', `${seed}\n${digest}\n`);
-  const ticketOf = ({ pseudonym }: Entry): string => hash('sha256', `${key}\n${pseudonym}`);
+  const ticketOf = ({ pseudonym }: ExpectedRaffleEntry): string => hash('sha256', `${key}\n${pseudonym}`);
   const tickets = listed.map(ticketOf).toSorted();
   for (const entry of listed) entry.number = tickets.indexOf(ticketOf(entry)) + 1;
 }
 
 export const canWin = (state: string): boolean => state === 'ENTERED' || state === 'WAITING';
-export const readEntry = (scene: Scene, { buyer }: Entry) =>
+export const readEntry = (scene: Scene, { buyer }: ExpectedRaffleEntry) =>
   scene.caller.send(asBuyer(buyer), 'getRaffleEntry', { at: raffleId(scene) });
 
 /** The buyer looks at the entry, and the records get its order if it has won. Returns the state that the platform shows. */
-export async function lookAtEntry(scene: Scene, entry: Entry): Promise<string> {
+export async function lookAtEntry(scene: Scene, entry: ExpectedRaffleEntry): Promise<string> {
   const { body, isAccepted } = await readEntry(scene, entry);
   if (!isAccepted) return 'gone';
   const shown = `${entry.name} has ${body.number}, by the books ${entry.number}`;
@@ -79,7 +79,7 @@ export async function serveEntries(scene: Scene): Promise<void> {
 }
 
 /** Waits until an entry that was taken back has no chance any more. It may win until the last moment. */
-export function learnExit(scene: Scene, entry: Entry): Promise<string> {
+export function learnExit(scene: Scene, entry: ExpectedRaffleEntry): Promise<string> {
   return scene.caller.until(async () => {
     const state = await lookAtEntry(scene, entry);
     if (state === 'WON') return 'it has won';
@@ -95,7 +95,7 @@ export function learnExit(scene: Scene, entry: Entry): Promise<string> {
 }
 
 /** Waits until an entry whose block was lifted counts again. It is out only if a higher number has won its product meanwhile. */
-export function learnReturn(scene: Scene, entry: Entry): Promise<string> {
+export function learnReturn(scene: Scene, entry: ExpectedRaffleEntry): Promise<string> {
   return scene.caller.until(async () => {
     const { blocked, outReason, number, itemId, state } = (await readEntry(scene, entry)).body;
     awaited(!blocked, 'an entry counts again when its block is lifted', entry.name);

@@ -85,7 +85,7 @@ export interface Payment {
 export type Units = ReadonlyMap<Item, number>;
 
 /** A buyer's withdrawal from a purchase. */
-export interface Withdrawal {
+export interface ExpectedBuyerWithdrawal {
   readonly number: number;
   /** The units that no refund has covered yet. */
   readonly due: Map<Item, number>;
@@ -125,7 +125,7 @@ export interface Order {
   /** Of the recipient's address. */
   country: string | null;
   reference: string | null;
-  readonly withdrawals: Withdrawal[];
+  readonly withdrawals: ExpectedBuyerWithdrawal[];
   isErased: boolean;
   /** The operator has given up its goods without a refund, to erase the buyer. */
   isAbandoned: boolean;
@@ -141,7 +141,7 @@ export interface ExpectedWaitlistEntry {
 }
 
 /** An entry in a raffle. */
-export interface Entry {
+export interface ExpectedRaffleEntry {
   readonly name: string;
   /** A mail address in lower case, without a tag. */
   readonly mailbox: string;
@@ -172,7 +172,7 @@ export interface Records {
   readonly preOrders: PreOrder[];
   /** Whether the list of the raffle is open, closed or drawn. Null in a race. */
   raffle: 'open' | 'closed' | 'drawn' | null;
-  readonly entries: Entry[];
+  readonly entries: ExpectedRaffleEntry[];
   /** How often the shop has saved its company and its terms. */
   shopVersion: number;
 }

@@ -4,7 +4,7 @@ import { haveGoodsLeft, keptOf, payerOf } from './fate.js';
 import { outcomeOf, type Scene } from './purchase.js';
 import { writeOffRule } from './units.js';
 import { awaited, demand } from './waiting.js';
-import { creditAmount, creditUnits } from './withdrawals.js';
+import { creditAmount, creditUnits } from './buyer-withdrawals.js';
 
 // The steps of a refund by staff, which several acts share.
 

@@ -1,18 +1,21 @@
-import type { Order, Withdrawal } from './records.js';
+import type { Order, ExpectedBuyerWithdrawal } from './records.js';
 import type { Scene } from './purchase.js';
 import { awaited } from './waiting.js';
-import { amountDue, hasOpenWithdrawal, isEverything, openWithdrawals } from './withdrawals.js';
+import { amountDue, hasOpenWithdrawal, isEverything, openWithdrawals } from './buyer-withdrawals.js';
 
 const returnedRule = 'To do never asks for money that was returned';
 
 /** The rule that is broken if a withdrawal gets less than it asks for. */
-const shortfallRule = (order: Order, { due }: Withdrawal): string =>
+const shortfallRule = (order: Order, { due }: ExpectedBuyerWithdrawal): string =>
   isEverything(order, due)
     ? 'an order that delivers nothing keeps no money'
     : 'a withdrawal gets the price of its items';
 
 /** Compares an amount with what the withdrawal asks for now. Its result is the arguments of `demand` or `awaited`. */
-export function amountCheck(order: Order, withdrawal: Withdrawal): (amount: number) => Parameters<typeof awaited> {
+export function amountCheck(
+  order: Order,
+  withdrawal: ExpectedBuyerWithdrawal,
+): (amount: number) => Parameters<typeof awaited> {
   const due = amountDue(order, withdrawal);
   const rule = shortfallRule(order, withdrawal);
   return (amount) => [

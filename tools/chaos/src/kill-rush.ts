@@ -1,4 +1,4 @@
-import { Entry } from '@floodgate/scenario/buyers/entry.js';
+import { Admission } from '@floodgate/scenario/buyers/admission.js';
 import type { Press } from '@floodgate/scenario/plan/attempt-rules.js';
 import { isUncertain, outcomeOf, type Attempt, type Purchase } from '@floodgate/scenario/buyers/history.js';
 import { makeSale, openTerms, accounts, logInStaff, waitForOpening } from '@floodgate/scenario/make-sale.js';
@@ -18,7 +18,7 @@ const paymentWindowSeconds = 3_600;
 export class KillRush {
   readonly stage: Stage;
   private sale!: StagedSale;
-  private entry!: Entry;
+  private entry!: Admission;
   private readonly presses = new Map<string, Press>();
   private won = 0;
 
@@ -36,7 +36,7 @@ export class KillRush {
     const offer = { title: `Sale: ${this.name}`, sale: { ...openTerms, paymentWindowSeconds } };
     this.sale = await makeSale(this.stage, offer, await logInStaff(this.stage));
     await waitForOpening(this.stage, this.sale);
-    this.entry = new Entry(this.stage, this.sale, 'none');
+    this.entry = new Admission(this.stage, this.sale, 'none');
   }
 
   /** Number of successful attempts so far. */

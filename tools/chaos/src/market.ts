@@ -1,7 +1,7 @@
 import { makeSale, openTerms, accounts, logInStaff, waitForOpening } from '@floodgate/scenario/make-sale.js';
 import type { Press } from '@floodgate/scenario/plan/attempt-rules.js';
 import type { Evidence } from '@floodgate/scenario/verdict/evidence.js';
-import { Entry } from '@floodgate/scenario/buyers/entry.js';
+import { Admission } from '@floodgate/scenario/buyers/admission.js';
 import { outcomeOf, type Attempt } from '@floodgate/scenario/buyers/history.js';
 import type { Listener } from '@floodgate/scenario/buyers/http-client.js';
 import { fateOf, planOf } from '@floodgate/scenario/plan/plan.js';
@@ -25,7 +25,7 @@ export class Market {
   readonly sold: { sentAtMs: number; answeredAtMs: number }[] = [];
   private sale!: StagedSale;
   private readonly quotas: number[];
-  private entry!: Entry;
+  private entry!: Admission;
   private readonly chance: Chance;
   private readonly presses = new Map<string, Press>();
   private readonly running: Promise<void>[] = [];
@@ -64,7 +64,7 @@ export class Market {
     const offer = { title, sale: { ...openTerms, paymentWindowSeconds, latePayment } };
     this.sale = await makeSale(stage, offer, await logInStaff(stage));
     await waitForOpening(stage, this.sale);
-    this.entry = new Entry(stage, this.sale, 'none');
+    this.entry = new Admission(stage, this.sale, 'none');
     this.loading = this.load();
   }
 

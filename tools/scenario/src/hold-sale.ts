@@ -1,4 +1,4 @@
-import { Entry } from './buyers/entry.js';
+import { Admission } from './buyers/admission.js';
 import { playWaitingLine } from './waiting-line/play-waiting-line.js';
 import { makeSale, makeShoeSale, logInStaff, waitForOpening } from './make-sale.js';
 import { press } from './buyers/press.js';
@@ -19,7 +19,7 @@ import { evaluate } from './verdict/verdict.js';
 export interface Scene {
   stage: Stage;
   sale: StagedSale;
-  entry: Entry;
+  entry: Admission;
 }
 
 /** Starts additional clients. `end` is called when all buyers have finished, `stop` in any case. */
@@ -47,7 +47,7 @@ export async function holdSale(
   const staff = await logInStaff(stage);
   if (visitors) await staff.merchant.call('saveShop', { body: shop });
   const sale = await makeSale(stage, scenario, staff);
-  const entry = new Entry(stage, sale, scenario.sale.challenge);
+  const entry = new Admission(stage, sale, scenario.sale.challenge);
   note(
     `sale ${sale.id}: ${sale.items.length} items, ${sale.items.reduce((sum, item) => sum + item.quota, 0)} units; approved and armed, opens at ${new Date(sale.opensAtMs).toISOString()}`,
   );

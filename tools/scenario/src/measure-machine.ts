@@ -1,4 +1,4 @@
-import { Entry } from './buyers/entry.js';
+import { Admission } from './buyers/admission.js';
 import { press } from './buyers/press.js';
 import { makeSale, openTerms, logInStaff, waitForOpening } from './make-sale.js';
 import { planOf } from './plan/plan.js';
@@ -19,7 +19,7 @@ export function measureMachine({ run, signal }: Pick<PlayOptions, 'run' | 'signa
     const staff = await logInStaff(stage);
     const sale = await makeSale(stage, { title: 'Warm-up', sale: { ...openTerms, paymentWindowSeconds: 900 } }, staff);
     await waitForOpening(stage, sale);
-    const scene = { stage, sale, entry: new Entry(stage, sale, 'none') };
+    const scene = { stage, sale, entry: new Admission(stage, sale, 'none') };
     await buyFor(scene, warmUpMs);
     const ordersPerSecond = await buyFor(scene, measuredMs);
     await staff.operator.move('withdrawSale', sale.id, 'WITHDRAWN');

@@ -9,7 +9,7 @@ import { chargePairs, paymentPairs } from './money-pairs.js';
 import { taxPairs } from './tax-pairs.js';
 import { filterOptions, filtersIn } from './order-filters.js';
 import { refundOrderCommand } from './refund.command.js';
-import { buyerWithdrawalCommands, withdrawalPair } from './withdrawal.commands.js';
+import { buyerWithdrawalCommands, buyerWithdrawalPair } from './buyer-withdrawal.commands.js';
 
 const orderId: Parameter = {
   name: 'order-id',
@@ -62,7 +62,7 @@ export const orderCommands: readonly Command[] = [
         ...(order.lines ?? []).filter(({ out, dropped }) => out + dropped > 0).map(linePair),
         ['ordered', order.createdAt],
         ...(order.terms ? [['terms', [order.terms.url, order.terms.version].join(' ').trim()] as const] : []),
-        ...(order.buyerWithdrawals ?? []).map(withdrawalPair),
+        ...(order.buyerWithdrawals ?? []).map(buyerWithdrawalPair),
         ...(order.refund ? [refundPair(order.refund)] : []),
       ]);
       return { value: order, lines };

@@ -12,7 +12,7 @@ export interface Invitation {
 }
 
 /** The entries of a list, each once, and the rows that have something else. */
-export interface Entries<Entry> {
+export interface MemberRows<Entry> {
   entries: Entry[];
   refused: number[];
 }
@@ -26,7 +26,7 @@ export const isDomain = (text: string): boolean => /^\*?@\S+\.\S+$/.test(text);
 const isCode = (text: string): boolean => text.length >= 8 && text.length <= 100 && !/\p{C}/u.test(text);
 
 /** One account in each line. A line may also have several mail addresses, as mail programs copy them. */
-export function typedAccounts(typed: string): Entries<string> {
+export function typedAccounts(typed: string): MemberRows<string> {
   const all = linesIn(typed).flatMap(({ number, text }) => {
     const parts = /@.*@/.test(text) ? text.split(/[\s,;，；]+/) : [text.replace(/[,;，；]$/, '')];
     return parts.filter(Boolean).map((account) => ({ number, account }));
@@ -37,7 +37,7 @@ export function typedAccounts(typed: string): Entries<string> {
   return { entries: [...new Set(entries)], refused: [...refused] };
 }
 
-export function fileAccounts(rows: readonly FieldRow<'account'>[]): Entries<string> {
+export function fileAccounts(rows: readonly FieldRow<'account'>[]): MemberRows<string> {
   const domains = new Set(rows.filter(({ values }) => isDomain(String(values.account).trim())));
   const { accounts, refused } = accountsIn(rows.filter((row) => !domains.has(row)));
   return {
@@ -46,7 +46,7 @@ export function fileAccounts(rows: readonly FieldRow<'account'>[]): Entries<stri
   };
 }
 
-export function typedCodes(typed: string, uses: number): Entries<Invitation> {
+export function typedCodes(typed: string, uses: number): MemberRows<Invitation> {
   const lines = linesIn(typed);
   const codes = new Set(lines.map(({ text }) => text).filter(isCode));
   const refused = lines.filter(({ text }) => !isCode(text)).map(({ number }) => number);
@@ -54,7 +54,7 @@ export function typedCodes(typed: string, uses: number): Entries<Invitation> {
 }
 
 /** A row without a number of uses admits one account. */
-export function fileCodes(rows: readonly FieldRow<'code' | 'uses'>[]): Entries<Invitation> {
+export function fileCodes(rows: readonly FieldRow<'code' | 'uses'>[]): MemberRows<Invitation> {
   const codes = rows.map(({ values }) => cellText(exactText(values.code ?? '')));
   const column = new ColumnCheck('code');
   column.learn(codes.slice(0, learned));

@@ -7,11 +7,11 @@ import { Time, useLanguage } from '../parts/values.js';
 import { openWithdrawals, type Order } from './order.js';
 import { SettleDialog } from './settle-dialog.js';
 import { unitsText } from './timeline.texts.js';
-import { useWithdrawalTexts } from './withdrawal.texts.js';
+import { useBuyerWithdrawalTexts } from './buyer-withdrawal.texts.js';
 
 /** The buyer's withdrawals from an order, and what staff can do about the open ones. */
 export function BuyerWithdrawals({ order, me }: { order: Order; me: Me }): JSX.Element {
-  const t = useWithdrawalTexts();
+  const t = useBuyerWithdrawalTexts();
   const language = useLanguage();
   const [settling, setSettling] = useState<number | null>(null);
   return (
@@ -50,8 +50,8 @@ export function BuyerWithdrawals({ order, me }: { order: Order; me: Me }): JSX.E
 }
 
 /** For people who pack or ship an order whose buyer has withdrawn. */
-export function WithdrawalWarning({ order }: { order: Order }): JSX.Element | null {
-  const t = useWithdrawalTexts();
+export function BuyerWithdrawalWarning({ order }: { order: Order }): JSX.Element | null {
+  const t = useBuyerWithdrawalTexts();
   const language = useLanguage();
   const items = openWithdrawals(order).flatMap((one) => one.items);
   if (items.length === 0) return null;

@@ -10,7 +10,7 @@ import { timeText, useLanguage } from '../parts/values.js';
 import { filterNames, filtersIn, type Filters } from './order.js';
 import { useOrdersTexts } from './orders.texts.js';
 import { useRefundTexts } from './refunds.texts.js';
-import { useWithdrawalTexts } from './withdrawal.texts.js';
+import { useBuyerWithdrawalTexts } from './buyer-withdrawal.texts.js';
 
 const latestSales = { query: { brief: true, limit: 100 } };
 
@@ -57,7 +57,7 @@ export function useFilterText(isOfSale: boolean): (name: keyof Filters, value: s
   const t = useOrdersTexts();
   const language = useLanguage();
   const { value: sales } = useAnswer('listAdminSales', isOfSale && latestSales);
-  const { withdrew } = useWithdrawalTexts();
+  const { withdrew } = useBuyerWithdrawalTexts();
   const { failed } = useRefundTexts();
   return (name, value) => {
     if (name === 'refund') return failed;

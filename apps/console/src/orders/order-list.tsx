@@ -20,7 +20,7 @@ import { useOrdersTexts } from './orders.texts.js';
 import { StandingChips } from './standing.js';
 import { itemsText } from './timeline.texts.js';
 import { UndoBar } from './undo-bar.js';
-import { useWithdrawalTexts } from './withdrawal.texts.js';
+import { useBuyerWithdrawalTexts } from './buyer-withdrawal.texts.js';
 
 /** The rows that are loaded at once. */
 const rowsMax = 100;
@@ -123,7 +123,7 @@ function DailyFilters({ place }: { place: Place }): JSX.Element {
     { name: t.deliveries.packed, query: { state: 'PAID', delivery: 'packed' } },
     { name: t.deliveries.shipped, query: { delivery: 'shipped' } },
     { name: t.states.ORDERED, query: { state: 'ORDERED' } },
-    { name: useWithdrawalTexts().filter, query: { buyerWithdrawal: 'open' } },
+    { name: useBuyerWithdrawalTexts().filter, query: { buyerWithdrawal: 'open' } },
     { name: t.refunds, query: { state: 'REFUNDING' } },
   ];
   return <SavedFilters place={place} given={given} />;

@@ -15,7 +15,7 @@ import { copy } from '../parts/toast.js';
 import { Amount, Time, useLanguage } from '../parts/values.js';
 import { useAddressTexts } from './address/address.texts.js';
 import { AddressDialog, EditAddress, useLacksAddress } from './address/edit-address.js';
-import { BuyerWithdrawals, WithdrawalWarning } from './buyer-withdrawals.js';
+import { BuyerWithdrawals, BuyerWithdrawalWarning } from './buyer-withdrawals.js';
 import { TaxTable } from '../sales/tax-table.js';
 import { itemsOf, standingOf, toPack, type Item, type Order, type Parcel, type Recipient } from './order.js';
 import { ChargeRows, PaymentRows } from './money-rows.js';
@@ -27,7 +27,7 @@ import { Results } from './results.js';
 import { ShipDialog } from './ship-dialog.js';
 import { StandingChip } from './standing.js';
 import { timelineOf } from './timeline.texts.js';
-import { useWithdrawalTexts } from './withdrawal.texts.js';
+import { useBuyerWithdrawalTexts } from './buyer-withdrawal.texts.js';
 
 interface Props {
   id: string;
@@ -124,7 +124,7 @@ function Actions({ order, me, place }: { order: Order; me: Me; place: Place }): 
         <ShipDialog
           title={open === 'ship' ? t.shipTitle(1) : t.anotherParcel}
           withNumber
-          warning={<WithdrawalWarning order={order} />}
+          warning={<BuyerWithdrawalWarning order={order} />}
           onShip={(parcel) =>
             void move('shipped', { ...parcel, ...(open === 'parcel' && { parcel: nextNumber(order) }) })
           }
@@ -239,7 +239,7 @@ function Units({ item: { kind, ordered, owed, redeemed = 0, refunded = 0 } }: { 
 }
 
 function TermsFacts({ url, version }: NonNullable<Order['terms']>): JSX.Element {
-  const t = useWithdrawalTexts();
+  const t = useBuyerWithdrawalTexts();
   return (
     <>
       <dt>{t.terms}</dt>

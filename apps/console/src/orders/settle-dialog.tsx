@@ -11,7 +11,7 @@ import { usePartsTexts } from '../parts/parts.texts.js';
 import { useLanguage } from '../parts/values.js';
 import { itemsOf, type Order } from './order.js';
 import { unitsText } from './timeline.texts.js';
-import { useWithdrawalTexts } from './withdrawal.texts.js';
+import { useBuyerWithdrawalTexts } from './buyer-withdrawal.texts.js';
 
 type Settlement = Schemas['BuyerWithdrawalSettlement'];
 
@@ -24,7 +24,7 @@ interface Props {
 
 /** Shows what a withdrawal returns to the buyer, and then settles it. */
 export function SettleDialog({ order, number, onClose }: Props): JSX.Element {
-  const t = useWithdrawalTexts();
+  const t = useBuyerWithdrawalTexts();
   const { cancel } = usePartsTexts();
   const language = useLanguage();
   const { run, isBusy, fault } = useAction();
@@ -63,7 +63,7 @@ export function SettleDialog({ order, number, onClose }: Props): JSX.Element {
 }
 
 function Consequences({ order, due }: { order: Order; due: Settlement }): JSX.Element {
-  const t = useWithdrawalTexts();
+  const t = useBuyerWithdrawalTexts();
   const language = useLanguage();
   const { items, amount, shipping, redeemed } = due;
   const named = itemsOf(order).filter((line) => items.some(({ itemId }) => itemId === line.itemId));

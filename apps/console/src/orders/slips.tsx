@@ -7,12 +7,12 @@ import { Empty } from '../parts/empty.js';
 import { Fault } from '../parts/fault.js';
 import { useKeys } from '../parts/keys.js';
 import { Time, useLanguage } from '../parts/values.js';
-import { WithdrawalWarning } from './buyer-withdrawals.js';
+import { BuyerWithdrawalWarning } from './buyer-withdrawals.js';
 import { collect, ordersOf } from './collect.js';
 import { filtersIn, openWithdrawals, toPack, type Order } from './order.js';
 import { useOrdersTexts } from './orders.texts.js';
 import { sendersOf, type Senders } from './senders.js';
-import { useWithdrawalTexts } from './withdrawal.texts.js';
+import { useBuyerWithdrawalTexts } from './buyer-withdrawal.texts.js';
 
 /** More pages would keep the browser busy for minutes. */
 const slipsMax = 1_000;
@@ -25,7 +25,7 @@ export function Slips({ me, place }: PageProps): JSX.Element {
   const [fault, setFault] = useState<Refusal | null>(null);
   const [count, setCount] = useState(0);
   const [leftOut, setLeftOut] = useState(0);
-  const { slips: withdrawn } = useWithdrawalTexts();
+  const { slips: withdrawn } = useBuyerWithdrawalTexts();
   const marked = orders?.filter((order) => openWithdrawals(order).length > 0).length ?? 0;
   const button = useRef<HTMLButtonElement>(null);
   const wanted = JSON.stringify([place.query['ids'], filtersIn(place.query)]);
@@ -87,7 +87,7 @@ function Slip({ order, sender }: { order: Order; sender: Schemas['Shop'] | undef
         <b dir="auto">{sale.title}</b>
         <span>{t.slip}</span>
       </header>
-      <WithdrawalWarning order={order} />
+      <BuyerWithdrawalWarning order={order} />
       {sender && (
         <p class="sender">
           <span>{t.sender}</span> <b dir="auto">{sender.name}</b>

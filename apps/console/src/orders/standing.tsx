@@ -2,7 +2,7 @@ import type { JSX } from 'preact';
 import { failedRefunds, openWithdrawals, standingOf, type Order } from './order.js';
 import { useOrdersTexts } from './orders.texts.js';
 import { useRefundTexts } from './refunds.texts.js';
-import { useWithdrawalTexts } from './withdrawal.texts.js';
+import { useBuyerWithdrawalTexts } from './buyer-withdrawal.texts.js';
 
 /** The state of an order as a coloured word. */
 export function StandingChip({ order }: { order: Order }): JSX.Element {
@@ -14,7 +14,7 @@ export function StandingChip({ order }: { order: Order }): JSX.Element {
 /** For lists: the state, and a warning if the buyer has withdrawn or a refund has failed. */
 export function StandingChips({ order }: { order: Order }): JSX.Element {
   const { failed } = useRefundTexts();
-  const { withdrew } = useWithdrawalTexts();
+  const { withdrew } = useBuyerWithdrawalTexts();
   return (
     <span class="standings">
       <StandingChip order={order} />

@@ -121,7 +121,7 @@ function Terms({ sale }: { sale: Sale }): JSX.Element {
 }
 
 /** What a withdrawal would do now. */
-function Withdrawal({ saleId }: { saleId: string }): JSX.Element {
+function SaleWithdrawal({ saleId }: { saleId: string }): JSX.Element {
   const t = useSalesTexts();
   const language = useLanguage();
   const { value } = useAnswer('getSaleReport', { path: { id: saleId } });
@@ -191,7 +191,7 @@ function Actions({ sale, me, place, isOwn }: PageProps & { sale: Sale; isOwn: bo
           onConfirm={(run) => run('withdrawSale', { path })}
           done={t.withdrawn}
         >
-          <Withdrawal saleId={sale.id} />
+          <SaleWithdrawal saleId={sale.id} />
         </Confirm>
       )}
     </div>

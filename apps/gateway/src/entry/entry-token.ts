@@ -12,7 +12,7 @@ const prefix = 'et2';
 /** The number of verified tokens that are cached. quick-lru keeps up to twice as many. */
 const tokensMax = 10_000;
 
-export interface Entry {
+export interface EntryTokenClaims {
   saleId: string;
   accountId: string;
   /** The sale's opening, in epoch milliseconds of the platform's clock. */
@@ -31,14 +31,14 @@ type Payload = [saleId: string, accountId: string, notBeforeMs: number, expiresM
  */
 export class EntryTokens {
   private readonly keys: Keyring;
-  private readonly verified = new QuickLRU<string, Entry>({ maxSize: tokensMax });
+  private readonly verified = new QuickLRU<string, EntryTokenClaims>({ maxSize: tokensMax });
 
   /** @param secrets tokens are signed with the first and accepted with any */
   constructor(secrets: readonly string[]) {
     this.keys = new Keyring(secrets, 'entry token');
   }
 
-  issue({ saleId, accountId, notBeforeMs, expiresMs, number = null }: Entry): string {
+  issue({ saleId, accountId, notBeforeMs, expiresMs, number = null }: EntryTokenClaims): string {
     const parts = [saleId, accountId, notBeforeMs, expiresMs, ...(number === null ? [] : [number])];
     const text = `${prefix}.${this.keys.currentId}.${writePart(parts)}`;
     return `${text}.${this.keys.sign(text)}`;
@@ -56,11 +56,11 @@ export class EntryTokens {
   }
 
   /** The content of a genuine token; null for any other text. */
-  entryOf(token: string): Entry | null {
+  entryOf(token: string): EntryTokenClaims | null {
     return this.verified.get(token) ?? this.read(token);
   }
 
-  private read(token: string): Entry | null {
+  private read(token: string): EntryTokenClaims | null {
     const [head, keyId, payload, signature, ...rest] = token.split('.');
     if (
       head !== prefix ||
@@ -74,7 +74,7 @@ export class EntryTokens {
     // The signature covers the encoded text, because base64 can encode the same bytes in several ways.
     if (!this.keys.hasSigned(keyId, `${head}.${keyId}.${payload}`, signature)) return null;
     const [saleId, accountId, notBeforeMs, expiresMs, number = null] = readPart(payload) as Payload;
-    const entry: Entry = { saleId, accountId, notBeforeMs, expiresMs, number };
+    const entry: EntryTokenClaims = { saleId, accountId, notBeforeMs, expiresMs, number };
     this.verified.set(token, entry);
     return entry;
   }

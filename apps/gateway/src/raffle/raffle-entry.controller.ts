@@ -5,7 +5,7 @@ import { ClientAddresses } from '../limits/client-address.js';
 import { Operation, type Answer, type Call } from '../openapi/operation.decorator.js';
 import { pageQuery } from '../openapi/page-query.js';
 import { isRefusal } from '../services.js';
-import { EntryChecks } from './entry-checks.js';
+import { RaffleEntryChecks } from './raffle-entry-checks.js';
 import { Entrants } from './entrants.js';
 
 /** A buyer's entry in a raffle. */
@@ -13,7 +13,7 @@ import { Entrants } from './entrants.js';
 export class RaffleEntryController {
   constructor(
     private readonly catalogue: SaleCatalogue,
-    private readonly checks: EntryChecks,
+    private readonly checks: RaffleEntryChecks,
     private readonly addresses: ClientAddresses,
     private readonly entrants: Entrants,
   ) {}

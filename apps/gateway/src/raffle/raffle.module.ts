@@ -6,7 +6,7 @@ import { LimitsModule } from '../limits/limits.module.js';
 import { ReservationModule } from '../reservation/reservation.module.js';
 import { ServicesModule } from '../services.module.js';
 import { Entrants } from './entrants.js';
-import { EntryChecks } from './entry-checks.js';
+import { RaffleEntryChecks } from './raffle-entry-checks.js';
 import { RaffleEntryController } from './raffle-entry.controller.js';
 import { RaffleController } from './raffle.controller.js';
 import { Raffles } from './raffles.js';
@@ -15,7 +15,7 @@ import { Raffles } from './raffles.js';
 @Module({
   imports: [EntryModule, IdentityModule, LimitsModule, ReservationModule, SaleCacheModule, ServicesModule],
   controllers: [RaffleController, RaffleEntryController],
-  providers: [Entrants, EntryChecks, Raffles],
+  providers: [Entrants, RaffleEntryChecks, Raffles],
   exports: [Raffles],
 })
 export class RaffleModule {}

@@ -3,11 +3,11 @@ import { ChannelsModule } from '../channels/channels.module.js';
 import { ContactModule } from '../contact/contact.module.js';
 import { DeliveryModule } from '../delivery/delivery.module.js';
 import { SaleModule } from '../sale/sale.module.js';
-import { ConfirmWithdrawalConsumer } from './confirm-withdrawal.consumer.js';
+import { ConfirmBuyerWithdrawalConsumer } from './confirm-buyer-withdrawal.consumer.js';
 
 /** Confirms a buyer's withdrawal by mail. */
 @Module({
   imports: [ChannelsModule, ContactModule, DeliveryModule, SaleModule],
-  controllers: [ConfirmWithdrawalConsumer],
+  controllers: [ConfirmBuyerWithdrawalConsumer],
 })
 export class BuyerWithdrawalModule {}

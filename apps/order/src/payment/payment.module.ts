@@ -18,17 +18,17 @@ import { CancelOrder } from './closing/cancel/cancel-order.js';
 import { CancelPaidController } from './closing/cancel/cancel-paid.controller.js';
 import { CancelController } from './closing/cancel/cancel.controller.js';
 import { OrderCloser } from './closing/close/order.closer.js';
-import { SettleWithdrawalController } from './closing/buyer-withdrawal/settle-withdrawal.controller.js';
-import { WithdrawalSettlement } from './closing/buyer-withdrawal/withdrawal-settlement.js';
+import { SettleBuyerWithdrawalController } from './closing/buyer-withdrawal/settle-buyer-withdrawal.controller.js';
+import { BuyerWithdrawalRefunds } from './closing/buyer-withdrawal/buyer-withdrawal-refunds.js';
 import { CreditedRefunds } from './closing/refund/credited-refunds.js';
 import { RefundOrderController } from './closing/refund/refund-order.controller.js';
 import { StartRefund } from './closing/refund/start-refund.js';
 import { ClosingStore } from './closing/sweeper/closing.store.js';
 import { Sweeper } from './closing/sweeper/sweeper.js';
-import { WithdrawOrders } from './closing/withdrawal/withdraw-orders.js';
-import { WithdrawSaleJob } from './closing/withdrawal/withdraw-sale.job.js';
-import { WithdrawalController } from './closing/withdrawal/withdrawal.controller.js';
-import { WithdrawalStore } from './closing/withdrawal/withdrawal.store.js';
+import { WithdrawOrders } from './closing/sale-withdrawal/withdraw-orders.js';
+import { WithdrawSaleJob } from './closing/sale-withdrawal/withdraw-sale.job.js';
+import { SaleWithdrawalController } from './closing/sale-withdrawal/sale-withdrawal.controller.js';
+import { SaleWithdrawalStore } from './closing/sale-withdrawal/sale-withdrawal.store.js';
 import { LateMoneyRecords } from './late-money/late-money.records.js';
 import { LateMoney } from './late-money/late-money.js';
 import { ReacquireJob } from './late-money/reacquire.job.js';
@@ -81,7 +81,7 @@ const exported = [
   RefundStore,
   ReplacedPaymentStore,
   ShopMoney,
-  WithdrawalStore,
+  SaleWithdrawalStore,
 ];
 
 /** Takes and returns money, and closes the orders that are not paid or are refunded. */
@@ -92,8 +92,8 @@ const exported = [
     CancelController,
     CancelPaidController,
     RefundOrderController,
-    SettleWithdrawalController,
-    WithdrawalController,
+    SettleBuyerWithdrawalController,
+    SaleWithdrawalController,
     ReportMoneyController,
     PaymentPage,
     CheckStockController,
@@ -116,8 +116,8 @@ const exported = [
     OrderCloser,
     StartRefund,
     CreditedRefunds,
-    WithdrawalSettlement,
-    { provide: RefundCredits, useExisting: WithdrawalSettlement },
+    BuyerWithdrawalRefunds,
+    { provide: RefundCredits, useExisting: BuyerWithdrawalRefunds },
     ClosingStore,
     Sweeper,
     WithdrawOrders,

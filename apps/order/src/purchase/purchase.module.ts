@@ -1,7 +1,7 @@
 import { Module, type DynamicModule } from '@nestjs/common';
 import { AdminActs } from '../common/admin-acts.js';
-import { AnswerWithdrawalController } from './buyer-withdrawal/answer-withdrawal.controller.js';
-import { DeclareWithdrawalController } from './buyer-withdrawal/declare-withdrawal.controller.js';
+import { AnswerBuyerWithdrawalController } from './buyer-withdrawal/answer-buyer-withdrawal.controller.js';
+import { DeclareBuyerWithdrawalController } from './buyer-withdrawal/declare-buyer-withdrawal.controller.js';
 import { CodeOwnerStore } from './codes/code-owner.store.js';
 import { CodeReader } from './codes/code-reader.js';
 import { OrderCountryController } from './country/order-country.controller.js';
@@ -16,7 +16,7 @@ import { PlaceOrderConsumer } from './place-order/place-order.consumer.js';
 import { PurchaseSaga } from './place-order/purchase.saga.js';
 import { ServeKeptUnitsJob } from './place-order/serve-kept-units.job.js';
 import { EnterRaffle } from './raffle/enter-raffle.js';
-import { EntryController } from './raffle/entry.controller.js';
+import { RaffleEntryController } from './raffle/raffle-entry.controller.js';
 import { GrantUnits } from './raffle/grant-units.js';
 import { DrawSettings, type DrawConfig } from './raffle/proof/draw-settings.js';
 import { ExamineWitnessController } from './raffle/proof/examine-witness.controller.js';
@@ -26,7 +26,7 @@ import { RaffleController } from './raffle/raffle.controller.js';
 import { RaffleDraw } from './raffle/raffle.draw.js';
 import { RaffleJob } from './raffle/raffle.job.js';
 import { NotifyLosers } from './raffle/notify-losers.js';
-import { WithdrawEntry } from './raffle/withdraw-entry.js';
+import { WithdrawRaffleEntry } from './raffle/withdraw-raffle-entry.js';
 import { StaffOrders } from './staff/staff-orders.js';
 import { SupportLimit } from './staff/support-limit.js';
 import { AccountUsageStore } from './steps/account-usage.store.js';
@@ -70,12 +70,12 @@ const exported = [
     OrderCountryController,
     UnpaidController,
     WaitlistController,
-    EntryController,
+    RaffleEntryController,
     RaffleController,
     RaffleProofController,
     ExamineWitnessController,
-    DeclareWithdrawalController,
-    AnswerWithdrawalController,
+    DeclareBuyerWithdrawalController,
+    AnswerBuyerWithdrawalController,
   ],
   providers: [
     ...exported,
@@ -93,7 +93,7 @@ const exported = [
     WaitlistService,
     WaitlistStore,
     EnterRaffle,
-    WithdrawEntry,
+    WithdrawRaffleEntry,
     RaffleDraw,
     RaffleWitness,
     GrantUnits,

@@ -10,7 +10,7 @@ import { PurchaseService } from '../purchase/place-order/purchase.service.js';
 import { PurchaseSaga } from '../purchase/place-order/purchase.saga.js';
 import { PurchaseModule } from '../purchase/purchase.module.js';
 import { InventoryStore } from '../stock/inventory/inventory.store.js';
-import type { LedgerEntry } from '../stock/ledger/entries.js';
+import type { LedgerEntry } from '../stock/ledger/ledger-entries.js';
 import { lockStock } from '../stock/ledger/lane-stock.js';
 import { LedgerStore } from '../stock/ledger/ledger.store.js';
 import { SaleStore } from '../stock/sale/sale.store.js';

@@ -5,7 +5,7 @@ import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { itemId, type Answer, type SaleDocument, type View } from '@floodgate/contracts';
 import { callOf } from '@floodgate/platform/testing';
-import { genesisHash } from '../records/proof/entry-hash.js';
+import { genesisHash } from '../records/proof/ledger-entry-hash.js';
 import { accepted } from './accepted.js';
 import { OrderHarness, price, type Placed } from './order.harness.js';
 

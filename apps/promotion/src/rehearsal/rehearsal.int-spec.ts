@@ -2,7 +2,7 @@ import { afterAll, beforeAll, beforeEach, describe, expect, it } from '@jest/glo
 import type { Answer, Ask, RehearsalView } from '@floodgate/contracts';
 import { Database, Jobs } from '@floodgate/platform';
 import { callOf, eventually } from '@floodgate/platform/testing';
-import { entriesAbout } from '../support/entries-about.js';
+import { auditEntriesAbout } from '../support/audit-entries-about.js';
 import { fromNow, merchant, minuteMs, operator, PromotionFixture } from '../support/promotion.fixture.js';
 
 let at: PromotionFixture;
@@ -53,10 +53,10 @@ describe('a rehearsal', () => {
     );
     await at.service.publisher.publish('sale.archived', { saleId: copy.id });
     await eventually(async () => expect(await isStored(copy.id)).toBe(false));
-    expect(await entriesAbout(at.service, draft.id)).toContainEqual(
+    expect(await auditEntriesAbout(at.service, draft.id)).toContainEqual(
       expect.objectContaining({ action: 'start-rehearsal', accountId: operator.accountId }),
     );
-    expect(await entriesAbout(at.service, copy.id)).toContainEqual(
+    expect(await auditEntriesAbout(at.service, copy.id)).toContainEqual(
       expect.objectContaining({ action: 'end-rehearsal', after: { reservationsPerSecond: 700 } }),
     );
   });

@@ -1,7 +1,7 @@
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import type { Actor, Ask, Outcome } from '@floodgate/contracts';
 import { Database } from '@floodgate/platform';
-import { entriesAbout } from '../support/entries-about.js';
+import { auditEntriesAbout } from '../support/audit-entries-about.js';
 import { approver, merchant, operator, PromotionFixture } from '../support/promotion.fixture.js';
 
 let at: PromotionFixture;
@@ -54,7 +54,7 @@ describe('a recall', () => {
     await at.move(id, 'submit', merchant);
     expect(await at.move(id, 'recall', merchant)).toMatchObject({ value: { state: 'DRAFT', submittedBy: null } });
     expect(await at.move(id, 'approve', approver)).toMatchObject({ code: 'INVALID_TRANSITION' });
-    expect((await entriesAbout(at.service, id)).at(-1)).toMatchObject({
+    expect((await auditEntriesAbout(at.service, id)).at(-1)).toMatchObject({
       action: 'recall',
       accountId: merchant.accountId,
     });

@@ -3,7 +3,7 @@ import { saleActions, type Actor, type SaleView, type SaleState } from '@floodga
 import { Database, isoTime, type RequestClient } from '@floodgate/platform';
 import { callOf, eventually } from '@floodgate/platform/testing';
 import { approver, fromNow, merchant, minuteMs, operator, PromotionFixture } from '../support/promotion.fixture.js';
-import { entriesAbout } from '../support/entries-about.js';
+import { auditEntriesAbout } from '../support/audit-entries-about.js';
 import { saleInput } from '../support/sale.samples.js';
 
 let at: PromotionFixture;
@@ -293,7 +293,7 @@ describe('the audit log', () => {
     const { id } = await at.armed();
     await at.move(id, 'withdraw', operator, { reason: 'recalled' });
     const database = at.service.get(Database);
-    const rows = await entriesAbout(at.service, id);
+    const rows = await auditEntriesAbout(at.service, id);
     expect(rows.map((row) => [row.accountId, row.action])).toEqual([
       ['merchant-1', 'create'],
       ['merchant-1', 'submit'],

@@ -3,7 +3,7 @@ import { afterAll, beforeAll, expect, it } from '@jest/globals';
 import type { Actor, MessageBody, SaleView } from '@floodgate/contracts';
 import { eventually, startService, type RunningService } from '@floodgate/platform/testing';
 import { AppModule } from '../app.module.js';
-import { entriesAbout } from '../support/entries-about.js';
+import { auditEntriesAbout } from '../support/audit-entries-about.js';
 import { saleInput } from '../support/sale.samples.js';
 
 const merchant: Actor = { accountId: 'merchant-1', roles: ['merchant'] };
@@ -46,7 +46,7 @@ const change = (sale: SaleView, changes: Partial<MessageBody<'stock.changed'>>):
   ...changes,
 });
 const logged = async (saleId: string) =>
-  (await entriesAbout(service, saleId))
+  (await auditEntriesAbout(service, saleId))
     .filter(({ action }) => action === 'change-stock')
     .map(({ accountId: account, reason, before, after }) => ({ account, reason, before, after }));
 const quotaOf = async (saleId: string) => {

@@ -3,7 +3,7 @@ import { callOf, eventually } from '@floodgate/platform/testing';
 import { afterAll, beforeAll, expect, it } from '@jest/globals';
 import type { Actor } from '@floodgate/contracts';
 import { SaleStore } from '../sale/sale.store.js';
-import { entriesAbout } from '../support/entries-about.js';
+import { auditEntriesAbout } from '../support/audit-entries-about.js';
 import { merchant, operator, PromotionFixture } from '../support/promotion.fixture.js';
 import { saleInput } from '../support/sale.samples.js';
 
@@ -40,7 +40,7 @@ it('gateways get the new profile with every sale of the merchant', async () => {
   expect(await save({ ...shop, returnsUrl: null, countries: ['UK', 'XK', 'GB'] })).toEqual({ ok: true, value: shop });
   expect(await promotion.client.ask('getShop', callOf({ actor: merchant }))).toEqual({ ok: true, value: shop });
   expect((await published(before.mark)).sales.find(({ saleId }) => saleId === id)).toMatchObject({ shop });
-  expect(await entriesAbout(promotion.service, merchant.accountId)).toMatchObject([
+  expect(await auditEntriesAbout(promotion.service, merchant.accountId)).toMatchObject([
     { action: 'save-shop', after: shop },
   ]);
 });

@@ -1,7 +1,7 @@
 import { afterAll, beforeAll, beforeEach, describe, expect, it } from '@jest/globals';
 import type { Actor, Ask, Outcome, SaleView } from '@floodgate/contracts';
 import { callOf } from '@floodgate/platform/testing';
-import { entriesAbout } from '../support/entries-about.js';
+import { auditEntriesAbout } from '../support/audit-entries-about.js';
 import { approver, fromNow, merchant, minuteMs, operator, PromotionFixture } from '../support/promotion.fixture.js';
 
 const merchantId = merchant.accountId;
@@ -26,7 +26,7 @@ const allow = async (id: string): Promise<void> =>
 const forbid = (id: string) =>
   at.client.ask('forbidSelfPublishing', callOf({ actor: operator, path: { merchantId: id } }));
 const actionsAbout = async (subject: string): Promise<string[]> =>
-  (await entriesAbout(at.service, subject)).map(({ accountId, action }) => `${accountId} ${action}`);
+  (await auditEntriesAbout(at.service, subject)).map(({ accountId, action }) => `${accountId} ${action}`);
 
 function setPrice({ id, items }: SaleView, amount: number, actor: Actor) {
   const patch = { items: items.map((item) => ({ ...item, price: { ...item.price, amount } })) };

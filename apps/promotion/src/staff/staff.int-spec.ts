@@ -2,7 +2,7 @@ import { randomBytes, randomUUID } from 'node:crypto';
 import { afterAll, beforeAll, beforeEach, expect, it } from '@jest/globals';
 import type { Answer, ListedRole } from '@floodgate/contracts';
 import { Database } from '@floodgate/platform';
-import { entriesAbout } from '../support/entries-about.js';
+import { auditEntriesAbout } from '../support/audit-entries-about.js';
 import { operator as actor, PromotionFixture } from '../support/promotion.fixture.js';
 
 const hourMs = 3_600_000;
@@ -132,7 +132,7 @@ it('the audit log has each change and each login, and stores no address', async 
   await save(['approver']);
   await logIn();
   await remove();
-  expect(await entriesAbout(promotion.service, email)).toMatchObject([
+  expect(await auditEntriesAbout(promotion.service, email)).toMatchObject([
     { action: 'save-staff-member', accountId: actor.accountId, before: null, after: { roles: ['support'] } },
     { action: 'save-staff-member', before: { roles: ['support'] }, after: { roles: ['approver'] } },
     { action: 'log-in', accountId: email, after: { roles: ['approver'] } },

@@ -3,7 +3,7 @@ import { switchNames, type Actor, type Answer, type Ask, type SwitchView } from 
 import { Database, type RequestClient } from '@floodgate/platform';
 import { callOf, eventually, startService, type RunningService } from '@floodgate/platform/testing';
 import { AppModule } from '../app.module.js';
-import { entriesAbout } from '../support/entries-about.js';
+import { auditEntriesAbout } from '../support/audit-entries-about.js';
 
 const operator: Actor = { accountId: 'operator-1', roles: ['operator'] };
 const name = 'streams.per-account-max';
@@ -19,7 +19,7 @@ afterAll(() => service.stop());
 const set = (value: unknown, of: string = name, actor = operator) =>
   client.ask('set-switch', { actor, name: of, value });
 const trail = async (of: string) =>
-  (await entriesAbout(service, of)).map(({ accountId, action, before, after }) => ({
+  (await auditEntriesAbout(service, of)).map(({ accountId, action, before, after }) => ({
     accountId,
     action,
     before,

@@ -5,7 +5,7 @@ import { StockBroadcaster } from '../stock-updates/stock-broadcaster.js';
 import { Fence } from '../fence/fence.js';
 import type { Lane } from '../fence/lane.registry.js';
 import { reservationsConfirmed, batchAttempts, batchesInFlight } from '../metrics.js';
-import { ConfirmedEntries } from '../relay/confirmed.entries.js';
+import { ConfirmedRelayEntries } from '../relay/confirmed-relay-entries.js';
 import { publishReservations } from '../relay/publish-reservations.js';
 import { StockStore, type ReserveAttempt, type BatchReply } from '../stock/stock.store.js';
 
@@ -34,7 +34,7 @@ export class LaneReserver {
 
   constructor(
     private readonly stock: StockStore,
-    private readonly entries: ConfirmedEntries,
+    private readonly entries: ConfirmedRelayEntries,
     private readonly publisher: Publisher,
     private readonly fence: Fence,
     private readonly broadcaster: StockBroadcaster,

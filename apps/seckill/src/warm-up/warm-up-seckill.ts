@@ -13,7 +13,7 @@ import { AppModule } from '../app.module.js';
 import { StockBroadcaster } from '../stock-updates/stock-broadcaster.js';
 import { Fence } from '../fence/fence.js';
 import { LaneRegistry } from '../fence/lane.registry.js';
-import { ConfirmedEntries } from '../relay/confirmed.entries.js';
+import { ConfirmedRelayEntries } from '../relay/confirmed-relay-entries.js';
 import { LaneTransfer } from '../reserve/lane.transfer.js';
 import { ReserveController } from '../reserve/reserve.controller.js';
 
@@ -46,7 +46,7 @@ export async function warmUpSeckill(maxMs: number = warmUpMaxMs('production')): 
     [LaneRegistry, lanes],
     [Fence, { findLane: () => Promise.resolve(lane) }],
     [StockBroadcaster, { touch: () => undefined }],
-    [ConfirmedEntries, { add: () => undefined }],
+    [ConfirmedRelayEntries, { add: () => undefined }],
     [LaneTransfer, {}],
   ]);
   const controller = objects.get(ReserveController);

@@ -53,7 +53,7 @@ export function Orders({ client, orderId, embeddedBy, onSales }: OrdersProps): J
   useEffect(() => whileVisible(renewAll, lookAtOrdersMs), [renewAll]);
   const [entries, setEntries] = useEntries(client, !orderId && !embeddedBy && orders !== null);
   const sales = useSalesOf(client, orders && [...orders, ...(entries?.items ?? [])]);
-  const raffles = useLater(!!entries?.items[0], () => import('./my-entries.js'));
+  const raffles = useLater(!!entries?.items[0], () => import('./my-raffle-entries.js'));
   const card = useLater(!!orderId || !!orders?.[0], () => import('./order-card.js'));
   const isEmpty = orders?.length === 0;
   useEffect(() => void ((isEmpty || sales.size > 0) && onSales?.([...sales.values()])), [sales, isEmpty]);
@@ -93,7 +93,9 @@ export function Orders({ client, orderId, embeddedBy, onSales }: OrdersProps): J
           {t.more}
         </button>
       )}
-      {raffles && entries && <raffles.MyEntries client={client} page={entries} sales={sales} onMore={setEntries} />}
+      {raffles && entries && (
+        <raffles.MyRaffleEntries client={client} page={entries} sales={sales} onMore={setEntries} />
+      )}
     </>
   );
 }

@@ -3,8 +3,8 @@ import type { JSX } from 'preact';
 import { useLayoutEffect, useRef, useState } from 'preact/hooks';
 import { addStyles } from '../look/styles.js';
 import { useWords } from '../texts/words.js';
-import { titleIn, WithdrawalForm } from './withdrawal-form.js';
-import { useWithdrawalTexts } from './withdrawal-texts.js';
+import { titleIn, BuyerWithdrawalForm } from './buyer-withdrawal-form.js';
+import { useBuyerWithdrawalTexts } from './buyer-withdrawal-texts.js';
 import css from './withdrawal.css?inline';
 
 addStyles(css);
@@ -21,7 +21,7 @@ interface Props {
 
 /** The buyer's withdrawals from an order, and the button for a new one. */
 export function BuyerWithdrawals({ order, client, onChanged }: Props): JSX.Element {
-  const t = useWithdrawalTexts();
+  const t = useBuyerWithdrawalTexts();
   const root = useRef<HTMLDivElement>(null);
   const [step, setStep] = useState<'first' | 'form' | 'kept' | 'sent'>('first');
   const [answered, setAnswered] = useState<Known | null>(null);
@@ -44,7 +44,7 @@ export function BuyerWithdrawals({ order, client, onChanged }: Props): JSX.Eleme
       ))}
       {withdrawable.length > 0 &&
         (step === 'form' ? (
-          <WithdrawalForm {...{ order, client, withdrawable, onSent }} onKeep={() => setStep('kept')} />
+          <BuyerWithdrawalForm {...{ order, client, withdrawable, onSent }} onKeep={() => setStep('kept')} />
         ) : (
           <button onClick={() => setStep('form')}>{t.withdraw}</button>
         ))}
@@ -53,7 +53,7 @@ export function BuyerWithdrawals({ order, client, onChanged }: Props): JSX.Eleme
 }
 
 function Received({ withdrawal, order }: { withdrawal: BuyerWithdrawal; order: Order }): JSX.Element {
-  const t = useWithdrawalTexts();
+  const t = useBuyerWithdrawalTexts();
   const { language } = useWords();
   const { items, reason, state, declaredAt, refundIds } = withdrawal;
   const isFree = items.every(({ itemId }) => order.items.find((item) => item.itemId === itemId)?.price.amount === 0);

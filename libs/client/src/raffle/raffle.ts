@@ -1,5 +1,5 @@
 import type { Client } from '../client.js';
-import { entryToken, untilOpening } from '../entry/entry.js';
+import { entryToken, untilOpening } from '../entry/entry-token.js';
 import type { Result } from '../http/refusal.js';
 import { retry } from '../http/retry.js';
 import type { Raffle, RaffleEntry, Schemas } from '../types.js';

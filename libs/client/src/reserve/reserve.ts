@@ -1,5 +1,5 @@
 import type { Client } from '../client.js';
-import { entryToken, untilOpening } from '../entry/entry.js';
+import { entryToken, untilOpening } from '../entry/entry-token.js';
 import { getReservation } from '../orders.js';
 import { perClient } from '../per-client.js';
 import type { Refusal, RefusalCode, Result } from '../http/refusal.js';

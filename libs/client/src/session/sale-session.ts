@@ -1,5 +1,5 @@
 import type { Client } from '../client.js';
-import { prepareEntry } from '../entry/entry.js';
+import { prepareEntry } from '../entry/entry-token.js';
 import { lookAgainMsOf, recallPlace } from '../entry/newcomers.js';
 import { cancel, pay } from '../orders.js';
 import type { Refusal, Result } from '../http/refusal.js';

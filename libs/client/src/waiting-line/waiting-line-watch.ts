@@ -1,6 +1,6 @@
 import { isShown, onWake } from '../browser/wake.js';
 import type { Client } from '../client.js';
-import { entry, type Entry } from '../entry/entry.js';
+import { entry, type HeldEntryToken } from '../entry/entry-token.js';
 import { isTemporary, pause } from '../http/retry.js';
 import type { Result } from '../http/refusal.js';
 import { perClient } from '../per-client.js';
@@ -144,7 +144,7 @@ class Watch implements LineWatch {
   }
 
   /** The account's entry, or null if it takes long. Then the line is read again as soon as there is one. */
-  private async entrySoon(): Promise<Result<Entry> | null> {
+  private async entrySoon(): Promise<Result<HeldEntryToken> | null> {
     const joining = entry(this.client, this.saleId);
     const mine = await soon(joining);
     if (mine === null && !this.isJoining) {
@@ -171,7 +171,7 @@ class Watch implements LineWatch {
   }
 
   /** Returns the buyer's number. Pages that cannot compute it ask the gateway, spread over some seconds. */
-  private async numberIn(mine: Entry, line: SaleLine): Promise<number | null> {
+  private async numberIn(mine: HeldEntryToken, line: SaleLine): Promise<number | null> {
     const number = await numberOf(mine.line!, line);
     if (number !== null || !line.draw) return number;
     await pause(Math.random() * askAgainMs);

@@ -72,5 +72,5 @@ export const operatorRequests = {
     state: string;
   }>(),
   /** `withdrawn`: promotion has withdrawn the sale, but the order service may not know it yet. */
-  'get-withdrawal': toOrder({ actor, saleId, withdrawn: z.boolean().optional() }).outcome<View.WithdrawalView>(),
+  'get-withdrawal': toOrder({ actor, saleId, withdrawn: z.boolean().optional() }).outcome<View.SaleWithdrawalView>(),
 };

@@ -27,7 +27,7 @@ export type QueueView = Schema<'Queue'>;
 export type DeadLetterGroupView = Schema<'DeadLetterGroup'>;
 export type DeadLetterRunView = Schema<'DeadLetterRun'>;
 /** The progress of a withdrawn sale: numbers of orders that are open, being refunded, and closed. */
-export type WithdrawalView = Schema<'Withdrawal'>;
+export type SaleWithdrawalView = Schema<'Withdrawal'>;
 /** `until` is null for a block that lasts until an operator lifts it. */
 export type BlockView = Schema<'BlockedAccount'>;
 export type AuditLogEntryView = Always<'AuditLogEntry', Exclude<keyof Schema<'AuditLogEntry'>, 'keyName' | 'isStaff'>>;

@@ -13,7 +13,7 @@ import { raffleActs } from './raffle.acts.js';
 import { refusalActs } from './refusal.acts.js';
 import { saleActs } from './sale.acts.js';
 import { shippingActs } from './shipping.acts.js';
-import { withdrawalActs } from './withdrawal.acts.js';
+import { buyerWithdrawalActs } from './buyer-withdrawal.acts.js';
 
 export const acts: readonly Act[] = [
   ...buyerActs,
@@ -21,7 +21,7 @@ export const acts: readonly Act[] = [
   ...moneyActs,
   ...refusalActs,
   ...deliveryActs,
-  ...withdrawalActs,
+  ...buyerWithdrawalActs,
   ...partnerActs,
   ...saleActs,
   ...offerActs,

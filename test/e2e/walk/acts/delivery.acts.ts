@@ -3,7 +3,7 @@ import type { Code, Item, Order } from '../records.js';
 import { hasEnded, isStanding, redeemedOf, toShip } from '../fate.js';
 import { handOver, outcomeOf, receiveCodes, type Scene } from '../purchase.js';
 import { awaited, demand } from '../waiting.js';
-import { hasOpenWithdrawal, withdrawnOf } from '../withdrawals.js';
+import { hasOpenWithdrawal, withdrawnOf } from '../buyer-withdrawals.js';
 import { act, orders, pick } from './act.js';
 
 const hasGoods = ({ items }: Order): boolean => !items.every(isVoucher);

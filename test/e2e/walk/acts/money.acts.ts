@@ -5,7 +5,7 @@ import { isStanding, keptOf, payerOf } from '../fate.js';
 import { learnOutcome, receiveSuccessor, type Scene } from '../purchase.js';
 import { awaitKeptMoney, refund } from '../refunds.js';
 import { awaited, demand } from '../waiting.js';
-import { creditAmount, hasOpenWithdrawal } from '../withdrawals.js';
+import { creditAmount, hasOpenWithdrawal } from '../buyer-withdrawals.js';
 import { yuan } from '../world.js';
 import { act, allOrders, orders, pick } from './act.js';
 import { payable } from './buyer.acts.js';

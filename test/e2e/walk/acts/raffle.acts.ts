@@ -1,4 +1,4 @@
-import type { Entry, Offer, Product, Session } from '../records.js';
+import type { ExpectedRaffleEntry, Offer, Product, Session } from '../records.js';
 import { readOffer } from '../offers.js';
 import { asBuyer, newBuyer, outcomeOf, spellingOf, type Scene } from '../purchase.js';
 import {
@@ -20,7 +20,7 @@ import { act, openSessions, pick } from './act.js';
 const raffles = (world: World): Session[] => (world.records.raffle ? openSessions(world) : []);
 const inStage = (stage: World['records']['raffle']) => (world: World) =>
   world.records.raffle === stage ? raffles(world) : [];
-const running = (world: World): Entry[] => (raffles(world).length > 0 ? waitingEntries(world) : []);
+const running = (world: World): ExpectedRaffleEntry[] => (raffles(world).length > 0 ? waitingEntries(world) : []);
 
 /** The acts with the weight 0 are not drawn among the others. Each walk of a raffle begins with them: see walk.ts. */
 export const raffleActs = {
@@ -136,7 +136,7 @@ export const raffleActs = {
   }),
 };
 
-export async function takeEntryBack(scene: Scene, entry: Entry, die = 0): Promise<string> {
+export async function takeEntryBack(scene: Scene, entry: ExpectedRaffleEntry, die = 0): Promise<string> {
   await scene.caller.send(asBuyer(spellingOf(entry.mailbox, die)), 'withdrawRaffleEntry', { at: raffleId(scene) });
   return learnExit(scene, entry);
 }

@@ -3,7 +3,7 @@ import type { Product, Session } from '../records.js';
 import { keptOf, owedOf, toShip } from '../fate.js';
 import { outcomeOf, type Scene } from '../purchase.js';
 import { awaited, demand } from '../waiting.js';
-import { creditUnits, hasOpenWithdrawal } from '../withdrawals.js';
+import { creditUnits, hasOpenWithdrawal } from '../buyer-withdrawals.js';
 import { hourMs, newCodes, timeOf, uploadCodes, withoutSecondPerson, type World } from '../world.js';
 import { act, openSessions, pick } from './act.js';
 

@@ -3,7 +3,7 @@ import { haveGoodsLeft, isStanding, payerOf, redeemedOf } from '../fate.js';
 import { asBuyer, outcomeOf } from '../purchase.js';
 import { refund } from '../refunds.js';
 import { demand } from '../waiting.js';
-import { hasOpenWithdrawal } from '../withdrawals.js';
+import { hasOpenWithdrawal } from '../buyer-withdrawals.js';
 import { yuan } from '../world.js';
 import { act, openSessions, orders, pick } from './act.js';
 

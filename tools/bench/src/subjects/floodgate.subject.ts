@@ -1,7 +1,7 @@
 import { inRedis } from '@floodgate/local-platform/infra/in-servers.js';
 import type { Client } from 'pg';
 
-import { Entry } from '@floodgate/scenario/buyers/entry.js';
+import { Admission } from '@floodgate/scenario/buyers/admission.js';
 import { signToken } from '@floodgate/scenario/buyers/sign-token.js';
 import type { Stage, StagedSale } from '@floodgate/scenario/stage.js';
 import type { Platform } from '@floodgate/local-platform/supervisor/platform.js';
@@ -174,7 +174,7 @@ export class FloodgateSubject implements Subject {
   async loseScripts(orders: number): Promise<(signal: AbortSignal) => Promise<void>> {
     const { stage, sale } = await this.makeSale(1_000);
     await this.database.query(closedOrders, [sale.id, sale.items[0]!.id, orders]);
-    const entry = new Entry(stage, sale, 'none');
+    const entry = new Admission(stage, sale, 'none');
     let entryToken = await entry.tokenOf('bench-1');
     return async (signal) => {
       await inRedis(this.run.redis.url, (redis) => redis.script('FLUSH'));
@@ -200,7 +200,7 @@ export class FloodgateSubject implements Subject {
   async storePaid(orders: number, signal: AbortSignal): Promise<Map<string, number>> {
     const before = await storedBytes(this.database);
     const { stage, sale, closeSale } = await this.makeSale(orders);
-    const entry = new Entry(stage, sale, 'none');
+    const entry = new Admission(stage, sale, 'none');
     const buyers = Array.from({ length: orders }, (_, nth) => `bench-${nth}`);
     await mapAtOnce(buyers, payersMax, async (buyer) => signal.aborted || buyAndPay(stage, sale, entry, buyer));
     const isDone = async () =>
@@ -226,7 +226,7 @@ export class FloodgateSubject implements Subject {
   }
 
   private async requests(stage: Stage, sale: StagedSale, buyers: number): Promise<Offering['request']> {
-    const entry = new Entry(stage, sale, 'none');
+    const entry = new Admission(stage, sale, 'none');
     const path = `/v1/sales/${sale.id}/reservations`;
     const grabOf = async (nth: number): Promise<Grab> => {
       const buyer = `bench-${nth}`;

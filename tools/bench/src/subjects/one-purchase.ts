@@ -1,5 +1,5 @@
 import { capture } from '@floodgate/scenario/buyers/capture.js';
-import { Entry } from '@floodgate/scenario/buyers/entry.js';
+import { Admission } from '@floodgate/scenario/buyers/admission.js';
 import { codeOf } from '@floodgate/scenario/buyers/http-client.js';
 import { Caller } from '@floodgate/scenario/caller.js';
 import type { Stage, StagedSale } from '@floodgate/scenario/stage.js';
@@ -13,7 +13,7 @@ export async function grab(
   stage: Stage,
   sale: StagedSale,
   buyer: string,
-  entry = new Entry(stage, sale, 'none'),
+  entry = new Admission(stage, sale, 'none'),
 ): Promise<string> {
   const body = {
     entryToken: (await entry.tokenOf(buyer)) ?? 'none',
@@ -24,7 +24,7 @@ export async function grab(
 }
 
 /** Buys a unit and pays it at the sandbox provider. */
-export async function buyAndPay(stage: Stage, sale: StagedSale, entry: Entry, buyer: string): Promise<void> {
+export async function buyAndPay(stage: Stage, sale: StagedSale, entry: Admission, buyer: string): Promise<void> {
   const input = { path: { id: await grab(stage, sale, buyer, entry) }, body: { provider: 'sandbox' } };
   const start = () => new Caller(stage, stage.as(buyer)).ask('startPayment', input, 'pay');
   // Until the order service has processed the reservation, there is no order to pay.

@@ -1,6 +1,6 @@
 import { codeOf, type Answer } from './http-client.js';
 import { isRefusal, isUncertain, outcomeOf, type Attempt, type Exchange } from './history.js';
-import type { Entry } from './entry.js';
+import type { Admission } from './admission.js';
 import { pauseBefore } from './persist.js';
 import type { Press } from '../plan/attempt-rules.js';
 import type { StagedSale, Stage } from '../stage.js';
@@ -17,7 +17,7 @@ const renewalsMax = 3;
  * @param onAccepted called for each 202 of the key
  */
 export async function press(
-  scene: { stage: Stage; sale: StagedSale; entry: Entry },
+  scene: { stage: Stage; sale: StagedSale; entry: Admission },
   what: Press,
   meantAtMs: number,
   onAccepted: (attempt: Attempt, rid: string) => void,

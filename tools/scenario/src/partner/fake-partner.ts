@@ -29,7 +29,7 @@ export interface Wanted {
 }
 
 /** What the partner believes: the vouchers that its buyer has got, and those whose money it has returned. */
-export interface Entry extends Wanted {
+export interface PartnerRecord extends Wanted {
   codes: string[];
   refunded: string[];
   /** Why the buyer has got no vouchers, and all money back. */
@@ -40,7 +40,7 @@ const againMs = 300;
 
 /** A sales platform that skips, repeats, swaps and loses calls. Like Douyin, it sells whatever the answer to its pre-order is. */
 export class FakePartner {
-  readonly book = new Map<string, Entry>();
+  readonly book = new Map<string, PartnerRecord>();
   /** How often each kind of trouble has happened. */
   readonly happened = new Map<keyof Trouble, number>();
   private readonly chance = new Chance(1);

@@ -1,4 +1,4 @@
-import { drawKey, raffleTicket, type ListedEntry } from '@floodgate/contracts';
+import { drawKey, raffleTicket, type ListedRaffleEntry } from '@floodgate/contracts';
 import type { AnswerOf } from '@floodgate/contracts/api';
 
 import { mapAtOnce } from '../buyers/at-once.js';
@@ -95,8 +95,8 @@ async function goAhead({ stage, sale, staff }: Scene): Promise<void> {
   await stage.pauses.poll(ask, ({ body }) => body.reason !== 'round-not-due', { everyMs });
 }
 
-async function readList({ stage, sale }: Scene, pages: number): Promise<ListedEntry[]> {
-  const list: ListedEntry[] = [];
+async function readList({ stage, sale }: Scene, pages: number): Promise<ListedRaffleEntry[]> {
+  const list: ListedRaffleEntry[] = [];
   for (let page = 1; page <= pages; page++) {
     const { entries } = await new Caller(stage).call('getRaffleList', {
       path: { saleId: sale.id, page: String(page) },
@@ -110,7 +110,11 @@ async function readList({ stage, sale }: Scene, pages: number): Promise<ListedEn
  * Virtual buyers get no mails. Instead, the one who is next for an item looks at the own entry, until it has won or the raffle is over.
  * @param queue the entries for one item, by number
  */
-async function awaitTurns({ stage, sale, entrants }: Scene, queue: ListedEntry[], purchases: Purchases): Promise<void> {
+async function awaitTurns(
+  { stage, sale, entrants }: Scene,
+  queue: ListedRaffleEntry[],
+  purchases: Purchases,
+): Promise<void> {
   for (const entrant of queue.flatMap(({ pseudonym }) => entrants.get(pseudonym) ?? [])) {
     const buyer = new Caller(stage, stage.as(entrant.press.buyer));
     const read = () => buyer.call('getRaffleEntry', { path: { saleId: sale.id } });

@@ -1,5 +1,5 @@
 import type { SaleLine } from '@floodgate/client';
-import type { ListedEntry, View } from '@floodgate/contracts';
+import type { ListedRaffleEntry, View } from '@floodgate/contracts';
 import type { Attempt, Purchase } from '../buyers/history.js';
 
 export const faultKinds = ['oversold', 'lost', 'duplicated', 'unexplained'] as const;
@@ -58,7 +58,7 @@ export interface SeenDraw {
   round: number | null;
   drawnAtMs: number;
   /** The public list, sorted by the numbers that the player has computed from it. */
-  ranked: readonly (ListedEntry & { number: number })[];
+  ranked: readonly (ListedRaffleEntry & { number: number })[];
   /** The virtual buyers' entries by pseudonym. `number` is the one that the buyer was told; null: the buyer has not asked. */
   entrants: ReadonlyMap<string, { itemId: string; number: number | null }>;
 }

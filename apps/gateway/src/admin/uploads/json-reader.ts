@@ -1,6 +1,6 @@
 import { type Column, columnName, isNameOf } from '@floodgate/contracts/tables';
 import { JsonSplitter, type Piece } from './json-splitter.js';
-import type { Entry, ListReader } from './list-reader.js';
+import type { ListRow, ListReader } from './list-reader.js';
 
 /** Reads a list of JSON objects, whose members are the columns: one on each line, or an array. Other members are ignored. */
 export class JsonReader implements ListReader {
@@ -12,11 +12,11 @@ export class JsonReader implements ListReader {
 
   constructor(private readonly columns: readonly Column[]) {}
 
-  push(text: string, isLast: boolean): Entry[] {
+  push(text: string, isLast: boolean): ListRow[] {
     return this.pieces.push(text, isLast).map((piece) => ('fault' in piece ? piece : this.read(piece)));
   }
 
-  private read({ line, text }: Extract<Piece, { text: string }>): Entry {
+  private read({ line, text }: Extract<Piece, { text: string }>): ListRow {
     let value: unknown;
     try {
       // Objects that were copied out of an array keep their commas.

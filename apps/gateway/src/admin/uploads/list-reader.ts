@@ -1,5 +1,5 @@
 /** One entry of an uploaded list: the cells of the wanted columns, '' for absent ones, or why it cannot be read. */
-export type Entry = { line: number; cells: readonly string[] } | { line: number; fault: string };
+export type ListRow = { line: number; cells: readonly string[] } | { line: number; fault: string };
 
 /** Finds the entries of a list in the text of a file. */
 export interface ListReader {
@@ -8,7 +8,7 @@ export interface ListReader {
   /** The names of columns that are not wanted, once they are known. */
   readonly ignored: Iterable<string>;
   /** @returns the entries that end in this text. Blank lines are skipped. */
-  push(text: string, isLast: boolean): Entry[];
+  push(text: string, isLast: boolean): ListRow[];
 }
 
 const listTypes = ['text/csv', 'application/x-ndjson'] as const;

@@ -4,7 +4,7 @@ import fc from 'fast-check';
 import { cellText, protectText, rowCharactersMax, RowSplitter } from '@floodgate/contracts/tables';
 import { TableReader } from './table-reader.js';
 import { UploadedText } from './uploaded-text.js';
-import { ValueReader, type ReadEntry } from './value-reader.js';
+import { ValueReader, type ReadRow } from './value-reader.js';
 
 const columns = [
   { name: 'code', aliases: ['codes'] },
@@ -15,12 +15,12 @@ const columns = [
 function read(
   file: string | Buffer,
   { size = 5, encoding = 'utf-8' } = {},
-): { entries: ReadEntry[]; fault: string | null } {
+): { entries: ReadRow[]; fault: string | null } {
   const bytes = Buffer.from(file as string);
   const text = new UploadedText(encoding);
   const reader = new TableReader(columns);
   const values = new ValueReader(columns);
-  const entries: ReadEntry[] = [];
+  const entries: ReadRow[] = [];
   for (let at = 0; at < bytes.length; at += size)
     entries.push(...values.push(reader.push(text.write(bytes.subarray(at, at + size)), false), false));
   entries.push(...values.push(reader.push(text.end(), true), true));

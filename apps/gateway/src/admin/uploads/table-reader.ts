@@ -9,7 +9,7 @@ import {
   type Row,
   RowSplitter,
 } from '@floodgate/contracts/tables';
-import type { Entry, ListReader } from './list-reader.js';
+import type { ListRow, ListReader } from './list-reader.js';
 
 /** Names of columns have no digits, but most codes have some. */
 const maybeName = /^\D{1,40}$/;
@@ -32,7 +32,7 @@ export class TableReader implements ListReader {
     private readonly rowFault?: RowFault,
   ) {}
 
-  push(text: string, isLast: boolean): Entry[] {
+  push(text: string, isLast: boolean): ListRow[] {
     if (this.table) return this.entries(this.table.rows.push(text, isLast));
     this.start += text;
     if (this.fault !== null || (this.start.length < headerWithin && !isLast)) return [];
@@ -49,8 +49,8 @@ export class TableReader implements ListReader {
     return this.entries(below);
   }
 
-  private entries(rows: readonly Row[]): Entry[] {
-    const entries: Entry[] = [];
+  private entries(rows: readonly Row[]): ListRow[] {
+    const entries: ListRow[] = [];
     for (const row of rows) {
       const entry = 'fault' in row ? row : this.read(row.line, row.cells);
       if (entry) entries.push(entry);
@@ -59,7 +59,7 @@ export class TableReader implements ListReader {
   }
 
   /** @returns null for a blank row and for a repeated header */
-  private read(line: number, cells: readonly string[]): Entry | null {
+  private read(line: number, cells: readonly string[]): ListRow | null {
     const { names, positions } = this.table!;
     const key = cells[positions[0]!] ?? '';
     if ((key.trim() === '' && isBlank(cells)) || (maybeName.test(key) && this.isHeader(key, cells))) return null;

@@ -17,7 +17,7 @@ import { JsonReader } from './json-reader.js';
 import type { ListReader } from './list-reader.js';
 import { TableReader, type RowFault } from './table-reader.js';
 import { UploadedText } from './uploaded-text.js';
-import { ValueReader, type ReadEntry } from './value-reader.js';
+import { ValueReader, type ReadRow } from './value-reader.js';
 
 /** An item of a list, or why its row is refused. */
 export type Read<Item> = { value: Item } | { fault: Cause };
@@ -110,7 +110,7 @@ export class Upload<Item> {
     if (fault !== null) this.failure = refuseField('', because('file-unreadable', { problem: fault }));
   }
 
-  private add(entry: ReadEntry): void {
+  private add(entry: ReadRow): void {
     this.view.received++;
     const read =
       'fault' in entry ? { fault: because('row-unreadable', { problem: entry.fault }) } : this.list.read(entry.values);

@@ -8,13 +8,13 @@ import {
   isMarkedText,
   readInteger,
 } from '@floodgate/contracts/tables';
-import type { Entry } from './list-reader.js';
+import type { ListRow } from './list-reader.js';
 
 /**
  * One entry of an uploaded list: the values of the wanted columns, '' for absent ones, or why it has none. `isMarked`: an export has marked
  * the first value as text.
  */
-export type ReadEntry = { line: number; values: readonly string[]; isMarked?: true } | { line: number; fault: string };
+export type ReadRow = { line: number; values: readonly string[]; isMarked?: true } | { line: number; fault: string };
 
 /** So many entries show what each column contains, before the first value is judged. */
 const firstEntries = 500;
@@ -22,13 +22,13 @@ const firstEntries = 500;
 const lastEntriesMax = 20;
 /** Several words, at least one of them in small letters. */
 const sentence = /\S .*\p{Ll}{2}|\p{Ll}{2}.* \S/u;
-const isSentence = (entry: ReadEntry): boolean =>
+const isSentence = (entry: ReadRow): boolean =>
   'values' in entry && !entry.isMarked && entry.values[0]!.includes(' ') && sentence.test(entry.values[0]!);
 
 /** Reads the values of cells, and refuses those that a program has changed, or that do not belong to the list. */
 export class ValueReader {
-  private first: Entry[] | null = [];
-  private last: ReadEntry[] = [];
+  private first: ListRow[] | null = [];
+  private last: ReadRow[] = [];
   private values = 0;
   private faults = 0;
   private hasSentences = false;
@@ -51,7 +51,7 @@ export class ValueReader {
   }
 
   /** @returns the entries that can be judged, in the order of the file */
-  push(entries: readonly Entry[], isLast: boolean): ReadEntry[] {
+  push(entries: readonly ListRow[], isLast: boolean): ReadRow[] {
     if (!this.first) return this.read(entries, isLast);
     this.first.push(...entries);
     if (this.first.length < firstEntries && !isLast) return [];
@@ -65,8 +65,8 @@ export class ValueReader {
     return this.read(first, isLast);
   }
 
-  private read(entries: readonly Entry[], isLast: boolean): ReadEntry[] {
-    const read: ReadEntry[] = [];
+  private read(entries: readonly ListRow[], isLast: boolean): ReadRow[] {
+    const read: ReadRow[] = [];
     for (const entry of entries) {
       const next = 'fault' in entry ? entry : this.valuesOf(entry.line, entry.cells);
       if (this.mayBeBelow(next)) {
@@ -87,28 +87,28 @@ export class ValueReader {
     return read;
   }
 
-  private add(entry: ReadEntry, read: ReadEntry[]): void {
+  private add(entry: ReadRow, read: ReadRow[]): void {
     if ('values' in entry) this.values++;
     else this.faults++;
     read.push(entry);
   }
 
   /** Whether only the rest of the file shows if the entry is a value or text below the list. */
-  private mayBeBelow(entry: ReadEntry): boolean {
+  private mayBeBelow(entry: ReadRow): boolean {
     if (this.last.length === lastEntriesMax) return false;
     const isText = this.values > 0 && !this.hasSentences && ('fault' in entry || isSentence(entry));
     return isText || this.isCount(entry, this.last.length);
   }
 
   /** Whether this is the number of the rows above, as some exports write it below them. `others` of them wait, too. */
-  private isCount(entry: ReadEntry, others: number): boolean {
+  private isCount(entry: ReadRow, others: number): boolean {
     const rows = this.values + this.faults + others;
     if (!('values' in entry) || rows < 2) return false;
     const [text = ''] = entry.values;
     return /^\d{1,9}$/.test(text) && [this.values, rows].includes(Number(text)) && this.checks[0]!.isAlone(text);
   }
 
-  private valuesOf(line: number, cells: readonly string[]): ReadEntry {
+  private valuesOf(line: number, cells: readonly string[]): ReadRow {
     const values: string[] = [];
     const isMarked = cells.map((cell, index) => !this.quoted[index] && isMarkedText(cell));
     for (let index = 0; index < cells.length; index++) {

@@ -9,7 +9,7 @@ import {
   type SaleDocument,
 } from '@floodgate/contracts';
 import QuickLRU from 'quick-lru';
-import { EntryTokens, type Entry, type EntryTokenState } from '../entry-token.js';
+import { EntryTokens, type EntryTokenClaims, type EntryTokenState } from '../entry-token.js';
 import { WaitingLines } from '../../sale-cache/waiting-lines.js';
 
 /** More than the buyers who try too early at one gateway within a few seconds. quick-lru keeps up to twice as many. */
@@ -86,7 +86,7 @@ export class Turns {
    * entry, because the draw never changes.
    */
   numberIn(document: SaleDocument, token: string): number | null {
-    const entry: Entry | null = this.entryTokens.entryOf(token);
+    const entry: EntryTokenClaims | null = this.entryTokens.entryOf(token);
     if (entry?.number !== inDraw) return entry?.number ?? null;
     entry.number = this.drawnNumberOf(document, entry.accountId) ?? inDraw;
     return entry.number;

@@ -1,7 +1,7 @@
 import { owedGoods, saleOfReservation, type Answer, type Ask } from '@floodgate/contracts';
 import { Answers, Database, type Transaction } from '@floodgate/platform';
 import { Controller } from '@nestjs/common';
-import { WithdrawalStore } from '../../payment/closing/withdrawal/withdrawal.store.js';
+import { SaleWithdrawalStore } from '../../payment/closing/sale-withdrawal/sale-withdrawal.store.js';
 import { openOf } from '../../purchase/order/buyer-withdrawal.js';
 import { isLive, standingOuts } from '../../purchase/order/order-lines.js';
 import {
@@ -28,7 +28,7 @@ export class ShipmentController {
     private readonly sales: SaleStore,
     private readonly orders: OrderStore,
     private readonly announcer: OrderAnnouncer,
-    private readonly withdrawals: WithdrawalStore,
+    private readonly withdrawals: SaleWithdrawalStore,
   ) {}
 
   @Answers('note-shipments')

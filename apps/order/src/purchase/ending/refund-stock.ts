@@ -1,7 +1,7 @@
 import type { Allotment, ItemQuantity } from '@floodgate/contracts';
 import type { Transaction } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
-import type { LedgerEntry } from '../../stock/ledger/entries.js';
+import type { LedgerEntry } from '../../stock/ledger/ledger-entries.js';
 import { keepForWaitlist } from '../../stock/ledger/kept-units.js';
 import { lockStock } from '../../stock/ledger/lane-stock.js';
 import { LedgerStore } from '../../stock/ledger/ledger.store.js';

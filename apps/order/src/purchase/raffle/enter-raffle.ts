@@ -13,9 +13,9 @@ import {
 } from '@floodgate/contracts';
 import { Batcher, Database, isoTime, Outbox, texts, type Transaction } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
-import { countEntries, findEntries, type Entry } from './entries.sql.js';
+import { countRaffleEntries, findRaffleEntries, type RaffleEntryRow } from './raffle-entries.sql.js';
 import { lockRaffle, readRaffle, refuseMissing, takesNoEntries, type Raffle } from './raffle.row.js';
-import { entryView } from './raffle.views.js';
+import { raffleEntryView } from './raffle.views.js';
 
 type Request = Ask<'enter-raffle'>;
 type Result = Answer<'enter-raffle'>;
@@ -73,17 +73,19 @@ function refusalByTime(raffle: Raffle): Refusal | null {
 async function write(tx: Transaction, raffle: Raffle, requests: readonly Request[], outbox: Outbox): Promise<Result[]> {
   const { saleId, perIp } = raffle;
   const wanted = requests.map(({ accountId }) => ({ saleId, accountId }));
-  const known = new Map((await findEntries(tx, wanted)).flatMap((entry) => (entry ? [[entry.mailbox, entry]] : [])));
+  const known = new Map(
+    (await findRaffleEntries(tx, wanted)).flatMap((entry) => (entry ? [[entry.mailbox, entry]] : [])),
+  );
   const items = await itemsOf(tx, saleId, requests);
   const ofAddress = perIp === null ? new Map<string, number>() : await entriesByAddress(tx, saleId, requests);
-  const written = new Map<string, Entry & { ipHash: string }>();
+  const written = new Map<string, RaffleEntryRow & { ipHash: string }>();
   const counts: [itemId: string, entries: number][] = [];
   let total = raffle.entries;
   const results = requests.map(({ accountId, ipHash, itemId }): Result => {
     if (!items.has(itemId)) return refuse('ITEM_NOT_FOUND', 'item-not-in-sale', { itemId });
     const mailbox = raffleEntryKey(raffle, accountId);
     const before = written.get(mailbox) ?? known.get(mailbox);
-    if (before?.accountId === accountId && before.itemId === itemId) return accept(entryView(before));
+    if (before?.accountId === accountId && before.itemId === itemId) return accept(raffleEntryView(before));
     if (before) counts.push([before.itemId, -1]);
     else {
       const used = ofAddress.get(ipHash) ?? 0;
@@ -95,11 +97,11 @@ async function write(tx: Transaction, raffle: Raffle, requests: readonly Request
     counts.push([itemId, 1]);
     const entry = newEntry(raffle, mailbox, accountId, itemId);
     written.set(mailbox, { ...entry, ipHash: written.get(mailbox)?.ipHash ?? ipHash });
-    return accept(entryView(entry));
+    return accept(raffleEntryView(entry));
   });
   if (written.size > 0) {
     await store(tx, raffle, [...written.values()]);
-    await countEntries(tx, saleId, counts);
+    await countRaffleEntries(tx, saleId, counts);
     const accountIds = [...written.values()].map(({ accountId }) => accountId);
     await outbox.add(tx, 'raffle.entered', [{ saleId, atMs: raffle.nowMs, accountIds }]);
   }
@@ -109,7 +111,7 @@ async function write(tx: Transaction, raffle: Raffle, requests: readonly Request
 const pseudonymIn = ({ saleId, ridSecret, terms }: Raffle, mailbox: string, accountId: string): string =>
   terms ? entrantPseudonym(saleId, entrantSalt(ridSecret, mailbox), accountId) : pseudonymOf(ridSecret, accountId);
 
-const newEntry = (raffle: Raffle, mailbox: string, accountId: string, itemId: string): Entry => ({
+const newEntry = (raffle: Raffle, mailbox: string, accountId: string, itemId: string): RaffleEntryRow => ({
   ...{ saleId: raffle.saleId, mailbox, accountId, itemId, draw: raffle },
   ...{ pseudonym: pseudonymIn(raffle, mailbox, accountId), enteredAt: new Date(raffle.nowMs) },
   ...{ number: null, ahead: null, rid: null, order: null, outReason: null, isOver: false },
@@ -146,7 +148,7 @@ async function entriesByAddress(
 async function store(
   tx: Transaction,
   { saleId, nowMs }: Raffle,
-  entries: readonly (Entry & { ipHash: string })[],
+  entries: readonly (RaffleEntryRow & { ipHash: string })[],
 ): Promise<void> {
   const columns = (['pseudonym', 'accountId', 'mailbox', 'ipHash', 'itemId'] as const).map((name) =>
     texts(entries.map((entry) => entry[name])),

@@ -10,12 +10,12 @@ import {
 } from '@floodgate/contracts';
 import { isoTime, type Database } from '@floodgate/platform';
 import { joinItemLanesSql } from '../../stock/sale/item-lanes.sql.js';
-import type { Entry } from './entries.sql.js';
+import type { RaffleEntryRow } from './raffle-entries.sql.js';
 import { takesNoEntries, withRound, type Raffle } from './raffle.row.js';
 
 type RaffleView = View.Schema<'Raffle'>;
 
-export function entryView(entry: Entry): RaffleEntryView {
+export function raffleEntryView(entry: RaffleEntryRow): RaffleEntryView {
   const { saleId, itemId, pseudonym, number, outReason } = entry;
   const state = stateOfEntry(entry);
   const { terms, ridSecret, round } = withRound(entry.draw);
@@ -71,14 +71,14 @@ export async function listView(
 ): Promise<View.Schema<'RaffleList'> | null> {
   const start = pageStarts?.[page - 1];
   if (!pageStarts || start === undefined) return null;
-  const rows = await database.page<Pick<Entry, 'pseudonym' | 'itemId'>>(
+  const rows = await database.page<Pick<RaffleEntryRow, 'pseudonym' | 'itemId'>>(
     'SELECT pseudonym, item_id AS "itemId" FROM raffle_entry WHERE sale_id = $1 AND pseudonym >= $2 ORDER BY pseudonym LIMIT $3',
     [saleId, start, rafflePageSize],
   );
   return { page, pages: pageStarts.length, entries: rows.map(({ pseudonym, itemId }) => [pseudonym, itemId]) };
 }
 
-function stateOfEntry({ rid, outReason, isOver, number }: Entry): RaffleEntryView['state'] {
+function stateOfEntry({ rid, outReason, isOver, number }: RaffleEntryRow): RaffleEntryView['state'] {
   if (rid !== null) return 'WON';
   if (outReason !== null) return 'OUT';
   if (isOver) return 'LOST';

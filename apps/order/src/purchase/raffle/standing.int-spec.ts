@@ -6,7 +6,7 @@ import { MissingCodesStore } from '../../stock/codes/pool/missing-codes.store.js
 import { accepted } from '../../support/accepted.js';
 import type { OrderHarness } from '../../support/order.harness.js';
 import { heard, startWithRaffles, TestRaffle } from '../../support/raffle.harness.js';
-import { EntryController } from './entry.controller.js';
+import { RaffleEntryController } from './raffle-entry.controller.js';
 
 let at: OrderHarness;
 beforeAll(async () => {
@@ -129,7 +129,7 @@ describe('a blocked entry', () => {
   let version = 0;
   const block = (accountId: string, blocked: boolean, more: { version?: number; untilMs?: number } = {}) => {
     const entries = [{ accountId: accountId.replace('@', '+x@'), version: ++version, blocked, untilMs: null, ...more }];
-    return at.service.get(EntryController).bar([{ body: { entries } } as never]);
+    return at.service.get(RaffleEntryController).bar([{ body: { entries } } as never]);
   };
 
   it('counts again when its block is lifted or over, in whatever order the messages come', async () => {
@@ -196,7 +196,7 @@ describe('an entry', () => {
   it('is taken back with at most two connections while the raffle is locked, and strangers do not wait', async () => {
     const raffle = await TestRaffle.open(at, [1]);
     const accounts = await raffle.crowd(5);
-    const controller = at.service.get(EntryController);
+    const controller = at.service.get(RaffleEntryController);
     const [locked, released] = [gate(), gate()];
     const holding = at.database.transaction(async (tx) => {
       await tx.query('SELECT FROM raffle WHERE sale_id = $1 FOR UPDATE', [raffle.saleId]);

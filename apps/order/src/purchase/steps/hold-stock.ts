@@ -1,6 +1,6 @@
 import { personKeyInSale, type ReleaseReason } from '@floodgate/contracts';
 import { Injectable } from '@nestjs/common';
-import type { LedgerEntry } from '../../stock/ledger/entries.js';
+import type { LedgerEntry } from '../../stock/ledger/ledger-entries.js';
 import { freeUnits } from '../../stock/ledger/lane-stock.js';
 import { LedgerStore } from '../../stock/ledger/ledger.store.js';
 import { keptUnits, noRefundedUnits, quantityOf } from '../order/refunded-units.js';

@@ -26,7 +26,7 @@ export interface OrderQuery {
   reference?: string | null | undefined;
 }
 
-export interface ExplainedEntry {
+export interface ExplainedLedgerEntry {
   at: Date;
   itemId: string;
   entry: string;
@@ -169,8 +169,8 @@ export class OrderListStore {
     return found;
   }
 
-  async entriesOf(order: OrderRow): Promise<ExplainedEntry[]> {
-    return this.database.query<ExplainedEntry>(
+  async entriesOf(order: OrderRow): Promise<ExplainedLedgerEntry[]> {
+    return this.database.query<ExplainedLedgerEntry>(
       `SELECT at, item_id AS "itemId", entry, quantity, free_after AS "freeAfter" FROM ledger
        WHERE sale_id = $1 AND operation_id = $2 ORDER BY seq`,
       [order.saleId, order.rid],

@@ -15,7 +15,7 @@ import { CodeReader } from '../codes/code-reader.js';
 import { noSuchOrder, type OrderRow } from '../order/order.row.js';
 import { OrderStore } from '../order/order.store.js';
 import { isSold, publicState } from '../order/order.transitions.js';
-import { OrderListStore, type ExplainedEntry } from './order-list.store.js';
+import { OrderListStore, type ExplainedLedgerEntry } from './order-list.store.js';
 import { reservationView, withCodes } from './order.views.js';
 
 /** Answers queries about reservations and orders. A buyer gets NOT_FOUND for the order of another account. */
@@ -126,7 +126,13 @@ const mayChangeLater = ({ state }: OrderRow): boolean => state === 'CLOSED' || i
  */
 const takenBy: Record<string, 1 | 0 | -1> = { HOLD: 1, RELEASE: -1 };
 
-function explained({ at, itemId, entry, quantity, freeAfter }: ExplainedEntry): ExplanationView['entries'][number] {
+function explained({
+  at,
+  itemId,
+  entry,
+  quantity,
+  freeAfter,
+}: ExplainedLedgerEntry): ExplanationView['entries'][number] {
   return {
     at: isoTime(at.getTime()),
     itemId,

@@ -15,7 +15,7 @@ import { orderColumns, type OrderRow } from '../../purchase/order/order.row.js';
 import { isBurnedSql } from '../../purchase/order/order.transitions.js';
 import { keptUnitsSql } from '../../purchase/order/refunded-units.js';
 import { ordersOfPersonSql } from '../../purchase/order/orders-of-person.sql.js';
-import { entriesOfPerson, lockRafflesOf, takeOut } from '../../purchase/raffle/entries.sql.js';
+import { raffleEntriesOfPerson, lockRafflesOf, takeOut } from '../../purchase/raffle/raffle-entries.sql.js';
 import { isDeadLetterOfPerson, personalColumns } from './personal-columns.js';
 import { furtherPseudonyms } from './pseudonyms.js';
 
@@ -54,7 +54,7 @@ export class PersonStore {
   /** Finds the person in all spellings of the account, or in those that `match` allows. */
   async find(accountId: string, match?: Person['match'], from: Transaction | Database = this.database): Promise<Buyer> {
     const orders = await from.query<PersonOrder>(...bindPerson(ordersSql, { accountId, match }));
-    const entries = await entriesOfPerson(from, accountId);
+    const entries = await raffleEntriesOfPerson(from, accountId);
     const rids = orders.map(({ rid }) => rid);
     const known = { accountId, match, rids, saleIds: [...new Set(orders.map(({ saleId }) => saleId))] };
     const idsOf = async (sql: string, values: Person): Promise<string[]> =>
@@ -106,7 +106,7 @@ export class PersonStore {
   erase(before: Buyer, pseudonym: string, further = furtherPseudonyms(before.orders)): Promise<Remainders | Hindrance> {
     return this.database.transaction(async (tx) => {
       // No entry of the person can win from here on.
-      const raffles = await lockRafflesOf(tx, await entriesOfPerson(tx, before.accountId));
+      const raffles = await lockRafflesOf(tx, await raffleEntriesOfPerson(tx, before.accountId));
       // A refund that holds an order is complete before its reason is erased. A later one finds the order erased.
       await tx.query(...bindPerson(`SELECT FROM orders o WHERE ${isOfBuyer} ORDER BY rid FOR UPDATE`, before.values));
       const buyer = await this.find(before.accountId, 'person', tx);

@@ -17,7 +17,7 @@ import { chunks } from '../../common/chunks.js';
 import type { SaleVersion } from '../../stock/sale/sale-versions.js';
 import { Standby, type CaughtUp } from '../standby/standby.js';
 import { WaitingLineStore } from '../waiting-line/waiting-line.store.js';
-import { genesisHash } from './entry-hash.js';
+import { genesisHash } from './ledger-entry-hash.js';
 import {
   ExportStore,
   type ExportRow,
@@ -26,7 +26,7 @@ import {
   type RaffleRecord,
   type SalePolicy,
 } from './export.store.js';
-import { sealedAtOnceMax, SealStore, type ChainHead, type SealedEntry } from './seal.store.js';
+import { sealedAtOnceMax, SealStore, type ChainHead, type SealedLedgerEntry } from './seal.store.js';
 
 /**
  * The format of the certificate and the files. A verifier must refuse formats that it does not know. The later ones are used
@@ -141,7 +141,7 @@ export class SaleExporter {
     tx: Transaction,
     saleId: string,
     keep: KeepPage,
-    latest: SealedEntry[],
+    latest: SealedLedgerEntry[],
   ): Promise<Certificate | null> {
     const policy = await this.store.policy(tx, saleId);
     if (!policy) return null;

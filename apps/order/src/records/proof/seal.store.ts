@@ -1,17 +1,17 @@
 import { Database, numbers, texts, type Transaction } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
 import { chunks } from '../../common/chunks.js';
-import { togetherMax, unpackEntries } from '../../stock/ledger/packed-entries.js';
-import { entryHash, genesisHash, type NumberedEntry } from './entry-hash.js';
+import { togetherMax, unpackLedgerEntries } from '../../stock/ledger/packed-ledger-entries.js';
+import { ledgerEntryHash, genesisHash, type NumberedLedgerEntry } from './ledger-entry-hash.js';
 
 /** An entry that is not sealed yet; `seq` is its position in the ledger of all sales. */
-type OpenEntry = Omit<NumberedEntry, 'number'> & { seq: number };
+type OpenEntry = Omit<NumberedLedgerEntry, 'number'> & { seq: number };
 
 /** A row of the ledger: one entry, or several of them in `lines`. `sealedTo` is the last sealed position of its lane. */
 type OpenRow = OpenEntry & { lines: string | null; sealedTo: number };
 
 /** An entry with its place in the chain, and its hash. */
-export type SealedEntry = NumberedEntry & { hash: string };
+export type SealedLedgerEntry = NumberedLedgerEntry & { hash: string };
 
 /** The end of a sale's chain. */
 export interface ChainHead {
@@ -78,10 +78,10 @@ export class SealStore {
    * Seals exactly those entries that are unsealed in the snapshot of a standby, which cannot write. The snapshot must have all seals from
    * before `tx` got the lock.
    */
-  async sealSnapshot(tx: Transaction, snapshot: Transaction, saleId: string): Promise<SealedEntry[]> {
+  async sealSnapshot(tx: Transaction, snapshot: Transaction, saleId: string): Promise<SealedLedgerEntry[]> {
     const [ours, theirs] = [await this.head(tx, saleId), await this.head(snapshot, saleId)];
     if (ours.hash !== theirs.hash) throw new Error(`the standby has another end of the chain of sale ${saleId}`);
-    const sealed: SealedEntry[] = [];
+    const sealed: SealedLedgerEntry[] = [];
     for (const entries of chunks(await this.open(snapshot, saleId, withoutLimit), sealedAtOnceMax)) {
       const { first, hashes } = await this.append(tx, saleId, entries);
       // The members have the order of an export's lines.
@@ -109,7 +109,7 @@ export class SealStore {
     await this.move(tx, saleId, entries);
     let { number, hash } = await this.head(tx, saleId);
     const first = number + 1;
-    const hashes = entries.map((entry) => (hash = entryHash(hash, { ...entry, number: ++number })));
+    const hashes = entries.map((entry) => (hash = ledgerEntryHash(hash, { ...entry, number: ++number })));
     await tx.query({
       name: 'chain-insert',
       text: 'INSERT INTO ledger_chain (sale_id, first, seqs, hashes) VALUES ($1, $2, $3, $4::bytea[])',
@@ -154,7 +154,11 @@ export class SealStore {
     const entries = rows.flatMap(({ lines, sealedTo, ...row }): OpenEntry[] =>
       (lines === null
         ? [row]
-        : unpackEntries(saleId, row.lane, lines).map((entry, nth) => ({ ...entry, seq: row.seq + nth, at: row.at }))
+        : unpackLedgerEntries(saleId, row.lane, lines).map((entry, nth) => ({
+            ...entry,
+            seq: row.seq + nth,
+            at: row.at,
+          }))
       ).filter(({ seq }) => seq > sealedTo),
     );
     return entries.slice(0, limit);

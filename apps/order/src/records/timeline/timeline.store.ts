@@ -3,7 +3,7 @@ import { Database, texts } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
 import { readOrderLines } from '../../purchase/order/order-lines.store.js';
 import type { OrderRow } from '../../purchase/order/order.row.js';
-import { findEntries } from '../../purchase/raffle/entries.sql.js';
+import { findRaffleEntries } from '../../purchase/raffle/raffle-entries.sql.js';
 import { OrderListStore } from '../../purchase/view/order-list.store.js';
 import { itemOf } from '../../stock/offer/read-offers.js';
 import { ReportStore } from '../report/report.store.js';
@@ -84,7 +84,7 @@ export class TimelineStore {
   }
 
   private async inRaffle(saleId: string, accountId: string): Promise<View.TimelineEvent[]> {
-    const [entry] = await findEntries(this.database, [{ saleId, accountId }]);
+    const [entry] = await findRaffleEntries(this.database, [{ saleId, accountId }]);
     if (!entry) return [];
     const [item] = await this.database.query<{ title: string }>(
       'SELECT title FROM sale_item WHERE sale_id = $1 AND item_id = $2',

@@ -9,7 +9,7 @@ import {
 } from '@floodgate/platform';
 import { Controller } from '@nestjs/common';
 import { InventoryStore, StockShortError } from '../inventory/inventory.store.js';
-import type { LedgerEntry } from '../ledger/entries.js';
+import type { LedgerEntry } from '../ledger/ledger-entries.js';
 import { allotmentOf, lockAllLanes } from '../ledger/lane-stock.js';
 import { LedgerStore } from '../ledger/ledger.store.js';
 import { SaleMissingError, SaleStore } from '../sale/sale.store.js';

@@ -1,7 +1,7 @@
 import type { Transaction } from '@floodgate/platform';
 import { hiddenLengthSql } from '../../common/hidden-length.sql.js';
 import { priceHistorySql, type PriceVersion } from '../offer/offer-history.js';
-import { effectOf, type Counter, type LedgerEntry } from './entries.js';
+import { effectOf, type Counter, type LedgerEntry } from './ledger-entries.js';
 import { lockLane } from './lane-lock.js';
 
 /** An item of a lane: its counters, SKU, kind and price. `price` in minor units. */

@@ -1,8 +1,8 @@
 import { numbers, texts, type Transaction } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
-import type { LedgerEntry } from './entries.js';
+import type { LedgerEntry } from './ledger-entries.js';
 import type { LaneStock } from './lane-stock.js';
-import { packEntries, togetherMax, type WrittenEntry } from './packed-entries.js';
+import { packLedgerEntries, togetherMax, type WrittenLedgerEntry } from './packed-ledger-entries.js';
 
 /** Writes the append-only ledger of all units, and the counters that follow from it. */
 @Injectable()
@@ -45,7 +45,7 @@ export class LedgerStore {
   private async insertRows(
     tx: Transaction,
     saleId: string,
-    entries: readonly WrittenEntry[],
+    entries: readonly WrittenLedgerEntry[],
     at: number,
   ): Promise<void> {
     await tx.query({
@@ -70,7 +70,7 @@ export class LedgerStore {
   private async insertBatches(
     tx: Transaction,
     saleId: string,
-    entries: readonly WrittenEntry[],
+    entries: readonly WrittenLedgerEntry[],
     at: number,
   ): Promise<void> {
     for (const [lane, ofLane] of Map.groupBy(entries, (entry) => entry.lane)) {
@@ -79,7 +79,7 @@ export class LedgerStore {
         await tx.query({
           name: 'ledger-insert-batch',
           text: 'INSERT INTO ledger_batch (sale_id, lane, at, count, lines) VALUES ($1, $2, $3, $4, $5)',
-          values: [saleId, lane, new Date(at), some.length, packEntries(saleId, some)],
+          values: [saleId, lane, new Date(at), some.length, packLedgerEntries(saleId, some)],
         });
       }
     }

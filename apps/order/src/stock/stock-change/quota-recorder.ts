@@ -2,7 +2,7 @@ import type { StockChangeView } from '@floodgate/contracts';
 import { Outbox, type Transaction } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
 import { InventoryStore } from '../inventory/inventory.store.js';
-import type { LedgerEntry } from '../ledger/entries.js';
+import type { LedgerEntry } from '../ledger/ledger-entries.js';
 import { freeUnits, type LaneStock } from '../ledger/lane-stock.js';
 import { LedgerStore } from '../ledger/ledger.store.js';
 import { SaleMissingError, SaleStore } from '../sale/sale.store.js';

@@ -2,7 +2,7 @@ import { because, type TakeBack, type Why } from '@floodgate/contracts';
 import { Outbox, type Transaction } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
 import { MissingCodesStore } from '../codes/pool/missing-codes.store.js';
-import type { LedgerEntry } from '../ledger/entries.js';
+import type { LedgerEntry } from '../ledger/ledger-entries.js';
 import { keepForWaitlist } from '../ledger/kept-units.js';
 import { allotmentOf, freeUnits, lockAllLanes, lockStock } from '../ledger/lane-stock.js';
 import { SaleMissingError } from '../sale/sale.store.js';

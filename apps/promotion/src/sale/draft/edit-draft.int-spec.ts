@@ -3,7 +3,7 @@ import type { Answer, SaleAction, SaleView } from '@floodgate/contracts';
 import { Database } from '@floodgate/platform';
 import { callOf, eventually } from '@floodgate/platform/testing';
 import { approver, fromNow, merchant, minuteMs, operator, PromotionFixture } from '../../support/promotion.fixture.js';
-import { entriesAbout } from '../../support/entries-about.js';
+import { auditEntriesAbout } from '../../support/audit-entries-about.js';
 import { saleInput } from '../../support/sale.samples.js';
 import { soundFacts } from '../../support/sound-facts.js';
 
@@ -272,7 +272,7 @@ describe('a deletion', () => {
       expect(await at.get(id)).toMatchObject({ code: 'NOT_FOUND' });
       expect(await remove(id)).toMatchObject({ code: 'NOT_FOUND' });
       const database = at.service.get(Database);
-      expect((await entriesAbout(at.service, id)).at(-1)).toMatchObject({
+      expect((await auditEntriesAbout(at.service, id)).at(-1)).toMatchObject({
         accountId: 'merchant-1',
         action: 'delete',
         before: { state, title: draft.title },

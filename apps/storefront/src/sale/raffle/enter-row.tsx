@@ -7,7 +7,7 @@ import type { Offer } from '../product/buy-row.js';
 import { RaffleRefusal } from './raffle-refusal.js';
 import { useRaffleTexts } from './raffle-texts.js';
 import { itemOf, type Stage } from './stage.js';
-import type { Entering } from './use-entry.js';
+import type { Entering } from './use-raffle-entry.js';
 
 interface ChancesProps {
   /** The variants with the picked values. None if the product does not come in this combination. */

@@ -16,13 +16,13 @@ import { SaleLogin } from '../sale-login.js';
 import type { EmitStep } from '../sale-steps.js';
 import type { Purchase } from '../use-purchase.js';
 import { Chances, EnterRow } from './enter-row.js';
-import { EntryCard } from './entry-card.js';
+import { RaffleEntryCard } from './raffle-entry-card.js';
 import { hasNoBeacon } from './outcome.js';
 import { RaffleHints, RaffleStatus, RaffleTerms } from './raffle-status.js';
 import { useRaffleTexts } from './raffle-texts.js';
 import css from './raffle.css?inline';
 import { takesEntries, type Stage } from './stage.js';
-import { useEntry, type Entering } from './use-entry.js';
+import { useRaffleEntry, type Entering } from './use-raffle-entry.js';
 import { useRaffle } from './use-raffle.js';
 
 addStyles(css);
@@ -46,7 +46,7 @@ export function RafflePanel(props: Props): JSX.Element {
   const { phase } = view;
   const { loading } = useWords().t;
   const watched = useRaffle(client, sale, phase);
-  const entering = useEntry({ saleId: sale.id, logins, account, emit }, watched);
+  const entering = useRaffleEntry({ saleId: sale.id, logins, account, emit }, watched);
   const { raffle, stage } = watched;
   const { entry } = entering;
   useWin(entering, props);
@@ -56,7 +56,7 @@ export function RafflePanel(props: Props): JSX.Element {
         {loading}
       </p>
     );
-  const card = <EntryCard key={account} {...{ sale, view, raffle, stage, entering, client }} />;
+  const card = <RaffleEntryCard key={account} {...{ sale, view, raffle, stage, entering, client }} />;
   // After the closing, an entrant comes for the result.
   const isCardFirst = !!entry && !takesEntries(stage);
   return (

@@ -1,5 +1,12 @@
 import { createHash } from 'node:crypto';
-import { merkleLeaf, MerkleTree, raffleLine, rafflePageSize, type ListedEntry, type View } from '@floodgate/contracts';
+import {
+  merkleLeaf,
+  MerkleTree,
+  raffleLine,
+  rafflePageSize,
+  type ListedRaffleEntry,
+  type View,
+} from '@floodgate/contracts';
 import { texts, type Database, type Transaction } from '@floodgate/platform';
 import { chunks } from '../../../common/chunks.js';
 
@@ -22,7 +29,7 @@ export interface ClosedList {
 export async function readList(tx: Transaction, saleId: string): Promise<ClosedList> {
   const digest = createHash('sha256');
   const list: Omit<ClosedList, 'digest'> = { entries: 0, pageStarts: [], blocks: [] };
-  const open: ListedEntry[] = [];
+  const open: ListedRaffleEntry[] = [];
   const closeBlock = (): void =>
     void list.blocks.push({ start: open[0]!.pseudonym, root: treeOf(open.splice(0)).root });
   await tx.query(
@@ -30,7 +37,7 @@ export async function readList(tx: Transaction, saleId: string): Promise<ClosedL
     [saleId],
   );
   for (;;) {
-    const page = await tx.queryLong<ListedEntry>(`FETCH ${rafflePageSize} FROM raffle_list`, [], wholeListMs);
+    const page = await tx.queryLong<ListedRaffleEntry>(`FETCH ${rafflePageSize} FROM raffle_list`, [], wholeListMs);
     if (page.length === 0) break;
     list.entries += page.length;
     list.pageStarts.push(page[0]!.pseudonym);
@@ -66,7 +73,7 @@ export async function linesOf(
   pseudonyms: readonly string[],
 ): Promise<View.Schema<'RaffleLine'>[]> {
   // The sale's id comes from the subquery: with a constant, Postgres may read all entries of a new sale.
-  const rows = await database.page<{ pseudonym: string; number: number; path: string; block: ListedEntry[] }>(
+  const rows = await database.page<{ pseudonym: string; number: number; path: string; block: ListedRaffleEntry[] }>(
     `SELECT w.pseudonym, b.number, encode(b.path, 'hex') AS path,
        (SELECT json_agg(e ORDER BY e.pseudonym) FROM (SELECT pseudonym, item_id AS "itemId" FROM raffle_entry
           WHERE sale_id = w.sale_id AND pseudonym >= b.start ORDER BY pseudonym LIMIT ${blockSize}) AS e) AS block
@@ -83,5 +90,5 @@ export async function linesOf(
   });
 }
 
-const treeOf = (entries: readonly ListedEntry[]): MerkleTree =>
+const treeOf = (entries: readonly ListedRaffleEntry[]): MerkleTree =>
   new MerkleTree(entries.map((entry) => merkleLeaf(raffleLine(entry))));

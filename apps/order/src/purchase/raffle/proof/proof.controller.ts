@@ -1,7 +1,7 @@
 import { accept, refuse, type Answer, type Ask } from '@floodgate/contracts';
 import { Answers, Database, RequestClient } from '@floodgate/platform';
 import { Controller } from '@nestjs/common';
-import { findEntries } from '../entries.sql.js';
+import { findRaffleEntries } from '../raffle-entries.sql.js';
 import { readRaffle, refuseMissing } from '../raffle.row.js';
 import { DrawSettings } from './draw-settings.js';
 import { linesOf } from './list-tree.js';
@@ -39,7 +39,7 @@ export class RaffleProofController {
 
   @Answers('get-raffle-entry-path')
   async path({ saleId, accountId }: Ask<'get-raffle-entry-path'>): Promise<Answer<'get-raffle-entry-path'>> {
-    const [entry] = await findEntries(this.database, [{ saleId, accountId }]);
+    const [entry] = await findRaffleEntries(this.database, [{ saleId, accountId }]);
     if (!entry) return refuse('NOT_FOUND', 'entry-not-found');
     const [line] = await linesOf(this.database, saleId, [entry.pseudonym]);
     return line ? accept(line) : refuse('NOT_FOUND', 'raffle-proof-not-found');

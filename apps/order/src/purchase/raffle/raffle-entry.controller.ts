@@ -1,0 +1,78 @@
+import { accept, refuse, refuseCursor, type Answer, type Ask, type Block } from '@floodgate/contracts';
+import { Answers, Batcher, Consume, Database, type DeliveryOf } from '@floodgate/platform';
+import { Controller } from '@nestjs/common';
+import { EnterRaffle } from './enter-raffle.js';
+import {
+  raffleEntriesOfPerson,
+  findRaffleEntries,
+  lockRafflesOf,
+  noteBlock,
+  type RaffleEntryRow,
+  type RaffleEntryPlace,
+} from './raffle-entries.sql.js';
+import { raffleEntryView } from './raffle.views.js';
+import { WithdrawRaffleEntry } from './withdraw-raffle-entry.js';
+
+/** Buyers make, see and take back their entries. All spellings of a mail address share one entry. */
+@Controller()
+export class RaffleEntryController {
+  /** All entrants ask for their result at the same moment; a batch costs one round trip. */
+  private readonly finder = new Batcher<Pick<RaffleEntryRow, 'saleId' | 'accountId'>, RaffleEntryRow | null>(
+    (wanted) => findRaffleEntries(this.database, wanted),
+    { sizeMax: 256, batchesInFlightMax: 2, gathers: true },
+  );
+
+  constructor(
+    private readonly database: Database,
+    private readonly entering: EnterRaffle,
+    private readonly withdrawing: WithdrawRaffleEntry,
+  ) {}
+
+  @Answers('enter-raffle')
+  enter(ask: Ask<'enter-raffle'>): Promise<Answer<'enter-raffle'>> {
+    return this.entering.enter(ask);
+  }
+
+  @Answers('get-raffle-entry')
+  async get({ saleId, accountId }: Ask<'get-raffle-entry'>): Promise<Answer<'get-raffle-entry'>> {
+    const entry = await this.finder.ask({ saleId, accountId });
+    if (!entry) return refuse('NOT_FOUND', 'entry-not-found');
+    return accept({ entry: raffleEntryView(entry), order: entry.accountId === accountId ? entry.order : null });
+  }
+
+  /** A person has few entries, so all are read for each page. The cursor is the time and the sale of a page's last entry. */
+  @Answers('list-raffle-entries')
+  async list({ accountId, limit, cursor }: Ask<'list-raffle-entries'>): Promise<Answer<'list-raffle-entries'>> {
+    if (cursor !== null && !/^\d{15}\.[\w-]+$/.test(cursor)) return refuseCursor();
+    const saleIds = new Set((await raffleEntriesOfPerson(this.database, accountId)).map(({ saleId }) => saleId));
+    const found = await Promise.all([...saleIds].map((saleId) => this.finder.ask({ saleId, accountId })));
+    const entries = found
+      .filter((entry) => entry !== null)
+      .filter((entry) => cursor === null || cursorOf(entry) < cursor)
+      .toSorted((one, other) => (cursorOf(one) < cursorOf(other) ? 1 : -1));
+    const nextCursor = entries.length > limit ? cursorOf(entries[limit - 1]!) : null;
+    return accept({ items: entries.slice(0, limit).map(raffleEntryView), nextCursor });
+  }
+
+  @Answers('withdraw-raffle-entry')
+  async withdraw(ask: Ask<'withdraw-raffle-entry'>): Promise<Answer<'withdraw-raffle-entry'>> {
+    return this.withdrawing.withdraw(ask, await this.finder.ask(ask));
+  }
+
+  /** A blocked entry stays in the list, and counts again when its block ends. It is out only if its turn comes before: see `GrantUnits`. */
+  @Consume('order.bar-entries')
+  async bar([message]: DeliveryOf<'order.bar-entries'>[]): Promise<void> {
+    const entries: (RaffleEntryPlace & { block: Block })[] = [];
+    for (const block of message!.body.entries)
+      for (const entry of await raffleEntriesOfPerson(this.database, block.accountId))
+        entries.push({ ...entry, block });
+    if (entries.length === 0) return;
+    await this.database.transaction(async (tx) => {
+      await lockRafflesOf(tx, entries);
+      for (const entry of entries) await noteBlock(tx, entry, entry.block);
+    });
+  }
+}
+
+const cursorOf = ({ enteredAt, saleId }: RaffleEntryRow): string =>
+  `${String(enteredAt.getTime()).padStart(15, '0')}.${saleId}`;

@@ -1,0 +1,52 @@
+import { accept, refuseInRaffle, type Answer, type Ask } from '@floodgate/contracts';
+import { Batcher, Database } from '@floodgate/platform';
+import { Injectable } from '@nestjs/common';
+import { findRaffleEntries, takeOut, type RaffleEntryRow } from './raffle-entries.sql.js';
+import { lockRaffle, readRaffle, refuseMissing } from './raffle.row.js';
+
+type Request = Ask<'withdraw-raffle-entry'>;
+type Result = Answer<'withdraw-raffle-entry'>;
+
+/**
+ * Takes entries back. The closing and the draw hold the raffle's lock for seconds. So only requests that change an entry wait for it,
+ * and they share two connections.
+ */
+@Injectable()
+export class WithdrawRaffleEntry {
+  private readonly batcher = new Batcher<Request, Result>((requests) => this.withdrawAll(requests), {
+    sizeMax: 500,
+    batchesInFlightMax: 2,
+    gathers: true,
+  });
+
+  constructor(private readonly database: Database) {}
+
+  /** @param seen the caller's entry, as it was read without the lock */
+  async withdraw(request: Request, seen: RaffleEntryRow | null): Promise<Result> {
+    if (seen) return canLeave(seen) ? this.batcher.ask(request) : resultOf(seen);
+    const { saleId } = request;
+    return (await readRaffle(this.database, saleId)) ? accept(null) : refuseMissing(this.database, saleId);
+  }
+
+  /** If one sale fails, the batcher repeats the requests of the others, which changes nothing. */
+  private async withdrawAll(requests: readonly Request[]): Promise<Result[]> {
+    const results = new Map<string, Result[]>();
+    for (const [saleId, some] of Map.groupBy(requests, (request) => request.saleId))
+      results.set(saleId, await this.withdrawInSale(saleId, some));
+    return requests.map(({ saleId }) => results.get(saleId)!.shift()!);
+  }
+
+  private withdrawInSale(saleId: string, requests: readonly Request[]): Promise<Result[]> {
+    return this.database.transaction(async (tx) => {
+      await lockRaffle(tx, saleId);
+      const entries = await findRaffleEntries(tx, requests);
+      const leaving = entries.filter((entry) => entry !== null).filter(canLeave);
+      if (leaving.length > 0) await takeOut(tx, saleId, leaving, 'withdrawn');
+      return entries.map(resultOf);
+    });
+  }
+}
+
+const canLeave = ({ rid, outReason, isOver }: RaffleEntryRow): boolean => rid === null && outReason === null && !isOver;
+
+const resultOf = (entry: RaffleEntryRow | null): Result => (entry?.rid ? refuseInRaffle('has-order') : accept(null));

@@ -1,0 +1,192 @@
+import type { Client } from '../client.js';
+import { perClient } from '../per-client.js';
+import type { Refusal, Result } from '../http/refusal.js';
+import { retry } from '../http/retry.js';
+import type { LinePlace, SaleSummary, Schemas } from '../types.js';
+import { untilWanted } from './newcomers.js';
+
+/** Tokens are valid for 120 s. */
+const tokenLifeMs = 110_000;
+/** Solutions are valid for three minutes. */
+const solutionLifeMs = 170_000;
+/** Each buyer prepares at a random time in this range before the opening, so that the gateway is not asked at once. */
+const prepareMs = { earliest: 120_000, latest: 20_000 };
+/** Each solution is valid for one request. If its answer is lost, another puzzle is needed. */
+const puzzlesMax = 3;
+/** A token is renewed if it expires sooner than this. */
+const renewMs = 10_000;
+/** An attempt or a token request that is at most this early waits for the opening. */
+const earlyMs = 5_000;
+
+/**
+ * Gets ready for the opening: solves the sale's proof-of-work puzzle before it, in a worker, and fetches the entry token as soon as the
+ * sale opens. `reserve` works without this preparation, but then the buyer waits for both after the click.
+ * @returns stop
+ */
+export function prepareEntry(
+  client: Client,
+  { id, opensAt, challenge }: Pick<SaleSummary, 'id' | 'opensAt' | 'challenge'>,
+): () => void {
+  const opensAtMs = Date.parse(opensAt);
+  const earlierMs = prepareMs.latest + Math.random() * (prepareMs.earliest - prepareMs.latest);
+  const prepare = async (): Promise<void> => {
+    const account = await client.account();
+    if (account === null) return;
+    // A buyer in the line has solved the puzzle when joining it.
+    const hasToken = keptOf(client).has(tokenName(account, id));
+    if (challenge === 'proof-of-work' && !hasToken) void solutionFor(client, id, account);
+    warmUp(client, id);
+  };
+  const open = async (): Promise<void> => {
+    if ((await client.account()) !== null) void entryToken(client, id);
+  };
+  const stops = [
+    client.clock.at(opensAtMs - earlierMs, () => void prepare()),
+    client.clock.at(opensAtMs, () => void open()),
+  ];
+  return () => stops.forEach((stop) => stop());
+}
+
+/** What allows an account to reserve. */
+export interface HeldEntryToken {
+  token: string;
+  expiresAtMs: number;
+  /** The place in the waiting line. Null if there is none. */
+  line: LinePlace | null;
+}
+
+/**
+ * The account's entry token for a sale. Concurrent callers share one request.
+ * @param refused a token that the gateway did not accept, so that another one is needed
+ */
+export async function entryToken(client: Client, saleId: string, refused?: string): Promise<Result<string>> {
+  const answer = await entry(client, saleId, refused);
+  return answer.ok ? { ok: true, value: answer.value.token } : answer;
+}
+
+/**
+ * Joins the waiting line, if the sale has one, and returns the entry token with the place. All tabs share one place, even after a reload.
+ */
+export async function entry(client: Client, saleId: string, refused?: string): Promise<Result<HeldEntryToken>> {
+  const account = await client.account();
+  if (account === null) return { ok: false, code: 'UNAUTHENTICATED', detail: 'The buyer is not logged in.', status: 0 };
+  const name = tokenName(account, saleId);
+  const values = keptOf(client);
+  const known = values.get(name);
+  if (known && refused !== undefined) {
+    const kept = (await known.value) as Result<HeldEntryToken>;
+    if (kept.ok && kept.value.token === refused && values.get(name) === known) values.delete(name);
+  }
+  return keep(values, name, tokenLifeMs, async () => {
+    const stored = readEntry(client, name);
+    if (stored && stored.token !== refused) return { ok: true, value: stored };
+    // Who had a token before is no newcomer: the buyer has missed the turn, or needs the number from the draw.
+    if (refused === undefined) await untilWanted(client, saleId);
+    const answer = await fetchToken(client, saleId, account);
+    if (answer.ok && answer.value.line) client.storage.setItem(`floodgate ${name}`, JSON.stringify(answer.value));
+    return answer;
+  });
+}
+
+/** Reads the stored entry. Only tokens with a place in the line are stored, because they are valid for the whole wait. */
+function readEntry({ storage, clock }: Client, name: string): HeldEntryToken | null {
+  try {
+    const stored = JSON.parse(storage.getItem(`floodgate ${name}`) ?? 'null') as HeldEntryToken | null;
+    return stored && stored.expiresAtMs - renewMs > clock.now() ? stored : null;
+  } catch {
+    return null; // Something else wrote there.
+  }
+}
+
+/** For refusals with `SALE_NOT_OPEN`: the time until the opening, if it is near. For other refusals undefined. */
+export function untilOpening(client: Client, refusal: Refusal): number | null | undefined {
+  if (refusal.code !== 'SALE_NOT_OPEN') return undefined;
+  const leftMs = Date.parse(refusal.opensAt) - client.clock.now();
+  return leftMs > earlyMs ? null : Math.max(leftMs, 50);
+}
+
+async function fetchToken(client: Client, saleId: string, account: string): Promise<Result<HeldEntryToken>> {
+  const values = keptOf(client);
+  let joins = true;
+  for (let puzzles = 0; ; puzzles++) {
+    const solution =
+      puzzles > 0 || values.has(solutionName(account, saleId)) ? await solutionFor(client, saleId, account) : null;
+    if (solution && !solution.ok) return solution;
+    values.delete(solutionName(account, saleId)); // A solution is valid once.
+    const answer = await retry(
+      client,
+      () =>
+        client.request<Schemas['EntryToken']>(`/v1/sales/${saleId}/entry-token`, {
+          method: 'POST',
+          body: { ...(joins ? { join: true } : {}), ...(solution ? { solution: solution.value } : {}) },
+        }),
+      {
+        waitFor: (refusal) => {
+          if (refusal.code !== 'INVALID_REQUEST' || !joins) return untilOpening(client, refusal);
+          joins = false; // During an update, a gateway may not know waiting lines yet.
+          return 0;
+        },
+      },
+    );
+    if (answer.ok) {
+      const { token, expiresAt, line = null } = answer.value;
+      return { ok: true, value: { token, expiresAtMs: Date.parse(expiresAt), line } };
+    }
+    if (answer.code !== 'CHALLENGE_FAILED' || puzzles === puzzlesMax) return answer;
+  }
+}
+
+/** Few sales need the solver, so pages load it later. */
+const solvePuzzle = async (puzzle: unknown): Promise<string> => (await import('./puzzle.js')).solvePuzzle(puzzle);
+
+const tokenName = (account: string, saleId: string): string => `token ${account} ${saleId}`;
+const solutionName = (account: string, saleId: string): string => `solution ${account} ${saleId}`;
+
+function solutionFor(client: Client, saleId: string, account: string): Promise<Result<string>> {
+  return keep(keptOf(client), solutionName(account, saleId), solutionLifeMs, async () => {
+    const answer = await retry(client, () =>
+      client.request<Schemas['Challenge']>(`/v1/sales/${saleId}/challenge`, { method: 'POST' }),
+    );
+    if (!answer.ok) return answer;
+    try {
+      return { ok: true, value: await (client.solve ?? solvePuzzle)(answer.value.puzzle) };
+    } catch (error) {
+      return { ok: false, code: 'CHALLENGE_FAILED', detail: `The puzzle was not solved: ${String(error)}`, status: 0 };
+    }
+  });
+}
+
+/**
+ * For a page of another host, browsers ask the gateway for permission for each address (a CORS preflight), and remember the answer. Asking
+ * early saves the buyer a second round trip after the click.
+ */
+function warmUp(client: Client, saleId: string): void {
+  if (typeof location !== 'undefined' && new URL(client.url, location.href).origin !== location.origin)
+    void client.request(`/v1/sales/${saleId}/reservations`);
+}
+
+interface Kept {
+  value: Promise<Result<unknown>>;
+  untilMs: number;
+}
+
+/** Tokens and solutions, by account and sale, because the gateway refuses those of another account. */
+const keptOf = perClient(() => new Map<string, Kept>());
+
+/** Returns the kept value, or gets a new one. Refusals are not kept. */
+function keep<T>(
+  values: Map<string, Kept>,
+  name: string,
+  lifeMs: number,
+  get: () => Promise<Result<T>>,
+): Promise<Result<T>> {
+  const known = values.get(name);
+  if (known && performance.now() < known.untilMs) return known.value as Promise<Result<T>>;
+  const mine = { value: get(), untilMs: Infinity };
+  values.set(name, mine);
+  void mine.value.then((result) => {
+    mine.untilMs = performance.now() + lifeMs;
+    if (!result.ok && values.get(name) === mine) values.delete(name);
+  });
+  return mine.value;
+}
