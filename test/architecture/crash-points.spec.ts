@@ -7,7 +7,7 @@ const folders = { any: 'libs/platform/', order: 'apps/order/', seckill: 'apps/se
 
 describe.each(Object.entries<CrashPointRow>(crashPoints))('crash point %s', (point, { service, hitBy }) => {
   it('is called only in its own service', () => {
-    expect(faults(production, point, folders[service])).toEqual([]);
+    expect(errors(production, point, folders[service])).toEqual([]);
   });
 
   it('names a test that exists', () => {
@@ -22,9 +22,9 @@ it('every crash point in the code is in the table', () => {
 it('the rules find crash points in code, but not in comments', () => {
   const fixture: SourceFile[] = [{ path: 'apps/order/src/a.ts', text: "crashPoint('a.b'); // crashPoint('a.c')" }];
   expect([
-    faults(fixture, 'a.b', 'apps/order/'),
-    faults(fixture, 'a.b', 'apps/seckill/'),
-    faults(fixture, 'a.c', 'apps/order/'),
+    errors(fixture, 'a.b', 'apps/order/'),
+    errors(fixture, 'a.b', 'apps/seckill/'),
+    errors(fixture, 'a.c', 'apps/order/'),
   ]).toEqual([[], ['apps/order/src/a.ts is in the wrong service'], ['not in the code']]);
 });
 
@@ -32,7 +32,7 @@ function crashPointCalls(sources: readonly SourceFile[]): { path: string; found:
   return findAll(sources, /\bcrashPoint\('([^']+)'\)/g);
 }
 
-function faults(sources: readonly SourceFile[], point: string, home: string): string[] {
+function errors(sources: readonly SourceFile[], point: string, home: string): string[] {
   const places = crashPointCalls(sources)
     .filter(({ found }) => found === point)
     .map(({ path }) => path);

@@ -11,11 +11,11 @@ const production = files('apps/*/src/**/*.ts').filter((file) => !isTest(file));
 
 describe.each(scripts.map((script) => [script.path, script] as const))('%s', (name, script) => {
   it('has a header with purpose, KEYS, ARGV and results', () => {
-    expect(headerFaults(script.text)).toEqual([]);
+    expect(headerErrors(script.text)).toEqual([]);
   });
 
   it('returns exactly the results in its header', () => {
-    expect(wordFaults(script.text)).toEqual([]);
+    expect(wordErrors(script.text)).toEqual([]);
   });
 
   it('is loaded once, in its folder, by a class that handles exactly its results', () => {
@@ -25,7 +25,7 @@ describe.each(scripts.map((script) => [script.path, script] as const))('%s', (na
     );
     expect(loaders.map((loader) => path.dirname(loader.path))).toEqual([path.dirname(name)]);
     const wrappers = production.filter((file) => file.text.includes(`scripts.${loaders[0]?.found}.`));
-    expect(unionFaults(script.text, wrappers, scripts)).toEqual([]);
+    expect(unionErrors(script.text, wrappers, scripts)).toEqual([]);
   });
 });
 
@@ -33,13 +33,13 @@ describe('the rules', () => {
   const top = '-- Purpose.\n--\n-- KEYS[1] sale\n-- ARGV[1] epoch\n-- Returns word: done | older\n';
   const wrapper = (text: string): SourceFile[] => [{ path: 'apps/a/src/b.store.ts', text }];
   it('find each mistake', () => {
-    expect(headerFaults('local a = KEYS[1]')).toEqual(['no purpose', 'no KEYS', 'no ARGV', 'no words']);
-    expect(wordFaults(`${top}if old then return 'elder' end\nreturn 'done'`)).toEqual([
+    expect(headerErrors('local a = KEYS[1]')).toEqual(['no purpose', 'no KEYS', 'no ARGV', 'no words']);
+    expect(wordErrors(`${top}if old then return 'elder' end\nreturn 'done'`)).toEqual([
       'older is never returned',
       'elder is not in the header',
     ]);
-    expect(unionFaults(top, wrapper("type Word = 'done';"), [])).toEqual(['no class handles older']);
-    expect(unionFaults(top, wrapper("type Word = 'done' | 'older' | 'gone';"), [])).toEqual([
+    expect(unionErrors(top, wrapper("type Word = 'done';"), [])).toEqual(['no class handles older']);
+    expect(unionErrors(top, wrapper("type Word = 'done' | 'older' | 'gone';"), [])).toEqual([
       'the script never returns gone',
     ]);
   });
@@ -57,15 +57,15 @@ function header(text: string): string[] {
     .map((line) => line.slice(3));
 }
 
-function headerFaults(text: string): string[] {
+function headerErrors(text: string): string[] {
   const lines = header(text);
-  const faults: [boolean, string][] = [
+  const errors: [boolean, string][] = [
     [/^[A-Z]\w+ /.test(lines[0] ?? '') || /^[A-Z]\w+\.$/.test(lines[0] ?? ''), 'no purpose'],
     [lines.some((line) => line.startsWith('KEYS[1]')), 'no KEYS'],
     [lines.some((line) => line.startsWith('ARGV')), 'no ARGV'],
     [lines.some((line) => line.startsWith('Returns')) && words(text).length > 0, 'no words'],
   ];
-  return faults.filter(([fine]) => !fine).map(([, fault]) => fault);
+  return errors.filter(([fine]) => !fine).map(([, error]) => error);
 }
 
 /**
@@ -91,7 +91,7 @@ function words(text: string): string[] {
   return [...named, ...perAttempt].map((word) => word.trim()).filter(Boolean);
 }
 
-function wordFaults(text: string): string[] {
+function wordErrors(text: string): string[] {
   const body = text
     .split('\n')
     .filter((line) => !line.startsWith('--'))
@@ -107,7 +107,7 @@ function wordFaults(text: string): string[] {
   ];
 }
 
-function unionFaults(text: string, wrappers: readonly SourceFile[], all: readonly SourceFile[]): string[] {
+function unionErrors(text: string, wrappers: readonly SourceFile[], all: readonly SourceFile[]): string[] {
   const own = words(text);
   const code = wrappers.map((file) => file.text).join('\n');
   const unions = [...code.matchAll(/'[a-z-]+'(?: \| '[a-z-]+')+/g)].map((match) =>

@@ -17,7 +17,7 @@ describe('messages', () => {
   });
 
   it.each(Object.keys(messages))('%s has a consumer, and a command exactly one', (message) => {
-    expect(listenerFault(message, listeners(message))).toBeNull();
+    expect(listenerError(message, listeners(message))).toBeNull();
   });
 });
 
@@ -54,7 +54,7 @@ describe('the rules', () => {
   });
 
   it('require a listener for each event, and exactly one for each command', () => {
-    expect([listenerFault('sale.armed', []), listenerFault('place-order', ['a.b', 'c.d'])]).toEqual([
+    expect([listenerError('sale.armed', []), listenerError('place-order', ['a.b', 'c.d'])]).toEqual([
       'no listener',
       '2 listeners of a command',
     ]);
@@ -85,7 +85,7 @@ function senders(sources: readonly SourceFile[], request: string): string[] {
   return places(sources, new RegExp(`\\bask\\w*(?:<[^>]*>)?\\(\\s*('${escaped(request)}')`, 'gi'));
 }
 
-function listenerFault(message: string, queuesBound: readonly string[]): string | null {
+function listenerError(message: string, queuesBound: readonly string[]): string | null {
   if (queuesBound.length === 0) return 'no listener';
   return isCommand(message) && queuesBound.length > 1 ? `${queuesBound.length} listeners of a command` : null;
 }

@@ -2,7 +2,7 @@ import { describe, expect, it } from '@jest/globals';
 import path from 'node:path';
 import { parse } from 'yaml';
 import { document } from '../../apps/gateway/src/openapi/openapi.document.js';
-import { metricsOf, syntaxFault, withoutVariables, type Rule, type RuleFile } from '../support/promql.js';
+import { metricsOf, syntaxError, withoutVariables, type Rule, type RuleFile } from '../support/promql.js';
 import { files } from './source.js';
 
 const rules: Rule[] = files('deploy/prometheus/rules/*.yaml').flatMap(({ text }) =>
@@ -53,7 +53,7 @@ const queries = [...rules.map((rule) => [rule.alert ?? rule.record!, rule.expr] 
 
 describe.each(queries)('%s', (_where, query) => {
   it('is valid PromQL, and uses only metrics that exist', () => {
-    expect(syntaxFault(query)).toBeNull();
+    expect(syntaxError(query)).toBeNull();
     expect(metricsOf(query).length).toBeGreaterThan(0);
     expect(unknown(query)).toEqual([]);
   });
@@ -143,7 +143,7 @@ describe.each(dashboards.map(({ name, dashboard }) => [name, dashboard] as const
 );
 
 describe('the rules', () => {
-  it('find invalid PromQL', () => expect(syntaxFault('sum(rate(floodgate_attempts_total[1m])')).toMatch(/not PromQL/));
+  it('find invalid PromQL', () => expect(syntaxError('sum(rate(floodgate_attempts_total[1m])')).toMatch(/not PromQL/));
   it('find an unknown metric', () =>
     expect(unknown('max(floodgate_redis_up) + sum(floodgate_gone_total{code="x"} offset 5m)')).toEqual([
       'floodgate_gone_total',

@@ -16,7 +16,7 @@ import { commandsPage } from '../support/commands-page.js';
 import { racePage, type RaceTables } from '../support/race-page.js';
 import { reasonsPage, reasonsSchema } from '../support/reasons-page.js';
 import { settingsPage } from '../support/settings-page.js';
-import { changesPage, faultPage, retentionPage } from '../support/table-pages.js';
+import { changesPage, matrixPage, retentionPage } from '../support/table-pages.js';
 import { readSettings } from './settings.js';
 import { files, root } from './source.js';
 
@@ -39,7 +39,7 @@ const pages: Record<string, () => string> = {
   'docs/reference/api.md': () => apiPage(contract),
   'docs/reference/cli.md': () => cliPage(commands),
   'docs/reference/commands.md': () => commandsPage(commandGroups),
-  'docs/reference/fault-matrix.md': () => faultPage(faultMatrix, notCaused),
+  'docs/reference/fault-matrix.md': () => matrixPage(faultMatrix, notCaused),
   'docs/reference/reasons.md': reasonsPage,
   'apps/gateway/src/openapi/features/reasons.yaml': reasonsSchema,
   'docs/reference/retention.md': () => retentionPage(retention),

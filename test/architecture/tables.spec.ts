@@ -20,7 +20,7 @@ const steps: SagaStep[] = new PurchaseSaga({}, {}, {}, {}, {}).steps;
 
 describe('the purchase saga', () => {
   it('has an undo for each step before the point of no return, and for none after it', () => {
-    expect(sagaFaults(steps)).toEqual([]);
+    expect(sagaErrors(steps)).toEqual([]);
   });
 
   it('waits for the payment, and then marks the order as paid at the point of no return', () => {
@@ -29,16 +29,16 @@ describe('the purchase saga', () => {
   });
 
   it('is checked by a rule that finds mistakes', () => {
-    expect(sagaFaults([{ name: 'take' }, { name: 'pay', undo: () => undefined }])).toEqual([
+    expect(sagaErrors([{ name: 'take' }, { name: 'pay', undo: () => undefined }])).toEqual([
       'pay: an undo after the point of no return',
     ]);
-    expect(sagaFaults([{ name: 'take', undo: () => undefined }])).toEqual(['no point of no return']);
+    expect(sagaErrors([{ name: 'take', undo: () => undefined }])).toEqual(['no point of no return']);
   });
 });
 
 describe('states', () => {
   it('of an order are known and reachable', () => {
-    expect(stateFaults(order.orderStates, order.firstStates, order.orderTransitions)).toEqual([]);
+    expect(stateErrors(order.orderStates, order.firstStates, order.orderTransitions)).toEqual([]);
   });
 
   it('of a sale are known and reachable', () => {
@@ -47,15 +47,15 @@ describe('states', () => {
       // OPEN is not stored: an ARMED sale is open once its opening time has passed.
       for (const state of from as readonly string[]) (moves[state === 'OPEN' ? 'ARMED' : state] ??= []).push(to);
     }
-    expect(stateFaults(storedSaleStates, ['DRAFT'], moves)).toEqual([]);
+    expect(stateErrors(storedSaleStates, ['DRAFT'], moves)).toEqual([]);
   });
 
   it('are checked by a rule that finds mistakes', () => {
-    expect(stateFaults(['A', 'B', 'C'], ['A'], { A: ['B'], B: ['D'] })).toEqual(['C: cannot be reached', 'D: unknown']);
+    expect(stateErrors(['A', 'B', 'C'], ['A'], { A: ['B'], B: ['D'] })).toEqual(['C: cannot be reached', 'D: unknown']);
   });
 });
 
-function sagaFaults(table: readonly SagaStep[]): string[] {
+function sagaErrors(table: readonly SagaStep[]): string[] {
   const pivot = table.findIndex((step) => !step.undo);
   if (pivot < 0) return ['no point of no return'];
   return table
@@ -64,7 +64,7 @@ function sagaFaults(table: readonly SagaStep[]): string[] {
     .map((step) => `${step.name}: an undo after the point of no return`);
 }
 
-function stateFaults(
+function stateErrors(
   states: readonly string[],
   first: readonly string[],
   moves: Record<string, readonly string[]>,

@@ -32,17 +32,17 @@ describe('promise: people run a sale in the browser, and see only what is theirs
 
   /** Notes what a page must not show: refused requests and errors of its code. */
   function watch(page: Page): string[] {
-    const faults: string[] = [];
+    const errors: string[] = [];
     page.on('response', (answer) => {
-      if ([401, 403, 500].includes(answer.status())) faults.push(`${answer.status()} ${answer.url()}`);
+      if ([401, 403, 500].includes(answer.status())) errors.push(`${answer.status()} ${answer.url()}`);
     });
-    page.on('pageerror', (error) => faults.push(String(error)));
-    return faults;
+    page.on('pageerror', (error) => errors.push(String(error)));
+    return errors;
   }
 
   it.each(roles)('%s: each page of the navigation opens, and nothing on it is forbidden', async (role) => {
     const page = await stage.as(role);
-    const faults = watch(page);
+    const errors = watch(page);
     const own = areas.filter(({ needs }) => operationOf(needs).roles.includes(role));
     for (const { path, title } of own) {
       await page.getByRole('link', { name: title.en, exact: true }).click();
@@ -50,14 +50,14 @@ describe('promise: people run a sale in the browser, and see only what is theirs
       await page.locator('main h1').first().waitFor();
       await stage.untilAnswered(page);
     }
-    expect(faults).toEqual([]);
+    expect(errors).toEqual([]);
     const links = await page.locator('.side nav a').evaluateAll((all) => all.map((link) => link.getAttribute('href')));
     expect(links).toEqual(own.map(({ path }) => `#/${path}`));
     const other = areas.find((area) => !own.includes(area));
     if (!other) return;
     await stage.as(role, `#/${other.path}`);
     await page.getByText('You do not have access to this page').waitFor();
-    expect(faults).toEqual([]);
+    expect(errors).toEqual([]);
   });
 
   it('the first view loads at most 80 KB, only from the gateway', async () => {

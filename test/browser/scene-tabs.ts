@@ -1,5 +1,5 @@
 import type { Browser, Page, Route } from 'playwright-core';
-import { accessibilityFaults, startBrowser } from '../support/browser.js';
+import { accessibilityErrors, startBrowser } from '../support/browser.js';
 import { takePicture } from '../support/picture.js';
 
 /** Pages of `localhost` may use web cryptography and locks, as pages with https may. */
@@ -93,18 +93,18 @@ export class SceneTabs {
  * @param name of its pictures
  * @param alsoCheck finds more faults, at both widths
  */
-export async function layoutFaults(
+export async function layoutErrors(
   page: Page,
   name: string,
   alsoCheck?: (page: Page) => Promise<string[]>,
 ): Promise<string[]> {
-  const faults = await accessibilityFaults(page);
+  const errors = await accessibilityErrors(page);
   for (const viewport of [phone, desktop]) {
     await page.setViewportSize(viewport);
     const width = await page.evaluate(() => (globalThis as any).document.documentElement.scrollWidth);
-    if (width !== viewport.width) faults.push(`the page is ${width} pixels wide, not ${viewport.width}`);
-    faults.push(...((await alsoCheck?.(page)) ?? []));
+    if (width !== viewport.width) errors.push(`the page is ${width} pixels wide, not ${viewport.width}`);
+    errors.push(...((await alsoCheck?.(page)) ?? []));
     await takePicture(page, `${name}-${viewport.width}`);
   }
-  return faults;
+  return errors;
 }

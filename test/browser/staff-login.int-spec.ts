@@ -17,7 +17,7 @@ import { repositoryRoot } from '../../tools/local-platform/src/config.js';
 import { readMail } from '../../tools/local-platform/src/mailbox/read-mail.js';
 import { startBrowser } from '../support/browser.js';
 import { buttonOf, shows } from '../support/storefront.js';
-import { layoutFaults } from './scene-tabs.js';
+import { layoutErrors } from './scene-tabs.js';
 
 const [ann, kim] = ['ann@shop.example', 'kim@shop.example'];
 const consoleUrl = 'http://localhost:8080/console/';
@@ -151,7 +151,7 @@ describe('promise: staff and merchants log in by mail', () => {
     await page.goto(`${consoleUrl}#/settings/staff`);
     const { code } = await requestMail();
     await shows(page, `We sent a code to ${ann}`);
-    expect(await layoutFaults(page, 'staff-login-code')).toEqual([]);
+    expect(await layoutErrors(page, 'staff-login-code')).toEqual([]);
     await page.getByLabel('Login code').fill(code);
     await page.locator('.staff-address', { hasText: kim }).waitFor();
 
@@ -162,7 +162,7 @@ describe('promise: staff and merchants log in by mail', () => {
 
     await page.goto((await requestMail()).link);
     await eventually(async () => expect(await page.getByText(`Log in as ${ann}?`).count()).toBe(1));
-    expect(await layoutFaults(page, 'staff-login-link')).toEqual([]);
+    expect(await layoutErrors(page, 'staff-login-link')).toEqual([]);
     await buttonOf(page, 'Log in').click();
     await buttonOf(page, `${ann} Operator`).waitFor();
     expect(page.url()).not.toContain('login=');

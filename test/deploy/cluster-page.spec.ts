@@ -29,10 +29,10 @@ const paths: Record<string, Command[]> = {
   dev: commandsOf([scripts['1. Operators']![0], ...scripts['A test installation']!].join('')),
 };
 
-function faultsOf(commands: Command[]): string[] {
+function errorsOf(commands: Command[]): string[] {
   const cluster = new FakeCluster();
   for (const command of commands) cluster.run(command);
-  return cluster.faults;
+  return cluster.errors;
 }
 const textOf = ({ program, args }: Command): string =>
   [program, ...args]
@@ -43,13 +43,13 @@ const textOf = ({ program, args }: Command): string =>
 describe('the commands of docs/operate/deploy.md', () => {
   it.each(Object.keys(paths))('install %s: everything exists before it is needed', (environment) => {
     const commands = paths[environment]!;
-    expect(faultsOf(commands)).toEqual([]);
+    expect(errorsOf(commands)).toEqual([]);
     expect(commands.map(textOf)).toContain(`kubectl apply -k k8s/overlays/${environment}`);
   });
 
   it('are not complete without the build of the command line', () => {
     const commands = paths['prod']!.filter((command) => textOf(command) !== 'npm run build');
-    expect(faultsOf(commands)).toContain('floodgate is not built yet');
+    expect(errorsOf(commands)).toContain('floodgate is not built yet');
   });
 
   it('install the small production in at most eight commands', () => {
@@ -57,7 +57,7 @@ describe('the commands of docs/operate/deploy.md', () => {
   });
 
   it('are not complete without the installation of an operator', () => {
-    expect(faultsOf(paths['prod']!.filter(({ program }) => program !== 'helm'))).not.toEqual([]);
+    expect(errorsOf(paths['prod']!.filter(({ program }) => program !== 'helm'))).not.toEqual([]);
   });
 });
 

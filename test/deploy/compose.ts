@@ -2,7 +2,7 @@ import { existsSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import { Ajv2019 } from 'ajv/dist/2019.js';
 import { parse } from 'yaml';
-import { appNames, environmentFaults, isSecretFile, variableOf } from './environment.js';
+import { appNames, environmentErrors, isSecretFile, variableOf } from './environment.js';
 import { root, type Manifest } from './manifests.js';
 
 const load = (name: string): Promise<any> => import(name);
@@ -107,8 +107,8 @@ export const composeRules: Record<string, (all: Composition) => string[]> = {
   ],
   'every service gets exactly the variables that it reads, with valid values': (all) =>
     ownServices(all).flatMap((one) =>
-      environmentFaults(isMigration(one) ? 'migrate' : appOf(one), one.of.environment).map(
-        (fault) => `${one.name}: ${fault}`,
+      environmentErrors(isMigration(one) ? 'migrate' : appOf(one), one.of.environment).map(
+        (error) => `${one.name}: ${error}`,
       ),
     ),
   'every secret is created, and mounted only in the services that read it': (all) => {
@@ -130,7 +130,7 @@ export const composeRules: Record<string, (all: Composition) => string[]> = {
               value !== `/run/secrets/${variableOf(key, value)}` || !secretsOf(one).includes(variableOf(key, value)),
           ),
           ...secretsOf(one).filter((secret) => !read.some(([, value]) => value === `/run/secrets/${secret}`)),
-        ].map((fault) => `${one.name}: ${String(fault)}`);
+        ].map((error) => `${one.name}: ${String(error)}`);
       }),
     ];
   },

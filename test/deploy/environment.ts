@@ -45,14 +45,14 @@ export const isSecretFile = (key: string, value: string): boolean =>
   key.endsWith('_FILE') && value.startsWith('/run/secrets/');
 
 /** Finds variables that the service does not read, a missing second way, and the errors of its own configuration check. */
-export function environmentFaults(service: string, env: Record<string, string>): string[] {
+export function environmentErrors(service: string, env: Record<string, string>): string[] {
   const schema = schemas[service];
   if (!schema) return [`there is no configuration of ${service}`];
   const known = keysOf(schema);
   const names = Object.entries(env).map(([key, value]) => variableOf(key, value));
-  const faults = names.filter((name) => !known.includes(name)).map((name) => `${service} does not read ${name}`);
+  const errors = names.filter((name) => !known.includes(name)).map((name) => `${service} does not read ${name}`);
   if (names.includes('AMQP_URL') && !names.includes('FALLBACK_URLS'))
-    faults.push(`${service} would stop selling without the broker: it has no FALLBACK_URLS`);
+    errors.push(`${service} would stop selling without the broker: it has no FALLBACK_URLS`);
   const values = Object.fromEntries(
     Object.entries(env).map(([key, value]) =>
       isSecretFile(key, value)
@@ -62,8 +62,8 @@ export function environmentFaults(service: string, env: Record<string, string>):
   );
   try {
     loadConfig(schema, values);
-    return faults;
+    return errors;
   } catch (error) {
-    return [...faults, `${service}: ${(error as Error).message}`];
+    return [...errors, `${service}: ${(error as Error).message}`];
   }
 }

@@ -32,7 +32,7 @@ const operators: Record<string, Operator[]> = {
 
 /** A cluster and a secret store, as far as the commands of docs/operate/deploy.md change them. */
 export class FakeCluster {
-  readonly faults: string[] = [];
+  readonly errors: string[] = [];
   private readonly installed = new Set<Operator>();
   private readonly ready = new Set<string>();
   private readonly namespaces = new Set<string>();
@@ -60,7 +60,7 @@ export class FakeCluster {
 
   private useClone(command: string): void {
     if (command === 'npm run build') this.isBuilt = true;
-    if (command.startsWith('npx floodgate') && !this.isBuilt) this.faults.push('floodgate is not built yet');
+    if (command.startsWith('npx floodgate') && !this.isBuilt) this.errors.push('floodgate is not built yet');
   }
 
   private install(call: string): void {
@@ -68,9 +68,9 @@ export class FakeCluster {
       Object.entries(operators)
         .flatMap(([name, list]) => list.map((one) => [name, one] as const))
         .find(([, { source }]) => call.includes(source)) ?? [];
-    if (!operator) return void this.faults.push(`unknown: ${call}`);
+    if (!operator) return void this.errors.push(`unknown: ${call}`);
     if (operator.isCertified && !(this.ready.has('cert-manager') && this.ready.has('certificates')))
-      this.faults.push(`${operator.source}: cert-manager refuses its certificates`);
+      this.errors.push(`${operator.source}: cert-manager refuses its certificates`);
     this.installed.add(operator);
     this.ready.delete(namespace!);
   }
@@ -82,7 +82,7 @@ export class FakeCluster {
   }
 
   private useNamespace(namespace: string, args: string[]): void {
-    if (!this.namespaces.has(namespace)) this.faults.push(`there is no namespace ${namespace}`);
+    if (!this.namespaces.has(namespace)) this.errors.push(`there is no namespace ${namespace}`);
     const [, , verb, what, kind, name] = args as [string, string, string, string, string, string];
     if (verb === 'create' && what === 'secret') {
       const files = args.flatMap((arg) => {
@@ -90,7 +90,7 @@ export class FakeCluster {
         return file === undefined ? [] : [{ file, key: key ?? file }];
       });
       for (const { file } of files)
-        if (!(file in secretFiles())) this.faults.push(`make-secrets.mjs writes no ${file}`);
+        if (!(file in secretFiles())) this.errors.push(`make-secrets.mjs writes no ${file}`);
       const literals = args.flatMap((arg) => /^--from-literal=(\w+)=./.exec(arg)?.[1] ?? []);
       const keys = [...files.map(({ key }) => key), ...literals];
       this.secrets.set(`${namespace}/${name}`, kind === 'generic' ? keys : []);
@@ -99,7 +99,7 @@ export class FakeCluster {
       const [service, port] = [what.split('/')[1], Number(kind.split(':')[1])];
       const found = ofKind(this.applied, 'Service').find(({ metadata }) => metadata.name === service);
       if (!found?.spec.ports.some((one: Manifest) => one.port === port))
-        this.faults.push(`no ${what} with port ${port}`);
+        this.errors.push(`no ${what} with port ${port}`);
     }
   }
 
@@ -110,7 +110,7 @@ export class FakeCluster {
         Object.entries(operators).find(([, all]) => all.some((one) => one.groups.includes(group))) ?? [];
       if (!namespace) continue;
       const isInstalled = list!.some((one) => one.groups.includes(group) && this.installed.has(one));
-      if (!isInstalled || !this.ready.has(namespace)) this.faults.push(`${kind}: ${namespace} does not run`);
+      if (!isInstalled || !this.ready.has(namespace)) this.errors.push(`${kind}: ${namespace} does not run`);
     }
     this.applied.push(...manifests);
   }
@@ -119,9 +119,9 @@ export class FakeCluster {
     const manifests = readManifests(overlay);
     const namespace = ofKind(manifests, 'Namespace')[0].metadata.name;
     // A dry run does not create the namespace for the other resources.
-    if (!this.namespaces.has(namespace)) this.faults.push(`there is no namespace ${namespace}`);
+    if (!this.namespaces.has(namespace)) this.errors.push(`there is no namespace ${namespace}`);
     this.apply(manifests);
-    if (!call.includes('--dry-run')) this.faults.push(...this.missingSecrets(manifests, namespace));
+    if (!call.includes('--dry-run')) this.errors.push(...this.missingSecrets(manifests, namespace));
   }
 
   private missingSecrets(manifests: Manifest[], namespace: string): string[] {

@@ -1,6 +1,6 @@
 import { expect, it } from '@jest/globals';
 import { chartExamples, named, overlays, readManifests } from './manifests.js';
-import { typeFaults } from './typed.js';
+import { typeErrors } from './typed.js';
 
 it('the type checker finds mistyped fields, and none in our manifests', () => {
   const mistyped = readManifests('prod').filter(
@@ -9,7 +9,7 @@ it('the type checker finds mistyped fields, and none in our manifests', () => {
   named(mistyped, 'PodDisruptionBudget/order').spec.maxUnavailabel = 1;
   const ours = [...overlays, ...chartExamples].flatMap((name) => readManifests(name));
   // One call for all, because loading the types takes most of the time.
-  expect(typeFaults([...ours, ...mistyped]).sort()).toEqual([
+  expect(typeErrors([...ours, ...mistyped]).sort()).toEqual([
     expect.stringMatching(/^PodDisruptionBudget\/order: .*maxUnavailabel/),
   ]);
 });

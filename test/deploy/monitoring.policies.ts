@@ -1,6 +1,6 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import path from 'node:path';
-import { metricsOf, syntaxFault, withoutVariables, type RuleFile } from '../support/promql.js';
+import { metricsOf, syntaxError, withoutVariables, type RuleFile } from '../support/promql.js';
 import { apps, named, ofKind, root, selects, type Manifest } from './manifests.js';
 import type { Policy } from './policies.js';
 
@@ -13,10 +13,10 @@ const exposed = new Set(
 const dashboardDir = path.join(root, 'deploy/grafana/dashboards');
 
 /** Finds errors in queries. `recorded`: metrics that recording rules create. */
-export function queryFaults(queries: string[], recorded: string[]): string[] {
+export function queryErrors(queries: string[], recorded: string[]): string[] {
   return queries.map(withoutVariables).flatMap((query) =>
     [
-      syntaxFault(query) ?? [],
+      syntaxError(query) ?? [],
       metricsOf(query)
         .filter((name) => !exposed.has(name) && !recorded.includes(name))
         .map((name) => `no service exposes ${name}`),
@@ -61,7 +61,7 @@ export const monitoringPolicies: Record<string, Policy> = {
     );
     return [
       ...(rules.some(({ alert }) => alert) ? [] : ['no alerts']),
-      ...queryFaults([...rules.map(({ expr }) => expr), ...asked], recorded),
+      ...queryErrors([...rules.map(({ expr }) => expr), ...asked], recorded),
     ];
   },
   'every alert is sent to notification, with a secret that exists': (manifests) => {

@@ -25,7 +25,7 @@ const checks = new Map<string, ValidateFunction>();
 export const schemaOf = ({ apiVersion, kind }: Manifest): object | undefined => schemas[`${apiVersion} ${kind}`];
 
 /** @returns what the named version of the operator would refuse */
-export function operatorFaults(manifest: Manifest): string[] {
+export function operatorErrors(manifest: Manifest): string[] {
   const schema = schemaOf(manifest);
   if (!schema) return [];
   const key = `${manifest.apiVersion} ${manifest.kind}`;

@@ -1,6 +1,6 @@
 import { queues } from '@floodgate/contracts';
 import { connections, fallbackUrlsOf } from './connections.js';
-import { environmentFaults, isSecretFile, variableOf } from './environment.js';
+import { environmentErrors, isSecretFile, variableOf } from './environment.js';
 import {
   appOf,
   apps,
@@ -27,8 +27,8 @@ const drainSeconds = 10;
 /** The only pod that uses the Kubernetes API. */
 const apiUsers = ['CronJob/pre-scale'];
 
-const broken = (list: Workload[], holds: (one: Workload) => unknown, fault: string): string[] =>
-  list.filter((one) => !holds(one)).map(({ name }) => `${name}: ${fault}`);
+const broken = (list: Workload[], holds: (one: Workload) => unknown, error: string): string[] =>
+  list.filter((one) => !holds(one)).map(({ name }) => `${name}: ${error}`);
 
 export const policies: Record<string, Policy> = {
   'every pod is restricted': (manifests) => [
@@ -207,7 +207,7 @@ export const policies: Record<string, Policy> = {
       .flatMap(({ name, container }) => {
         const service = appOf(container)!;
         const env = envOf(container);
-        return [...environmentFaults(service, env), ...tlsFaults(manifests, env)].map((fault) => `${name}: ${fault}`);
+        return [...environmentErrors(service, env), ...tlsErrors(manifests, env)].map((error) => `${name}: ${error}`);
       }),
   'every secret is mounted from a source that contains it': (manifests) => [
     ...ofKind(manifests, 'Secret').map((one) => `${nameOf(one)}: a secret in the repository`),
@@ -328,7 +328,7 @@ function knowsBroker(manifests: Manifest[], namespace: string): boolean {
 }
 
 /** If the servers have certificates, a service must know their authority, and ask Postgres for TLS. */
-function tlsFaults(manifests: Manifest[], env: Record<string, string>): string[] {
+function tlsErrors(manifests: Manifest[], env: Record<string, string>): string[] {
   if (!ofKind(manifests, 'RabbitmqCluster').some(({ spec }) => spec.tls)) return [];
   return [
     ...(env['NODE_EXTRA_CA_CERTS'] ? [] : ['does not know the authority of the servers']),

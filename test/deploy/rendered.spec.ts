@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import path from 'node:path';
 import { describe, expect, it } from '@jest/globals';
 import { nameOf, overlays, readManifests, renderedFile, root, type Manifest } from './manifests.js';
-import { operatorFaults, operators } from './operators.js';
+import { operatorErrors, operators } from './operators.js';
 import { moduleOf } from './typed.js';
 
 const load = (name: string): Promise<any> => import(name);
@@ -24,8 +24,8 @@ describe.each(overlays)('the rendering of %s', (overlay) => {
   });
 
   it('is valid by the Kubernetes schemas', async () => {
-    const faults = await Promise.all(readManifests(overlay).map(faultOf));
-    expect(faults.filter((fault) => fault !== null)).toEqual([]);
+    const errors = await Promise.all(readManifests(overlay).map(errorOf));
+    expect(errors.filter((error) => error !== null)).toEqual([]);
   });
 });
 
@@ -37,7 +37,7 @@ it('the alert rules and their routes equal those in deploy (node k8s/render.mjs)
 it('the schemas find a wrong type', async () => {
   const deployment = readManifests('prod').find(({ kind }) => kind === 'Deployment');
   deployment.spec.revisionHistoryLimit = 'many';
-  expect(await faultOf(deployment)).toMatch(/revisionHistoryLimit/);
+  expect(await errorOf(deployment)).toMatch(/revisionHistoryLimit/);
 });
 
 describe.each(operators.map((operator) => [operator.operator, operator] as const))(
@@ -48,10 +48,10 @@ describe.each(operators.map((operator) => [operator.operator, operator] as const
       .filter(({ apiVersion, kind }) => `${apiVersion} ${kind}` in kinds);
 
     it('accepts our manifests, and refuses unknown fields', () => {
-      expect(manifests.flatMap(operatorFaults)).toEqual([]);
+      expect(manifests.flatMap(operatorErrors)).toEqual([]);
       for (const manifest of manifests) {
         manifest.spec.misspelled = 1;
-        expect(operatorFaults(manifest)).toEqual([expect.stringContaining('misspelled')]);
+        expect(operatorErrors(manifest)).toEqual([expect.stringContaining('misspelled')]);
       }
       expect(manifests).not.toEqual([]);
     });
@@ -63,7 +63,7 @@ describe.each(operators.map((operator) => [operator.operator, operator] as const
   },
 );
 
-async function faultOf(manifest: Manifest): Promise<string | null> {
+async function errorOf(manifest: Manifest): Promise<string | null> {
   const name = moduleOf(manifest);
   if (name === null) return null;
   try {

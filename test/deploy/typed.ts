@@ -23,7 +23,7 @@ export function moduleOf(manifest: Manifest): string | null {
  * Type-checks the manifests as literals. This finds unknown fields, which the schemas accept.
  * @returns `name: message`
  */
-export function typeFaults(manifests: Manifest[]): string[] {
+export function typeErrors(manifests: Manifest[]): string[] {
   const known = manifests.filter((manifest) => moduleOf(manifest) !== null);
   const lines = known.map(
     (manifest, at) =>

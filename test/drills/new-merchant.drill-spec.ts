@@ -5,7 +5,7 @@ import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import type { Browser, Page } from 'playwright-core';
 import type { ReceivedMail } from '../../tools/local-platform/src/mailbox/mailbox-page.js';
 import { Api, expectStatus } from '../support/api.js';
-import { accessibilityFaults, startBrowser } from '../support/browser.js';
+import { accessibilityErrors, startBrowser } from '../support/browser.js';
 import { eventually } from '../support/eventually.js';
 import { takePicture, withPicturesOnFailure } from '../support/picture.js';
 import { measurePicture, secretNote, writePictures } from '../support/picture-files.js';
@@ -69,7 +69,7 @@ describe('promise: one person gets from an empty platform to the results of a sa
       hasFailed = false;
     });
   const look = async (name: string): Promise<void> => {
-    expect(await accessibilityFaults(page)).toEqual([]);
+    expect(await accessibilityErrors(page)).toEqual([]);
     await takePicture(page, `new-merchant-${name}`);
   };
   const backToSteps = async (done: number): Promise<void> => {

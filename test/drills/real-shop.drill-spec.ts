@@ -7,7 +7,7 @@ import { MailServer } from '../../apps/notification/src/support/mail.server.js';
 import { readMail, type MailContent } from '../../tools/local-platform/src/mailbox/read-mail.js';
 import { serviceNames } from '../../tools/local-platform/src/supervisor/services.js';
 import type { AppEnv } from '../../tools/local-platform/src/supervisor/test-platform.js';
-import { layoutFaults } from '../browser/scene-tabs.js';
+import { layoutErrors } from '../browser/scene-tabs.js';
 import { verifierOutput } from '../e2e/walk/proofs.js';
 import { Api, expectStatus } from '../support/api.js';
 import { startBrowser } from '../support/browser.js';
@@ -99,7 +99,7 @@ const step = (run: () => Promise<void>) => async (): Promise<void> => {
   isUnfinished = false;
 };
 const button = (name: string | RegExp) => page.getByRole('button', { name });
-const look = async (name: string): Promise<void> => expect(await layoutFaults(page, `real-shop-${name}`)).toEqual([]);
+const look = async (name: string): Promise<void> => expect(await layoutErrors(page, `real-shop-${name}`)).toEqual([]);
 const cents = (text = ''): number => Number(text.replaceAll(/\D/g, ''));
 
 /** Waits for the buyer's mail with this subject. */

@@ -1,7 +1,7 @@
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import type { Browser, BrowserContextOptions, Page } from 'playwright-core';
 import { Api } from '../support/api.js';
-import { accessibilityFaults, startBrowser } from '../support/browser.js';
+import { accessibilityErrors, startBrowser } from '../support/browser.js';
 import { takePicture } from '../support/picture.js';
 import { startPlatform, type Platform } from '../support/platform.js';
 import { buttonOf, logIn, shows } from '../support/storefront.js';
@@ -60,12 +60,12 @@ describe('promise: buyers in China pay as they are used to, on every device', ()
       const { page, isPaid } = await onPaymentPage({ ...computer, locale });
       await buttonOf(page, name).waitFor();
       await takePicture(page, `pay-choice-1280-${locale}`);
-      expect(await accessibilityFaults(page)).toEqual([]);
+      expect(await accessibilityErrors(page)).toEqual([]);
       const answered = page.waitForResponse(async (one) => (await one.json().catch(() => null))?.way?.kind === 'code');
       await buttonOf(page, name).click();
       await shows(page, scan);
       await takePicture(page, `pay-code-1280-${locale}`);
-      expect(await accessibilityFaults(page)).toEqual([]);
+      expect(await accessibilityErrors(page)).toEqual([]);
       const { way } = await (await answered).json();
       expect(await api.buyer().settle(way.text, { outcome: 'capture' })).toBe(202);
       expect(await isPaid()).toEqual(['PAID']);
@@ -91,7 +91,7 @@ describe('promise: buyers in China pay as they are used to, on every device', ()
     const { page, isPaid } = await onPaymentPage({ ...phone, locale });
     await buttonOf(page, new RegExp(`^${name}`)).waitFor();
     await takePicture(page, `pay-choice-390-${locale}`);
-    expect(await accessibilityFaults(page)).toEqual([]);
+    expect(await accessibilityErrors(page)).toEqual([]);
     await buttonOf(page, new RegExp(`^${name}`)).click();
     await page.waitForURL(/checkout/);
     await buttonOf(page, 'Pay').click();

@@ -58,7 +58,7 @@ describe('promise: merchants get their paid orders as files, which say what the 
     const [first, ...others] = columns;
     const entries = new TableReader([first!, ...others]).push(text.replaceAll('\r\n', '\n'), true);
     return entries.map((entry) => {
-      if ('fault' in entry) throw new Error(entry.fault);
+      if ('error' in entry) throw new Error(entry.error);
       return Object.fromEntries(entry.cells.map((cell, at) => [names[at]!, cellText(cell)]));
     });
   }
@@ -131,14 +131,14 @@ describe('promise: merchants get their paid orders as files, which say what the 
       expect((await api.call('GET', `/v1/admin${place}`, { token: other })).status).toBe(404);
       expect((await api.admin('buyer', 'GET', place)).status).toBe(403);
     }
-    const faults: [object, number, string][] = [
+    const errors: [object, number, string][] = [
       [{}, 400, '/format'],
       [{ format: 'pdf' }, 400, '/format'],
       [{ format: 'csv', sale: 'x' }, 400, '/sale'],
       [{ format: 'csv', since: 'unknown' }, 400, '/since'],
       [{ format: 'csv', saleId: 'unknown' }, 404, 'no such sale'],
     ];
-    for (const [body, status, text] of faults) {
+    for (const [body, status, text] of errors) {
       const answer = await post(body);
       expect([answer.status, JSON.stringify(answer.body)]).toEqual([status, expect.stringContaining(text)]);
     }

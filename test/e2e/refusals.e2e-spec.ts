@@ -9,7 +9,7 @@ import { openRaffle } from '../support/raffle-operations.js';
 /** Codes that other tests cause: challenge.e2e-spec.ts and lanes.e2e-spec.ts. The tests below must cause the rest. */
 const notServedYet: ProblemCode[] = ['CHALLENGE_FAILED', 'INSUFFICIENT_STOCK'];
 /** Codes that need a fault. faults.drill-spec.ts causes them, except INTERNAL, which the gateway's own tests cause. */
-const producedByFaults: ProblemCode[] = ['INTERNAL', 'OVERLOADED', 'UNAVAILABLE', 'OUTCOME_UNKNOWN'];
+const producedByOutages: ProblemCode[] = ['INTERNAL', 'OVERLOADED', 'UNAVAILABLE', 'OUTCOME_UNKNOWN'];
 
 describe('promise: a refusal has the code of the first failed check in docs/build/api.md, and changes nothing', () => {
   let platform: Platform;
@@ -356,7 +356,7 @@ describe('promise: a refusal has the code of the first failed check in docs/buil
 
   it('the tests above have caused every other code', () => {
     const expected = (Object.keys(problems) as ProblemCode[]).filter(
-      (code) => !notServedYet.includes(code) && !producedByFaults.includes(code),
+      (code) => !notServedYet.includes(code) && !producedByOutages.includes(code),
     );
     expect([...seen].sort()).toEqual(expected.sort());
   });

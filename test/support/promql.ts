@@ -18,14 +18,14 @@ export interface RuleFile {
 export const withoutVariables = (query: string): string => query.replaceAll(/\$\w+/g, '.*');
 
 /** Describes the first syntax error of a PromQL query; null if it is valid. */
-export function syntaxFault(query: string): string | null {
-  let fault: string | null = null;
+export function syntaxError(query: string): string | null {
+  let error: string | null = null;
   parser.parse(query).iterate({
     enter: (node) => {
-      if (node.type.isError) fault ??= `not PromQL at ${node.from}: ${query.slice(node.from, node.from + 30)}`;
+      if (node.type.isError) error ??= `not PromQL at ${node.from}: ${query.slice(node.from, node.from + 30)}`;
     },
   });
-  return fault;
+  return error;
 }
 
 /** Returns the names of the metrics in a query. */

@@ -5,7 +5,7 @@ import type { FaultRow } from '../drills/faults/fault-matrix.js';
 const link = (file: string): string => `[${file.slice(file.lastIndexOf('/') + 1)}](../../${file})`;
 
 /** The text of docs/reference/fault-matrix.md. */
-export function faultPage(
+export function matrixPage(
   matrix: Readonly<Record<string, readonly FaultRow[]>>,
   notCaused: Readonly<Record<string, string>>,
 ): string {
@@ -29,7 +29,7 @@ export function faultPage(
     '',
     '## Not caused',
     '',
-    ...Object.entries(notCaused).map(([fault, why]) => `- ${fault}: ${why}.`),
+    ...Object.entries(notCaused).map(([error, why]) => `- ${error}: ${why}.`),
     '',
   ].join('\n');
 }

@@ -7,7 +7,7 @@ import {
   secret,
   secretPair,
   settingList,
-  withOtherFaults,
+  withOtherIssues,
 } from '@floodgate/platform';
 import { z } from 'zod';
 import { trustedProxies } from './http/trusted-proxies.js';
@@ -197,7 +197,7 @@ export const configSchema = z
     if (config.LOGIN_ISSUER?.startsWith('http:')) refuse('LOGIN_ISSUER', 'must be https in production');
     if (config.DEV_LOGIN) refuse('DEV_LOGIN', 'lets anybody be anybody: not in production');
     if (config.JWKS_URL?.startsWith('http:')) refuse('JWKS_URL', 'must be https in production');
-  }, withOtherFaults)
+  }, withOtherIssues)
   .transform(({ TRUSTED_PROXIES, JWT_SECRET, ...config }) => ({
     ...config,
     JWT_SECRET: JWT_SECRET ?? [],

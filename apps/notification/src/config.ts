@@ -6,7 +6,7 @@ import {
   postgresConfig,
   secretPair,
   serverUrl,
-  withOtherFaults,
+  withOtherIssues,
 } from '@floodgate/platform';
 import { buyerLanguages } from '@floodgate/client';
 import { anyMailAddress, isMailAddress, parseMailAddress } from '@floodgate/contracts';
@@ -132,22 +132,22 @@ export const configSchema = z
     REMINDERS_PER_SECOND: z.coerce.number().min(0.1).max(10_000).optional(),
   })
   .superRefine((config, context) => {
-    const fault = (variable: string, message: string): void =>
+    const error = (variable: string, message: string): void =>
       context.addIssue({ code: 'custom', path: [variable], message });
     const isOpen =
       config.NODE_ENV === 'production' || !/^(?:localhost|127(?:\.\d{1,3}){3}|::1)$/.test(config.INTERNAL_HOST);
     if (isOpen && config.ALERTS_SECRET === undefined)
-      fault(
+      error(
         'ALERTS_SECRET',
         'is needed in production, and wherever the internal listener can be reached from other machines',
       );
     if ((config.SMTP_URL === undefined) !== (config.MAIL_FROM === undefined))
-      fault('SMTP_URL', 'SMTP_URL and MAIL_FROM go together');
+      error('SMTP_URL', 'SMTP_URL and MAIL_FROM go together');
     if (config.BUYER_MAIL !== undefined && config.SMTP_URL === undefined)
-      fault('BUYER_MAIL', 'mail to buyers needs SMTP_URL');
+      error('BUYER_MAIL', 'mail to buyers needs SMTP_URL');
     if (config.BULK_SMTP_URL !== undefined && config.SMTP_URL === undefined)
-      fault('BULK_SMTP_URL', 'a second mail server needs SMTP_URL');
-  }, withOtherFaults);
+      error('BULK_SMTP_URL', 'a second mail server needs SMTP_URL');
+  }, withOtherIssues);
 export type Config = z.infer<typeof configSchema>;
 
 export const readConfig = (): Config => loadConfig(configSchema);

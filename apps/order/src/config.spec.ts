@@ -81,21 +81,21 @@ describe('the configuration of payment providers', () => {
 
   it('has two keys while a provider or the merchant changes one, and refuses three or a key of another kind', () => {
     const { publicKey, privateKey } = keys.provider;
-    const faults = (env: object) =>
+    const errors = (env: object) =>
       configSchema.safeParse({ ...base, ...wallets, ...env }).error?.issues.map(({ path }) => path[0]) ?? [];
     const webhookKey = 'n'.repeat(32);
     expect(
-      faults({
+      errors({
         ALIPAY_PUBLIC_KEYS: `${publicKey},${keys.merchant.publicKey}`,
         WECHAT_PAY_PUBLIC_KEYS: `PUB_KEY_ID_1:${publicKey}, PUB_KEY_ID_2:${keys.merchant.publicKey}`,
         WECHAT_PAY_NOTICE_KEYS: `${webhookKey},${webhookKey}`,
       }),
     ).toEqual([]);
-    expect(faults({ ALIPAY_PUBLIC_KEYS: [1, 2, 3].map(() => publicKey).join(',') })).toEqual(['ALIPAY_PUBLIC_KEYS']);
-    expect(faults({ ALIPAY_PUBLIC_KEYS: privateKey })).toEqual(['ALIPAY_PUBLIC_KEYS']);
-    expect(faults({ ALIPAY_PRIVATE_KEY: publicKey })).toEqual(['ALIPAY_PRIVATE_KEY']);
-    expect(faults({ WECHAT_PAY_PUBLIC_KEYS: publicKey })).toEqual(['WECHAT_PAY_PUBLIC_KEYS']);
-    expect(faults({ WECHAT_PAY_NOTICE_KEYS: 'short' })).toEqual(['WECHAT_PAY_NOTICE_KEYS']);
+    expect(errors({ ALIPAY_PUBLIC_KEYS: [1, 2, 3].map(() => publicKey).join(',') })).toEqual(['ALIPAY_PUBLIC_KEYS']);
+    expect(errors({ ALIPAY_PUBLIC_KEYS: privateKey })).toEqual(['ALIPAY_PUBLIC_KEYS']);
+    expect(errors({ ALIPAY_PRIVATE_KEY: publicKey })).toEqual(['ALIPAY_PRIVATE_KEY']);
+    expect(errors({ WECHAT_PAY_PUBLIC_KEYS: publicKey })).toEqual(['WECHAT_PAY_PUBLIC_KEYS']);
+    expect(errors({ WECHAT_PAY_NOTICE_KEYS: 'short' })).toEqual(['WECHAT_PAY_NOTICE_KEYS']);
   });
 
   it('accepts URL schemes of apps to which buyers may return, but none that a browser runs itself', () => {

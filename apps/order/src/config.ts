@@ -1,4 +1,4 @@
-import { providerConfig, providerFaults } from '@floodgate/payment-providers';
+import { providerConfig, providerErrors } from '@floodgate/payment-providers';
 import {
   brokerConfig,
   cipherKeys,
@@ -7,7 +7,7 @@ import {
   postgresConfig,
   serverUrl,
   settingList,
-  withOtherFaults,
+  withOtherIssues,
 } from '@floodgate/platform';
 import { z } from 'zod';
 
@@ -103,7 +103,7 @@ export const configSchema = z
       .default([]),
   })
   .superRefine((config, context) => {
-    for (const fault of providerFaults(config)) context.addIssue({ code: 'custom', ...fault });
+    for (const error of providerErrors(config)) context.addIssue({ code: 'custom', ...error });
     if ((config.INVENTORY_URL === undefined) !== (config.INVENTORY_SECRET === undefined)) {
       context.addIssue({
         code: 'custom',
@@ -111,7 +111,7 @@ export const configSchema = z
         message: 'needed for the warehouse outside',
       });
     }
-  }, withOtherFaults);
+  }, withOtherIssues);
 export type Config = z.infer<typeof configSchema>;
 
 export const readConfig = (): Config => loadConfig(configSchema);

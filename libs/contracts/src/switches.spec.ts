@@ -1,5 +1,5 @@
 import { describe, expect, it } from '@jest/globals';
-import { switchDefault, switchFault, switchNames, switchValues, switches, type SwitchRow } from './switches.js';
+import { switchDefault, switchError, switchNames, switchValues, switches, type SwitchRow } from './switches.js';
 
 describe('the table of switches', () => {
   it.each(switchNames)(
@@ -7,13 +7,13 @@ describe('the table of switches', () => {
     (name) => {
       expect(name).toMatch(/^[a-z]+(?:-[a-z]+)*(?:\.[a-z]+(?:-[a-z]+)*)+$/);
       const row: SwitchRow = switches[name];
-      for (const production of [true, false]) expect(switchFault(name, switchDefault(name, production))).toBeNull();
+      for (const production of [true, false]) expect(switchError(name, switchDefault(name, production))).toBeNull();
       const wrong =
         row.type === 'boolean'
           ? [0, 1, 'true', null]
           : [row.min - 1, row.max + 1, row.min + 0.5, String(row.min), true, null, NaN];
       for (const value of wrong)
-        expect(switchFault(name, value)).toEqual(
+        expect(switchError(name, value)).toEqual(
           row.type === 'boolean' ? expect.any(String) : `must be an integer from ${row.min} to ${row.max}`,
         );
     },

@@ -232,7 +232,7 @@ export const switchStateSchema = z.object({
 export type SwitchState = z.infer<typeof switchStateSchema>;
 
 /** Why a value is not allowed, or null if it is. */
-export function switchFault(name: SwitchName, value: unknown): string | null {
+export function switchError(name: SwitchName, value: unknown): string | null {
   const row: SwitchRow = switches[name];
   if (row.type === 'boolean') return typeof value === 'boolean' ? null : 'must be true or false';
   return Number.isInteger(value) && (value as number) >= row.min && (value as number) <= row.max
@@ -250,7 +250,7 @@ export function switchDefault(name: SwitchName, production: boolean): boolean | 
 export function switchValues(production: boolean, set: Readonly<Record<string, unknown>> = {}): SwitchValues {
   return Object.fromEntries(
     switchNames.map((name) => {
-      const isGood = Object.hasOwn(set, name) && switchFault(name, set[name]) === null;
+      const isGood = Object.hasOwn(set, name) && switchError(name, set[name]) === null;
       return [name, isGood ? set[name] : switchDefault(name, production)];
     }),
   ) as SwitchValues;

@@ -149,7 +149,7 @@ const anyOrder = fc
     return { lines, taken, surplus: 0, refunds };
   });
 
-function faultsOf(rows: readonly TaxRow[], before: readonly TaxRow[]): string[] {
+function errorsOf(rows: readonly TaxRow[], before: readonly TaxRow[]): string[] {
   return rows.flatMap(({ rate, charged, refunded, kept }, at) => {
     const [figures, names] = [[charged, refunded, kept], ['net', 'tax', 'gross'] as const];
     const exactTax = (gross: number): number => (gross * (rate ?? 0)) / (100 + (rate ?? 0));
@@ -177,10 +177,10 @@ it('promise: for any basket and any partial refunds, net and tax add up to the c
       const [before, made] = [rows, refunds.slice(0, count)];
       rows = taxOf({ ...order, refunds: made });
       expect({
-        faults: faultsOf(rows, before),
+        errors: errorsOf(rows, before),
         charged: sum(rows.map(({ charged }) => charged.gross)),
         refunded: sum(rows.map(({ refunded }) => refunded.gross)),
-      }).toEqual({ faults: [], charged: order.taken, refunded: sum(made.map(({ amount }) => amount)) });
+      }).toEqual({ errors: [], charged: order.taken, refunded: sum(made.map(({ amount }) => amount)) });
     }
     expect(sum(rows.map(({ kept }) => kept.net + kept.tax + kept.gross))).toBe(0);
   });

@@ -68,7 +68,7 @@ const groups: Record<string, readonly (keyof ProviderConfig)[]> = {
 };
 
 /** The variables that are missing, and why each is needed. */
-export function* providerFaults(config: ProviderConfig): Generator<{ path: string[]; message: string }> {
+export function* providerErrors(config: ProviderConfig): Generator<{ path: string[]; message: string }> {
   const isSet = (name: keyof ProviderConfig): boolean => config[name] !== undefined;
   const begun = Object.entries(groups).filter(([, group]) => group.some(isSet));
   for (const [provider, group] of begun)

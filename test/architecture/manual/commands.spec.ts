@@ -16,7 +16,7 @@ const cliCall = new RegExp(String.raw`${start}(?:node \S*)?floodgate(?:\.mjs)? +
 
 describe('commands in pages', () => {
   it('exist, with their flags', () => {
-    expect(pages.flatMap(({ path, text }) => wrongCommands(text).map((fault) => `${path}: ${fault}`))).toEqual([]);
+    expect(pages.flatMap(({ path, text }) => wrongCommands(text).map((error) => `${path}: ${error}`))).toEqual([]);
   });
 
   it.each([
@@ -27,7 +27,7 @@ describe('commands in pages', () => {
     ['`floodgate gone`', 'floodgate gone: no such command'],
     ['`floodgate --url URL sale gone`', 'floodgate sale gone: no such command'],
     ['```sh\nid=$(floodgate sale list \\\n  --gone=1 | jq -r .)\n```', 'floodgate sale list: no flag --gone'],
-  ])('are reported: %s', (text, fault) => expect(wrongCommands(text)).toEqual([fault]));
+  ])('are reported: %s', (text, error) => expect(wrongCommands(text)).toEqual([error]));
 
   it.each(['`kubectl -n floodgate get pods`', '`floodgate sale list --json | jq -r .`', '`floodgate sale --help`'])(
     'are accepted: %s',

@@ -281,15 +281,15 @@ export const fairRaffleMutants: readonly Mutant[] = [
     file: 'apps/promotion/src/sale/validation/validate-sale.ts',
     find: 'sale.activity !== undefined',
     replace: 'false',
-    test: { path: 'apps/promotion/src/sale/validation/raffle-faults.spec.ts', name: 'cannot be made of a session' },
+    test: { path: 'apps/promotion/src/sale/validation/raffle-errors.spec.ts', name: 'cannot be made of a session' },
   },
   {
     name: 'raffle-with-waitlist',
     guard: 'a raffle has no waitlist',
-    file: 'apps/promotion/src/sale/validation/raffle-faults.ts',
+    file: 'apps/promotion/src/sale/validation/raffle-errors.ts',
     find: 'value !== rule.only',
     replace: 'false',
-    test: { path: 'apps/promotion/src/sale/validation/raffle-faults.spec.ts', name: 'before and after its approval' },
+    test: { path: 'apps/promotion/src/sale/validation/raffle-errors.spec.ts', name: 'before and after its approval' },
   },
   {
     name: 'raffle-ends-before-round',
@@ -297,7 +297,7 @@ export const fairRaffleMutants: readonly Mutant[] = [
     file: 'apps/promotion/src/sale/preflight/raffle-check.ts',
     find: 'drawAtMs >= sale.closesAtMs',
     replace: 'false',
-    test: { path: 'apps/promotion/src/sale/validation/raffle-faults.spec.ts', name: 'closes before the round' },
+    test: { path: 'apps/promotion/src/sale/validation/raffle-errors.spec.ts', name: 'closes before the round' },
   },
   {
     name: 'raffle-approved-without-round',

@@ -124,7 +124,7 @@ export const ledgerProofMutants: readonly Mutant[] = [
   {
     name: 'audit-ignores-fees',
     guard: 'the audit finds a fee that is not that of the terms',
-    file: 'apps/order/src/records/reconcile/charge-faults.ts',
+    file: 'apps/order/src/records/reconcile/charge-errors.ts',
     find: 'group[kind] !== due[kind]',
     replace: 'group[kind] === undefined',
     test: { path: 'apps/order/src/payment/closing/refund/shipping.int-spec.ts', name: 'is broken in the audit' },

@@ -171,7 +171,7 @@ export const pricesMutants: readonly Mutant[] = [
   {
     name: 'currency-changes',
     guard: 'an approved sale keeps its currency',
-    file: 'apps/promotion/src/sale/validation/sale-faults.ts',
+    file: 'apps/promotion/src/sale/validation/sale-errors.ts',
     find: 'price.currency !== currency))',
     replace: 'price.amount < 0))',
     test: {
@@ -182,7 +182,7 @@ export const pricesMutants: readonly Mutant[] = [
   {
     name: 'fee-in-another-currency',
     guard: 'the fee has the currency of the items',
-    file: 'apps/promotion/src/sale/validation/sale-faults.ts',
+    file: 'apps/promotion/src/sale/validation/sale-errors.ts',
     find: 'items?.[0]?.price.currency ?? shipping.fee.currency',
     replace: 'shipping.fee.currency',
     test: { path: 'apps/promotion/src/sale/draft/shipping.spec.ts', name: 'are refused at' },
@@ -190,7 +190,7 @@ export const pricesMutants: readonly Mutant[] = [
   {
     name: 'fee-at-pickup',
     guard: 'buyers who collect their goods pay no shipping',
-    file: 'apps/promotion/src/sale/validation/sale-faults.ts',
+    file: 'apps/promotion/src/sale/validation/sale-errors.ts',
     find: "if (payment === 'at-pickup') return [fieldError('/shipping'",
     replace: "if (payment === 'online') return [fieldError('/shipping'",
     test: { path: 'apps/promotion/src/sale/draft/shipping.spec.ts', name: 'are refused at' },

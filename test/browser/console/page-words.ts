@@ -13,18 +13,18 @@ const platformFields = new Set(['detail', 'message', 'warning', 'warnings', 'arm
  * Technical words, and English on the Chinese page. It reads the page in its language, and then in the other one.
  * @param answers what the gateway has sent
  */
-export async function wordingFaults(page: Page, { roles }: Scene, answers: readonly unknown[]): Promise<string[]> {
+export async function wordingErrors(page: Page, { roles }: Scene, answers: readonly unknown[]): Promise<string[]> {
   const isEngineer = roles !== null && roles.length > 0 && roles.every((role) => engineers.includes(role));
   const skipped = isEngineer ? `${unread}, .quoted, body [lang=en]` : unread;
   const data = [...new Set(answers.flatMap(usersTexts))].sort((a, b) => b.length - a.length);
   const pages = await page.evaluate(readTexts, skipped);
-  const faults = pages.flatMap(({ language, texts }) =>
+  const errors = pages.flatMap(({ language, texts }) =>
     texts.flatMap((text) => [
       ...(isEngineer ? [] : technicalWords(text)),
       ...(language === 'zh-CN' ? englishSentences(data.reduce((rest, one) => rest.replaceAll(one, '…'), text)) : []),
     ]),
   );
-  return [...new Set(faults)];
+  return [...new Set(errors)];
 }
 
 function usersTexts(value: unknown): string[] {

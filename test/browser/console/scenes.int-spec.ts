@@ -2,9 +2,9 @@ import { readdirSync } from 'node:fs';
 import path from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import { withPicturesOnFailure } from '../../support/picture.js';
-import { layoutFaults, looks, SceneTabs } from '../scene-tabs.js';
+import { layoutErrors, looks, SceneTabs } from '../scene-tabs.js';
 import { fakeGateway } from './fake-gateway.js';
-import { brokenPrices, wordingFaults } from './page-words.js';
+import { brokenPrices, wordingErrors } from './page-words.js';
 import type { Scenes } from './scene.js';
 
 /** The area whose scenes to open; absent: all. */
@@ -37,10 +37,10 @@ describe('the pages of the console', () => {
         await page.locator('h1').first().waitFor();
         await scene.act?.(page);
         await page.locator(scene.shows).first().waitFor();
-        expect(await layoutFaults(page, `console-${name}`, brokenPrices)).toEqual([]);
+        expect(await layoutErrors(page, `console-${name}`, brokenPrices)).toEqual([]);
         // A number that was not rounded.
         expect(await page.locator('body').innerText()).not.toMatch(/\d\.\d{6}/);
-        expect(await wordingFaults(page, scene, gateway.sent)).toEqual([]);
+        expect(await wordingErrors(page, scene, gateway.sent)).toEqual([]);
         expect(tabs.errors.filter((text) => !scene.expectedErrors?.test(text))).toEqual([]);
       }),
   );

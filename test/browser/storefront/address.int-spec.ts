@@ -2,7 +2,7 @@ import type { Schemas } from '@floodgate/client';
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import type { Page } from 'playwright-core';
 import { eventually } from '../../support/eventually.js';
-import { layoutFaults, looks, SceneTabs, type Look } from '../scene-tabs.js';
+import { layoutErrors, looks, SceneTabs, type Look } from '../scene-tabs.js';
 import { fake } from './fake.js';
 import { oddRecipient, withRecipient, type Scene } from './scenes.js';
 
@@ -54,7 +54,7 @@ describe('the address form', () => {
     await page.keyboard.press('Enter');
     await page.getByText('such as 95014').waitFor();
     expect([await invalid(page), writes()]).toEqual(['postalCode phone mail', []]);
-    expect(await layoutFaults(page, 'address-with-faults')).toEqual([]);
+    expect(await layoutErrors(page, 'address-with-faults')).toEqual([]);
     await fill(page, { phone: '', mail: '', postalCode: '95014' });
     await page.keyboard.press('Enter');
     await page.getByText('Cupertino, CA 95014').waitFor();
@@ -67,7 +67,7 @@ describe('the address form', () => {
     await fill(page, { name: '王小明', lines: '南山区科技路1号', city: '深圳市' });
     await page.keyboard.press('Enter');
     await eventually(async () => expect(await invalid(page)).toBe('region phone'));
-    expect(await layoutFaults(page, 'address-in-china')).toEqual([]);
+    expect(await layoutErrors(page, 'address-in-china')).toEqual([]);
     await field(page, 'region').selectOption('广东省');
     await fill(page, { phone: '138 0013 8000' });
     await page.keyboard.press('Enter');
@@ -80,7 +80,7 @@ describe('the address form', () => {
     await pay(page);
     await expect(page.getByText('Enter your delivery address before you pay.').waitFor()).resolves.toBeUndefined();
     expect([await page.locator('[name=name]:focus').count(), writes()]).toEqual([1, []]);
-    expect(await layoutFaults(page, 'address-before-paying')).toEqual([]);
+    expect(await layoutErrors(page, 'address-before-paying')).toEqual([]);
     await page.getByRole('button', { name: 'Pay now, and enter it later' }).click();
     await eventually(() => expect(writes()).toEqual(['payment']));
   });
@@ -102,7 +102,7 @@ describe('the address form', () => {
     const page = await open(made, ['DE']);
     await page.route('**/cancel', (route) => route.fulfill({ status: 202, json: { id, state: 'PAID' } }));
     await page.getByRole('button', { name: 'Cancel this order' }).click();
-    expect(await layoutFaults(page, 'address-cancel-paid')).toEqual([]);
+    expect(await layoutErrors(page, 'address-cancel-paid')).toEqual([]);
     await page.getByRole('button', { name: 'Cancel and refund' }).click();
     await expect(page.getByText('Your order is cancelled.').waitFor()).resolves.toBeUndefined();
   });

@@ -3,7 +3,7 @@ import type { Browser, BrowserContext, Locator, Page } from 'playwright-core';
 import { startBrowser } from '../../support/browser.js';
 import { eventually } from '../../support/eventually.js';
 import { takePicture } from '../../support/picture.js';
-import { gatewayUrl, layoutFaults } from '../scene-tabs.js';
+import { gatewayUrl, layoutErrors } from '../scene-tabs.js';
 import { fake, shopUrl } from './fake.js';
 import { shoeSale } from './product-scenes.js';
 import { reservation, scene, scenes, type Scene } from './scenes.js';
@@ -81,7 +81,7 @@ describe('a choice from before the opening', () => {
     const first = await open();
     await tick(first, mug);
     await shows(first, promise);
-    expect(await layoutFaults(first, 'choice-before')).toEqual([]);
+    expect(await layoutErrors(first, 'choice-before')).toEqual([]);
     await first.reload();
     const second = await open();
     await shows(second, promise);
@@ -93,7 +93,7 @@ describe('a choice from before the opening', () => {
     await opening(made, first, second);
     await shows(first, 'Open now');
     await shows(first, '1 × Stoneware mug');
-    expect(await layoutFaults(first, 'choice-in-line')).toEqual([]);
+    expect(await layoutErrors(first, 'choice-in-line')).toEqual([]);
     expect(presses()).toBe(0);
     made.line.counter = 1_290;
     await Promise.all([first, second].map((page) => shows(page, reserved)));
@@ -121,7 +121,7 @@ describe('a choice from before the opening', () => {
     const page = await open();
     await tick(page, mug);
     await shows(page, 'Log in, and we reserve this for you at your turn.');
-    expect(await layoutFaults(page, 'choice-guest')).toEqual([]);
+    expect(await layoutErrors(page, 'choice-guest')).toEqual([]);
     await logIn(page, '.choice');
     await opening(made, page);
     await shows(page, reserved);
@@ -193,7 +193,7 @@ describe('a choice in an open sale', () => {
     for (const item of [mug, lantern]) await tick(page, item);
     made.stock.items[2]!.remaining = 0;
     await shows(page, 'Iron lantern, tall is sold out.');
-    expect(await layoutFaults(page, 'choice-sold-out')).toEqual([]);
+    expect(await layoutErrors(page, 'choice-sold-out')).toEqual([]);
     await button(page, 'Remove').press('Enter');
     await appears(button(page, 'Reserve'));
     expect(presses()).toBe(0);
@@ -268,7 +268,7 @@ describe('a page stays true', () => {
     await start(made);
     const page = await open();
     await page.getByLabel('Do you have an invitation code?').fill('SPRING');
-    expect(await layoutFaults(page, 'choice-code')).toEqual([]);
+    expect(await layoutErrors(page, 'choice-code')).toEqual([]);
     await page.keyboard.press('Enter');
     await shows(page, 'Your invitation code is accepted.');
     await page.reload();

@@ -1,6 +1,6 @@
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import type { Locator, Page } from 'playwright-core';
-import { accessibilityFaults } from '../../support/browser.js';
+import { accessibilityErrors } from '../../support/browser.js';
 import { eventually } from '../../support/eventually.js';
 import { takePicture, withPicturesOnFailure } from '../../support/picture.js';
 import { gatewayUrl, german, looks, SceneTabs, type FakeGateway, type Look } from '../scene-tabs.js';
@@ -66,7 +66,7 @@ describe("a real shop's first screen on a phone", () => {
       expect((await page.locator('.stage').boundingBox())!.height).toBeGreaterThan(250);
       expect(await page.evaluate('document.documentElement.scrollWidth')).toBe(viewport.width);
       // One language in each scheme.
-      if (language !== 'en') expect(await accessibilityFaults(page)).toEqual([]);
+      if (language !== 'en') expect(await accessibilityErrors(page)).toEqual([]);
     }),
   );
 
@@ -105,7 +105,7 @@ describe("a real shop's first screen on a phone", () => {
       expect.stringContaining('Keep this page open'),
     ]);
     await takePicture(page, 'first-asked');
-    expect(await accessibilityFaults(page)).toEqual([]);
+    expect(await accessibilityErrors(page)).toEqual([]);
   });
 
   it("has the shop's colour, lightened in dark mode, and its font, corners and icon", async () => {
@@ -126,7 +126,7 @@ describe("a real shop's first screen on a phone", () => {
     await page.emulateMedia({ colorScheme: 'dark' });
     expect(await colours()).not.toContain('rgb(18, 48, 79)');
     await takePicture(page, 'first-brand-dark');
-    expect(await accessibilityFaults(page)).toEqual([]);
+    expect(await accessibilityErrors(page)).toEqual([]);
 
     made.sale.shop.faviconUrl = '/pictures/star.svg';
     await page.reload();

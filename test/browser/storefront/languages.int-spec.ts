@@ -1,7 +1,7 @@
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import type { Page } from 'playwright-core';
 import { eventually } from '../../support/eventually.js';
-import { gatewayUrl, german, layoutFaults, looks, SceneTabs, type Look } from '../scene-tabs.js';
+import { gatewayUrl, german, layoutErrors, looks, SceneTabs, type Look } from '../scene-tabs.js';
 import { fake, shopUrl } from './fake.js';
 import { scene, withRecipient, type Scene } from './scenes.js';
 
@@ -85,7 +85,7 @@ describe("the languages of buyers' pages", () => {
     await page.getByLabel('Land oder Region').selectOption('Österreich');
     await shows(page, 'Zahlungspflichtig bestellen');
     expect(await page.locator('.reservation').textContent()).toContain('19,99\u00A0£');
-    expect(await layoutFaults(page, 'german')).toEqual([]);
+    expect(await layoutErrors(page, 'german')).toEqual([]);
   });
 });
 

@@ -5,7 +5,7 @@ import { loginLinkHash } from '@floodgate/client';
 import type { Page } from 'playwright-core';
 import { repositoryRoot } from '../../../tools/local-platform/src/config.js';
 import { buttonOf, shows } from '../../support/storefront.js';
-import { gatewayUrl, german, layoutFaults, looks, SceneTabs, type FakeGateway } from '../scene-tabs.js';
+import { gatewayUrl, german, layoutErrors, looks, SceneTabs, type FakeGateway } from '../scene-tabs.js';
 import { fake } from './fake.js';
 import { scene, scenes, type Scene } from './scenes.js';
 
@@ -77,7 +77,7 @@ describe('the login by mail', () => {
     expect(await page.getByLabel('Login code').getAttribute('autocomplete')).toBe('one-time-code');
     await type(page, '111111');
     await shows(page, 'This code is incorrect. 4 tries left.');
-    expect(await layoutFaults(page, 'mail-login-sheet')).toEqual([]);
+    expect(await layoutErrors(page, 'mail-login-sheet')).toEqual([]);
     await type(page, '000000');
     await shows(page, 'This code has expired');
     for (const text of ['We sent another code', 'Try again in 7 minutes', 'open the link in our newest email']) {
@@ -88,10 +88,10 @@ describe('the login by mail', () => {
       { email, language: 'en', saleId: 'S1' },
       { email, language: 'en', saleId: 'S1', loginId },
     ]);
-    expect(await layoutFaults(page, 'mail-login-limited')).toEqual([]);
+    expect(await layoutErrors(page, 'mail-login-limited')).toEqual([]);
     await page.getByLabel('Login code').fill('123 456');
     await shows(page, 'Reserved for you. Please pay in time.');
-    expect(await layoutFaults(page, 'mail-login-done')).toEqual([]);
+    expect(await layoutErrors(page, 'mail-login-done')).toEqual([]);
   });
 
   it('is offered before the opening, and still waits for the code in a new tab', async () => {
@@ -99,14 +99,14 @@ describe('the login by mail', () => {
     await shows(page, '请在开始前登录');
     await buttonOf(page, '登录').click();
     await page.getByLabel('邮箱地址').fill(email);
-    expect(await layoutFaults(page, 'mail-login-before')).toEqual([]);
+    expect(await layoutErrors(page, 'mail-login-before')).toEqual([]);
     await page.keyboard.press('Enter');
     await shows(page, `验证码已发送至 ${email}`);
     await page.evaluate(() => sessionStorage.clear());
     await page.reload();
     await buttonOf(page, '登录').click();
     await shows(page, `验证码已发送至 ${email}`);
-    expect(await layoutFaults(page, 'mail-login-code')).toEqual([]);
+    expect(await layoutErrors(page, 'mail-login-code')).toEqual([]);
     await buttonOf(page, '更换邮箱').click();
     await buttonOf(page, '其他登录方式').click();
     expect(await page.locator('.login button').allTextContents()).toEqual(['登录', '用邮箱登录']);
@@ -123,7 +123,7 @@ describe('the login by mail', () => {
         : gateway.answer(route);
     const page = await tabs.open({ ...gateway, answer }, '/#/orders', looks[0]);
     await buttonOf(page, 'Log out everywhere').waitFor();
-    expect(await layoutFaults(page, 'log-out-everywhere')).toEqual([]);
+    expect(await layoutErrors(page, 'log-out-everywhere')).toEqual([]);
     await buttonOf(page, 'Log out everywhere').click();
     await page.locator('.login').waitFor();
   });
@@ -133,7 +133,7 @@ describe('the login by mail', () => {
     const link = `/${loginLinkHash({ email, secret })}`;
     const page = await tabs.open(withMailLogin(scene(), 'none', requests), `/sale/S1${link.slice(1)}`, looks[0]);
     await shows(page, `Log in as ${email}?`);
-    expect(await layoutFaults(page, 'mail-login-link')).toEqual([]);
+    expect(await layoutErrors(page, 'mail-login-link')).toEqual([]);
     expect(requests).toEqual([]);
     await buttonOf(page, 'Log in').click();
     await page.getByTitle(email).waitFor();
@@ -143,7 +143,7 @@ describe('the login by mail', () => {
     const again = await tabs.open(withMailLogin(scene(), 'none', requests), link, german);
     await buttonOf(again, 'Anmelden').click();
     await shows(again, 'Dieser Link ist abgelaufen');
-    expect(await layoutFaults(again, 'mail-login-link-spent')).toEqual([]);
+    expect(await layoutErrors(again, 'mail-login-link-spent')).toEqual([]);
     await buttonOf(again, 'Weiter').click();
     await again.getByLabel('E-Mail-Adresse').waitFor();
   });

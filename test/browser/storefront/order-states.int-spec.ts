@@ -6,7 +6,7 @@ import { mailOf } from '../../../apps/notification/src/templates/mail-content.js
 import { plainText } from '../../../apps/notification/src/compose/mail.layout.js';
 import { eventually } from '../../support/eventually.js';
 import { withPicturesOnFailure } from '../../support/picture.js';
-import { gatewayUrl, layoutFaults, looks, SceneTabs, type Look } from '../scene-tabs.js';
+import { gatewayUrl, layoutErrors, looks, SceneTabs, type Look } from '../scene-tabs.js';
 import { fake } from './fake.js';
 import { orderId, orderStates, sceneOf, type OrderState } from './order-states.js';
 import type { Scene } from './scenes.js';
@@ -122,7 +122,7 @@ describe('the pages of an order', () => {
       .first()
       .waitFor();
     expect(
-      await layoutFaults(page, `order-${name}-${/sale|orders|pay/.exec(address)?.[0]}`.replaceAll(' ', '-')),
+      await layoutErrors(page, `order-${name}-${/sale|orders|pay/.exec(address)?.[0]}`.replaceAll(' ', '-')),
     ).toEqual([]);
   });
 

@@ -2,7 +2,7 @@ import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import type { Schemas } from '@floodgate/client';
 import type { Page, Route } from 'playwright-core';
 import { withPicturesOnFailure } from '../../support/picture.js';
-import { layoutFaults, looks, SceneTabs, type Look } from '../scene-tabs.js';
+import { layoutErrors, looks, SceneTabs, type Look } from '../scene-tabs.js';
 import { scene } from './scenes.js';
 import { shopUrl, fake } from './fake.js';
 
@@ -66,7 +66,7 @@ describe('the payment page', () => {
           .getByText(/incl\. VAT|含税/)
           .count(),
       ).toBe(answer.inclTax ? 1 : 0);
-      expect(await layoutFaults(page, `pay-${name}`)).toEqual([]);
+      expect(await layoutErrors(page, `pay-${name}`)).toEqual([]);
     }),
   );
 

@@ -1,9 +1,9 @@
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import type { Locator, Page } from 'playwright-core';
-import { accessibilityFaults } from '../../support/browser.js';
+import { accessibilityErrors } from '../../support/browser.js';
 import { eventually } from '../../support/eventually.js';
 import { withPicturesOnFailure } from '../../support/picture.js';
-import { gatewayUrl, layoutFaults, looks, SceneTabs, type Look } from '../scene-tabs.js';
+import { gatewayUrl, layoutErrors, looks, SceneTabs, type Look } from '../scene-tabs.js';
 import { fake, shopUrl } from './fake.js';
 import { manyProducts, productScenes, shoeSale } from './product-scenes.js';
 import { reservation, scene, scenes, withList, type Scene } from './scenes.js';
@@ -85,7 +85,7 @@ describe('products in the storefront', () => {
           const { y, height } = (await page.locator('.main').first().boundingBox())!;
           expect(y + height).toBeLessThanOrEqual(screen.height);
         }
-        expect(await layoutFaults(page, name)).toEqual([]);
+        expect(await layoutErrors(page, name)).toEqual([]);
       }),
   );
 
@@ -168,7 +168,7 @@ describe('products in the storefront', () => {
     await shown(2);
     await button(page, 'Previous picture').press('Enter');
     await shown(1);
-    expect(await accessibilityFaults(page)).toEqual([]);
+    expect(await accessibilityErrors(page)).toEqual([]);
     await page.keyboard.press('Escape');
     await page.locator('dialog').waitFor({ state: 'detached' });
     expect(await enlarge.evaluate((element) => element.matches(':focus'))).toBe(true);

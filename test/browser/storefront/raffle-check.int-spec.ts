@@ -4,7 +4,7 @@ import { sampleAnswer, sampleRoot, sampleTimes } from '../../../libs/client/src/
 import { stampedRaffle, type StampedRaffle } from '../../../libs/client/src/testing/stamped-raffle.sample.js';
 import { eventually } from '../../support/eventually.js';
 import { trustRoot } from '../own-root.js';
-import { gatewayUrl, german, layoutFaults, looks, SceneTabs, type Look } from '../scene-tabs.js';
+import { gatewayUrl, german, layoutErrors, looks, SceneTabs, type Look } from '../scene-tabs.js';
 import { fake } from './fake.js';
 import { ownItem, raffleScene } from './raffle-scenes.js';
 
@@ -44,7 +44,7 @@ describe('"Check my result", in a browser that opens the page for the first time
     await says(page, 'Your item had 20 units, and 20 winners drew a lower number than you.');
     await says(page, 'Entries blocked 2Winners cancelled by staff 1');
     await says(page, 'that the platform had only one list stamped');
-    expect(await layoutFaults(page, 'raffle-proven')).toEqual([]);
+    expect(await layoutErrors(page, 'raffle-proven')).toEqual([]);
 
     made.winners.push(made.ranked[57]!.line);
     await check(page);
@@ -59,7 +59,7 @@ describe('"Check my result", in a browser that opens the page for the first time
     await says(page, 'Stimmig, aber nicht bewiesen.');
     await says(page, 'Platz 3 der Gewinne für Ihren Artikel.Zum Beweis fehlt:Ein Zeitstempel');
     expect(await page.locator('.check').textContent()).not.toContain('Test Witness');
-    expect(await layoutFaults(page, 'raffle-unproven')).toEqual([]);
+    expect(await layoutErrors(page, 'raffle-unproven')).toEqual([]);
   });
 
   it('shows the values and the steering to a guest', async () => {
@@ -69,7 +69,7 @@ describe('"Check my result", in a browser that opens the page for the first time
     await page.locator('.draw-values summary').click();
     await says(page, '付款时间不足的中签者 4', '.draw-values');
     await says(page, made.raffle.root!, '.draw-values');
-    expect(await layoutFaults(page, 'raffle-values')).toEqual([]);
+    expect(await layoutErrors(page, 'raffle-values')).toEqual([]);
   });
 
   it("does not call a stamp wrong that a shop's page without https cannot check", async () => {

@@ -1,5 +1,5 @@
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
-import { layoutFaults, looks, SceneTabs } from '../scene-tabs.js';
+import { layoutErrors, looks, SceneTabs } from '../scene-tabs.js';
 import { fakeRaffle, inMinutes, raffleScene } from './raffle-scenes.js';
 
 describe('an entrant', () => {
@@ -23,7 +23,7 @@ describe('an entrant', () => {
       expect.stringMatching(/^Pickup only\. If you win, the item is ordered/),
       expect.stringContaining('cannot be proven'),
     ]);
-    expect(await layoutFaults(page, 'raffle-pickup')).toEqual([]);
+    expect(await layoutErrors(page, 'raffle-pickup')).toEqual([]);
   });
 
   it('finds the entry among the orders, and follows it to its raffle', async () => {
@@ -33,7 +33,7 @@ describe('an entrant', () => {
     await page.getByRole('heading', { name: 'Runner One (Ocean, 42)' }).first().waitFor();
     expect(await page.locator('main').textContent()).toMatch(/My entries.*You are in the raffle.*was called off/);
     expect(await page.getByText('No orders yet').count()).toBe(0);
-    expect(await layoutFaults(page, 'my-entries')).toEqual([]);
+    expect(await layoutErrors(page, 'my-entries')).toEqual([]);
     await page.getByRole('link', { name: 'Show raffle' }).first().click();
     await page.getByRole('button', { name: 'Withdraw entry' }).waitFor();
   });

@@ -3,7 +3,7 @@ import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import type { Page } from 'playwright-core';
 import { drawnRaffle, randomnessOf } from '../../../libs/client/src/testing/raffle.sample.js';
 import { eventually } from '../../support/eventually.js';
-import { gatewayUrl, layoutFaults, looks, SceneTabs, type Look } from '../scene-tabs.js';
+import { gatewayUrl, layoutErrors, looks, SceneTabs, type Look } from '../scene-tabs.js';
 import { fakeRaffle, inMinutes, ownItem, raffleScene, type RaffleScene } from './raffle-scenes.js';
 import { reservation } from './scenes.js';
 
@@ -35,7 +35,7 @@ describe("a raffle's page", () => {
     await page.getByLabel('Ocean', { exact: true }).check();
     await press(page, 'Change my entry');
     await says(page, 'Runner One (Ocean, 42)');
-    expect(await layoutFaults(page, 'raffle-entered')).toEqual([]);
+    expect(await layoutErrors(page, 'raffle-entered')).toEqual([]);
 
     const [file] = await Promise.all([page.waitForEvent('download'), press(page, 'Save receipt')]);
     expect(JSON.parse(readFileSync(await file.path(), 'utf8'))).toMatchObject({ itemId: ownItem, receipt: 'signed' });
@@ -99,7 +99,7 @@ describe("a raffle's page", () => {
     await says(page, 'Consistent, but not proven. Your browser also gets', '.check');
     await says(page, 'number 812. That is place 812 among the entries for your item.', '.check');
     await says(page, 'signature of the public beacon drand.Missing for a proof:', '.check');
-    expect(await layoutFaults(page, 'raffle-checked')).toEqual([]);
+    expect(await layoutErrors(page, 'raffle-checked')).toEqual([]);
 
     // A real signature, but of round 42.
     const signature =
@@ -115,7 +115,7 @@ describe("a raffle's page", () => {
     const page = await open(made);
     await press(page, 'Check my result');
     await says(page, 'it was known before entries closed', '.check');
-    expect(await layoutFaults(page, 'raffle-wrong')).toEqual([]);
+    expect(await layoutErrors(page, 'raffle-wrong')).toEqual([]);
   });
 
   it('says that a draw had no beacon', async () => {

@@ -2,7 +2,7 @@ import type { Schemas } from '@floodgate/client';
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import type { Page, Route } from 'playwright-core';
 import { eventually } from '../../support/eventually.js';
-import { gatewayUrl, german, layoutFaults, looks, SceneTabs, type FakeGateway, type Look } from '../scene-tabs.js';
+import { gatewayUrl, german, layoutErrors, looks, SceneTabs, type FakeGateway, type Look } from '../scene-tabs.js';
 import { fake, shopUrl, tokenOf } from './fake.js';
 import { fakeRaffle, raffleScene } from './raffle-scenes.js';
 import { reservation, scene, scenes, withRecipient, type Scene } from './scenes.js';
@@ -67,7 +67,7 @@ describe('an address from the waiting time', () => {
     made.sale.recipient = 'address';
     const page = await open(made, '/#/sale/S1', looks[0], fakeRaffle(made));
     await fill(page, address);
-    expect(await layoutFaults(page, 'ready-form')).toEqual([]);
+    expect(await layoutErrors(page, 'ready-form')).toEqual([]);
     await page.keyboard.press('Enter');
     await page.getByText('01067 Dresden').waitFor();
     expect(made.asked.filter((path) => path.endsWith('/recipient'))).toEqual([]);
@@ -147,7 +147,7 @@ describe('the button that orders', () => {
     const before = await page.locator('.dock .bill:has(+ .primary) li').last().locator('..').innerText();
     expect(before).toMatch(/^1 × Glass star T-light holder\s+Gesamt\s+19,99\s£$/);
     await page.getByText('01067 Dresden').waitFor();
-    expect(await layoutFaults(page, 'ready-bill')).toEqual([]);
+    expect(await layoutErrors(page, 'ready-bill')).toEqual([]);
     await button(page, /^Zahlungspflichtig/).click();
     await page.waitForURL(providerUrl);
     expect(payments).toMatchObject([{ language: 'de' }]);
@@ -180,7 +180,7 @@ describe('the button that orders', () => {
     const page = await open(withRecipient('ORDERED', { orders: [order], recipient }), `/#/orders?id=${order.id}`);
     await page.getByText('01067 Dresden').waitFor();
     await eventually(async () => expect(await page.title()).toContain('Hearth & Home'));
-    expect(await layoutFaults(page, 'ready-order')).toEqual([]);
+    expect(await layoutErrors(page, 'ready-order')).toEqual([]);
     await button(page, 'Order and pay £19.99').click();
     await page.waitForURL(providerUrl);
   });
@@ -202,7 +202,7 @@ it("a shop's own page has the buyer's orders, with tracking and withdrawal, and 
   const tracking = page.getByRole('link', { name: 'Tracking: UPS 1Z9' });
   expect(await tracking.getAttribute('href')).toBe('https://www.ups.com/track?tracknum=1Z9');
   await button(page, 'Withdraw from contract here').waitFor();
-  expect(await layoutFaults(page, 'ready-embedded-orders')).toEqual([]);
+  expect(await layoutErrors(page, 'ready-embedded-orders')).toEqual([]);
   await button(page, 'Log out').click();
   await tracking.waitFor({ state: 'detached' });
 });
@@ -210,7 +210,7 @@ it("a shop's own page has the buyer's orders, with tracking and withdrawal, and 
 it('an address that names no page says so, and leads to the sales', async () => {
   const page = await open(scenes['list']!(), '/#/shoes/red');
   await page.getByRole('heading', { name: 'This page does not exist' }).waitFor();
-  expect(await layoutFaults(page, 'missing-page')).toEqual([]);
+  expect(await layoutErrors(page, 'missing-page')).toEqual([]);
   await page.locator('main').getByRole('link').click();
   await page.getByText('Kitchen favourites').waitFor();
 });

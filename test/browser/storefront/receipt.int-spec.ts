@@ -4,7 +4,7 @@ import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import type { Page } from 'playwright-core';
 import { eventually } from '../../support/eventually.js';
 import { takePicture } from '../../support/picture.js';
-import { gatewayUrl, layoutFaults, looks, SceneTabs, type FakeGateway } from '../scene-tabs.js';
+import { gatewayUrl, layoutErrors, looks, SceneTabs, type FakeGateway } from '../scene-tabs.js';
 import { fake, shopUrl } from './fake.js';
 import { reservation, scene, type Scene } from './scenes.js';
 
@@ -95,7 +95,7 @@ describe('tax and receipts in the storefront', () => {
     const taxed = page.locator('li.item', { hasText: 'incl. VAT' }).locator('h2');
     expect(await taxed.allTextContents()).toEqual(['Glass star T-light holder', 'Stoneware mug, forest']);
     expect(await page.locator('.reservation .total').textContent()).toContain('incl. VAT');
-    expect(await layoutFaults(page, 'tax-sale')).toEqual([]);
+    expect(await layoutErrors(page, 'tax-sale')).toEqual([]);
 
     await open.press('Enter');
     await page.getByRole('dialog', { name: 'Receipt' }).waitFor();
@@ -112,7 +112,7 @@ describe('tax and receipts in the storefront', () => {
       ...['Paid after refunds', '20% £20.78 £4.16 £24.94', '5% · Ireland £11.90 £0.60 £12.50'],
       'This receipt is not an invoice. If you need an invoice, please contact the shop.',
     ]);
-    expect(await layoutFaults(page, 'receipt')).toEqual([]);
+    expect(await layoutErrors(page, 'receipt')).toEqual([]);
     await page.keyboard.press('Escape');
     await eventually(async () => expect(await page.locator('floodgate-receipt').count()).toBe(0));
     expect(await open.and(page.locator(':focus')).count()).toBe(1);
@@ -126,7 +126,7 @@ describe('tax and receipts in the storefront', () => {
     const page = await tabs.open(gatewayOf({ ...paidScene(), reservations, orders: [] }), '/#/sale/S1', looks[0]);
     await page.locator('.dock button').waitFor();
     expect(await page.locator('.dock').getByText('incl. VAT').count()).toBe(notes);
-    expect(await layoutFaults(page, `tax-dock-${notes}`)).toEqual([]);
+    expect(await layoutErrors(page, `tax-dock-${notes}`)).toEqual([]);
   });
 
   it.each([looks[0], looks[1]])("My orders and the receipt show a shop's discount %#", async (look) => {
@@ -141,11 +141,11 @@ describe('tax and receipts in the storefront', () => {
     await rows.nth(3).waitFor();
     const sums = (texts: string[]) => texts.map((text) => /−?£[\d.]+$/.exec(text.trim())?.[0]);
     expect(sums(await rows.allInnerTexts())).toEqual(['£4.95', '£49.94', '−£4.94', '£45.00']);
-    expect(await layoutFaults(page, `discount-card-${looks.indexOf(look)}`)).toEqual([]);
+    expect(await layoutErrors(page, `discount-card-${looks.indexOf(look)}`)).toEqual([]);
     await page.locator('button.receipt').click();
     await page.getByRole('dialog').locator('tbody tr').first().waitFor();
     expect(sums(await textsOf(page, 'tbody tr')).slice(2)).toEqual(['£4.95', '£49.94', '−£4.94', '£45.00']);
-    expect(await layoutFaults(page, `discount-receipt-${looks.indexOf(look)}`)).toEqual([]);
+    expect(await layoutErrors(page, `discount-receipt-${looks.indexOf(look)}`)).toEqual([]);
   });
 
   it('a reservation names its item as its order does, although the sale has another title now', async () => {
@@ -153,7 +153,7 @@ describe('tax and receipts in the storefront', () => {
     const made = { ...paidScene(), reservations, orders: [orderOf({ state: 'ORDERED' })] };
     const page = await tabs.open(gatewayOf(made), '/#/sale/S1', looks[0]);
     await page.locator('.reservation .held').getByText(`1 × ${mugs.title}`).waitFor();
-    expect(await layoutFaults(page, 'reservation-offer')).toEqual([]);
+    expect(await layoutErrors(page, 'reservation-offer')).toEqual([]);
   });
 
   it('My orders has a receipt for each order that was paid, and none for a late payment that went back', async () => {
@@ -169,10 +169,10 @@ describe('tax and receipts in the storefront', () => {
     await cards.last().locator('button.receipt').waitFor();
     const counts = await Promise.all((await cards.all()).map((card) => card.locator('button.receipt').count()));
     expect(counts).toEqual([0, 1, 1]);
-    expect(await layoutFaults(page, 'tax-orders')).toEqual([]);
+    expect(await layoutErrors(page, 'tax-orders')).toEqual([]);
     await cards.last().locator('button.receipt').click();
     await page.getByRole('dialog', { name: '收据' }).waitFor();
-    expect(await layoutFaults(page, 'receipt-zh')).toEqual([]);
+    expect(await layoutErrors(page, 'receipt-zh')).toEqual([]);
   });
 
   it("only the receipt is printed from a shop's own page, and a long one continues on the next sheet", async () => {

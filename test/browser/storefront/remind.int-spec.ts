@@ -1,7 +1,7 @@
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import type { Page } from 'playwright-core';
 import { eventually } from '../../support/eventually.js';
-import { layoutFaults, looks, SceneTabs } from '../scene-tabs.js';
+import { layoutErrors, looks, SceneTabs } from '../scene-tabs.js';
 import { fake } from './fake.js';
 import { scene, type Scene } from './scenes.js';
 
@@ -20,14 +20,14 @@ describe('"Remind me"', () => {
     const made = upcoming({ account: null, reminder: 'none' });
     const page = await open(made);
     await page.getByRole('button', { name: 'Remind me' }).waitFor();
-    expect(await layoutFaults(page, 'remind-guest')).toEqual([]);
+    expect(await layoutErrors(page, 'remind-guest')).toEqual([]);
     await press(page, 'Remind me');
     await page.getByRole('dialog').getByLabel('Your name').fill('Ann');
     await page.keyboard.press('Enter');
     await eventually(() => expect(made.reminder).toBe('waiting'));
     const again = await open(Object.assign(made, { account: 'Ann' }));
     await again.getByText('We will email you before the sale opens.').waitFor();
-    expect(await layoutFaults(again, 'remind-waiting')).toEqual([]);
+    expect(await layoutErrors(again, 'remind-waiting')).toEqual([]);
     await press(again, 'Cancel reminder');
     await again.getByRole('button', { name: 'Remind me' }).waitFor();
     expect(made.reminder).toBe('none');

@@ -2,7 +2,7 @@ import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import type { Page } from 'playwright-core';
 import { eventually } from '../../support/eventually.js';
 import { withPicturesOnFailure } from '../../support/picture.js';
-import { gatewayUrl, layoutFaults, looks, SceneTabs, type Look } from '../scene-tabs.js';
+import { gatewayUrl, layoutErrors, looks, SceneTabs, type Look } from '../scene-tabs.js';
 import {
   oddRecipient,
   reservation,
@@ -38,7 +38,7 @@ describe('the pages of the storefront', () => {
     'fit a phone and a desktop, and axe finds nothing: %s',
     (name, look) =>
       withPicturesOnFailure(name, tabs.pages, async () => {
-        expect(await layoutFaults(await open(scenes[name]!(), look, places[name]), name)).toEqual([]);
+        expect(await layoutErrors(await open(scenes[name]!(), look, places[name]), name)).toEqual([]);
       }),
   );
 

@@ -1,7 +1,7 @@
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import type { Page } from 'playwright-core';
 import { eventually } from '../../support/eventually.js';
-import { layoutFaults, looks, SceneTabs, type Look } from '../scene-tabs.js';
+import { layoutErrors, looks, SceneTabs, type Look } from '../scene-tabs.js';
 import { fake } from './fake.js';
 import { oddRecipient, reservation, scene, withRecipient, type Scene } from './scenes.js';
 
@@ -31,7 +31,7 @@ describe('a sale with shipping', () => {
     );
     await page.getByRole('button', { name: 'Select Stoneware mug' }).click();
     await textOf(page, '.sum', '£16.40  incl. £3.90 shipping');
-    expect(await layoutFaults(page, 'shipping-basket')).toEqual([]);
+    expect(await layoutErrors(page, 'shipping-basket')).toEqual([]);
     await page.getByRole('button', { name: 'Select Iron lantern' }).click();
     await textOf(page, '.sum', '£46.50  Free shipping');
   });
@@ -48,13 +48,13 @@ describe('a sale with shipping', () => {
     expect([await page.locator('[name=city]').inputValue(), await country.inputValue()]).toEqual(['Dresden', '']);
     await page.getByRole('button', { name: 'Pay £23.89' }).first().click();
     await textOf(page, '.before-paying', 'before you pay');
-    expect([made.recipient, await layoutFaults(page, 'shipping-address')]).toEqual([undefined, []]);
+    expect([made.recipient, await layoutErrors(page, 'shipping-address')]).toEqual([undefined, []]);
   });
 
   it('folds many countries away', async () => {
     const page = await open(scene({ itemCount: 1 }), ['AT', 'BE', 'DE', 'FR', 'IT', 'NL'], looks[1]);
     await page.getByText('配送至 6 个国家和地区').click();
     await textOf(page, '.served p', '奥地利');
-    expect(await layoutFaults(page, 'shipping-countries')).toEqual([]);
+    expect(await layoutErrors(page, 'shipping-countries')).toEqual([]);
   });
 });

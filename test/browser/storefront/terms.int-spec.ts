@@ -2,7 +2,7 @@ import type { Schemas } from '@floodgate/client';
 import { afterAll, beforeAll, expect, it } from '@jest/globals';
 import type { Locator, Page, Route } from 'playwright-core';
 import { eventually } from '../../support/eventually.js';
-import { gatewayUrl, layoutFaults, looks, SceneTabs } from '../scene-tabs.js';
+import { gatewayUrl, layoutErrors, looks, SceneTabs } from '../scene-tabs.js';
 import { fake } from './fake.js';
 import { reservation, scene, type Scene } from './scenes.js';
 
@@ -85,7 +85,7 @@ it.each([
     await expectLinks(page.locator(place));
     expect((await page.locator(`${place} button`).allTextContents()).join()).toContain('Order and pay £19.99');
   }
-  if (name !== 'embed') expect(await layoutFaults(page, `terms-${name}`)).toEqual([]);
+  if (name !== 'embed') expect(await layoutErrors(page, `terms-${name}`)).toEqual([]);
 });
 
 it('for pickup, the button that reserves places the order, and only a shop with terms says so', async () => {
@@ -98,7 +98,7 @@ it('for pickup, the button that reserves places the order, and only a shop with 
   await card.getByRole('button', { name: 'Select' }).click();
   await expectLinks(page.locator('.dock'));
   expect(await page.locator('.dock .primary').textContent()).toBe('Order with obligation to pay');
-  expect(await layoutFaults(page, 'terms-pickup')).toEqual([]);
+  expect(await layoutErrors(page, 'terms-pickup')).toEqual([]);
 
   delete made.sale.shop!.termsUrl;
   await page.reload();
@@ -117,7 +117,7 @@ it('a buyer withdraws from chosen items in two steps, by keyboard', async () => 
   await page.getByRole('button', { name: 'Withdraw from contract here' }).press('Enter');
   await page.getByText('ann@example.com').waitFor();
   await page.getByText('We will email the confirmation to ann@mail.example.').waitFor();
-  expect(await layoutFaults(page, 'withdrawal-form')).toEqual([]);
+  expect(await layoutErrors(page, 'withdrawal-form')).toEqual([]);
   const confirm = page.getByRole('button', { name: 'Confirm withdrawal' });
   for (const item of ['Stoneware mug', 'Iron lantern']) await page.getByLabel(item).selectOption('0');
   await confirm.press('Enter');
@@ -131,7 +131,7 @@ it('a buyer withdraws from chosen items in two steps, by keyboard', async () => 
     /^Withdrawal received.*2026.*1 × Iron lantern, tallReason: <b>Too tall<\/b>/,
   );
   expect(declared).toEqual([{ items: [lantern], reason: '<b>Too tall</b>' }]);
-  expect(await layoutFaults(page, 'withdrawal-received')).toEqual([]);
+  expect(await layoutErrors(page, 'withdrawal-received')).toEqual([]);
 });
 
 it('the form of a withdrawal promises no mail to a buyer who gets none', async () => {
@@ -150,7 +150,7 @@ it('the link in a mail shows its order, after a guest has logged in, and also if
   await page.keyboard.press('Enter');
   await page.getByText('Iron lantern, tall').waitFor();
   expect(await page.locator('.orders > li').count()).toBe(1);
-  expect(await layoutFaults(page, 'linked-order')).toEqual([]);
+  expect(await layoutErrors(page, 'linked-order')).toEqual([]);
   await page.getByRole('link', { name: 'All my orders' }).click();
   await page.getByText('Newer mug').waitFor();
   await page.goto(`${gatewayUrl}/#/orders?id=S1.other`);
@@ -166,7 +166,7 @@ it('an order from which its buyer has withdrawn offers no pickup', async () => {
   };
   const page = await open(withTerms({ orders: [withdrawn] }), '/#/orders');
   await page.getByText('Withdrawal received').waitFor();
-  expect(await layoutFaults(page, 'withdrawal-of-everything')).toEqual([]);
+  expect(await layoutErrors(page, 'withdrawal-of-everything')).toEqual([]);
   expect(await page.locator('.order-state').textContent()).toBe('You have withdrawn from this order.');
   expect(await page.locator('.to-show').count()).toBe(0);
 });

@@ -1,5 +1,5 @@
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
-import { gatewayUrl, layoutFaults, looks, SceneTabs } from '../scene-tabs.js';
+import { gatewayUrl, layoutErrors, looks, SceneTabs } from '../scene-tabs.js';
 import { fake, shopUrl, tokenOf } from './fake.js';
 import { reservation, scene, waitlistEntryFor, withList, type Scene } from './scenes.js';
 
@@ -25,7 +25,7 @@ describe('a sale that limits unpaid reservations', () => {
     const made = afterLapses(2);
     const page = await tabs.open(fake(made), '/#/sale/S1', looks[0]);
     await page.getByText('You have one reservation left.').waitFor();
-    expect(await layoutFaults(page, 'unpaid-last-one')).toEqual([]);
+    expect(await layoutErrors(page, 'unpaid-last-one')).toEqual([]);
     Object.assign(made.unpaid!, { open: 1, left: 0 });
     await page.getByRole('button', { name: 'Buy Stoneware mug' }).click();
     await page.getByText('Pay for what you have reserved.').waitFor();
@@ -38,7 +38,7 @@ describe('a sale that limits unpaid reservations', () => {
     Object.assign(made.unpaid!, { open: 1, left: 0 });
     const page = await tabs.open(fake(made), '/#/sale/S1', looks[0]);
     await page.getByText('Collect what you have reserved.').waitFor();
-    expect(await layoutFaults(page, 'unpaid-collect-first')).toEqual([]);
+    expect(await layoutErrors(page, 'unpaid-collect-first')).toEqual([]);
   });
 
   it('says when the waitlist has dropped the buyer', async () => {
@@ -48,7 +48,7 @@ describe('a sale that limits unpaid reservations', () => {
     made.wish = undefined;
     await page.evaluate("document.dispatchEvent(new Event('visibilitychange'))");
     await page.getByText('You are no longer on the list.').waitFor();
-    expect(await layoutFaults(page, 'wish-removed')).toEqual([]);
+    expect(await layoutErrors(page, 'wish-removed')).toEqual([]);
   });
 
   it('tells a barred buyer why, and has no button to buy, also in the page of a shop', async () => {
@@ -61,6 +61,6 @@ describe('a sale that limits unpaid reservations', () => {
     await page.goto(shopUrl);
     await page.getByText('because 3 of your reservations were not paid').waitFor();
     await page.getByRole('button', { name: /^Buy/ }).first().waitFor({ state: 'detached' });
-    expect(await layoutFaults(page, 'unpaid-refused')).toEqual([]);
+    expect(await layoutErrors(page, 'unpaid-refused')).toEqual([]);
   });
 });

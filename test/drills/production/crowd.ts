@@ -28,7 +28,7 @@ export class Crowd {
   /** The code of each buyer's voucher, or that of the refusal. */
   readonly results: Promise<string>[] = [];
   /** Requests that failed for another reason than an expected refusal. */
-  readonly faults: string[] = [];
+  readonly errors: string[] = [];
   private readonly waiting = new Set<Promise<unknown>>();
 
   constructor(
@@ -86,7 +86,7 @@ export class Crowd {
   /** Sends a request to one of the gateways, and notes its failure. */
   private async send({ pathname, search }: URL, init: RequestInit): Promise<Response> {
     const startMs = performance.now();
-    const note = (fault: unknown): void => void this.faults.push(`${init.method} ${pathname}: ${String(fault)}`);
+    const note = (fault: unknown): void => void this.errors.push(`${init.method} ${pathname}: ${String(fault)}`);
     const ask = (): Promise<Response> => fetch(new URL(pathname + search, this.production.gatewayUrl), init);
     try {
       // As browsers do, repeats a request once if its idle connection was closed at the same moment.

@@ -55,7 +55,7 @@ export function productionTests(prepared: () => Production): void {
       Array.from({ length: tooLate }, () => 'SOLD_OUT'),
     );
     expect(new Set(codes).size).toBe(units);
-    expect(crowd.faults).toEqual([]);
+    expect(crowd.errors).toEqual([]);
     await eventually(async () =>
       expect(await api.audit(sale.id)).toMatchObject({
         verdict: 'clean',

@@ -192,7 +192,7 @@ export const stateCases: readonly BadCase[] = [
     ...invalid,
     go: (w) => changeStock(w, body),
   })),
-  ...saleFaults().map(([words, changes, items]): BadCase => ({
+  ...saleErrors().map(([words, changes, items]): BadCase => ({
     n: 117,
     sent: `a sale ${words}`,
     ...invalid,
@@ -239,7 +239,7 @@ const changeStock = (w: World, body: unknown): Promise<Answer> =>
     body,
   });
 
-function saleFaults(): [string, Record<string, unknown>, Record<string, unknown>[]][] {
+function saleErrors(): [string, Record<string, unknown>, Record<string, unknown>[]][] {
   const at = (ms: number): string => new Date(Date.now() + ms).toISOString();
   const two = [{ skuId: 'same' }, { skuId: 'same' }];
   return [

@@ -59,7 +59,7 @@ async function call(caller: Caller, accountId: string, operation: Operation, req
   return send(api.run.gatewayUrl, operation, await tokens.get(key)!, request);
 }
 
-const fault = (caller: Caller, { id }: Operation, what: string, { status, text }: Sent): string =>
+const error = (caller: Caller, { id }: Operation, what: string, { status, text }: Sent): string =>
   `${caller.name} ${id}: ${what}: ${status} ${text.slice(0, 200)}`;
 
 /** Calls with no right to the merchant's things, or without naming any. @returns what is wrong with the answer */
@@ -74,8 +74,8 @@ async function tryAsStranger(caller: Caller, operation: Operation, row: Row): Pr
   const secrets = reachesAll(caller.rolesIn(operation), row) ? [] : theirs.secrets;
   const leaked = secrets.filter((secret) => answer.text.includes(secret) && !named.includes(secret));
   return [
-    ...(isRight ? [] : [fault(caller, operation, `expected ${expected ?? 'to be let in'}`, answer)]),
-    ...leaked.map((secret) => fault(caller, operation, `shows ${secret}`, answer)),
+    ...(isRight ? [] : [error(caller, operation, `expected ${expected ?? 'to be let in'}`, answer)]),
+    ...leaked.map((secret) => error(caller, operation, `shows ${secret}`, answer)),
   ];
 }
 
@@ -87,15 +87,15 @@ async function tryWithRight(
   readsRecipients: boolean,
 ): Promise<string[]> {
   const answer = await call(caller, accountId, operation, row.aim(theirs));
-  if (!hasReached(answer)) return [fault(caller, operation, 'is refused', answer)];
+  if (!hasReached(answer)) return [error(caller, operation, 'is refused', answer)];
   if (answer.status < 300) await row.restore?.(theirs);
   // If strangers get 200 too, only the content shows the right.
   const signs = row.success ? [row.success] : theirs.secrets;
   if (row.strangers === 200 && !signs.some((sign) => answer.text.includes(sign)))
-    return [fault(caller, operation, 'shows nothing', answer)];
+    return [error(caller, operation, 'shows nothing', answer)];
   const shows = answer.text.includes(theirs.recipientMark);
   if (readsRecipients ? row.hasRecipients && !shows : shows)
-    return [fault(caller, operation, shows ? 'shows the recipient' : 'lacks the recipient', answer)];
+    return [error(caller, operation, shows ? 'shows the recipient' : 'lacks the recipient', answer)];
   return [];
 }
 
@@ -112,14 +112,14 @@ describe('promise: roles together can do what each can alone, and nothing else',
 
   it('strangers see and change nothing of another merchant', async () => {
     const before = await theirs.read();
-    const faults: string[] = [];
+    const errors: string[] = [];
     for (const { operation, row } of table) {
       const strangers = callers.filter(
         (caller) => typeof row !== 'object' || !reachesAll(caller.rolesIn(operation), row),
       );
-      faults.push(...(await Promise.all(strangers.map((caller) => tryAsStranger(caller, operation, row)))).flat());
+      errors.push(...(await Promise.all(strangers.map((caller) => tryAsStranger(caller, operation, row)))).flat());
     }
-    expect(faults).toEqual([]);
+    expect(errors).toEqual([]);
     expect(await theirs.read()).toEqual(before);
   });
 
@@ -134,24 +134,24 @@ describe('promise: roles together can do what each can alone, and nothing else',
   });
 
   it('staff reach every merchant, and only operators and the support read recipients', async () => {
-    const faults: string[] = [];
+    const errors: string[] = [];
     for (const one of aimed)
       for (const caller of callers) {
         const roles = caller.rolesIn(one.operation);
         const readsRecipients = roles.some((role) => readAllRecipients.includes(role));
-        if (reachesAll(roles, one.row)) faults.push(...(await tryWithRight(caller, stranger, one, readsRecipients)));
+        if (reachesAll(roles, one.row)) errors.push(...(await tryWithRight(caller, stranger, one, readsRecipients)));
       }
-    expect(faults).toEqual([]);
+    expect(errors).toEqual([]);
   });
 
   it('merchants and buyers reach their own things, with any other role', async () => {
-    const faults: string[] = [];
+    const errors: string[] = [];
     const owners = { merchant: theirs.merchantId, buyer: theirs.buyer.accountId };
     for (const one of aimed)
       for (const caller of callers)
         for (const [role, accountId] of Object.entries(owners))
           if (caller.rolesIn(one.operation).includes(role))
-            faults.push(...(await tryWithRight(caller, accountId, one, !caller.lacksRecipients)));
-    expect(faults).toEqual([]);
+            errors.push(...(await tryWithRight(caller, accountId, one, !caller.lacksRecipients)));
+    expect(errors).toEqual([]);
   });
 });

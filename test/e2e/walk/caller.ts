@@ -27,7 +27,7 @@ export interface Request {
   query?: Record<string, string>;
   /** A string is sent as CSV. */
   body?: unknown;
-  /** The act sends it to be refused, so 400 and 403 are no faults. */
+  /** The act sends it to be refused, so 400 and 403 are no violations. */
   isInvalid?: boolean;
 }
 
@@ -52,7 +52,7 @@ export class Caller {
     private readonly changes: readonly string[] | null = null,
   ) {}
 
-  /** Returns a success, or a refusal with 404, 409 or 425. Any other final status is a fault. */
+  /** Returns a success, or a refusal with 404, 409 or 425. Any other final status is a violation. */
   async send(actor: Actor, operation: string, request: Request = {}): Promise<Answer> {
     const isReading = operationOf(operation).method === 'GET';
     if (!isReading && this.changes?.includes(operation) === false)

@@ -28,7 +28,7 @@ import { compareEntries, serveEntries, waitingEntries } from './raffle.js';
 import { compareTax } from './tax.js';
 import { compareToDo } from './to-do.js';
 import { compareProductLimit, compareUnits, compareWriteOffs } from './units.js';
-import { awaited, demand, Fault } from './waiting.js';
+import { awaited, demand, Violation } from './waiting.js';
 import { hasOpenWithdrawal } from './buyer-withdrawals.js';
 import type { World } from './world.js';
 
@@ -64,23 +64,23 @@ export const closingPhases: readonly Phase[] = [
 /** An audit has no verdict while messages of any sale are under way, so these wait until all walks have ended. */
 export const provingPhases: readonly Phase[] = [compareAudit, compareProof];
 
-/** After the first fault the platform has had its time, and the other phases only add to the picture. */
-const patienceAfterFaultMs = 3_000;
+/** After the first violation the platform has had its time, and the other phases only add to the picture. */
+const patienceAfterViolationMs = 3_000;
 
-/** Repeats each phase until the platform agrees, so no phase may do anything twice. Adds the broken rules to `faults`. */
+/** Repeats each phase until the platform agrees, so no phase may do anything twice. Adds the broken rules to `violations`. */
 export async function runPhases(
   phases: readonly Phase[],
   stage: Stage,
   world: World,
-  { timeline, faults }: { timeline: string[]; faults: Fault[] },
+  { timeline, violations }: { timeline: string[]; violations: Violation[] },
 ): Promise<void> {
   for (const phase of phases) {
-    const caller = new Caller(faults.length === 0 ? stage : { ...stage, patienceMs: patienceAfterFaultMs });
+    const caller = new Caller(violations.length === 0 ? stage : { ...stage, patienceMs: patienceAfterViolationMs });
     try {
       await caller.until(() => phase({ ...world, caller }, timeline));
     } catch (error) {
-      if (!(error instanceof Fault)) throw error;
-      if (!faults.some(({ rule }) => rule === error.rule)) faults.push(error);
+      if (!(error instanceof Violation)) throw error;
+      if (!violations.some(({ rule }) => rule === error.rule)) violations.push(error);
     }
   }
 }

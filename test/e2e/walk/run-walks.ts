@@ -11,7 +11,7 @@ export interface Walks {
   /** Kills a service or the broker now and then. */
   readonly kills: boolean;
   /** The first failed walk stops the others. */
-  readonly endsAtFault: boolean;
+  readonly endsAtViolation: boolean;
   /** Walks with the feature `purge` get their purge. It waits half a minute for the archive. */
   readonly purges: boolean;
   /** How long the shortest failed walk may be shrunk. */
@@ -37,7 +37,7 @@ export async function runWalks(stage: Stage, walks: Walks): Promise<string[]> {
   const played = all.flatMap(({ outcome }) => outcome.played);
   note(`${played.length} acts of ${new Set(played).size} kinds were played; there are ${acts.length} kinds`);
   note(describeTally(all.flatMap(({ outcome }) => outcome.reached)));
-  if (!walks.endsAtFault || !all.some(hasFailed)) {
+  if (!walks.endsAtViolation || !all.some(hasFailed)) {
     note('comparing with audits and the verifier');
     await eachOf(all, ({ outcome }) => outcome.prove());
   }
@@ -77,7 +77,7 @@ export async function runScripts(
   };
 }
 
-async function walkAll(stage: Stage, { seeds, kills, endsAtFault, note }: Walks): Promise<Walked[]> {
+async function walkAll(stage: Stage, { seeds, kills, endsAtViolation, note }: Walks): Promise<Walked[]> {
   const [failed, ended] = [new AbortController(), new AbortController()];
   const killing = kills && killAtRandom(stage.platform, seeds[0]!, ended.signal, note);
   const all: Walked[] = [];
@@ -87,11 +87,11 @@ async function walkAll(stage: Stage, { seeds, kills, endsAtFault, note }: Walks)
     const outcome = await walk({ ...stage, stop: failed.signal }, plan.value);
     if (failed.signal.aborted) return;
     all.push({ seed, plans, plan, outcome });
-    const [fault] = outcome.faults;
+    const [violation] = outcome.violations;
     note(
-      `${all.length}/${seeds.length} seed ${seed}: ${outcome.played.length} acts${fault ? `, BROKEN: ${fault.message}` : ''}`,
+      `${all.length}/${seeds.length} seed ${seed}: ${outcome.played.length} acts${violation ? `, BROKEN: ${violation.message}` : ''}`,
     );
-    if (fault && endsAtFault) failed.abort();
+    if (violation && endsAtViolation) failed.abort();
   });
   ended.abort();
   await killing;
@@ -107,12 +107,12 @@ async function eachOf<T>(values: readonly T[], work: (value: T) => Promise<void>
   );
 }
 
-const hasFailed = ({ outcome }: { outcome: Outcome }): boolean => outcome.faults.length > 0;
+const hasFailed = ({ outcome }: { outcome: Outcome }): boolean => outcome.violations.length > 0;
 
 const timelineOf = ({ seed, outcome }: Walked): string =>
   reported(`seed ${seed} (npm run walk -- --seed ${seed})`, outcome);
 
-function reported(title: string, { timeline, faults }: Outcome): string {
-  const lines = [...timeline, ...faults.map(({ message }) => `BROKEN: ${message}`)];
+function reported(title: string, { timeline, violations }: Outcome): string {
+  const lines = [...timeline, ...violations.map(({ message }) => `BROKEN: ${message}`)];
   return [title, ...lines.map((line) => `  ${line}`)].join('\n');
 }

@@ -52,7 +52,7 @@ export async function shrink(
   failure: Failure,
   { withinMs, onShorter }: { withinMs: number; onShorter: (outcome: Outcome) => void },
 ): Promise<Outcome> {
-  const { rule } = failure.outcome.faults[0]!;
+  const { rule } = failure.outcome.violations[0]!;
   const smallerThan = ({ plan }: Failure) => plans.shrink(plan.value, plan.context)[Symbol.iterator]();
   let best = failure;
   let candidates = smallerThan(best);
@@ -64,7 +64,9 @@ export async function shrink(
     const tried = await Promise.all(some.map(async (plan) => ({ plan, outcome: await walk(stage, plan.value) })));
     await Promise.all(tried.map(({ outcome }) => outcome.prove()));
     const [shortest] = tried
-      .filter(({ outcome }) => outcome.faults[0]?.rule === rule && outcome.played.length <= best.outcome.played.length)
+      .filter(
+        ({ outcome }) => outcome.violations[0]?.rule === rule && outcome.played.length <= best.outcome.played.length,
+      )
       .toSorted((a, b) => a.outcome.played.length - b.outcome.played.length);
     if (!shortest) continue;
     if (shortest.outcome.played.length < best.outcome.played.length) onShorter(shortest.outcome);

@@ -2,7 +2,7 @@ import { setTimeout as pause } from 'node:timers/promises';
 import { isDeepStrictEqual } from 'node:util';
 
 /** The platform has broken a rule. Shrinking keeps a shorter walk only if it breaks the same rule. */
-export class Fault extends Error {
+export class Violation extends Error {
   constructor(
     readonly rule: string,
     detail: string,
@@ -12,10 +12,10 @@ export class Fault extends Error {
 }
 
 /** A difference that may still disappear, because the services work in the background. */
-export class NotYet extends Fault {}
+export class NotYet extends Violation {}
 
 export function demand(isTrue: boolean, rule: string, detail: string): void {
-  if (!isTrue) throw new Fault(rule, detail);
+  if (!isTrue) throw new Violation(rule, detail);
 }
 
 export function awaited(isTrue: boolean, rule: string, detail: string): void {
@@ -28,7 +28,7 @@ export function same(rule: string, subject: string, shown: unknown, recorded: un
 }
 
 /**
- * Repeats `look` while it throws {@link NotYet}. Unlike `eventually`, it ends at once at any other fault, and it asks less often,
+ * Repeats `look` while it throws {@link NotYet}. Unlike `eventually`, it ends at once at any other violation, and it asks less often,
  * because dozens of walks wait at the same time.
  */
 export async function until<T>(patienceMs: number, look: () => Promise<T>): Promise<T> {

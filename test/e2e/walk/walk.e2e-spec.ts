@@ -61,7 +61,7 @@ describe('promise: whatever people do, no unit is sold twice, and every cent is 
       const walks = {
         seeds: Array.from({ length: seeds }, (_, at) => firstSeed + at),
         kills,
-        endsAtFault: !given,
+        endsAtViolation: !given,
         purges: Boolean(given),
         shrinkMs: shrinkMinutes * 60_000,
         note,

@@ -9,18 +9,18 @@ import { purgeFirstSession } from './purge.js';
 import { learnWinners } from './raffle.js';
 import type { Script, ScriptedAct } from './scripts.js';
 import type { Reached } from './situations.js';
-import { demand, Fault } from './waiting.js';
+import { demand, Violation } from './waiting.js';
 import { openWorld, type World } from './world.js';
 
 /** What a walk has done, and which rules the platform broke. */
 export interface Outcome {
   readonly timeline: readonly string[];
-  readonly faults: readonly Fault[];
+  readonly violations: readonly Violation[];
   readonly played: readonly Act[];
   readonly reached: readonly Reached[];
-  /** Compares with audit and verifier, and adds to `faults`. Call it when no other walk is under way. */
+  /** Compares with audit and verifier, and adds to `violations`. Call it when no other walk is under way. */
   readonly prove: () => Promise<void>;
-  /** Purges a session, and adds to `faults`. Call it when all walks are proven. Absent: the walk purges nothing. */
+  /** Purges a session, and adds to `violations`. Call it when all walks are proven. Absent: the walk purges nothing. */
   readonly purge?: () => Promise<void>;
 }
 
@@ -171,9 +171,11 @@ export const anyPlan = (): fc.Arbitrary<Plan> =>
 /** Opens a sale, plays the steps, and compares the records with the platform, except with audit and verifier. */
 export async function walk(stage: Stage, [features, steps]: Plan): Promise<Outcome> {
   const run: Run = { stage, timeline: [`the sale has ${describeFeatures(features)}`], played: [] };
-  const outcome = { ...run, faults: [] as Fault[], reached: [] as Reached[], prove: () => Promise.resolve() };
+  const outcome = { ...run, violations: [] as Violation[], reached: [] as Reached[], prove: () => Promise.resolve() };
   const note = (error: Error): void =>
-    void outcome.faults.push(error instanceof Fault ? error : new Fault('the walk runs', String(error.stack)));
+    void outcome.violations.push(
+      error instanceof Violation ? error : new Violation('the walk runs', String(error.stack)),
+    );
   try {
     const world = await openWorld(stage, features, outcome.reached);
     await fc.asyncModelRun(() => ({ model: world, real: run }), steps);

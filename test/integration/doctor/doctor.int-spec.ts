@@ -33,7 +33,7 @@ const damages: Record<DoctorCheck, [Damage, ...Damage[]]> = {
   ],
   broker: [
     ['an old version', 'Update it to 3.10', () => (at.servers.versions.broker = '3.9.29')],
-    ['a wrong queue', 'x-queue-type', () => (at.servers.brokerFaults = ['inequivalent arg x-queue-type'])],
+    ['a wrong queue', 'x-queue-type', () => (at.servers.brokerErrors = ['inequivalent arg x-queue-type'])],
   ],
   clocks: [['a wrong clock', 'NTP', () => (at.servers.clocks.redis.atMs = 5_000)]],
   'public-url': [

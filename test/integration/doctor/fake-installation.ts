@@ -34,7 +34,7 @@ const soundServers = () => ({
     aofEnabled: true,
     versions: ['Valkey 9.1.0'],
   },
-  brokerFaults: [] as string[],
+  brokerErrors: [] as string[],
   clocks: { redis: { sentMs: 0, receivedMs: 10, atMs: 0 }, postgres: { sentMs: 0, receivedMs: 10, atMs: 0 } },
   versions: { postgres: '15.18 (Debian 15.18-0+deb12u1)', broker: '3.10.8' },
 });

@@ -47,7 +47,7 @@ afterAll(async () => {
   await server?.drop();
 });
 
-async function faults(): Promise<string[]> {
+async function errors(): Promise<string[]> {
   const columns = await database.query<{ name: string; mayHaveText: boolean }>(catalogueSql);
   const declared = Object.entries(declaration).flatMap(([table, { plain, staff, rules = [] }]) =>
     [...namesIn(plain), ...namesIn(staff), ...new Set(rules.flatMap(columnsOfRule))].map((name) => `${table}.${name}`),
@@ -62,16 +62,16 @@ async function faults(): Promise<string[]> {
 
 describe('the declarations of personal data', () => {
   it('name every column that can hold a text, and no column that does not exist', async () => {
-    expect(await faults()).toEqual([]);
+    expect(await errors()).toEqual([]);
   });
 
   it('are checked by a rule that finds mistakes', async () => {
-    const known = await faults();
+    const known = await errors();
     await database.query(`CREATE TABLE note (a text, b jsonb, c varchar(9)[], d bytea, e inet, f int);
       ALTER TABLE inbox RENAME consumer TO reader`);
-    const found = (await faults()).filter((fault) => !known.includes(fault));
+    const found = (await errors()).filter((error) => !known.includes(error));
     await database.query('DROP TABLE note; ALTER TABLE inbox RENAME reader TO consumer');
-    expect(found.map((fault) => fault.replace(/: declare .*/, ''))).toEqual([
+    expect(found.map((error) => error.replace(/: declare .*/, ''))).toEqual([
       ...['orders.inbox.reader', ...['a', 'b', 'c', 'd', 'e'].map((name) => `orders.note.${name}`)],
       'orders.inbox.consumer: no such column',
     ]);

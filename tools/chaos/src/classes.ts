@@ -1,5 +1,5 @@
 import * as rule from '@floodgate/scenario/verdict/check-rules.js';
-import type { Evidence, Fault, Rule } from '@floodgate/scenario/verdict/evidence.js';
+import type { Evidence, Violation, Rule } from '@floodgate/scenario/verdict/evidence.js';
 import { waitingLineRules } from '@floodgate/scenario/verdict/waiting-line-rules.js';
 import { raffleRules } from '@floodgate/scenario/verdict/raffle-rules.js';
 import { isUncertain, outcomeOf } from '@floodgate/scenario/buyers/history.js';
@@ -51,4 +51,4 @@ export function classify(evidence: Evidence): Classified {
   };
 }
 
-const nameOf = (fault: Fault, name: ClassName): ClassName => (fault.kind === 'duplicated' ? 'duplicated' : name);
+const nameOf = (fault: Violation, name: ClassName): ClassName => (fault.kind === 'duplicated' ? 'duplicated' : name);

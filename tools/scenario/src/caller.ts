@@ -68,8 +68,8 @@ type Move = `${'submit' | 'approve' | 'pause' | 'resume' | 'close' | 'withdraw'}
 
 function refused(name: OperationName, answer: Answered): Error {
   const { detail, errors } = answer.body;
-  const faults = Array.isArray(errors) ? ` ${JSON.stringify(errors.slice(0, 3))}` : '';
+  const violations = Array.isArray(errors) ? ` ${JSON.stringify(errors.slice(0, 3))}` : '';
   return new Error(
-    `${name} was answered ${answer.status} ${codeOf(answer)}: ${typeof detail === 'string' ? detail : ''}${faults}`,
+    `${name} was answered ${answer.status} ${codeOf(answer)}: ${typeof detail === 'string' ? detail : ''}${violations}`,
   );
 }

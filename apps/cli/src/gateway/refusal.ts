@@ -18,8 +18,8 @@ export function problemOf(status: number, body: unknown): Problem {
 
 /** 4xx means refused and nothing changed. After any other error, a change may or may not have been made. */
 export function refusal(method: string, problem: Problem, retryAfter: string | null): Failure {
-  const faults = (problem.errors ?? []).map(({ path, message }) => `${path || 'body'} ${message}`);
-  const why = faults.length > 0 ? faults.join('; ') : problem.detail;
+  const errors = (problem.errors ?? []).map(({ path, message }) => `${path || 'body'} ${message}`);
+  const why = errors.length > 0 ? errors.join('; ') : problem.detail;
   const words = `${problem.code}${why ? `: ${why}` : ''}`;
   const later = retryAfter !== null && /^\d+$/.test(retryAfter) ? `; try again in ${retryAfter} s` : '';
   if (problem.status >= 400 && problem.status < 500)

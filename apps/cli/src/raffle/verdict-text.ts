@@ -7,7 +7,7 @@ const gaps: Record<RaffleGap, string> = {
   result: 'the public values do not show that all units went to the lowest numbers',
 };
 
-const faults: Record<RaffleFault, string> = {
+const errors: Record<RaffleFault, string> = {
   unchanged: 'the platform has answered with other values than before, or with those of another sale',
   seed: 'the seed does not match its hash',
   beacon: 'the randomness is not from the round that had to decide the draw',
@@ -47,7 +47,7 @@ export function verdictLines({
     ['lower numbers without a unit', passedOver],
     ...(steering ? steeringRows(steering) : []),
   ]);
-  if (fault) return [...facts, '', `the raffle is wrong: ${faults[fault]}`];
+  if (fault) return [...facts, '', `the raffle is wrong: ${errors[fault]}`];
   const reasons = missing.map((gap) => gaps[gap]).join('; ');
   return [
     ...facts,

@@ -57,18 +57,18 @@ export function evaluate(found: Figures): Evaluation {
   const isLate = secondsToSellOut > saleSeconds;
   const isLimited = isMeasured || pace.limitedBy === 'operator';
 
-  const faults = faultsOf(found);
+  const errors = errorsOf(found);
   const doubts = found.joined === 0 ? ['no virtual buyer could join'] : [];
   if (isSlow && isBusy) doubts.push('this command was too busy to measure how fast the answers came');
-  else if (isSlow) faults.push(`one answer in a hundred took more than ${Math.round(answerMs.p99)} ms`);
+  else if (isSlow) errors.push(`one answer in a hundred took more than ${Math.round(answerMs.p99)} ms`);
   const late = `selling ${units} units takes ${secondsToSellOut} s, and the sale is open for ${saleSeconds} s`;
   if (isLate)
-    (isLimited ? faults : doubts).push(
+    (isLimited ? errors : doubts).push(
       isLimited ? late : `${late}; the platform may be faster, its limit was not found`,
     );
   return {
-    verdict: faults.length > 0 ? 'no go' : doubts.length > 0 ? 'unknown' : 'go',
-    reasons: [...faults, ...doubts],
+    verdict: errors.length > 0 ? 'no go' : doubts.length > 0 ? 'unknown' : 'go',
+    reasons: [...errors, ...doubts],
     limitedBy: isLimited ? pace.limitedBy : isBusy ? 'this command' : 'demand',
     secondsToSellOut,
     beginWith: isMeasured ? Math.max(1, Math.floor(beginShare * found.ordersPerSecond)) : null,
@@ -84,7 +84,7 @@ function perSecondOf({ ordersPerSecond, pace }: Figures, isMeasured: boolean): n
   return isMeasured ? ordersPerSecond : Math.max(ordersPerSecond, pace.reservationsPerSecond);
 }
 
-function faultsOf({ requests, errors, reserved, ordered, differences }: Figures): string[] {
+function errorsOf({ requests, errors, reserved, ordered, differences }: Figures): string[] {
   const failed = Object.values(errors).reduce((sum, count) => sum + count, 0);
   const kinds = Object.entries(errors).map(([code, count]) => `${code} ${count}`);
   return [

@@ -26,7 +26,7 @@ export function NewKey({
 }): JSX.Element {
   const t = useApiKeyTexts();
   const { cancel } = usePartsTexts();
-  const { run, isBusy, fault } = useAction();
+  const { run, isBusy, error } = useAction();
   const [lacksRight, setLacksRight] = useState(false);
   const create = async ({ text, chosen }: Entered): Promise<void> => {
     const rights = chosen('rights', keysOf(t.rightNames));
@@ -43,19 +43,19 @@ export function NewKey({
     <Dialog title={t.newKey} onClose={onClose}>
       <Form class="key-form" onSend={create}>
         <Input label={t.name} hint={t.nameHint} name="name" required maxLength={100} autoComplete="off" />
-        <Rights isFaulty={lacksRight} />
+        <Rights isInvalid={lacksRight} />
         <Select
           label={t.expires}
           name="days"
           options={lifetimesInDays.map((days) => [days, days === 0 ? t.never : t.inDays(days)])}
         />
-        <Submit action={t.create} other={[cancel, onClose]} {...{ isBusy, fault }} />
+        <Submit action={t.create} other={[cancel, onClose]} {...{ isBusy, error }} />
       </Form>
     </Dialog>
   );
 }
 
-function Rights({ isFaulty }: { isFaulty: boolean }): JSX.Element {
+function Rights({ isInvalid }: { isInvalid: boolean }): JSX.Element {
   const t = useApiKeyTexts();
   return (
     <fieldset>
@@ -68,7 +68,7 @@ function Rights({ isFaulty }: { isFaulty: boolean }): JSX.Element {
           </span>
         </label>
       ))}
-      {isFaulty && (
+      {isInvalid && (
         <small class="fault" role="alert">
           {t.noRight}
         </small>

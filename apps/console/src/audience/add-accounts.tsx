@@ -2,7 +2,7 @@ import type { JSX } from 'preact';
 import { useMemo, useState } from 'preact/hooks';
 import { Dialog } from '../parts/confirm.js';
 import { DialogForm } from '../parts/dialog-form.js';
-import { Fault } from '../parts/fault.js';
+import { ErrorMessage } from '../parts/error-message.js';
 import { Field } from '../parts/field.js';
 import { linesIn } from '../parts/typed.js';
 import { rowList } from '../spreadsheet/columns/question.js';
@@ -26,25 +26,25 @@ export interface AddProps {
 export function AddAccounts(props: AddProps): JSX.Element {
   const { saleId, effect, onClose } = props;
   const t = useMemberTexts();
-  const { addAccounts, isBusy, fault } = useAdding(saleId);
+  const { addAccounts, isBusy, error } = useAdding(saleId);
   const [typed, setTyped] = useState('');
   const [wasTried, setTried] = useState(false);
   const [isFile, setFile] = useState(false);
   if (isFile) return <AccountFile {...props} />;
   const { entries, refused } = typedAccounts(typed);
-  const faultOf = (): string | null => {
+  const errorOf = (): string | null => {
     if (linesIn(typed).some(({ text }) => isDomain(text))) return t.noDomains;
     if (refused.length > 0) return t.wrongAccounts(rowList(refused), refused.length);
     return entries.length === 0 ? t.noAccount : null;
   };
   const send = async (): Promise<void> => {
     setTried(true);
-    if (faultOf() === null && (await addAccounts(entries))) onClose();
+    if (errorOf() === null && (await addAccounts(entries))) onClose();
   };
   return (
-    <DialogForm title={t.addAccounts} action={t.addAccounts} onSend={send} {...{ isBusy, fault, onClose }}>
+    <DialogForm title={t.addAccounts} action={t.addAccounts} onSend={send} {...{ isBusy, error, onClose }}>
       {effect && <p>{effect}</p>}
-      <Field label={t.accounts} hint={t.accountsHint} fault={wasTried ? faultOf() : null}>
+      <Field label={t.accounts} hint={t.accountsHint} error={wasTried ? errorOf() : null}>
         <textarea name="accounts" spellcheck={false} onInput={({ currentTarget }) => setTyped(currentTarget.value)} />
       </Field>
       <div class="row">
@@ -58,7 +58,7 @@ export function AddAccounts(props: AddProps): JSX.Element {
 
 function AccountFile({ saleId, effect, onClose }: AddProps): JSX.Element {
   const t = useMemberTexts();
-  const { addAccounts, isBusy, fault } = useAdding(saleId);
+  const { addAccounts, isBusy, error } = useAdding(saleId);
   const list = useList(accountLayout, rowsMax);
   const { entries, refused } = useMemo(() => fileAccounts(list.rows ?? []), [list.rows]);
   const send = async (): Promise<void> => {
@@ -70,7 +70,7 @@ function AccountFile({ saleId, effect, onClose }: AddProps): JSX.Element {
       {!list.file && <p>{t.accountFileHint(rowsMax)}</p>}
       <ListFile list={list} />
       {refused.length > 0 && <p class="notice warn">{t.skippedAccounts(rowList(refused), refused.length)}</p>}
-      <Fault fault={fault} />
+      <ErrorMessage error={error} />
       <ListSubmit
         list={entries.length > 0 ? list : { ...list, rows: null }}
         action={() => t.addSomeAccounts(entries.length)}

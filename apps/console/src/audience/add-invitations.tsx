@@ -2,7 +2,7 @@ import type { JSX } from 'preact';
 import { useMemo, useState } from 'preact/hooks';
 import { Dialog } from '../parts/confirm.js';
 import { DialogForm } from '../parts/dialog-form.js';
-import { Fault } from '../parts/fault.js';
+import { ErrorMessage } from '../parts/error-message.js';
 import { Field, Input, Select } from '../parts/field.js';
 import { keysOf } from '../parts/keys-of.js';
 import { countIn } from '../parts/typed.js';
@@ -26,7 +26,7 @@ interface Props extends AddProps {
 export function AddInvitations({ onGenerated, ...props }: Props): JSX.Element {
   const { saleId, effect, onClose } = props;
   const t = useMemberTexts();
-  const { addCodes, isBusy, fault } = useAdding(saleId);
+  const { addCodes, isBusy, error } = useAdding(saleId);
   const [source, setSource] = useState<keyof typeof t.sources>('generated');
   const [form, setForm] = useState({ count: '100', uses: '1', typed: '' });
   const [wasTried, setTried] = useState(false);
@@ -37,27 +37,27 @@ export function AddInvitations({ onGenerated, ...props }: Props): JSX.Element {
   if (isFile) return <CodeFile {...props} />;
   const { entries, refused } =
     source === 'typed' ? typedCodes(form.typed, uses ?? 1) : { entries: generated, refused: [] };
-  const typedFault =
+  const typedError =
     refused.length > 0 ? t.wrongCodes(rowList(refused), refused.length) : entries.length === 0 ? t.noCode : null;
   const send = async (): Promise<void> => {
     setTried(true);
-    if (uses === null || typedFault !== null || !(await addCodes(entries))) return;
+    if (uses === null || typedError !== null || !(await addCodes(entries))) return;
     onClose();
     if (source === 'generated') onGenerated(entries);
   };
   const counter = (name: 'count' | 'uses', value: number | null, max: number) => ({
-    ...{ name, value: form[name], fault: wasTried && value === null ? t.noNumber(max) : null },
+    ...{ name, value: form[name], error: wasTried && value === null ? t.noNumber(max) : null },
     onText: (text: string) => setForm({ ...form, [name]: text }),
   });
   const sources = keysOf(t.sources).map((one) => [one, t.sources[one]] as const);
   return (
-    <DialogForm title={t.addCodes} action={t.actions[source]} onSend={send} {...{ isBusy, fault, onClose }}>
+    <DialogForm title={t.addCodes} action={t.actions[source]} onSend={send} {...{ isBusy, error, onClose }}>
       {effect && <p>{effect}</p>}
       <Select label={t.source} name="source" options={sources} value={source} onChoose={setSource} />
       {source === 'generated' ? (
         <Input label={t.count} inputMode="numeric" {...counter('count', count, codesMax)} />
       ) : (
-        <Field label={t.ownCodes} hint={t.ownCodesHint} fault={wasTried ? typedFault : null}>
+        <Field label={t.ownCodes} hint={t.ownCodesHint} error={wasTried ? typedError : null}>
           <textarea
             name="codes"
             spellcheck={false}
@@ -78,7 +78,7 @@ export function AddInvitations({ onGenerated, ...props }: Props): JSX.Element {
 
 function CodeFile({ saleId, effect, onClose }: AddProps): JSX.Element {
   const t = useMemberTexts();
-  const { addCodes, isBusy, fault } = useAdding(saleId);
+  const { addCodes, isBusy, error } = useAdding(saleId);
   const list = useList(invitationLayout, codesMax);
   const { entries, refused } = useMemo(() => fileCodes(list.rows ?? []), [list.rows]);
   const buyers = entries.reduce((sum, { uses }) => sum + uses, 0);
@@ -91,7 +91,7 @@ function CodeFile({ saleId, effect, onClose }: AddProps): JSX.Element {
       {!list.file && <p>{t.codeFileHint(codesMax)}</p>}
       <ListFile list={list} />
       {refused.length > 0 && <p class="notice warn">{t.skippedCodes(rowList(refused), refused.length)}</p>}
-      <Fault fault={fault} />
+      <ErrorMessage error={error} />
       <ListSubmit
         list={entries.length > 0 ? list : { ...list, rows: null }}
         action={() => t.addSomeCodes(entries.length, buyers)}

@@ -62,7 +62,7 @@ export function fileCodes(rows: readonly FieldRow<'code' | 'uses'>[]): MemberRow
   for (const [at, { number, values }] of rows.entries()) {
     const code = codes[at]!;
     const uses = countIn(String(values.uses ?? '').trim() || '1', usesMax);
-    if (uses === null || !isCode(code) || column.faultOf(code) !== null) refused.push(number);
+    if (uses === null || !isCode(code) || column.errorOf(code) !== null) refused.push(number);
     else if (!entries.has(code)) entries.set(code, { code, uses });
   }
   return { entries: [...entries.values()], refused };

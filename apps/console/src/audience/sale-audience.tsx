@@ -5,7 +5,7 @@ import { may } from '../frame/may.js';
 import type { Me } from '../frame/page.js';
 import { useAnswer } from '../parts/answer.js';
 import { Facts } from '../parts/facts.js';
-import { Fault } from '../parts/fault.js';
+import { ErrorMessage } from '../parts/error-message.js';
 import { AddAccounts } from './add-accounts.js';
 import { AddInvitations } from './add-invitations.js';
 import { GeneratedCodes } from './generated-codes.js';
@@ -20,7 +20,7 @@ export function SaleAudience({ sale, me }: { sale: Schemas['Sale']; me: Me }): J
   const [batches, setBatches] = useState<readonly Invitation[][]>([]);
   const { id, state, audience } = sale;
   const isCounted = Boolean(audience) && may(me, 'getAudience', sale);
-  const { value: size, fault, reload } = useAnswer('getAudience', isCounted && { path: { id } });
+  const { value: size, error, reload } = useAnswer('getAudience', isCounted && { path: { id } });
   const isDraft = state === 'DRAFT' || state === 'REJECTED';
   const canGrow = Boolean(audience) && ['APPROVED', 'ARMED', 'OPEN', 'PAUSED'].includes(state);
   const mayAdd = may(me, 'importAudience', sale) && (isDraft || canGrow);
@@ -31,7 +31,7 @@ export function SaleAudience({ sale, me }: { sale: Schemas['Sale']; me: Me }): J
     <section class="sale-audience sale-part" aria-label={t.title}>
       <h2>{t.title}</h2>
       <p class="terms">{audience ? t.restricted : t.everybody}</p>
-      <Fault fault={fault} onRetry={reload} />
+      <ErrorMessage error={error} onRetry={reload} />
       {size && size.accounts + size.codes === 0 && <p class="notice warn">{t.nobody}</p>}
       {size && (
         <Facts

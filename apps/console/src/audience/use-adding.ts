@@ -13,13 +13,13 @@ interface Adding {
   addAccounts: (accounts: readonly string[]) => Promise<boolean>;
   addCodes: (codes: readonly Invitation[]) => Promise<boolean>;
   isBusy: boolean;
-  fault: Refusal | null;
+  error: Refusal | null;
 }
 
 /** Adds to the audience of a sale in parts, and says how many were new. */
 export function useAdding(saleId: string): Adding {
   const t = useMemberTexts();
-  const { run, fault } = useAction();
+  const { run, error } = useAction();
   const [isBusy, setBusy] = useState(false);
   const path = { id: saleId };
   async function add<Entry>(
@@ -45,6 +45,6 @@ export function useAdding(saleId: string): Adding {
     addAccounts: (all) => add('accounts', all, (accounts) => run('importAudience', { path, body: { accounts } })),
     addCodes: (all) => add('codes', all, (codes) => run('addAudienceCodes', { path, body: { codes } })),
     isBusy,
-    fault,
+    error,
   };
 }

@@ -1,10 +1,10 @@
 import { expect, it } from '@jest/globals';
-import { nameFault, readPartner, urlIn, type PartnerField } from './connection.js';
+import { nameError, readPartner, urlIn, type PartnerField } from './connection.js';
 
 const form = (values: Partial<Record<PartnerField, string>>) => (field: PartnerField) => values[field] ?? '';
 
 it('a new connection cannot replace one with the same name', () => {
-  expect(['erp', 'ERP', 'erp-2'].map((name) => nameFault(name, ['erp']))).toEqual(['taken', 'name', null]);
+  expect(['erp', 'ERP', 'erp-2'].map((name) => nameError(name, ['erp']))).toEqual(['taken', 'name', null]);
 });
 
 it('an address is sent in ASCII, and has no password', () => {
@@ -19,7 +19,7 @@ it('only Douyin gets its key and its store, and the secret only once', () => {
     skuIds: ['a', 'b'],
     callbackUrl: null,
   });
-  expect(readPartner(typed, 'douyin', true).faults).toMatchObject({
+  expect(readPartner(typed, 'douyin', true).errors).toMatchObject({
     secret: 'secret',
     callbackUrl: 'url',
     skuIds: null,

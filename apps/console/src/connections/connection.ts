@@ -11,11 +11,11 @@ export const targetOf = ({ name, merchantId }: { name: string; merchantId: strin
   query: { merchantId },
 });
 
-export type Faults<Field extends string> = Partial<Record<Field, FieldFault | null>>;
-export type FieldFault = 'name' | 'taken' | 'url' | 'unreachable' | 'types' | 'skus' | 'key' | 'secret' | 'store';
+export type FieldErrors<Field extends string> = Partial<Record<Field, FieldProblem | null>>;
+export type FieldProblem = 'name' | 'taken' | 'url' | 'unreachable' | 'types' | 'skus' | 'key' | 'secret' | 'store';
 
 /** The API would replace a connection that has this name. */
-export function nameFault(name: string, taken: readonly string[]): FieldFault | null {
+export function nameError(name: string, taken: readonly string[]): FieldProblem | null {
   if (!/^[a-z0-9][a-z0-9-]{0,39}$/.test(name)) return 'name';
   return taken.includes(name) ? 'taken' : null;
 }
@@ -35,7 +35,7 @@ export const isGivenSecret = (text: string): boolean => /^[!-~]{16,200}$/.test(t
 
 export type PartnerField = 'name' | 'skuIds' | 'callbackUrl' | 'clientKey' | 'secret' | 'storeId';
 
-/** The request that saves a partner, and the faults of its form. Only Douyin has a key, a store, and a secret of its own. */
+/** The request that saves a partner, and the errors of its form. Only Douyin has a key, a store, and a secret of its own. */
 export function readPartner(text: (field: PartnerField) => string, dialect: string, isNew: boolean) {
   const value = (field: PartnerField): string => text(field).trim();
   const isDouyin = dialect === 'douyin';
@@ -43,7 +43,7 @@ export function readPartner(text: (field: PartnerField) => string, dialect: stri
   const callbackUrl = urlIn(value('callbackUrl'));
   const storeId = (isDouyin && value('storeId')) || null;
   const hasSkus = skuIds.length > 0 && skuIds.length <= skusMax && skuIds.every((sku) => /^\P{Cc}{1,100}$/u.test(sku));
-  const faults: Faults<PartnerField> = {
+  const errors: FieldErrors<PartnerField> = {
     skuIds: hasSkus ? null : 'skus',
     callbackUrl: callbackUrl === null && (value('callbackUrl') !== '' || storeId !== null) ? 'url' : null,
     clientKey: isDouyin && !/^[!-~]{1,200}$/.test(value('clientKey')) ? 'key' : null,
@@ -51,7 +51,7 @@ export function readPartner(text: (field: PartnerField) => string, dialect: stri
     storeId: storeId !== null && !/^[!-~]{1,64}$/.test(storeId) ? 'store' : null,
   };
   const given = { clientKey: value('clientKey'), storeId, ...(isNew && { secret: value('secret') }) };
-  return { faults, body: { dialect, skuIds, callbackUrl, ...(isDouyin && given) } };
+  return { errors, body: { dialect, skuIds, callbackUrl, ...(isDouyin && given) } };
 }
 
 /** A secret that the API has just made, and will not return again. */

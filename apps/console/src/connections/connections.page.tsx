@@ -1,7 +1,7 @@
 import type { JSX } from 'preact';
 import type { PageProps } from '../frame/page.js';
 import { useAnswer } from '../parts/answer.js';
-import { Fault } from '../parts/fault.js';
+import { ErrorMessage } from '../parts/error-message.js';
 import { Sections } from '../sections/sections.js';
 import { ConnectionList, merchantIn } from './connection-list.js';
 import { useConnectionTexts } from './connections.texts.js';
@@ -30,11 +30,11 @@ export default function ConnectionsPage(props: PageProps): JSX.Element {
 function Webhooks(props: PageProps): JSX.Element {
   const t = useWebhookTexts();
   const merchantId = merchantIn(props);
-  const { value, fault, reload } = useAnswer('listWebhooks', { query: { merchantId } }, { everyMs });
+  const { value, error, reload } = useAnswer('listWebhooks', { query: { merchantId } }, { everyMs });
   const texts = merchantId === undefined ? { ...t, none: t.noneFails, noneNext: t.nameMerchant } : t;
   return (
     <ConnectionList {...props} rows={value?.items} texts={texts} card={WebhookCard} form={WebhookForm}>
-      <Fault fault={fault} onRetry={reload} />
+      <ErrorMessage error={error} onRetry={reload} />
     </ConnectionList>
   );
 }
@@ -42,10 +42,10 @@ function Webhooks(props: PageProps): JSX.Element {
 function Partners(props: PageProps): JSX.Element {
   const t = usePartnerTexts();
   const merchantId = merchantIn(props);
-  const { value, fault, reload } = useAnswer('listPartners', merchantId !== undefined && { query: { merchantId } });
+  const { value, error, reload } = useAnswer('listPartners', merchantId !== undefined && { query: { merchantId } });
   return (
     <ConnectionList {...props} rows={value?.items} texts={t} card={PartnerCard} form={PartnerForm}>
-      <Fault fault={fault} onRetry={reload} />
+      <ErrorMessage error={error} onRetry={reload} />
     </ConnectionList>
   );
 }

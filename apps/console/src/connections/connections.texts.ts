@@ -23,7 +23,7 @@ export const useConnectionTexts = textsOf({
     copy: 'Copy',
     copied: 'Secret copied.',
     done: 'Done',
-    faults: {
+    errors: {
       name: 'Use up to 40 lowercase letters, digits and dashes. Start with a letter or digit.',
       taken: 'This name is already in use. Choose another one.',
       url: 'Enter a full address that starts with https://, without a user name or password.',
@@ -57,7 +57,7 @@ export const useConnectionTexts = textsOf({
     copy: '复制',
     copied: '密钥已复制。',
     done: '完成',
-    faults: {
+    errors: {
       name: '最多 40 个小写字母、数字或连字符，且须以字母或数字开头。',
       taken: '此名称已被使用，请换一个。',
       url: '请输入以 https:// 开头的完整地址，不能包含用户名或密码。',

@@ -1,7 +1,7 @@
 import type { JSX, RefObject } from 'preact';
 import { useEffect, useRef, useState } from 'preact/hooks';
 import type { PageProps } from '../frame/page.js';
-import { Fault } from '../parts/fault.js';
+import { ErrorMessage } from '../parts/error-message.js';
 import { Form } from '../parts/form.js';
 import { Camera, canScan } from './camera.js';
 import './counter.css';
@@ -15,7 +15,7 @@ const hasTouchScreen = (): boolean => matchMedia('(pointer: coarse)').matches;
 export default function CounterPage({ me }: PageProps): JSX.Element {
   const t = useCounterTexts();
   const counter = useCounter(me);
-  const { found, fault, isBusy } = counter;
+  const { found, error, isBusy } = counter;
   const [camera, setCamera] = useState<'off' | 'on' | 'failed'>('off');
   const [last, setLast] = useState('');
   const field = useRef<HTMLInputElement>(null);
@@ -59,7 +59,7 @@ export default function CounterPage({ me }: PageProps): JSX.Element {
           <FoundCard {...counter} found={found} text={last} onUse={() => void counter.use()} onChoose={lookUp} />
         )}
       </div>
-      <Fault fault={fault} onRetry={() => lookUp(last)} />
+      <ErrorMessage error={error} onRetry={() => lookUp(last)} />
       {camera === 'on' && <Camera label={t.camera} onCode={lookUp} onFailure={() => setCamera('failed')} />}
       {camera === 'failed' && (
         <p class="notice fault" role="alert">

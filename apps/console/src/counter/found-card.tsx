@@ -7,7 +7,7 @@ import { useCounterTexts } from './counter.texts.js';
 import { verdictOf, type Found } from './find.js';
 import type { Counter } from './use-counter.js';
 
-interface Props<Kind = Found['is']> extends Omit<Counter, 'found' | 'fault'> {
+interface Props<Kind = Found['is']> extends Omit<Counter, 'found' | 'error'> {
   found: Extract<Found, { is: Kind }>;
   /** What was scanned or typed. */
   text: string;

@@ -18,10 +18,10 @@ export interface Counter {
   /** No answer came, so it may be done. */
   isUnsure: boolean;
   isBusy: boolean;
-  fault: Refusal | null;
+  error: Refusal | null;
 }
 
-const idle: Counter = { found: null, isDone: false, isUnsure: false, isBusy: false, fault: null };
+const idle: Counter = { found: null, isDone: false, isUnsure: false, isBusy: false, error: null };
 
 /** The references of requests without an answer, by code or order. They also count for a new scan, and after a visit to another page. */
 const unanswered = new Map<string, string>();
@@ -45,7 +45,7 @@ export function useCounter(me: Me) {
   const use = async (found: Found | null): Promise<void> => {
     if (!isUsable(found) || isUsing.current) return;
     isUsing.current = true;
-    setState((last) => ({ ...last, isBusy: true, fault: null }));
+    setState((last) => ({ ...last, isBusy: true, error: null }));
     const answer = await send(found);
     // Another counter or a refund was first. The page then says which, and when.
     const now = !answer.ok && answer.status === 409 ? await read(nameOf(found)) : null;
@@ -53,7 +53,7 @@ export function useCounter(me: Me) {
     if (answer.ok) setState({ ...idle, found, isDone: true });
     else if (now?.ok && JSON.stringify(now.value) !== JSON.stringify(found)) setState({ ...idle, found: now.value });
     else if (answer.status === 0 || answer.status >= 500) setState({ ...idle, found, isUnsure: true });
-    else setState({ ...idle, found: null, fault: answer });
+    else setState({ ...idle, found: null, error: answer });
   };
 
   const lookUp = async (text: string): Promise<void> => {
@@ -63,7 +63,7 @@ export function useCounter(me: Me) {
     setState({ ...idle, isBusy: true });
     const answer = await read(text);
     if (own !== turn.current) return;
-    if (!answer.ok) return setState({ ...idle, fault: answer });
+    if (!answer.ok) return setState({ ...idle, error: answer });
     const found = answer.value;
     // Only the same request again tells whether this counter has used it. It changes nothing any more.
     if (isUsable(found) && isUsed(found) && unanswered.has(nameOf(found))) return use(found);

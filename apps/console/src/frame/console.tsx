@@ -1,7 +1,7 @@
 import type { Language } from '@floodgate/client';
 import { LanguageContext, useLanguageChoice } from '@floodgate/pages';
 import type { JSX } from 'preact';
-import { Fault } from '../parts/fault.js';
+import { ErrorMessage } from '../parts/error-message.js';
 import { Toasts } from '../parts/toast.js';
 import { Frame } from './frame.js';
 import { useFrameTexts } from './frame.texts.js';
@@ -24,16 +24,16 @@ export function Console(): JSX.Element {
 }
 
 function Door({ onLanguage }: { onLanguage: () => void }): JSX.Element {
-  const { me, fault, load } = useMe();
+  const { me, error, load } = useMe();
   const { area } = useAddress();
   const t = useFrameTexts();
   if (area === loginWindow) return <LoginWindow />;
   if (me === 'nobody') return <LoginPage onLanguage={onLanguage} />;
-  if (fault)
+  if (error)
     return (
       <main class="door">
         <h1>Floodgate</h1>
-        <Fault fault={fault} onRetry={load} />
+        <ErrorMessage error={error} onRetry={load} />
       </main>
     );
   if (me === null)

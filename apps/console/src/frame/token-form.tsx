@@ -9,15 +9,15 @@ import { logins } from './login.js';
 export function TokenForm(): JSX.Element {
   const t = useFrameTexts();
   const field = useRef<HTMLInputElement>(null);
-  const [fault, setFault] = useState<'tokenRefused' | 'tokenUnchecked' | null>(null);
+  const [error, setError] = useState<'tokenRefused' | 'tokenUnchecked' | null>(null);
   const submit = async (event: SubmitEvent): Promise<void> => {
     event.preventDefault();
     const token = field.current?.value.replaceAll(/\s/g, '') ?? '';
     const expiresAtMs = expiryOf(token);
-    if (expiresAtMs === null) return setFault('tokenRefused');
+    if (expiresAtMs === null) return setError('tokenRefused');
     const me = await createClient({ token: () => token }).request<Schemas['Me']>(requestOf('getMe', {}).url);
     if (me.ok) logins.set({ token, name: me.value.accountId, expiresAtMs });
-    else setFault(me.status === 401 || me.status === 403 ? 'tokenRefused' : 'tokenUnchecked');
+    else setError(me.status === 401 || me.status === 403 ? 'tokenRefused' : 'tokenUnchecked');
   };
   return (
     <form noValidate onSubmit={(event) => void submit(event)}>
@@ -29,13 +29,13 @@ export function TokenForm(): JSX.Element {
           type="password"
           autocomplete="current-password"
           aria-describedby="login-hint"
-          aria-invalid={fault === 'tokenRefused'}
-          onInput={() => setFault(null)}
+          aria-invalid={error === 'tokenRefused'}
+          onInput={() => setError(null)}
         />
         <button class="primary">{t.useToken}</button>
       </div>
-      <small id="login-hint" class={fault ? 'fault' : ''} aria-live="polite">
-        {t[fault ?? 'tokenHint']}
+      <small id="login-hint" class={error ? 'fault' : ''} aria-live="polite">
+        {t[error ?? 'tokenHint']}
       </small>
     </form>
   );

@@ -12,23 +12,23 @@ export const rightsChanged = new Shared(0);
 const refreshMs = 60_000;
 
 /** Who is logged in; null while that is unknown. A login that has only expired stays: the next request asks for a new one. */
-export function useMe(): { me: Me | 'nobody' | null; fault: Refusal | null; load: () => void } {
+export function useMe(): { me: Me | 'nobody' | null; error: Refusal | null; load: () => void } {
   const [me, setMe] = useState<Me | 'nobody' | null>(logins.current ? null : 'nobody');
-  const [fault, setFault] = useState<Refusal | null>(null);
+  const [error, setError] = useState<Refusal | null>(null);
   const show = (answer: Schemas['Me']): void => {
     const found = { ...answer, roles: roles.filter((role) => answer.roles.includes(role)) };
     setMe((known) => (JSON.stringify(known) === JSON.stringify(found) ? known : found));
   };
   const load = useCallback(async (): Promise<void> => {
     if (!logins.current) return setMe('nobody');
-    setFault(null);
+    setError(null);
     setMe((known) => (known === 'nobody' ? null : known));
     const answer = await call('getMe', {});
     // During an update, a gateway of an earlier release may answer. It does not say what the person may do.
-    if (answer.ok && !answer.value.operations) return setFault(noAnswer('The gateway is being updated.'));
+    if (answer.ok && !answer.value.operations) return setError(noAnswer('The gateway is being updated.'));
     if (answer.ok) show(answer.value);
     else if (answer.status === 401) logins.set(null);
-    else setFault(answer);
+    else setError(answer);
   }, []);
   useEffect(() => {
     void load();
@@ -49,5 +49,5 @@ export function useMe(): { me: Me | 'nobody' | null; fault: Refusal | null; load
       unsubscribe();
     };
   }, []);
-  return { me, fault, load: () => void load() };
+  return { me, error, load: () => void load() };
 }

@@ -2,7 +2,7 @@ import { isRaffle } from '@floodgate/client';
 import type { JSX } from 'preact';
 import { useAction } from '../parts/action.js';
 import { Confirm } from '../parts/confirm.js';
-import { Fault } from '../parts/fault.js';
+import { ErrorMessage } from '../parts/error-message.js';
 import { say } from '../parts/toast.js';
 import { useRaffleTexts } from '../sales/raffle/raffle.texts.js';
 import type { LiveSale } from './live-sale.js';
@@ -12,7 +12,7 @@ import { useLiveTexts } from './live.texts.js';
 export function Controls({ sale }: { sale: LiveSale }): JSX.Element | null {
   const t = useLiveTexts();
   const raffle = useRaffleTexts();
-  const { run, fault } = useAction();
+  const { run, error } = useAction();
   const { title, state } = sale;
   const path = { id: sale.saleId };
   if (state !== 'OPEN' && state !== 'PAUSED') return null;
@@ -34,7 +34,7 @@ export function Controls({ sale }: { sale: LiveSale }): JSX.Element | null {
         <p>{t.endSays(sale)}</p>
         {isRaffle(sale) && <p>{raffle.endHint}</p>}
       </Confirm>
-      <Fault fault={fault} />
+      <ErrorMessage error={error} />
     </>
   );
 }

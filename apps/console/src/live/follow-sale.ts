@@ -15,24 +15,24 @@ export interface Followed {
   /** When the last event came, by this device's clock. */
   heardMs: number;
   /** Why the sale cannot be followed. Null while the page connects again by itself. */
-  fault: Refusal | null;
+  error: Refusal | null;
 }
 
 /** Follows a sale, and connects again whenever the stream ends. */
 export function useLiveSale(saleId: string): Followed {
-  const [followed, setFollowed] = useState<Followed>({ sale: null, heardMs: Date.now(), fault: null });
+  const [followed, setFollowed] = useState<Followed>({ sale: null, heardMs: Date.now(), error: null });
   useEffect(() => {
     const stop = new AbortController();
-    setFollowed({ sale: null, heardMs: Date.now(), fault: null });
+    setFollowed({ sale: null, heardMs: Date.now(), error: null });
     const hear = (event: LiveEvent): void =>
-      setFollowed(({ sale }) => ({ sale: joined(sale, event), heardMs: Date.now(), fault: null }));
+      setFollowed(({ sale }) => ({ sale: joined(sale, event), heardMs: Date.now(), error: null }));
     const follow = async (): Promise<void> => {
       while (!stop.signal.aborted) {
         const refusal = await read(saleId, hear, stop.signal);
         if (stop.signal.aborted) return;
         if (refusal?.code === 'UNAUTHENTICATED' && (await logInAgain())) continue;
         const isFinal = refusal !== null && refusal.status >= 400 && refusal.status < 500 && refusal.status !== 429;
-        if (isFinal) return setFollowed((last) => ({ ...last, fault: refusal }));
+        if (isFinal) return setFollowed((last) => ({ ...last, error: refusal }));
         await new Promise((resolve) => setTimeout(resolve, againMs()));
       }
     };

@@ -4,7 +4,7 @@ import { may, mayForAll } from '../frame/may.js';
 import type { Me, PageProps } from '../frame/page.js';
 import { useAnswer } from '../parts/answer.js';
 import { Empty } from '../parts/empty.js';
-import { Fault } from '../parts/fault.js';
+import { ErrorMessage } from '../parts/error-message.js';
 import { Time } from '../parts/values.js';
 import { useRaffle } from '../sales/raffle/use-raffle.js';
 import { SaleSteering } from '../sales/steering/sale-steering.js';
@@ -30,12 +30,12 @@ type Summary = Schemas['SaleSummary'];
 /** The running sale, or the next one. */
 export default function LivePage({ me, place }: PageProps): JSX.Element {
   const t = useLiveTexts();
-  const { sales, fault, isKnown, retry } = useSales(me);
+  const { sales, error, isKnown, retry } = useSales(me);
   const saleId = place.parts[0] ?? sales[0]?.id;
   if (saleId) return <FollowedSale key={saleId} {...{ saleId, sales, place, me }} />;
   return (
     <>
-      <Fault fault={fault} onRetry={retry} />
+      <ErrorMessage error={error} onRetry={retry} />
       {isKnown && <OpenShop me={me} />}
       {isKnown && (
         <Empty isPage next={t.noSaleNext}>
@@ -57,7 +57,7 @@ function useSales(me: Me) {
   const next = planned.flat().toSorted((a, b) => Date.parse(a.opensAt) - Date.parse(b.opensAt));
   return {
     sales: [...open, ...paused, ...next.slice(0, 3)],
-    fault: answers.find((answer) => answer.fault)?.fault ?? null,
+    error: answers.find((answer) => answer.error)?.error ?? null,
     isKnown: answers.every(({ value }) => value !== null),
     retry: () => answers.forEach(({ reload }) => reload()),
   };
@@ -70,11 +70,11 @@ interface FollowedProps extends PageProps {
 
 function FollowedSale({ saleId, sales, place, me }: FollowedProps): JSX.Element {
   const t = useLiveTexts();
-  const { sale, fault, heardMs } = useLiveSale(saleId);
+  const { sale, error, heardMs } = useLiveSale(saleId);
   const ageMs = useAge(heardMs);
   const read = useRaffle(isRaffle(sale) ? saleId : null);
-  const raffle = read.fault ? null : read.value;
-  if (fault) return <Fault fault={fault} onRetry={() => location.reload()} />;
+  const raffle = read.error ? null : read.value;
+  if (error) return <ErrorMessage error={error} onRetry={() => location.reload()} />;
   if (!sale) return <p role="status">{t.connecting}</p>;
   if (place.query['view'] === 'wall')
     return <Wall {...{ sale, raffle, ageMs }} onLeave={() => place.go({ view: null })} />;

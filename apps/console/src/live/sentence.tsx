@@ -71,7 +71,7 @@ export function Sentence({ sale, raffle, ageMs }: Props): JSX.Element {
   const words = useRaffleTexts();
   const stageText = useStageText();
   const { is, why } = sale.condition;
-  const { value: shortage, fault } = useShortage(is === 'over' ? null : sale.saleId);
+  const { value: shortage, error } = useShortage(is === 'over' ? null : sale.saleId);
   const missing = shortage?.items[0]?.missing;
   const isPlain = is === 'selling' && (why === null || why === 'quiet');
   const isOfRaffle = isRaffle(sale) && !trueOfRaffles.includes(nameOf(sale));
@@ -83,7 +83,7 @@ export function Sentence({ sale, raffle, ageMs }: Props): JSX.Element {
       return [missing ? 'bad' : (stageTones[stage] ?? 'calm'), ...stageText(stage, raffle, sale)];
     if (isPlain && missing) return ['bad', outlook.sellingShort, ''];
     // The page cannot say that all is well before it knows that the codes are there.
-    if (nameOf(sale) === 'selling' && !shortage) return ['calm', outlook.selling, fault ? outlook.unchecked : ''];
+    if (nameOf(sale) === 'selling' && !shortage) return ['calm', outlook.selling, error ? outlook.unchecked : ''];
     return [missing && toneOf(sale) === 'calm' ? 'warn' : toneOf(sale), ...sentences[language][nameOf(sale)](sale)];
   };
   const [tone, what, reason] = said();

@@ -3,7 +3,7 @@ import type { JSX } from 'preact';
 import { useState } from 'preact/hooks';
 import { useAction } from '../parts/action.js';
 import { Confirm } from '../parts/confirm.js';
-import { Fault } from '../parts/fault.js';
+import { ErrorMessage } from '../parts/error-message.js';
 import { Input } from '../parts/field.js';
 import { say } from '../parts/toast.js';
 import { setSwitch } from '../parts/set-switch.js';
@@ -16,7 +16,7 @@ const rounded = (perSecond: number): string =>
 /** The waiting line, and the switches that change it. */
 export function WaitingLinePanel({ sale, isOperator }: { sale: LiveSale; isOperator: boolean }): JSX.Element | null {
   const t = useLiveTexts();
-  const { run, fault } = useAction();
+  const { run, error } = useAction();
   const { line } = sale;
   if (!line) return null;
   const start = async (): Promise<void> => {
@@ -50,7 +50,7 @@ export function WaitingLinePanel({ sale, isOperator }: { sale: LiveSale; isOpera
           <Pace sale={sale} />
         </div>
       )}
-      <Fault fault={fault} />
+      <ErrorMessage error={error} />
     </section>
   );
 }

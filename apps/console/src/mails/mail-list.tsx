@@ -3,7 +3,7 @@ import type { Schemas } from '@floodgate/client';
 import type { JSX } from 'preact';
 import { useAnswer } from '../parts/answer.js';
 import { Confirm } from '../parts/confirm.js';
-import { Fault } from '../parts/fault.js';
+import { ErrorMessage } from '../parts/error-message.js';
 import { Technical } from '../parts/technical.js';
 import { Time, useLanguage } from '../parts/values.js';
 import { mailKindName, mailProblemText, useMailTexts } from './mails.texts.js';
@@ -23,11 +23,11 @@ interface Props {
 /** What became of the mails about an order. */
 export function OrderMails({ id, heading: Heading, maySend }: Props): JSX.Element {
   const t = useMailTexts();
-  const { value: mails, fault, reload } = useAnswer('listOrderMails', { path: { id } }, { everyMs });
+  const { value: mails, error, reload } = useAnswer('listOrderMails', { path: { id } }, { everyMs });
   return (
     <div class="buyer-mails">
       <Heading>{t.title}</Heading>
-      <Fault fault={fault} onRetry={reload} />
+      <ErrorMessage error={error} onRetry={reload} />
       {mails && <ServerDown {...mails} />}
       {mails?.items.length === 0 && <p>{mails.byMail ? t.none : t.noMail}</p>}
       {mails && mails.items.length > 0 && (
@@ -49,8 +49,8 @@ export function OrderMails({ id, heading: Heading, maySend }: Props): JSX.Elemen
 /** A buyer's reminders and results of raffles. Nothing, if there are none and the mail server works. */
 export function SaleMails({ accountId }: { accountId: string }): JSX.Element | null {
   const t = useMailTexts();
-  const { value: mails, fault, reload } = useAnswer('listPersonMails', { path: { accountId } });
-  if (!mails) return <Fault fault={fault} onRetry={reload} />;
+  const { value: mails, error, reload } = useAnswer('listPersonMails', { path: { accountId } });
+  if (!mails) return <ErrorMessage error={error} onRetry={reload} />;
   if (mails.items.length === 0) return <ServerDown {...mails} />;
   return (
     <section class="card buyer-mails">

@@ -7,7 +7,7 @@ import type { Me, PageProps } from '../frame/page.js';
 import { addressOf } from '../frame/place.js';
 import { useAction } from '../parts/action.js';
 import { useAnswer } from '../parts/answer.js';
-import { Fault } from '../parts/fault.js';
+import { ErrorMessage } from '../parts/error-message.js';
 import { Input, Select } from '../parts/field.js';
 import { Form, Submit } from '../parts/form.js';
 import { Technical } from '../parts/technical.js';
@@ -29,7 +29,7 @@ export default function MailsPage({ me, place }: PageProps): JSX.Element {
   const view = views.find((one) => one === query['view']) ?? 'light';
   const saleId = query['saleId'] ?? '';
   const sample: Sample = { kind, language, ...(saleId && { saleId }) };
-  const { value: mail, fault, reload } = useAnswer('previewMail', { query: sample });
+  const { value: mail, error, reload } = useAnswer('previewMail', { query: sample });
   const { value: sales } = useAnswer('listAdminSales', { query: { brief: true, limit: 100 } });
   const choose = (name: string) => (value: string) => place.go([], { [name]: value || null });
   return (
@@ -68,7 +68,7 @@ export default function MailsPage({ me, place }: PageProps): JSX.Element {
               </a>
             ))}
           </div>
-          <Fault fault={fault} onRetry={reload} />
+          <ErrorMessage error={error} onRetry={reload} />
           {mail && <Headers {...mail} />}
           {mail && view === 'text' && <pre lang={language}>{mail.text}</pre>}
           {mail && view !== 'text' && <MailFrame html={mail.html} language={language} isDark={view === 'dark'} />}
@@ -106,7 +106,7 @@ function Headers({ from, replyTo, subject }: Schemas['MailPreview']): JSX.Elemen
 function TestForm({ me, sample }: { me: Me; sample: Sample }): JSX.Element {
   const t = useMailTexts();
   const language = useLanguage();
-  const { run, isBusy, fault } = useAction();
+  const { run, isBusy, error } = useAction();
   const [to, setTo] = useState(me.accountId.includes('@') ? me.accountId : '');
   const [result, setResult] = useState<(Schemas['TestMail'] & { to: string }) | null>(null);
   const send = async (): Promise<void> => {
@@ -128,7 +128,7 @@ function TestForm({ me, sample }: { me: Me; sample: Sample }): JSX.Element {
         value={to}
         onText={setTo}
       />
-      <Submit action={t.send} isBusy={isBusy} fault={fault} />
+      <Submit action={t.send} isBusy={isBusy} error={error} />
       {result?.isSent && (
         <p class="notice" role="status">
           {t.sent(result.to)}

@@ -3,7 +3,7 @@ import type { ComponentChildren, JSX } from 'preact';
 import { useState } from 'preact/hooks';
 import type { Place } from '../frame/place.js';
 import { useAction } from '../parts/action.js';
-import { Fault } from '../parts/fault.js';
+import { ErrorMessage } from '../parts/error-message.js';
 import { useKeys } from '../parts/keys.js';
 import { collect } from './collect.js';
 import { openWithdrawals, type Filters, type Order } from './order.js';
@@ -41,16 +41,16 @@ const withdrawnRow = ({ id }: Order): ParcelRow => ({
 /** What can be done with the selected orders. */
 export function BulkBar({ orders, filters, place, mayShip, onClear, children }: Props): JSX.Element {
   const t = useOrdersTexts();
-  const { run, isBusy, fault } = useAction();
+  const { run, isBusy, error } = useAction();
   const [collected, setCollected] = useState<number | null>(null);
-  const [readFault, setReadFault] = useState<Refusal | null>(null);
+  const [readError, setReadError] = useState<Refusal | null>(null);
   const [isShipping, setShipping] = useState(false);
   const [refused, setRefused] = useState<readonly ParcelRow[]>([]);
   const move = async (step: ParcelStep, carrier?: string): Promise<void> => {
-    setReadFault(null);
+    setReadError(null);
     const found = filters ? await collect(filters, setCollected) : ({ ok: true, value: orders } as const);
     setCollected(null);
-    if (!found.ok) return setReadFault(found);
+    if (!found.ok) return setReadError(found);
     const staying = found.value.filter((order) => stays(order, step));
     const moving = found.value.filter((order) => !stays(order, step));
     const parcels = moving.map(({ id }) => ({ orderId: id, ...(carrier ? { carrier } : {}) }));
@@ -62,7 +62,7 @@ export function BulkBar({ orders, filters, place, mayShip, onClear, children }: 
   };
   const closeResults = (): void => {
     setRefused([]);
-    if (!fault) onClear();
+    if (!error) onClear();
   };
   const print = (): void =>
     filters ? place.go(['slips']) : place.go(['slips'], { ids: orders.map(({ id }) => id).join(',') });
@@ -95,7 +95,7 @@ export function BulkBar({ orders, filters, place, mayShip, onClear, children }: 
         </button>
       </div>
       {collected !== null && <p role="status">{t.collecting(collected)}</p>}
-      <Fault fault={fault ?? readFault} />
+      <ErrorMessage error={error ?? readError} />
       {isShipping && (
         <ShipDialog
           title={filters ? t.shipAll : t.shipTitle(orders.length)}

@@ -3,7 +3,7 @@ import type { JSX } from 'preact';
 import { useEffect, useMemo, useRef, useState } from 'preact/hooks';
 import type { Place } from '../frame/place.js';
 import { useAction } from '../parts/action.js';
-import { Fault } from '../parts/fault.js';
+import { ErrorMessage } from '../parts/error-message.js';
 import { Input } from '../parts/field.js';
 import { ReasonText, uploadWarnings } from '../reasons/reason.js';
 import { Question, rowList } from '../spreadsheet/columns/question.js';
@@ -39,7 +39,7 @@ export function CourierFile({ place }: { place: Place }): JSX.Element {
     if (!sorted || (sorted.untracked.length > 0 && shipsUntracked === undefined)) return null;
     return listTable([...sorted.parcels, ...(shipsUntracked ? sorted.untracked : [])], courierLayout.fields);
   }, [sorted, shipsUntracked]);
-  const { moved, ship, isBusy, fault } = useShipping(table, options);
+  const { moved, ship, isBusy, error } = useShipping(table, options);
   const [voided = [], untracked = []] = [sorted?.voided, sorted?.untracked].map((rows) =>
     rows?.map(({ number }) => number),
   );
@@ -72,7 +72,7 @@ export function CourierFile({ place }: { place: Place }): JSX.Element {
         </ListFile>
         {list.file && <CourierOptions options={options} onChange={(next) => setOptions({ ...options, ...next })} />}
       </div>
-      {table && <Fault fault={fault} />}
+      {table && <ErrorMessage error={error} />}
       {isBusy && <p role="status">{t.reading}</p>}
       {moved && !isBusy && <Outcome moved={moved} onShip={ship} />}
     </>
@@ -81,7 +81,7 @@ export function CourierFile({ place }: { place: Place }): JSX.Element {
 
 /** Previews the table after each change. Only a preview of the present table and options is shown, so only that can be shipped. */
 function useShipping(table: ListTable | null, options: Options) {
-  const { run, isBusy, fault } = useAction();
+  const { run, isBusy, error } = useAction();
   const [moved, setMoved] = useState<(Outcomes & { table: ListTable; options: Options }) | null>(null);
   const requests = useRef(0);
   const send = async (isPreview: boolean): Promise<void> => {
@@ -102,7 +102,7 @@ function useShipping(table: ListTable | null, options: Options) {
   };
   useEffect(() => void send(true), [table, options]);
   const isPresent = moved?.table === table && moved?.options === options;
-  return { moved: isPresent ? moved : null, ship: () => void send(false), isBusy, fault };
+  return { moved: isPresent ? moved : null, ship: () => void send(false), isBusy, error };
 }
 
 function CourierOptions({

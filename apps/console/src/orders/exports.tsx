@@ -7,7 +7,7 @@ import type { Place } from '../frame/place.js';
 import { useAction } from '../parts/action.js';
 import { usePages } from '../parts/answer.js';
 import { Empty } from '../parts/empty.js';
-import { Fault } from '../parts/fault.js';
+import { ErrorMessage } from '../parts/error-message.js';
 import { More } from '../parts/more.js';
 import { Time } from '../parts/values.js';
 import { useExportTexts } from './export.texts.js';
@@ -23,10 +23,10 @@ const filtersOf = ({ filters: { waiting, ...filters } }: Export) =>
 /** Files with orders: starts one with the present filters, shows how far each is, and downloads it. */
 export function Exports({ place }: { place: Place }): JSX.Element {
   const t = useExportTexts();
-  const { run, isBusy, fault } = useAction();
+  const { run, isBusy, error } = useAction();
   const [isMoving, setMoving] = useState(true);
   const everyMs = isMoving ? 1_500 : 20_000;
-  const { items, more, fault: readFault, reload } = usePages('listOrderExports', { limit: 20 }, { everyMs });
+  const { items, more, error: readError, reload } = usePages('listOrderExports', { limit: 20 }, { everyMs });
   const isWaiting = items?.some(({ state }) => state === 'WAITING') ?? true;
   if (isWaiting !== isMoving) setMoving(isWaiting);
   const filters = filtersIn(place.query);
@@ -58,8 +58,8 @@ export function Exports({ place }: { place: Place }): JSX.Element {
         </div>
         <small>{t.hint}</small>
       </div>
-      <Fault fault={fault} />
-      <Fault fault={readFault} onRetry={reload} />
+      <ErrorMessage error={error} />
+      <ErrorMessage error={readError} onRetry={reload} />
       {items?.length === 0 && <Empty>{t.none}</Empty>}
       <ul class="exports">
         {items?.map((one) => (
@@ -78,12 +78,12 @@ export function Exports({ place }: { place: Place }): JSX.Element {
 
 function ExportCard({ file, about, onSince }: { file: Export; about: string; onSince: () => void }): JSX.Element {
   const t = useExportTexts();
-  const [fault, setFault] = useState<Refusal | null>(null);
+  const [error, setError] = useState<Refusal | null>(null);
   const [isLoading, setLoading] = useState(false);
   const { id, format, state, orders, ordersExpected, since, createdAt, problem } = file;
   const download = async (): Promise<void> => {
     setLoading(true);
-    setFault(await save(id, `orders-${createdAt.slice(0, 16).replace(':', '')}.${format}`));
+    setError(await save(id, `orders-${createdAt.slice(0, 16).replace(':', '')}.${format}`));
     setLoading(false);
   };
   const isWaiting = state === 'WAITING';
@@ -109,7 +109,7 @@ function ExportCard({ file, about, onSince }: { file: Export; about: string; onS
         <progress max={Math.max(ordersExpected, 1)} value={orders} aria-label={t.progress(orders, ordersExpected)} />
       )}
       {problem && <p class="fault">{problem}</p>}
-      <Fault fault={fault} />
+      <ErrorMessage error={error} />
     </li>
   );
 }

@@ -6,7 +6,7 @@ import type { Me } from '../frame/page.js';
 import type { Place } from '../frame/place.js';
 import { useAnswer, usePages } from '../parts/answer.js';
 import { Empty } from '../parts/empty.js';
-import { Fault } from '../parts/fault.js';
+import { ErrorMessage } from '../parts/error-message.js';
 import { List, type Column } from '../parts/list.js';
 import { More } from '../parts/more.js';
 import { SavedFilters } from '../parts/saved-filters.js';
@@ -31,7 +31,7 @@ export function OrderList({ me, place }: { me: Me; place: Place }): JSX.Element 
   const filters = filtersIn(place.query);
   const query = { ...filters, limit: rowsMax };
   const of = JSON.stringify(filters);
-  const { items, more, fault, isLoading, reload } = usePages('listSoldOrders', query, { everyMs: 30_000 });
+  const { items, more, error, isLoading, reload } = usePages('listSoldOrders', query, { everyMs: 30_000 });
   const [chosen, setChosen] = useState<{ of: string; ids: ReadonlySet<string> }>({ of, ids: new Set() });
   const [isAll, setAll] = useState(false);
   const columns = useColumns();
@@ -72,7 +72,7 @@ export function OrderList({ me, place }: { me: Me; place: Place }): JSX.Element 
           {isFull && <Matching filters={filters} isAll={isAll} onAll={() => setAll(true)} />}
         </BulkBar>
       )}
-      <Fault fault={fault} onRetry={reload} />
+      <ErrorMessage error={error} onRetry={reload} />
 
       {items === null && isLoading && <p role="status">{t.loading}</p>}
 

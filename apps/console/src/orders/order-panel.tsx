@@ -9,7 +9,7 @@ import { OrderMails } from '../mails/mail-list.js';
 import { useAction } from '../parts/action.js';
 import { useAnswer } from '../parts/answer.js';
 import { Confirm } from '../parts/confirm.js';
-import { Fault } from '../parts/fault.js';
+import { ErrorMessage } from '../parts/error-message.js';
 import { useKeys } from '../parts/keys.js';
 import { copy } from '../parts/toast.js';
 import { Amount, Time, useLanguage } from '../parts/values.js';
@@ -41,7 +41,7 @@ const everyMs = 10_000;
 /** One order, beside the list. */
 export function OrderPanel({ id, me, place }: Props): JSX.Element {
   const t = useOrdersTexts();
-  const { value: order, fault, reload } = useAnswer('getStaffOrder', { path: { id } }, { everyMs });
+  const { value: order, error, reload } = useAnswer('getStaffOrder', { path: { id } }, { everyMs });
   const close = (): void => {
     place.go([]);
     // The keys of the list continue at the row of this order.
@@ -57,7 +57,7 @@ export function OrderPanel({ id, me, place }: Props): JSX.Element {
           <span aria-hidden="true">×</span>
         </a>
       </div>
-      <Fault fault={fault} onRetry={reload} />
+      <ErrorMessage error={error} onRetry={reload} />
       {order?.handedOverAt && (
         <p class="notice handed-over" role="status">
           {t.handedOver} <Time iso={order.handedOverAt} withSeconds />
@@ -73,7 +73,7 @@ export function OrderPanel({ id, me, place }: Props): JSX.Element {
 
 function Actions({ order, me, place }: { order: Order; me: Me; place: Place }): JSX.Element {
   const t = useOrdersTexts();
-  const { run, isBusy, fault } = useAction();
+  const { run, isBusy, error } = useAction();
   const [open, setOpen] = useState<'ship' | 'parcel' | 'refund' | 'address' | null>(null);
   const [refused, setRefused] = useState<readonly ParcelRow[]>([]);
   const standing = standingOf(order);
@@ -119,7 +119,7 @@ function Actions({ order, me, place }: { order: Order; me: Me; place: Place }): 
         {toPack(order).length > 0 && <button onClick={print}>{t.print}</button>}
         <button onClick={() => copy(location.href, t.copied)}>{t.copyLink}</button>
       </div>
-      <Fault fault={fault} />
+      <ErrorMessage error={error} />
       {(open === 'ship' || open === 'parcel') && (
         <ShipDialog
           title={open === 'ship' ? t.shipTitle(1) : t.anotherParcel}

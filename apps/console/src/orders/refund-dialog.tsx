@@ -23,7 +23,7 @@ const firstChoice: RefundChoice = { share: 'all', amount: '', quantities: {}, wi
 export function RefundDialog({ order, onClose }: { order: Order; onClose: () => void }): JSX.Element {
   const t = useOrdersTexts();
   const language = useLanguage();
-  const { run, isBusy, fault } = useAction();
+  const { run, isBusy, error } = useAction();
   const [choice, setChoice] = useState(firstChoice);
   const [incomplete, setIncomplete] = useState<RefundChoice['share'] | null>(null);
   // Several inputs can change before the next render, so each change starts from the newest choice.
@@ -52,7 +52,7 @@ export function RefundDialog({ order, onClose }: { order: Order; onClose: () => 
         <MoneyQuestion {...props} problem={!plan && incomplete === share ? missing : null} />
         {share === 'all' || share === 'items' ? <UnitsQuestion {...props} /> : <p>{t.partHint}</p>}
         <Input label={t.reason} hint={t.reasonHint} name="reason" required maxLength={500} />
-        <Submit action={action} isDangerous other={[t.close, onClose]} isBusy={isBusy} fault={fault} />
+        <Submit action={action} isDangerous other={[t.close, onClose]} isBusy={isBusy} error={error} />
       </Form>
     </Dialog>
   );
@@ -89,7 +89,7 @@ function MoneyQuestion({ problem, ...props }: ChoiceProps & { problem: string | 
       {choice.share === 'amount' && (
         <Input
           label={`${t.amount} (${left.currency})`}
-          fault={problem}
+          error={problem}
           name="amount"
           inputMode="decimal"
           autocomplete="off"

@@ -4,7 +4,7 @@ import { call } from '../frame/api.js';
 import { useAction } from '../parts/action.js';
 import { useLoaded } from '../parts/answer.js';
 import { Dialog } from '../parts/confirm.js';
-import { Fault } from '../parts/fault.js';
+import { ErrorMessage } from '../parts/error-message.js';
 import { Form, Submit, type Entered } from '../parts/form.js';
 import { say } from '../parts/toast.js';
 import { usePartsTexts } from '../parts/parts.texts.js';
@@ -27,13 +27,13 @@ export function SettleDialog({ order, number, onClose }: Props): JSX.Element {
   const t = useBuyerWithdrawalTexts();
   const { cancel } = usePartsTexts();
   const language = useLanguage();
-  const { run, isBusy, fault } = useAction();
+  const { run, isBusy, error } = useAction();
   const path = { id: order.id };
   const preview = useLoaded(`settlement ${order.id} ${number}`, () =>
     call('settleBuyerWithdrawal', { path, query: { dryRun: true }, body: { number } }),
   );
   // A value from an earlier visit may name another amount.
-  const due = preview.isLoading || preview.fault ? null : preview.value;
+  const due = preview.isLoading || preview.error ? null : preview.value;
   const settle = async (form: Entered): Promise<void> => {
     const units = form.text('writeOff') ? 'missing' : undefined;
     const response = await run('settleBuyerWithdrawal', { path, body: { number, units } });
@@ -44,7 +44,7 @@ export function SettleDialog({ order, number, onClose }: Props): JSX.Element {
   };
   return (
     <Dialog title={t.settleTitle} onClose={onClose}>
-      <Fault fault={preview.fault} />
+      <ErrorMessage error={preview.error} />
       {preview.isLoading && <p role="status">{t.calculating}</p>}
       {due && (
         <Form class="consequence settlement" onSend={(form) => isBusy || settle(form)}>
@@ -54,7 +54,7 @@ export function SettleDialog({ order, number, onClose }: Props): JSX.Element {
             isDangerous
             other={[cancel, onClose]}
             isBusy={isBusy}
-            fault={fault}
+            error={error}
           />
         </Form>
       )}

@@ -4,7 +4,7 @@ import type { JSX } from 'preact';
 import { useEffect, useRef, useState } from 'preact/hooks';
 import type { PageProps } from '../frame/page.js';
 import { Empty } from '../parts/empty.js';
-import { Fault } from '../parts/fault.js';
+import { ErrorMessage } from '../parts/error-message.js';
 import { useKeys } from '../parts/keys.js';
 import { Time, useLanguage } from '../parts/values.js';
 import { BuyerWithdrawalWarning } from './buyer-withdrawals.js';
@@ -22,7 +22,7 @@ export function Slips({ me, place }: PageProps): JSX.Element {
   const t = useOrdersTexts();
   const [orders, setOrders] = useState<Order[] | null>(null);
   const [senders, setSenders] = useState<Senders>(new Map());
-  const [fault, setFault] = useState<Refusal | null>(null);
+  const [error, setError] = useState<Refusal | null>(null);
   const [count, setCount] = useState(0);
   const [leftOut, setLeftOut] = useState(0);
   const { slips: withdrawn } = useBuyerWithdrawalTexts();
@@ -30,13 +30,13 @@ export function Slips({ me, place }: PageProps): JSX.Element {
   const button = useRef<HTMLButtonElement>(null);
   const wanted = JSON.stringify([place.query['ids'], filtersIn(place.query)]);
   const load = async (): Promise<void> => {
-    setFault(null);
+    setError(null);
     const ids = place.query['ids']?.split(',');
     const found = await (ids ? ordersOf(ids) : collect(filtersIn(place.query), setCount, slipsMax));
-    if (!found.ok) return setFault(found);
+    if (!found.ok) return setError(found);
     const withGoods = found.value.filter((order) => toPack(order).length > 0);
     const shops = await sendersOf(withGoods, me);
-    if (!shops.ok) return setFault(shops);
+    if (!shops.ok) return setError(shops);
     setSenders(shops.value);
     setOrders(withGoods);
     setLeftOut(found.value.length - withGoods.length);
@@ -58,8 +58,8 @@ export function Slips({ me, place }: PageProps): JSX.Element {
           {t.back}
         </a>
       </div>
-      <Fault fault={fault} onRetry={() => void load()} />
-      {orders === null && !fault && <p role="status">{t.collecting(count)}</p>}
+      <ErrorMessage error={error} onRetry={() => void load()} />
+      {orders === null && !error && <p role="status">{t.collecting(count)}</p>}
       {leftOut > 0 && <p class="notice no-print">{t.noSlips(leftOut)}</p>}
       {marked > 0 && <p class="notice no-print">{withdrawn(marked)}</p>}
       {orders?.some(({ sale }) => !senders.get(sale.merchantId)?.address) && (

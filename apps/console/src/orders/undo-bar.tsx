@@ -2,7 +2,7 @@ import { timeText, useLanguage } from '../parts/values.js';
 import type { JSX } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
 import { useAction } from '../parts/action.js';
-import { Fault } from '../parts/fault.js';
+import { ErrorMessage } from '../parts/error-message.js';
 import { say } from '../parts/toast.js';
 import { useShared } from '../parts/shared.js';
 import { useOrdersTexts } from './orders.texts.js';
@@ -14,7 +14,7 @@ export function UndoBar(): JSX.Element | null {
   const t = useOrdersTexts();
   const language = useLanguage();
   const done = useShared(lastDone);
-  const { run, isBusy, fault } = useAction();
+  const { run, isBusy, error } = useAction();
   const [refused, setRefused] = useState<readonly ParcelRow[]>([]);
   useEffect(() => {
     if (!done) return;
@@ -43,7 +43,7 @@ export function UndoBar(): JSX.Element | null {
           </button>
         </div>
       )}
-      <Fault fault={fault} />
+      <ErrorMessage error={error} />
       {refused.length > 0 && <Results rows={refused} onClose={() => setRefused([])} />}
     </>
   );

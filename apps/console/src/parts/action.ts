@@ -13,19 +13,19 @@ export interface Action {
   run: <N extends OperationName>(name: N, input: Input<N>) => Promise<Result<Output<N>>>;
   isBusy: boolean;
   /** Why the last request failed. `<Fault>` has the texts. */
-  fault: Refusal | null;
-  /** Removes the fault, for example when somebody changes the form. */
+  error: Refusal | null;
+  /** Removes the error, for example when somebody changes the form. */
   forget: () => void;
 }
 
 export function useAction(): Action {
   const [isBusy, setBusy] = useState(false);
-  const [fault, setFault] = useState<Refusal | null>(null);
+  const [error, setError] = useState<Refusal | null>(null);
   /** The idempotency key of a request whose outcome is unknown. The same request again gets the same key, so it happens only once. */
   const open = useRef<{ request: string; key: string } | null>(null);
   const run = useCallback(async <N extends OperationName>(name: N, input: Input<N>) => {
     setBusy(true);
-    setFault(null);
+    setError(null);
     const request = JSON.stringify([name, input], (_, value: unknown) => (value instanceof Blob ? value.size : value));
     const key = open.current?.request === request ? open.current.key : newKey();
     open.current = { request, key };
@@ -35,12 +35,12 @@ export function useAction(): Action {
     const isDecided = answer.ok || (answer.status >= 400 && answer.status < 500);
     if (isDecided) open.current = null;
     setBusy(false);
-    setFault(answer.ok ? null : answer);
+    setError(answer.ok ? null : answer);
     // After a conflict, the page must show what has changed.
     if (answer.ok || answer.status === 409) actionsDone.value++;
     return answer;
   }, []);
-  return { run, isBusy, fault, forget: useCallback(() => setFault(null), []) };
+  return { run, isBusy, error, forget: useCallback(() => setError(null), []) };
 }
 
 const newKey = (): string =>

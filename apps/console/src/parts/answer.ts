@@ -8,7 +8,7 @@ import { Shared } from './shared.js';
 export interface Answer<T> {
   /** The newest value. It stays while a newer one loads, and if that fails. */
   value: T | null;
-  fault: Refusal | null;
+  error: Refusal | null;
   isLoading: boolean;
   reload: () => void;
 }
@@ -54,7 +54,7 @@ export function useLoaded<T>(
   read: (signal: AbortSignal) => Promise<Result<T>>,
   { everyMs = 0 }: LoadOptions = {},
 ): Answer<T> {
-  const [state, setState] = useState<State<T>>({ key: null, value: null, fault: null, isLoading: false });
+  const [state, setState] = useState<State<T>>({ key: null, value: null, error: null, isLoading: false });
   const [turn, setTurn] = useState(0);
   const reload = useCallback(() => setTurn((last) => last + 1), []);
   useEffect(() => actionsDone.subscribe(reload), [reload]);
@@ -70,7 +70,7 @@ export function useLoaded<T>(
       setState((last) => ({
         key,
         value: answer.ok ? answer.value : last.key === key ? last.value : ((known.get(key) as T) ?? null),
-        fault: answer.ok ? null : answer,
+        error: answer.ok ? null : answer,
         isLoading: false,
       }));
       const mayRecover = !answer.ok && (answer.status === 0 || answer.status >= 500);
@@ -87,7 +87,7 @@ export function useLoaded<T>(
   const isSimilar = withoutQuery(state.key) === withoutQuery(key);
   return {
     value: key === null ? null : isSame ? state.value : ((known.get(key) as T) ?? (isSimilar ? state.value : null)),
-    fault: isSame ? state.fault : null,
+    error: isSame ? state.error : null,
     isLoading: key !== null && (state.isLoading || !isSame),
     reload,
   };
@@ -115,16 +115,16 @@ export interface Pages<T> extends Omit<Answer<Page<T>>, 'value'> {
 /** Loads a list of the API page by page. */
 export function usePages<N extends ListName>(name: N, query: QueryOf<N>, options?: LoadOptions): Pages<RowOf<N>>;
 export function usePages(name: ListName, query: object, options?: LoadOptions): Pages<unknown> {
-  const { value: first, fault, ...answer } = useAnswer(name, { query }, options);
+  const { value: first, error, ...answer } = useAnswer(name, { query }, options);
   const [rest, setRest] = useState<Page<unknown> & { after: unknown }>({ items: [], nextCursor: null, after: null });
-  const [moreFault, setMoreFault] = useState<Refusal | null>(null);
+  const [moreError, setMoreError] = useState<Refusal | null>(null);
   const newest = useRef(first);
   newest.current = first;
   const isCurrent = rest.after !== null && rest.after === first;
   const cursor = isCurrent ? rest.nextCursor : (first?.nextCursor ?? null);
   const more = async (): Promise<void> => {
     const next = await call(name, { query: { ...query, cursor: cursor ?? '' } });
-    setMoreFault(next.ok ? null : next);
+    setMoreError(next.ok ? null : next);
     if (!next.ok || newest.current !== first) return;
     setRest({
       items: [...(isCurrent ? rest.items : []), ...next.value.items],
@@ -134,7 +134,7 @@ export function usePages(name: ListName, query: object, options?: LoadOptions): 
   };
   return {
     ...answer,
-    fault: fault ?? moreFault,
+    error: error ?? moreError,
     items: first && [...first.items, ...(isCurrent ? rest.items : [])],
     more: cursor === null ? null : () => void more(),
   };

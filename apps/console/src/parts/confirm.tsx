@@ -57,18 +57,18 @@ export function Confirm({ title, action, isDangerous, isPrimary, ...dialog }: Co
   const { run } = useAction();
   const [isOpen, setOpen] = useState(false);
   const [isBusy, setBusy] = useState(false);
-  const [fault, setFault] = useState<Refusal | null>(null);
+  const [error, setError] = useState<Refusal | null>(null);
   const style = isDangerous ? 'danger' : isPrimary ? 'primary' : '';
   const close = (): void => {
     setOpen(false);
-    setFault(null);
+    setError(null);
   };
   const confirm = async (): Promise<void> => {
     if (isBusy) return;
     setBusy(true);
     const result = await dialog.onConfirm(run);
     setBusy(false);
-    if (!result.ok) return setFault(result);
+    if (!result.ok) return setError(result);
     if (dialog.done) say(dialog.done);
     close();
   };
@@ -80,7 +80,7 @@ export function Confirm({ title, action, isDangerous, isPrimary, ...dialog }: Co
       {isOpen && (
         <Dialog title={title} onClose={close}>
           <div class="consequence">{dialog.children}</div>
-          <Submit {...{ action, isDangerous, isBusy, fault }} other={[t.cancel, close]} onClick={confirm} />
+          <Submit {...{ action, isDangerous, isBusy, error }} other={[t.cancel, close]} onClick={confirm} />
         </Dialog>
       )}
     </>

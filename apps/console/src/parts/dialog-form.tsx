@@ -11,26 +11,26 @@ interface Props {
   action: string;
   isBusy: boolean;
   /** A refusal that belongs to no field. */
-  fault: Refusal | null;
+  error: Refusal | null;
   /** It is not called while a request is under way. */
   onSend: (form: Entered) => unknown;
   onClose: () => void;
   children: ComponentChildren;
 }
 
-/** A form in a dialog. The page checks the fields, because the browser would explain faults in its own language. */
-export function DialogForm({ title, action, isBusy, fault, onSend, onClose, children }: Props): JSX.Element {
+/** A form in a dialog. The page checks the fields, because the browser would explain errors in its own language. */
+export function DialogForm({ title, action, isBusy, error, onSend, onClose, children }: Props): JSX.Element {
   const { cancel } = usePartsTexts();
   return (
     <Dialog {...{ title, onClose }}>
       <Form class="dialog-form" noValidate onSend={(form) => isBusy || onSend(form)}>
         {children}
-        <Submit other={[cancel, onClose]} {...{ action, isBusy, fault }} />
+        <Submit other={[cancel, onClose]} {...{ action, isBusy, error }} />
       </Form>
     </Dialog>
   );
 }
 
 /** Whether the gateway has refused the value of this field. @param name the last part of its path */
-export const isRefused = (fault: Refusal | null, name: string): boolean =>
-  fault !== null && 'errors' in fault && fault.errors.some(({ path }) => path.endsWith(`/${name}`));
+export const isRefused = (error: Refusal | null, name: string): boolean =>
+  error !== null && 'errors' in error && error.errors.some(({ path }) => path.endsWith(`/${name}`));

@@ -12,27 +12,27 @@ interface Props {
   label: ComponentChildren;
   hint?: ComponentChildren;
   /** What is wrong with the value. */
-  fault?: string | null | undefined;
+  error?: string | null | undefined;
   /** One native field: `input`, `select` or `textarea`. */
   children: VNode<HTMLAttributes>;
 }
 
 /** A field with its label. Screen readers read hint and fault with it. */
-export function Field({ label, hint, fault, children }: Props): JSX.Element {
+export function Field({ label, hint, error, children }: Props): JSX.Element {
   const id = useId();
-  const described = [hint && `${id}-hint`, fault && `${id}-fault`].filter(Boolean).join(' ');
+  const described = [hint && `${id}-hint`, error && `${id}-fault`].filter(Boolean).join(' ');
   return (
     <div class="field">
       <label for={id}>{label}</label>
       {cloneElement(children, {
         id,
         'aria-describedby': described || undefined,
-        'aria-invalid': fault ? true : undefined,
+        'aria-invalid': error ? true : undefined,
       })}
       {hint && <small id={`${id}-hint`}>{hint}</small>}
-      {fault && (
+      {error && (
         <small id={`${id}-fault`} class="fault" role="alert">
-          {fault}
+          {error}
         </small>
       )}
     </div>
@@ -44,9 +44,9 @@ type Labels = Omit<Props, 'children'>;
 type InputProps = Labels & InputHTMLAttributes & { onText?: (text: string) => void; onInput?: never };
 
 /** An `input` with its label. */
-export function Input({ label, hint, fault, onText, ...attributes }: InputProps): JSX.Element {
+export function Input({ label, hint, error, onText, ...attributes }: InputProps): JSX.Element {
   return (
-    <Field {...{ label, hint, fault }}>
+    <Field {...{ label, hint, error }}>
       <input {...attributes} onInput={({ currentTarget }) => onText?.(currentTarget.value)} />
     </Field>
   );

@@ -1,6 +1,6 @@
 import type { Refusal } from '@floodgate/client';
 import type { FormHTMLAttributes, JSX } from 'preact';
-import { Fault } from './fault.js';
+import { ErrorMessage } from './error-message.js';
 
 /** What somebody has entered in a form, by the names of its fields. */
 export interface Entered {
@@ -39,16 +39,16 @@ interface SubmitProps {
   onClick?: () => unknown;
   isDangerous?: boolean | undefined;
   isBusy?: boolean;
-  fault?: Refusal | null;
+  error?: Refusal | null;
   /** A second button, such as "Cancel". */
   other?: readonly [text: string, onClick: () => void];
 }
 
 /** The end of a form or a dialog: why the last attempt failed, and the buttons. */
-export function Submit({ action, onClick, isDangerous, isBusy, fault = null, other }: SubmitProps): JSX.Element {
+export function Submit({ action, onClick, isDangerous, isBusy, error = null, other }: SubmitProps): JSX.Element {
   return (
     <>
-      <Fault fault={fault} />
+      <ErrorMessage error={error} />
       <div class="row end">
         {other && (
           <button type="button" onClick={other[1]}>

@@ -52,7 +52,7 @@ export const usePartsTexts = textsOf({
 });
 
 /** Refusals in general words, for reasons without a text of their own. What the gateway says stands behind "Details". */
-export const faultTexts: Record<Language, Partial<Record<RefusalCode, string>>> = {
+export const errorTexts: Record<Language, Partial<Record<RefusalCode, string>>> = {
   en: {
     NO_ANSWER: 'We could not confirm that this worked. It is safe to try again.',
     UNEXPECTED_ANSWER: 'We cannot reach the platform. Try again in a moment.',

@@ -1,22 +1,22 @@
 import './pictures.css';
 import type { JSX } from 'preact';
 import { useRef, useState } from 'preact/hooks';
-import { Fault } from '../parts/fault.js';
+import { ErrorMessage } from '../parts/error-message.js';
 import { Field } from '../parts/field.js';
 import { usePictureTexts } from './pictures.texts.js';
 import { Thumbnail } from './thumbnail.js';
-import { useUpload, type PictureList, type UploadFault } from './use-upload.js';
+import { useUpload, type PictureList, type UploadError } from './use-upload.js';
 
 interface Props extends PictureList {
   label: string;
   hint?: string | undefined;
-  fault?: string | null | undefined;
+  error?: string | null | undefined;
 }
 
 /** Pictures that are dropped, chosen from the disk, or named by their address. */
-export function PictureField({ label, hint, fault, ...list }: Props): JSX.Element {
+export function PictureField({ label, hint, error, ...list }: Props): JSX.Element {
   const t = usePictureTexts();
-  const { addFiles, addUrl, waiting, faults } = useUpload(list);
+  const { addFiles, addUrl, waiting, errors } = useUpload(list);
   const [isOver, setOver] = useState(false);
   const input = useRef<HTMLInputElement>(null);
   const isSingle = list.countMax === 1;
@@ -57,8 +57,8 @@ export function PictureField({ label, hint, fault, ...list }: Props): JSX.Elemen
         }}
       />
       {hint && <small>{hint}</small>}
-      {fault && <small class="fault">{fault}</small>}
-      {faults.map((one, at) => (
+      {error && <small class="fault">{error}</small>}
+      {errors.map((one, at) => (
         <NotAdded key={at} {...one} countMax={list.countMax} />
       ))}
       {hasRoom && <ByAddress onAdd={addUrl} />}
@@ -92,7 +92,7 @@ function Tiles({ urls, onChange }: PictureList): JSX.Element[] {
   });
 }
 
-function NotAdded({ fileName, reason, countMax }: UploadFault & { countMax: number }): JSX.Element {
+function NotAdded({ fileName, reason, countMax }: UploadError & { countMax: number }): JSX.Element {
   const t = usePictureTexts();
   const words: Record<string, string> = {
     unreadable: t.unreadable,
@@ -107,7 +107,7 @@ function NotAdded({ fileName, reason, countMax }: UploadFault & { countMax: numb
       <small class="fault" role="alert">
         {t.notAdded(fileName)} {text}
       </small>
-      {text === null && typeof reason !== 'string' && <Fault fault={reason} />}
+      {text === null && typeof reason !== 'string' && <ErrorMessage error={reason} />}
     </>
   );
 }
@@ -126,7 +126,7 @@ function ByAddress({ onAdd }: { onAdd: (url: string) => void }): JSX.Element {
   return (
     <details>
       <summary>{t.byAddress}</summary>
-      <Field label={t.address} fault={isWrong ? t.noAddress : null}>
+      <Field label={t.address} error={isWrong ? t.noAddress : null}>
         <input
           inputMode="url"
           placeholder="https://"

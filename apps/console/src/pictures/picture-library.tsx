@@ -5,7 +5,7 @@ import type { JSX } from 'preact';
 import type { PageProps } from '../frame/page.js';
 import { useAnswer, usePages } from '../parts/answer.js';
 import { Empty } from '../parts/empty.js';
-import { Fault } from '../parts/fault.js';
+import { ErrorMessage } from '../parts/error-message.js';
 import { More } from '../parts/more.js';
 import { Time } from '../parts/values.js';
 import { usePictureTexts } from './pictures.texts.js';
@@ -15,7 +15,7 @@ import { Thumbnail } from './thumbnail.js';
 /** The pictures that a merchant has uploaded, newest first. */
 export function PictureLibrary({ place }: Pick<PageProps, 'place'>): JSX.Element {
   const t = usePictureTexts();
-  const { items, fault, more, reload } = usePages('listPictures', {});
+  const { items, error, more, reload } = usePages('listPictures', {});
   const { value: total } = useAnswer('listPictures', { query: { limit: 1 } });
   return (
     <>
@@ -27,7 +27,7 @@ export function PictureLibrary({ place }: Pick<PageProps, 'place'>): JSX.Element
         {total && t.used(total.count, total.countMax, megabytesText(total.usedBytes), megabytesText(total.bytesMax))}{' '}
         {t.unused(unusedPictureDays)}
       </p>
-      <Fault fault={fault} onRetry={reload} />
+      <ErrorMessage error={error} onRetry={reload} />
       {items?.length === 0 && <Empty next={t.noneNext}>{t.none}</Empty>}
       <ul class="picture-library">
         {items?.map(({ url, uploadedAt }, at) => (

@@ -29,10 +29,10 @@ export function RemovePictureByLink(): JSX.Element {
   const t = usePictureTexts();
   const [link, setLink] = useState('');
   const name = pictureNameIn(link);
-  const fault = name === null && link.trim() !== '' ? t.notUploaded : null;
+  const error = name === null && link.trim() !== '' ? t.notUploaded : null;
   return (
     <div class="picture-removal">
-      <Input label={t.address} fault={fault} inputMode="url" placeholder="https://" value={link} onText={setLink} />
+      <Input label={t.address} error={error} inputMode="url" placeholder="https://" value={link} onText={setLink} />
       {name && <RemovePicture name={name} />}
     </div>
   );

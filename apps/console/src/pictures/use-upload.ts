@@ -12,7 +12,7 @@ const patienceMs = 90_000;
 /** Whether a picture is on its way. A form that is saved now would lack it. */
 export const useIsUploading = (): boolean => useShared(uploads) > 0;
 
-export interface UploadFault {
+export interface UploadError {
   fileName: string;
   reason: 'unreadable' | 'too-many' | Refusal;
 }
@@ -30,7 +30,7 @@ export function useUpload(list: PictureList) {
   newest.current = list;
   useEffect(() => () => void (newest.current = null), []);
   const [waiting, setWaiting] = useState(0);
-  const [faults, setFaults] = useState<UploadFault[]>([]);
+  const [errors, setErrors] = useState<UploadError[]>([]);
   const kept = ({ urls, countMax }: PictureList): readonly string[] => (countMax === 1 ? [] : urls);
   const isFull = (): boolean => newest.current !== null && kept(newest.current).length >= list.countMax;
   const addUrl = (url: string): void => {
@@ -40,7 +40,7 @@ export function useUpload(list: PictureList) {
     newest.current = { ...now, urls };
     now.onChange(urls);
   };
-  const upload = async (file: File): Promise<UploadFault['reason'] | null> => {
+  const upload = async (file: File): Promise<UploadError['reason'] | null> => {
     if (isFull()) return 'too-many';
     const body = await uploadable(file);
     if (!body) return 'unreadable';
@@ -52,15 +52,15 @@ export function useUpload(list: PictureList) {
     return null;
   };
   const addFiles = async (files: readonly File[]): Promise<void> => {
-    setFaults([]);
+    setErrors([]);
     setWaiting((count) => count + files.length);
     uploads.value++;
     for (const file of files) {
       const reason = await upload(file).catch(() => 'unreadable' as const);
-      if (reason) setFaults((known) => [...known, { fileName: file.name, reason }]);
+      if (reason) setErrors((known) => [...known, { fileName: file.name, reason }]);
       setWaiting((count) => count - 1);
     }
     uploads.value--;
   };
-  return { addFiles, addUrl, waiting, faults };
+  return { addFiles, addUrl, waiting, errors };
 }

@@ -4,7 +4,7 @@ import type { PageProps } from '../frame/page.js';
 import { useAction } from '../parts/action.js';
 import { useAnswer } from '../parts/answer.js';
 import { Confirm } from '../parts/confirm.js';
-import { Fault } from '../parts/fault.js';
+import { ErrorMessage } from '../parts/error-message.js';
 import { Time } from '../parts/values.js';
 import { Facts } from '../parts/facts.js';
 import { Discard } from './discard.js';
@@ -14,13 +14,13 @@ import { useQueueTexts } from './queues.texts.js';
 /** One message with its errors and its content. */
 export function DeadLetterPage({ place }: PageProps): JSX.Element {
   const t = useQueueTexts();
-  const { value: letter, fault, reload } = useAnswer('getDeadLetter', { path: { id: place.parts[1] ?? '' } });
+  const { value: letter, error, reload } = useAnswer('getDeadLetter', { path: { id: place.parts[1] ?? '' } });
   return (
     <>
       <a class="back" href={place.link(place.query['error'] ? ['group'] : [])}>
         {place.query['error'] ? t.runGroup : t.back}
       </a>
-      <Fault fault={fault} onRetry={reload} />
+      <ErrorMessage error={error} onRetry={reload} />
       {letter && (
         <>
           <h1>{letter.message}</h1>

@@ -6,7 +6,7 @@ import { useAction } from '../parts/action.js';
 import { useAnswer } from '../parts/answer.js';
 import { Confirm } from '../parts/confirm.js';
 import { Empty } from '../parts/empty.js';
-import { Fault } from '../parts/fault.js';
+import { ErrorMessage } from '../parts/error-message.js';
 import { Select } from '../parts/field.js';
 import { Time } from '../parts/values.js';
 import { Facts } from '../parts/facts.js';
@@ -24,7 +24,11 @@ type Run = Schemas['DeadLetterRun'];
 export function GroupPage({ place }: PageProps): JSX.Element {
   const t = useQueueTexts();
   const { queue = '', error = '' } = place.query;
-  const { value, fault, reload } = useAnswer('listDeadLetterGroups', { query: { limit: 100 } }, { everyMs: 5_000 });
+  const {
+    value,
+    error: problem,
+    reload,
+  } = useAnswer('listDeadLetterGroups', { query: { limit: 100 } }, { everyMs: 5_000 });
   const group = value?.items.find((one) => one.queue === queue && one.error === error);
   const back = place.link([], { queue: null, error: null });
   return (
@@ -33,7 +37,7 @@ export function GroupPage({ place }: PageProps): JSX.Element {
         {t.back}
       </a>
       <h1 class="error">{error}</h1>
-      <Fault fault={fault} onRetry={reload} />
+      <ErrorMessage error={problem} onRetry={reload} />
       {value && !group && <Empty next={<a href={back}>{t.back}</a>}>{t.gone}</Empty>}
       {group && (
         <>

@@ -4,7 +4,7 @@ import type { PageProps } from '../frame/page.js';
 import type { Place } from '../frame/place.js';
 import { useAnswer } from '../parts/answer.js';
 import { Empty } from '../parts/empty.js';
-import { Fault } from '../parts/fault.js';
+import { ErrorMessage } from '../parts/error-message.js';
 import { List, type Column } from '../parts/list.js';
 import { Time, useLanguage } from '../parts/values.js';
 import { useSectionTexts } from '../sections/sections.texts.js';
@@ -24,7 +24,7 @@ export function Overview({ place }: PageProps): JSX.Element {
   return (
     <>
       <h1>{t.title}</h1>
-      <Fault fault={groups.fault} onRetry={groups.reload} />
+      <ErrorMessage error={groups.error} onRetry={groups.reload} />
       {items && <Summary groups={items} />}
       {items && items.length > 0 && (
         <section>
@@ -122,7 +122,7 @@ export function QueueName({ name }: { name: string }): JSX.Element {
 function Queues({ place }: { place: Place }): JSX.Element {
   const t = useQueueTexts();
   const { duration } = useSectionTexts();
-  const { value, fault, reload } = useAnswer('listQueues', {}, { everyMs });
+  const { value, error, reload } = useAnswer('listQueues', {}, { everyMs });
   // Queues in which something waits come first.
   const rows = value?.items.toSorted((a, b) => Number(isBusy(b)) - Number(isBusy(a)));
   const columns: Column<Schemas['Queue']>[] = [
@@ -148,7 +148,7 @@ function Queues({ place }: { place: Place }): JSX.Element {
   ];
   return (
     <>
-      <Fault fault={fault} onRetry={reload} />
+      <ErrorMessage error={error} onRetry={reload} />
       {rows?.length === 0 && <Empty>{t.all}</Empty>}
       <List title={t.all} columns={columns} rows={rows} idOf={({ name }) => name} />
     </>

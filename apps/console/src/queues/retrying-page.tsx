@@ -1,7 +1,7 @@
 import type { JSX } from 'preact';
 import type { PageProps } from '../frame/page.js';
 import { useAction } from '../parts/action.js';
-import { Fault } from '../parts/fault.js';
+import { ErrorMessage } from '../parts/error-message.js';
 import { say } from '../parts/toast.js';
 import { Time } from '../parts/values.js';
 import { ListSection } from '../sections/list-section.js';
@@ -11,7 +11,7 @@ import { useQueueTexts } from './queues.texts.js';
 /** Messages that have failed and wait for their next attempt. */
 export function RetryingPage({ place }: PageProps): JSX.Element {
   const t = useQueueTexts();
-  const { run, isBusy, fault } = useAction();
+  const { run, isBusy, error } = useAction();
   const tryAll = async (): Promise<void> => {
     const answer = await run('replayDeadLetter', { path: { id: 'retrying' } });
     if (answer.ok) say(t.sentAgain);
@@ -28,7 +28,7 @@ export function RetryingPage({ place }: PageProps): JSX.Element {
         </button>
       </div>
       <p class="about">{t.retryingAbout}</p>
-      <Fault fault={fault} />
+      <ErrorMessage error={error} />
       <ListSection
         title={t.retrying}
         operation="listDeadLetters"

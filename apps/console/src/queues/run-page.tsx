@@ -1,7 +1,7 @@
 import type { Schemas } from '@floodgate/client';
 import type { JSX } from 'preact';
 import type { PageProps } from '../frame/page.js';
-import { Fault } from '../parts/fault.js';
+import { ErrorMessage } from '../parts/error-message.js';
 import { useProgress } from '../sections/progress.js';
 import { useQueueTexts } from './queues.texts.js';
 
@@ -11,14 +11,14 @@ type Run = Schemas['DeadLetterRun'];
 export function RunPage({ place }: PageProps): JSX.Element {
   const t = useQueueTexts();
   const id = place.parts[1] ?? '';
-  const { value: run, fault, reload } = useProgress('getDeadLetterRun', { path: { id } }, 1_000);
+  const { value: run, error, reload } = useProgress('getDeadLetterRun', { path: { id } }, 1_000);
   const state = run && stateOf(run);
   return (
     <>
       <a class="back" href={place.link([], { queue: null, error: null })}>
         {t.back}
       </a>
-      <Fault fault={fault} onRetry={reload} />
+      <ErrorMessage error={error} onRetry={reload} />
       {run && state && (
         <>
           <h1>{t.runTitle[run.action]}</h1>

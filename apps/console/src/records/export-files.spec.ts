@@ -37,13 +37,13 @@ describe('an export in the browser', () => {
   });
 
   it('ends with a refusal, or if it is too large', async () => {
-    const fault = { ok: false as const, code: 'UNAVAILABLE' };
+    const error = { ok: false as const, code: 'UNAVAILABLE' };
     expect(
       await readExport(
-        () => Promise.resolve(fault),
+        () => Promise.resolve(error),
         () => undefined,
       ),
-    ).toEqual({ fault });
+    ).toEqual({ error });
     const large = { ...pages[0]!, text: { length: exportBytesMax + 1 } as string };
     expect(await readExport(asked([large]), () => undefined)).toEqual({ isTooLarge: true });
   });

@@ -11,26 +11,26 @@ interface ExportFile {
   content: Blob;
 }
 
-export type ExportResult<Fault> =
+export type ExportResult<ErrorMessage> =
   | { files: ExportFile[] }
   /** The gateway refused a page. */
-  | { fault: Fault }
+  | { error: ErrorMessage }
   /** A file that is not as the certificate says. */
   | { damaged: string }
   | { isTooLarge: true };
 
-type Ask<Fault> = (cursor: string | null) => Promise<{ ok: true; value: ExportPage } | Fault>;
+type Ask<ErrorMessage> = (cursor: string | null) => Promise<{ ok: true; value: ExportPage } | ErrorMessage>;
 
 /** Reads all files of an export, compares them with the certificate, and adds the certificate. */
-export async function readExport<Fault extends { ok: false }>(
-  ask: Ask<Fault>,
+export async function readExport<ErrorMessage extends { ok: false }>(
+  ask: Ask<ErrorMessage>,
   progress: (bytes: number) => void,
-): Promise<ExportResult<Fault>> {
+): Promise<ExportResult<ErrorMessage>> {
   const parts = new Map<string, string[]>();
   let bytes = 0;
   for (let cursor: string | null = null; ;) {
     const answer = await ask(cursor);
-    if (!answer.ok) return { fault: answer };
+    if (!answer.ok) return { error: answer };
     const { certificate, file, text, nextCursor } = answer.value;
     parts.set(file, [...(parts.get(file) ?? []), text]);
     progress((bytes += text.length));

@@ -4,7 +4,7 @@ import { useEffect, useState } from 'preact/hooks';
 import { call } from '../frame/api.js';
 import type { PageProps } from '../frame/page.js';
 import { useAnswer } from '../parts/answer.js';
-import { Fault } from '../parts/fault.js';
+import { ErrorMessage } from '../parts/error-message.js';
 import { List } from '../parts/list.js';
 import { Time } from '../parts/values.js';
 import { Facts } from '../parts/facts.js';
@@ -19,7 +19,7 @@ export function SaleVerdict({ place }: PageProps): JSX.Element {
   const t = useRecordsTexts();
   const id = place.parts[1] ?? '';
   const { value: sale } = useAnswer('getAdminSale', { path: { id } });
-  const { value: audit, fault, isLoading, reload } = useAnswer('auditSale', { path: { id } });
+  const { value: audit, error, isLoading, reload } = useAnswer('auditSale', { path: { id } });
   const count = (value: number): string => value.toLocaleString();
   return (
     <>
@@ -27,7 +27,7 @@ export function SaleVerdict({ place }: PageProps): JSX.Element {
         {t.allSales}
       </a>
       <h2>{sale?.title ?? place.parts[1]}</h2>
-      <Fault fault={fault} onRetry={reload} />
+      <ErrorMessage error={error} onRetry={reload} />
       {!audit && isLoading && <p class="about">{t.loading}</p>}
       {audit && (
         <>
@@ -92,7 +92,7 @@ function Export({ id }: { id: string }): JSX.Element {
     <section class="card">
       <h2>{t.export}</h2>
       <p class="about">{t.exportAbout}</p>
-      {made && 'fault' in made && <Fault fault={made.fault} />}
+      {made && 'error' in made && <ErrorMessage error={made.error} />}
       {made && 'damaged' in made && <p role="alert">{t.damaged(made.damaged)}</p>}
       {made && 'isTooLarge' in made && <p role="alert">{t.tooLarge}</p>}
       {made && 'files' in made ? (

@@ -1,7 +1,7 @@
 import type { JSX } from 'preact';
 import type { PageProps } from '../frame/page.js';
 import { useAnswer } from '../parts/answer.js';
-import { Fault } from '../parts/fault.js';
+import { ErrorMessage } from '../parts/error-message.js';
 import { List } from '../parts/list.js';
 import { Facts } from '../parts/facts.js';
 import { useProgress } from '../sections/progress.js';
@@ -19,7 +19,7 @@ export function Settlements({ place }: PageProps): JSX.Element {
   const running = begun.value?.state === 'running' && { path: { provider, id: begun.value.id }, query: { limit: 100 } };
   const later = useProgress('getSettlement', running, 2_000);
   const found = later.value ?? begun.value;
-  const fault = begun.fault ?? later.fault;
+  const error = begun.error ?? later.error;
   return (
     <>
       <Filters
@@ -29,8 +29,8 @@ export function Settlements({ place }: PageProps): JSX.Element {
         ]}
         place={place}
       />
-      <Fault fault={fault} onRetry={begun.reload} />
-      {found && !fault && (
+      <ErrorMessage error={error} onRetry={begun.reload} />
+      {found && !error && (
         <>
           <p class={`result ${found.state}`} role="status">
             {t.settlementStates[found.state]} {found.problem}

@@ -5,7 +5,7 @@ import { call } from '../frame/api.js';
 import type { PageProps } from '../frame/page.js';
 import { useAnswer } from '../parts/answer.js';
 import { Empty } from '../parts/empty.js';
-import { Fault } from '../parts/fault.js';
+import { ErrorMessage } from '../parts/error-message.js';
 import { List } from '../parts/list.js';
 import { Time } from '../parts/values.js';
 import { useRecordsTexts } from './records.texts.js';
@@ -25,11 +25,11 @@ export function Verdicts(props: PageProps): JSX.Element {
 
 function LastSales({ place }: PageProps): JSX.Element {
   const t = useRecordsTexts();
-  const { value, fault, reload } = useAnswer('listAdminSales', { query });
+  const { value, error, reload } = useAnswer('listAdminSales', { query });
   const verdicts = useVerdicts(value?.items ?? []);
   return (
     <>
-      <Fault fault={fault} onRetry={reload} />
+      <ErrorMessage error={error} onRetry={reload} />
       <List
         title={t.verdicts}
         rows={value?.items}

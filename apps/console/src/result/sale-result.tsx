@@ -5,7 +5,7 @@ import { useEffect, useMemo } from 'preact/hooks';
 import { may } from '../frame/may.js';
 import type { PageProps } from '../frame/page.js';
 import { useAnswer } from '../parts/answer.js';
-import { Fault } from '../parts/fault.js';
+import { ErrorMessage } from '../parts/error-message.js';
 import { useLanguage } from '../parts/values.js';
 import { Demand } from './demand.js';
 import { FirstMinutes } from './first-minutes.js';
@@ -31,7 +31,7 @@ export function SaleResult({ sale, me }: { sale: Sale; me: PageProps['me'] }): J
 
 function LoadedResult({ sale }: { sale: Sale }): JSX.Element | null {
   const t = useResultTexts();
-  const { value: result, fault, reload } = useAnswer('getSaleResult', { path: { id: sale.id } });
+  const { value: result, error, reload } = useAnswer('getSaleResult', { path: { id: sale.id } });
   useEffect(() => {
     if (Date.parse(sale.closesAt) < Date.now() - freshMs) return;
     const timer = setTimeout(reload, againMs);
@@ -40,8 +40,8 @@ function LoadedResult({ sale }: { sale: Sale }): JSX.Element | null {
   const names = useMemo(() => namesOf(sale.items), [sale.items]);
   const isWithdrawn = sale.state === 'WITHDRAWN';
   // A sale that was withdrawn before its first order has no result.
-  if (fault?.status === 404 || (isWithdrawn && result?.orders.reserved === 0)) return null;
-  if (!result) return fault ? <Fault fault={fault} onRetry={reload} /> : <p role="status">{t.loading}</p>;
+  if (error?.status === 404 || (isWithdrawn && result?.orders.reserved === 0)) return null;
+  if (!result) return error ? <ErrorMessage error={error} onRetry={reload} /> : <p role="status">{t.loading}</p>;
   // A raffle has no attempts and no speed. Its own section has the entries and the products.
   return (
     <section class="sale-result" aria-label={t.title}>

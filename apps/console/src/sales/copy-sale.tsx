@@ -9,7 +9,7 @@ import { say } from '../parts/toast.js';
 import { keepWarnings } from './sale-warnings.js';
 import { useSalesTexts } from './sales.texts.js';
 import { Times } from './terms/sale-fields.js';
-import { emptyForm, fieldsOf, formFaults } from './terms/sale-form.js';
+import { emptyForm, fieldsOf, formErrors } from './terms/sale-form.js';
 import { paymentHoursOf } from './terms/terms.js';
 import { withUsualTimes } from './terms/usual-times.js';
 
@@ -20,7 +20,7 @@ interface Props extends Pick<PageProps, 'place'> {
 /** Makes a new draft of an earlier sale. It asks only for the new times. */
 export function CopySale({ sale, place }: Props): JSX.Element {
   const t = useSalesTexts();
-  const { run, isBusy, fault } = useAction();
+  const { run, isBusy, error } = useAction();
   const [isOpen, setOpen] = useState(false);
   const [times, setTimes] = useState({
     ...emptyForm,
@@ -29,10 +29,10 @@ export function CopySale({ sale, place }: Props): JSX.Element {
     paymentHours: paymentHoursOf(sale),
   });
   const [wasTried, setTried] = useState(false);
-  const faults = formFaults(times, Date.now());
+  const errors = formErrors(times, Date.now());
   const copy = async (): Promise<void> => {
     setTried(true);
-    if (Object.keys(faults).length > 0) return;
+    if (Object.keys(errors).length > 0) return;
     const { opensAt, entriesCloseAt, closesAt } = fieldsOf(times);
     const body = { opensAt, closesAt, ...(entriesCloseAt && { entriesCloseAt }) };
     const answer = keepWarnings(await run('copySale', { path: { id: sale.id }, body }));
@@ -49,10 +49,10 @@ export function CopySale({ sale, place }: Props): JSX.Element {
           <p>{t.copyHint}</p>
           <Times
             values={times}
-            faults={wasTried ? faults : {}}
+            errors={wasTried ? errors : {}}
             onChange={(next) => setTimes(withUsualTimes(times, next))}
           />
-          <Submit action={t.copy} onClick={copy} {...{ isBusy, fault }} />
+          <Submit action={t.copy} onClick={copy} {...{ isBusy, error }} />
         </Dialog>
       )}
     </>

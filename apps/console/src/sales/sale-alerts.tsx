@@ -1,7 +1,7 @@
 import { isRaffle, type Schemas } from '@floodgate/client';
 import type { JSX } from 'preact';
 import { useState } from 'preact/hooks';
-import { Fault } from '../parts/fault.js';
+import { ErrorMessage } from '../parts/error-message.js';
 import { AddCodes } from './add-codes.js';
 import { isOver, type ShortageAnswer } from './code-shortage.js';
 import './outlook.css';
@@ -35,14 +35,14 @@ interface Props {
 }
 
 /** Names the vouchers that have more units than codes. The dialog stays open when the last missing code is added. */
-export function MissingCodes({ sale, shortage: { value, fault, reload }, mayAddCodes }: Props): JSX.Element {
+export function MissingCodes({ sale, shortage: { value, error, reload }, mayAddCodes }: Props): JSX.Element {
   const t = useOutlookTexts();
   const { addCodes } = useSalesTexts();
   const [voucher, setVoucher] = useState<Schemas['SaleItem'] | null>(null);
   const short = value?.items[0];
   return (
     <>
-      <Fault fault={fault} onRetry={reload} />
+      <ErrorMessage error={error} onRetry={reload} />
       {short && (
         <section class="notice fault missing-codes" aria-label={t.missing(short.missing)}>
           <h2>{t.missing(short.missing)}</h2>

@@ -3,7 +3,7 @@ import type { JSX } from 'preact';
 import { useEffect } from 'preact/hooks';
 import type { PageProps } from '../frame/page.js';
 import { usePages } from '../parts/answer.js';
-import { Fault } from '../parts/fault.js';
+import { ErrorMessage } from '../parts/error-message.js';
 import { useKeys } from '../parts/keys.js';
 import { useLanguage } from '../parts/values.js';
 import { daysOf, isMonth, monthOf } from './month.js';
@@ -22,7 +22,7 @@ export function SaleCalendar({ place }: PageProps): JSX.Element {
   const end = new Date(days.at(-1)!.getTime());
   end.setDate(end.getDate() + 1);
   const range = { opensFrom: first.toISOString(), opensUntil: end.toISOString() };
-  const { items, more, fault, reload } = usePages('listAdminSales', { brief: true, limit: 100, ...range });
+  const { items, more, error, reload } = usePages('listAdminSales', { brief: true, limit: 100, ...range });
   // A month must be complete, so all pages are loaded.
   useEffect(() => more?.(), [items?.length]);
   const start = new Date(`${month}-01T12:00`);
@@ -47,7 +47,7 @@ export function SaleCalendar({ place }: PageProps): JSX.Element {
         </a>
         {month !== monthOf(now) && <a href={place.link({ month: null })}>{t.today}</a>}
       </div>
-      <Fault fault={fault} onRetry={reload} />
+      <ErrorMessage error={error} onRetry={reload} />
       {items?.length === 0 && <p>{t.noSalesInMonth}</p>}
       <ol class="calendar">
         {days.map((day) => (

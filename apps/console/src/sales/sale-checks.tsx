@@ -1,7 +1,7 @@
 import type { Schemas } from '@floodgate/client';
 import type { JSX } from 'preact';
 import { useAnswer } from '../parts/answer.js';
-import { Fault } from '../parts/fault.js';
+import { ErrorMessage } from '../parts/error-message.js';
 import { timeText, useLanguage } from '../parts/values.js';
 import { CheckList, stateOf, type CheckRow } from './check-list.js';
 import { useWarnings } from './sale-warnings.js';
@@ -15,13 +15,13 @@ import { ChangeTable } from './terms/change-table.js';
  */
 export function SaleChecks({ sale, isChecked }: { sale: Schemas['Sale']; isChecked: boolean }): JSX.Element | null {
   const t = useSalesTexts();
-  const { value, fault, reload } = useAnswer('getPreflight', isChecked && { path: { id: sale.id } });
+  const { value, error, reload } = useAnswer('getPreflight', isChecked && { path: { id: sale.id } });
   const rows = value?.rows ?? [];
   // The checks are newer than the warnings, except for those about what they do not look at.
   const warned = useWarnings(sale)
     .filter(({ check }) => !rows.some((row) => row.check === check))
     .map((warning): CheckRow => ({ ...warning, ok: true, warning: warning.detail }));
-  if (!value && warned.length === 0) return <Fault fault={fault} onRetry={reload} />;
+  if (!value && warned.length === 0) return <ErrorMessage error={error} onRetry={reload} />;
   const bad = [...rows.filter((row) => stateOf(row) !== 'good'), ...warned];
   const fine = rows.filter((row) => stateOf(row) === 'good');
   return (
@@ -32,7 +32,7 @@ export function SaleChecks({ sale, isChecked }: { sale: Schemas['Sale']; isCheck
           <CheckList rows={bad} />
         </>
       )}
-      <Fault fault={fault} onRetry={reload} />
+      <ErrorMessage error={error} onRetry={reload} />
       <details hidden={!value}>
         <summary class={bad.length > 0 ? '' : 'is-good'}>
           {bad.length > 0 ? t.otherChecks(fine.length) : t.checksFine}
@@ -45,15 +45,15 @@ export function SaleChecks({ sale, isChecked }: { sale: Schemas['Sale']; isCheck
 
 /** What the checks have found, such as missing voucher codes, for a dialog that approves or publishes the sale. */
 export function CheckWarnings({ saleId }: { saleId: string }): JSX.Element {
-  const { value, fault, reload } = useAnswer('getPreflight', { path: { id: saleId } });
+  const { value, error, reload } = useAnswer('getPreflight', { path: { id: saleId } });
   // The row `arming` only repeats the others, and alerts and the installation are not about this sale.
   const found =
     value?.rows.filter((row) => stateOf(row) !== 'good' && !['arming', 'alerts', 'installation'].includes(row.check)) ??
     [];
   return (
-    <div aria-live="polite" aria-busy={!value && !fault}>
+    <div aria-live="polite" aria-busy={!value && !error}>
       {found.length > 0 && <CheckList rows={found} />}
-      <Fault fault={fault} onRetry={reload} />
+      <ErrorMessage error={error} onRetry={reload} />
     </div>
   );
 }

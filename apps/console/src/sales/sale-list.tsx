@@ -6,7 +6,7 @@ import type { PageProps } from '../frame/page.js';
 import { queryIn } from '../frame/place.js';
 import { usePages } from '../parts/answer.js';
 import { Empty } from '../parts/empty.js';
-import { Fault } from '../parts/fault.js';
+import { ErrorMessage } from '../parts/error-message.js';
 import { Options } from '../parts/field.js';
 import { List } from '../parts/list.js';
 import { Loading } from '../parts/loading.js';
@@ -49,7 +49,7 @@ export function SaleListPage(props: PageProps): JSX.Element {
 function SaleTable({ me, place }: PageProps): JSX.Element {
   const t = useSalesTexts();
   const { state } = queryIn<QueryOf<'listAdminSales'>>(place.query, ['state']);
-  const { items, more, fault, isLoading, reload } = usePages('listAdminSales', { brief: true, limit: 50, state });
+  const { items, more, error, isLoading, reload } = usePages('listAdminSales', { brief: true, limit: 50, state });
   const totals = useTotalColumns(me, items);
   const all = <a href={place.link({ state: null })}>{t.allSales}</a>;
   const missing = useMissingCodes();
@@ -64,7 +64,7 @@ function SaleTable({ me, place }: PageProps): JSX.Element {
         </select>
       </label>
       <Loading isLoading={isLoading} hasValue={items !== null} />
-      <Fault fault={fault} onRetry={reload} />
+      <ErrorMessage error={error} onRetry={reload} />
       <List
         title={t.title}
         rows={items}

@@ -7,7 +7,7 @@ import type { PageProps } from '../frame/page.js';
 import { addressOf } from '../frame/place.js';
 import { useAnswer } from '../parts/answer.js';
 import { Confirm } from '../parts/confirm.js';
-import { Fault } from '../parts/fault.js';
+import { ErrorMessage } from '../parts/error-message.js';
 import { Loading } from '../parts/loading.js';
 import { Time, useLanguage } from '../parts/values.js';
 import { Facts, type FactRow } from '../parts/facts.js';
@@ -50,11 +50,11 @@ const beforeOpening = ['DRAFT', 'SUBMITTED', 'REJECTED', 'APPROVED', 'ARMED'] as
 /** One sale: its state, what to do next, its checks and its products. */
 export function SalePage({ me, place, id }: PageProps & { id: string }): JSX.Element {
   const t = useSalesTexts();
-  const { value: sale, fault, reload } = useAnswer('getAdminSale', { path: { id } });
+  const { value: sale, error, reload } = useAnswer('getAdminSale', { path: { id } });
   const shortage = useShortage(sale && needsCodes(sale) ? id : null);
   const approval = useApprovalTexts();
   useFollowing(sale, me);
-  if (!sale) return fault ? <Fault fault={fault} onRetry={reload} /> : <Loading isLoading hasValue={false} />;
+  if (!sale) return error ? <ErrorMessage error={error} onRetry={reload} /> : <Loading isLoading hasValue={false} />;
   const { state } = sale;
   const isOwn = may(me, 'updateSale', sale);
   const mayCheck = may(me, 'getPreflight', sale);

@@ -3,7 +3,7 @@ import { textsOf } from '@floodgate/pages';
 import type { JSX } from 'preact';
 import { useAnswer } from '../parts/answer.js';
 import { Facts, type FactRow } from '../parts/facts.js';
-import { Fault } from '../parts/fault.js';
+import { ErrorMessage } from '../parts/error-message.js';
 
 const useTexts = textsOf({
   en: {
@@ -32,8 +32,8 @@ const everyMs = 30_000;
 export function SaleReminders({ saleId, isUpcoming }: { saleId: string; isUpcoming: boolean }): JSX.Element | null {
   const t = useTexts();
   const input = { path: { id: saleId } };
-  const { value: counts, fault, reload } = useAnswer('getSaleReminders', input, isUpcoming ? { everyMs } : {});
-  if (!counts) return isUpcoming ? <Fault fault={fault} onRetry={reload} /> : null;
+  const { value: counts, error, reload } = useAnswer('getSaleReminders', input, isUpcoming ? { everyMs } : {});
+  if (!counts) return isUpcoming ? <ErrorMessage error={error} onRetry={reload} /> : null;
   const rows = (['waiting', 'sent', 'dropped', 'failed', 'stopped'] as const)
     .filter((name) => counts[name] > 0 || (name === 'waiting' && isUpcoming && counts.available))
     .map((name): FactRow => [t[name], formatCount(counts[name])]);

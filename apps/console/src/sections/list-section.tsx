@@ -4,7 +4,7 @@ import type { ListName, RowOf } from '../frame/api.js';
 import { queryIn, type Place } from '../frame/place.js';
 import { usePages } from '../parts/answer.js';
 import { Empty } from '../parts/empty.js';
-import { Fault } from '../parts/fault.js';
+import { ErrorMessage } from '../parts/error-message.js';
 import { List, type Column } from '../parts/list.js';
 import { usePartsTexts } from '../parts/parts.texts.js';
 import { Filters, type FilterRow } from './filters.js';
@@ -41,12 +41,12 @@ export function ListSection<N extends ListName>({
     filters.map(({ name }) => name),
   );
   const { keep = () => true, everyMs = 0 } = props;
-  const { items, fault, more, reload } = usePages(operation, { ...query, ...chosen }, { everyMs });
+  const { items, error, more, reload } = usePages(operation, { ...query, ...chosen }, { everyMs });
   const empty = !more && <Empty next={props.next}>{props.empty}</Empty>;
   return (
     <>
       {filters.length > 0 && <Filters rows={filters} place={place} />}
-      <Fault fault={fault} onRetry={reload} />
+      <ErrorMessage error={error} onRetry={reload} />
       <List {...props} rows={items?.filter(keep)} empty={empty} />
       {more && <button onClick={more}>{t.more}</button>}
     </>

@@ -8,7 +8,7 @@ import { Input, Select } from '../parts/field.js';
 import { keysOf } from '../parts/keys-of.js';
 import { say } from '../parts/toast.js';
 import { timeText, useLanguage } from '../parts/values.js';
-import { copiesMax, joins, membersOf, openingFaults, openingsOf, type Rhythm } from './series.js';
+import { copiesMax, joins, membersOf, openingErrors, openingsOf, type Rhythm } from './series.js';
 import { useSessionTexts } from './sessions.texts.js';
 
 type Sale = Schemas['Sale'];
@@ -17,17 +17,17 @@ type Sale = Schemas['Sale'];
 export function NewSessions({ sale, onClose }: { sale: Sale; onClose: () => void }): JSX.Element {
   const t = useSessionTexts();
   const language = useLanguage();
-  const { run, isBusy, fault } = useAction();
+  const { run, isBusy, error } = useAction();
   const own = Number(joins(sale));
   const [rhythm, setRhythm] = useState<Rhythm>('day');
   const [openings, setOpenings] = useState(() => openingsOf(sale, rhythm, Math.min(2, copiesMax(sale)), Date.now()));
   const [title, setTitle] = useState(sale.title);
   const [isOneEach, setOneEach] = useState(false);
   const [wasTried, setTried] = useState(false);
-  const faults = openingFaults(sale, openings, isOneEach, Date.now());
+  const errors = openingErrors(sale, openings, isOneEach, Date.now());
   const create = async (): Promise<void> => {
     setTried(true);
-    if (title.trim() === '' || faults.some(Boolean)) return;
+    if (title.trim() === '' || errors.some(Boolean)) return;
     const body = { title: title.trim(), oneSessionPerBuyer: isOneEach, ...membersOf(sale, openings) };
     const answer = await run('createActivity', { body });
     if (!answer.ok) return;
@@ -46,7 +46,7 @@ export function NewSessions({ sale, onClose }: { sale: Sale; onClose: () => void
       title={t.repeat}
       action={t.create(openings.length + own)}
       onSend={create}
-      {...{ isBusy, fault, onClose }}
+      {...{ isBusy, error, onClose }}
     >
       <p>{joins(sale) ? t.joins(timeText(sale.opensAt, language)) : t.isModel}</p>
       {(sale.audience || sale.items.some(({ kind }) => kind === 'voucher')) && <p class="notice warn">{t.notCopied}</p>}
@@ -55,7 +55,7 @@ export function NewSessions({ sale, onClose }: { sale: Sale; onClose: () => void
         name="title"
         maxLength={500}
         value={title}
-        fault={wasTried && title.trim() === '' ? t.noName : null}
+        error={wasTried && title.trim() === '' ? t.noName : null}
         onText={setTitle}
       />
       <div class="pair">
@@ -69,7 +69,7 @@ export function NewSessions({ sale, onClose }: { sale: Sale; onClose: () => void
           type="datetime-local"
           name="opening"
           value={opening}
-          fault={wasTried && faults[index] ? t.faults[faults[index]] : null}
+          error={wasTried && errors[index] ? t.errors[errors[index]] : null}
           onText={(text) => setOpenings(openings.map((other, at) => (at === index ? text : other)))}
         />
       ))}

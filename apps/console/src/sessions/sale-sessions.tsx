@@ -5,7 +5,7 @@ import { may } from '../frame/may.js';
 import type { Me } from '../frame/page.js';
 import { addressOf } from '../frame/place.js';
 import { useAnswer } from '../parts/answer.js';
-import { Fault } from '../parts/fault.js';
+import { ErrorMessage } from '../parts/error-message.js';
 import { List } from '../parts/list.js';
 import { Time } from '../parts/values.js';
 import { StateChip } from '../sales/state-chip.js';
@@ -40,8 +40,8 @@ export function SaleSessions({ sale, me }: Props): JSX.Element | null {
 
 function Activity({ sale, me, id }: Props & { id: string }): JSX.Element {
   const t = useSessionTexts();
-  const { value: activity, fault, reload } = useAnswer('getActivity', { path: { id } });
-  if (!activity) return <Fault fault={fault} onRetry={reload} />;
+  const { value: activity, error, reload } = useAnswer('getActivity', { path: { id } });
+  if (!activity) return <ErrorMessage error={error} onRetry={reload} />;
   return (
     <section class="sale-sessions sale-part" aria-label={t.title}>
       <h2>{t.of(activity.title)}</h2>

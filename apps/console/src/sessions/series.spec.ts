@@ -1,6 +1,6 @@
 import { expect, it } from '@jest/globals';
 import { isoOf } from '../parts/local-time.js';
-import { copiesMax, membersOf, openingFaults, openingsOf } from './series.js';
+import { copiesMax, membersOf, openingErrors, openingsOf } from './series.js';
 
 const times = { opensAt: isoOf('2030-03-29T18:00'), closesAt: isoOf('2030-03-29T19:00') };
 const draft = { id: 'mugs', state: 'DRAFT' as const, ...times, items: [], audience: { accounts: ['ada'] } };
@@ -18,7 +18,7 @@ it('only a draft becomes a session itself', () => {
 
 it('sessions need a pause only if a buyer gets one of them', () => {
   const openings = ['2030-03-29T19:00', '2030-03-29T20:01', '2030-03-29T18:00', '2020-01-01T10:00', ''];
-  const faults = (isOneEach: boolean) => openingFaults(draft, openings, isOneEach, Date.parse('2030-01-01'));
-  expect(faults(true)).toEqual(['overlap', null, 'twice', 'past', 'missing']);
-  expect(faults(false)[0]).toBeNull();
+  const errors = (isOneEach: boolean) => openingErrors(draft, openings, isOneEach, Date.parse('2030-01-01'));
+  expect(errors(true)).toEqual(['overlap', null, 'twice', 'past', 'missing']);
+  expect(errors(false)[0]).toBeNull();
 });

@@ -4,7 +4,7 @@ import { isoOf, localTime } from '../parts/local-time.js';
 type Sale = Pick<Schemas['Sale'], 'id' | 'state' | 'opensAt' | 'closesAt' | 'items' | 'audience'>;
 
 export type Rhythm = 'hour' | 'day' | 'week';
-export type OpeningFault = 'missing' | 'past' | 'twice' | 'overlap';
+export type OpeningError = 'missing' | 'past' | 'twice' | 'overlap';
 
 /** The API's limits of an activity: its sessions, and their items and listed accounts together. */
 const [sessionsMax, sizeMax] = [100, 20_000];
@@ -31,12 +31,12 @@ export function openingsOf(sale: Sale, rhythm: Rhythm, count: number, nowMs: num
   return openings;
 }
 
-export function openingFaults(
+export function openingErrors(
   sale: Sale,
   openings: readonly string[],
   isOneEach: boolean,
   nowMs: number,
-): (OpeningFault | null)[] {
+): (OpeningError | null)[] {
   const times = openings.map((opening) => Date.parse(opening));
   const own = joins(sale) ? [Date.parse(sale.opensAt)] : [];
   return times.map((atMs, index) => {
@@ -48,7 +48,7 @@ export function openingFaults(
   });
 }
 
-/** The sales of the new activity, for the API. @param openings have no faults */
+/** The sales of the new activity, for the API. @param openings have no errors */
 export const membersOf = (sale: Sale, openings: readonly string[]) => ({
   saleIds: joins(sale) ? [sale.id] : [],
   copyOf: sale.id,

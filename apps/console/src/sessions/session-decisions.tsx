@@ -98,7 +98,7 @@ function Reject({
   onClose,
 }: Pick<Props, 'activity'> & { count: number; onClose: () => void }): JSX.Element {
   const t = useSessionTexts();
-  const { run, isBusy, fault } = useAction();
+  const { run, isBusy, error } = useAction();
   const [isEmpty, setEmpty] = useState(false);
   const reject = async ({ text }: Entered): Promise<void> => {
     const reason = text('reason').trim();
@@ -112,9 +112,9 @@ function Reject({
       title={t.rejectTitle(activity.title)}
       action={t.reject(count)}
       onSend={reject}
-      {...{ isBusy, fault, onClose }}
+      {...{ isBusy, error, onClose }}
     >
-      <Field label={t.reason} fault={isEmpty ? t.noReason : null}>
+      <Field label={t.reason} error={isEmpty ? t.noReason : null}>
         <textarea name="reason" maxLength={1_000} />
       </Field>
     </DialogForm>

@@ -23,7 +23,7 @@ export const useSessionTexts = textsOf({
     rhythm: 'Repeat',
     rhythms: { hour: 'Every hour', day: 'Every day', week: 'Every week' },
     opening: (number: number) => `Session ${number} opens`,
-    faults: {
+    errors: {
       missing: 'Enter a date and time.',
       past: 'Choose a time in the future.',
       twice: 'Another session opens at this time.',
@@ -69,7 +69,7 @@ export const useSessionTexts = textsOf({
     rhythm: '重复',
     rhythms: { hour: '每小时', day: '每天', week: '每周' },
     opening: (number) => `第 ${number} 场开始时间`,
-    faults: {
+    errors: {
       missing: '请输入日期和时间。',
       past: '请选择未来的时间。',
       twice: '已有场次在此时间开始。',

@@ -5,7 +5,7 @@ import { useAction } from '../parts/action.js';
 import { useAnswer } from '../parts/answer.js';
 import { Confirm } from '../parts/confirm.js';
 import { Empty } from '../parts/empty.js';
-import { Fault } from '../parts/fault.js';
+import { ErrorMessage } from '../parts/error-message.js';
 import { Input } from '../parts/field.js';
 import { isoOf } from '../parts/local-time.js';
 import { say } from '../parts/toast.js';
@@ -21,9 +21,9 @@ export function BlockList({ place }: PageProps): JSX.Element {
   const { reason } = useSectionTexts();
   const account = place.query['account'] ?? '';
   const path = { accountId: account };
-  const { value: block, fault, reload } = useAnswer('getBlockedAccount', account !== '' && { path });
+  const { value: block, error, reload } = useAnswer('getBlockedAccount', account !== '' && { path });
   const { run } = useAction();
-  const isFree = fault?.code === 'NOT_FOUND';
+  const isFree = error?.code === 'NOT_FOUND';
   const lift = async (): Promise<void> => {
     if (!block || !(await run('unblockAccount', { path })).ok) return;
     const body = { reason: block.reason ?? undefined, until: block.until };
@@ -32,9 +32,9 @@ export function BlockList({ place }: PageProps): JSX.Element {
   return (
     <>
       <Filters rows={[{ name: 'account', label: t.account, required: true }]} place={place} />
-      {!isFree && <Fault fault={fault} onRetry={reload} />}
+      {!isFree && <ErrorMessage error={error} onRetry={reload} />}
       {isFree && <Empty next={<BlockAccount account={account} />}>{t.notBlocked(account)}</Empty>}
-      {block && !fault && (
+      {block && !error && (
         <>
           <Facts
             rows={[

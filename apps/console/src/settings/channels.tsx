@@ -4,7 +4,7 @@ import { useState } from 'preact/hooks';
 import type { PageProps } from '../frame/page.js';
 import { useAction } from '../parts/action.js';
 import { Confirm } from '../parts/confirm.js';
-import { Fault } from '../parts/fault.js';
+import { ErrorMessage } from '../parts/error-message.js';
 import { Input, Select } from '../parts/field.js';
 import { Form, Submit, type Entered } from '../parts/form.js';
 import { say } from '../parts/toast.js';
@@ -55,7 +55,7 @@ export function Channels({ place }: PageProps): JSX.Element {
 
 function ChannelActions({ channel: { name } }: { channel: Channel }): JSX.Element {
   const t = useSettingsTexts();
-  const { run, isBusy, fault } = useAction();
+  const { run, isBusy, error } = useAction();
   const path = { name };
   const test = async (): Promise<void> => {
     const answer = await run('testChannel', { path });
@@ -74,14 +74,14 @@ function ChannelActions({ channel: { name } }: { channel: Channel }): JSX.Elemen
       >
         <p>{t.removeEffect}</p>
       </Confirm>
-      <Fault fault={fault} />
+      <ErrorMessage error={error} />
     </span>
   );
 }
 
 function NewChannel(): JSX.Element {
   const t = useSettingsTexts();
-  const { run, isBusy, fault } = useAction();
+  const { run, isBusy, error } = useAction();
   const [warnings, setWarnings] = useState<readonly string[]>([]);
   const add = async (form: Entered): Promise<void> => {
     const text = (name: string): string => form.text(name).trim();
@@ -106,7 +106,7 @@ function NewChannel(): JSX.Element {
           </label>
         ))}
       </div>
-      <Fault fault={fault} />
+      <ErrorMessage error={error} />
       {warnings.map((warning) => (
         <p key={warning} class="notice warn" role="status" lang="en">
           {warning}

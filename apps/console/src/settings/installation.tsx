@@ -3,7 +3,7 @@ import type { JSX } from 'preact';
 import { useAnswer } from '../parts/answer.js';
 import { Empty } from '../parts/empty.js';
 import { Facts } from '../parts/facts.js';
-import { Fault } from '../parts/fault.js';
+import { ErrorMessage } from '../parts/error-message.js';
 import { Time } from '../parts/values.js';
 import { useInstallationTexts } from './installation.texts.js';
 
@@ -15,8 +15,8 @@ const tones = { ok: 'good', warning: 'warn', failed: 'bad' } as const;
 /** The last report of `floodgate doctor`. A browser cannot make its checks. */
 export function Installation(): JSX.Element {
   const t = useInstallationTexts();
-  const { value, fault, reload } = useAnswer('getDoctorReport', {});
-  if (!value) return <Fault fault={fault} onRetry={reload} />;
+  const { value, error, reload } = useAnswer('getDoctorReport', {});
+  if (!value) return <ErrorMessage error={error} onRetry={reload} />;
   const { report } = value;
   if (!report)
     return (

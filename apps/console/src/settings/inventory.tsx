@@ -5,7 +5,7 @@ import type { PageProps } from '../frame/page.js';
 import { useAction } from '../parts/action.js';
 import { useAnswer } from '../parts/answer.js';
 import { Confirm } from '../parts/confirm.js';
-import { Fault } from '../parts/fault.js';
+import { ErrorMessage } from '../parts/error-message.js';
 import { Facts } from '../parts/facts.js';
 import { Input } from '../parts/field.js';
 import { Filters } from '../sections/filters.js';
@@ -16,7 +16,7 @@ export function Inventory({ place }: PageProps): JSX.Element {
   const t = useSettingsTexts();
   const { sku = '', merchant = '' } = place.query;
   const of = { path: { skuId: sku }, query: { merchantId: merchant || undefined } };
-  const { value: stock, fault, reload } = useAnswer('getInventory', sku !== '' && of);
+  const { value: stock, error, reload } = useAnswer('getInventory', sku !== '' && of);
   const filters = [
     { name: 'sku', label: 'SKU', required: true },
     { name: 'merchant', label: `${t.merchant} (${t.merchantHint})` },
@@ -25,8 +25,8 @@ export function Inventory({ place }: PageProps): JSX.Element {
   return (
     <>
       <Filters rows={filters} place={place} />
-      <Fault fault={fault} onRetry={reload} />
-      {stock && !fault && (
+      <ErrorMessage error={error} onRetry={reload} />
+      {stock && !error && (
         <>
           <Facts
             rows={[

@@ -2,7 +2,7 @@ import type { JSX } from 'preact';
 import { useState } from 'preact/hooks';
 import { usePages } from '../parts/answer.js';
 import { Empty } from '../parts/empty.js';
-import { Fault } from '../parts/fault.js';
+import { ErrorMessage } from '../parts/error-message.js';
 import { Input, Select } from '../parts/field.js';
 import { Submit } from '../parts/form.js';
 import { copy } from '../parts/toast.js';
@@ -24,7 +24,8 @@ export function Rehearsal(): JSX.Element {
   const sale = chosen || sales[0]?.id;
   const parts = [`npx floodgate rehearse ${sale}`, `--buyers ${buyers}`, `--seconds ${seconds}`];
   const options = sales.map(({ id, title, opensAt }) => [id, `${title} · ${timeText(opensAt, language)}`] as const);
-  if (!planned.items || !ready.items) return <Fault fault={planned.fault ?? ready.fault} onRetry={planned.reload} />;
+  if (!planned.items || !ready.items)
+    return <ErrorMessage error={planned.error ?? ready.error} onRetry={planned.reload} />;
   if (!sale) return <Empty next={t.noSalesNext}>{t.noSales}</Empty>;
   return (
     <div class="form card">

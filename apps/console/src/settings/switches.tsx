@@ -5,7 +5,7 @@ import type { PageProps } from '../frame/page.js';
 import { useAction } from '../parts/action.js';
 import { Form } from '../parts/form.js';
 import { say } from '../parts/toast.js';
-import { Fault } from '../parts/fault.js';
+import { ErrorMessage } from '../parts/error-message.js';
 import { ListSection } from '../sections/list-section.js';
 import { useSettingsTexts } from './settings.texts.js';
 
@@ -49,7 +49,7 @@ export function Switches({ place }: PageProps): JSX.Element {
 /** Changes a switch at once. The notice can undo it. */
 function SwitchValue({ one, shown }: { one: Switch; shown: (value: boolean | number) => string }): JSX.Element {
   const t = useSettingsTexts();
-  const { run, isBusy, fault } = useAction();
+  const { run, isBusy, error } = useAction();
   const [typed, setTyped] = useState(String(one.value));
   const { name, value, min = 0, max = 0 } = one;
   const set = async (next: boolean | number): Promise<void> => {
@@ -67,7 +67,7 @@ function SwitchValue({ one, shown }: { one: Switch; shown: (value: boolean | num
         >
           {shown(value)}
         </button>
-        <Fault fault={fault} />
+        <ErrorMessage error={error} />
       </span>
     );
   return (
@@ -83,7 +83,7 @@ function SwitchValue({ one, shown }: { one: Switch; shown: (value: boolean | num
         onInput={({ currentTarget }) => setTyped(currentTarget.value)}
       />
       {typed !== String(value) && <button aria-busy={isBusy}>{t.save}</button>}
-      <Fault fault={fault} />
+      <ErrorMessage error={error} />
     </Form>
   );
 }

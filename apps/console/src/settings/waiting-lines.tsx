@@ -5,7 +5,7 @@ import { useAction } from '../parts/action.js';
 import { useAnswer } from '../parts/answer.js';
 import { Confirm } from '../parts/confirm.js';
 import { Empty } from '../parts/empty.js';
-import { Fault } from '../parts/fault.js';
+import { ErrorMessage } from '../parts/error-message.js';
 import { Input } from '../parts/field.js';
 import { List } from '../parts/list.js';
 import { setSwitch } from '../parts/set-switch.js';
@@ -16,10 +16,10 @@ import { useSettingsTexts } from './settings.texts.js';
 /** The waiting lines of all sales, and the pace that they share. */
 export function WaitingLineSettings(): JSX.Element {
   const t = useSettingsTexts();
-  const { value, fault, reload } = useAnswer('listLines', {}, { everyMs: 2_000 });
+  const { value, error, reload } = useAnswer('listLines', {}, { everyMs: 2_000 });
   return (
     <>
-      <Fault fault={fault} onRetry={reload} />
+      <ErrorMessage error={error} onRetry={reload} />
       {value && (
         <>
           <Facts

@@ -33,7 +33,7 @@ it.each<Partial<TypedDefaults>>([
   { taxRate: '119' },
   { productLimit: '0' },
   { form: { ...typedOf(defaults).form, paymentMinutes: '' } },
-])('defaults with a fault are not sent: %#', (change) => {
+])('defaults with an error are not sent: %#', (change) => {
   expect(defaultsOf({ ...typedOf(defaults), ...change })).toBeNull();
 });
 

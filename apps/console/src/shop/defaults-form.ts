@@ -1,7 +1,7 @@
 import type { Schemas } from '@floodgate/client';
 import { keysOf } from '../parts/keys-of.js';
 import { wholeNumber, type Sale } from '../sales/terms/form-field.js';
-import { emptyForm, fieldsOf, formFaults, type FormFaults } from '../sales/terms/sale-form.js';
+import { emptyForm, fieldsOf, formErrors, type FormErrors } from '../sales/terms/sale-form.js';
 import { formFields, type FieldName, type FormValues } from '../sales/terms/terms.js';
 import { readTaxRate, taxRateText } from '../spreadsheet/tax-rate.js';
 
@@ -58,16 +58,16 @@ export const formIn = ({ form, currency }: TypedDefaults): FormValues => ({
   shipping: { ...form.shipping, currency: currency ?? '' },
 });
 
-export interface DefaultsFaults {
+export interface DefaultsErrors {
   currency: boolean;
   taxRate: boolean;
   productLimit: boolean;
-  form: FormFaults;
+  form: FormErrors;
 }
 
-export function faultsOf(typed: TypedDefaults): DefaultsFaults {
+export function errorsOf(typed: TypedDefaults): DefaultsErrors {
   const { currency, taxRate, productLimit, form } = typed;
-  const all = formFaults(formIn(typed), 0);
+  const all = formErrors(formIn(typed), 0);
   return {
     currency: currency === null && form.shipping.isOn,
     taxRate: readTaxRate(taxRate) === 'no-rate',
@@ -76,10 +76,10 @@ export function faultsOf(typed: TypedDefaults): DefaultsFaults {
   };
 }
 
-/** What the API gets. Null if something has a fault. */
+/** What the API gets. Null if something has an error. */
 export function defaultsOf(typed: TypedDefaults): Schemas['SaleDefaultsInput'] | null {
-  const { form: formFaulty, ...others } = faultsOf(typed);
-  if (Object.keys(formFaulty).length > 0 || Object.values(others).includes(true)) return null;
+  const { form: isFormInvalid, ...others } = errorsOf(typed);
+  if (Object.keys(isFormInvalid).length > 0 || Object.values(others).includes(true)) return null;
   const { currency, form } = typed;
   const terms = { ...fieldsOf(formIn(typed)), deliveryNote: form.deliveryNote.trim() || null };
   const taxRate = readTaxRate(typed.taxRate);

@@ -5,21 +5,21 @@ import { useState } from 'preact/hooks';
 import type { PageProps } from '../frame/page.js';
 import { useAction } from '../parts/action.js';
 import { useAnswer } from '../parts/answer.js';
-import { Fault } from '../parts/fault.js';
+import { ErrorMessage } from '../parts/error-message.js';
 import { Field, Input, Select } from '../parts/field.js';
-import { useFirstFault } from '../parts/first-fault.js';
+import { useFirstError } from '../parts/first-error.js';
 import { Form } from '../parts/form.js';
 import { keysOf } from '../parts/keys-of.js';
 import { say } from '../parts/toast.js';
 import { CurrencySelect } from '../sales/editor/columns-step.js';
 import '../sales/editor/editor.css';
-import { useFaultTexts } from '../sales/editor/fault.texts.js';
+import { useErrorTexts } from '../sales/editor/error.texts.js';
 import { useTaxTexts } from '../sales/tax.texts.js';
 import { FieldRows } from '../sales/terms/sale-fields.js';
 import type { FieldName } from '../sales/terms/terms.js';
 import { useTermTexts } from '../sales/terms/terms.texts.js';
-import { defaultFields, defaultsOf, faultsOf, formIn, typedOf } from './defaults-form.js';
-import type { DefaultsFaults, TypedDefaults } from './defaults-form.js';
+import { defaultFields, defaultsOf, errorsOf, formIn, typedOf } from './defaults-form.js';
+import type { DefaultsErrors, TypedDefaults } from './defaults-form.js';
 import { withSettingsOf } from './defaults-of-sale.js';
 import { useDefaultsTexts } from './defaults.texts.js';
 import { useShopTexts } from './shop.texts.js';
@@ -41,8 +41,8 @@ export function DefaultsPage({ me, place }: PageProps): JSX.Element {
       <div class="shop-form">
         <p>{t.hint}</p>
         <SaleChoice {...{ me, place }} />
-        <Fault fault={defaults.fault} onRetry={defaults.reload} />
-        <Fault fault={source.fault} onRetry={source.reload} />
+        <ErrorMessage error={defaults.error} onRetry={defaults.reload} />
+        <ErrorMessage error={source.error} onRetry={source.reload} />
         {source.value && (
           <p class="notice" role="status">
             {t.copied(source.value.title)}
@@ -74,11 +74,11 @@ function SaleChoice({ me, place }: PageProps): JSX.Element | null {
 /** What was typed survives a reload. */
 function DefaultsForm({ me, place, start }: PageProps & { start: Schemas['SaleDefaults'] }): JSX.Element {
   const t = useDefaultsTexts();
-  const { run, isBusy, fault } = useAction();
+  const { run, isBusy, error } = useAction();
   const name = `console defaults ${me.accountId} ${place.query['from'] ?? ''}`;
   const [edited, setEdited] = useStoredState<TypedDefaults | null>(name, null);
   const [tries, setTries] = useState(0);
-  useFirstFault(tries);
+  useFirstError(tries);
   const typed = edited ?? typedOf(start);
   const save = async (): Promise<void> => {
     const body = defaultsOf(typed);
@@ -88,12 +88,12 @@ function DefaultsForm({ me, place, start }: PageProps & { start: Schemas['SaleDe
     say(t.saved);
     place.go([], { from: null });
   };
-  const props = { typed, faults: tries > 0 ? faultsOf(typed) : null, onChange: setEdited };
+  const props = { typed, errors: tries > 0 ? errorsOf(typed) : null, onChange: setEdited };
   return (
     <Form class="shop-form" noValidate onSend={save}>
       <ProductFields {...props} />
       <SaleSections {...props} />
-      <Fault fault={fault} />
+      <ErrorMessage error={error} />
       <div class="row save-shop">
         <button class="primary" aria-busy={isBusy}>
           {useShopTexts().save}
@@ -106,24 +106,24 @@ function DefaultsForm({ me, place, start }: PageProps & { start: Schemas['SaleDe
 interface FieldsProps {
   typed: TypedDefaults;
   /** Null until somebody wanted to save. */
-  faults: DefaultsFaults | null;
+  errors: DefaultsErrors | null;
   onChange: (typed: TypedDefaults) => void;
 }
 
-function ProductFields({ typed, faults, onChange }: FieldsProps): JSX.Element {
+function ProductFields({ typed, errors, onChange }: FieldsProps): JSX.Element {
   const t = useDefaultsTexts();
-  const { cells, fields } = useFaultTexts();
+  const { cells, fields } = useErrorTexts();
   return (
     <section class="card sale-fields">
       <h2>{t.products}</h2>
       <div class="beside">
-        <Field label={t.currency} fault={faults?.currency ? t.needsCurrency : null}>
+        <Field label={t.currency} error={errors?.currency ? t.needsCurrency : null}>
           <CurrencySelect value={typed.currency} onChoose={(currency) => onChange({ ...typed, currency })} />
         </Field>
         <Input
           label={t.taxRate}
           hint={t.taxRateHint}
-          fault={faults?.taxRate ? cells['no-rate']('') : null}
+          error={errors?.taxRate ? cells['no-rate']('') : null}
           name="taxRate"
           inputMode="decimal"
           placeholder={useTaxTexts().none}
@@ -133,7 +133,7 @@ function ProductFields({ typed, faults, onChange }: FieldsProps): JSX.Element {
         <Input
           label={t.productLimit}
           hint={t.productLimitHint}
-          fault={faults?.productLimit ? fields['no-number'] : null}
+          error={errors?.productLimit ? fields['no-number'] : null}
           name="productLimit"
           inputMode="numeric"
           placeholder={useTermTexts().facts.noLimit}
@@ -153,12 +153,12 @@ const sections = {
 const placed = new Set<FieldName>(Object.values(sections).flat());
 const rare = defaultFields.filter((name) => !placed.has(name));
 
-function SaleSections({ typed, faults, onChange }: FieldsProps): JSX.Element[] {
+function SaleSections({ typed, errors, onChange }: FieldsProps): JSX.Element[] {
   const t = useDefaultsTexts();
   const { more } = useTermTexts();
   const props = {
     values: formIn(typed),
-    faults: faults?.form ?? {},
+    errors: errors?.form ?? {},
     onChange: (form: TypedDefaults['form']) => onChange({ ...typed, form }),
   };
   return keysOf(sections).map((section) => (
@@ -166,7 +166,7 @@ function SaleSections({ typed, faults, onChange }: FieldsProps): JSX.Element[] {
       <h2>{t.sections[section]}</h2>
       <FieldRows names={sections[section]} {...props} />
       {section === 'checkout' && (
-        <details open={rare.some((name) => props.faults[name]) || undefined}>
+        <details open={rare.some((name) => props.errors[name]) || undefined}>
           <summary>{more}</summary>
           <FieldRows names={rare} {...props} />
         </details>

@@ -1,5 +1,5 @@
 import { expect, it } from '@jest/globals';
-import { formOfShop, shopFaults, shopOf, type ShopForm } from './shop-form.js';
+import { formOfShop, shopErrors, shopOf, type ShopForm } from './shop-form.js';
 
 it('a profile that is saved unchanged keeps all its fields', () => {
   const shop = {
@@ -15,7 +15,7 @@ it('a profile that is saved unchanged keeps all its fields', () => {
     replyTo: 'help@e.example',
   };
   expect(shopOf(formOfShop(shop))).toEqual(shop);
-  expect(shopFaults(shop)).toEqual({});
+  expect(shopErrors(shop)).toEqual({});
 });
 
 it('empty fields are left out, and a link may lack its beginning', () => {
@@ -32,6 +32,6 @@ it.each<[ShopForm, object]>([
   [{ termsUrl: 'e.example', termsText: 'a'.repeat(50_001) }, { termsText: 'long-terms' }],
   [{ replyTo: 'a@e.example, b@e.example' }, { replyTo: 'no-mail-address' }],
   [{ address: 'a\n'.repeat(7) }, { address: 'long-address' }],
-])('what the platform would refuse is named at its field: %j', (form, faults) => {
-  expect(shopFaults(shopOf({ name: 'Ember', ...form }))).toEqual(faults);
+])('what the platform would refuse is named at its field: %j', (form, errors) => {
+  expect(shopErrors(shopOf({ name: 'Ember', ...form }))).toEqual(errors);
 });

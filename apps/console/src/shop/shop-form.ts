@@ -21,7 +21,7 @@ const textNames = [
 export type TextName = (typeof textNames)[number] | 'address';
 /** A shop's profile as people type it. */
 export type ShopForm = Partial<Record<TextName, string>> & { countries?: string[] };
-export type ShopFault =
+export type ShopError =
   | 'missing'
   | 'no-link'
   | 'no-colour'
@@ -52,17 +52,17 @@ export function shopOf(form: ShopForm): Schemas['Shop'] {
   return shop;
 }
 
-export function shopFaults(shop: Schemas['Shop']): Partial<Record<TextName, ShopFault>> {
-  const faults: Partial<Record<TextName, ShopFault>> = {};
+export function shopErrors(shop: Schemas['Shop']): Partial<Record<TextName, ShopError>> {
+  const errors: Partial<Record<TextName, ShopError>> = {};
   const { address = [] } = shop;
-  if (shop.name === '') faults.name = 'missing';
-  for (const name of linkNames) if (!isLink(shop[name])) faults[name] = 'no-link';
-  for (const name of colourNames) if (shop[name] && !isColour(shop[name])) faults[name] = 'no-colour';
-  if ((shop.termsVersion || shop.termsText) && !shop.termsUrl) faults.termsUrl = 'needs-terms';
-  if ((shop.termsText ?? '').length > termsTextLengthMax) faults.termsText = 'long-terms';
-  if (shop.replyTo && !parseTypedMailAddress(shop.replyTo)) faults.replyTo = 'no-mail-address';
-  if (address.length > 6 || address.some(({ length }) => length > 200)) faults.address = 'long-address';
-  return faults;
+  if (shop.name === '') errors.name = 'missing';
+  for (const name of linkNames) if (!isLink(shop[name])) errors[name] = 'no-link';
+  for (const name of colourNames) if (shop[name] && !isColour(shop[name])) errors[name] = 'no-colour';
+  if ((shop.termsVersion || shop.termsText) && !shop.termsUrl) errors.termsUrl = 'needs-terms';
+  if ((shop.termsText ?? '').length > termsTextLengthMax) errors.termsText = 'long-terms';
+  if (shop.replyTo && !parseTypedMailAddress(shop.replyTo)) errors.replyTo = 'no-mail-address';
+  if (address.length > 6 || address.some(({ length }) => length > 200)) errors.address = 'long-address';
+  return errors;
 }
 
 export const isColour = (text: string): boolean => /^#[\da-f]{6}$/i.test(text);

@@ -6,9 +6,9 @@ import { useState } from 'preact/hooks';
 import type { PageProps } from '../frame/page.js';
 import { addressOf } from '../frame/place.js';
 import { useAction } from '../parts/action.js';
-import { Fault } from '../parts/fault.js';
+import { ErrorMessage } from '../parts/error-message.js';
 import { Field, Input, Select } from '../parts/field.js';
-import { useFirstFault } from '../parts/first-fault.js';
+import { useFirstError } from '../parts/first-error.js';
 import { Form } from '../parts/form.js';
 import { say } from '../parts/toast.js';
 import { PictureField } from '../pictures/picture-field.js';
@@ -25,7 +25,7 @@ import {
   isColour,
   linkNames,
   pictureNames,
-  shopFaults,
+  shopErrors,
   shopOf,
 } from './shop-form.js';
 import type { ShopForm, TextName } from './shop-form.js';
@@ -42,17 +42,17 @@ function Profile({ me, place }: PageProps): JSX.Element {
   const t = useShopTexts();
   const pictures = usePictureTexts();
   const defaults = useDefaultsTexts();
-  const { value, fault, reload } = useShop(me);
+  const { value, error, reload } = useShop(me);
   const saving = useAction();
   const isUploading = useIsUploading();
   const [typed, setTyped] = useStoredState<ShopForm | null>(`console shop ${me.accountId}`, null);
   const [saved, setSaved] = useState<ShopForm | null>(null);
   const [tries, setTries] = useState(0);
-  useFirstFault(tries);
+  useFirstError(tries);
   const form = typed ?? saved ?? (value?.shop ? formOfShop(value.shop) : {});
-  const faults = shopFaults(shopOf(form));
+  const errors = shopErrors(shopOf(form));
   const save = async (): Promise<void> => {
-    if (Object.keys(faults).length > 0) return setTries(tries + 1);
+    if (Object.keys(errors).length > 0) return setTries(tries + 1);
     // The form offers only the words that the API takes.
     const answer = await saving.run('saveShop', { body: shopOf(form) as Schemas['ShopInput'] });
     if (!answer.ok) return;
@@ -75,11 +75,11 @@ function Profile({ me, place }: PageProps): JSX.Element {
           </a>
         </div>
       </div>
-      <Fault fault={fault} onRetry={reload} />
+      <ErrorMessage error={error} onRetry={reload} />
       {value && (
         <Form class="shop-form" noValidate onSend={save}>
-          <Sections form={form} faults={tries > 0 ? faults : {}} onChange={setTyped} />
-          <Fault fault={saving.fault} />
+          <Sections form={form} errors={tries > 0 ? errors : {}} onChange={setTyped} />
+          <ErrorMessage error={saving.error} />
           <div class="row save-shop">
             <button class="primary" disabled={isUploading} aria-busy={saving.isBusy}>
               {t.save}
@@ -93,17 +93,17 @@ function Profile({ me, place }: PageProps): JSX.Element {
 
 interface SectionsProps {
   form: ShopForm;
-  faults: ReturnType<typeof shopFaults>;
+  errors: ReturnType<typeof shopErrors>;
   onChange: (form: ShopForm) => void;
 }
 
 /** The colours of a storefront without its own. */
 const usualColours = { accentColor: '#b8330b', backgroundColor: '#f6f5f3' };
 
-function Sections({ form, faults, onChange }: SectionsProps): JSX.Element {
+function Sections({ form, errors, onChange }: SectionsProps): JSX.Element {
   const t = useShopTexts();
   const set = (name: TextName, text: string): void => onChange({ ...form, [name]: text });
-  const labels = (name: TextName) => ({ ...t.fields[name], fault: faults[name] && t.faults[faults[name]] });
+  const labels = (name: TextName) => ({ ...t.fields[name], error: errors[name] && t.errors[errors[name]] });
   const text = (name: TextName) => ({
     ...{ ...labels(name), name, value: form[name] ?? '' },
     onText: (next: string) => set(name, next),

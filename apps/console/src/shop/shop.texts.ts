@@ -56,7 +56,7 @@ export const useShopTexts = textsOf({
     },
     usual: 'Default',
     pick: (name: string) => `Pick: ${name}`,
-    faults: {
+    errors: {
       missing: 'Enter the name of your shop.',
       'no-link': 'Enter a link that begins with https://',
       'no-colour': 'Enter a colour such as #0a7d4f.',
@@ -106,7 +106,7 @@ export const useShopTexts = textsOf({
     countries: { label: '常用国家或地区', hint: '地址表单会优先显示这些选项，买家仍可选择其他国家或地区。' },
     usual: '默认',
     pick: (name) => `选取${name}`,
-    faults: {
+    errors: {
       missing: '请输入店铺名称。',
       'no-link': '请输入以 https:// 开头的链接',
       'no-colour': '请输入颜色值，例如 #0a7d4f。',

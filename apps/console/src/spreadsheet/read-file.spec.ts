@@ -134,7 +134,7 @@ describe('a file is refused', () => {
     ['no-table', 'that is a PDF', () => textBytes('%PDF-1.7')],
     ['unreadable', 'that was cut off', () => xlsx.slice(0, 900)],
     ['too-many-rows', 'with too many rows', () => textBytes('a;b\n'.repeat(rowsMax + 1))],
-  ])('as %s: one %s', (fault, _, bytes) => {
-    expect(readFile(bytes(), 'list')).toBe(fault);
+  ])('as %s: one %s', (error, _, bytes) => {
+    expect(readFile(bytes(), 'list')).toBe(error);
   });
 });

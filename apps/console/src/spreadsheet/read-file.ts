@@ -1,4 +1,4 @@
-import { fileBytesMax, rowsMax, unpackedBytesMax, type FileFault, type ReadOptions, type Workbook } from './sheet.js';
+import { fileBytesMax, rowsMax, unpackedBytesMax, type FileError, type ReadOptions, type Workbook } from './sheet.js';
 import { decodeText, readTable } from './text-file.js';
 import { unpackedSize } from './unpacked-size.js';
 import { readWorkbook } from './workbook.js';
@@ -8,7 +8,7 @@ const foreign = ['%PDF', '\x1F\x8B', '\x89PNG', '\xFF\xD8\xFF', 'GIF8', 'Rar!', 
 const compoundFile = '\xD0\xCF\x11\xE0';
 
 /** Reads the sheets of a workbook (xlsx, xls, ods) or of a text file (csv). */
-export function readFile(bytes: Uint8Array, name: string, options: ReadOptions = {}): Workbook | FileFault {
+export function readFile(bytes: Uint8Array, name: string, options: ReadOptions = {}): Workbook | FileError {
   const { encoding, rowsMax: most = rowsMax } = options;
   if (bytes.length === 0) return 'empty';
   if (bytes.length > fileBytesMax) return 'too-large';

@@ -75,7 +75,7 @@ export interface ReadOptions {
 }
 
 /** Why a file cannot be read. */
-export type FileFault =
+export type FileError =
   | 'too-large'
   | 'too-large-unpacked'
   | 'password'

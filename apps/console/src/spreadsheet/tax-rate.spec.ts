@@ -12,7 +12,7 @@ it('gives the rate for all products to those without their own', () => {
     number: at + 1,
     values: { title: `Mug ${at}`, price: 5, quota: 1, taxRate },
   }));
-  const { products, faults } = check(rows, { currency: 'EUR', mark: null, quota: null, taxRate: '19' });
+  const { products, errors } = check(rows, { currency: 'EUR', mark: null, quota: null, taxRate: '19' });
   expect([...products.values()].map(({ taxRate }) => taxRate)).toEqual([19, 0]);
-  expect(faults).toEqual([{ row: 3, field: 'taxRate', kind: 'no-rate' }]);
+  expect(errors).toEqual([{ row: 3, field: 'taxRate', kind: 'no-rate' }]);
 });

@@ -15,7 +15,7 @@ export function readTable(text: string, name: string): Sheet {
     // A quote in the middle of a text, as in `"Best" tea`, is a part of the text.
     (row, at): SheetRow => ({
       number: at + 1,
-      cells: 'fault' in row ? (plain[row.line - 1] ?? '').split(separator) : row.cells,
+      cells: 'error' in row ? (plain[row.line - 1] ?? '').split(separator) : row.cells,
     }),
   );
   return { name, rows: rows.filter(isFilled), units: [], hidden: [] };

@@ -21,7 +21,7 @@ export interface MemberDraft {
 /** Lists an address, or changes its roles. */
 export function MemberDialog({ draft, onClose }: { draft: MemberDraft; onClose: () => void }): JSX.Element {
   const t = useStaffTexts();
-  const { run, isBusy, fault } = useAction();
+  const { run, isBusy, error } = useAction();
   const [chosen, setChosen] = useState(draft.chosen);
   const [missing, setMissing] = useState({ email: false, role: false });
   const save = async ({ text }: Entered): Promise<void> => {
@@ -36,14 +36,14 @@ export function MemberDialog({ draft, onClose }: { draft: MemberDraft; onClose: 
     say(t.saved(saved.value.email));
     onClose();
   };
-  const emailFault = missing.email || isRefused(fault, 'email') ? t.emailFault : null;
-  const merchantFault = isRefused(fault, 'merchantId') ? t.merchantFault : null;
+  const emailError = missing.email || isRefused(error, 'email') ? t.emailError : null;
+  const merchantError = isRefused(error, 'merchantId') ? t.merchantError : null;
   return (
     <DialogForm
       title={draft.email ?? t.add}
       action={t.save}
       isBusy={isBusy}
-      fault={emailFault || merchantFault ? null : fault}
+      error={emailError || merchantError ? null : error}
       onSend={save}
       onClose={onClose}
     >
@@ -51,7 +51,7 @@ export function MemberDialog({ draft, onClose }: { draft: MemberDraft; onClose: 
         <Input
           label={t.email}
           hint={`${t.emailHint} ${t.isListed}`}
-          fault={emailFault}
+          error={emailError}
           name="email"
           inputMode="email"
           required
@@ -65,7 +65,7 @@ export function MemberDialog({ draft, onClose }: { draft: MemberDraft; onClose: 
         <Input
           label={t.merchant}
           hint={t.merchantHint}
-          fault={merchantFault}
+          error={merchantError}
           name="merchantId"
           defaultValue={draft.merchantId ?? ''}
           required

@@ -8,7 +8,7 @@ import { rightsChanged } from '../frame/use-me.js';
 import { useAction } from '../parts/action.js';
 import { useAnswer } from '../parts/answer.js';
 import { isRefused } from '../parts/dialog-form.js';
-import { Fault } from '../parts/fault.js';
+import { ErrorMessage } from '../parts/error-message.js';
 import { Input } from '../parts/field.js';
 import { Form, type Entered } from '../parts/form.js';
 import { say } from '../parts/toast.js';
@@ -27,7 +27,7 @@ export function OpenShop({ me }: { me: Me }): JSX.Element | null {
 
 function ShopForm({ me }: { me: Me }): JSX.Element {
   const t = usePublishingTexts();
-  const { run, isBusy, fault } = useAction();
+  const { run, isBusy, error } = useAction();
   const [isEmpty, setEmpty] = useState(false);
   const open = async ({ text }: Entered): Promise<void> => {
     const merchantId = text('merchantId').trim();
@@ -41,7 +41,7 @@ function ShopForm({ me }: { me: Me }): JSX.Element {
     location.hash = addressOf('start');
     rightsChanged.value++;
   };
-  const idFault = isEmpty || isRefused(fault, 'merchantId') ? t.idFault : null;
+  const idError = isEmpty || isRefused(error, 'merchantId') ? t.idError : null;
   return (
     <Form class="card open-shop" aria-label={t.openShop} noValidate onSend={open}>
       <h2>{t.openShop}</h2>
@@ -49,14 +49,14 @@ function ShopForm({ me }: { me: Me }): JSX.Element {
       <Input
         label={t.shopId}
         hint={t.shopIdHint}
-        fault={idFault}
+        error={idError}
         name="merchantId"
         required
         maxLength={255}
         autoComplete="off"
         autocapitalize="none"
       />
-      <Fault fault={idFault ? null : fault} />
+      <ErrorMessage error={idError ? null : error} />
       <div class="row">
         <button class="primary" aria-busy={isBusy}>
           {t.open}

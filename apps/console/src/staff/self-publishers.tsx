@@ -44,7 +44,7 @@ export function SelfPublishers({ place }: PageProps): JSX.Element {
 
 function Allow({ onClose }: { onClose: () => void }): JSX.Element {
   const t = usePublishingTexts();
-  const { run, isBusy, fault } = useAction();
+  const { run, isBusy, error } = useAction();
   const [isEmpty, setEmpty] = useState(false);
   const staff = useAnswer('listStaff', { query: { limit: 100 } }).value?.items ?? [];
   const known = new Set(staff.flatMap(({ merchantId }) => merchantId ?? []));
@@ -56,13 +56,13 @@ function Allow({ onClose }: { onClose: () => void }): JSX.Element {
     say(t.allowed(merchantId));
     onClose();
   };
-  const idFault = isEmpty || isRefused(fault, 'merchantId') ? t.idFault : null;
+  const idError = isEmpty || isRefused(error, 'merchantId') ? t.idError : null;
   return (
-    <DialogForm title={t.add} action={t.allow} fault={idFault ? null : fault} onSend={allow} {...{ isBusy, onClose }}>
+    <DialogForm title={t.add} action={t.allow} error={idError ? null : error} onSend={allow} {...{ isBusy, onClose }}>
       <Input
         label={t.merchant}
         hint={t.idHint}
-        fault={idFault}
+        error={idError}
         name="merchantId"
         list="known-merchants"
         required

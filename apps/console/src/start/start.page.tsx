@@ -4,7 +4,7 @@ import { may } from '../frame/may.js';
 import type { PageProps } from '../frame/page.js';
 import { useLoaded } from '../parts/answer.js';
 import { Empty } from '../parts/empty.js';
-import { Fault } from '../parts/fault.js';
+import { ErrorMessage } from '../parts/error-message.js';
 import { Loading } from '../parts/loading.js';
 import { timeText, useLanguage } from '../parts/values.js';
 import { OpenShop } from '../staff/open-shop.js';
@@ -30,8 +30,8 @@ export default function StartPage({ me }: PageProps): JSX.Element {
       <OpenShop me={me} />
       {may(me, 'createSale') && <FirstSteps me={me} />}
       <Loading isLoading={isLoading} hasValue={work !== null} />
-      <Fault fault={work?.fault ?? null} onRetry={reload} />
-      {work?.tasks.length === 0 && !work.fault && <Empty next={opening}>{t.nothing}</Empty>}
+      <ErrorMessage error={work?.error ?? null} onRetry={reload} />
+      {work?.tasks.length === 0 && !work.error && <Empty next={opening}>{t.nothing}</Empty>}
       {work && work.tasks.length > 0 && (
         <>
           <ul class="tasks card">

@@ -144,6 +144,6 @@ describe('the work that waits', () => {
     const { 'listSoldOrders PAID': _, ...others } = answers;
     const work = await workOf(['merchant'], others);
     expect(kinds(work)).toEqual(kinds(await workOf(['merchant'])).slice(0, -1));
-    expect(work.fault).toMatchObject({ code: 'UNAVAILABLE' satisfies Schemas['Code'] });
+    expect(work.error).toMatchObject({ code: 'UNAVAILABLE' satisfies Schemas['Code'] });
   });
 });

@@ -39,7 +39,7 @@ export interface Work {
   /** The sale that opens next. */
   next: Sale | null;
   /** Why a part of the work is unknown. */
-  fault: Refusal | null;
+  error: Refusal | null;
 }
 
 /** The sales about which one more request asks: raffles that should be drawn, and then the next openings. */
@@ -52,9 +52,9 @@ const refundLateMs = 3_600_000;
 const endedMax = 5;
 const limit = 100;
 
-/** Reads what waits for a person, with at most 18 requests. What cannot be read is left out, and `fault` says why. */
+/** Reads what waits for a person, with at most 18 requests. What cannot be read is left out, and `error` says why. */
 export async function readWork(call: Call, me: Me, nowMs = Date.now()): Promise<Work> {
-  const { lists, fault } = await readLists(call, me);
+  const { lists, error } = await readLists(call, me);
   const { sales, submitted, rejected, changed, shortages, letters, sagas, webhooks, orders } = lists;
   const isOwn = (sale: { merchantId: string }): boolean => may(me, 'updateSale', sale);
   const upcoming = byOpening(sales, 'APPROVED', 'ARMED').filter(({ opensAt }) => Date.parse(opensAt) > nowMs);
@@ -108,18 +108,18 @@ export async function readWork(call: Call, me: Me, nowMs = Date.now()): Promise<
       .toReversed()
       .map((sale): Task => ({ kind: 'ended', sale })),
   ];
-  return { tasks, next: upcoming[0] ?? null, fault: fault ?? draws.fault };
+  return { tasks, next: upcoming[0] ?? null, error: error ?? draws.error };
 }
 
 /** The first page of each list in which this person can have tasks. */
 async function readLists(call: Call, me: Me) {
-  const faults: Refusal[] = [];
+  const errors: Refusal[] = [];
   const list = async <Row>(
     request: Promise<Result<{ items: Row[]; nextCursor?: string | null }>> | false,
   ): Promise<Page<Row>> => {
     const answer = await request;
     if (answer && answer.ok) return { nextCursor: null, ...answer.value };
-    if (answer) faults.push(answer);
+    if (answer) errors.push(answer);
     return { items: [], nextCursor: null };
   };
   const isMerchant = may(me, 'updateSale');
@@ -152,7 +152,7 @@ async function readLists(call: Call, me: Me) {
   const orders = { toShip, noAddress, refunding, failed, withdrawn };
   return {
     lists: { sales, submitted, rejected, changed, shortages, webhooks, letters, sagas, orders },
-    fault: faults[0] ?? null,
+    error: errors[0] ?? null,
   };
 }
 
@@ -204,7 +204,7 @@ async function lateDraws(call: Call, sales: readonly Sale[], nowMs: number): Pro
   const late = sales.filter(({ id }) => raffles.some((raffle) => raffle.saleId === id && isDrawLate(raffle, nowMs)));
   return {
     tasks: late.map((sale) => ({ kind: 'draw-waits', sale })),
-    fault: answers.find((answer) => !answer.ok) ?? null,
+    error: answers.find((answer) => !answer.ok) ?? null,
   };
 }
 

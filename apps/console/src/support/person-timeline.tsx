@@ -10,7 +10,7 @@ import { RefundDialog } from '../orders/refund-dialog.js';
 import { StandingChip } from '../orders/standing.js';
 import { itemsText } from '../orders/timeline.texts.js';
 import { useAnswer } from '../parts/answer.js';
-import { Fault } from '../parts/fault.js';
+import { ErrorMessage } from '../parts/error-message.js';
 import { Select } from '../parts/field.js';
 import { useKeys } from '../parts/keys.js';
 import { copy } from '../parts/toast.js';
@@ -29,7 +29,7 @@ export function PersonTimeline({ person, place }: { person: Person; place: Place
   const pageLanguage = useLanguage();
   const { accountId } = person;
   const saleId = place.query['saleId'] || undefined;
-  const { value: timeline, fault, reload } = useAnswer('tellPerson', { path: { accountId }, query: { saleId } });
+  const { value: timeline, error, reload } = useAnswer('tellPerson', { path: { accountId }, query: { saleId } });
   const orderIds = [...new Set((timeline?.events ?? []).flatMap(({ orderId }) => orderId ?? []))];
   const reader: Reader = { language: timeline?.language ?? pageLanguage, timeZone: timeline?.timeZone };
   return (
@@ -38,7 +38,7 @@ export function PersonTimeline({ person, place }: { person: Person; place: Place
         <h2 dir="auto">{person.name ?? accountId}</h2>
         {person.name && <small>{accountId}</small>}
       </div>
-      <Fault fault={fault} onRetry={reload} />
+      <ErrorMessage error={error} onRetry={reload} />
       {timeline?.otherAccounts && (
         <p class="other-accounts">
           {t.otherAccounts} <b>{timeline.otherAccounts.join(', ')}</b>
@@ -72,12 +72,12 @@ function OrderCard({ id, reader, isFirst }: { id: string; reader: Reader; isFirs
   const language = useLanguage();
   const [isOpen, setOpen] = useState(isFirst);
   const [isRefunding, setRefunding] = useState(false);
-  const { value: order, fault, reload } = useAnswer('getStaffOrder', { path: { id } });
+  const { value: order, error, reload } = useAnswer('getStaffOrder', { path: { id } });
   const needsRecipient = useNeedsRecipient(order);
   const isPaid = order !== null && order.paidAt !== null && order.state !== 'RELEASED' && !order.refunding;
   return (
     <section class="card case">
-      <Fault fault={fault} onRetry={reload} />
+      <ErrorMessage error={error} onRetry={reload} />
       {order && (
         <>
           <div class="head">

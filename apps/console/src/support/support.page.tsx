@@ -5,7 +5,7 @@ import { call } from '../frame/api.js';
 import type { PageProps } from '../frame/page.js';
 import { useLoaded } from '../parts/answer.js';
 import { Empty } from '../parts/empty.js';
-import { Fault } from '../parts/fault.js';
+import { ErrorMessage } from '../parts/error-message.js';
 import { Form } from '../parts/form.js';
 import { findPersons, type Person } from './find-persons.js';
 import { PersonTimeline } from './person-timeline.js';
@@ -20,7 +20,7 @@ export default function SupportPage({ place }: PageProps): JSX.Element {
   const q = place.query['q'] ?? '';
   const [chosen] = place.parts;
   const key = chosen || q === '' ? null : `persons ${encodeURIComponent(q)}`;
-  const { value: persons, fault, reload } = useLoaded(key, () => findPersons(call, q));
+  const { value: persons, error, reload } = useLoaded(key, () => findPersons(call, q));
   const [last, setLast] = useStoredState<readonly Person[]>('floodgate console persons', []);
   const field = useRef<HTMLInputElement>(null);
   const only = persons?.length === 1 ? persons[0]! : null;
@@ -69,8 +69,8 @@ export default function SupportPage({ place }: PageProps): JSX.Element {
           {t.find}
         </button>
       </Form>
-      <Fault fault={fault} onRetry={reload} />
-      {!person && q !== '' && persons === null && !fault && <p role="status">{t.looking}</p>}
+      <ErrorMessage error={error} onRetry={reload} />
+      {!person && q !== '' && persons === null && !error && <p role="status">{t.looking}</p>}
       {!person && persons?.length === 0 && <Empty next={t.nobodyHint}>{t.nobody}</Empty>}
       {!person && persons !== null && persons.length > 1 && links(t.several, persons)}
       {!person && q === '' && last.length > 0 && links(t.last, last)}

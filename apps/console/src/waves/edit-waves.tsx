@@ -5,7 +5,7 @@ import { useAction } from '../parts/action.js';
 import { DialogForm } from '../parts/dialog-form.js';
 import { Input, Select } from '../parts/field.js';
 import { say } from '../parts/toast.js';
-import { itemsWith, planFaults, planOf, restOf, wavesMax, withWave, type WavePlan, type WaveRow } from './wave-plan.js';
+import { itemsWith, planErrors, planOf, restOf, wavesMax, withWave, type WavePlan, type WaveRow } from './wave-plan.js';
 import { useWaveTexts } from './waves.texts.js';
 
 type Sale = Schemas['Sale'];
@@ -20,14 +20,14 @@ interface Props {
 /** Plans the waves of all products, or of one. */
 export function EditWaves({ sale, isAlone, onClose }: Props): JSX.Element {
   const t = useWaveTexts();
-  const { run, isBusy, fault } = useAction();
+  const { run, isBusy, error } = useAction();
   const products = sale.items.filter(({ quota }) => quota > 0);
   const [plan, setPlan] = useState(() => planOf(sale, products.length === 1 ? products[0]!.skuId : null));
   const [wasTried, setTried] = useState(false);
   const { skuId, rows } = plan;
   const save = async (): Promise<void> => {
     setTried(true);
-    if (planFaults(sale, plan).some(({ at, share }) => at ?? share)) return;
+    if (planErrors(sale, plan).some(({ at, share }) => at ?? share)) return;
     const body = { items: itemsWith(sale, plan) };
     const answer = await run('updateSale', { path: { id: sale.id }, query: { version: sale.version }, body });
     if (!answer.ok) return;
@@ -35,7 +35,7 @@ export function EditWaves({ sale, isAlone, onClose }: Props): JSX.Element {
     onClose();
   };
   return (
-    <DialogForm title={t.plan} action={t.save} onSend={save} {...{ isBusy, fault, onClose }}>
+    <DialogForm title={t.plan} action={t.save} onSend={save} {...{ isBusy, error, onClose }}>
       {sale.state === 'APPROVED' && (sale.proposal || !isAlone) && (
         <p class="notice warn">{sale.proposal ? t.replacesProposal : t.needsApproval}</p>
       )}
@@ -76,13 +76,13 @@ interface RowsProps {
 function Rows({ sale, plan, wasTried, onChange }: RowsProps): JSX.Element {
   const t = useWaveTexts();
   const { skuId, rows } = plan;
-  const faults = wasTried ? planFaults(sale, plan) : [];
+  const errors = wasTried ? planErrors(sale, plan) : [];
   const set = (index: number, change: Partial<WaveRow>): void =>
     onChange({ skuId, rows: rows.map((row, at) => (at === index ? { ...row, ...change } : row)) });
   return (
     <ol>
       {rows.map(({ at, share }, index) => {
-        const [isLast, fault] = [index === rows.length - 1, faults[index]];
+        const [isLast, error] = [index === rows.length - 1, errors[index]];
         return (
           <li key={index} class="pair">
             <Input
@@ -90,7 +90,7 @@ function Rows({ sale, plan, wasTried, onChange }: RowsProps): JSX.Element {
               type="datetime-local"
               name="at"
               value={at}
-              fault={fault?.at && t.faults[fault.at]}
+              error={error?.at && t.errors[error.at]}
               onText={(text) => set(index, { at: text })}
             />
             <Input
@@ -100,7 +100,7 @@ function Rows({ sale, plan, wasTried, onChange }: RowsProps): JSX.Element {
               readOnly={isLast}
               value={isLast ? Math.max(0, restOf(sale, plan)) : share}
               hint={isLast && t.rest}
-              fault={fault?.share && t.faults[fault.share]}
+              error={error?.share && t.errors[error.share]}
               onText={(text) => set(index, { share: text })}
             />
           </li>

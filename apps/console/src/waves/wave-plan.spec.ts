@@ -1,7 +1,7 @@
 import type { Schemas } from '@floodgate/client';
 import { expect, it } from '@jest/globals';
 import { localTime } from '../parts/local-time.js';
-import { itemsWith, planFaults, planOf } from './wave-plan.js';
+import { itemsWith, planErrors, planOf } from './wave-plan.js';
 
 const at = (seconds: number): string => new Date(Date.UTC(2030, 0, 1, 10, 0, seconds)).toISOString();
 const row = (seconds: number, share = '') => ({ at: localTime(at(seconds)), share });
@@ -36,13 +36,13 @@ it('a plan for one product leaves the others as they are, and no rows remove its
 
 it('the first wave comes at an opening that the field cannot show exactly', () => {
   const odd = { ...sale, opensAt: '2030-01-01T10:00:00.500Z' };
-  expect(planFaults(odd, planOf(odd, null))[0]?.at).toBeNull();
+  expect(planErrors(odd, planOf(odd, null))[0]?.at).toBeNull();
   expect(itemsWith(odd, planOf(odd, null))[0]?.waves?.[0]?.at).toBe(odd.opensAt);
 });
 
 it('what the API would refuse is found beside its field', () => {
   const rows = [row(-1, '0'), row(60, '60'), row(69, '40'), { at: '', share: '1.5' }, row(3_591)];
-  expect(planFaults(sale, { skuId: null, rows })).toEqual([
+  expect(planErrors(sale, { skuId: null, rows })).toEqual([
     { at: 'early', share: 'no-number' },
     { at: null, share: null },
     { at: 'close', share: 'too-many' },

@@ -18,7 +18,7 @@ export interface WavePlan {
   rows: readonly WaveRow[];
 }
 
-export interface RowFaults {
+export interface RowErrors {
   at: 'missing' | 'early' | 'late' | 'close' | null;
   share: 'no-number' | 'too-many' | null;
 }
@@ -59,26 +59,26 @@ export function withWave(sale: Sale, plan: WavePlan): WavePlan {
   return { ...plan, rows: [...plan.rows.slice(0, -1), { ...last, share }, { at, share: '' }] };
 }
 
-export function planFaults(sale: Sale, { skuId, rows }: WavePlan): RowFaults[] {
+export function planErrors(sale: Sale, { skuId, rows }: WavePlan): RowErrors[] {
   const times = rows.map(({ at }) => (Number.isNaN(Date.parse(at)) ? NaN : Date.parse(timeOf(sale, at))));
-  const timeFault = (atMs: number, beforeMs = NaN): RowFaults['at'] => {
+  const timeError = (atMs: number, beforeMs = NaN): RowErrors['at'] => {
     if (Number.isNaN(atMs)) return 'missing';
     if (atMs < Date.parse(sale.opensAt)) return 'early';
     if (atMs > Date.parse(sale.closesAt) - apartMs) return 'late';
     return atMs < beforeMs + apartMs ? 'close' : null;
   };
-  const shareFault = (share: string, index: number): RowFaults['share'] => {
+  const shareError = (share: string, index: number): RowErrors['share'] => {
     if (index === rows.length - 1) return null;
     if (countIn(share, Infinity) === null) return 'no-number';
     return sumOf(rows.slice(0, index + 1)) >= totalOf(sale, skuId) ? 'too-many' : null;
   };
   return rows.map(({ share }, index) => ({
-    at: timeFault(times[index]!, times[index - 1]),
-    share: shareFault(share, index),
+    at: timeError(times[index]!, times[index - 1]),
+    share: shareError(share, index),
   }));
 }
 
-/** All items of the sale, for the API. Earlier waves get the odd units. @param plan has no faults */
+/** All items of the sale, for the API. Earlier waves get the odd units. @param plan has no errors */
 export function itemsWith(sale: Sale, { skuId, rows }: WavePlan): Schemas['SaleItemInput'][] {
   const total = totalOf(sale, skuId);
   return sale.items.map(({ id: _id, stockVersion: _version, ...item }) => {

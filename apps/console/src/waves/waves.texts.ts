@@ -26,7 +26,7 @@ export const useWaveTexts = textsOf({
     proposed: 'Waves sent for approval.',
     needsApproval: 'This sale is approved, so new waves need approval too, at least 10 minutes before the opening.',
     replacesProposal: 'Another change is waiting for approval. Saving the waves replaces it.',
-    faults: {
+    errors: {
       missing: 'Enter a date and time.',
       early: 'This is before the sale opens.',
       late: 'Choose a time at least 10 seconds before the sale closes.',
@@ -58,7 +58,7 @@ export const useWaveTexts = textsOf({
     proposed: '批次已提交审批。',
     needsApproval: '活动已通过审批，新的批次须在开售 10 分钟前再次通过审批。',
     replacesProposal: '另一项修改正在等待审批，保存批次将替换该修改。',
-    faults: {
+    errors: {
       missing: '请输入日期和时间。',
       early: '不能早于开售时间。',
       late: '须比结束时间至少早 10 秒。',

@@ -45,7 +45,7 @@ export function moveOrders(
     const parcels = changed.get(request.rid) ?? order.parcels;
     const moved = moveAll(parcels, { ...request, step }, nowMs);
     if (moved === 'unchanged') return { result: 'unchanged' };
-    if ('fault' in moved) return refused(moved.fault);
+    if ('error' in moved) return refused(moved.error);
     // A parcel that is on its way can be corrected and can arrive, whatever has become of its order.
     const number = firstLeaving(parcels, moved.parcels);
     const isSending = number !== undefined || advanced(parcels, moved.parcels).some(([, state]) => state === 'packed');

@@ -11,7 +11,7 @@ function after(...steps: (ParcelRequest | ParcelRequest['step'])[]): string {
   steps.forEach((request, minute) => {
     const moved = move(parcel, typeof request === 'string' ? { step: request } : request, minute * 60_000);
     result =
-      moved === 'unchanged' ? moved : 'fault' in moved ? whyOf(moved.fault).message : (moved.parcel?.state ?? 'open');
+      moved === 'unchanged' ? moved : 'error' in moved ? whyOf(moved.error).message : (moved.parcel?.state ?? 'open');
     if (typeof moved === 'object' && 'parcel' in moved) parcel = moved.parcel;
   });
   return result;
@@ -42,18 +42,18 @@ it('can be undone for five minutes, and a packed one at any time', () => {
 });
 
 describe('the parcels of an order', () => {
-  /** Ships parcels with these numbers, and returns all, as `tracking number state`. The last fault comes instead. */
+  /** Ships parcels with these numbers, and returns all, as `tracking number state`. The last error comes instead. */
   function shown(...requests: (Partial<ParcelRequest> | string)[]): string[] {
     let parcels: Parcels = new Map();
-    let fault: string | null = null;
+    let error: string | null = null;
     for (const request of requests) {
       const given = typeof request === 'string' ? { trackingNumber: request } : request;
       const moved = moveAll(parcels, { step: 'shipped', ...given }, 0);
       if (moved === 'unchanged') continue;
-      if ('fault' in moved) fault = whyOf(moved.fault).message;
+      if ('error' in moved) error = whyOf(moved.error).message;
       else ({ parcels } = moved);
     }
-    return fault ? [fault] : [...parcels.values()].map(({ trackingNumber, state }) => `${trackingNumber} ${state}`);
+    return error ? [error] : [...parcels.values()].map(({ trackingNumber, state }) => `${trackingNumber} ${state}`);
   }
   const further = (trackingNumber: string): Partial<ParcelRequest> => ({ trackingNumber, isFurther: true });
 

@@ -2,11 +2,11 @@ import { because, type Cause } from '@floodgate/contracts';
 import { requestsIn } from './parcel-cell.js';
 import type { Parcel, Parcels, ParcelRequest } from './parcel.js';
 
-interface Fault {
-  fault: Cause;
+interface ParcelError {
+  error: Cause;
 }
 /** The parcel after the step (null: none), `unchanged`, or why the step is impossible. */
-export type Moved = { parcel: Parcel | null } | 'unchanged' | Fault;
+export type Moved = { parcel: Parcel | null } | 'unchanged' | ParcelError;
 
 /** Until then, the step can be undone. Then the buyer is told. */
 export const undoMs = 5 * 60_000;
@@ -25,12 +25,12 @@ export function moveAll(
   parcels: Parcels,
   row: ParcelRequest,
   nowMs: number,
-): { parcels: Parcels } | 'unchanged' | Fault {
+): { parcels: Parcels } | 'unchanged' | ParcelError {
   let next = parcels;
   for (const request of requestsIn(parcels, row)) {
     const moved = moveMeant(next, request, nowMs);
     if (moved === 'unchanged') continue;
-    if ('fault' in moved) return moved;
+    if ('error' in moved) return moved;
     next = moved.parcels;
   }
   return next === parcels ? 'unchanged' : { parcels: next };
@@ -62,35 +62,38 @@ function moveMeant(
   parcels: Parcels,
   request: ParcelRequest,
   nowMs: number,
-): { parcels: Parcels } | 'unchanged' | Fault {
+): { parcels: Parcels } | 'unchanged' | ParcelError {
   const meant = meantBy(parcels, request);
-  if ('fault' in meant) return meant;
+  if ('error' in meant) return meant;
   const next = new Map(parcels);
-  const faults: Fault[] = [];
+  const errors: ParcelError[] = [];
   let isMoved = false;
   for (const number of meant) {
     const moved = move(parcels.get(number) ?? null, request, nowMs);
     if (moved === 'unchanged') continue;
-    if ('fault' in moved) {
-      faults.push(moved);
+    if ('error' in moved) {
+      errors.push(moved);
       continue;
     }
     isMoved = true;
     if (moved.parcel) next.set(number, moved.parcel);
     else next.delete(number);
   }
-  return isMoved ? { parcels: next } : (faults[0] ?? 'unchanged');
+  return isMoved ? { parcels: next } : (errors[0] ?? 'unchanged');
 }
 
 /** The numbers of the parcels that are meant. The number after the last one is a new parcel. */
-function meantBy(parcels: Parcels, { parcel, trackingNumber, isFurther = false }: ParcelRequest): number[] | Fault {
+function meantBy(
+  parcels: Parcels,
+  { parcel, trackingNumber, isFurther = false }: ParcelRequest,
+): number[] | ParcelError {
   const numbers = [...parcels.keys()].sort((a, b) => a - b);
   const next = (numbers.at(-1) ?? 0) + 1;
-  const add = (): number[] | Fault =>
-    next > parcelNumberMax ? { fault: because('too-many-parcels', { max: parcelNumberMax }) } : [next];
+  const add = (): number[] | ParcelError =>
+    next > parcelNumberMax ? { error: because('too-many-parcels', { max: parcelNumberMax }) } : [next];
   if (parcel) {
     if (parcel === next) return add();
-    return parcel < next ? [parcel] : { fault: because('parcel-number-skipped', { next, parcel }) };
+    return parcel < next ? [parcel] : { error: because('parcel-number-skipped', { next, parcel }) };
   }
   if (numbers.length === 0) return [1];
   if (!trackingNumber) return numbers;
@@ -99,7 +102,7 @@ function meantBy(parcels: Parcels, { parcel, trackingNumber, isFurther = false }
   const unnamed = numbers.find((one) => parcels.get(one)!.trackingNumber === null);
   if (unnamed !== undefined && (!isFurther || parcels.get(unnamed)!.state === 'packed')) return [unnamed];
   if (isFurther) return add();
-  return numbers.length === 1 ? numbers : { fault: because('parcel-ambiguous', { count: numbers.length }) };
+  return numbers.length === 1 ? numbers : { error: because('parcel-ambiguous', { count: numbers.length }) };
 }
 
 export const isShipped = (parcels: Parcels): boolean => [...parcels.values()].some(({ state }) => state !== 'packed');
@@ -118,7 +121,7 @@ export function move(now: Parcel | null, { step, carrier, trackingNumber }: Parc
     if (isSame && (now.state === step || step === 'shipped')) return 'unchanged';
     // A wrong number can be corrected, and the buyer is told the new one.
     if (now.state !== step || step === 'packed')
-      return { fault: because('parcel-moved-already', { state: now.state }) };
+      return { error: because('parcel-moved-already', { state: now.state }) };
   }
   const { before: _before, ...previous } = now ?? nothing;
   return {
@@ -134,8 +137,8 @@ export function move(now: Parcel | null, { step, carrier, trackingNumber }: Parc
 }
 
 function undo(now: Parcel | null, nowMs: number): Moved {
-  if (!now) return { fault: 'nothing-to-undo' };
+  if (!now) return { error: 'nothing-to-undo' };
   if (now.state !== 'packed' && (now.tellAt === null || Date.parse(now.tellAt) <= nowMs))
-    return { fault: because('undo-too-late', { state: now.state }) };
+    return { error: because('undo-too-late', { state: now.state }) };
   return { parcel: now.before && 'state' in now.before ? (now.before as Parcel) : null };
 }

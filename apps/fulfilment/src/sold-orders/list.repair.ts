@@ -56,7 +56,7 @@ export class ListRepair {
       const order = right.get(row.rid);
       if (!order) extra.push(row);
       else if (!row.isPlaced || textOf(order) !== textOf(row)) wrong.push(row);
-      // An earlier release has listed the order. That is no fault.
+      // An earlier release has listed the order. That is no error.
       else if (row.linesVersion < 0) withoutLines.push(order);
       else if (row.linesVersion !== (order.linesVersion ?? row.linesVersion)) wrong.push(row);
     }

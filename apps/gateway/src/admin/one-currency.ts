@@ -1,5 +1,5 @@
 import { because, fieldError } from '@floodgate/contracts';
-import type { Fault } from '../http/fault.js';
+import type { Fault } from '../http/input-error.js';
 
 interface Priced {
   price?: { currency?: unknown } | null;

@@ -24,7 +24,7 @@ it.each<[object, string | undefined]>([
   [{ shipping: true, units: 'sell' }, '/shipping'],
   [{ shipping: false }, ''],
   [{ items, amount }, ''],
-])('a refund of %j has the fault %j', async (request, path) => {
+])('a refund of %j has the error %j', async (request, path) => {
   client.asked.length = 0;
   const { json } = await callOperation(gateway.app, 'refundOrder', {
     path: { id: `S.${'r'.repeat(22)}` },

@@ -128,7 +128,7 @@ describe('a change of stock', () => {
     'with %s is refused, and no `change-stock` request is sent to a service',
     async (_, given, path) => {
       const got = await call(given);
-      expect([got.status, got.json.errors.map((fault: { path: string }) => fault.path)]).toEqual([400, [path]]);
+      expect([got.status, got.json.errors.map((error: { path: string }) => error.path)]).toEqual([400, [path]]);
       // Other requests are ignored, because the gateway also lists the sales regularly.
       expect(client.asked.filter(({ name }) => name === 'change-stock')).toEqual([]);
     },

@@ -10,7 +10,7 @@ import {
 } from '@floodgate/contracts';
 import { PlatformClock } from '../sale-cache/platform-clock.js';
 import { SaleCatalogue } from '../sale-cache/sale-catalogue.js';
-import type { Fault } from '../http/fault.js';
+import type { Fault } from '../http/input-error.js';
 import { Operation, withReplayHeader, type Answer, type Call } from '../openapi/operation.decorator.js';
 import { Services } from '../services.js';
 

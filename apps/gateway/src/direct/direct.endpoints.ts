@@ -41,9 +41,9 @@ export class DirectEndpoints {
     const timed = (refusal: Refusal): Refusal =>
       isFirst ? { ...refusal, extra: { ...refusal.extra, ...waitMembers(refusal) } } : refusal;
     const answer = async (request: DirectRequest, response: ServerResponse): Promise<void> => {
-      const { faults, ...given } = route.validate(request);
+      const { errors, ...given } = route.validate(request);
       const call = { ...given, actor: request.actor, request };
-      const result = faults.length > 0 ? invalid(faults) : await handle(call as never, request);
+      const result = errors.length > 0 ? invalid(errors) : await handle(call as never, request);
       const isRefused = 'ok' in result && !result.ok;
       this.answers.answer(request, response, isRefused ? timed(result) : result, operation.status);
       if ('ok' in result) answered(request, result);

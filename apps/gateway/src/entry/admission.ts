@@ -13,7 +13,7 @@ import { InFlight } from '../limits/in-flight.js';
 import { limitedRoute } from '../limits/request-class.js';
 import { RequestLimits } from '../limits/request-limits.js';
 import { Turns } from './waiting-line/turns.js';
-import type { Fault } from '../http/fault.js';
+import type { Fault } from '../http/input-error.js';
 import type { OperationRoute } from '../openapi/operation.decorator.js';
 import { document, type Operation } from '../openapi/openapi.document.js';
 import { compileRequest } from '../openapi/request-validator.js';
@@ -231,9 +231,9 @@ const switchedOff = (): Refusal => refuse('UNAVAILABLE', 'switched-off');
 function readCall({ operation, ...options }: OperationRoute) {
   const read = compileRequest(operation, options);
   return (request: FastifyRequest, reply: FastifyReply, done: Done): void => {
-    const { faults, ...given } = read(request);
-    if (faults.length > 0) {
-      sendProblem(reply, invalid(faults));
+    const { errors, ...given } = read(request);
+    if (errors.length > 0) {
+      sendProblem(reply, invalid(errors));
       return;
     }
     request.call = { ...given, actor: request.actor, request, reply };
@@ -241,7 +241,7 @@ function readCall({ operation, ...options }: OperationRoute) {
   };
 }
 
-export const invalid = (faults: readonly Fault[]): Refusal =>
-  refuse('INVALID_REQUEST', because('request-has-errors', { count: faults.length }), {
-    errors: faults,
+export const invalid = (errors: readonly Fault[]): Refusal =>
+  refuse('INVALID_REQUEST', because('request-has-errors', { count: errors.length }), {
+    errors,
   });

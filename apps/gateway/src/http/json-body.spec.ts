@@ -2,7 +2,7 @@ import { describe, expect, it } from '@jest/globals';
 import { readJsonBody } from './json-body.js';
 
 const messageOf = (body: string | Buffer): string | undefined =>
-  readJsonBody(Buffer.from(body as string)).faults[0]?.message;
+  readJsonBody(Buffer.from(body as string)).errors[0]?.message;
 
 describe('a JSON body', () => {
   it.each([
@@ -36,6 +36,6 @@ describe('a JSON body', () => {
     ['in UTF-16 with a mark', Buffer.from('\uFEFF{"a":"é"}', 'utf16le')],
     ['in big-endian UTF-16 without a mark', Buffer.from('{"a":"é"}', 'utf16le').swap16()],
   ])('%s is read', (_, body) => {
-    expect(readJsonBody(body)).toMatchObject({ value: { a: 'é' }, faults: [] });
+    expect(readJsonBody(body)).toMatchObject({ value: { a: 'é' }, errors: [] });
   });
 });

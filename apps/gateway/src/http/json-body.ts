@@ -1,43 +1,43 @@
 import { isUtf8 } from 'node:buffer';
 import { because, fieldError } from '@floodgate/contracts';
-import type { Fault } from './fault.js';
-import { syntaxFault } from './json-syntax.js';
+import type { Fault } from './input-error.js';
+import { syntaxError } from './json-syntax.js';
 import { encodingOf, lineAt, replacement } from './text-encoding.js';
 
 /**
- * A body as received, and parsed. `faults` are errors that no schema can express; `value` is undefined if it is not
+ * A body as received, and parsed. `errors` are errors that no schema can express; `value` is undefined if it is not
  * JSON.
  */
 export interface JsonBody {
   raw: Buffer;
   value: unknown;
-  faults: Fault[];
+  errors: Fault[];
 }
 
 const forbiddenKeys = new Set(['__proto__', 'constructor', 'prototype']);
 
 /**
- * Parses a JSON body, also one that Notepad or PowerShell saved with a byte-order mark or in UTF-16. Faults are returned,
+ * Parses a JSON body, also one that Notepad or PowerShell saved with a byte-order mark or in UTF-16. Errors are returned,
  * so that they are reported together with those of headers and path. Of duplicate keys the last one counts, as in
  * JSON.parse.
  */
 export function readJsonBody(raw: Buffer): JsonBody {
-  if (raw.length === 0) return { raw, value: undefined, faults: [] };
+  if (raw.length === 0) return { raw, value: undefined, errors: [] };
   const encoding = encodingOf(raw);
   // TextDecoder removes a byte-order mark, but is five times slower.
   const text = encoding ? new TextDecoder(encoding).decode(raw) : raw.toString('utf8');
   if (!encoding?.startsWith('utf-16') && !isUtf8(raw)) {
     const line = lineAt(text, text.indexOf(replacement));
-    return { raw, value: undefined, faults: [fieldError('', because('body-not-utf8', { line }))] };
+    return { raw, value: undefined, errors: [fieldError('', because('body-not-utf8', { line }))] };
   }
   try {
     const value: unknown = JSON.parse(text);
-    return { raw, value, faults: isSuspicious(text) ? findUnstorable(value) : [] };
+    return { raw, value, errors: isSuspicious(text) ? findUnstorable(value) : [] };
   } catch {
     return {
       raw,
       value: undefined,
-      faults: [fieldError('', because('body-not-json', { problem: syntaxFault(text) }))],
+      errors: [fieldError('', because('body-not-json', { problem: syntaxError(text) }))],
     };
   }
 }
@@ -51,19 +51,19 @@ const isSuspicious = (text: string): boolean =>
 
 /** Not recursive: a body may be nested deeper than the call stack. */
 function findUnstorable(root: unknown): Fault[] {
-  const faults: Fault[] = [];
+  const errors: Fault[] = [];
   const waiting: { path: string; value: unknown }[] = [{ path: '', value: root }];
   for (let next = waiting.pop(); next; next = waiting.pop()) {
     const { path, value } = next;
-    if (typeof value === 'string' && !isStorable(value)) faults.push(fieldError(path, 'text-unstorable'));
+    if (typeof value === 'string' && !isStorable(value)) errors.push(fieldError(path, 'text-unstorable'));
     if (typeof value !== 'object' || value === null) continue;
     for (const [key, member] of Object.entries(value)) {
       const at = `${path.length > 512 ? '' : path}/${key.replaceAll('~', '~0').replaceAll('/', '~1')}`;
-      if (forbiddenKeys.has(key)) faults.push(fieldError(at, 'unknown-field'));
+      if (forbiddenKeys.has(key)) errors.push(fieldError(at, 'unknown-field'));
       waiting.push({ path: at, value: member });
     }
   }
-  return faults.slice(0, 100);
+  return errors.slice(0, 100);
 }
 
 /** Whether all stores keep this text unchanged: Postgres refuses U+0000, and UTF-8 cannot encode a lone surrogate. */

@@ -23,7 +23,7 @@ const causes: Readonly<Record<string, string>> = {
  * Says where and why a text is not JSON. JSON.parse gives no place for most errors, and quotes the text, which must not
  * reach the logs.
  */
-export function syntaxFault(text: string): string {
+export function syntaxError(text: string): string {
   const places: string[] = [];
   const end = text.trimEnd().length;
   try {

@@ -10,7 +10,7 @@ export const urlCharactersMax = 8_192;
 export const headersMax = 100;
 
 /**
- * Finds faults that Node accepts: Node only limits the bytes of URL and headers together, and ignores a second `Host`.
+ * Finds errors that Node accepts: Node only limits the bytes of URL and headers together, and ignores a second `Host`.
  * @returns null if the request is fine
  */
 export function unreadableStatus({ url = '', rawHeaders, httpVersion }: IncomingMessage): 400 | 414 | 431 | null {

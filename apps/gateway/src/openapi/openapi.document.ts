@@ -77,7 +77,7 @@ export function operationsIn({ paths }: OpenApiDocument): ReadonlyMap<string, Op
   );
 }
 
-/** @throws Error if the document has no such operation, which is a fault in the controller */
+/** @throws Error if the document has no such operation, which is an error in the controller */
 export function operationOf(id: string): Operation {
   const operation = operations.get(id);
   if (!operation) throw new Error(`the OpenAPI document has no operation ${id}`);

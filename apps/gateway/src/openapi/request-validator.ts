@@ -3,8 +3,8 @@ import type { DataValidationCxt } from 'ajv/dist/types/index.js';
 import formatsPlugin from 'ajv-formats';
 import { asciiAccountOf, because, fieldError, skuSchema } from '@floodgate/contracts';
 import type { IncomingCall } from '../http/incoming.js';
-import type { Fault } from '../http/fault.js';
-import { toFaults } from './fault-messages.js';
+import type { Fault } from '../http/input-error.js';
+import { toErrors } from './error-messages.js';
 import { isStorable, type JsonBody } from '../http/json-body.js';
 import { StreamedBody } from '../http/streamed-body.js';
 import { textRules, type TextRule } from './text-rules.js';
@@ -20,7 +20,7 @@ export interface RequestParameters {
 export interface ReadRequest extends RequestParameters {
   body: unknown;
   /** All errors of the request; empty if it is valid. */
-  faults: Fault[];
+  errors: Fault[];
 }
 
 /** A check that a schema cannot express, such as "no item twice". */
@@ -74,7 +74,7 @@ export function compileSchema(schema: JsonSchema): (value: unknown) => Fault[] {
   const text = JSON.stringify(schema);
   const validate = compiled.get(text) ?? ajv.compile(withDocument(text));
   compiled.set(text, validate);
-  return (value) => (validate(value) ? [] : toFaults(validate.errors ?? []));
+  return (value) => (validate(value) ? [] : toErrors(validate.errors ?? []));
 }
 
 /**
@@ -87,9 +87,9 @@ export function compileRequest(
 ): (request: IncomingCall) => ReadRequest {
   const readParameters = compileParameters(operation.parameters, isStaffList(operation));
   const checkBody = operation.body && !options.raw ? compileSchema(operation.body.schema) : null;
-  const bodyFaults = (body: JsonBody | StreamedBody | undefined): Fault[] => {
+  const bodyErrors = (body: JsonBody | StreamedBody | undefined): Fault[] => {
     if (options.raw || body instanceof StreamedBody) return [];
-    if (body && body.faults.length > 0) return body.faults;
+    if (body && body.errors.length > 0) return body.errors;
     const value = body?.value;
     if (!checkBody) return value === undefined || isEmptyObject(value) ? [] : [fieldError('', 'body-not-empty')];
     if (value === undefined) return operation.body?.required ? [fieldError('', 'required')] : [];
@@ -99,7 +99,7 @@ export function compileRequest(
     const parameters = readParameters(request);
     const body = request.body as JsonBody | StreamedBody | undefined;
     const value = body instanceof StreamedBody ? undefined : body?.value;
-    return { ...parameters, body: value, faults: [...parameters.faults, ...bodyFaults(body)] };
+    return { ...parameters, body: value, errors: [...parameters.errors, ...bodyErrors(body)] };
   };
 }
 
@@ -113,7 +113,7 @@ const isStaffList = ({ method, path, parameters }: Operation): boolean =>
 function compileParameters(
   parameters: readonly Parameter[],
   refusesUnknown: boolean,
-): (request: IncomingCall) => RequestParameters & { faults: Fault[] } {
+): (request: IncomingCall) => RequestParameters & { errors: Fault[] } {
   const queries = parameters.filter((parameter) => parameter.in === 'query');
   const headers = parameters.filter((parameter) => parameter.in === 'header');
   const check = compileSchema({
@@ -132,7 +132,7 @@ function compileParameters(
     };
     return {
       ...given,
-      faults: [
+      errors: [
         ...check(given),
         ...repeatedHeaders(headers, request),
         ...unstorable('path', given.path),
@@ -203,12 +203,12 @@ function repeatedHeaders(parameters: readonly Parameter[], request: IncomingCall
 }
 
 function unstorable(place: string, values: Record<string, unknown>): Fault[] {
-  const faults: Fault[] = [];
+  const errors: Fault[] = [];
   for (const name in values) {
     const value = values[name];
-    if (typeof value === 'string' && !isStorable(value)) faults.push(fieldError(`/${place}/${name}`, 'null-character'));
+    if (typeof value === 'string' && !isStorable(value)) errors.push(fieldError(`/${place}/${name}`, 'null-character'));
   }
-  return faults;
+  return errors;
 }
 
 const isEmptyObject = (value: unknown): boolean =>

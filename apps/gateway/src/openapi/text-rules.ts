@@ -1,6 +1,6 @@
 import { anyMailAddress, isCountry, isMailAddress, type PlainReason } from '@floodgate/contracts';
 
-/** Kinds of text that a pattern cannot express, or not in words that explain a fault. The OpenAPI document names them in `x-text`. */
+/** Kinds of text that a pattern cannot express, or not in words that explain an error. The OpenAPI document names them in `x-text`. */
 export const textRules = {
   /** Not blank, and without line breaks and other control characters, which labels, tables and mails could not show. */
   line: { accepts: (text) => /\S/.test(text) && !/\p{Cc}/u.test(text), reason: 'line-needed' },

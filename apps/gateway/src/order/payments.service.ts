@@ -1,6 +1,6 @@
 import { Injectable } from '@nestjs/common';
 import { fieldError, refuse, saleOfReservation } from '@floodgate/contracts';
-import type { Fault } from '../http/fault.js';
+import type { Fault } from '../http/input-error.js';
 import { MailAddresses } from '../identity/mail-addresses.js';
 import { withReplayHeader, type Answer, type DirectCall } from '../openapi/operation.decorator.js';
 import { Services } from '../services.js';

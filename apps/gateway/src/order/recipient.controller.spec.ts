@@ -79,10 +79,10 @@ describe('the recipient of an order', () => {
     ['none', { mail: 'ann' }, ['/name', '/mail']],
     ['none', { name: ' ', phone: '1\n2', lines: [], country: 'XX' }, ['/name', '/phone', '/lines', '/country']],
     ['none', { name: '字'.repeat(201), postalCode: 1067, fax: '1' }, ['/name', '/postalCode', '/fax']],
-  ])('in a sale that asks for %s, %j has the faults %j', async (asked, body, paths) => {
+  ])('in a sale that asks for %s, %j has the errors %j', async (asked, body, paths) => {
     const answer = await put(orderIn(asked), body);
-    const faults: { path: string }[] = answer.json.errors ?? [];
-    expect(faults.map(({ path }) => path).toSorted()).toEqual(paths.toSorted());
+    const errors: { path: string }[] = answer.json.errors ?? [];
+    expect(errors.map(({ path }) => path).toSorted()).toEqual(paths.toSorted());
     expect(client.count('set-recipient')).toBe(paths.length === 0 ? 1 : 0);
   });
 

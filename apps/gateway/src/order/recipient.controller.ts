@@ -21,7 +21,7 @@ import {
 } from '@floodgate/contracts';
 import { PlatformClock } from '../sale-cache/platform-clock.js';
 import { SaleCatalogue } from '../sale-cache/sale-catalogue.js';
-import type { Fault } from '../http/fault.js';
+import type { Fault } from '../http/input-error.js';
 import { Operation, type Answer, type Call } from '../openapi/operation.decorator.js';
 import { isRefusal, Services } from '../services.js';
 import { ReservationReader } from '../status/reservation-reader.js';

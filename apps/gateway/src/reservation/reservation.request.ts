@@ -1,6 +1,6 @@
 import { fieldError, type ItemQuantity } from '@floodgate/contracts';
 import { DirectRoute } from '../direct/direct.route.js';
-import type { Fault } from '../http/fault.js';
+import type { Fault } from '../http/input-error.js';
 
 /** Refuses a repeated item: it would be unclear which quantity counts. */
 export function itemsOnce(body: { items?: unknown } | null): Fault[] {

@@ -80,7 +80,7 @@ describe('an admitted attempt', () => {
 
 describe('a refused attempt', () => {
   /**
-   * At first, everything in the request is wrong. Each step corrects one fault, and gets the next refusal in the
+   * At first, everything in the request is wrong. Each step corrects one error, and gets the next refusal in the
    * contract's order.
    */
   it('gets the first refusal in the order of the contract', async () => {

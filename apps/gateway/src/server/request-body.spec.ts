@@ -1,5 +1,5 @@
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
-import { callOperation, faultsOf, type Given, type Got } from '../testing/contract.js';
+import { callOperation, errorsOf, type Given, type Got } from '../testing/contract.js';
 import { aLane, aSale, bearer, startGateway, type Gateway } from '../testing/gateway.fixture.js';
 import { FakeClient } from '../testing/fake.client.js';
 
@@ -83,7 +83,7 @@ describe('a body', () => {
   ])('%s is refused with all errors', async (_, body, paths) => {
     const got = await reserve({ body });
     expect(got.status).toBe(400);
-    const [code, ...found] = faultsOf(got);
+    const [code, ...found] = errorsOf(got);
     expect([code, ...found.toSorted((a, b) => (a < b ? -1 : 1))]).toEqual([
       'INVALID_REQUEST',
       ...paths.toSorted((a, b) => (a < b ? -1 : 1)),
@@ -112,18 +112,18 @@ describe('a body', () => {
     const got = await reserve({
       body: `{"entryToken":"x","items":[{"itemId":"${item.itemId}","quantity":${quantity}}]}`,
     });
-    expect(faultsOf(got)).toEqual(['INVALID_REQUEST', '/items/0/quantity']);
+    expect(errorsOf(got)).toEqual(['INVALID_REQUEST', '/items/0/quantity']);
     expect(got.json.errors[0].message).toBe('must be an integer from 1 to 100');
   });
 
   it.each(['01', '+1', '0x1', 'NaN', 'Infinity', '.5', '1.'])('with quantity %s is not JSON', async (quantity) => {
     expect(
-      faultsOf(await reserve({ body: `{"entryToken":"x","items":[{"itemId":"a","quantity":${quantity}}]}` })),
+      errorsOf(await reserve({ body: `{"entryToken":"x","items":[{"itemId":"a","quantity":${quantity}}]}` })),
     ).toEqual(['INVALID_REQUEST', '']);
   });
 
   it('that is missing is refused together with the errors of the headers', async () => {
-    expect(faultsOf(await reserve({ headers: { 'idempotency-key': 'x'.repeat(65) } }))).toEqual([
+    expect(errorsOf(await reserve({ headers: { 'idempotency-key': 'x'.repeat(65) } }))).toEqual([
       'INVALID_REQUEST',
       '/headers/idempotency-key',
       '',
@@ -180,7 +180,7 @@ describe('a body', () => {
     ]) {
       expect((await submit(given)).json.code).toBe('UNAVAILABLE');
     }
-    expect(faultsOf(await submit({ body: { approve: true } }))).toEqual(['INVALID_REQUEST', '']);
+    expect(errorsOf(await submit({ body: { approve: true } }))).toEqual(['INVALID_REQUEST', '']);
   });
 
   it('of a sale with several currencies is refused', async () => {
@@ -194,7 +194,7 @@ describe('a body', () => {
       headers: bearer('m', 'merchant'),
       body: { items },
     });
-    expect(faultsOf(got)).toEqual(['INVALID_REQUEST', '/items/0/listPrice/currency', '/items/1/price/currency']);
+    expect(errorsOf(got)).toEqual(['INVALID_REQUEST', '/items/0/listPrice/currency', '/items/1/price/currency']);
   });
 
   const patchTime = (opensAt: string) =>
@@ -234,6 +234,6 @@ describe('a body', () => {
       headers: bearer('m', 'merchant'),
       body: { audience: { accounts: 'all' } },
     });
-    expect(faultsOf(got)).toEqual(['INVALID_REQUEST', '/audience/accounts']);
+    expect(errorsOf(got)).toEqual(['INVALID_REQUEST', '/audience/accounts']);
   });
 });

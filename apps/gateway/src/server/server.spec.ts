@@ -1,5 +1,5 @@
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
-import { callOperation, expectContract, faultsOf, type Given, type Got } from '../testing/contract.js';
+import { callOperation, expectContract, errorsOf, type Given, type Got } from '../testing/contract.js';
 import { aLane, aSale, bearer, startGateway, testConfig, type Gateway } from '../testing/gateway.fixture.js';
 import { FakeClient } from '../testing/fake.client.js';
 
@@ -31,7 +31,7 @@ describe('a header', () => {
     ['with a tab', { 'idempotency-key': 'a\tb' }],
     ['outside ASCII', { 'idempotency-key': 'schlüssel' }],
   ])('Idempotency-Key that is %s is refused', async (_, headers) => {
-    expect(faultsOf(await reserve({ body: withItem({}), headers }))).toEqual([
+    expect(errorsOf(await reserve({ body: withItem({}), headers }))).toEqual([
       'INVALID_REQUEST',
       '/headers/idempotency-key',
     ]);
@@ -135,7 +135,7 @@ describe('a list for staff', () => {
         reason: 'query-unknown',
       },
     ]);
-    expect(faultsOf(await list('listSaleOrders', '?state=SOLD'))).toEqual(['INVALID_REQUEST', '/query/state']);
+    expect(errorsOf(await list('listSaleOrders', '?state=SOLD'))).toEqual(['INVALID_REQUEST', '/query/state']);
   });
 });
 
@@ -231,7 +231,7 @@ describe('the development login', () => {
       ).json,
     ).toMatchObject({ skuId: 'a', units: 3, taken: 1, short: 0 });
     expect(
-      faultsOf(await callOperation(gateway.app, 'loginDeveloper', { body: { accountId: 'ä', roles: ['king'] } })),
+      errorsOf(await callOperation(gateway.app, 'loginDeveloper', { body: { accountId: 'ä', roles: ['king'] } })),
     ).toEqual(['INVALID_REQUEST', '/accountId', '/roles/0']);
   });
 

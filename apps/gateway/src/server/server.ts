@@ -139,7 +139,7 @@ function acceptJsonOnly(app: NestFastifyApplication, server: FastifyInstance): v
   for (const type of ['application/x-www-form-urlencoded', 'multipart/form-data', 'text/xml'])
     app.useBodyParser(type, {}, (request, raw, done) => {
       const wanted = request.routeOptions.config.route?.operation.bodyTypes.includes(type);
-      if (wanted && raw.length > 0) done(null, { raw, value: undefined, faults: [] } satisfies JsonBody);
+      if (wanted && raw.length > 0) done(null, { raw, value: undefined, errors: [] } satisfies JsonBody);
       else if (raw.length === 0) done(null, undefined);
       else done(unsupported());
     });

@@ -19,8 +19,8 @@ export interface Got {
   json: any;
 }
 
-/** The problem code, then the path of each fault. */
-export const faultsOf = (got: Got): string[] => [
+/** The problem code, then the path of each error. */
+export const errorsOf = (got: Got): string[] => [
   got.json.code,
   ...(got.json.errors ?? []).map(({ path }: { path: string }) => path),
 ];

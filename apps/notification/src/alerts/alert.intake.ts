@@ -37,8 +37,8 @@ export class AlertIntake implements OnModuleInit {
     const { data, error } = notificationSchema.safeParse(jsonOf(body));
     // Alertmanager does not repeat a post after a 400, and repeating it would not help.
     if (!data) {
-      const faults = error.issues.slice(0, 5).map(({ path, message }) => `${path.join('.')}: ${message}`);
-      return { status: 400, body: { error: faults.join('; ') } };
+      const errors = error.issues.slice(0, 5).map(({ path, message }) => `${path.join('.')}: ${message}`);
+      return { status: 400, body: { error: errors.join('; ') } };
     }
     const isWatchdog = ({ labels }: Alert): boolean => labels['alertname'] === watchdogName;
     if (data.alerts.some((alert) => isWatchdog(alert) && alert.status === 'firing')) await this.watchdog.noteAlert();

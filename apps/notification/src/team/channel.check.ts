@@ -13,8 +13,8 @@ export class ChannelCheck {
   ) {}
 
   /** Null if the channel may be saved. */
-  async faultOf({ kind, url, secret }: Required<Ask<'saveChannel'>['body']>): Promise<Refusal | null> {
-    if (!isRobotKind(kind)) return this.mailFault(url, secret);
+  async errorOf({ kind, url, secret }: Required<Ask<'saveChannel'>['body']>): Promise<Refusal | null> {
+    if (!isRobotKind(kind)) return this.mailError(url, secret);
     if (robots[kind].needsSecret && secret === null) return refuseField('/secret', 'channel-secret-needed');
     return this.outbound.refusalOf(url, '/url');
   }
@@ -23,7 +23,7 @@ export class ChannelCheck {
     return this.outbound.warningsAbout(url);
   }
 
-  private mailFault(url: string, secret: string | null): Refusal | null {
+  private mailError(url: string, secret: string | null): Refusal | null {
     if (mailboxOf(url) === null) return refuseField('/url', 'channel-mailbox-invalid');
     if (secret !== null) return refuseField('/secret', 'mail-channel-has-secret');
     return this.mailer.configured ? null : refuseField('/kind', 'channel-needs-mail-server');

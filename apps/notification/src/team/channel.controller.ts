@@ -40,8 +40,8 @@ export class ChannelController {
   @Answers('saveChannel')
   async save({ actor, path, body }: Ask<'saveChannel'>): Promise<Answer<'saveChannel'>> {
     const channel = { ...body, name: path.name, secret: body.secret ?? null };
-    const fault = await this.check.faultOf(channel);
-    if (fault) return fault;
+    const error = await this.check.errorOf(channel);
+    if (error) return error;
     return this.database.transaction(async (tx) => {
       const before = await this.channels.find(channel.name, tx);
       await this.channels.save(tx, channel, actor.accountId);

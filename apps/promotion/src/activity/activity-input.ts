@@ -1,8 +1,8 @@
 import { accept, because, fieldError, idSchema, textSchema, type Outcome } from '@floodgate/contracts';
 import { z } from 'zod';
 import { invalid } from '../sale/draft/sale-input.js';
-import { faultsOf } from '../sale/draft/schema-faults.js';
-import type { Fault } from '../sale/draft/sale-input.schema.js';
+import { errorsOf } from '../sale/draft/schema-errors.js';
+import type { InputError } from '../sale/draft/sale-input.schema.js';
 
 /** Enough for a day with a session every quarter of an hour. */
 const sessionsMax = 100;
@@ -21,28 +21,28 @@ const activityInputSchema = z.strictObject({
 });
 export type ActivityInput = z.infer<typeof activityInputSchema>;
 
-/** Checks the body of a new activity. Refuses with `INVALID_REQUEST` and every fault in `errors`. */
+/** Checks the body of a new activity. Refuses with `INVALID_REQUEST` and every error in `errors`. */
 export function readActivity(raw: unknown): Outcome<ActivityInput> {
   const parsed = activityInputSchema.safeParse(raw);
-  if (!parsed.success) return invalid(parsed.error.issues.flatMap(faultsOf));
-  const faults = crossFaults(parsed.data);
-  return faults.length > 0 ? invalid(faults) : accept(parsed.data);
+  if (!parsed.success) return invalid(parsed.error.issues.flatMap(errorsOf));
+  const errors = crossErrors(parsed.data);
+  return errors.length > 0 ? invalid(errors) : accept(parsed.data);
 }
 
-function crossFaults({ saleIds, copyOf, sessions }: ActivityInput): Fault[] {
-  const faults: Fault[] = saleIds.flatMap((saleId, at) =>
+function crossErrors({ saleIds, copyOf, sessions }: ActivityInput): InputError[] {
+  const errors: InputError[] = saleIds.flatMap((saleId, at) =>
     saleIds.indexOf(saleId) < at ? [fieldError(`/saleIds/${at}`, 'session-repeated')] : [],
   );
-  if (copyOf === undefined && sessions.length > 0) faults.push(fieldError('/copyOf', 'copy-of-needed'));
-  else if (copyOf !== undefined && sessions.length === 0) faults.push(fieldError('/sessions', 'session-times-needed'));
-  else if (saleIds.length + sessions.length === 0) faults.push(fieldError('/saleIds', 'sessions-needed'));
+  if (copyOf === undefined && sessions.length > 0) errors.push(fieldError('/copyOf', 'copy-of-needed'));
+  else if (copyOf !== undefined && sessions.length === 0) errors.push(fieldError('/sessions', 'session-times-needed'));
+  else if (saleIds.length + sessions.length === 0) errors.push(fieldError('/saleIds', 'sessions-needed'));
   if (saleIds.length + sessions.length > sessionsMax)
-    faults.push(fieldError('/sessions', because('too-many-sessions', { max: sessionsMax })));
-  return faults;
+    errors.push(fieldError('/sessions', because('too-many-sessions', { max: sessionsMax })));
+  return errors;
 }
 
-/** A fault of a copy, as a fault of its times in `sessions`. */
-export const faultOfSession = ({ path, ...fault }: Fault, at: number): Fault =>
+/** An error of a copy, as an error of its times in `sessions`. */
+export const errorOfSession = ({ path, ...error }: InputError, at: number): InputError =>
   ['/opensAt', '/closesAt', '/collectBy'].includes(path)
-    ? { path: `/sessions/${at}${path}`, ...fault }
-    : { path: `/sessions/${at}`, ...fault, message: `${path}: ${fault.message}` };
+    ? { path: `/sessions/${at}${path}`, ...error }
+    : { path: `/sessions/${at}`, ...error, message: `${path}: ${error.message}` };

@@ -16,14 +16,14 @@ import { notAMerchant } from '../sale/draft/draft.controller.js';
 import { LostData } from '../sale/draft/lost-data.js';
 import { copiedContent, newDraft } from '../sale/draft/new-draft.js';
 import { invalid } from '../sale/draft/sale-input.js';
-import type { Fault } from '../sale/draft/sale-input.schema.js';
+import type { InputError } from '../sale/draft/sale-input.schema.js';
 import { pictureWarnings } from '../sale/pictures.js';
 import type { Sale } from '../sale/sale.js';
 import { newSaleId } from '../sale/sale-id.js';
 import { keyedRequest } from '../sale/keyed-request.js';
 import { SaleStore } from '../sale/sale.store.js';
 import { isOwner, maySee } from '../sale/sale.transitions.js';
-import { faultOfSession, readActivity, type ActivityInput } from './activity-input.js';
+import { errorOfSession, readActivity, type ActivityInput } from './activity-input.js';
 import { ActivityStore } from './activity.store.js';
 import { activityView, noSuchActivity } from './activity.view.js';
 import { validateMembers } from './validate-sessions.js';
@@ -86,7 +86,7 @@ export class ActivityController {
     if (!original || !isOwner(original, actor))
       return refuseField('/copyOf', because('sale-to-copy-not-found', { saleId: copyOf }));
     if (isRaffle(original)) return invalid([fieldError('/copyOf', 'raffle-as-session')]);
-    const faults: Fault[] = [];
+    const problems: InputError[] = [];
     const sales: Sale[] = [];
     for (const [at, times] of sessions.entries()) {
       const content = copiedContent(original, times);
@@ -94,9 +94,9 @@ export class ActivityController {
         sales.push(newDraft(content.value, actor, original));
         continue;
       }
-      const { errors = [] } = (content.extra ?? {}) as { errors?: Fault[] };
-      faults.push(...errors.map((fault) => faultOfSession(fault, at)));
+      const { errors = [] } = (content.extra ?? {}) as { errors?: InputError[] };
+      problems.push(...errors.map((error) => errorOfSession(error, at)));
     }
-    return faults.length > 0 ? invalid(faults) : accept({ original, sales });
+    return problems.length > 0 ? invalid(problems) : accept({ original, sales });
   }
 }

@@ -99,7 +99,7 @@ describe('a new activity', () => {
     expect(made).toMatchObject({ value: { warnings: [{ saleId: id, check: 'lost-data' }] } });
   });
 
-  it('is stored only if every sale is valid, and the refusal names each fault', async () => {
+  it('is stored only if every sale is valid, and the refusal names each error', async () => {
     const sale = await at.draft();
     const many = await at.draft({ audience: { accounts: Array.from({ length: 7_000 }, (_, n) => `buyer-${n}`) } });
     const approved = await at.approved(hour(1));

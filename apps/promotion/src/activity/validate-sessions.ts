@@ -15,7 +15,7 @@ import {
 } from '@floodgate/contracts';
 import { isoTime } from '@floodgate/platform';
 import { invalid } from '../sale/draft/sale-input.js';
-import { faultsOfSale, validateSale, textOf } from '../sale/validation/validate-sale.js';
+import { errorsOfSale, validateSale, textOf } from '../sale/validation/validate-sale.js';
 import type { Sale } from '../sale/sale.js';
 import { isInReach, isOwner, checkAction, type Changes } from '../sale/sale.transitions.js';
 import type { ActivityInput } from './activity-input.js';
@@ -38,7 +38,7 @@ export function validateMembers(
   actor: Actor,
   nowMs: number,
 ): Refusal | null {
-  const faults = saleIds.flatMap((saleId, at) => {
+  const errors = saleIds.flatMap((saleId, at) => {
     const cause = whyNot(
       drafts.find(({ id }) => id === saleId),
       actor,
@@ -48,19 +48,19 @@ export function validateMembers(
   });
   const size = sizeOf([...drafts, ...copies]);
   if (size > sizeMax)
-    faults.push(
+    errors.push(
       fieldError(copies.length > 0 ? '/sessions' : '/saleIds', because('activity-too-large', { size, max: sizeMax })),
     );
   const sessions = [...drafts, ...copies].map((sale) => ({ ...sale, activity }));
-  const faulty = activity.oneSessionPerBuyer && sessions.find((sale) => faultsOfSale(sale, sessions).length > 0);
-  if (faulty) {
+  const withErrors = activity.oneSessionPerBuyer && sessions.find((sale) => errorsOfSale(sale, sessions).length > 0);
+  if (withErrors) {
     const cause = because('session-has-errors', {
-      opensAt: isoTime(faulty.opensAtMs),
-      problem: textOf(faultsOfSale(faulty, sessions)[0]!),
+      opensAt: isoTime(withErrors.opensAtMs),
+      problem: textOf(errorsOfSale(withErrors, sessions)[0]!),
     });
-    faults.push(fieldError('/oneSessionPerBuyer', cause));
+    errors.push(fieldError('/oneSessionPerBuyer', cause));
   }
-  return faults.length > 0 ? invalid(faults) : null;
+  return errors.length > 0 ? invalid(errors) : null;
 }
 
 function whyNot(sale: Sale | undefined, actor: Actor, nowMs: number): Cause | null {

@@ -14,9 +14,9 @@ import {
   type Refusal,
 } from '@floodgate/contracts';
 import { Answers } from '@floodgate/platform';
-import { ApiKeyStore, type KeyFault } from './api-key.store.js';
+import { ApiKeyStore, type KeyError } from './api-key.store.js';
 
-const refusals: Record<KeyFault, Refusal> = {
+const refusals: Record<KeyError, Refusal> = {
   expired: refuseField('/expiresAt', 'key-expiry-passed'),
   'name-taken': refuseField('/name', 'key-name-taken'),
   'too-many': refuseField('/name', because('too-many-keys', { max: apiKeysMax })),

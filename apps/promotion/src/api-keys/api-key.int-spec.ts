@@ -37,7 +37,7 @@ async function list(cursor: string | null = null, limit = 20) {
   if (!page.ok) throw new Error(page.detail);
   return page.value;
 }
-const faultAt = (path: string) => ({ code: 'INVALID_REQUEST', extra: { errors: [{ path }] } });
+const errorAt = (path: string) => ({ code: 'INVALID_REQUEST', extra: { errors: [{ path }] } });
 
 it('a key is valid until it is revoked or expires', async () => {
   const [kept, revoked] = [await created({ name: 'kept' }), await created({ name: 'revoked' })];
@@ -89,13 +89,13 @@ it('only its merchant and operators revoke a key, and the audit log names it onc
 
 it('active keys have different names, also if they are made at the same time', async () => {
   const answers = await Promise.all([create(), create({ name: ' Till 1 ' }), create()]);
-  expect(answers.filter(({ ok }) => !ok)).toMatchObject([faultAt('/name'), faultAt('/name')]);
+  expect(answers.filter(({ ok }) => !ok)).toMatchObject([errorAt('/name'), errorAt('/name')]);
   await revoke((await list()).items[0]!.id);
   expect(await create()).toMatchObject({ ok: true });
 });
 
 it('refuses an expiry in the past, and one key too many', async () => {
-  expect(await create({ expiresAtMs: Date.now() - 60_000 })).toMatchObject(faultAt('/expiresAt'));
+  expect(await create({ expiresAtMs: Date.now() - 60_000 })).toMatchObject(errorAt('/expiresAt'));
   await database.query(
     `INSERT INTO api_key (id, merchant_id, name, rights, hash, ending, created_by)
      SELECT $1 || n, $1, n, '{ship}', $1 || n, 'abcd', 'ann' FROM generate_series(2, $2::int) n`,

@@ -10,7 +10,7 @@ import { ApiKeyEntity, stateSql } from './api-key.entity.js';
 type NewKey = Pick<ApiKeyEntity, 'merchantId' | 'name' | 'rights' | 'hash' | 'ending' | 'createdBy'> & {
   expiresAtMs: number | null;
 };
-export type KeyFault = 'expired' | 'name-taken' | 'too-many';
+export type KeyError = 'expired' | 'name-taken' | 'too-many';
 
 /** Stores the keys for machines, each only as a hash. A change and its audit log entry are written in one transaction. */
 @Injectable()
@@ -21,12 +21,12 @@ export class ApiKeyStore {
     private readonly auditLog: AuditLogStore,
   ) {}
 
-  create({ merchantId, name, rights, expiresAtMs, hash, ending, createdBy }: NewKey): Promise<ApiKeyView | KeyFault> {
+  create({ merchantId, name, rights, expiresAtMs, hash, ending, createdBy }: NewKey): Promise<ApiKeyView | KeyError> {
     const expiresAt = expiresAtMs === null ? null : new Date(expiresAtMs);
     return this.database.transaction(async (tx) => {
       // One new key of a merchant at a time, so that the count and the names stay true until the commit.
       await tx.query("SELECT pg_advisory_xact_lock(hashtextextended('API keys of ' || $1, 0))", [merchantId]);
-      const [found] = await tx.query<{ fault: KeyFault | null }>(faultSql, [merchantId, name, expiresAt, apiKeysMax]);
+      const [found] = await tx.query<{ fault: KeyError | null }>(errorSql, [merchantId, name, expiresAt, apiKeysMax]);
       if (found?.fault) return found.fault;
       const id = `key-${randomBytes(8).toString('hex')}`;
       await tx.with(this.keys).insert({ id, merchantId, name, rights, hash, ending, createdBy, expiresAt });
@@ -64,7 +64,7 @@ export class ApiKeyStore {
   }
 }
 
-const faultSql = `
+const errorSql = `
 SELECT CASE WHEN $3::timestamptz <= now() THEN 'expired' WHEN bool_or(name = $2) THEN 'name-taken' WHEN count(*) >= $4 THEN 'too-many' END AS fault
 FROM api_key WHERE merchant_id = $1 AND ${stateSql} = 'active'`;
 

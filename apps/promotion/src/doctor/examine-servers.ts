@@ -1,6 +1,6 @@
 import { findingsOf, type DoctorCheck, type Finding } from '@floodgate/contracts';
 import type { ServerFacts } from '../sale/preflight/preflight.facts.js';
-import { serverFaults } from '../sale/preflight/preflight.checks.js';
+import { serverErrors } from '../sale/preflight/preflight.checks.js';
 
 /** The oldest supported version of each server. A test compares them with the manual. */
 export const oldestVersions: Readonly<Record<string, string>> = {
@@ -12,20 +12,20 @@ export const oldestVersions: Readonly<Record<string, string>> = {
 
 /** The checks of the servers before a sale, and their versions. */
 export function examineServers(facts: ServerFacts, versions: { postgres: string; broker: string | null }): Finding[] {
-  const faults = serverFaults(facts);
+  const errors = serverErrors(facts);
   const clocks = findingsOf('clocks');
   return [
     ...examine('postgres', [`Postgres ${versions.postgres}`], null),
-    ...examine('redis', facts.redis?.versions ?? [], faults.redis),
-    ...examine('broker', versions.broker === null ? [] : [`RabbitMQ ${versions.broker}`], faults.broker),
-    faults.clocks === null
+    ...examine('redis', facts.redis?.versions ?? [], errors.redis),
+    ...examine('broker', versions.broker === null ? [] : [`RabbitMQ ${versions.broker}`], errors.broker),
+    errors.clocks === null
       ? clocks.ok('The clocks of Redis and Postgres agree.')
-      : clocks.failed(faults.clocks, 'Both machines need NTP: see docs/runbooks/clock-skew.md.'),
+      : clocks.failed(errors.clocks, 'Both machines need NTP: see docs/runbooks/clock-skew.md.'),
   ];
 }
 
 /** @param servers names with versions, such as `Redis 7.0.15` */
-function examine(check: DoctorCheck, servers: readonly string[], fault: string | null): Finding[] {
+function examine(check: DoctorCheck, servers: readonly string[], error: string | null): Finding[] {
   const { ok, failed } = findingsOf(check);
   const failures = servers.flatMap((server) => {
     const [name = '', version = ''] = server.split(' ');
@@ -40,7 +40,7 @@ function examine(check: DoctorCheck, servers: readonly string[], fault: string |
         ]
       : [];
   });
-  if (fault !== null)
-    failures.push(failed(fault, 'Make sure that the server runs, with the settings in docs/operate/servers.md.'));
+  if (error !== null)
+    failures.push(failed(error, 'Make sure that the server runs, with the settings in docs/operate/servers.md.'));
   return failures.length > 0 ? failures : [ok(`${servers.join(', ') || 'The server'} answers.`)];
 }

@@ -107,7 +107,7 @@ describe('a sale, from draft to withdrawn', () => {
 });
 
 describe('a draft', () => {
-  it('with faults is refused, and the answer lists all faults', async () => {
+  it('with errors is refused, and the answer lists all errors', async () => {
     const outcome = await client.ask('create-sale', {
       actor: merchant,
       input: { ...saleInput({ merchantId: 'merchant-2', mode: 'lottery' }), title: '' },

@@ -124,10 +124,10 @@ describe('a sale', () => {
     ['the same title', { title: 'Runner (Black, 41)' }, 'title: is the same as that of SKU shoe-41'],
     ['a blank value', { options: [{ ...size, value: ' ' }] }, 'options/0/value: must not begin or end with a space'],
     ['four options', { options: optionsOf({ a: '1', b: '2', c: '3', d: '4' }) }, 'options: Too big'],
-  ])('is refused if an item has %s', (_, more, fault) => {
+  ])('is refused if an item has %s', (_, more, error) => {
     expect(read(shoe(41), shoe(42, more))).toMatchObject({
       code: 'INVALID_REQUEST',
-      detail: expect.stringContaining(`/items/1/${fault}`),
+      detail: expect.stringContaining(`/items/1/${error}`),
     });
   });
 

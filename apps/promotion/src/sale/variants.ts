@@ -1,5 +1,5 @@
 import { because, fieldError, type Cause } from '@floodgate/contracts';
-import type { Fault, SaleInput } from './draft/sale-input.schema.js';
+import type { InputError, SaleInput } from './draft/sale-input.schema.js';
 import type { SaleItem } from './sale.js';
 
 type Item = Pick<SaleInput['items'][number], 'title' | 'product' | 'options' | 'productLimit'>;
@@ -40,7 +40,7 @@ const fullTitle = ({ product, options }: Item): string | undefined =>
   product && options?.length ? `${product} (${options.map(({ value }) => value).join(', ')})` : undefined;
 
 /** Finds variants that a page cannot offer with one row of buttons for each option, that an order cannot tell apart, or that disagree about their limit. */
-export function variantFaults(items: SaleInput['items'], stored: SaleInput['items'] = []): Fault[] {
+export function variantErrors(items: SaleInput['items'], stored: SaleInput['items'] = []): InputError[] {
   const before = new Map(stored.map((item) => [item.skuId, item]));
   const variants = items.flatMap((item, index): Variant[] => {
     const { skuId, product, options } = item;
@@ -60,7 +60,7 @@ export function variantFaults(items: SaleInput['items'], stored: SaleInput['item
     ];
   });
   const products = Map.groupBy(variants, ({ product }) => product);
-  return [...items.flatMap(itemFaults), ...[...products.values()].flatMap(productFaults)];
+  return [...items.flatMap(itemErrors), ...[...products.values()].flatMap(productErrors)];
 }
 
 /** `names` and `values` are JSON, so that they can be compared. */
@@ -69,35 +69,35 @@ type Variant = { index: number; limit: number | null } & Record<
   string
 >;
 
-const faultAt = (index: number, field: keyof Item, cause: Cause): Fault[] => [
+const errorAt = (index: number, field: keyof Item, cause: Cause): InputError[] => [
   fieldError(`/items/${index}/${field}`, cause),
 ];
 
-function itemFaults({ title, product, options }: Item, index: number): Fault[] {
+function itemErrors({ title, product, options }: Item, index: number): InputError[] {
   const names = options?.map(({ name }) => name) ?? [];
-  if (!product && names.length > 0) return faultAt(index, 'product', 'product-needed');
-  if (!product) return title === undefined ? faultAt(index, 'title', 'required') : [];
-  if (names.length === 0) return faultAt(index, 'options', 'options-needed');
-  return new Set(names).size < names.length ? faultAt(index, 'options', 'option-names-repeated') : [];
+  if (!product && names.length > 0) return errorAt(index, 'product', 'product-needed');
+  if (!product) return title === undefined ? errorAt(index, 'title', 'required') : [];
+  if (names.length === 0) return errorAt(index, 'options', 'options-needed');
+  return new Set(names).size < names.length ? errorAt(index, 'options', 'option-names-repeated') : [];
 }
 
-function productFaults(variants: readonly Variant[]): Fault[] {
+function productErrors(variants: readonly Variant[]): InputError[] {
   const surplus = variants[variantsMax];
-  if (surplus) return faultAt(surplus.index, 'product', because('too-many-variants', { max: variantsMax }));
+  if (surplus) return errorAt(surplus.index, 'product', because('too-many-variants', { max: variantsMax }));
   return variants.flatMap(({ index, names, values, title, limit }, place) => {
     const earlier = variants.slice(0, place);
     const [first] = earlier;
     if (first && names !== first.names)
-      return faultAt(index, 'options', because('option-names-differ', { names: first.names, skuId: first.skuId }));
+      return errorAt(index, 'options', because('option-names-differ', { names: first.names, skuId: first.skuId }));
     if (first && limit !== first.limit)
-      return faultAt(
+      return errorAt(
         index,
         'productLimit',
         because('product-limit-differs', { skuId: first.skuId, limit: first.limit }),
       );
     const twin = earlier.find((other) => other.names === names && other.values === values);
-    if (twin) return faultAt(index, 'options', because('options-repeated', { skuId: twin.skuId }));
+    if (twin) return errorAt(index, 'options', because('options-repeated', { skuId: twin.skuId }));
     const namesake = earlier.find((other) => other.title === title);
-    return namesake ? faultAt(index, 'title', because('title-repeated', { skuId: namesake.skuId })) : [];
+    return namesake ? errorAt(index, 'title', because('title-repeated', { skuId: namesake.skuId })) : [];
   });
 }

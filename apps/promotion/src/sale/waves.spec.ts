@@ -20,7 +20,7 @@ const read = (input: SaleInput): SaleContent => {
   if (!outcome.ok) throw new Error(JSON.stringify(outcome));
   return outcome.value;
 };
-const faultsOf = (input: SaleInput) => {
+const errorsOf = (input: SaleInput) => {
   const outcome = readSaleInput(input, merchantId);
   return outcome.ok ? [] : (outcome.extra!.errors as { path: string; message: string }[]);
 };
@@ -84,7 +84,7 @@ describe('waves', () => {
       'must be RFC 3339, UTC, with milliseconds',
     ],
   ])('are refused if there is %s; the error names item and wave', (_what, waves, quota, path, message) => {
-    expect(faultsOf(body(waves, quota))).toMatchObject([{ path, message, reason: expect.any(String) }]);
+    expect(errorsOf(body(waves, quota))).toMatchObject([{ path, message, reason: expect.any(String) }]);
   });
 
   it('are accepted exactly if each comes in time, whatever their number and units', () => {
@@ -92,12 +92,12 @@ describe('waves', () => {
     fc.assert(
       fc.property(fc.array(wave, { minLength: 1, maxLength: 6 }), fc.boolean(), (some, isSorted) => {
         const waves = isSorted ? some.toSorted((a, b) => a.after - b.after) : some;
-        const faulty = waves.flatMap(({ after }, index) =>
+        const invalid = waves.flatMap(({ after }, index) =>
           after < 0 || after > 3_590 || (index > 0 && after < waves[index - 1]!.after + 10) ? [index] : [],
         );
         const input = body(waves.map(({ after, units }) => ({ at: at(after), units })));
-        expect(faultsOf(input).map(({ path }) => path)).toEqual(faulty.map((index) => `/items/0/waves/${index}/at`));
-        if (faulty.length > 0) return;
+        expect(errorsOf(input).map(({ path }) => path)).toEqual(invalid.map((index) => `/items/0/waves/${index}/at`));
+        if (invalid.length > 0) return;
         const content = read(input);
         expect(content.items[0]!.quota).toBe(waves.reduce((sum, { units }) => sum + units, 0));
         expect(read(inputOf(content))).toEqual(content);

@@ -1,5 +1,5 @@
 import { because, fieldError, unitsOfWaves, type Cause, type SaleItemView } from '@floodgate/contracts';
-import type { Fault, SaleInput } from './draft/sale-input.schema.js';
+import type { InputError, SaleInput } from './draft/sale-input.schema.js';
 
 type WaveView = NonNullable<SaleItemView['waves']>[number];
 
@@ -23,10 +23,10 @@ export function moveWaves(items: SaleInput['items'], byMs: number): SaleInput['i
  * @param stored the items of the sale before this change. After its approval, staff may have changed a quota, which then is no longer the
  * sum of the waves
  */
-export function waveFaults(
+export function waveErrors(
   { items = [], opensAt, closesAt }: Partial<SaleInput>,
   stored: SaleInput['items'] = [],
-): Fault[] {
+): InputError[] {
   const before = new Map(stored.map((item) => [item.skuId, item]));
   return items.flatMap((item, index) => {
     const path = `/items/${index}`;
@@ -40,12 +40,12 @@ export function waveFaults(
         ? [fieldError(`${path}/quota`, because('waves-sum-differs', { quota: item.quota!, skuId: item.skuId, sum }))]
         : []),
       ...item.waves.flatMap(({ at }, wave) => {
-        const fault = timeFault(
+        const error = timeError(
           { wave: wave + 1, skuId: item.skuId, atMs: Date.parse(at) },
           { opensAt, closesAt },
           item.waves?.[wave - 1]?.at,
         );
-        return fault ? [fieldError(`${path}/waves/${wave}/at`, fault)] : [];
+        return error ? [fieldError(`${path}/waves/${wave}/at`, error)] : [];
       }),
     ];
   });
@@ -53,7 +53,7 @@ export function waveFaults(
 
 const unitsText = ({ waves }: SaleInput['items'][number]): string => String(waves?.map(({ units }) => units));
 
-function timeFault(
+function timeError(
   { wave, skuId, atMs }: { wave: number; skuId: string; atMs: number },
   { opensAt, closesAt }: Partial<SaleInput>,
   before?: string,

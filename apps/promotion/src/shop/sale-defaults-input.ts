@@ -9,8 +9,8 @@ import {
 } from '@floodgate/contracts';
 import { z } from 'zod';
 import { invalid } from '../sale/draft/sale-input.js';
-import { faultsOf } from '../sale/draft/schema-faults.js';
-import { saleFaults } from '../sale/validation/sale-faults.js';
+import { errorsOf } from '../sale/draft/schema-errors.js';
+import { saleErrors } from '../sale/validation/sale-errors.js';
 
 /** Each field has the schema of its term, so a sale accepts whatever its defaults accept. */
 const defaultsSchema = z
@@ -32,16 +32,16 @@ const defaultsSchema = z
   } satisfies Record<keyof SaleDefaults, z.ZodType>)
   .partial();
 
-/** Checks defaults, and leaves out the fields that are null. Refuses with `INVALID_REQUEST` and every fault in `errors`. */
+/** Checks defaults, and leaves out the fields that are null. Refuses with `INVALID_REQUEST` and every error in `errors`. */
 export function readSaleDefaults(raw: unknown, merchantId: string): Outcome<SaleDefaults> {
   const parsed = defaultsSchema.safeParse(raw);
-  if (!parsed.success) return invalid(parsed.error.issues.flatMap(faultsOf));
+  if (!parsed.success) return invalid(parsed.error.issues.flatMap(errorsOf));
   const shipping = saleTerms.shipping.read(parsed.data.shipping, { opensAtMs: 0 });
   const currency = parsed.data.currency ?? shipping?.fee.currency;
-  const faults = saleFaults({ shipping: parsed.data.shipping }, { merchantId });
+  const errors = saleErrors({ shipping: parsed.data.shipping }, { merchantId });
   if (currency && shipping && shipping.fee.currency !== currency)
-    faults.push(fieldError('/shipping/fee/currency', because('second-currency', { currency })));
-  if (faults.length > 0) return invalid(faults);
+    errors.push(fieldError('/shipping/fee/currency', because('second-currency', { currency })));
+  if (errors.length > 0) return invalid(errors);
   const all = { ...parsed.data, shipping, currency };
   return accept(Object.fromEntries(Object.entries(all).filter(([, value]) => value !== null && value !== undefined)));
 }

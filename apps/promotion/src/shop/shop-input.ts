@@ -17,7 +17,7 @@ import {
 } from '@floodgate/contracts';
 import { z } from 'zod';
 import { invalid } from '../sale/draft/sale-input.js';
-import { faultsOf } from '../sale/draft/schema-faults.js';
+import { errorsOf } from '../sale/draft/schema-errors.js';
 
 const color = z.string().regex(/^#[0-9a-f]{6}$/i, 'must be a colour such as #0a7d4f');
 const countries = z
@@ -56,10 +56,10 @@ const shopInputSchema = z.strictObject({
   countries: countries.nullish(),
 }) satisfies z.ZodType<{ [Field in keyof ShopProfile]: ShopProfile[Field] | null }>;
 
-/** Checks a profile, and leaves out the fields that are null. Refuses with `INVALID_REQUEST` and every fault in `errors`. */
+/** Checks a profile, and leaves out the fields that are null. Refuses with `INVALID_REQUEST` and every error in `errors`. */
 export function readShop(raw: unknown): Outcome<ShopProfile> {
   const parsed = shopInputSchema.safeParse(raw);
-  if (!parsed.success) return invalid(parsed.error.issues.flatMap(faultsOf));
+  if (!parsed.success) return invalid(parsed.error.issues.flatMap(errorsOf));
   const needsTerms = (['termsVersion', 'termsText'] as const).find((field) => parsed.data[field]);
   if (needsTerms && !parsed.data.termsUrl)
     return invalid([fieldError('/termsUrl', because('terms-url-needed', { field: needsTerms }))]);

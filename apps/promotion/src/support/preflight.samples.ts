@@ -3,8 +3,8 @@ import type { Facts } from '../sale/preflight/preflight.facts.js';
 import { draftSale } from './sale.samples.js';
 import type { Sale } from '../sale/sale.js';
 
-/** One fault for tests of the checklist. `sale` changes a correct sale; `facts` changes what other services answer about it. */
-export interface Fault {
+/** One error for tests of the checklist. `sale` changes a correct sale; `facts` changes what other services answer about it. */
+export interface SampleError {
   sale?: Partial<Sale>;
   facts?: (sale: Sale) => Partial<Facts>;
 }
@@ -13,8 +13,8 @@ const [first, second] = draftSale().items as [Sale['items'][number], Sale['items
 const stock = (sale: Sale) => soundFacts(sale).stock!;
 const redis = (changes: object) => (sale: Sale) => ({ redis: { ...soundFacts(sale).redis!, ...changes } });
 
-/** For each check, faults that make only this check fail. */
-export const faults: Record<string, Fault[]> = {
+/** For each check, errors that make only this check fail. */
+export const errors: Record<string, SampleError[]> = {
   window: [{ sale: { opensAtMs: 1, closesAtMs: 2 } }],
   quotas: [
     {
@@ -60,8 +60,8 @@ export const faults: Record<string, Fault[]> = {
     { facts: (sale) => ({ stock: { ...stock(sale), inventory: [{ skuId: sale.items[0]!.skuId, free: 499 }] } }) },
   ],
   broker: [
-    { facts: () => ({ brokerFaults: ['PRECONDITION_FAILED: place-order is a classic queue'] }) },
-    { facts: () => ({ brokerFaults: null }) },
+    { facts: () => ({ brokerErrors: ['PRECONDITION_FAILED: place-order is a classic queue'] }) },
+    { facts: () => ({ brokerErrors: null }) },
   ],
   redis: [
     { facts: redis({ maxmemoryPolicy: 'allkeys-lru' }) },

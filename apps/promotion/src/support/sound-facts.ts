@@ -26,7 +26,7 @@ export function soundFacts(sale: Sale, changes: Partial<Facts> = {}): Facts {
       amounts: [{ provider: 'sandbox', min: 1, max: 99_999_999, step: 1 }],
     },
     redis: { nowMs, role: 'master', loading: false, maxmemoryPolicy: 'noeviction', aofEnabled: true },
-    brokerFaults: [],
+    brokerErrors: [],
     audienceEmpty: false,
     lanes: [
       {

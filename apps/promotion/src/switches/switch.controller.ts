@@ -9,7 +9,7 @@ import {
   refuseField,
   switchDefault,
   switches,
-  switchFault,
+  switchError,
   switchNames,
   type Answer,
   type Ask,
@@ -63,8 +63,8 @@ export class SwitchController {
   async set({ actor, name, value }: Ask<'set-switch'>): Promise<Answer<'set-switch'>> {
     if (!hasRight(actor, 'operate')) return refuse('FORBIDDEN', 'switches-need-operator');
     if (!isSwitchName(name)) return notFound();
-    const fault = switchFault(name, value);
-    if (fault !== null) return refuseField('/value', because('switch-value-invalid', { problem: fault, name }));
+    const error = switchError(name, value);
+    if (error !== null) return refuseField('/value', because('switch-value-invalid', { problem: error, name }));
     const state = await this.store.set(name, value as boolean | number, actor.accountId);
     if (state) this.announce(state);
     return accept(this.view(name, await this.store.all()));

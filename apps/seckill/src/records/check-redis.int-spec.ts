@@ -24,12 +24,12 @@ afterAll(async () => {
 it.each([
   [undefined, true],
   ['false', false],
-])('a Redis without an append-only file is a fault unless the setting accepts it: %s', async (setting, isFault) => {
+])('a Redis without an append-only file is a fault unless the setting accepts it: %s', async (setting, isFailure) => {
   const persistence = new RedisPersistence(configSchema.shape.REDIS_AOF_REQUIRED.parse(setting));
   expect(await new CheckRedisController(new RedisServers(redis), persistence, noBeacon).check()).toMatchObject({
-    value: { aofEnabled: false, aofRequired: isFault, hasBeacon: false },
+    value: { aofEnabled: false, aofRequired: isFailure, hasBeacon: false },
   });
-  expect(hasLogFailed(new Map([['aof_enabled', '0']]), persistence)).toBe(isFault);
+  expect(hasLogFailed(new Map([['aof_enabled', '0']]), persistence)).toBe(isFailure);
 });
 
 it('a failed write to an append-only file is a fault with either setting', () => {

@@ -1,4 +1,4 @@
-import type { AddressFormat, Faults, Field, Row } from '@floodgate/contracts/address';
+import type { AddressFormat, AddressErrors, Field, Row } from '@floodgate/contracts/address';
 import type { JSX, TargetedEvent } from 'preact';
 import { useRecipientTexts } from './recipient-texts.js';
 
@@ -9,7 +9,7 @@ interface Props extends Row {
   text: string;
   /** The options, if the buyer chooses from a list. */
   choices: JSX.Element | null;
-  fault: Faults[Field];
+  error: AddressErrors[Field];
   onText: (text: string) => void;
 }
 
@@ -26,8 +26,8 @@ const autocompletes: Record<Field, string> = {
 };
 const keyboards: Partial<Record<Field, 'email' | 'tel'>> = { mail: 'email', phone: 'tel' };
 
-/** A field with its label and its fault. */
-export function FieldRow({ field, id, format, text, choices, isOptional, isHalf, fault, onText }: Props): JSX.Element {
+/** A field with its label and its error. */
+export function FieldRow({ field, id, format, text, choices, isOptional, isHalf, error, onText }: Props): JSX.Element {
   const t = useRecipientTexts();
   const { postalName, regionName, cityName, postalExample, layout = '' } = format ?? {};
   const ownNames: Partial<Record<Field, keyof typeof t.labels>> = {
@@ -44,8 +44,8 @@ export function FieldRow({ field, id, format, text, choices, isOptional, isHalf,
     autocomplete: `${format ? 'shipping ' : ''}${autocompletes[field]}`,
     value: text,
     required: !isOptional,
-    'aria-invalid': fault !== undefined,
-    'aria-describedby': fault && `${id}-fault`,
+    'aria-invalid': error !== undefined,
+    'aria-describedby': error && `${id}-fault`,
     onInput: ({ currentTarget }: TargetedEvent<HTMLInputElement | HTMLTextAreaElement | HTMLSelectElement>) =>
       onText(currentTarget.value),
   };
@@ -64,9 +64,9 @@ export function FieldRow({ field, id, format, text, choices, isOptional, isHalf,
       ) : (
         <input {...common} inputMode={keyboards[field]} dir="auto" spellcheck={false} />
       )}
-      {fault && (
+      {error && (
         <small id={`${id}-fault`} class="fault">
-          {fault === 'missing' ? t.missing : (fault === 'invalid' && invalid[field]) || t.wrong}
+          {error === 'missing' ? t.missing : (error === 'invalid' && invalid[field]) || t.wrong}
         </small>
       )}
     </div>

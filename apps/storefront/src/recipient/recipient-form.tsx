@@ -99,7 +99,7 @@ function useBeginning(props: Props, { regions, isChanged, save }: Editing, focus
 
 function Fields(props: RecipientOptions & { recipient: Editing }): JSX.Element {
   const { orderId, asked, countries, served } = props;
-  const { typed, rows, regions, faults, change } = props.recipient;
+  const { typed, rows, regions, errors, change } = props.recipient;
   const root = useRef<HTMLDivElement>(null);
   /** The country whose list lacks the buyer's region. Countries split and merge their provinces. */
   const [typedIn, setTypedIn] = useState<string | null>(null);
@@ -128,7 +128,7 @@ function Fields(props: RecipientOptions & { recipient: Editing }): JSX.Element {
           format={asked === 'address' ? addressFormatOf(typed.country) : null}
           text={row.field === 'region' ? region : (typed[row.field] ?? '')}
           choices={choices[row.field] ?? null}
-          fault={faults[row.field]}
+          error={errors[row.field]}
           onText={(text) => onText(row.field, text)}
         />
       ))}

@@ -2,12 +2,12 @@ import { setRecipient, type Client, type OrderRecipient, type Recipient, type Sc
 import {
   correctedCountry,
   isCountry,
-  faultsOf,
+  errorsOf,
   parseTypedMailAddress,
   recipientOf,
   rowsOf,
   typedOf,
-  type Faults,
+  type AddressErrors,
   type Field,
   type Region,
   type Typed,
@@ -56,12 +56,12 @@ export function useRecipient(options: RecipientOptions, focus: (field: Field | u
   const newest = useRef(draft);
   newest.current = draft;
   const sending = useRef<Promise<boolean> | null>(null);
-  const [faults, setFaults] = useState<Faults>({});
+  const [errors, setErrors] = useState<AddressErrors>({});
   const [state, setState] = useState<'typing' | 'saving' | 'saved' | 'failed'>('typing');
 
-  const show = (found: Faults): false => {
+  const show = (found: AddressErrors): false => {
     setState('typing');
-    setFaults(found);
+    setErrors(found);
     focus(rows.find(({ field }) => found[field])?.field);
     return false;
   };
@@ -88,18 +88,18 @@ export function useRecipient(options: RecipientOptions, focus: (field: Field | u
   };
   /** Returns false if the buyer has to correct something. */
   const save = async (occasion: Occasion): Promise<boolean> => {
-    const found = faultsOf(rows, typed);
+    const found = errorsOf(rows, typed);
     if (Object.keys(found).length === 0)
       return (sending.current ??= send(occasion).finally(() => (sending.current = null)));
     if (occasion === 'press') return show(found);
     // A buyer who has only left the form is not told of the fields that are still empty.
-    setFaults({ ...faults, ...Object.fromEntries(Object.entries(found).filter(([, fault]) => fault === 'invalid')) });
+    setErrors({ ...errors, ...Object.fromEntries(Object.entries(found).filter(([, error]) => error === 'invalid')) });
     return false;
   };
   const change = (field: Field, text: string): void => {
     const isMove = field === 'country' && typed.country && typed.country !== text;
     setDraft({ ...typed, ...(isMove && { region: '' }), [field]: text });
-    setFaults(field === 'country' ? {} : { ...faults, [field]: undefined });
+    setErrors(field === 'country' ? {} : { ...errors, [field]: undefined });
     setState('typing');
   };
   const remember = (isOn: boolean): void => {
@@ -108,9 +108,9 @@ export function useRecipient(options: RecipientOptions, focus: (field: Field | u
     setState('typing');
   };
   // A buyer who has logged in by mail has typed that address already.
-  const hasMail = ownMail !== undefined && first.mail === ownMail && typed.mail === ownMail && !faults.mail;
+  const hasMail = ownMail !== undefined && first.mail === ownMail && typed.mail === ownMail && !errors.mail;
   const shownRows = rows.filter(({ field }) => field !== 'mail' || !hasMail);
-  return { typed, rows: shownRows, regions, faults, state, isKept, remember, isChanged: draft !== null, change, save };
+  return { typed, rows: shownRows, regions, errors, state, isKept, remember, isChanged: draft !== null, change, save };
 }
 
 /** Stores what the buyer has typed, so that a reload loses nothing. At a waiting buyer's turn, the order's form continues with it. */
@@ -136,7 +136,7 @@ export function completeRecipient(
   if (!kept || kept.isDraft) return null;
   const typed = withCountry(kept.typed, terms);
   const rows = rowsOf(terms.asked, typed, language);
-  return Object.keys(faultsOf(rows, typed)).length === 0 ? recipientOf(rows, typed, regions) : null;
+  return Object.keys(errorsOf(rows, typed)).length === 0 ? recipientOf(rows, typed, regions) : null;
 }
 
 /** If an earlier address has a code that is no country, or a country that is not served, the buyer chooses again. */

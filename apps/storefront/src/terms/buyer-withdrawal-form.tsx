@@ -32,11 +32,11 @@ export function BuyerWithdrawalForm({ order, client, withdrawable, onSent, onKee
   const [chosen, setChosen] = useState<Record<string, number>>({});
   const [reason, setReason] = useState('');
   const [isSending, setSending] = useState(false);
-  const [fault, setFault] = useState<string | null>(null);
+  const [error, setError] = useState<string | null>(null);
   const unitsOf = ({ itemId, quantity }: ReservationItem): number => Math.min(chosen[itemId] ?? quantity, quantity);
   const send = async (): Promise<void> => {
     const items = withdrawable.map((item) => ({ ...item, quantity: unitsOf(item) })).filter((one) => one.quantity > 0);
-    if (items.length === 0) return setFault(t.noUnits);
+    if (items.length === 0) return setError(t.noUnits);
     const line = reason.replaceAll(/\p{Cc}/gu, ' ').trim();
     setSending(true);
     const isAll = withdrawable.every((item) => unitsOf(item) === item.quantity);
@@ -45,7 +45,7 @@ export function BuyerWithdrawalForm({ order, client, withdrawable, onSent, onKee
       ...(line && { reason: line }),
     });
     setSending(false);
-    return answer.ok ? onSent(answer.value) : setFault(refusalText(answer, language));
+    return answer.ok ? onSent(answer.value) : setError(refusalText(answer, language));
   };
   const onSubmit = (event: Event): void => {
     event.preventDefault();
@@ -73,9 +73,9 @@ export function BuyerWithdrawalForm({ order, client, withdrawable, onSent, onKee
       </label>
       {messages && <p class="receipt-to">{messages.byMail ? t.byMail(messages.mailAddress ?? null) : t.noMail}</p>}
       <small>{t.hint}</small>
-      {fault && (
+      {error && (
         <p class="fault" role="alert">
-          {fault}
+          {error}
         </p>
       )}
       <div class="row">

@@ -11,7 +11,7 @@ export type SameKeys<Texts> = Texts extends (...values: infer Values) => infer R
 type Text = string | readonly unknown[] | ((...values: never[]) => unknown);
 
 /** The paths, such as `pay.title`, at which a translation has an unknown key or a text of another type than the English one. */
-export type Faults<Given, Texts, Path extends string> = Given extends Text
+export type TranslationErrors<Given, Texts, Path extends string> = Given extends Text
   ? Given extends SameKeys<Texts>
     ? never
     : Path
@@ -19,18 +19,18 @@ export type Faults<Given, Texts, Path extends string> = Given extends Text
     ? Path
     : {
         [Key in keyof Given & string]-?: Key extends keyof Texts
-          ? Faults<NonNullable<Given[Key]>, NonNullable<Texts[Key]>, `${Path}.${Key}`>
+          ? TranslationErrors<NonNullable<Given[Key]>, NonNullable<Texts[Key]>, `${Path}.${Key}`>
           : `${Path}.${Key}`;
       }[keyof Given & string];
 
 type Files = typeof languageFiles;
 
-type FaultsOfFiles<Section extends string, Texts> = {
+type ErrorsOfFiles<Section extends string, Texts> = {
   [Tag in keyof Files]: Awaited<ReturnType<Files[Tag]['load']>> extends Record<Section, infer Given>
-    ? Faults<Given, Texts, `${Tag}: ${Section}`>
+    ? TranslationErrors<Given, Texts, `${Tag}: ${Section}`>
     : never;
 }[keyof Files];
 
 /** The name of a section, if it is right in all files. Otherwise the compiler's message names the wrong keys. */
 export type CheckedSection<Section extends string, Texts> = Section &
-  NoInfer<[FaultsOfFiles<Section, Texts>] extends [never] ? unknown : { wrong: FaultsOfFiles<Section, Texts> }>;
+  NoInfer<[ErrorsOfFiles<Section, Texts>] extends [never] ? unknown : { wrong: ErrorsOfFiles<Section, Texts> }>;

@@ -2,7 +2,7 @@ import { expect, it, jest } from '@jest/globals';
 import { buyerLanguage, loadLanguage } from './buyer-language.js';
 import { refusalText } from './built-in.js';
 import { formatCount, formatDuration, formatMoney } from './format.js';
-import type { Faults } from './translation-check.js';
+import type { TranslationErrors } from './translation-check.js';
 import { addTranslation, textTable } from './translation.js';
 
 const en = { title: 'Hat', left: (count: number) => `${count} left`, sizes: { s: 'Small', l: 'Large' } };
@@ -26,7 +26,7 @@ void ({
   'hats.left': true,
   'hats.sizes.s': true,
   'hats.sizes.xl': true,
-} satisfies Record<Faults<Wrong, typeof en, 'hats'>, true>);
+} satisfies Record<TranslationErrors<Wrong, typeof en, 'hats'>, true>);
 // @ts-expect-error German has this section, with other keys.
 textTable('zoom', { en, 'zh-CN': en });
 

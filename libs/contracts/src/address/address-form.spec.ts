@@ -1,11 +1,11 @@
 import { expect, it } from '@jest/globals';
-import { faultsOf, recipientOf, rowsOf, type Field, type Typed } from './address-form.js';
+import { errorsOf, recipientOf, rowsOf, type Field, type Typed } from './address-form.js';
 import { addressFormatOf, countryCodes } from './countries.js';
 import { postalCodeOf } from './postal-code.js';
 
 const rows = (typed: Typed, language = 'en') => rowsOf('address', typed, language);
-const faultOf = (field: Field, text: string, country = 'DE') =>
-  faultsOf(rows({ country }), { country, [field]: text })[field];
+const errorOf = (field: Field, text: string, country = 'DE') =>
+  errorsOf(rows({ country }), { country, [field]: text })[field];
 
 it.each([
   ['DE', 'en', 'lines postalCode city phone?'],
@@ -30,7 +30,7 @@ it.each<[Field, string]>([
   ['postalCode', 'F-75001'],
   ['postalCode', 'D-'],
 ])('catches the %s %s', (field, text) => {
-  expect(faultOf(field, text)).toBe('invalid');
+  expect(errorOf(field, text)).toBe('invalid');
 });
 
 it.each<[Field, string, string]>([
@@ -42,7 +42,7 @@ it.each<[Field, string, string]>([
   ['phone', '\u202A+44 7700 900123\u202C', 'DE'],
   ['phone', '٠٤٠ ٧٦٥٤٣٢١', 'DE'],
 ])('accepts the %s %s', (field, text, country) => {
-  expect(faultOf(field, text, country)).toBeUndefined();
+  expect(errorOf(field, text, country)).toBeUndefined();
 });
 
 it.each([
@@ -63,7 +63,7 @@ it.each([
   ['SV', '1101', 'CP 1101'],
 ])('in %s, takes the postal code %s, and sends %s', (country, postalCode, sent) => {
   const typed = { country, postalCode };
-  expect(faultOf('postalCode', postalCode, country)).toBeUndefined();
+  expect(errorOf('postalCode', postalCode, country)).toBeUndefined();
   expect(recipientOf(rows(typed), typed, []).postalCode).toBe(sent);
 });
 
@@ -78,13 +78,13 @@ it('in every country, leaves the example of a postal code as it is, and finds it
 });
 
 it('in every country, accepts the example of a postal code, and sends all that the API needs', () => {
-  const faulty = countryCodes.filter((country) => {
+  const invalid = countryCodes.filter((country) => {
     const { postalExample: postalCode = '1' } = addressFormatOf(country);
     const typed = { country, name: 'A', lines: 'B', city: 'C', region: 'D', phone: '123456', postalCode };
     const { lines, city } = recipientOf(rows(typed), typed, []);
-    return Object.keys(faultsOf(rows(typed), typed)).length > 0 || !lines || !city;
+    return Object.keys(errorsOf(rows(typed), typed)).length > 0 || !lines || !city;
   });
-  expect(faulty).toEqual([]);
+  expect(invalid).toEqual([]);
 });
 
 it.each([

@@ -14,7 +14,7 @@ export interface Region {
 export type Field = keyof Recipient;
 /** What stands in the fields of the form. */
 export type Typed = Partial<Record<Field, string>>;
-export type Faults = Partial<Record<Field, 'missing' | 'invalid' | 'refused'>>;
+export type AddressErrors = Partial<Record<Field, 'missing' | 'invalid' | 'refused'>>;
 
 /** A field of the form. `isHalf`: it shares a line with its neighbour. */
 export interface Row {
@@ -70,14 +70,14 @@ const checks: Partial<Record<Field, (text: string, country: string | undefined) 
   postalCode: (text, country) => postalCodeOf(text, country) !== null,
 };
 
-export function faultsOf(rows: readonly Row[], typed: Typed): Faults {
-  const faults: Faults = {};
+export function errorsOf(rows: readonly Row[], typed: Typed): AddressErrors {
+  const errors: AddressErrors = {};
   for (const { field, isOptional } of rows) {
     const text = textOf(field, typed);
-    if (!text && !isOptional) faults[field] = 'missing';
-    if (text && checks[field]?.(text, typed.country) === false) faults[field] = 'invalid';
+    if (!text && !isOptional) errors[field] = 'missing';
+    if (text && checks[field]?.(text, typed.country) === false) errors[field] = 'invalid';
   }
-  return faults;
+  return errors;
 }
 
 /** Numbers that are copied from a phone's contacts have invisible marks around them. */

@@ -32,9 +32,9 @@ it.each<[Recipient, string]>([
 });
 
 it.each(['street', '街'])('writes each part once in every country, with the street %s', (street) => {
-  const faulty = countryCodes.filter((country) => {
+  const invalid = countryCodes.filter((country) => {
     const text = addressLines(at(country, '<city>', '<code>', '<region>', street)).join('\n');
     return ['Ann\n', street, '<city>', '<code>', '<region>'].some((part) => `${text}\n`.split(part).length !== 2);
   });
-  expect(faulty).toEqual([]);
+  expect(invalid).toEqual([]);
 });

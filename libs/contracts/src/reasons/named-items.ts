@@ -7,7 +7,7 @@ export interface NamedItem {
   row: number;
 }
 
-/** `count` items have a fault. A sale may have thousands, so `items` has only the first ones. */
+/** `count` items have an error. A sale may have thousands, so `items` has only the first ones. */
 export type NamedItems<Figures = unknown> = { count: number; items: (NamedItem & Figures)[] };
 
 /** An item with fewer codes, or less stock, than units. */
@@ -30,9 +30,9 @@ export function itemList<Figures>({ count, items }: NamedItems<Figures>, figures
 
 export const itemSentence = <Figures>(
   named: NamedItems<Figures>,
-  fault: string,
+  error: string,
   figures?: (item: Figures) => string,
-): string => `${named.count} ${named.count === 1 ? 'item' : 'items'} ${fault}: ${itemList(named, figures)}.`;
+): string => `${named.count} ${named.count === 1 ? 'item' : 'items'} ${error}: ${itemList(named, figures)}.`;
 
 export const costText = ({ cost, charges }: Cost): string =>
   charges.length === 0 ? moneyText(cost) : `${moneyText(cost)} with ${charges.join(' and ')}`;

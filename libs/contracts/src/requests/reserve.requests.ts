@@ -37,7 +37,7 @@ export type Attempt = z.infer<typeof attemptSchema>;
 /** An attempt that a gateway sends. */
 export type BuyerAttempt = Attempt & { gate: Gate };
 
-/** How an attempt ends: the words of the reserve script, and two for faults. */
+/** How an attempt ends: the words of the reserve script, and two for errors. */
 export const reserveWords = [
   'reserved',
   'replayed',

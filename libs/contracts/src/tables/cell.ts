@@ -1,8 +1,8 @@
 import { withoutBlanks } from '../without-blanks.js';
 import { isProtected } from './protected-text.js';
 
-/** The value of a cell, or why the cell has no valid one. A fault never quotes the cell, which may be secret. */
-export type Read<T> = { value: T } | { fault: string };
+/** The value of a cell, or why the cell has no valid one. An error never quotes the cell, which may be secret. */
+export type Read<T> = { value: T } | { error: string };
 
 /** Matches most values. These have nothing to remove. */
 const plain = /^[\w-]+$/;

@@ -57,8 +57,8 @@ export class ColumnCheck {
   /** @param values some values of the column, before the first one is judged */
   learn(values: readonly string[]): void {
     const isRepeated = new Set(values).size < values.length;
-    this.hasMoreThanNotes = isRepeated || values.some((text) => text !== '' && !faultIn(notes, text));
-    const undamaged = values.filter((text) => text !== '' && !faultIn([...certain, ...unusual, ...notes], text));
+    this.hasMoreThanNotes = isRepeated || values.some((text) => text !== '' && !errorIn(notes, text));
+    const undamaged = values.filter((text) => text !== '' && !errorIn([...certain, ...unusual, ...notes], text));
     for (const text of undamaged) this.forms.set(formOf(text), (this.forms.get(formOf(text)) ?? 0) + 1);
     const lengths = undamaged.map((text) => text.length).toSorted((a, b) => a - b);
     this.length = lengths[Math.floor(lengths.length / 2)] ?? 0;
@@ -90,12 +90,12 @@ export class ColumnCheck {
   }
 
   /** Returns how a value is damaged, or null if it is not. */
-  faultOf(text: string): DamageKind | null {
+  errorOf(text: string): DamageKind | null {
     if (this.zeros !== null && text.length > digitsKept && digits.test(text)) this.countZeros(text);
     if (usual.test(text) && !(text.length <= dateMax && text.includes('-') && date.test(text))) return null;
-    const fault = faultIn(certain, text);
-    if (fault !== null || this.forms.has(formOf(text))) return fault;
-    return faultIn(unusual, text) ?? (this.hasMoreThanNotes ? faultIn(notes, text) : null);
+    const error = errorIn(certain, text);
+    if (error !== null || this.forms.has(formOf(text))) return error;
+    return errorIn(unusual, text) ?? (this.hasMoreThanNotes ? errorIn(notes, text) : null);
   }
 
   /** What a person should check, although the values were accepted. */
@@ -118,7 +118,7 @@ export class ColumnCheck {
 /** The signs between words and numbers: `ABCD-0001` and `7-11` have the outline `x-x`. */
 const outlineOf = (text: string): string => text.replaceAll(/[\p{L}\d]+/gu, 'x');
 
-const faultIn = (damages: readonly Damage[], text: string): DamageKind | null =>
+const errorIn = (damages: readonly Damage[], text: string): DamageKind | null =>
   damages.find(([pattern]) => pattern.test(text))?.[1] ?? null;
 
 /** `Mar-21` and `Juli-2026` have the form `Aa-0`. A single word has the form of words with as many letters. */

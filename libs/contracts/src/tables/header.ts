@@ -55,7 +55,7 @@ export function findHeader(start: string, columns: readonly Column[], isWhole: b
   const tables = (hint ? [hint] : separators).map((separator) => {
     const rows = new RowSplitter(separator)
       .push(start, isWhole)
-      .filter((row) => !('fault' in row) && !isBlank(row.cells));
+      .filter((row) => !('error' in row) && !isBlank(row.cells));
     return { separator, rows: rows.slice(hint ? 1 : 0) as Above[] };
   });
   const found = tables.flatMap((table) => headerOf(table, columns) ?? []);

@@ -1,5 +1,5 @@
-/** A row of a table, with the line in which it begins. A row that cannot be split has a fault instead of cells. */
-export type Row = { line: number; cells: readonly string[] } | { line: number; fault: string };
+/** A row of a table, with the line in which it begins. A row that cannot be split has an error instead of cells. */
+export type Row = { line: number; cells: readonly string[] } | { line: number; error: string };
 
 /** Longer rows are skipped, so that a file without line breaks, or with an unclosed quote, needs little memory. */
 export const rowCharactersMax = 65_536;
@@ -34,7 +34,7 @@ export class RowSplitter {
       else {
         const row = splitQuoted(all, from, this.separator);
         if (row === 'open' && !isLast && all.length - from < rowCharactersMax) break;
-        if (typeof row === 'string') rows.push({ line, fault: faults[row] });
+        if (typeof row === 'string') rows.push({ line, error: errors[row] });
         else {
           rows.push({ line, cells: row.cells });
           for (; end < row.end; end = all.indexOf('\n', end + 1)) this.line++;
@@ -50,13 +50,13 @@ export class RowSplitter {
   private keep(rest: string, rows: Row[]): void {
     this.rest = rest;
     if (!this.skipsLine && rest.length <= rowCharactersMax) return;
-    if (!this.skipsLine) rows.push({ line: this.line, fault: `is longer than ${rowCharactersMax} characters` });
+    if (!this.skipsLine) rows.push({ line: this.line, error: `is longer than ${rowCharactersMax} characters` });
     this.skipsLine = true;
     this.rest = '';
   }
 }
 
-const faults = {
+const errors = {
   open: 'has a quote that is not closed',
   mixed: 'has text beside a quoted value',
 } as const;

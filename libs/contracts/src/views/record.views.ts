@@ -23,7 +23,7 @@ export interface TimelineView extends Schema<'Story'> {
 
 export interface AuditView extends Schema<'Audit'> {
   payments: { captured: number; refunded: number; partlyRefunded?: number };
-  /** Faults, and changes that are still under way, in words. At most 50 lines. */
+  /** Errors, and changes that are still under way, in words. At most 50 lines. */
   findings: string[];
 }
 

@@ -92,13 +92,13 @@ function NameForm({
   useEffect(() => {
     if (hasFocus) field.current?.focus();
   }, [hasFocus]);
-  const [faulty, setFaulty] = useState(false);
+  const [invalid, setInvalid] = useState(false);
   const submit = async (event: SubmitEvent): Promise<void> => {
     event.preventDefault();
     const typed = new FormData(event.currentTarget as HTMLFormElement);
     const name = (typed.get('name') as string).trim();
     if (!new RegExp(`^${namePattern}$`).test(name)) {
-      setFaulty(true);
+      setInvalid(true);
       field.current?.focus();
       return;
     }
@@ -124,15 +124,15 @@ function NameForm({
           spellcheck={false}
           maxLength={64}
           aria-describedby="login-hint"
-          aria-invalid={faulty}
-          onInput={() => setFaulty(false)}
+          aria-invalid={invalid}
+          onInput={() => setInvalid(false)}
         />
         <button class="primary" type="submit">
           {t.logIn}
         </button>
       </div>
-      <small id="login-hint" class={faulty ? 'fault' : ''} role={faulty ? 'alert' : undefined}>
-        {faulty ? t.nameFault : t.nameHint}
+      <small id="login-hint" class={invalid ? 'fault' : ''} role={invalid ? 'alert' : undefined}>
+        {invalid ? t.nameFault : t.nameHint}
       </small>
     </form>
   );

@@ -5,7 +5,7 @@ import type { LoginStore } from './login-store.js';
 import { useLoginTexts } from './login-texts.js';
 import type { LoginOffer } from './login.js';
 import { useMailLoginTexts } from './mail-login-texts.js';
-import { useMailLogin, type Fault, type MailLoginSteps } from './use-mail-login.js';
+import { useMailLogin, type LoginError, type MailLoginSteps } from './use-mail-login.js';
 
 interface Props {
   logins: LoginStore;
@@ -65,14 +65,14 @@ function EmailStep({ steps, hasFocus }: StepProps): JSX.Element {
           spellcheck={false}
           maxLength={254}
           aria-describedby="login-hint"
-          aria-invalid={steps.fault?.refusal.code === 'INVALID_REQUEST'}
-          onInput={steps.clearFault}
+          aria-invalid={steps.error?.refusal.code === 'INVALID_REQUEST'}
+          onInput={steps.clearError}
         />
         <button class="primary" aria-disabled={steps.busy !== null}>
           {steps.busy ? t.sending : t.sendCode}
         </button>
       </div>
-      <Hint fault={steps.fault}>{t.emailHint}</Hint>
+      <Hint error={steps.error}>{t.emailHint}</Hint>
     </form>
   );
 }
@@ -89,7 +89,7 @@ function CodeStep({ steps, hasFocus, pending }: StepProps & { pending: PendingLo
   };
   const enterAtLastDigit = (): void => {
     const typed = field.current?.value ?? '';
-    steps.clearFault();
+    steps.clearError();
     if (typed.replaceAll(/\P{Nd}/gu, '').length === codeLength) void steps.enter(typed);
   };
   return (
@@ -105,14 +105,14 @@ function CodeStep({ steps, hasFocus, pending }: StepProps & { pending: PendingLo
             spellcheck={false}
             maxLength={64}
             aria-describedby="login-hint"
-            aria-invalid={steps.fault?.step === 'enter'}
+            aria-invalid={steps.error?.step === 'enter'}
             onInput={enterAtLastDigit}
           />
           <button class="primary" aria-disabled={steps.busy !== null}>
             {logIn}
           </button>
         </div>
-        <Hint fault={steps.fault}>
+        <Hint error={steps.error}>
           {steps.busy === 'send' ? t.sending : (steps.isSentAgain ? t.sentAgain : t.sentTo)(email)}
         </Hint>
       </form>
@@ -142,16 +142,16 @@ function useField(hasFocus: boolean, use: (typed: string) => Promise<void>) {
   return { field, submit };
 }
 
-function Hint({ fault, children }: { fault: Fault | null; children: string }): JSX.Element {
+function Hint({ error, children }: { error: LoginError | null; children: string }): JSX.Element {
   const t = useMailLoginTexts();
   return (
-    <small id="login-hint" class={fault ? 'fault' : ''} aria-live="polite" style={{ overflowWrap: 'anywhere' }}>
-      {fault ? faultText(fault, t) : children}
+    <small id="login-hint" class={error ? 'fault' : ''} aria-live="polite" style={{ overflowWrap: 'anywhere' }}>
+      {error ? errorText(error, t) : children}
     </small>
   );
 }
 
-function faultText({ step, refusal }: Fault, t: ReturnType<typeof useMailLoginTexts>): string {
+function errorText({ step, refusal }: LoginError, t: ReturnType<typeof useMailLoginTexts>): string {
   if (refusal.code === 'INVALID_REQUEST') return step === 'send' ? t.emailFault : t.codeFault;
   if (refusal.code === 'UNAUTHENTICATED') return refusal.triesLeft ? t.wrongCode(refusal.triesLeft) : t.spentCode;
   if (refusal.code === 'RATE_LIMITED' && refusal.hasLink) return t.useLink;

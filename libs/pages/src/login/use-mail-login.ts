@@ -6,7 +6,7 @@ import { SaleContext } from './login.js';
 import { PendingLoginStore } from './mail-login-pending.js';
 
 /** Why the last step has failed. */
-export interface Fault {
+export interface LoginError {
   step: 'send' | 'enter';
   refusal: Refusal;
 }
@@ -15,13 +15,13 @@ export interface MailLoginSteps {
   /** Null until a code is sent. */
   pending: PendingLogin | null;
   isSentAgain: boolean;
-  busy: Fault['step'] | null;
-  fault: Fault | null;
+  busy: LoginError['step'] | null;
+  error: LoginError | null;
   send: (email: string) => Promise<void>;
   enter: (code: string) => Promise<void>;
   /** Returns to the first step. */
   restart: () => void;
-  clearFault: () => void;
+  clearError: () => void;
 }
 
 /** The two steps of a login by mail. All tabs of the browser are at the same step, also after a reload. */
@@ -33,7 +33,7 @@ export function useMailLogin(logins: LoginStore): MailLoginSteps {
   const [pending, setPending] = usePending(store);
   const [isSentAgain, setSentAgain] = useState(false);
   const [busy, setBusy] = useState<MailLoginSteps['busy']>(null);
-  const [fault, setFault] = useState<Fault | null>(null);
+  const [error, setError] = useState<LoginError | null>(null);
   // A code is sent at its last digit, and many people press Enter after it. That must not cost a second try.
   const tried = useRef('');
 
@@ -42,11 +42,11 @@ export function useMailLogin(logins: LoginStore): MailLoginSteps {
     tried.current = '';
     setSentAgain(next !== null && pending !== null);
     setPending(next);
-    setFault(null);
+    setError(null);
   };
-  const begin = (step: Fault['step']): void => {
+  const begin = (step: LoginError['step']): void => {
     setBusy(step);
-    setFault(null);
+    setError(null);
   };
   const send = async (email: string): Promise<void> => {
     if (busy) return;
@@ -55,7 +55,7 @@ export function useMailLogin(logins: LoginStore): MailLoginSteps {
     const response = await requestLoginCode(client, request, store.area);
     setBusy(null);
     if (response.ok) keep(response.value);
-    else setFault({ step: 'send', refusal: response });
+    else setError({ step: 'send', refusal: response });
   };
   const enter = async (code: string): Promise<void> => {
     if (busy || !pending || (code !== '' && code === tried.current)) return;
@@ -65,13 +65,13 @@ export function useMailLogin(logins: LoginStore): MailLoginSteps {
     setBusy(null);
     if (response.ok) return store.finish(response.value);
     if (response.code !== 'UNAUTHENTICATED') tried.current = '';
-    setFault({ step: 'enter', refusal: response });
+    setError({ step: 'enter', refusal: response });
   };
-  const clearFault = (): void => {
+  const clearError = (): void => {
     tried.current = '';
-    setFault(null);
+    setError(null);
   };
-  return { pending, isSentAgain, busy, fault, send, enter, restart: () => keep(null), clearFault };
+  return { pending, isSentAgain, busy, error, send, enter, restart: () => keep(null), clearError };
 }
 
 function usePending(store: PendingLoginStore): [PendingLogin | null, (pending: PendingLogin | null) => void] {

@@ -89,10 +89,10 @@ function checkSignature({ isSigned, certificate }: AlipayAnswer, { privateKey, p
       ? "Alipay's public key (支付宝公钥)"
       : `Alipay's current certificate, the file alipayCertPublicKey_RSA2.crt (its number is ${certificate})`;
   const own = createPublicKey(privateKey);
-  const fault = publicKeys.some((key) => key.equals(own))
+  const error = publicKeys.some((key) => key.equals(own))
     ? 'ALIPAY_PUBLIC_KEYS has your own public key (应用公钥).'
     : "No key in ALIPAY_PUBLIC_KEYS fits the signature of Alipay's answer.";
-  return failed(`${fault} It must have ${wanted}, or no payment is noticed.`);
+  return failed(`${error} It must have ${wanted}, or no payment is noticed.`);
 }
 
 async function checkBill(bill: AlipayBill): Promise<Result> {

@@ -9,7 +9,14 @@ import {
 import type { OpeningQueue } from './opening-queue.js';
 import type { SessionRecord, StripeSessions } from './stripe-sessions.js';
 import { toStripe } from './stripe.amounts.js';
-import { answerTimeoutMs, asked, listed, StripeFault, StripeRefusal, type StripeClients } from './stripe.clients.js';
+import {
+  answerTimeoutMs,
+  asked,
+  listed,
+  StripeUnavailableError,
+  StripeRefusal,
+  type StripeClients,
+} from './stripe.clients.js';
 import { idsIn, type OurIds } from './stripe.events.js';
 import { payerOf, shippingName, textsOf } from './stripe.texts.js';
 
@@ -128,7 +135,7 @@ export class CheckoutSessions {
       await this.store.note(paymentId, session.id);
       return session;
     } catch (error) {
-      if (error instanceof StripeFault) await this.store.fail(paymentId);
+      if (error instanceof StripeUnavailableError) await this.store.fail(paymentId);
       throw error;
     }
   }

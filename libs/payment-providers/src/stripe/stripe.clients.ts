@@ -64,7 +64,7 @@ export class StripeRefusal extends ProviderUnavailableError {
  * same answer to the key for a day.
  * https://docs.stripe.com/api/idempotent_requests (2026)
  */
-export class StripeFault extends ProviderUnavailableError {}
+export class StripeUnavailableError extends ProviderUnavailableError {}
 
 /** Stripe does not know the key (401), or the key is a restricted one that lacks a permission (403). */
 export class StripeKeyRefusal extends ProviderUnavailableError {
@@ -107,7 +107,7 @@ function unavailable(error: unknown): unknown {
   if (error instanceof Stripe.errors.StripePermissionError)
     return new StripeKeyRefusal(`the key of stripe lacks a permission: ${what}`, 'permission', { cause: error });
   if (error instanceof Stripe.errors.StripeIdempotencyError)
-    return new StripeFault(`stripe has got this request with other data: ${what}`, { cause: error });
-  const Unavailable = (error.statusCode ?? 0) >= 500 ? StripeFault : ProviderUnavailableError;
+    return new StripeUnavailableError(`stripe has got this request with other data: ${what}`, { cause: error });
+  const Unavailable = (error.statusCode ?? 0) >= 500 ? StripeUnavailableError : ProviderUnavailableError;
   return new Unavailable(`stripe cannot be reached: ${what}`, { cause: error });
 }

@@ -4,7 +4,7 @@ import type { Stripe } from 'stripe';
 import { ProviderUnavailableError, RefundFailedError } from '../payment-provider.js';
 import { toStripe } from './stripe.amounts.js';
 import { totalOf, type StripeCharges } from './stripe.charges.js';
-import { asked, StripeFault, type StripeClients } from './stripe.clients.js';
+import { asked, StripeUnavailableError, type StripeClients } from './stripe.clients.js';
 import { idOf } from './stripe.events.js';
 
 /** `refundId`: the id that we gave the refund. */
@@ -66,7 +66,7 @@ export class StripeRefunds {
     try {
       return await send(key);
     } catch (error) {
-      if (!(error instanceof StripeFault)) throw error;
+      if (!(error instanceof StripeUnavailableError)) throw error;
       const refunds = await this.charges.refundsOf(await this.charges.retrieve(charge.id));
       const made = refunds.find((one) => hasId(one, wanted.metadata) && !earlier.some(({ id }) => id === one.id));
       return made ?? send(`${key}.${randomUUID()}`);

@@ -58,7 +58,7 @@ const newTradeNo = (): string => `check-${randomBytes(12).toString('hex')}`;
 
 async function checkSignature({ client, settings }: CheckedParts): Promise<Result> {
   const path = `/v3/pay/transactions/out-trade-no/${newTradeNo()}?mchid=${settings.merchantId}`;
-  const { status, code, isMissing, hasSignature, signatureFault } = await client.ask('later', path);
+  const { status, code, isMissing, hasSignature, signatureError } = await client.ask('later', path);
   if (status === 401)
     return failed(
       `WeChat Pay refuses our signature (${code}). Check WECHAT_PAY_MERCHANT_ID, the serial number and the key in WECHAT_PAY_PRIVATE_KEY, and this machine's clock.`,
@@ -67,7 +67,7 @@ async function checkSignature({ client, settings }: CheckedParts): Promise<Resul
     return failed(`WeChat Pay answers a query with ${code}. Check WECHAT_PAY_MERCHANT_ID and the account's state.`);
   // WeChat Pay promises signatures only for answers that are no errors, such as those of the trades below.
   if (!hasSignature) return ok('WeChat Pay accepts our signature.');
-  if (signatureFault !== null) return failed(`WeChat Pay accepts our signature, but its answer ${signatureFault}.`);
+  if (signatureError !== null) return failed(`WeChat Pay accepts our signature, but its answer ${signatureError}.`);
   return ok('WeChat Pay accepts our signature, and its answer has the right one.');
 }
 

@@ -34,7 +34,7 @@ export interface WechatAnswer {
   isMissing: boolean;
   hasSignature: boolean;
   /** What is wrong with the signature, as the end of a sentence about the answer. Null: it is right. */
-  signatureFault: string | null;
+  signatureError: string | null;
 }
 
 /**
@@ -49,10 +49,10 @@ export class WechatPayClient {
 
   /** @throws {@link WalletRefusal}, {@link ProviderBusyError}, {@link ProviderUnavailableError} */
   async call<T>(purpose: CallPurpose, path: string, schema: z.ZodType<T>, content?: object): Promise<T> {
-    const { status, text, code, isMissing, signatureFault } = await this.ask(purpose, path, content);
+    const { status, text, code, isMissing, signatureError } = await this.ask(purpose, path, content);
     if (status >= 200 && status < 300) {
-      if (signatureFault !== null)
-        throw new ProviderUnavailableError(`wechat-pay's answer to ${nameOf(path)} ${signatureFault}`);
+      if (signatureError !== null)
+        throw new ProviderUnavailableError(`wechat-pay's answer to ${nameOf(path)} ${signatureError}`);
       const parsed = schema.safeParse(text === '' ? {} : parseJson(text));
       if (parsed.success) return parsed.data;
       throw new ProviderUnavailableError(`wechat-pay answered ${nameOf(path)} in an unknown form`);
@@ -84,8 +84,8 @@ export class WechatPayClient {
   async ask(purpose: CallPurpose, path: string, content?: object): Promise<WechatAnswer> {
     const { status, headers, text } = await this.send(purpose, path, content);
     const code = problemSchema.safeParse(parseJson(text)).data?.code ?? String(status);
-    const [hasSignature, signatureFault] = ['wechatpay-signature' in headers, this.signatureFault(headers, text)];
-    return { status, text, code, isMissing: missing.has(code), hasSignature, signatureFault };
+    const [hasSignature, signatureError] = ['wechatpay-signature' in headers, this.signatureError(headers, text)];
+    return { status, text, code, isMissing: missing.has(code), hasSignature, signatureError };
   }
 
   /** Downloads a file whose SHA-1 hash WeChat Pay has told before. The hash covers the bytes, with their byte-order mark. */
@@ -100,7 +100,7 @@ export class WechatPayClient {
 
   /** Whether WeChat Pay has signed this text, in the last five minutes. Never throws. */
   isSigned(headers: Headers, text: string): boolean {
-    return this.signatureFault(headers, text) === null;
+    return this.signatureError(headers, text) === null;
   }
 
   /** The text of an encrypted resource (AES-256-GCM). Null: none of our keys fits. */
@@ -125,7 +125,7 @@ export class WechatPayClient {
     return { appId, timeStamp, nonceStr, package: content, signType: 'RSA', paySign };
   }
 
-  private signatureFault(headers: Headers, text: string): string | null {
+  private signatureError(headers: Headers, text: string): string | null {
     const [time, nonce, signature, serial] = ['timestamp', 'nonce', 'signature', 'serial'].map((name) =>
       String(headers[`wechatpay-${name}`] ?? ''),
     ) as [string, string, string, string];

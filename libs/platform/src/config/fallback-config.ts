@@ -18,16 +18,16 @@ export const fallbackConfig = {
     .string()
     .transform((text, context) => {
       const urls: Record<string, string> = {};
-      const fault = (message: string): void => context.addIssue({ code: 'custom', message });
+      const error = (message: string): void => context.addIssue({ code: 'custom', message });
       for (const entry of text.split(/[\s,;]+/).filter(Boolean)) {
         const [, service = '', url = ''] = /^([a-z]+)=(http:\/\/[^/?#@]+)\/?$/.exec(entry) ?? [];
-        if (!URL.canParse(url)) fault('must have entries such as order=http://order:9464, with commas between');
-        else if (!services.includes(service)) fault(`${service} is not one of ${services.join(', ')}`);
-        else if (service in urls) fault(`names ${service} twice`);
+        if (!URL.canParse(url)) error('must have entries such as order=http://order:9464, with commas between');
+        else if (!services.includes(service)) error(`${service} is not one of ${services.join(', ')}`);
+        else if (service in urls) error(`names ${service} twice`);
         else urls[service] = url;
       }
       const missing = needed.filter((service) => !(service in urls));
-      if (missing.length > 0 && context.issues.length === 0) fault(`has no address of ${missing.join(', ')}`);
+      if (missing.length > 0 && context.issues.length === 0) error(`has no address of ${missing.join(', ')}`);
       return urls;
     })
     .optional(),

@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import { z } from 'zod';
-import { ConfigError, commonConfig, loadConfig, serverUrl, withOtherFaults } from './load-config.js';
+import { ConfigError, commonConfig, loadConfig, serverUrl, withOtherIssues } from './load-config.js';
 import { secret, secretPair } from './secrets.js';
 
 const schema = z.object({ ...commonConfig, JWT_SECRET: z.string().min(32) });
@@ -37,7 +37,7 @@ describe('loadConfig', () => {
       .object({ ...commonConfig, API_KEY: secret, URL: z.url().optional() })
       .superRefine(({ URL }, context) => {
         if (URL === undefined) context.addIssue({ code: 'custom', path: ['URL'], message: 'is needed here' });
-      }, withOtherFaults);
+      }, withOtherIssues);
     expect(() => loadConfig(checked, { NODE_ENV: 'production', API_KEY: 'k'.repeat(40), HOST: '${HOST}' })).toThrow(
       /4 problem\(s\):\n {2}HOST: .*placeholder.*\n {2}INTERNAL_PORT: is missing\n {2}URL: is needed here\n {2}API_KEY: /,
     );

@@ -11,12 +11,12 @@ export class ConfigError extends Error {
 export const settingList = z.string().transform((text) => text.split(/[\s,;]+/).filter(Boolean));
 
 /** A setting that is written as JSON. Pipe it into the schema of its value. */
-export const jsonSetting = (fault = 'must be JSON') =>
+export const jsonSetting = (error = 'must be JSON') =>
   z.string().transform((text, context): unknown => {
     try {
       return JSON.parse(text);
     } catch {
-      context.addIssue({ code: 'custom', message: fault });
+      context.addIssue({ code: 'custom', message: error });
       return z.NEVER;
     }
   });
@@ -31,7 +31,7 @@ export const serverUrl = (...schemes: readonly [string, ...string[]]) =>
     );
 
 /** For checks of several settings together: they also run if one setting is wrong, so that one message names all faults. */
-export const withOtherFaults = { when: () => true };
+export const withOtherIssues = { when: () => true };
 
 /**
  * The variables of every service; each app adds them to its own schema. The comment of each setting, here and in the apps,
@@ -91,7 +91,7 @@ export function loadConfig<T>(schema: z.ZodType<T>, env: Record<string, string |
   const misread = names.filter((name) => misreadSetting(name, env[name], values[name]) !== null);
   problems.push(...misread.map((name) => `${name}: ${misreadSetting(name, env[name], values[name])}`));
   const issues = (parsed.error?.issues ?? []).filter(({ path }) => !misread.includes(String(path[0])));
-  problems.push(...issues.map((issue) => `${issue.path.join('.') || '(environment)'}: ${faultOf(issue, values)}`));
+  problems.push(...issues.map((issue) => `${issue.path.join('.') || '(environment)'}: ${errorOf(issue, values)}`));
   const wrong = new Set(issues.map(({ path }) => path[0]));
   if (values['NODE_ENV'] === 'production')
     problems.push(
@@ -115,7 +115,7 @@ function namesIn(schema: z.core.$ZodType): string[] {
   return schema instanceof z.ZodPipe ? namesIn(schema.in) : [];
 }
 
-function faultOf({ path, code, message }: z.core.$ZodIssue, values: Readonly<Record<string, string>>): string {
+function errorOf({ path, code, message }: z.core.$ZodIssue, values: Readonly<Record<string, string>>): string {
   if (code === 'custom' || path.length !== 1) return message;
   if (values[String(path[0])] === undefined) return 'is missing';
   return message.endsWith('received NaN') ? 'must be a number' : message;

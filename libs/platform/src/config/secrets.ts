@@ -82,14 +82,14 @@ export function weakSecrets(values: Record<string, string | undefined>, names: r
     const value = values[name];
     // The password for a mail server is chosen by its operator, and some servers of a company's own network need none.
     if (value === undefined || !isSecret(name) || mailServerNames.includes(name)) return [];
-    const faults = serverNames.includes(name)
-      ? [serverFault(value)]
-      : listOf(value.replaceAll(pem, '')).map(secretFault);
-    return [...new Set(faults)].filter((fault) => fault !== null).map((fault) => `${name}: ${fault}`);
+    const errors = serverNames.includes(name)
+      ? [serverError(value)]
+      : listOf(value.replaceAll(pem, '')).map(secretError);
+    return [...new Set(errors)].filter((error) => error !== null).map((error) => `${name}: ${error}`);
   });
 }
 
-function secretFault(value: string): string | null {
+function secretError(value: string): string | null {
   if (value.length < charactersMin) return `must have at least ${charactersMin} characters in production`;
   // Random text of this length has some 20 different characters.
   return giveaways.test(value) || new Set(value).size < 10
@@ -97,7 +97,7 @@ function secretFault(value: string): string | null {
     : null;
 }
 
-function serverFault(value: string): string | null {
+function serverError(value: string): string | null {
   const { username, password } = new URL(value);
   if (password === '') return 'must carry a password in production';
   if (password.length < serverPasswordCharactersMin)

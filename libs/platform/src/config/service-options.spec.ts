@@ -33,7 +33,7 @@ describe('the way by HTTP', () => {
     [{ FALLBACK_URLS: `${urls},order=http://other` }, 'names order twice'],
     [{ FALLBACK_URLS: 'order=http://order' }, 'has no address of promotion, seckill'],
     [{ FALLBACK_URLS: urls, AMQP_URL: 'amqp://rabbitmq' }, 'needs FALLBACK_SECRET, because AMQP_URL has no password'],
-  ])('refuses %j', (env, fault) => {
-    expect(() => optionsOf(env)).toThrow(fault);
+  ])('refuses %j', (env, error) => {
+    expect(() => optionsOf(env)).toThrow(error);
   });
 });

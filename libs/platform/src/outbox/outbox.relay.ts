@@ -99,7 +99,7 @@ export class OutboxRelay implements OnApplicationBootstrap {
         const ids = (wanted: (result: PromiseSettledResult<void>) => boolean) =>
           rows.filter((_, index) => wanted(results[index]!)).map(({ id }) => id);
         const confirmed = ids((result) => result.status === 'fulfilled');
-        const refused = ids((result) => result.status === 'rejected' && isOwnFault(result.reason));
+        const refused = ids((result) => result.status === 'rejected' && isOwnFailure(result.reason));
         const done = confirmed.filter((id) => !this.posted.has(id));
         if (done.length > 0)
           await tx.query({ name: 'outbox-delete', text: 'DELETE FROM outbox WHERE id = ANY($1)' }, [done]);
@@ -175,5 +175,5 @@ export class OutboxRelay implements OnApplicationBootstrap {
 }
 
 /** Whether the message itself is at fault (no queue is bound, or the broker rejected it), and not the connection. */
-const isOwnFault = (error: unknown): boolean =>
+const isOwnFailure = (error: unknown): boolean =>
   !(error instanceof PublishError) || error.code === 'UNROUTABLE' || error.code === 'NACKED';

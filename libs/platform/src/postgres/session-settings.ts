@@ -50,12 +50,12 @@ export const readSettingsSql = `SELECT current_schema(), ${['search_path', ...Ob
  */
 export function requireSettings(found: Readonly<Record<string, string | null>>, schema: string): void {
   const hasSchema = found['search_path'] === schema || found['current_schema'] === schema;
-  const faults = [
+  const errors = [
     ...(hasSchema ? [] : [`search_path is ${found['search_path']} instead of ${schema}`]),
     ...Object.keys(limits).flatMap((name) => (found[name] === '0' ? [`${name} is off`] : [])),
   ];
-  if (faults.length > 0)
+  if (errors.length > 0)
     throw new Error(
-      `this database cannot be used: ${faults.join(', ')}. A parameter in its URL, or a proxy before it, replaces the settings of the service`,
+      `this database cannot be used: ${errors.join(', ')}. A parameter in its URL, or a proxy before it, replaces the settings of the service`,
     );
 }

@@ -24,7 +24,7 @@ interface Manners {
   bytesMax: number;
   tooMany: readonly [status: number, body: string, headers?: Record<string, string>];
   /** The robot's error for a bad request; null if the request is good. */
-  fault: (request: Request, secret: string, nowMs: number) => string | null;
+  error: (request: Request, secret: string, nowMs: number) => string | null;
   read: (body: any) => string;
   taken: string;
 }
@@ -47,7 +47,7 @@ const manners: Record<FakeKind, Manners> = {
     limits: [[20, 60_000]],
     bytesMax: 2_048,
     tooMany: [200, '{"errcode":45009,"errmsg":"api freq out of limit"}'],
-    fault: ({ body, text }) =>
+    error: ({ body, text }) =>
       body.msgtype !== 'text' || typeof body.text?.content !== 'string'
         ? '{"errcode":40008,"errmsg":"invalid message type"}'
         : Buffer.byteLength(body.text.content) > 2_048
@@ -65,7 +65,7 @@ const manners: Record<FakeKind, Manners> = {
     ],
     bytesMax: 20_480,
     tooMany: [200, '{"code":11232,"msg":"frequency limited","data":{}}'],
-    fault: ({ body }, secret, nowMs) =>
+    error: ({ body }, secret, nowMs) =>
       body.sign !== hmac(`${body.timestamp}\n${secret}`, '') || Math.abs(nowMs / 1000 - Number(body.timestamp)) > 3_600
         ? '{"code":19021,"msg":"sign match fail or timestamp is not within one hour from current time","data":{}}'
         : body.msg_type !== 'post' || !Array.isArray(body.content?.post?.zh_cn?.content)
@@ -82,7 +82,7 @@ const manners: Record<FakeKind, Manners> = {
     limits: [[20, 60_000]],
     bytesMax: 20_000,
     tooMany: [200, '{"errcode":130101,"errmsg":"send too fast, exceed 20 times per minute"}'],
-    fault: ({ url, body }, secret, nowMs) => {
+    error: ({ url, body }, secret, nowMs) => {
       const timestamp = url.searchParams.get('timestamp') ?? '';
       if (
         url.searchParams.get('sign') !== hmac(secret, `${timestamp}\n${secret}`) ||
@@ -100,7 +100,7 @@ const manners: Record<FakeKind, Manners> = {
     limits: [[1, 1_000]],
     bytesMax: 40_000,
     tooMany: [429, 'rate_limited', { 'retry-after': '1' }],
-    fault: ({ body }) => (slackText(body) !== '' && !/<[@!#]/.test(slackText(body)) ? null : 'invalid_payload'),
+    error: ({ body }) => (slackText(body) !== '' && !/<[@!#]/.test(slackText(body)) ? null : 'invalid_payload'),
     read: (body) => slackText(body).replaceAll('&lt;', '<').replaceAll('&gt;', '>').replaceAll('&amp;', '&'),
     taken: 'ok',
   },
@@ -108,7 +108,7 @@ const manners: Record<FakeKind, Manners> = {
     limits: [[60, 60_000]],
     bytesMax: 65_536,
     tooMany: [429, '', { 'retry-after': '60' }],
-    fault: ({ headers, text }, secret, nowMs) => {
+    error: ({ headers, text }, secret, nowMs) => {
       const [, time = '', digest = ''] = /^t=(\d+),v1=([0-9a-f]{64})$/.exec(String(headers['x-signature'])) ?? [];
       return digest === hmac(secret, `${time}.${text}`, 'hex') && Math.abs(nowMs / 1000 - Number(time)) < 300
         ? null
@@ -163,7 +163,7 @@ export class FakeRobot extends LocalServer {
     headers: IncomingHttpHeaders,
     text: string,
   ): readonly [number, string, Record<string, string>?] {
-    const { limits, bytesMax, tooMany, fault, read, taken } = manners[this.kind];
+    const { limits, bytesMax, tooMany, error, read, taken } = manners[this.kind];
     if (this.broken) return [this.broken.status, this.broken.body];
     const nowMs = Date.now() + this.aheadMs;
     this.times.push(nowMs);
@@ -174,7 +174,7 @@ export class FakeRobot extends LocalServer {
     if (url.searchParams.get('key') !== 'the-key') return [200, '{"errcode":93000,"errmsg":"invalid webhook url"}'];
     if (Buffer.byteLength(text) > bytesMax + 500) return [413, 'too long'];
     const body = JSON.parse(text) as unknown;
-    const wrong = fault({ url, headers, text, body }, this.secret, Date.now());
+    const wrong = error({ url, headers, text, body }, this.secret, Date.now());
     if (wrong !== null) return [this.kind === 'slack' || this.kind === 'webhook' ? 400 : 200, wrong];
     this.heard.push({ text: read(body), body });
     return [200, taken];

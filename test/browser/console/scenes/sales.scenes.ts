@@ -220,7 +220,7 @@ export const scenes: Scenes = {
       await page.keyboard.press('n');
       await page.keyboard.press('Control+A');
       await page.keyboard.type('1.200');
-      for (let fault = 1; fault < 300; fault++) await page.keyboard.press('Enter');
+      for (let error = 1; error < 300; error++) await page.keyboard.press('Enter');
       await page.locator('[data-cell="309 price"]:focus').waitFor();
     },
     shows: '.cell .fault',

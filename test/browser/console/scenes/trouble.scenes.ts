@@ -29,12 +29,12 @@ export const scenes: Scenes = {
       });
       await page.locator('.order .story li').first().waitFor();
       await page.keyboard.press('r');
-      const [reason, fault] = [page.locator('dialog input[name=reason]'), page.locator('dialog .notice.fault')];
+      const [reason, error] = [page.locator('dialog input[name=reason]'), page.locator('dialog .notice.fault')];
       await reason.fill('scratched');
       await reason.press('Enter');
-      const lostText = await fault.locator('p').first().innerText();
+      const lostText = await error.locator('p').first().innerText();
       await reason.press('Enter');
-      await fault.filter({ hasNotText: lostText }).waitFor();
+      await error.filter({ hasNotText: lostText }).waitFor();
       await reason.press('Enter');
       const login = page.locator('dialog form', { has: page.locator('.roles') });
       await login.getByRole('textbox').fill('ann');

@@ -5,7 +5,7 @@ import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import { repositoryRoot } from '@floodgate/local-platform/config.js';
 import { TestRun } from './test-run.js';
 
-const faults = {
+const errors = {
   comparison: `expect(Array(41).fill('sold')).toHaveLength(40)`,
   timeOut: 'await new Promise(() => {})',
   browserTimeOut: `throw Object.assign(new Error('locator.click: Timeout 30000ms exceeded.'), { name: 'TimeoutError' })`,
@@ -13,17 +13,17 @@ const faults = {
 
 /** Test files whose tests fail only in their first run. */
 const files = {
-  'test/e2e/oversell.e2e-spec.ts': [faults.comparison],
-  'test/e2e/payment.e2e-spec.ts': [faults.timeOut],
-  'test/browser/console/scenes.int-spec.ts': [faults.timeOut, faults.browserTimeOut],
-  'test/browser/storefront/scenes.int-spec.ts': [faults.timeOut, faults.comparison],
+  'test/e2e/oversell.e2e-spec.ts': [errors.comparison],
+  'test/e2e/payment.e2e-spec.ts': [errors.timeOut],
+  'test/browser/console/scenes.int-spec.ts': [errors.timeOut, errors.browserTimeOut],
+  'test/browser/storefront/scenes.int-spec.ts': [errors.timeOut, errors.comparison],
 };
 
-const testThatFailsOnce = (fault: string, number: number): string => `it('${number}', async () => {
+const testThatFailsOnce = (error: string, number: number): string => `it('${number}', async () => {
   const [fs, mark] = [require('node:fs'), __filename + '.ran-${number}'];
   if (fs.existsSync(mark)) return;
   fs.writeFileSync(mark, '');
-  ${fault};
+  ${error};
 }, 50);`;
 
 describe('a test command whose tests fail only in their first run', () => {

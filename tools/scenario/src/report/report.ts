@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import path from 'node:path';
 
 import { repositoryRoot } from '@floodgate/local-platform/config.js';
-import type { FaultKind, SeenWaitingLine } from '../verdict/evidence.js';
+import type { ViolationKind, SeenWaitingLine } from '../verdict/evidence.js';
 import type { BotKind } from '../bots/bot-requests.js';
 import { isUncertain, outcomeOf } from '../buyers/history.js';
 import type { RaffleReport } from '../raffle/raffle-report.js';
@@ -13,7 +13,7 @@ import { count } from './counts.js';
 import { waitingLineReport, type WaitingLineReport } from './waiting-line-report.js';
 
 /** The report of a run. Programs read its fields, so only `details` may get new ones. */
-export interface Report extends Record<FaultKind, number> {
+export interface Report extends Record<ViolationKind, number> {
   verdict: Verdict;
   scenario: string;
   seed: number;

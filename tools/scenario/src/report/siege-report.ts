@@ -1,7 +1,7 @@
 import type { BotKind } from '../bots/bot-requests.js';
 import type { BotCounts } from '../bots/bot-sender.js';
 import { evaluateHoarding, type Hoarded } from '../hoarding/hoarding-report.js';
-import { faultKinds } from '../verdict/evidence.js';
+import { violationKinds } from '../verdict/evidence.js';
 import { add } from './counts.js';
 import type { Report, SiegeReport } from './report.js';
 import type { SiegeRules } from '../plan/scenario-file.js';
@@ -44,7 +44,7 @@ export function joinSales(
     unknown: add(reports.map((one) => one.unknown)),
     orders: add(reports.map((one) => one.orders)),
     units: add(reports.map((one) => one.units)),
-    ...Object.fromEntries(faultKinds.map((kind) => [kind, sum((one) => one[kind])])),
+    ...Object.fromEntries(violationKinds.map((kind) => [kind, sum((one) => one[kind])])),
     latencyMs: { p50: median(salesWithBots(siege).map((one) => one.p50)), p99: siege.p99.besieged },
     seconds: Math.round((Date.now() - startedAtMs) / 100) / 10,
     details: {

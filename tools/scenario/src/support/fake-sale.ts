@@ -26,7 +26,7 @@ export const answer = (word: string, more: Partial<Exchange> = {}): Exchange => 
 export const accepted = (rid: string, number: number): Exchange => answer('ACCEPTED', { rid, number });
 
 /**
- * A sale without faults: one order was paid (its buyer sent the key twice), one was not paid in time (an answer was lost), and one
+ * A sale without violations: one order was paid (its buyer sent the key twice), one was not paid in time (an answer was lost), and one
  * attempt was refused.
  */
 export function cleanSale(): SaleRecords {

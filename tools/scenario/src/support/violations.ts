@@ -1,6 +1,6 @@
 import { raffleDigest, seedHash } from '@floodgate/contracts';
 
-import type { FaultKind, SeenRaffle } from '../verdict/evidence.js';
+import type { ViolationKind, SeenRaffle } from '../verdict/evidence.js';
 import {
   accepted,
   addAnswers,
@@ -20,7 +20,7 @@ import {
 const ranked = ['c', 'a', 'b'].map((pseudonym, at) => ({ pseudonym, itemId: 'S-1', number: at + 1 }));
 const wins = (...accounts: string[]) => ({ orders: accounts.map((account) => ({ account, createdAt: '' })) });
 
-/** Adds a raffle that has no fault but these changes. */
+/** Adds a raffle that has no violation but these changes. */
 const raffleWith = (changes: Partial<SeenRaffle>) => (sale: SaleRecords) => {
   sale.raffle = {
     promised: { seedHash: seedHash('ab'), digest: raffleDigest([1, 2, 0].map((at) => ranked[at]!)) },
@@ -31,11 +31,11 @@ const raffleWith = (changes: Partial<SeenRaffle>) => (sale: SaleRecords) => {
 };
 const reported = (itemId: string, number: number) => raffleWith({ entrants: new Map([['b', { itemId, number }]]) });
 
-/** Changes with exactly one violation each, and the faults that the checker must report. */
+/** Changes with exactly one violation each, and the violations that the checker must report. */
 export const violations: {
   name: string;
   apply: (sale: SaleRecords) => void;
-  found: Partial<Record<FaultKind, number>>;
+  found: Partial<Record<ViolationKind, number>>;
 }[] = [
   {
     name: 'a key with two reservations',

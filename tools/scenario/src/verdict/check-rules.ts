@@ -1,6 +1,6 @@
 import type { View } from '@floodgate/contracts';
 import { isRefusal, isUncertain, outcomeOf, type Purchase } from '../buyers/history.js';
-import { fault, type Evidence, type Fault, type Rule } from './evidence.js';
+import { violation, type Evidence, type Violation, type Rule } from './evidence.js';
 import { waitingLineRules } from './waiting-line-rules.js';
 import { raffleRules } from './raffle-rules.js';
 
@@ -27,18 +27,18 @@ export const rules: readonly Rule[] = [
   ...raffleRules,
 ];
 
-export function* eachKeyHasOneReservation({ attempts }: Evidence): Iterable<Fault> {
+export function* eachKeyHasOneReservation({ attempts }: Evidence): Iterable<Violation> {
   for (const { key, exchanges } of attempts.values()) {
     const rids = new Set(exchanges.flatMap((exchange) => exchange.rid ?? []));
     const numbers = new Set(exchanges.flatMap((exchange) => exchange.number ?? []));
     if (rids.size > 1)
-      yield fault('duplicated', key, `key ${key} was given reservations ${[...rids].join(' and ')}`, rids.size - 1);
+      yield violation('duplicated', key, `key ${key} was given reservations ${[...rids].join(' and ')}`, rids.size - 1);
     else if (numbers.size > 1)
-      yield fault('duplicated', key, `key ${key} was admitted as numbers ${[...numbers].join(' and ')}`);
+      yield violation('duplicated', key, `key ${key} was admitted as numbers ${[...numbers].join(' and ')}`);
   }
 }
 
-export function* acceptedKeyIsNotRefused({ attempts }: Evidence): Iterable<Fault> {
+export function* acceptedKeyIsNotRefused({ attempts }: Evidence): Iterable<Violation> {
   for (const { key, exchanges } of attempts.values()) {
     const yesAtMs = Math.min(
       ...exchanges.filter((exchange) => exchange.word === 'ACCEPTED').map((exchange) => exchange.answeredAtMs),
@@ -50,11 +50,11 @@ export function* acceptedKeyIsNotRefused({ attempts }: Evidence): Iterable<Fault
         exchange.sentAtMs >= yesAtMs &&
         !(exchange.tokenless && exchange.word === 'ENTRY_TOKEN_INVALID'),
     );
-    if (no) yield fault('lost', key, `key ${key} was told ${no.word} after its 202`);
+    if (no) yield violation('lost', key, `key ${key} was told ${no.word} after its 202`);
   }
 }
 
-export function* eachReservationHasOneKey({ attempts }: Evidence): Iterable<Fault> {
+export function* eachReservationHasOneKey({ attempts }: Evidence): Iterable<Violation> {
   const owner = new Map<string | number, string>();
   for (const { key, exchanges } of attempts.values()) {
     for (const { rid, number, word } of exchanges) {
@@ -63,20 +63,20 @@ export function* eachReservationHasOneKey({ attempts }: Evidence): Iterable<Faul
         if (id === undefined) continue;
         const other = owner.get(id);
         if (other !== undefined && other !== key)
-          yield fault('duplicated', key, `keys ${other} and ${key} were both given ${id}`);
+          yield violation('duplicated', key, `keys ${other} and ${key} were both given ${id}`);
         owner.set(id, key);
       }
     }
   }
 }
 
-export function* soldOutOnlyIfTooFewLeft({ attempts }: Evidence): Iterable<Fault> {
+export function* soldOutOnlyIfTooFewLeft({ attempts }: Evidence): Iterable<Violation> {
   for (const { key, exchanges, items } of attempts.values()) {
     for (const { word, itemId, remaining } of exchanges) {
       // An item that was not requested means that the whole sale has no units left.
       const asked = items.find((item) => item.itemId === itemId)?.quantity ?? 1;
       if (word === 'SOLD_OUT' && (remaining ?? 0) >= asked)
-        yield fault(
+        yield violation(
           'unexplained',
           key,
           `key ${key} was told SOLD_OUT for ${asked} of ${itemId ?? 'nothing'} with ${remaining ?? 0} left`,
@@ -85,28 +85,32 @@ export function* soldOutOnlyIfTooFewLeft({ attempts }: Evidence): Iterable<Fault
   }
 }
 
-export function* eachReservationHasOneOrder({ purchases, orders }: Evidence): Iterable<Fault> {
+export function* eachReservationHasOneOrder({ purchases, orders }: Evidence): Iterable<Violation> {
   const listed = new Map<string, number>();
   for (const order of orders) listed.set(order.reservationId, (listed.get(order.reservationId) ?? 0) + 1);
   for (const rid of purchases.keys()) {
-    if (!listed.has(rid)) yield fault('lost', rid, `reservation ${rid} was answered 202 and has no order`);
+    if (!listed.has(rid)) yield violation('lost', rid, `reservation ${rid} was answered 202 and has no order`);
   }
   for (const [rid, count] of listed) {
-    if (count > 1) yield fault('duplicated', rid, `reservation ${rid} has ${count} orders`, count - 1);
+    if (count > 1) yield violation('duplicated', rid, `reservation ${rid} has ${count} orders`, count - 1);
   }
 }
 
-export function* noOrderIsTakenBack({ purchases, orders, withdrawn }: Evidence): Iterable<Fault> {
+export function* noOrderIsTakenBack({ purchases, orders, withdrawn }: Evidence): Iterable<Violation> {
   for (const order of orders) {
     const purchase = purchases.get(order.reservationId);
     if (!purchase) continue;
     // At pickup, the buyer got the other units of the order.
     const isShorter = purchase.collected !== undefined && order.replacedBy === purchase.collected;
     if (!isShorter && (order.reason === 'order-rejected' || order.reason === 'out-of-inventory'))
-      yield fault('lost', purchase.rid, `reservation ${purchase.rid} was answered 202 and taken back: ${order.reason}`);
+      yield violation(
+        'lost',
+        purchase.rid,
+        `reservation ${purchase.rid} was answered 202 and taken back: ${order.reason}`,
+      );
     const wasPaid = purchase.shown.some((shown) => shown.state === 'PAID' || shown.state === 'FULFILLED');
     if (wasPaid && !isPaid(order) && !isWithdrawn(order, withdrawn))
-      yield fault(
+      yield violation(
         'lost',
         purchase.rid,
         `reservation ${purchase.rid} was shown as paid and is ${order.state} ${order.reason ?? ''}`,
@@ -114,7 +118,7 @@ export function* noOrderIsTakenBack({ purchases, orders, withdrawn }: Evidence):
   }
 }
 
-export function* orderMatchesRequest({ items, purchases, orders }: Evidence): Iterable<Fault> {
+export function* orderMatchesRequest({ items, purchases, orders }: Evidence): Iterable<Violation> {
   const price = new Map(items.map((item) => [item.itemId, item.price]));
   for (const order of orders) {
     const purchase = purchases.get(order.reservationId);
@@ -122,18 +126,28 @@ export function* orderMatchesRequest({ items, purchases, orders }: Evidence): It
     const asked = describeItems(purchase.items);
     const amount = purchase.items.reduce((sum, item) => sum + item.quantity * (price.get(item.itemId) ?? 0), 0);
     if (describeItems(order.items) !== asked)
-      yield fault(
+      yield violation(
         'unexplained',
         purchase.rid,
         `order ${purchase.rid} is for ${describeItems(order.items)}, asked was ${asked}`,
       );
     else if (order.amount.amount !== amount)
-      yield fault('unexplained', purchase.rid, `order ${purchase.rid} costs ${order.amount.amount} and not ${amount}`);
+      yield violation(
+        'unexplained',
+        purchase.rid,
+        `order ${purchase.rid} costs ${order.amount.amount} and not ${amount}`,
+      );
   }
 }
 
 /** A refused attempt must hold no units. An order without a known buyer is allowed only if an answer was lost. */
-export function* eachOrderHasABuyer({ attempts, purchases, orders, boughtAgain, visitors }: Evidence): Iterable<Fault> {
+export function* eachOrderHasABuyer({
+  attempts,
+  purchases,
+  orders,
+  boughtAgain,
+  visitors,
+}: Evidence): Iterable<Violation> {
   const hinted = new Map<string, 'refused' | 'unknown'>();
   let lostForGood = 0;
   let lostThenRefused = 0;
@@ -159,7 +173,7 @@ export function* eachOrderHasABuyer({ attempts, purchases, orders, boughtAgain, 
     if (released && hinted.has(rid)) continue;
     if (!hinted.has(rid) && released && lostThenRefused-- > 0) continue;
     if (!hinted.has(rid) && lostForGood-- > 0) continue;
-    yield fault(
+    yield violation(
       'unexplained',
       rid,
       hinted.has(rid)
@@ -169,7 +183,7 @@ export function* eachOrderHasABuyer({ attempts, purchases, orders, boughtAgain, 
   }
 }
 
-export function* quotasHold({ items, orders, audit }: Evidence): Iterable<Fault> {
+export function* quotasHold({ items, orders, audit }: Evidence): Iterable<Violation> {
   const sold = new Map<string, number>();
   for (const order of orders.filter(isPaid))
     for (const { itemId, quantity } of order.items) sold.set(itemId, (sold.get(itemId) ?? 0) + quantity);
@@ -177,18 +191,18 @@ export function* quotasHold({ items, orders, audit }: Evidence): Iterable<Fault>
   for (const { itemId, quota } of items) {
     const units = sold.get(itemId) ?? 0;
     const record = audited.get(itemId);
-    if (units > quota) yield fault('oversold', itemId, `item ${itemId}: ${units} sold of ${quota}`, units - quota);
-    if (!record) yield fault('unexplained', itemId, `item ${itemId} is not in the audit`);
+    if (units > quota) yield violation('oversold', itemId, `item ${itemId}: ${units} sold of ${quota}`, units - quota);
+    if (!record) yield violation('unexplained', itemId, `item ${itemId} is not in the audit`);
     else if (record.quota !== quota)
-      yield fault(
+      yield violation(
         'unexplained',
         itemId,
         `item ${itemId}: the audit has a quota of ${record.quota}, offered were ${quota}`,
       );
     else if (record.sold !== units)
-      yield fault('unexplained', itemId, `item ${itemId}: the audit has ${record.sold} sold, the orders ${units}`);
+      yield violation('unexplained', itemId, `item ${itemId}: the audit has ${record.sold} sold, the orders ${units}`);
     else if (record.available + record.held + record.sold + record.burned !== quota)
-      yield fault(
+      yield violation(
         'unexplained',
         itemId,
         `item ${itemId}: ${record.available} available, ${record.held} held, ${record.sold} sold and ${record.burned} burned are not ${quota}`,
@@ -196,7 +210,7 @@ export function* quotasHold({ items, orders, audit }: Evidence): Iterable<Fault>
   }
 }
 
-export function* limitsHold({ items, perAccount, purchases, orders }: Evidence): Iterable<Fault> {
+export function* limitsHold({ items, perAccount, purchases, orders }: Evidence): Iterable<Violation> {
   const limits = new Map(items.map((item) => [item.itemId, item.perAccount]));
   const units = new Map<string, { count: number; limit: number | null; what: string }>();
   const add = (subject: string, count: number, limit: number | null, what: string): void => {
@@ -213,7 +227,7 @@ export function* limitsHold({ items, perAccount, purchases, orders }: Evidence):
   }
   for (const [subject, { count, limit, what }] of units) {
     if (limit !== null && count > limit)
-      yield fault(
+      yield violation(
         'oversold',
         subject,
         `${subject.split('|')[0]} has ${count} units ${what}, the limit is ${limit}`,
@@ -231,23 +245,23 @@ const mayBePaidByWaywardProvider: ReadonlySet<Purchase['payment']> = new Set([
   'turned-away',
 ]);
 
-export function* paidOrdersAreCaptured({ purchases, orders, audit, waywardProvider }: Evidence): Iterable<Fault> {
+export function* paidOrdersAreCaptured({ purchases, orders, audit, waywardProvider }: Evidence): Iterable<Violation> {
   for (const order of orders) {
     const purchase = purchases.get(order.reservationId);
     if (!purchase || !isPaid(order)) continue;
     if (!(waywardProvider === true ? mayBePaidByWaywardProvider : mayBePaid).has(purchase.payment))
-      yield fault(
+      yield violation(
         'unexplained',
         purchase.rid,
         `order ${purchase.rid} is paid, and its buyer's payment is: ${purchase.payment}`,
       );
     else if (purchase.cancelled)
-      yield fault('unexplained', purchase.rid, `order ${purchase.rid} is paid after its cancellation was taken`);
+      yield violation('unexplained', purchase.rid, `order ${purchase.rid} is paid after its cancellation was taken`);
   }
   const paid = orders.filter(isPaid).length;
   const kept = audit.payments.captured - audit.payments.refunded;
   if (kept !== paid)
-    yield fault(
+    yield violation(
       'unexplained',
       'payments',
       `${paid} orders are paid, and the provider keeps ${kept} captures`,
@@ -256,7 +270,7 @@ export function* paidOrdersAreCaptured({ purchases, orders, audit, waywardProvid
 }
 
 /** A terminal state that the buyer saw must be the order's state. */
-export function* lastViewMatchesOrder({ purchases, orders, withdrawn }: Evidence): Iterable<Fault> {
+export function* lastViewMatchesOrder({ purchases, orders, withdrawn }: Evidence): Iterable<Violation> {
   for (const order of orders) {
     const last = purchases.get(order.reservationId)?.shown.at(-1);
     // The buyer has left the page of the paid order, and got the goods later.
@@ -267,7 +281,7 @@ export function* lastViewMatchesOrder({ purchases, orders, withdrawn }: Evidence
       !isWithdrawn(order, withdrawn) &&
       (last.state !== order.state || last.reason !== order.reason)
     ) {
-      yield fault(
+      yield violation(
         'unexplained',
         order.reservationId,
         `reservation ${order.reservationId} ended as ${last.state} ${last.reason ?? ''} for its buyer, and its order is ${order.state} ${order.reason ?? ''}`,

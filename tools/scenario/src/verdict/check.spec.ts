@@ -13,7 +13,7 @@ import {
   accepted,
   type SaleRecords,
 } from '../support/fake-sale.js';
-import { countFaults, findFaults } from './check.js';
+import { countViolations, findViolations } from './check.js';
 import { rules } from './check-rules.js';
 import { outcomeOf, type Exchange } from '../buyers/history.js';
 import { violations } from '../support/violations.js';
@@ -22,7 +22,7 @@ import { evaluate } from './verdict.js';
 describe('the checker', () => {
   it('finds nothing in a clean sale', () => {
     const sale = cleanSale();
-    expect(findFaults(sale)).toEqual([]);
+    expect(findViolations(sale)).toEqual([]);
     expect(evaluate(sale, sale)).toEqual({
       verdict: 'clean',
       counts: { oversold: 0, lost: 0, duplicated: 0, unexplained: 0 },
@@ -33,7 +33,7 @@ describe('the checker', () => {
   it.each(violations)('finds $name, once', ({ apply, found }) => {
     const sale = cleanSale();
     apply(sale);
-    expect(countFaults(findFaults(sale), sale.audit)).toEqual({
+    expect(countViolations(findViolations(sale), sale.audit)).toEqual({
       oversold: 0,
       lost: 0,
       duplicated: 0,
@@ -60,8 +60,8 @@ describe('the checker accepts', () => {
   it('the order of a person who bought in the browser, only if the run allowed this', () => {
     const sale = cleanSale();
     sale.orders.push(order('S.r4', [{ itemId: 'S-2', quantity: 1 }], 'RELEASED', 'payment-timeout'));
-    expect(findFaults({ ...sale, visitors: true })).toEqual([]);
-    expect(findFaults(sale)).toMatchObject([{ kind: 'unexplained', subject: 'S.r4' }]);
+    expect(findViolations({ ...sale, visitors: true })).toEqual([]);
+    expect(findViolations(sale)).toMatchObject([{ kind: 'unexplained', subject: 'S.r4' }]);
   });
 
   it('an order of an attempt without an answer, with the verdict unknown', () => {
@@ -72,7 +72,7 @@ describe('the checker accepts', () => {
       order('S.r4', [{ itemId: 'S-2', quantity: 1 }], 'RELEASED', 'payment-timeout'),
       order('S.r5', [{ itemId: 'S-2', quantity: 1 }], 'RELEASED', 'payment-timeout'),
     );
-    expect(findFaults(sale)).toEqual([]);
+    expect(findViolations(sale)).toEqual([]);
     expect(evaluate(sale, sale)).toMatchObject({
       verdict: 'unknown',
       findings: ['unknown: 2 keys never had a lasting answer'],
@@ -88,9 +88,9 @@ describe('the checker accepts', () => {
   it('a refusal after a 202 if the request had no entry token, and only then', () => {
     const sale = cleanSale();
     addAnswers(sale, 'k1', answer('ENTRY_TOKEN_INVALID', { tokenless: true }));
-    expect(findFaults(sale)).toEqual([]);
+    expect(findViolations(sale)).toEqual([]);
     addAnswers(sale, 'k1', answer('ENTRY_TOKEN_INVALID'));
-    expect(countFaults(findFaults(sale), sale.audit)).toMatchObject({ lost: 1 });
+    expect(countViolations(findViolations(sale), sale.audit)).toMatchObject({ lost: 1 });
   });
 
   it('a refusal of a request that was sent before the 202 of the same key', () => {
@@ -100,7 +100,7 @@ describe('the checker accepts', () => {
       { ...answer('SOLD_OUT', { itemId: 'S-1', remaining: 0 }), sentAtMs: first.sentAtMs },
       first,
     ];
-    expect(findFaults(sale)).toEqual([]);
+    expect(findViolations(sale)).toEqual([]);
   });
 });
 
@@ -108,8 +108,8 @@ describe('the checker accepts in a waiting line', () => {
   it('people in the draw who joined in the browser, only if the run allowed this', () => {
     const sale = cleanSale();
     sale.line.places.delete('cid');
-    expect(findFaults({ ...sale, visitors: true })).toEqual([]);
-    expect(findFaults(sale)).toMatchObject([{ kind: 'unexplained', subject: 'draw' }]);
+    expect(findViolations({ ...sale, visitors: true })).toEqual([]);
+    expect(findViolations(sale)).toMatchObject([{ kind: 'unexplained', subject: 'draw' }]);
   });
 
   it('a number that is reached within a second, and a new number of a buyer who came too late', () => {
@@ -117,12 +117,12 @@ describe('the checker accepts in a waiting line', () => {
     attempt(sale, 'k5', 'eve', [['S-2', 1]], [accepted('S.r5', 5)]);
     bought(sale, 'k5', 'S.r5', { state: 'RELEASED', reason: 'payment-timeout' });
     addAnswers(sale, 'k3', answer('RATE_LIMITED', { early: { number: lineNumberOf(sale, 'cid'), counter: 4 } }));
-    expect(findFaults(sale)).toEqual([]);
+    expect(findViolations(sale)).toEqual([]);
     const late = { pseudonym: 'p fay', joinedAtMs: 0, inDraw: false, numbers: new Set([4, 9]) };
     sale.line.places.set('fay', late);
-    expect(findFaults(sale)).toMatchObject([{ kind: 'duplicated', subject: 'fay' }]);
+    expect(findViolations(sale)).toMatchObject([{ kind: 'duplicated', subject: 'fay' }]);
     sale.line.looks.at(-1)!.line.validFrom = 5;
-    expect(findFaults(sale)).toEqual([]);
+    expect(findViolations(sale)).toEqual([]);
   });
 });
 
@@ -130,7 +130,7 @@ describe('the checker accepts for a sale without any units left', () => {
   it('SOLD_OUT for an item that was not requested', () => {
     const sale = cleanSale();
     addAnswers(sale, 'k3', answer('SOLD_OUT', { itemId: 'S-2', remaining: 0 }));
-    expect(findFaults(sale)).toEqual([]);
+    expect(findViolations(sale)).toEqual([]);
   });
 });
 
@@ -140,8 +140,8 @@ describe('the checker accepts, because of an operator, a late payment or a lost 
     setOrder(sale, 'S.r1', { state: 'RELEASED', reason: 'sale-withdrawn' });
     setItem(sale, 0, { sold: 0, available: 3 });
     sale.audit.payments.refunded = 1;
-    expect(findFaults({ ...sale, withdrawn: true })).toEqual([]);
-    expect(countFaults(findFaults(sale), sale.audit)).toMatchObject({ lost: 1, unexplained: 1 });
+    expect(findViolations({ ...sale, withdrawn: true })).toEqual([]);
+    expect(countViolations(findViolations(sale), sale.audit)).toMatchObject({ lost: 1, unexplained: 1 });
   });
 
   it('an order for a late payment, if the replaced order names it, and only then', () => {
@@ -149,18 +149,18 @@ describe('the checker accepts, because of an operator, a late payment or a lost 
     sale.orders.push({ ...order('S.r8', [{ itemId: 'S-2', quantity: 1 }], 'PAID'), replaces: 'S.r2' });
     setItem(sale, 1, { sold: 1, available: 4 });
     sale.audit.payments.captured = 2;
-    expect(countFaults(findFaults(sale), sale.audit)).toMatchObject({ unexplained: 1 });
+    expect(countViolations(findViolations(sale), sale.audit)).toMatchObject({ unexplained: 1 });
     setOrder(sale, 'S.r2', { replacedBy: 'S.r8' });
-    expect(findFaults(sale)).toEqual([]);
+    expect(findViolations(sale)).toEqual([]);
   });
 
   it('a released reservation for a late payment that could not get its units again', () => {
     const sale = cleanSale();
     sale.orders.push(order('S.r8', [{ itemId: 'S-2', quantity: 1 }], 'RELEASED', 'order-rejected'));
-    expect(countFaults(findFaults(sale), sale.audit)).toMatchObject({ unexplained: 1 });
-    expect(findFaults({ ...sale, boughtAgain: new Set(['S.r8']) })).toEqual([]);
+    expect(countViolations(findViolations(sale), sale.audit)).toMatchObject({ unexplained: 1 });
+    expect(findViolations({ ...sale, boughtAgain: new Set(['S.r8']) })).toEqual([]);
     setOrder(sale, 'S.r8', { state: 'ORDERED', reason: null });
-    expect(countFaults(findFaults({ ...sale, boughtAgain: new Set(['S.r8']) }), sale.audit)).toMatchObject({
+    expect(countViolations(findViolations({ ...sale, boughtAgain: new Set(['S.r8']) }), sale.audit)).toMatchObject({
       unexplained: 1,
     });
   });
@@ -168,16 +168,18 @@ describe('the checker accepts, because of an operator, a late payment or a lost 
   it('a capture after the buyer declined, only if the provider may misbehave and a payment was opened', () => {
     const sale = cleanSale();
     sale.purchases.get('S.r1')!.payment = 'declined';
-    expect(countFaults(findFaults(sale), sale.audit)).toMatchObject({ unexplained: 1 });
-    expect(findFaults({ ...sale, waywardProvider: true })).toEqual([]);
+    expect(countViolations(findViolations(sale), sale.audit)).toMatchObject({ unexplained: 1 });
+    expect(findViolations({ ...sale, waywardProvider: true })).toEqual([]);
     sale.purchases.get('S.r1')!.payment = 'none';
-    expect(countFaults(findFaults({ ...sale, waywardProvider: true }), sale.audit)).toMatchObject({ unexplained: 1 });
+    expect(countViolations(findViolations({ ...sale, waywardProvider: true }), sale.audit)).toMatchObject({
+      unexplained: 1,
+    });
   });
 
   it('a capture of a payment that was opened by a request without an answer', () => {
     const sale = cleanSale();
     sale.purchases.get('S.r1')!.payment = 'unanswered';
-    expect(findFaults(sale)).toEqual([]);
+    expect(findViolations(sale)).toEqual([]);
   });
 });
 

@@ -2,21 +2,21 @@ import type { SaleLine } from '@floodgate/client';
 import type { ListedRaffleEntry, View } from '@floodgate/contracts';
 import type { Attempt, Purchase } from '../buyers/history.js';
 
-export const faultKinds = ['oversold', 'lost', 'duplicated', 'unexplained'] as const;
-export type FaultKind = (typeof faultKinds)[number];
+export const violationKinds = ['oversold', 'lost', 'duplicated', 'unexplained'] as const;
+export type ViolationKind = (typeof violationKinds)[number];
 
 /**
  * A broken guarantee. Each `subject` (a reservation, key, item or the sale) counts once per kind, even if several rules find it.
  */
-export interface Fault {
-  kind: FaultKind;
+export interface Violation {
+  kind: ViolationKind;
   subject: string;
   /** Units for `oversold`, otherwise reservations or payments. */
   count: number;
   what: string;
 }
 
-export const fault = (kind: FaultKind, subject: string, what: string, count = 1): Fault => ({
+export const violation = (kind: ViolationKind, subject: string, what: string, count = 1): Violation => ({
   kind,
   subject,
   what,
@@ -92,4 +92,4 @@ export interface Evidence {
   audit: View.AuditView;
 }
 
-export type Rule = (evidence: Evidence) => Iterable<Fault>;
+export type Rule = (evidence: Evidence) => Iterable<Violation>;

@@ -1,5 +1,5 @@
 import { raffleDigest, seedHash } from '@floodgate/contracts';
-import { fault, type Evidence, type Fault, type Rule, type SeenRaffle } from './evidence.js';
+import { violation, type Evidence, type Violation, type Rule, type SeenRaffle } from './evidence.js';
 
 /** The guarantees of a raffle, checked with the public list, the answers that buyers got, and the export. */
 export const raffleRules: readonly Rule[] = [
@@ -18,37 +18,45 @@ export function turnsOf({ ranked, orders }: SeenRaffle, item: string) {
     .map((entry) => ({ ...entry, orders: byEntry.get(entry.pseudonym) ?? [] }));
 }
 
-function* raffleIsThePromisedOne({ raffle }: Evidence): Iterable<Fault> {
+function* raffleIsThePromisedOne({ raffle }: Evidence): Iterable<Violation> {
   if (!raffle) return;
   const list = raffle.ranked.toSorted((one, other) => (one.pseudonym < other.pseudonym ? -1 : 1));
   if (seedHash(raffle.seed) !== raffle.promised.seedHash)
-    yield fault('unexplained', 'draw', 'the seed of the raffle is not the one whose hash was published');
+    yield violation('unexplained', 'draw', 'the seed of the raffle is not the one whose hash was published');
   if (raffleDigest(list) !== raffle.promised.digest)
-    yield fault('unexplained', 'draw', 'the list of the raffle is not the one whose digest was published');
+    yield violation('unexplained', 'draw', 'the list of the raffle is not the one whose digest was published');
 }
 
-function* eachEntryIsListed({ raffle }: Evidence): Iterable<Fault> {
+function* eachEntryIsListed({ raffle }: Evidence): Iterable<Violation> {
   const listed = new Map(raffle?.ranked.map((entry) => [entry.pseudonym, entry]));
   for (const [pseudonym, { itemId, number }] of raffle?.entrants ?? []) {
     const entry = listed.get(pseudonym);
-    if (entry?.itemId !== itemId) yield fault('lost', pseudonym, `the list lacks entry ${pseudonym} for ${itemId}`);
+    if (entry?.itemId !== itemId) yield violation('lost', pseudonym, `the list lacks entry ${pseudonym} for ${itemId}`);
     else if (number !== null && number !== entry.number)
-      yield fault('unexplained', pseudonym, `entry ${pseudonym} was told number ${number}, and has ${entry.number}`);
+      yield violation(
+        'unexplained',
+        pseudonym,
+        `entry ${pseudonym} was told number ${number}, and has ${entry.number}`,
+      );
   }
 }
 
 /** Only a person in the browser can take an entry back, and so be passed over. The verifier checks these entries. */
-function* lowestNumbersWin({ raffle, items }: Evidence): Iterable<Fault> {
+function* lowestNumbersWin({ raffle, items }: Evidence): Iterable<Violation> {
   if (!raffle) return;
   for (const { pseudonym, itemId, number, orders } of items.flatMap((item) => turnsOf(raffle, item.itemId))) {
     if (orders.length === 0 && raffle.entrants.has(pseudonym))
-      yield fault('lost', pseudonym, `number ${number} got no order for ${itemId}, and a higher number got one`);
-    if (orders.length > 1) yield fault('duplicated', pseudonym, `number ${number} got ${orders.length} orders`);
+      yield violation('lost', pseudonym, `number ${number} got no order for ${itemId}, and a higher number got one`);
+    if (orders.length > 1) yield violation('duplicated', pseudonym, `number ${number} got ${orders.length} orders`);
   }
 }
 
-function* exportVerifies({ raffle }: Evidence): Iterable<Fault> {
+function* exportVerifies({ raffle }: Evidence): Iterable<Violation> {
   // The verifier has only the key of drand's chain. With another beacon, its last line goes on with what it could not check.
   if (raffle && !raffle.verifier.at(-1)?.startsWith('verified'))
-    yield fault('unexplained', 'export', `the verifier rejects the export: ${raffle.verifier.slice(-4).join('; ')}`);
+    yield violation(
+      'unexplained',
+      'export',
+      `the verifier rejects the export: ${raffle.verifier.slice(-4).join('; ')}`,
+    );
 }

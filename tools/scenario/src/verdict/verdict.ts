@@ -1,5 +1,5 @@
-import { countFaults, findFaults } from './check.js';
-import type { Evidence, Fault, FaultKind } from './evidence.js';
+import { countViolations, findViolations } from './check.js';
+import type { Evidence, Violation, ViolationKind } from './evidence.js';
 import { outcomeOf } from '../buyers/history.js';
 import { drawIn } from './waiting-line-rules.js';
 import type { Records } from './records.js';
@@ -7,17 +7,17 @@ import type { Records } from './records.js';
 export type Verdict = 'clean' | 'broken' | 'unknown';
 export interface Evaluation {
   verdict: Verdict;
-  counts: Record<FaultKind, number>;
+  counts: Record<ViolationKind, number>;
   /** All reasons against `clean`. */
   findings: string[];
 }
 
-/** Compares all records. `clean` needs all of them without a fault; missing records and open orders make it `unknown`. */
+/** Compares all records. `clean` needs all of them without a violation; missing records and open orders make it `unknown`. */
 export function evaluate(history: Omit<Evidence, 'orders' | 'audit'>, { orders, audit }: Records): Evaluation {
-  const faults: Fault[] = orders && audit ? findFaults({ ...history, orders, audit }) : [];
-  const counts = countFaults(faults, audit);
+  const violations: Violation[] = orders && audit ? findViolations({ ...history, orders, audit }) : [];
+  const counts = countViolations(violations, audit);
   const findings = [
-    ...faults.map((one) => `${one.kind}: ${one.what}`),
+    ...violations.map((one) => `${one.kind}: ${one.what}`),
     ...(audit?.findings ?? []).map((line) => `audit: ${line}`),
   ];
   const redisDiffers = audit?.settling === 0 && !audit.redisEqualsPostgres;

@@ -1,6 +1,13 @@
 import type { SaleLine } from '@floodgate/client';
 import { drawKey, drawnNumber, joinedDigest, seedHash } from '@floodgate/contracts';
-import { fault, type Evidence, type Fault, type Rule, type SeenWaitingLine, type SeenPlace } from './evidence.js';
+import {
+  violation,
+  type Evidence,
+  type Violation,
+  type Rule,
+  type SeenWaitingLine,
+  type SeenPlace,
+} from './evidence.js';
 
 type Draw = NonNullable<SaleLine['draw']>;
 
@@ -28,32 +35,40 @@ export function numberOf(line: SeenWaitingLine, place: SeenPlace): number | null
 }
 
 /** An account gets another number only if the old one has expired. */
-function* eachAccountHasOneNumber(evidence: Evidence): Iterable<Fault> {
+function* eachAccountHasOneNumber(evidence: Evidence): Iterable<Violation> {
   const validFrom = validFromOf(evidence.line);
   for (const [buyer, numbers] of reportedNumbers(evidence)) {
     const valid = [...numbers].filter((number) => number >= validFrom);
     if (valid.length > 1)
-      yield fault('duplicated', buyer, `account ${buyer} has the numbers ${valid.join(' and ')}`, valid.length - 1);
+      yield violation('duplicated', buyer, `account ${buyer} has the numbers ${valid.join(' and ')}`, valid.length - 1);
   }
 }
 
 /** The seed was fixed before anybody joined, and the key follows from it and from the list of those who joined. */
-function* drawIsThePromisedOne({ line, visitors }: Evidence): Iterable<Fault> {
+function* drawIsThePromisedOne({ line, visitors }: Evidence): Iterable<Violation> {
   const draw = line && drawIn(line);
   if (!draw) return;
   const promised = line.looks[0]!.line.seedHash;
   if (seedHash(draw.seed) !== promised)
-    yield fault('unexplained', 'draw', `the hash of the seed is not ${promised}, which was published before the draw`);
+    yield violation(
+      'unexplained',
+      'draw',
+      `the hash of the seed is not ${promised}, which was published before the draw`,
+    );
   if (drawKey(draw.seed, draw) !== draw.key)
-    yield fault('unexplained', 'draw', 'the key of the draw does not follow from its seed and its list');
+    yield violation('unexplained', 'draw', 'the key of the draw does not follow from its seed and its list');
   const joined = [...line.places.values()].filter((place) => isDrawn(place, draw)).map(({ pseudonym }) => pseudonym);
   // People who joined in the browser are in the list too.
   if (visitors !== true && joinedDigest(joined.toSorted()) !== draw.digest)
-    yield fault('unexplained', 'draw', `the list of the draw is not that of the ${joined.length} accounts that joined`);
+    yield violation(
+      'unexplained',
+      'draw',
+      `the list of the draw is not that of the ${joined.length} accounts that joined`,
+    );
 }
 
 /** Each account has the number that the draw gave it. Ignores expired numbers, because an account that comes too late gets another number. */
-function* drawnNumbersFollowFromTheKey(evidence: Evidence): Iterable<Fault> {
+function* drawnNumbersFollowFromTheKey(evidence: Evidence): Iterable<Violation> {
   const { line } = evidence;
   const draw = line && drawIn(line);
   if (!draw) return;
@@ -63,12 +78,12 @@ function* drawnNumbersFollowFromTheKey(evidence: Evidence): Iterable<Fault> {
     const drawn = drawnNumber(draw.key, place.pseudonym, draw.joined);
     const other = [...numbers].find((number) => number !== drawn);
     if (other !== undefined && drawn >= validFromOf(line))
-      yield fault('unexplained', buyer, `account ${buyer} has number ${other}, and the key gives ${drawn}`);
+      yield violation('unexplained', buyer, `account ${buyer} has number ${other}, and the key gives ${drawn}`);
   }
 }
 
 /** No buyer is served while a buyer with an earlier number is still refused as too early. */
-function* laterNumbersWait({ line, attempts }: Evidence): Iterable<Fault> {
+function* laterNumbersWait({ line, attempts }: Evidence): Iterable<Violation> {
   if (!line) return;
   const answers = [...attempts.values()].flatMap(({ buyer, exchanges }) => exchanges.map((one) => ({ buyer, ...one })));
   const refused = answers.flatMap(({ early, sentAtMs }) => (early ? { ...early, sentAtMs } : []));
@@ -81,7 +96,7 @@ function* laterNumbersWait({ line, attempts }: Evidence): Iterable<Fault> {
       (one) => one.sentAtMs > answeredAtMs && one.number < number && one.counter + reach < number,
     );
     if (earlier)
-      yield fault(
+      yield violation(
         'unexplained',
         buyer,
         `number ${number} was served before number ${earlier.number}, which had come and was refused as too early`,

@@ -68,7 +68,7 @@ function ChangeSecret({
 }: Pick<Props, 'row' | 'onSecret'> & { onClose: () => void }): JSX.Element {
   const [t, common] = [usePartnerTexts(), useConnectionTexts()];
   const language = useLanguage();
-  const { run, isBusy, fault } = useAction();
+  const { run, isBusy, error } = useAction();
   const [isWrong, setWrong] = useState(false);
   const isGiven = row.dialect === 'douyin';
   const change = async ({ text }: Entered): Promise<void> => {
@@ -85,10 +85,10 @@ function ChangeSecret({
   };
   const title = common.changeSecretTitle(row.name);
   return (
-    <DialogForm action={common.changeSecret} onSend={change} {...{ title, isBusy, fault, onClose }}>
+    <DialogForm action={common.changeSecret} onSend={change} {...{ title, isBusy, error, onClose }}>
       <p>{common.changeSecretHint}</p>
       {isGiven && (
-        <Input label={t.secret} name="secret" autoComplete="off" fault={isWrong ? common.faults.secret : null} />
+        <Input label={t.secret} name="secret" autoComplete="off" error={isWrong ? common.errors.secret : null} />
       )}
     </DialogForm>
   );

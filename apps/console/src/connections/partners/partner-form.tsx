@@ -7,7 +7,7 @@ import { Field, Input, Select } from '../../parts/field.js';
 import type { Entered } from '../../parts/form.js';
 import { say } from '../../parts/toast.js';
 import type { FormProps } from '../connection-list.js';
-import { nameFault, readPartner, targetOf, type Faults, type PartnerField } from '../connection.js';
+import { nameError, readPartner, targetOf, type FieldErrors, type PartnerField } from '../connection.js';
 import { useConnectionTexts } from '../connections.texts.js';
 import { usePartnerTexts } from './partners.texts.js';
 
@@ -22,20 +22,20 @@ export function PartnerForm({
   onClose,
 }: FormProps<Schemas['Partner']>): JSX.Element {
   const [t, common] = [usePartnerTexts(), useConnectionTexts()];
-  const { run, isBusy, fault, forget } = useAction();
+  const { run, isBusy, error, forget } = useAction();
   const [dialect, setDialect] = useState(saved?.dialect ?? 'floodgate');
-  const [faults, setFaults] = useState<Faults<PartnerField>>({});
+  const [errors, setErrors] = useState<FieldErrors<PartnerField>>({});
   const isDouyin = dialect === 'douyin';
   const save = async ({ text }: Entered): Promise<void> => {
     const name = saved?.name ?? text('name').trim();
     const read = readPartner(text, dialect, !saved);
-    const found = { ...read.faults, name: saved ? null : nameFault(name, taken) };
+    const found = { ...read.errors, name: saved ? null : nameError(name, taken) };
     forget();
-    setFaults(found);
+    setErrors(found);
     if (Object.values(found).some(Boolean)) return;
     const answer = await run('savePartner', { ...targetOf({ name, merchantId }), body: read.body });
     if (!answer.ok)
-      return setFaults({
+      return setErrors({
         name: isRefused(answer, 'name') ? 'taken' : null,
         callbackUrl: isRefused(answer, 'callbackUrl') ? 'unreachable' : null,
       });
@@ -43,14 +43,14 @@ export function PartnerForm({
     if (answer.value.secret) onSecret({ name, secret: answer.value.secret });
     else say(saved || isDouyin ? common.saved(name) : common.savedEarlier(name));
   };
-  const faultOf = (field: PartnerField) => faults[field] && common.faults[faults[field]];
+  const errorOf = (field: PartnerField) => errors[field] && common.errors[errors[field]];
   const input = (name: PartnerField, value?: string | null) =>
-    ({ name, defaultValue: value ?? '', fault: faultOf(name), autoComplete: 'off', autoCapitalize: 'off' }) as const;
+    ({ name, defaultValue: value ?? '', error: errorOf(name), autoComplete: 'off', autoCapitalize: 'off' }) as const;
   return (
     <DialogForm
       title={saved ? common.editTitle(saved.name) : t.add}
       action={saved ? common.save : t.add}
-      fault={Object.values(faults).some(Boolean) ? null : fault}
+      error={Object.values(errors).some(Boolean) ? null : error}
       onSend={save}
       {...{ isBusy, onClose }}
     >
@@ -64,7 +64,7 @@ export function PartnerForm({
           onChoose={setDialect}
         />
       )}
-      <Field label={t.skus} hint={t.skusHint} fault={faultOf('skuIds')}>
+      <Field label={t.skus} hint={t.skusHint} error={errorOf('skuIds')}>
         <textarea name="skuIds" spellcheck={false} defaultValue={saved?.skuIds.join('\n')} />
       </Field>
       <Input

@@ -5,7 +5,7 @@ import { useAction } from '../../parts/action.js';
 import { useAnswer } from '../../parts/answer.js';
 import { Dialog } from '../../parts/confirm.js';
 import { DialogForm } from '../../parts/dialog-form.js';
-import { Fault } from '../../parts/fault.js';
+import { ErrorMessage } from '../../parts/error-message.js';
 import { Input } from '../../parts/field.js';
 import { Submit } from '../../parts/form.js';
 import { isoOf, localTime } from '../../parts/local-time.js';
@@ -27,7 +27,7 @@ const hourMs = 3_600_000;
 export function Failures({ webhook, onClose }: Props): JSX.Element {
   const t = useWebhookTexts();
   const language = useLanguage();
-  const { value, fault, reload } = useAnswer('listWebhookFailures', targetOf(webhook));
+  const { value, error, reload } = useAnswer('listWebhookFailures', targetOf(webhook));
   const action = useAction();
   const missing = value?.items.filter(({ state }) => state !== 'ACCEPTED').map(({ number }) => number) ?? [];
   const first = Math.min(...missing);
@@ -39,7 +39,7 @@ export function Failures({ webhook, onClose }: Props): JSX.Element {
   };
   return (
     <Dialog title={t.failuresOf(webhook.name)} onClose={onClose}>
-      <Fault fault={fault} onRetry={reload} />
+      <ErrorMessage error={error} onRetry={reload} />
       {value && <p>{value.items.length > 0 ? t.failuresHint : t.noFailures}</p>}
       <ol class="failures">
         {value?.items.map(({ number, state, attempts, status, answer, failedAt, nextAttemptAt }) => (
@@ -64,7 +64,7 @@ export function Failures({ webhook, onClose }: Props): JSX.Element {
             onClick={send}
             other={[t.close, onClose]}
             isBusy={action.isBusy}
-            fault={action.fault}
+            error={action.error}
           />
         </>
       ) : (
@@ -77,7 +77,7 @@ export function Failures({ webhook, onClose }: Props): JSX.Element {
 /** Sends all events since a time again, for a server that has lost them. */
 export function SendAgain({ webhook, onClose }: Props): JSX.Element {
   const t = useWebhookTexts();
-  const { run, isBusy, fault } = useAction();
+  const { run, isBusy, error } = useAction();
   const [since, setSince] = useState(() => localTime(new Date(Date.now() - hourMs).toISOString()).slice(0, 16));
   const isPast = Date.parse(since) < Date.now();
   const send = async (): Promise<void> => {
@@ -86,13 +86,13 @@ export function SendAgain({ webhook, onClose }: Props): JSX.Element {
     onClose();
   };
   return (
-    <DialogForm title={t.againTitle(webhook.name)} action={t.again} onSend={send} {...{ isBusy, fault, onClose }}>
+    <DialogForm title={t.againTitle(webhook.name)} action={t.again} onSend={send} {...{ isBusy, error, onClose }}>
       <Input
         label={t.since}
         hint={t.sinceHint}
         type="datetime-local"
         value={since}
-        fault={isPast ? null : t.notPast}
+        error={isPast ? null : t.notPast}
         onText={setSince}
       />
     </DialogForm>

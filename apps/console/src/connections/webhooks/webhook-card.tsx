@@ -5,7 +5,7 @@ import type { Output } from '../../frame/api.js';
 import { useAction, type Action } from '../../parts/action.js';
 import { Confirm } from '../../parts/confirm.js';
 import { Facts } from '../../parts/facts.js';
-import { Fault } from '../../parts/fault.js';
+import { ErrorMessage } from '../../parts/error-message.js';
 import { keysOf } from '../../parts/keys-of.js';
 import { Time } from '../../parts/values.js';
 import type { CardProps } from '../connection-list.js';
@@ -45,7 +45,7 @@ export function WebhookCard({ row, isOwn, onEdit, onSecret }: CardProps<Webhook>
           {!tested.accepted && tested.answer && <Technical text={tested.answer} />}
         </div>
       )}
-      <Fault fault={action.fault} />
+      <ErrorMessage error={action.error} />
       <div class="row">
         <button name="test" aria-busy={action.isBusy} onClick={() => void test()}>
           {t.test}

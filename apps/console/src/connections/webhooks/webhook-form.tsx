@@ -8,7 +8,7 @@ import type { Entered } from '../../parts/form.js';
 import { keysOf } from '../../parts/keys-of.js';
 import { say } from '../../parts/toast.js';
 import type { FormProps } from '../connection-list.js';
-import { nameFault, targetOf, urlIn, type Faults } from '../connection.js';
+import { nameError, targetOf, urlIn, type FieldErrors } from '../connection.js';
 import { useConnectionTexts } from '../connections.texts.js';
 import { useWebhookTexts } from './webhooks.texts.js';
 
@@ -21,38 +21,38 @@ export function WebhookForm({
   onClose,
 }: FormProps<Schemas['Webhook']>): JSX.Element {
   const [t, common] = [useWebhookTexts(), useConnectionTexts()];
-  const { run, isBusy, fault, forget } = useAction();
-  const [faults, setFaults] = useState<Faults<'name' | 'url' | 'types'>>({});
+  const { run, isBusy, error, forget } = useAction();
+  const [errors, setErrors] = useState<FieldErrors<'name' | 'url' | 'types'>>({});
   const save = async ({ text, chosen }: Entered): Promise<void> => {
     const [name, url] = [saved?.name ?? text('name').trim(), urlIn(text('url').trim())];
     const types = text('all') ? null : chosen('types', keysOf(t.types));
-    const found: typeof faults = {
-      name: saved ? null : nameFault(name, taken),
+    const found: typeof errors = {
+      name: saved ? null : nameError(name, taken),
       url: url === null ? 'url' : null,
       types: types?.length === 0 ? 'types' : null,
     };
     forget();
-    setFaults(found);
+    setErrors(found);
     if (url === null || Object.values(found).some(Boolean)) return;
     const answer = await run('saveWebhook', { ...targetOf({ name, merchantId }), body: { url, types } });
-    if (!answer.ok) return setFaults({ url: isRefused(answer, 'url') ? 'unreachable' : null });
+    if (!answer.ok) return setErrors({ url: isRefused(answer, 'url') ? 'unreachable' : null });
     const { secret, warnings } = answer.value;
     onClose();
     if (secret) onSecret({ name, secret });
     else say(saved ? common.saved(name) : common.savedEarlier(name));
     if (warnings?.length) say(t.blockedPort);
   };
-  const faultOf = (field: keyof typeof faults) => faults[field] && common.faults[faults[field]];
+  const errorOf = (field: keyof typeof errors) => errors[field] && common.errors[errors[field]];
   return (
     <DialogForm
       title={saved ? common.editTitle(saved.name) : t.add}
       action={saved ? common.save : t.add}
-      fault={faults.url ? null : fault}
+      error={errors.url ? null : error}
       onSend={save}
       {...{ isBusy, onClose }}
     >
       {!saved && (
-        <Input label={common.name} hint={t.nameHint} name="name" autoCapitalize="off" fault={faultOf('name')} />
+        <Input label={common.name} hint={t.nameHint} name="name" autoCapitalize="off" error={errorOf('name')} />
       )}
       <Input
         label={t.url}
@@ -60,14 +60,14 @@ export function WebhookForm({
         name="url"
         inputMode="url"
         defaultValue={saved?.url}
-        fault={faultOf('url')}
+        error={errorOf('url')}
       />
-      <Types saved={saved?.types ?? null} fault={faultOf('types')} />
+      <Types saved={saved?.types ?? null} error={errorOf('types')} />
     </DialogForm>
   );
 }
 
-function Types({ saved, fault }: { saved: readonly string[] | null; fault: string | null | undefined }): JSX.Element {
+function Types({ saved, error }: { saved: readonly string[] | null; error: string | null | undefined }): JSX.Element {
   const t = useWebhookTexts();
   const [isAll, setAll] = useState(saved === null);
   return (
@@ -84,9 +84,9 @@ function Types({ saved, fault }: { saved: readonly string[] | null; fault: strin
             {t.types[type]}
           </label>
         ))}
-      {fault && (
+      {error && (
         <small class="fault" role="alert">
-          {fault}
+          {error}
         </small>
       )}
     </fieldset>

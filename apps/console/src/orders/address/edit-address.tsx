@@ -3,12 +3,12 @@ import {
   addressFormatOf,
   countryCodes,
   countryName,
-  faultsOf,
+  errorsOf,
   recipientOf,
   regionIn,
   rowsOf,
   typedOf,
-  type Faults,
+  type AddressErrors,
   type Region,
   type Row,
   type Typed,
@@ -21,7 +21,7 @@ import type { Me } from '../../frame/page.js';
 import { useAction } from '../../parts/action.js';
 import { useAnswer } from '../../parts/answer.js';
 import { Dialog } from '../../parts/confirm.js';
-import { Fault } from '../../parts/fault.js';
+import { ErrorMessage } from '../../parts/error-message.js';
 import { Field, Input, Select } from '../../parts/field.js';
 import { Form, Submit } from '../../parts/form.js';
 import { say } from '../../parts/toast.js';
@@ -57,18 +57,18 @@ export function EditAddress({ order, me }: { order: Order; me: Me }): JSX.Elemen
  */
 export function useLacksAddress(order: Order, isToShip: boolean): boolean | null {
   const isWanted = isToShip && order.recipient === null;
-  const { value, fault } = useAnswer('getRecipient', isWanted && { path: { id: order.id } });
+  const { value, error } = useAnswer('getRecipient', isWanted && { path: { id: order.id } });
   if (!isWanted) return false;
   if (value) return value.asked === 'address';
-  return fault ? false : null;
+  return error ? false : null;
 }
 
 export function AddressDialog({ order, onClose }: { order: Order; onClose: () => void }): JSX.Element {
   const t = useAddressTexts();
-  const { value, fault, reload } = useAnswer('getRecipient', { path: { id: order.id } });
+  const { value, error, reload } = useAnswer('getRecipient', { path: { id: order.id } });
   return (
     <Dialog title={order.recipient ? t.title : t.addRecipient} onClose={onClose}>
-      <Fault fault={fault} onRetry={reload} />
+      <ErrorMessage error={error} onRetry={reload} />
       {value?.mayChange && <AddressForm order={order} asked={value.asked} onClose={onClose} />}
       {value?.mayChange === false && <p role="alert">{t.tooLate}</p>}
       {value?.mayChange === false && <Submit action={t.close} onClick={onClose} />}
@@ -84,38 +84,38 @@ interface FormProps {
 
 function AddressForm({ order: { id, recipient }, asked, onClose }: FormProps): JSX.Element {
   const t = useAddressTexts();
-  const { run, isBusy, fault } = useAction();
+  const { run, isBusy, error } = useAction();
   const [typed, setTyped] = useState<Typed>(typedOf(recipient ?? {}));
-  const [faults, setFaults] = useState<Faults>({});
+  const [errors, setErrors] = useState<AddressErrors>({});
   const regions = useRegions(typed.country);
   // A shop's own checkout can store more or less than the sale asks for.
   const hasAddress = asked === 'address' || (recipient ? recipient.lines !== undefined : asked === 'none');
   const rows = rowsOf(hasAddress ? 'address' : 'contact', typed, useLanguage());
   const save = async (): Promise<void> => {
-    const found = faultsOf(rows, typed);
-    setFaults(found);
+    const found = errorsOf(rows, typed);
+    setErrors(found);
     if (isBusy || Object.keys(found).length > 0) return;
     const answer = await run('setRecipient', { path: { id }, body: recipientOf(rows, typed, regions) });
-    if (!answer.ok) return setFaults(refusedFields(answer, rows));
+    if (!answer.ok) return setErrors(refusedFields(answer, rows));
     say(t.saved);
     onClose();
   };
   const change = ({ field }: Row, text: string): void => {
     setTyped({ ...typed, ...(field === 'country' && { region: '' }), [field]: text });
-    setFaults({ ...faults, [field]: undefined });
+    setErrors({ ...errors, [field]: undefined });
   };
-  const isExplained = fault !== null && Object.keys(refusedFields(fault, rows)).length > 0;
+  const isExplained = error !== null && Object.keys(refusedFields(error, rows)).length > 0;
   return (
     <Form class="address-form" noValidate onSend={save}>
       {rows.map((row) => (
-        <AddressField key={row.field} {...{ row, typed, regions, faults }} onText={(text) => change(row, text)} />
+        <AddressField key={row.field} {...{ row, typed, regions, errors }} onText={(text) => change(row, text)} />
       ))}
-      <Submit action={t.save} isBusy={isBusy} fault={isExplained ? null : fault} other={[t.cancel, onClose]} />
+      <Submit action={t.save} isBusy={isBusy} error={isExplained ? null : error} other={[t.cancel, onClose]} />
     </Form>
   );
 }
 
-function refusedFields(refusal: Refusal, rows: readonly Row[]): Faults {
+function refusedFields(refusal: Refusal, rows: readonly Row[]): AddressErrors {
   const named = 'errors' in refusal ? refusal.errors.map(({ path }) => path.split('/')[1]) : [];
   return Object.fromEntries(rows.filter(({ field }) => named.includes(field)).map(({ field }) => [field, 'refused']));
 }
@@ -124,11 +124,11 @@ interface FieldProps {
   row: Row;
   typed: Typed;
   regions: readonly Region[];
-  faults: Faults;
+  errors: AddressErrors;
   onText: (text: string) => void;
 }
 
-function AddressField({ row: { field, isOptional }, typed, regions, faults, onText }: FieldProps): JSX.Element {
+function AddressField({ row: { field, isOptional }, typed, regions, errors, onText }: FieldProps): JSX.Element {
   const t = useAddressTexts();
   const language = useLanguage();
   const example = field === 'postalCode' ? addressFormatOf(typed.country).postalExample : undefined;
@@ -137,8 +137,8 @@ function AddressField({ row: { field, isOptional }, typed, regions, faults, onTe
     invalid: t.invalid(example),
     refused: field === 'country' ? t.notServed : t.invalid(),
   };
-  const wrong = faults[field];
-  const labels = { label: isOptional ? t.optional(t.labels[field]) : t.labels[field], fault: wrong && texts[wrong] };
+  const wrong = errors[field];
+  const labels = { label: isOptional ? t.optional(t.labels[field]) : t.labels[field], error: wrong && texts[wrong] };
   const text = typed[field] ?? '';
   const choice = (options: [code: string, name: string][], value: string): JSX.Element => {
     const sorted = options.toSorted(([, one], [, other]) => one.localeCompare(other, language));

@@ -1,5 +1,5 @@
 import type { JSX } from 'preact';
-import { Fault } from '../../parts/fault.js';
+import { ErrorMessage } from '../../parts/error-message.js';
 import { ListFile, ListSubmit, useList } from '../../spreadsheet/lists/list-file.js';
 import { codeLayout } from '../../spreadsheet/lists/list-layouts.js';
 import { listTable } from '../../spreadsheet/lists/list-table.js';
@@ -13,7 +13,7 @@ const rowsMax = 1_000_000;
 /** Imports the codes of a voucher from a file. */
 export function CodeFile({ onClose, ...voucher }: Voucher & { onClose: () => void }): JSX.Element {
   const t = useSalesTexts();
-  const { send, isBusy, fault, result } = useCodeImport(voucher);
+  const { send, isBusy, error, result } = useCodeImport(voucher);
   const list = useList(codeLayout, rowsMax);
   const hasPins = list.file?.header.columns.pin !== undefined;
   const sendRows = async (): Promise<void> => {
@@ -24,7 +24,7 @@ export function CodeFile({ onClose, ...voucher }: Voucher & { onClose: () => voi
     <>
       {!list.file && (result ? <ImportResult result={result} saleId={voucher.saleId} /> : <p>{t.addCodesHint}</p>)}
       <ListFile list={list} />
-      <Fault fault={fault} />
+      <ErrorMessage error={error} />
       <ListSubmit
         list={list}
         action={(count) => t.addCount(count, hasPins)}

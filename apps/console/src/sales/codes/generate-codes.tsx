@@ -22,7 +22,7 @@ interface Props extends Voucher {
 /** Generates codes, by default as many as the voucher lacks. */
 export function GenerateCodes({ onGenerated, onClose, ...voucher }: Props): JSX.Element {
   const t = useCodeTexts();
-  const { send, isBusy, fault } = useCodeImport(voucher);
+  const { send, isBusy, error } = useCodeImport(voucher);
   const missing = useMissing(voucher);
   const [typed, setTyped] = useState<string | null>(null);
   const [wasTried, setTried] = useState(false);
@@ -44,14 +44,14 @@ export function GenerateCodes({ onGenerated, onClose, ...voucher }: Props): JSX.
       <Input
         label={t.count}
         hint={missing !== null && (missing > 0 ? t.missing(missing) : t.noneMissing)}
-        fault={wasTried && count === null ? t.noNumber(generatedCodesMax) : null}
+        error={wasTried && count === null ? t.noNumber(generatedCodesMax) : null}
         name="count"
         inputMode="numeric"
         autocomplete="off"
         value={text}
         onText={setTyped}
       />
-      <Submit action={t.generate(count)} other={[t.close, onClose]} {...{ isBusy, fault }} />
+      <Submit action={t.generate(count)} other={[t.close, onClose]} {...{ isBusy, error }} />
     </Form>
   );
 }

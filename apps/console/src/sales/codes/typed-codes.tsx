@@ -14,7 +14,7 @@ import { useCodeImport, type Voucher } from './use-code-import.js';
 export function TypedCodes({ onClose, ...voucher }: Voucher & { onClose: () => void }): JSX.Element {
   const t = useCodeTexts();
   const sales = useSalesTexts();
-  const { send, isBusy, fault, result } = useCodeImport(voucher);
+  const { send, isBusy, error, result } = useCodeImport(voucher);
   const [typed, setTyped] = useState('');
   const [wasTried, setTried] = useState(false);
   const lines = linesIn(typed);
@@ -32,7 +32,7 @@ export function TypedCodes({ onClose, ...voucher }: Voucher & { onClose: () => v
   };
   return (
     <Form class="dialog-form" noValidate onSend={add}>
-      <Field label={t.typed} hint={t.typedHint} fault={wasTried ? problem : null}>
+      <Field label={t.typed} hint={t.typedHint} error={wasTried ? problem : null}>
         <textarea
           name="codes"
           rows={6}
@@ -46,7 +46,7 @@ export function TypedCodes({ onClose, ...voucher }: Voucher & { onClose: () => v
       <Submit
         action={lines.length > 0 ? sales.addCount(lines.length, false) : sales.addCodes}
         other={[t.close, onClose]}
-        {...{ isBusy, fault }}
+        {...{ isBusy, error }}
       />
     </Form>
   );

@@ -11,7 +11,7 @@ export interface Voucher {
 
 export interface CodeImport {
   isBusy: boolean;
-  fault: Refusal | null;
+  error: Refusal | null;
   /** Of the last import. Its lines are those that the merchant sees. */
   result: Schemas['CodeImport'] | null;
   /** Resolves to null if the request has failed. */
@@ -20,7 +20,7 @@ export interface CodeImport {
 
 /** Sends a table of codes. The same table can be sent again, because the platform skips duplicates. */
 export function useCodeImport({ saleId, item }: Voucher): CodeImport {
-  const { run, isBusy, fault } = useAction();
+  const { run, isBusy, error } = useAction();
   const [result, setResult] = useState<Schemas['CodeImport'] | null>(null);
   const send: CodeImport['send'] = async (table, hasPins = false) => {
     if (isBusy) return null;
@@ -30,5 +30,5 @@ export function useCodeImport({ saleId, item }: Voucher): CodeImport {
     setResult({ ...answer.value, errors: answer.value.errors.map((one) => ({ ...one, line: table.rowOf(one.line) })) });
     return answer.value;
   };
-  return { isBusy, fault, result, send };
+  return { isBusy, error, result, send };
 }

@@ -13,12 +13,12 @@ const cleanFiles = [
 ].map(sampleWorkbook);
 
 const sold = (workbook: Workbook) => {
-  const { mayContinue, items, faults } = importWorkbook(workbook);
-  return { mayContinue, items, faults };
+  const { mayContinue, items, errors } = importWorkbook(workbook);
+  return { mayContinue, items, errors };
 };
 
 it('a clean file needs no question but the one for its currency', () => {
-  for (const workbook of cleanFiles) expect(sold(workbook)).toMatchObject({ mayContinue: true, faults: [] });
+  for (const workbook of cleanFiles) expect(sold(workbook)).toMatchObject({ mayContinue: true, errors: [] });
 });
 
 /** Headings that people use, and words that no rule can know. */

@@ -2,7 +2,7 @@ import type { JSX } from 'preact';
 import { useMemo } from 'preact/hooks';
 import type { Me } from '../../frame/page.js';
 import { useAnswer } from '../../parts/answer.js';
-import { Fault } from '../../parts/fault.js';
+import { ErrorMessage } from '../../parts/error-message.js';
 import { useLanguage } from '../../parts/values.js';
 import { useShop } from '../../shop/use-shop.js';
 import type { Checked, Product } from '../../spreadsheet/products/check.js';
@@ -24,7 +24,7 @@ export function BuyersView({ me, checked }: { me: Me; checked: Checked }): JSX.E
     <section class="buyers-view">
       <h2>{t.buyersView}</h2>
       <p>{t.buyersViewHint}</p>
-      <Fault fault={shop.fault ?? login.fault} onRetry={shop.fault ? shop.reload : login.reload} />
+      <ErrorMessage error={shop.error ?? login.error} onRetry={shop.error ? shop.reload : login.reload} />
       {shop.value && login.value && (
         <Storefront
           key={JSON.stringify([items, language])}

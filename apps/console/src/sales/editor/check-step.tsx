@@ -4,7 +4,7 @@ import { useMemo } from 'preact/hooks';
 import { useLanguage } from '../../parts/values.js';
 import { reviewOf } from '../../spreadsheet/columns/opened-file.js';
 import { rowList } from '../../spreadsheet/columns/question.js';
-import { blocks, type CellFault, type Checked } from '../../spreadsheet/products/check.js';
+import { blocks, type CellError, type Checked } from '../../spreadsheet/products/check.js';
 import { productLayout } from '../../spreadsheet/products/product-columns.js';
 import { useReviewTexts } from '../../spreadsheet/review/review.texts.js';
 import { resultOf, type Assortment, type AssortmentChange } from './assortment.js';
@@ -29,8 +29,8 @@ export function CheckStep({ assortment, rows, checked, onChange }: Props): JSX.E
   const placeOf = (row: number): string => places.get(row) ?? String(row);
   const shown = useMemo(() => {
     // A cell that waits for an answer is not wrong.
-    const faults = checked.faults.filter(({ kind }) => kind !== 'asked');
-    return { ...checked, faults: faults.map((fault) => withPlace(fault, placeOf)) };
+    const errors = checked.errors.filter(({ kind }) => kind !== 'asked');
+    return { ...checked, errors: errors.map((error) => withPlace(error, placeOf)) };
   }, [checked]);
   const unpicked = assortment.file ? reviewOf(productLayout, assortment.file).leftOut.length : 0;
   return (
@@ -58,19 +58,19 @@ export function CheckStep({ assortment, rows, checked, onChange }: Props): JSX.E
   );
 }
 
-/** A fault that names another row names it as the file does. */
-const withPlace = (fault: CellFault, placeOf: (row: number) => string): CellFault =>
-  fault.kind === 'repeated' || fault.kind === 'same-title'
-    ? { ...fault, detail: placeOf(Number(fault.detail)) }
-    : fault;
+/** An error that names another row names it as the file does. */
+const withPlace = (error: CellError, placeOf: (row: number) => string): CellError =>
+  error.kind === 'repeated' || error.kind === 'same-title'
+    ? { ...error, detail: placeOf(Number(error.detail)) }
+    : error;
 
 /** What will be sold, in one sentence. */
 export function Result({ checked }: { checked: Checked }): JSX.Element {
   const t = useEditorTexts();
   const words = useQuestionTexts();
   const language = useLanguage();
-  const faults = checked.faults.filter((fault) => blocks(fault) && fault.kind !== 'asked').length;
-  const isAsking = checked.faults.some(({ kind }) => kind === 'asked');
+  const errors = checked.errors.filter((error) => blocks(error) && error.kind !== 'asked').length;
+  const isAsking = checked.errors.some(({ kind }) => kind === 'asked');
   const result = resultOf([...checked.products.values()]);
   const sentence = result
     ? words.result(
@@ -83,7 +83,7 @@ export function Result({ checked }: { checked: Checked }): JSX.Element {
     : t.noProducts;
   return (
     <p class="sum" role="status">
-      <b>{isAsking ? words.open : sentence}</b> {faults > 0 && <span>{t.faults(faults)}</span>}
+      <b>{isAsking ? words.open : sentence}</b> {errors > 0 && <span>{t.errors(errors)}</span>}
     </p>
   );
 }

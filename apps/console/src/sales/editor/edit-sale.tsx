@@ -5,8 +5,8 @@ import { useState } from 'preact/hooks';
 import type { PageProps } from '../../frame/page.js';
 import { useAnswer } from '../../parts/answer.js';
 import { Dialog } from '../../parts/confirm.js';
-import { Fault } from '../../parts/fault.js';
-import { useFirstFault } from '../../parts/first-fault.js';
+import { ErrorMessage } from '../../parts/error-message.js';
+import { useFirstError } from '../../parts/first-error.js';
 import { Submit } from '../../parts/form.js';
 import { say } from '../../parts/toast.js';
 import { ReasonText } from '../../reasons/reason.js';
@@ -20,7 +20,7 @@ import { useTermTexts, wordFor } from '../terms/terms.texts.js';
 import { commonTaxRate, noAssortment, rowsOfItems, type AssortmentChange } from './assortment.js';
 import { CheckStep } from './check-step.js';
 import { useEditorTexts } from './editor.texts.js';
-import { changedFields, faultsIn, formFaults, formOf } from '../terms/sale-form.js';
+import { changedFields, errorsIn, formErrors, formOf } from '../terms/sale-form.js';
 import { isItemsChanged, type Conflict, type SaleEdit } from './sale-edit.js';
 import { SaleFields } from '../terms/sale-fields.js';
 import { Steps, type Step } from './steps.js';
@@ -50,9 +50,9 @@ const unchanged = (sale: Sale): SaleEdit => ({
 
 /** Changes a sale. What was typed survives a reload, and also a change of the same sale by somebody else. */
 export function EditSalePage({ id, ...props }: PageProps & { id: string }): JSX.Element {
-  const { value, fault, reload, isLoading } = useAnswer('getAdminSale', { path: { id } });
+  const { value, error, reload, isLoading } = useAnswer('getAdminSale', { path: { id } });
   const [edit, setEdit] = useStoredState<SaleEdit | null>(`console sale edit ${props.me.accountId} ${id}`, null);
-  if (!edit && (!value || isLoading)) return <Fault fault={fault} onRetry={reload} />;
+  if (!edit && (!value || isLoading)) return <ErrorMessage error={error} onRetry={reload} />;
   // A form that an earlier release has kept lacks the newer fields.
   const kept = edit && { ...edit, form: { ...formOf(edit.opened), ...edit.form } };
   const shown = kept ?? unchanged(value!);
@@ -77,12 +77,12 @@ function Editor({ place, edit, isTouched, onChange }: EditorProps): JSX.Element 
   const saving = useSaving(edit, [...checked.products.values()]);
   const [tries, setTries] = useState(0);
   const step = steps.find((one) => one === place.parts[2]) ?? 'products';
-  useFirstFault(`${step} ${tries}`);
+  useFirstError(`${step} ${tries}`);
   const wasTried = tries > 0;
-  const faults = formFaults(form, Date.now(), Date.parse(opened.opensAt) < Date.now());
-  const areProductsWrong = checked.faults.some(blocks) || checked.products.size === 0;
+  const errors = formErrors(form, Date.now(), Date.parse(opened.opensAt) < Date.now());
+  const areProductsWrong = checked.errors.some(blocks) || checked.products.size === 0;
   const wrong = steps.filter((one) =>
-    one === 'products' ? areProductsWrong : Object.keys(faultsIn(one, faults)).length > 0,
+    one === 'products' ? areProductsWrong : Object.keys(errorsIn(one, errors)).length > 0,
   );
   const isReady = wrong.length === 0;
   const isChanged = isItemsChanged(edit) || (isReady && Object.keys(changedFields(formOf(opened), form)).length > 0);
@@ -125,12 +125,12 @@ function Editor({ place, edit, isTouched, onChange }: EditorProps): JSX.Element 
         <SaleFields
           step={step}
           values={form}
-          faults={wasTried ? faults : {}}
+          errors={wasTried ? errors : {}}
           isNew={false}
           onChange={(next) => onChange({ ...edit, form: next })}
         />
       )}
-      <Fault fault={saving.fault} />
+      <ErrorMessage error={saving.error} />
       {wasTried && !isReady && <p class="fault">{t.notReady}</p>}
       <Save isUnchanged={!isChanged && isReady} isBusy={saving.isBusy} onClick={() => void save(opened)} />
       <Losses {...saving} onAgree={() => void save(opened, true)} />

@@ -2,7 +2,7 @@ import type { JSX } from 'preact';
 import { useEffect, useRef, useState } from 'preact/hooks';
 import { useColumnTexts } from '../../spreadsheet/columns/columns.texts.js';
 import { openFile } from '../../spreadsheet/open-file.js';
-import { fileTypes, type FileFault, type Workbook } from '../../spreadsheet/sheet.js';
+import { fileTypes, type FileError, type Workbook } from '../../spreadsheet/sheet.js';
 import { readTable } from '../../spreadsheet/text-file.js';
 import { useEditorTexts } from './editor.texts.js';
 
@@ -16,16 +16,16 @@ export function FileStep({ onOpen }: Props): JSX.Element {
   const t = useEditorTexts();
   const words = useColumnTexts();
   const [reading, setReading] = useState<string | null>(null);
-  const [fault, setFault] = useState<FileFault | null>(null);
+  const [error, setError] = useState<FileError | null>(null);
   const [isOver, setOver] = useState(false);
   const input = useRef<HTMLInputElement>(null);
   const open = async (file: File | undefined): Promise<void> => {
     if (!file) return;
-    setFault(null);
+    setError(null);
     setReading(file.name);
     const workbook = await openFile(file);
     setReading(null);
-    if (typeof workbook === 'string') setFault(workbook);
+    if (typeof workbook === 'string') setError(workbook);
     else onOpen(file.name, workbook, file);
   };
   useEffect(() => {
@@ -70,9 +70,9 @@ export function FileStep({ onOpen }: Props): JSX.Element {
           currentTarget.value = '';
         }}
       />
-      {fault && (
+      {error && (
         <p class="notice fault" role="alert">
-          {fault === 'too-many-rows' ? t.tooLong : words.faults[fault]}
+          {error === 'too-many-rows' ? t.tooLong : words.errors[error]}
         </p>
       )}
     </div>

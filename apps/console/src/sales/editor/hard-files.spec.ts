@@ -38,7 +38,7 @@ describe('headings', () => {
 
   it('can have a row of hints or units below them', () => {
     const douyin = imported('douyin.xlsx', { price: '活动价 (元)', quota: '活动库存' });
-    expect(douyin).toMatchObject({ currency: 'CNY', faults: [] });
+    expect(douyin).toMatchObject({ currency: 'CNY', errors: [] });
     expect(douyin.sold).toEqual(['复古跑鞋 (黑色/41) 39900 × 5', '复古跑鞋 (黑色/42) 39900 × 8']);
     expect(imported('名称,价格,库存\n必填,单位：分,必填\n杯,990,2').sold).toEqual(['杯 990 × 2']);
     expect(imported('Name,Price,Qty\n,cents,pcs\nMug,990,2').sold).toEqual(['Mug 990 × 2']);
@@ -65,26 +65,26 @@ describe('sheets', () => {
     const first = sheetOf('Name,Price (EUR),Qty\nMug,5,1');
     const both = { sheets: 'A+B' };
     const joined = imported(workbookOf(first, sheetOf('Menge,Titel,Preis (EUR)\n2,Cap,6\nx,Hat,7')), both);
-    expect(joined).toMatchObject({ sold: ['Mug 500 × 1', 'Cap 600 × 2'], faults: ['B 3 quota no-number'] });
+    expect(joined).toMatchObject({ sold: ['Mug 500 × 1', 'Cap 600 × 2'], errors: ['B 3 quota no-number'] });
     expect(importWorkbook(workbookOf(first, sheetOf('Name,Price (USD),Qty\nCap,6,2')), both).open).toEqual(['price']);
   });
 });
 
 describe('a merged cell', () => {
   it('counts for each of its rows', () => {
-    const { sold, result, faults } = imported('pricelist-merged.xlsx', {
+    const { sold, result, errors } = imported('pricelist-merged.xlsx', {
       sheets: 'Shoes',
       price: 'Drop price',
       unused: 'yes',
     });
-    expect([result, faults]).toMatchObject([{ products: 2, variants: 5, units: 24 }, []]);
+    expect([result, errors]).toMatchObject([{ products: 2, variants: 5, units: 24 }, []]);
     expect(sold.slice(1, 3)).toEqual(['Runner (42, Black) 12900 × 8', 'Runner (41, Sand) 12900 × 3']);
   });
 
   it('does not multiply units', () => {
     const sheet = sheetOf('SKU,Name,Size,Price,Qty\nT,Tee,S,5,20\n,,M,,', 'A2:A3', 'B2:B3', 'D2:D3', 'E2:E3');
-    const { faults, assortment } = imported(workbookOf(sheet));
-    expect(faults).toEqual(['2 quota shared', '3 quota shared']);
+    const { errors, assortment } = imported(workbookOf(sheet));
+    expect(errors).toEqual(['2 quota shared', '3 quota shared']);
     const { products } = check(rowsOf(withEdit(assortment, 3, 'quota', '8')), assortment.rules);
     expect([...products.values()]).toMatchObject([{ skuId: 'T-M', quota: 8 }]);
   });
@@ -98,11 +98,11 @@ describe('variants', () => {
   });
 
   it('can be columns of sizes', () => {
-    const { result, items, faults } = imported('size-matrix.xlsx');
-    expect([result, faults]).toMatchObject([{ products: 2, variants: 15, units: 41 }, []]);
+    const { result, items, errors } = imported('size-matrix.xlsx');
+    expect([result, errors]).toMatchObject([{ products: 2, variants: 15, units: 41 }, []]);
     expect(items[1]).toMatchObject({ skuId: 'RN-B-41', title: 'Runner (41, Black)', quota: 5 });
     const below = imported('Name,Price,Size,,\n,,S,M,L\nTee,5,1,,3\nTotal,,1,0,3');
-    expect(below).toMatchObject({ sold: ['Tee (S) 500 × 1', 'Tee (L) 500 × 3'], faults: [] });
+    expect(below).toMatchObject({ sold: ['Tee (S) 500 × 1', 'Tee (L) 500 × 3'], errors: [] });
   });
 
   it('are not made of prices for quantities, and a wrong total is asked about', () => {
@@ -132,9 +132,9 @@ describe('variants', () => {
   });
 
   it('and products must differ for buyers', () => {
-    expect(imported('SKU,Name,Price,Qty\nA,Mug,5,1\nB,MUG,6,1').faults).toEqual(['3 title same-title']);
-    expect(imported('SKU,Name,Price,Qty\nA,Mug,5,1\nB,Mug,6,1').faults).toEqual(['3 title same-title']);
-    expect(imported('SKU,Name,Size,Price,Qty\nA,Tee,s,5,1\nB,Tee,S,5,1').faults).toEqual(['3 option1 repeated']);
+    expect(imported('SKU,Name,Price,Qty\nA,Mug,5,1\nB,MUG,6,1').errors).toEqual(['3 title same-title']);
+    expect(imported('SKU,Name,Price,Qty\nA,Mug,5,1\nB,Mug,6,1').errors).toEqual(['3 title same-title']);
+    expect(imported('SKU,Name,Size,Price,Qty\nA,Tee,s,5,1\nB,Tee,S,5,1').errors).toEqual(['3 option1 repeated']);
   });
 });
 
@@ -144,17 +144,17 @@ describe('prices', () => {
     expect([sold, currency]).toEqual([['Runner 12900 × 5', 'Cap 2500 × 20'], 'EUR']);
     expect(imported('名称,价格(分),库存\n杯,"12,900",1').sold).toEqual(['杯 12900 × 1']);
     const odd = imported('名称,价格(分),库存\n杯,９９０,1\n碗,12.90,1');
-    expect(odd).toMatchObject({ sold: ['杯 990 × 1'], faults: ['3 price too-precise'] });
+    expect(odd).toMatchObject({ sold: ['杯 990 × 1'], errors: ['3 price too-precise'] });
     expect(imported('All prices in cents\nName,Price,Qty\nMug,990,1', { cents: 'yes' }).sold).toEqual(['Mug 990 × 1']);
   });
 
-  it('in another currency are a fault of their row', () => {
-    const { sold, faults, currency } = imported('currency-column.csv');
-    expect([currency, sold, faults]).toEqual([null, ['Runner 12900 × 5'], ['3 price other-currency']]);
+  it('in another currency are an error of their row', () => {
+    const { sold, errors, currency } = imported('currency-column.csv');
+    expect([currency, sold, errors]).toEqual([null, ['Runner 12900 × 5'], ['3 price other-currency']]);
     const sheet = sheetOf('Name,Price,Qty\nMug,5,1\nCap,6,1');
     sheet['B2'].z = '0 "€"';
     sheet['B3'].z = '"£"0';
-    expect(imported(workbookOf(sheet)).faults).toEqual(['3 price other-currency']);
+    expect(imported(workbookOf(sheet)).errors).toEqual(['3 price other-currency']);
   });
 
   it('keep their tax rates', () => {
@@ -169,7 +169,7 @@ describe('prices', () => {
 
   it('without VAT get it after a question', () => {
     const list = 'Name;Preis (netto);MwSt;Menge\nMug;8,3949;19;1\nCap;10;;1';
-    expect(imported(list, { net: 'yes' })).toMatchObject({ sold: ['Mug 999 × 1'], faults: ['3 price net'] });
+    expect(imported(list, { net: 'yes' })).toMatchObject({ sold: ['Mug 999 × 1'], errors: ['3 price net'] });
     expect(imported(list, { net: 'yes' }, { taxRate: '7' }).sold[1]).toBe('Cap 1070 × 1');
     expect(imported('Name;Preis;Menge\nMug;10;1\nAlle Preise zzgl. MwSt.', { net: 'no' }).sold).toEqual([
       'Mug 1000 × 1',
@@ -236,8 +236,8 @@ describe('an export', () => {
   });
 
   it('of Shopify offers 0 units of an oversold size', () => {
-    const { sold, faults } = imported('shopify-soldout-size.csv');
-    expect([sold.at(-1), faults]).toEqual(['Runner (45) 12900 × 0', ['6 quota below-zero']]);
+    const { sold, errors } = imported('shopify-soldout-size.csv');
+    expect([sold.at(-1), errors]).toEqual(['Runner (45) 12900 × 0', ['6 quota below-zero']]);
   });
 
   it('of WooCommerce can be in German', () => {
@@ -266,7 +266,7 @@ describe('an export', () => {
 1,simple,Lamp,1,3,83.9496,,,
 2,variable,Tee,1,10,,,Size,"S, M"
 3,variation,Tee,1,parent,10,id:2,Size,S`;
-    const expected = { sold: ['Lamp 9990 × 3'], faults: ['4 quota shared'] };
+    const expected = { sold: ['Lamp 9990 × 3'], errors: ['4 quota shared'] };
     expect(imported(list, { net: 'yes' }, { taxRate: '19' })).toMatchObject(expected);
   });
 });

@@ -70,6 +70,6 @@ export function importWorkbook(workbook: Workbook, answers: Answers = {}, rules:
     mayContinue: isMapped(assortment),
     result: resultOf(items),
     sold: items.map(({ title, price, quota }) => `${title} ${price.amount} × ${quota}`),
-    faults: checked.faults.map(({ row, field, kind }) => `${placeOf(row)} ${field} ${kind}`),
+    errors: checked.errors.map(({ row, field, kind }) => `${placeOf(row)} ${field} ${kind}`),
   };
 }

@@ -3,18 +3,18 @@ import { Field } from '../../parts/field.js';
 import { readLimit } from '../../spreadsheet/products/check.js';
 import { useProductTexts } from '../products/products.texts.js';
 import type { Assortment } from './assortment.js';
-import { useFaultTexts } from './fault.texts.js';
+import { useErrorTexts } from './error.texts.js';
 
 /** The limit of a file's products that have none of their own. It counts when somebody leaves the field, like the tax rate. */
 export function LimitField(props: { assortment: Assortment; onChange: (next: Assortment) => void }): JSX.Element {
   const { assortment, onChange } = props;
   const t = useProductTexts();
-  const { fields } = useFaultTexts();
+  const { fields } = useErrorTexts();
   const { rules } = assortment;
-  const fault = readLimit(rules.productLimit) === undefined ? fields['no-number'] : null;
+  const error = readLimit(rules.productLimit) === undefined ? fields['no-number'] : null;
   return (
     <div class="tax-field">
-      <Field label={t.limit} hint={t.limitForAllHint} fault={fault}>
+      <Field label={t.limit} hint={t.limitForAllHint} error={error}>
         <input
           name="productLimit"
           inputMode="numeric"

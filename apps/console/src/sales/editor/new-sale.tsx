@@ -2,13 +2,13 @@ import type { Schemas } from '@floodgate/client';
 import type { JSX } from 'preact';
 import { useState } from 'preact/hooks';
 import type { PageProps } from '../../frame/page.js';
-import { Fault } from '../../parts/fault.js';
-import { useFirstFault } from '../../parts/first-fault.js';
+import { ErrorMessage } from '../../parts/error-message.js';
+import { useFirstError } from '../../parts/first-error.js';
 import { say } from '../../parts/toast.js';
 import { useIsUploading } from '../../pictures/use-upload.js';
 import { useSaleDefaults } from '../../shop/use-sale-defaults.js';
 import { SaleFields } from '../terms/sale-fields.js';
-import { faultsIn } from '../terms/sale-form.js';
+import { errorsIn } from '../terms/sale-form.js';
 import { isMapped, type Assortment } from './assortment.js';
 import { EarlierSales } from './earlier-sales.js';
 import { useEditorTexts } from './editor.texts.js';
@@ -21,8 +21,8 @@ type Page = Step | ProductsPage;
 
 /** A new sale in four short steps. It starts from the shop's defaults, and what was typed survives a reload. */
 export function NewSalePage(props: PageProps): JSX.Element {
-  const { value: defaults, fault, reload } = useSaleDefaults(props.me);
-  return defaults ? <NewSale {...props} defaults={defaults} /> : <Fault fault={fault} onRetry={reload} />;
+  const { value: defaults, error, reload } = useSaleDefaults(props.me);
+  return defaults ? <NewSale {...props} defaults={defaults} /> : <ErrorMessage error={error} onRetry={reload} />;
 }
 
 function NewSale({ defaults, ...props }: PageProps & { defaults: Schemas['SaleDefaults'] }): JSX.Element {
@@ -31,15 +31,15 @@ function NewSale({ defaults, ...props }: PageProps & { defaults: Schemas['SaleDe
   const sale = useNewSale(me, defaults);
   const { form, assortment } = sale;
   const creation = useCreation(sale, props, sale.clear);
-  /** The steps that somebody wanted to leave with faults, once for each attempt. */
+  /** The steps that somebody wanted to leave with errors, once for each attempt. */
   const [tried, setTried] = useState<readonly Step[]>([]);
   const page = pageOf(place.parts[1], assortment);
   const step = steps.find((one) => one === page) ?? 'products';
   const wasTried = tried.includes(step);
-  useFirstFault(`${page} ${tried.length}`);
+  useFirstError(`${page} ${tried.length}`);
   const go = (next: Page): void => place.go(['new', next]);
   const isReady = (one: Step): boolean =>
-    one === 'products' ? creation.areProductsReady : Object.keys(faultsIn(one, creation.formFaults)).length === 0;
+    one === 'products' ? creation.areProductsReady : Object.keys(errorsIn(one, creation.formErrors)).length === 0;
   const correct = (one: Step): void => {
     setTried([...tried, one]);
     go(one);
@@ -70,7 +70,7 @@ function NewSale({ defaults, ...props }: PageProps & { defaults: Schemas['SaleDe
       </div>
       <Steps shown={steps} current={step} page={page} linkOf={(one) => place.link(['new', one])} />
       {page === 'kind' || page === 'details' || page === 'checkout' ? (
-        <SaleFields step={page} values={form} faults={wasTried ? creation.formFaults : {}} onChange={sale.setForm} />
+        <SaleFields step={page} values={form} errors={wasTried ? creation.formErrors : {}} onChange={sale.setForm} />
       ) : (
         <ProductsStep {...props} {...{ page, sale, wasTried }} list={creation.list} />
       )}
@@ -102,11 +102,11 @@ interface NextProps {
 function Next({ page, creation, assortment, onClick }: NextProps): JSX.Element {
   const t = useEditorTexts();
   const isLast = page === 'checkout';
-  const isAsking = page === 'columns' || creation.list.checked.faults.some(({ kind }) => kind === 'asked');
+  const isAsking = page === 'columns' || creation.list.checked.errors.some(({ kind }) => kind === 'asked');
   const isBlocked = page === 'columns' ? !isMapped(assortment) : page === 'check' && !creation.areProductsReady;
   return (
     <>
-      {isLast && <Fault fault={creation.fault} />}
+      {isLast && <ErrorMessage error={creation.error} />}
       <div class="row next">
         <button class="primary" disabled={useIsUploading() || isBlocked} aria-busy={creation.isBusy} onClick={onClick}>
           {isLast ? t.create : t.next}

@@ -19,7 +19,7 @@ function imported(source: string, headings: Partial<Record<Field, string>> = {},
   const all = { ...assortment.rules, ...rules };
   const checked = check(rowsOf(assortment), all);
   const waits = checked.doubts.filter(({ row, field }) =>
-    checked.faults.some((fault) => fault.kind === 'asked' && fault.row === row && fault.field === field),
+    checked.errors.some((error) => error.kind === 'asked' && error.row === row && error.field === field),
   );
   const open = !isSettled(productLayout, file)
     ? file.header.questions
@@ -32,7 +32,7 @@ function imported(source: string, headings: Partial<Record<Field, string>> = {},
   return {
     ...{ open, items, leftOut: checked.leftOut },
     sold: items.map(({ price, quota }) => `${price.amount} ${price.currency} × ${quota}`),
-    faults: checked.faults
+    errors: checked.errors
       .filter(({ kind }) => kind !== 'asked')
       .map(({ row, field, kind }) => `${row} ${field} ${kind}`),
   };
@@ -65,7 +65,7 @@ describe('the page asks', () => {
     });
     expect(imported('chinese-wan.csv', {}, { factors: { 箱: 24 } }).sold[2]).toBe('500 CNY × 72');
     const list = 'Name;Price;Qty\nA;€1;10k\nB;€1;1.5万件\nC;€1;2 boxes\nD;€1;3 pcs\nE;€2k;1\nF;€1;1万5\n';
-    expect(imported(list)).toMatchObject({ open: ['word k', 'word boxes'], faults: ['7 quota no-number'] });
+    expect(imported(list)).toMatchObject({ open: ['word k', 'word boxes'], errors: ['7 quota no-number'] });
     expect(imported(list, {}, { factors: { k: 1_000, boxes: 6 } }).items.map(({ quota }) => quota)).toEqual([
       10_000, 15_000, 12, 3, 1,
     ]);
@@ -73,9 +73,9 @@ describe('the page asks', () => {
   });
 
   it('once whether to round computed prices', () => {
-    expect(imported('computed.xlsx', {}, euro)).toMatchObject({ open: ['rounding'], faults: [], sold: [] });
+    expect(imported('computed.xlsx', {}, euro)).toMatchObject({ open: ['rounding'], errors: [], sold: [] });
     expect(imported('computed.xlsx', {}, { ...euro, isRounded: true }).sold).toEqual(['1399 EUR × 20', '664 EUR × 30']);
-    expect(imported('computed.xlsx', {}, { ...euro, isRounded: false }).faults).toEqual([
+    expect(imported('computed.xlsx', {}, { ...euro, isRounded: false }).errors).toEqual([
       '2 price too-precise',
       '3 price too-precise',
     ]);
@@ -96,9 +96,9 @@ describe('the page asks', () => {
 
   it('once about the price 0, and takes 0 and a dash as no old price and no limit', () => {
     const none = { listPrice: null, perAccount: null };
-    expect(imported('zero-price.csv')).toMatchObject({ open: ['free'], faults: [], items: [none, none] });
+    expect(imported('zero-price.csv')).toMatchObject({ open: ['free'], errors: [], items: [none, none] });
     expect(imported('zero-price.csv', {}, { isFree: true }).sold[0]).toBe('0 EUR × 40');
-    expect(imported('zero-price.csv', {}, { isFree: false }).faults).toEqual(['2 price free']);
+    expect(imported('zero-price.csv', {}, { isFree: false }).errors).toEqual(['2 price free']);
   });
 });
 
@@ -107,7 +107,7 @@ it('a format that hides decimals does not change a price', () => {
 });
 
 it('a price with a separator in it does not become the units', () => {
-  expect(imported('Name,Price,Qty\nMug,€1,299,40\nTee,€5,1\n').faults).toEqual(['2 price shifted', '2 quota shifted']);
+  expect(imported('Name,Price,Qty\nMug,€1,299,40\nTee,€5,1\n').errors).toEqual(['2 price shifted', '2 quota shifted']);
 });
 
 describe('variants', () => {
@@ -125,14 +125,14 @@ describe('variants', () => {
 
   it('must differ, and have the same options', () => {
     const list = 'Name,Size,Price,Qty\nTee,S,€1,1\nTee,S,€1,1\nTee,,€1,1\nMug,,€1,1\n';
-    expect(imported(list).faults).toEqual(['3 option1 repeated', '4 option1 missing']);
+    expect(imported(list).errors).toEqual(['3 option1 repeated', '4 option1 missing']);
   });
 });
 
 describe('an export', () => {
   it('of Shopify has variants, units, SKUs and pictures', () => {
     const { items, sold, ...rest } = imported('shopify-export.csv', {}, euro);
-    expect(rest).toEqual({ open: [], faults: [], leftOut: [] });
+    expect(rest).toEqual({ open: [], errors: [], leftOut: [] });
     expect(sold).toEqual(['1900 EUR × 10', '1900 EUR × 12', '2100 EUR × 7', '950 EUR × 40']);
     expect(items[1]).toMatchObject({
       ...{ skuId: 'TEE-M', product: 'Organic tee', options: [{ name: 'Size', value: 'M' }], description: 'Soft.' },

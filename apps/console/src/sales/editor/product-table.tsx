@@ -8,7 +8,7 @@ import { useColumnTexts } from '../../spreadsheet/columns/columns.texts.js';
 import {
   blocks,
   productLimitOf,
-  type CellFault,
+  type CellError,
   type Checked,
   type Product,
 } from '../../spreadsheet/products/check.js';
@@ -19,7 +19,7 @@ import { taxRateText } from '../../spreadsheet/tax-rate.js';
 import { useFixed } from '../terms/fixed-fields.js';
 import { withEdit, withNewRow, type Assortment, type AssortmentChange } from './assortment.js';
 import { useEditorTexts } from './editor.texts.js';
-import { useFaultTexts } from './fault.texts.js';
+import { useErrorTexts } from './error.texts.js';
 
 /** So many rows are on the page at once, so that it answers quickly with thousands. */
 const rowsPerPage = 50;
@@ -32,15 +32,15 @@ interface Props {
   onChange: (change: AssortmentChange) => void;
 }
 
-/** The products with their faults. A cell with a fault is a field; the others become fields when somebody opens their row. */
+/** The products with their errors. A cell with an error is a field; the others become fields when somebody opens their row. */
 export function ProductTable(props: Props): JSX.Element {
   const { assortment, checked, onChange } = props;
   const t = useEditorTexts();
   const list = useShownRows(props);
-  const { faulty, columns, openRows, open } = list;
+  const { invalid, columns, openRows, open } = list;
   const table = useRef<HTMLTableElement>(null);
-  const goNext = useNextFault(table, checked.faults, list.show);
-  useKeys({ n: { does: t.nextFault, press: () => goNext() } });
+  const goNext = useNextError(table, checked.errors, list.show);
+  useKeys({ n: { does: t.nextError, press: () => goNext() } });
   const remove = ({ number: row, place }: ProductRow): void => {
     onChange({ ...assortment, removed: [...assortment.removed, row] });
     const back = (newest: Assortment) => ({ ...newest, removed: newest.removed.filter((one) => one !== row) });
@@ -55,14 +55,14 @@ export function ProductTable(props: Props): JSX.Element {
   return (
     <>
       <div class="row table-tools">
-        {checked.faults.length > 0 && (
+        {checked.errors.length > 0 && (
           <button class="primary" onClick={() => goNext()}>
-            {t.nextFault} <kbd>n</kbd>
+            {t.nextError} <kbd>n</kbd>
           </button>
         )}
-        {(checked.faults.length > 0 || list.onlyFaults) && (
+        {(checked.errors.length > 0 || list.onlyErrors) && (
           <label class="check">
-            <input type="checkbox" checked={list.onlyFaults} onChange={list.toggleFaults} /> {t.onlyFaults}
+            <input type="checkbox" checked={list.onlyErrors} onChange={list.toggleErrors} /> {t.onlyErrors}
           </label>
         )}
         <Pager {...list} />
@@ -75,7 +75,7 @@ export function ProductTable(props: Props): JSX.Element {
               key={row.number}
               {...{ row, columns }}
               product={checked.products.get(row.number)}
-              faults={faulty.get(row.number) ?? none}
+              errors={invalid.get(row.number) ?? none}
               edited={assortment.edits[row.number]}
               isOpen={openRows.has(row.number)}
               onOpen={() => open(row.number)}
@@ -111,9 +111,9 @@ function Heads({ columns }: { columns: readonly Field[] }): JSX.Element {
 
 /** The rows of the present page of the table. */
 function useShownRows({ assortment, rows, checked }: Props) {
-  const { faults, leftOut } = checked;
-  const faulty = useMemo(() => groupByRow(faults), [faults]);
-  const [onlyFaults, setOnlyFaults] = useState(faults.some(blocks));
+  const { errors, leftOut } = checked;
+  const invalid = useMemo(() => groupByRow(errors), [errors]);
+  const [onlyErrors, setOnlyErrors] = useState(errors.some(blocks));
   const [openRows, setOpenRows] = useState<ReadonlySet<number>>(new Set());
   const [page, setPage] = useState(0);
   const own = useMemo(() => {
@@ -121,10 +121,10 @@ function useShownRows({ assortment, rows, checked }: Props) {
     return rows.filter(({ number }) => !left.has(number));
   }, [rows, leftOut]);
   // Rows that were corrected here stay, so that nothing disappears under somebody's hands.
-  const listed = onlyFaults ? own.filter(({ number }) => faulty.has(number) || assortment.edits[number]) : own;
+  const listed = onlyErrors ? own.filter(({ number }) => invalid.has(number) || assortment.edits[number]) : own;
   const first = Math.min(page, Math.max(0, Math.ceil(listed.length / rowsPerPage) - 1)) * rowsPerPage;
   return {
-    ...{ faulty, onlyFaults, openRows, first, setPage, count: listed.length },
+    ...{ invalid, onlyErrors, openRows, first, setPage, count: listed.length },
     shown: listed.slice(first, first + rowsPerPage),
     columns: fields.filter(
       (field) =>
@@ -133,24 +133,24 @@ function useShownRows({ assortment, rows, checked }: Props) {
         own.some(({ values }) => values[field]),
     ),
     open: (row: number) => setOpenRows((last) => new Set([...last, row])),
-    toggleFaults: () => setOnlyFaults(!onlyFaults),
+    toggleErrors: () => setOnlyErrors(!onlyErrors),
     /** Goes to the page that has this row. */
     show: (row: number) => {
       const at = listed.findIndex(({ number }) => number === row);
       if (at >= 0) setPage(Math.floor(at / rowsPerPage));
     },
     showEnd: () => {
-      setOnlyFaults(false);
+      setOnlyErrors(false);
       setPage(Math.floor(own.length / rowsPerPage));
     },
   };
 }
 
-const none: readonly CellFault[] = [];
+const none: readonly CellError[] = [];
 
-function groupByRow(faults: readonly CellFault[]): ReadonlyMap<number, CellFault[]> {
-  const rows = new Map<number, CellFault[]>();
-  for (const fault of faults) rows.set(fault.row, [...(rows.get(fault.row) ?? []), fault]);
+function groupByRow(errors: readonly CellError[]): ReadonlyMap<number, CellError[]> {
+  const rows = new Map<number, CellError[]>();
+  for (const error of errors) rows.set(error.row, [...(rows.get(error.row) ?? []), error]);
   return rows;
 }
 
@@ -183,12 +183,12 @@ const cellName = (row: number, field: Field): string => `${row} ${field}`;
 const placeOf = (row: number, field: Field): number => row * fields.length + fields.indexOf(field);
 
 /**
- * Moves the focus to the next cell with a fault, also on another page of the table, and from the last one to the first.
+ * Moves the focus to the next cell with an error, also on another page of the table, and from the last one to the first.
  * @param show shows the page that has a row
  */
-function useNextFault(
+function useNextError(
   table: { current: HTMLTableElement | null },
-  faults: readonly CellFault[],
+  errors: readonly CellError[],
   show: (row: number) => void,
 ): (after?: string) => void {
   /** The cell that gets the focus as soon as its page is there. */
@@ -204,8 +204,8 @@ function useNextFault(
   return (after = (document.activeElement as HTMLElement | null)?.dataset['cell'] ?? '') => {
     const [row = '', field] = after.split(' ');
     const from = field ? placeOf(Number(row), field as Field) : -1;
-    const sorted = faults.toSorted((a, b) => placeOf(a.row, a.field) - placeOf(b.row, b.field));
-    const next = sorted.find((fault) => placeOf(fault.row, fault.field) > from) ?? sorted[0];
+    const sorted = errors.toSorted((a, b) => placeOf(a.row, a.field) - placeOf(b.row, b.field));
+    const next = sorted.find((error) => placeOf(error.row, error.field) > from) ?? sorted[0];
     if (!next) return;
     wanted.current = cellName(next.row, next.field);
     focus();
@@ -217,7 +217,7 @@ interface LineProps {
   row: ProductRow;
   columns: readonly Field[];
   product: Product | undefined;
-  faults: readonly CellFault[];
+  errors: readonly CellError[];
   edited: Partial<Record<Field, string>> | undefined;
   isOpen: boolean;
   onOpen: () => void;
@@ -230,7 +230,7 @@ function ProductLine({
   row,
   columns,
   product,
-  faults,
+  errors,
   edited,
   isOpen,
   onOpen,
@@ -265,11 +265,11 @@ function ProductLine({
         )}
       </td>
       {columns.map((field) => {
-        const fault = faults.find((one) => one.field === field);
-        const isField = (isOpen && !fixed.item(field)) || fault !== undefined || edited?.[field] !== undefined;
+        const error = errors.find((one) => one.field === field);
+        const isField = (isOpen && !fixed.item(field)) || error !== undefined || edited?.[field] !== undefined;
         return (
           <td key={field} class={`is-${field}`} data-title={names[field]} onClick={isField ? undefined : onOpen}>
-            {isField ? <CellField row={row} field={field} fault={fault} {...cell} /> : <span>{textOf(field)}</span>}
+            {isField ? <CellField row={row} field={field} error={error} {...cell} /> : <span>{textOf(field)}</span>}
           </td>
         );
       })}
@@ -284,18 +284,18 @@ function ProductLine({
   );
 }
 
-type CellProps = Pick<LineProps, 'row' | 'onEdit' | 'onEnter'> & { field: Field; fault: CellFault | undefined };
+type CellProps = Pick<LineProps, 'row' | 'onEdit' | 'onEnter'> & { field: Field; error: CellError | undefined };
 
 /** What was typed counts when somebody leaves the field, because each change checks the whole list. */
-function CellField({ row, field, fault, onEdit, onEnter }: CellProps): JSX.Element {
+function CellField({ row, field, error, onEdit, onEnter }: CellProps): JSX.Element {
   const t = useEditorTexts();
   const names = useColumnTexts().fields;
-  const words = useFaultTexts();
+  const words = useErrorTexts();
   const name = cellName(row.number, field);
   const value = shownText(row.values[field] ?? '');
   const commit = ({ currentTarget }: { currentTarget: HTMLInputElement }, isEntered = false): void => {
     // The merchant can confirm a number that the file leaves unclear.
-    if (currentTarget.value !== value || (isEntered && fault?.kind === 'shared'))
+    if (currentTarget.value !== value || (isEntered && error?.kind === 'shared'))
       onEdit(row.number, field, currentTarget.value);
   };
   return (
@@ -303,8 +303,8 @@ function CellField({ row, field, fault, onEdit, onEnter }: CellProps): JSX.Eleme
       <input
         data-cell={name}
         aria-label={`${names[field]}, ${t.row} ${row.place ?? row.number}`}
-        aria-invalid={fault && blocks(fault) ? true : undefined}
-        aria-describedby={fault && `fault-${name.replace(' ', '-')}`}
+        aria-invalid={error && blocks(error) ? true : undefined}
+        aria-describedby={error && `fault-${name.replace(' ', '-')}`}
         defaultValue={value}
         onChange={commit}
         onKeyDown={(event) => {
@@ -314,9 +314,9 @@ function CellField({ row, field, fault, onEdit, onEnter }: CellProps): JSX.Eleme
           onEnter(name);
         }}
       />
-      {fault && (
-        <small id={`fault-${name.replace(' ', '-')}`} class={blocks(fault) ? 'fault' : 'hint'}>
-          {words.cells[fault.kind](fault.detail ?? '')}
+      {error && (
+        <small id={`fault-${name.replace(' ', '-')}`} class={blocks(error) ? 'fault' : 'hint'}>
+          {words.cells[error.kind](error.detail ?? '')}
         </small>
       )}
     </div>

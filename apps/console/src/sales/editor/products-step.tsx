@@ -43,7 +43,7 @@ function TypedProducts({ place, sale, list, wasTried }: Props): JSX.Element {
   return (
     <>
       <div class="product-tools">
-        <Field label={t.currency} fault={wasTried && rules.currency === null ? t.noCurrency : null}>
+        <Field label={t.currency} error={wasTried && rules.currency === null ? t.noCurrency : null}>
           <CurrencySelect
             value={rules.currency}
             onChoose={(currency) => change({ ...assortment, rules: { ...rules, currency } })}

@@ -3,7 +3,7 @@ import type { Schemas } from '@floodgate/client';
 import { check } from '../../spreadsheet/products/check.js';
 import { readTable } from '../../spreadsheet/text-file.js';
 import { withEarlierProduct } from '../products/used-again.js';
-import { fieldsOf, formFaults, itemTermsOf } from '../terms/sale-form.js';
+import { fieldsOf, formErrors, itemTermsOf } from '../terms/sale-form.js';
 import { opened, rowsOf, type Assortment, type SaleItem } from './assortment.js';
 import { firstProducts, formFrom, rulesFrom } from './sale-start.js';
 
@@ -35,7 +35,7 @@ describe('the form of a new sale', () => {
   });
 
   it('asks for the shipping fee again if the products have another currency', () => {
-    expect(formFaults(formFrom(defaults, {}, 'CHF'), 0)).toHaveProperty('shipping');
+    expect(formErrors(formFrom(defaults, {}, 'CHF'), 0)).toHaveProperty('shipping');
   });
 });
 
@@ -81,6 +81,6 @@ describe('a product of an earlier sale', () => {
   it('loses its price if the sale has another currency', () => {
     const cap: SaleItem = { id: 'old-1', skuId: 'cap', title: 'Cap', kind: 'goods', quota: 1, price: eur(900) };
     const both = withEarlierProduct(used, [cap]);
-    expect(check(rowsOf(both), both.rules).faults).toMatchObject([{ field: 'price', kind: 'missing' }]);
+    expect(check(rowsOf(both), both.rules).errors).toMatchObject([{ field: 'price', kind: 'missing' }]);
   });
 });

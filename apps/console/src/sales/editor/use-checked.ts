@@ -1,14 +1,14 @@
 import type { Language, Refusal } from '@floodgate/client';
 import { useMemo } from 'preact/hooks';
 import { isGeneral, reasonText } from '../../reasons/reason-text.js';
-import { check, type CellFault, type Checked } from '../../spreadsheet/products/check.js';
+import { check, type CellError, type Checked } from '../../spreadsheet/products/check.js';
 import { fields, type Field } from '../../spreadsheet/products/product-columns.js';
 import type { ProductRow } from '../../spreadsheet/products/product-rows.js';
 import type { Cell } from '../../spreadsheet/sheet.js';
 import { rowsOf, type Assortment } from './assortment.js';
 
-/** A cell that the platform refuses, although the console found no fault in it. It counts until somebody changes it. */
-interface RefusedCell extends CellFault {
+/** A cell that the platform refuses, although the console found no error in it. It counts until somebody changes it. */
+interface RefusedCell extends CellError {
   value: Cell | undefined;
 }
 
@@ -25,7 +25,7 @@ export function useChecked(assortment: Assortment, refused: readonly RefusedCell
     const checked = check(rows, rules);
     const values = new Map(rows.map((row) => [row.number, row.values]));
     const still = refused.filter(({ row, field, value }) => values.has(row) && values.get(row)?.[field] === value);
-    return { rows, checked: still.length === 0 ? checked : { ...checked, faults: [...checked.faults, ...still] } };
+    return { rows, checked: still.length === 0 ? checked : { ...checked, errors: [...checked.errors, ...still] } };
   }, [file, typed, rules, edits, removed, refused]);
 }
 

@@ -7,7 +7,7 @@ import { blocks, readLimit } from '../../spreadsheet/products/check.js';
 import { keepWarnings } from '../sale-warnings.js';
 import { itemsFrom, type Assortment } from './assortment.js';
 import { useEditorTexts } from './editor.texts.js';
-import { fieldsOf, formFaults, itemTermsOf, type FormFaults } from '../terms/sale-form.js';
+import { fieldsOf, formErrors, itemTermsOf, type FormErrors } from '../terms/sale-form.js';
 import type { FormValues } from '../terms/terms.js';
 import { refusedCells, useChecked, type CheckedRows } from './use-checked.js';
 
@@ -15,9 +15,9 @@ import { refusedCells, useChecked, type CheckedRows } from './use-checked.js';
 const currencyKey = 'floodgate currency';
 export const lastCurrency = (): string | null => localStorage.getItem(currencyKey);
 
-export interface Creation extends Pick<Action, 'isBusy' | 'fault'> {
+export interface Creation extends Pick<Action, 'isBusy' | 'error'> {
   list: CheckedRows;
-  formFaults: FormFaults;
+  formErrors: FormErrors;
   areProductsReady: boolean;
   /** Call it only if nothing is wrong. @returns what the platform has refused; null if the sale was created */
   create: () => Promise<'products' | 'refused' | null>;
@@ -30,13 +30,13 @@ export function useCreation(
   onDone: () => void,
 ): Creation {
   const t = useEditorTexts();
-  const { run, isBusy, fault } = useAction();
+  const { run, isBusy, error } = useAction();
   const language = useLanguage();
   const [refused, setRefused] = useState<ReturnType<typeof refusedCells>>([]);
   const list = useChecked(assortment, refused);
-  const { products, faults, isTooLong } = list.checked;
+  const { products, errors, isTooLong } = list.checked;
   const areProductsReady =
-    products.size > 0 && !faults.some(blocks) && !isTooLong && readLimit(assortment.rules.productLimit) !== undefined;
+    products.size > 0 && !errors.some(blocks) && !isTooLong && readLimit(assortment.rules.productLimit) !== undefined;
   const create: Creation['create'] = async () => {
     const items = itemsFrom([...products.values()], itemTermsOf(form));
     const body = { ...fieldsOf(form), merchantId: me.merchantId, items };
@@ -52,5 +52,5 @@ export function useCreation(
     place.go([answer.value.id]);
     return null;
   };
-  return { list, isBusy, fault, areProductsReady, formFaults: formFaults(form, Date.now()), create };
+  return { list, isBusy, error, areProductsReady, formErrors: formErrors(form, Date.now()), create };
 }

@@ -10,7 +10,7 @@ type Sale = Schemas['Sale'];
 
 export interface Saving {
   isBusy: boolean;
-  fault: Refusal | null;
+  error: Refusal | null;
   conflict: Conflict | null;
   /** Data that the change would remove, such as imported codes. Somebody must agree first. */
   losses: readonly Schemas['SaleWarning'][];
@@ -21,7 +21,7 @@ export interface Saving {
 
 /** Saves a change of a sale, unless somebody else has saved the sale meanwhile. */
 export function useSaving(edit: SaleEdit, products: readonly Product[]): Saving {
-  const { run, isBusy, fault, forget } = useAction();
+  const { run, isBusy, error, forget } = useAction();
   const [conflict, setConflict] = useState<Conflict | null>(null);
   const [losses, setLosses] = useState<Saving['losses']>([]);
   const path = { id: edit.opened.id };
@@ -47,5 +47,5 @@ export function useSaving(edit: SaleEdit, products: readonly Product[]): Saving 
     setConflict(found);
     return null;
   };
-  return { isBusy, fault, conflict, losses, save, forget: () => setLosses([]) };
+  return { isBusy, error, conflict, losses, save, forget: () => setLosses([]) };
 }

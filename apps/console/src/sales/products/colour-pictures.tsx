@@ -8,7 +8,7 @@ import { typedIn, valuesOf, withText } from './variant-rows.js';
 
 /** The pictures of each colour of a product. They count for all sizes of that colour. */
 export function ColourPictures({ option, ...props }: ProductProps & { option: number }): JSX.Element[] {
-  const { variants, faultOf, onChange } = props;
+  const { variants, errorOf, onChange } = props;
   const t = useProductTexts();
   return valuesOf(variants, option).map((colour) => {
     const own = variants.filter((row) => typedIn(row, optionFields[option]!) === colour);
@@ -16,7 +16,7 @@ export function ColourPictures({ option, ...props }: ProductProps & { option: nu
       <PictureField
         key={colour}
         label={t.picturesOf(colour)}
-        fault={faultOf(own, ['imageUrl'])}
+        error={errorOf(own, ['imageUrl'])}
         urls={own.map(picturesIn).find((urls) => urls.length > 0) ?? []}
         countMax={picturesMax}
         onChange={(urls) =>

@@ -2,7 +2,7 @@ import { formatMoney, type Schemas } from '@floodgate/client';
 import type { JSX } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
 import { useAnswer } from '../../parts/answer.js';
-import { Fault } from '../../parts/fault.js';
+import { ErrorMessage } from '../../parts/error-message.js';
 import { Input } from '../../parts/field.js';
 import { useLanguage } from '../../parts/values.js';
 import { Thumbnail } from '../../pictures/thumbnail.js';
@@ -30,11 +30,11 @@ export function EarlierProducts({ kind, assortment, onChange }: Props): JSX.Elem
     const timer = setTimeout(() => setSearch(typed?.trim() ?? ''), pauseMs);
     return () => clearTimeout(timer);
   }, [typed]);
-  const { value, fault, reload, isLoading } = useAnswer('listEarlierProducts', {
+  const { value, error, reload, isLoading } = useAnswer('listEarlierProducts', {
     query: { kind, ...(search && { search }) },
   });
   const found = value?.items.slice(0, search ? undefined : offeredAtFirst) ?? [];
-  if (typed === null && found.length === 0) return <Fault fault={fault} onRetry={reload} />;
+  if (typed === null && found.length === 0) return <ErrorMessage error={error} onRetry={reload} />;
   return (
     <section class="card earlier-products" aria-busy={isLoading}>
       <Input
@@ -46,7 +46,7 @@ export function EarlierProducts({ kind, assortment, onChange }: Props): JSX.Elem
         value={typed ?? ''}
         onText={setTyped}
       />
-      <Fault fault={fault} onRetry={reload} />
+      <ErrorMessage error={error} onRetry={reload} />
       {value && found.length === 0 && <small role="status">{t.noEarlier}</small>}
       <ul>
         {found.map((product) => (

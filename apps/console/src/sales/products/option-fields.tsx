@@ -51,7 +51,7 @@ function Option({ variants, option, onChange }: Props & { option: number }): JSX
         value={names[option]}
         onText={(name) => onChange(withOptionNames(variants, names.with(option, name)))}
       />
-      <Field label={t.values} hint={t.valuesHint} fault={isTooMany ? t.tooMany(variantsMax) : null}>
+      <Field label={t.values} hint={t.valuesHint} error={isTooMany ? t.tooMany(variantsMax) : null}>
         <input
           name="option values"
           autocomplete="off"

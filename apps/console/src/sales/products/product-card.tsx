@@ -7,7 +7,7 @@ import { ColourPictures } from './colour-pictures.js';
 import { OptionFields } from './option-fields.js';
 import { useFixed } from '../terms/fixed-fields.js';
 import { useProductTexts } from './products.texts.js';
-import { isCommonFault, VariantList, type ProductProps } from './variant-list.js';
+import { isCommonError, VariantList, type ProductProps } from './variant-list.js';
 import { colourOptionOf, optionNamesOf, typedIn, valuesOf, withText } from './variant-rows.js';
 
 interface Props extends ProductProps {
@@ -18,7 +18,7 @@ interface Props extends ProductProps {
 
 /** One product. What is typed here counts for all its variants. */
 export function ProductCard({ hasTax, onRemove, ...props }: Props): JSX.Element {
-  const { variants, currency, skus, faultOf, onChange } = props;
+  const { variants, currency, skus, errorOf, onChange } = props;
   const t = useProductTexts();
   const fixed = useFixed();
   const first = variants[0]!;
@@ -26,15 +26,15 @@ export function ProductCard({ hasTax, onRemove, ...props }: Props): JSX.Element 
   const colours = colourOptionOf(variants);
   const title = typedIn(first, 'title');
   // The check takes a product that has the name of another for a variant without options.
-  const isTaken = !hasVariants && faultOf(variants, optionFields) !== undefined;
+  const isTaken = !hasVariants && errorOf(variants, optionFields) !== undefined;
   const field = (name: Column, placeholder = '') => {
     const isSame = variants.every((row) => typedIn(row, name) === typedIn(first, name));
     // A wrong price of some variants is shown beside them.
-    const isOwn = name === 'price' || name === 'listPrice' ? isCommonFault(variants, name, faultOf) : isSame;
+    const isOwn = name === 'price' || name === 'listPrice' ? isCommonError(variants, name, errorOf) : isSame;
     return {
       name: `product ${name}`,
       autocomplete: 'off',
-      fault: isOwn ? faultOf(variants, [name]) : null,
+      error: isOwn ? errorOf(variants, [name]) : null,
       ...(isSame ? { value: typedIn(first, name), placeholder } : { value: '', placeholder: t.varies }),
       disabled: fixed.item(name),
       onText: (text: string) => onChange(variants.map((row) => withText(row, name, text))),
@@ -45,17 +45,17 @@ export function ProductCard({ hasTax, onRemove, ...props }: Props): JSX.Element 
     onChange(variants.map((row) => (typedIn(row, name) === typedIn(first, name) ? withText(row, name, text) : row)));
   return (
     <div class="card product-card" role="group" aria-label={title || t.newProduct}>
-      <Input {...field('title')} {...(isTaken && { fault: t.faults.repeated })} label={t.name} />
+      <Input {...field('title')} {...(isTaken && { error: t.errors.repeated })} label={t.name} />
       {colours === null && (
         <PictureField
           label={t.pictures}
-          fault={faultOf([first], ['imageUrl'])}
+          error={errorOf([first], ['imageUrl'])}
           urls={picturesIn(first)}
           countMax={picturesMax}
           onChange={(urls) => setShared('imageUrl', urls.join(' '))}
         />
       )}
-      <Field label={t.description} fault={faultOf([first], ['description'])}>
+      <Field label={t.description} error={errorOf([first], ['description'])}>
         <textarea
           name="product description"
           value={typedIn(first, 'description')}

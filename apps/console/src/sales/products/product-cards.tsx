@@ -2,18 +2,18 @@ import './products.css';
 import type { JSX } from 'preact';
 import { useState } from 'preact/hooks';
 import { say } from '../../parts/toast.js';
-import type { CellFault } from '../../spreadsheet/products/check.js';
+import type { CellError } from '../../spreadsheet/products/check.js';
 import type { ProductRow } from '../../spreadsheet/products/product-rows.js';
 import { typedRows, type Assortment, type AssortmentChange } from '../editor/assortment.js';
 import { CellQuestions } from '../editor/cell-questions.js';
 import { Result } from '../editor/check-step.js';
-import { useFaultTexts } from '../editor/fault.texts.js';
+import { useErrorTexts } from '../editor/error.texts.js';
 import { TaxField } from '../editor/tax-field.js';
 import type { CheckedRows } from '../editor/use-checked.js';
 import { ProductCard } from './product-card.js';
 import { useFixed } from '../terms/fixed-fields.js';
 import { useProductTexts } from './products.texts.js';
-import type { FaultOf } from './variant-list.js';
+import type { ErrorOf } from './variant-list.js';
 import { newCardOf, productsOf, withProduct, type Variants } from './variant-rows.js';
 
 /** So many products are shown at first. A sale with more opens as a table. */
@@ -21,7 +21,7 @@ export const cardsAtOnce = 20;
 
 interface Props extends CheckedRows {
   assortment: Assortment;
-  /** Whether somebody wanted to save, so that empty fields are faults. */
+  /** Whether somebody wanted to save, so that empty fields are errors. */
   wasTried: boolean;
   /** What an added product starts with. */
   newProduct?: ProductRow['values'];
@@ -36,21 +36,23 @@ const changed = (assortment: Assortment, card: number, variants: Variants): Asso
 /** The products of a sale that has no file, each with its pictures and variants. */
 export function ProductCards({ assortment, rows, checked, wasTried, newProduct = {}, onChange }: Props): JSX.Element {
   const t = useProductTexts();
-  const words = useFaultTexts();
+  const words = useErrorTexts();
   const [shown, setShown] = useState(cardsAtOnce);
   const products = [...productsOf(typedRows(assortment))];
   const skus = new Map(rows.map(({ number, values }) => [number, String(values.skuId ?? '')]));
-  const faultsByRow = new Map<number, CellFault[]>();
-  for (const fault of checked.faults) faultsByRow.set(fault.row, [...(faultsByRow.get(fault.row) ?? []), fault]);
-  const faultOf: FaultOf = (variants, fields) => {
+  const errorsByRow = new Map<number, CellError[]>();
+  for (const error of checked.errors) errorsByRow.set(error.row, [...(errorsByRow.get(error.row) ?? []), error]);
+  const errorOf: ErrorOf = (variants, fields) => {
     const found = variants
-      .flatMap(({ number }) => faultsByRow.get(number) ?? [])
+      .flatMap(({ number }) => errorsByRow.get(number) ?? [])
       .find(({ field, kind }) => fields.includes(field) && (kind !== 'missing' || (wasTried && field !== 'skuId')));
-    return found && (t.faults[found.kind] ?? words.cells[found.kind](found.detail ?? ''));
+    return found && (t.errors[found.kind] ?? words.cells[found.kind](found.detail ?? ''));
   };
   const hasTax = Boolean(assortment.rules.taxRate) || rows.some(({ values }) => values.taxRate);
-  const faulty = new Set(wasTried ? checked.faults.map(({ row }) => row) : []);
-  const listed = products.filter(([, variants], at) => at < shown || variants.some(({ number }) => faulty.has(number)));
+  const invalid = new Set(wasTried ? checked.errors.map(({ row }) => row) : []);
+  const listed = products.filter(
+    ([, variants], at) => at < shown || variants.some(({ number }) => invalid.has(number)),
+  );
   const add = (variants: readonly Omit<ProductRow, 'number'>[]) => (newest: Assortment) =>
     changed(
       newest,
@@ -62,7 +64,7 @@ export function ProductCards({ assortment, rows, checked, wasTried, newProduct =
       {listed.map(([card, variants]) => (
         <ProductCard
           key={card}
-          {...{ variants, faultOf, skus, hasTax }}
+          {...{ variants, errorOf, skus, hasTax }}
           currency={assortment.rules.currency}
           onChange={(next) => onChange(changed(assortment, card, next))}
           onRemove={() => {
@@ -91,7 +93,7 @@ export function ProductCards({ assortment, rows, checked, wasTried, newProduct =
         rules={assortment.rules}
         onChange={(rules) => onChange({ ...assortment, rules })}
       />
-      {checked.products.size > 0 && checked.faults.length === 0 && <Result checked={checked} />}
+      {checked.products.size > 0 && checked.errors.length === 0 && <Result checked={checked} />}
     </div>
   );
 }

@@ -1,10 +1,10 @@
 import { formatCount } from '@floodgate/client';
 import { textsOf } from '@floodgate/pages';
 import { counted } from '../../parts/words.js';
-import type { FaultKind } from '../../spreadsheet/products/fault-kind.js';
+import type { ErrorKind } from '../../spreadsheet/products/error-kind.js';
 
-/** Faults whose texts for a table speak of rows or cells. */
-const faults = (texts: Partial<Record<FaultKind, string>>) => texts;
+/** Errors whose texts for a table speak of rows or cells. */
+const errors = (texts: Partial<Record<ErrorKind, string>>) => texts;
 
 export const useProductTexts = textsOf({
   en: {
@@ -56,7 +56,7 @@ export const useProductTexts = textsOf({
     asTable: 'Edit as a table',
     asCards: 'Edit pictures and variants',
     fromFile: 'Import a file',
-    faults: faults({
+    errors: errors({
       missing: 'This is required.',
       repeated: 'Another product has this already.',
       'no-number': 'Enter a number.',
@@ -112,7 +112,7 @@ export const useProductTexts = textsOf({
     asTable: '用表格编辑',
     asCards: '编辑图片和规格',
     fromFile: '导入表格',
-    faults: faults({
+    errors: errors({
       missing: '请填写。',
       repeated: '与另一件商品重复。',
       'no-number': '请输入数字。',

@@ -11,30 +11,30 @@ import { useProductTexts } from './products.texts.js';
 import { colourOptionOf, typedIn, withText, type Variants } from './variant-rows.js';
 
 /** What is wrong in one of these fields of these rows. */
-export type FaultOf = (variants: Variants, fields: readonly Field[]) => string | undefined;
+export type ErrorOf = (variants: Variants, fields: readonly Field[]) => string | undefined;
 
 export interface ProductProps {
   variants: Variants;
   currency: string | null;
   /** The SKU of each row, also if it is made from the name. */
   skus: ReadonlyMap<number, string>;
-  faultOf: FaultOf;
+  errorOf: ErrorOf;
   onChange: (variants: Variants) => void;
 }
 
 /** Whether all variants have the same wrong text in a field of their product. The product shows that fault once. */
-export const isCommonFault = (variants: Variants, field: Field, faultOf: FaultOf): boolean =>
-  variants.every((row) => typedIn(row, field) === typedIn(variants[0], field) && faultOf([row], [field]) !== undefined);
+export const isCommonError = (variants: Variants, field: Field, errorOf: ErrorOf): boolean =>
+  variants.every((row) => typedIn(row, field) === typedIn(variants[0], field) && errorOf([row], [field]) !== undefined);
 
 /** The units of each variant, and what else it has of its own. */
 export function VariantList(props: ProductProps): JSX.Element {
   const t = useProductTexts();
   const { variants } = props;
   const common: Field[] = (['price', 'listPrice'] as const).filter((field) =>
-    isCommonFault(variants, field, props.faultOf),
+    isCommonError(variants, field, props.errorOf),
   );
-  const faultOf: FaultOf = (rows, fields) =>
-    props.faultOf(
+  const errorOf: ErrorOf = (rows, fields) =>
+    props.errorOf(
       rows,
       fields.filter((field) => !common.includes(field)),
     );
@@ -42,7 +42,7 @@ export function VariantList(props: ProductProps): JSX.Element {
   return (
     <ul class="variant-list" aria-label={t.variants}>
       {variants.map((row) => (
-        <Variant key={row.number} {...props} {...{ row, faultOf, hasPictures }} />
+        <Variant key={row.number} {...props} {...{ row, errorOf, hasPictures }} />
       ))}
     </ul>
   );
@@ -54,18 +54,18 @@ interface VariantProps extends ProductProps {
   hasPictures: boolean;
 }
 
-function Variant({ row, hasPictures, variants, currency, skus, faultOf, onChange }: VariantProps): JSX.Element {
+function Variant({ row, hasPictures, variants, currency, skus, errorOf, onChange }: VariantProps): JSX.Element {
   const t = useProductTexts();
   const fixed = useFixed();
   const [isWanted, setWanted] = useState(false);
-  const isOpen = isWanted || faultOf([row], ['skuId', 'listPrice', 'variantLimit']) !== undefined;
+  const isOpen = isWanted || errorOf([row], ['skuId', 'listPrice', 'variantLimit']) !== undefined;
   const name = optionsOf(row)
     .map(({ value }) => value)
     .join(' / ');
   const set = (field: Field, text: string): void =>
     onChange(variants.map((one) => (one === row ? withText(row, field, text) : one)));
   const input = (field: Field) => ({
-    ...{ name: `variant ${field}`, autocomplete: 'off', value: typedIn(row, field), fault: faultOf([row], [field]) },
+    ...{ name: `variant ${field}`, autocomplete: 'off', value: typedIn(row, field), error: errorOf([row], [field]) },
     disabled: fixed.item(field),
     onText: (text: string) => set(field, text),
   });
@@ -73,7 +73,7 @@ function Variant({ row, hasPictures, variants, currency, skus, faultOf, onChange
     <li>
       <div role="group" aria-label={name}>
         <div class="variant-name">
-          <b dir="auto">{name}</b> <small class="fault">{faultOf([row], optionFields)}</small>
+          <b dir="auto">{name}</b> <small class="fault">{errorOf([row], optionFields)}</small>
         </div>
         <Input {...input('quota')} label={t.units} inputMode="numeric" />
         <Input {...input('price')} label={t.price(currency)} inputMode="decimal" />
@@ -81,7 +81,7 @@ function Variant({ row, hasPictures, variants, currency, skus, faultOf, onChange
           {isOpen ? t.less : t.details}
         </button>
         {isOpen && (
-          // It stays open while somebody corrects the fault that has opened it.
+          // It stays open while somebody corrects the error that has opened it.
           <div class="variant-details" onFocusIn={() => setWanted(true)}>
             <div class="numbers">
               <Input {...input('listPrice')} label={t.oldPrice} inputMode="decimal" />

@@ -29,11 +29,11 @@ describe('a typed product', () => {
   });
 
   it('does not guess the units of a new variant', () => {
-    expect(checked(withValues(shoe, 0, ['41', '42'])!).faults).toMatchObject([{ field: 'quota', kind: 'missing' }]);
+    expect(checked(withValues(shoe, 0, ['41', '42'])!).errors).toMatchObject([{ field: 'quota', kind: 'missing' }]);
   });
 
-  it('is a fault without a name, and is not left out', () => {
-    expect(checked([{ number: 0, values: { price: '5', quota: '1' } }]).faults).toMatchObject([{ field: 'title' }]);
+  it('is an error without a name, and is not left out', () => {
+    expect(checked([{ number: 0, values: { price: '5', quota: '1' } }]).errors).toMatchObject([{ field: 'title' }]);
   });
 
   it('loses only the variants of a removed value or option', () => {

@@ -5,7 +5,7 @@ import { useEffect, useLayoutEffect, useRef } from 'preact/hooks';
 import type { PageProps } from '../../frame/page.js';
 import { addressOf } from '../../frame/place.js';
 import { useAnswer } from '../../parts/answer.js';
-import { Fault } from '../../parts/fault.js';
+import { ErrorMessage } from '../../parts/error-message.js';
 import { say } from '../../parts/toast.js';
 import { useLanguage } from '../../parts/values.js';
 import { useShop } from '../../shop/use-shop.js';
@@ -17,13 +17,13 @@ import { usePublishTexts } from './publish.texts.js';
 export function PreviewPage({ me, place, id }: PageProps & { id: string }): JSX.Element {
   const t = usePublishTexts();
   const language = useLanguage();
-  const { value: sale, fault, reload } = useAnswer('getAdminSale', { path: { id } });
+  const { value: sale, error, reload } = useAnswer('getAdminSale', { path: { id } });
   const shop = useShop(me, sale?.merchantId);
   const login = useAnswer('getLogin', {});
   useEffect(() => {
     if (sale) noteDone(me, 'preview');
   }, [sale?.id]);
-  if (!sale) return <Fault fault={fault} onRetry={reload} />;
+  if (!sale) return <ErrorMessage error={error} onRetry={reload} />;
   const moment = place.query['moment'] === 'before' ? 'before' : 'open';
   const isPhone = place.query['screen'] === 'phone';
   const choice = (text: string, change: Record<string, string | null>, isChosen: boolean): JSX.Element => (
@@ -50,8 +50,8 @@ export function PreviewPage({ me, place, id }: PageProps & { id: string }): JSX.
           {choice(t.phone, { screen: 'phone' }, isPhone)}
         </div>
       </div>
-      <Fault fault={shop.fault} onRetry={shop.reload} />
-      <Fault fault={login.fault} onRetry={login.reload} />
+      <ErrorMessage error={shop.error} onRetry={shop.reload} />
+      <ErrorMessage error={login.error} onRetry={login.reload} />
       {shop.value && login.value && (
         <Storefront
           key={JSON.stringify([sale.version, shop.value, moment, language])}

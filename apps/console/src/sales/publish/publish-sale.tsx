@@ -4,7 +4,7 @@ import { useState } from 'preact/hooks';
 import { call } from '../../frame/api.js';
 import { useAction } from '../../parts/action.js';
 import { Dialog } from '../../parts/confirm.js';
-import { Fault } from '../../parts/fault.js';
+import { ErrorMessage } from '../../parts/error-message.js';
 import { Submit } from '../../parts/form.js';
 import { say } from '../../parts/toast.js';
 import { usePartsTexts } from '../../parts/parts.texts.js';
@@ -24,7 +24,7 @@ const checksTimeoutMs = 12_000;
 export function PublishSale({ sale }: { sale: Schemas['Sale'] }): JSX.Element {
   const t = useApprovalTexts();
   const { cancel } = usePartsTexts();
-  const { run, isBusy, fault } = useAction();
+  const { run, isBusy, error } = useAction();
   const [isChecking, setChecking] = useState(false);
   /** The checks that fail; none if they could not run. Null while there is nothing to ask. */
   const [failed, setFailed] = useState<CheckRow[] | null>(null);
@@ -52,7 +52,7 @@ export function PublishSale({ sale }: { sale: Schemas['Sale'] }): JSX.Element {
         <Consequence sale={sale} />
         <p>{t.final}</p>
       </div>
-      <Fault fault={fault} />
+      <ErrorMessage error={error} />
       <div class="row">
         <button class="primary" aria-busy={isChecking || isBusy} onClick={() => void press()}>
           {t.publish}

@@ -19,7 +19,7 @@ export const useDrawCheckTexts = textsOf({
       witness: 'There is no time stamp from before the draw that this page can trust.',
       result: 'The check could not confirm that all units went to the lowest numbers.',
     },
-    faults: {
+    errors: {
       unchanged: 'A value of the draw has changed since this browser first saw it.',
       seed: 'The seed does not match its published fingerprint.',
       beacon: 'The random number is not from the round that had to decide the draw.',
@@ -57,7 +57,7 @@ export const useDrawCheckTexts = textsOf({
       witness: '缺少开奖前加盖、且本页面可以信任的时间戳。',
       result: '无法确认全部商品都分配给了号码最小的人。',
     },
-    faults: {
+    errors: {
       unchanged: '开奖数据与本浏览器最初看到的不同。',
       seed: '种子与公布的指纹不符。',
       beacon: '随机数并非来自应当决定本次开奖的轮次。',

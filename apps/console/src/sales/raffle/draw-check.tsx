@@ -52,7 +52,7 @@ function Verdict({ verdict, fault, missing, witness, passedOver }: RaffleDrawChe
   const t = useDrawCheckTexts();
   const language = useLanguage();
   const sentences = [
-    ...(fault ? [t.faults[fault]] : missing.map((gap) => t.missing[gap])),
+    ...(fault ? [t.errors[fault]] : missing.map((gap) => t.missing[gap])),
     ...(verdict === 'proven' && witness ? [t.proven(witness.authority, timeText(witness.at, language))] : []),
     ...(passedOver ? [t.passedOver(passedOver)] : []),
   ];

@@ -5,7 +5,7 @@ import { may } from '../../frame/may.js';
 import type { Me } from '../../frame/page.js';
 import { Confirm } from '../../parts/confirm.js';
 import { Facts } from '../../parts/facts.js';
-import { Fault } from '../../parts/fault.js';
+import { ErrorMessage } from '../../parts/error-message.js';
 import { Input } from '../../parts/field.js';
 import { List, type Column } from '../../parts/list.js';
 import { More } from '../../parts/more.js';
@@ -29,7 +29,7 @@ export function SaleRaffle({ sale, me }: { sale: Sale; me: Me }): JSX.Element | 
   const stageText = useStageText();
   const isBefore = ['DRAFT', 'SUBMITTED', 'REJECTED', 'APPROVED'].includes(sale.state);
   const isRead = !isBefore && !sale.purgedAt;
-  const { value: raffle, fault, reload } = useRaffle(isRead ? sale.id : null, { isOver: isOver(sale) });
+  const { value: raffle, error, reload } = useRaffle(isRead ? sale.id : null, { isOver: isOver(sale) });
   if (isBefore)
     return (
       <section class="card sale-raffle" aria-label={t.title}>
@@ -39,7 +39,7 @@ export function SaleRaffle({ sale, me }: { sale: Sale; me: Me }): JSX.Element | 
       </section>
     );
   // A sale that was withdrawn before its opening has no raffle.
-  if (!raffle) return fault?.status === 404 && isOver(sale) ? null : <Fault fault={fault} onRetry={reload} />;
+  if (!raffle) return error?.status === 404 && isOver(sale) ? null : <ErrorMessage error={error} onRetry={reload} />;
   const stage = stageOf(raffle, sale.state, Date.now());
   const [what, next] = stageText(stage, raffle, sale);
   const mayDraw = may(me, 'drawRaffleWithoutBeacon', sale);
@@ -47,7 +47,7 @@ export function SaleRaffle({ sale, me }: { sale: Sale; me: Me }): JSX.Element | 
   const count = (value: number, isKnown = true) => (isKnown ? formatCount(value) : null);
   return (
     <section class="sale-raffle" aria-label={t.title}>
-      <Fault fault={fault} onRetry={reload} />
+      <ErrorMessage error={error} onRetry={reload} />
       <div class={stage === 'late' ? 'notice warn' : 'card'}>
         <h2 aria-live="polite">{what}</h2>
         <p>{next}</p>

@@ -4,7 +4,7 @@ import { useState } from 'preact/hooks';
 import { useAction } from '../../parts/action.js';
 import { useAnswer } from '../../parts/answer.js';
 import { Dialog } from '../../parts/confirm.js';
-import { Fault } from '../../parts/fault.js';
+import { ErrorMessage } from '../../parts/error-message.js';
 import { Input, Select } from '../../parts/field.js';
 import { Form, Submit } from '../../parts/form.js';
 import { say } from '../../parts/toast.js';
@@ -20,7 +20,7 @@ const unitsMax = 1_000_000;
 export function AddUnits({ saleId }: { saleId: string }): JSX.Element {
   const t = useSteeringTexts();
   const [isOpen, setOpen] = useState(false);
-  const { value: sale, fault, reload } = useAnswer('getAdminSale', isOpen && { path: { id: saleId } });
+  const { value: sale, error, reload } = useAnswer('getAdminSale', isOpen && { path: { id: saleId } });
   const close = (): void => setOpen(false);
   return (
     <>
@@ -29,7 +29,7 @@ export function AddUnits({ saleId }: { saleId: string }): JSX.Element {
       </button>
       {isOpen && (
         <Dialog title={t.add} onClose={close}>
-          {sale ? <UnitsForm sale={sale} onClose={close} /> : <Fault fault={fault} onRetry={reload} />}
+          {sale ? <UnitsForm sale={sale} onClose={close} /> : <ErrorMessage error={error} onRetry={reload} />}
         </Dialog>
       )}
     </>
@@ -46,7 +46,7 @@ function UnitsForm({
   const t = useSteeringTexts();
   const raffle = useRaffleTexts();
   const language = useLanguage();
-  const { run, isBusy, fault, forget } = useAction();
+  const { run, isBusy, error, forget } = useAction();
   const [at, setAt] = useState(0);
   const [text, setText] = useState('');
   const [reason, setReason] = useState('');
@@ -63,7 +63,7 @@ function UnitsForm({
     say(`${t.added(item.title, quota)} ${codesMissing > 0 ? t.codesMissing(codesMissing) : ''}`);
     onClose();
   };
-  const available = fault && 'available' in fault && typeof fault.available === 'number' ? fault.available : null;
+  const available = error && 'available' in error && typeof error.available === 'number' ? error.available : null;
   return (
     <Form class="units-form" noValidate onSend={add} onInput={forget}>
       <Select
@@ -79,7 +79,7 @@ function UnitsForm({
         min="1"
         value={text}
         onText={setText}
-        fault={wasSent && !isNumber ? t.unitsWrong : available === null ? null : t.tooFew(available)}
+        error={wasSent && !isNumber ? t.unitsWrong : available === null ? null : t.tooFew(available)}
       />
       <Input
         label={t.reason}
@@ -87,14 +87,14 @@ function UnitsForm({
         name="reason"
         value={reason}
         onText={setReason}
-        fault={wasSent && !reason.trim() ? t.reasonMissing : null}
+        error={wasSent && !reason.trim() ? t.reasonMissing : null}
       />
       {item.kind === 'voucher' && <p class="notice warn">{t.needsCodes}</p>}
       <p>
         {isNumber && <b>{t.total(item.quota, item.quota + delta, formatMoney(item.price, language))}</b>}{' '}
         {isRaffle({ mode }) ? raffle.addedUnits : t.final}
       </p>
-      <Submit action={t.add} isBusy={isBusy} fault={available === null ? fault : null} other={[t.cancel, onClose]} />
+      <Submit action={t.add} isBusy={isBusy} error={available === null ? error : null} other={[t.cancel, onClose]} />
     </Form>
   );
 }

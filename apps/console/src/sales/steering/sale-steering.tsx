@@ -4,7 +4,7 @@ import { may, mayForAll } from '../../frame/may.js';
 import type { Me } from '../../frame/page.js';
 import { useAction } from '../../parts/action.js';
 import { Confirm } from '../../parts/confirm.js';
-import { Fault } from '../../parts/fault.js';
+import { ErrorMessage } from '../../parts/error-message.js';
 import { say } from '../../parts/toast.js';
 import { useRaffleTexts } from '../raffle/raffle.texts.js';
 import { AddUnits } from './add-units.js';
@@ -72,7 +72,7 @@ function Recall({ sale: { id, title, activityId, activityTitle } }: Pick<Props, 
 
 function Resume({ sale, me }: Props): JSX.Element {
   const t = useSteeringTexts();
-  const { run, isBusy, fault } = useAction();
+  const { run, isBusy, error } = useAction();
   const path = { id: sale.id };
   const isOperator = mayForAll(me, 'closeSale');
   const isMerchants = sale.pausedBy === 'merchant';
@@ -95,7 +95,7 @@ function Resume({ sale, me }: Props): JSX.Element {
           <p>{t.holdHint}</p>
         </Confirm>
       )}
-      <Fault fault={fault} />
+      <ErrorMessage error={error} />
     </>
   );
 }

@@ -19,12 +19,12 @@ interface Props {
   advice?: string;
   /** One account in each line. Null: everybody can buy. */
   value: string | null;
-  fault: string | undefined;
+  error: string | undefined;
   onChange: (value: string | null) => void;
 }
 
 /** Who may buy: everybody, or accounts that are typed or come from a file. */
-export function AudienceField({ label, advice, value, fault, onChange }: Props): JSX.Element {
+export function AudienceField({ label, advice, value, error, onChange }: Props): JSX.Element {
   const t = useAudienceTexts();
   const [isOpen, setOpen] = useState(false);
   const add = (accounts: readonly string[]): void => {
@@ -46,7 +46,7 @@ export function AudienceField({ label, advice, value, fault, onChange }: Props):
       {value === null && advice && <p class="notice warn">{advice}</p>}
       {value !== null && (
         <>
-          <Field label={t.accounts(accountLines(value).length)} hint={t.hint} fault={fault}>
+          <Field label={t.accounts(accountLines(value).length)} hint={t.hint} error={error}>
             <textarea
               name="audience"
               spellcheck={false}

@@ -8,7 +8,7 @@ import { shippingTexts } from './shipping.texts.js';
 
 interface Props {
   value: TypedShipping;
-  /** Whether somebody wanted to save, so that faults are shown. */
+  /** Whether somebody wanted to save, so that errors are shown. */
   wasTried: boolean;
   onChange: (value: TypedShipping) => void;
 }
@@ -29,8 +29,8 @@ export function CountryTaxRates({ value, wasTried, onChange }: Props): JSX.Eleme
   const set = (at: number, name: keyof TypedCountryRate) => (text: string) =>
     setRows(rows.with(at, { ...rows[at]!, [name]: text }));
   const field = (at: number, name: keyof TypedCountryRate) => {
-    const fault = wasTried ? wrong[at]![name] : null;
-    return { name: `shipping ${name} ${at}`, value: rows[at]![name], fault: fault && t.wrong[fault] };
+    const error = wasTried ? wrong[at]![name] : null;
+    return { name: `shipping ${name} ${at}`, value: rows[at]![name], error: error && t.wrong[error] };
   };
   const rate = (at: number, name: 'insteadOf' | 'taxRate') =>
     ({ ...field(at, name), inputMode: 'decimal', autocomplete: 'off', onText: set(at, name) }) as const;

@@ -12,7 +12,7 @@ export type SaleKind = 'goods' | 'pickup' | 'voucher' | 'mixed';
 /** The steps of the editor that show fields. */
 export type FormStep = 'kind' | 'details' | 'checkout';
 
-export type FormFault =
+export type FormError =
   | 'missing'
   | 'past'
   | 'before-opening'
@@ -42,9 +42,9 @@ export interface FormField<Value> {
   /** Its value in a new sale. */
   empty: Value;
   read: (sale: Sale) => Value;
-  /** @param value has no fault. @param before what the fields above it send */
+  /** @param value has no error. @param before what the fields above it send */
   send: (value: Value, before: Partial<Terms>) => Partial<Terms>;
-  fault?: (value: Value) => FormFault | null;
+  error?: (value: Value) => FormError | null;
   /** Its row on the page of a sale, which approvers read. With the value null, the sale has no such row. */
   fact?: (sale: Sale, texts: TermTexts['facts'], language: Language) => [name: string, value: string | number | null];
 }
@@ -52,8 +52,8 @@ export interface FormField<Value> {
 /** Gives the functions of a field the type of its empty value. */
 export const field = <Value>(one: FormField<Value>): FormField<Value> => one;
 
-export const required = (text: string): FormFault | null => (text.trim() === '' ? 'missing' : null);
-export const wholeNumber = (text: string): FormFault | null =>
+export const required = (text: string): FormError | null => (text.trim() === '' ? 'missing' : null);
+export const wholeNumber = (text: string): FormError | null =>
   /^(?:[1-9]\d{0,6})?$/.test(text.trim()) ? null : 'no-number';
 
 export const accountLines = (text: string): string[] =>
@@ -73,7 +73,7 @@ export const periodEnd = (term: TimeName): FormField<string> => ({
   empty: '',
   read: ({ [term]: iso }) => (iso ? localTime(iso) : ''),
   send: (local) => (local ? { [term]: isoOf(local) } : {}),
-  fault: required,
+  error: required,
 });
 
 /** One of the sale's limits. An empty field means no limit. */
@@ -82,7 +82,7 @@ export const limit = (name: keyof Sale['limits']): FormField<string> => ({
   empty: '',
   read: ({ limits }) => String(limits[name] ?? ''),
   send: (text, { limits }) => ({ limits: { ...limits, [name]: text.trim() === '' ? null : Number(text) } }),
-  fault: wholeNumber,
+  error: wholeNumber,
 });
 
 /** A checkbox for a term with two values. */

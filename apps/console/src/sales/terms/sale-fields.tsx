@@ -3,13 +3,13 @@ import type { JSX } from 'preact';
 import { Field, Input } from '../../parts/field.js';
 import { useLanguage } from '../../parts/values.js';
 import { PictureField } from '../../pictures/picture-field.js';
-import { useFaultTexts } from '../editor/fault.texts.js';
+import { useErrorTexts } from '../editor/error.texts.js';
 import { useRaffleTexts } from '../raffle/raffle.texts.js';
 import { AudienceField } from './audience-field.js';
 import { useFixed } from './fixed-fields.js';
 import type { FormStep, TimeName } from './form-field.js';
 import { lengthText } from './length-text.js';
-import { fieldNames, hasField, stepOf, type FormFaults } from './sale-form.js';
+import { fieldNames, hasField, stepOf, type FormErrors } from './sale-form.js';
 import { ShippingFields } from './shipping-fields.js';
 import { formFields, type FieldName, type FormValues } from './terms.js';
 import { useTermTexts, type FieldTexts } from './terms.texts.js';
@@ -18,7 +18,7 @@ import { roundsOf, withUsualTimes } from './usual-times.js';
 interface Props {
   values: FormValues;
   /** Shown only after somebody wanted to save. */
-  faults: FormFaults;
+  errors: FormErrors;
   onChange: (values: FormValues) => void;
 }
 
@@ -34,14 +34,14 @@ export function SaleFields({
   step,
   isNew = true,
   values,
-  faults,
+  errors,
   onChange,
 }: Props & { step: FormStep; isNew?: boolean }): JSX.Element {
   const t = useTermTexts();
   // Buyers know the times of an approved sale, so none of them moves by itself.
   const { isApproved } = useFixed();
   const change = (next: FormValues): void => onChange(isApproved ? next : withUsualTimes(values, next));
-  const props = { values, faults, onChange: change };
+  const props = { values, errors, onChange: change };
   // An existing sale keeps its kind, but a draft can still become a raffle.
   const isHere = (name: FieldName): boolean => (name === 'mode' && !isNew ? 'details' : stepOf(name)) === step;
   const names = fieldNames.filter((name) => hasField(values, name) && isHere(name));
@@ -52,7 +52,7 @@ export function SaleFields({
     <div class="card sale-fields">
       <FieldRows names={usual} {...props} />
       {rare.length > 0 && (
-        <details open={rare.some((name) => faults[name]) || undefined}>
+        <details open={rare.some((name) => errors[name]) || undefined}>
           <summary>{t.more}</summary>
           <FieldRows names={rare} {...props} />
         </details>
@@ -86,25 +86,25 @@ export function FieldRows({ names, ...props }: Props & { names: readonly FieldNa
   });
 }
 
-function SaleField({ name, values, faults, onChange }: Props & { name: FieldName }): JSX.Element {
+function SaleField({ name, values, errors, onChange }: Props & { name: FieldName }): JSX.Element {
   const { label, hint, placeholder }: FieldTexts = useTermTexts().form[name];
-  const words = useFaultTexts();
+  const words = useErrorTexts();
   const raffle = useRaffleTexts();
   const { input, attributes } = formFields[name];
   const set = (next: FormValues[FieldName]): void => onChange({ ...values, [name]: next });
   if (name === 'audience') {
-    const fault = faults[name] && words.fields[faults[name]];
+    const error = errors[name] && words.fields[errors[name]];
     const texts = isRaffle(values) ? { label: raffle.onlyInvited, advice: raffle.manyAccounts } : { label };
-    return <AudienceField {...texts} fault={fault} value={values[name] ?? null} onChange={set} />;
+    return <AudienceField {...texts} error={error} value={values[name] ?? null} onChange={set} />;
   }
   if (name === 'pictures') {
-    const fault = faults[name] && words.fields[faults[name]];
+    const error = errors[name] && words.fields[errors[name]];
     const urls = values[name].split('\n').filter(Boolean);
-    return <PictureField {...{ label, hint, fault, urls }} countMax={10} onChange={(next) => set(next.join('\n'))} />;
+    return <PictureField {...{ label, hint, error, urls }} countMax={10} onChange={(next) => set(next.join('\n'))} />;
   }
   const value = values[name];
   if (typeof value === 'object')
-    return <ShippingFields {...{ label, value }} wasTried={name in faults} onChange={set} />;
+    return <ShippingFields {...{ label, value }} wasTried={name in errors} onChange={set} />;
   if (typeof value === 'boolean')
     return (
       <label class="check">
@@ -118,14 +118,14 @@ function SaleField({ name, values, faults, onChange }: Props & { name: FieldName
       <Input
         type="datetime-local"
         {...{ name, label, hint, value }}
-        fault={faults[name] && words.fields[faults[name]]}
+        error={errors[name] && words.fields[errors[name]]}
         onText={set}
       />
     );
   const Tag = input === 'lines' ? 'textarea' : 'input';
   const onInput = ({ currentTarget }: { currentTarget: { value: string } }): void => set(currentTarget.value);
   return (
-    <Field label={label} hint={hint} fault={faults[name] && words.fields[faults[name]]}>
+    <Field label={label} hint={hint} error={errors[name] && words.fields[errors[name]]}>
       <Tag
         {...attributes}
         {...{ name, value, placeholder, onInput }}
@@ -164,10 +164,10 @@ function Choice({
 }
 
 /** The times of the sale, in the zone of this device. */
-export function Times({ values, faults, onChange }: Props): JSX.Element {
+export function Times({ values, errors, onChange }: Props): JSX.Element {
   const t = useTermTexts();
   const raffle = useRaffleTexts();
-  const words = useFaultTexts();
+  const words = useErrorTexts();
   const language = useLanguage();
   const fixed = useFixed();
   const openUntil = (name: TimeName): string | false => {
@@ -180,7 +180,7 @@ export function Times({ values, faults, onChange }: Props): JSX.Element {
       name,
       label: isRaffle(values) ? raffle.times[name] : t.form[name].label,
       value: values[name],
-      fault: faults[name] && words.fields[faults[name]],
+      error: errors[name] && words.fields[errors[name]],
       disabled: fixed.field(name),
       onText: (text: string) => onChange({ ...values, [name]: text }),
     }) as const;

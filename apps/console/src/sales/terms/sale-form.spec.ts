@@ -1,7 +1,7 @@
 import { describe, expect, it } from '@jest/globals';
 import { localTime } from '../../parts/local-time.js';
 import type { Sale } from './form-field.js';
-import { changedFields, emptyForm, fieldNames, fieldsOf, formFaults, formOf, itemTermsOf } from './sale-form.js';
+import { changedFields, emptyForm, fieldNames, fieldsOf, formErrors, formOf, itemTermsOf } from './sale-form.js';
 import { shippingText, europeanUnion } from './shipping-field.js';
 import { formFields, type FormValues } from './terms.js';
 import { roundsOf, withUsualTimes } from './usual-times.js';
@@ -58,12 +58,12 @@ describe('the form of a sale', () => {
     [{ ...raffle, entriesCloseAt: at(120) }, { closesAt: 'before-draw' }],
     [{ ...raffle, paymentHours: '25' }, { paymentHours: 'no-hours' }],
     [{ ...raffle, paymentHours: '0' }, { paymentHours: 'no-hours' }],
-  ])('with %j has the faults %j', (change: Partial<FormValues>, faults) => {
-    expect(formFaults({ ...form, ...change }, nowMs)).toEqual(faults);
+  ])('with %j has the errors %j', (change: Partial<FormValues>, errors) => {
+    expect(formErrors({ ...form, ...change }, nowMs)).toEqual(errors);
   });
 
   it('accepts the opening of a sale that has opened', () => {
-    expect(formFaults({ ...form, opensAt: at(-60) }, nowMs, true)).toEqual({});
+    expect(formErrors({ ...form, opensAt: at(-60) }, nowMs, true)).toEqual({});
   });
 });
 

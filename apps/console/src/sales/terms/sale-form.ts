@@ -1,10 +1,10 @@
 import { isRaffle } from '@floodgate/client';
 import { keysOf } from '../../parts/keys-of.js';
 import type { ItemTerms } from '../editor/assortment.js';
-import type { FormFault, FormStep, Sale, SaleKind, Terms } from './form-field.js';
+import type { FormError, FormStep, Sale, SaleKind, Terms } from './form-field.js';
 import { formFields, kindOf, type FieldName, type FormValues } from './terms.js';
 
-export type FormFaults = Partial<Record<FieldName, FormFault>>;
+export type FormErrors = Partial<Record<FieldName, FormError>>;
 
 export const fieldNames = keysOf(formFields);
 
@@ -18,13 +18,13 @@ export const hasField = ({ mode, kind }: { mode: Sale['mode']; kind: SaleKind },
 /** The step of the editor that shows a field. */
 export const stepOf = (name: FieldName): FormStep => formFields[name].step ?? 'checkout';
 
-export const faultsIn = (step: FormStep, faults: FormFaults): FormFaults =>
-  Object.fromEntries(keysOf(faults).flatMap((name) => (stepOf(name) === step ? [[name, faults[name]]] : [])));
+export const errorsIn = (step: FormStep, errors: FormErrors): FormErrors =>
+  Object.fromEntries(keysOf(errors).flatMap((name) => (stepOf(name) === step ? [[name, errors[name]]] : [])));
 
 const formWith = (valueOf: (name: FieldName) => FormValues[FieldName]): FormValues =>
   Object.fromEntries(fieldNames.map((name) => [name, valueOf(name)])) as FormValues;
 
-const faultOf = <Name extends FieldName>(name: Name, value: FormValues[Name]) => formFields[name].fault?.(value);
+const errorOf = <Name extends FieldName>(name: Name, value: FormValues[Name]) => formFields[name].error?.(value);
 
 function sentBy<Name extends FieldName>(
   name: Name,
@@ -49,27 +49,27 @@ export function formOf(sale: Sale): FormValues {
 const collectLaterMaxMs = 90 * 86_400_000;
 
 /** What is missing or cannot be. @param openedBefore whether the sale has opened, so that its opening may be over */
-export function formFaults(values: FormValues, nowMs: number, openedBefore = false): FormFaults {
-  const faults: FormFaults = {};
+export function formErrors(values: FormValues, nowMs: number, openedBefore = false): FormErrors {
+  const errors: FormErrors = {};
   for (const name of fieldNames) {
-    const fault = hasField(values, name) && faultOf(name, values[name]);
-    if (fault) faults[name] = fault;
+    const error = hasField(values, name) && errorOf(name, values[name]);
+    if (error) errors[name] = error;
   }
-  if (faults.opensAt || faults.entriesCloseAt || faults.closesAt) return faults;
+  if (errors.opensAt || errors.entriesCloseAt || errors.closesAt) return errors;
   const [opens, closes] = [new Date(values.opensAt).getTime(), new Date(values.closesAt).getTime()];
   const draws = isRaffle(values) ? new Date(values.entriesCloseAt).getTime() : null;
-  if (draws !== null && draws <= opens) faults.entriesCloseAt = 'entries-before-opening';
-  else if (draws !== null && closes <= draws) faults.closesAt = 'before-draw';
-  else if (closes <= opens) faults.closesAt = 'before-opening';
-  else if (closes <= nowMs) faults.closesAt = 'past';
-  else if (opens <= nowMs && !openedBefore) faults.opensAt = 'past';
+  if (draws !== null && draws <= opens) errors.entriesCloseAt = 'entries-before-opening';
+  else if (draws !== null && closes <= draws) errors.closesAt = 'before-draw';
+  else if (closes <= opens) errors.closesAt = 'before-opening';
+  else if (closes <= nowMs) errors.closesAt = 'past';
+  else if (opens <= nowMs && !openedBefore) errors.opensAt = 'past';
   const collects = values.kind === 'pickup' ? new Date(values.collectBy).getTime() : NaN;
-  if (collects <= (draws ?? opens)) faults.collectBy = 'before-orders';
-  else if (collects > closes + collectLaterMaxMs) faults.collectBy = 'long-after-closing';
-  return faults;
+  if (collects <= (draws ?? opens)) errors.collectBy = 'before-orders';
+  else if (collects > closes + collectLaterMaxMs) errors.collectBy = 'long-after-closing';
+  return errors;
 }
 
-/** The fields that the API gets. `values` has no faults. */
+/** The fields that the API gets. `values` has no errors. */
 export function fieldsOf(values: FormValues): Terms {
   return fieldNames.reduce((sent, name) => ({ ...sent, ...sentBy(name, values[name], values, sent) }), {}) as Terms;
 }

@@ -47,7 +47,7 @@ export const wrongCountryRates = ({ countries, countryTaxRates = [] }: TypedShip
     } as const;
   });
 
-const hasFaults = (value: TypedShipping): boolean =>
+const hasErrors = (value: TypedShipping): boolean =>
   [wrongParts(value), ...wrongCountryRates(value)].some((parts) => Object.values(parts).some(Boolean));
 
 function sent(value: TypedShipping): Schemas['ShippingInput'] {
@@ -121,7 +121,7 @@ export const shippingField: FormField<TypedShipping> = {
     currency: shipping?.fee.currency ?? items[0]?.price.currency ?? '',
   }),
   send: (value) => ({ shipping: value.isOn ? sent(value) : null }),
-  fault: (value) => (value.isOn && hasFaults(value) ? 'no-number' : null),
+  error: (value) => (value.isOn && hasErrors(value) ? 'no-number' : null),
   fact: ({ shipping, collectBy, items }, _texts, language) => {
     const t = shippingTexts[language];
     if (shipping) return [t.shipping, shippingText(shipping, language, { isBrief: true })];

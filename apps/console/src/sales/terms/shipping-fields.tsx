@@ -10,7 +10,7 @@ import { shippingTexts } from './shipping.texts.js';
 interface Props {
   label: string;
   value: TypedShipping;
-  /** Whether somebody wanted to save, so that faults are shown. */
+  /** Whether somebody wanted to save, so that errors are shown. */
   wasTried: boolean;
   onChange: (value: TypedShipping) => void;
 }
@@ -26,7 +26,7 @@ export function ShippingFields({ label, value, wasTried, onChange }: Props): JSX
       value: value[name],
       inputMode: 'decimal',
       autocomplete: 'off',
-      fault: wasTried && wrong[name] ? t.wrong[name] : null,
+      error: wasTried && wrong[name] ? t.wrong[name] : null,
       onText: (text: string) => onChange({ ...value, [name]: text }),
     }) as const;
   return (

@@ -99,7 +99,7 @@ export const useColumnTexts = textsOf({
     import: 'Import',
     close: 'Close',
     /** Why a file cannot be read, and what to do. */
-    faults: {
+    errors: {
       'too-large': 'This file is larger than 20 MB. Remove pictures from it, or save only the sheet with the list.',
       'too-large-unpacked':
         'Unpacked, this file would be larger than 200 MB. Copy the list into a new workbook, and try again.',
@@ -197,7 +197,7 @@ export const useColumnTexts = textsOf({
     reading: '正在读取文件…',
     import: '导入',
     close: '关闭',
-    faults: {
+    errors: {
       'too-large': '文件超过 20 MB。请删除其中的图片，或只保存列表所在的工作表。',
       'too-large-unpacked': '此文件解压后超过 200 MB。请把列表复制到新的工作簿后重试。',
       password: '此文件有密码。请取消密码后重新保存，再试一次。',

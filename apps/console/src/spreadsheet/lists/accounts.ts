@@ -18,7 +18,7 @@ export function accountsIn(rows: readonly FieldRow<'account'>[]): { accounts: st
   column.learn(texts.slice(0, learned).map(({ text }) => text));
   const [accounts, refused] = [new Set<string>(), new Array<number>()];
   for (const { number, text } of texts) {
-    if (isAccount(text) && column.faultOf(text) === null) accounts.add(text);
+    if (isAccount(text) && column.errorOf(text) === null) accounts.add(text);
     else refused.push(number);
   }
   return { accounts: [...accounts], refused };

@@ -6,7 +6,7 @@ import type { Layout } from '../columns/layout.js';
 import { fieldRows, isSettled, openWorkbook, type FieldRow, type OpenedFile } from '../columns/opened-file.js';
 import { rowList } from '../columns/question.js';
 import { openFile } from '../open-file.js';
-import { fileTypes, type Encoding, type FileFault } from '../sheet.js';
+import { fileTypes, type Encoding, type FileError } from '../sheet.js';
 
 export interface ChosenList<Field extends ColumnName> {
   layout: Layout<Field>;
@@ -39,7 +39,7 @@ interface Props<Field extends ColumnName> {
 export function ListFile<Field extends ColumnName>({ list, children }: Props<Field>): JSX.Element {
   const { layout, rowsMax, file, setFile, shifted } = list;
   const t = useColumnTexts();
-  const [fault, setFault] = useState<FileFault | null>(null);
+  const [error, setError] = useState<FileError | null>(null);
   const [isReading, setReading] = useState(false);
   const input = useRef<HTMLInputElement>(null);
   const source = useRef<File | null>(null);
@@ -51,7 +51,7 @@ export function ListFile<Field extends ColumnName>({ list, children }: Props<Fie
     const workbook = await openFile(chosen, { encoding, rowsMax });
     if (source.current !== chosen) return;
     setReading(false);
-    setFault(typeof workbook === 'string' ? workbook : null);
+    setError(typeof workbook === 'string' ? workbook : null);
     setFile(typeof workbook === 'string' ? null : openWorkbook(layout, chosen.name, workbook));
   };
   return (
@@ -74,9 +74,9 @@ export function ListFile<Field extends ColumnName>({ list, children }: Props<Fie
           currentTarget.value = '';
         }}
       />
-      {fault && (
+      {error && (
         <p class="notice fault" role="alert">
-          {fault === 'too-many-rows' ? t.tooManyRows(rowsMax) : t.faults[fault]}
+          {error === 'too-many-rows' ? t.tooManyRows(rowsMax) : t.errors[error]}
         </p>
       )}
       {file && (

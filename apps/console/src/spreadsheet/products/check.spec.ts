@@ -12,8 +12,8 @@ const rowsOf = (...rows: Cell[][]): ProductRow[] =>
     number: at + 2,
     values: Object.fromEntries(fields.map((field, column) => [field, cells[column] ?? ''])),
   }));
-const faultsIn = (rows: ProductRow[], change: Partial<Rules> = {}) =>
-  check(rows, { ...rules, ...change }).faults.map(({ row, field, kind }) => `${row} ${field} ${kind}`);
+const errorsIn = (rows: ProductRow[], change: Partial<Rules> = {}) =>
+  check(rows, { ...rules, ...change }).errors.map(({ row, field, kind }) => `${row} ${field} ${kind}`);
 
 describe('the limit in a list of products', () => {
   const sizes = (...limits: { perAccount?: string; variantLimit?: string }[]): ProductRow[] =>
@@ -30,14 +30,14 @@ describe('the limit in a list of products', () => {
   });
 
   it('must not differ between the variants', () => {
-    expect(faultsIn(sizes({ perAccount: '1' }, { perAccount: '2' }))).toEqual(['3 perAccount other-limit']);
+    expect(errorsIn(sizes({ perAccount: '1' }, { perAccount: '2' }))).toEqual(['3 perAccount other-limit']);
   });
 });
 
 describe('the check of an assortment', () => {
   it('makes an item of each row', () => {
-    const { products, faults } = check(rowsOf(['00010001', 'Kettle', '0,99 €', '1,24', '12 Stück', '']), rules);
-    expect([faults, products.get(2)]).toEqual([
+    const { products, errors } = check(rowsOf(['00010001', 'Kettle', '0,99 €', '1,24', '12 Stück', '']), rules);
+    expect([errors, products.get(2)]).toEqual([
       [],
       {
         ...{ skuId: '00010001', title: 'Kettle', quota: 12, perAccount: null, imageUrl: null },
@@ -47,7 +47,7 @@ describe('the check of an assortment', () => {
     ]);
   });
 
-  it('names the cell of each fault', () => {
+  it('names the cell of each error', () => {
     const rows = rowsOf(
       ['a', 'One', '5,00', '', 1],
       ['a', 'Two', '5,00', '', 1],
@@ -56,26 +56,26 @@ describe('the check of an assortment', () => {
       ['4.00638E+12', 'Five', 0.995, '', 1, 1.5],
       ['f', '#REF!', 5, 4, 1],
     );
-    expect(faultsIn(rows)).toEqual([
+    expect(errorsIn(rows)).toEqual([
       '3 skuId repeated',
       ...['4 price no-number', '4 skuId missing'],
       ...['5 price other-currency', '5 quota no-number', '5 title missing'],
       ...['6 price asked', '6 perAccount no-number', '6 skuId changed'],
       ...['7 listPrice below-price', '7 title error'],
     ]);
-    expect(check(rows, rules).faults[0]).toMatchObject({ detail: 2 });
+    expect(check(rows, rules).errors[0]).toMatchObject({ detail: 2 });
   });
 
   it('asks what 1.000 means only if no other number shows it', () => {
     const one = ['a', 'One', '1.000', '', 1];
-    expect(faultsIn(rowsOf(one))).toEqual(['2 price asked']);
+    expect(errorsIn(rowsOf(one))).toEqual(['2 price asked']);
     const amount = (rows: ProductRow[], change = {}) =>
       check(rows, { ...rules, ...change }).products.get(2)?.price.amount;
     expect([amount(rowsOf(one), { mark: ',' }), amount(rowsOf(one), { mark: '.' })]).toEqual([100_000, 100]);
     expect(amount(rowsOf(one, ['b', 'Two', '49,90', '', 1]))).toBe(100_000);
     expect(amount(rowsOf(one, ['b', 'Two', '49.90', '', 1]))).toBe(100);
     const mixed = rowsOf(one, ['b', 'Two', '49.90', '', 1], ['c', 'Three', '4,99', '', 1]);
-    expect(faultsIn(mixed)).toEqual(['2 price asked']);
+    expect(errorsIn(mixed)).toEqual(['2 price asked']);
   });
 
   it('leaves out headings, sums and notes, and says which', () => {
@@ -86,8 +86,8 @@ describe('the check of an assortment', () => {
       ['Summe', '', 5, '', 1],
       ['---', '---', '---'],
     );
-    const { leftOut, products, faults } = check(rows, rules);
-    expect([leftOut, products.size, faults]).toEqual([[2, 4, 5, 6], 1, []]);
+    const { leftOut, products, errors } = check(rows, rules);
+    expect([leftOut, products.size, errors]).toEqual([[2, 4, 5, 6], 1, []]);
   });
 
   it('takes titles as SKUs, and one number of units for all, if no column has them', () => {
@@ -96,7 +96,7 @@ describe('the check of an assortment', () => {
       { skuId: 'Kettle', quota: 7 },
       { skuId: 'Cup', quota: 7 },
     ]);
-    expect(faultsIn(rowsOf(['', 'Kettle', 5]))).toEqual(['2 quota missing']);
+    expect(errorsIn(rowsOf(['', 'Kettle', 5]))).toEqual(['2 quota missing']);
   });
 
   it('warns about a picture that browsers do not show, but accepts the product', () => {
@@ -107,8 +107,8 @@ describe('the check of an assortment', () => {
       quota: 1,
       imageUrl: 'http://x.example/a.jpg',
     };
-    const { products, faults } = check([{ number: 2, values }], rules);
-    expect([products.size, faults]).toEqual([1, [{ row: 2, field: 'imageUrl', kind: 'no-picture' }]]);
+    const { products, errors } = check([{ number: 2, values }], rules);
+    expect([products.size, errors]).toEqual([1, [{ row: 2, field: 'imageUrl', kind: 'no-picture' }]]);
   });
 
   it('has no products without a currency, and says if there are too many', () => {

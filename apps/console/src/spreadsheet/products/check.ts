@@ -1,7 +1,7 @@
 import { ColumnCheck, type DamageKind } from '@floodgate/contracts/tables';
 import { itemsMax } from '../sheet.js';
 import { readTaxRate } from '../tax-rate.js';
-import type { FaultKind, ReportError } from './fault-kind.js';
+import type { ErrorKind, ReportError } from './error-kind.js';
 import { markOf, type DecimalMark } from './number-text.js';
 import { optionFields, type Field } from './product-columns.js';
 import { oneLine, textOf, type ProductRow } from './product-rows.js';
@@ -9,10 +9,10 @@ import { decimalsOf, readCount, readPrice, type Doubt, type NumberList, type Rul
 import { sumRows } from './table-marks.js';
 import { optionsOf, TitleCheck, VariantCheck, type VariantOption } from './variants.js';
 
-export interface CellFault {
+export interface CellError {
   row: number;
   field: Field;
-  kind: FaultKind;
+  kind: ErrorKind;
   /** The number of another row, or what the platform says. */
   detail?: string | number;
 }
@@ -37,10 +37,10 @@ export interface Product {
 }
 
 export interface Checked {
-  /** Of the rows without a fault, by the row's number. */
+  /** Of the rows without an error, by the row's number. */
   products: ReadonlyMap<number, Product>;
   /** In the order of the rows. */
-  faults: readonly CellFault[];
+  errors: readonly CellError[];
   /** The cells that a question is about, also after its answer. */
   doubts: readonly Doubt[];
   /** Rows that are no products: headings, sums, notes. */
@@ -55,11 +55,11 @@ const neverInTitle = new Set<DamageKind>(['error', 'tooNarrow', 'encoding', 'mis
 /** Titles without these characters have none of those damages. */
 const mayBeDamaged = /[#<&{[(\\\uFFFD\u00C2\u00C3]|^(?:Err|Fehler|Fout|错误)/;
 const besideTable = new Set<DamageKind | null>(['below', 'ruler', 'around']);
-const notes = new Set<FaultKind>(['no-picture', 'many-pictures', 'below-zero']);
+const notes = new Set<ErrorKind>(['no-picture', 'many-pictures', 'below-zero']);
 /** So many values show what the column of SKUs contains. */
 const learned = 500;
 
-/** Checks all rows. Each fault names its cell. */
+/** Checks all rows. Each error names its cell. */
 export function check(rows: readonly ProductRow[], rules: Rules): Checked {
   const skus = new ColumnCheck('sku');
   skus.learn(rows.slice(0, learned).map(({ values }) => textOf(values.skuId)));
@@ -80,10 +80,10 @@ export function check(rows: readonly ProductRow[], rules: Rules): Checked {
     doubts: [],
   };
   const products = new Map<number, Product>();
-  const faults: CellFault[] = [];
+  const errors: CellError[] = [];
   for (const row of own) {
     const read = readRow(row, list);
-    faults.push(...read.faults);
+    errors.push(...read.errors);
     if (read.product) products.set(row.number, read.product);
   }
   const usualLimit = readLimit(rules.productLimit);
@@ -96,7 +96,7 @@ export function check(rows: readonly ProductRow[], rules: Rules): Checked {
   }
   const kept = new Set(own);
   const leftOut = rows.filter((row) => !kept.has(row)).map(({ number }) => number);
-  return { products, faults, doubts: list.doubts, leftOut, isTooLong: own.length > itemsMax };
+  return { products, errors, doubts: list.doubts, leftOut, isTooLong: own.length > itemsMax };
 }
 
 /** A typed limit. Null is no limit, and undefined a text that is no whole number. */
@@ -114,7 +114,7 @@ function isProduct(row: ProductRow, skus: ColumnCheck): boolean {
   const cells = Object.values(values);
   if (cells.length > 2 && cells.filter((cell) => textOf(cell) !== '').length === 1) return false;
   if (names.length === 0) return optionsOf(row).length > 0;
-  return !besideTable.has(skus.faultOf(names[0]!));
+  return !besideTable.has(skus.errorOf(names[0]!));
 }
 
 /** The decimal mark of a list, if all numbers that show one have the same. */
@@ -143,29 +143,29 @@ interface List extends NumberList {
   hasSkus: boolean;
 }
 
-function readRow(row: ProductRow, list: List): { product: Product | null; faults: CellFault[] } {
-  const faults: CellFault[] = [];
-  const fault: ReportError = (field, kind, detail) => {
-    faults.push({ row: row.number, field, kind, ...(detail === undefined ? {} : { detail }) });
+function readRow(row: ProductRow, list: List): { product: Product | null; errors: CellError[] } {
+  const errors: CellError[] = [];
+  const error: ReportError = (field, kind, detail) => {
+    errors.push({ row: row.number, field, kind, ...(detail === undefined ? {} : { detail }) });
     return null;
   };
   const { currency } = list.rules;
-  const price = readPrice(row, 'price', list, fault);
-  const listPrice = readPrice(row, 'listPrice', list, fault);
-  if (price !== null && listPrice !== null && listPrice < price) fault('listPrice', 'below-price');
-  const quota = readCount(row, 'quota', list, fault);
-  const limit = readCount(row, 'perAccount', list, fault);
-  const variantLimit = readCount(row, 'variantLimit', list, fault);
-  const names = readNames(row, list, fault);
-  if (names.product && limit !== null) noteLimit(row, names.product, limit, list, fault);
+  const price = readPrice(row, 'price', list, error);
+  const listPrice = readPrice(row, 'listPrice', list, error);
+  if (price !== null && listPrice !== null && listPrice < price) error('listPrice', 'below-price');
+  const quota = readCount(row, 'quota', list, error);
+  const limit = readCount(row, 'perAccount', list, error);
+  const variantLimit = readCount(row, 'variantLimit', list, error);
+  const names = readNames(row, list, error);
+  if (names.product && limit !== null) noteLimit(row, names.product, limit, list, error);
   const perAccount = names.product ? variantLimit : lowerOf(limit, variantLimit);
-  const pictures = readPictures(row, fault);
-  const description = readText(row, 'description', charactersMax.description, fault);
+  const pictures = readPictures(row, error);
+  const description = readText(row, 'description', charactersMax.description, error);
   const taxRate = readTaxRate(row.values.taxRate) ?? readTaxRate(list.rules.taxRate);
-  if (taxRate === 'no-rate') fault('taxRate', taxRate);
-  if (faults.some(blocks) || price === null || quota === null || currency === null) return { product: null, faults };
+  if (taxRate === 'no-rate') error('taxRate', taxRate);
+  if (errors.some(blocks) || price === null || quota === null || currency === null) return { product: null, errors };
   return {
-    faults,
+    errors,
     product: {
       ...names,
       ...pictures,
@@ -179,10 +179,10 @@ function readRow(row: ProductRow, list: List): { product: Product | null; faults
   };
 }
 
-function noteLimit({ number }: ProductRow, product: string, limit: number, { limits }: List, fault: ReportError): void {
+function noteLimit({ number }: ProductRow, product: string, limit: number, { limits }: List, error: ReportError): void {
   const first = limits.get(product);
   if (!first) limits.set(product, { row: number, limit });
-  else if (first.limit !== limit) fault('perAccount', 'other-limit', first.row);
+  else if (first.limit !== limit) error('perAccount', 'other-limit', first.row);
 }
 
 /** Null is no limit. */
@@ -196,12 +196,12 @@ export const productLimitOf = (item: {
   productLimit?: number;
 }): number | null => lowerOf(item.productLimit ?? null, item.product ? null : (item.perAccount ?? null));
 
-/** Whether a sale can be made only without this fault. */
-export const blocks = ({ kind }: CellFault): boolean => !notes.has(kind);
+/** Whether a sale can be made only without this error. */
+export const blocks = ({ kind }: CellError): boolean => !notes.has(kind);
 
-function readText({ values }: ProductRow, field: Field, most: number, fault: ReportError): string {
+function readText({ values }: ProductRow, field: Field, most: number, error: ReportError): string {
   const text = textOf(values[field]);
-  if (text.length > most) fault(field, 'too-long', most);
+  if (text.length > most) error(field, 'too-long', most);
   return text;
 }
 
@@ -209,13 +209,13 @@ function readText({ values }: ProductRow, field: Field, most: number, fault: Rep
 export const picturesIn = ({ values }: ProductRow): string[] =>
   [...new Set(textOf(values.imageUrl).split(/[\s,;|，；]+(?=https?:\/\/)|\s+(?=\/)/i))].filter(Boolean);
 
-function readPictures(row: ProductRow, fault: ReportError): Pick<Product, 'imageUrl' | 'moreImageUrls'> {
+function readPictures(row: ProductRow, error: ReportError): Pick<Product, 'imageUrl' | 'moreImageUrls'> {
   if (!row.values.imageUrl) return { imageUrl: null };
   const all = picturesIn(row);
   const isShown = (url: string): boolean => /^(?:https:\/\/\S|\/)/i.test(url);
-  if (all.some(({ length }) => length > charactersMax.imageUrl)) fault('imageUrl', 'too-long', charactersMax.imageUrl);
-  else if (!all.every(isShown)) fault('imageUrl', 'no-picture');
-  else if (all.length > picturesMax) fault('imageUrl', 'many-pictures', picturesMax);
+  if (all.some(({ length }) => length > charactersMax.imageUrl)) error('imageUrl', 'too-long', charactersMax.imageUrl);
+  else if (!all.every(isShown)) error('imageUrl', 'no-picture');
+  else if (all.length > picturesMax) error('imageUrl', 'many-pictures', picturesMax);
   const [first = all[0] ?? null, ...more] = all.filter(isShown).slice(0, picturesMax);
   return { imageUrl: first, ...(more.length > 0 && { moreImageUrls: more }) };
 }
@@ -224,27 +224,27 @@ function readPictures(row: ProductRow, fault: ReportError): Pick<Product, 'image
 function readNames(
   row: ProductRow,
   list: List,
-  fault: ReportError,
+  error: ReportError,
 ): Pick<Product, 'skuId' | 'title' | 'product' | 'options'> {
   const options = list.variants.spelled(row);
   const isVariant = options.length > 0;
-  const title = oneLine(readText(row, 'title', charactersMax[isVariant ? 'product' : 'title'], fault));
-  if (isVariant) for (const field of optionFields) readText(row, field, charactersMax.option, fault);
-  const isNew = list.variants.add(row, fault);
+  const title = oneLine(readText(row, 'title', charactersMax[isVariant ? 'product' : 'title'], error));
+  if (isVariant) for (const field of optionFields) readText(row, field, charactersMax.option, error);
+  const isNew = list.variants.add(row, error);
   const fullTitle = isVariant && title ? `${title} (${options.map(({ value }) => value).join(', ')})` : title;
   const skuId = list.hasSkus ? textOf(row.values.skuId) : fullTitle;
   const field = list.hasSkus ? 'skuId' : 'title';
-  const damage = list.hasSkus ? list.skus.faultOf(skuId) : null;
+  const damage = list.hasSkus ? list.skus.errorOf(skuId) : null;
   const first = list.firstWith.get(skuId);
-  if (skuId === '') fault(field, 'missing');
-  else if (damage) fault(field, damage);
-  else if (first !== undefined && (isNew || list.hasSkus)) fault(field, 'repeated', first);
-  else if (skuId.length > charactersMax.skuId) fault(field, 'too-long', charactersMax.skuId);
+  if (skuId === '') error(field, 'missing');
+  else if (damage) error(field, damage);
+  else if (first !== undefined && (isNew || list.hasSkus)) error(field, 'repeated', first);
+  else if (skuId.length > charactersMax.skuId) error(field, 'too-long', charactersMax.skuId);
   else list.firstWith.set(skuId, row.number);
   // Without SKUs, the same title is a repeated SKU already.
-  if (row.card === undefined && (list.hasSkus || first === undefined)) list.titles.add(row, title, isVariant, fault);
-  const titleDamage = mayBeDamaged.test(title) ? list.skus.faultOf(title) : null;
-  if (title === '' && list.hasSkus) fault('title', 'missing');
-  else if (titleDamage && neverInTitle.has(titleDamage)) fault('title', titleDamage);
+  if (row.card === undefined && (list.hasSkus || first === undefined)) list.titles.add(row, title, isVariant, error);
+  const titleDamage = mayBeDamaged.test(title) ? list.skus.errorOf(title) : null;
+  if (title === '' && list.hasSkus) error('title', 'missing');
+  else if (titleDamage && neverInTitle.has(titleDamage)) error('title', titleDamage);
   return { skuId, title: fullTitle, ...(isVariant && { product: title, options }) };
 }

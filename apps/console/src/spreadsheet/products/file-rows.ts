@@ -1,7 +1,7 @@
 import { fieldRows, sheetOf, type FieldRow, type OpenedFile } from '../columns/opened-file.js';
 import type { Cell } from '../sheet.js';
 import { commonMark } from './check.js';
-import type { FaultKind } from './fault-kind.js';
+import type { ErrorKind } from './error-kind.js';
 import type { DecimalMark } from './number-text.js';
 import { listDoubts, splitLists, withNamedOptions, type ListDoubt } from './option-lists.js';
 import { plainText } from './plain-text.js';
@@ -82,7 +82,7 @@ export function productRows(file: ProductFile, rules: Rules): readonly ProductRo
 function rowOf(source: FieldRow<Field>, { header }: ProductFile, pricing: Pricing): ProductRow {
   const { number, place, values, optionNames = [], isShifted } = source;
   const currencies: Partial<Record<Field, readonly string[]>> = {};
-  const unclear: Partial<Record<Field, FaultKind>> = {};
+  const unclear: Partial<Record<Field, ErrorKind>> = {};
   for (const field of ['price', 'listPrice'] as const) {
     if (values[field] === undefined) continue;
     currencies[field] = pricing.currenciesOf(source, field) ?? [];

@@ -4,7 +4,7 @@ import { notesOf } from '../columns/sheets.js';
 import type { Cell } from '../sheet.js';
 import { readTaxRate } from '../tax-rate.js';
 import { currenciesIn } from './currency.js';
-import type { FaultKind } from './fault-kind.js';
+import type { ErrorKind } from './error-kind.js';
 import { readNumber, type DecimalMark } from './number-text.js';
 import { hasCurrencies, hasDiscounts } from './other-product-columns.js';
 import { productLayout, type Field } from './product-columns.js';
@@ -75,7 +75,7 @@ export const replyTo = ({ replies }: OpenedFile<Field>, { key, usual }: PriceDou
 /** A price as buyers pay it. */
 interface FinalPrice {
   cell: Cell;
-  unclear?: FaultKind;
+  unclear?: ErrorKind;
 }
 
 /** Applies the terms of a file to its prices, so that the table shows what buyers pay. */
@@ -134,7 +134,7 @@ export class Pricing {
     return cents.test(heads.listPrice) || (doubt !== undefined && doubt.source !== heads.price);
   }
 
-  private factorOf(row: FieldRow<Field>, field: PriceField): number | FaultKind {
+  private factorOf(row: FieldRow<Field>, field: PriceField): number | ErrorKind {
     let factor = this.isInCents(field) ? 10 ** -decimalsOf(this.rules.currency) : 1;
     for (const { about, column = -1, source } of this.applied) {
       if (about === 'discount' && field === 'price') {

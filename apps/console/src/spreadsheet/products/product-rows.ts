@@ -1,6 +1,6 @@
 import { cellText } from '@floodgate/contracts/tables';
 import { shownText, type Cell } from '../sheet.js';
-import type { FaultKind } from './fault-kind.js';
+import type { ErrorKind } from './error-kind.js';
 import type { Field } from './product-columns.js';
 
 /** One row of an assortment, whatever file or form it comes from. */
@@ -18,7 +18,7 @@ export interface ProductRow {
   /** The currencies that a price can be in, if the file says it outside of the cell. */
   currencies?: Readonly<Partial<Record<Field, readonly string[]>>>;
   /** Why a number of the file cannot be taken as it is. The merchant must type it. */
-  unclear?: Readonly<Partial<Record<Field, FaultKind>>>;
+  unclear?: Readonly<Partial<Record<Field, ErrorKind>>>;
 }
 
 /** Matches most cells, which have nothing to remove. Each cell is read many times. */

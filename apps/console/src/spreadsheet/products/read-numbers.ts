@@ -1,7 +1,7 @@
 import { currencyDecimals, readInteger } from '@floodgate/contracts/tables';
 import type { Cell } from '../sheet.js';
 import { currenciesIn } from './currency.js';
-import type { ReportError } from './fault-kind.js';
+import type { ReportError } from './error-kind.js';
 import { readNumber, type DecimalMark, type ReadNumber } from './number-text.js';
 import { textOf, type ProductRow } from './product-rows.js';
 
@@ -92,7 +92,7 @@ export function readAs(
 export const factorOf = (word: string, { factors = {} }: Rules): number | undefined =>
   word === '' ? 1 : Object.hasOwn(factors, word) ? factors[word] : numerals.get(word);
 
-function readCell(row: ProductRow, field: NumberField, list: NumberList, fault: ReportError): number | null {
+function readCell(row: ProductRow, field: NumberField, list: NumberList, error: ReportError): number | null {
   const { rules, shownMark } = list;
   const cell = row.values[field] ?? '';
   const { word } = split(cell, field);
@@ -102,36 +102,36 @@ function readCell(row: ProductRow, field: NumberField, list: NumberList, fault: 
   const readWith = (mark: DecimalMark | null) =>
     readAs({ cell, field }, { currency: rules.currency, mark }, factor ?? 1);
   let read = readWith(shownMark);
-  if (read === 'no-number') return fault(field, read);
+  if (read === 'no-number') return error(field, read);
   if (word !== '') doubt('word');
-  if (factor === undefined) return fault(field, 'asked');
+  if (factor === undefined) return error(field, 'asked');
   if (read === 'ambiguous') doubt('mark');
   if (read === 'ambiguous') read = readWith(rules.mark);
-  if (typeof read === 'string') return fault(field, 'asked');
-  if (read.isRounded && !isPrice(field)) return fault(field, 'no-number');
+  if (typeof read === 'string') return error(field, 'asked');
+  if (read.isRounded && !isPrice(field)) return error(field, 'no-number');
   if (read.isRounded) doubt('rounding');
-  if (read.isRounded && !rules.isRounded) return fault(field, rules.isRounded === undefined ? 'asked' : 'too-precise');
+  if (read.isRounded && !rules.isRounded) return error(field, rules.isRounded === undefined ? 'asked' : 'too-precise');
   if (read.value > 0 || field !== 'price') return read.value;
   doubt('free');
-  return rules.isFree ? 0 : fault(field, rules.isFree === undefined ? 'asked' : 'free');
+  return rules.isFree ? 0 : error(field, rules.isFree === undefined ? 'asked' : 'free');
 }
 
 export function readPrice(
   row: ProductRow,
   field: 'price' | 'listPrice',
   list: NumberList,
-  fault: ReportError,
+  error: ReportError,
 ): number | null {
   const text = textOf(row.values[field]);
   const { currency } = list.rules;
   if (field === 'listPrice' && nothing.test(text)) return null;
-  if (text === '') return fault(field, row.isShifted ? 'shifted' : 'missing');
+  if (text === '') return error(field, row.isShifted ? 'shifted' : 'missing');
   const named = row.currencies?.[field] ?? currenciesIn(row.values[field] ?? '');
   if (currency !== null && named.length > 0 && !named.includes(currency))
-    return fault(field, 'other-currency', named[0]);
+    return error(field, 'other-currency', named[0]);
   const unclear = row.unclear?.[field];
-  if (unclear) return fault(field, unclear);
-  const amount = readCell(row, field, list, fault);
+  if (unclear) return error(field, unclear);
+  const amount = readCell(row, field, list, error);
   return amount === 0 && field === 'listPrice' ? null : amount;
 }
 
@@ -140,17 +140,17 @@ export function readCount(
   row: ProductRow,
   field: 'quota' | 'perAccount' | 'variantLimit',
   list: NumberList,
-  fault: ReportError,
+  error: ReportError,
 ): number | null {
   const text = textOf(row.values[field]);
   const { quota } = list.rules;
   if (field !== 'quota' && nothing.test(text)) return null;
   const unclear = row.unclear?.[field];
-  if (unclear) return fault(field, unclear);
+  if (unclear) return error(field, unclear);
   // Shops count below zero when they have sold more than they had.
-  if (field === 'quota' && /^[-−]\d+$/.test(text)) return fault(field, 'below-zero') ?? 0;
+  if (field === 'quota' && /^[-−]\d+$/.test(text)) return error(field, 'below-zero') ?? 0;
   if (text === '')
-    return list.hasQuotas || quota === null ? fault(field, row.isShifted ? 'shifted' : 'missing') : quota;
-  const count = readCell(row, field, list, fault);
+    return list.hasQuotas || quota === null ? error(field, row.isShifted ? 'shifted' : 'missing') : quota;
+  const count = readCell(row, field, list, error);
   return count === 0 && field !== 'quota' ? null : count;
 }

@@ -1,4 +1,4 @@
-import type { ReportError } from './fault-kind.js';
+import type { ReportError } from './error-kind.js';
 import { optionFields } from './product-columns.js';
 import { oneLine, textOf, type ProductRow } from './product-rows.js';
 
@@ -29,13 +29,13 @@ export const lookOf = (text: string): string => text.normalize('NFKC').toLowerCa
 export class TitleCheck {
   private readonly first = new Map<string, { row: number; title: string; isVariant: boolean }>();
 
-  add({ number }: ProductRow, title: string, isVariant: boolean, fault: ReportError): void {
+  add({ number }: ProductRow, title: string, isVariant: boolean, error: ReportError): void {
     if (title === '') return;
     const look = lookOf(title);
     const twin = this.first.get(look);
     if (!twin) this.first.set(look, { row: number, title, isVariant });
     // Variants of one product are the job of `VariantCheck`.
-    else if (twin.title !== title || !(isVariant || twin.isVariant)) fault('title', 'same-title', twin.row);
+    else if (twin.title !== title || !(isVariant || twin.isVariant)) error('title', 'same-title', twin.row);
   }
 }
 
@@ -68,18 +68,18 @@ export class VariantCheck {
   }
 
   /** @returns false if an earlier row is the same variant */
-  add(row: ProductRow, fault: ReportError): boolean {
+  add(row: ProductRow, error: ReportError): boolean {
     const product = this.products.size > 0 ? this.products.get(titleOf(row)) : undefined;
     if (!product) return true;
     const values = valuesOf(row);
     const fields = optionFields.filter((_, at) => product.used.has(at));
     const missing = fields.filter((field) => values[optionFields.indexOf(field)] === '');
-    for (const field of missing) fault(field, 'missing');
+    for (const field of missing) error(field, 'missing');
     const key = lookOf(values.join('\n'));
     const twin = product.rows.get(key);
     if (twin === undefined) product.rows.set(key, row.number);
-    else if (missing.length === 0) fault(fields[0] ?? 'title', 'repeated', twin);
-    if (product.rows.size > variantsMax) fault('title', 'too-many-variants', variantsMax);
+    else if (missing.length === 0) error(fields[0] ?? 'title', 'repeated', twin);
+    if (product.rows.size > variantsMax) error('title', 'too-many-variants', variantsMax);
     return twin === undefined;
   }
 }

@@ -38,7 +38,7 @@ export class AccountList implements UploadedList<string> {
 
   read([text = '']: readonly string[]): Read<string> {
     const account = asciiAccountOf(text);
-    return accountSchema.safeParse(account).success ? { value: account } : { fault: 'account-invalid' };
+    return accountSchema.safeParse(account).success ? { value: account } : { error: 'account-invalid' };
   }
 
   async store({ items }: Pick<Chunk<string>, 'items'>): Promise<Added | Refusal> {
@@ -71,8 +71,8 @@ export class EntryCodeList implements UploadedList<EntryCode> {
 
   read([code = '', uses = '']: readonly string[]): Read<EntryCode> {
     const count = uses === '' ? 1 : Number(uses);
-    if (code.length < 8 || code.length > 100 || /\p{C}/u.test(code)) return { fault: 'invitation-code-invalid' };
-    if (count < 1 || count > usesMax) return { fault: because('uses-out-of-range', { max: usesMax }) };
+    if (code.length < 8 || code.length > 100 || /\p{C}/u.test(code)) return { error: 'invitation-code-invalid' };
+    if (count < 1 || count > usesMax) return { error: because('uses-out-of-range', { max: usesMax }) };
     return { value: { code, uses: count } };
   }
 

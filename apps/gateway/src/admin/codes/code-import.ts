@@ -56,9 +56,9 @@ export class CodeImport implements UploadedList<ImportedCode> {
   }
 
   read([code = '', pin]: readonly string[]): Read<ImportedCode> {
-    if (!plainCode.test(code) && !codeSchema.safeParse(code).success) return { fault: 'code-invalid' };
+    if (!plainCode.test(code) && !codeSchema.safeParse(code).success) return { error: 'code-invalid' };
     if (pin === undefined) return { value: code };
-    return codeSchema.safeParse(codeWithPin(code, pin)).success ? { value: { code, pin } } : { fault: 'pin-invalid' };
+    return codeSchema.safeParse(codeWithPin(code, pin)).success ? { value: { code, pin } } : { error: 'pin-invalid' };
   }
 
   async store({ number, items, lines }: Chunk<ImportedCode>): Promise<{ added: number; duplicates: number } | Refusal> {

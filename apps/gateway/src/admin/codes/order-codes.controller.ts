@@ -1,6 +1,6 @@
 import { Controller } from '@nestjs/common';
 import { codeSchema, codeText, fieldError, refuse, saleOfReservation } from '@floodgate/contracts';
-import type { Fault } from '../../http/fault.js';
+import type { Fault } from '../../http/input-error.js';
 import { Operation, withReplayHeader, type Answer, type Call } from '../../openapi/operation.decorator.js';
 import { Services } from '../../services.js';
 

@@ -65,7 +65,7 @@ export class LiveSales {
         isCalling: line.calling,
         stillMs: line.stillSince === null ? 0 : nowMs - Date.parse(line.stillSince),
       },
-      // A raffle refuses all reservations, which is no fault.
+      // A raffle refuses all reservations, which is no error.
       refused: isRaffle(document) ? {} : refused,
       reservations: this.reservationsOf(saleId),
     });

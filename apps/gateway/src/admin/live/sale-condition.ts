@@ -25,11 +25,11 @@ export interface SaleFacts {
 const undecidedMaxMs = 30_000;
 const undecidedLateMs = 5_000;
 const lineStillMs = 5_000;
-/** Fewer refusals say nothing about a fault. */
+/** Fewer refusals say nothing about an error. */
 const refusalsMin = 20;
 const crowdedFrom = 0.1;
 
-/** Refusals that a sale without a fault gives too. */
+/** Refusals that a sale without an error gives too. */
 const isUsual = (reason: string): boolean =>
   /^(SOLD_OUT|LIMIT_REACHED|RATE_LIMITED|BUYER_BLOCKED|IDEMPOTENCY_KEY_REUSED)/.test(reason);
 

@@ -2,7 +2,7 @@ import { idSchema, saleOfReservation, type Actor, type PlainReason, type Refusal
 import { isRefusal, type Services } from '../../services.js';
 
 /** The id of an order, or why a name has none. */
-export type NamedOrder = { rid: string } | { fault: PlainReason };
+export type NamedOrder = { rid: string } | { error: PlainReason };
 
 /** Finds the orders that a list names by their id, their number or the shop's reference. Ids need no request. */
 export async function findOrders(
@@ -15,8 +15,8 @@ export async function findOrders(
   if (isRefusal(found)) return found;
   return all.map((name) => {
     const [rid = name, other] = found.rids[names.indexOf(name)] ?? [];
-    if (other !== undefined) return { fault: 'order-name-ambiguous' };
+    if (other !== undefined) return { error: 'order-name-ambiguous' };
     // The step itself refuses an id that is unknown.
-    return idSchema.safeParse(rid).success ? { rid } : { fault: 'parcel-order-unknown' };
+    return idSchema.safeParse(rid).success ? { rid } : { error: 'parcel-order-unknown' };
   });
 }

@@ -2,7 +2,7 @@ import { because, parcelsMax, whyOf, type Actor, type Refusal, type Why } from '
 import { isRefusal, type Services } from '../../services.js';
 import type { QueryOf, Schemas } from '@floodgate/contracts/api';
 import { isVoided, parcelHeadings, trackingWords, type Column } from '@floodgate/contracts/tables';
-import type { RowFault } from '../uploads/table-reader.js';
+import type { RowError } from '../uploads/table-reader.js';
 import type { Chunk, Read, Stored, UploadedList } from '../uploads/upload.js';
 import { findOrders } from './named-orders.js';
 
@@ -65,7 +65,7 @@ export class ParcelList implements UploadedList<ParcelInput> {
     ];
   }
 
-  readonly rowFault: RowFault = (names, cells) =>
+  readonly rowError: RowError = (names, cells) =>
     this.options.step !== 'undo' && isVoided(names, cells) ? 'is a label that was voided: it is left out' : null;
 
   /** Numbers of orders are random. Wrong ones are refused, so a warning about those that look unlike the others would only confuse. */
@@ -84,14 +84,14 @@ export class ParcelList implements UploadedList<ParcelInput> {
   read([orderId = '', cell = '', carrier = '']: readonly string[]): Read<ParcelInput> {
     // A cell can list several tracking numbers, also one on each line.
     const trackingNumber = cell.replaceAll(/[\r\n]+/g, ', ');
-    if (!orderName.test(orderId)) return { fault: 'order-name-invalid' };
+    if (!orderName.test(orderId)) return { error: 'order-name-invalid' };
     for (const [name, text] of Object.entries({ 'tracking number': trackingNumber, carrier }))
       if (
         text.length > cellMax ||
         text.split(/[,;] ?/).some(({ length }) => length > parcelTextMax) ||
         /\p{Cc}/u.test(text)
       )
-        return { fault: because('parcel-text-invalid', { field: name, max: parcelTextMax }) };
+        return { error: because('parcel-text-invalid', { field: name, max: parcelTextMax }) };
     this.hasNumbers ||= trackingNumber !== '';
     return {
       value: { orderId, trackingNumber: trackingNumber || undefined, carrier: carrier || this.options.carrier },
@@ -108,8 +108,8 @@ export class ParcelList implements UploadedList<ParcelInput> {
     const named = items.map((item, at) => ({ ...item, line: lines[at]!, order: orders[at]! }));
     const found = named.flatMap(({ order, ...item }) => ('rid' in order ? [{ ...item, orderId: order.rid }] : []));
     const unknown = named.flatMap(({ order, orderId, line }) =>
-      'fault' in order
-        ? [{ line, message: `the order ${orderId} ${whyOf(order.fault).message}`, reason: order.fault }]
+      'error' in order
+        ? [{ line, message: `the order ${orderId} ${whyOf(order.error).message}`, reason: order.error }]
         : [],
     );
     const rows = await this.move(found);

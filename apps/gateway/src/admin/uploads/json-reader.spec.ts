@@ -2,13 +2,13 @@ import { describe, expect, it } from '@jest/globals';
 import { JsonReader } from './json-reader.js';
 import { rowCharactersMax } from '@floodgate/contracts/tables';
 
-/** Reads a file in pieces of this size. Returns the entries as `line cells` or `line fault`. */
+/** Reads a file in pieces of this size. Returns the entries as `line cells` or `line error`. */
 function shown(file: string, size = 7): string[] {
   const reader = new JsonReader([{ name: 'code' }, { name: 'uses', optional: true, integer: true }]);
   const entries = [];
   for (let at = 0; at < file.length; at += size) entries.push(...reader.push(file.slice(at, at + size), false));
   entries.push(...reader.push('', true));
-  return entries.map((entry) => `${entry.line} ${'fault' in entry ? entry.fault : entry.cells.join(' ')}`.trim());
+  return entries.map((entry) => `${entry.line} ${'error' in entry ? entry.error : entry.cells.join(' ')}`.trim());
 }
 
 const rows = [

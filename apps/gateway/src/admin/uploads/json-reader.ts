@@ -4,7 +4,7 @@ import type { ListRow, ListReader } from './list-reader.js';
 
 /** Reads a list of JSON objects, whose members are the columns: one on each line, or an array. Other members are ignored. */
 export class JsonReader implements ListReader {
-  readonly fault = null;
+  readonly error = null;
   readonly ignored = new Set<string>();
   private readonly pieces = new JsonSplitter();
   /** The column of each known member, -1 for members that are ignored. */
@@ -13,7 +13,7 @@ export class JsonReader implements ListReader {
   constructor(private readonly columns: readonly Column[]) {}
 
   push(text: string, isLast: boolean): ListRow[] {
-    return this.pieces.push(text, isLast).map((piece) => ('fault' in piece ? piece : this.read(piece)));
+    return this.pieces.push(text, isLast).map((piece) => ('error' in piece ? piece : this.read(piece)));
   }
 
   private read({ line, text }: Extract<Piece, { text: string }>): ListRow {
@@ -23,14 +23,14 @@ export class JsonReader implements ListReader {
       value = JSON.parse(text.endsWith(',') ? text.slice(0, -1) : text);
     } catch {
       // The parser's message is not used, because it quotes the line.
-      return { line, fault: 'is not valid JSON' };
+      return { line, error: 'is not valid JSON' };
     }
     const cells = this.columns.map(() => '');
     // An array of texts has one column.
     if (typeof value === 'string' && this.columns.every(({ optional }, at) => at === 0 || optional))
       return { line, cells: cells.with(0, value) };
     if (typeof value !== 'object' || value === null || Array.isArray(value))
-      return { line, fault: 'is no JSON object' };
+      return { line, error: 'is no JSON object' };
     const found = new Set<number>();
     for (const [member, content] of Object.entries(value)) {
       const at = this.columnOf(member);
@@ -39,15 +39,15 @@ export class JsonReader implements ListReader {
       if (found.has(at))
         return {
           line,
-          fault: `has two members that may be the ${name}: name the right one with the option \`column\``,
+          error: `has two members that may be the ${name}: name the right one with the option \`column\``,
         };
       found.add(at);
-      if (Array.isArray(content)) return { line, fault: listInside };
+      if (Array.isArray(content)) return { line, error: listInside };
       if (integer ? !Number.isSafeInteger(content) : typeof content !== 'string')
-        return { line, fault: `the ${name} must be ${integer ? 'an integer' : 'a text, in double quotes'}` };
+        return { line, error: `the ${name} must be ${integer ? 'an integer' : 'a text, in double quotes'}` };
       cells[at] = String(content);
     }
-    return cells[0] === '' && Object.values(value).some(Array.isArray) ? { line, fault: listInside } : { line, cells };
+    return cells[0] === '' && Object.values(value).some(Array.isArray) ? { line, error: listInside } : { line, cells };
   }
 
   private columnOf(member: string): number {

@@ -1,7 +1,7 @@
 import { rowCharactersMax } from '@floodgate/contracts/tables';
 
 /** The text of one JSON value, with the line in which it begins, or why there is none. */
-export type Piece = { line: number; text: string } | { line: number; fault: string };
+export type Piece = { line: number; text: string } | { line: number; error: string };
 
 /** An array, or an object that continues on the next line, as exports for people have it. */
 const severalLines = /^\s*(?:\[|\{[^\S\n]*\n)/;
@@ -40,7 +40,7 @@ export class JsonSplitter {
       else if (text.trim() !== '') pieces.push({ line, text });
     }
     if (this.rest.length > rowCharactersMax) {
-      if (!this.skipsLine) pieces.push({ line: this.line, fault: tooLong });
+      if (!this.skipsLine) pieces.push({ line: this.line, error: tooLong });
       this.skipsLine = true;
     }
     if (this.skipsLine) this.rest = '';
@@ -74,7 +74,7 @@ export class JsonSplitter {
       ...pieces,
       {
         line: this.line,
-        fault:
+        error:
           !isLast && /^\s*\{/.test(this.rest)
             ? tooLong
             : 'is followed by something that is no JSON object, or by the end of the file: the rest is left out',

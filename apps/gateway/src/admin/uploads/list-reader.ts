@@ -1,10 +1,10 @@
 /** One entry of an uploaded list: the cells of the wanted columns, '' for absent ones, or why it cannot be read. */
-export type ListRow = { line: number; cells: readonly string[] } | { line: number; fault: string };
+export type ListRow = { line: number; cells: readonly string[] } | { line: number; error: string };
 
 /** Finds the entries of a list in the text of a file. */
 export interface ListReader {
   /** Why the whole file cannot be read, once that is known. */
-  readonly fault: string | null;
+  readonly error: string | null;
   /** The names of columns that are not wanted, once they are known. */
   readonly ignored: Iterable<string>;
   /** @returns the entries that end in this text. Blank lines are skipped. */

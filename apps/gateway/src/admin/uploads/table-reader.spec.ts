@@ -15,7 +15,7 @@ const columns = [
 function read(
   file: string | Buffer,
   { size = 5, encoding = 'utf-8' } = {},
-): { entries: ReadRow[]; fault: string | null } {
+): { entries: ReadRow[]; error: string | null } {
   const bytes = Buffer.from(file as string);
   const text = new UploadedText(encoding);
   const reader = new TableReader(columns);
@@ -24,13 +24,13 @@ function read(
   for (let at = 0; at < bytes.length; at += size)
     entries.push(...values.push(reader.push(text.write(bytes.subarray(at, at + size)), false), false));
   entries.push(...values.push(reader.push(text.end(), true), true));
-  return { entries, fault: text.fault ?? reader.fault };
+  return { entries, error: text.error ?? reader.error };
 }
 
-/** The entries as `line code uses` or `line fault`. */
+/** The entries as `line code uses` or `line error`. */
 const shown = (file: string | Buffer, options = {}): string[] =>
   read(file, options).entries.map((entry) =>
-    'fault' in entry ? `${entry.line} ${entry.fault}` : `${entry.line} ${entry.values.join(' ')}`.trimEnd(),
+    'error' in entry ? `${entry.line} ${entry.error}` : `${entry.line} ${entry.values.join(' ')}`.trimEnd(),
   );
 const valuesIn = (file: string | Buffer, options = {}): string[] =>
   shown(file, options).map((entry) => entry.replace(/^\d+ /, ''));
@@ -106,11 +106,11 @@ describe('a table', () => {
     ['"A1" x', /beside a quoted value/],
     ['```', /text around the list/],
   ])('with the damaged value %s gets an error with the line and the cause', (value, cause) => {
-    const [first, fault = '', last] = shown(`code\ngood-1\n${value}\ngood-2\n`);
+    const [first, error = '', last] = shown(`code\ngood-1\n${value}\ngood-2\n`);
     expect([first, last]).toEqual(['2 good-1', '4 good-2']);
-    expect(fault).toMatch(/^3 /);
-    expect(fault).toMatch(cause);
-    expect(fault).not.toContain(value);
+    expect(error).toMatch(/^3 /);
+    expect(error).toMatch(cause);
+    expect(error).not.toContain(value);
   });
 
   it.each(['A;B', '#1', '1E5', '12E-34', '5.0-beta', 'a=b', '"quoted ""text"""', "it's"])(
@@ -125,8 +125,8 @@ describe('a table', () => {
     ['code,name\nA1;x\n', '2 has another separator than the header'],
     ['code,name\nA1,b,c\n', '2 has more columns than the header'],
     ['code,name\n,b\n', '2 the code is missing'],
-  ])('%j gets an error for the row that does not fit the header', (file, fault) => {
-    expect(shown(file)).toEqual([fault]);
+  ])('%j gets an error for the row that does not fit the header', (file, error) => {
+    expect(shown(file)).toEqual([error]);
   });
 
   it.each([
@@ -139,8 +139,8 @@ describe('a table', () => {
     ['code,code\na,b\n', 'has two columns with the name `code`'],
     ['KJ3-0012\ncode\nKJ3-0013\n', 'has a value above the header, in line 1: move the header to the top'],
     ['PK\x03\x04...', 'is a workbook of Excel or LibreOffice: save the sheet as CSV UTF-8'],
-  ])('%j is refused as a whole', (file, fault) => {
-    expect(read(file)).toEqual({ entries: [], fault });
+  ])('%j is refused as a whole', (file, error) => {
+    expect(read(file)).toEqual({ entries: [], error });
   });
 
   it.each([
@@ -159,7 +159,7 @@ describe('a table', () => {
     const [entry] = read(`code,uses\na,${cell}\n`).entries;
     expect(entry).toEqual(
       value === null
-        ? { line: 2, fault: 'the uses must be a whole number, written with digits only' }
+        ? { line: 2, error: 'the uses must be a whole number, written with digits only' }
         : { line: 2, values: ['a', value] },
     );
   });
@@ -209,7 +209,7 @@ describe('the rows of a table', () => {
       const rows = [];
       for (let at = 0; at < file.length; at += 10_000) rows.push(...splitter.push(file.slice(at, at + 10_000)));
       expect(rows).toHaveLength(12);
-      expect(rows[0]).toMatchObject({ line: 1, fault: expect.any(String) });
+      expect(rows[0]).toMatchObject({ line: 1, error: expect.any(String) });
       expect(rows.at(-1)).toEqual({ line: 12, cells: ['last'] });
     }
   });

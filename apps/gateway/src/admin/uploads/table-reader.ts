@@ -16,11 +16,11 @@ const maybeName = /^\D{1,40}$/;
 const otherSeparators = /[,;\t|]/;
 
 /** Why a row is left out, by all its cells; null if it is not. */
-export type RowFault = (names: readonly string[], cells: readonly string[]) => string | null;
+export type RowError = (names: readonly string[], cells: readonly string[]) => string | null;
 
 /** Reads the wanted columns of a table that was saved as CSV, whatever program and country it comes from. */
 export class TableReader implements ListReader {
-  fault: string | null = null;
+  error: string | null = null;
   ignored: readonly string[] = [];
   /** The first text, until the header is found. */
   private start = '';
@@ -29,16 +29,16 @@ export class TableReader implements ListReader {
   /** @param columns the first one is required, and its cells show whether a row is a repeated header */
   constructor(
     private readonly columns: readonly [Column, ...Column[]],
-    private readonly rowFault?: RowFault,
+    private readonly rowError?: RowError,
   ) {}
 
   push(text: string, isLast: boolean): ListRow[] {
     if (this.table) return this.entries(this.table.rows.push(text, isLast));
     this.start += text;
-    if (this.fault !== null || (this.start.length < headerWithin && !isLast)) return [];
+    if (this.error !== null || (this.start.length < headerWithin && !isLast)) return [];
     const header = findHeader(this.start, this.columns, isLast);
     if (typeof header === 'string') {
-      this.fault = this.start.trim() === '' ? 'is empty' : header;
+      this.error = this.start.trim() === '' ? 'is empty' : header;
       return [];
     }
     const rows = new RowSplitter(header.separator);
@@ -52,7 +52,7 @@ export class TableReader implements ListReader {
   private entries(rows: readonly Row[]): ListRow[] {
     const entries: ListRow[] = [];
     for (const row of rows) {
-      const entry = 'fault' in row ? row : this.read(row.line, row.cells);
+      const entry = 'error' in row ? row : this.read(row.line, row.cells);
       if (entry) entries.push(entry);
     }
     return entries;
@@ -63,8 +63,8 @@ export class TableReader implements ListReader {
     const { names, positions } = this.table!;
     const key = cells[positions[0]!] ?? '';
     if ((key.trim() === '' && isBlank(cells)) || (maybeName.test(key) && this.isHeader(key, cells))) return null;
-    const shape = shapeFault(cells, key, names.length) ?? this.rowFault?.(names, cells);
-    if (shape) return { line, fault: shape };
+    const shape = shapeError(cells, key, names.length) ?? this.rowError?.(names, cells);
+    if (shape) return { line, error: shape };
     return { line, cells: positions.map((at) => cells[at] ?? '') };
   }
 
@@ -81,7 +81,7 @@ export class TableReader implements ListReader {
 }
 
 /** Returns why the cells of a row do not fit the header, or null. */
-function shapeFault(cells: readonly string[], key: string, width: number): string | null {
+function shapeError(cells: readonly string[], key: string, width: number): string | null {
   // A code may contain a semicolon, but a cell that ends with one comes from a table with more columns.
   if (width === 1 && (cells.length > 1 ? !isBlank(cells.slice(1)) : /;\s*$|\t/.test(key)))
     return 'has more than one column';

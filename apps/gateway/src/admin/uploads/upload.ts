@@ -15,12 +15,12 @@ import type { StreamedBody } from '../../http/streamed-body.js';
 import type { Column } from '@floodgate/contracts/tables';
 import { JsonReader } from './json-reader.js';
 import type { ListReader } from './list-reader.js';
-import { TableReader, type RowFault } from './table-reader.js';
+import { TableReader, type RowError } from './table-reader.js';
 import { UploadedText } from './uploaded-text.js';
 import { ValueReader, type ReadRow } from './value-reader.js';
 
 /** An item of a list, or why its row is refused. */
-export type Read<Item> = { value: Item } | { fault: Cause };
+export type Read<Item> = { value: Item } | { error: Cause };
 
 export interface Chunk<Item> {
   /** Counts from 0. */
@@ -40,7 +40,7 @@ export interface Stored {
 /** A kind of list that merchants upload. */
 export interface UploadedList<Item> {
   readonly columns: readonly [Column, ...Column[]];
-  readonly rowFault?: RowFault;
+  readonly rowError?: RowError;
   /** A column whose values get no warning for their look. */
   readonly uncheckedColumn?: string;
   /** What the merchant should know at the end, for example about the columns that were not used. */
@@ -53,7 +53,7 @@ export interface UploadedList<Item> {
   store(chunk: Chunk<Item>): Promise<Stored | Refusal>;
 }
 
-/** The most faults that an answer lists. */
+/** The most errors that an answer lists. */
 const errorsMax = 100;
 /** The most ignored columns that are named, and the most characters of each name. */
 const ignoredMax = 100;
@@ -75,7 +75,7 @@ export class Upload<Item> {
     { type, encoding }: Pick<StreamedBody, 'type' | 'encoding'>,
   ) {
     this.text = new UploadedText(encoding);
-    this.reader = type === 'text/csv' ? new TableReader(list.columns, list.rowFault) : new JsonReader(list.columns);
+    this.reader = type === 'text/csv' ? new TableReader(list.columns, list.rowError) : new JsonReader(list.columns);
     this.values = new ValueReader(list.columns);
   }
 
@@ -100,20 +100,20 @@ export class Upload<Item> {
   }
 
   private async take(text: string, isLast: boolean): Promise<void> {
-    const entries = this.text.fault === null ? this.reader.push(text, isLast) : [];
+    const entries = this.text.error === null ? this.reader.push(text, isLast) : [];
     for (const entry of this.values.push(entries, isLast)) {
       this.add(entry);
       if (this.items.length >= this.list.chunkMax) await this.store(this.list.chunkMax);
       if (this.failure) return;
     }
-    const fault = this.text.fault ?? this.reader.fault;
-    if (fault !== null) this.failure = refuseField('', because('file-unreadable', { problem: fault }));
+    const error = this.text.error ?? this.reader.error;
+    if (error !== null) this.failure = refuseField('', because('file-unreadable', { problem: error }));
   }
 
   private add(entry: ReadRow): void {
     this.view.received++;
     const read =
-      'fault' in entry ? { fault: because('row-unreadable', { problem: entry.fault }) } : this.list.read(entry.values);
+      'error' in entry ? { error: because('row-unreadable', { problem: entry.error }) } : this.list.read(entry.values);
     if ('value' in read) {
       if ('values' in entry) this.values.compare(entry.values, entry.line);
       this.items.push(read.value);
@@ -122,7 +122,7 @@ export class Upload<Item> {
     }
     this.view.invalid++;
     if (this.view.errors.length < errorsMax)
-      this.view.errors.push({ line: entry.line, message: whyOf(read.fault).message, ...keyOf(read.fault) });
+      this.view.errors.push({ line: entry.line, message: whyOf(read.error).message, ...keyOf(read.error) });
   }
 
   /**

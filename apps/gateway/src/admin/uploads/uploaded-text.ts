@@ -12,7 +12,7 @@ const foreignFiles: readonly (readonly [start: string, fault: string])[] = [
 /** The text of an uploaded file, in the encoding that its first bytes or the request show. All its lines end with LF. */
 export class UploadedText {
   /** Why the file is no text, once that is known. */
-  fault: string | null = null;
+  error: string | null = null;
   private start: Buffer | null = Buffer.alloc(0);
   private decoder: StreamDecoder | null = null;
   /** A carriage return at the end of the last piece. The next piece may begin with the line feed that belongs to it. */
@@ -36,7 +36,7 @@ export class UploadedText {
     const start = this.start ?? Buffer.alloc(0);
     this.start = null;
     const first = start.toString('latin1', 0, encodingBytes);
-    this.fault = foreignFiles.find(([known]) => first.startsWith(known))?.[1] ?? null;
+    this.error = foreignFiles.find(([known]) => first.startsWith(known))?.[1] ?? null;
     this.decoder = streamDecoder(encodingOf(start) ?? this.encoding);
     return this.withLineFeeds(this.decoder.write(start).replace(/^\uFEFF/, ''));
   }

@@ -1,8 +1,8 @@
 import { describe, expect, it } from '@jest/globals';
 import { ValueReader } from './value-reader.js';
 
-/** Reads one column. Returns the fault of each value, or null, and the warnings. */
-function validated(values: readonly string[]): { faults: (string | null)[]; warnings: string[] } {
+/** Reads one column. Returns the error of each value, or null, and the warnings. */
+function validated(values: readonly string[]): { errors: (string | null)[]; warnings: string[] } {
   const reader = new ValueReader([{ name: 'code' }]);
   const read = reader.push(
     values.map((value, at) => ({ line: at + 2, cells: [value] })),
@@ -10,11 +10,11 @@ function validated(values: readonly string[]): { faults: (string | null)[]; warn
   );
   for (const entry of read) if ('values' in entry) reader.compare(entry.values, entry.line);
   return {
-    faults: read.map((entry) => ('fault' in entry ? entry.fault : null)),
+    errors: read.map((entry) => ('error' in entry ? entry.error : null)),
     warnings: reader.warnings.map(({ detail }) => detail),
   };
 }
-const faultsOf = (values: readonly string[]) => validated(values).faults;
+const errorsOf = (values: readonly string[]) => validated(values).errors;
 
 describe('a value that a program has changed is refused', () => {
   it.each<[RegExp, string[]]>([
@@ -117,9 +117,9 @@ describe('a value that a program has changed is refused', () => {
         ['ABCD-0001', 'ABCD-0002'],
         ['4006381333932', '4006381333933'],
       ]) {
-        const [first, second, fault] = faultsOf([...neighbours, value]);
-        expect([value, first, second, fault]).toEqual([value, null, null, expect.stringMatching(cause)]);
-        expect(fault).not.toContain(`${value} `);
+        const [first, second, error] = errorsOf([...neighbours, value]);
+        expect([value, first, second, error]).toEqual([value, null, null, expect.stringMatching(cause)]);
+        expect(error).not.toContain(`${value} `);
       }
   });
 });
@@ -142,7 +142,7 @@ describe('a value that looks changed is accepted', () => {
     ['as a GUID of Windows', ['{550E8400-E29B-41D4-A716-446655440000}']],
     ['with a tilde', ['SÃO-PAULO', 'IRMÃ 7']],
   ])('%s', (_, values) => {
-    expect(faultsOf(values)).toEqual(values.map(() => null));
+    expect(errorsOf(values)).toEqual(values.map(() => null));
   });
 });
 
@@ -159,7 +159,7 @@ describe('a warning names the lines', () => {
     ['of letters that look like others', [...codes, 'GIFT–61', 'GIFТ-62'], /look like others.*lines: 62, 63\./],
   ])('%s', (_, values, warning) => {
     expect(validated(values)).toEqual({
-      faults: values.map(() => null),
+      errors: values.map(() => null),
       warnings: expect.arrayContaining([expect.stringMatching(warning)]),
     });
   });
@@ -169,6 +169,6 @@ describe('a warning names the lines', () => {
     ['several kinds of values', codes.flatMap((code, at) => [code, `A${at}`])],
     ['words', ['LOVE', 'Black Friday', 'SUMMER 26', 'X-MAS']],
   ])('but not for %s', (_, values) => {
-    expect(validated(values)).toEqual({ faults: values.map(() => null), warnings: [] });
+    expect(validated(values)).toEqual({ errors: values.map(() => null), warnings: [] });
   });
 });

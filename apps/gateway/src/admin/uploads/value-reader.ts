@@ -14,7 +14,7 @@ import type { ListRow } from './list-reader.js';
  * One entry of an uploaded list: the values of the wanted columns, '' for absent ones, or why it has none. `isMarked`: an export has marked
  * the first value as text.
  */
-export type ReadRow = { line: number; values: readonly string[]; isMarked?: true } | { line: number; fault: string };
+export type ReadRow = { line: number; values: readonly string[]; isMarked?: true } | { line: number; error: string };
 
 /** So many entries show what each column contains, before the first value is judged. */
 const firstEntries = 500;
@@ -30,7 +30,7 @@ export class ValueReader {
   private first: ListRow[] | null = [];
   private last: ReadRow[] = [];
   private values = 0;
-  private faults = 0;
+  private errors = 0;
   private hasSentences = false;
   private readonly checks: readonly ColumnCheck[];
   /** The columns in which values stand between apostrophes. */
@@ -68,7 +68,7 @@ export class ValueReader {
   private read(entries: readonly ListRow[], isLast: boolean): ReadRow[] {
     const read: ReadRow[] = [];
     for (const entry of entries) {
-      const next = 'fault' in entry ? entry : this.valuesOf(entry.line, entry.cells);
+      const next = 'error' in entry ? entry : this.valuesOf(entry.line, entry.cells);
       if (this.mayBeBelow(next)) {
         this.last.push(next);
         continue;
@@ -81,7 +81,7 @@ export class ValueReader {
     if (isLast)
       read.push(
         ...this.last.map((entry, at) =>
-          isSentence(entry) || this.isCount(entry, at) ? { line: entry.line, fault: damageTexts.below } : entry,
+          isSentence(entry) || this.isCount(entry, at) ? { line: entry.line, error: damageTexts.below } : entry,
         ),
       );
     return read;
@@ -89,20 +89,20 @@ export class ValueReader {
 
   private add(entry: ReadRow, read: ReadRow[]): void {
     if ('values' in entry) this.values++;
-    else this.faults++;
+    else this.errors++;
     read.push(entry);
   }
 
   /** Whether only the rest of the file shows if the entry is a value or text below the list. */
   private mayBeBelow(entry: ReadRow): boolean {
     if (this.last.length === lastEntriesMax) return false;
-    const isText = this.values > 0 && !this.hasSentences && ('fault' in entry || isSentence(entry));
+    const isText = this.values > 0 && !this.hasSentences && ('error' in entry || isSentence(entry));
     return isText || this.isCount(entry, this.last.length);
   }
 
   /** Whether this is the number of the rows above, as some exports write it below them. `others` of them wait, too. */
   private isCount(entry: ReadRow, others: number): boolean {
-    const rows = this.values + this.faults + others;
+    const rows = this.values + this.errors + others;
     if (!('values' in entry) || rows < 2) return false;
     const [text = ''] = entry.values;
     return /^\d{1,9}$/.test(text) && [this.values, rows].includes(Number(text)) && this.checks[0]!.isAlone(text);
@@ -114,12 +114,12 @@ export class ValueReader {
     for (let index = 0; index < cells.length; index++) {
       const { name, optional, mayBeEmpty, integer } = this.columns[index]!;
       const value = integer ? readInteger(cells[index]!) : cellText(cells[index]!, this.quoted[index]);
-      const damage = value === null || integer ? null : this.checks[index]!.faultOf(value);
+      const damage = value === null || integer ? null : this.checks[index]!.errorOf(value);
       // What looks like damage was text before the export. Only the file's encoding can have changed since.
       const isKnownText = isMarked[index] && damage !== 'encoding';
-      const fault = value === null ? notInteger : damage && !isKnownText ? damageTexts[damage] : null;
-      if (fault !== null) return { line, fault: `the ${name} ${fault}` };
-      if (value === '' && !optional && !mayBeEmpty) return { line, fault: `the ${name} is missing` };
+      const error = value === null ? notInteger : damage && !isKnownText ? damageTexts[damage] : null;
+      if (error !== null) return { line, error: `the ${name} ${error}` };
+      if (value === '' && !optional && !mayBeEmpty) return { line, error: `the ${name} is missing` };
       values.push(value!);
     }
     return { line, values, ...(isMarked[0] && { isMarked: true }) };

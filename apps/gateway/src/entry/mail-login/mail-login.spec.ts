@@ -2,7 +2,7 @@ import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import { accept, refuse } from '@floodgate/contracts';
 import { compileSchema } from '../../openapi/request-validator.js';
 import { Switches } from '../../switches/switches.js';
-import { callOperation, faultsOf } from '../../testing/contract.js';
+import { callOperation, errorsOf } from '../../testing/contract.js';
 import { FakeClient } from '../../testing/fake.client.js';
 import { startBuyersGateway, testConfig, type Gateway } from '../../testing/gateway.fixture.js';
 import { solve } from '../../testing/solve.js';
@@ -92,9 +92,9 @@ describe('the login by mail', () => {
       'ann@shop.example\r\nbcc: b@c.de',
       'ä@shop.example',
     ])
-      expect(faultsOf(await request(2, { email }))).toEqual(['INVALID_REQUEST', '/email']);
+      expect(errorsOf(await request(2, { email }))).toEqual(['INVALID_REQUEST', '/email']);
     for (const code of ['12345', 'abcdef'])
-      expect(faultsOf(await enter(2, code))).toEqual(['INVALID_REQUEST', '/code']);
+      expect(errorsOf(await enter(2, code))).toEqual(['INVALID_REQUEST', '/code']);
     expect(client.count('send-login-code') + client.count('use-login-code')).toBe(before);
   });
 

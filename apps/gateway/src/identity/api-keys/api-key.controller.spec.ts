@@ -1,7 +1,7 @@
 import { afterAll, beforeAll, expect, it } from '@jest/globals';
 import { accept, keyRights, type ActiveKey, type ApiKeyView } from '@floodgate/contracts';
 import { document, operations } from '../../openapi/openapi.document.js';
-import { callOperation, faultsOf } from '../../testing/contract.js';
+import { callOperation, errorsOf } from '../../testing/contract.js';
 import { bearer, startGateway, type Gateway } from '../../testing/gateway.fixture.js';
 import { hashOf, newSecret } from './api-key-secret.js';
 
@@ -41,7 +41,7 @@ it.each([
   [{ rights: ['approve'] }, '/rights/0'],
   [{ expiresAt: 'tomorrow' }, '/expiresAt'],
 ])('refuses a key with %j', async (change, path) => {
-  expect(faultsOf(await create({ name: 'Till', rights: ['ship'], ...change }))).toEqual(['INVALID_REQUEST', path]);
+  expect(errorsOf(await create({ name: 'Till', rights: ['ship'], ...change }))).toEqual(['INVALID_REQUEST', path]);
 });
 
 it('the gateway that has revoked a key refuses it at once', async () => {

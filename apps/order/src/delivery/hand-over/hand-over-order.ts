@@ -28,8 +28,8 @@ export class HandOverOrder {
    * @throws Refused if the rest cannot be sold
    */
   async shorten(tx: Transaction, order: OrderRow, missing: readonly ItemQuantity[]): Promise<OrderRow | Refusal> {
-    const fault = faultOf(order, missing);
-    if (fault) return fault;
+    const error = errorOf(order, missing);
+    if (error) return error;
     const rid = `${order.saleId}.${randomBytes(16).toString('base64url')}`;
     const shorter = await this.purchaseService.shorten(tx, order, rid, missing);
     if (shorter && shorter.state !== 'CLOSED') return shorter;
@@ -121,7 +121,7 @@ export function notPaid({ state, payBy }: OrderRow): Refusal {
   return refuse('INVALID_TRANSITION', cause, { state: publicState(state, payBy) });
 }
 
-function faultOf({ items }: OrderRow, missing: readonly ItemQuantity[]): Refusal | null {
+function errorOf({ items }: OrderRow, missing: readonly ItemQuantity[]): Refusal | null {
   for (const [index, { itemId, quantity }] of missing.entries()) {
     const ordered = items.find((item) => item.itemId === itemId)?.quantity ?? 0;
     const isTwice = missing.findIndex((item) => item.itemId === itemId) < index;

@@ -5,7 +5,7 @@ import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import { OutsideMoneyStore } from '../../payment/money-records/outside-money.store.js';
 import { OutsideProvider } from '../../payment/provider/outside.provider.js';
 import { addMoves } from '../../purchase/order/order-lines.store.js';
-import { itemFaults } from '../../records/reconcile/compare.js';
+import { itemErrors } from '../../records/reconcile/compare.js';
 import { PostgresRecordsStore } from '../../records/reconcile/postgres-records.store.js';
 import { accepted } from '../../support/accepted.js';
 import { currency, OrderHarness, price, type Placed } from '../../support/order.harness.js';
@@ -43,9 +43,9 @@ async function seen({ rid, accountId }: Pick<Placed, 'rid' | 'accountId'>): Prom
 }
 
 /** What the audit would find wrong within Postgres. */
-async function faultsOf({ saleId }: SaleDocument): Promise<unknown[]> {
+async function errorsOf({ saleId }: SaleDocument): Promise<unknown[]> {
   const records = (await at.service.get(PostgresRecordsStore).read(saleId))!;
-  return [...records.contradictions, ...records.faults, ...records.items.flatMap(itemFaults)];
+  return [...records.contradictions, ...records.errors, ...records.items.flatMap(itemErrors)];
 }
 
 describe('goods that are handed over', () => {
@@ -188,7 +188,7 @@ describe('an order that is paid at pickup', () => {
       20_000,
     );
     expect(await at.units(sale)).toEqual({ held: 0, sold: 1, free: 9 });
-    expect(await faultsOf(sale)).toEqual([]);
+    expect(await errorsOf(sale)).toEqual([]);
   });
 
   it('keeps its reference and its answer if only free units are left', async () => {
@@ -252,7 +252,7 @@ describe('an order that is paid at pickup', () => {
       ['HOLD', 'SELL'],
     ]);
     expect(await at.units(sale)).toEqual({ held: 0, sold: 2, free: 7 });
-    expect(await faultsOf(sale)).toEqual([]);
+    expect(await errorsOf(sale)).toEqual([]);
     // One message, so that no other buyer gets the units between the two orders.
     const messages = at.service.heard.flatMap(({ name, body }) =>
       name === 'sync-stock' && JSON.stringify(body).includes(shorter.rid) ? [body] : [],

@@ -50,7 +50,7 @@ export class ShipmentController {
     const moves = ask.rids.flatMap((rid): NewMove[] => {
       const [order, own] = [orders.get(rid), found.get(rid)];
       if (!ask.isShipped) return undoParcels(rid, own?.moves ?? []);
-      const state = order && own ? faultOf(order, own, isWithdrawn) : null;
+      const state = order && own ? errorOf(order, own, isWithdrawn) : null;
       if (state !== undefined) refused.push({ rid, state });
       const items = state === undefined ? owedGoods(own!.lines) : [];
       return items.length > 0
@@ -74,7 +74,7 @@ export class ShipmentController {
 }
 
 /** Returns why no parcel of this order may leave, or undefined if one may. */
-function faultOf(order: OrderRow, { lines, moves }: OrderLines, isWithdrawn: boolean): string | undefined {
+function errorOf(order: OrderRow, { lines, moves }: OrderLines, isWithdrawn: boolean): string | undefined {
   if (!isLive(order)) return order.state === 'REFUNDING' ? order.state : publicState(order.state, order.payBy);
   const causes = standingOuts(moves).map(({ cause }) => cause);
   if (causes.includes('receipt')) return 'HANDED_OVER';

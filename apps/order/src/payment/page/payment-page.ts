@@ -24,7 +24,7 @@ import { isSold } from '../../purchase/order/order.transitions.js';
 import { moneyOf, paymentOrderOf } from '../money-records/payment.store.js';
 import { CheckPayment } from '../check/check-payment.js';
 import { PaymentProviders } from '../provider/payment-providers.js';
-import { takersOf } from '../start/amount-fault.js';
+import { takersOf } from '../start/amount-error.js';
 import { StartPayment } from '../start/start-payment.js';
 import { PaymentPageStore, type PagePayment } from './payment-page.store.js';
 import QuickLRU from 'quick-lru';

@@ -270,7 +270,7 @@ describe("a merchant's settings", () => {
     providers.push(new AlipayProvider(alipay!, at.service.get(WalletTradeStore)));
     return providers.at(-1)!;
   }
-  const faultsOf = async (env: Record<string, string>): Promise<string> =>
+  const errorsOf = async (env: Record<string, string>): Promise<string> =>
     (await providerWith(env).check())
       .flatMap(({ check, result, text }) => (result === 'ok' ? [] : `${check} ${result}: ${text}`))
       .join('\n');
@@ -282,20 +282,20 @@ describe("a merchant's settings", () => {
 
   it('are named by the check if they are wrong or missing', async () => {
     const { merchant, provider } = world.keys;
-    expect(await faultsOf({ ALIPAY_APP_ID: '2021000000000002' })).toMatch(/^query failed: .*Check ALIPAY_APP_ID/);
-    expect(await faultsOf({ ALIPAY_PRIVATE_KEY: provider.privateKey })).toMatch(/^query failed: .*ALIPAY_PRIVATE_KEY/);
-    expect(await faultsOf({ ALIPAY_PUBLIC_KEYS: merchant.publicKey })).toMatch(
+    expect(await errorsOf({ ALIPAY_APP_ID: '2021000000000002' })).toMatch(/^query failed: .*Check ALIPAY_APP_ID/);
+    expect(await errorsOf({ ALIPAY_PRIVATE_KEY: provider.privateKey })).toMatch(/^query failed: .*ALIPAY_PRIVATE_KEY/);
+    expect(await errorsOf({ ALIPAY_PUBLIC_KEYS: merchant.publicKey })).toMatch(
       /^signature failed: .*your own public key/,
     );
-    expect(await faultsOf(inCertificateMode)).toMatch(/^query failed: .*remove both certificates/);
+    expect(await errorsOf(inCertificateMode)).toMatch(/^query failed: .*remove both certificates/);
     await world.control('PUT', '/v1/alipay-account', { hasBills: false });
-    expect(await faultsOf({})).toMatch(/^bill warning: .*商家账单数据查询及下载/);
+    expect(await errorsOf({})).toMatch(/^bill warning: .*商家账单数据查询及下载/);
     await world.control('PUT', '/v1/alipay-account', { certificates: files });
-    expect(await faultsOf({})).toMatch(/^query failed: .*Set ALIPAY_APP_CERTIFICATE/);
-    expect(await faultsOf({ ...inCertificateMode, ALIPAY_APP_CERTIFICATE: files.alipay })).toMatch(
+    expect(await errorsOf({})).toMatch(/^query failed: .*Set ALIPAY_APP_CERTIFICATE/);
+    expect(await errorsOf({ ...inCertificateMode, ALIPAY_APP_CERTIFICATE: files.alipay })).toMatch(
       /^certificate failed/,
     );
-    expect(await faultsOf({ ...inCertificateMode, ALIPAY_PUBLIC_KEYS: files.app })).toMatch(/alipayCertPublicKey_RSA2/);
+    expect(await errorsOf({ ...inCertificateMode, ALIPAY_PUBLIC_KEYS: files.app })).toMatch(/alipayCertPublicKey_RSA2/);
     expect(() => providerWith({ ALIPAY_APP_CERTIFICATE: files.app })).toThrow('needs both');
     expect(() => providerWith({ ...inCertificateMode, ALIPAY_ROOT_CERTIFICATE: merchant.publicKey })).toThrow(
       'a certificate file',
@@ -305,7 +305,7 @@ describe("a merchant's settings", () => {
   it('may be certificates', async () => {
     await world.control('PUT', '/v1/alipay-account', { certificates: files });
     const [provider, payment] = [providerWith(inCertificateMode), await started()];
-    expect(await faultsOf(inCertificateMode)).toBe('');
+    expect(await errorsOf(inCertificateMode)).toBe('');
     expect(await pay(await codeOn('phone', payment, provider))).toBe(202);
     expect(await provider.refund(payment.paymentId, 'all')).toMatchObject({ state: 'refunded' });
   });

@@ -14,7 +14,7 @@ import { publicState } from '../../purchase/order/order.transitions.js';
 import { lockStock } from '../../stock/ledger/lane-stock.js';
 import { isLive, moneyOf, PaymentStore, type NewPayment, type PaymentRow } from '../money-records/payment.store.js';
 import { ReplacedPaymentStore } from '../money-records/replaced-payment.store.js';
-import { amountFault } from './amount-fault.js';
+import { amountError } from './amount-error.js';
 import { startAnswer } from './start-answer.js';
 
 /** A request to start a payment, with the provider that it names. */
@@ -187,8 +187,8 @@ const isOwn = ({ ask }: PaymentStart, order: OrderToPay | undefined): order is O
  */
 function refusalOf({ provider }: PaymentStart, order: OrderToPay): Refusal | null {
   if (!isPayable(order)) return notPayable(order);
-  const fault = amountFault(provider, moneyOf(order));
-  return fault === null ? null : refuseField('/provider', because('amount-not-payable', { problem: fault }));
+  const error = amountError(provider, moneyOf(order));
+  return error === null ? null : refuseField('/provider', because('amount-not-payable', { problem: error }));
 }
 
 function notPayable(order: OrderToPay): Refusal {

@@ -11,14 +11,14 @@ describe('the return address after a payment', () => {
     'https://shop.example/paid?session={CHECKOUT_SESSION_ID}',
     "https://shop.example/it's-paid",
   ])('can be a web page: %s', (address) => {
-    expect([web.faultOf(address), withApps.faultOf(address)]).toEqual([null, null]);
+    expect([web.errorOf(address), withApps.errorOf(address)]).toEqual([null, null]);
   });
 
   it.each(['myshop://paid', 'MyShop://paid?session={CHECKOUT_SESSION_ID}', 'com.example.shop:/paid'])(
     'can open an app that the operator allows: %s',
     (address) => {
-      expect(withApps.faultOf(address)).toBeNull();
-      expect(web.faultOf(address)).toBe('must be an http or https URL of at most 2,048 characters');
+      expect(withApps.errorOf(address)).toBeNull();
+      expect(web.errorOf(address)).toBe('must be an http or https URL of at most 2,048 characters');
     },
   );
 
@@ -37,6 +37,6 @@ describe('the return address after a payment', () => {
     '',
     `https://shop.example/${'x'.repeat(2_048)}`,
   ])('cannot be anything else: %.40j', (address) => {
-    expect(withApps.faultOf(address)).toMatch(/^must be an http or https URL, or one of an app \(myshop: or com/);
+    expect(withApps.errorOf(address)).toMatch(/^must be an http or https URL, or one of an app \(myshop: or com/);
   });
 });

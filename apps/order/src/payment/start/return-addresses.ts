@@ -10,7 +10,7 @@ export class ReturnAddresses {
   constructor(private readonly appSchemes: readonly string[] = []) {}
 
   /** What is wrong with the address, or null. The address itself is passed on unchanged. */
-  faultOf(address: string): string | null {
+  errorOf(address: string): string | null {
     const isGood =
       address.length <= lengthMax &&
       characters.test(address) &&

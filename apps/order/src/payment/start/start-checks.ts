@@ -5,7 +5,7 @@ import { OrderStore } from '../../purchase/order/order.store.js';
 import { PickupSales } from '../../stock/sale/pickup-sales.js';
 import { moneyOf } from '../money-records/payment.store.js';
 import { PaymentProviders } from '../provider/payment-providers.js';
-import { takersOf } from './amount-fault.js';
+import { takersOf } from './amount-error.js';
 import type { PaymentStart } from './payment.claims.js';
 import { ReturnAddresses } from './return-addresses.js';
 
@@ -27,8 +27,8 @@ export class StartChecks {
     const ask = { ...asked, provider: asked.provider || (await this.usualProvider(asked.rid)) };
     const provider = choices.includes(ask.provider) ? this.providers.find(ask.provider) : null;
     if (!provider) return refuseField('/provider', because('provider-not-offered', { providers: choices }));
-    const addressFault = ask.returnUrl === null ? null : this.returnAddresses.faultOf(ask.returnUrl);
-    if (addressFault) return refuseField('/returnUrl', because('return-url-invalid', { problem: addressFault }));
+    const addressError = ask.returnUrl === null ? null : this.returnAddresses.errorOf(ask.returnUrl);
+    if (addressError) return refuseField('/returnUrl', because('return-url-invalid', { problem: addressError }));
     return { ask, provider, isChosen: asked.provider !== '' };
   }
 

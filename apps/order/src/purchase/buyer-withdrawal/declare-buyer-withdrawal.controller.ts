@@ -83,7 +83,7 @@ export class DeclareBuyerWithdrawalController {
     const left = withdrawableOf(order, facts);
     if (!request.items && left.length === 0 && facts.declared.length > 0) return null;
     const items = request.items ?? left;
-    const refusal = faultOfOrder(order, left) ?? faultOfItems(order, items, left);
+    const refusal = errorOfOrder(order, left) ?? errorOfItems(order, items, left);
     if (refusal) return refusal;
     const number = facts.declared.length + 1;
     // Instances of earlier releases need `upTo`: the units of the item that are refunded or withdrawn, including these.
@@ -95,7 +95,7 @@ export class DeclareBuyerWithdrawalController {
   }
 }
 
-function faultOfOrder(order: OrderRow, left: readonly ItemQuantity[]): Refusal | null {
+function errorOfOrder(order: OrderRow, left: readonly ItemQuantity[]): Refusal | null {
   const refused = (cause: Cause): Refusal =>
     refuse('INVALID_TRANSITION', cause, { state: publicState(order.state, order.payBy) });
   if (order.paidAt === null) return refused('unpaid-order-not-refundable');
@@ -104,7 +104,7 @@ function faultOfOrder(order: OrderRow, left: readonly ItemQuantity[]): Refusal |
   return left.length === 0 ? refused('nothing-left-to-withdraw') : null;
 }
 
-function faultOfItems(order: OrderRow, items: readonly ItemQuantity[], left: readonly ItemQuantity[]): Refusal | null {
+function errorOfItems(order: OrderRow, items: readonly ItemQuantity[], left: readonly ItemQuantity[]): Refusal | null {
   for (const [index, { itemId, quantity }] of items.entries()) {
     const isIt = (item: ItemQuantity): boolean => item.itemId === itemId;
     const at = `/items/${index}/itemId`;

@@ -5,7 +5,7 @@ import { itemId, type Ask, type MessageBody, type SaleDocument, type SyncRow } f
 import { RefundFailedError } from '@floodgate/payment-providers';
 import { callOf, eventually } from '@floodgate/platform/testing';
 import { afterAll, beforeAll, describe, expect, it, jest } from '@jest/globals';
-import { itemFaults } from '../../records/reconcile/compare.js';
+import { itemErrors } from '../../records/reconcile/compare.js';
 import { PostgresRecordsStore } from '../../records/reconcile/postgres-records.store.js';
 import { SyncRowStore } from '../../records/reconcile/sync-row.store.js';
 import { accepted } from '../../support/accepted.js';
@@ -70,7 +70,7 @@ async function expectLamps(order: Placed, units: { free: number; sold: number; b
   const records = (await at.service.get(PostgresRecordsStore).read(saleId))!;
   const { sold, burned } = records.items[0]!;
   expect({ free: records.free[0]!.free, sold, burned }).toEqual(units);
-  expect([records.items.flatMap(itemFaults), records.contradictions, records.excess, records.faults].flat()).toEqual(
+  expect([records.items.flatMap(itemErrors), records.contradictions, records.excess, records.errors].flat()).toEqual(
     [],
   );
   await eventually(() => expect(offered(order).at(-1)).toBe(units.free));

@@ -163,7 +163,7 @@ describe('after a till has taken more than twice the price', () => {
     const statement = await at.service.get(ProviderStatement).payments(saleId);
     if (statement === 'unreachable') throw new Error('the book cannot be read');
     expect(statement).toMatchObject([{ captured: 3 * price + surplus, refunded: 3 * price + surplus - kept }]);
-    expect(compareStatement((await at.service.get(PostgresRecordsStore).read(saleId))!, statement).faults).toEqual([]);
+    expect(compareStatement((await at.service.get(PostgresRecordsStore).read(saleId))!, statement).errors).toEqual([]);
     expect(await harness.findingsOf(await harness.exported(saleId))).toBe('');
     const compared = await at.service.client.ask('compareSettlement', callOf({ path: { provider: 'outside' } }), {
       timeoutMs: 20_000,

@@ -131,7 +131,7 @@ describe('two instances of the order service on one database', () => {
     expect(a.provider.refunds).toHaveLength(3 * perFlow);
     expect(new Set(a.provider.refunds).size).toBe(3 * perFlow);
     expect(await a.units(sale)).toEqual({ held: 0, sold: 0, free: orders.length });
-    const { contradictions, faults } = (await a.service.get(PostgresRecordsStore).read(sale.saleId))!;
-    expect({ contradictions, faults }).toEqual({ contradictions: [], faults: [] });
+    const { contradictions, errors } = (await a.service.get(PostgresRecordsStore).read(sale.saleId))!;
+    expect({ contradictions, errors }).toEqual({ contradictions: [], errors: [] });
   }, 120_000);
 });

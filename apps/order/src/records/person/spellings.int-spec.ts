@@ -86,15 +86,15 @@ it('an erasure covers all spellings, and the sales of this and of an earlier rel
   const { plain, capital, tagged, stranger } = newPerson();
   const sales = [await saleWith('mailbox', 2), await saleWith(undefined, 1)];
   for (const sale of sales) for (const accountId of [plain, tagged, stranger]) await buy(sale, accountId);
-  const faults = async (): Promise<string[]> => {
+  const errors = async (): Promise<string[]> => {
     const found: string[] = [];
     for (const { saleId } of sales) {
-      found.push(...(await at.service.get(PostgresRecordsStore).read(saleId))!.faults);
+      found.push(...(await at.service.get(PostgresRecordsStore).read(saleId))!.errors);
       found.push(await harness.findingsOf(await harness.exported(saleId)));
     }
-    return found.filter((fault) => fault !== '');
+    return found.filter((error) => error !== '');
   };
-  expect(await faults()).toEqual([]);
+  expect(await errors()).toEqual([]);
 
   const persons = at.service.get(PersonStore);
   jest.spyOn(persons, 'hindranceOf').mockResolvedValueOnce(null);
@@ -105,5 +105,5 @@ it('an erasure covers all spellings, and the sales of this and of an earlier rel
     [sales.map(({ saleId }) => saleId)],
   );
   expect(named).toEqual([{ account_id: stranger }]);
-  expect(await faults()).toEqual([]);
+  expect(await errors()).toEqual([]);
 }, 30_000);

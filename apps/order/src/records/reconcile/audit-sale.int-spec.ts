@@ -92,7 +92,7 @@ describe('the audit', () => {
     });
   });
 
-  const faults: Record<string, { harm: (at: Scene) => unknown; says: Partial<AuditView>; finding: RegExp }> = {
+  const errors: Record<string, { harm: (at: Scene) => unknown; says: Partial<AuditView>; finding: RegExp }> = {
     'units promised beyond the quota': {
       harm: ({ sale }) => forced(`UPDATE sale_item SET quota = 1 WHERE sale_id = '${sale.saleId}'`),
       says: { oversold: 1 },
@@ -206,7 +206,7 @@ describe('the audit', () => {
     },
   };
 
-  it.each(Object.entries(faults))('finds %s', async (_name, { harm, says, finding }) => {
+  it.each(Object.entries(errors))('finds %s', async (_name, { harm, says, finding }) => {
     const made = await scene();
     await harm(made);
     const view = await audit(made.sale.saleId);

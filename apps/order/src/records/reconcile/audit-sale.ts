@@ -146,13 +146,13 @@ const mayHaveLost = (lane: LaneRecord | 'unreachable'): boolean =>
   lane !== 'unreachable' && (lane.epoch > 1 || !lane.selling);
 
 function view(saleId: string, { records, result, stable }: Inspection): AuditView {
-  const { items, oversold, duplicated, unexplained, faults, differences } = result;
+  const { items, oversold, duplicated, unexplained, errors, differences } = result;
   // Differences that changed with each reading are data in transit that no counter shows.
   const settling = result.settling + (stable ? 0 : differences.length + result.statementErrors.length);
   const readable =
     records.redis !== 'unreachable' && records.book !== 'unreachable' && records.messages !== 'unreachable';
   const lost = settling > 0 ? 0 : result.lost;
-  const wrong = oversold + lost + duplicated + unexplained + faults.length + differences.length > 0;
+  const wrong = oversold + lost + duplicated + unexplained + errors.length + differences.length > 0;
   const { postgres, book } = records;
   const payments = book === 'unreachable' ? postgres.payments : countPayments(book);
   return {
@@ -167,6 +167,6 @@ function view(saleId: string, { records, result, stable }: Inspection): AuditVie
     redisEqualsPostgres: records.redis !== 'unreachable' && differences.length === 0,
     items,
     payments,
-    findings: [...faults, ...differences.map(({ text }) => text), ...result.open].slice(0, findingsMax),
+    findings: [...errors, ...differences.map(({ text }) => text), ...result.open].slice(0, findingsMax),
   };
 }

@@ -4,7 +4,7 @@ import type { PostgresRecords } from './postgres-records.store.js';
 
 /** What a comparison of our payments with the providers' statement has found. */
 export interface StatementComparison {
-  faults: { rid: string; text: string }[];
+  errors: { rid: string; text: string }[];
   /** Payments that a provider has captured, and whose webhook we still expect. */
   lateWebhooks: number;
 }
@@ -14,8 +14,8 @@ export function compareStatement(
   postgres: PostgresRecords,
   statement: readonly StatementPayment[],
 ): StatementComparison {
-  const faults: StatementComparison['faults'] = [];
-  const report = (rid: string, fault: string) => faults.push({ rid, text: `${rid}: ${fault}` });
+  const errors: StatementComparison['errors'] = [];
+  const report = (rid: string, error: string) => errors.push({ rid, text: `${rid}: ${error}` });
   const byId = new Map(statement.map((payment) => [payment.paymentId, payment]));
   const standing = new Set<string>();
   for (const order of postgres.paid) {
@@ -39,7 +39,7 @@ export function compareStatement(
     if (postgres.polled.has(paymentId)) lateWebhooks++;
     else report(orderId, `the provider captured ${captured} and refunded ${refunded}, no order stands for it`);
   }
-  return { faults, lateWebhooks };
+  return { errors, lateWebhooks };
 }
 
 export const countPayments = (statement: readonly StatementPayment[]): AuditView['payments'] => ({

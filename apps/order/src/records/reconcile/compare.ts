@@ -45,8 +45,8 @@ export interface Comparison {
   unexplained: number;
   /** Differences between Redis and Postgres. They are read one after the other, so only differences that stay are real. */
   differences: Drift[];
-  faults: string[];
-  /** Those of `faults` that are differences from a provider's statement. It is read after Postgres, so they too are real only if they stay. */
+  errors: string[];
+  /** Those of `errors` that are differences from a provider's statement. It is read after Postgres, so they too are real only if they stay. */
   statementErrors: string[];
   settling: number;
   /** What is in progress or could not be read, for people. */
@@ -56,10 +56,10 @@ export interface Comparison {
 
 export function compare(records: Records): Comparison {
   const { postgres } = records;
-  const faults = [
-    ...postgres.items.flatMap(itemFaults),
+  const errors = [
+    ...postgres.items.flatMap(itemErrors),
     ...postgres.excess.map(({ text }) => text),
-    ...postgres.faults,
+    ...postgres.errors,
     ...postgres.contradictions.map((c) => `${c.rid} ${c.itemId}: ${c.what}`),
   ];
   const kinds = (kind: string) => new Set(postgres.contradictions.filter((c) => c.kind === kind).map((c) => c.rid));
@@ -69,9 +69,9 @@ export function compare(records: Records): Comparison {
   const differences: Drift[] = [];
   if (Array.isArray(records.redis)) compareRedis(postgres, records.redis, { lost, duplicated, differences });
   const statement =
-    records.book === 'unreachable' ? { faults: [], lateWebhooks: 0 } : compareStatement(postgres, records.book);
-  for (const { rid } of statement.faults) unexplained.add(rid);
-  const statementErrors = statement.faults.map(({ text }) => text);
+    records.book === 'unreachable' ? { errors: [], lateWebhooks: 0 } : compareStatement(postgres, records.book);
+  for (const { rid } of statement.errors) unexplained.add(rid);
+  const statementErrors = statement.errors.map(({ text }) => text);
   return {
     oversold: [...postgres.items.map(oversoldUnits), ...postgres.excess.map(({ units }) => units)].reduce(
       (sum, units) => sum + units,
@@ -81,7 +81,7 @@ export function compare(records: Records): Comparison {
     duplicated: duplicated.size,
     unexplained: unexplained.size,
     differences,
-    faults: [...faults, ...statementErrors],
+    errors: [...errors, ...statementErrors],
     statementErrors,
     ...settlingOf(records, statement.lateWebhooks),
     items: postgres.items.map((item) => ({
@@ -123,21 +123,21 @@ function oversoldUnits(item: ItemRecord): number {
 }
 
 /** Contradictions between Postgres's own counters, ledger and orders of an item. */
-export function itemFaults(item: ItemRecord): string[] {
-  const faults: string[] = [];
+export function itemErrors(item: ItemRecord): string[] {
+  const errors: string[] = [];
   const beyond = oversoldUnits(item);
-  if (beyond > 0) faults.push(`${item.itemId}: ${beyond} units promised beyond the quota of ${item.quota}`);
+  if (beyond > 0) errors.push(`${item.itemId}: ${beyond} units promised beyond the quota of ${item.quota}`);
   if (item.allotment !== item.quota)
-    faults.push(`${item.itemId}: the lanes have ${item.allotment} units, the quota is ${item.quota}`);
+    errors.push(`${item.itemId}: the lanes have ${item.allotment} units, the quota is ${item.quota}`);
   for (const counter of ['allotment', 'held', 'sold', 'burned'] as const) {
     if (item[counter] !== item.ledger[counter])
-      faults.push(`${item.itemId}: ${counter} is ${item[counter]}, the ledger adds up to ${item.ledger[counter]}`);
+      errors.push(`${item.itemId}: ${counter} is ${item[counter]}, the ledger adds up to ${item.ledger[counter]}`);
   }
   for (const counter of ['held', 'sold'] as const) {
     if (item[counter] !== item.orders[counter])
-      faults.push(`${item.itemId}: ${counter} is ${item[counter]}, the orders add up to ${item.orders[counter]}`);
+      errors.push(`${item.itemId}: ${counter} is ${item[counter]}, the orders add up to ${item.orders[counter]}`);
   }
-  return faults;
+  return errors;
 }
 
 function compareRedis(

@@ -10,7 +10,7 @@ import {
 } from '../../purchase/money/payment-money.js';
 import { isBurnedSql, isSettled, soldStatesSql, type OrderState } from '../../purchase/order/order.transitions.js';
 import { keptUnitsSql, refundedUnitsSql } from '../../purchase/order/refunded-units.js';
-import { chargeFaults } from './charge-faults.js';
+import { chargeErrors } from './charge-errors.js';
 import { excessSql } from './excess.sql.js';
 
 /** One item over all lanes: the counters, and the same numbers calculated from the ledger and from the orders. */
@@ -63,7 +63,7 @@ export interface PostgresRecords {
   /** Units that exist twice: they were delivered and freed, or two sessions have them. */
   excess: { units: number; text: string }[];
   /** Other contradictions, for people. */
-  faults: string[];
+  errors: string[];
   /**
    * Whether each reservation holds units. When an operator removes units, they are reserved too; after the decision
    * about the removal, that reservation holds none.
@@ -144,7 +144,7 @@ export class PostgresRecordsStore {
           free: await this.free(saleId, tx),
           contradictions: await this.contradictions(tx, saleId),
           excess: await tx.query<PostgresRecords['excess'][number]>(excessSql, [saleId]),
-          faults: [...(await this.faults(tx, saleId)), ...(await chargeFaults(tx, saleId, sale!))],
+          errors: [...(await this.errors(tx, saleId)), ...(await chargeErrors(tx, saleId, sale!))],
           holds: new Map([
             ...orders.map((order): [string, boolean] => [order.rid, order.holds]),
             ...takeBacks.map(({ rid }): [string, boolean] => [rid, false]),
@@ -197,7 +197,7 @@ export class PostgresRecordsStore {
     );
   }
 
-  private async faults(tx: Transaction, saleId: string): Promise<string[]> {
+  private async errors(tx: Transaction, saleId: string): Promise<string[]> {
     const usage = await tx.query<{ text: string }>(
       `WITH ordered AS (SELECT ${personKeyInSaleSql('(SELECT person_rule FROM sale WHERE sale_id = $1)', 'o.account_id')} AS account_id, i."itemId" AS item_id, ${keptUnitsSql} AS quantity
           FROM orders o CROSS JOIN LATERAL jsonb_to_recordset(o.items) AS i("itemId" text, quantity int) WHERE o.sale_id = $1 AND (o.state <> 'CLOSED' OR ${isBurnedSql})),

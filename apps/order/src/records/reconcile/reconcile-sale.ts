@@ -4,7 +4,7 @@ import { Database, isoTime } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
 import { noSuchSale } from '../../stock/sale/sale.store.js';
 import { AuditSale, type Reading } from './audit-sale.js';
-import { itemFaults, type Drift } from './compare.js';
+import { itemErrors, type Drift } from './compare.js';
 import { DifferenceRepairer } from './difference-repairer.js';
 import { planRepairs, type Difference, type Evidence, type LaneEvidence } from './plan-repairs.js';
 import { RedisRecordsClient, type RedisLane } from './redis-records.client.js';
@@ -103,7 +103,7 @@ export class ReconcileSale {
       })),
       contradictory:
         records.postgres.contradictions.length > 0 ||
-        records.postgres.items.some((item) => itemFaults(item).length > 0),
+        records.postgres.items.some((item) => itemErrors(item).length > 0),
     };
   }
 }

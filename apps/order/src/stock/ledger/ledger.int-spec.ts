@@ -220,8 +220,8 @@ describe('the ledger', () => {
               await at.tx((tx) => at.orders.startRefunding(tx, sale, [target.rid], 'sale-withdrawn'));
           }
         }
-        const { items, contradictions, faults } = (await records.read(sale))!;
-        expect({ contradictions, faults }).toEqual({ contradictions: [], faults: [] });
+        const { items, contradictions, errors } = (await records.read(sale))!;
+        expect({ contradictions, errors }).toEqual({ contradictions: [], errors: [] });
         for (const { itemId, allotment, held, sold, burned, ledger, orders } of items) {
           expect({ itemId, counters: ledger, orders }).toEqual({
             itemId,

@@ -1,7 +1,7 @@
 import { backOffDelay } from '@floodgate/platform';
 
 /**
- * A sale is loaded into Redis this long before it opens. This leaves time to repair faults, and Redis does not have to hold sales that open
+ * A sale is loaded into Redis this long before it opens. This leaves time to repair errors, and Redis does not have to hold sales that open
  * much later.
  */
 export const armLeadMs = 10 * 60_000;
@@ -14,7 +14,7 @@ export const armLeadMs = 10 * 60_000;
 export const armAgainAfterMs = (asks: number): number => backOffDelay(asks, 5_000, 30_000);
 
 /**
- * The time until the next check of a sale that failed its checklist. It is short, so that a sale is armed soon after its faults are
+ * The time until the next check of a sale that failed its checklist. It is short, so that a sale is armed soon after its errors are
  * repaired.
  */
 export const checkAgainAfterMs = 3_000;

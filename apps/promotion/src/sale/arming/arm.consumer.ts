@@ -3,7 +3,7 @@ import { accept, refuse } from '@floodgate/contracts';
 import { Consume, type Delivery } from '@floodgate/platform';
 import { platformAccount } from '../../audit-log/audit-log.store.js';
 import { PreflightFacts } from '../preflight/preflight.facts.js';
-import { armFault } from '../preflight/preflight.js';
+import { armError } from '../preflight/preflight.js';
 import { SaleStore } from '../sale.store.js';
 
 /** Stores the result of arming a sale. Repeated and late messages change nothing, because only an approved sale can become armed. */
@@ -26,9 +26,9 @@ export class ArmConsumer {
     const found = await this.sales.find(saleId);
     if (found?.state !== 'APPROVED') return;
     const facts = await this.facts.gather(found, 'loaded');
-    const fault = armFault(found, facts, facts.clocks.postgres?.atMs ?? found.opensAtMs, 'loaded');
+    const error = armError(found, facts, facts.clocks.postgres?.atMs ?? found.opensAtMs, 'loaded');
     // The job `arm-sales` requests the arming again, and the next result is checked in the same way.
-    if (fault) return this.sales.noteArmError(saleId, fault);
+    if (error) return this.sales.noteArmError(saleId, error);
     const change = { accountId: platformAccount, action: 'arm' };
     // Only the stored state decides, not this process's clock. If that clock were fast, the sale could seem to have ended, and would never
     // be armed.

@@ -4,7 +4,7 @@ import { In } from 'typeorm';
 import { Database, Job, Outbox, type Transaction } from '@floodgate/platform';
 import { armAgainAfterMs, armLeadMs, checkAgainAfterMs } from './arm-time.js';
 import { PreflightFacts } from '../preflight/preflight.facts.js';
-import { armFault } from '../preflight/preflight.js';
+import { armError } from '../preflight/preflight.js';
 import type { Sale } from '../sale.js';
 import { SaleEntity } from '../sale.entity.js';
 import { saleOf, type SaleRepository } from '../sale.rows.js';
@@ -52,8 +52,8 @@ export class ArmJob {
     const first = dueSales(this.rows, nowMs).orderBy('held_back_at', 'ASC', 'NULLS FIRST').addOrderBy('opens_at');
     const due = (await first.limit(5).getMany()).map(saleOf);
     if (due.length === 0) return { lookedAt: 0, asked: [] };
-    const faults = new Map(
-      await Promise.all(due.map(async (sale) => [sale.id, await this.faultOf(sale, nowMs)] as const)),
+    const errors = new Map(
+      await Promise.all(due.map(async (sale) => [sale.id, await this.errorOf(sale, nowMs)] as const)),
     );
     const versions = new Map(due.map(({ id, version }) => [id, version]));
     return this.database.transaction(async (tx) => {
@@ -65,10 +65,10 @@ export class ArmJob {
         .getMany();
       const same = locked.filter(({ id, version }) => versions.get(id) === version).map(saleOf);
       for (const { id } of same) {
-        if (faults.get(id)) await tx.with(this.rows).update(id, { armError: faults.get(id), heldBackAtMs: nowMs });
+        if (errors.get(id)) await tx.with(this.rows).update(id, { armError: errors.get(id), heldBackAtMs: nowMs });
         else await tx.query(passSql, [id, silenceNote]);
       }
-      const passed = same.filter(({ id }) => faults.get(id) === null);
+      const passed = same.filter(({ id }) => errors.get(id) === null);
       if (passed.length > 0) await this.askToArm(tx, passed, nowMs);
       return { lookedAt: same.length, asked: passed.map(({ id }) => id) };
     });
@@ -81,8 +81,8 @@ export class ArmJob {
     await this.outbox.add(tx, 'sale.approved', sales.map(saleDocument));
   }
 
-  private async faultOf(sale: Sale, nowMs: number): Promise<string | null> {
-    return armFault(sale, await this.facts.gather(sale, 'before'), nowMs, 'before')?.slice(0, 500) ?? null;
+  private async errorOf(sale: Sale, nowMs: number): Promise<string | null> {
+    return armError(sale, await this.facts.gather(sale, 'before'), nowMs, 'before')?.slice(0, 500) ?? null;
   }
 }
 

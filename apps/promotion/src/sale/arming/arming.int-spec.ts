@@ -4,7 +4,7 @@ import { callOf, eventually } from '@floodgate/platform/testing';
 import { approver, fromNow, minuteMs, operator, PromotionFixture } from '../../support/promotion.fixture.js';
 import { soundFacts } from '../../support/sound-facts.js';
 import { checks } from '../preflight/preflight.checks.js';
-import { faults } from '../../support/preflight.samples.js';
+import { errors } from '../../support/preflight.samples.js';
 import type { Sale } from '../sale.js';
 import { ArmJob } from './arm.job.js';
 
@@ -101,11 +101,11 @@ describe('arming is blocked by', () => {
   it.each(checks.filter(({ when, check }) => when === 'before' && check !== 'window').map(({ check }) => check))(
     '%s',
     async (check) => {
-      for (const fault of faults[check]!) {
+      for (const error of errors[check]!) {
         const id = await submitted();
-        at.facts.set(id, (sale) => soundFacts(sale, fault.facts?.(sale)));
+        at.facts.set(id, (sale) => soundFacts(sale, error.facts?.(sale)));
         expect(await approve(id)).toMatchObject({ ok: true });
-        await spoil(id, fault.sale ?? {});
+        await spoil(id, error.sale ?? {});
         expect((await job.armDue(dueMs())).asked).not.toContain(id);
         expect(await at.get(id)).toMatchObject({
           value: { state: 'APPROVED', armError: expect.stringContaining(`${check}: `) },
@@ -132,11 +132,11 @@ describe('arming is blocked by', () => {
   it.each(checks.filter(({ when }) => when === 'loaded').map(({ check }) => check))(
     '%s, after the load',
     async (check) => {
-      for (const fault of faults[check]!) {
+      for (const error of errors[check]!) {
         const id = await submitted();
         await approve(id);
         expect((await job.armDue(dueMs())).asked).toContain(id);
-        at.facts.set(id, (sale) => soundFacts(sale, fault.facts?.(sale)));
+        at.facts.set(id, (sale) => soundFacts(sale, error.facts?.(sale)));
         await at.service.publisher.publish('sale.armed', { saleId: id });
         await eventually(async () =>
           expect(await at.get(id)).toMatchObject({
@@ -152,7 +152,7 @@ describe('arming is blocked by', () => {
     },
   );
 
-  it('no fault of another sale, however many faulty sales open earlier', async () => {
+  it('no error of another sale, however many faulty sales open earlier', async () => {
     const ids: string[] = [];
     for (let nth = 0; nth < 7; nth++) ids.push(await submitted());
     for (const id of ids.slice(0, 6)) at.facts.set(id, (sale) => soundFacts(sale, { redis: null }));
@@ -164,7 +164,7 @@ describe('arming is blocked by', () => {
     for (const id of ids) await at.move(id, 'withdraw', operator);
   });
 
-  it('no fault that has been repaired', async () => {
+  it('no error that has been repaired', async () => {
     const id = await submitted();
     at.facts.set(id, (sale) => soundFacts(sale, { redis: null }));
     await approve(id);

@@ -25,7 +25,7 @@ import type { FieldChange, Sale, SaleItem } from '../sale.js';
 import { decidesAlone, isAuthor, type CheckedActor } from '../second-person.js';
 import { applied, changedFields } from './changed-fields.js';
 import { nameOf } from './proposal.view.js';
-import { regroupingFault } from './regrouped-variants.js';
+import { regroupingError } from './regrouped-variants.js';
 import { worseForEntrants } from './worse-for-entrants.js';
 
 /**
@@ -54,8 +54,8 @@ export function changeSale(sale: Sale, patch: unknown, actor: Actor, nowMs: numb
     ...content.value,
     audience: audience && { ...audience, byCode: sale.audience?.byCode ?? false },
   });
-  const fault = validate(sale, changes, nowMs);
-  if (fault) return fault;
+  const error = validate(sale, changes, nowMs);
+  if (error) return error;
   const waits = (change: FieldChange): boolean => effectOf(sale, changes, change, nowMs) === 'consent';
   const proposed = changes.filter(waits);
   const atOnce = applied(
@@ -87,8 +87,8 @@ export function approveProposal(
     return refuse('INVALID_TRANSITION', because('other-change-proposed', { at: isoTime(atMs) }), {
       state: saleStateAt(sale, nowMs),
     });
-  const fault = validate(sale, changes, nowMs);
-  if (fault) return fault;
+  const error = validate(sale, changes, nowMs);
+  if (error) return error;
   const { items, ...others } = applied(sale, changes);
   return accept({ ...others, ...(items ? { items: datePrices(sale, items, nowMs) } : {}), proposal: null });
 }
@@ -116,9 +116,9 @@ function validate(sale: Sale, changes: readonly FieldChange[], nowMs: number): R
         isArming: sale.isCopied === true && state === 'APPROVED',
         isQuota: refused.field === 'items.quota',
       })
-    : (timeFault(sale, wanted, nowMs) ??
+    : (timeError(sale, wanted, nowMs) ??
       worseForEntrants(sale, wanted, nowMs) ??
-      regroupingFault(sale.items, wanted.items ?? sale.items));
+      regroupingError(sale.items, wanted.items ?? sale.items));
   return cause === null ? null : refuse('INVALID_TRANSITION', cause, { state });
 }
 
@@ -170,7 +170,7 @@ function isLonger({ from, to }: FieldChange): boolean {
   return before.accounts.every((account) => accounts.has(account));
 }
 
-function timeFault(sale: Sale, changes: Partial<Sale>, nowMs: number): Cause | null {
+function timeError(sale: Sale, changes: Partial<Sale>, nowMs: number): Cause | null {
   const { opensAtMs, closesAtMs } = changes;
   if (opensAtMs !== undefined) {
     if (opensAtMs < sale.opensAtMs && opensAtMs < nowMs + leadTimeMs.earlierOpening)

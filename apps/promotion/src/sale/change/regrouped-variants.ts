@@ -6,7 +6,7 @@ import type { SaleItem } from '../sale.js';
  * were approved together, so a product with a limit can get another name, but no other variants.
  * @param after the same items in the same order, after the change
  */
-export function regroupingFault(before: readonly SaleItem[], after: readonly SaleItem[]): Cause | null {
+export function regroupingError(before: readonly SaleItem[], after: readonly SaleItem[]): Cause | null {
   const had = variantsByItem(before);
   const has = variantsByItem(after);
   const moved = after.find((item, at) => {

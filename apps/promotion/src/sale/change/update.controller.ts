@@ -72,8 +72,8 @@ export class UpdateController {
     const update = this.updateOf(sale, request);
     if (!update.ok) return update;
     const { changes, proposal } = update.value;
-    const fault = (await this.sales.decide(sale, changes)) ?? (await this.priceFault(sale, proposal));
-    if (fault) return fault;
+    const error = (await this.sales.decide(sale, changes)) ?? (await this.priceError(sale, proposal));
+    if (error) return error;
     const changed = { ...sale, ...changes };
     const warnings = [...(await this.lostData.warnings(sale, changed)), ...pictureWarnings(changed)];
     return accept({ ...saleView(changed, request.nowMs), warnings });
@@ -92,7 +92,7 @@ export class UpdateController {
   }
 
   /** Refuses prices that no payment provider takes. Before the arming, the checklist finds them. */
-  private async priceFault(sale: Sale, proposal: Sale['proposal']): Promise<Refusal | null> {
+  private async priceError(sale: Sale, proposal: Sale['proposal']): Promise<Refusal | null> {
     if (!sale.isCopied || !proposal?.changes.some(({ field }) => field === 'items.price')) return null;
     const wanted = { ...sale, ...applied(sale, proposal.changes) };
     const { stock } = await this.facts.ofSale(wanted);

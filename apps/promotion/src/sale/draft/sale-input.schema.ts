@@ -53,4 +53,4 @@ const ignoredInSale = {
 export const saleInputSchema = z.strictObject({ ...saleFields, ...ignoredInSale });
 export type SaleInput = z.infer<typeof saleInputSchema>;
 
-export type Fault = FieldError;
+export type InputError = FieldError;

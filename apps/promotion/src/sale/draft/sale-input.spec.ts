@@ -5,11 +5,11 @@ import { saleInputSchema } from './sale-input.schema.js';
 import { draftSale, saleInput } from '../../support/sale.samples.js';
 
 const merchant = 'merchant-1';
-const faultsOf = (raw: unknown): string[] => {
+const errorsOf = (raw: unknown): string[] => {
   const outcome = readSaleInput(raw, merchant);
   if (outcome.ok) return [];
   expect(outcome.code).toBe('INVALID_REQUEST');
-  return (outcome.extra!.errors as { path: string }[]).map((fault) => fault.path);
+  return (outcome.extra!.errors as { path: string }[]).map((error) => error.path);
 };
 const [first, second] = saleInput().items as [object, object];
 
@@ -43,14 +43,14 @@ describe('the body of a sale', () => {
       ok: true,
       value: { codes: null },
     });
-    expect(faultsOf({ ...saleInput(), codes: 'some' })).toEqual(['/codes']);
+    expect(errorsOf({ ...saleInput(), codes: 'some' })).toEqual(['/codes']);
   });
 
   it('sets `afterDecline` to `release` if it is missing, and accepts `retry`', () => {
     expect(readSaleInput(saleInput(), merchant)).toMatchObject({ ok: true, value: { afterDecline: 'release' } });
     const outcome = readSaleInput({ ...saleInput(), afterDecline: 'retry' }, merchant);
     expect(outcome.ok && inputOf(outcome.value)).toMatchObject({ afterDecline: 'retry' });
-    expect(faultsOf({ ...saleInput(), afterDecline: 'wait' })).toEqual(['/afterDecline']);
+    expect(errorsOf({ ...saleInput(), afterDecline: 'wait' })).toEqual(['/afterDecline']);
   });
 
   it('is paid online, or at pickup until a date. An unrelated patch keeps this choice', () => {
@@ -70,14 +70,14 @@ describe('the body of a sale', () => {
       ['/collectBy', { ...pickup, collectBy: '2027-11-27T10:00:00.000Z' }],
       ['/items/0/kind', { ...pickup, items: [{ ...first, kind: 'voucher' }] }],
     ] as const)
-      expect(faultsOf({ ...saleInput(), ...changes })).toEqual([path]);
+      expect(errorsOf({ ...saleInput(), ...changes })).toEqual([path]);
   });
 
   it('asks buyers for no recipient unless the merchant wants it', () => {
     expect(readSaleInput(saleInput(), merchant)).toMatchObject({ ok: true, value: { recipient: 'none' } });
     const outcome = readSaleInput({ ...saleInput(), recipient: 'address' }, merchant);
     expect(outcome.ok && inputOf(outcome.value)).toMatchObject({ recipient: 'address' });
-    expect(faultsOf({ ...saleInput(), recipient: 'fax' })).toEqual(['/recipient']);
+    expect(errorsOf({ ...saleInput(), recipient: 'fax' })).toEqual(['/recipient']);
   });
 
   it('has descriptions, pictures and delivery notes, which an unrelated patch keeps and null removes', () => {
@@ -99,27 +99,27 @@ describe('the body of a sale', () => {
     'refuses the picture %s in fields that released programs do not send',
     (url) => {
       expect(
-        faultsOf({ ...saleInput(), imageUrls: [url], items: [{ ...first, moreImageUrls: ['/a.webp', url] }] }),
+        errorsOf({ ...saleInput(), imageUrls: [url], items: [{ ...first, moreImageUrls: ['/a.webp', url] }] }),
       ).toEqual(['/imageUrls/0', '/items/0/moreImageUrls/1']);
-      expect(faultsOf({ ...saleInput(), items: [{ ...first, imageUrl: url }] })).toEqual([]);
+      expect(errorsOf({ ...saleInput(), items: [{ ...first, imageUrl: url }] })).toEqual([]);
     },
   );
 
   it('accepts null for no limit and no audience', () => {
     expect(
-      faultsOf({ ...saleInput(), audience: null, limits: { perAccount: null, perIp: null, attemptsPerMinute: null } }),
+      errorsOf({ ...saleInput(), audience: null, limits: { perAccount: null, perIp: null, attemptsPerMinute: null } }),
     ).toEqual([]);
   });
 
   it('accepts the extreme values of the contract', () => {
     expect(
-      faultsOf({
+      errorsOf({
         ...saleInput(),
         paymentWindowSeconds: 1,
         items: [{ ...first, quota: 0, price: { amount: 0, currency: 'GBP' } }],
       }),
     ).toEqual([]);
-    expect(faultsOf({ ...saleInput(), paymentWindowSeconds: 86_400, opensAt: '2001-01-01T00:00:00.000Z' })).toEqual([]);
+    expect(errorsOf({ ...saleInput(), paymentWindowSeconds: 86_400, opensAt: '2001-01-01T00:00:00.000Z' })).toEqual([]);
   });
 
   it.each<[string, object, string]>([
@@ -175,7 +175,7 @@ describe('the body of a sale', () => {
     ['an audience of strange names', { audience: { accounts: ['a\nb'] } }, '/audience/accounts/0'],
     ['a picture puzzle', { challenge: 'picture' }, '/challenge'],
   ])('refuses %s, and the error has the path of the field', (_what, changes, path) => {
-    expect(faultsOf({ ...saleInput(), ...changes })).toEqual([path]);
+    expect(errorsOf({ ...saleInput(), ...changes })).toEqual([path]);
   });
 
   it('accepts vouchers beside goods', () => {
@@ -187,11 +187,11 @@ describe('the body of a sale', () => {
   });
 
   it.each([null, undefined, 5, 'sale', []])('refuses %p', (raw) => {
-    expect(faultsOf(raw)).toEqual(['']);
+    expect(errorsOf(raw)).toEqual(['']);
   });
 
-  it('reports all faults at once, even those that concern two fields while a third field is invalid', () => {
-    const faults = faultsOf({
+  it('reports all errors at once, even those that concern two fields while a third field is invalid', () => {
+    const errors = errorsOf({
       ...saleInput(),
       title: 7,
       merchantId: 'merchant-2',
@@ -199,7 +199,7 @@ describe('the body of a sale', () => {
       closesAt: '2020-01-01T00:00:00.000Z',
       extra: 1,
     });
-    expect(faults.sort()).toEqual(['/closesAt', '/entriesCloseAt', '/extra', '/merchantId', '/title']);
+    expect(errors.sort()).toEqual(['/closesAt', '/entriesCloseAt', '/extra', '/merchantId', '/title']);
   });
 
   it('may require a proof of work', () => {

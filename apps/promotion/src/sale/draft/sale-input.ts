@@ -16,26 +16,26 @@ import {
   type Why,
 } from '@floodgate/contracts';
 import { z } from 'zod';
-import { saleInputSchema, type Fault, type SaleInput } from './sale-input.schema.js';
-import { faultsOf } from './schema-faults.js';
+import { saleInputSchema, type InputError, type SaleInput } from './sale-input.schema.js';
+import { errorsOf } from './schema-errors.js';
 import type { Sale, SaleContent } from '../sale.js';
 import { termsOf } from '../sale.view.js';
-import { saleFaults } from '../validation/sale-faults.js';
+import { saleErrors } from '../validation/sale-errors.js';
 import { titleOf } from '../variants.js';
 import { movedTime, moveWaves } from '../waves.js';
 
 /**
- * Checks the complete body of a sale. Refuses with `INVALID_REQUEST` and every fault in `errors: [{ path, message }]`.
+ * Checks the complete body of a sale. Refuses with `INVALID_REQUEST` and every error in `errors: [{ path, message }]`.
  * @param merchantId the merchant who sends the request, because merchants create only their own sales
  * @param stored the sale that this body changes
  */
 export function readSaleInput(raw: unknown, merchantId: string, stored?: SaleInput): Outcome<SaleContent> {
   const parsed = saleInputSchema.safeParse(raw);
-  const faults = [
-    ...(parsed.success ? [] : parsed.error.issues.flatMap(faultsOf)),
-    ...saleFaults(wellFormedPart(raw), { merchantId, stored }),
+  const errors = [
+    ...(parsed.success ? [] : parsed.error.issues.flatMap(errorsOf)),
+    ...saleErrors(wellFormedPart(raw), { merchantId, stored }),
   ];
-  if (!parsed.success || faults.length > 0) return invalid(faults);
+  if (!parsed.success || errors.length > 0) return invalid(errors);
   return accept(contentOf(parsed.data, stored));
 }
 
@@ -124,10 +124,10 @@ function wellFormedPart(raw: unknown): Partial<SaleInput> {
   );
 }
 
-export const invalid = (faults: readonly Fault[]): Refusal =>
-  refuse('INVALID_REQUEST', summary(faults), { errors: faults });
+export const invalid = (errors: readonly InputError[]): Refusal =>
+  refuse('INVALID_REQUEST', summary(errors), { errors });
 
-const summary = (faults: readonly Fault[]): Why =>
-  faults.length === 1
-    ? because('field-invalid', { path: faults[0]!.path, problem: faults[0]!.message })
-    : because('fields-invalid', { count: faults.length });
+const summary = (errors: readonly InputError[]): Why =>
+  errors.length === 1
+    ? because('field-invalid', { path: errors[0]!.path, problem: errors[0]!.message })
+    : because('fields-invalid', { count: errors.length });

@@ -8,7 +8,7 @@ const warnings: Record<Exclude<AlertDelivery, 'works'>, PlainReason> = {
 };
 
 /**
- * Whether the team would hear of a fault during the sale. It is only a warning, because a broken chat must not prevent an opening.
+ * Whether the team would hear of an error during the sale. It is only a warning, because a broken chat must not prevent an opening.
  * @param delivery null if the notification service does not answer
  */
 export function alertsRow(delivery: AlertDelivery | null): Row {

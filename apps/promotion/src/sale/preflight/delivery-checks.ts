@@ -4,7 +4,7 @@ import type { Sale } from '../sale.js';
 export const addressNote = ({ recipient }: Sale): string =>
   recipient === 'address' ? 'Buyers are asked for an address.' : 'Buyers are not asked for an address.';
 
-/** A merchant may collect addresses elsewhere, so this is no fault. Virtual buyers have no address. */
+/** A merchant may collect addresses elsewhere, so this is no error. Virtual buyers have no address. */
 export function addressWarning({ id, shipping, recipient, items }: Sale): Why | null {
   if (!shipping || recipient === 'address' || isRehearsal(id)) return null;
   return items.some(({ kind }) => kind === 'goods') ? because('address-not-asked') : null;
@@ -18,7 +18,7 @@ export function taxNote(sale: Sale): string {
     : `Countries with their own tax rates: ${countryList([...countries])}.`;
 }
 
-/** Which rate is due depends on the merchant's country and turnover, so these are no faults. */
+/** Which rate is due depends on the merchant's country and turnover, so these are no errors. */
 export function taxWarning(sale: Sale): Why | null {
   const { shipping, recipient } = sale;
   if (!shipping && recipient !== 'address') return null;

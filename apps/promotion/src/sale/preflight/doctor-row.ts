@@ -3,7 +3,7 @@ import type { DoctorReport } from './doctor-report.store.js';
 import { passedRow, type Row } from './check-rows.js';
 
 /**
- * The last result of `floodgate doctor`. It only warns, because the fault may be repaired already.
+ * The last result of `floodgate doctor`. It only warns, because the error may be repaired already.
  * @param report null if the doctor has never run
  */
 export function doctorRow(report: DoctorReport | null): Row {

@@ -9,18 +9,18 @@ export const placeOf = ({ items }: Sale, item: SaleItem): NamedItem => ({
 
 /**
  * The faulty items as the parameters of a reason, or null if there are none.
- * @param figures the numbers that show the fault of one item, such as two prices
+ * @param figures the numbers that show the error of one item, such as two prices
  * @param shownMax a sale may have thousands of items
  */
 export function named<Figures extends object = object>(
   sale: Sale,
-  faulty: readonly SaleItem[],
+  invalid: readonly SaleItem[],
   figures = (_item: SaleItem) => ({}) as Figures,
   shownMax = 10,
 ): NamedItems<Figures> | null {
-  if (faulty.length === 0) return null;
+  if (invalid.length === 0) return null;
   return {
-    count: faulty.length,
-    items: faulty.slice(0, shownMax).map((item) => ({ ...placeOf(sale, item), ...figures(item) })),
+    count: invalid.length,
+    items: invalid.slice(0, shownMax).map((item) => ({ ...placeOf(sale, item), ...figures(item) })),
   };
 }

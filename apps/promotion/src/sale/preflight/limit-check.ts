@@ -16,7 +16,7 @@ import { named } from './item-names.js';
  * Compares the limits of the sale with those in the order service's copy, which are enforced. Before the first arming there is no copy to
  * compare.
  */
-export function limitFault(sale: Sale, stock: StockCheck | null): Cause | null {
+export function limitError(sale: Sale, stock: StockCheck | null): Cause | null {
   const copy = stock?.copy;
   if (!copy) return null;
   const { perAccount = null, perIp = null, unpaidReservations = null } = sale.limits;

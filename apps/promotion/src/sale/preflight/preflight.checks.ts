@@ -11,11 +11,11 @@ import { isoTime } from '@floodgate/platform';
 import type { ClockReading, Facts, ServerFacts } from './preflight.facts.js';
 import { idOfItem, type Sale, type SaleItem } from '../sale.js';
 import { addressNote, addressWarning, taxNote, taxWarning } from './delivery-checks.js';
-import { enforcedLimits, limitFault, limitWarning } from './limit-check.js';
+import { enforcedLimits, limitError, limitWarning } from './limit-check.js';
 import { named } from './item-names.js';
 import { partlyPayable, unpayable } from './payable-prices.js';
 import { providerResults, uncheckedProviders } from './provider-checks.js';
-import { modeNote, raffleFault, raffleWarning } from './raffle-check.js';
+import { modeNote, raffleError, raffleWarning } from './raffle-check.js';
 import { unlikelyDate } from './unlikely-date.js';
 
 export interface Check {
@@ -25,10 +25,10 @@ export interface Check {
    * arming.
    */
   when: 'before' | 'loaded';
-  /** `platform`: only operators can repair a fault, so merchants get no warning about it when they submit a sale. */
+  /** `platform`: only operators can repair an error, so merchants get no warning about it when they submit a sale. */
   about?: 'platform';
-  /** `fault` returns the reason why the check fails, or null. `fine` describes the result if there is no fault. */
-  fault: (sale: Sale, facts: Facts, nowMs: number) => Cause | null;
+  /** `error` returns the reason why the check fails, or null. `fine` describes the result if there is no error. */
+  error: (sale: Sale, facts: Facts, nowMs: number) => Cause | null;
   fine: (sale: Sale, facts: Facts, nowMs: number) => string;
   /** A problem that the merchant should know about, although the sale can be armed. Null if there is none. */
   warning?: (sale: Sale, facts: Facts, nowMs: number) => Cause | null;
@@ -47,7 +47,7 @@ export const checks: readonly Check[] = [
   {
     check: 'window',
     when: 'before',
-    fault: (sale, _facts, nowMs) =>
+    error: (sale, _facts, nowMs) =>
       nowMs >= sale.closesAtMs ? because('window-closed', { closesAt: isoTime(sale.closesAtMs) }) : null,
     fine: (sale, _facts, nowMs) =>
       nowMs < sale.opensAtMs
@@ -58,7 +58,7 @@ export const checks: readonly Check[] = [
   {
     check: 'quotas',
     when: 'before',
-    fault: (sale) => (unitsOf(sale) === 0 ? 'no-units' : null),
+    error: (sale) => (unitsOf(sale) === 0 ? 'no-units' : null),
     fine: (sale) =>
       `${unitsOf(sale)} units of ${sale.items.length} items${noteOn(
         sale.items.filter((item) => item.quota === 0),
@@ -68,34 +68,34 @@ export const checks: readonly Check[] = [
   {
     check: 'distinct-skus',
     when: 'before',
-    fault: (sale) => about('skus-repeated', sale, repeated(sale.items)),
+    error: (sale) => about('skus-repeated', sale, repeated(sale.items)),
     fine: ({ items }) => `${items.length} different SKUs.`,
   },
   {
     check: 'prices',
     when: 'before',
-    fault: priceFault,
+    error: priceError,
     fine: ({ items }) => `${priceRange(items)}, none above its list price.`,
   },
   {
     check: 'payments',
     when: 'before',
-    fault: (sale, { stock }) => unpayable(sale, stock?.amounts ?? null),
+    error: (sale, { stock }) => unpayable(sale, stock?.amounts ?? null),
     fine: () => 'Every price can be paid.',
     warning: (sale, { stock }) => partlyPayable(sale, stock?.amounts ?? null),
   },
   {
     check: 'payment-providers',
     when: 'before',
-    // Never a fault: the provider may have been down only during its check, and buyers may pay at another one.
-    fault: () => null,
+    // Never an error: the provider may have been down only during its check, and buyers may pay at another one.
+    error: () => null,
     fine: (sale, { stock }) => providerResults(sale, stock),
     warning: (sale, { stock }) => uncheckedProviders(sale, stock),
   },
   {
     check: 'limits',
     when: 'before',
-    fault: (sale, { stock }) => limitFault(sale, stock),
+    error: (sale, { stock }) => limitError(sale, stock),
     fine: enforcedLimits,
     warning: limitWarning,
     isAdvice: true,
@@ -103,16 +103,16 @@ export const checks: readonly Check[] = [
   {
     check: 'features',
     when: 'before',
-    fault: raffleFault,
+    error: raffleError,
     fine: modeNote,
     warning: raffleWarning,
   },
-  { check: 'address', when: 'before', fault: () => null, fine: addressNote, warning: addressWarning },
-  { check: 'tax', when: 'before', fault: () => null, fine: taxNote, warning: taxWarning },
+  { check: 'address', when: 'before', error: () => null, fine: addressNote, warning: addressWarning },
+  { check: 'tax', when: 'before', error: () => null, fine: taxNote, warning: taxWarning },
   {
     check: 'codes',
     when: 'before',
-    fault: codeFault,
+    error: codeError,
     // An item needs at least one code. More codes can be imported during the sale, and buyers without a code get a refund. So fewer codes
     // than units prevent the arming only if the merchant has chosen `codes: all`.
     warning: (sale, { stock }) => stock && missingCodes(sale, stock),
@@ -124,27 +124,27 @@ export const checks: readonly Check[] = [
   {
     check: 'audience',
     when: 'before',
-    fault: (_sale, { audienceEmpty }) => (audienceEmpty ? 'audience-empty' : null),
+    error: (_sale, { audienceEmpty }) => (audienceEmpty ? 'audience-empty' : null),
     fine: ({ audience }) => (audience ? 'Somebody is in the audience, or can come by a code.' : 'For everybody.'),
   },
   {
     check: 'inventory',
     when: 'before',
-    fault: (sale, { stock }) => (stock ? stockFault(sale, stock) : silent('order')),
+    error: (sale, { stock }) => (stock ? stockError(sale, stock) : silent('order')),
     fine: () => 'The real stock covers every quota, or is set to it when the sale is armed.',
   },
   {
     check: 'broker',
     when: 'before',
     about: 'platform',
-    fault: (_sale, { brokerFaults }) => serverFault(brokerFault(brokerFaults)),
+    error: (_sale, { brokerErrors }) => serverError(brokerError(brokerErrors)),
     fine: () => 'Every queue stands as declared.',
   },
   {
     check: 'redis',
     when: 'before',
     about: 'platform',
-    fault: (_sale, { redis }) => (redis ? serverFault(redisFault(redis)) : silent('seckill')),
+    error: (_sale, { redis }) => (redis ? serverError(redisError(redis)) : silent('seckill')),
     fine: (_sale, { redis }) =>
       redis?.aofEnabled === false
         ? 'Nothing is evicted. There is no append-only file, which REDIS_AOF_REQUIRED=false accepts.'
@@ -154,13 +154,13 @@ export const checks: readonly Check[] = [
     check: 'clocks',
     when: 'before',
     about: 'platform',
-    fault: (_sale, { clocks }) => serverFault(clockFault(clocks)),
+    error: (_sale, { clocks }) => serverError(clockError(clocks)),
     fine: (_sale, { clocks }) => `Redis and Postgres agree within ${skewMaxMs} ms${ownClockNote(clocks.redis)}.`,
   },
   {
     check: 'loaded-stock',
     when: 'loaded',
-    fault: loadedFault,
+    error: loadedError,
     fine: (_sale, { lanes }) =>
       lanes?.length ? 'Redis has what Postgres allotted.' : 'Compared as soon as the sale is loaded.',
   },
@@ -169,19 +169,19 @@ export const checks: readonly Check[] = [
 type Stock = NonNullable<Facts['stock']>;
 
 const silent = (service: string): Why => because('check-unanswered', { service });
-const serverFault = (problem: string | null): Why | null =>
+const serverError = (problem: string | null): Why | null =>
   problem === null ? null : because('server-not-ready', { problem });
 
 function about(
   reason: 'skus-repeated' | 'vouchers-without-codes' | 'stock-not-loaded',
   sale: Sale,
-  faulty: readonly SaleItem[],
+  invalid: readonly SaleItem[],
 ): Why | null {
-  const items = named(sale, faulty);
+  const items = named(sale, invalid);
   return items && because(reason, items);
 }
 
-function priceFault(sale: Sale): Why | null {
+function priceError(sale: Sale): Why | null {
   const dearer = sale.items.filter((item) => item.listPrice && item.listPrice.amount < item.price.amount);
   const items = named(sale, dearer, ({ price, listPrice }) => ({ price, listPrice: listPrice ?? price }));
   return items && because('prices-above-list', items);
@@ -197,7 +197,7 @@ const laterNote = ({ items, opensAtMs }: Sale): string => {
 };
 const vouchersOf = (sale: Sale): SaleItem[] => sale.items.filter((item) => item.kind === 'voucher');
 
-function codeFault(sale: Sale, { stock }: Facts): Why | null {
+function codeError(sale: Sale, { stock }: Facts): Why | null {
   if (vouchersOf(sale).length === 0) return null;
   if (!stock) return silent('order');
   return sale.codes === 'all'
@@ -226,7 +226,7 @@ function missingCodes(sale: Sale, stock: Stock): Why | null {
 }
 
 /** Checks that the inventory covers the unsold units. Sold units are already subtracted from it. */
-function stockFault(sale: Sale, { inventory, copy }: Stock): Why | null {
+function stockError(sale: Sale, { inventory, copy }: Stock): Why | null {
   const free = new Map(inventory.map((row) => [row.skuId, row.free]));
   const unsold = new Map(copy?.items.map((item) => [item.itemId, item.free]));
   const forSale = (item: SaleItem): number => unsold.get(idOfItem(sale, item)) ?? item.quota;
@@ -235,26 +235,26 @@ function stockFault(sale: Sale, { inventory, copy }: Stock): Why | null {
   return items && because('inventory-too-small', items);
 }
 
-/** The faults of the servers, which `floodgate doctor` also reports. */
-export const serverFaults = ({ brokerFaults, redis, clocks }: ServerFacts) => ({
-  broker: brokerFault(brokerFaults),
-  redis: redisFault(redis),
-  clocks: clockFault(clocks),
+/** The errors of the servers, which `floodgate doctor` also reports. */
+export const serverErrors = ({ brokerErrors, redis, clocks }: ServerFacts) => ({
+  broker: brokerError(brokerErrors),
+  redis: redisError(redis),
+  clocks: clockError(clocks),
 });
 
-function brokerFault(faults: Facts['brokerFaults']): string | null {
-  return faults === null ? 'The broker does not answer.' : faults.slice(0, 3).join(' ') || null;
+function brokerError(errors: Facts['brokerErrors']): string | null {
+  return errors === null ? 'The broker does not answer.' : errors.slice(0, 3).join(' ') || null;
 }
 
-function clockFault(clocks: Facts['clocks']): string | null {
+function clockError(clocks: Facts['clocks']): string | null {
   const apartMs = skewMs(clocks);
   if (apartMs === null) return 'The clocks cannot be compared: seckill does not answer.';
   return apartMs > skewMaxMs ? `The clocks of Redis and Postgres are ${Math.round(apartMs)} ms apart.` : null;
 }
 
-function redisFault(redis: Facts['redis']): string | null {
+function redisError(redis: Facts['redis']): string | null {
   if (!redis) return silent('seckill').detail;
-  const faults = [
+  const errors = [
     ...(redis.role === 'master' ? [] : [`it is a ${redis.role}`]),
     ...(redis.loading ? ['it is still loading its data'] : []),
     ...(redis.maxmemoryPolicy === 'noeviction'
@@ -266,7 +266,7 @@ function redisFault(redis: Facts['redis']): string | null {
           'appendonly is off: a restart would forget every reservation (REDIS_AOF_REQUIRED=false of seckill accepts that)',
         ]),
   ];
-  return faults.length === 0 ? null : `Redis: ${faults.join(', ')}.`;
+  return errors.length === 0 ? null : `Redis: ${errors.join(', ')}.`;
 }
 
 /**
@@ -280,7 +280,7 @@ function skewMs({ redis, postgres }: Facts['clocks']): number | null {
   return Math.max(0, earliest(redis) - latest(postgres), earliest(postgres) - latest(redis));
 }
 
-/** Mentions a wrong clock of this service. It is no fault, because this clock does not decide when a sale opens. */
+/** Mentions a wrong clock of this service. It is no error, because this clock does not decide when a sale opens. */
 function ownClockNote(redis: ClockReading | null): string {
   if (!redis) return '';
   const nowMs = performance.now();
@@ -295,7 +295,7 @@ function ownClockNote(redis: ClockReading | null): string {
  * Right after loading, Redis must have exactly the units that Postgres allotted. After the first reservations it may have fewer; `floodgate
  * reconcile` compares the details.
  */
-function loadedFault(sale: Sale, { lanes, stock }: Facts): Why | null {
+function loadedError(sale: Sale, { lanes, stock }: Facts): Why | null {
   if (lanes === null) return silent('seckill');
   if (lanes.length === 0) return null;
   if (!stock?.copy) return silent('order');

@@ -8,30 +8,30 @@ describe('the check of the broker', () => {
   let answer: () => Promise<string[]>;
   beforeEach(() => {
     [checks, nowMs, answer] = [0, 0, () => Promise.resolve([])];
-    const topologyFaults = (): Promise<string[]> => {
+    const topologyErrors = (): Promise<string[]> => {
       checks++;
       return answer();
     };
-    facts = new PreflightFacts(null as never, { topologyFaults } as never, null as never, null as never);
+    facts = new PreflightFacts(null as never, { topologyErrors } as never, null as never, null as never);
     facts.now = () => nowMs;
   });
 
   it('is made once for all sales that are armed within five minutes', async () => {
-    expect(await Promise.all([facts.brokerFaults('before'), facts.brokerFaults('before')])).toEqual([[], []]);
+    expect(await Promise.all([facts.brokerErrors('before'), facts.brokerErrors('before')])).toEqual([[], []]);
     nowMs = 299_000;
-    expect([await facts.brokerFaults('before'), checks]).toEqual([[], 1]);
+    expect([await facts.brokerErrors('before'), checks]).toEqual([[], 1]);
     nowMs = 300_000;
-    await facts.brokerFaults('loaded');
+    await facts.brokerErrors('loaded');
     expect(checks).toBe(1);
-    await facts.brokerFaults('before');
+    await facts.brokerErrors('before');
     expect(checks).toBe(2);
   });
 
-  it('is always made for a person, and for each arming after a fault', async () => {
-    await facts.brokerFaults('before');
+  it('is always made for a person, and for each arming after an error', async () => {
+    await facts.brokerErrors('before');
     answer = () => Promise.resolve(['a classic queue']);
-    for (const use of ['person', 'before'] as const) expect(await facts.brokerFaults(use)).toEqual(['a classic queue']);
+    for (const use of ['person', 'before'] as const) expect(await facts.brokerErrors(use)).toEqual(['a classic queue']);
     answer = () => Promise.reject(new Error('no link'));
-    expect([await facts.brokerFaults('before'), checks]).toEqual([null, 4]);
+    expect([await facts.brokerErrors('before'), checks]).toEqual([null, 4]);
   });
 });

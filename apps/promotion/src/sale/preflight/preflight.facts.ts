@@ -31,7 +31,7 @@ export interface SaleFacts {
 export interface ServerFacts {
   redis: RedisCheck | null;
   /** One description for each queue that is declared wrongly in the broker. */
-  brokerFaults: readonly string[] | null;
+  brokerErrors: readonly string[] | null;
   clocks: { redis: ClockReading | null; postgres: ClockReading | null };
 }
 
@@ -56,7 +56,7 @@ export interface Facts extends SaleFacts, ServerFacts {
 export type FactsUse = 'person' | 'before' | 'loaded';
 
 /**
- * For the arming, a check of the broker that found no fault is valid this long. It declares every queue, with hundreds of round trips, and
+ * For the arming, a check of the broker that found no error is valid this long. It declares every queue, with hundreds of round trips, and
  * thousands of sales may be armed in the same minute.
  */
 const soundBrokerMs = 5 * 60_000;
@@ -94,15 +94,15 @@ export class PreflightFacts {
   }
 
   async ofServers(use: FactsUse): Promise<ServerFacts> {
-    const [redis, postgres, brokerFaults] = await Promise.all([
+    const [redis, postgres, brokerErrors] = await Promise.all([
       this.timed(() => unlessSilent(this.client.ask('check-redis', {}))),
       this.timed(() => this.database.query<{ atMs: number }>(clockSql)),
-      this.brokerFaults(use),
+      this.brokerErrors(use),
     ]);
     const known = redis.value?.ok ? redis.value.value : null;
     return {
       redis: known,
-      brokerFaults,
+      brokerErrors,
       clocks: {
         redis: known && { ...redis, atMs: known.nowMs },
         postgres: { ...postgres, atMs: postgres.value[0]!.atMs },
@@ -125,20 +125,20 @@ export class PreflightFacts {
   }
 
   /** Null if the broker does not answer, or was not asked. */
-  async brokerFaults(use: FactsUse): Promise<readonly string[] | null> {
+  async brokerErrors(use: FactsUse): Promise<readonly string[] | null> {
     if (use === 'loaded') return null;
     if (use === 'before' && this.now() - this.brokerSoundAtMs < soundBrokerMs) return [];
     // Callers share a check that is under way.
     this.brokerCheck ??= this.inspector
-      .topologyFaults()
+      .topologyErrors()
       .catch((error: unknown) => {
         this.logger.warn(`the broker could not be checked: ${errorText(error)}`);
         return null;
       })
-      .then((faults) => {
+      .then((errors) => {
         this.brokerCheck = null;
-        this.brokerSoundAtMs = faults?.length === 0 ? this.now() : -Infinity;
-        return faults;
+        this.brokerSoundAtMs = errors?.length === 0 ? this.now() : -Infinity;
+        return errors;
       });
     return this.brokerCheck;
   }

@@ -3,7 +3,7 @@ import { checkReasons } from '@floodgate/contracts';
 import { soundFacts } from '../../support/sound-facts.js';
 import { checks } from './preflight.checks.js';
 import { preflight, warnings } from './preflight.js';
-import { faults } from '../../support/preflight.samples.js';
+import { errors } from '../../support/preflight.samples.js';
 import type { Sale } from '../sale.js';
 import { draftSale } from '../../support/sale.samples.js';
 
@@ -30,10 +30,10 @@ describe('the checklist before arming', () => {
   });
 
   it.each(checks.map(({ check }) => check))(
-    'for each fault that concerns `%s`, only this check fails, with a reason',
+    'for each error that concerns `%s`, only this check fails, with a reason',
     (check) => {
-      expect(faults[check]).toBeDefined();
-      for (const { sale: changes = {}, facts = () => ({}) } of faults[check] ?? []) {
+      expect(errors[check]).toBeDefined();
+      for (const { sale: changes = {}, facts = () => ({}) } of errors[check] ?? []) {
         const sale = draftSale(changes);
         const rows = preflight(sale, soundFacts(sale, facts(sale)), beforeMs).rows.filter((row) => !row.ok);
         expect(rows.map((row) => row.check)).toEqual([check]);
@@ -148,9 +148,9 @@ describe('the warnings at the submission', () => {
     warnings(sale, facts, nowMs).map(({ check }) => check);
 
   it.each(checks.map(({ check, when, about }) => [check, when === 'before' && about !== 'platform'] as const))(
-    'contain faults that concern `%s`: %p',
+    'contain errors that concern `%s`: %p',
     (check, isWarned) => {
-      for (const { sale: changes = {}, facts = () => ({}) } of faults[check] ?? []) {
+      for (const { sale: changes = {}, facts = () => ({}) } of errors[check] ?? []) {
         const sale = draftSale(changes);
         expect(warned(sale, soundFacts(sale, facts(sale)))).toEqual(isWarned ? [check] : []);
       }

@@ -11,8 +11,8 @@ import type { Sale } from '../sale.js';
 
 /** The results of these checks, in their order. */
 function rowsOf(some: readonly Check[], sale: Sale, facts: Facts, nowMs: number): PreflightView['rows'] {
-  return some.map(({ check, fault, fine, warning }) => {
-    const found = fault(sale, facts, nowMs);
+  return some.map(({ check, error, fine, warning }) => {
+    const found = error(sale, facts, nowMs);
     if (found !== null) return failedRow(check, found);
     return passedRow(check, fine(sale, facts, nowMs), warning?.(sale, facts, nowMs));
   });
@@ -44,7 +44,7 @@ export const visibleChecks = (actor: Actor, view: PreflightView): PreflightView 
 /** Stands for the data that only the platform's checks need. It is not collected for warnings. */
 const unasked = {
   redis: null,
-  brokerFaults: null,
+  brokerErrors: null,
   lanes: null,
   alerts: null,
   mail: null,
@@ -52,21 +52,21 @@ const unasked = {
 };
 
 /**
- * Warnings for a merchant who submits a sale: faults of the sale that would prevent its arming, and probable mistakes. Faults of the
+ * Warnings for a merchant who submits a sale: errors of the sale that would prevent its arming, and probable mistakes. Errors of the
  * platform are left out, because operators repair them.
  */
 export function warnings(sale: Sale, ofSale: SaleFacts, nowMs: number): SaleWarning[] {
   const facts = { ...unasked, ...ofSale };
   return checks
     .filter(({ when, about }) => when === 'before' && about !== 'platform')
-    .flatMap(({ check, fault, warning, isAdvice }) => {
-      const cause = fault(sale, facts, nowMs) ?? (isAdvice ? null : warning?.(sale, facts, nowMs));
+    .flatMap(({ check, error, warning, isAdvice }) => {
+      const cause = error(sale, facts, nowMs) ?? (isAdvice ? null : warning?.(sale, facts, nowMs));
       return cause ? [warningOf(check, cause)] : [];
     });
 }
 
 /** The failed checks of one step as text for `armError`; null if the sale may be armed. */
-export function armFault(sale: Sale, facts: Facts, nowMs: number, step: Check['when']): string | null {
+export function armError(sale: Sale, facts: Facts, nowMs: number, step: Check['when']): string | null {
   const due = checks.filter(({ when }) => when === step);
   const failed = rowsOf(due, sale, facts, nowMs).filter((row) => !row.ok);
   return failed.length === 0

@@ -2,7 +2,7 @@ import { describe, expect, it } from '@jest/globals';
 import type { LastProviderCheck } from '@floodgate/contracts';
 import { draftSale } from '../../support/sale.samples.js';
 import { soundFacts } from '../../support/sound-facts.js';
-import { armFault, preflight, warnings } from './preflight.js';
+import { armError, preflight, warnings } from './preflight.js';
 
 const nowMs = Date.UTC(2026, 10, 26);
 const checked = 'its check at 2026-11-26T00:00:00.000Z';
@@ -16,7 +16,7 @@ function validated(providerChecks: LastProviderCheck[] | undefined, sale = draft
   return {
     row: preflight(sale, facts, nowMs).rows.find(({ check }) => check === 'payment-providers'),
     warnings: warnings(sale, facts, nowMs),
-    armFault: armFault(sale, facts, nowMs, 'before'),
+    armError: armError(sale, facts, nowMs, 'before'),
   };
 }
 
@@ -30,7 +30,7 @@ describe('the last checks of the payment providers', () => {
     expect(validated(providerChecks)).toMatchObject({
       row: { check: 'payment-providers', ok: true, detail, warning, reason: 'providers-untested' },
       warnings: [{ check: 'payment-providers', detail: warning, reason: 'providers-untested' }],
-      armFault: null,
+      armError: null,
     });
   });
 
@@ -45,7 +45,7 @@ describe('the last checks of the payment providers', () => {
     expect(validated(providerChecks, draftSale(changes))).toEqual({
       row: { check: 'payment-providers', ok: true, detail: expect.stringContaining(detail), reason: 'passed' },
       warnings: [],
-      armFault: null,
+      armError: null,
     });
   });
 });

@@ -5,7 +5,7 @@ import { unpublished } from '../sale.rows.js';
 import type { Facts } from './preflight.facts.js';
 
 /** A raffle that is armed after the closing of its list could get no entry. One that ends before its round could not be drawn. */
-export function raffleFault(sale: Sale, { draw }: Facts, nowMs: number): Why | null {
+export function raffleError(sale: Sale, { draw }: Facts, nowMs: number): Why | null {
   if (!isRaffle(sale) || (sale.state !== 'APPROVED' && !unpublished.includes(sale.state))) return null;
   const entriesCloseAtMs = sale.entriesCloseAtMs!;
   if (nowMs >= entriesCloseAtMs)

@@ -71,7 +71,7 @@ describe('a session of an activity with one session for each buyer', () => {
     expect(consented(proposed, [{ ...next, opensAtMs: closesAtMs + hourMs / 4 }])).toContain('needs a minute');
   });
 
-  it('can be edited with a fault that it had before, but not approved', () => {
+  it('can be edited with an error that it had before, but not approved', () => {
     const sale = draftSale({ activity, returns: 'list' });
     expect(patched(sale, { title: 'Other' })).toMatchObject({ title: 'Other' });
     expect(validateSale({ ...sale, state: 'SUBMITTED' }, { state: 'APPROVED' }, [], nowMs)?.detail).toContain(

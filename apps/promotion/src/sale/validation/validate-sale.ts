@@ -1,16 +1,16 @@
 import { because, refuse, saleStateAt, saleTerms, type Refusal, type StoredSaleState } from '@floodgate/contracts';
 import { applied } from '../change/changed-fields.js';
 import { inputOf, invalid } from '../draft/sale-input.js';
-import type { Fault } from '../draft/sale-input.schema.js';
+import type { InputError } from '../draft/sale-input.schema.js';
 import { currencyOf, type Sale } from '../sale.js';
-import { saleFaults } from './sale-faults.js';
+import { saleErrors } from './sale-errors.js';
 
 const drafts: readonly StoredSaleState[] = ['DRAFT', 'REJECTED'];
 const validatedFields = new Set([...Object.keys(saleTerms), 'items', 'proposal']);
 
 /**
  * Judges the whole sale that a change leaves, and the one that its proposal would leave. Every change of a stored sale passes here. A
- * submission or an approval needs a sale without faults. Other changes must only add none, so that a faulty sale can still be mended in
+ * submission or an approval needs a sale without errors. Other changes must only add none, so that a faulty sale can still be mended in
  * steps. Refuses the change of a draft with `INVALID_REQUEST` and `errors`, others with `INVALID_TRANSITION` and `state`.
  * @param sessions the sales of its activity. Needed only if that allows each buyer one session
  */
@@ -24,18 +24,18 @@ export function validateSale(
   if (!advances && !Object.keys(changes).some((field) => validatedFields.has(field))) return null;
   const after = { ...sale, ...changes };
   const versions = changes.proposal ? [after, { ...after, ...applied(after, changes.proposal.changes) }] : [after];
-  const known = new Set(advances ? [] : faultsOfSale(sale, sessions).map(textOf));
-  const faults = versions.flatMap((one) => faultsOfSale(one, sessions, sale)).filter((one) => !known.has(textOf(one)));
-  if (faults.length === 0) return null;
-  if (!advances && drafts.includes(sale.state)) return invalid(faults);
-  return refuse('INVALID_TRANSITION', because('sale-has-errors', { problem: textOf(faults[0]!) }), {
+  const known = new Set(advances ? [] : errorsOfSale(sale, sessions).map(textOf));
+  const errors = versions.flatMap((one) => errorsOfSale(one, sessions, sale)).filter((one) => !known.has(textOf(one)));
+  if (errors.length === 0) return null;
+  if (!advances && drafts.includes(sale.state)) return invalid(errors);
+  return refuse('INVALID_TRANSITION', because('sale-has-errors', { problem: textOf(errors[0]!) }), {
     state: saleStateAt(sale, nowMs),
   });
 }
 
-/** The faults of a stored sale, or of the version that replaces `before`. */
-export function faultsOfSale(sale: Sale, sessions: readonly Sale[], before = sale): Fault[] {
-  return saleFaults(inputOf(sale), {
+/** The errors of a stored sale, or of the version that replaces `before`. */
+export function errorsOfSale(sale: Sale, sessions: readonly Sale[], before = sale): InputError[] {
+  return saleErrors(inputOf(sale), {
     merchantId: before.merchantId,
     stored: inputOf(before),
     currency: drafts.includes(before.state) ? undefined : currencyOf(before),
@@ -44,4 +44,4 @@ export function faultsOfSale(sale: Sale, sessions: readonly Sale[], before = sal
   });
 }
 
-export const textOf = ({ path, message }: Fault): string => `${path}: ${message}`;
+export const textOf = ({ path, message }: InputError): string => `${path}: ${message}`;

@@ -74,12 +74,12 @@ describe('the settings', () => {
     const other = { ...quicknet, hash: 'ab'.repeat(32) };
     const info = { ...other, groupHash: 'cd'.repeat(32), metadata: { beaconID: 'other' } };
     expect(load({ BEACON_CHAIN: JSON.stringify(info) }).BEACON_CHAIN).toEqual(other);
-    for (const [chain, fault] of [
+    for (const [chain, error] of [
       ['quicknet', /BEACON_CHAIN: must be the JSON/],
       [JSON.stringify({ ...info, schemeID: 'pedersen-bls-chained' }), /BEACON_CHAIN.*: must be bls-unchained/],
       [JSON.stringify({ ...info, public_key: 'ab' }), /BEACON_CHAIN.*: must be 96 bytes/],
     ] as const)
-      expect(() => load({ BEACON_CHAIN: chain })).toThrow(fault);
+      expect(() => load({ BEACON_CHAIN: chain })).toThrow(error);
     expect(() => load({ BEACON_URLS: 'api.drand.sh' })).toThrow(/BEACON_URLS.*: must be http/);
   });
 });

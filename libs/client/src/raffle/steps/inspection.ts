@@ -36,8 +36,8 @@ export class Inspection {
   };
 
   /** Ends the check with the verdict `wrong`, unless the condition holds. */
-  require(condition: unknown, fault: RaffleFault): asserts condition {
-    if (!condition) throw new Stop(fault);
+  require(condition: unknown, error: RaffleFault): asserts condition {
+    if (!condition) throw new Stop(error);
   }
 
   /** Reads a path below the raffle's. A refusal ends the check without a verdict. */
@@ -65,13 +65,13 @@ export class Inspection {
     }
   }
 
-  private verdict(fault: RaffleFault | null): RaffleVerdict {
+  private verdict(error: RaffleFault | null): RaffleVerdict {
     const { raffle, witness, steering, missing } = this;
     return {
-      verdict: fault ? 'wrong' : missing.size > 0 ? 'consistent' : 'proven',
-      missing: fault ? [] : [...missing],
-      failed: fault === 'stamp' || fault === 'winners' ? 'list' : fault === 'passed-over' ? 'number' : fault,
-      fault,
+      verdict: error ? 'wrong' : missing.size > 0 ? 'consistent' : 'proven',
+      missing: error ? [] : [...missing],
+      failed: error === 'stamp' || error === 'winners' ? 'list' : error === 'passed-over' ? 'number' : error,
+      fault: error,
       beacon: !raffle.beacon ? 'none' : missing.has('beacon') ? 'unverified' : 'verified',
       ...{ witness, steering, raffle },
     };

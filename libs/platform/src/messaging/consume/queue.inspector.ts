@@ -158,8 +158,8 @@ export class QueueInspector {
    * @returns the refusals, as text
    * @throws InfrastructureError if there is no connection
    */
-  async topologyFaults(): Promise<string[]> {
-    const faults: string[] = [];
+  async topologyErrors(): Promise<string[]> {
+    const errors: string[] = [];
     const declare = async (what: (channel: Channel) => Promise<void>): Promise<void> => {
       const model = this.broker.consume.model;
       if (!model) throw new InfrastructureError('no link to the broker');
@@ -170,14 +170,14 @@ export class QueueInspector {
         await what(channel);
         await channel.close();
       } catch (error) {
-        faults.push(errorText(error));
+        errors.push(errorText(error));
       }
     };
     await declare((channel) => declareExchanges(channel, this.broker.names));
     // Together, because hundreds of round trips in a row take a busy broker longer than the caller waits.
     const names = Object.keys(queues) as QueueName[];
     await Promise.all(names.map((name) => declare((channel) => declareQueue(channel, this.broker.names, name))));
-    return faults.toSorted();
+    return errors.toSorted();
   }
 
   async close(): Promise<void> {

@@ -106,13 +106,13 @@ describe('requests and messages go by HTTP', () => {
     ['blocks publishers', () => senderLink.say(blockedFrame), () => senderLink.say(unblockedFrame)],
     ['is silent', () => senderLink.silence(), () => senderLink.release()],
     ['refuses connections', () => senderLink.refuse(), () => senderLink.accept()],
-  ])('while the broker %s, and by the broker again afterwards', async (fault, begin, end) => {
+  ])('while the broker %s, and by the broker again afterwards', async (error, begin, end) => {
     begin();
     // Heartbeats alone would need 20 s at least.
     await eventually(() => expect(sender.client.fallback.transport).toBe('http'), 15_000);
     expect(await wholeOf(workFor('of-a-buyer'), () => sender.client.ask('list-lanes', {}))).toEqual({ lanes: [] });
     expect(requestIds.at(-1)).toBe('of-a-buyer');
-    const rid = `sale1.${fault.replace(' ', '-')}`;
+    const rid = `sale1.${error.replace(' ', '-')}`;
     await sender.publisher.publish('place-order', placeOrder(rid));
     expect(placed).toContain(rid);
     end();

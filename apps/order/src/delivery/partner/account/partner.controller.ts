@@ -50,12 +50,12 @@ export class PartnerController {
     const { dialect, callbackUrl, clientKey, secret } = wanted;
     const merchantId = merchantFor(ask.actor, ask.query.merchantId ?? null);
     if (typeof merchantId !== 'string') return merchantId;
-    const refusal = faultOf(wanted) ?? (callbackUrl && (await this.outbound.refusalOf(callbackUrl, '/callbackUrl')));
+    const refusal = errorOf(wanted) ?? (callbackUrl && (await this.outbound.refusalOf(callbackUrl, '/callbackUrl')));
     if (refusal) return refusal;
     const skuIds = [...new Set(wanted.skuIds.map((skuId) => skuSchema.parse(skuId)))];
     return this.database.transaction(async (tx) => {
       const before = await this.partners.lock(tx, merchantId, name);
-      const conflict = before ? changeFault(before, wanted) : await this.newFault(tx, merchantId, wanted);
+      const conflict = before ? changeError(before, wanted) : await this.newError(tx, merchantId, wanted);
       if (conflict) return conflict;
       const secrets = before?.secrets ?? { now: secret ?? newSecret(), before: null };
       // A program that does not know this field must not remove the store.
@@ -83,7 +83,7 @@ export class PartnerController {
   changeSecret({ body, ...one }: Ask<'changePartnerSecret'>): Promise<Answer<'changePartnerSecret'>> {
     const secret = body?.secret ?? null;
     return this.change(one, async (tx, partner): Promise<Answer<'changePartnerSecret'>> => {
-      const refusal = givenFault(partner.dialect, '/secret', secret);
+      const refusal = givenError(partner.dialect, '/secret', secret);
       if (refusal) return refusal;
       const old = partner.secrets;
       // A repeated request must not push the old secret out.
@@ -96,8 +96,8 @@ export class PartnerController {
     });
   }
 
-  private async newFault(tx: Transaction, merchantId: string, { dialect, secret }: Wanted): Promise<Refusal | null> {
-    if ((await this.partners.list(merchantId, tx)).length < partnersMax) return givenFault(dialect, '/secret', secret);
+  private async newError(tx: Transaction, merchantId: string, { dialect, secret }: Wanted): Promise<Refusal | null> {
+    if ((await this.partners.list(merchantId, tx)).length < partnersMax) return givenError(dialect, '/secret', secret);
     return refuseField('/path/name', because('too-many-partners', { max: partnersMax }));
   }
 
@@ -125,7 +125,7 @@ const logged = ({ dialect, skuIds, callbackUrl, storeId }: Partner) => ({
 
 const canSettle = (partner: Partner | null): boolean => Boolean(partner?.storeId && partner.callbackUrl);
 
-function faultOf({ dialect, clientKey, skuIds, storeId, callbackUrl }: Wanted): Refusal | null {
+function errorOf({ dialect, clientKey, skuIds, storeId, callbackUrl }: Wanted): Refusal | null {
   const known = [...dialects.keys()].join(', ');
   if (!dialects.has(dialect)) return refuseField('/dialect', because('dialect-unknown', { dialects: known }));
   const at = skuIds.findIndex((skuId) => !skuSchema.safeParse(skuId).success);
@@ -133,18 +133,18 @@ function faultOf({ dialect, clientKey, skuIds, storeId, callbackUrl }: Wanted): 
   if (storeId && !dialects.get(dialect)!.settle)
     return refuseField('/storeId', because('dialect-has-no-stores', { dialect }));
   if (storeId && !callbackUrl) return refuseField('/callbackUrl', 'callback-url-needed');
-  return givenFault(dialect, '/clientKey', clientKey);
+  return givenError(dialect, '/clientKey', clientKey);
 }
 
 /** Checks a value that only some partners give to their merchants. */
-function givenFault(dialect: string, path: string, value: string | null): Refusal | null {
+function givenError(dialect: string, path: string, value: string | null): Refusal | null {
   const isGiven = dialects.get(dialect)!.givesCredentials;
   if (isGiven === (value !== null)) return null;
   const reason = isGiven ? 'dialect-needs-field' : 'dialect-forbids-field';
   return refuseField(path, because(reason, { dialect, field: path.slice(1) }));
 }
 
-function changeFault(before: Partner, { dialect, secret }: Wanted): Refusal | null {
+function changeError(before: Partner, { dialect, secret }: Wanted): Refusal | null {
   if (dialect !== before.dialect) return refuseField('/dialect', because('dialect-fixed', { dialect: before.dialect }));
   return secret === null || secret === before.secrets.now ? null : refuseField('/secret', 'partner-secret-differs');
 }

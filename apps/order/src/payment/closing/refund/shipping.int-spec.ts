@@ -61,8 +61,8 @@ const documentOf = async ({ rid }: Placed) =>
   (await at.service.client.ask('describe-orders', { rids: [rid], actor: null })).orders[0]!;
 const returned = (placed: Placed, amount: number) =>
   eventually(async () => expect((await documentOf(placed)).money.returned).toEqual(money(amount)), 20_000);
-const faultsOf = async ({ saleId }: { saleId: string }) =>
-  (await at.service.get(PostgresRecordsStore).read(saleId))!.faults;
+const errorsOf = async ({ saleId }: { saleId: string }) =>
+  (await at.service.get(PostgresRecordsStore).read(saleId))!.errors;
 
 describe('the shipping fee', () => {
   it('is charged once for an order with goods, unless its items reach the threshold', async () => {
@@ -80,7 +80,7 @@ describe('the shipping fee', () => {
     expect(rows.map(({ state, amount, shipping }) => `${state} ${amount} ${shipping}`)).toEqual([
       ...['PENDING 1140 390', 'PENDING 1000 0', 'PENDING 1000 0', 'PENDING 500 null', 'PENDING 390 390'],
     ]);
-    expect(await faultsOf(sale)).toEqual([]);
+    expect(await errorsOf(sale)).toEqual([]);
     const change = at.database.query('UPDATE orders SET shipping = 1 WHERE rid = $1', [rows[0]!.rid]);
     await expect(change).rejects.toThrow('does not change');
   });
@@ -174,7 +174,7 @@ describe('the proof of a sale with shipping', () => {
     await at.database.query('UPDATE refund SET shipping = amount WHERE rid = $1', [placed.rid]);
     const raised = JSON.stringify({ ...terms, fee: money(400) });
     await at.database.query('UPDATE sale SET shipping = $2 WHERE sale_id = $1', [placed.saleId, raised]);
-    expect(await faultsOf(placed)).toEqual([
+    expect(await errorsOf(placed)).toEqual([
       `${placed.rid}: the shipping fee is 390, by the terms 400`,
       `${placed.rid}: 391 of a shipping fee of 390 were refunded, in 2 refunds`,
     ]);

@@ -81,7 +81,7 @@ export class StartRefund {
     const payment = await paymentOf(tx, order);
     const rest = payment ? keptOf(payment) : 0;
     const refund = refundView(order, lines, part.amount, rest);
-    const refusal = part.amount > 0 ? this.faultOf(order.state, refund.amount, rest, payment) : null;
+    const refusal = part.amount > 0 ? this.errorOf(order.state, refund.amount, rest, payment) : null;
     if (refusal) return refusal;
     const isPlainAmount = part.items === null && part.shipping === undefined;
     const isLast = part.amount === rest && (isPlainAmount || !leavesUnits(lines, items));
@@ -180,7 +180,7 @@ export class StartRefund {
     return isEmpty ? refuseField('', 'shipping-was-free') : part;
   }
 
-  private faultOf(
+  private errorOf(
     state: string,
     { amount, currency }: Money,
     rest: number,

@@ -1,10 +1,10 @@
 import { apiName, because, correctedCountry, fieldError, namesOf, saleTerms } from '@floodgate/contracts';
 import { isoTime } from '@floodgate/platform';
-import type { Fault, SaleInput } from '../draft/sale-input.schema.js';
+import type { InputError, SaleInput } from '../draft/sale-input.schema.js';
 import type { Sale } from '../sale.js';
-import { variantFaults } from '../variants.js';
-import { waveFaults } from '../waves.js';
-import { raffleFaults } from './raffle-faults.js';
+import { variantErrors } from '../variants.js';
+import { waveErrors } from '../waves.js';
+import { raffleErrors } from './raffle-errors.js';
 
 /** What a sale must agree with, besides itself. */
 export interface Surroundings {
@@ -24,28 +24,28 @@ export interface Surroundings {
  * `readSaleInput`, a stored sale in `validateSale`.
  * @param sale lacks the fields that are malformed
  */
-export function saleFaults(
+export function saleErrors(
   sale: Partial<SaleInput>,
   { merchantId, stored, currency, sessions, isSession = false }: Surroundings,
-): Fault[] {
-  const faults: Fault[] = [];
+): InputError[] {
+  const errors: InputError[] = [];
   if (sale.merchantId !== undefined && sale.merchantId !== merchantId)
-    faults.push(fieldError('/merchantId', 'merchant-differs'));
+    errors.push(fieldError('/merchantId', 'merchant-differs'));
   if (sale.opensAt && sale.closesAt && Date.parse(sale.closesAt) <= Date.parse(sale.opensAt))
-    faults.push(fieldError('/closesAt', 'before-opening'));
+    errors.push(fieldError('/closesAt', 'before-opening'));
   // Orders, payments and the ledger have the approved currency.
   if (currency !== undefined && sale.items?.some(({ price }) => price.currency !== currency))
-    faults.push(fieldError('/items', because('currency-fixed', { currency })));
+    errors.push(fieldError('/items', because('currency-fixed', { currency })));
   return [
-    ...faults,
-    ...raffleFaults(sale, isSession),
-    ...pickupFaults(sale),
-    ...shippingFaults(sale),
-    ...countryRateFaults(sale),
-    ...itemFaults(sale.items ?? []),
-    ...variantFaults(sale.items ?? [], stored?.items),
-    ...waveFaults(sale, stored?.items),
-    ...(sessions ? sessionFaults(sale, sessions) : []),
+    ...errors,
+    ...raffleErrors(sale, isSession),
+    ...pickupErrors(sale),
+    ...shippingErrors(sale),
+    ...countryRateErrors(sale),
+    ...itemErrors(sale.items ?? []),
+    ...variantErrors(sale.items ?? [], stored?.items),
+    ...waveErrors(sale, stored?.items),
+    ...(sessions ? sessionErrors(sale, sessions) : []),
   ];
 }
 
@@ -53,21 +53,21 @@ export function saleFaults(
 const collectLaterMaxDays = 90;
 const collectLaterMaxMs = collectLaterMaxDays * 86_400_000;
 
-function pickupFaults({ payment, collectBy, opensAt, closesAt, items = [] }: Partial<SaleInput>): Fault[] {
+function pickupErrors({ payment, collectBy, opensAt, closesAt, items = [] }: Partial<SaleInput>): InputError[] {
   if (payment !== 'at-pickup')
     return collectBy === undefined ? [] : [fieldError('/collectBy', 'collect-by-needs-pickup')];
-  const faults = items.flatMap(({ kind }, index): Fault[] =>
+  const errors = items.flatMap(({ kind }, index): InputError[] =>
     kind === 'goods' ? [] : [fieldError(`/items/${index}/kind`, 'pickup-needs-goods')],
   );
-  if (collectBy === undefined) return [...faults, fieldError('/collectBy', 'collect-by-needed')];
+  if (collectBy === undefined) return [...errors, fieldError('/collectBy', 'collect-by-needed')];
   const atMs = Date.parse(collectBy);
-  if (opensAt && atMs <= Date.parse(opensAt)) faults.push(fieldError('/collectBy', 'before-opening'));
+  if (opensAt && atMs <= Date.parse(opensAt)) errors.push(fieldError('/collectBy', 'before-opening'));
   if (closesAt && atMs > Date.parse(closesAt) + collectLaterMaxMs)
-    faults.push(fieldError('/collectBy', because('collect-by-too-late', { maxDays: collectLaterMaxDays })));
-  return faults;
+    errors.push(fieldError('/collectBy', because('collect-by-too-late', { maxDays: collectLaterMaxDays })));
+  return errors;
 }
 
-function shippingFaults({ shipping, payment, items }: Partial<SaleInput>): Fault[] {
+function shippingErrors({ shipping, payment, items }: Partial<SaleInput>): InputError[] {
   if (!shipping) return [];
   if (payment === 'at-pickup') return [fieldError('/shipping', 'pickup-has-shipping')];
   const currency = items?.[0]?.price.currency ?? shipping.fee.currency;
@@ -76,10 +76,10 @@ function shippingFaults({ shipping, payment, items }: Partial<SaleInput>): Fault
     .map((name) => fieldError(`/shipping/${name}/currency`, because('second-currency', { currency })));
 }
 
-function countryRateFaults({ shipping }: Partial<SaleInput>): Fault[] {
+function countryRateErrors({ shipping }: Partial<SaleInput>): InputError[] {
   const served = shipping?.countries?.map(correctedCountry);
   const seen = new Set<string>();
-  return (shipping?.countryTaxRates ?? []).flatMap((rate, index): Fault[] => {
+  return (shipping?.countryTaxRates ?? []).flatMap((rate, index): InputError[] => {
     const path = `/shipping/countryTaxRates/${index}/country`;
     const country = correctedCountry(rate.country);
     if (served && !served.includes(country)) return [fieldError(path, 'rate-country-not-served')];
@@ -90,28 +90,28 @@ function countryRateFaults({ shipping }: Partial<SaleInput>): Fault[] {
   });
 }
 
-function itemFaults(items: SaleInput['items']): Fault[] {
-  const faults: Fault[] = [];
+function itemErrors(items: SaleInput['items']): InputError[] {
+  const errors: InputError[] = [];
   const skus = new Set<string>();
   const currency = items[0]?.price.currency;
   items.forEach((item, index) => {
-    if (skus.has(item.skuId)) faults.push(fieldError(`/items/${index}/skuId`, 'sku-repeated'));
+    if (skus.has(item.skuId)) errors.push(fieldError(`/items/${index}/skuId`, 'sku-repeated'));
     skus.add(item.skuId);
     for (const name of ['price', 'listPrice'] as const) {
       const given = item[name]?.currency;
       if (given && currency && given !== currency)
-        faults.push(fieldError(`/items/${index}/${name}/currency`, because('second-currency', { currency })));
+        errors.push(fieldError(`/items/${index}/${name}/currency`, because('second-currency', { currency })));
     }
   });
-  return faults;
+  return errors;
 }
 
 /** The platform needs a few seconds after the end of a session to know all of its buyers. */
 const pauseMinMs = 60_000;
 
-function sessionFaults(sale: Partial<SaleInput>, others: readonly Sale[]): Fault[] {
+function sessionErrors(sale: Partial<SaleInput>, others: readonly Sale[]): InputError[] {
   const given: Record<string, unknown> = sale;
-  const faults = namesOf(saleTerms).flatMap((term): Fault[] => {
+  const errors = namesOf(saleTerms).flatMap((term): InputError[] => {
     const { sessions } = saleTerms[term];
     const name = apiName(term);
     return sessions === 'any' || given[name] === undefined || given[name] === sessions.only
@@ -122,12 +122,12 @@ function sessionFaults(sale: Partial<SaleInput>, others: readonly Sale[]): Fault
   for (const other of others) {
     const endsAtMs = Math.min(other.closesAtMs, other.endedAtMs ?? Infinity);
     if (!other.neverOpened && opensAtMs < endsAtMs + pauseMinMs && other.opensAtMs < closesAtMs + pauseMinMs)
-      faults.push(
+      errors.push(
         fieldError(
           other.opensAtMs <= opensAtMs ? '/opensAt' : '/closesAt',
           because('sessions-too-close', { otherOpensAt: isoTime(other.opensAtMs) }),
         ),
       );
   }
-  return faults;
+  return errors;
 }

@@ -8,11 +8,11 @@ import {
   type Cause,
   type Term,
 } from '@floodgate/contracts';
-import type { Fault, SaleInput } from '../draft/sale-input.schema.js';
+import type { InputError, SaleInput } from '../draft/sale-input.schema.js';
 
 /** The rules of a raffle. In it, the draw alone decides who gets a unit. */
-export function raffleFaults(sale: Partial<SaleInput>, isSession: boolean): Fault[] {
-  if (!isRaffle(sale)) return sale.mode === undefined ? [] : termFaults(sale, faultInRace);
+export function raffleErrors(sale: Partial<SaleInput>, isSession: boolean): InputError[] {
+  if (!isRaffle(sale)) return sale.mode === undefined ? [] : termErrors(sale, errorInRace);
   const { opensAt, entriesCloseAt, closesAt, collectBy } = sale;
   const rules: [isBroken: boolean, path: string, cause: Cause][] = [
     [isNotBefore(opensAt, entriesCloseAt), '/entriesCloseAt', 'before-opening'],
@@ -21,23 +21,23 @@ export function raffleFaults(sale: Partial<SaleInput>, isSession: boolean): Faul
     [isSession, '/mode', 'raffle-as-session'],
   ];
   const broken = rules.flatMap(([isBroken, path, cause]) => (isBroken ? [fieldError(path, cause)] : []));
-  return [...termFaults(sale, faultInRaffle), ...broken];
+  return [...termErrors(sale, errorInRaffle), ...broken];
 }
 
 type TermValidator = (rule: Term['raffles'], value: unknown) => Cause | null;
 
 /** Applies the rules of the table of terms. */
-function termFaults(given: Record<string, unknown>, validate: TermValidator): Fault[] {
+function termErrors(given: Record<string, unknown>, validate: TermValidator): InputError[] {
   return namesOf(saleTerms).flatMap((term) => {
     const cause = validate(saleTerms[term].raffles, given[apiName(term)]);
     return cause === null ? [] : [fieldError(`/${apiName(term)}`, cause)];
   });
 }
 
-const faultInRace: TermValidator = (rule, value) =>
+const errorInRace: TermValidator = (rule, value) =>
   rule === 'needed' && value !== undefined ? 'only-for-raffle' : null;
 
-const faultInRaffle: TermValidator = (rule, value) => {
+const errorInRaffle: TermValidator = (rule, value) => {
   if (value === undefined) return rule === 'needed' ? 'needed-for-raffle' : null;
   return typeof rule === 'object' && 'only' in rule && value !== rule.only
     ? because('raffle-setting-fixed', { value: JSON.stringify(rule.only) })

@@ -2,43 +2,43 @@ import type { Refusal, Schemas } from '@floodgate/client';
 import type { JSX } from 'preact';
 import { logInAgain } from '../frame/login.js';
 import { useReasonTexts, type ReasonTexts } from '../reasons/use-reason-texts.js';
-import { faultTexts, usePartsTexts } from './parts.texts.js';
+import { errorTexts, usePartsTexts } from './parts.texts.js';
 import { Technical } from './technical.js';
 import { useLanguage } from './values.js';
 
 interface Props {
-  fault: Refusal | null;
+  error: Refusal | null;
   /** For what was only read: then the text promises nothing about an action. */
   onRetry?: () => void;
 }
 
 const errorsMax = 8;
 
-/** Why something did not work, in words, and what to do. Nothing if there is no fault. */
-export function Fault({ fault, onRetry }: Props): JSX.Element | null {
+/** Why something did not work, in words, and what to do. Nothing if there is no error. */
+export function ErrorMessage({ error, onRetry }: Props): JSX.Element | null {
   const t = usePartsTexts();
   const language = useLanguage();
-  const isRead = fault !== null && onRetry !== undefined && (fault.status === 0 || fault.status >= 500);
-  const isExplained = fault?.requestId !== undefined && !isRead;
+  const isRead = error !== null && onRetry !== undefined && (error.status === 0 || error.status >= 500);
+  const isExplained = error?.requestId !== undefined && !isRead;
   const texts = useReasonTexts(isExplained);
-  if (!fault || texts === 'loading') return null;
-  const errors = 'errors' in fault ? fault.errors.slice(0, errorsMax) : [];
-  const own = texts?.reasonText(fault, language) ?? null;
-  const sentence = own ?? faultTexts[language][fault.code] ?? t.other;
+  if (!error || texts === 'loading') return null;
+  const errors = 'errors' in error ? error.errors.slice(0, errorsMax) : [];
+  const own = texts?.reasonText(error, language) ?? null;
+  const sentence = own ?? errorTexts[language][error.code] ?? t.other;
   // A gateway of another release may send no key, or an unknown one. Then only its English says what is wrong.
-  const isUntranslated = isExplained && own === null && !texts?.isGeneral(fault) && errors.length === 0;
-  const said = errors.length > 0 ? errors.map(({ path, message }) => `${path} ${message}`.trim()) : [fault.detail];
+  const isUntranslated = isExplained && own === null && !texts?.isGeneral(error) && errors.length === 0;
+  const said = errors.length > 0 ? errors.map(({ path, message }) => `${path} ${message}`.trim()) : [error.detail];
   return (
     <div class="notice fault" role="alert">
       <p>{isRead ? t.noRead : sentence}</p>
-      {isUntranslated && <p lang="en">{fault.detail}</p>}
+      {isUntranslated && <p lang="en">{error.detail}</p>}
       <FieldErrors
         texts={texts}
-        errors={own === null ? errors : errors.filter(({ reason }) => reason !== fault.reason)}
+        errors={own === null ? errors : errors.filter(({ reason }) => reason !== error.reason)}
       />
       {/* Without an answer from the gateway, the detail is only the browser's. */}
-      {fault.status !== 0 && <Technical text={[...said, fault.code, fault.requestId].filter(Boolean).join('\n')} />}
-      {fault.code === 'UNAUTHENTICATED' ? (
+      {error.status !== 0 && <Technical text={[...said, error.code, error.requestId].filter(Boolean).join('\n')} />}
+      {error.code === 'UNAUTHENTICATED' ? (
         <button onClick={() => void logInAgain()}>{t.logIn}</button>
       ) : (
         onRetry && <button onClick={onRetry}>{t.retry}</button>

@@ -2,7 +2,7 @@ import type { DamageKind } from '@floodgate/contracts/tables';
 import type { Field } from './product-columns.js';
 
 /** `asked`: the cell waits for the answer to a question about the whole list. */
-export type FaultKind =
+export type ErrorKind =
   | DamageKind
   | 'missing'
   | 'repeated'
@@ -25,5 +25,5 @@ export type FaultKind =
   | 'no-picture'
   | 'refused';
 
-/** Notes a fault in the row that is being read. */
-export type ReportError = (field: Field, kind: FaultKind, detail?: string | number) => null;
+/** Notes an error in the row that is being read. */
+export type ReportError = (field: Field, kind: ErrorKind, detail?: string | number) => null;

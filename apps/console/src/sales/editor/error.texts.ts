@@ -1,13 +1,13 @@
 import { formatCount } from '@floodgate/client';
 import { textsOf } from '@floodgate/pages';
-import type { CellFault } from '../../spreadsheet/products/check.js';
-import type { FaultKind } from '../../spreadsheet/products/fault-kind.js';
-import type { FormFault } from '../terms/form-field.js';
+import type { CellError } from '../../spreadsheet/products/check.js';
+import type { ErrorKind } from '../../spreadsheet/products/error-kind.js';
+import type { FormError } from '../terms/form-field.js';
 
 type Texts = {
   /** What is wrong with a cell. `detail` is the number of another row, a limit, a currency, or what the platform says. */
-  cells: Record<FaultKind, (detail: NonNullable<CellFault['detail']>) => string>;
-  fields: Record<FormFault, string>;
+  cells: Record<ErrorKind, (detail: NonNullable<CellError['detail']>) => string>;
+  fields: Record<FormError, string>;
 };
 
 const en: Texts = {
@@ -132,4 +132,4 @@ const zh: Texts = {
   },
 };
 
-export const useFaultTexts = textsOf({ en, 'zh-CN': zh });
+export const useErrorTexts = textsOf({ en, 'zh-CN': zh });

@@ -2,7 +2,7 @@ import { moneyText, type Money } from '@floodgate/contracts';
 import type { PaymentProvider } from '@floodgate/payment-providers';
 
 /** Why this provider never takes this amount, or null if it does. */
-export function amountFault(provider: PaymentProvider, { amount, currency }: Money): string | null {
+export function amountError(provider: PaymentProvider, { amount, currency }: Money): string | null {
   const range = provider.amounts(currency);
   if (!range) return `${provider.name} takes no payments in ${currency}`;
   const text = (minor: number): string => moneyText({ amount: minor, currency });
@@ -14,4 +14,4 @@ export function amountFault(provider: PaymentProvider, { amount, currency }: Mon
 
 /** The names of the providers that take this amount. */
 export const takersOf = (providers: readonly PaymentProvider[], amount: Money): string[] =>
-  providers.filter((provider) => amountFault(provider, amount) === null).map(({ name }) => name);
+  providers.filter((provider) => amountError(provider, amount) === null).map(({ name }) => name);

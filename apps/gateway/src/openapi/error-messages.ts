@@ -1,20 +1,20 @@
 import { because, fieldError, type Cause } from '@floodgate/contracts';
 import type { ErrorObject } from 'ajv';
-import type { Fault } from '../http/fault.js';
+import type { Fault } from '../http/input-error.js';
 import { textRules, type TextRule } from './text-rules.js';
 
 /** Keeps the answer to a hostile body small. */
-const faultsMax = 500;
+const errorsMax = 500;
 
 /** Translates Ajv's errors into the contract's messages, one per place. */
-export function toFaults(errors: readonly ErrorObject[]): Fault[] {
-  const faults = new Map<string, Cause>();
+export function toErrors(errors: readonly ErrorObject[]): Fault[] {
+  const problems = new Map<string, Cause>();
   for (const error of withoutBranches(errors)) {
     const path = error.instancePath + memberOf(error);
-    if (!faults.has(path)) faults.set(path, violation(error));
-    if (faults.size >= faultsMax) break;
+    if (!problems.has(path)) problems.set(path, violation(error));
+    if (problems.size >= errorsMax) break;
   }
-  return [...faults].map(([path, cause]) => fieldError(path, cause));
+  return [...problems].map(([path, cause]) => fieldError(path, cause));
 }
 
 /** For a value that matches no branch of a `oneOf`, reports the errors inside the branches, if any. */

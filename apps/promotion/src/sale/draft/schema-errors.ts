@@ -1,9 +1,9 @@
 import { because, fieldError, type Cause, type PlainReason } from '@floodgate/contracts';
 import type { z } from 'zod';
-import type { Fault } from './sale-input.schema.js';
+import type { InputError } from './sale-input.schema.js';
 
 /** An issue of a zod schema as errors of the API. The message stays zod's own, because released versions have sent it. */
-export function faultsOf(issue: z.core.$ZodIssue): Fault[] {
+export function errorsOf(issue: z.core.$ZodIssue): InputError[] {
   const path = pointer(issue.path);
   if (issue.code === 'unrecognized_keys')
     return issue.keys.map((key) => fieldError(path + pointer([key]), 'field-not-in-contract'));

@@ -11,7 +11,7 @@ interface OrderGroup extends ChargeAmounts {
 }
 
 /** The orders with a charge that is not the one of the sale's terms, or whose shipping fee was refunded more than once. For people. */
-export async function chargeFaults(tx: Transaction, saleId: string, terms: ChargeTerms): Promise<string[]> {
+export async function chargeErrors(tx: Transaction, saleId: string, terms: ChargeTerms): Promise<string[]> {
   if (chargeKinds.every((kind) => !terms[kind])) return [];
   return [...(await wrongCharges(tx, saleId, terms)), ...(await wrongRefunds(tx, saleId))];
 }
