@@ -42,7 +42,7 @@ describe('requests', () => {
 
 describe('the rules', () => {
   const fixture: SourceFile[] = [
-    { path: 'apps/a/src/b.ts', text: "// publish('sale.armed') @Consume('a.b') @Answers('c') ask('c')" },
+    { path: 'apps/a/src/b.ts', text: "// publish('sale.armed') @Consume('a.b') @Answers('c') request('c')" },
   ];
   it('ignore comments', () => {
     expect([
@@ -82,7 +82,7 @@ function answerers(sources: readonly SourceFile[], request: string): string[] {
 }
 
 function senders(sources: readonly SourceFile[], request: string): string[] {
-  return places(sources, new RegExp(`\\bask\\w*(?:<[^>]*>)?\\(\\s*('${escaped(request)}')`, 'gi'));
+  return places(sources, new RegExp(`\\brequest\\w*(?:<[^>]*>)?\\(\\s*('${escaped(request)}')`, 'gi'));
 }
 
 function listenerError(message: string, queuesBound: readonly string[]): string | null {

@@ -50,10 +50,10 @@ beforeAll(async () => {
   notification = await startService((urls) => NotificationModule.with({ ...urls, ...mail, ...buyers }));
   const client = new FakeClient();
   for (const name of ['send-login-code', 'use-login-code', 'use-login-link'] as const)
-    client.on(name, (body) => notification.client.ask(name, body));
+    client.on(name, (body) => notification.client.request(name, body));
   const ofList = ['list-staff', 'find-staff-member', 'save-staff-member', 'remove-staff-member'] as const;
   for (const name of [...ofList, 'start-staff-login', 'check-staff-logins', 'log-out-staff'] as const)
-    client.on(name, (body) => promotion.client.ask(name, body));
+    client.on(name, (body) => promotion.client.request(name, body));
   gateway = await startGateway(client, config);
   gateway.clock.see(Date.now());
   await gateway.app.listen(0, '127.0.0.1');
@@ -86,14 +86,14 @@ const me = (token: string, host?: string) => callOperation(gateway.app, 'getMe',
 const asOperator = (operation: string, email: string, body?: object) =>
   callOperation(gateway.app, operation, { path: { email }, headers: headersOf(operator), ...(body && { body }) });
 
-async function ask(email: string, operation = 'requestStaffLoginCode') {
+async function request(email: string, operation = 'requestStaffLoginCode') {
   const { status, json } = await post(operation, { email });
   expect(status).toBe(202);
   const { code, link } = await nextMail(json.email);
   return { json, link, withCode: { email, loginId: json.loginId, code }, withLink: parseLoginLink(link)! };
 }
 
-const logIn = async (email: string) => post('logInStaffWithCode', (await ask(email)).withCode);
+const logIn = async (email: string) => post('logInStaffWithCode', (await request(email)).withCode);
 
 describe('promise: staff and merchants log in by mail', () => {
   it('with the roles of their address, for twelve hours, until an operator removes it', async () => {
@@ -108,7 +108,7 @@ describe('promise: staff and merchants log in by mail', () => {
   });
 
   it('but no other address or spelling does, and only its owner learns that', async () => {
-    const [listed, other] = [await ask(kim), await ask('kim+x@shop.example')];
+    const [listed, other] = [await request(kim), await request('kim+x@shop.example')];
     expect(Object.keys(other.json)).toEqual(Object.keys(listed.json));
     expect([listed.json.codeLength, other.json.codeLength]).toEqual([10, 10]);
     for (const { withCode } of [listed, other]) {
@@ -121,7 +121,7 @@ describe('promise: staff and merchants log in by mail', () => {
   });
 
   it("with no code or link of a buyer's login, and theirs log no buyer in", async () => {
-    const [staff, buyer] = [await ask(ann), await ask(ann, 'requestLoginCode')];
+    const [staff, buyer] = [await request(ann), await request(ann, 'requestLoginCode')];
     const tries = [
       await post('logInStaffWithCode', buyer.withCode),
       await post('logInStaffWithLink', buyer.withLink),
@@ -134,7 +134,7 @@ describe('promise: staff and merchants log in by mail', () => {
 
   it('only at the hosts of the console, to which their links lead', async () => {
     await asOperator('saveStaffMember', 'cy@lantern.example', { roles: ['merchant'], merchantId: 'lantern' });
-    const mails = [await ask(kim), await ask('cy@lantern.example')];
+    const mails = [await request(kim), await request('cy@lantern.example')];
     expect(mails.map(({ link }) => link.split('#')[0])).toEqual([consoleUrl, 'https://shop.example/console/']);
     expect((await post('logInStaffWithCode', mails[0]!.withCode, 'other.example')).status).toBe(404);
   });
@@ -204,7 +204,7 @@ describe('floodgate login', () => {
   });
 
   it("takes the link of the mail, but not somebody else's", async () => {
-    const { link } = await ask(ann);
+    const { link } = await request(ann);
     let own = '';
     const others = async () => {
       ({ link: own } = await nextMail(kim));

@@ -164,14 +164,14 @@ export const composeRules: Record<string, (all: Composition) => string[]> = {
   },
   'every address is that of a listening service on a shared network': (all) => {
     const files: Record<string, string> = secretFiles();
-    const asked = ownServices(all).flatMap((one) =>
+    const requested = ownServices(all).flatMap((one) =>
       Object.entries<string>(one.of.environment).map(([key, value]): [Service, string, string] => [
         one,
         key,
         isSecretFile(key, value) ? (files[variableOf(key, value)] ?? '') : value,
       ]),
     );
-    return asked
+    return requested
       .filter(([, key, value]) => key !== 'PUBLIC_URL' && /^\w+:\/\//.test(value))
       .flatMap(([one, key, value]) => {
         const { hostname, port } = new URL(value);

@@ -116,7 +116,7 @@ function ofRedisCluster(): Connection[] {
 }
 
 /** A connection from another namespace. */
-const ask = (from: string, to: End, what: string, port: number): Connection => ({
+const request = (from: string, to: End, what: string, port: number): Connection => ({
   what,
   from: { namespace: from },
   to,
@@ -132,9 +132,9 @@ const ofRabbitmq = (manifests: Manifest[]): Connection[] => [
     port,
   })),
   ...apiServer('RabbitMQ', rabbitmq),
-  ask('rabbitmq-system', rabbitmq, 'the operator reaches RabbitMQ', 15672),
-  ask('monitoring', rabbitmq, 'Prometheus scrapes RabbitMQ', 15692),
-  ...(ofKind(manifests, 'ScaledObject').length > 0 ? [ask('keda', rabbitmq, 'KEDA asks RabbitMQ', 15672)] : []),
+  request('rabbitmq-system', rabbitmq, 'the operator reaches RabbitMQ', 15672),
+  request('monitoring', rabbitmq, 'Prometheus scrapes RabbitMQ', 15692),
+  ...(ofKind(manifests, 'ScaledObject').length > 0 ? [request('keda', rabbitmq, 'KEDA asks RabbitMQ', 15672)] : []),
 ];
 
 const ofPostgres = (): Connection[] => [
@@ -146,16 +146,16 @@ const ofPostgres = (): Connection[] => [
     port,
   })),
   ...apiServer('Postgres', postgres),
-  ...[5432, 8000].map((port) => ask('cnpg-system', postgres, `the operator reaches Postgres on ${port}`, port)),
-  ask('monitoring', postgres, 'Prometheus scrapes Postgres', 9187),
+  ...[5432, 8000].map((port) => request('cnpg-system', postgres, `the operator reaches Postgres on ${port}`, port)),
+  request('monitoring', postgres, 'Prometheus scrapes Postgres', 9187),
 ];
 
 /** Connections for monitoring, from the edge, and between servers. */
 function ofServers(manifests: Manifest[]): Connection[] {
   const scraped = apps(manifests).filter(({ app }) => app !== 'sandbox-payment');
   return [
-    ...scraped.map(({ app, labels }) => ask('monitoring', { labels }, `Prometheus scrapes ${app}`, 9464)),
-    ask('monitoring', pods('notification'), 'Alertmanager posts alerts to notification', 9464),
+    ...scraped.map(({ app, labels }) => request('monitoring', { labels }, `Prometheus scrapes ${app}`, 9464)),
+    request('monitoring', pods('notification'), 'Alertmanager posts alerts to notification', 9464),
     ...[443, 465, 587].map((port) => ({
       what: `notification reaches robots and mail servers on ${port}`,
       from: pods('notification'),
@@ -168,7 +168,7 @@ function ofServers(manifests: Manifest[]): Connection[] {
       to: { address: '203.0.113.7' },
       port: 443,
     },
-    ask(edgeOf(manifests), pods('gateway'), 'the edge reaches the gateway', 8080),
+    request(edgeOf(manifests), pods('gateway'), 'the edge reaches the gateway', 8080),
     ...(isRedisCluster(manifests) ? ofRedisCluster() : []),
     ...(runs(manifests, 'RabbitmqCluster') ? ofRabbitmq(manifests) : []),
     ...(runs(manifests, 'Cluster') ? ofPostgres() : []),

@@ -4,7 +4,7 @@ import { type Mistake, container, without, environment, reaching, budgets, edge,
 const podOf = (manifests: Manifest[], app: string): Manifest =>
   named(manifests, `Deployment/${app}`).spec.template.spec;
 const scraping = 'every app is scraped at its metrics address, with the labels that the rules use';
-const asking = 'rules and dashboards use only metrics that exist';
+const requesting = 'rules and dashboards use only metrics that exist';
 const sending = 'every alert is sent to notification, with a secret that exists';
 const stockUpdates = 'every dashboard is in the ConfigMap that Grafana reads';
 const queueing = 'every queue of a scaler exists, and KEDA can resolve its broker from another namespace';
@@ -280,21 +280,21 @@ export const mistakes: Mistake[] = [
   ],
   [
     'an unknown metric',
-    asking,
+    requesting,
     (all) => {
       named(all, 'PrometheusRule/floodgate').spec.groups[0].rules[0].expr = 'max(floodgate_gone_total) > 0';
     },
   ],
   [
     'a rule with a syntax error',
-    asking,
+    requesting,
     (all) => {
       named(all, 'PrometheusRule/floodgate').spec.groups[0].rules[0].expr = 'max(floodgate_redis_up';
     },
   ],
   [
     'no rules',
-    asking,
+    requesting,
     (all) => {
       without(all, ({ kind }) => kind === 'PrometheusRule');
     },

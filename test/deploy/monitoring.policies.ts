@@ -56,12 +56,12 @@ export const monitoringPolicies: Record<string, Policy> = {
     );
     const recorded = rules.flatMap(({ record }) => record ?? []);
     const stockUpdates: string[] = Object.values(named(manifests, 'ConfigMap/floodgate-dashboards').data);
-    const asked = stockUpdates.flatMap((text) =>
+    const requested = stockUpdates.flatMap((text) =>
       JSON.parse(text).panels.flatMap(({ targets }: Manifest) => targets.map(({ expr }: Manifest) => expr as string)),
     );
     return [
       ...(rules.some(({ alert }) => alert) ? [] : ['no alerts']),
-      ...queryErrors([...rules.map(({ expr }) => expr), ...asked], recorded),
+      ...queryErrors([...rules.map(({ expr }) => expr), ...requested], recorded),
     ];
   },
   'every alert is sent to notification, with a secret that exists': (manifests) => {

@@ -53,7 +53,7 @@ describe('promise: a sale on three brokers continues as long as two of them run'
         return { buyer, entryToken: await buyer.entryToken(sale.id) };
       }),
     );
-    const ask = ({ buyer, entryToken }: { buyer: Buyer; entryToken: string }) =>
+    const request = ({ buyer, entryToken }: { buyer: Buyer; entryToken: string }) =>
       eventually(
         async () => {
           const answer = await buyer.reserve(sale.id, items, { key: 'k', entryToken });
@@ -62,9 +62,9 @@ describe('promise: a sale on three brokers continues as long as two of them run'
         },
         { timeoutMs },
       );
-    const early = await Promise.all(crowd.slice(0, quota / 3).map(ask));
+    const early = await Promise.all(crowd.slice(0, quota / 3).map(request));
     const happens = event();
-    const late = await Promise.all(crowd.slice(quota / 3).map(ask));
+    const late = await Promise.all(crowd.slice(quota / 3).map(request));
     await happens;
 
     const won = [...early, ...late].filter(({ status }) => status === 202);

@@ -55,8 +55,8 @@ describe('promise: no sale holds up another', () => {
     const send = async (batches: number): Promise<void> => {
       for (let sent = 0; sent < batches; sent++) {
         const attempts = Array.from({ length: backlog.size }, () => attempt(randomUUID()));
-        const ask = { saleId, lane: 0, deadlineAtMs: Date.now() + 30_000, attempts };
-        const { results } = await gateway.client.ask('reserve', ask, patience);
+        const request = { saleId, lane: 0, deadlineAtMs: Date.now() + 30_000, attempts };
+        const { results } = await gateway.client.request('reserve', request, patience);
         expect(results.filter(({ word }) => word !== 'reserved')).toEqual([]);
       }
     };

@@ -107,10 +107,10 @@ describe('promise: buyers log in by mail, at a gateway in production that has no
         await flooder.request('/v1/login/code', { method: 'POST', body: { email: `victim${sent++}@shop.example` } });
     });
     await eventually(() => expect(sent).toBeGreaterThan(500));
-    const askedMs = performance.now();
+    const requestedMs = performance.now();
     expect(await requestLoginCode(clientAt('203.0.113.3'), { email: 'bo@shop.example' })).toMatchObject({ ok: true });
     await codeFor('bo@shop.example');
-    expect(performance.now() - askedMs).toBeLessThan(3_000);
+    expect(performance.now() - requestedMs).toBeLessThan(3_000);
     expect(sent).toBeLessThan(10_000);
     await Promise.all(flood);
     const minutes = (performance.now() - startedMs) / 60_000;

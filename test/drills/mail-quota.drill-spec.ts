@@ -45,7 +45,7 @@ describe('promise: a used-up quota pages within three minutes, and loses no mail
 
   const messageIds = (): string[] => server.mails.map(({ text }) => /^Message-ID:\s+<(\S+)@/m.exec(text)![1]!);
   const reminded = (): string[] => server.mails.map(({ to }) => to[0]!).filter((to) => to.startsWith('fan-'));
-  const askForCode = () => api.call('POST', '/v1/login/code', { body: { email: 'late@buyers.example' } });
+  const requestCode = () => api.call('POST', '/v1/login/code', { body: { email: 'late@buyers.example' } });
 
   /** The list is written by SQL, because the requests would take longer than the mails. */
   async function approveSaleWithReminders(): Promise<void> {
@@ -98,7 +98,7 @@ describe('promise: a used-up quota pages within three minutes, and loses no mail
         });
         console.log(`Paged after ${Math.round((Date.now() - refusedAtMs) / 1_000)} s and ${server.refusals} refusals.`);
         expect(chat.texts.join('\n')).toContain('the mail server takes no transactional mails');
-        expect((await askForCode()).body).toMatchObject({ code: 'UNAVAILABLE' });
+        expect((await requestCode()).body).toMatchObject({ code: 'UNAVAILABLE' });
       } finally {
         await stop();
       }
@@ -114,7 +114,7 @@ describe('promise: a used-up quota pages within three minutes, and loses no mail
       const ids = messageIds();
       expect([ids.length - new Set(ids).size, reminded().length]).toEqual([0, reminders]);
 
-      expect((await askForCode()).status).toBeLessThan(300);
+      expect((await requestCode()).status).toBeLessThan(300);
       const prometheus = new PrometheusClient(observer.url);
       await eventually(async () => {
         expect(await prometheus.query('ALERTS{alertname=~"Mail.*|RemindersDropped"}')).toEqual([]);

@@ -79,8 +79,8 @@ describe('promise: faults show in the dashboards and raise alerts', () => {
     return made;
   }
 
-  const ask = <T>(what: string, parameters: Record<string, string> = {}): Promise<T> =>
-    new PrometheusClient(observer.url).ask<T>(what, parameters);
+  const request = <T>(what: string, parameters: Record<string, string> = {}): Promise<T> =>
+    new PrometheusClient(observer.url).request<T>(what, parameters);
   const firing = async (): Promise<string[]> => [
     ...new Set((await new PrometheusClient(observer.url).firing()).map(({ labels }) => labels['alertname']!)),
   ];
@@ -96,7 +96,7 @@ describe('promise: faults show in the dashboards and raise alerts', () => {
 
   it('every Prometheus rule is evaluated without an error, and no alert about a fault fires', async () => {
     await eventually(async () => {
-      const { groups } = await ask<{ groups: { rules: { name: string; health: string; lastError?: string }[] }[] }>(
+      const { groups } = await request<{ groups: { rules: { name: string; health: string; lastError?: string }[] }[] }>(
         'rules',
       );
       const rules = groups.flatMap((group) => group.rules);
@@ -172,7 +172,7 @@ describe('promise: faults show in the dashboards and raise alerts', () => {
     await eventually(async () => {
       const empty = await Promise.all(
         queriesOf(dashboard).map(async (query) => {
-          const { result } = await ask<{ result: unknown[] }>('query', { query: withoutVariables(query) });
+          const { result } = await request<{ result: unknown[] }>('query', { query: withoutVariables(query) });
           return result.length === 0 ? [query] : [];
         }),
       );
@@ -182,7 +182,7 @@ describe('promise: faults show in the dashboards and raise alerts', () => {
 
   it('the stock metrics of a sale add up to its quota', async () => {
     await eventually(async () => {
-      const { result } = await ask<{ result: { metric: { fate: string }; value: [number, string] }[] }>('query', {
+      const { result } = await request<{ result: { metric: { fate: string }; value: [number, string] }[] }>('query', {
         query: `floodgate_stock_units{sale="${sale.id}"}`,
       });
       expect(Object.fromEntries(result.map(({ metric, value }) => [metric.fate, Number(value[1])]))).toEqual({
@@ -191,7 +191,7 @@ describe('promise: faults show in the dashboards and raise alerts', () => {
         sold: 2,
         burned: 0,
       });
-      const difference = await ask<{ result: { value: [number, string] }[] }>('query', {
+      const difference = await request<{ result: { value: [number, string] }[] }>('query', {
         query: `floodgate:available_difference{sale="${sale.id}"}`,
       });
       expect(difference.result.map(({ value }) => value[1])).toEqual(['0']);

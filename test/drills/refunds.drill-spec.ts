@@ -93,7 +93,7 @@ describe(`promise: after ${refunds} refunds, whole and partial, with crashes bet
   }
 
   /** Repeats a request with its key until the answer is certain. Returns the amount that goes back. */
-  async function askStaff(id: string, request: object): Promise<number> {
+  async function requestRefund(id: string, request: object): Promise<number> {
     const [key, token] = [randomUUID(), api.as('o-test', 'operator')];
     const body = { reason: 'drill', ...request };
     for (;;) {
@@ -115,12 +115,12 @@ describe(`promise: after ${refunds} refunds, whole and partial, with crashes bet
     const id = [...sale.returned.keys()][chance.between(`${label} order`, [0, orders - 1])]!;
     const amount = chance.between(`${label} amount`, [1, price]);
     const requests = [
-      () => askStaff(id, { amount: yuan(amount) }),
-      () => askStaff(id, { amount: yuan(amount) }),
-      () => askStaff(id, { items: [{ itemId: sale.itemId, quantity: 1 }] }),
-      () => askStaff(id, { items: [{ itemId: sale.itemId, quantity: 1 }] }),
-      () => askStaff(id, { units: 'sell' }),
-      () => askStaff(id, { units: 'missing' }),
+      () => requestRefund(id, { amount: yuan(amount) }),
+      () => requestRefund(id, { amount: yuan(amount) }),
+      () => requestRefund(id, { items: [{ itemId: sale.itemId, quantity: 1 }] }),
+      () => requestRefund(id, { items: [{ itemId: sale.itemId, quantity: 1 }] }),
+      () => requestRefund(id, { units: 'sell' }),
+      () => requestRefund(id, { units: 'missing' }),
       () => refundByHand(sale, id, amount),
     ];
     const made = await requests[chance.between(`${label} wish`, [0, requests.length - 1])]!();
@@ -128,22 +128,22 @@ describe(`promise: after ${refunds} refunds, whole and partial, with crashes bet
   }
 
   async function refundWithCrashes(sale: PaidSale, points: readonly CrashPoint[]): Promise<void> {
-    let asked = 0;
+    let requested = 0;
     for (const [index, point] of points.entries()) {
       const before = crashes.hits(point);
       await crashes.arm('order', point);
       const until = Math.ceil(((index + 1) * refunds) / points.length);
       // More than planned, if the first ones do not pass the point.
-      while (asked < until || crashes.hits(point) === before) {
-        if (asked > until + refunds) throw new Error(`no refund at ${sale.provider} passes ${point}`);
-        const some = Math.max(1, Math.min(4, until - asked));
+      while (requested < until || crashes.hits(point) === before) {
+        if (requested > until + refunds) throw new Error(`no refund at ${sale.provider} passes ${point}`);
+        const some = Math.max(1, Math.min(4, until - requested));
         await Promise.all(Array.from({ length: some }, () => refundSome(sale)));
-        asked += some;
-        if (asked >= until)
+        requested += some;
+        if (requested >= until)
           await eventually(() => expect(crashes.hits(point)).toBe(before + 1), { timeoutMs: 3_000 }).catch(() => null);
       }
     }
-    process.stderr.write(`drill: seed ${seed}, ${sale.provider}, ${asked} refunds, ${points.length} crashes\n`);
+    process.stderr.write(`drill: seed ${seed}, ${sale.provider}, ${requested} refunds, ${points.length} crashes\n`);
   }
 
   async function compareRecords(sale: PaidSale): Promise<void> {

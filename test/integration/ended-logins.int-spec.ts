@@ -50,7 +50,7 @@ function toPromotion(): FakeClient {
     'erase-account',
     'listAuditLog',
   ] as const)
-    client.on(name, (body) => promotion.client.ask(name, body));
+    client.on(name, (body) => promotion.client.request(name, body));
   return client;
 }
 
@@ -121,7 +121,7 @@ describe('promise: logins can be ended', () => {
     const client = toPromotion().fail('list-blocks', 'TIMEOUT');
     second = await startBuyersGateway(client, config);
     expect([await statusAt(second, stranger), await statusAt(second, operator)]).toEqual([503, 200]);
-    client.on('list-blocks', (body) => promotion.client.ask('list-blocks', body));
+    client.on('list-blocks', (body) => promotion.client.request('list-blocks', body));
     await eventually(async () => expect(await statusAt(second, stranger)).toBe(200));
     await expectAllAt(second);
   });
@@ -145,7 +145,7 @@ describe('promise: logins can be ended', () => {
     await bySupport('operator-1');
     expect(await statusAt(first, operator)).toBe(200);
     expect(
-      await promotion.client.ask('listAuditLog', callOf({ query: { subject: 'operator-1', limit: 5 } })),
+      await promotion.client.request('listAuditLog', callOf({ query: { subject: 'operator-1', limit: 5 } })),
     ).toMatchObject({
       value: { items: [{ action: 'end-logins', accountId: 'support-1', reason: 'lost phone' }] },
     });
@@ -157,7 +157,7 @@ describe('promise: logins can be ended', () => {
     await bySupport(mail);
     const path = `/v1/admin/persons/${mail}/logins/end`;
     const forbidden = [{ accountId: 'auditor-1', operation: 'endLogins', path, count: 1, firstMs: 1, lastMs: 1 }];
-    await promotion.client.ask('report-refusals', { reportId: 'report-1', forbidden, abuses: [] });
+    await promotion.client.request('report-refusals', { reportId: 'report-1', forbidden, abuses: [] });
     await byErasure(mail);
     for (const table of ['ended_login', 'pseudonym', 'audit_log']) {
       const rows = await promotion.get(Database).query(`SELECT t::text FROM ${table} t`);
@@ -174,7 +174,7 @@ describe('promise: logins can be ended', () => {
     });
     const attempt = { operation: 'tried', path: '/v1/admin/sales', count: 1, firstMs: 1, lastMs: 1 };
     const forbidden = [boss, 'curious@shop.example'].map((accountId) => ({ ...attempt, accountId }));
-    await promotion.client.ask('report-refusals', { reportId: 'report-2', forbidden, abuses: [] });
+    await promotion.client.request('report-refusals', { reportId: 'report-2', forbidden, abuses: [] });
     const { json } = await callOperation(first.app, 'listAuditLog', {
       query: '?limit=3',
       headers: bearer('a', 'auditor'),

@@ -25,7 +25,7 @@ async function start(server: Server, protocol: string): Promise<URL> {
 }
 
 /** Sends the requests one after another on one connection. */
-async function ask(origin: URL, ...paths: string[]): Promise<[status: number, body: string][]> {
+async function request(origin: URL, ...paths: string[]): Promise<[status: number, body: string][]> {
   const connection = new LoadConnection(origin);
   const answers: [number, string][] = [];
   for (const name of paths)
@@ -49,7 +49,7 @@ const inChunks: RequestListener = ({ url }, response) => {
 describe('a connection of virtual buyers', () => {
   it('joins an answer that comes in chunks', async () => {
     const origin = await start(createServer(inChunks), 'http');
-    expect(await ask(origin, 'a', 'b')).toEqual([
+    expect(await request(origin, 'a', 'b')).toEqual([
       [200, '{"path":"/a"}'],
       [200, '{"path":"/b"}'],
     ]);
@@ -61,9 +61,9 @@ describe('a connection of virtual buyers', () => {
     try {
       const certificate = makeCertificate(folder);
       const origin = await start(createTlsServer(certificate, inChunks), 'https');
-      expect(await ask(origin, 'a')).toEqual([[0, '']]);
+      expect(await request(origin, 'a')).toEqual([[0, '']]);
       setDefaultCACertificates([...trusted, certificate.cert.toString()]);
-      expect(await ask(origin, 'a')).toEqual([[200, '{"path":"/a"}']]);
+      expect(await request(origin, 'a')).toEqual([[200, '{"path":"/a"}']]);
     } finally {
       setDefaultCACertificates(trusted);
       rmSync(folder, { recursive: true });

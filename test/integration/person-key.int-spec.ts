@@ -134,10 +134,10 @@ async function rulesOfMails(one: string, other: string): Promise<Record<string, 
   const reminder = (await reminders.stateOf({ saleId: 'sale', accountId: other })) === 'waiting';
   // Spellings with a tag have their own count of login mails, so that they take none from the plain address.
   if (!isMailAddress(one) || !isMailAddress(other) || one.includes('+') !== other.includes('+')) return { reminder };
-  const ask = (mail: string) =>
+  const request = (mail: string) =>
     codes.add({ mail: mail.toLowerCase(), loginId: 'id', client: 'home', hasSolvedPuzzle: false });
-  while ((await ask(one)).result === 'code');
-  return { reminder, loginMails: (await ask(other)).result === 'needs-puzzle' };
+  while ((await request(one)).result === 'code');
+  return { reminder, loginMails: (await request(other)).result === 'needs-puzzle' };
 }
 
 const dissenters = (rules: Record<string, boolean>, expected: boolean): string[] =>

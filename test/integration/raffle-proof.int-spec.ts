@@ -9,7 +9,7 @@ import {
   raffleTicket,
   roundOfRaffle,
   type Answer,
-  type Ask,
+  type RequestOf,
 } from '@floodgate/contracts';
 import { Answers } from '@floodgate/platform';
 import { afterAll, afterEach, beforeAll, describe, expect, it } from '@jest/globals';
@@ -51,7 +51,7 @@ class Beacon {
   }
 
   @Answers('get-beacon-round')
-  round({ round }: Ask<'get-beacon-round'>): Answer<'get-beacon-round'> {
+  round({ round }: RequestOf<'get-beacon-round'>): Answer<'get-beacon-round'> {
     return { beacon: { chain: chain.hash, ...signedRound(round) } };
   }
 }
@@ -65,10 +65,11 @@ let accounts: string[];
 let dirs: Record<'closed' | 'drawn', string>;
 
 const rowOf = async ({ saleId }: TestRaffle) => (await readRaffle(at.database, saleId))!;
-const proofOf = async ({ saleId }: TestRaffle) => accepted(await at.service.client.ask('get-raffle-proof', { saleId }));
+const proofOf = async ({ saleId }: TestRaffle) =>
+  accepted(await at.service.client.request('get-raffle-proof', { saleId }));
 const stamped = (one: TestRaffle) => one.until(async () => expect((await proofOf(one)).stamp).not.toBeNull());
 const winnersOf = (one: TestRaffle, itemId: string, page = 1) =>
-  at.service.client.ask('get-raffle-winners', { saleId: one.saleId, itemId, page });
+  at.service.client.request('get-raffle-winners', { saleId: one.saleId, itemId, page });
 
 async function drawAtRound(one: TestRaffle): Promise<void> {
   await eventually(async () => {
@@ -111,7 +112,7 @@ afterAll(async () => {
 describe('a raffle of format 2', () => {
   it('gets its terms from the settings, and names its round before the closing, also in each entry', async () => {
     const terms = { delaySeconds: 0, chain };
-    expect(await at.service.client.ask('get-draw-terms', {})).toEqual({ terms, hasWitness: true });
+    expect(await at.service.client.request('get-draw-terms', {})).toEqual({ terms, hasWitness: true });
     const entriesCloseAtMs = (chain.genesis_time + 2_000_000_000) * 1_000 + 1;
     const open = await TestRaffle.open(at, [1], { drawTerms, entriesCloseAtMs });
     const round = { chain: chain.hash, round: 2_000_000_602, at: new Date(entriesCloseAtMs + 600_999).toISOString() };
@@ -137,7 +138,9 @@ describe('a raffle of format 2', () => {
       ...{ ...line, index },
       path: tree.path(index).map((node) => node.toString('hex')),
     }));
-    const paths = accounts.map((accountId) => at.service.client.ask('get-raffle-entry-path', { saleId, accountId }));
+    const paths = accounts.map((accountId) =>
+      at.service.client.request('get-raffle-entry-path', { saleId, accountId }),
+    );
     expect((await Promise.all(paths)).map(accepted).toSorted((a, b) => a.index - b.index)).toEqual(lines);
     const lowest = lines
       .filter(({ itemId }) => itemId === raffle.item(2))
@@ -201,11 +204,11 @@ describe('the witness', () => {
     const one = await TestRaffle.open(at, [1], { drawTerms });
     await one.crowd(1);
     await one.close();
-    const [row, asked] = [await rowOf(one), witness.asked];
+    const [row, requested] = [await rowOf(one), witness.asked];
     expect(at.service.get(RaffleDraw).dueAtMs(row)).toBe(row.entriesCloseAtMs);
     await eventually(async () => {
       await at.service.get(RaffleWitness).stamp({ ...row, nowMs: row.nowMs + 20_000 });
-      expect(witness.asked).toBeGreaterThan(asked);
+      expect(witness.asked).toBeGreaterThan(requested);
     });
     await drawAtRound(one);
     expect((await one.view()).beacon?.round).toBe(roundOfRaffle(drawTerms, row.entriesCloseAtMs)!.round);

@@ -21,12 +21,12 @@ const ignoredFields = new Set([
 
 /** Sends the request. Reads all pages of a list, because page sizes and cursors may change between versions. */
 export async function read(api: Api, { path, accountId, role }: Read): Promise<Pick<ReadAnswer, 'status' | 'body'>> {
-  const ask = (query: string): Promise<ApiAnswer> =>
+  const request = (query: string): Promise<ApiAnswer> =>
     api.call('GET', `${path}${query}`, { token: api.as(accountId, role) });
-  const first = await ask('');
+  const first = await request('');
   const items: unknown[] = first.body.items ?? [];
   for (let cursor = first.body.nextCursor; typeof cursor === 'string';) {
-    const { body } = await ask(`${path.includes('?') ? '&' : '?'}cursor=${encodeURIComponent(cursor)}`);
+    const { body } = await request(`${path.includes('?') ? '&' : '?'}cursor=${encodeURIComponent(cursor)}`);
     items.push(...body.items);
     cursor = body.nextCursor;
   }

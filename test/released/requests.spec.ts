@@ -36,7 +36,7 @@ describe('during a rolling update from 986c9e1', () => {
     const isOfBuyer = call.actor.roles.includes('buyer');
     const actor = request['actor'] ?? { accountId: isOfBuyer ? call.actor.accountId : 'unknown', roles: [] };
     const nowMs = request['nowMs'] ?? 0;
-    const received = requests[operation].ask.parse(callOfReleased(name, request));
+    const received = requests[operation].request.parse(callOfReleased(name, request));
     expect(received).toEqual({ ...call, actor, nowMs });
   });
 

@@ -22,7 +22,7 @@ export class BrokerLinks {
 
   /** @returns the port of the mapper for the node of this name (without its host) */
   async mapperFor(node: string): Promise<number> {
-    const mapper = net.createServer((client) => void this.ask(node, client));
+    const mapper = net.createServer((client) => void this.request(node, client));
     this.mappers.push(mapper);
     mapper.listen(0, '127.0.0.1').unref();
     await once(mapper, 'listening');
@@ -50,7 +50,7 @@ export class BrokerLinks {
     return Promise.all([...this.ways].filter(([ends]) => ends.split(' ').includes(node)).map(([, way]) => way));
   }
 
-  private async ask(from: string, client: net.Socket): Promise<void> {
+  private async request(from: string, client: net.Socket): Promise<void> {
     const epmd = net.connect(this.epmdPort, '127.0.0.1');
     for (const [socket, other] of [
       [client, epmd],

@@ -184,10 +184,10 @@ export class FakePlatform {
     return reply;
   }
 
-  private decide({ account, network, key }: Omit<Caller, 'body'>, asked: Row['items']): Reply {
+  private decide({ account, network, key }: Omit<Caller, 'body'>, requested: Row['items']): Reply {
     const known = this.byKey.get(`${account}|${key}`);
     if (known && this.trouble.lie !== 'forget-key') return [202, { reservationId: known.rid, number: known.number }];
-    for (const { itemId, quantity } of asked) {
+    for (const { itemId, quantity } of requested) {
       const item = this.items.find((one) => one.id === itemId)!;
       if (this.guarded && this.unitsOf('buyer', account) >= item.perAccount) return [409, { code: 'LIMIT_REACHED' }];
       if (
@@ -206,7 +206,7 @@ export class FakePlatform {
       rid: known ? `${known.rid}x${this.rows.size}` : this.ridOf(account, key),
       buyer: account,
       network,
-      items: asked,
+      items: requested,
       number: this.rows.size + 1,
       state: 'ORDERED',
       reason: null,

@@ -15,7 +15,7 @@ export class PrometheusClient {
   constructor(private readonly url: string) {}
 
   /** @throws an error with Prometheus's explanation if the request fails */
-  async ask<T>(what: string, parameters: Record<string, string> = {}): Promise<T> {
+  async request<T>(what: string, parameters: Record<string, string> = {}): Promise<T> {
     const response = await fetch(`${this.url}/api/v1/${what}?${new URLSearchParams(parameters).toString()}`);
     const answer = (await response.json()) as { status: string; data: T; error?: string };
     if (answer.status !== 'success') throw new Error(`${what}: ${answer.error}`);
@@ -23,7 +23,7 @@ export class PrometheusClient {
   }
 
   async query(query: string): Promise<Sample[]> {
-    const { result } = await this.ask<{ result: { metric: Record<string, string>; value: [number, string] }[] }>(
+    const { result } = await this.request<{ result: { metric: Record<string, string>; value: [number, string] }[] }>(
       'query',
       { query },
     );
@@ -32,7 +32,7 @@ export class PrometheusClient {
 
   /** Returns the firing alerts, without those that still wait for the end of their `for` time. */
   async firing(): Promise<Alert[]> {
-    const { alerts } = await this.ask<{ alerts: Alert[] }>('alerts');
+    const { alerts } = await this.request<{ alerts: Alert[] }>('alerts');
     return alerts.filter(({ state }) => state === 'firing');
   }
 }

@@ -92,7 +92,7 @@ export class Traffic {
     if (saleId === this.saleIds[0]) return this.send(200, 'POST', `/v1/sales/${saleId}/entry-token`, { token });
     for (;;) {
       const { puzzle } = await this.send(200, 'POST', `/v1/sales/${saleId}/challenge`, { token });
-      const { answer, tries } = await this.ask('POST', `/v1/sales/${saleId}/entry-token`, {
+      const { answer, tries } = await this.request('POST', `/v1/sales/${saleId}/entry-token`, {
         token,
         body: { solution: await solveChallenge(puzzle) },
       });
@@ -110,12 +110,12 @@ export class Traffic {
   }
 
   private async send(status: number, method: string, path: string, options: object): Promise<any> {
-    const { answer } = await this.ask(method, path, options);
+    const { answer } = await this.request(method, path, options);
     // If the answer to the first request was lost, the payment exists already, and the status is 200.
     return expectStatus(status === 201 && answer.status === 200 ? 200 : status, answer);
   }
 
-  private async ask(method: string, path: string, options: object): Promise<{ answer: ApiAnswer; tries: number }> {
+  private async request(method: string, path: string, options: object): Promise<{ answer: ApiAnswer; tries: number }> {
     let found: ApiAnswer | null = null;
     let tries = 0;
     await this.retry(async () => {

@@ -9,7 +9,7 @@ it.each(['FAILED', 'UNROUTABLE', 'TIMEOUT', 'CLOSED', 'NOT_CONNECTED'] as const)
   'a request that ends with %s is refused as UNAVAILABLE, and is no internal error',
   async (code) => {
     const services = new Services(new FakeClient().fail('listSoldOrders', code) as unknown as RequestClient);
-    const ask = { actor: { accountId: 'm', roles: ['merchant'] }, query: { limit: 1 } };
-    expect(await services.ask('listSoldOrders', callOf(ask))).toMatchObject({ ok: false, code: 'UNAVAILABLE' });
+    const request = { actor: { accountId: 'm', roles: ['merchant'] }, query: { limit: 1 } };
+    expect(await services.request('listSoldOrders', callOf(request))).toMatchObject({ ok: false, code: 'UNAVAILABLE' });
   },
 );

@@ -1,5 +1,5 @@
 import { Injectable, Logger } from '@nestjs/common';
-import { refuse, type Answer, type Ask, type Refusal, type RequestName } from '@floodgate/contracts';
+import { refuse, type Answer, type RequestOf, type Refusal, type RequestName } from '@floodgate/contracts';
 import { Batcher, InfrastructureError, RequestClient, RequestError } from '@floodgate/platform';
 
 /** Requests that may take longer than the usual three seconds. Forwarded operations have their time in `x-forward`. */
@@ -63,10 +63,14 @@ export class Services {
    * Without an answer the result is `UNAVAILABLE` or `OVERLOADED`, although the request may have been carried out:
    * requests that must not run twice have an idempotency key.
    */
-  async ask<N extends RequestName>(name: N, body: Ask<N>, timeoutMs = timeoutsMs[name]): Promise<Answer<N> | Refusal> {
-    if (name === 'start-payment') await this.departures.ask(null);
+  async request<N extends RequestName>(
+    name: N,
+    body: RequestOf<N>,
+    timeoutMs = timeoutsMs[name],
+  ): Promise<Answer<N> | Refusal> {
+    if (name === 'start-payment') await this.departures.request(null);
     try {
-      return await this.client.ask(name, body, { timeoutMs, isBundled: bundled.has(name) });
+      return await this.client.request(name, body, { timeoutMs, isBundled: bundled.has(name) });
     } catch (error) {
       if (!(error instanceof RequestError)) throw error;
       if (error.code === 'FAILED') this.logger.error(error.message);

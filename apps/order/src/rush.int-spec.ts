@@ -83,9 +83,12 @@ function stepsOf(sale: SaleDocument): Step[] {
         await webhook(declined, (await at.payment(declined)).paymentId, 'declined');
       },
     ],
-    ['a look at the reservation', () => client.ask('get-reservation', paid!)],
-    ['a look at the order', () => client.ask('get-order', paid!)],
-    ['the list of orders', () => client.ask('list-orders', { accountId: paid!.accountId, limit: 10, cursor: null })],
+    ['a look at the reservation', () => client.request('get-reservation', paid!)],
+    ['a look at the order', () => client.request('get-order', paid!)],
+    [
+      'the list of orders',
+      () => client.request('list-orders', { accountId: paid!.accountId, limit: 10, cursor: null }),
+    ],
     [
       'a refund',
       () => at.database.transaction((tx) => at.orders.startRefunding(tx, sale.saleId, [paid!.rid], 'sale-withdrawn')),

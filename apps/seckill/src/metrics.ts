@@ -13,7 +13,7 @@ export const suspicions = counter(
   'reason',
 );
 export const lanesClosed = gaugeFrom('floodgate_lanes_closed', 'Known lanes from which this process does not sell.');
-export const rebuildsAsked = counter('floodgate_rebuilds_asked_total', 'Requests to load lanes again.');
+export const rebuildsRequested = counter('floodgate_rebuilds_asked_total', 'Requests to load lanes again.');
 export const lanesLoaded = counter('floodgate_lanes_loaded_total', 'Lanes loaded into Redis, by reason.', 'reason');
 export const reservationsConfirmed = counter(
   'floodgate_reservations_confirmed_total',

@@ -9,9 +9,9 @@ const wrongMs = 600_000;
 describe("the platform's clock", () => {
   let platformMs: () => number;
   let tripsMs: number[];
-  let asked: number;
+  let requested: number;
   const answer = async (): Promise<number> => {
-    const halfMs = tripsMs[asked++]! / 2;
+    const halfMs = tripsMs[requested++]! / 2;
     await pause(halfMs);
     const timeMs = platformMs();
     await pause(halfMs);
@@ -23,7 +23,7 @@ describe("the platform's clock", () => {
     const bootMs = performance.now();
     platformMs = () => start + performance.now() - bootMs;
     tripsMs = Array(9).fill(100);
-    asked = 0;
+    requested = 0;
   });
   afterEach(() => void jest.useRealTimers());
 
@@ -33,7 +33,7 @@ describe("the platform's clock", () => {
     await jest.advanceTimersByTimeAsync(100);
     await synced;
     expect(clock.now()).toBe(platformMs());
-    expect(asked).toBe(1);
+    expect(requested).toBe(1);
   });
 
   it('asks a second time if the first round trip was slow, and uses the faster one', async () => {
@@ -42,7 +42,7 @@ describe("the platform's clock", () => {
     const synced = clock.sync();
     await jest.advanceTimersByTimeAsync(1_700);
     await synced;
-    expect([asked, clock.now()]).toEqual([2, platformMs()]);
+    expect([requested, clock.now()]).toEqual([2, platformMs()]);
   });
 
   it.each([true, false])('asks after other requests only if they bring no time (they bring it: %s)', async (brings) => {
@@ -50,7 +50,7 @@ describe("the platform's clock", () => {
     void clock.sync(pause(3_000).then(() => brings && clock.offer(platformMs() - 125, 3_000)));
     clock.now();
     await jest.advanceTimersByTimeAsync(4_000);
-    expect([asked, clock.now()]).toEqual([brings ? 0 : 1, platformMs()]);
+    expect([requested, clock.now()]).toEqual([brings ? 0 : 1, platformMs()]);
   });
 
   it('asks again after the device slept or its clock was changed', async () => {
@@ -63,7 +63,7 @@ describe("the platform's clock", () => {
     platformMs = () => before() + sleptMs;
     clock.now();
     await jest.advanceTimersByTimeAsync(100);
-    expect([asked, clock.now()]).toEqual([2, platformMs()]);
+    expect([requested, clock.now()]).toEqual([2, platformMs()]);
   });
 
   it("uses the device's clock while the platform does not answer, and asks again", async () => {

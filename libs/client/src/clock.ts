@@ -27,15 +27,15 @@ const slowMs = 1_000;
 /** If the device's two clocks drift apart by more than this, it slept or its time was changed. */
 const jumpMs = 1_000;
 /** The pause between requests while the platform does not answer. */
-const askAgainMs = 5_000;
+const retryMs = 5_000;
 
-/** @param ask returns the platform's time, or null without an answer */
-export function createClock(ask: () => Promise<number | null>): SettableClock {
+/** @param request returns the platform's time, or null without an answer */
+export function createClock(request: () => Promise<number | null>): SettableClock {
   /** The difference between the platform's clock and the device's monotonic clock, which users cannot change. */
   let offsetMs: number | null = null;
   let skewMs = 0;
-  let askedAtMs = -Infinity;
-  let asking: Promise<void> | null = null;
+  let requestedAtMs = -Infinity;
+  let requesting: Promise<void> | null = null;
   let onKnown = (): void => {};
 
   const skew = (): number => Date.now() - performance.now();
@@ -50,7 +50,7 @@ export function createClock(ask: () => Promise<number | null>): SettableClock {
   /** Uses the platform's time unless the round trip was slower than this. @returns the round trip */
   async function sample(slowestMs: number): Promise<number | null> {
     const sentAtMs = performance.now();
-    const timeMs = await ask();
+    const timeMs = await request();
     const tripMs = performance.now() - sentAtMs;
     if (timeMs === null || tripMs > slowestMs) return null;
     set(timeMs, tripMs);
@@ -58,18 +58,18 @@ export function createClock(ask: () => Promise<number | null>): SettableClock {
   }
 
   function sync(after?: Promise<unknown>): Promise<void> {
-    asking ??= (async () => {
+    requesting ??= (async () => {
       if (after && offsetMs === null) await Promise.race([after, new Promise<void>((resolve) => (onKnown = resolve))]);
       if (after && offsetMs !== null) return;
-      askedAtMs = performance.now();
+      requestedAtMs = performance.now();
       const tripMs = await sample(Infinity);
       if (tripMs !== null && tripMs > slowMs) await sample(tripMs);
-    })().finally(() => (asking = null));
-    return asking;
+    })().finally(() => (requesting = null));
+    return requesting;
   }
 
   function now(): number {
-    if ((offsetMs === null || jumped()) && performance.now() - askedAtMs > askAgainMs) void sync();
+    if ((offsetMs === null || jumped()) && performance.now() - requestedAtMs > retryMs) void sync();
     return offsetMs === null ? Date.now() : performance.now() + offsetMs;
   }
 

@@ -44,8 +44,8 @@ it('the outcome is unknown only if the message may have arrived', () => {
     'TIMEOUT',
     'CLOSED',
   ]);
-  const asks = ['UNROUTABLE', 'TIMEOUT', 'CLOSED', 'FAILED', 'NOT_CONNECTED', 'OVERLOADED'] as const;
-  expect(asks.filter((code) => new RequestError(code, '').outcome === 'unknown')).toEqual([
+  const requests = ['UNROUTABLE', 'TIMEOUT', 'CLOSED', 'FAILED', 'NOT_CONNECTED', 'OVERLOADED'] as const;
+  expect(requests.filter((code) => new RequestError(code, '').outcome === 'unknown')).toEqual([
     'TIMEOUT',
     'CLOSED',
     'FAILED',

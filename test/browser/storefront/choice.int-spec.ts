@@ -239,9 +239,9 @@ describe('a size of a shoe', () => {
     made.line!.counter = 1_283;
     await start(made);
     const page = await open();
-    const ask = page.getByRole('button', { name: 'Reserve at my turn: ' });
+    const request = page.getByRole('button', { name: 'Reserve at my turn: ' });
     await page.getByRole('radio', { name: '40', exact: true }).check();
-    await ask.click();
+    await request.click();
     await shows(page, promise);
     const title = await page.locator('.chosen bdi').textContent();
     const { id } = made.sale.items.find((item) => item.title === title)!;
@@ -251,7 +251,7 @@ describe('a size of a shoe', () => {
     await button(page, 'Choose another').press('Enter');
     await page.locator('[data-items] :focus').waitFor();
     await page.getByRole('radio', { name: '46', exact: true }).check();
-    await ask.click();
+    await request.click();
     made.line!.counter = 1_290;
     await shows(page, reserved);
     const titles = itemsIn(made)

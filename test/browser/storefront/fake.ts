@@ -101,8 +101,8 @@ function reminderAnswer(route: Route, scene: Scene): object {
 
 function recipientAnswer(route: Route, scene: Scene, orderId: string): Schemas['OrderRecipient'] {
   if (route.request().method() === 'PUT') scene.recipient = route.request().postDataJSON();
-  const { recipient: asked = 'none' } = scene.sale;
-  return { orderId, asked, mayChange: true, recipient: scene.recipient ?? null };
+  const { recipient: requested = 'none' } = scene.sale;
+  return { orderId, asked: requested, mayChange: true, recipient: scene.recipient ?? null };
 }
 
 /** The client reads only the account from a token. */

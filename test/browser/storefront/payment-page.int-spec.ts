@@ -7,7 +7,7 @@ import { scene } from './scenes.js';
 import { shopUrl, fake } from './fake.js';
 
 type Answer = Partial<Schemas['PaymentPage']>;
-type Asked = Schemas['PaymentPageRequest'];
+type PageRequest = Schemas['PaymentPageRequest'];
 
 const open: Schemas['PaymentPage'] = {
   paymentId: 'pay-1',
@@ -37,7 +37,7 @@ describe('the payment page', () => {
   afterAll(() => tabs?.close());
 
   /** @param answer what differs from an open payment */
-  function show(answer: (asked: Asked) => Answer | Promise<Answer>, look: Look = looks[0]): Promise<Page> {
+  function show(answer: (requested: PageRequest) => Answer | Promise<Answer>, look: Look = looks[0]): Promise<Page> {
     const files = fake(scene({}, { account: null }), '<title>Shop</title>');
     const serve = async (route: Route): Promise<void> =>
       route.request().url().endsWith('/page')
@@ -76,13 +76,13 @@ describe('the payment page', () => {
     const wechat = page.getByRole('button', { name: /^WeChat Pay/ });
     await wechat.waitFor();
 
-    const [late, asked] = [Promise.withResolvers<Answer>(), Promise.withResolvers<void>()];
+    const [late, requested] = [Promise.withResolvers<Answer>(), Promise.withResolvers<void>()];
     look = () => {
-      asked.resolve();
+      requested.resolve();
       return late.promise;
     };
     await wake(page);
-    await asked.promise;
+    await requested.promise;
     look = () => atWechat;
     await wechat.click();
     await page.getByRole('img', { name: 'Scan with WeChat' }).waitFor();

@@ -364,8 +364,8 @@ export const scenes: Record<string, () => Scene> = {
       {},
       {
         offline: (() => {
-          let asked = 0;
-          return (pathname: string) => pathname.endsWith('/stock') && asked++ > 0;
+          let requested = 0;
+          return (pathname: string) => pathname.endsWith('/stock') && requested++ > 0;
         })(),
       },
     ),

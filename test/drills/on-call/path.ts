@@ -84,11 +84,11 @@ export class Path {
     }, patience);
     const named = (legend: string): string =>
       legend.replaceAll(/\{\{(\w+)\}\}/g, (_, label: string) => where[label] ?? Object.values(where)[0] ?? label);
-    const asked = Object.keys(lines)
+    const requested = Object.keys(lines)
       .map((legend) => `\`${queries[legend]}\``)
       .join(', ');
     this.block(
-      `Dashboard *${dashboard}*, panel "${title}" (${asked}):`,
+      `Dashboard *${dashboard}*, panel "${title}" (${requested}):`,
       Object.entries(lines).map(
         ([legend, shown]) => `${named(legend)}: ${typeof shown === 'number' ? shown : `${shown.atLeast} or more`}`,
       ),

@@ -87,12 +87,12 @@ export class Crowd {
   private async send({ pathname, search }: URL, init: RequestInit): Promise<Response> {
     const startMs = performance.now();
     const note = (fault: unknown): void => void this.errors.push(`${init.method} ${pathname}: ${String(fault)}`);
-    const ask = (): Promise<Response> => fetch(new URL(pathname + search, this.production.gatewayUrl), init);
+    const request = (): Promise<Response> => fetch(new URL(pathname + search, this.production.gatewayUrl), init);
     try {
       // As browsers do, repeats a request once if its idle connection was closed at the same moment.
-      const response = await ask().catch((error: Error) => {
+      const response = await request().catch((error: Error) => {
         if ((error.cause as { code?: string } | undefined)?.code !== 'UND_ERR_SOCKET') throw error;
-        return ask();
+        return request();
       });
       // 408: this busy machine has sent the request too late.
       if (response.ok || response.status === 408) return response;

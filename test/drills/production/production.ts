@@ -153,7 +153,7 @@ export class Production {
   }
 
   /** Runs a command on every Redis server, as docs/runbooks/procedures/rotate-secrets.md does. */
-  async askRedis(...command: string[]): Promise<string> {
+  async queryRedis(...command: string[]): Promise<string> {
     const each = 'for n in 0 1 2 3 4 5; do sh /etc/redis/ask.sh -h redis-$n.redis -e "$@" || exit; done';
     return this.pods.run(this.redis[0]!, 'sh', '-c', each, 'redis', ...command);
   }

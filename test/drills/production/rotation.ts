@@ -25,8 +25,8 @@ export async function updateAndRotate(production: Production, crowd: Crowd): Pro
 
   // Every server and every service accepts both.
   const [password, account] = [draw(), draw()];
-  await production.askRedis('acl', 'setuser', 'default', `>${password}`);
-  await production.askRedis('config', 'set', 'masterauth', password);
+  await production.queryRedis('acl', 'setuser', 'default', `>${password}`);
+  await production.queryRedis('config', 'set', 'masterauth', password);
   await servers.addAccount('next', account);
   const stripe = { STRIPE_SECRET_KEY: `sk_test_${draw()}`, STRIPE_WEBHOOK_SECRET: `whsec_${draw()}` };
   outside.addStripeSecrets(stripe);
@@ -41,10 +41,10 @@ export async function updateAndRotate(production: Production, crowd: Crowd): Pro
   // The services sign with the new ones, and the servers forget the old ones.
   production.shopSecret = pairs.JWT_SECRET;
   await servers.lockFirstAccount();
-  await production.askRedis('acl', 'setuser', 'default', `<${old['PASSWORD']}`);
-  await production.askRedis('client', 'kill', 'type', 'replica'); // The replicas connect again, with the new password.
+  await production.queryRedis('acl', 'setuser', 'default', `<${old['PASSWORD']}`);
+  await production.queryRedis('client', 'kill', 'type', 'replica'); // The replicas connect again, with the new password.
   await eventually(async () =>
-    expect((await production.askRedis('info', 'replication')).match(/master_link_status:up/g)).toHaveLength(3),
+    expect((await production.queryRedis('info', 'replication')).match(/master_link_status:up/g)).toHaveLength(3),
   );
   outside.forgetOldKeys();
   change((before, after) => `${after},${before}`);

@@ -49,22 +49,25 @@ export class Belongings {
   }
 
   async create(): Promise<void> {
-    await this.ask(200, 'PUT', '/shop', { name: 'Shop', termsUrl: 'https://shop.example/terms' });
+    await this.request(200, 'PUT', '/shop', { name: 'Shop', termsUrl: 'https://shop.example/terms' });
     await this.openSale();
     await this.order();
     await this.withdraw();
     const price = { amount: 200, currency: 'GBP' };
     const [goods, voucher] = this.sale.items;
-    await this.ask(200, 'PATCH', `/sales/${this.sale.id}`, { items: [{ ...goods, price }, voucher] });
+    await this.request(200, 'PATCH', `/sales/${this.sale.id}`, { items: [{ ...goods, price }, voucher] });
     this.draft = await this.newDraft();
     await this.approveRaffle();
     const saleIds = [(await this.newDraft()).id];
-    this.activityId = (await this.ask(201, 'POST', '/activities', { title: this.mark, saleIds })).id;
+    this.activityId = (await this.request(201, 'POST', '/activities', { title: this.mark, saleIds })).id;
     await Promise.all([this.saveWebhook(), this.savePartner(), this.uploadPicture()]);
-    this.keyId = (await this.ask(201, 'POST', '/keys', { name: this.mark, rights: ['ship'] })).id;
-    this.exportId = (await this.ask(202, 'POST', '/order-exports', { format: 'csv' })).id;
+    this.keyId = (await this.request(201, 'POST', '/keys', { name: this.mark, rights: ['ship'] })).id;
+    this.exportId = (await this.request(202, 'POST', '/order-exports', { format: 'csv' })).id;
     await eventually(async () =>
-      expect(await this.ask(200, 'GET', `/order-exports/${this.exportId}`)).toMatchObject({ state: 'DONE', orders: 2 }),
+      expect(await this.request(200, 'GET', `/order-exports/${this.exportId}`)).toMatchObject({
+        state: 'DONE',
+        orders: 2,
+      }),
     );
   }
 
@@ -81,13 +84,13 @@ export class Belongings {
       '/keys',
       '/pictures',
     ];
-    const sales = await this.ask(200, 'GET', '/sales?brief=true');
-    const webhooks = await this.ask(200, 'GET', '/webhooks');
+    const sales = await this.request(200, 'GET', '/sales?brief=true');
+    const webhooks = await this.request(200, 'GET', '/webhooks');
     return [
       sales.items.map(({ id }: Sale) => id),
       // The other fields of a webhook follow its deliveries.
       webhooks.items.map(({ name, url }: { name: string; url: string }) => [name, url]),
-      ...(await Promise.all(paths.map((path) => this.ask(200, 'GET', path)))),
+      ...(await Promise.all(paths.map((path) => this.request(200, 'GET', path)))),
     ];
   }
 
@@ -97,17 +100,17 @@ export class Belongings {
   }
 
   async newDraft(): Promise<Sale> {
-    const draft: Sale = await this.ask(201, 'POST', '/sales', this.saleInput());
+    const draft: Sale = await this.request(201, 'POST', '/sales', this.saleInput());
     await this.addCode(draft, unique(this.mark));
     return draft;
   }
 
   async saveWebhook(): Promise<void> {
-    await this.ask(200, 'PUT', `/webhooks/${this.name}`, { url: this.serverUrl, types: ['item.back'] });
+    await this.request(200, 'PUT', `/webhooks/${this.name}`, { url: this.serverUrl, types: ['item.back'] });
   }
 
   async savePartner(): Promise<void> {
-    await this.ask(200, 'PUT', `/partners/${this.name}`, { skuIds: [this.mark] });
+    await this.request(200, 'PUT', `/partners/${this.name}`, { skuIds: [this.mark] });
   }
 
   async uploadPicture(): Promise<void> {
@@ -117,19 +120,19 @@ export class Belongings {
   private async openSale(): Promise<void> {
     const changes = { merchantId: this.merchantId, recipient: 'address' };
     const input = this.api.saleInput([{}, { kind: 'voucher', quota: 1 }], changes);
-    this.sale = await this.ask(201, 'POST', '/sales', input);
+    this.sale = await this.request(201, 'POST', '/sales', input);
     const path = `/sales/${this.sale.id}`;
     await this.addCode(this.sale, this.code);
-    await this.ask(200, 'POST', `${path}/submit`);
+    await this.request(200, 'POST', `${path}/submit`);
     expectStatus(200, await this.api.admin('approver', 'POST', `${path}/approve`));
-    await eventually(async () => expect((await this.ask(200, 'GET', path)).state).toBe('OPEN'));
+    await eventually(async () => expect((await this.request(200, 'GET', path)).state).toBe('OPEN'));
   }
 
   private async approveRaffle(): Promise<void> {
     const times = { opensAt: inHours(-1), entriesCloseAt: inHours(3), closesAt: inHours(4) };
     const input = this.api.saleInput([{}], { merchantId: this.merchantId, mode: 'lottery', ...times });
-    this.raffleId = (await this.ask(201, 'POST', '/sales', input)).id;
-    await this.ask(200, 'POST', `/sales/${this.raffleId}/submit`);
+    this.raffleId = (await this.request(201, 'POST', '/sales', input)).id;
+    await this.request(200, 'POST', `/sales/${this.raffleId}/submit`);
     expectStatus(200, await this.api.admin('approver', 'POST', `/sales/${this.raffleId}/approve`));
     // Until the raffle has begun, a draw gets 404 like that of a stranger.
     const draw = () =>
@@ -158,7 +161,7 @@ export class Belongings {
       await buyer.settle(redirectUrl, { outcome: 'capture' });
     }
     await eventually(async () => {
-      const { items } = await this.ask(200, 'GET', '/orders');
+      const { items } = await this.request(200, 'GET', '/orders');
       expect(items.map(({ state }: { state: string }) => state).toSorted()).toEqual(['FULFILLED', 'PAID']);
     });
   }
@@ -170,11 +173,11 @@ export class Belongings {
   }
 
   private async addCode({ id, items }: Sale, code: string): Promise<void> {
-    await this.ask(200, 'POST', `/sales/${id}/items/${items[1]!.id}/codes`, `code\n${code}\n`);
+    await this.request(200, 'POST', `/sales/${id}/items/${items[1]!.id}/codes`, `code\n${code}\n`);
   }
 
   /** A request of the merchant. A text is sent as CSV. */
-  private async ask(status: number, method: string, path: string, body?: unknown): Promise<any> {
+  private async request(status: number, method: string, path: string, body?: unknown): Promise<any> {
     const token = this.api.as(this.merchantId, 'merchant');
     const headers: Record<string, string> = typeof body === 'string' ? { 'content-type': 'text/csv' } : {};
     return expectStatus(status, await this.api.call(method, `/v1/admin${path}`, { token, body, headers }));

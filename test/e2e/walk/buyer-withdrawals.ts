@@ -44,10 +44,12 @@ export function creditUnits(order: Order, refunded: Units): void {
 
 /** An amount settles the withdrawals that it covers, oldest first. The rest lowers what the oldest open one asks for. */
 export function creditAmount(order: Order, amount: number): void {
-  const asking = openWithdrawals(order).filter((one) => dueForItems(order, one) > 0 || isEverything(order, one.due));
-  const covered = asking.find((one) => !isEverything(order, one.due) && dueForItems(order, one) <= amount);
+  const requesting = openWithdrawals(order).filter(
+    (one) => dueForItems(order, one) > 0 || isEverything(order, one.due),
+  );
+  const covered = requesting.find((one) => !isEverything(order, one.due) && dueForItems(order, one) <= amount);
   if (!covered) {
-    if (asking[0]) asking[0].credit += amount;
+    if (requesting[0]) requesting[0].credit += amount;
     return;
   }
   const rest = amount - dueForItems(order, covered);

@@ -77,7 +77,7 @@ export async function receiveOrder(
     codes: [],
     refunded: 0,
     freed: 0,
-    writeOffsAsked: 0,
+    writeOffsRequested: 0,
     missing: 0,
   }));
   const session = records.sessions.find((one) => one.id === reported.saleId)!;

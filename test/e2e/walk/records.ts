@@ -62,7 +62,7 @@ export interface Item {
   /** Of the refunded units, those that can be sold again. The others are written off. */
   freed: number;
   /** Of the refunded units, those that staff have asked to write off. */
-  writeOffsAsked: number;
+  writeOffsRequested: number;
   /** Units that were not there at pickup. */
   missing: number;
 }

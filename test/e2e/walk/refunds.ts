@@ -22,14 +22,14 @@ export async function refund(
     body: { reason: 'Walk', ...what },
   });
   const named = [...[...units.keys()].map(({ product }) => product.name), what['shipping'] && 'the fee'];
-  const asked = [
+  const requested = [
     named.filter(Boolean).join(' and '),
     what['amount']?.amount,
     what['units'] && `units: ${what['units']}`,
   ]
     .filter(Boolean)
     .join(', ');
-  if (!response.isAccepted) return `${asked}, ${outcomeOf(response)}`;
+  if (!response.isAccepted) return `${requested}, ${outcomeOf(response)}`;
   const { amount, left, writtenOff } = response.body;
   const ends = response.body.units !== undefined;
   if (left.amount === 0 && !ends) order.goesOnWithoutMoney = true;
@@ -47,7 +47,7 @@ export async function refund(
   const taken = payerOf(order)?.taken ?? 0;
   const detail = `${order.refundedByStaff} of ${taken}`;
   demand(order.refundedByStaff <= taken, 'no refund is larger than what was taken', detail);
-  return `${asked}, ${amount.amount} go back${ends ? ', and the order ends' : ''}`;
+  return `${requested}, ${amount.amount} go back${ends ? ', and the order ends' : ''}`;
 }
 
 /**
@@ -65,7 +65,7 @@ export function unitsRefund(order: Order, isMissing: boolean): (refunded: Units,
       const subject = `${item.product.name} of ${order.name}`;
       item.refunded += quantity;
       item.freed += freed;
-      if (isMissing) item.writeOffsAsked += quantity;
+      if (isMissing) item.writeOffsRequested += quantity;
       // The withdrawal of a sale may have freed the unit before.
       if (isMissing && !order.session.isWithdrawn) demand(freed === 0, 'a missing unit is not sold again', subject);
       if (isMissing || isVoucher(item)) continue;

@@ -88,7 +88,7 @@ function compareVoucher(order: Order, item: Item, hasCodes: boolean): void {
   const subject = `${item.product.name} of ${order.name}`;
   const unused = Math.min(item.refunded, item.quantity - redeemedOf(item));
   demand(item.freed <= unused, 'a unit that has left is not sold again', subject);
-  demand(!hasCodes || item.freed >= unused - item.writeOffsAsked, writeOffRule, subject);
+  demand(!hasCodes || item.freed >= unused - item.writeOffsRequested, writeOffRule, subject);
 }
 
 const rowOf = ({ items }: any, itemId: string) => items.find((item: any) => item.itemId === itemId);

@@ -1,6 +1,12 @@
 import { randomBytes, randomUUID } from 'node:crypto';
 import { afterAll, beforeAll, describe, expect, it, jest } from '@jest/globals';
-import { itemId, type Ask, type OrderDocumentView, type SaleDocument, type ShopTerms } from '@floodgate/contracts';
+import {
+  itemId,
+  type RequestOf,
+  type OrderDocumentView,
+  type SaleDocument,
+  type ShopTerms,
+} from '@floodgate/contracts';
 import { Database } from '@floodgate/platform';
 import { callOf, eventually, startService, type RunningService } from '@floodgate/platform/testing';
 import { AppModule } from '../../../apps/fulfilment/src/app.module.js';
@@ -81,10 +87,10 @@ async function bought(sale: SaleDocument): Promise<Ordered> {
   return one;
 }
 
-type Declaration = Ask<'declareBuyerWithdrawal'>['body'] & { accountId?: string; key?: string };
+type Declaration = RequestOf<'declareBuyerWithdrawal'>['body'] & { accountId?: string; key?: string };
 
 const withdraw = (order: Ordered, { accountId = order.accountId, key = randomUUID(), ...body }: Declaration = {}) =>
-  client().ask(
+  client().request(
     'declareBuyerWithdrawal',
     callOf({
       actor: { accountId, roles: ['buyer'] },
@@ -93,16 +99,16 @@ const withdraw = (order: Ordered, { accountId = order.accountId, key = randomUUI
       body,
     }),
   );
-const refund = ({ rid, actor }: Ordered, more: Partial<Ask<'refund-order'>>) =>
-  client().ask('refund-order', { actor, rid, key: randomUUID(), reason: 'withdrawn', ...more });
+const refund = ({ rid, actor }: Ordered, more: Partial<RequestOf<'refund-order'>>) =>
+  client().request('refund-order', { actor, rid, key: randomUUID(), reason: 'withdrawn', ...more });
 const documentOf = async ({ rid }: Ordered): Promise<OrderDocumentView> =>
-  (await client().ask('describe-orders', { rids: [rid], actor: null })).orders[0]!;
+  (await client().request('describe-orders', { rids: [rid], actor: null })).orders[0]!;
 const statesOf = async (order: Ordered) => (await documentOf(order)).buyerWithdrawals?.map(({ state }) => state);
 async function listed(
   { actor }: Ordered,
-  filters: Partial<Ask<'listSoldOrders'>['query']> = { buyerWithdrawal: 'open' },
+  filters: Partial<RequestOf<'listSoldOrders'>['query']> = { buyerWithdrawal: 'open' },
 ) {
-  const answer = await client().ask('listSoldOrders', callOf({ actor, query: { limit: 100, ...filters } }));
+  const answer = await client().request('listSoldOrders', callOf({ actor, query: { limit: 100, ...filters } }));
   return answer.ok ? answer.value.items.map(({ id }) => id) : answer;
 }
 const inList = (order: Ordered) =>
@@ -156,11 +162,11 @@ describe("a buyer's withdrawal", () => {
       async () => expect(await fulfilment.get(Database).query(events, [rid])).toHaveLength(2),
       patienceMs,
     );
-    expect(JSON.stringify(await client().ask('tell-order', { actor, rid }))).toContain(
+    expect(JSON.stringify(await client().request('tell-order', { actor, rid }))).toContain(
       'purchase of 1 x Mug: Too small',
     );
     const parcels = [{ rid }, { rid: other.rid }];
-    expect(await client().ask('move-parcels', { actor, step: 'shipped', parcels })).toEqual({
+    expect(await client().request('move-parcels', { actor, step: 'shipped', parcels })).toEqual({
       ok: true,
       value: {
         results: [
@@ -177,8 +183,8 @@ describe("a buyer's withdrawal", () => {
     await Promise.all([inList(order), inList(other)]);
     await withdraw(order, { items: [{ itemId: order.mug, quantity: 1 }] });
     const parcels = [{ rid: order.rid }, { rid: other.rid }];
-    const ship = (more: Partial<Ask<'move-parcels'>>) =>
-      client().ask('move-parcels', { actor: order.actor, step: 'shipped', parcels, ...more });
+    const ship = (more: Partial<RequestOf<'move-parcels'>>) =>
+      client().request('move-parcels', { actor: order.actor, step: 'shipped', parcels, ...more });
     const text = expect.stringContaining('has an open withdrawal of its buyer');
     expect(await ship({ isPreview: true })).toMatchObject({
       value: { results: [{ result: 'moved', warning: text }, {}] },
@@ -192,7 +198,7 @@ describe("a buyer's withdrawal", () => {
   it('warns the till that hands its order over', async () => {
     const order = await bought(await saleWith());
     await withdraw(order);
-    const handedOver = await client().ask(
+    const handedOver = await client().request(
       'handOverOrder',
       callOf({ actor: order.actor, path: { id: order.rid }, body: {} }),
     );
@@ -243,11 +249,11 @@ describe("a buyer's withdrawal", () => {
   it('keeps its order from being erased or purged until it is answered, and then loses its reason', async () => {
     const order = await bought(await saleWith());
     const { rid, actor, saleId } = order;
-    await client().ask('handOverOrder', callOf({ actor, path: { id: rid }, body: {} }));
+    await client().request('handOverOrder', callOf({ actor, path: { id: rid }, body: {} }));
     await withdraw(order, { reason: 'My husband has one' });
     expect(await unfinishedOrders(orders.database, 'sale_id', saleId)).toEqual([rid]);
     const answer = (number: number, by = actor) =>
-      client().ask('answerBuyerWithdrawal', callOf({ actor: by, path: { id: rid }, body: { number } }));
+      client().request('answerBuyerWithdrawal', callOf({ actor: by, path: { id: rid }, body: { number } }));
     expect(await answer(1, { ...actor, accountId: 'stranger' })).toMatchObject({ code: 'NOT_FOUND' });
     expect(await answer(2)).toMatchObject({ code: 'NOT_FOUND' });
     const answered = await answer(1);

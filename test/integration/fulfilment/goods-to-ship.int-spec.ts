@@ -1,6 +1,6 @@
 import { randomBytes } from 'node:crypto';
 import { afterAll, beforeAll, expect, it, jest } from '@jest/globals';
-import { itemId, type Actor, type Ask, type OrderDocumentView, type SaleDocument } from '@floodgate/contracts';
+import { itemId, type Actor, type RequestOf, type OrderDocumentView, type SaleDocument } from '@floodgate/contracts';
 import { Database } from '@floodgate/platform';
 import { callOf, eventually, startService, type RunningService } from '@floodgate/platform/testing';
 import { AppModule } from '../../../apps/fulfilment/src/app.module.js';
@@ -33,10 +33,13 @@ afterAll(async () => {
 const actor = { accountId: 'm-1', roles: ['merchant'] };
 const toShip = { state: 'PAID', delivery: 'open' } as const;
 
-type Filters = Partial<Omit<Ask<'listSoldOrders'>['query'], 'cursor'>> & { actor?: Actor; cursor?: string | null };
+type Filters = Partial<Omit<RequestOf<'listSoldOrders'>['query'], 'cursor'>> & {
+  actor?: Actor;
+  cursor?: string | null;
+};
 
 async function page({ actor: caller = actor, ...filters }: Filters) {
-  const answer = await orders.service.client.ask(
+  const answer = await orders.service.client.request(
     'listSoldOrders',
     callOf({ actor: caller, query: { limit: 100, ...filters } }),
   );
@@ -70,12 +73,16 @@ async function bought(sale: SaleDocument): Promise<string> {
   return one.rid;
 }
 
-async function move(step: Ask<'move-parcels'>['step'], parcel: Ask<'move-parcels'>['parcels'][number], more = {}) {
-  const moved = await orders.service.client.ask('move-parcels', { actor, step, parcels: [parcel], ...more });
+async function move(
+  step: RequestOf<'move-parcels'>['step'],
+  parcel: RequestOf<'move-parcels'>['parcels'][number],
+  more = {},
+) {
+  const moved = await orders.service.client.request('move-parcels', { actor, step, parcels: [parcel], ...more });
   return moved.ok ? moved.value.results[0] : moved;
 }
-const refund = (rid: string, more: Partial<Ask<'refund-order'>>) =>
-  orders.service.client.ask('refund-order', { actor, rid, key: rid, reason: 'called', ...more });
+const refund = (rid: string, more: Partial<RequestOf<'refund-order'>>) =>
+  orders.service.client.request('refund-order', { actor, rid, key: rid, reason: 'called', ...more });
 /** Numbered or not. */
 const eventsOf = async (rid: string): Promise<string[]> =>
   (
@@ -90,7 +97,9 @@ it('goods are to ship while they are owed, whatever the state, also in rows of a
   const { saleId } = sale;
   const mug = sale.items[0]!.itemId;
   const counted = async (counts: object) =>
-    expect(await orders.service.client.ask('countSoldItems', callOf({ actor, path: { id: saleId } }))).toMatchObject({
+    expect(
+      await orders.service.client.request('countSoldItems', callOf({ actor, path: { id: saleId } })),
+    ).toMatchObject({
       value: { items: [counts] },
     });
   const rid = await bought(sale);
@@ -110,12 +119,12 @@ it('goods are to ship while they are owed, whatever the state, also in rows of a
   expect(await fulfilment.get(ListRepair).run(saleId, part, new AbortController().signal)).toBe(0);
   expect(await database.query('SELECT FROM recipient WHERE rid = $1 AND delivered_at IS NULL', [rid])).toHaveLength(1);
   const paidBeforeMs = Date.now() + 60_000;
-  const { sums } = await orders.service.client.ask('sum-sold-orders', { saleId, paidBeforeMs });
+  const { sums } = await orders.service.client.request('sum-sold-orders', { saleId, paidBeforeMs });
   expect(await fulfilment.get(SoldOrderStore).sums(saleId, paidBeforeMs)).toEqual(sums);
   expect(await page({ saleId, ...toShip, total: true })).toMatchObject({ items: [{ id: rid }], total: 1 });
   await counted({ sold: 2, open: 2, refunded: 1 });
 
-  await orders.service.client.ask('handOverOrder', callOf({ actor, path: { id: rid }, body: {} }));
+  await orders.service.client.request('handOverOrder', callOf({ actor, path: { id: rid }, body: {} }));
   await eventually(async () => expect(await listed({ saleId, ...toShip })).toEqual([]), patienceMs);
   expect(await documentOf(rid)).toHaveProperty('handedOverAt');
   for (const step of ['packed', 'shipped'] as const)
@@ -160,7 +169,7 @@ it('an order without an address is named or held back, and its buyer can give th
     reason: 'parcel-has-no-address',
   });
   expect(await move('packed', { rid })).toEqual({ result: 'moved', warning: text, reason: 'parcel-has-no-address' });
-  const give = () => client.ask('set-recipient', { rid, recipient: { name: 'Ann' }, isReplaceable: false });
+  const give = () => client.request('set-recipient', { rid, recipient: { name: 'Ann' }, isReplaceable: false });
   expect([await give(), await give()]).toMatchObject([{ ok: true }, { ok: false }]);
 });
 
@@ -175,7 +184,7 @@ it('orders that wait for their pickup are listed by their state and found by nam
   expect(await listed({ saleId: sale.saleId })).toEqual([]);
 
   const recipient = { name: 'Odile Abholer' };
-  await orders.service.client.ask('set-recipient', { rid: first.rid, recipient, isReplaceable: false });
+  await orders.service.client.request('set-recipient', { rid: first.rid, recipient, isReplaceable: false });
   for (const search of ['abholer', first.accountId]) expect(await listed({ search })).toEqual([first.rid]);
   expect(await listed({ state: 'ORDERED', actor: { ...actor, accountId: 'm-2' } })).toEqual([]);
 });

@@ -1,5 +1,5 @@
 import { afterAll, beforeAll, describe, expect, it, jest } from '@jest/globals';
-import { orderNumber, type Actor, type Ask, type Recipient, type SaleDocument } from '@floodgate/contracts';
+import { orderNumber, type Actor, type RequestOf, type Recipient, type SaleDocument } from '@floodgate/contracts';
 import { Database, Jobs, KeyedHash } from '@floodgate/platform';
 import { callOf, eventually, startService, type RunningService } from '@floodgate/platform/testing';
 import { AppModule } from '../../../apps/fulfilment/src/app.module.js';
@@ -35,12 +35,12 @@ afterAll(async () => {
 const operator = { accountId: 'o', roles: ['operator'] };
 const stranger = merchantOf({ merchantId: 'stranger' });
 
-type Filters = Partial<Ask<'listSoldOrders'>['query']> & { actor?: Actor };
+type Filters = Partial<RequestOf<'listSoldOrders'>['query']> & { actor?: Actor };
 
 /** The ids of the orders, or the refusal's text. The merchant `own` searches, unless another actor is given. */
 async function found(search: string, { actor = merchantOf(own), ...more }: Filters = {}): Promise<string[] | string> {
-  const ask = { actor, query: { limit: 100, search, ...more } };
-  const answer = await fulfilment.client.ask('listSoldOrders', callOf(ask));
+  const request = { actor, query: { limit: 100, search, ...more } };
+  const answer = await fulfilment.client.request('listSoldOrders', callOf(request));
   return answer.ok ? answer.value.items.map(({ id }) => id) : answer.detail;
 }
 async function expectFound(searches: readonly string[], { rid }: Placed, more = {}): Promise<void> {
@@ -51,20 +51,22 @@ async function expectFound(searches: readonly string[], { rid }: Placed, more = 
 async function bought(sale: SaleDocument, recipient?: Recipient): Promise<Placed> {
   const placed = await vouchers.paid(sale);
   await eventually(() => expectFound([placed.rid], placed, { actor: operator }), 20_000);
-  if (recipient) await fulfilment.client.ask('set-recipient', { rid: placed.rid, recipient, isReplaceable: false });
+  if (recipient) await fulfilment.client.request('set-recipient', { rid: placed.rid, recipient, isReplaceable: false });
   return placed;
 }
 async function ship(sale: SaleDocument, { rid }: Placed, trackingNumber: string): Promise<void> {
-  const ask = { actor: merchantOf(sale), step: 'shipped' as const, parcels: [{ rid, trackingNumber }] };
-  expect(await fulfilment.client.ask('move-parcels', ask)).toMatchObject({ value: { results: [{ result: 'moved' }] } });
+  const request = { actor: merchantOf(sale), step: 'shipped' as const, parcels: [{ rid, trackingNumber }] };
+  expect(await fulfilment.client.request('move-parcels', request)).toMatchObject({
+    value: { results: [{ result: 'moved' }] },
+  });
 }
 
 it("a courier's file names an order by its reference or number, and ships none without its tracking number", async () => {
   const [one, two, other] = [await bought(own), await bought(own), await bought(foreign)];
   const refer = (sale: SaleDocument, { rid }: Placed, reference: string) =>
-    fulfilment.client.ask('set-reference', { actor: merchantOf(sale), rid, reference });
+    fulfilment.client.request('set-reference', { actor: merchantOf(sale), rid, reference });
   const named = async (...names: string[]) =>
-    (await fulfilment.client.ask('find-named-orders', { actor: merchantOf(own), names })).rids;
+    (await fulfilment.client.request('find-named-orders', { actor: merchantOf(own), names })).rids;
   await Promise.all([refer(own, one, '#1001'), refer(foreign, other, '#1001')]);
   await eventually(async () => expect(await found('#1001', { actor: operator })).toHaveLength(2));
   const names = ['#1001', '1001', orderNumber(two.rid), orderNumber(other.rid), two.rid.slice(-6), "'\\{"];
@@ -73,8 +75,8 @@ it("a courier's file names an order by its reference or number, and ships none w
   await eventually(async () => expect((await named('#1001'))[0]).toHaveLength(2));
 
   const parcels = [{ rid: one.rid, trackingNumber: 'JJD1' }, { rid: one.rid }, { rid: two.rid }];
-  const ask = { actor: merchantOf(own), step: 'shipped' as const, needsNumber: true, parcels };
-  expect(await fulfilment.client.ask('move-parcels', ask)).toMatchObject({
+  const request = { actor: merchantOf(own), step: 'shipped' as const, needsNumber: true, parcels };
+  expect(await fulfilment.client.request('move-parcels', request)).toMatchObject({
     value: {
       results: [{ result: 'moved' }, { result: 'unchanged' }, { message: expect.stringMatching(/no tracking number/) }],
     },
@@ -165,9 +167,9 @@ it('more orders of another merchant or sale than a search returns do not hide an
     `${stored}, '${order.accountId}', now(), now()`,
   );
 
-  await fulfilment.client.ask('set-recipient', { rid: order.rid, recipient, isReplaceable: false });
+  await fulfilment.client.request('set-recipient', { rid: order.rid, recipient, isReplaceable: false });
   await ship(own, order, 'PALLET-1');
-  await fulfilment.client.ask('set-reference', { actor: merchantOf(own), rid: order.rid, reference: 'SHOP-1' });
+  await fulfilment.client.request('set-reference', { actor: merchantOf(own), rid: order.rid, reference: 'SHOP-1' });
   await eventually(() => expectFound(['SHOP-1'], order));
   const searches = [...Object.values(recipient), 'PALLET-1', 'SHOP-1', order.accountId];
   await expectFound(searches, order);

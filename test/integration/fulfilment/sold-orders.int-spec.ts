@@ -1,6 +1,6 @@
 import { randomBytes } from 'node:crypto';
 import { afterAll, beforeAll, describe, expect, it, jest } from '@jest/globals';
-import { itemId, type Actor, type Ask, type OrderDocumentView, type SaleDocument } from '@floodgate/contracts';
+import { itemId, type Actor, type RequestOf, type OrderDocumentView, type SaleDocument } from '@floodgate/contracts';
 import { Database, isoTime } from '@floodgate/platform';
 import { callOf, eventually, startService, type RunningService } from '@floodgate/platform/testing';
 import { AppModule } from '../../../apps/fulfilment/src/app.module.js';
@@ -20,10 +20,13 @@ const placed = {} as Record<'mixed' | 'refunding' | 'refunded' | 'paid', Placed>
 const operator = { accountId: 'o', roles: ['operator'] };
 const merchant = (accountId: string) => ({ accountId, roles: ['merchant'] });
 
-type Filters = Partial<Omit<Ask<'listSoldOrders'>['query'], 'cursor'>> & { actor?: Actor; cursor?: string | null };
+type Filters = Partial<Omit<RequestOf<'listSoldOrders'>['query'], 'cursor'>> & {
+  actor?: Actor;
+  cursor?: string | null;
+};
 
 const list = async ({ actor = operator, ...filters }: Filters = {}) => {
-  const answer = await orders.service.client.ask(
+  const answer = await orders.service.client.request(
     'listSoldOrders',
     callOf({
       actor,
@@ -51,8 +54,8 @@ async function pay(items: readonly { itemId: string; quantity: number }[], accou
 }
 
 const refund = async ({ rid }: Placed): Promise<void> => {
-  const ask = { actor: operator, rid, key: rid, reason: 'called', units: 'sell' } as const;
-  expect(await orders.service.client.ask('refund-order', ask)).toMatchObject({ ok: true });
+  const request = { actor: operator, rid, key: rid, reason: 'called', units: 'sell' } as const;
+  expect(await orders.service.client.request('refund-order', request)).toMatchObject({ ok: true });
 };
 
 beforeAll(async () => {
@@ -166,7 +169,7 @@ describe('the list of paid orders', () => {
     for (const search of [rid, payment!.id, 'Ann@x.example', receipt])
       expect([search, idsOf(await list({ search }))]).toEqual([search, [rid]]);
     for (const reference of ['SHOP 1', 'SHOP 2']) {
-      await orders.service.client.ask('set-reference', { actor: merchant('m-7'), rid, reference });
+      await orders.service.client.request('set-reference', { actor: merchant('m-7'), rid, reference });
       await eventually(async () => expect(idsOf(await list({ search: reference }))).toEqual([rid]));
     }
     expect(idsOf(await list({ search: 'SHOP 1' }))).toEqual([]);
@@ -178,7 +181,7 @@ describe('the list of paid orders', () => {
     const { rid } = placed.paid;
     const recipient = { name: 'Zoë Lund', phone: '+49 30 1234567', postalCode: '01067' };
     const { client, publisher } = orders.service;
-    await client.ask('set-recipient', { rid, recipient, isReplaceable: false });
+    await client.request('set-recipient', { rid, recipient, isReplaceable: false });
     for (const search of ['lund', 'ZOE LUND', '030 123 45 67'])
       expect(await list({ search })).toMatchObject({ items: [{ id: rid, recipient }] });
     expect(idsOf(await list({ search: 'lund', actor: merchant('m-8') }))).toEqual([]);
@@ -211,9 +214,9 @@ describe('the list of paid orders', () => {
   });
 
   it('counts the units of each item', async () => {
-    const ask = { actor: merchant('m-7'), path: { id: sale.saleId } };
+    const request = { actor: merchant('m-7'), path: { id: sale.saleId } };
     const [one, two] = sale.items.map((item) => item.itemId);
-    expect(await orders.service.client.ask('countSoldItems', callOf(ask))).toEqual({
+    expect(await orders.service.client.request('countSoldItems', callOf(request))).toEqual({
       ok: true,
       value: {
         saleId: sale.saleId,
@@ -276,9 +279,9 @@ it('an order can have several parcels, and is delivered with the last one', asyn
   const { rid } = placed.mixed;
   const { client } = orders.service;
   const move = async (step: 'packed' | 'shipped' | 'delivered' | 'undo', ...parcels: object[]) => {
-    const ask = { actor: merchant('m-7'), step, parcels: parcels.map((one) => ({ rid, ...one })) };
-    const previewed = await client.ask('move-parcels', { ...ask, isPreview: true });
-    const moved = await client.ask('move-parcels', ask);
+    const request = { actor: merchant('m-7'), step, parcels: parcels.map((one) => ({ rid, ...one })) };
+    const previewed = await client.request('move-parcels', { ...request, isPreview: true });
+    const moved = await client.request('move-parcels', request);
     expect(previewed).toEqual(moved);
     return moved.ok ? moved.value.results.map(({ result }) => result) : moved;
   };
@@ -321,6 +324,9 @@ it('a purged sale leaves the list, and questions about it say so', async () => {
   const gone = { code: 'NOT_FOUND', detail: 'The records of this sale were deleted.' };
   await eventually(async () => expect(await list({ saleId })).toMatchObject(gone));
   expect(idsOf(await list())).toEqual([]);
-  const documents = await orders.service.client.ask('describe-orders', { actor: operator, rids: [placed.paid.rid] });
+  const documents = await orders.service.client.request('describe-orders', {
+    actor: operator,
+    rids: [placed.paid.rid],
+  });
   expect(documents).toEqual({ orders: [], purged: [placed.paid.rid] });
 });

@@ -51,15 +51,15 @@ export class DouyinStage {
   }
 
   async view(): Promise<any> {
-    const { items } = await this.stage.ask('listPartners', callOf({ actor: merchant }));
+    const { items } = await this.stage.request('listPartners', callOf({ actor: merchant }));
     return items.find((partner: any) => partner.name === name);
   }
 
   /** Returns `data` of the answer, which a problem document does not have. */
   async call(what: string, content: object, signing = {}): Promise<any> {
     const { body, ...sent } = this.douyin.signed(name, what, content, signing);
-    const ask = { ...sent, name, call: what, orderId: null, body: Buffer.from(body).toString('base64') };
-    return (await this.stage.ask('partner-call', ask)).data;
+    const request = { ...sent, name, call: what, orderId: null, body: Buffer.from(body).toString('base64') };
+    return (await this.stage.request('partner-call', request)).data;
   }
 
   until(what: string, content: object, expected: Record<string, unknown>): Promise<any> {
@@ -86,9 +86,9 @@ export class DouyinStage {
 
   /** Douyin asks for the refund of these vouchers. Returns what it makes of the answer. */
   async refund({ id, certificates }: Sold, ...places: number[]): Promise<string> {
-    const asked = places.map((at) => certificates[at]!);
-    const listed = asked.map(({ id: certificateId, code }) => ({ certificate_id: certificateId, code }));
-    return this.douyin.recordRefund(asked, await this.call('refund', { order_id: id, certificates: listed }));
+    const requested = places.map((at) => certificates[at]!);
+    const listed = requested.map(({ id: certificateId, code }) => ({ certificate_id: certificateId, code }));
+    return this.douyin.recordRefund(requested, await this.call('refund', { order_id: id, certificates: listed }));
   }
 
   /** The numbers of redeemed and refunded vouchers in our books. */

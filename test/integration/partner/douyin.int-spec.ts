@@ -117,7 +117,7 @@ describe('a refund of vouchers whose codes Douyin never got', () => {
   it('takes first a voucher that staff have refunded, and then an unused one', async () => {
     const sold = await at.sell(3, { isAnswerLost: true });
     await stage.redeem(sold.codes[0]!);
-    await stage.ask('refund-order', { ...staff, rid: sold.rids[2]!, units: 'sell' });
+    await stage.request('refund-order', { ...staff, rid: sold.rids[2]!, units: 'sell' });
     const states = async () =>
       (await stage.sql('SELECT state FROM orders WHERE rid = ANY($1) ORDER BY array_position($1, rid)', sold.rids)).map(
         ({ state }) => state,
@@ -179,8 +179,12 @@ describe('a redeemed voucher', () => {
 
   it('is settled with the code that Douyin knows, after staff have replaced it or refunded a part', async () => {
     const sold = await at.sell(2);
-    const { reissued } = await stage.ask('reissue-codes', { ...staff, rid: sold.rids[0]!, codes: [sold.codes[0]!] });
-    await stage.ask('refund-order', { ...staff, rid: sold.rids[1]!, amount: { amount: 50, currency: 'GBP' } });
+    const { reissued } = await stage.request('reissue-codes', {
+      ...staff,
+      rid: sold.rids[0]!,
+      codes: [sold.codes[0]!],
+    });
+    await stage.request('refund-order', { ...staff, rid: sold.rids[1]!, amount: { amount: 50, currency: 'GBP' } });
     await stage.redeem(reissued.codes[0], sold.codes[1]!);
     await at.finishTasks();
     expect([timesSettled(sold), requestsTo('/verify/')]).toEqual([[1, 1], 2]);
@@ -189,7 +193,7 @@ describe('a redeemed voucher', () => {
   it('is not settled after staff have refunded it, so that Douyin can still refund it', async () => {
     const sold = await at.sell(1);
     await stage.redeem(...sold.codes);
-    await stage.ask('refund-order', { ...staff, rid: sold.rids[0]!, units: 'sell' });
+    await stage.request('refund-order', { ...staff, rid: sold.rids[0]!, units: 'sell' });
     await at.finishTasks();
     expect([timesSettled(sold), await at.refund(sold, 0)]).toEqual([[0], 'allowed']);
   });

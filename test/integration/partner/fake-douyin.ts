@@ -65,11 +65,11 @@ export class FakeDouyin extends LocalServer {
   }
 
   /** Records the answer to a refund. A refusal counts only with a reason and the missing codes; otherwise Douyin refunds after a day. */
-  recordRefund(asked: readonly Certificate[], answer: any): 'allowed' | 'refused' | 'allowed after a day' {
+  recordRefund(requested: readonly Certificate[], answer: any): 'allowed' | 'refused' | 'allowed after a day' {
     const codeOf = ({ id, code }: Certificate): string =>
       code || answer.certificate?.find((one: any) => one.certificate_id === id)?.code;
-    const isRefused = answer.error_code === 0 && answer.result === 2 && answer.reason && asked.every(codeOf);
-    for (const one of asked) Object.assign(one, isRefused ? { code: codeOf(one) } : { state: 'refunded' });
+    const isRefused = answer.error_code === 0 && answer.result === 2 && answer.reason && requested.every(codeOf);
+    for (const one of requested) Object.assign(one, isRefused ? { code: codeOf(one) } : { state: 'refunded' });
     if (isRefused) return 'refused';
     return answer.error_code === 0 && answer.result === 1 ? 'allowed' : 'allowed after a day';
   }

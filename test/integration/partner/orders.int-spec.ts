@@ -55,7 +55,7 @@ describe("a partner's order", () => {
       items: `${saleId}-1:1`,
     } as const;
     const batch = { saleId, lane: 0, deadlineAtMs: Date.now() + 60_000, attempts: [attempt] };
-    expect(await stage.services.order.service.client.ask('reserve', batch)).toMatchObject({
+    expect(await stage.services.order.service.client.request('reserve', batch)).toMatchObject({
       results: [{ word: 'limit-reached', limit: 0 }],
     });
   });
@@ -255,9 +255,9 @@ describe('a callback', () => {
     const staff = { actor: merchant, key: 'k', reason: 'lost' };
     await stage.redeem(first.code);
     await latest([{ state: 'REDEEMED' }, second, third]);
-    const { reissued } = await stage.ask('reissue-codes', { ...staff, rid: second.orderId, codes: [second.code] });
+    const { reissued } = await stage.request('reissue-codes', { ...staff, rid: second.orderId, codes: [second.code] });
     await latest([{}, { code: reissued.codes[0], state: 'ISSUED' }, third]);
-    await stage.ask('refund-order', { ...staff, rid: third.orderId, units: 'sell' });
+    await stage.request('refund-order', { ...staff, rid: third.orderId, units: 'sell' });
     await latest([{}, {}, { state: 'REFUNDING' }]);
     const made = await one.refund({ codes: [second.code, third.code], made: true });
     expect(statesOf(made)).toEqual(['REDEEMED', 'REFUNDED', 'REFUNDED']);
@@ -267,11 +267,14 @@ describe('a callback', () => {
     const one = (await stage.selling()).order(1);
     const [{ orderId: rid, refundable }] = (await one.issue()).vouchers;
     const part = { ...refundable, amount: 100 };
-    await stage.ask('refund-order', { actor: merchant, key: 'k', reason: 'late', rid, amount: part });
+    await stage.request('refund-order', { actor: merchant, key: 'k', reason: 'late', rid, amount: part });
     const rest = { ...refundable, amount: refundable.amount - 100 };
     expect((await one.refund()).vouchers).toMatchObject([{ state: 'REFUNDING', refundable: rest }]);
     expect((await one.refund({ made: true })).vouchers).toMatchObject([{ state: 'REFUNDED', refundable: rest }]);
-    const { orders } = await stage.services.order.service.client.ask('describe-orders', { rids: [rid], actor: null });
+    const { orders } = await stage.services.order.service.client.request('describe-orders', {
+      rids: [rid],
+      actor: null,
+    });
     const { money, refunds } = orders[0]!;
     expect(money).toMatchObject({ returned: rest, waiting: part });
     const report = {
@@ -279,7 +282,7 @@ describe('a callback', () => {
       path: { id: rid },
       body: { state: 'refunded', reference: one.id, refundId: refunds[0]!.id },
     } as const;
-    expect(await stage.ask('reportMoney', callOf(report))).toMatchObject({ state: 'RELEASED', refunds: [] });
+    expect(await stage.request('reportMoney', callOf(report))).toMatchObject({ state: 'RELEASED', refunds: [] });
   });
 
   it('is followed by another one if a code is redeemed while it is under way', async () => {

@@ -1,6 +1,13 @@
 import { expect } from '@jest/globals';
 import { randomBytes, randomUUID } from 'node:crypto';
-import { itemId, problems, type Actor, type Ask, type RequestName, type SaleDocument } from '@floodgate/contracts';
+import {
+  itemId,
+  problems,
+  type Actor,
+  type RequestOf,
+  type RequestName,
+  type SaleDocument,
+} from '@floodgate/contracts';
 import type { Database } from '@floodgate/platform';
 import { CallbackReceiver, callOf, eventually } from '@floodgate/platform/testing';
 import { OutsideMoneyStore } from '../../../apps/order/src/payment/money-records/outside-money.store.js';
@@ -17,7 +24,7 @@ export const merchant = { accountId: 'm-1', roles: ['merchant'] };
 export const providers = (database: Database) => [new OutsideProvider(new OutsideMoneyStore(database))];
 const patience = { timeoutMs: 30_000 };
 
-export type PartnerChanges = Partial<Ask<'savePartner'>['body']> & { actor?: Actor; name?: string };
+export type PartnerChanges = Partial<RequestOf<'savePartner'>['body']> & { actor?: Actor; name?: string };
 
 /** The real order and seckill services, with methods for what merchants and their partners do. */
 export class PartnerStage {
@@ -38,8 +45,8 @@ export class PartnerStage {
   }
 
   /** Returns the value of the answer, or the status and the members of its problem document. */
-  async ask<N extends RequestName>(name: N, body: Ask<N>): Promise<any> {
-    const answer: any = await this.services.order.service.client.ask(name, body, patience);
+  async request<N extends RequestName>(name: N, body: RequestOf<N>): Promise<any> {
+    const answer: any = await this.services.order.service.client.request(name, body, patience);
     const { ok, value, code, extra } = answer;
     return ok ? value : { status: problems[code as keyof typeof problems].status, code, ...extra };
   }
@@ -61,7 +68,7 @@ export class PartnerStage {
     };
     const items = [{ ...item, kind: 'voucher' as const, price: 250, quota }];
     const imported = Array.from({ length: codes }, (_, nth) => `V-${saleId}-${nth}`);
-    await this.services.order.service.client.ask('import-codes', {
+    await this.services.order.service.client.request('import-codes', {
       importId: randomUUID(),
       chunk: 0,
       actor: merchant,
@@ -73,7 +80,7 @@ export class PartnerStage {
   }
 
   save({ actor = merchant, name = `p-${randomUUID().slice(0, 8)}`, ...changes }: PartnerChanges): Promise<any> {
-    return this.ask(
+    return this.request(
       'savePartner',
       callOf({
         actor,
@@ -109,11 +116,11 @@ export class PartnerStage {
       headers: { 'x-signature': signature },
       body: Buffer.from(body).toString('base64'),
     };
-    return this.ask('partner-call', { name, ...route, ...sent });
+    return this.request('partner-call', { name, ...route, ...sent });
   }
 
   redeem(...codes: string[]): Promise<any> {
-    return this.ask('redeem-at-till', { actor: merchant, codes });
+    return this.request('redeem-at-till', { actor: merchant, codes });
   }
 
   /** Runs `work` while the vouchers of a pre-order cannot be paid. */

@@ -53,13 +53,13 @@ describe("a partner's request", () => {
 
   it('may have two secrets during a rotation, and none after the removal', async () => {
     const { name, secret } = await stage.save({});
-    const rotate = () => stage.ask('changePartnerSecret', callOf(own(name)));
+    const rotate = () => stage.request('changePartnerSecret', callOf(own(name)));
     const answers = (secrets: string[]) => Promise.all(secrets.map((one) => stage.send(query({ name, secret: one }))));
     const secrets = [secret, (await rotate()).secret];
     expect(await answers(secrets)).toEqual([accepted, accepted]);
     secrets.push((await rotate()).secret);
     expect(await answers(secrets)).toEqual([refused, accepted, accepted]);
-    await stage.ask('removePartner', callOf(own(name)));
+    await stage.request('removePartner', callOf(own(name)));
     expect(await answers(secrets)).toEqual([refused, refused, refused]);
   });
 
@@ -75,11 +75,11 @@ describe('a partner', () => {
   it('belongs to one merchant, also after its removal', async () => {
     const { name } = await stage.save({});
     const foreign = { ...own(name), actor: stranger };
-    expect(await stage.ask('changePartnerSecret', callOf(foreign))).toMatchObject({ status: 404 });
-    expect(await stage.ask('removePartner', callOf({ ...foreign, query: { merchantId: 'm-1' } }))).toMatchObject({
+    expect(await stage.request('changePartnerSecret', callOf(foreign))).toMatchObject({ status: 404 });
+    expect(await stage.request('removePartner', callOf({ ...foreign, query: { merchantId: 'm-1' } }))).toMatchObject({
       status: 403,
     });
-    await stage.ask('removePartner', callOf(own(name)));
+    await stage.request('removePartner', callOf(own(name)));
     expect(await stage.save({ actor: stranger, name })).toMatchObject({
       status: 400,
       errors: [{ path: '/path/name' }],
@@ -88,7 +88,7 @@ describe('a partner', () => {
 
   it('keeps its secret when it is changed, and never shows it again', async () => {
     const changed = await stage.save({ name: partner.name, skuIds: ['y'] });
-    const listed = await stage.ask(
+    const listed = await stage.request(
       'listPartners',
       callOf({ actor: { accountId: 'o', roles: ['operator'] }, query: { merchantId: 'm-1' } }),
     );

@@ -1,6 +1,6 @@
 import { randomUUID } from 'node:crypto';
 import { afterAll, beforeAll, describe, expect, it, jest } from '@jest/globals';
-import { repairs, type Ask, type Repair, type SaleDocument } from '@floodgate/contracts';
+import { repairs, type RequestOf, type Repair, type SaleDocument } from '@floodgate/contracts';
 import { eventually } from '@floodgate/platform/testing';
 import { driftKinds, type DriftKind } from '../../../apps/order/src/records/reconcile/compare.js';
 import { payOrder } from '../../../apps/order/src/support/sale-export.harness.js';
@@ -111,7 +111,7 @@ const cases: Record<string, Case> = {
     mend: 'resend',
     cause: async (sale) => {
       const then = await at.picture(sale);
-      const ask = {
+      const request = {
         actor: { accountId: 'o-1', roles: ['operator'] },
         saleId: sale.saleId,
         itemId: sale.items[0]!.itemId,
@@ -120,7 +120,9 @@ const cases: Record<string, Case> = {
         reason: 'more',
         nowMs: Date.now(),
       };
-      expect(await at.order.service.client.ask('change-stock', ask, { timeoutMs: 30_000 })).toMatchObject({ ok: true });
+      expect(await at.order.service.client.request('change-stock', request, { timeoutMs: 30_000 })).toMatchObject({
+        ok: true,
+      });
       await at.settled(sale);
       await at.forgetSince(sale, then);
       return [available(sale, 'resend')];
@@ -258,9 +260,11 @@ describe('reconciling a sale', () => {
     const rid = await at.buy(sale, 0, 3);
     const { accountId } = (await at.order.orders.find(rid))!;
     await payOrder(at.order, { saleId: sale.saleId, rid, accountId });
-    const refund = async (what: Pick<Ask<'refund-order'>, 'items' | 'units'>) => {
+    const refund = async (what: Pick<RequestOf<'refund-order'>, 'items' | 'units'>) => {
       const request = { actor: { accountId: 'o-1', roles: ['operator'] }, rid, key: randomUUID(), reason: 'r' };
-      expect(await at.order.service.client.ask('refund-order', { ...request, ...what })).toMatchObject({ ok: true });
+      expect(await at.order.service.client.request('refund-order', { ...request, ...what })).toMatchObject({
+        ok: true,
+      });
     };
     const counters = async () => {
       const { stock, buyer } = await at.picture(sale);
@@ -312,7 +316,7 @@ describe('reconciling a sale', () => {
       await at.buy(sale),
     ];
     expect(
-      await at.order.service.client.ask('republish-reservations', {
+      await at.order.service.client.request('republish-reservations', {
         saleId: sale.saleId,
         lane: 0,
         rids: [young, old, spoken, `${sale.saleId}.unknown`],
@@ -323,13 +327,13 @@ describe('reconciling a sale', () => {
   });
 
   it('answers NOT_FOUND for an unknown sale, and UNAVAILABLE if Redis cannot be read', async () => {
-    const ask = (saleId: string) =>
-      at.order.service.client.ask('reconcile-sale', { saleId, fix: null }, { timeoutMs: 60_000 });
-    expect(await ask('Nothing')).toMatchObject({ ok: false, code: 'NOT_FOUND' });
+    const request = (saleId: string) =>
+      at.order.service.client.request('reconcile-sale', { saleId, fix: null }, { timeoutMs: 60_000 });
+    expect(await request('Nothing')).toMatchObject({ ok: false, code: 'NOT_FOUND' });
     const sale = await at.sale();
     at.server.signal('SIGSTOP');
     try {
-      expect(await ask(sale.saleId)).toMatchObject({ ok: false, code: 'UNAVAILABLE' });
+      expect(await request(sale.saleId)).toMatchObject({ ok: false, code: 'UNAVAILABLE' });
     } finally {
       at.server.signal('SIGCONT');
     }

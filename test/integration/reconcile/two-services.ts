@@ -74,7 +74,7 @@ export class TwoServices {
     };
     await eventually(async () => {
       // A repetition with the same key is a replay, so a lost answer does no harm.
-      const { results } = await this.order.service.client.ask('reserve', {
+      const { results } = await this.order.service.client.request('reserve', {
         saleId: sale.saleId,
         lane,
         deadlineAtMs: Date.now() + 30_000,
@@ -108,7 +108,7 @@ export class TwoServices {
     saleId: string,
     fix: { actor: typeof actor; reason: string } | null,
   ): Promise<ReconciliationView> {
-    const answer = await this.order.service.client.ask('reconcile-sale', { saleId, fix }, patience);
+    const answer = await this.order.service.client.request('reconcile-sale', { saleId, fix }, patience);
     if (!answer.ok) throw new Error(answer.detail);
     return answer.value;
   }
@@ -118,7 +118,7 @@ export class TwoServices {
     await eventually(async () => {
       expect(await this.list(sale)).toMatchObject({ settling: 0, differences: [] });
       for (let lane = 0; lane < sale.lanes; lane++) {
-        expect(await this.order.service.client.ask('audit-lane', { saleId: sale.saleId, lane })).toMatchObject({
+        expect(await this.order.service.client.request('audit-lane', { saleId: sale.saleId, lane })).toMatchObject({
           ok: true,
           value: { selling: true },
         });

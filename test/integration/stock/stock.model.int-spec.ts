@@ -71,7 +71,7 @@ class TestSale {
 
   async hold(lane: number, key: number, quantity: number): Promise<void> {
     const rid = changeId(this.saleId, this.item, 'ab'.repeat(16), actor, `k${key}-${lane}`);
-    const row = await changes.ask({
+    const row = await changes.request({
       saleId: this.saleId,
       rid,
       lane,

@@ -19,7 +19,7 @@ const opensAtMs = 1_000_000;
 /** The moments, in seconds after the opening, at which the test compares the waiting times shown to buyers with the real ones. */
 const looksAt = [15, 20, 30, 45, 60, 90, 120, 180, 240];
 /** The test checks only every tenth buyer. */
-const askedOneIn = 10;
+const requestedOneIn = 10;
 
 /** Random numbers that are the same in each run (mulberry32). */
 function randomFrom(seed: number): () => number {
@@ -98,18 +98,18 @@ function play({ drawn, late, comes, paceAt }: Crowd): Map<number, number> {
     waiting += arrivals[ms / stepMs] ?? 0;
     if (looksAt.includes(ms / 1_000)) {
       const waitingLine = waitingLineOf(counter, last);
-      for (let number = calledAtMs.length; number <= last; number += askedOneIn)
+      for (let number = calledAtMs.length; number <= last; number += requestedOneIn)
         reported.push({ second: ms / 1_000, number, waitMs: placeOf(waitingLine, number).waitMs! });
     }
   }
   const shares = new Map<number, number>();
   for (const second of looksAt) {
-    const asked = reported.filter((one) => one.second === second);
-    const right = asked.filter(({ number, waitMs }) => {
+    const requested = reported.filter((one) => one.second === second);
+    const right = requested.filter(({ number, waitMs }) => {
       const realMs = calledAtMs[number]! - second * 1_000;
       return Math.abs(waitMs - realMs) <= realMs / 4;
     });
-    if (asked.length > 0) shares.set(second, right.length / asked.length);
+    if (requested.length > 0) shares.set(second, right.length / requested.length);
   }
   return shares;
 }

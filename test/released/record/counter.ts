@@ -107,13 +107,13 @@ export class Counter {
     return this.scene.act('merchant', 'POST', `/orders/${id}/handed-over`, body);
   }
 
-  async askRefund({ id }: Ordered, what: object): Promise<void> {
+  async requestRefund({ id }: Ordered, what: object): Promise<void> {
     await this.scene.actOnce(`/orders/${id}/refund`, { reason: 'the buyer asked', ...what }, 202);
   }
 
   /** Waits until the provider has returned the money, and until a whole refund has ended the order. */
   async refund(order: Ordered, what: object): Promise<Ordered> {
-    await this.askRefund(order, what);
+    await this.requestRefund(order, what);
     const made = `SELECT FROM orders.refund WHERE rid = $1 HAVING bool_and(state <> 'WAITING')`;
     await this.scene.untilFound(made, [order.id]);
     if ('units' in what) await order.buyer.until(order.id, ['RELEASED'], patience.timeoutMs);

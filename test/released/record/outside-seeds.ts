@@ -25,10 +25,10 @@ export async function shopMoneySeeds(scene: Scene): Promise<void> {
   await paid('shop-paid-less', { paid: gbp(400) });
   // In a sale of their own, because the audit has no verdict while a refund waits.
   const slow = await Counter.open(scene, 'waiting-shop', [{}]);
-  await slow.askRefund(await paid('shop-part-waits', {}, slow), { amount: gbp(100) });
-  await slow.askRefund(await paid('shop-refund-waits', {}, slow), { units: 'sell' });
+  await slow.requestRefund(await paid('shop-part-waits', {}, slow), { amount: gbp(100) });
+  await slow.requestRefund(await paid('shop-refund-waits', {}, slow), { units: 'sell' });
   const part = await paid('shop-part-returned');
-  await shop.askRefund(part, { items: shop.items([1]) });
+  await shop.requestRefund(part, { items: shop.items([1]) });
   await reportRefund(part);
   const whole = await paid('shop-refunded');
   await report(whole, 'refunded');

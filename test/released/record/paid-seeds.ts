@@ -81,7 +81,7 @@ export async function partialRefundSeeds(scene: Scene): Promise<void> {
   const slow = await Counter.open(scene, 'waiting-refund', [mug]);
   const waiting = await slow.buy('refund-by-item-waits', [2]);
   await holdNew(scene, 'orders.refund', 'next_attempt_at');
-  await slow.askRefund(waiting, { items: slow.items([1]) });
+  await slow.requestRefund(waiting, { items: slow.items([1]) });
   await release(scene);
 
   // The support may change only some orders a day, so its changes are counted.

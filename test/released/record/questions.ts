@@ -113,10 +113,10 @@ async function namedQuestions(
 }
 
 /** Repeats all requests until two rounds have equal answers. Throws if a role is wrong or a service is unavailable. */
-export async function untilSettled(api: Api, asked: readonly Read[]): Promise<ReadAnswer[]> {
+export async function untilSettled(api: Api, requested: readonly Read[]): Promise<ReadAnswer[]> {
   const readAll = async (): Promise<ReadAnswer[]> => {
     const answers: ReadAnswer[] = [];
-    for (const one of asked) answers.push({ ...one, ...(await read(api, one)) });
+    for (const one of requested) answers.push({ ...one, ...(await read(api, one)) });
     return answers;
   };
   let before: ReadAnswer[] = [];

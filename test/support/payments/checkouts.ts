@@ -70,10 +70,10 @@ export class Checkouts {
   }
 }
 
-/** Repeats a request while the answer is 503 or 429. `ask` must use the same idempotency key each time. */
-export const persist = (ask: () => Promise<ApiAnswer>): Promise<ApiAnswer> =>
+/** Repeats a request while the answer is 503 or 429. `request` must use the same idempotency key each time. */
+export const persist = (request: () => Promise<ApiAnswer>): Promise<ApiAnswer> =>
   eventually(async () => {
-    const answer = await ask();
+    const answer = await request();
     if (answer.status === 503 || answer.status === 429) throw new Error(`still ${answer.status} ${answer.body.code}`);
     return answer;
   }, patience);

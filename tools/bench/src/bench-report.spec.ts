@@ -82,11 +82,11 @@ describe('a comparison between versions', () => {
 
   it('makes the same measurement on the platforms of both versions', async () => {
     const other = { subject: () => ({}) } as unknown as Arena;
-    const asked: unknown[] = [];
+    const requested: unknown[] = [];
     const recording = betweenVersions({
       ...comparison,
       measure: (arena, subject) => {
-        asked.push([arena === other, subject]);
+        requested.push([arena === other, subject]);
         return Promise.resolve(measurement(1));
       },
     })!;
@@ -102,7 +102,7 @@ describe('a comparison between versions', () => {
       signal: new AbortController().signal,
     };
     for (const subject of recording.subjects) await recording.measure({ ...other, other }, subject, options);
-    expect(asked).toEqual([
+    expect(requested).toEqual([
       [false, 'ours'],
       [true, 'ours'],
       [false, 'theirs'],

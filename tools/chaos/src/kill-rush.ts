@@ -63,7 +63,7 @@ export class KillRush {
    * Repeats all successful attempts, and those with an unknown outcome, with the same keys. `asked` is the number of successful attempts,
    * and `same` how many of them got the same answer again.
    */
-  async askAgain(): Promise<{ asked: number; same: number }> {
+  async repeatRequests(): Promise<{ asked: number; same: number }> {
     const before = new Map(
       [...this.stage.attempts.values()].flatMap((attempt) => {
         const outcome = outcomeOf(attempt);

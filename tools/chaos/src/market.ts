@@ -15,7 +15,7 @@ import { signedIn } from '@floodgate/scenario/caller.js';
 import type { Terms } from './terms.js';
 
 /** How many successful buyers repeat their request at the end; more would prove nothing new. */
-const askAgainMax = 400;
+const repeatsMax = 400;
 
 /** A sale and its buyers, who arrive at a fixed rate whether or not earlier ones were answered. */
 export class Market {
@@ -92,10 +92,10 @@ export class Market {
    * Repeats each attempt with an unknown outcome, and some successful ones, which must get the same answer again. Call this when all
    * faults have ended.
    */
-  async askAgain(): Promise<void> {
+  async repeatRequests(): Promise<void> {
     const uncertain = [...this.stage.attempts.values()].filter((attempt) => outcomeOf(attempt).word === 'unknown');
     const winners = [...this.stage.attempts.values()].filter((attempt) => outcomeOf(attempt).word === 'accepted');
-    const share = askAgainMax / Math.max(1, winners.length);
+    const share = repeatsMax / Math.max(1, winners.length);
     for (const { key } of [
       ...uncertain,
       ...winners.filter(({ key }) => this.chance.happens(`ask-again|${key}`, share)),

@@ -67,7 +67,7 @@ export class Operator {
     const { market } = this;
     const path = { id: market.id, itemId: market.itemId(item) };
     const body = { delta: units, reason: 'stock was counted again' };
-    const answer = await this.caller.ask('changeStock', { path, body }, key).catch(this.doubt);
+    const answer = await this.caller.request('changeStock', { path, body }, key).catch(this.doubt);
     if (answer?.status === 200) market.changeQuota(item, units);
     else if (answer && answer.body.code !== 'INSUFFICIENT_STOCK')
       this.doubts.push(`${units} units were answered ${answer.status} ${String(answer.body.code)}`);

@@ -90,7 +90,7 @@ class Run {
       await this.stopImpatience();
       await Promise.all([this.operator.close(), ...this.markets.map((market) => market.close())]);
       this.nemesis.now = 'repeating requests with an unknown outcome, and some successful ones';
-      await Promise.all(this.markets.map((market) => market.askAgain()));
+      await Promise.all(this.markets.map((market) => market.repeatRequests()));
       this.nemesis.now = 'waiting until the reaper has recovered lost messages';
       await this.arena.pauses.sleep(Math.max(0, (this.nemesis.messagesLostAtMs ?? 0) + foundWithinMs - Date.now()));
       this.nemesis.now = 'reading the records';

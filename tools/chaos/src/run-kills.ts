@@ -76,7 +76,7 @@ function play(arena: Arena, name: string, { units, buyers, note, signal }: Kills
     await Promise.all([first, killScenarios[name]!(arena)]);
     await rush.buyers(buyers[0], buyers[1]);
     await arena.heal();
-    const again = await rush.askAgain();
+    const again = await rush.repeatRequests();
     const result = resultOf(name, rush, await rush.facts(), { units, again, startedAtMs });
     note(
       `${name}: told ${result.told}, orders ${result.orders}, lost ${result.lost}, oversold ${result.oversold}, stuck ${result.stuck}; ${result.toldTheSame} of ${result.askedAgain} winners were told the same again`,

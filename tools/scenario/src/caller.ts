@@ -23,8 +23,8 @@ export class Caller {
   ) {}
 
   /** The answer, also if it is a refusal. Throws a one-sentence error if there is none in time. */
-  ask<N extends OperationName>(name: N, input: InputOf<N>, key?: string): Promise<Answered>;
-  async ask(name: OperationName, input: { body?: unknown }, key?: string): Promise<Answered> {
+  request<N extends OperationName>(name: N, input: InputOf<N>, key?: string): Promise<Answered>;
+  async request(name: OperationName, input: { body?: unknown }, key?: string): Promise<Answered> {
     const { calm, pauses } = this.stage;
     const { method, url: path } = requestOf(name, input);
     const call = { method, path, ...this.sender, key, body: input.body };
@@ -35,7 +35,7 @@ export class Caller {
 
   /** The body of a success. Otherwise throws a one-sentence error. */
   async call<N extends OperationName>(name: N, input: InputOf<N>, key?: string): Promise<AnswerOf<N>> {
-    const answer = await this.ask(name, input, key);
+    const answer = await this.request(name, input, key);
     if (answer.status >= 300) throw refused(name, answer);
     return answer.body as AnswerOf<N>;
   }
@@ -54,7 +54,7 @@ export class Caller {
    * this counts as success.
    */
   async move(name: Move, id: string, ...done: SaleState[]): Promise<void> {
-    const answer = await this.ask(name, { path: { id } });
+    const answer = await this.request(name, { path: { id } });
     const isDone = answer.status === 409 && done.some((state) => state === answer.body.state);
     if (answer.status !== 200 && !isDone) throw refused(name, answer);
   }

@@ -37,7 +37,7 @@ export type Staff = Record<keyof typeof accounts, Caller>;
 export async function logInStaff(stage: Stage): Promise<Staff> {
   const logIn = async (role: keyof Staff): Promise<Caller> => {
     const accountId = accounts[role];
-    const { status, body } = await new Caller(stage).ask('loginDeveloper', { body: { accountId, roles: [role] } });
+    const { status, body } = await new Caller(stage).request('loginDeveloper', { body: { accountId, roles: [role] } });
     return status === 200 ? new Caller(stage, { token: String(body.token) }) : signedIn(stage, accountId, role);
   };
   const [merchant, approver, auditor, operator] = await Promise.all([

@@ -21,14 +21,14 @@ describe('an export', () => {
     { certificate, file: 'a.ndjson', text: '2\n', nextCursor: 'x.3' },
     { certificate, file: '../b.ndjson', text: '', nextCursor: null },
   ];
-  const asked = (all: ReturnType<typeof pages>) => async (cursor: string | null) =>
+  const requested = (all: ReturnType<typeof pages>) => async (cursor: string | null) =>
     all[cursor === null ? 0 : Number(cursor.slice(2)) - 1]!;
 
   it('is written into the folder, even if a file name contains a path', async () => {
     const dir = path.join(root, 'whole');
     prepareFolder(dir);
     const certificate = { files: { 'a.ndjson': digest('1\n2\n'), 'b.ndjson': digest('') } };
-    expect(await exportSale(asked(pages(certificate)), dir)).toEqual(certificate);
+    expect(await exportSale(requested(pages(certificate)), dir)).toEqual(certificate);
     expect(readdirSync(dir).sort()).toEqual(['a.ndjson', 'b.ndjson', 'certificate.json']);
     expect(readFileSync(path.join(dir, 'a.ndjson'), 'utf8')).toBe('1\n2\n');
   });
@@ -37,7 +37,7 @@ describe('an export', () => {
     const dir = path.join(root, 'broken');
     prepareFolder(dir);
     await expect(
-      exportSale(asked(pages({ files: { 'a.ndjson': digest('1\n'), 'b.ndjson': digest('') } })), dir),
+      exportSale(requested(pages({ files: { 'a.ndjson': digest('1\n'), 'b.ndjson': digest('') } })), dir),
     ).rejects.toThrow('a.ndjson did not arrive as it was made');
     expect(readdirSync(dir)).not.toContain('certificate.json');
   });

@@ -8,7 +8,7 @@ import type { AnswerOf } from '@floodgate/contracts/api';
 interface Certificate {
   files: Record<string, { sha256: string; lines: number }>;
 }
-type AskPage = (
+type FetchPage = (
   cursor: string | null,
 ) => Promise<Omit<AnswerOf<'exportSale'>, 'certificate'> & { certificate: object }>;
 
@@ -24,7 +24,7 @@ export function prepareFolder(dir: string): void {
  * complete.
  * @throws if a file does not match its digest in the certificate
  */
-export async function exportSale(ask: AskPage, dir: string): Promise<Certificate> {
+export async function exportSale(request: FetchPage, dir: string): Promise<Certificate> {
   let open = null as { name: string; stream: WriteStream; hash: ReturnType<typeof createHash> } | null;
   const digests = new Map<string, string>();
   const close = async (): Promise<void> => {
@@ -34,7 +34,7 @@ export async function exportSale(ask: AskPage, dir: string): Promise<Certificate
     await once(open.stream, 'close');
   };
   for (let cursor: string | null = null; ;) {
-    const page = await ask(cursor);
+    const page = await request(cursor);
     const name = path.basename(page.file);
     if (open?.name !== name) {
       await close();

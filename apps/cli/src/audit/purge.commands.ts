@@ -33,12 +33,12 @@ export const purgeCommands: readonly Command[] = [
       const { certificate: file, wait, abandon } = options;
       const proof = file === undefined ? undefined : readCertificate(path.resolve(file), id);
       const deadline = Date.now() + wait * 1_000;
-      const ask = () =>
+      const request = () =>
         gateway.call('purgeSale', { path: { id }, query: { unfinished: abandon && 'abandon' }, body: proof });
-      let found = await ask();
+      let found = await request();
       while (found.state === 'purging' && Date.now() < deadline) {
         await pause(pollMs, stop, `stopped while rows of ${id} were left; the platform goes on deleting them`);
-        found = await ask();
+        found = await request();
       }
       return found.state === 'purged'
         ? { value: found, lines: [`every record of ${id} is deleted; keep its export`] }

@@ -38,11 +38,11 @@ export const unsoldCodeCommands: readonly Command[] = [
 
 /** Adds up a count of the answers. If `isDone` is false, there are more codes, and the same request continues with them. */
 async function untilDone<Name extends string>(
-  ask: () => Promise<{ isDone: boolean } & Record<NoInfer<Name>, number>>,
+  request: () => Promise<{ isDone: boolean } & Record<NoInfer<Name>, number>>,
   name: Name,
 ): Promise<number> {
   for (let count = 0; ;) {
-    const part = await ask();
+    const part = await request();
     count += part[name];
     if (part.isDone) return count;
   }

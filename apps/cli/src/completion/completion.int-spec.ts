@@ -7,11 +7,11 @@ import { completionScript, shells } from './completion-script.js';
 
 /** Bash's suggestions for the last word of each line. One bash for all, because it takes long to start. */
 function suggestions(lines: readonly string[][]): string[][] {
-  const asks = lines.map((words) => {
+  const requests = lines.map((words) => {
     const line = ['floodgate', ...words].map((word) => `'${word}'`).join(' ');
     return `COMP_WORDS=(${line}); COMP_CWORD=${words.length}; COMPREPLY=(); _floodgate; echo "\${COMPREPLY[*]}"`;
   });
-  const script = [completionScript('bash', commands), ...asks].join('\n');
+  const script = [completionScript('bash', commands), ...requests].join('\n');
   const answers = execFileSync('bash', ['-s'], { input: script, encoding: 'utf8' }).split('\n').slice(0, lines.length);
   return answers.map((answer) => answer.split(' ').filter(Boolean));
 }

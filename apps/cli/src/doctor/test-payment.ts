@@ -19,7 +19,7 @@ interface Options {
 }
 
 const { ok, failed } = findingsOf('test-payment');
-const askEveryMs = 1_000;
+const pollEveryMs = 1_000;
 /** The platform ends an unpaid payment sooner. This limit counts only while it does not answer. */
 const timeToPayMaxMs = 900_000;
 
@@ -59,7 +59,7 @@ async function follow(gateway: Gateway, id: string, waitMs: number, stop: AbortS
     if (before.state === 'open' && payment.state !== 'open') untilMs = performance.now() + waitMs;
     const isOver = payment.state === 'unpaid' || (payment.state === 'refunded' && payment.hasNotice);
     if (isOver || performance.now() >= untilMs) return payment;
-    await pause(askEveryMs, stop, stopped);
+    await pause(pollEveryMs, stop, stopped);
   }
 }
 

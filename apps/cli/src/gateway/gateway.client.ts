@@ -193,8 +193,8 @@ export class Gateway {
     return { authorization: `Bearer ${this.connection.token}`, accept: 'application/json' };
   }
 
-  private async answerTo({ method, url }: Target, ask: () => Promise<Answer>): Promise<AnsweredOnce<unknown>> {
-    const answer = await ask().catch((error: unknown) => {
+  private async answerTo({ method, url }: Target, request: () => Promise<Answer>): Promise<AnsweredOnce<unknown>> {
+    const answer = await request().catch((error: unknown) => {
       if (!this.stop.aborted) throw unreachable(method, url, error, this.timeoutMs);
       const maybe = method === 'GET' ? '' : ' before the answer: it may have been done; look before you ask again';
       throw new Failure('interrupted', `stopped${maybe}`);

@@ -6,10 +6,10 @@ import { runCli } from '../run-cli.js';
 
 /** The providers of the fake gateway, and those that it was asked for. */
 let providers: readonly string[] = [];
-let asked: string[] = [];
+let requested: string[] = [];
 const gateway = createServer((request, response) => {
   const provider = request.url!.split('/').at(-1)!;
-  asked.push(provider);
+  requested.push(provider);
   const equal = { id: 'c1', provider, day: null, state: 'equal', problem: null, payments: { there: 0, here: 0 } };
   const [status, body] = providers.includes(provider)
     ? [200, { ...equal, counts: {}, differences: [], nextCursor: null }]
@@ -20,7 +20,7 @@ beforeAll(() => once(gateway.listen(0, '127.0.0.1'), 'listening'));
 afterAll(() => once(gateway.close(), 'close'));
 
 async function reconcile(setUp: readonly string[], ...options: string[]): Promise<[exit: number, output: string]> {
-  [providers, asked] = [setUp, []];
+  [providers, requested] = [setUp, []];
   let output = '';
   const print = (text: string): void => void (output += text);
   const url = `http://127.0.0.1:${(gateway.address() as AddressInfo).port}`;
@@ -53,6 +53,6 @@ describe('payments reconcile', () => {
 
   it('asks only for the provider that --provider names', async () => {
     const [exit] = await reconcile(['stripe', 'sandbox'], '--provider', 'sandbox');
-    expect([exit, asked]).toEqual([0, ['sandbox']]);
+    expect([exit, requested]).toEqual([0, ['sandbox']]);
   });
 });

@@ -96,7 +96,7 @@ function MailRow({ mail, orderId }: { mail: Mail; orderId: string | null }): JSX
       </div>
       {orderId !== null && mailId !== undefined && mail.canSendAgain && (
         <Confirm
-          title={t.askAgain}
+          title={t.repeatRequests}
           action={t.again}
           onConfirm={(run) => run('sendMailAgain', { path: { id: orderId }, body: { mailId } })}
           done={t.queued}

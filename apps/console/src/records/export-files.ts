@@ -19,17 +19,17 @@ export type ExportResult<ErrorMessage> =
   | { damaged: string }
   | { isTooLarge: true };
 
-type Ask<ErrorMessage> = (cursor: string | null) => Promise<{ ok: true; value: ExportPage } | ErrorMessage>;
+type FetchPage<ErrorMessage> = (cursor: string | null) => Promise<{ ok: true; value: ExportPage } | ErrorMessage>;
 
 /** Reads all files of an export, compares them with the certificate, and adds the certificate. */
 export async function readExport<ErrorMessage extends { ok: false }>(
-  ask: Ask<ErrorMessage>,
+  request: FetchPage<ErrorMessage>,
   progress: (bytes: number) => void,
 ): Promise<ExportResult<ErrorMessage>> {
   const parts = new Map<string, string[]>();
   let bytes = 0;
   for (let cursor: string | null = null; ;) {
-    const answer = await ask(cursor);
+    const answer = await request(cursor);
     if (!answer.ok) return { error: answer };
     const { certificate, file, text, nextCursor } = answer.value;
     parts.set(file, [...(parts.get(file) ?? []), text]);

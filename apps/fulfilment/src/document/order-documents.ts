@@ -23,7 +23,7 @@ export class OrderDocuments {
   async of(rids: readonly string[], purpose: { isExport?: true } = {}): Promise<OrderDocumentView[]> {
     const documents: OrderDocumentView[] = [];
     for (let at = 0; at < rids.length; at += ordersMax) {
-      const { orders } = await this.client.ask('describe-orders', {
+      const { orders } = await this.client.request('describe-orders', {
         rids: rids.slice(at, at + ordersMax),
         actor: null,
         ...purpose,

@@ -44,7 +44,7 @@ export class EventDocuments {
 
   private async sales(saleIds: readonly string[]): Promise<SaleView[]> {
     const answers = await Promise.all(
-      saleIds.map((saleId) => this.client.ask('get-sale', { actor: reader, saleId, nowMs: Date.now() })),
+      saleIds.map((saleId) => this.client.request('get-sale', { actor: reader, saleId, nowMs: Date.now() })),
     );
     return answers.flatMap((answer) => (answer.ok ? [answer.value] : []));
   }

@@ -15,10 +15,10 @@ beforeAll(async () => {
 afterAll(() => at?.stop());
 beforeEach(() => others.left.clear());
 
-const ask = (after: number | null, { actor = merchant, ...more }: { actor?: Actor; merchantId?: string } = {}) =>
-  at.client.ask('listEvents', callOf({ actor, query: { after, limit: 100, ...more } }));
+const request = (after: number | null, { actor = merchant, ...more }: { actor?: Actor; merchantId?: string } = {}) =>
+  at.client.request('listEvents', callOf({ actor, query: { after, limit: 100, ...more } }));
 async function page(after: number | null): Promise<EventPageView> {
-  const answer = await ask(after);
+  const answer = await request(after);
   if (!answer.ok) throw new Error(answer.detail);
   return answer.value as EventPageView;
 }
@@ -62,8 +62,8 @@ describe('an order', () => {
     const rid = ridOf('Parcel');
     await publish('order.paid', orderEventOf(rid));
     await expectTypes(after, ['order.paid']);
-    await at.client.ask('set-recipient', { rid, recipient: { name: 'Ann' }, isReplaceable: false });
-    await at.client.ask('move-parcels', { actor: merchant, step: 'packed', parcels: [{ rid }] });
+    await at.client.request('set-recipient', { rid, recipient: { name: 'Ann' }, isReplaceable: false });
+    await at.client.request('move-parcels', { actor: merchant, step: 'packed', parcels: [{ rid }] });
     await expectTypes(after, ['order.paid', 'order.changed', 'order.packed']);
     expect((await page(after)).items[0]!.data).toMatchObject({
       recipient: { name: 'Ann' },
@@ -155,21 +155,29 @@ describe('the numbers', () => {
     await publish('order.paid', orderEventOf(ridOf('Last')));
     await expectTypes(after, ['order.paid']);
     const last = after + 1;
-    expect(await ask(last + 1)).toMatchObject({ code: 'NOT_FOUND', detail: expect.stringContaining('no event') });
+    expect(await request(last + 1)).toMatchObject({ code: 'NOT_FOUND', detail: expect.stringContaining('no event') });
     await database.query(
       'DELETE FROM event WHERE number = $1 AND merchant_no = (SELECT merchant_no FROM merchant WHERE merchant_id = $2)',
       [last, 'm'],
     );
-    expect(await ask(last - 1)).toMatchObject({ code: 'NOT_FOUND', detail: expect.stringContaining('were deleted') });
-    expect(await ask(last)).toMatchObject({ ok: true });
+    expect(await request(last - 1)).toMatchObject({
+      code: 'NOT_FOUND',
+      detail: expect.stringContaining('were deleted'),
+    });
+    expect(await request(last)).toMatchObject({ ok: true });
 
     const operator = { accountId: 'o', roles: ['operator'] };
-    expect(await ask(null, { merchantId: 'x' })).toMatchObject({ code: 'FORBIDDEN' });
-    expect(await ask(null, { actor: { ...merchant, roles: ['merchant', 'auditor'] }, merchantId: 'x' })).toMatchObject({
+    expect(await request(null, { merchantId: 'x' })).toMatchObject({ code: 'FORBIDDEN' });
+    expect(
+      await request(null, { actor: { ...merchant, roles: ['merchant', 'auditor'] }, merchantId: 'x' }),
+    ).toMatchObject({
       code: 'FORBIDDEN',
     });
-    expect(await ask(null, { actor: operator })).toMatchObject({ code: 'INVALID_REQUEST' });
-    expect(await ask(null, { actor: operator, merchantId: 'm' })).toMatchObject({ ok: true, value: { after: last } });
+    expect(await request(null, { actor: operator })).toMatchObject({ code: 'INVALID_REQUEST' });
+    expect(await request(null, { actor: operator, merchantId: 'm' })).toMatchObject({
+      ok: true,
+      value: { after: last },
+    });
   });
 });
 

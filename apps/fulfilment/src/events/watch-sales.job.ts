@@ -58,7 +58,7 @@ export class WatchSalesJob {
   private async fill(): Promise<void> {
     const isUpdate = !(await this.sales.isEmpty());
     for (let cursor: string | null = null, isFirst = true; isFirst || cursor !== null; isFirst = false) {
-      const page: Answer<'list-published'> = await this.client.ask('list-published', { cursor });
+      const page: Answer<'list-published'> = await this.client.request('list-published', { cursor });
       for (const sale of page.sales)
         if (!isRehearsal(sale.saleId)) await this.sales.note(sale, isUpdate ? '' : saleStateAt(sale, Date.now()));
       cursor = page.next;
@@ -66,8 +66,8 @@ export class WatchSalesJob {
   }
 
   private async watchStock(open: readonly LiveSale[]): Promise<void> {
-    const ask = { saleIds: open.map(({ saleId }) => saleId), known: 'all' } as const;
-    const stockUpdate = await this.client.ask('get-board', ask, { timeoutMs: stockTimeoutMs });
+    const request = { saleIds: open.map(({ saleId }) => saleId), known: 'all' } as const;
+    const stockUpdate = await this.client.request('get-board', request, { timeoutMs: stockTimeoutMs });
     const lanesOf = Map.groupBy(stockUpdate.lanes, ({ saleId }) => saleId);
     for (const sale of open) {
       const lanes = lanesOf.get(sale.saleId) ?? [];

@@ -9,7 +9,7 @@ import {
   seesAllSales,
   type Actor,
   type Answer,
-  type Ask,
+  type RequestOf,
   type Refusal,
 } from '@floodgate/contracts';
 import { Answers, isoTime, packCursor, pageOf, unpackCursor } from '@floodgate/platform';
@@ -40,7 +40,7 @@ export class OrderExportController {
   ) {}
 
   @Answers('startOrderExport')
-  async start({ actor, body }: Ask<'startOrderExport'>): Promise<Answer<'startOrderExport'>> {
+  async start({ actor, body }: RequestOf<'startOrderExport'>): Promise<Answer<'startOrderExport'>> {
     const { format, since, ...wanted } = body;
     const query = await this.search.queryFor(actor, wanted, '');
     if ('ok' in query) return query;
@@ -60,13 +60,13 @@ export class OrderExportController {
   }
 
   @Answers('getOrderExport')
-  async get({ actor, path: { id } }: Ask<'getOrderExport'>): Promise<Answer<'getOrderExport'>> {
+  async get({ actor, path: { id } }: RequestOf<'getOrderExport'>): Promise<Answer<'getOrderExport'>> {
     const found = await this.find(actor, id);
     return 'ok' in found ? found : accept(viewOf(found, Date.now()));
   }
 
   @Answers('listOrderExports')
-  async list({ actor, query }: Ask<'listOrderExports'>): Promise<Answer<'listOrderExports'>> {
+  async list({ actor, query }: RequestOf<'listOrderExports'>): Promise<Answer<'listOrderExports'>> {
     const { limit, cursor = null } = query;
     const before = cursor === null ? null : (unpackCursor(cursor, 2) as [number, string] | null);
     if (cursor !== null && typeof before?.[0] !== 'number') return refuseCursor();
@@ -76,7 +76,7 @@ export class OrderExportController {
   }
 
   @Answers('read-order-export')
-  async read({ actor, id, from }: Ask<'read-order-export'>): Promise<Answer<'read-order-export'>> {
+  async read({ actor, id, from }: RequestOf<'read-order-export'>): Promise<Answer<'read-order-export'>> {
     const found = await this.find(actor, id);
     if ('ok' in found) return found;
     const { state } = viewOf(found, Date.now());

@@ -9,7 +9,7 @@ import { RequestAddressesJob } from './request-addresses.job.js';
 let service: RunningService;
 let database: Database;
 let job: RequestAddressesJob;
-const asked: string[] = [];
+const requested: string[] = [];
 /** What the order service and a buyer have changed since the list was written. */
 const update: Record<string, Partial<OrderDocumentView>> = {
   'A.just-given': { recipient: { name: 'Ann' } },
@@ -25,7 +25,7 @@ beforeAll(async () => {
   };
   const outbox = {
     add: async (_tx: unknown, _name: string, bodies: MessageBody<'order.address-requested'>[]) =>
-      void asked.push(...bodies.flatMap(({ orders }) => orders.map(({ rid }) => rid))),
+      void requested.push(...bodies.flatMap(({ orders }) => orders.map(({ rid }) => rid))),
   };
   job = new RequestAddressesJob(database, documents as unknown as OrderDocuments, outbox as unknown as Outbox);
   await database.query(`
@@ -49,18 +49,18 @@ it('asks once for an address that is still missing 15 minutes after the payment'
   await paid(['A.old'], '25 hours');
   await paid(['A.new'], '10 minutes');
   await database.query(`UPDATE sold_order SET is_erased = true WHERE rid = 'A.erased'`);
-  await service.client.ask('set-recipient', { rid: 'A.given', recipient: { name: 'Ann' }, isReplaceable: false });
+  await service.client.request('set-recipient', { rid: 'A.given', recipient: { name: 'Ann' }, isReplaceable: false });
   await job.run(neverStopping);
-  expect(asked.splice(0)).toEqual(['A.missing']);
+  expect(requested.splice(0)).toEqual(['A.missing']);
 
   await database.query(`UPDATE sold_order SET paid_at = now() - interval '16 minutes' WHERE rid = 'A.new'`);
   await job.run(neverStopping);
-  expect(asked.splice(0)).toEqual(['A.new']);
+  expect(requested.splice(0)).toEqual(['A.new']);
 });
 
 it('asks each buyer of a rush once, also if two instances run', async () => {
   const rids = Array.from({ length: 1_001 }, (_, at) => `B.${at}`);
   await paid(rids, '20 minutes');
   await Promise.all([job.run(neverStopping), job.run(neverStopping)]);
-  expect(asked.splice(0).toSorted()).toEqual(rids.toSorted());
+  expect(requested.splice(0).toSorted()).toEqual(rids.toSorted());
 });

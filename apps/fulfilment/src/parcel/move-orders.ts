@@ -1,4 +1,4 @@
-import { keyOf, whyOf, type Ask, type Cause, type MovedParcelView, type PlainReason } from '@floodgate/contracts';
+import { keyOf, whyOf, type RequestOf, type Cause, type MovedParcelView, type PlainReason } from '@floodgate/contracts';
 import type { Parcels } from './parcel.js';
 import { advanced, firstLeaving, isShipped, moveAll } from './parcel.steps.js';
 import type { DeliveredOrder } from './parcel.store.js';
@@ -28,7 +28,7 @@ const stateReasons: Readonly<Record<string, PlainReason>> = {
  * @param withdrawnLate such orders whose parcels the order service has recorded already: they only get the warning
  */
 export function moveOrders(
-  { step, needsAddress, needsNumber, holdsWithdrawn, parcels: requests }: Omit<Ask<'move-parcels'>, 'actor'>,
+  { step, needsAddress, needsNumber, holdsWithdrawn, parcels: requests }: Omit<RequestOf<'move-parcels'>, 'actor'>,
   orders: readonly DeliveredOrder[],
   withheld: ReadonlyMap<string, string | null> = new Map(),
   withdrawn: readonly string[] = [],

@@ -3,7 +3,7 @@ import {
   maySeeSale,
   saleOfReservation,
   type Answer,
-  type Ask,
+  type RequestOf,
   type MovedParcelView,
 } from '@floodgate/contracts';
 import { Answers, Database, Outbox, type Transaction } from '@floodgate/platform';
@@ -31,23 +31,24 @@ export class ParcelController {
   ) {}
 
   @Answers('get-parcels')
-  async get({ rids }: Ask<'get-parcels'>): Promise<Answer<'get-parcels'>> {
+  async get({ rids }: RequestOf<'get-parcels'>): Promise<Answer<'get-parcels'>> {
     return { parcels: Object.fromEntries(await this.parcels.parcelsOf(rids)) };
   }
 
   @Answers('move-parcels')
-  async move(ask: Ask<'move-parcels'>): Promise<Answer<'move-parcels'>> {
+  async move(request: RequestOf<'move-parcels'>): Promise<Answer<'move-parcels'>> {
     for (let attempt = 1; attempt <= attemptsMax; attempt++) {
-      const found = await this.parcels.read([...new Set(ask.parcels.map(({ rid }) => rid))]);
-      const own = found.filter((order) => maySeeSale(ask.actor, order));
-      const { sending } = moveOrders(ask, own);
-      const withdrawn = ask.isPreview || ask.holdsWithdrawn ? await this.doubts.withBuyerWithdrawal(sending) : [];
-      if (ask.isPreview)
-        return accept({ results: moveOrders(ask, own, await this.doubts.foresee(sending), withdrawn).results });
-      const wanted = moveOrders(ask, own, new Map(), withdrawn);
+      const found = await this.parcels.read([...new Set(request.parcels.map(({ rid }) => rid))]);
+      const own = found.filter((order) => maySeeSale(request.actor, order));
+      const { sending } = moveOrders(request, own);
+      const withdrawn =
+        request.isPreview || request.holdsWithdrawn ? await this.doubts.withBuyerWithdrawal(sending) : [];
+      if (request.isPreview)
+        return accept({ results: moveOrders(request, own, await this.doubts.foresee(sending), withdrawn).results });
+      const wanted = moveOrders(request, own, new Map(), withdrawn);
       const rids = own.map(({ rid }) => rid);
       await this.doubts.note(firstShipped(own, wanted));
-      const results = await this.database.transaction((tx) => this.moveLocked(tx, ask, rids, withdrawn));
+      const results = await this.database.transaction((tx) => this.moveLocked(tx, request, rids, withdrawn));
       if (results) return accept({ results });
     }
     throw new Error('other requests keep changing the parcels of these orders');
@@ -56,26 +57,26 @@ export class ParcelController {
   /** Null: nothing has happened, because a crash now would leave the order service with a parcel that never left. */
   private async moveLocked(
     tx: Transaction,
-    ask: Ask<'move-parcels'>,
+    request: RequestOf<'move-parcels'>,
     rids: readonly string[],
     withdrawn: readonly string[],
   ): Promise<MovedParcelView[] | null> {
     const orders = await this.parcels.lock(tx, rids);
-    const wanted = moveOrders(ask, orders, new Map(), withdrawn);
+    const wanted = moveOrders(request, orders, new Map(), withdrawn);
     if (!(await this.doubts.hasAll(tx, firstShipped(orders, wanted)))) return null;
     const { withheld, withBuyerWithdrawal } =
-      ask.step === 'packed'
+      request.step === 'packed'
         ? { withheld: await this.doubts.foresee(wanted.sending), withBuyerWithdrawal: [] }
         : await this.doubts.announce(wanted.leaving);
-    const { results, changed, leaving } = moveOrders(ask, orders, withheld, withdrawn, withBuyerWithdrawal);
+    const { results, changed, leaving } = moveOrders(request, orders, withheld, withdrawn, withBuyerWithdrawal);
     await this.doubts.remove(tx, [...leaving.keys()]);
-    if (changed.size > 0) await this.store(tx, ask, orders, changed);
+    if (changed.size > 0) await this.store(tx, request, orders, changed);
     return results;
   }
 
   private async store(
     tx: Transaction,
-    { actor, step }: Ask<'move-parcels'>,
+    { actor, step }: RequestOf<'move-parcels'>,
     orders: readonly DeliveredOrder[],
     changed: ReadonlyMap<string, Parcels>,
   ): Promise<void> {

@@ -53,8 +53,8 @@ export class ShipmentDoubts {
    */
   async announce(parcels: ReadonlyMap<string, number>): Promise<Verdict> {
     if (parcels.size === 0) return { withheld: new Map() };
-    const ask = { rids: [...parcels.keys()], isShipped: true, parcels: Object.fromEntries(parcels) };
-    const { refused, withBuyerWithdrawal } = await this.client.ask('note-shipments', ask);
+    const request = { rids: [...parcels.keys()], isShipped: true, parcels: Object.fromEntries(parcels) };
+    const { refused, withBuyerWithdrawal } = await this.client.request('note-shipments', request);
     return { withheld: new Map(refused.map(({ rid, state }) => [rid, state])), withBuyerWithdrawal };
   }
 
@@ -64,7 +64,7 @@ export class ShipmentDoubts {
     const states = new Map(ended.map(({ rid, state }) => [rid, state]));
     const rids = orders.filter(({ rid, owesGoods }) => !owesGoods && !states.has(rid)).map(({ rid }) => rid);
     if (rids.length === 0) return states;
-    const described = await this.client.ask('describe-orders', { rids, actor: null });
+    const described = await this.client.request('describe-orders', { rids, actor: null });
     for (const { id, handedOverAt, lines } of described.orders) {
       // An older order service sends no lines.
       const goods = lines?.filter(({ kind }) => kind === 'goods') ?? [];
@@ -79,7 +79,7 @@ export class ShipmentDoubts {
   async withBuyerWithdrawal(orders: readonly DeliveredOrder[]): Promise<string[]> {
     if (orders.length === 0) return [];
     const request = { merchantId: null, saleId: null, rids: orders.map(({ rid }) => rid) };
-    return (await this.client.ask('find-buyer-withdrawals', request)).rids;
+    return (await this.client.request('find-buyer-withdrawals', request)).rids;
   }
 
   async remove(tx: Transaction, rids: readonly string[]): Promise<void> {
@@ -105,7 +105,7 @@ export class ShipmentDoubts {
       );
       for (const isShipped of [true, false]) {
         const rids = rows.filter((row) => row.isShipped === isShipped).map(({ rid }) => rid);
-        if (rids.length > 0) await this.client.ask('note-shipments', { rids, isShipped });
+        if (rids.length > 0) await this.client.request('note-shipments', { rids, isShipped });
       }
       await this.remove(
         tx,

@@ -23,7 +23,7 @@ it("an erasure removes what a merchant's server has answered, and a late message
   const stored = () => database.query("SELECT reference, answer FROM sold_order, webhook_failure WHERE rid = 'I.1'");
   await follow();
   expect(await stored()).toEqual([{ reference: 'for Ann', answer: 'no Ann' }]);
-  await at.client.ask('erase-recipients', { rids: ['I.1'] });
+  await at.client.request('erase-recipients', { rids: ['I.1'] });
   await follow();
   expect(await stored()).toEqual([{ reference: null, answer: '' }]);
 });

@@ -1,4 +1,4 @@
-import { accept, refuse, saleOfReservation, type Answer, type Ask } from '@floodgate/contracts';
+import { accept, refuse, saleOfReservation, type Answer, type RequestOf } from '@floodgate/contracts';
 import { Answers, Database, RequestClient } from '@floodgate/platform';
 import { Controller } from '@nestjs/common';
 import { RecipientStore } from './recipient.store.js';
@@ -13,15 +13,20 @@ export class RecipientController {
   ) {}
 
   @Answers('get-recipient')
-  async get({ rid }: Ask<'get-recipient'>): Promise<Answer<'get-recipient'>> {
+  async get({ rid }: RequestOf<'get-recipient'>): Promise<Answer<'get-recipient'>> {
     const known = await this.recipients.recipientOf([rid]);
     const { isPacked } = await this.database.transaction((tx) => this.recipients.lockOrder(tx, rid));
-    const asked = await this.recipients.kindAskedBy(saleOfReservation(rid) ?? '');
-    return { recipient: known.get(rid) ?? null, isPacked, ...(asked !== null && { asked }) };
+    const requested = await this.recipients.kindRequestedBy(saleOfReservation(rid) ?? '');
+    return { recipient: known.get(rid) ?? null, isPacked, ...(requested !== null && { asked: requested }) };
   }
 
   @Answers('set-recipient')
-  set({ rid, recipient, isReplaceable, isTaxedByCountry }: Ask<'set-recipient'>): Promise<Answer<'set-recipient'>> {
+  set({
+    rid,
+    recipient,
+    isReplaceable,
+    isTaxedByCountry,
+  }: RequestOf<'set-recipient'>): Promise<Answer<'set-recipient'>> {
     return this.database.transaction(async (tx) => {
       const { isPacked, isErased } = await this.recipients.lockOrder(tx, rid);
       // Released answers cannot get a new `state`, and `packed` is the nearest one.
@@ -37,7 +42,7 @@ export class RecipientController {
         return refuse('INVALID_TRANSITION', 'order-released', { state: 'RELEASED' });
       // The recipient's row is locked, so the order service gets the countries in the order of their addresses. If it does not
       // respond, the address is not stored.
-      if (isTaxedByCountry) await this.client.ask('set-order-country', { rid, country: recipient.country ?? null });
+      if (isTaxedByCountry) await this.client.request('set-order-country', { rid, country: recipient.country ?? null });
       return accept(null);
     });
   }

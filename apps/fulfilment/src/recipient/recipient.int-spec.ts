@@ -27,8 +27,8 @@ beforeAll(async () => {
 afterAll(() => at?.stop());
 
 const set = (rid: string, recipient: Recipient = odd, isReplaceable = false) =>
-  at.client.ask('set-recipient', { rid, recipient, isReplaceable });
-const get = async (rid: string) => (await at.client.ask('get-recipient', { rid })).recipient;
+  at.client.request('set-recipient', { rid, recipient, isReplaceable });
+const get = async (rid: string) => (await at.client.request('get-recipient', { rid })).recipient;
 const publish = (name: MessageName, body: object) => at.publisher.publish(name, body as never);
 
 /** What the order service says about an order. */
@@ -77,7 +77,7 @@ it('is returned as it was typed, can change until the order is packed, and is st
 
   await sold('A.1', 'packed');
   expect(await set('A.1', { name: 'Bob' })).toMatchObject({ code: 'INVALID_TRANSITION', extra: { state: 'packed' } });
-  expect(await at.client.ask('get-recipient', { rid: 'A.1' })).toEqual({ recipient: odd, isPacked: true });
+  expect(await at.client.request('get-recipient', { rid: 'A.1' })).toEqual({ recipient: odd, isPacked: true });
 });
 
 it('is deleted when its order is released unpaid, and a late request cannot store it again', async () => {
@@ -145,16 +145,16 @@ it('is noted together with the opening of the sale, during which exports rest', 
 
 it('is not stored if its country decides the tax, and the order service does not get it', async () => {
   const request = { rid: 'T.1', recipient: odd, isReplaceable: false, isTaxedByCountry: true };
-  await expect(at.client.ask('set-recipient', request, { timeoutMs: 20_000 })).rejects.toThrow('set-recipient');
+  await expect(at.client.request('set-recipient', request, { timeoutMs: 20_000 })).rejects.toThrow('set-recipient');
   expect(await get('T.1')).toBeNull();
 });
 
 it('is part of what a person can get, and is erased with the person', async () => {
   await set('H.1');
-  expect(await at.client.ask('find-recipients', { rids: ['H.1'] })).toMatchObject({
+  expect(await at.client.request('find-recipients', { rids: ['H.1'] })).toMatchObject({
     'fulfilment.recipient': [{ rid: 'H.1', ...odd }],
   });
-  await at.client.ask('erase-recipients', { rids: ['H.1'] });
+  await at.client.request('erase-recipients', { rids: ['H.1'] });
   expect(await get('H.1')).toBeNull();
 });
 

@@ -36,7 +36,7 @@ export class RecipientStore {
   }
 
   /** What a sale asks of its buyers. Null: the sale is not known here. */
-  async kindAskedBy(saleId: string): Promise<RecipientKind | null> {
+  async kindRequestedBy(saleId: string): Promise<RecipientKind | null> {
     const [sale] = await this.database.query<{ asked: RecipientKind }>(
       'SELECT asked FROM sale_recipient WHERE sale_id = $1',
       [saleId],

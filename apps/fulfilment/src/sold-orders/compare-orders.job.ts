@@ -49,7 +49,7 @@ export class CompareOrdersJob {
     for (let after: string | null = ''; after !== null;) {
       if (stopping.aborted) return;
       const archived = !this.knowsArchived;
-      const page: Answer<'list-sold-sales'> = await this.client.ask('list-sold-sales', { archived, after });
+      const page: Answer<'list-sold-sales'> = await this.client.request('list-sold-sales', { archived, after });
       await this.sales.add(page.sales.filter(({ saleId }) => !isRehearsal(saleId)));
       after = page.next;
     }
@@ -60,10 +60,10 @@ export class CompareOrdersJob {
     const { saleId } = due;
     const startedMs = performance.now();
     const paidBeforeMs = Date.now() - settledAfterMs;
-    const { sales } = await this.client.ask('find-sold-sales', { saleIds: [saleId] });
+    const { sales } = await this.client.request('find-sold-sales', { saleIds: [saleId] });
     if (!sales[0]) return this.sales.remove(saleId);
     const [there, here] = await Promise.all([
-      this.client.ask('sum-sold-orders', { saleId, paidBeforeMs }, { timeoutMs: 10_000 }),
+      this.client.request('sum-sold-orders', { saleId, paidBeforeMs }, { timeoutMs: 10_000 }),
       this.orders.sums(saleId, paidBeforeMs),
     ]);
     let rows = 0;

@@ -27,7 +27,7 @@ export class ListRepair {
     for (let after = `${saleId}.${part}`; after < end && !stopping.aborted;) {
       // The list is read first. So if a row is newer here than there, or missing there, it is wrong.
       const here = await this.rows(after, end);
-      const there = await this.client.ask('read-sold-orders', { saleId, part, after });
+      const there = await this.client.request('read-sold-orders', { saleId, part, after });
       const hereUntil = here.length < rowsMax ? end : here.at(-1)!.rid;
       const thereUntil = there.next ?? end;
       const until = hereUntil < thereUntil ? hereUntil : thereUntil;

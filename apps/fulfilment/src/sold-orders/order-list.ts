@@ -37,7 +37,7 @@ export class OrderList {
   private async waiting(query: SoldOrderQuery): Promise<Answer<'list-waiting-orders'>> {
     if (!wantsWaiting(query)) return { orders: [], total: 0 };
     const { merchantId, saleId, itemId, rids, changedSince, after, limit } = query;
-    return this.client.ask('list-waiting-orders', {
+    return this.client.request('list-waiting-orders', {
       ...{ merchantId, saleId, itemId, limit, rids: rids && [...rids] },
       // A stored query has the time as text.
       changedSinceMs: changedSince && new Date(changedSince).getTime(),

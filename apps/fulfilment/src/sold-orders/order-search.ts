@@ -6,7 +6,7 @@ import {
   saleOfReservation,
   seesAllSales,
   type Actor,
-  type Ask,
+  type RequestOf,
   type Refusal,
 } from '@floodgate/contracts';
 import { parseTime, RequestClient } from '@floodgate/platform';
@@ -17,7 +17,7 @@ import { SaleFinder } from './sale-finder.js';
 import { foundMax, type SearchScope } from '../common/search-scope.js';
 import { isToShip, SoldOrderStore, type SoldOrderQuery } from './sold-order.store.js';
 
-type Filters = Omit<Ask<'listSoldOrders'>['query'], 'limit' | 'cursor' | 'total'>;
+type Filters = Omit<RequestOf<'listSoldOrders'>['query'], 'limit' | 'cursor' | 'total'>;
 
 /** Finds orders by anything that staff or a buyer may know about them. The text is compared as a whole. */
 @Injectable()
@@ -50,8 +50,8 @@ export class OrderSearch {
     const rids = search ? await this.find(search, { merchantId, saleId: filters.saleId ?? null }) : undefined;
     if (rids === null) return refuseField(`${place}/search`, because('search-too-wide', { max: foundMax }));
     const saleId = filters.saleId ?? null;
-    const open = buyerWithdrawal ? await this.client.ask('find-buyer-withdrawals', { merchantId, saleId }) : null;
-    const failed = refund ? await this.client.ask('find-failed-refunds', { merchantId }) : null;
+    const open = buyerWithdrawal ? await this.client.request('find-buyer-withdrawals', { merchantId, saleId }) : null;
+    const failed = refund ? await this.client.request('find-failed-refunds', { merchantId }) : null;
     const paid = { paidFromMs: parseTime(paidFrom), paidUntilMs: parseTime(paidUntil) };
     return { ...filters, ...paid, merchantId, rids: inBoth(inBoth(rids, open?.rids), failed?.rids) };
   }
@@ -63,7 +63,7 @@ export class OrderSearch {
     if (saleOfReservation(order) !== null) return [order];
     const found = await Promise.all([
       this.orders.withNumber(text, scope),
-      this.client.ask('find-paid-orders', { text, ...scope }).then(({ rids }) => rids),
+      this.client.request('find-paid-orders', { text, ...scope }).then(({ rids }) => rids),
       this.recipients.find(text, scope),
       this.parcels.withTrackingNumber(text, scope),
     ]);

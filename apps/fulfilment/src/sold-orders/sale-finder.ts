@@ -15,7 +15,7 @@ export class SaleFinder {
   async find(saleId: string): Promise<{ merchantId: string } | 'purged' | null> {
     const merchantId = await this.sales.merchantOf(saleId);
     if (merchantId !== null) return { merchantId };
-    const { sales, purged } = await this.client.ask('find-sold-sales', { saleIds: [saleId] });
+    const { sales, purged } = await this.client.request('find-sold-sales', { saleIds: [saleId] });
     return purged.length > 0 ? 'purged' : (sales[0] ?? null);
   }
 
@@ -30,7 +30,7 @@ export class SaleFinder {
   async learn(saleIds: readonly string[]): Promise<void> {
     const missing = await this.sales.missing([...new Set(saleIds)]);
     if (missing.length === 0) return;
-    const { sales } = await this.client.ask('find-sold-sales', { saleIds: missing });
+    const { sales } = await this.client.request('find-sold-sales', { saleIds: missing });
     await this.sales.add(sales);
   }
 }

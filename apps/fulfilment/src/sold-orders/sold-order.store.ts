@@ -7,7 +7,7 @@ import {
   soldStates,
   soldSumSql,
   withoutBlanks,
-  type Ask,
+  type RequestOf,
   type SoldOrder,
   type SoldSum,
 } from '@floodgate/contracts';
@@ -19,7 +19,7 @@ import { foundMax, inScopeSql, scopeValues, type SearchScope } from '../common/s
 
 /** Selects a page of orders. Without a filter, all orders match. */
 export interface SoldOrderQuery extends Pick<
-  Ask<'listSoldOrders'>['query'],
+  RequestOf<'listSoldOrders'>['query'],
   'saleId' | 'state' | 'delivery' | 'itemId' | 'recipient'
 > {
   paidFromMs?: number | null;

@@ -1,4 +1,4 @@
-import { accept, refuseCursor, type Answer, type Ask } from '@floodgate/contracts';
+import { accept, refuseCursor, type Answer, type RequestOf } from '@floodgate/contracts';
 import { Answers, packCursor, pageOf, unpackCursor } from '@floodgate/platform';
 import { Controller } from '@nestjs/common';
 import { OrderDocuments } from '../document/order-documents.js';
@@ -22,11 +22,11 @@ export class SoldOrdersController {
   ) {}
 
   @Answers('listSoldOrders')
-  async list(ask: Ask<'listSoldOrders'>): Promise<Answer<'listSoldOrders'>> {
-    const { limit, cursor = null, total: isCounted, ...filters } = ask.query;
+  async list(request: RequestOf<'listSoldOrders'>): Promise<Answer<'listSoldOrders'>> {
+    const { limit, cursor = null, total: isCounted, ...filters } = request.query;
     const after = cursor === null ? null : positionIn(cursor);
     if (after === undefined) return refuseCursor();
-    const query = await this.search.queryFor(ask.actor, filters, '/query');
+    const query = await this.search.queryFor(request.actor, filters, '/query');
     if ('ok' in query) return query;
     const [found, total] = await Promise.all([
       this.found.page({ ...query, after, limit: limit + 1 }),
@@ -38,12 +38,12 @@ export class SoldOrdersController {
   }
 
   @Answers('find-named-orders')
-  async findNamed({ actor, names }: Ask<'find-named-orders'>): Promise<Answer<'find-named-orders'>> {
+  async findNamed({ actor, names }: RequestOf<'find-named-orders'>): Promise<Answer<'find-named-orders'>> {
     return { rids: await this.orders.named(names, scopeOf(actor)) };
   }
 
   @Answers('countSoldItems')
-  async countItems({ actor, path: { id: saleId } }: Ask<'countSoldItems'>): Promise<Answer<'countSoldItems'>> {
+  async countItems({ actor, path: { id: saleId } }: RequestOf<'countSoldItems'>): Promise<Answer<'countSoldItems'>> {
     return (
       (await this.sales.refusalOf(actor, saleId)) ?? accept({ saleId, items: await this.orders.countItems(saleId) })
     );

@@ -3,7 +3,7 @@ import {
   refuse,
   saleOfReservation,
   type Answer,
-  type Ask,
+  type RequestOf,
   type OrderDocumentView,
   type SaleView,
 } from '@floodgate/contracts';
@@ -29,12 +29,12 @@ class FakeOthers {
   private readMs = 0;
 
   @Answers('find-sold-sales')
-  findSales({ saleIds }: Ask<'find-sold-sales'>): Answer<'find-sold-sales'> {
+  findSales({ saleIds }: RequestOf<'find-sold-sales'>): Answer<'find-sold-sales'> {
     return { sales: saleIds.map((saleId) => ({ saleId, merchantId: 'm', isArchived: false })), purged: [] };
   }
 
   @Answers('describe-orders')
-  describe({ rids }: Ask<'describe-orders'>): Answer<'describe-orders'> {
+  describe({ rids }: RequestOf<'describe-orders'>): Answer<'describe-orders'> {
     const known = rids.filter((rid) => !others.purged.has(saleOfReservation(rid)!));
     return { orders: known.map((id) => ({ id }) as OrderDocumentView), purged: [] };
   }
@@ -45,7 +45,7 @@ class FakeOthers {
   }
 
   @Answers('get-sale')
-  sale({ saleId }: Ask<'get-sale'>): Answer<'get-sale'> {
+  sale({ saleId }: RequestOf<'get-sale'>): Answer<'get-sale'> {
     if (others.purged.has(saleId)) return refuse('NOT_FOUND', 'records-deleted');
     const price = { amount: 250, currency: 'GBP' };
     const items = [...others.left.keys()].map((id) => ({
@@ -68,7 +68,7 @@ class FakeOthers {
   }
 
   @Answers('get-board')
-  stockUpdate({ saleIds }: Ask<'get-board'>): Answer<'get-board'> {
+  stockUpdate({ saleIds }: RequestOf<'get-board'>): Answer<'get-board'> {
     const atMs = ++this.readMs;
     const lane = { lane: 0, epoch: 1, version: 1, state: 'ARMED', selling: true, atMs, whole: true } as const;
     const lanes = (saleIds ?? []).map((saleId) => ({

@@ -8,7 +8,7 @@ import {
   refuseField,
   scopeOfRight,
   type Answer,
-  type Ask,
+  type RequestOf,
   type Refusal,
 } from '@floodgate/contracts';
 import { Answers, Database, isoTime, OutboundClient, Outbox, parseTime, type Transaction } from '@floodgate/platform';
@@ -21,7 +21,7 @@ import { WebhookStore, viewOf } from './webhook.store.js';
 /** The most webhooks of a merchant. */
 const webhooksMax = 10;
 
-type One = Pick<Ask<'removeWebhook'>, 'actor' | 'path' | 'query'>;
+type One = Pick<RequestOf<'removeWebhook'>, 'actor' | 'path' | 'query'>;
 
 /** Merchants say which of their servers get events. */
 @Controller()
@@ -35,7 +35,7 @@ export class WebhookController {
   ) {}
 
   @Answers('listWebhooks')
-  async list({ actor, query }: Ask<'listWebhooks'>): Promise<Answer<'listWebhooks'>> {
+  async list({ actor, query }: RequestOf<'listWebhooks'>): Promise<Answer<'listWebhooks'>> {
     const { merchantId = null } = query;
     const isOfAll = merchantId === null && !hasRight(actor, 'sell') && scopeOfRight(actor, 'connect') === 'all';
     const owner = isOfAll ? null : merchantFor(actor, merchantId);
@@ -44,7 +44,7 @@ export class WebhookController {
   }
 
   @Answers('saveWebhook')
-  async save({ actor, path: { name }, query, body }: Ask<'saveWebhook'>): Promise<Answer<'saveWebhook'>> {
+  async save({ actor, path: { name }, query, body }: RequestOf<'saveWebhook'>): Promise<Answer<'saveWebhook'>> {
     const { merchantId = null } = query;
     const { url, types = null } = body;
     const owner = merchantFor(actor, merchantId);
@@ -67,7 +67,7 @@ export class WebhookController {
   }
 
   @Answers('removeWebhook')
-  remove(one: Ask<'removeWebhook'>): Promise<Answer<'removeWebhook'>> {
+  remove(one: RequestOf<'removeWebhook'>): Promise<Answer<'removeWebhook'>> {
     return this.change(one, async (tx, webhook) => {
       await this.webhooks.remove(tx, webhook);
       await this.note(tx, one, 'remove-webhook', { before: { url: webhook.url } });
@@ -76,7 +76,7 @@ export class WebhookController {
   }
 
   @Answers('changeWebhookSecret')
-  changeSecret(one: Ask<'changeWebhookSecret'>): Promise<Answer<'changeWebhookSecret'>> {
+  changeSecret(one: RequestOf<'changeWebhookSecret'>): Promise<Answer<'changeWebhookSecret'>> {
     return this.change(one, async (tx, webhook) => {
       const changed = await this.webhooks.changeSecret(tx, webhook);
       await this.note(tx, one, 'change-webhook-secret');
@@ -86,7 +86,7 @@ export class WebhookController {
 
   /** Sends a test message to a merchant's server, once, and returns its answer. No transaction waits for the server. */
   @Answers('testWebhook')
-  async test({ actor, path: { name }, query }: Ask<'testWebhook'>): Promise<Answer<'testWebhook'>> {
+  async test({ actor, path: { name }, query }: RequestOf<'testWebhook'>): Promise<Answer<'testWebhook'>> {
     const { merchantId = null } = query;
     const owner = merchantFor(actor, merchantId);
     if (typeof owner !== 'string') return owner;
@@ -101,12 +101,12 @@ export class WebhookController {
   }
 
   @Answers('listWebhookFailures')
-  failures(one: Ask<'listWebhookFailures'>): Promise<Answer<'listWebhookFailures'>> {
+  failures(one: RequestOf<'listWebhookFailures'>): Promise<Answer<'listWebhookFailures'>> {
     return this.change(one, async (_tx, webhook) => accept({ items: await this.webhooks.failures(webhook) }));
   }
 
   @Answers('sendEventsAgain')
-  sendAgain({ body, ...one }: Ask<'sendEventsAgain'>): Promise<Answer<'sendEventsAgain'>> {
+  sendAgain({ body, ...one }: RequestOf<'sendEventsAgain'>): Promise<Answer<'sendEventsAgain'>> {
     const after = body.after ?? null;
     const sinceMs = parseTime(body.since);
     return this.change(one, async (tx, webhook) => {

@@ -1,5 +1,5 @@
 import { afterAll, afterEach, beforeAll, describe, expect, it, jest } from '@jest/globals';
-import type { Answer, Ask, EventView } from '@floodgate/contracts';
+import type { Answer, RequestOf, EventView } from '@floodgate/contracts';
 import { Database, Jobs, OutboundClient, SeparateObjects } from '@floodgate/platform';
 import {
   CallbackReceiver,
@@ -42,12 +42,12 @@ const valueOf = <T>(answer: { ok: true; value: T } | { ok: false; detail: string
 async function receive(
   name: string,
   answer?: CallbackReceiver['answer'],
-  types: Ask<'saveWebhook'>['body']['types'] = null,
+  types: RequestOf<'saveWebhook'>['body']['types'] = null,
 ) {
   const server = new CallbackReceiver(answer);
   receivers.push(server);
   const url = await server.start();
-  const saved = valueOf(await at.client.ask('saveWebhook', callOf({ ...one(name), body: { url, types } })));
+  const saved = valueOf(await at.client.request('saveWebhook', callOf({ ...one(name), body: { url, types } })));
   return { server, url, secret: saved.secret!, numbers: () => numbersOf(server) };
 }
 const eventOf = ({ body }: Callback) => JSON.parse(body.toString()) as EventView;
@@ -59,7 +59,7 @@ let orders = 0;
 /** Makes paid orders, and returns the numbers of their events. */
 async function sell(count: number): Promise<number[]> {
   const read = async () =>
-    valueOf(await at.client.ask('listEvents', callOf({ actor: merchant, query: { limit: 1 } }))).after;
+    valueOf(await at.client.request('listEvents', callOf({ actor: merchant, query: { limit: 1 } }))).after;
   const before = await read();
   for (let index = 0; index < count; index++)
     await at.publisher.publish('order.paid', orderEventOf(`Sale.${String(++orders).padStart(22, '0')}`));
@@ -98,7 +98,7 @@ describe('events', () => {
     for (let minutes = 0; minutes < 60; minutes += 10) await pass(10);
     const second = await sell(10);
     await eventually(() => expect(good.numbers()).toEqual([...first, ...second]));
-    const state = valueOf(await at.client.ask('listWebhooks', callOf({ actor: merchant })));
+    const state = valueOf(await at.client.request('listWebhooks', callOf({ actor: merchant })));
     expect(state.items.find(({ name }) => name === 'broken')).toMatchObject({
       accepted: 0,
       lastError: expect.stringContaining('500'),
@@ -128,7 +128,7 @@ describe('events', () => {
     const [first, second] = server.received as [Callback, Callback];
     expect(second.headers['webhook-id']).toBe(first.headers['webhook-id']);
     const page = valueOf(
-      await at.client.ask('listEvents', callOf({ actor: merchant, query: { after: number! - 1, limit: 1 } })),
+      await at.client.request('listEvents', callOf({ actor: merchant, query: { after: number! - 1, limit: 1 } })),
     );
     for (const { body, headers } of [first, second]) {
       expect(new Webhook(secret).verify(body, headers as Record<string, string>)).toEqual({
@@ -146,7 +146,7 @@ describe('events', () => {
     poison = sold[0]! + 1;
     sold.push(...(await sell(5)));
     await eventually(() => expect(numbers()).toEqual(sold));
-    const failures = async () => valueOf(await at.client.ask('listWebhookFailures', callOf(one('picky')))).items;
+    const failures = async () => valueOf(await at.client.request('listWebhookFailures', callOf(one('picky')))).items;
     await eventually(async () =>
       expect(await failures()).toMatchObject([{ number: poison, state: 'WAITING', status: 422, answer: '{}' }]),
     );
@@ -164,7 +164,7 @@ describe('events', () => {
     const { server, numbers } = await receive('again');
     const sold = await sell(3);
     await eventually(() => expect(numbers()).toEqual(sold));
-    const again = (body: object) => at.client.ask('sendEventsAgain', callOf({ ...one('again'), body }));
+    const again = (body: object) => at.client.request('sendEventsAgain', callOf({ ...one('again'), body }));
     for (const [request, expected] of [
       [{ after: sold[0]! }, sold.slice(1)],
       [{ since: new Date(Date.now() + 60_000).toISOString() }, []],
@@ -188,23 +188,23 @@ describe('events', () => {
 
 it('a webhook on a port that the network blocks is saved with a warning', async () => {
   const { url } = await receive('port');
-  const { warnings } = valueOf(await at.client.ask('saveWebhook', callOf({ ...one('port'), body: { url } })));
+  const { warnings } = valueOf(await at.client.request('saveWebhook', callOf({ ...one('port'), body: { url } })));
   expect(warnings).toEqual([expect.stringContaining(`only to port 443, not to ${new URL(url).port}`)]);
 });
 
 describe('the secret of a webhook', () => {
   it('is returned once, stored encrypted, and signs beside its successor for a day', async () => {
     const { server, secret, url } = await receive('secret');
-    const again = valueOf(await at.client.ask('saveWebhook', callOf({ ...one('secret'), body: { url } })));
+    const again = valueOf(await at.client.request('saveWebhook', callOf({ ...one('secret'), body: { url } })));
     expect(again).not.toHaveProperty('secret');
     const [row] = await database.query<{ text: string; sealed: Buffer }>(
       'SELECT row_to_json(w)::text AS text, sealed FROM webhook w',
     );
     expect(row!.text + row!.sealed.toString('latin1')).not.toContain(secret.slice(6, 20));
 
-    const changed = valueOf(await at.client.ask('changeWebhookSecret', callOf(one('secret'))));
+    const changed = valueOf(await at.client.request('changeWebhookSecret', callOf(one('secret'))));
     expect(changed.secret).not.toBe(secret);
-    const test = async (): Promise<Answer<'testWebhook'>> => at.client.ask('testWebhook', callOf(one('secret')));
+    const test = async (): Promise<Answer<'testWebhook'>> => at.client.request('testWebhook', callOf(one('secret')));
     expect(await test()).toEqual({ ok: true, value: { accepted: true, status: 200, answer: '{}' } });
     const { body, headers } = server.received.at(-1)!;
     const verifying = (one: string) => () => new Webhook(one).verify(body, headers as Record<string, string>);
@@ -237,19 +237,19 @@ describe('a webhook', () => {
   it('belongs to its merchant, is seen by operators if it refuses events, and ends with its removal', async () => {
     const { server, url } = await receive('own', async () => 500);
     const other = { actor: { accountId: 'x', roles: ['merchant'] }, path: { name: 'own' } };
-    expect(await at.client.ask('testWebhook', callOf(other))).toMatchObject({ code: 'NOT_FOUND' });
-    expect(await at.client.ask('removeWebhook', callOf(other))).toMatchObject({ code: 'NOT_FOUND' });
-    expect(await at.client.ask('removeWebhook', callOf({ ...other, query: { merchantId: 'm' } }))).toMatchObject({
+    expect(await at.client.request('testWebhook', callOf(other))).toMatchObject({ code: 'NOT_FOUND' });
+    expect(await at.client.request('removeWebhook', callOf(other))).toMatchObject({ code: 'NOT_FOUND' });
+    expect(await at.client.request('removeWebhook', callOf({ ...other, query: { merchantId: 'm' } }))).toMatchObject({
       code: 'FORBIDDEN',
     });
     const operator = { accountId: 'o', roles: ['operator'] };
-    const seen = () => at.client.ask('listWebhooks', callOf({ actor: operator }));
+    const seen = () => at.client.request('listWebhooks', callOf({ actor: operator }));
     expect(await seen()).toEqual({ ok: true, value: { items: [] } });
     await sell(1);
     await eventually(async () =>
       expect(await seen()).toMatchObject({ value: { items: [{ merchantId: 'm', name: 'own', url, refused: 1 }] } }),
     );
-    expect(await at.client.ask('removeWebhook', callOf(one('own')))).toEqual({ ok: true, value: null });
+    expect(await at.client.request('removeWebhook', callOf(one('own')))).toEqual({ ok: true, value: null });
     const calls = server.received.length;
     await sell(1);
     await pass(10);
@@ -259,7 +259,7 @@ describe('a webhook', () => {
   it.each([200, 500])('that answers %i with a whole web page is judged by the status', async (status) => {
     const { server } = await receive('page', async () => status);
     server.text = 'x'.repeat(100_000);
-    expect(valueOf(await at.client.ask('testWebhook', callOf(one('page'))))).toMatchObject({
+    expect(valueOf(await at.client.request('testWebhook', callOf(one('page'))))).toMatchObject({
       accepted: status === 200,
       status,
     });

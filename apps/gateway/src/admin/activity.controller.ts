@@ -1,5 +1,5 @@
 import { Controller } from '@nestjs/common';
-import type { Ask } from '@floodgate/contracts';
+import type { RequestOf } from '@floodgate/contracts';
 import { PlatformClock } from '../sale-cache/platform-clock.js';
 import { SaleCatalogue } from '../sale-cache/sale-catalogue.js';
 import { Operation, type Answer, type Call } from '../openapi/operation.decorator.js';
@@ -17,8 +17,8 @@ export class ActivityController {
 
   @Operation('createActivity')
   async createActivity({ actor, headers, body }: Call<'createActivity'>): Promise<Answer> {
-    const ask = { actor, input: body, nowMs: this.clock.nowOrLocalMs(), ...keyIn(headers) };
-    return created(await this.services.ask('create-activity', ask));
+    const request = { actor, input: body, nowMs: this.clock.nowOrLocalMs(), ...keyIn(headers) };
+    return created(await this.services.request('create-activity', request));
   }
 
   @Operation('submitActivity')
@@ -58,9 +58,9 @@ export class ActivityController {
 
   private move(
     { actor, path }: Pick<Call<'submitActivity'>, 'actor' | 'path'>,
-    change: Pick<Ask<'move-activity'>, 'action' | 'reason' | 'seenRevision'>,
+    change: Pick<RequestOf<'move-activity'>, 'action' | 'reason' | 'seenRevision'>,
   ): Promise<Answer> {
     const nowMs = this.clock.nowOrLocalMs();
-    return this.services.ask('move-activity', { actor, activityId: path.id, nowMs, ...change });
+    return this.services.request('move-activity', { actor, activityId: path.id, nowMs, ...change });
   }
 }

@@ -15,7 +15,7 @@ export class BlockListController {
   @Operation('blockAccount')
   async blockAccount({ actor, path, body }: Call<'blockAccount'>): Promise<Answer<BlockView>> {
     const untilMs = body?.until ? Date.parse(body.until) : null;
-    const blocked = await this.services.ask('set-block', {
+    const blocked = await this.services.request('set-block', {
       actor,
       accountId: path.accountId,
       reason: body?.reason ?? null,
@@ -27,7 +27,7 @@ export class BlockListController {
 
   @Operation('unblockAccount')
   async unblockAccount({ actor, path }: Call<'unblockAccount'>): Promise<Answer> {
-    const lifted = await this.services.ask('lift-block', { actor, accountId: path.accountId });
+    const lifted = await this.services.request('lift-block', { actor, accountId: path.accountId });
     if (lifted.ok) await this.refresher.catchUp();
     return lifted;
   }

@@ -5,7 +5,7 @@ import { FakeClient } from '../testing/fake.client.js';
 import { bearer, startGateway, type Gateway } from '../testing/gateway.fixture.js';
 
 const client = new FakeClient();
-const ask = jest.spyOn(client, 'ask');
+const request = jest.spyOn(client, 'request');
 let gateway: Gateway;
 beforeAll(async () => {
   gateway = await startGateway(client);
@@ -36,7 +36,7 @@ it("the query has its defaults, and the request has the operation's time-out", a
     path: { provider: 'p', id: 'x' },
     headers: bearer('me', 'auditor'),
   });
-  expect(ask.mock.calls.find(([name]) => name === 'getSettlement')).toMatchObject([
+  expect(request.mock.calls.find(([name]) => name === 'getSettlement')).toMatchObject([
     'getSettlement',
     { query: { limit: 20 } },
     { timeoutMs: 10_000 },

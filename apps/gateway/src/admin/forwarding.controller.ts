@@ -25,7 +25,7 @@ for (const { id, forward } of operations.values()) {
     value(this: ForwardingController, { actor, path, query, headers, body }: AnyCall): Promise<Answer> {
       const call = { actor, nowMs: this.clock.nowOrLocalMs(), path, query, headers, body };
       // The types of the request are generated from the schemas that the call has passed.
-      return this.services.ask(name, call as never, forward.timeoutMs);
+      return this.services.request(name, call as never, forward.timeoutMs);
     },
   };
   Operation(name)(ForwardingController.prototype, name, method);

@@ -21,7 +21,7 @@ export class OrderFileController {
 
   @Operation('downloadOrderExport')
   async download({ actor, path, reply }: Call<'downloadOrderExport'>): Promise<Answer | typeof writtenByHandler> {
-    const first = await this.services.ask('read-order-export', { actor, id: path.id, from: 0 });
+    const first = await this.services.request('read-order-export', { actor, id: path.id, from: 0 });
     if (!first.ok) return first;
     const { format, createdAt } = first.value;
     const parts = Readable.from(this.parts(actor, path.id, first.value), { objectMode: false });
@@ -46,7 +46,7 @@ export class OrderFileController {
     for (let part = first; ;) {
       yield Buffer.from(part.base64, 'base64');
       if (part.next === null) return;
-      const next = await this.services.ask('read-order-export', { actor, id, from: part.next });
+      const next = await this.services.request('read-order-export', { actor, id, from: part.next });
       if (!next.ok) throw new Error(next.detail);
       part = next.value;
     }

@@ -14,7 +14,7 @@ export class PersonController {
 
   @Operation('getMessageSettings')
   getMessageSettings({ actor }: Call<'getMessageSettings'>): Promise<Answer> {
-    return this.services.ask('get-message-settings', { accountId: actor.accountId });
+    return this.services.request('get-message-settings', { accountId: actor.accountId });
   }
 
   /** Support answers in the buyer's language. */
@@ -23,8 +23,8 @@ export class PersonController {
     const accountId = path.accountId;
     const saleId = query.saleId ?? null;
     const [timeline, settings] = await Promise.all([
-      this.services.ask('tell-person', { accountId, saleId }),
-      this.services.ask('get-message-settings', { accountId }),
+      this.services.request('tell-person', { accountId, saleId }),
+      this.services.request('get-message-settings', { accountId }),
     ]);
     return timeline.ok && settings.ok ? accept({ ...timeline.value, ...settings.value }) : timeline;
   }
@@ -32,9 +32,9 @@ export class PersonController {
   @Operation('exportPerson')
   async exportPerson({ actor, path, query: { match } }: Call<'exportPerson'>): Promise<Answer> {
     const accountId = path.accountId;
-    const buyer = await this.services.ask('find-buyer', { accountId, match });
+    const buyer = await this.services.request('find-buyer', { accountId, match });
     if (!buyer.ok) return buyer;
-    const account = await this.services.ask('find-account', { actor, accountId, match });
+    const account = await this.services.request('find-account', { actor, accountId, match });
     if (!account.ok) return account;
     return { ok: true, value: { accountId, records: joinRecords([buyer.value, account.value]) } };
   }
@@ -44,9 +44,9 @@ export class PersonController {
   async erasePerson({ actor, path, query }: Call<'erasePerson'>): Promise<Answer> {
     const accountId = path.accountId;
     const abandon = query.unfinished === 'abandon' ? ({ unfinished: 'abandon', actor } as const) : {};
-    const buyer = await this.services.ask('erase-buyer', { accountId, ...abandon });
+    const buyer = await this.services.request('erase-buyer', { accountId, ...abandon });
     if (!buyer.ok) return buyer;
-    const account = await this.services.ask('erase-account', { actor, accountId });
+    const account = await this.services.request('erase-account', { actor, accountId });
     if (!account.ok) return account;
     // The erasure has ended the person's logins, and the caller's next request must see that.
     await this.refresher.catchUp();

@@ -19,47 +19,47 @@ export class RecordsController {
   async getStaffOrder({ actor, path }: Call<'getStaffOrder'>): Promise<Answer> {
     const unknown = refuse('NOT_FOUND', 'order-not-found');
     if (saleOfReservation(path.id) === null) return unknown;
-    const found = await this.services.ask('describe-orders', { actor, rids: [path.id] });
+    const found = await this.services.request('describe-orders', { actor, rids: [path.id] });
     if (isRefusal(found)) return found;
     if (found.purged.length > 0) return refuse('NOT_FOUND', 'records-deleted');
     const [order] = found.orders;
     if (!order) return unknown;
     const [[shown], stored] = await Promise.all([
       this.parcels.addTo([order]),
-      may(actor, 'see-recipients', order.sale) ? this.services.ask('get-recipient', { rid: path.id }) : null,
+      may(actor, 'see-recipients', order.sale) ? this.services.request('get-recipient', { rid: path.id }) : null,
     ]);
     return accept(stored === null || isRefusal(stored) ? shown : { ...shown, recipient: stored.recipient });
   }
 
   @Operation('listSaleOrders')
   listSaleOrders({ actor, path, query }: Call<'listSaleOrders'>): Promise<Answer> {
-    return this.services.ask('list-sale-orders', { actor, saleId: path.id, ...query, ...pageQuery(query) });
+    return this.services.request('list-sale-orders', { actor, saleId: path.id, ...query, ...pageQuery(query) });
   }
 
   @Operation('getSaleReport')
   getSaleReport({ actor, path }: Call<'getSaleReport'>): Promise<Answer> {
-    return this.services.ask('get-sale-report', { actor, saleId: path.id });
+    return this.services.request('get-sale-report', { actor, saleId: path.id });
   }
 
   @Operation('getReconciliation')
   getReconciliation({ path }: Call<'getReconciliation'>): Promise<Answer> {
-    return this.services.ask('reconcile-sale', { saleId: path.id, fix: null });
+    return this.services.request('reconcile-sale', { saleId: path.id, fix: null });
   }
 
   @Operation('reconcileSale')
   reconcileSale({ actor, path, body }: Call<'reconcileSale'>): Promise<Answer> {
-    return this.services.ask('reconcile-sale', { saleId: path.id, fix: { actor, reason: body.reason } });
+    return this.services.request('reconcile-sale', { saleId: path.id, fix: { actor, reason: body.reason } });
   }
 
   @Operation('getWithdrawal')
   async getWithdrawal({ actor, path }: Call<'getWithdrawal'>): Promise<Answer> {
-    const ask = { actor, saleId: path.id };
-    const progress = await this.services.ask('get-withdrawal', ask);
+    const request = { actor, saleId: path.id };
+    const progress = await this.services.request('get-withdrawal', request);
     if (!isRefusal(progress) || progress.code !== 'INVALID_TRANSITION') return progress;
     // The order service hears of a withdrawal a moment after promotion has answered.
-    const sale = await this.services.ask('get-sale', { ...ask, nowMs: this.clock.nowOrLocalMs() });
+    const sale = await this.services.request('get-sale', { ...request, nowMs: this.clock.nowOrLocalMs() });
     return sale.ok && sale.value.state === 'WITHDRAWN'
-      ? this.services.ask('get-withdrawal', { ...ask, withdrawn: true })
+      ? this.services.request('get-withdrawal', { ...request, withdrawn: true })
       : progress;
   }
 }

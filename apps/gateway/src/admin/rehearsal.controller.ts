@@ -16,7 +16,7 @@ export class RehearsalController {
   /** Answers after this gateway's catalogue has the copied sale. The other gateways have it before it is armed. */
   @Operation('startRehearsal')
   async startRehearsal({ actor, path, body }: Call<'startRehearsal'>): Promise<Answer> {
-    const started = await this.services.ask('start-rehearsal', {
+    const started = await this.services.request('start-rehearsal', {
       actor,
       saleId: path.id,
       buyers: body.buyers,
@@ -30,8 +30,8 @@ export class RehearsalController {
 
   @Operation('endRehearsal')
   async endRehearsal({ actor, path, body: { reservationsPerSecond = null } }: Call<'endRehearsal'>): Promise<Answer> {
-    const ended = await this.services.ask('end-rehearsal', { actor, saleId: path.id, reservationsPerSecond });
+    const ended = await this.services.request('end-rehearsal', { actor, saleId: path.id, reservationsPerSecond });
     if (!ended.ok) return ended;
-    return reservationsPerSecond === null ? ended : this.services.ask('set-line-pace', { reservationsPerSecond });
+    return reservationsPerSecond === null ? ended : this.services.request('set-line-pace', { reservationsPerSecond });
   }
 }

@@ -1,5 +1,5 @@
 import { Controller } from '@nestjs/common';
-import type { Ask, SaleAction, SaleView } from '@floodgate/contracts';
+import type { RequestOf, SaleAction, SaleView } from '@floodgate/contracts';
 import type { OperationName } from '@floodgate/contracts/api';
 import { PlatformClock } from '../sale-cache/platform-clock.js';
 import { SaleCatalogue } from '../sale-cache/sale-catalogue.js';
@@ -19,25 +19,25 @@ export class SaleAdminController {
 
   @Operation('createSale', { rule: oneCurrency })
   async createSale({ actor, headers, body }: Call<'createSale'>): Promise<Answer> {
-    return created(await this.services.ask('create-sale', { actor, input: body, ...keyIn(headers) }));
+    return created(await this.services.request('create-sale', { actor, input: body, ...keyIn(headers) }));
   }
 
   @Operation('getAdminSale')
   getAdminSale({ actor, path }: Call<'getAdminSale'>): Promise<Answer> {
-    return this.services.ask('get-sale', { actor, saleId: path.id, nowMs: this.clock.nowOrLocalMs() });
+    return this.services.request('get-sale', { actor, saleId: path.id, nowMs: this.clock.nowOrLocalMs() });
   }
 
   @Operation('copySale')
   async copySale({ actor, headers, path, body }: Call<'copySale'>): Promise<Answer> {
-    const ask = { actor, saleId: path.id, ...body, ...keyIn(headers) };
-    return created(await this.services.ask('copy-sale', ask));
+    const request = { actor, saleId: path.id, ...body, ...keyIn(headers) };
+    return created(await this.services.request('copy-sale', request));
   }
 
   @Operation('updateSale', { rule: oneCurrency })
   async updateSale({ actor, path, query, body }: Call<'updateSale'>): Promise<Answer> {
-    const ask = { actor, saleId: path.id, patch: body, nowMs: this.clock.nowOrLocalMs(), ...seenIn(query) };
-    if (query.dryRun) return this.services.ask('preview-sale-update', ask);
-    return this.afterChange(await this.services.ask('update-sale', ask));
+    const request = { actor, saleId: path.id, patch: body, nowMs: this.clock.nowOrLocalMs(), ...seenIn(query) };
+    if (query.dryRun) return this.services.request('preview-sale-update', request);
+    return this.afterChange(await this.services.request('update-sale', request));
   }
 
   @Operation('approveProposal')
@@ -108,15 +108,15 @@ export class SaleAdminController {
     reason: string | null = null,
   ): Promise<Answer> {
     const nowMs = this.clock.nowOrLocalMs();
-    return this.services.ask('move-sale', { actor, saleId: path.id, action, reason, nowMs, ...seenIn(query) });
+    return this.services.request('move-sale', { actor, saleId: path.id, action, reason, nowMs, ...seenIn(query) });
   }
 
   private async decideProposal(
-    approves: Ask<'judge-proposal'>['approves'],
+    approves: RequestOf<'judge-proposal'>['approves'],
     { actor, path }: Call<'approveProposal' | 'rejectProposal'>,
   ): Promise<Answer> {
-    const ask = { actor, saleId: path.id, approves, nowMs: this.clock.nowOrLocalMs() };
-    return this.afterChange(await this.services.ask('judge-proposal', ask));
+    const request = { actor, saleId: path.id, approves, nowMs: this.clock.nowOrLocalMs() };
+    return this.afterChange(await this.services.request('judge-proposal', request));
   }
 
   /** Answers after this gateway's catalogue has the change of a public sale, so that the caller's next request shows it. */

@@ -20,21 +20,21 @@ export class SingleOrdersController {
     if ([units, amount, items ?? shipping].filter(Boolean).length !== 1)
       return refuseField('', 'refund-subject-missing');
     const request = { ...body, units, itemUnits: items && body.units };
-    const ask = { actor, rid: path.id, key: headers['idempotency-key'] ?? '', dayMax: this.dayMax, ...request };
-    const answer = await this.services.ask('refund-order', ask);
+    const input = { actor, rid: path.id, key: headers['idempotency-key'] ?? '', dayMax: this.dayMax, ...request };
+    const answer = await this.services.request('refund-order', input);
     return answer.ok ? withReplayHeader(answer.value.refund, answer.value.replayed) : answer;
   }
 
   @Operation('settleBuyerWithdrawal')
   async settleBuyerWithdrawal({ actor, path, query, body }: Call<'settleBuyerWithdrawal'>): Promise<Answer> {
     const request = { ...body, actor, rid: path.id, dryRun: query.dryRun, dayMax: this.dayMax };
-    const response = await this.services.ask('settle-buyer-withdrawal', request);
+    const response = await this.services.request('settle-buyer-withdrawal', request);
     return response.ok ? withReplayHeader(response.value.settlement, response.value.replayed) : response;
   }
 
   @Operation('cancelBuyersOrder')
   cancelBuyersOrder({ actor, path, body }: Call<'cancelBuyersOrder'>): Promise<Answer> {
-    return this.services.ask('cancel-buyers-order', { ...body, actor, rid: path.id, dayMax: this.dayMax });
+    return this.services.request('cancel-buyers-order', { ...body, actor, rid: path.id, dayMax: this.dayMax });
   }
 
   private get dayMax(): number {

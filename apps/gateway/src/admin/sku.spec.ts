@@ -31,7 +31,7 @@ describe('a SKU in a path', () => {
   );
 
   it.each(['x'.repeat(101), 'a\nb', ' '])('is refused: %j', async (skuId) => {
-    const asked = client.count('getInventory');
+    const requested = client.count('getInventory');
     expect((await get(skuId)).json.errors).toEqual([
       {
         path: '/path/skuId',
@@ -39,6 +39,6 @@ describe('a SKU in a path', () => {
         reason: 'sku-invalid',
       },
     ]);
-    expect(client.count('getInventory')).toBe(asked);
+    expect(client.count('getInventory')).toBe(requested);
   });
 });

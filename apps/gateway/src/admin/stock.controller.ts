@@ -34,14 +34,14 @@ export class StockController {
   @Operation('changeStock', { rule: checkDelta })
   async changeStock({ actor, path, headers, body }: Call<'changeStock'>): Promise<Answer> {
     const { id: saleId, itemId } = path;
-    const ask = { actor, saleId, itemId, key: headers['idempotency-key'] ?? '', nowMs: this.clock.nowOrLocalMs() };
+    const request = { actor, saleId, itemId, key: headers['idempotency-key'] ?? '', nowMs: this.clock.nowOrLocalMs() };
     // The order service of an earlier release trusts every caller, because only operators could call.
     if (!hasRight(actor, 'operate')) {
-      const sale = await this.services.ask('get-sale', { actor, saleId, nowMs: ask.nowMs });
+      const sale = await this.services.request('get-sale', { actor, saleId, nowMs: request.nowMs });
       const refusal = sale.ok ? refuseStockChange(actor, sale.value, body.delta) : sale;
       if (refusal) return refusal;
     }
-    const changed = await this.services.ask('change-stock', { ...ask, ...body });
+    const changed = await this.services.request('change-stock', { ...request, ...body });
     if (!changed.ok)
       return changed.code === 'NOT_FOUND' ? this.notFound(changed, actor, path) : withUnknownOutcome(changed);
     // This gateway knows the new stock before it answers, so that the caller's next request sees it.
@@ -55,7 +55,7 @@ export class StockController {
     actor: Actor,
     { id: saleId, itemId }: Call<'changeStock'>['path'],
   ): Promise<Refusal> {
-    const sale = await this.services.ask('get-sale', { actor, saleId, nowMs: this.clock.nowOrLocalMs() });
+    const sale = await this.services.request('get-sale', { actor, saleId, nowMs: this.clock.nowOrLocalMs() });
     if (!sale.ok) return sale;
     if (!sale.value.items.some(({ id }) => id === itemId)) return refusal;
     return refuse('INVALID_TRANSITION', 'stock-not-changeable', {

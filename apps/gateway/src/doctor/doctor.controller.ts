@@ -20,12 +20,12 @@ export class DoctorController {
     const { config, services } = this;
     const logins = { buyersLogIn: config.MAIL_LOGIN_SECRET !== undefined, staffLogIn: config.STAFF_MAIL_LOGIN };
     const [promotion, seckill, order, fulfilment, notification, providers, login] = await Promise.all([
-      services.ask('examine-servers', {}),
-      services.ask('examine-beacon', {}),
-      services.ask('examine-witness', {}),
-      services.ask('examine-fulfilment', {}),
-      services.ask('examine-notifications', logins),
-      services.ask('name-providers', {}),
+      services.request('examine-servers', {}),
+      services.request('examine-beacon', {}),
+      services.request('examine-witness', {}),
+      services.request('examine-fulfilment', {}),
+      services.request('examine-notifications', logins),
+      services.request('name-providers', {}),
       examineLogin(config),
     ]);
     return accept({

@@ -18,11 +18,11 @@ const discoverySchema = z.object({
 /** Checks the identity provider from the gateway's network, and the settings that must agree with it. */
 export async function examineLogin(config: GatewayConfig): Promise<Finding[]> {
   const { JWKS_URL, LOGIN_ISSUER } = config;
-  const asked = await Promise.all([
+  const requested = await Promise.all([
     ...(JWKS_URL === undefined ? [] : [examineKeys(JWKS_URL)]),
     ...(LOGIN_ISSUER === undefined ? [] : [examineIssuer(LOGIN_ISSUER, config)]),
   ]);
-  const findings = [...asked, ...riskySettings(config)];
+  const findings = [...requested, ...riskySettings(config)];
   return findings.length > 0 ? findings : [ok('No identity provider is set up. People log in by mail or with tokens.')];
 }
 

@@ -34,7 +34,7 @@ export class BlockListRefresher implements OnApplicationBootstrap {
   /** Loads all changes since the last known one. @returns whether promotion answered */
   async catchUp(): Promise<boolean> {
     for (let after = this.list.version ?? 0; ;) {
-      const answer = await this.services.ask('list-blocks', { after, endedLoginsAfter: this.endedLogins.version });
+      const answer = await this.services.request('list-blocks', { after, endedLoginsAfter: this.endedLogins.version });
       if (isRefusal(answer)) return false;
       this.endedLogins.apply(answer.endedLogins ?? []);
       this.endedLogins.isLoaded ||= !answer.more;

@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, describe, expect, it } from '@jest/globals';
-import type { Ask, AttemptResult, Block } from '@floodgate/contracts';
+import type { RequestOf, AttemptResult, Block } from '@floodgate/contracts';
 import { RefusalReport } from './refusal-report.js';
 import { callOperation } from '../testing/contract.js';
 import { aLane, aSale, bearer, startBuyersGateway, type Gateway } from '../testing/gateway.fixture.js';
@@ -52,7 +52,7 @@ describe('a gateway', () => {
   let gateway: Gateway;
   beforeEach(async () => {
     client = new FakeClient();
-    client.on('reserve', ({ attempts }: Ask<'reserve'>) => ({
+    client.on('reserve', ({ attempts }: RequestOf<'reserve'>) => ({
       results: attempts.map(({ gate }): AttemptResult =>
         gate === 'clear' ? { word: 'reserved', number: 1, reservedAtMs: Date.now() } : { word: 'gated' },
       ),
@@ -94,7 +94,7 @@ describe('a gateway', () => {
   });
 
   it('requests changes whose events were lost, page by page', async () => {
-    client.on('list-blocks', ({ after }: Ask<'list-blocks'>) => ({
+    client.on('list-blocks', ({ after }: RequestOf<'list-blocks'>) => ({
       entries: after < 2 ? [entry(`bot-${after + 1}`, after + 1)] : [],
       more: after < 1,
     }));

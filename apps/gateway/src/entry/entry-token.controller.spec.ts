@@ -13,7 +13,7 @@ beforeEach(async () => {
 });
 afterEach(() => gateway.close());
 
-function ask(sale: SaleDocument, lane: Partial<LaneUpdate> | null = {}, given: Given = {}) {
+function request(sale: SaleDocument, lane: Partial<LaneUpdate> | null = {}, given: Given = {}) {
   gateway.catalogue.approved(sale);
   gateway.saleCache.applyWhole(
     { atMs: Date.now(), lanes: lane ? [aLane(sale, lane)] : [] },
@@ -28,7 +28,7 @@ function ask(sale: SaleDocument, lane: Partial<LaneUpdate> | null = {}, given: G
 
 describe('an entry token', () => {
   it('is issued for two minutes while the sale is open, even if it is sold out', async () => {
-    const got = await ask(
+    const got = await request(
       aSale(),
       {
         items: [
@@ -45,13 +45,13 @@ describe('an entry token', () => {
 
   it('is issued at the opening if it was requested a moment before', async () => {
     const opensAtMs = Date.now() + 40;
-    const got = await ask(aSale({ opensAtMs }));
+    const got = await request(aSale({ opensAtMs }));
     expect([got.status, Date.now() >= opensAtMs - 1]).toEqual([200, true]);
   });
 
   it('expires when the sale ends', async () => {
     const closesAtMs = Date.now() + 60_000;
-    expect(Date.parse((await ask(aSale({ closesAtMs }))).json.expiresAt)).toBe(closesAtMs);
+    expect(Date.parse((await request(aSale({ closesAtMs }))).json.expiresAt)).toBe(closesAtMs);
   });
 
   it.each<[string, () => SaleDocument, Partial<LaneUpdate> | null, number, string]>([
@@ -71,11 +71,11 @@ describe('an entry token', () => {
     ['being rebuilt', () => aSale(), { selling: false }, 503, 'UNAVAILABLE'],
     ['without a broadcast for 3 s', () => aSale(), { atMs: Date.now() - 4_000 }, 503, 'UNAVAILABLE'],
   ])('is not issued for a sale that is %s', async (_, sale, lane, status, code) => {
-    const got = await ask(sale(), lane);
+    const got = await request(sale(), lane);
     expect([got.status, got.json.code]).toEqual([status, code]);
   });
 
   it('is not issued for a sale that does not exist', async () => {
-    expect((await ask(aSale(), {}, { path: { saleId: 'Unknown' } })).json.code).toBe('SALE_NOT_FOUND');
+    expect((await request(aSale(), {}, { path: { saleId: 'Unknown' } })).json.code).toBe('SALE_NOT_FOUND');
   });
 });

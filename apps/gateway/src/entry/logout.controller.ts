@@ -18,7 +18,7 @@ export class LogoutController {
   async logOutEverywhere({ actor, request }: Call<'logOutEverywhere'>): Promise<Answer> {
     const issuedMs = this.tokens.issuedMsOf(bearerToken(request.headers.authorization) ?? '');
     if (issuedMs === null) return refuse('INVALID_REQUEST', 'token-without-iat');
-    const ended = await this.services.ask('log-out-everywhere', {
+    const ended = await this.services.request('log-out-everywhere', {
       accountId: actor.accountId,
       // A token from the far future must not end the logins that come before it.
       issuedMs: Math.min(issuedMs, Date.now() + leewayMs),
@@ -29,7 +29,7 @@ export class LogoutController {
 
   @Operation('endLogins')
   async endLogins({ actor, path, body }: Call<'endLogins'>): Promise<Answer> {
-    const ended = await this.services.ask('end-logins', { actor, accountId: path.accountId, reason: body.reason });
+    const ended = await this.services.request('end-logins', { actor, accountId: path.accountId, reason: body.reason });
     if (ended.ok) await this.refresher.catchUp();
     return ended;
   }

@@ -1,12 +1,12 @@
 import { randomUUID } from 'node:crypto';
 import { Injectable, type OnApplicationBootstrap } from '@nestjs/common';
-import type { Ask } from '@floodgate/contracts';
+import type { RequestOf } from '@floodgate/contracts';
 import { Shutdown } from '@floodgate/platform';
 import type { FastifyReply, FastifyRequest, RouteOptions } from 'fastify';
 import { withoutSecrets } from '../identity/api-keys/api-key-secret.js';
 import { Services, isRefusal } from '../services.js';
 
-type Report = Ask<'report-refusals'>;
+type Report = RequestOf<'report-refusals'>;
 type Forbidden = Report['forbidden'][number];
 type Abuse = Report['abuses'][number];
 
@@ -91,7 +91,7 @@ export class RefusalReport implements OnApplicationBootstrap {
     const report = this.unanswered ?? this.nextReport(quietMs);
     if (!report) return;
     this.unanswered = report;
-    const answer = await this.services.ask('report-refusals', report);
+    const answer = await this.services.request('report-refusals', report);
     if (!isRefusal(answer) && this.unanswered === report) this.unanswered = null;
   }
 

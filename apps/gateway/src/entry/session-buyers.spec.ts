@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, expect, it } from '@jest/globals';
-import { audienceHash, packHashes, type Ask, type AttemptResult } from '@floodgate/contracts';
+import { audienceHash, packHashes, type RequestOf, type AttemptResult } from '@floodgate/contracts';
 import { eventually } from '@floodgate/platform/testing';
 import { callOperation } from '../testing/contract.js';
 import { aLane, aSale, bearer, hour, startBuyersGateway, type Gateway } from '../testing/gateway.fixture.js';
@@ -20,14 +20,14 @@ let gateway: Gateway;
 beforeEach(async () => {
   [buyers, isSettled] = [['ann', 'bob'], true];
   client = new FakeClient();
-  client.on('reserve', ({ saleId, attempts }: Ask<'reserve'>) => ({
+  client.on('reserve', ({ saleId, attempts }: RequestOf<'reserve'>) => ({
     results: attempts.map(({ gate }): AttemptResult => {
       if (saleId === upcoming.saleId) return { word: 'not-open' };
       return gate === 'clear' ? { word: 'reserved', number: 1, reservedAtMs: Date.now() } : { word: 'gated' };
     }),
   }));
   // Two pages.
-  client.on('list-session-buyers', ({ after }: Ask<'list-session-buyers'>) => {
+  client.on('list-session-buyers', ({ after }: RequestOf<'list-session-buyers'>) => {
     const [accountId] = buyers.filter((one) => one > after);
     const hashes = packHashes(isSettled && accountId ? [audienceHash(activity.id, accountId)] : []);
     return { isSettled, hashes, next: isSettled ? (accountId ?? null) : null };

@@ -11,7 +11,7 @@ import { PlatformClock } from '../sale-cache/platform-clock.js';
 import { isRefusal, Services } from '../services.js';
 
 /** The order service is asked at most this often for each sale. */
-const askAgainMs = 1_000;
+const retryMs = 1_000;
 
 interface Buyers {
   hashes: ReadonlySet<number>;
@@ -28,7 +28,7 @@ interface Buyers {
 export class SessionBuyers {
   private readonly known = new Map<string, Buyers>();
   private readonly loading = new Map<string, Promise<null>>();
-  private readonly askedAtMs = new Map<string, number>();
+  private readonly requestedAtMs = new Map<string, number>();
 
   constructor(
     private readonly services: Services,
@@ -52,8 +52,8 @@ export class SessionBuyers {
     const loading = this.loading.get(saleId);
     if (loading) return loading;
     const nowMs = this.clock.nowOrLocalMs();
-    if (nowMs < opensAtMs || performance.now() - (this.askedAtMs.get(saleId) ?? -Infinity) < askAgainMs) return null;
-    this.askedAtMs.set(saleId, performance.now());
+    if (nowMs < opensAtMs || performance.now() - (this.requestedAtMs.get(saleId) ?? -Infinity) < retryMs) return null;
+    this.requestedAtMs.set(saleId, performance.now());
     const load = this.load(document, nowMs).finally(() => this.loading.delete(saleId));
     this.loading.set(saleId, load);
     return load;
@@ -62,7 +62,7 @@ export class SessionBuyers {
   private async load({ saleId, activity, closesAtMs, personRule }: SaleDocument, atMs: number): Promise<null> {
     const hashes = new Set<number>();
     for (let after: string | null = ''; after !== null;) {
-      const page: Answer<'list-session-buyers'> | Refusal = await this.services.ask('list-session-buyers', {
+      const page: Answer<'list-session-buyers'> | Refusal = await this.services.request('list-session-buyers', {
         activityId: activity!.id,
         saleId,
         personRule,

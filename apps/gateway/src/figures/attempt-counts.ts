@@ -13,7 +13,7 @@ const sumsKeptMs = 2_000;
 const repeatMs = 2_000;
 const watchedMs = 1_000;
 /** A gateway to which nothing comes asks only this often what comes to the others. */
-const askMs = 450;
+const requestTimeoutMs = 450;
 
 interface Period {
   readonly number: number;
@@ -77,7 +77,7 @@ export class AttemptCounts {
   nextReport(isDue: boolean): AttemptReport | null {
     for (const [saleId, untilMs] of this.watched) if (untilMs < this.now()) this.watched.delete(saleId);
     const agoMs = this.now() - this.reportedMs;
-    const isOld = (this.sales.size > 0 && agoMs >= repeatMs) || (this.watched.size > 0 && agoMs >= askMs);
+    const isOld = (this.sales.size > 0 && agoMs >= repeatMs) || (this.watched.size > 0 && agoMs >= requestTimeoutMs);
     if (!isDue && !this.isNew && !isOld) return null;
     const report = {
       sales: [...this.sales.keys()].map((saleId) => this.sumOf(saleId)),

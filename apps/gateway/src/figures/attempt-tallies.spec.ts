@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, describe, expect, it, jest } from '@jest/globals';
-import { accept, refuse, refuseUnpaid, type Ask, type PlainReason } from '@floodgate/contracts';
+import { accept, refuse, refuseUnpaid, type RequestOf, type PlainReason } from '@floodgate/contracts';
 import { Shutdown } from '@floodgate/platform';
 import type { SaleCatalogue } from '../sale-cache/sale-catalogue.js';
 import type { Services } from '../services.js';
@@ -8,18 +8,18 @@ import { AttemptTallies } from './attempt-tallies.js';
 
 let counts: AttemptCounts;
 let shutdown: Shutdown;
-let sent: Ask<'record-attempts'>[];
+let sent: RequestOf<'record-attempts'>[];
 let isAway: boolean;
 
 beforeEach(() => {
   jest.useFakeTimers();
   [sent, isAway, shutdown] = [[], false, new Shutdown()];
-  const ask = (_: string, body: Ask<'record-attempts'>) => {
+  const request = (_: string, body: RequestOf<'record-attempts'>) => {
     sent.push(body);
     return Promise.resolve(isAway ? refuse('UNAVAILABLE', 'service-unavailable') : accept(null));
   };
   const catalogue = { get: (saleId: string) => (saleId === 'S1' ? {} : undefined) };
-  const tallies = new AttemptTallies({ ask } as unknown as Services, shutdown);
+  const tallies = new AttemptTallies({ request } as unknown as Services, shutdown);
   counts = new AttemptCounts(catalogue as unknown as SaleCatalogue, tallies);
 });
 afterEach(() => void jest.useRealTimers());

@@ -78,7 +78,7 @@ export class AttemptTallies {
   private async storeOne(saleId: string, tally: Tally): Promise<void> {
     const { id: tallyId, attempts } = tally;
     const [refused, missed] = [Object.fromEntries(tally.refused), Object.fromEntries(tally.missed)];
-    const answer = await this.services.ask('record-attempts', { saleId, tallyId, attempts, refused, missed });
+    const answer = await this.services.request('record-attempts', { saleId, tallyId, attempts, refused, missed });
     if (isRefusal(answer)) {
       this.timer ??= this.storeIn(retryAfterMs);
       return;

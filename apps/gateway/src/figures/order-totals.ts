@@ -87,16 +87,16 @@ export class OrderTotals {
   private count(saleId: string, totals: Totals): Promise<void> {
     totals.meanwhile = [];
     totals.changed = null;
-    totals.counting = this.ask(saleId, totals).finally(() => {
+    totals.counting = this.request(saleId, totals).finally(() => {
       totals.counting = null;
       totals.meanwhile = null;
     });
     return totals.counting;
   }
 
-  private async ask(saleId: string, totals: Totals): Promise<void> {
+  private async request(saleId: string, totals: Totals): Promise<void> {
     const startedMs = this.now();
-    const answer = await this.services.ask('count-orders', { saleId }, countTimeoutMs);
+    const answer = await this.services.request('count-orders', { saleId }, countTimeoutMs);
     const tookMs = this.now() - startedMs;
     totals.nextMs = this.now() + Math.max(pauseMinMs, tookMs * pausePerCount);
     if (isRefusal(answer)) return;

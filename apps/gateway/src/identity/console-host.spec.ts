@@ -37,28 +37,30 @@ describe('the console and the operations for staff', () => {
     expect(await statusOf('/v1/admin/switches', host, 'OPTIONS')).toBe(404);
   });
 
-  const ask = async (url: string, host: string, from: string, ...roles: string[]) =>
+  const request = async (url: string, host: string, from: string, ...roles: string[]) =>
     (await gateway.app.inject({ url, headers: { host, 'x-forwarded-for': from, ...bearer('ann', ...roles) } })).json();
 
   it('are refused from other networks, with the address that the gateway saw', async () => {
-    expect(await ask('/v1/admin/switches', 'staff.example', '198.51.100.7, 203.0.113.9', 'operator')).toMatchObject({
-      code: 'FORBIDDEN',
-      detail: expect.stringContaining('203.0.113.9 is in none of the networks'),
-    });
-    expect(await ask('/v1/admin/switches', 'staff.example', '198.51.100.7', 'merchant')).toMatchObject({
+    expect(await request('/v1/admin/switches', 'staff.example', '198.51.100.7, 203.0.113.9', 'operator')).toMatchObject(
+      {
+        code: 'FORBIDDEN',
+        detail: expect.stringContaining('203.0.113.9 is in none of the networks'),
+      },
+    );
+    expect(await request('/v1/admin/switches', 'staff.example', '198.51.100.7', 'merchant')).toMatchObject({
       detail: expect.stringMatching(/^This needs the role [a-z ]+\.$/),
     });
   });
 
   it("are at the merchants' host for every network, but roles of staff do not count there", async () => {
     const roles = ['merchant', 'approver', 'operator', 'auditor', 'support'];
-    const there = (url: string) => ask(url, 'Merchants.example:443', '203.0.113.9', ...roles);
+    const there = (url: string) => request(url, 'Merchants.example:443', '203.0.113.9', ...roles);
     expect(await statusOf('/console/', 'merchants.example')).toBe(200);
     expect(await there('/v1/admin/switches')).toMatchObject({
       code: 'FORBIDDEN',
       detail: expect.stringContaining('only at the host for staff'),
     });
-    expect(await there('/v1/me')).toEqual(await ask('/v1/me', 'staff.example', '198.51.100.7', 'merchant'));
+    expect(await there('/v1/me')).toEqual(await request('/v1/me', 'staff.example', '198.51.100.7', 'merchant'));
   });
 
   it('tell a caller which claim of the token is wrong', async () => {

@@ -67,7 +67,7 @@ export class MailAddresses implements OnApplicationBootstrap {
     while (this.waiting.size > 0) {
       const part = [...this.waiting].slice(0, addressesMax);
       const addresses = part.map(([accountId, mail]) => ({ accountId, mail }));
-      if (isRefusal(await this.services.ask('note-addresses', { addresses }))) return;
+      if (isRefusal(await this.services.request('note-addresses', { addresses }))) return;
       for (const [accountId, mail] of part) {
         this.sent.set(accountId, mail);
         if (this.waiting.get(accountId) === mail) this.waiting.delete(accountId);

@@ -33,7 +33,7 @@ export class MeController {
     const scopes = scopesOf(actor, operations.values());
     const asMerchant = selfPublishingOperations.filter((name) => scopes[name] === 'own');
     if (asMerchant.length === 0) return scopes;
-    const isAllowed = await this.services.ask('check-self-publishing', { actor }, permissionTimeoutMs);
+    const isAllowed = await this.services.request('check-self-publishing', { actor }, permissionTimeoutMs);
     if (!isAllowed.ok || !isAllowed.value) for (const name of asMerchant) delete scopes[name];
     return scopes;
   }

@@ -65,7 +65,7 @@ export class StoredSecrets {
     const known = this.accepted.get(hash);
     if (known && nowMs < known.untilMs) return known.actor;
     if (!known && this.unknown.waitingCount >= unknownWaitingMax) return 'unavailable';
-    return (known ? this.inUse : this.unknown).ask(hash).catch(() => this.inOutage(hash));
+    return (known ? this.inUse : this.unknown).request(hash).catch(() => this.inOutage(hash));
   }
 
   /** Makes the next request of this account ask promotion again. */
@@ -98,12 +98,12 @@ export class StoredSecrets {
 
   private async check(hashes: readonly string[]): Promise<(Actor | null)[]> {
     // The time counts from the request, because a slow answer may be older than a revocation.
-    const askedMs = performance.now();
+    const requestedMs = performance.now();
     const valid = new Map((await this.source.findValid([...new Set(hashes)])).map((secret) => [secret.hash, secret]));
     return hashes.map((hash) => {
       const secret = valid.get(hash);
       if (!secret) {
-        this.refused.set(hash, askedMs + refusedMs);
+        this.refused.set(hash, requestedMs + refusedMs);
         this.accepted.delete(hash);
         return null;
       }
@@ -111,8 +111,8 @@ export class StoredSecrets {
       const expiresInMs = secret.expiresInMs ?? Infinity;
       this.accepted.set(hash, {
         actor,
-        untilMs: askedMs + Math.min(trustedMs, expiresInMs),
-        inOutageUntilMs: askedMs + Math.min(this.source.outageMs, expiresInMs),
+        untilMs: requestedMs + Math.min(trustedMs, expiresInMs),
+        inOutageUntilMs: requestedMs + Math.min(this.source.outageMs, expiresInMs),
       });
       return actor;
     });

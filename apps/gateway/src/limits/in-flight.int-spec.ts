@@ -23,7 +23,7 @@ afterAll(() => {
 });
 
 /** Opens this many requests on one connection. None of them is answered. */
-async function ask(times: number) {
+async function request(times: number) {
   const socket = connect((server.address() as AddressInfo).port, '127.0.0.1');
   socket.on('error', () => undefined).write('GET / HTTP/1.1\r\nhost: x\r\n\r\n'.repeat(times));
   await eventually(() => expect(responses).toHaveLength(times));
@@ -46,7 +46,7 @@ it.each([
     },
   ],
 ])('a request counts until %s, also one that waits behind others on its connection', async (_, end) => {
-  const socket = await ask(20);
+  const socket = await request(20);
   end(socket);
   await eventually(async () => expect(await inFlightCount()).toBe(0));
   socket.destroy();
@@ -54,7 +54,7 @@ it.each([
 });
 
 it('a request whose client disconnected before it was counted does not count', async () => {
-  const socket = await ask(1);
+  const socket = await request(1);
   const [response] = responses as [ServerResponse];
   socket.destroy();
   await eventually(async () => expect(await inFlightCount()).toBe(0));

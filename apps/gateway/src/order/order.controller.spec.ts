@@ -189,14 +189,14 @@ describe("a payment provider's callback", () => {
       headers: { 'x-signature': 't=1,v1=ab', authorization: 'Bearer x', cookie: 'c=1' },
     });
     expect(got.status).toBe(200);
-    const [asked] = client.bodies('payment-notice');
+    const [requested] = client.bodies('payment-notice');
     expect([
-      asked?.provider,
-      Buffer.from(asked?.body ?? '', 'base64').toString(),
-      asked?.headers['x-signature'],
+      requested?.provider,
+      Buffer.from(requested?.body ?? '', 'base64').toString(),
+      requested?.headers['x-signature'],
     ]).toEqual(['sandbox', body, 't=1,v1=ab']);
-    expect(asked?.headers).not.toMatchObject({ authorization: expect.anything() });
-    expect(asked?.headers).not.toMatchObject({ cookie: expect.anything() });
+    expect(requested?.headers).not.toMatchObject({ authorization: expect.anything() });
+    expect(requested?.headers).not.toMatchObject({ cookie: expect.anything() });
   });
 
   it('shares a message with others that come at the same time, and gets its own answer', async () => {

@@ -23,7 +23,7 @@ export class OrderController {
   async getOrder({ path, actor }: Call<'getOrder'>): Promise<Answer> {
     const rid = path.id;
     if (!isOrderId(rid)) return notFound();
-    const order = await this.services.ask('get-order', { rid, accountId: actor.accountId });
+    const order = await this.services.request('get-order', { rid, accountId: actor.accountId });
     if (order.ok) return accept((await this.parcels.addTo([order.value]))[0]);
     if (order.code !== 'NOT_FOUND') return order;
     // The order may not exist yet, or its state may be unknown (503). In both cases a 404 would be wrong.
@@ -44,7 +44,7 @@ export class OrderController {
   @Operation('listMyReservations')
   listMyReservations({ actor, query }: Call<'listMyReservations'>): Promise<Answer> {
     const saleId = query.saleId ?? null;
-    return this.services.ask('list-reservations', { accountId: actor.accountId, saleId, ...pageQuery(query) });
+    return this.services.request('list-reservations', { accountId: actor.accountId, saleId, ...pageQuery(query) });
   }
 
   @Operation('cancelOrder')
@@ -60,18 +60,18 @@ export class OrderController {
    * cancelled before it becomes an order.
    */
   private async cancel(rid: string, accountId: string, key: string): Promise<AnswerOf<'cancel-order'>> {
-    const known = await this.services.ask('cancel-order', { rid, accountId, key, reservation: null });
+    const known = await this.services.request('cancel-order', { rid, accountId, key, reservation: null });
     if (known.ok) return known;
     if (isPaid(known)) {
       const lacksAddress = await this.lacksAddress(rid);
       if (lacksAddress !== true) return lacksAddress || known;
-      return this.services.ask('cancel-paid-order', { rid, accountId, key });
+      return this.services.request('cancel-paid-order', { rid, accountId, key });
     }
     if (known.code !== 'NOT_FOUND') return known;
     const held = await this.reader.findHeld(rid, accountId);
     if (!held.ok && held.code !== 'NOT_FOUND') return held;
     const reservation = held.ok ? { rid, accountId, ...recordOf(held.value) } : null;
-    return this.services.ask('cancel-order', { rid, accountId, key, reservation });
+    return this.services.request('cancel-order', { rid, accountId, key, reservation });
   }
 
   /** Whether the order's sale asks for an address, and the order has none. Other sales do not need the fulfilment service for this. */
@@ -79,7 +79,7 @@ export class OrderController {
     const sale = await this.catalogue.find(saleOfReservation(rid)!);
     const isKnown = !isRefusal(sale);
     if (isKnown && sale.recipient !== 'address') return false;
-    const stored = await this.services.ask('get-recipient', { rid });
+    const stored = await this.services.request('get-recipient', { rid });
     if (isRefusal(stored)) return stored;
     // The catalogue forgets a sale some days after its end.
     return (isKnown || stored.asked === 'address') && stored.recipient === null && !stored.isPacked;

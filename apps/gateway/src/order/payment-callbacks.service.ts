@@ -1,5 +1,5 @@
 import { Injectable } from '@nestjs/common';
-import { webhooksMax, type Answer as AnswerOf, type Ask } from '@floodgate/contracts';
+import { webhooksMax, type Answer as AnswerOf, type RequestOf } from '@floodgate/contracts';
 import { Batcher, pauseBetweenBatchesMs, type BatcherOptions } from '@floodgate/platform';
 import { z } from 'zod';
 import { signedParts, type SignedRequest } from '../http/signed-request.js';
@@ -26,19 +26,19 @@ const together: BatcherOptions = {
  */
 @Injectable()
 export class PaymentCallbacksService {
-  private readonly webhooks = new Batcher((all: Ask<'payment-notice'>[]) => this.passOn(all), together);
+  private readonly webhooks = new Batcher((all: RequestOf<'payment-notice'>[]) => this.passOn(all), together);
 
   constructor(private readonly services: Services) {}
 
   async receive(provider: string, request: SignedRequest): Promise<Answer | TextResponse> {
-    const answer = await this.webhooks.ask({ provider, ...signedParts(request) });
+    const answer = await this.webhooks.request({ provider, ...signedParts(request) });
     const reply = answer.ok ? answer.value['reply'] : undefined;
     return reply === undefined ? answer : (replySchema.safeParse(reply).data ?? answer);
   }
 
-  private async passOn(webhooks: Ask<'payment-notice'>[]): Promise<AnswerOf<'payment-notice'>[]> {
-    if (webhooks.length === 1) return [await this.services.ask('payment-notice', webhooks[0]!)];
-    const answer = await this.services.ask('payment-notices', { notices: webhooks });
+  private async passOn(webhooks: RequestOf<'payment-notice'>[]): Promise<AnswerOf<'payment-notice'>[]> {
+    if (webhooks.length === 1) return [await this.services.request('payment-notice', webhooks[0]!)];
+    const answer = await this.services.request('payment-notices', { notices: webhooks });
     return isRefusal(answer) ? webhooks.map(() => answer) : answer.all;
   }
 }

@@ -15,6 +15,6 @@ export class PaymentPageController {
   usePaymentPage({ path, body, request }: Call<'usePaymentPage'>): Promise<Answer> {
     const { provider = null, device = 'computer', code = null } = body;
     const ip = this.addresses.of(request);
-    return this.services.ask('use-payment-page', { paymentId: path.id, provider, device, ip, code });
+    return this.services.request('use-payment-page', { paymentId: path.id, provider, device, ip, code });
   }
 }

@@ -35,7 +35,7 @@ export class PaymentProvidersController {
   private async providersFor(currency: string): Cached['response'] {
     const known = this.byCurrency.get(currency);
     if (known && performance.now() < known.untilMs) return known.response;
-    const response = this.services.ask('list-payment-providers', { currency });
+    const response = this.services.request('list-payment-providers', { currency });
     const cached = { response, untilMs: performance.now() + reusedMs };
     this.byCurrency.set(currency, cached);
     if (isRefusal(await response)) cached.untilMs = performance.now() + failureReusedMs;

@@ -27,7 +27,7 @@ export class PaymentsService {
   async start({ path, headers, body, actor }: DirectCall<'startPayment'>): Promise<Answer> {
     const rid = path.id;
     if (saleOfReservation(rid) === null) return refuse('NOT_FOUND', 'order-not-found');
-    const started = await this.services.ask('start-payment', {
+    const started = await this.services.request('start-payment', {
       rid,
       accountId: actor.accountId,
       key: headers['idempotency-key'] ?? '',
@@ -44,7 +44,7 @@ export class PaymentsService {
   async check({ path, actor }: DirectCall<'checkPayment'>): Promise<Answer> {
     const rid = path.id;
     if (saleOfReservation(rid) === null) return refuse('NOT_FOUND', 'order-not-found');
-    const progress = await this.services.ask('check-payment', { rid, accountId: actor.accountId });
+    const progress = await this.services.request('check-payment', { rid, accountId: actor.accountId });
     return progress.ok || progress.code !== 'NOT_FOUND' ? progress : this.notPayableYet(rid, actor.accountId);
   }
 

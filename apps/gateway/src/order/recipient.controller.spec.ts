@@ -19,9 +19,9 @@ let gateway: Gateway;
 let state: ReservationState = 'ORDERED';
 
 /** An order of `ann` in a sale of `shop` that asks for this. */
-const orderIn = (asked?: RecipientKind): string => {
-  const saleId = `Sale${asked ?? 'old'}`;
-  gateway.catalogue.approved(aSale({ saleId, ...(asked ? { recipient: asked } : {}) }));
+const orderIn = (requested?: RecipientKind): string => {
+  const saleId = `Sale${requested ?? 'old'}`;
+  gateway.catalogue.approved(aSale({ saleId, ...(requested ? { recipient: requested } : {}) }));
   return `${saleId}.${'r'.repeat(22)}`;
 };
 const put = (rid: string, body: object, account = 'ann', role = 'buyer') =>
@@ -79,8 +79,8 @@ describe('the recipient of an order', () => {
     ['none', { mail: 'ann' }, ['/name', '/mail']],
     ['none', { name: ' ', phone: '1\n2', lines: [], country: 'XX' }, ['/name', '/phone', '/lines', '/country']],
     ['none', { name: '字'.repeat(201), postalCode: 1067, fax: '1' }, ['/name', '/postalCode', '/fax']],
-  ])('in a sale that asks for %s, %j has the errors %j', async (asked, body, paths) => {
-    const answer = await put(orderIn(asked), body);
+  ])('in a sale that asks for %s, %j has the errors %j', async (requested, body, paths) => {
+    const answer = await put(orderIn(requested), body);
     const errors: { path: string }[] = answer.json.errors ?? [];
     expect(errors.map(({ path }) => path).toSorted()).toEqual(paths.toSorted());
     expect(client.count('set-recipient')).toBe(paths.length === 0 ? 1 : 0);
@@ -195,15 +195,15 @@ describe('a buyer who has paid', () => {
     ['none', null, 409],
   ])(
     'in a sale that asks for %s, with the recipient %j, gets %i for a cancellation',
-    async (asked, recipient, status) => {
-      const id = orderIn(asked);
+    async (requested, recipient, status) => {
+      const id = orderIn(requested);
       client
         .on('cancel-order', () => refuse('INVALID_TRANSITION', 'order-not-cancellable', { state: 'PAID' }))
         .on('get-recipient', () => ({ recipient, isPacked: false }))
         .on('cancel-paid-order', () => ({ ok: true, value: { replayed: false, cancelled: { id, state: 'PAID' } } }));
       const headers = { ...bearer('ann', 'buyer'), 'idempotency-key': 'key-of-ann' };
       expect((await callOperation(gateway.app, 'cancelOrder', { path: { id }, headers })).status).toBe(status);
-      expect(client.count('get-recipient')).toBe(asked === 'address' ? 1 : 0);
+      expect(client.count('get-recipient')).toBe(requested === 'address' ? 1 : 0);
     },
   );
 });

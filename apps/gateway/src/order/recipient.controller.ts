@@ -59,7 +59,7 @@ export class RecipientController {
   async getRecipient({ path, actor }: Call<'getRecipient'>): Promise<Answer<RecipientView>> {
     const order = await this.find(path.id, actor);
     if (!order.ok) return order;
-    const stored = await this.services.ask('get-recipient', { rid: path.id });
+    const stored = await this.services.request('get-recipient', { rid: path.id });
     if (isRefusal(stored)) return stored;
     const { state, asked } = order.value;
     const mayChange = state !== 'RELEASED' && !stored.isPacked;
@@ -81,7 +81,7 @@ export class RecipientController {
         because('field-invalid', { path: errors[0]!.path, problem: errors[0]!.message }),
         { errors },
       );
-    const stored = await this.services.ask('set-recipient', {
+    const stored = await this.services.request('set-recipient', {
       rid: path.id,
       recipient,
       isReplaceable,
@@ -115,7 +115,7 @@ export class RecipientController {
     const known = this.catalogue.get(saleId);
     if (known) return known;
     const nowMs = this.clock.nowOrLocalMs();
-    const found = await this.services.ask('get-sale', { actor: serviceActor('gateway'), saleId, nowMs });
+    const found = await this.services.request('get-sale', { actor: serviceActor('gateway'), saleId, nowMs });
     if (!found.ok) return found;
     const { recipient, shipping, latePayment, items } = found.value;
     return {
@@ -128,7 +128,7 @@ export class RecipientController {
 
   /** Says so if the order is missing because the records of its sale were deleted. */
   private async missing(saleId: string, refusal: Refusal): Promise<Refusal> {
-    const found = await this.services.ask('find-sold-sales', { saleIds: [saleId] });
+    const found = await this.services.request('find-sold-sales', { saleIds: [saleId] });
     const isPurged = !isRefusal(found) && found.purged.length > 0;
     return isPurged ? refuse('NOT_FOUND', 'records-deleted') : refusal;
   }
@@ -140,16 +140,16 @@ export class RecipientController {
       if (own.ok) return own.value;
       if (own.code !== 'NOT_FOUND' || !isMerchant) return own;
     }
-    const found = await this.services.ask('list-sale-orders', { actor, saleId, id: rid, limit: 1, cursor: null });
+    const found = await this.services.request('list-sale-orders', { actor, saleId, id: rid, limit: 1, cursor: null });
     if (isRefusal(found)) return found.code === 'NOT_FOUND' ? notFound() : found;
     return found.value.items[0] ?? notFound();
   }
 }
 
 /** What the sale needs, and the recipient lacks. */
-function missingFields({ mail, phone, lines, city, country }: Recipient, asked: RecipientKind): Fault[] {
-  if (asked === 'contact') return (mail ?? phone) ? [] : [fieldError('/mail', 'contact-needed')];
-  if (asked === 'none') return [];
+function missingFields({ mail, phone, lines, city, country }: Recipient, requested: RecipientKind): Fault[] {
+  if (requested === 'contact') return (mail ?? phone) ? [] : [fieldError('/mail', 'contact-needed')];
+  if (requested === 'none') return [];
   return Object.entries({ lines, city, country })
     .filter(([, value]) => value === undefined)
     .map(([field]) => fieldError(`/${field}`, 'address-needed'));

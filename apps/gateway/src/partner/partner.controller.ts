@@ -42,6 +42,6 @@ export class PartnerController {
     // The partner has signed the URL as it was sent, perhaps with a slash at the end.
     const { method, originalUrl: url } = request;
     const sent = { name: path.name, call, orderId, method, url, ...signedParts(request) };
-    return this.services.ask('partner-call', sent, timeoutMs);
+    return this.services.request('partner-call', sent, timeoutMs);
   }
 }

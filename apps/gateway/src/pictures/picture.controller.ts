@@ -34,17 +34,17 @@ export class PictureController {
     if (!format.ok) return format;
     // UploadAdmission no longer counts the files of callers who have disconnected, but they still wait here.
     if (this.uploads.waitingCount >= reading.all) return refuse('OVERLOADED', 'too-many-uploads');
-    return this.uploads.ask({ actor, file });
+    return this.uploads.request({ actor, file });
   }
 
   @Operation('removePicture')
   async removePicture({ actor, path: { name } }: Call<'removePicture'>): Promise<Answer> {
-    const answer = await this.services.ask('remove-picture', { actor, name });
+    const answer = await this.services.request('remove-picture', { actor, name });
     if (answer.ok) this.pictures.forget(name);
     return answer;
   }
 
   private store({ actor, file }: Upload): Promise<Answer> {
-    return this.services.ask('store-picture', { actor, content: file.toString('base64') });
+    return this.services.request('store-picture', { actor, content: file.toString('base64') });
   }
 }

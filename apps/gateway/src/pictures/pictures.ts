@@ -98,7 +98,7 @@ export class Pictures {
 
   /** While promotion does not answer, the picture stays. */
   private async check(name: string, known: Picture): Promise<Outcome<Picture>> {
-    const found = await this.finds.ask(name);
+    const found = await this.finds.request(name);
     if (!found.ok && found.code === 'NOT_FOUND') {
       this.forget(name);
       return found;
@@ -108,16 +108,16 @@ export class Pictures {
   }
 
   private async load(key: string, name: string, size: ServedPictureSize): Promise<Outcome<Picture>> {
-    const found = await this.finds.ask(name);
+    const found = await this.finds.request(name);
     if (!found.ok) return found;
     const reads = found.value.hasSizes === false ? this.slowReads : this.reads;
-    const picture = await reads.ask({ ...found.value, size });
+    const picture = await reads.request({ ...found.value, size });
     if (picture.ok && picture.value.isFinal) this.memory.add(key, picture.value);
     return picture;
   }
 
   private async find(names: string[]): Promise<Outcome<Found>[]> {
-    const answer = await this.services.ask('find-pictures', { names });
+    const answer = await this.services.request('find-pictures', { names });
     if (isRefusal(answer)) return names.map(() => answer);
     const existing = new Map(answer.pictures.map((one) => [one.name, accept(one)]));
     return names.map((name) => existing.get(name) ?? noSuchPicture());
@@ -144,8 +144,8 @@ export class Pictures {
 
   /** The previous release has only the uploaded file, which then stands in for each size. */
   private async readPart({ name, size, bytes, hasSizes }: PictureFile, offset: number): Promise<Outcome<PicturePart>> {
-    if (hasSizes !== undefined) return this.services.ask('read-picture-size', { name, size, offset });
-    const part = await this.services.ask('read-picture', { name, offset });
+    if (hasSizes !== undefined) return this.services.request('read-picture-size', { name, size, offset });
+    const part = await this.services.request('read-picture', { name, offset });
     return part.ok ? accept({ content: part.value, bytes }) : part;
   }
 }

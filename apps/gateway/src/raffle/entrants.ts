@@ -1,5 +1,12 @@
 import { Injectable } from '@nestjs/common';
-import { accept, packItems, type Ask, type Outcome, type RaffleEntryView, type Schema } from '@floodgate/contracts';
+import {
+  accept,
+  packItems,
+  type RequestOf,
+  type Outcome,
+  type RaffleEntryView,
+  type Schema,
+} from '@floodgate/contracts';
 import { MailAddresses } from '../identity/mail-addresses.js';
 import { Receipts } from '../reservation/reserve-items.js';
 import { Services } from '../services.js';
@@ -15,14 +22,14 @@ export class Entrants {
     private readonly addresses: MailAddresses,
   ) {}
 
-  async enter(ask: Ask<'enter-raffle'>): Promise<Outcome<Entry>> {
-    const entry = await this.services.ask('enter-raffle', ask);
-    return entry.ok ? accept(this.handOut(entry.value, ask.accountId)) : entry;
+  async enter(request: RequestOf<'enter-raffle'>): Promise<Outcome<Entry>> {
+    const entry = await this.services.request('enter-raffle', request);
+    return entry.ok ? accept(this.handOut(entry.value, request.accountId)) : entry;
   }
 
   /** A winner also gets the receipt that every reservation has. */
-  async find({ saleId, accountId }: Ask<'get-raffle-entry'>): Promise<Outcome<Entry>> {
-    const found = await this.services.ask('get-raffle-entry', { saleId, accountId });
+  async find({ saleId, accountId }: RequestOf<'get-raffle-entry'>): Promise<Outcome<Entry>> {
+    const found = await this.services.request('get-raffle-entry', { saleId, accountId });
     if (!found.ok) return found;
     const { order } = found.value;
     const entry = this.handOut(found.value.entry, accountId);
@@ -32,14 +39,14 @@ export class Entrants {
     return accept({ ...entry, reservationReceipt: this.receipts.write({ rid, accountId, items, ...order }) });
   }
 
-  async list(ask: Ask<'list-raffle-entries'>): Promise<Outcome<Schema<'RaffleEntryPage'>>> {
-    const page = await this.services.ask('list-raffle-entries', ask);
+  async list(request: RequestOf<'list-raffle-entries'>): Promise<Outcome<Schema<'RaffleEntryPage'>>> {
+    const page = await this.services.request('list-raffle-entries', request);
     if (!page.ok) return page;
-    return accept({ ...page.value, items: page.value.items.map((entry) => this.handOut(entry, ask.accountId)) });
+    return accept({ ...page.value, items: page.value.items.map((entry) => this.handOut(entry, request.accountId)) });
   }
 
-  withdraw(ask: Ask<'withdraw-raffle-entry'>): Promise<Outcome<null>> {
-    return this.services.ask('withdraw-raffle-entry', ask);
+  withdraw(request: RequestOf<'withdraw-raffle-entry'>): Promise<Outcome<null>> {
+    return this.services.request('withdraw-raffle-entry', request);
   }
 
   private handOut(entry: RaffleEntryView, accountId: string): Entry {

@@ -57,21 +57,23 @@ export class RaffleController {
 
   @Operation('getAdminRaffle')
   async getAdminRaffle({ path, actor }: Call<'getAdminRaffle'>): Promise<Answer> {
-    const sale = await this.services.ask('get-sale', { actor, saleId: path.id, nowMs: this.clock.nowOrLocalMs() });
+    const sale = await this.services.request('get-sale', { actor, saleId: path.id, nowMs: this.clock.nowOrLocalMs() });
     return sale.ok ? forStaff(await this.raffles.read(path.id)) : sale;
   }
 
   @Operation('drawRaffleWithoutBeacon')
   async drawRaffleWithoutBeacon({ path, actor, body }: Call<'drawRaffleWithoutBeacon'>): Promise<Answer> {
     const refusal = hasRight(actor, 'operate') ? null : await this.refuseMerchant(actor, path.id);
-    return refusal ?? forStaff(await this.services.ask('draw-raffle', { actor, saleId: path.id, reason: body.reason }));
+    return (
+      refusal ?? forStaff(await this.services.request('draw-raffle', { actor, saleId: path.id, reason: body.reason }))
+    );
   }
 
   /** Only promotion knows whose sale it is, and who needs no second person. */
   private async refuseMerchant(actor: Actor, saleId: string): Promise<Refusal | null> {
-    const sale = await this.services.ask('get-sale', { actor, saleId, nowMs: this.clock.nowOrLocalMs() });
+    const sale = await this.services.request('get-sale', { actor, saleId, nowMs: this.clock.nowOrLocalMs() });
     if (!sale.ok) return sale;
-    const isAllowed = await this.services.ask('check-self-publishing', { actor });
+    const isAllowed = await this.services.request('check-self-publishing', { actor });
     if (!isAllowed.ok) return isAllowed;
     return isAllowed.value ? null : refuse('FORBIDDEN', 'needs-second-person');
   }

@@ -58,7 +58,7 @@ export class Raffles {
 
   /** The raffle as it is now. The order service has it for much longer than the catalogue, so losers can check it weeks later. */
   async read(saleId: string): Promise<Outcome<Schema<'Raffle'>>> {
-    const raffle = await this.about(saleId, () => this.services.ask('get-raffle', { saleId }));
+    const raffle = await this.about(saleId, () => this.services.request('get-raffle', { saleId }));
     if (raffle.ok || raffle.code !== 'SALE_NOT_FOUND') return raffle;
     const document = await this.sales.catalogue.find(saleId);
     if (isRefusal(document)) return document;
@@ -85,7 +85,7 @@ export class Raffles {
     if (!raffle.ok) return raffle;
     const steering = { blocked: 0, erased: 0, withdrawn: 0, cancelled: 0, shortTime: 0 };
     if (!raffle.value.read.closedAt) return shared(accept({ saleId, closing: null, stamp: null, steering }));
-    return this.proofs.share(saleId, async () => shared(await this.services.ask('get-raffle-proof', { saleId })));
+    return this.proofs.share(saleId, async () => shared(await this.services.request('get-raffle-proof', { saleId })));
   }
 
   /** Only pages that exist are asked for, so invented items and numbers cost the database nothing. */
@@ -98,7 +98,7 @@ export class Raffles {
     if (!items.some((item) => item.itemId === itemId)) return refuse('NOT_FOUND', 'item-not-in-raffle');
     const read = (number: number): Promise<Shared<'RaffleWinners'>> =>
       this.winnerPages.share(`${saleId} ${itemId} ${number}`, async () =>
-        shared(await this.services.ask('get-raffle-winners', { saleId, itemId, page: number })),
+        shared(await this.services.request('get-raffle-winners', { saleId, itemId, page: number })),
       );
     const first = await read(1);
     if (!first.ok || page === 1) return first;
@@ -111,7 +111,7 @@ export class Raffles {
     if (!raffle.ok) return raffle;
     const { format, root } = raffle.value.read;
     if (!root) return refuse('NOT_FOUND', format === 2 ? 'entry-list-not-closed' : 'raffle-has-no-tree');
-    return this.services.ask('get-raffle-entry-path', { saleId, accountId });
+    return this.services.request('get-raffle-entry-path', { saleId, accountId });
   }
 
   /** A page of the closed list, as JSON that is compressed with gzip. */
@@ -125,7 +125,7 @@ export class Raffles {
     if (page > (pages ?? 0))
       return refuse('NOT_FOUND', pages === null ? 'entry-list-not-closed' : 'entry-page-not-found');
     return this.pageReads.share(key, async () => {
-      const list = await this.about(saleId, () => this.services.ask('get-raffle-list', { saleId, page }));
+      const list = await this.about(saleId, () => this.services.request('get-raffle-list', { saleId, page }));
       if (!list.ok) return list;
       const compressed = await promisify(gzip)(JSON.stringify(list.value));
       this.pages.set(key, compressed);
@@ -143,12 +143,12 @@ export class Raffles {
     return this.recent(saleId);
   }
 
-  private async about<T>(saleId: string, ask: () => Promise<Outcome<T>>): Promise<Outcome<T>> {
+  private async about<T>(saleId: string, request: () => Promise<Outcome<T>>): Promise<Outcome<T>> {
     const document = this.sales.catalogue.get(saleId);
-    if (document) return isRaffle(document) ? ask() : refuseNoRaffle();
+    if (document) return isRaffle(document) ? request() : refuseNoRaffle();
     if (this.lookups >= lookupsMax) return refuse('OVERLOADED', 'too-many-raffle-lookups');
     this.lookups++;
-    return ask().finally(() => this.lookups--);
+    return request().finally(() => this.lookups--);
   }
 }
 

@@ -47,17 +47,17 @@ export class ReminderController {
     const eligible = this.eligibility.check(document, accountId);
     if (eligible === 'buyer-blocked' || eligible === 'not-eligible') return refusalAt(eligible);
     const mail = this.addresses.of(accountId);
-    return this.services.ask('set-reminder', { saleId: document.saleId, accountId, mail });
+    return this.services.request('set-reminder', { saleId: document.saleId, accountId, mail });
   }
 
   @Operation('getSaleReminders')
   async getSaleReminders({ path, actor }: Call<'getSaleReminders'>): Promise<Answer> {
-    const sale = await this.services.ask('get-sale', {
+    const sale = await this.services.request('get-sale', {
       actor,
       saleId: path.id,
       nowMs: this.sales.clock.nowOrLocalMs(),
     });
-    return sale.ok ? this.services.ask('count-reminders', { saleId: path.id }) : sale;
+    return sale.ok ? this.services.request('count-reminders', { saleId: path.id }) : sale;
   }
 
   private refusalOf({ saleId, state, opensAtMs }: SaleDocument): Refusal | null {
@@ -70,7 +70,7 @@ export class ReminderController {
   private sendsReminders(): Promise<boolean> {
     if (!this.offer || performance.now() >= this.offer.untilMs) {
       const isAvailable = this.services
-        .ask('offers-reminders', {})
+        .request('offers-reminders', {})
         .then((offer) => !isRefusal(offer) && offer.available);
       this.offer = { isAvailable, untilMs: performance.now() + offerReusedMs };
     }

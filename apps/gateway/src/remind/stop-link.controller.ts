@@ -22,7 +22,7 @@ export class StopLinkController {
     { path, reply }: Call<'getStopPage' | 'stopReminder'>,
     { stops }: { stops: boolean },
   ): Promise<Answer | typeof writtenByHandler> {
-    const page = await this.services.ask('use-stop-link', { token: path.id, stops });
+    const page = await this.services.request('use-stop-link', { token: path.id, stops });
     if (!page.ok) return page;
     reply.code(200).headers(stopPageHeaders).send(stopPageHtml(page.value));
     return writtenByHandler;

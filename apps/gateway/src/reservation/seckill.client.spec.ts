@@ -1,5 +1,5 @@
 import { describe, expect, it, jest } from '@jest/globals';
-import type { Answer, Ask, Attempt, AttemptResult } from '@floodgate/contracts';
+import type { Answer, RequestOf, Attempt, AttemptResult } from '@floodgate/contracts';
 import { currentWork, partOf, workFor, type RequestClient } from '@floodgate/platform';
 import { eventually } from '@floodgate/platform/testing';
 import { PlatformClock } from '../sale-cache/platform-clock.js';
@@ -16,16 +16,16 @@ const attempt = (number: number): Attempt => ({
 
 /** Starts a client with a fake for seckill. The fake answers a batch (batch) only when the test calls `answer`. */
 function startClient() {
-  const batches: { ask: Ask<'reserve'>; answer: (answer?: Answer<'reserve'>) => void }[] = [];
+  const batches: { request: RequestOf<'reserve'>; answer: (answer?: Answer<'reserve'>) => void }[] = [];
   const stand = new FakeClient().on(
     'reserve',
-    (ask) =>
+    (request) =>
       new Promise((resolve) => {
         batches.push({
-          ask,
+          request,
           answer: (
             answer = {
-              results: ask.attempts.map(({ rid }) => ({
+              results: request.attempts.map(({ rid }) => ({
                 word: 'reserved',
                 number: Number(rid.slice(1)),
                 reservedAtMs: 1,
@@ -51,7 +51,7 @@ describe('attempts of one lane', () => {
     const { batches, client } = startClient();
     const all = [client.reserve('sale', 0, attempt(0))];
     await settled();
-    expect(batches.map(({ ask }) => ask.attempts.length)).toEqual([1]);
+    expect(batches.map(({ request }) => request.attempts.length)).toEqual([1]);
     all.push(
       ...numbers(1, batching.attemptsPerEarlyBatch - 1).map((number) => client.reserve('sale', 0, attempt(number))),
     );
@@ -61,12 +61,12 @@ describe('attempts of one lane', () => {
       ...numbers(batching.attemptsPerEarlyBatch, 301).map((number) => client.reserve('sale', 0, attempt(number))),
     );
     await settled();
-    expect(batches.map(({ ask }) => ask.attempts.length)).toEqual([1, batching.attemptsPerEarlyBatch]);
+    expect(batches.map(({ request }) => request.attempts.length)).toEqual([1, batching.attemptsPerEarlyBatch]);
     for (let next = 0; next < 4; next++) {
       await eventually(() => expect(batches.length).toBeGreaterThan(next));
       batches[next]?.answer();
     }
-    expect(batches.map(({ ask }) => ask.attempts.length).slice(2)).toEqual([
+    expect(batches.map(({ request }) => request.attempts.length).slice(2)).toEqual([
       batching.attemptsPerBatchMax,
       300 - batching.attemptsPerBatchMax,
     ]);
@@ -82,7 +82,7 @@ describe('attempts of one lane', () => {
     jest.useFakeTimers({ doNotFake: ['setImmediate', 'performance'] });
     try {
       const { batches, client } = startClient();
-      const sizes = () => batches.map(({ ask }) => ask.attempts.length);
+      const sizes = () => batches.map(({ request }) => request.attempts.length);
       const reserve = (number: number) => void client.reserve('sale', 0, attempt(number), { fromWaitingLine });
       reserve(0);
       await settled();
@@ -137,7 +137,7 @@ describe('attempts of one lane', () => {
     void client.reserve('sale', 0, attempt(0));
     await settled();
     void client.reserve('sale', 0, attempt(1));
-    await eventually(() => expect(batches.map(({ ask }) => ask.attempts.length)).toEqual([1, 1]));
+    await eventually(() => expect(batches.map(({ request }) => request.attempts.length)).toEqual([1, 1]));
   });
 
   it('of different lanes do not wait for each other', async () => {
@@ -145,7 +145,7 @@ describe('attempts of one lane', () => {
     for (const lane of [0, 1, 2])
       for (const number of numbers(0, 3)) void client.reserve('sale', lane, attempt(number));
     await settled();
-    expect(batches.map(({ ask }) => [ask.lane, ask.attempts.length])).toEqual([
+    expect(batches.map(({ request }) => [request.lane, request.attempts.length])).toEqual([
       [0, 3],
       [1, 3],
       [2, 3],
@@ -157,20 +157,20 @@ describe('attempts of one lane', () => {
     const answers: (() => void)[] = [];
     const stand = new FakeClient().on(
       'reserve',
-      (ask) =>
+      (request) =>
         new Promise((resolve) => {
-          batches.push([ask.attempts.map(({ rid }) => rid), currentWork()?.requestId]);
-          answers.push(() => resolve({ results: ask.attempts.map(() => ({ word: 'sold-out' })) }));
+          batches.push([request.attempts.map(({ rid }) => rid), currentWork()?.requestId]);
+          answers.push(() => resolve({ results: request.attempts.map(() => ({ word: 'sold-out' })) }));
         }),
     );
     const clock = new PlatformClock();
     clock.see(1_800_000_000_000);
     const client = new SeckillClient(stand as unknown as RequestClient, clock);
-    const ask = (number: number) =>
+    const request = (number: number) =>
       partOf(workFor(`request-${number}`), () => client.reserve('sale', 0, attempt(number)));
-    const alone = ask(0);
+    const alone = request(0);
     await settled();
-    const together = [ask(1), ask(2)];
+    const together = [request(1), request(2)];
     answers[0]?.();
     await alone;
     await eventually(() => expect(answers).toHaveLength(2));

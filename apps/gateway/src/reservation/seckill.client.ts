@@ -95,7 +95,7 @@ export class SeckillClient {
     traffic.paceMs = fromWaitingLine ? batching.paceFromWaitingLineMs : this.paceMs;
     // Sending never rejects, so the attempt has waited too long: seckill is slow or does not answer.
     return traffic.batcher
-      .ask({ attempt, requestId: currentWork()?.requestId, sinceMs: performance.now() - waitedMs }, waitedMs)
+      .request({ attempt, requestId: currentWork()?.requestId, sinceMs: performance.now() - waitedMs }, waitedMs)
       .catch(() => ({ word: 'overloaded' }));
   }
 
@@ -130,19 +130,19 @@ export class SeckillClient {
   /** Never rejects, because the batcher would send the attempts of a failed batch again. */
   private async send(saleId: string, lane: number, batch: readonly Sent[]): Promise<readonly AttemptResult[]> {
     currentSpan()?.set({ 'floodgate.attempts': batch.length });
-    const results = await this.ask(saleId, lane, batch);
+    const results = await this.request(saleId, lane, batch);
     // One sample per batch is enough: the oldest attempt's time.
     reserveSeconds.observe((performance.now() - batch[0]!.sinceMs) / 1_000);
     logUnknown(batch, results);
     return results;
   }
 
-  private async ask(saleId: string, lane: number, batch: readonly Sent[]): Promise<readonly AttemptResult[]> {
+  private async request(saleId: string, lane: number, batch: readonly Sent[]): Promise<readonly AttemptResult[]> {
     const nowMs = this.clock.nowMs();
     if (nowMs === null) return batch.map(() => ({ word: 'unavailable' }));
     try {
       const sentAtMs = performance.now();
-      const { results } = await this.client.ask(
+      const { results } = await this.client.request(
         'reserve',
         { saleId, lane, deadlineAtMs: nowMs + batching.deadlineMs, attempts: batch.map(({ attempt }) => attempt) },
         { timeoutMs: batching.answerTimeoutMs },

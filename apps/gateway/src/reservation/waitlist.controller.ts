@@ -29,13 +29,13 @@ export class WaitlistController {
     if (refusal) return refusal;
     const { saleId, limits, ridSecret } = document;
     const ipHash = limits.perIp === null ? '' : this.addresses.hashOf(request, ridSecret);
-    return this.services.ask('make-wish', { saleId, accountId: actor.accountId, ipHash, items: body.items });
+    return this.services.request('make-wish', { saleId, accountId: actor.accountId, ipHash, items: body.items });
   }
 
   /** A served waitlist entry comes with a receipt, like every other reservation. */
   @Operation('getWish')
   async getWish({ path, actor: { accountId } }: Call<'getWish'>): Promise<Answer> {
-    const found = await this.services.ask('get-wish', { saleId: path.saleId, accountId });
+    const found = await this.services.request('get-wish', { saleId: path.saleId, accountId });
     if (!found.ok) return found;
     const { wish, order } = found.value;
     const rid = wish.reservationId;

@@ -20,7 +20,7 @@ const pollMs = 500;
 /** Keeps sale cache and catalogue complete: requests everything at the start, and again after missed messages. */
 @Injectable()
 export class SaleCacheRefresher implements OnApplicationBootstrap {
-  private asking: Promise<void> | null = null;
+  private requesting: Promise<void> | null = null;
   private readonly refreshing = new Map<string, Promise<boolean>>();
   private stopped = false;
 
@@ -38,15 +38,15 @@ export class SaleCacheRefresher implements OnApplicationBootstrap {
     });
     void this.closeGap();
     repeat(this.shutdown, 'listing', () => this.list());
-    repeat(this.shutdown, 'silent board', () => this.askIfSilent());
+    repeat(this.shutdown, 'silent board', () => this.refreshIfSilent());
   }
 
   /** Requests the whole stock update, one request at a time, until no broadcast is missing. */
   closeGap(): Promise<void> {
-    this.asking ??= this.askUntilWhole().finally(() => {
-      this.asking = null;
+    this.requesting ??= this.fetchUntilComplete().finally(() => {
+      this.requesting = null;
     });
-    return this.asking;
+    return this.requesting;
   }
 
   /**
@@ -55,17 +55,17 @@ export class SaleCacheRefresher implements OnApplicationBootstrap {
    * @returns whether seckill answered
    */
   refreshSale(saleId: string): Promise<boolean> {
-    const asked =
+    const requested =
       this.refreshing.get(saleId) ??
-      this.askForSale(saleId).finally(() => {
+      this.fetchSale(saleId).finally(() => {
         this.refreshing.delete(saleId);
       });
-    this.refreshing.set(saleId, asked);
-    return asked;
+    this.refreshing.set(saleId, requested);
+    return requested;
   }
 
-  private async askForSale(saleId: string): Promise<boolean> {
-    const answer = await this.services.ask(
+  private async fetchSale(saleId: string): Promise<boolean> {
+    const answer = await this.services.request(
       'get-board',
       { saleIds: [saleId], known: this.saleCache.known(saleId) },
       800,
@@ -75,23 +75,23 @@ export class SaleCacheRefresher implements OnApplicationBootstrap {
     return true;
   }
 
-  private async askUntilWhole(): Promise<void> {
+  private async fetchUntilComplete(): Promise<void> {
     while (this.saleCache.hasGap && !this.stopped) {
-      if (!(await this.askForAll())) await wait(retryMs, null, { ref: false });
+      if (!(await this.fetchAll())) await wait(retryMs, null, { ref: false });
     }
   }
 
   /** Only the broker carries broadcasts. Without it, sale cache, clock and waiting lines come from these requests. */
-  private async askIfSilent(): Promise<{ pauseMs: number }> {
+  private async refreshIfSilent(): Promise<{ pauseMs: number }> {
     const isSilent = performance.now() - this.saleCache.heardAtMs > silentMs;
-    if (isSilent && !this.asking && this.services.hasFallback) await this.askForAll();
+    if (isSilent && !this.requesting && this.services.hasFallback) await this.fetchAll();
     return { pauseMs: pollMs };
   }
 
   /** @returns whether seckill answered */
-  private async askForAll(): Promise<boolean> {
+  private async fetchAll(): Promise<boolean> {
     const gaps = this.saleCache.gapCount;
-    const answer = await this.services.ask('get-board', { saleIds: null, known: this.saleCache.known() });
+    const answer = await this.services.request('get-board', { saleIds: null, known: this.saleCache.known() });
     if (isRefusal(answer) || !hasClock(answer)) return false;
     // The waiting lines come first, because `applyWhole` sets the clock and so makes a new gateway ready. A ready
     // gateway that does not know a line would let new buyers in ahead of it.

@@ -207,7 +207,7 @@ export class SaleCatalogue {
   }
 
   private async lookUp(saleId: string): Promise<SaleDocument | Refusal> {
-    const found = await this.services.ask('get-sale', { actor: reader, saleId, nowMs: this.clock.nowOrLocalMs() });
+    const found = await this.services.request('get-sale', { actor: reader, saleId, nowMs: this.clock.nowOrLocalMs() });
     if (!found.ok) return found.code === 'NOT_FOUND' || found.code === 'SALE_NOT_FOUND' ? notFound() : found;
     const { state, closesAt } = found.value;
     if (!publishedStates.has(state)) return notFound();
@@ -220,7 +220,7 @@ export class SaleCatalogue {
 
   /** It counts as archived: it sells nothing, and the sale cache does not follow it. */
   private async lookUpPastRaffle(saleId: string): Promise<SaleDocument | Refusal> {
-    const found = await this.services.ask('get-published', { saleId });
+    const found = await this.services.request('get-published', { saleId });
     if (isRefusal(found)) return found;
     if (!found.sale) return notFound();
     const document = { ...found.sale, archived: true };
@@ -251,7 +251,7 @@ export class SaleCatalogue {
   }
 
   private listPage(cursor: string | null, since: string | null) {
-    return this.services.ask('list-published', since === null ? { cursor } : { cursor, since });
+    return this.services.request('list-published', since === null ? { cursor } : { cursor, since });
   }
 }
 

@@ -20,16 +20,16 @@ export class SaleSearch {
     const known = this.answers.get(key);
     if (known) return known;
     if (this.running >= searchesMax) return Promise.resolve(refuse('OVERLOADED', 'too-many-searches'));
-    const answer = this.ask(text, merchantId);
+    const answer = this.request(text, merchantId);
     this.answers.set(key, answer);
     setTimeout(() => this.answers.delete(key), keptMs).unref();
     return answer;
   }
 
-  private async ask(text: string, merchantId: string | null): Promise<string[] | Refusal> {
+  private async request(text: string, merchantId: string | null): Promise<string[] | Refusal> {
     this.running++;
     try {
-      const found = await this.services.ask('search-sales', { text, merchantId }, 2_000);
+      const found = await this.services.request('search-sales', { text, merchantId }, 2_000);
       return isRefusal(found) ? found : found.saleIds;
     } finally {
       this.running--;

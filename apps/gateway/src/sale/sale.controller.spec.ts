@@ -84,10 +84,10 @@ describe('one sale', () => {
             ]
           : [],
     }));
-    const askedAtMs = Date.now();
+    const requestedAtMs = Date.now();
     const got = await get();
     expect(got.json.items.map(({ remaining }: { remaining: number }) => remaining)).toEqual([1, 2]);
-    expect(askedAtMs - Date.parse(got.json.asOf)).toBeLessThan(1_500);
+    expect(requestedAtMs - Date.parse(got.json.asOf)).toBeLessThan(1_500);
   });
 
   it('that is not in Redis yet has its whole quota left', async () => {

@@ -61,11 +61,11 @@ it.each(['stock', 'line', 'description', 'description?revision=unknown'])(
 it('asks seckill once for a crowd that polls a stock which is too old', async () => {
   stopTime();
   client.on('get-board', () => stockUpdate(gateway.clock.nowOrLocalMs()) as never);
-  const asked = () => client.bodies('get-board').filter(({ saleIds }) => saleIds !== null).length;
-  const before = asked();
+  const requested = () => client.bodies('get-board').filter(({ saleIds }) => saleIds !== null).length;
+  const before = requested();
   const polls = await Promise.all(Array.from({ length: 20 }, () => get(sale.saleId, 'stock')));
   expect(new Set(polls.map(({ statusCode }) => statusCode))).toEqual(new Set([200]));
-  expect(asked() - before).toBe(1);
+  expect(requested() - before).toBe(1);
 });
 
 it('counts polls for the rate limit of an address', async () => {

@@ -12,7 +12,7 @@ export class Parcels {
   async addTo(orders: readonly OrderView[]): Promise<OrderView[]> {
     const rids = orders.filter(({ state }) => state === 'PAID' || state === 'FULFILLED').map(({ id }) => id);
     if (rids.length === 0) return [...orders];
-    const answer = await this.services.ask('get-parcels', { rids }, timeoutMs);
+    const answer = await this.services.request('get-parcels', { rids }, timeoutMs);
     if (isRefusal(answer)) return [...orders];
     return orders.map((order) => ({ ...order, ...parcelsOfOrder(answer.parcels[order.id]) }));
   }

@@ -8,7 +8,7 @@ import {
   chargesOf,
   priceOf,
   type Answer,
-  type Ask,
+  type RequestOf,
   type Outcome,
   type Refusal,
   type Reservation,
@@ -36,7 +36,7 @@ const together = { sizeMax: readsMax, batchesInFlightMax: 80, paceMs: () => 25 }
 /** Reads the state of a reservation from Postgres, or from Redis if its order does not exist yet. */
 @Injectable()
 export class ReservationReader {
-  private readonly orders = new Batcher((wanted: Ask<'get-reservation'>[]) => this.readOrders(wanted), together);
+  private readonly orders = new Batcher((wanted: RequestOf<'get-reservation'>[]) => this.readOrders(wanted), together);
   private readonly records = new Batcher((rids: string[]) => this.findRecords(rids), together);
 
   constructor(
@@ -65,25 +65,25 @@ export class ReservationReader {
 
   /** The reservation in Redis. NOT_FOUND only if seckill is certain. */
   async findHeld(rid: string, accountId: string): Promise<Outcome<Held>> {
-    const answer = await this.records.ask(rid);
+    const answer = await this.records.request(rid);
     if (isRefusal(answer)) return answer;
     if (answer.found) return answer.found.accountId === accountId ? accept(answer.found) : notFound();
     return answer.sure ? notFound() : refuse('UNAVAILABLE', 'reservation-unknown');
   }
 
   private readOrder(rid: string, accountId: string): Promise<Outcome<ReservationView>> {
-    return this.orders.ask({ rid, accountId });
+    return this.orders.request({ rid, accountId });
   }
 
-  private async readOrders(wanted: Ask<'get-reservation'>[]): Promise<Outcome<ReservationView>[]> {
-    if (wanted.length === 1) return [await this.services.ask('get-reservation', wanted[0]!)];
-    const answer = await this.services.ask('get-reservations', { wanted });
+  private async readOrders(wanted: RequestOf<'get-reservation'>[]): Promise<Outcome<ReservationView>[]> {
+    if (wanted.length === 1) return [await this.services.request('get-reservation', wanted[0]!)];
+    const answer = await this.services.request('get-reservations', { wanted });
     return isRefusal(answer) ? wanted.map(() => answer) : answer.all;
   }
 
   private async findRecords(rids: string[]): Promise<(Answer<'find-reservation'> | Refusal)[]> {
-    if (rids.length === 1) return [await this.services.ask('find-reservation', { rid: rids[0]! })];
-    const answer = await this.services.ask('find-reservations', { rids });
+    if (rids.length === 1) return [await this.services.request('find-reservation', { rid: rids[0]! })];
+    const answer = await this.services.request('find-reservations', { rids });
     return isRefusal(answer) ? rids.map(() => answer) : answer.all;
   }
 

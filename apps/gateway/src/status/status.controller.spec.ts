@@ -95,9 +95,9 @@ describe('a reservation', () => {
   });
 
   it('is read again before 404, because it may have become an order meanwhile', async () => {
-    let asked = 0;
+    let requested = 0;
     client
-      .on('get-reservation', () => (++asked === 1 ? notFound : { ok: true, value: ordered }))
+      .on('get-reservation', () => (++requested === 1 ? notFound : { ok: true, value: ordered }))
       .on('find-reservation', () => ({ found: null, sure: true }));
     expect((await get()).json.state).toBe('ORDERED');
   });
@@ -158,7 +158,7 @@ describe('a reservation', () => {
         body: { reference },
       });
     const reference = '订单 <b>№ 7</b>\n';
-    client.on('set-reference', (ask) => ({ ok: true, value: { ...ordered, reference: ask.reference } }));
+    client.on('set-reference', (request) => ({ ok: true, value: { ...ordered, reference: request.reference } }));
     for (const role of ['buyer', 'merchant']) expect((await put(reference, role)).json.reference).toBe(reference);
     expect(client.bodies('set-reference')[1]).toEqual({
       actor: { accountId: 'buyer-1', roles: ['merchant'] },

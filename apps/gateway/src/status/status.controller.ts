@@ -34,7 +34,7 @@ export class StatusController {
   @Operation('listSaleReservations')
   async listSaleReservations({ path, query, actor }: Call<'listSaleReservations'>): Promise<Answer> {
     const wanted = { accountId: actor.accountId, saleId: path.saleId, ...pageQuery(query) };
-    const page = await this.services.ask('list-reservations', wanted);
+    const page = await this.services.request('list-reservations', wanted);
     const nowMs = this.clock.nowMs();
     return page.ok && nowMs !== null ? accept({ ...page.value, now: isoTime(nowMs) }) : page;
   }
@@ -53,7 +53,7 @@ export class StatusController {
   async explainReservation({ path, actor }: Call<'explainReservation'>): Promise<Answer> {
     const rid = path.id;
     if (saleOfReservation(rid) === null) return refuse('NOT_FOUND', 'reservation-not-found');
-    const explained = await this.services.ask('explain-reservation', { rid, accountId: actor.accountId });
+    const explained = await this.services.request('explain-reservation', { rid, accountId: actor.accountId });
     if (explained.ok)
       return { ok: true, value: { ...explained.value, ...(await this.waitingLineOf(rid, actor.accountId)) } };
     if (explained.code !== 'NOT_FOUND') return explained;
@@ -71,10 +71,10 @@ export class StatusController {
 
   /** Staff also read in words what happened to the order. */
   private async explainToStaff(rid: string, actor: Actor): Promise<Answer> {
-    const reported = await this.services.ask('tell-order', { actor, rid });
+    const reported = await this.services.request('tell-order', { actor, rid });
     if (!reported.ok) return reported;
     const { accountId, events } = reported.value;
-    const explained = await this.services.ask('explain-reservation', { rid, accountId });
+    const explained = await this.services.request('explain-reservation', { rid, accountId });
     if (!explained.ok) return explained;
     const line = await this.waitingLineOf(rid, accountId);
     return { ok: true, value: { ...explained.value, ...line, accountId, events } };
@@ -82,7 +82,7 @@ export class StatusController {
 
   /** Returns the account's place in the waiting line. If no answer comes, the explanation lacks only this part. */
   private async waitingLineOf(rid: string, accountId: string): Promise<{ line?: WaitingLineExplanationView }> {
-    const found = await this.services.ask('explain-line', { saleId: saleOfReservation(rid) ?? '', accountId });
+    const found = await this.services.request('explain-line', { saleId: saleOfReservation(rid) ?? '', accountId });
     return 'place' in found && found.place ? { line: found.place } : {};
   }
 
@@ -90,7 +90,7 @@ export class StatusController {
   async setReservationReference({ path, body, actor }: Call<'setReservationReference'>): Promise<Answer> {
     const rid = path.id;
     if (saleOfReservation(rid) === null) return refuse('NOT_FOUND', 'reservation-not-found');
-    const set = await this.services.ask('set-reference', { actor, rid, reference: body.reference });
+    const set = await this.services.request('set-reference', { actor, rid, reference: body.reference });
     if (set.ok || set.code !== 'NOT_FOUND') return set;
     const held = await this.reader.findHeld(rid, actor.accountId);
     return held.ok ? refuse('INVALID_TRANSITION', 'order-queued', { state: 'QUEUED' }) : held;
@@ -98,7 +98,7 @@ export class StatusController {
 
   @Operation('listMyOrders')
   async listMyOrders({ query, actor }: Call<'listMyOrders'>): Promise<Answer> {
-    const page = await this.services.ask('list-orders', { accountId: actor.accountId, ...pageQuery(query) });
+    const page = await this.services.request('list-orders', { accountId: actor.accountId, ...pageQuery(query) });
     return page.ok ? accept({ ...page.value, items: await this.parcels.addTo(page.value.items) }) : page;
   }
 }

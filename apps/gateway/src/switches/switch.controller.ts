@@ -13,7 +13,7 @@ export class SwitchController {
   /** Answers after the change has taken effect in this gateway. */
   @Operation('setSwitch')
   async setSwitch({ actor, path, body }: Call<'setSwitch'>): Promise<Answer> {
-    const set = await this.services.ask('set-switch', { actor, name: path.name, value: body.value });
+    const set = await this.services.request('set-switch', { actor, name: path.name, value: body.value });
     if (set.ok) await this.switches.refresh();
     return set;
   }

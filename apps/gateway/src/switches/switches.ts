@@ -9,7 +9,7 @@ import { Services, isRefusal } from '../services.js';
  * Half of the time in which a change must take effect, so that a change whose event was missed still takes effect in
  * time.
  */
-const askEveryMs = 1_000;
+const pollEveryMs = 1_000;
 const answerTimeoutMs = 800;
 
 /**
@@ -34,7 +34,7 @@ export class Switches implements OnApplicationBootstrap {
 
   onApplicationBootstrap(): void {
     repeat(this.shutdown, 'switches', async () => {
-      const nextAtMs = performance.now() + askEveryMs;
+      const nextAtMs = performance.now() + pollEveryMs;
       await this.refresh();
       return { pauseMs: Math.max(0, nextAtMs - performance.now()) };
     });
@@ -52,7 +52,7 @@ export class Switches implements OnApplicationBootstrap {
    * it answered
    */
   async refresh(): Promise<boolean> {
-    const state = await this.services.ask('read-switches', { known: this.state }, answerTimeoutMs);
+    const state = await this.services.request('read-switches', { known: this.state }, answerTimeoutMs);
     if (isRefusal(state)) return false;
     this.apply(state);
     return true;

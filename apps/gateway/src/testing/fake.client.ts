@@ -1,7 +1,7 @@
-import type { Answer, Ask, RequestName } from '@floodgate/contracts';
+import type { Answer, RequestOf, RequestName } from '@floodgate/contracts';
 import { RequestError, type RequestErrorCode } from '@floodgate/platform';
 
-type Responder<N extends RequestName> = (ask: Ask<N>) => Answer<N> | Promise<Answer<N>>;
+type Responder<N extends RequestName> = (request: RequestOf<N>) => Answer<N> | Promise<Answer<N>>;
 
 /**
  * Answers requests from a table instead of over the broker, and records them. Requests that are not in the table get no
@@ -16,14 +16,14 @@ export class FakeClient {
     ['list-blocks', () => ({ entries: [], more: false })],
     [
       'get-reservations',
-      async ({ wanted }: Ask<'get-reservations'>) => ({
-        all: await Promise.all(wanted.map((one) => this.ask('get-reservation', one))),
+      async ({ wanted }: RequestOf<'get-reservations'>) => ({
+        all: await Promise.all(wanted.map((one) => this.request('get-reservation', one))),
       }),
     ],
     [
       'payment-notices',
-      async ({ notices }: Ask<'payment-notices'>) => ({
-        all: await Promise.all(notices.map((one) => this.ask('payment-notice', one))),
+      async ({ notices }: RequestOf<'payment-notices'>) => ({
+        all: await Promise.all(notices.map((one) => this.request('payment-notice', one))),
       }),
     ],
   ]);
@@ -39,15 +39,15 @@ export class FakeClient {
     });
   }
 
-  bodies<N extends RequestName>(name: N): Ask<N>[] {
-    return this.asked.filter((one) => one.name === name).map(({ body }) => body as Ask<N>);
+  bodies<N extends RequestName>(name: N): RequestOf<N>[] {
+    return this.asked.filter((one) => one.name === name).map(({ body }) => body as RequestOf<N>);
   }
 
   count(name: RequestName): number {
     return this.asked.filter((one) => one.name === name).length;
   }
 
-  async ask<N extends RequestName>(name: N, body: Ask<N>): Promise<Answer<N>> {
+  async request<N extends RequestName>(name: N, body: RequestOf<N>): Promise<Answer<N>> {
     this.asked.push({ name, body });
     const respond = this.responders.get(name) as Responder<N> | undefined;
     if (!respond) throw new RequestError('UNROUTABLE', name);

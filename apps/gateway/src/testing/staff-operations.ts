@@ -45,11 +45,11 @@ export function testStaffOperations(rows: (StaffOperation | ForwardedOperation)[
 
   it.each(operations)(
     '%s as %s asks its service and returns the answer',
-    async (id, role, given, name, asked, value, status) => {
+    async (id, role, given, name, requested, value, status) => {
       client.on(name, () => ({ ok: true, value }) as never);
       const got = await call(id, role, given);
       expect([got.status, got.json]).toEqual([status, value]);
-      expect(client.bodies(name)).toEqual([asked]);
+      expect(client.bodies(name)).toEqual([requested]);
     },
   );
 

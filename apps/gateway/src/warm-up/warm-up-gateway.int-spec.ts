@@ -10,7 +10,7 @@ it('the warm-up makes reservations without the other services, and leaves no tra
   const gateway = await startGateway();
   const http = gateway.app.getHttpServer();
   const listeners = () => ['request', 'connection'].map((event) => http.listeners(event));
-  const [drains, asks] = [jest.spyOn(Shutdown.prototype, 'onDrain'), jest.spyOn(Services.prototype, 'ask')];
+  const [drains, requests] = [jest.spyOn(Shutdown.prototype, 'onDrain'), jest.spyOn(Services.prototype, 'request')];
   try {
     const before = { metrics: await metrics.metrics(), listeners: listeners() };
     let admitted = '';
@@ -26,7 +26,7 @@ it('the warm-up makes reservations without the other services, and leaves no tra
     // A timer stores the tally of the attempts some seconds later, and a failure there would end the process. A drain does the same at once.
     const [, storeTally] = drains.mock.calls.find(([name]) => name === 'attempt tallies')!;
     await expect(storeTally()).resolves.toBeUndefined();
-    expect(asks).toHaveBeenCalledWith('record-attempts', expect.objectContaining({ saleId: 'WarmUp' }));
+    expect(requests).toHaveBeenCalledWith('record-attempts', expect.objectContaining({ saleId: 'WarmUp' }));
     expect(gateway.client.count('record-attempts')).toBe(0);
   } finally {
     await gateway.close();

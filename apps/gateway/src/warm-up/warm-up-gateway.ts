@@ -1,7 +1,7 @@
 import { once } from 'node:events';
 import type { RequestListener, Server } from 'node:http';
 import { createServer, type AddressInfo } from 'node:net';
-import { accept, type Ask, type LaneUpdate, type SaleDocument } from '@floodgate/contracts';
+import { accept, type RequestOf, type LaneUpdate, type SaleDocument } from '@floodgate/contracts';
 import { RequestClient, SeparateObjects, Shutdown, warmUpMaxMs } from '@floodgate/platform';
 import type { NestFastifyApplication } from '@nestjs/platform-fastify';
 import { gatewayModule } from '../app.module.js';
@@ -36,7 +36,7 @@ export async function warmUpGateway(
   const endedLogins = new EndedLogins();
   endedLogins.isLoaded = true;
   const objects = new SeparateObjects(gatewayModule(config), [
-    [RequestClient, { ask }],
+    [RequestClient, { request }],
     [Shutdown, new Shutdown()],
     [ClientAddresses, new ClientAddresses(['127.0.0.0/8'])],
     [JwtVerifier, new JwtVerifier({ secrets: [secret], endedLogins })],
@@ -101,11 +101,11 @@ function requestsFor(sale: SaleDocument, objects: SeparateObjects): (nth: number
 const received = <T>(value: T): T => JSON.parse(JSON.stringify(value)) as T;
 
 /** Admits all attempts, and drops their tally, which the gateway wants stored some seconds later. */
-const ask = (name: string, body: Ask<'reserve'>): Promise<unknown> =>
+const request = (name: string, body: RequestOf<'reserve'>): Promise<unknown> =>
   Promise.resolve(name === 'reserve' ? received(admitAll(body)) : accept(null));
 
 let number = 0;
-const admitAll = ({ attempts }: Ask<'reserve'>) => ({
+const admitAll = ({ attempts }: RequestOf<'reserve'>) => ({
   results: attempts.map(() => ({ word: 'reserved', number: ++number, reservedAtMs: Date.now() })),
 });
 

@@ -19,7 +19,7 @@ beforeAll(async () => {
   robot = await FakeRobot.start('webhook');
   service = await start();
   expect(
-    await service.client.ask(
+    await service.client.request(
       'saveChannel',
       callOf({
         actor,
@@ -160,7 +160,7 @@ describe('the watchdog', () => {
 
   it('shows whether an alert would reach a channel, to the checks before a sale and to Prometheus', async () => {
     const database = service.get(Database);
-    const delivery = () => service.client.ask('check-alerts', {});
+    const delivery = () => service.client.request('check-alerts', {});
     const delivered = async (): Promise<number> => {
       const { values } = await metrics.getSingleMetric('floodgate_watchdog_alerts_total')!.get();
       return values.find(({ labels }) => labels['delivery'] === 'works')!.value;
@@ -189,7 +189,7 @@ describe('the watchdog', () => {
 
 it('a channel on a port that the network blocks is saved with a warning', async () => {
   const body = { kind: 'slack' as const, url: robot.url, hears: ['digests' as const] };
-  expect(await service.client.ask('saveChannel', callOf({ actor, path: { name: 'other' }, body }))).toMatchObject({
+  expect(await service.client.request('saveChannel', callOf({ actor, path: { name: 'other' }, body }))).toMatchObject({
     value: { warnings: [expect.stringContaining(`not to ${new URL(robot.url).port}`)] },
   });
 });

@@ -35,13 +35,13 @@ function setUp() {
     'find-terms-text': ({ textId }) => ({ text: `The ${String(textId)} text.` }),
     'get-recipient': ({ rid }) => ({ recipient: rid === 'order-1' ? sampleRecipient : null }),
   };
-  const ask = jest.fn(async (name: string, request: Record<string, unknown>) => {
+  const request = jest.fn(async (name: string, request: Record<string, unknown>) => {
     if (responses[name]) return responses[name](request);
     throw Object.create(RequestError.prototype);
   });
-  const client = { ask } as unknown as RequestClient;
+  const client = { request } as unknown as RequestClient;
   const composer = new MailComposer(new ShopClient(client), new RecipientClient(client), shopSettings);
-  return { responses, ask, compose: (one: MailContent) => composer.compose(one, 'en') };
+  return { responses, request, compose: (one: MailContent) => composer.compose(one, 'en') };
 }
 
 const letTimePass = (): void => void jest.spyOn(performance, 'now').mockReturnValue(performance.now() + 60_000);
@@ -76,17 +76,17 @@ it('an address that was erased is in no later attempt', async () => {
 });
 
 it('while fulfilment is away, mails leave without the address, and only one waits for the time-out', async () => {
-  const { responses, ask, compose } = setUp();
+  const { responses, request, compose } = setUp();
   responses['get-recipient'] = undefined;
   await compose(confirmation);
   expect((await compose(confirmation)).text).not.toContain('Musterweg');
-  expect(ask.mock.calls.filter(([name]) => name === 'get-recipient')).toHaveLength(1);
+  expect(request.mock.calls.filter(([name]) => name === 'get-recipient')).toHaveLength(1);
 });
 
 it('the mails of a sale share one request for their look, keep it while promotion is away, and follow a change', async () => {
-  const { responses, ask, compose } = setUp();
+  const { responses, request, compose } = setUp();
   await Promise.all([compose(content), compose(content)]);
-  expect(ask.mock.calls.map(([name]) => name)).toEqual(['get-sale', 'find-shop']);
+  expect(request.mock.calls.map(([name]) => name)).toEqual(['get-sale', 'find-shop']);
   responses['find-shop'] = undefined;
   letTimePass();
   expect(await compose(content)).toMatchObject({ senderName: pottery.name });

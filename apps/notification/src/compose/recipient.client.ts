@@ -16,7 +16,7 @@ export class RecipientClient {
   /** Null if the order has none, or if fulfilment does not answer: the platform also sells without that service. */
   async of(orderId: string): Promise<Recipient | null> {
     if (performance.now() < this.pausedUntilMs) return null;
-    const answer = await unlessSilent(this.client.ask('get-recipient', { rid: orderId }, { timeoutMs }));
+    const answer = await unlessSilent(this.client.request('get-recipient', { rid: orderId }, { timeoutMs }));
     if (!answer) this.pausedUntilMs = performance.now() + pauseMs;
     return answer?.recipient ?? null;
   }

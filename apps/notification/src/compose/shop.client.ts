@@ -35,7 +35,7 @@ export class ShopClient {
   lookOf(saleId: string | null): Promise<SaleLook> {
     const known = this.looks.get(saleId);
     if (known && performance.now() < known.untilMs) return known.look;
-    const look = unlessSilent(this.askForLook(saleId)).then((fresh) => fresh ?? known?.look ?? noLook);
+    const look = unlessSilent(this.fetchLook(saleId)).then((fresh) => fresh ?? known?.look ?? noLook);
     this.looks.set(saleId, { untilMs: performance.now() + freshMs, look });
     return look;
   }
@@ -44,7 +44,7 @@ export class ShopClient {
   async termsText(textId: string): Promise<string | null> {
     const known = this.texts.get(textId);
     if (known !== undefined) return known;
-    const found = await unlessSilent(this.client.ask('find-terms-text', { textId }, options));
+    const found = await unlessSilent(this.client.request('find-terms-text', { textId }, options));
     if (!found) throw new InfrastructureError('the promotion service does not answer with the text of the terms');
     if (found.text !== null) this.texts.set(textId, found.text);
     return found.text;
@@ -52,12 +52,12 @@ export class ShopClient {
 
   /** The present profile. Without a merchant: that of the platform's only shop. @throws RequestError */
   async shopOf(merchantId: string | null): Promise<ShopProfile | null> {
-    return (await this.client.ask('find-shop', { merchantId }, options)).shop;
+    return (await this.client.request('find-shop', { merchantId }, options)).shop;
   }
 
-  private async askForLook(saleId: string | null): Promise<SaleLook> {
+  private async fetchLook(saleId: string | null): Promise<SaleLook> {
     if (saleId === null) return { ...noLook, shop: await this.shopOf(null) };
-    const sale = await this.client.ask('get-sale', { actor: saleReader, saleId, nowMs: Date.now() }, options);
+    const sale = await this.client.request('get-sale', { actor: saleReader, saleId, nowMs: Date.now() }, options);
     return sale.ok ? lookOfSale(sale.value, await this.shopOf(sale.value.merchantId)) : noLook;
   }
 }

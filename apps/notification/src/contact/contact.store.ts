@@ -1,12 +1,12 @@
 import { Injectable } from '@nestjs/common';
-import type { Ask, MessageSettingsView } from '@floodgate/contracts';
+import type { RequestOf, MessageSettingsView } from '@floodgate/contracts';
 import { Database, texts } from '@floodgate/platform';
 import { Settings } from '../settings.js';
 
 /** A mail address is deleted if it was not received again for this time, unless a reminder needs it. */
 const keptDays = 90;
 
-type ChosenSettings = Ask<'setMessageSettings'>['body'];
+type ChosenSettings = RequestOf<'setMessageSettings'>['body'];
 
 /** How to write to a buyer: what the buyer has chosen, or else the platform's defaults. */
 export interface Contact extends MessageSettingsView {
@@ -65,7 +65,7 @@ export class ContactStore {
   }
 
   /** Stores the mail addresses, unless the configuration sends no mail to them. @returns whether they were stored */
-  async noteAddresses(addresses: Ask<'note-addresses'>['addresses']): Promise<boolean> {
+  async noteAddresses(addresses: RequestOf<'note-addresses'>['addresses']): Promise<boolean> {
     if (!this.settings.needsAddresses) return false;
     // Sorted, so that two instances never wait for each other's rows.
     const byAccount = new Map(addresses.map(({ accountId, mail }) => [accountId, mail]));

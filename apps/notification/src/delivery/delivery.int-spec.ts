@@ -201,7 +201,7 @@ describe('a mail', () => {
     await sendOrders();
     const ids = server.mails.map(({ text }) => /^Message-ID:\s+(<\S+>)\r$/m.exec(text)?.[1]);
     expect(ids).toEqual([`<${rid}.buyer-withdrew%201@shop.example>`, expect.stringMatching(/%201\.\d+@/)]);
-    await service.client.ask('erase-buyer-messages', { rids: [rid] });
+    await service.client.request('erase-buyer-messages', { rids: [rid] });
     expect([await historyOf(rid), await sendAgain()]).toEqual([[], 'not-found']);
   });
 
@@ -257,7 +257,7 @@ describe('bulk mails', () => {
       INSERT INTO bulk_mail_count VALUES (now() - interval '1 hour', 1), (now() - interval '22 hours', 4)`);
     await service.get(OutageStore).noteFailed('bulk', '454');
     const sale = { saleId: 'Sale000001', opensAtMs: Date.now() + 5 * 3_600_000, resultsMs: 30 * 60_000 };
-    expect(await service.client.ask('check-mail', sale)).toEqual({
+    expect(await service.client.request('check-mail', sale)).toEqual({
       sendsMail: true,
       isDown: true,
       lists: { reminders: 2, roomForReminders: 8 - 1 - 2, roomForResults: 2 },

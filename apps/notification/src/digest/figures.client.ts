@@ -16,7 +16,7 @@ export class FiguresClient {
   /** Null while the order service does not answer. */
   async read(saleId: string, remaining: number | null): Promise<Figures | null> {
     const report = await unlessSilent(
-      this.client.ask('get-sale-report', { actor: reader, saleId }, { timeoutMs: reportMs }),
+      this.client.request('get-sale-report', { actor: reader, saleId }, { timeoutMs: reportMs }),
     );
     return report?.ok ? { report: report.value, remaining } : null;
   }
@@ -27,7 +27,7 @@ export class FiguresClient {
     for (let at = 0; at < saleIds.length; at += salesPerRequestMax) {
       const part = saleIds.slice(at, at + salesPerRequestMax);
       const stockUpdate = await unlessSilent(
-        this.client.ask('get-board', { saleIds: part, known: 'all' }, { timeoutMs: stockTimeoutMs }),
+        this.client.request('get-board', { saleIds: part, known: 'all' }, { timeoutMs: stockTimeoutMs }),
       );
       for (const [saleId, lanes] of Map.groupBy(stockUpdate?.lanes ?? [], (lane) => lane.saleId))
         if (lanes.every(({ selling }) => selling))

@@ -1,4 +1,4 @@
-import { findingsOf, type Ask, type Finding } from '@floodgate/contracts';
+import { findingsOf, type RequestOf, type Finding } from '@floodgate/contracts';
 import { errorText } from '@floodgate/platform';
 import type { Outage } from '../channels/smtp/outage.store.js';
 import { verifyServer } from '../channels/smtp/smtp-client.js';
@@ -18,7 +18,7 @@ const usualAdvice = (setting: string): string =>
 /** Logs in at each mail server, without sending a mail. */
 export async function examineMail(
   config: Partial<Config>,
-  { buyersLogIn, staffLogIn }: Ask<'examine-notifications'>,
+  { buyersLogIn, staffLogIn }: RequestOf<'examine-notifications'>,
   outages: readonly Outage[],
 ): Promise<Finding[]> {
   const options = mailOptions(config);

@@ -1,4 +1,4 @@
-import { reminderLeavesByMs, type Answer, type Ask, type MailCheck } from '@floodgate/contracts';
+import { reminderLeavesByMs, type Answer, type RequestOf, type MailCheck } from '@floodgate/contracts';
 import { Answers } from '@floodgate/platform';
 import { Controller } from '@nestjs/common';
 import { Channel } from '../channels/channel.js';
@@ -20,13 +20,13 @@ export class MailCheckController {
   ) {}
 
   @Answers('check-mail')
-  async check(request: Ask<'check-mail'>): Promise<Answer<'check-mail'>> {
+  async check(request: RequestOf<'check-mail'>): Promise<Answer<'check-mail'>> {
     if (this.channel.isInstant) return { sendsMail: false, isDown: false, lists: null };
     const outages = await this.outages.current();
     return { sendsMail: true, isDown: outages.length > 0, lists: await this.listsOf(request) };
   }
 
-  private async listsOf({ saleId, opensAtMs, resultsMs }: Ask<'check-mail'>): Promise<MailCheck['lists']> {
+  private async listsOf({ saleId, opensAtMs, resultsMs }: RequestOf<'check-mail'>): Promise<MailCheck['lists']> {
     const { reminders, bulkCeiling } = this.settings;
     if (!reminders) return null;
     const limits = { ...bulkCeiling, perSecond: reminders.perSecondMax };

@@ -1,5 +1,5 @@
 import { randomInt } from 'node:crypto';
-import { personKey, type Ask } from '@floodgate/contracts';
+import { personKey, type RequestOf } from '@floodgate/contracts';
 
 export const codeLifeMs = 600_000;
 export const triesMax = 5;
@@ -28,7 +28,7 @@ export interface SentMail {
   isUsed: boolean;
 }
 
-type Request = Pick<Ask<'send-login-code'>, 'mail' | 'client' | 'area' | 'hasSolvedPuzzle'>;
+type Request = Pick<RequestOf<'send-login-code'>, 'mail' | 'client' | 'area' | 'hasSolvedPuzzle'>;
 
 /** Decides what a request for a login mail gets. */
 export class MailboxLimits {

@@ -1,7 +1,7 @@
 import { randomBytes } from 'node:crypto';
 import { afterAll, beforeAll, describe, expect, it, jest } from '@jest/globals';
 import { parseLoginLink } from '@floodgate/client';
-import type { Ask } from '@floodgate/contracts';
+import type { RequestOf } from '@floodgate/contracts';
 import { Database } from '@floodgate/platform';
 import { callOf, eventually, startService, type RunningService } from '@floodgate/platform/testing';
 import { AppModule } from '../app.module.js';
@@ -24,7 +24,7 @@ afterAll(async () => {
   await server.stop();
 });
 
-type Login = Ask<'send-login-code'>;
+type Login = RequestOf<'send-login-code'>;
 const newId = (): string => randomBytes(16).toString('base64url');
 const newLogin = (changes: Partial<Login> = {}): Login => ({
   mail: `${randomBytes(6).toString('hex')}@buyers.example`,
@@ -34,7 +34,7 @@ const newLogin = (changes: Partial<Login> = {}): Login => ({
   ...changes,
 });
 const send = (login: Login) =>
-  service.client.ask('send-login-code', { linkSecret: randomBytes(32).toString('base64url'), ...login });
+  service.client.request('send-login-code', { linkSecret: randomBytes(32).toString('base64url'), ...login });
 const mailsTo = (mail: string) => server.mails.filter(({ to }) => to.includes(mail));
 const sql = (text: string, ...values: unknown[]) => service.get(Database).query(text, values);
 const age = ({ mail }: Login, time: string) =>
@@ -50,7 +50,7 @@ async function codeOf(login: Login): Promise<string> {
 
 /** `in`, or the tries that are left. */
 async function enter({ mail, area, loginId }: Login, code: string): Promise<unknown> {
-  const answer = await service.client.ask('use-login-code', { mail, area, loginId, code });
+  const answer = await service.client.request('use-login-code', { mail, area, loginId, code });
   return answer.ok ? 'in' : answer.extra?.['triesLeft'];
 }
 
@@ -58,9 +58,9 @@ async function enter({ mail, area, loginId }: Login, code: string): Promise<unkn
 const linksTo = (mail: string): string[] =>
   mailsTo(mail).flatMap(({ text }) => /^https:\S+/m.exec(text.replaceAll('=\r\n', '').replaceAll('=3D', '=')) ?? []);
 
-async function follow(url: string, changes: Partial<Ask<'use-login-link'>> = {}): Promise<boolean> {
+async function follow(url: string, changes: Partial<RequestOf<'use-login-link'>> = {}): Promise<boolean> {
   const { email, secret } = parseLoginLink(url)!;
-  return (await service.client.ask('use-login-link', { mail: email, linkSecret: secret, ...changes })).ok;
+  return (await service.client.request('use-login-link', { mail: email, linkSecret: secret, ...changes })).ok;
 }
 const wrong = 'no code';
 const times = <T>(count: number, call: (at: number) => Promise<T>): Promise<T[]> =>
@@ -137,10 +137,10 @@ describe('a login code', () => {
     for (const secret of [code, login.loginId, parseLoginLink(linksTo(login.mail)[0]!)!.secret])
       expect(JSON.stringify(rows)).not.toContain(secret);
     const person = { accountId: login.mail.toUpperCase() };
-    expect((await service.client.ask('find-buyer-contact', person))['notification.login_code']).toEqual([
+    expect((await service.client.request('find-buyer-contact', person))['notification.login_code']).toEqual([
       { mail: login.mail, tries: 0, is_used: false, created_at: expect.any(String) },
     ]);
-    await service.client.ask('erase-buyer-contact', person);
+    await service.client.request('erase-buyer-contact', person);
     expect(await sql('SELECT FROM login_code WHERE mail = $1', login.mail)).toEqual([]);
   });
 });
@@ -231,7 +231,7 @@ describe('requests for the codes of one address', () => {
 
   it("count all its spellings, and leave a way in for the buyer's own", async () => {
     const spelling = (tag: string): Login => newLogin({ mail: `ann${tag}@spelled.example`, hasSolvedPuzzle: true });
-    await service.client.ask(
+    await service.client.request(
       'setMessageSettings',
       callOf({ actor: { accountId: spelling('+shop').mail, roles: ['buyer'] }, body: { language: 'en' } }),
     );

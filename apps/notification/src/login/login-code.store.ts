@@ -1,5 +1,5 @@
 import { createHash, createHmac } from 'node:crypto';
-import { personKey, type Ask } from '@floodgate/contracts';
+import { personKey, type RequestOf } from '@floodgate/contracts';
 import { Database, type Transaction } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
 import { codeLifeMs, linkLifeMs, MailboxLimits, triesMax, type SentMail } from './code-rules.js';
@@ -19,7 +19,7 @@ export class LoginCodeStore {
   constructor(private readonly database: Database) {}
 
   /** Adds the mail that the limits of the mailbox allow. Earlier codes and links stay valid, because their mails may come late. */
-  add(request: Ask<'send-login-code'>): Promise<Added> {
+  add(request: RequestOf<'send-login-code'>): Promise<Added> {
     return this.database.transaction(async (tx) => {
       const person = personKey(request.mail);
       await tx.query('SELECT pg_advisory_xact_lock(hashtextextended($1, 66100))', [person]);
@@ -43,7 +43,7 @@ export class LoginCodeStore {
     area,
     loginId,
     code,
-  }: Ask<'use-login-code'>): Promise<{ isRight: boolean; triesLeft: number }> {
+  }: RequestOf<'use-login-code'>): Promise<{ isRight: boolean; triesLeft: number }> {
     const values = [mail, hashOf(loginId), codeHash(loginId, code), triesMax, codeLifeMs, area === 'staff'];
     const rows = await this.database.query<{ isUsed: boolean; tries: number }>(useCodeSql, values);
     return {
@@ -53,7 +53,7 @@ export class LoginCodeStore {
   }
 
   /** Ends the link. @returns whether it was valid */
-  async useLink({ mail, area, linkSecret, loginId }: Ask<'use-login-link'>): Promise<boolean> {
+  async useLink({ mail, area, linkSecret, loginId }: RequestOf<'use-login-link'>): Promise<boolean> {
     const values = [mail, hashOf(linkSecret), linkLifeMs, area === 'staff', loginId ? hashOf(loginId) : null];
     return (await this.database.query(useLinkSql, values)).length > 0;
   }
@@ -63,13 +63,13 @@ const hashOf = (secret: string): Buffer => createHash('sha256').update(secret).d
 const codeHash = (loginId: string, code: string): Buffer => createHmac('sha256', loginId).update(code).digest();
 
 /** A buyer has a contact from the first login at the storefront on, or from the first order. */
-async function isKnown(tx: Transaction, request: Ask<'send-login-code'>): Promise<boolean> {
+async function isKnown(tx: Transaction, request: RequestOf<'send-login-code'>): Promise<boolean> {
   if (request.area === 'staff') return request.isKnown ?? false;
   return (await tx.query('SELECT FROM buyer_contact WHERE account_id = $1', [request.mail])).length > 0;
 }
 
 /** A mail without a code has empty hashes, which no try matches. @returns the row's time */
-async function insert(tx: Transaction, request: Ask<'send-login-code'>, code: string | null): Promise<number> {
+async function insert(tx: Transaction, request: RequestOf<'send-login-code'>, code: string | null): Promise<number> {
   const { mail, area, client, loginId, linkSecret } = request;
   const hashes = code === null ? [Buffer.of(), Buffer.of()] : [hashOf(loginId), codeHash(loginId, code)];
   const [row] = await tx.query<{ createdAt: Date }>(

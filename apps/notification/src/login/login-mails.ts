@@ -1,5 +1,5 @@
 import { setTimeout as sleep } from 'node:timers/promises';
-import { refuse, type Ask, type Refusal } from '@floodgate/contracts';
+import { refuse, type RequestOf, type Refusal } from '@floodgate/contracts';
 import { Shutdown } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
 import type { MailPriority } from '../channels/mail-turns.js';
@@ -16,7 +16,7 @@ const waitingMax = 2_000;
 /** How long a stopping service goes on sending. */
 const stopMs = 5_000;
 
-type Request = Ask<'send-login-code'>;
+type Request = RequestOf<'send-login-code'>;
 
 /** Sends login mails. They wait only in memory, so that no code or link is stored. After a crash, the buyer asks again. */
 @Injectable()

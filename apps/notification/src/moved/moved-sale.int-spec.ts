@@ -1,6 +1,6 @@
 import { randomBytes } from 'node:crypto';
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
-import { accept, type Answer, type Ask, type MessageBody, type SaleView } from '@floodgate/contracts';
+import { accept, type Answer, type RequestOf, type MessageBody, type SaleView } from '@floodgate/contracts';
 import { Answers, Database } from '@floodgate/platform';
 import { callOf, eventually, startService, type RunningService } from '@floodgate/platform/testing';
 import { Controller, Module, type DynamicModule } from '@nestjs/common';
@@ -14,12 +14,12 @@ const waiting = ['ann', 'bob'];
 @Controller()
 class FakePromotion {
   @Answers('get-sale')
-  get({ saleId }: Ask<'get-sale'>): Answer<'get-sale'> {
+  get({ saleId }: RequestOf<'get-sale'>): Answer<'get-sale'> {
     return accept({ id: saleId, title: 'Ten phones' } as unknown as SaleView);
   }
 
   @Answers('find-in-line')
-  find({ accountIds }: Ask<'find-in-line'>): Answer<'find-in-line'> {
+  find({ accountIds }: RequestOf<'find-in-line'>): Answer<'find-in-line'> {
     return accept({ accountIds: accountIds.filter((accountId) => waiting.includes(accountId)) });
   }
 }
@@ -48,7 +48,7 @@ beforeAll(async () => {
   const actor = { accountId: 'o-test', roles: ['operator'] };
   // No robot listens at this address, so the messages stay in the table.
   const robot = { kind: 'wecom', url: 'http://127.0.0.1:9/' } as const;
-  await service.client.ask(
+  await service.client.request(
     'saveChannel',
     callOf({ actor, path: { name: 'team' }, body: { ...robot, hears: ['digests'] } }),
   );
@@ -57,7 +57,7 @@ beforeAll(async () => {
     ['bob', 'zh-CN'],
     ['cid', 'en'],
   ] as const)
-    await service.client.ask(
+    await service.client.request(
       'setMessageSettings',
       callOf({ actor: { accountId, roles: ['buyer'] }, body: { language, timeZone: 'Europe/Berlin' } }),
     );
@@ -130,10 +130,10 @@ describe('a sale that is moved', () => {
     await notified(saleId, 4);
     expect(await teamUpdates(saleId)).toEqual([{ title: 'WITHDRAWN: Ten phones', lines: ['it will not open'] }]);
     await eventually(() => expect(mailsOf(saleId).map(({ kind }) => kind)).toEqual(['called-off', 'called-off']));
-    expect(await service.client.ask('find-buyer-contact', { accountId: 'ann' })).toMatchObject({
+    expect(await service.client.request('find-buyer-contact', { accountId: 'ann' })).toMatchObject({
       'notification.buyer_message': expect.arrayContaining([expect.objectContaining({ kind: 'called-off' })]),
     });
-    await service.client.ask('erase-buyer-contact', { accountId: 'ann' });
+    await service.client.request('erase-buyer-contact', { accountId: 'ann' });
     expect(await query("SELECT FROM buyer_message WHERE account_id = 'ann'")).toEqual([]);
   });
 });

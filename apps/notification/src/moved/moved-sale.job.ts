@@ -53,7 +53,7 @@ export class MovedSaleJob {
   }
 
   private async titleOf(saleId: string): Promise<string> {
-    const sale = await this.client.ask('get-sale', { actor: saleReader, saleId, nowMs: Date.now() });
+    const sale = await this.client.request('get-sale', { actor: saleReader, saleId, nowMs: Date.now() });
     if (!sale.ok) throw new InfrastructureError(`the title of the sale ${saleId} is not known yet`);
     return sale.value.title;
   }

@@ -38,7 +38,7 @@ export class WaitingLineUpdates {
       if (contacts.length === 0) return true;
       after = contacts.at(-1)!.accountId;
       const accountIds = contacts.map(({ accountId }) => accountId);
-      const answer = await this.client.ask('find-in-line', { saleId, accountIds });
+      const answer = await this.client.request('find-in-line', { saleId, accountIds });
       if (!answer.ok)
         throw new InfrastructureError(`the buyers who wait for the sale ${saleId} are not known: ${answer.detail}`);
       if (answer.value.accountIds === null) return true; // The sale has no line.

@@ -1,5 +1,5 @@
 import { afterAll, beforeAll, beforeEach, describe, expect, it } from '@jest/globals';
-import { accept, rehearsalId, type Answer, type Ask, type OrderEvent, type SaleView } from '@floodgate/contracts';
+import { accept, rehearsalId, type Answer, type RequestOf, type OrderEvent, type SaleView } from '@floodgate/contracts';
 import { Answers, Database } from '@floodgate/platform';
 import { callOf, eventually, startService, type RunningService } from '@floodgate/platform/testing';
 import { Controller, Module, type DynamicModule } from '@nestjs/common';
@@ -24,7 +24,7 @@ let deliveryNote = 'Ships on Monday';
 @Controller()
 class FakePromotion {
   @Answers('get-sale')
-  get({ saleId }: Ask<'get-sale'>): Answer<'get-sale'> {
+  get({ saleId }: RequestOf<'get-sale'>): Answer<'get-sale'> {
     const item = { id: `${saleId}-1`, title: 'Teapot', quota: 9, deliveryNote };
     return accept({ id: saleId, title: 'Renamed', items: [item] } as unknown as SaleView);
   }
@@ -198,20 +198,20 @@ describe('messages to buyers', () => {
 });
 
 describe('a buyer', () => {
-  const settings = (accountId: string) => service.client.ask('get-message-settings', { accountId });
+  const settings = (accountId: string) => service.client.request('get-message-settings', { accountId });
 
   it('chooses the language and the time zone of the messages, also with an unusual account', async () => {
     const order = newOrder({ accountId: `auth0|"\\{,}${serial}` });
     const { accountId } = order;
     expect(await settings(accountId)).toEqual({ ok: true, value: { language: 'en', timeZone: 'UTC' } });
     for (const choice of [{ timeZone: 'Asia/Shanghai' }, {}])
-      await service.client.ask(
+      await service.client.request(
         'setMessageSettings',
         callOf({ actor: { accountId, roles: ['buyer'] }, body: { language: 'zh-CN', ...choice } }),
       );
     for (const timeZone of ['Asia/Nowhere', '+08:00', '', '; DROP'])
       expect(
-        await service.client.ask(
+        await service.client.request(
           'setMessageSettings',
           callOf({ actor: { accountId, roles: ['buyer'] }, body: { language: 'en', timeZone } }),
         ),
@@ -231,7 +231,7 @@ describe('a buyer', () => {
     const order = newOrder();
     const { accountId } = order;
     const choose = (translation?: string) =>
-      service.client.ask(
+      service.client.request(
         'setMessageSettings',
         callOf({ actor: { accountId, roles: ['buyer'] }, body: { language: 'en', translation } }),
       );
@@ -250,7 +250,7 @@ describe('a buyer', () => {
     const order = newOrder();
     const { accountId } = order;
     for (const mail of ['old@shop.example', 'ann@shop.example'])
-      await service.client.ask('note-addresses', { addresses: [{ accountId, mail }] });
+      await service.client.request('note-addresses', { addresses: [{ accountId, mail }] });
     await publish('order.created', order);
     await eventually(() =>
       expect(channel.delivered).toEqual([expect.objectContaining({ accountId, mail: 'ann@shop.example' })]),
@@ -284,7 +284,7 @@ it('a message is not made for virtual buyers', async () => {
 
 it('an erased buyer gets no message, neither for an event that was on its way nor under the pseudonym', async () => {
   const [late, renamed, other] = [newOrder(), newOrder({ accountId: `person-${'0'.repeat(32)}` }), newOrder()];
-  await service.client.ask('erase-buyer-messages', { rids: [late.rid] });
+  await service.client.request('erase-buyer-messages', { rids: [late.rid] });
   await publish('order.created', late, renamed, other);
   await eventually(() => expect(sentTo(other.rid)).toHaveLength(1));
   const stored = await service

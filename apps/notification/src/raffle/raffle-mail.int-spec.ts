@@ -3,7 +3,7 @@ import {
   accept,
   refuse,
   type Answer,
-  type Ask,
+  type RequestOf,
   type MessageBody,
   type OrderEvent,
   type RaffleEntryView,
@@ -32,7 +32,7 @@ let enteredAt = '';
 @Controller()
 class FakeOrder {
   @Answers('get-raffle-entry')
-  get({ accountId }: Ask<'get-raffle-entry'>): Answer<'get-raffle-entry'> {
+  get({ accountId }: RequestOf<'get-raffle-entry'>): Answer<'get-raffle-entry'> {
     const state = states.get(accountId.split('@')[0]!) ?? 'WAITING';
     if (state === 'erased') return refuse('NOT_FOUND', 'entry-not-found');
     if (state === 'unavailable') return refuse('UNAVAILABLE', 'service-unavailable');
@@ -202,10 +202,10 @@ describe('an entrant without an order', () => {
   it('is exported and erased', async () => {
     await announce(resultsOf('drawn', ['ann', 'bob']));
     const person = { accountId: 'ann@buyers.example' };
-    expect(await service.client.ask('find-buyer-contact', person)).toMatchObject({
+    expect(await service.client.request('find-buyer-contact', person)).toMatchObject({
       'notification.raffle_mail': [{ sale_id: saleId, kind: 'not-drawn' }],
     });
-    await service.client.ask('erase-buyer-contact', person);
+    await service.client.request('erase-buyer-contact', person);
     expect(await stored()).toEqual(['bob@buyers.example']);
   });
 

@@ -49,7 +49,7 @@ export class RaffleMailer {
   /** A mail may have waited for hours. So the order service is asked whether the entry has won meanwhile, is out, or was erased. */
   private async send(result: ClaimedResult, until: AbortSignal): Promise<'sent' | 'skipped'> {
     const { saleId, accountId, kind, entries } = result;
-    const answer = await unlessSilent(this.client.ask('get-raffle-entry', { saleId, accountId }));
+    const answer = await unlessSilent(this.client.request('get-raffle-entry', { saleId, accountId }));
     if (answer?.ok === false && (answer.code === 'NOT_FOUND' || answer.code === 'SALE_NOT_FOUND')) {
       await this.queue.remove(result);
       return 'skipped';

@@ -1,4 +1,4 @@
-import { accept, refuseReminder, type Answer, type Ask } from '@floodgate/contracts';
+import { accept, refuseReminder, type Answer, type RequestOf } from '@floodgate/contracts';
 import { Answers } from '@floodgate/platform';
 import { Controller } from '@nestjs/common';
 import { ListMailer } from '../delivery/list.mailer.js';
@@ -25,7 +25,7 @@ export class ReminderController {
   }
 
   @Answers('set-reminder')
-  async set({ mail: given, ...key }: Ask<'set-reminder'>): Promise<Answer<'set-reminder'>> {
+  async set({ mail: given, ...key }: RequestOf<'set-reminder'>): Promise<Answer<'set-reminder'>> {
     if (!this.settings.reminders) return refuseReminder('no-mail');
     const { accountId } = key;
     const mail = given ?? (await this.contacts.addressOf(accountId));
@@ -36,27 +36,30 @@ export class ReminderController {
   }
 
   @Answers('getReminder')
-  async get({ actor: { accountId }, path: { saleId } }: Ask<'getReminder'>): Promise<Answer<'getReminder'>> {
+  async get({ actor: { accountId }, path: { saleId } }: RequestOf<'getReminder'>): Promise<Answer<'getReminder'>> {
     return accept({ saleId, state: await this.reminders.stateOf({ saleId, accountId }) });
   }
 
   @Answers('deleteReminder')
-  async remove({ actor: { accountId }, path: { saleId } }: Ask<'deleteReminder'>): Promise<Answer<'deleteReminder'>> {
+  async remove({
+    actor: { accountId },
+    path: { saleId },
+  }: RequestOf<'deleteReminder'>): Promise<Answer<'deleteReminder'>> {
     await this.reminders.stop({ saleId, accountId });
     return accept(null);
   }
 
   @Answers('use-stop-link')
-  async useLink({ token, stops }: Ask<'use-stop-link'>): Promise<Answer<'use-stop-link'>> {
+  async useLink({ token, stops }: RequestOf<'use-stop-link'>): Promise<Answer<'use-stop-link'>> {
     if (stops) await this.reminders.stopByToken(token);
     const reminder = await this.reminders.findByToken(token);
-    if (reminder) reminder.title ??= await this.sales.askForTitle(reminder.saleId);
+    if (reminder) reminder.title ??= await this.sales.fetchTitle(reminder.saleId);
     const chosen = reminder && (await this.contacts.settingsOf([reminder.accountId])).get(reminder.accountId);
     return accept(stopPageOf(reminder, (chosen ?? this.settings.reader).language));
   }
 
   @Answers('count-reminders')
-  async count({ saleId }: Ask<'count-reminders'>): Promise<Answer<'count-reminders'>> {
+  async count({ saleId }: RequestOf<'count-reminders'>): Promise<Answer<'count-reminders'>> {
     return accept({ ...this.offers(), ...(await this.reminders.count(saleId)) });
   }
 }

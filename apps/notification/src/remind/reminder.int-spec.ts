@@ -1,6 +1,6 @@
 import { randomBytes } from 'node:crypto';
 import { afterAll, afterEach, beforeAll, describe, expect, it } from '@jest/globals';
-import { accept, type Answer, type Ask, type SaleView, type StoredSaleState } from '@floodgate/contracts';
+import { accept, type Answer, type RequestOf, type SaleView, type StoredSaleState } from '@floodgate/contracts';
 import { Answers, Database, Jobs } from '@floodgate/platform';
 import {
   callOf,
@@ -33,7 +33,7 @@ class FakePromotion {
   }
 
   @Answers('find-in-line')
-  find({ accountIds }: Ask<'find-in-line'>): Answer<'find-in-line'> {
+  find({ accountIds }: RequestOf<'find-in-line'>): Answer<'find-in-line'> {
     return accept({ accountIds: accountIds.filter((accountId) => accountId.startsWith('in-line')) });
   }
 }
@@ -76,10 +76,10 @@ async function aSale(opensIn: number) {
     return service.get(SaleStore).noteChange({ saleId, version: ++version, state, ...times });
   };
   await change(opensIn);
-  const ask = (accountId: string, mail: string | null = `${accountId}@buyers.example`) =>
-    service.client.ask('set-reminder', { saleId, accountId, mail });
+  const request = (accountId: string, mail: string | null = `${accountId}@buyers.example`) =>
+    service.client.request('set-reminder', { saleId, accountId, mail });
   const counts = async () => {
-    const answer = await service.client.ask('count-reminders', { saleId });
+    const answer = await service.client.request('count-reminders', { saleId });
     return answer.ok && answer.value;
   };
   /** Many buyers, without requests. */
@@ -98,7 +98,7 @@ async function aSale(opensIn: number) {
       Math.min(buyers, 500),
     );
   };
-  return { saleId, change, ask, counts, fill };
+  return { saleId, change, request, counts, fill };
 }
 
 /** Runs the job. @returns the receiver and the subject's first part of each new mail */
@@ -118,27 +118,27 @@ const addOrderMail = (rid: string, dueAt: string, version = 1) =>
 
 describe('a reminder', () => {
   it('is one for all spellings of a mailbox, and each of them can stop it', async () => {
-    const { saleId, ask, change, counts } = await aSale(20);
-    const askAs = (accountId: string) => ask(accountId, accountId);
-    await Promise.all(['ann@gmail.com', 'a.nn+2@gmail.com', 'Ann@googlemail.com', 'bo@gmail.com'].map(askAs));
+    const { saleId, request, change, counts } = await aSale(20);
+    const requestAs = (accountId: string) => request(accountId, accountId);
+    await Promise.all(['ann@gmail.com', 'a.nn+2@gmail.com', 'Ann@googlemail.com', 'bo@gmail.com'].map(requestAs));
     expect(await counts()).toMatchObject({ waiting: 2 });
-    await service.client.ask(
+    await service.client.request(
       'deleteReminder',
       callOf({ actor: { accountId: 'ann+3@gmail.com', roles: ['buyer'] }, path: { saleId } }),
     );
     expect(await counts()).toMatchObject({ waiting: 1, stopped: 1 });
-    await askAs('ann+4@gmail.com');
+    await requestAs('ann+4@gmail.com');
     await change(14);
     expect(await sent()).toEqual(['ann+4: Opening soon', 'bo: Opening soon']);
   });
 
   it('is one mail shortly before the opening, with the link, the time and one-click unsubscribing', async () => {
     const sale = await aSale(20);
-    await service.client.ask(
+    await service.client.request(
       'setMessageSettings',
       callOf({ actor: { accountId: 'ann', roles: ['buyer'] }, body: { language: 'en', timeZone: 'Asia/Tokyo' } }),
     );
-    expect(await sale.ask('ann')).toEqual(accept({ saleId: sale.saleId, state: 'waiting' }));
+    expect(await sale.request('ann')).toEqual(accept({ saleId: sale.saleId, state: 'waiting' }));
     expect(await sent()).toEqual([]);
     await sale.change(14);
     expect(await sent()).toEqual(['ann: Opening soon']);
@@ -149,41 +149,41 @@ describe('a reminder', () => {
     const body = text.replaceAll('=\r\n', '');
     for (const part of [`https://shop.example/sale/${sale.saleId}`, 'GMT+9', 'Ten &lt;phones&gt;'])
       expect(body).toContain(part);
-    await service.client.ask(
+    await service.client.request(
       'deleteReminder',
       callOf({ actor: { accountId: 'ann', roles: ['buyer'] }, path: { saleId: sale.saleId } }),
     );
-    expect(await sale.ask('ann')).toMatchObject({ value: { state: 'sent' } });
+    expect(await sale.request('ann')).toMatchObject({ value: { state: 'sent' } });
     expect(await sent()).toEqual([]);
   });
 
   it('needs an address, which is kept as long as the reminder, and is erased with it', async () => {
     const sale = await aSale(week);
-    expect(await sale.ask('ann', null)).toMatchObject({ extra: { reason: 'no-address' } });
-    await sale.ask('ann');
+    expect(await sale.request('ann', null)).toMatchObject({ extra: { reason: 'no-address' } });
+    await sale.request('ann');
     await query("UPDATE buyer_contact SET mail_at = now() - interval '1 year'");
     await service.get(ContactStore).forgetOldAddresses();
-    expect(await sale.ask('ann', null)).toMatchObject({ ok: true });
-    expect(await service.client.ask('find-buyer-contact', { accountId: 'ann' })).toMatchObject({
+    expect(await sale.request('ann', null)).toMatchObject({ ok: true });
+    expect(await service.client.request('find-buyer-contact', { accountId: 'ann' })).toMatchObject({
       'notification.reminder': [{ sale_id: sale.saleId }],
     });
-    await service.client.ask('erase-buyer-contact', { accountId: 'ann' });
+    await service.client.request('erase-buyer-contact', { accountId: 'ann' });
     expect(await sale.counts()).toMatchObject({ waiting: 0 });
   });
 
   it('is stopped by its own link or on the page, and not by a look at the link', async () => {
     const sale = await aSale(10);
-    for (const accountId of ['ann', 'bob', 'cid']) await sale.ask(accountId);
-    await service.client.ask(
+    for (const accountId of ['ann', 'bob', 'cid']) await sale.request(accountId);
+    await service.client.request(
       'setMessageSettings',
       callOf({ actor: { accountId: 'bob', roles: ['buyer'] }, body: { language: 'zh-CN' } }),
     );
     const [ann, bob] = await query<{ token: string }>('SELECT token FROM reminder ORDER BY account_id');
-    const use = (token: string, stops: boolean) => service.client.ask('use-stop-link', { token, stops });
+    const use = (token: string, stops: boolean) => service.client.request('use-stop-link', { token, stops });
     expect(await use(ann!.token, false)).toMatchObject({ value: { button: 'Unsubscribe' } });
     expect(await use(bob!.token, true)).toMatchObject({ value: { heading: '已退订', button: null } });
     expect(await use('guessed', true)).toMatchObject({ value: { heading: 'This link is not valid' } });
-    await service.client.ask(
+    await service.client.request(
       'deleteReminder',
       callOf({ actor: { accountId: 'cid', roles: ['buyer'] }, path: { saleId: sale.saleId } }),
     );
@@ -197,7 +197,7 @@ describe('a reminder', () => {
   it('of a raffle says until when to enter, and does not ask to come early', async () => {
     const sale = await aSale(10);
     await query('UPDATE digest_sale SET entries_close_at = closes_at');
-    await sale.ask('ann');
+    await sale.request('ann');
     expect(await sent()).toEqual(['ann: The raffle opens soon']);
     const body = server.mails[0]!.text.replaceAll('=\r\n', '');
     expect([body.includes('You can enter until'), body.includes('minutes early')]).toEqual([true, false]);
@@ -205,7 +205,7 @@ describe('a reminder', () => {
 
   it('that is too late is dropped and counted, and waits again if the sale is postponed', async () => {
     const sale = await aSale(0.9);
-    await sale.ask('ann');
+    await sale.request('ann');
     expect([await sent(), await sale.counts()]).toMatchObject([[], { waiting: 0, dropped: 1 }]);
     await sale.change(10);
     expect(await sent()).toEqual(['ann: Opening soon']);
@@ -213,7 +213,7 @@ describe('a reminder', () => {
 
   it('is tried again if the mail server is busy, and given up if it refuses the address', async () => {
     const sale = await aSale(10);
-    for (const accountId of ['busy', 'gone']) await sale.ask(accountId);
+    for (const accountId of ['busy', 'gone']) await sale.request(accountId);
     server.answers.set('busy@buyers.example', { code: 451, text: '4.2.2 mailbox full' });
     server.answers.set('gone@buyers.example', { code: 550, text: 'User unknown' });
     expect([await sent(), await sale.counts()]).toMatchObject([[], { waiting: 1, failed: 1 }]);
@@ -227,7 +227,7 @@ describe('a reminder', () => {
 describe('a sale that changes after the reminder', () => {
   it('is one correction each time, and another reminder only after a long delay', async () => {
     const sale = await aSale(10);
-    await sale.ask('ann');
+    await sale.request('ann');
     await run();
     for (const minutes of [12, 5, week]) {
       await sale.change(minutes);
@@ -241,9 +241,9 @@ describe('a sale that changes after the reminder', () => {
 
   it('by a withdrawal is news only for the buyers who have had a mail', async () => {
     const sale = await aSale(10);
-    await sale.ask('ann');
+    await sale.request('ann');
     await run();
-    await sale.ask('bob');
+    await sale.request('bob');
     await sale.change(10, 'WITHDRAWN');
     expect([...(await sent()), ...(await sent())]).toEqual(['ann: Sale cancelled']);
     expect(await sale.counts()).toMatchObject({ waiting: 0, sent: 1, dropped: 1 });
@@ -251,9 +251,9 @@ describe('a sale that changes after the reminder', () => {
 
   it('is not told twice to a buyer who is also in the waiting line', async () => {
     const sale = await aSale(10);
-    await sale.ask('in-line-1');
+    await sale.request('in-line-1');
     await run();
-    await sale.ask('in-line-2');
+    await sale.request('in-line-2');
     await sale.change(week);
     await service.get(MovedSaleJob).run(neverStopping);
     expect(await query('SELECT account_id FROM buyer_message')).toEqual([{ account_id: 'in-line-2' }]);

@@ -56,7 +56,7 @@ export class ReminderMailer {
 
   private async send(reminder: ClaimedReminder, until: AbortSignal): Promise<'sent'> {
     const { saleId, token, version } = reminder;
-    const title = reminder.title ?? (await this.sales.askForTitle(saleId));
+    const title = reminder.title ?? (await this.sales.fetchTitle(saleId));
     if (title === null) throw new Error(`the title of the sale ${saleId} is not known`);
     const stop = `${this.settings.reminders?.gatewayUrl}/v1/reminders/${token}/stop`;
     // Servers log ids, so the id must not have the token.

@@ -26,7 +26,7 @@ export function jsonOf({ body }: OutboundAnswer): Record<string, unknown> {
 export function readCode(answer: OutboundAnswer, code: unknown, text: unknown, wait: Record<number, number>): Sent {
   if (answer.status === 200 && code === 0) return { ok: true };
   const error = `HTTP ${answer.status}, code ${typeof code === 'number' ? code : 'none'}: ${typeof text === 'string' ? text.slice(0, 200) : ''}`;
-  const waitMs = (typeof code === 'number' ? wait[code] : undefined) ?? waitAsked(answer);
+  const waitMs = (typeof code === 'number' ? wait[code] : undefined) ?? requestedWait(answer);
   return waitMs === undefined ? { ok: false, error } : { ok: false, error, waitMs };
 }
 
@@ -34,12 +34,12 @@ export function readCode(answer: OutboundAnswer, code: unknown, text: unknown, w
 export function readStatus(answer: OutboundAnswer): Sent {
   if (answer.status >= 200 && answer.status < 300) return { ok: true };
   const error = `HTTP ${answer.status}: ${answer.body.toString('utf8').slice(0, 200)}`;
-  const waitMs = waitAsked(answer);
+  const waitMs = requestedWait(answer);
   return waitMs === undefined ? { ok: false, error } : { ok: false, error, waitMs };
 }
 
 /** The time in the header `Retry-After`, in milliseconds, one hour at most. */
-function waitAsked({ headers }: OutboundAnswer): number | undefined {
+function requestedWait({ headers }: OutboundAnswer): number | undefined {
   const text = headers['retry-after'];
   return typeof text === 'string' && /^\d{1,6}$/.test(text) ? Math.min(Number(text), 3_600) * 1_000 : undefined;
 }

@@ -47,7 +47,7 @@ export class OfferClient {
     const found = new Map<string, OrderOffer>();
     for (let from = 0; from < rids.length; from += ordersPerRequest) {
       const request = { rids: rids.slice(from, from + ordersPerRequest) };
-      const { offers } = await this.client.ask('describe-offers', request, { timeoutMs });
+      const { offers } = await this.client.request('describe-offers', request, { timeoutMs });
       for (const offer of offers) found.set(offer.rid, offer);
     }
     return found;

@@ -42,7 +42,7 @@ export interface StoredSale extends SaleFacts {
 }
 
 export const saleReader = serviceActor('notification');
-const askMs = 2_000;
+const requestTimeoutMs = 2_000;
 const titleKeptMs = 10_000;
 
 /** Copies of the sales, for messages about them. Changes may arrive twice and in any order. */
@@ -97,7 +97,7 @@ export class SaleStore {
 
   /** Reads the titles and delivery notes again, for messages that have no order's offer. If promotion does not answer, the old ones stay. */
   async renewWords(saleId: string): Promise<void> {
-    const sale = await this.askForSale(saleId);
+    const sale = await this.fetchSale(saleId);
     if (!sale) return;
     const items = new Map(sale.items.map(({ id, title, deliveryNote }) => [id, { title, deliveryNote }]));
     await this.database.transaction(async (tx) => {
@@ -140,17 +140,17 @@ export class SaleStore {
   }
 
   /** Asks promotion for a title, because the sale itself arrives only when it is armed. Null while promotion does not answer. */
-  async askForTitle(saleId: string): Promise<string | null> {
+  async fetchTitle(saleId: string): Promise<string | null> {
     const known = this.titles.get(saleId);
     if (known !== undefined) return known;
-    const title = (await this.askForSale(saleId))?.title ?? null;
+    const title = (await this.fetchSale(saleId))?.title ?? null;
     if (title !== null) this.titles.set(saleId, title);
     return title;
   }
 
   /** Asks promotion for the items of a sale that an earlier release stored without them. Null while promotion does not answer. */
   private async fetchGoods(saleId: string): Promise<Goods[] | null> {
-    const items = await this.askForItems(saleId);
+    const items = await this.fetchItems(saleId);
     if (!items) return null;
     return this.database.transaction(async (tx) => {
       const goods = newest((await lockGoods(tx, saleId)) ?? [], items);
@@ -159,13 +159,13 @@ export class SaleStore {
     });
   }
 
-  private async askForItems(saleId: string): Promise<Goods[] | null> {
-    return (await this.askForSale(saleId))?.items.map((item) => ({ ...item, itemId: item.id })) ?? null;
+  private async fetchItems(saleId: string): Promise<Goods[] | null> {
+    return (await this.fetchSale(saleId))?.items.map((item) => ({ ...item, itemId: item.id })) ?? null;
   }
 
-  private async askForSale(saleId: string): Promise<SaleView | null> {
-    const ask = { actor: saleReader, saleId, nowMs: Date.now() };
-    const sale = await unlessSilent(this.client.ask('get-sale', ask, { timeoutMs: askMs }));
+  private async fetchSale(saleId: string): Promise<SaleView | null> {
+    const request = { actor: saleReader, saleId, nowMs: Date.now() };
+    const sale = await unlessSilent(this.client.request('get-sale', request, { timeoutMs: requestTimeoutMs }));
     return sale?.ok ? sale.value : null;
   }
 }

@@ -4,7 +4,7 @@ import {
   refuse,
   type Actor,
   type Answer,
-  type Ask,
+  type RequestOf,
   type Cause,
   type Outcome,
 } from '@floodgate/contracts';
@@ -33,13 +33,13 @@ export class BuyerMailController {
   ) {}
 
   @Answers('listOrderMails')
-  async listOfOrder({ actor, path: { id: rid } }: Ask<'listOrderMails'>): Promise<Answer<'listOrderMails'>> {
+  async listOfOrder({ actor, path: { id: rid } }: RequestOf<'listOrderMails'>): Promise<Answer<'listOrderMails'>> {
     const buyer = await this.buyerOf(rid, actor);
     return buyer.ok ? accept(await this.mails.aboutOrder(rid, buyer.value)) : buyer;
   }
 
   @Answers('listPersonMails')
-  async listOfPerson({ path: { accountId } }: Ask<'listPersonMails'>): Promise<Answer<'listPersonMails'>> {
+  async listOfPerson({ path: { accountId } }: RequestOf<'listPersonMails'>): Promise<Answer<'listPersonMails'>> {
     return accept(await this.mails.aboutSales(accountId));
   }
 
@@ -48,7 +48,7 @@ export class BuyerMailController {
     actor,
     path: { id: rid },
     body: { mailId },
-  }: Ask<'sendMailAgain'>): Promise<Answer<'sendMailAgain'>> {
+  }: RequestOf<'sendMailAgain'>): Promise<Answer<'sendMailAgain'>> {
     const buyer = await this.buyerOf(rid, actor);
     if (!buyer.ok) return buyer;
     const result = await this.history.sendAgain(rid, mailId, actor);
@@ -59,7 +59,7 @@ export class BuyerMailController {
 
   /** The order service decides whether the actor may see the order. */
   private async buyerOf(rid: string, actor: Actor): Promise<Outcome<string>> {
-    const found = await unlessSilent(this.client.ask('describe-orders', { rids: [rid], actor }, { timeoutMs }));
+    const found = await unlessSilent(this.client.request('describe-orders', { rids: [rid], actor }, { timeoutMs }));
     if (!found) return refuse('UNAVAILABLE', 'order-service-unavailable');
     const [order] = found.orders;
     return order ? accept(order.accountId) : refuse('NOT_FOUND', 'order-not-found');

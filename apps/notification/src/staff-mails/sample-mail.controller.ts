@@ -10,7 +10,7 @@ import {
   refuseField,
   type Actor,
   type Answer,
-  type Ask,
+  type RequestOf,
   type Outcome,
 } from '@floodgate/contracts';
 import { Answers, errorText, RequestClient, unlessSilent } from '@floodgate/platform';
@@ -24,7 +24,7 @@ import { sampleMail, type SampleRequest } from '../samples/sample-mail.js';
 import { Settings } from '../settings.js';
 import { TestMailStore } from './test-mail.store.js';
 
-type Wanted = Ask<'previewMail'>['query'] & { actor: Actor };
+type Wanted = RequestOf<'previewMail'>['query'] & { actor: Actor };
 
 /** Two questions to promotion, and the wait for the mail server, fit into the gateway's time-outs. */
 const options = { timeoutMs: 2_000 };
@@ -41,7 +41,7 @@ export class SampleMailController {
   ) {}
 
   @Answers('previewMail')
-  async preview({ actor, query }: Ask<'previewMail'>): Promise<Answer<'previewMail'>> {
+  async preview({ actor, query }: RequestOf<'previewMail'>): Promise<Answer<'previewMail'>> {
     const mail = await this.write({ ...query, actor }, false);
     if (!mail.ok) return mail;
     const { senderName, ...content } = mail.value;
@@ -50,7 +50,7 @@ export class SampleMailController {
   }
 
   @Answers('sendTestMail')
-  async test({ actor, body }: Ask<'sendTestMail'>): Promise<Answer<'sendTestMail'>> {
+  async test({ actor, body }: RequestOf<'sendTestMail'>): Promise<Answer<'sendTestMail'>> {
     const { kind } = body;
     const to = parseTypedMailAddress(body.to, anyMailAddress);
     if (to === null) return refuseField('/to', 'test-address-malformed');
@@ -91,11 +91,13 @@ export class SampleMailController {
   /** Promotion decides whether the actor may see the sale. */
   private async shopAndSale({ actor, saleId }: Wanted): Promise<Outcome<Pick<SampleRequest, 'shop' | 'sale'>>> {
     const found =
-      saleId === undefined ? null : await this.client.ask('get-sale', { actor, saleId, nowMs: Date.now() }, options);
+      saleId === undefined
+        ? null
+        : await this.client.request('get-sale', { actor, saleId, nowMs: Date.now() }, options);
     if (found && !found.ok) return found;
     const sale = found?.value ?? null;
     const merchantId = sale?.merchantId ?? (hasRight(actor, 'sell') ? merchantOf(actor) : null);
-    const { shop } = await this.client.ask('find-shop', { merchantId }, options);
+    const { shop } = await this.client.request('find-shop', { merchantId }, options);
     return accept({ shop, sale });
   }
 }

@@ -5,7 +5,7 @@ import {
   refuse,
   type Actor,
   type Answer,
-  type Ask,
+  type RequestOf,
   type OrderDocumentView,
   type Outcome,
   type SaleView,
@@ -30,18 +30,18 @@ const rid = `${sale.id}.${'a'.repeat(22)}`;
 @Controller()
 class FakeServices {
   @Answers('describe-orders')
-  orders({ rids, actor }: Ask<'describe-orders'>): Answer<'describe-orders'> {
+  orders({ rids, actor }: RequestOf<'describe-orders'>): Answer<'describe-orders'> {
     const isFound = rids.includes(rid) && (!actor || maySeeSale(actor, sale));
     return { orders: isFound ? [{ accountId: 'ann' } as OrderDocumentView] : [], purged: [] };
   }
 
   @Answers('get-sale')
-  sale({ actor }: Ask<'get-sale'>): Answer<'get-sale'> {
+  sale({ actor }: RequestOf<'get-sale'>): Answer<'get-sale'> {
     return maySeeSale(actor, sale) ? accept(sale as SaleView) : refuse('NOT_FOUND', 'sale-not-found');
   }
 
   @Answers('find-shop')
-  shop({ merchantId }: Ask<'find-shop'>): Answer<'find-shop'> {
+  shop({ merchantId }: RequestOf<'find-shop'>): Answer<'find-shop'> {
     return { shop: merchantId === sale.merchantId ? pottery : null };
   }
 }
@@ -108,9 +108,9 @@ describe('the mails about an order', () => {
       await deliver();
     }
   }
-  const list = (actor = support) => service.client.ask('listOrderMails', callOf({ actor, path: { id: rid } }));
+  const list = (actor = support) => service.client.request('listOrderMails', callOf({ actor, path: { id: rid } }));
   const sendAgain = (mailId: string, actor = support) =>
-    service.client.ask('sendMailAgain', callOf({ actor, path: { id: rid }, body: { mailId } }));
+    service.client.request('sendMailAgain', callOf({ actor, path: { id: rid }, body: { mailId } }));
 
   it("show a refused address, and go again to the buyer's new one, with an audit entry", async () => {
     server.answers.set('ann@buyers.example', { code: 550, text: '5.1.1 <ann@buyers.example> user unknown' });
@@ -187,7 +187,7 @@ it("a buyer's mails about sales are listed with their outcome, and no other buye
       SELECT 'Told', unnest('{ann,ben}'::text[]), 'not-drawn', 2, 'failed', 'no-address', '2020-01-01 00:00Z';
     INSERT INTO buyer_message (rid, kind, account_id, version, state, claimed_until)
       SELECT 'Later.' || name, kind, name, 1, 'pending', now() FROM unnest('{ann,ben}'::text[]) AS name, unnest('{moved,paid}'::text[]) AS kind`);
-  const { items } = valueOf(await service.client.ask('listPersonMails', callOf({ path: { accountId: 'ann' } })));
+  const { items } = valueOf(await service.client.request('listPersonMails', callOf({ path: { accountId: 'ann' } })));
   expect(
     items.map(({ kind, saleTitle, state, problem, sentAt }) => [kind, saleTitle, state, problem ?? sentAt]),
   ).toEqual([
@@ -201,8 +201,8 @@ it("a buyer's mails about sales are listed with their outcome, and no other buye
 });
 
 describe('a preview', () => {
-  const preview = ({ actor = potter, ...query }: Partial<Ask<'previewMail'>['query']> & { actor?: Actor }) =>
-    service.client.ask('previewMail', callOf({ actor, query: { kind: 'paid', ...query } }));
+  const preview = ({ actor = potter, ...query }: Partial<RequestOf<'previewMail'>['query']> & { actor?: Actor }) =>
+    service.client.request('previewMail', callOf({ actor, query: { kind: 'paid', ...query } }));
 
   it("has the caller's shop, or that of a sale which the caller may see", async () => {
     expect(valueOf(await preview({}))).toMatchObject({
@@ -224,7 +224,7 @@ describe('a preview', () => {
 
 describe('a test mail', () => {
   const send = (to: string, actor = potter) =>
-    service.client.ask('sendTestMail', callOf({ actor, body: { kind: 'paid', to } }));
+    service.client.request('sendTestMail', callOf({ actor, body: { kind: 'paid', to } }));
 
   it('says that it is a test, and its audit entry has only the domain', async () => {
     expect(await send('pat@pottery.example')).toEqual(accept({ isSent: true }));

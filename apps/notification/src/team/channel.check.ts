@@ -1,4 +1,4 @@
-import { refuseField, type Ask, type Refusal } from '@floodgate/contracts';
+import { refuseField, type RequestOf, type Refusal } from '@floodgate/contracts';
 import { OutboundClient } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
 import { Mailer, mailboxOf } from '../channels/mailer.js';
@@ -13,7 +13,7 @@ export class ChannelCheck {
   ) {}
 
   /** Null if the channel may be saved. */
-  async errorOf({ kind, url, secret }: Required<Ask<'saveChannel'>['body']>): Promise<Refusal | null> {
+  async errorOf({ kind, url, secret }: Required<RequestOf<'saveChannel'>['body']>): Promise<Refusal | null> {
     if (!isRobotKind(kind)) return this.mailError(url, secret);
     if (robots[kind].needsSecret && secret === null) return refuseField('/secret', 'channel-secret-needed');
     return this.outbound.refusalOf(url, '/url');

@@ -1,5 +1,5 @@
 import { randomUUID } from 'node:crypto';
-import type { Actor, AdminAct, Ask } from '@floodgate/contracts';
+import type { Actor, AdminAct, RequestOf } from '@floodgate/contracts';
 import { Database, Outbox, serverTime, type Transaction } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
 import { InjectRepository } from '@nestjs/typeorm';
@@ -7,7 +7,7 @@ import type { Repository } from 'typeorm';
 import type { RateLimit } from '../channels/team-channel.js';
 import { ChannelEntity } from './channel.entity.js';
 
-export type SavedChannel = Required<Ask<'saveChannel'>['body']> & { name: string };
+export type SavedChannel = Required<RequestOf<'saveChannel'>['body']> & { name: string };
 
 /** The kinds of messages that a channel can get. */
 export type Topic = SavedChannel['hears'][number];

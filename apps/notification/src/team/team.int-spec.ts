@@ -1,6 +1,6 @@
 import { afterAll, afterEach, beforeAll, describe, expect, it } from '@jest/globals';
 import { randomUUID } from 'node:crypto';
-import type { Answer, Ask } from '@floodgate/contracts';
+import type { Answer, RequestOf } from '@floodgate/contracts';
 import { Database, Jobs, OutboundClient, OutboundRefusedError, SeparateObjects } from '@floodgate/platform';
 import {
   callOf,
@@ -49,14 +49,15 @@ afterAll(async () => {
 afterEach(async () => {
   isLenient = true;
   mail.isBusy = false;
-  for (const { name } of await channels()) await service.client.ask('removeChannel', callOf({ actor, path: { name } }));
+  for (const { name } of await channels())
+    await service.client.request('removeChannel', callOf({ actor, path: { name } }));
 });
 
 const save = ({
   name = 'on-call',
   ...changes
-}: Partial<Ask<'saveChannel'>['body']> & { name?: string }): Promise<Answer<'saveChannel'>> =>
-  service.client.ask(
+}: Partial<RequestOf<'saveChannel'>['body']> & { name?: string }): Promise<Answer<'saveChannel'>> =>
+  service.client.request(
     'saveChannel',
     callOf({
       actor,
@@ -65,7 +66,7 @@ const save = ({
     }),
   );
 async function channels() {
-  const list = await service.client.ask('listChannels', callOf({ query: { limit: 100 } }));
+  const list = await service.client.request('listChannels', callOf({ query: { limit: 100 } }));
   if (!list.ok) throw new Error(list.detail);
   return list.value.items;
 }
@@ -244,7 +245,7 @@ describe('a channel', () => {
         ok: true,
         value: { signed: true, leadsTo: new URL(robot.url).host },
       });
-      expect(await service.client.ask('testChannel', callOf({ actor, path: { name: 'on-call' } }))).toEqual({
+      expect(await service.client.request('testChannel', callOf({ actor, path: { name: 'on-call' } }))).toEqual({
         ok: true,
         value: { name: 'on-call', outcome: 'sent', error: null },
       });
@@ -253,11 +254,11 @@ describe('a channel', () => {
       await save({ hears: ['digests'] });
       expect(await the()).toMatchObject({ kind: 'wecom', signed: false, hears: ['digests'] });
       expect(await notify(update('without a channel'))).toBe(0);
-      expect(await service.client.ask('removeChannel', callOf({ actor, path: { name: 'on-call' } }))).toEqual({
+      expect(await service.client.request('removeChannel', callOf({ actor, path: { name: 'on-call' } }))).toEqual({
         ok: true,
         value: null,
       });
-      expect(await service.client.ask('testChannel', callOf({ actor, path: { name: 'on-call' } }))).toMatchObject({
+      expect(await service.client.request('testChannel', callOf({ actor, path: { name: 'on-call' } }))).toMatchObject({
         ok: false,
         code: 'NOT_FOUND',
       });

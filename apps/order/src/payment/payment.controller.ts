@@ -1,4 +1,4 @@
-import { accept, refuse, refuseField, type Answer, type Ask, type Refusal } from '@floodgate/contracts';
+import { accept, refuse, refuseField, type Answer, type RequestOf, type Refusal } from '@floodgate/contracts';
 import { ProviderUnavailableError, type WebhookReading, type PaymentProvider } from '@floodgate/payment-providers';
 import { Answers, createLogger, errorText, metrics } from '@floodgate/platform';
 import { Controller } from '@nestjs/common';
@@ -26,29 +26,29 @@ export class PaymentController {
   ) {}
 
   @Answers('start-payment')
-  start(ask: Ask<'start-payment'>): Promise<Answer<'start-payment'>> {
-    return this.startPayment.start(ask);
+  start(request: RequestOf<'start-payment'>): Promise<Answer<'start-payment'>> {
+    return this.startPayment.start(request);
   }
 
   @Answers('list-payment-providers')
-  listProviders({ currency }: Ask<'list-payment-providers'>): Answer<'list-payment-providers'> {
+  listProviders({ currency }: RequestOf<'list-payment-providers'>): Answer<'list-payment-providers'> {
     const { choices } = this.providers;
     return { providers: choices.filter((provider) => this.providers.of({ provider }).amounts(currency) !== null) };
   }
 
   /** Answers after the commit, so that the provider repeats a webhook that a crash may have lost. */
   @Answers('payment-notice')
-  async webhook(ask: Ask<'payment-notice'>): Promise<Answer<'payment-notice'>> {
-    const provider = this.providers.find(ask.provider);
+  async webhook(request: RequestOf<'payment-notice'>): Promise<Answer<'payment-notice'>> {
+    const provider = this.providers.find(request.provider);
     if (!provider) return refuse('NOT_FOUND', 'provider-not-found');
-    const answer = await this.answerTo(provider, ask);
+    const answer = await this.answerTo(provider, request);
     const reply = provider.webhookReply(answer.ok ? null : answer.detail);
     return reply ? accept({ reply, outcome: answer.ok ? answer.value['outcome'] : answer.code }) : answer;
   }
 
   /** A webhook that fails is refused alone, so the provider does not repeat the others. */
   @Answers('payment-notices')
-  async manyWebhooks({ notices }: Ask<'payment-notices'>): Promise<Answer<'payment-notices'>> {
+  async manyWebhooks({ notices }: RequestOf<'payment-notices'>): Promise<Answer<'payment-notices'>> {
     const refuseFailed = (error: unknown): Refusal => {
       this.log.error({ problem: errorText(error) }, 'a payment notice could not be handled');
       return refuse('UNAVAILABLE', 'payment-notice-failed');
@@ -56,8 +56,11 @@ export class PaymentController {
     return { all: await Promise.all(notices.map((one) => this.webhook(one).catch(refuseFailed))) };
   }
 
-  private async answerTo(provider: PaymentProvider, ask: Ask<'payment-notice'>): Promise<Answer<'payment-notice'>> {
-    const webhook = await this.read(provider, ask);
+  private async answerTo(
+    provider: PaymentProvider,
+    request: RequestOf<'payment-notice'>,
+  ): Promise<Answer<'payment-notice'>> {
+    const webhook = await this.read(provider, request);
     if (typeof webhook === 'string') webhooksCounter.inc({ provider: provider.name, outcome: webhook });
     if (webhook === 'unanswered') return refuse('UNAVAILABLE', 'payment-notice-unchecked');
     if (webhook === 'bad-signature') return refuse('BAD_SIGNATURE', 'provider-signature-invalid');
@@ -71,9 +74,12 @@ export class PaymentController {
    * Some webhooks name only an object to read at the provider. If that read fails, the refusal makes the provider send
    * the webhook again.
    */
-  private async read(provider: PaymentProvider, ask: Ask<'payment-notice'>): Promise<WebhookReading | 'unanswered'> {
+  private async read(
+    provider: PaymentProvider,
+    request: RequestOf<'payment-notice'>,
+  ): Promise<WebhookReading | 'unanswered'> {
     try {
-      return await provider.readWebhook(ask.headers, Buffer.from(ask.body, 'base64'));
+      return await provider.readWebhook(request.headers, Buffer.from(request.body, 'base64'));
     } catch (error) {
       if (!(error instanceof ProviderUnavailableError)) throw error;
       this.log.warn({ provider: provider.name, problem: errorText(error) }, 'a notice could not be read');

@@ -78,19 +78,19 @@ export class DeadLetterHarness {
   }
 
   async page(limit: number, cursor: string | null): Promise<{ items: DeadLetterView[]; nextCursor: string | null }> {
-    return accepted(await this.order.service.client.ask('listDeadLetters', callOf({ query: { limit, cursor } })));
+    return accepted(await this.order.service.client.request('listDeadLetters', callOf({ query: { limit, cursor } })));
   }
 
   get(id: string): Promise<Answer<'getDeadLetter'>> {
-    return this.order.service.client.ask('getDeadLetter', callOf({ path: { id } }));
+    return this.order.service.client.request('getDeadLetter', callOf({ path: { id } }));
   }
 
   replay(id: string, dryRun = false): Promise<Answer<'replayDeadLetter'>> {
-    return this.order.service.client.ask('replayDeadLetter', callOf({ actor, path: { id }, query: { dryRun } }));
+    return this.order.service.client.request('replayDeadLetter', callOf({ actor, path: { id }, query: { dryRun } }));
   }
 
   discard(id: string): Promise<Answer<'discardDeadLetter'>> {
-    return this.order.service.client.ask(
+    return this.order.service.client.request(
       'discardDeadLetter',
       callOf({ actor, path: { id }, body: { reason: 'cannot be repaired' } }),
     );

@@ -2,7 +2,7 @@ import {
   reacquiredId,
   unpackItems,
   type Answer,
-  type Ask,
+  type RequestOf,
   type AttemptResult,
   type AuditView,
   type SaleDocument,
@@ -25,7 +25,7 @@ interface ReserveAnswer {
 }
 export const reserved: ReserveAnswer = { word: 'reserved', reserves: true };
 
-type Attempt = Ask<'reserve'>['attempts'][number];
+type Attempt = RequestOf<'reserve'>['attempts'][number];
 /** The successive answers for each rid; the last one is repeated. Without an entry: {@link reserved}. */
 export const reserveAnswers = new Map<string, ReserveAnswer[]>();
 /** Every attempt that was received. */
@@ -36,7 +36,7 @@ let placeOrder: (saleId: string, attempt: Attempt) => Promise<void>;
 @Controller()
 class FakeReserve {
   @Answers('reserve')
-  async reserve({ saleId, attempts }: Ask<'reserve'>): Promise<Answer<'reserve'>> {
+  async reserve({ saleId, attempts }: RequestOf<'reserve'>): Promise<Answer<'reserve'>> {
     const results = await Promise.all(
       attempts.map(async (attempt): Promise<AttemptResult> => {
         reserveAttempts.push(attempt);
@@ -152,10 +152,10 @@ export class LatePaymentHarness {
   }
 
   async audit(saleId: string): Promise<AuditView> {
-    return accepted(await this.at.service.client.ask('auditSale', callOf({ path: { id: saleId } })));
+    return accepted(await this.at.service.client.request('auditSale', callOf({ path: { id: saleId } })));
   }
 
   async orderView({ rid, accountId }: Placed): Promise<View.OrderView> {
-    return accepted(await this.at.service.client.ask('get-order', { rid, accountId }));
+    return accepted(await this.at.service.client.request('get-order', { rid, accountId }));
   }
 }

@@ -2,7 +2,7 @@ import { randomBytes, randomUUID } from 'node:crypto';
 import {
   itemId,
   reservationId,
-  type Ask,
+  type RequestOf,
   type ReleaseReason,
   type Reservation,
   type SaleDocument,
@@ -239,8 +239,8 @@ export class OrderHarness {
     return rows.map((row) => row.entry);
   }
 
-  startPayment(placed: Pick<Placed, 'rid' | 'accountId'>, changes: Partial<Ask<'start-payment'>> = {}) {
-    const ask = {
+  startPayment(placed: Pick<Placed, 'rid' | 'accountId'>, changes: Partial<RequestOf<'start-payment'>> = {}) {
+    const request = {
       rid: placed.rid,
       accountId: placed.accountId,
       key: randomUUID(),
@@ -248,7 +248,7 @@ export class OrderHarness {
       returnUrl: null,
     };
     // The gateway has the same time-out.
-    return this.service.client.ask('start-payment', { ...ask, ...changes }, { timeoutMs: 10_000 });
+    return this.service.client.request('start-payment', { ...request, ...changes }, { timeoutMs: 10_000 });
   }
 
   /** Starts a payment; throws if it is refused. */
@@ -256,8 +256,8 @@ export class OrderHarness {
     return accepted(await this.startPayment(placed)).payment;
   }
 
-  cancel(placed: Pick<Placed, 'rid' | 'accountId'>, changes: Partial<Ask<'cancel-order'>> = {}) {
-    return this.service.client.ask('cancel-order', {
+  cancel(placed: Pick<Placed, 'rid' | 'accountId'>, changes: Partial<RequestOf<'cancel-order'>> = {}) {
+    return this.service.client.request('cancel-order', {
       rid: placed.rid,
       accountId: placed.accountId,
       key: randomUUID(),

@@ -109,15 +109,19 @@ export class PurgeHarness {
     return { dir, proof: JSON.parse(readFileSync(path.join(dir, 'certificate.json'), 'utf8')) as SaleProof };
   }
 
-  ask({ saleId, proof }: Pick<EndedSale, 'saleId'> & { proof: SaleProof | null }): Promise<Answer<'purgeSale'>> {
-    return this.at.service.client.ask('purgeSale', callOf({ actor, path: { id: saleId }, body: proof ?? undefined }), {
-      timeoutMs: 20_000,
-    });
+  request({ saleId, proof }: Pick<EndedSale, 'saleId'> & { proof: SaleProof | null }): Promise<Answer<'purgeSale'>> {
+    return this.at.service.client.request(
+      'purgeSale',
+      callOf({ actor, path: { id: saleId }, body: proof ?? undefined }),
+      {
+        timeoutMs: 20_000,
+      },
+    );
   }
 
   /** The state of the purge, or why it is refused. */
   async outcome(sale: Pick<EndedSale, 'saleId'> & { proof: SaleProof | null }): Promise<string> {
-    const answer = await this.ask(sale);
+    const answer = await this.request(sale);
     return answer.ok ? answer.value.state : ((answer.extra?.['state'] as PurgeHindrance | undefined) ?? answer.code);
   }
 

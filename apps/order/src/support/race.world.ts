@@ -127,7 +127,7 @@ export class WalletWorld extends LocalServer implements RaceWorld {
       Date.now() - ageSeconds * 1_000,
       isForged || isOld,
     );
-    const answer = await this.ask(this.name, sent.headers, sent.body);
+    const answer = await this.request(this.name, sent.headers, sent.body);
     if (!answer.ok) return outcomeOf(answer);
     const outcome = String(answer.value['outcome']);
     const isTaken = !/^[A-Z_]+$/.test(outcome);
@@ -154,16 +154,18 @@ export class WalletWorld extends LocalServer implements RaceWorld {
     const body = content.toString();
     this.received.push(body);
     const answer = this.forwards
-      ? await this.ask(url!.split('/').at(-1)!, headers as Record<string, string>, body).catch(() => 'failed' as const)
+      ? await this.request(url!.split('/').at(-1)!, headers as Record<string, string>, body).catch(
+          () => 'failed' as const,
+        )
       : null;
     if (answer === 'failed') return void response.writeHead(503).end();
     const reply = answer?.ok ? (answer.value['reply'] as { status: number; body: string }) : null;
     response.writeHead(reply?.status ?? 200).end(reply?.body ?? 'success');
   }
 
-  private ask(provider: string, headers: Record<string, string>, body: string): Promise<Answer<'payment-notice'>> {
-    const ask = { provider, headers, body: Buffer.from(body).toString('base64') };
-    return this.order.service.client.ask('payment-notice', ask);
+  private request(provider: string, headers: Record<string, string>, body: string): Promise<Answer<'payment-notice'>> {
+    const request = { provider, headers, body: Buffer.from(body).toString('base64') };
+    return this.order.service.client.request('payment-notice', request);
   }
 
   private async begin(): Promise<void> {

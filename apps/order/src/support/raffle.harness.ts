@@ -2,7 +2,7 @@ import { randomBytes } from 'node:crypto';
 import {
   itemId,
   type Answer,
-  type Ask,
+  type RequestOf,
   type BeaconRound,
   type MessageBody,
   type OrderEvent,
@@ -48,7 +48,7 @@ class Neighbours {
   }
 
   @Answers('get-beacon-round')
-  round({ round }: Ask<'get-beacon-round'>): Answer<'get-beacon-round'> {
+  round({ round }: RequestOf<'get-beacon-round'>): Answer<'get-beacon-round'> {
     return { beacon: round === beacon.round ? beacon : null };
   }
 
@@ -109,8 +109,8 @@ export class TestRaffle {
   }
 
   enter(accountId: string, item = 1, ipHash = ''): Promise<Answer<'enter-raffle'>> {
-    const ask = { saleId: this.saleId, accountId, ipHash, itemId: this.item(item) };
-    return this.at.service.client.ask('enter-raffle', ask);
+    const request = { saleId: this.saleId, accountId, ipHash, itemId: this.item(item) };
+    return this.at.service.client.request('enter-raffle', request);
   }
 
   /** Enters new accounts, which choose the items in turn. */
@@ -122,7 +122,7 @@ export class TestRaffle {
   }
 
   find(accountId: string): Promise<Answer<'get-raffle-entry'>> {
-    return this.at.service.client.ask('get-raffle-entry', { saleId: this.saleId, accountId });
+    return this.at.service.client.request('get-raffle-entry', { saleId: this.saleId, accountId });
   }
 
   async entry(accountId: string): Promise<RaffleEntryView> {
@@ -134,16 +134,16 @@ export class TestRaffle {
   }
 
   withdraw(accountId: string): Promise<Answer<'withdraw-raffle-entry'>> {
-    return this.at.service.client.ask('withdraw-raffle-entry', { saleId: this.saleId, accountId });
+    return this.at.service.client.request('withdraw-raffle-entry', { saleId: this.saleId, accountId });
   }
 
   goAhead(): Promise<Answer<'draw-raffle'>> {
-    const ask = { actor: operator, saleId: this.saleId, reason: 'the beacon is down' };
-    return this.at.service.client.ask('draw-raffle', ask, { timeoutMs: 10_000 });
+    const request = { actor: operator, saleId: this.saleId, reason: 'the beacon is down' };
+    return this.at.service.client.request('draw-raffle', request, { timeoutMs: 10_000 });
   }
 
   async view(): Promise<View.Schema<'Raffle'>> {
-    return accepted(await this.at.service.client.ask('get-raffle', { saleId: this.saleId }));
+    return accepted(await this.at.service.client.request('get-raffle', { saleId: this.saleId }));
   }
 
   /** Runs the job beside the service's own runs, as a second instance does. */

@@ -50,7 +50,7 @@ export class SaleExportHarness {
   }
 
   page(saleId: string, cursor: string | null): Promise<Answer<'exportSale'>> {
-    return this.at.service.client.ask('exportSale', callOf({ path: { id: saleId }, query: { cursor } }));
+    return this.at.service.client.request('exportSale', callOf({ path: { id: saleId }, query: { cursor } }));
   }
 
   /** Exports a sale into a new folder. */
@@ -177,7 +177,7 @@ async function exportTo(root: string, at: OrderHarness, saleId: string): Promise
   const files: Record<string, string> = {};
   let certificate: object = {};
   for (let cursor: string | null = null; ;) {
-    const answer: Answer<'exportSale'> = await at.service.client.ask(
+    const answer: Answer<'exportSale'> = await at.service.client.request(
       'exportSale',
       callOf({ path: { id: saleId }, query: { cursor } }),
     );

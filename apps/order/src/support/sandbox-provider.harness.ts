@@ -44,7 +44,7 @@ export class SandboxProviderHarness {
 
   /** Forwards a callback to the order service, as the gateway does. */
   forward(signature: string, body: Buffer): Promise<Answer<'payment-notice'>> {
-    return this.order.service.client.ask('payment-notice', {
+    return this.order.service.client.request('payment-notice', {
       provider: 'sandbox',
       headers: { 'x-signature': signature },
       body: body.toString('base64'),

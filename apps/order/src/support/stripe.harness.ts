@@ -90,8 +90,8 @@ export class StripeHarness {
 
   /** Sends a webhook as the gateway does. Returns the outcome or the code of the refusal. */
   async outcomeOf({ body, headers }: Event): Promise<unknown> {
-    const ask = { provider: 'stripe', headers, body: body.toString('base64') };
-    const answer = await this.at.service.client.ask('payment-notice', ask);
+    const request = { provider: 'stripe', headers, body: body.toString('base64') };
+    const answer = await this.at.service.client.request('payment-notice', request);
     return answer.ok ? answer.value['outcome'] : answer.code;
   }
 

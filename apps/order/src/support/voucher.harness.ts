@@ -58,7 +58,7 @@ export class VoucherHarness {
     codes: readonly ImportedCode[],
     again: { importId?: string; chunk?: number } = {},
   ): Promise<Answer<'import-codes'>> {
-    return this.at.service.client.ask('import-codes', {
+    return this.at.service.client.request('import-codes', {
       importId: again.importId ?? randomUUID(),
       chunk: again.chunk ?? 0,
       actor: merchantOf(sale),
@@ -83,7 +83,7 @@ export class VoucherHarness {
   }
 
   pool(sale: CodeSale): Promise<Answer<'get-code-pool'>> {
-    return this.at.service.client.ask('get-code-pool', { saleId: sale.saleId, itemId: itemOf(sale) });
+    return this.at.service.client.request('get-code-pool', { saleId: sale.saleId, itemId: itemOf(sale) });
   }
 
   async codeIds({ saleId }: CodeSale): Promise<number[]> {
@@ -108,7 +108,7 @@ export class VoucherHarness {
 
   /** The order as its buyer sees it. */
   async seen({ rid, accountId }: Placed): Promise<OrderView> {
-    return accepted(await this.at.service.client.ask('get-order', { rid, accountId }));
+    return accepted(await this.at.service.client.request('get-order', { rid, accountId }));
   }
 
   /** Waits until the order has its codes. */

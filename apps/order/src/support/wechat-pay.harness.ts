@@ -85,8 +85,8 @@ export class WechatPayHarness {
 
   /** Staff refund the whole order. */
   async refund({ rid }: Placed): Promise<void> {
-    const ask = { actor: operator, rid, key: randomUUID(), reason: 'broken', units: 'sell' } as const;
-    expect(await this.order.service.client.ask('refund-order', ask)).toMatchObject({ ok: true });
+    const request = { actor: operator, rid, key: randomUUID(), reason: 'broken', units: 'sell' } as const;
+    expect(await this.order.service.client.request('refund-order', request)).toMatchObject({ ok: true });
   }
 
   /** Tries the payment's refund now, unless it waits for staff. Returns its row. */

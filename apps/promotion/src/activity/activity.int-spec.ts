@@ -1,5 +1,5 @@
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
-import type { Answer, Ask, SaleDocument } from '@floodgate/contracts';
+import type { Answer, RequestOf, SaleDocument } from '@floodgate/contracts';
 import { Database } from '@floodgate/platform';
 import { callOf } from '@floodgate/platform/testing';
 import { approver, merchant, operator, PromotionFixture } from '../support/promotion.fixture.js';
@@ -17,16 +17,20 @@ const hour = (number: number) => ({
   opensAt: new Date(Date.UTC(2090, 0, 1, number)).toISOString(),
   closesAt: new Date(Date.UTC(2090, 0, 1, number + 1)).toISOString(),
 });
-const create = (input: unknown, options: Partial<Ask<'create-activity'>> = {}) =>
-  at.client.ask('create-activity', { actor: merchant, input, nowMs: Date.now(), ...options });
-const move = (activityId: string, action: Ask<'move-activity'>['action'], actor = merchant, reason = 'too dear') =>
-  at.client.ask('move-activity', { actor, activityId, action, reason, nowMs: Date.now() });
+const create = (input: unknown, options: Partial<RequestOf<'create-activity'>> = {}) =>
+  at.client.request('create-activity', { actor: merchant, input, nowMs: Date.now(), ...options });
+const move = (
+  activityId: string,
+  action: RequestOf<'move-activity'>['action'],
+  actor = merchant,
+  reason = 'too dear',
+) => at.client.request('move-activity', { actor, activityId, action, reason, nowMs: Date.now() });
 const valueOf = (answer: Answer<'getActivity'>) => {
   if (!answer.ok) throw new Error(JSON.stringify(answer));
   return answer.value;
 };
 const statesOf = async (activityId: string) => {
-  const answer = await at.client.ask(
+  const answer = await at.client.request(
     'getActivity',
     callOf({ actor: operator, nowMs: Date.now(), path: { id: activityId } }),
   );
@@ -36,7 +40,7 @@ const statesOf = async (activityId: string) => {
 const published = async () => {
   const sales: SaleDocument[] = [];
   for (let cursor: string | null = null; ;) {
-    const page: Answer<'list-published'> = await at.client.ask('list-published', { cursor });
+    const page: Answer<'list-published'> = await at.client.request('list-published', { cursor });
     sales.push(...page.sales);
     if (page.next === null) return sales;
     cursor = page.next;
@@ -94,7 +98,7 @@ describe('a new activity', () => {
 
   it('warns about uploaded accounts, which the copies do not have', async () => {
     const { id } = await at.draft({ audience: { accounts: ['ann'] } });
-    await at.client.ask('add-audience', { actor: merchant, saleId: id, accounts: ['bob'] });
+    await at.client.request('add-audience', { actor: merchant, saleId: id, accounts: ['bob'] });
     const made = await create({ title: 'Invited', copyOf: id, sessions: [hour(1)] });
     expect(made).toMatchObject({ value: { warnings: [{ saleId: id, check: 'lost-data' }] } });
   });
@@ -177,7 +181,7 @@ describe('an approval', () => {
       { state: 'REJECTED' },
     ]);
     const patch = { title: 'Cheaper' };
-    await at.client.ask('update-sale', { actor: merchant, saleId: sessions[0]!.saleId, patch, nowMs: Date.now() });
+    await at.client.request('update-sale', { actor: merchant, saleId: sessions[0]!.saleId, patch, nowMs: Date.now() });
     valueOf(await move(id, 'submit'));
     valueOf(await move(id, 'approve', approver));
     expect(await statesOf(id)).toEqual(['APPROVED', 'APPROVED']);
@@ -197,24 +201,24 @@ describe('an approval', () => {
       expect((user + system) / 1_000).toBeLessThan(7_000);
       return answer;
     };
-    const ask = { actor: merchant, nowMs: Date.now() };
+    const request = { actor: merchant, nowMs: Date.now() };
     const input = { title: 'All', copyOf, sessions };
-    const made = await quickly((options) => at.client.ask('create-activity', { ...ask, input }, options));
+    const made = await quickly((options) => at.client.request('create-activity', { ...request, input }, options));
     const { id: activityId } = valueOf(made);
     for (const [action, actor] of [
       ['submit', merchant],
       ['approve', approver],
     ] as const) {
-      const step = { ...ask, actor, activityId, action, reason: null };
-      valueOf(await quickly((options) => at.client.ask('move-activity', step, options)));
+      const step = { ...request, actor, activityId, action, reason: null };
+      valueOf(await quickly((options) => at.client.request('move-activity', step, options)));
     }
     expect(await statesOf(activityId)).toEqual(Array(10).fill('APPROVED'));
   });
 
   it('is not for other merchants', async () => {
     const { id } = await activityOf(1);
-    const ask = { actor: stranger, nowMs: Date.now(), path: { id } };
-    expect(await at.client.ask('getActivity', callOf(ask))).toMatchObject({ code: 'NOT_FOUND' });
+    const request = { actor: stranger, nowMs: Date.now(), path: { id } };
+    expect(await at.client.request('getActivity', callOf(request))).toMatchObject({ code: 'NOT_FOUND' });
     expect(await move(id, 'submit', stranger)).toMatchObject({ code: 'NOT_FOUND' });
     expect(await move('none', 'submit')).toMatchObject({ code: 'NOT_FOUND' });
   });
@@ -235,12 +239,13 @@ it('an activity with one session for each buyer needs a pause between its sessio
   const { id, sessions, oneSessionPerBuyer } = valueOf(await create(input));
   expect(oneSessionPerBuyer).toBe(true);
   const saleId = sessions[0]!.saleId;
-  const change = (patch: object) => at.client.ask('update-sale', { actor: merchant, saleId, patch, nowMs: Date.now() });
+  const change = (patch: object) =>
+    at.client.request('update-sale', { actor: merchant, saleId, patch, nowMs: Date.now() });
   expect(await change({ closesAt: hour(1).closesAt })).toMatchObject({ extra: { errors: [{ path: '/closesAt' }] } });
   // An older version has let the merchant store this.
   await at.service.get(Database).query(`UPDATE sale SET returns = 'list' WHERE id = $1`, [saleId]);
   const alone = { actor: merchant, saleId, action: 'submit', reason: null, nowMs: Date.now() } as const;
-  for (const refused of [await move(id, 'submit'), await at.client.ask('move-sale', alone)])
+  for (const refused of [await move(id, 'submit'), await at.client.request('move-sale', alone)])
     expect(refused).toMatchObject({ code: 'INVALID_TRANSITION', detail: expect.stringContaining('/returns') });
   await change({ returns: 'line' });
   valueOf(await move(id, 'submit'));
@@ -251,12 +256,14 @@ it('an activity with one session for each buyer needs a pause between its sessio
 it('a session stays one after a change, a copy of it is none, and the activity ends with its last sale', async () => {
   const sale = await at.draft(saleInput(hour(1)));
   const { id } = valueOf(await create({ title: 'Hours', saleIds: [sale.id] }));
-  const ask = { actor: merchant, saleId: sale.id, nowMs: Date.now() };
-  expect(await at.client.ask('update-sale', { ...ask, patch: { title: 'New', activityId: null } })).toMatchObject({
+  const request = { actor: merchant, saleId: sale.id, nowMs: Date.now() };
+  expect(
+    await at.client.request('update-sale', { ...request, patch: { title: 'New', activityId: null } }),
+  ).toMatchObject({
     value: { title: 'New', activityId: id },
   });
-  expect(await at.client.ask('copy-sale', { ...ask, ...hour(2) })).not.toHaveProperty('value.activityId');
+  expect(await at.client.request('copy-sale', { ...request, ...hour(2) })).not.toHaveProperty('value.activityId');
   const before = await rows();
-  await at.client.ask('deleteSale', callOf({ actor: merchant, path: { id: sale.id } }));
+  await at.client.request('deleteSale', callOf({ actor: merchant, path: { id: sale.id } }));
   expect(await rows()).toEqual({ sales: before.sales - 1, activities: before.activities - 1 });
 });

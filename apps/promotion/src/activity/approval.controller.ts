@@ -1,4 +1,4 @@
-import { accept, saleTransitions, type Answer, type Ask } from '@floodgate/contracts';
+import { accept, saleTransitions, type Answer, type RequestOf } from '@floodgate/contracts';
 import { Answers, Jobs } from '@floodgate/platform';
 import { Controller, Inject } from '@nestjs/common';
 import { pictureWarnings } from '../sale/pictures.js';
@@ -25,12 +25,12 @@ export class ApprovalController {
 
   /** `validateSessions` lists the refusals. */
   @Answers('move-activity')
-  async move(ask: Ask<'move-activity'>): Promise<Answer<'move-activity'>> {
-    const { activityId, action, reason, nowMs } = ask;
-    const actor = await this.publishers.check(ask.actor);
+  async move(request: RequestOf<'move-activity'>): Promise<Answer<'move-activity'>> {
+    const { activityId, action, reason, nowMs } = request;
+    const actor = await this.publishers.check(request.actor);
     const change = { accountId: actor.accountId, action, reason };
     const moved = await this.activities.change(activityId, change, (sales) => {
-      const validated = validateSessions(sales, { ...ask, actor });
+      const validated = validateSessions(sales, { ...request, actor });
       if (!validated.ok || !approves(action)) return validated;
       return accept(
         validated.value.map((changes, at) => changes && { ...changes, lanes: lanesFor(sales[at]!, this.lanesMax) }),

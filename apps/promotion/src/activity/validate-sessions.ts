@@ -7,7 +7,7 @@ import {
   saleStateAt,
   type Activity,
   type Actor,
-  type Ask,
+  type RequestOf,
   type Cause,
   type Outcome,
   type Refusal,
@@ -71,7 +71,7 @@ function whyNot(sale: Sale | undefined, actor: Actor, nowMs: number): Cause | nu
   return concerned.submit.includes(sale.state) ? null : because('session-not-a-draft', { state });
 }
 
-type ActivityAction = Ask<'move-activity'>['action'];
+type ActivityAction = RequestOf<'move-activity'>['action'];
 
 /** The sessions that an action changes. The others stay as they are. */
 const concerned: Record<ActivityAction, readonly StoredSaleState[]> = {
@@ -88,7 +88,7 @@ const concerned: Record<ActivityAction, readonly StoredSaleState[]> = {
  */
 export function validateSessions(
   sales: readonly Sale[],
-  { actor, action, reason, seenRevision, nowMs }: Omit<Ask<'move-activity'>, 'activityId'>,
+  { actor, action, reason, seenRevision, nowMs }: Omit<RequestOf<'move-activity'>, 'activityId'>,
 ): Outcome<(Changes | null)[]> {
   const [first] = sales;
   if (!first || !isInReach(first, action, actor)) return noSuchActivity();

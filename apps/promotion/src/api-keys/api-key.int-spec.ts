@@ -1,6 +1,6 @@
 import { randomBytes, randomUUID } from 'node:crypto';
 import { afterAll, beforeAll, beforeEach, expect, it } from '@jest/globals';
-import { apiKeysMax, type Actor, type ApiKeyView, type Ask } from '@floodgate/contracts';
+import { apiKeysMax, type Actor, type ApiKeyView, type RequestOf } from '@floodgate/contracts';
 import { Database } from '@floodgate/platform';
 import { callOf } from '@floodgate/platform/testing';
 import { approver, fromNow, minuteMs, operator, PromotionFixture } from '../support/promotion.fixture.js';
@@ -18,22 +18,22 @@ beforeEach(() => {
 afterAll(() => promotion?.service.stop());
 
 const newHash = (): string => randomBytes(32).toString('hex');
-const create = (changes: Partial<Ask<'create-api-key'>> = {}) =>
-  promotion.client.ask('create-api-key', {
+const create = (changes: Partial<RequestOf<'create-api-key'>> = {}) =>
+  promotion.client.request('create-api-key', {
     ...{ actor: merchant, name: 'Till 1', rights: ['hand-over' as const], expiresAtMs: null },
     ...{ hash: newHash(), ending: 'abcd', ...changes },
   });
-async function created(changes: Partial<Ask<'create-api-key'>> = {}): Promise<ApiKeyView & { hash: string }> {
+async function created(changes: Partial<RequestOf<'create-api-key'>> = {}): Promise<ApiKeyView & { hash: string }> {
   const hash = newHash();
   const answer = await create({ hash, ...changes });
   if (!answer.ok) throw new Error(answer.detail);
   return { ...answer.value, hash };
 }
-const check = async (...hashes: string[]) => (await promotion.client.ask('check-api-keys', { hashes })).keys;
+const check = async (...hashes: string[]) => (await promotion.client.request('check-api-keys', { hashes })).keys;
 const revoke = (id: string, actor = merchant, merchantId: string | null = null) =>
-  promotion.client.ask('revoke-api-key', { actor, merchantId, id });
+  promotion.client.request('revoke-api-key', { actor, merchantId, id });
 async function list(cursor: string | null = null, limit = 20) {
-  const page = await promotion.client.ask('listApiKeys', callOf({ actor: merchant, query: { cursor, limit } }));
+  const page = await promotion.client.request('listApiKeys', callOf({ actor: merchant, query: { cursor, limit } }));
   if (!page.ok) throw new Error(page.detail);
   return page.value;
 }
@@ -77,7 +77,7 @@ it('only its merchant and operators revoke a key, and the audit log names it onc
   const revoked = await revoke(id, operator, merchantId);
   expect(revoked).toMatchObject({ value: { state: 'revoked' } });
   expect(await revoke(id)).toEqual(revoked);
-  expect(await promotion.client.ask('listAuditLog', callOf({ query: { subject: id, limit: 9 } }))).toMatchObject({
+  expect(await promotion.client.request('listAuditLog', callOf({ query: { subject: id, limit: 9 } }))).toMatchObject({
     value: {
       items: [
         { action: 'revoke-key', accountId: operator.accountId, keyName: 'Till 1' },
@@ -113,15 +113,15 @@ it('the person who made a key cannot approve what the key has edited, submitted 
   const patch = { paymentWindowSeconds: 120 };
   const [submitted, edited] = [await promotion.draft(), await promotion.draft()];
   await promotion.move(submitted.id, 'submit', actor);
-  await client.ask('update-sale', { actor, saleId: edited.id, patch, nowMs });
+  await client.request('update-sale', { actor, saleId: edited.id, patch, nowMs });
   await promotion.move(edited.id, 'submit', { accountId: 'merchant-1', roles: ['merchant'] });
   for (const { id } of [submitted, edited])
     expect(await promotion.move(id, 'approve', approver)).toMatchObject({ code: 'FORBIDDEN' });
 
   const { id: saleId } = await promotion.approved({ opensAt: fromNow(15 * minuteMs) });
-  await client.ask('update-sale', { actor, saleId, patch, nowMs });
+  await client.request('update-sale', { actor, saleId, patch, nowMs });
   const approves = { proposedAtMs: nowMs };
-  expect(await client.ask('judge-proposal', { actor: approver, saleId, nowMs, approves })).toMatchObject({
+  expect(await client.request('judge-proposal', { actor: approver, saleId, nowMs, approves })).toMatchObject({
     code: 'FORBIDDEN',
   });
 });

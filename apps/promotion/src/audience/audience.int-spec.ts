@@ -18,7 +18,7 @@ afterAll(() => service.stop());
 
 async function draft(audience?: { accounts: string[] }): Promise<SaleView> {
   const opensAt = new Date(Date.now() + 3_600_000).toISOString();
-  const outcome = await client.ask('create-sale', {
+  const outcome = await client.request('create-sale', {
     actor: merchant,
     input: saleInput({
       opensAt,
@@ -35,12 +35,12 @@ async function approve(saleId: string): Promise<void> {
     ['approve', { accountId: 'approver-1', roles: ['approver'] }],
   ] as const) {
     expect(
-      await client.ask('move-sale', { actor: actor as Actor, saleId, action, reason: null, nowMs: Date.now() }),
+      await client.request('move-sale', { actor: actor as Actor, saleId, action, reason: null, nowMs: Date.now() }),
     ).toMatchObject({ ok: true });
   }
 }
 const patch = (saleId: string, change: object) =>
-  client.ask('update-sale', { actor: merchant, saleId, patch: change, nowMs: Date.now() });
+  client.request('update-sale', { actor: merchant, saleId, patch: change, nowMs: Date.now() });
 const secretOf = async (saleId: string) =>
   (await service.get(Database).query<{ rid_secret: string }>('SELECT rid_secret FROM sale WHERE id = $1', [saleId]))[0]!
     .rid_secret;
@@ -49,7 +49,7 @@ const secretOf = async (saleId: string) =>
 async function members(saleId: string, ...accounts: string[]): Promise<boolean[]> {
   const hashes: number[] = [];
   for (let after: number | null = -1; after !== null;) {
-    const page: { hashes: string; next: number | null } = await client.ask('list-audience', { saleId, after });
+    const page: { hashes: string; next: number | null } = await client.request('list-audience', { saleId, after });
     hashes.push(...unpackHashes(page.hashes));
     after = page.next;
   }
@@ -62,11 +62,11 @@ describe('an audience', () => {
   it('is counted with all who came later, but not for other merchants', async () => {
     const { id: saleId } = await draft({ accounts: ['ada', 'bob'] });
     const codes = ['first-code', 'second-code'].map((code) => ({ code, uses: 5 }));
-    await client.ask('add-audience-codes', { actor: merchant, saleId, codes });
+    await client.request('add-audience-codes', { actor: merchant, saleId, codes });
     await approve(saleId);
-    await client.ask('add-audience', { actor: merchant, saleId, accounts: ['bob', 'cem'] });
-    await client.ask('join-audience', { saleId, accountId: 'dan', code: 'first-code' });
-    const count = (actor: Actor) => client.ask('getAudience', callOf({ actor, path: { id: saleId } }));
+    await client.request('add-audience', { actor: merchant, saleId, accounts: ['bob', 'cem'] });
+    await client.request('join-audience', { saleId, accountId: 'dan', code: 'first-code' });
+    const count = (actor: Actor) => client.request('getAudience', callOf({ actor, path: { id: saleId } }));
     expect(await count(merchant)).toEqual({ ok: true, value: { accounts: 4, codes: 2, joined: 1 } });
     expect(await count({ ...merchant, accountId: 'merchant-2' })).toMatchObject({ code: 'NOT_FOUND' });
   });
@@ -93,10 +93,10 @@ describe('an audience', () => {
     const sale = await draft({ accounts: ['ann'] });
     await approve(sale.id);
     expect(await patch(sale.id, { audience: { accounts: ['ann', 'ben'] } })).toMatchObject({ ok: true });
-    const guests = await client.ask('list-guests', { saleId: sale.id, after: 0 });
+    const guests = await client.request('list-guests', { saleId: sale.id, after: 0 });
     expect(guests.hashes).toEqual([audienceHash(await secretOf(sale.id), 'ben')]);
     expect(await patch(sale.id, { audience: { accounts: ['ben'] } })).toMatchObject({ code: 'INVALID_TRANSITION' });
-    const { sales } = await client.ask('list-published', { cursor: null });
+    const { sales } = await client.request('list-published', { cursor: null });
     expect(sales.find(({ saleId }) => saleId === sale.id)?.audience).toEqual({ byCode: true });
   });
 
@@ -104,7 +104,7 @@ describe('an audience', () => {
     const sale = await draft();
     const accounts = Array.from({ length: 10_000 }, (_, n) => `person-${n}`);
     const add = (list: string[], actor = merchant) =>
-      client.ask('add-audience', { actor, saleId: sale.id, accounts: list });
+      client.request('add-audience', { actor, saleId: sale.id, accounts: list });
     expect(await add(accounts)).toEqual({ ok: true, value: { added: 10_000, duplicates: 0 } });
     expect(await add(['person-1', 'person-x'])).toEqual({ ok: true, value: { added: 1, duplicates: 1 } });
     expect(await patch(sale.id, { title: 'Another' })).toMatchObject({
@@ -122,25 +122,27 @@ describe('an audience', () => {
       'person',
     );
     const published = async () =>
-      (await client.ask('list-published', { cursor: null })).sales.find(({ saleId }) => saleId === sale.id);
+      (await client.request('list-published', { cursor: null })).sales.find(({ saleId }) => saleId === sale.id);
     await approve(sale.id);
     expect((await published())?.audience).toEqual({ byCode: false });
     expect(await add(['late', 'person-1'])).toEqual({ ok: true, value: { added: 1, duplicates: 1 } });
-    const guests = await client.ask('list-guests', { saleId: sale.id, after: 0 });
+    const guests = await client.request('list-guests', { saleId: sale.id, after: 0 });
     expect(guests.hashes).toEqual([audienceHash(await secretOf(sale.id), 'late')]);
     expect(await published()).toMatchObject({ state: 'APPROVED', audience: { byCode: true } });
   });
 
   it('gets more codes after the approval, unless everybody may buy', async () => {
     const addCode = (saleId: string, code: string) =>
-      client.ask('add-audience-codes', { actor: merchant, saleId, codes: [{ code, uses: 1 }] });
+      client.request('add-audience-codes', { actor: merchant, saleId, codes: [{ code, uses: 1 }] });
     const [invited, open] = [await draft({ accounts: ['ann'] }), await draft()];
     for (const { id } of [invited, open]) await approve(id);
     expect(await addCode(invited.id, 'LATE-1')).toEqual({ ok: true, value: { added: 1, duplicates: 0 } });
-    expect(await client.ask('join-audience', { saleId: invited.id, accountId: 'ben', code: 'late 1' })).toMatchObject({
+    expect(
+      await client.request('join-audience', { saleId: invited.id, accountId: 'ben', code: 'late 1' }),
+    ).toMatchObject({
       ok: true,
     });
-    expect(await client.ask('get-sale', { actor: merchant, saleId: invited.id, nowMs: Date.now() })).toMatchObject({
+    expect(await client.request('get-sale', { actor: merchant, saleId: invited.id, nowMs: Date.now() })).toMatchObject({
       value: { state: 'APPROVED', audience: { accounts: ['ann'] } },
     });
     expect(await addCode(open.id, 'LATE-1')).toMatchObject({
@@ -152,7 +154,7 @@ describe('an audience', () => {
   it('admits people who type the code with other dashes, spaces or letter case, even if the code was stored without its plain form', async () => {
     const sale = await draft();
     const add = (...codes: string[]) =>
-      client.ask('add-audience-codes', {
+      client.request('add-audience-codes', {
         actor: merchant,
         saleId: sale.id,
         codes: codes.map((code) => ({ code, uses: 10 })),
@@ -161,7 +163,7 @@ describe('an audience', () => {
     await add('WINTER-2027');
     const database = service.get(Database);
     const join = (code: string) =>
-      client.ask('join-audience', { saleId: sale.id, accountId: `typed ${code}`.replace(/[^\w]/g, '_'), code });
+      client.request('join-audience', { saleId: sale.id, accountId: `typed ${code}`.replace(/[^\w]/g, '_'), code });
     await approve(sale.id);
     for (const code of ['summer-2027', ' SUMMER\u20132027', 'Summer2027', 'ＳＵＭＭＥＲ-２０２７'])
       expect([code, await join(code)]).toEqual([code, { ok: true, value: { saleId: sale.id } }]);
@@ -174,21 +176,21 @@ describe('an audience', () => {
   it('admits as many holders of a code as the code has uses, and lists them in the order in which they joined', async () => {
     const sale = await draft({ accounts: ['ann'] });
     expect(
-      await client.ask('add-audience-codes', {
+      await client.request('add-audience-codes', {
         actor: merchant,
         saleId: sale.id,
         codes: [{ code: 'twice-only', uses: 2 }],
       }),
     ).toEqual({ ok: true, value: { added: 1, duplicates: 0 } });
     expect(
-      await client.ask('add-audience-codes', {
+      await client.request('add-audience-codes', {
         actor: merchant,
         saleId: sale.id,
         codes: [{ code: 'twice-only', uses: 9 }],
       }),
     ).toEqual({ ok: true, value: { added: 0, duplicates: 1 } });
     const join = (accountId: string, code = 'twice-only') =>
-      client.ask('join-audience', { saleId: sale.id, accountId, code });
+      client.request('join-audience', { saleId: sale.id, accountId, code });
     expect(await join('ben')).toMatchObject({ code: 'SALE_NOT_FOUND' });
     await approve(sale.id);
     expect(await join('ben', 'guessed')).toMatchObject({ code: 'NOT_ELIGIBLE' });
@@ -198,12 +200,12 @@ describe('an audience', () => {
     const again = await Promise.all(['ben', 'ben', 'cleo', 'dan', 'eve'].map((accountId) => join(accountId)));
     const joined = ['ben', 'ben', 'cleo', 'dan', 'eve'].filter((_, n) => many[n]!.ok || again[n]!.ok);
     expect(new Set(joined).size).toBe(2);
-    const first = await client.ask('list-guests', { saleId: sale.id, after: 0 });
+    const first = await client.request('list-guests', { saleId: sale.id, after: 0 });
     const secret = await secretOf(sale.id);
     expect(first.hashes.toSorted((a, b) => a - b)).toEqual(
       [...new Set(joined)].map((account) => audienceHash(secret, account)).toSorted((a, b) => a - b),
     );
-    expect(await client.ask('list-guests', { saleId: sale.id, after: first.last })).toEqual({
+    expect(await client.request('list-guests', { saleId: sale.id, after: first.last })).toEqual({
       hashes: [],
       last: first.last,
       more: false,

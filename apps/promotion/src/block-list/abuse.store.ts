@@ -1,5 +1,5 @@
 import { Injectable } from '@nestjs/common';
-import { personKey, type Ask } from '@floodgate/contracts';
+import { personKey, type RequestOf } from '@floodgate/contracts';
 import { Database, isoTime, retention, type Transaction } from '@floodgate/platform';
 import { AuditLogStore, platformAccount } from '../audit-log/audit-log.store.js';
 import { SwitchStore } from '../switches/switch.store.js';
@@ -21,7 +21,7 @@ export class AbuseStore {
   ) {}
 
   /** @returns false if this report was handled before */
-  async take({ reportId, forbidden, abuses }: Ask<'report-refusals'>): Promise<boolean> {
+  async take({ reportId, forbidden, abuses }: RequestOf<'report-refusals'>): Promise<boolean> {
     return this.database.transaction(async (tx) => {
       const first = await tx.query(
         'INSERT INTO refusal_report (report_id) VALUES ($1) ON CONFLICT DO NOTHING RETURNING 1',
@@ -44,7 +44,7 @@ export class AbuseStore {
 
   private async count(
     tx: Transaction,
-    { accountId, saleId, count }: Ask<'report-refusals'>['abuses'][number],
+    { accountId, saleId, count }: RequestOf<'report-refusals'>['abuses'][number],
   ): Promise<void> {
     const [row] = await tx.query<{ attempts: number; now: Date }>(countSql, [personKey(accountId), saleId, count]);
     const { attempts, now } = row!;

@@ -4,7 +4,7 @@ import {
   switchValues,
   type Actor,
   type Answer,
-  type Ask,
+  type RequestOf,
   type AuditLogEntryView,
   type Block,
 } from '@floodgate/contracts';
@@ -23,9 +23,9 @@ beforeAll(async () => {
 });
 afterAll(() => service.stop());
 
-const get = (accountId: string) => client.ask('getBlockedAccount', callOf({ path: { accountId } }));
+const get = (accountId: string) => client.request('getBlockedAccount', callOf({ path: { accountId } }));
 const block = (accountId: string, changes: { reason?: string; untilMs?: number } = {}) =>
-  client.ask('set-block', {
+  client.request('set-block', {
     actor: operator,
     accountId,
     reason: changes.reason ?? null,
@@ -36,12 +36,12 @@ const published = (accountId: string): Block[] =>
     .flatMap((heard) => (heard.name === 'block-list.changed' ? heard.body.entries : []))
     .filter((entry) => entry.accountId === accountId);
 const log = async () => {
-  const outcome = await client.ask('listAuditLog', callOf({ query: { limit: 100 } }));
+  const outcome = await client.request('listAuditLog', callOf({ query: { limit: 100 } }));
   if (!outcome.ok) throw new Error(outcome.detail);
   return outcome.value.items;
 };
 const report = (abuses: { accountId: string; saleId: string; count: number }[], reportId = randomUUID()) =>
-  client.ask('report-refusals', { reportId, forbidden: [], abuses });
+  client.request('report-refusals', { reportId, forbidden: [], abuses });
 
 describe('the block list', () => {
   it('adds, changes and lifts a block, informs every gateway, and logs who did it, why, and the values before and after', async () => {
@@ -55,8 +55,13 @@ describe('the block list', () => {
       value: { until: new Date(4e12).toISOString() },
     });
     expect(await get('bot')).toMatchObject({ ok: true, value: { reason: 'scalper' } });
-    expect(await client.ask('lift-block', { actor: operator, accountId: 'bot' })).toEqual({ ok: true, value: null });
-    expect(await client.ask('lift-block', { actor: operator, accountId: 'bot' })).toMatchObject({ code: 'NOT_FOUND' });
+    expect(await client.request('lift-block', { actor: operator, accountId: 'bot' })).toEqual({
+      ok: true,
+      value: null,
+    });
+    expect(await client.request('lift-block', { actor: operator, accountId: 'bot' })).toMatchObject({
+      code: 'NOT_FOUND',
+    });
     expect(await get('bot')).toMatchObject({ code: 'NOT_FOUND' });
     await eventually(() =>
       expect(
@@ -104,7 +109,7 @@ describe('the block list', () => {
       [small, typed],
     );
     expect(await get('BAD@shop.example')).toMatchObject({ ok: true });
-    expect(await client.ask('lift-block', { actor: operator, accountId: small })).toMatchObject({ ok: true });
+    expect(await client.request('lift-block', { actor: operator, accountId: small })).toMatchObject({ ok: true });
     for (const accountId of [typed, small]) expect(await get(accountId)).toMatchObject({ code: 'NOT_FOUND' });
     await block('id5C');
     expect(await get('id5c')).toMatchObject({ code: 'NOT_FOUND' });
@@ -118,7 +123,9 @@ describe('the block list', () => {
     await block(spellings[0]!);
     expect(await get('eve@gmail.com')).toMatchObject({ ok: true });
     expect(await get('eve@gmail.com.example')).toMatchObject({ code: 'NOT_FOUND' });
-    expect(await client.ask('lift-block', { actor: operator, accountId: 'Eve@gmail.com' })).toMatchObject({ ok: true });
+    expect(await client.request('lift-block', { actor: operator, accountId: 'Eve@gmail.com' })).toMatchObject({
+      ok: true,
+    });
     for (const accountId of spellings)
       await eventually(() => expect(published(accountId)).toContainEqual(expect.objectContaining({ blocked: false })));
   });
@@ -132,15 +139,17 @@ describe('the block list', () => {
   it('ends a block at its given time', async () => {
     await block('past', { untilMs: 1 });
     expect(await get('past')).toMatchObject({ code: 'NOT_FOUND' });
-    expect(await client.ask('lift-block', { actor: operator, accountId: 'past' })).toMatchObject({ code: 'NOT_FOUND' });
+    expect(await client.request('lift-block', { actor: operator, accountId: 'past' })).toMatchObject({
+      code: 'NOT_FOUND',
+    });
   });
 
   it('lists concurrent changes in the order of their commits, so that readers can ask for the changes after a version', async () => {
     await Promise.all(Array.from({ length: 12 }, (_, n) => block(`many-${n}`)));
-    await client.ask('lift-block', { actor: operator, accountId: 'many-3' });
+    await client.request('lift-block', { actor: operator, accountId: 'many-3' });
     const all: Block[] = [];
     for (let after = 0, more = true; more;) {
-      const page = await client.ask('list-blocks', { after });
+      const page = await client.request('list-blocks', { after });
       all.push(...page.entries);
       ({ more } = page);
       after = page.entries.at(-1)?.version ?? after;
@@ -148,7 +157,7 @@ describe('the block list', () => {
     expect(all.map(({ version }) => version)).toEqual(all.map(({ version }) => version).toSorted((a, b) => a - b));
     // A complete list has only active blocks. A list of the changes after a version also has lifted blocks.
     expect(all.filter(({ accountId }) => accountId.startsWith('many-'))).toHaveLength(11);
-    const { entries } = await client.ask('list-blocks', { after: all.at(-1)!.version });
+    const { entries } = await client.request('list-blocks', { after: all.at(-1)!.version });
     expect(entries).toEqual([expect.objectContaining({ accountId: 'many-3', blocked: false })]);
   });
 });
@@ -180,7 +189,7 @@ describe('repeated abuse', () => {
 
   it('is judged by the threshold that an operator has set, and is ignored if the threshold is 0', async () => {
     const set = (value: number) =>
-      client.ask('set-switch', { actor: operator, name: 'block-list.forged-attempts-max', value });
+      client.request('set-switch', { actor: operator, name: 'block-list.forged-attempts-max', value });
     await set(0);
     await report([{ accountId: 'hasty', saleId: 'A', count: 1 }]);
     expect(await get('hasty')).toMatchObject({ code: 'NOT_FOUND' });
@@ -216,7 +225,7 @@ describe('the audit log', () => {
     };
     for (let n = 0; n < 2; n++) await service.publisher.publish('admin.acted', act);
     await eventually(async () => expect((await log()).some(({ subject }) => subject === 'sku-1')).toBe(true));
-    await client.ask('report-refusals', {
+    await client.request('report-refusals', {
       reportId: randomUUID(),
       forbidden: [
         {
@@ -251,8 +260,8 @@ describe('the audit log', () => {
     await Promise.all(Array.from({ length: 6 }, (_, n) => block(`chained-${n}`)));
     const all: AuditLogEntryView[] = [];
     for (let cursor: string | null = null; ;) {
-      const call: Ask<'listAuditLog'> = callOf({ query: { limit: 4, cursor } });
-      const outcome: Answer<'listAuditLog'> = await client.ask('listAuditLog', call);
+      const call: RequestOf<'listAuditLog'> = callOf({ query: { limit: 4, cursor } });
+      const outcome: Answer<'listAuditLog'> = await client.request('listAuditLog', call);
       if (!outcome.ok) throw new Error(outcome.detail);
       all.push(...outcome.value.items);
       cursor = outcome.value.nextCursor;
@@ -262,7 +271,7 @@ describe('the audit log', () => {
     expect(ids).toEqual(ids.toSorted((a, b) => b - a));
     expect(all.length).toBeGreaterThan(6);
     expect(all.filter(({ intact }) => !intact)).toEqual([]);
-    expect(await client.ask('listAuditLog', callOf({ query: { limit: 4, cursor: 'made up' } }))).toMatchObject({
+    expect(await client.request('listAuditLog', callOf({ query: { limit: 4, cursor: 'made up' } }))).toMatchObject({
       code: 'INVALID_REQUEST',
     });
   });
@@ -273,9 +282,9 @@ describe('the audit log', () => {
       await block(accountId, { reason: `${accountId} bought too much` });
       const path = `/v1/admin/block-list/${encodeURIComponent(accountId)}`;
       const refused = { accountId, operation: 'getBlockedAccount', path, count: 1, firstMs: 1_000, lastMs: 2_000 };
-      await client.ask('report-refusals', { reportId: randomUUID(), forbidden: [refused], abuses: [] });
+      await client.request('report-refusals', { reportId: randomUUID(), forbidden: [refused], abuses: [] });
       const list = async (filter: { accountId?: string; subject?: string }) => {
-        const page = await client.ask('listAuditLog', callOf({ query: { limit: 9, ...filter } }));
+        const page = await client.request('listAuditLog', callOf({ query: { limit: 9, ...filter } }));
         return page.ok ? page.value.items : page;
       };
       expect(await list({ accountId })).toMatchObject([
@@ -291,7 +300,7 @@ describe('the audit log', () => {
 
   it('names accounts only by pseudonyms, so an entry about an erased person names nobody and stays intact', async () => {
     await block('erased-one', { reason: 'erased-one bought for erased-one-more' });
-    await client.ask('report-refusals', {
+    await client.request('report-refusals', {
       reportId: randomUUID(),
       forbidden: [
         {
@@ -315,7 +324,7 @@ describe('the audit log', () => {
     const database = service.get(Database);
     const stored = await database.query<{ row: string }>('SELECT a::text AS row FROM audit_log a');
     expect(stored.filter(({ row }) => /erased-one/.test(row))).toEqual([]);
-    await client.ask('erase-account', { actor: operator, accountId: 'erased-one' });
+    await client.request('erase-account', { actor: operator, accountId: 'erased-one' });
     const pseudonym = expect.stringMatching(/^person-[0-9a-f]{32}$/);
     expect(await about()).toMatchObject([
       { action: 'erase-person', subject: pseudonym, intact: true },

@@ -1,4 +1,4 @@
-import { accept, type Answer, type Ask } from '@floodgate/contracts';
+import { accept, type Answer, type RequestOf } from '@floodgate/contracts';
 import { Answers, Database, QueueInspector } from '@floodgate/platform';
 import { Controller } from '@nestjs/common';
 import { AuditLogStore } from '../audit-log/audit-log.store.js';
@@ -24,7 +24,7 @@ export class DoctorController {
   }
 
   @Answers('saveDoctorReport')
-  save({ actor, body: { findings } }: Ask<'saveDoctorReport'>): Promise<Answer<'saveDoctorReport'>> {
+  save({ actor, body: { findings } }: RequestOf<'saveDoctorReport'>): Promise<Answer<'saveDoctorReport'>> {
     return this.database.transaction(async (tx) => {
       const report = await saveDoctorReport(tx, findings);
       const after = { result: report.result };

@@ -21,22 +21,22 @@ beforeEach(() => Promise.all([setTotal(100), setCount(10_000)]));
 afterAll(() => promotion?.service.stop());
 
 const setTotal = (value: number) =>
-  promotion.client.ask('set-switch', { actor: operator, name: 'pictures.megabytes-per-merchant', value });
+  promotion.client.request('set-switch', { actor: operator, name: 'pictures.megabytes-per-merchant', value });
 const setCount = (value: number) =>
-  promotion.client.ask('set-switch', { actor: operator, name: 'pictures.count-per-merchant', value });
+  promotion.client.request('set-switch', { actor: operator, name: 'pictures.count-per-merchant', value });
 const newMerchant = (): Actor => ({ accountId: randomUUID(), roles: ['merchant'] });
 const newJpeg = (bytes = 100): Buffer => Buffer.alloc(bytes, `\xff\xd8\xff${randomUUID()}`, 'latin1');
 const jpegName = (file: Buffer): string => `${hash('sha256', file, 'hex')}.jpg`;
 const patience = { timeoutMs: 20_000 };
 const send = (file: Buffer, actor = merchant) =>
-  promotion.client.ask('store-picture', { actor, content: file.toString('base64') }, patience);
+  promotion.client.request('store-picture', { actor, content: file.toString('base64') }, patience);
 /** As `send`, without the decoder, which starts a process for each picture. */
 const store = (full: Buffer, actor = merchant) =>
   promotion.service.app.get(PictureStore).add(actor, { name: jpegName(full), type: 'image/jpeg' }, { full, sizes: {} });
 const upload = async (actor = merchant, file = newJpeg()): Promise<string> => valueOf(await store(file, actor)).url;
-const remove = (actor: Actor, url: string) => promotion.client.ask('remove-picture', { actor, name: nameOf(url) });
+const remove = (actor: Actor, url: string) => promotion.client.request('remove-picture', { actor, name: nameOf(url) });
 const read = (name: string, size: ServedPictureSize, offset = 0) =>
-  promotion.client.ask('read-picture-size', { name, size, offset }, patience);
+  promotion.client.request('read-picture-size', { name, size, offset }, patience);
 const fileOf = async (name: string, size: ServedPictureSize): Promise<Buffer> =>
   Buffer.from(valueOf(await read(name, size)).content, 'base64');
 const photoWith = (note: string): Promise<Buffer> =>
@@ -45,13 +45,13 @@ const photoWith = (note: string): Promise<Buffer> =>
     .jpeg()
     .toBuffer();
 const list = async (actor: Actor, limit = 100, cursor: string | null = null) =>
-  valueOf(await promotion.client.ask('listPictures', callOf({ actor, query: { limit, cursor } })));
+  valueOf(await promotion.client.request('listPictures', callOf({ actor, query: { limit, cursor } })));
 const nameOf = (url: string): string => url.slice('/pictures/'.length);
 const exists = async (url: string): Promise<boolean> =>
-  (await promotion.client.ask('find-pictures', { names: [nameOf(url)] })).pictures.length === 1;
+  (await promotion.client.request('find-pictures', { names: [nameOf(url)] })).pictures.length === 1;
 const itemsWith = (fields: object) => saleInput().items.map((item) => ({ ...item, ...fields }));
 const update = (saleId: string, patch: object) =>
-  promotion.client.ask('update-sale', { actor: merchant, saleId, patch, nowMs: Date.now() });
+  promotion.client.request('update-sale', { actor: merchant, saleId, patch, nowMs: Date.now() });
 const later = () => ({ opensAt: fromNow(600 * minuteMs), closesAt: fromNow(660 * minuteMs) });
 
 function valueOf<T>(outcome: Outcome<T>): T {
@@ -76,7 +76,7 @@ describe('an upload', () => {
     const offset = megabyte - 300;
     const content = file.toString('base64', offset);
     expect(valueOf(await read(name, 'full', offset))).toEqual({ content, bytes: megabyte });
-    expect(valueOf(await promotion.client.ask('read-picture', { name, offset }))).toBe(content);
+    expect(valueOf(await promotion.client.request('read-picture', { name, offset }))).toBe(content);
   });
 
   it('of the same file counts once for each merchant, who sees only their own pictures', async () => {
@@ -139,7 +139,7 @@ describe('a removal', () => {
     const { id: saleId } = await promotion.draft({ items: itemsWith({ imageUrl: url }) });
     valueOf(await remove(merchant, url));
     expect((await update(saleId, { title: 'Another' })).ok).toBe(true);
-    expect((await promotion.client.ask('copy-sale', { actor: merchant, saleId, ...later() })).ok).toBe(true);
+    expect((await promotion.client.request('copy-sale', { actor: merchant, saleId, ...later() })).ok).toBe(true);
   });
 });
 
@@ -164,7 +164,7 @@ describe('a picture that an earlier release has stored as it was uploaded', () =
     const plain = await storeAsReleased(file);
     const marked = await storeAsReleased(Buffer.concat([file, Buffer.from('Exif')]));
     await promotion.service.app.get(OldPicturesJob).run(new AbortController().signal);
-    const { pictures } = await promotion.client.ask('find-pictures', { names: [plain, marked] });
+    const { pictures } = await promotion.client.request('find-pictures', { names: [plain, marked] });
     expect(pictures).toMatchObject([{ hasSizes: true }, { hasSizes: true }]);
     expect(await fileOf(plain, '800.webp')).toEqual(file);
     expect(await read(marked, 'full')).toMatchObject({ code: 'NOT_FOUND' });
@@ -175,11 +175,11 @@ it('a picture that the merchant does not have is refused in a sale, a change and
   const url = await upload(newMerchant());
   const at = (path: string) => ({ code: 'INVALID_REQUEST', extra: { errors: [{ path }] } });
   const input = { ...saleInput(), imageUrls: [await upload(), url] };
-  expect(await promotion.client.ask('create-sale', { actor: merchant, input })).toMatchObject(at('/imageUrls/1'));
+  expect(await promotion.client.request('create-sale', { actor: merchant, input })).toMatchObject(at('/imageUrls/1'));
   for (const { id } of [await promotion.draft(), await promotion.approved(later())])
     expect(await update(id, { imageUrls: [url] })).toMatchObject(at('/imageUrls/0'));
   const shop = { actor: merchant, body: { name: 'Lantern', logoUrl: url } };
-  expect(await promotion.client.ask('saveShop', callOf(shop))).toMatchObject(at('/logoUrl'));
+  expect(await promotion.client.request('saveShop', callOf(shop))).toMatchObject(at('/logoUrl'));
   expect((await update((await promotion.draft()).id, { imageUrls: [`https://other.example${url}`] })).ok).toBe(true);
 });
 
@@ -207,15 +207,16 @@ describe('the removal of unused pictures', () => {
     ],
     [
       'a logo',
-      (logoUrl) => promotion.client.ask('saveShop', callOf({ actor: merchant, body: { name: 'Lantern', logoUrl } })),
+      (logoUrl) =>
+        promotion.client.request('saveShop', callOf({ actor: merchant, body: { name: 'Lantern', logoUrl } })),
     ],
     [
       'the copy of a deleted draft',
       async (imageUrl) => {
         const { id: saleId } = await promotion.draft({ items: itemsWith({ imageUrl }) });
-        valueOf(await promotion.client.ask('copy-sale', { actor: merchant, saleId, ...later() }));
+        valueOf(await promotion.client.request('copy-sale', { actor: merchant, saleId, ...later() }));
         valueOf(
-          await promotion.client.ask(
+          await promotion.client.request(
             'deleteSale',
             callOf({ actor: merchant, nowMs: Date.now(), path: { id: saleId } }),
           ),

@@ -1,6 +1,13 @@
 import { randomBytes } from 'node:crypto';
 import { Controller, Inject } from '@nestjs/common';
-import { accept, isRehearsal, rehearsalDrawMs, virtualBuyerKey, type Answer, type Ask } from '@floodgate/contracts';
+import {
+  accept,
+  isRehearsal,
+  rehearsalDrawMs,
+  virtualBuyerKey,
+  type Answer,
+  type RequestOf,
+} from '@floodgate/contracts';
 import { Answers, isoTime, Jobs } from '@floodgate/platform';
 import { notFound } from '../sale/draft/edit-sale.js';
 import { idOfItem } from '../sale/sale.js';
@@ -27,7 +34,12 @@ export class RehearsalController {
   ) {}
 
   @Answers('start-rehearsal')
-  async start({ actor, saleId, besideSales, ...size }: Ask<'start-rehearsal'>): Promise<Answer<'start-rehearsal'>> {
+  async start({
+    actor,
+    saleId,
+    besideSales,
+    ...size
+  }: RequestOf<'start-rehearsal'>): Promise<Answer<'start-rehearsal'>> {
     const sale = await this.sales.find(saleId);
     if (!sale || isRehearsal(saleId)) return notFound();
     const plan = { ...size, accountId: actor.accountId, lanesMax: this.lanesMax };
@@ -46,7 +58,7 @@ export class RehearsalController {
   }
 
   @Answers('end-rehearsal')
-  end({ actor, saleId, reservationsPerSecond }: Ask<'end-rehearsal'>): Promise<Answer<'end-rehearsal'>> {
+  end({ actor, saleId, reservationsPerSecond }: RequestOf<'end-rehearsal'>): Promise<Answer<'end-rehearsal'>> {
     return this.rehearsals.end(saleId, { accountId: actor.accountId, reservationsPerSecond });
   }
 }

@@ -1,5 +1,5 @@
 import { afterAll, beforeAll, beforeEach, describe, expect, it } from '@jest/globals';
-import type { Answer, Ask, RehearsalView } from '@floodgate/contracts';
+import type { Answer, RequestOf, RehearsalView } from '@floodgate/contracts';
 import { Database, Jobs } from '@floodgate/platform';
 import { callOf, eventually } from '@floodgate/platform/testing';
 import { auditEntriesAbout } from '../support/audit-entries-about.js';
@@ -12,12 +12,16 @@ beforeAll(async () => {
 afterAll(() => at.service.stop());
 
 const sql = (text: string, ...values: unknown[]) => at.service.get(Database).query<{ id: string }>(text, values);
-const start = (saleId: string, changes: Partial<Ask<'start-rehearsal'>> = {}): Promise<Answer<'start-rehearsal'>> =>
-  at.client.ask('start-rehearsal', {
+const start = (
+  saleId: string,
+  changes: Partial<RequestOf<'start-rehearsal'>> = {},
+): Promise<Answer<'start-rehearsal'>> =>
+  at.client.request('start-rehearsal', {
     ...{ actor: operator, saleId, buyers: 100, seconds: 10, besideSales: false, nowMs: Date.now() },
     ...changes,
   });
-const end = (saleId: string) => at.client.ask('end-rehearsal', { actor: operator, saleId, reservationsPerSecond: 700 });
+const end = (saleId: string) =>
+  at.client.request('end-rehearsal', { actor: operator, saleId, reservationsPerSecond: 700 });
 async function started(saleId: string): Promise<RehearsalView> {
   const answer = await start(saleId);
   if (!answer.ok) throw new Error(answer.detail);
@@ -40,7 +44,10 @@ describe('a rehearsal', () => {
     });
     expect(document).toMatchObject({ state: 'APPROVED', merchantId: draft.merchantId, audience: null });
     for (const actor of [merchant, operator]) {
-      const listed = await at.client.ask('listAdminSales', callOf({ actor, nowMs: Date.now(), query: { limit: 100 } }));
+      const listed = await at.client.request(
+        'listAdminSales',
+        callOf({ actor, nowMs: Date.now(), query: { limit: 100 } }),
+      );
       expect(JSON.stringify(listed)).toContain(draft.id);
       expect(JSON.stringify(listed)).not.toContain(copy.id);
     }

@@ -1,5 +1,5 @@
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
-import type { Actor, Ask, Outcome } from '@floodgate/contracts';
+import type { Actor, RequestOf, Outcome } from '@floodgate/contracts';
 import { Database } from '@floodgate/platform';
 import { auditEntriesAbout } from '../support/audit-entries-about.js';
 import { approver, merchant, operator, PromotionFixture } from '../support/promotion.fixture.js';
@@ -71,9 +71,16 @@ describe('a recall', () => {
   it('of an activity concerns all sessions, and outdates what the approver has read', async () => {
     const saleIds = [(await at.draft()).id, (await at.draft()).id];
     const input = { title: 'Hours', saleIds };
-    const { id } = valueOf(await at.client.ask('create-activity', { actor: merchant, input, nowMs: Date.now() }));
-    const move = (action: Ask<'move-activity'>['action'], actor = merchant, seenRevision?: string) =>
-      at.client.ask('move-activity', { actor, activityId: id, action, seenRevision, reason: null, nowMs: Date.now() });
+    const { id } = valueOf(await at.client.request('create-activity', { actor: merchant, input, nowMs: Date.now() }));
+    const move = (action: RequestOf<'move-activity'>['action'], actor = merchant, seenRevision?: string) =>
+      at.client.request('move-activity', {
+        actor,
+        activityId: id,
+        action,
+        seenRevision,
+        reason: null,
+        nowMs: Date.now(),
+      });
     const read = valueOf(await move('submit'));
     expect(valueOf(await move('recall')).sessions).toMatchObject([{ state: 'DRAFT' }, { state: 'DRAFT' }]);
     const { revision } = valueOf(await move('submit'));

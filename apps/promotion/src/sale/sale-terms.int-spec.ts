@@ -16,7 +16,7 @@ beforeAll(async () => {
 afterAll(() => at?.service.stop());
 
 const update = (saleId: string, patch: object) =>
-  at.client.ask('update-sale', { actor: merchant, saleId, patch, nowMs: Date.now() });
+  at.client.request('update-sale', { actor: merchant, saleId, patch, nowMs: Date.now() });
 const shown = async (saleId: string): Promise<Record<string, unknown>> => {
   const answer = await at.get(saleId);
   return answer.ok ? { ...answer.value } : {};
@@ -34,7 +34,7 @@ describe('a term', () => {
     expect((await shown(id))[name]).toBe(value);
 
     const times = { opensAt: fromNow(minuteMs), closesAt: fromNow(2 * minuteMs) };
-    const copy = await at.client.ask('copy-sale', { actor: merchant, saleId: id, ...times });
+    const copy = await at.client.request('copy-sale', { actor: merchant, saleId: id, ...times });
     if (!copy.ok) throw new Error(copy.detail);
     expect((await shown(copy.value.id))[name]).toBe(saleTerms[name].copy === 'same' ? value : defaults[name]);
 
@@ -47,7 +47,7 @@ describe('a term', () => {
     const [first, other] = [fromNow(2 * minuteMs), fromNow(3 * minuteMs)];
     const { id } = await at.draft({ ...times, mode: 'lottery', entriesCloseAt: first });
     expect(await shown(id)).toMatchObject({ mode: 'lottery', entriesCloseAt: first });
-    const copy = await at.client.ask('copy-sale', { actor: merchant, saleId: id, ...times, entriesCloseAt: other });
+    const copy = await at.client.request('copy-sale', { actor: merchant, saleId: id, ...times, entriesCloseAt: other });
     expect(copy).toMatchObject({ value: { mode: 'lottery', entriesCloseAt: other } });
   });
 

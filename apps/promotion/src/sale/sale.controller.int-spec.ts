@@ -17,7 +17,7 @@ afterAll(() => at.service.stop());
 describe('a sale, from draft to withdrawn', () => {
   it('is created as a draft: the answer has the fields of the request, the id of the sale, and the ids of its items', async () => {
     const input = saleInput({ opensAt: fromNow(minuteMs), closesAt: fromNow(2 * minuteMs) });
-    const outcome = await client.ask('create-sale', { actor: merchant, input });
+    const outcome = await client.request('create-sale', { actor: merchant, input });
     expect(outcome).toMatchObject({
       ok: true,
       value: { ...input, state: 'DRAFT', version: 1, submittedBy: null, approvedBy: null, armError: null },
@@ -108,7 +108,7 @@ describe('a sale, from draft to withdrawn', () => {
 
 describe('a draft', () => {
   it('with errors is refused, and the answer lists all errors', async () => {
-    const outcome = await client.ask('create-sale', {
+    const outcome = await client.request('create-sale', {
       actor: merchant,
       input: { ...saleInput({ merchantId: 'merchant-2', mode: 'lottery' }), title: '' },
     });
@@ -120,7 +120,7 @@ describe('a draft', () => {
 
   it('can be changed field by field, but not after its submission', async () => {
     const sale = await at.draft();
-    const patched = await client.ask('update-sale', {
+    const patched = await client.request('update-sale', {
       actor: merchant,
       saleId: sale.id,
       patch: { title: 'Another', limits: {} },
@@ -128,11 +128,21 @@ describe('a draft', () => {
     });
     expect(patched).toMatchObject({ ok: true, value: { title: 'Another', limits: {}, version: 2, items: sale.items } });
     expect(
-      await client.ask('update-sale', { actor: merchant, saleId: sale.id, patch: { items: [] }, nowMs: Date.now() }),
+      await client.request('update-sale', {
+        actor: merchant,
+        saleId: sale.id,
+        patch: { items: [] },
+        nowMs: Date.now(),
+      }),
     ).toMatchObject({ code: 'INVALID_REQUEST' });
     await at.move(sale.id, 'submit', merchant);
     expect(
-      await client.ask('update-sale', { actor: merchant, saleId: sale.id, patch: { title: 'x' }, nowMs: Date.now() }),
+      await client.request('update-sale', {
+        actor: merchant,
+        saleId: sale.id,
+        patch: { title: 'x' },
+        nowMs: Date.now(),
+      }),
     ).toMatchObject({ code: 'INVALID_TRANSITION', extra: { state: 'SUBMITTED' } });
   });
 
@@ -141,8 +151,8 @@ describe('a draft', () => {
     const other: Actor = { accountId: 'merchant-2', roles: ['merchant'] };
     const answers = [
       await at.get(sale.id, other),
-      await client.ask('getPreflight', callOf({ actor: other, nowMs: 0, path: { id: sale.id } })),
-      await client.ask('update-sale', { actor: other, saleId: sale.id, patch: {}, nowMs: 0 }),
+      await client.request('getPreflight', callOf({ actor: other, nowMs: 0, path: { id: sale.id } })),
+      await client.request('update-sale', { actor: other, saleId: sale.id, patch: {}, nowMs: 0 }),
       ...(await Promise.all(saleActions.map((action) => at.move(sale.id, action, other)))),
       // An auditor sees all sales, but may not submit a sale of another merchant.
       await at.move(sale.id, 'submit', { accountId: 'merchant-2', roles: ['merchant', 'auditor'] }),
@@ -155,25 +165,25 @@ describe('a draft', () => {
     const own: Actor = { accountId: 'merchant-9', roles: ['merchant'] };
     const ids: string[] = [];
     for (const title of ['one', 'two', 'three']) {
-      const outcome = await client.ask('create-sale', {
+      const outcome = await client.request('create-sale', {
         actor: own,
         input: saleInput({ merchantId: own.accountId, title }),
       });
       if (outcome.ok) ids.unshift(outcome.value.id);
     }
-    const first = await client.ask('listAdminSales', callOf({ actor: own, nowMs: 0, query: { limit: 2 } }));
+    const first = await client.request('listAdminSales', callOf({ actor: own, nowMs: 0, query: { limit: 2 } }));
     if (!first.ok) throw new Error(first.detail);
-    const second = await client.ask(
+    const second = await client.request(
       'listAdminSales',
       callOf({ actor: own, nowMs: 0, query: { limit: 2, cursor: first.value.nextCursor } }),
     );
     if (!second.ok) throw new Error(second.detail);
     expect([...first.value.items, ...second.value.items].map((sale) => sale.id)).toEqual(ids);
     expect(second.value.nextCursor).toBeNull();
-    const all = await client.ask('listAdminSales', callOf({ actor: approver, nowMs: 0, query: { limit: 100 } }));
+    const all = await client.request('listAdminSales', callOf({ actor: approver, nowMs: 0, query: { limit: 100 } }));
     expect(all.ok && new Set(all.value.items.map((sale) => sale.merchantId)).size).toBeGreaterThan(1);
     expect(
-      await client.ask('listAdminSales', callOf({ actor: own, nowMs: 0, query: { limit: 2, cursor: 'made up' } })),
+      await client.request('listAdminSales', callOf({ actor: own, nowMs: 0, query: { limit: 2, cursor: 'made up' } })),
     ).toMatchObject({
       code: 'INVALID_REQUEST',
     });
@@ -186,17 +196,17 @@ describe('a draft', () => {
       Actor,
     ];
     const create = async () => {
-      const made = await client.ask('create-sale', { actor: ann, input: saleInput({ merchantId }) });
+      const made = await client.request('create-sale', { actor: ann, input: saleInput({ merchantId }) });
       if (!made.ok) throw new Error(made.detail);
       return made.value.id;
     };
     const [draft, submitted] = [await create(), await create()];
     // Another person who works for the same merchant submits the sale.
     expect(
-      await client.ask('move-sale', { actor: bob, saleId: submitted, action: 'submit', reason: null, nowMs: 0 }),
+      await client.request('move-sale', { actor: bob, saleId: submitted, action: 'submit', reason: null, nowMs: 0 }),
     ).toMatchObject({ ok: true, value: { submittedBy: 'bob' } });
     const list = async (actor: Actor, filter: { state?: SaleState; merchantId?: string }, nowMs = 0) => {
-      const page = await client.ask('listAdminSales', callOf({ actor, nowMs, query: { limit: 100, ...filter } }));
+      const page = await client.request('listAdminSales', callOf({ actor, nowMs, query: { limit: 100, ...filter } }));
       return page.ok ? page.value.items.map(({ id }) => id) : page;
     };
     expect([
@@ -217,13 +227,13 @@ describe('a draft', () => {
 
   it('is listed by its opening time, and in a brief list without its items', async () => {
     const own: Actor = { accountId: 'merchant-8', roles: ['merchant'] };
-    const made = await client.ask('create-sale', { actor: own, input: saleInput({ merchantId: own.accountId }) });
+    const made = await client.request('create-sale', { actor: own, input: saleInput({ merchantId: own.accountId }) });
     if (!made.ok) throw new Error(made.detail);
     const { id, items, opensAt } = made.value;
     const units = items.reduce((sum, { quota }) => sum + quota, 0);
     const list = async (opensFromMs: number, opensUntilMs: number) => {
       const query = { limit: 100, brief: true, opensFrom: isoTime(opensFromMs), opensUntil: isoTime(opensUntilMs) };
-      const page = await client.ask('listAdminSales', callOf({ actor: own, nowMs: 0, query }));
+      const page = await client.request('listAdminSales', callOf({ actor: own, nowMs: 0, query }));
       return page.ok ? page.value.items : page;
     };
     const openingMs = Date.parse(opensAt);
@@ -236,7 +246,7 @@ describe('a draft', () => {
 
   it('can be checked before its submission', async () => {
     expect(
-      await client.ask(
+      await client.request(
         'getPreflight',
         callOf({ actor: operator, nowMs: Date.now(), path: { id: (await at.draft()).id } }),
       ),
@@ -251,7 +261,7 @@ describe('the list for gateways', () => {
     await at.move(hidden[0]!.id, 'submit', merchant);
     const seen: string[] = [];
     for (let cursor: string | null = null; ;) {
-      const page: { sales: { saleId: string; ridSecret: string }[]; next: string | null } = await client.ask(
+      const page: { sales: { saleId: string; ridSecret: string }[]; next: string | null } = await client.request(
         'list-published',
         { cursor },
       );
@@ -263,7 +273,7 @@ describe('the list for gateways', () => {
     expect(seen).toEqual(expect.arrayContaining(shown));
     expect(seen.filter((id) => hidden.some((sale) => sale.id === id))).toEqual([]);
     expect(new Set(seen).size).toBe(seen.length);
-    const one = async (saleId: string) => (await client.ask('get-published', { saleId })).sale?.saleId;
+    const one = async (saleId: string) => (await client.request('get-published', { saleId })).sale?.saleId;
     expect([await one(shown[0]!), await one(hidden[0]!.id)]).toEqual([shown[0], undefined]);
   });
 
@@ -274,15 +284,17 @@ describe('the list for gateways', () => {
     await database.transaction(async (tx) => {
       await tx.query('UPDATE sale SET title = $2 WHERE id = $1', [changed.id, 'Changed']);
       await database.query('UPDATE sale SET title = title WHERE id = $1', [quiet.id]); // this transaction began later, but commits first
-      ({ mark } = await client.ask('list-published', { cursor: null }));
+      ({ mark } = await client.request('list-published', { cursor: null }));
     });
-    const { sales } = await client.ask('list-published', { cursor: null, since: mark! });
+    const { sales } = await client.request('list-published', { cursor: null, since: mark! });
     expect(sales.find(({ saleId }) => saleId === changed.id)).toMatchObject({ title: 'Changed' });
     // While any transaction is open on this server, earlier changes may be listed again.
     await eventually(async () => {
-      const later = await client.ask('list-published', { cursor: null });
+      const later = await client.request('list-published', { cursor: null });
       expect(
-        (await client.ask('list-published', { cursor: null, since: later.mark! })).sales.map(({ saleId }) => saleId),
+        (await client.request('list-published', { cursor: null, since: later.mark! })).sales.map(
+          ({ saleId }) => saleId,
+        ),
       ).not.toContain(quiet.id);
     });
   });
@@ -328,14 +340,14 @@ describe('the products of earlier sales', () => {
     }));
   const card = { skuId: 'GIFT', title: '礼品卡', price: price(500), quota: 1, kind: 'voucher' as const };
   const find = async (actor: Actor, search: string, kind: 'goods' | null = null) => {
-    const found = await client.ask('listEarlierProducts', callOf({ actor, nowMs: 0, query: { search, kind } }));
+    const found = await client.request('listEarlierProducts', callOf({ actor, nowMs: 0, query: { search, kind } }));
     return found.ok
       ? found.value.items.map(({ name, variants }) => [name, ...variants.map((one) => one.price.amount)])
       : found.code;
   };
   beforeAll(async () => {
     for (const items of [[...shoe(9_900), card], shoe(8_900)]) {
-      const made = await client.ask('create-sale', {
+      const made = await client.request('create-sale', {
         actor: own,
         input: saleInput({ merchantId: own.accountId, items }),
       });
@@ -355,7 +367,10 @@ describe('the products of earlier sales', () => {
   });
 
   it('count with all their variants as one in a brief list', async () => {
-    const page = await client.ask('listAdminSales', callOf({ actor: own, nowMs: 0, query: { limit: 9, brief: true } }));
+    const page = await client.request(
+      'listAdminSales',
+      callOf({ actor: own, nowMs: 0, query: { limit: 9, brief: true } }),
+    );
     expect(page).toMatchObject({ value: { items: [{ productCount: 1 }, { itemCount: 3, productCount: 2 }] } });
   });
 });

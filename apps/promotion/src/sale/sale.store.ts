@@ -1,7 +1,7 @@
 import { Injectable } from '@nestjs/common';
 import { InjectRepository } from '@nestjs/typeorm';
 import { LessThan, MoreThan, MoreThanOrEqual } from 'typeorm';
-import { accept, isRehearsalSql, type Ask, type Outcome, type Refusal } from '@floodgate/contracts';
+import { accept, isRehearsalSql, type RequestOf, type Outcome, type Refusal } from '@floodgate/contracts';
 import { Database, type Transaction } from '@floodgate/platform';
 import { AudienceMembers } from './audience.members.js';
 import { AuditLogStore } from '../audit-log/audit-log.store.js';
@@ -34,7 +34,7 @@ const publishedPerPage = 20;
 const publishedAfterEndMs = 2 * 24 * 3_600_000;
 
 /** Which sales a list has. */
-type SaleFilter = Omit<Ask<'listAdminSales'>['query'], 'limit' | 'cursor' | 'merchantId'> & {
+type SaleFilter = Omit<RequestOf<'listAdminSales'>['query'], 'limit' | 'cursor' | 'merchantId'> & {
   merchantId: string | null;
   nowMs: number;
 };

@@ -20,14 +20,20 @@ async function approved(): Promise<SaleView> {
     opensAt: new Date(Date.now() - 1_000).toISOString(),
     closesAt: new Date(Date.now() + 600_000).toISOString(),
   });
-  const made = await service.client.ask('create-sale', { actor: merchant, input });
+  const made = await service.client.request('create-sale', { actor: merchant, input });
   if (!made.ok) throw new Error(made.detail);
   for (const [action, actor] of [
     ['submit', merchant],
     ['approve', approver],
   ] as const) {
     expect(
-      await service.client.ask('move-sale', { actor, saleId: made.value.id, action, reason: null, nowMs: Date.now() }),
+      await service.client.request('move-sale', {
+        actor,
+        saleId: made.value.id,
+        action,
+        reason: null,
+        nowMs: Date.now(),
+      }),
     ).toMatchObject({ ok: true });
   }
   return made.value;
@@ -50,7 +56,7 @@ const logged = async (saleId: string) =>
     .filter(({ action }) => action === 'change-stock')
     .map(({ accountId: account, reason, before, after }) => ({ account, reason, before, after }));
 const quotaOf = async (saleId: string) => {
-  const sale = await service.client.ask('get-sale', { actor: approver, saleId, nowMs: Date.now() });
+  const sale = await service.client.request('get-sale', { actor: approver, saleId, nowMs: Date.now() });
   return sale.ok && sale.value.items[0]!.quota;
 };
 
@@ -76,7 +82,7 @@ it('a changed quota is shown and published, and the audit log shows once who cha
       after: { stock: { itemId, quota: 4, stockVersion: 2 } },
     },
   ]);
-  const { sales } = await service.client.ask('list-published', { cursor: null });
+  const { sales } = await service.client.request('list-published', { cursor: null });
   expect(sales.find(({ saleId }) => saleId === sale.id)!.items[0]).toMatchObject({ quota: 4, stockVersion: 2 });
 });
 
@@ -93,7 +99,7 @@ it('a copy of the sale has the planned quota, without units that were left of an
   const sale = await approved();
   await service.publisher.publish('stock.changed', change(sale, { received: 2 }));
   await eventually(async () => expect(await quotaOf(sale.id)).toBe(7));
-  const copy = await service.client.ask('copy-sale', {
+  const copy = await service.client.request('copy-sale', {
     actor: { accountId: sale.merchantId, roles: ['merchant'] },
     saleId: sale.id,
     opensAt: '2090-01-01T00:00:00.000Z',

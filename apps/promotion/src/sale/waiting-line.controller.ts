@@ -1,4 +1,4 @@
-import { accept, pseudonymOf, type Answer, type Ask } from '@floodgate/contracts';
+import { accept, pseudonymOf, type Answer, type RequestOf } from '@floodgate/contracts';
 import { Answers, RequestClient } from '@floodgate/platform';
 import { Controller } from '@nestjs/common';
 import { notFound } from './draft/edit-sale.js';
@@ -13,11 +13,11 @@ export class WaitingLineController {
   ) {}
 
   @Answers('find-in-line')
-  async find({ saleId, accountIds }: Ask<'find-in-line'>): Promise<Answer<'find-in-line'>> {
+  async find({ saleId, accountIds }: RequestOf<'find-in-line'>): Promise<Answer<'find-in-line'>> {
     const sale = await this.sales.find(saleId);
     if (!sale) return notFound();
     const accounts = new Map(accountIds.map((accountId) => [pseudonymOf(sale.ridSecret, accountId), accountId]));
-    const found = await this.client.ask('find-line-places', { saleId, pseudonyms: [...accounts.keys()] });
+    const found = await this.client.request('find-line-places', { saleId, pseudonyms: [...accounts.keys()] });
     if (!found.ok) return found;
     const { pseudonyms } = found.value;
     return accept({ accountIds: pseudonyms && pseudonyms.map((pseudonym) => accounts.get(pseudonym)!) });

@@ -25,12 +25,12 @@ const shop = {
   countries: ['GB', 'XK'],
 };
 const save = (input: unknown, actor: Actor = merchant) =>
-  promotion.client.ask('saveShop', callOf({ actor, body: input as never }));
+  promotion.client.request('saveShop', callOf({ actor, body: input as never }));
 const published = async (since?: string) =>
-  promotion.client.ask('list-published', { cursor: null, ...(since === undefined ? {} : { since }) });
+  promotion.client.request('list-published', { cursor: null, ...(since === undefined ? {} : { since }) });
 
 it('gateways get the new profile with every sale of the merchant', async () => {
-  expect(await promotion.client.ask('getShop', callOf({ actor: merchant }))).toMatchObject({ code: 'NOT_FOUND' });
+  expect(await promotion.client.request('getShop', callOf({ actor: merchant }))).toMatchObject({ code: 'NOT_FOUND' });
   const { id } = await promotion.approved({
     opensAt: '2090-01-01T00:00:00.000Z',
     closesAt: '2090-01-02T00:00:00.000Z',
@@ -38,7 +38,7 @@ it('gateways get the new profile with every sale of the merchant', async () => {
   const before = await published();
   expect(before.sales.find(({ saleId }) => saleId === id)).not.toHaveProperty('shop');
   expect(await save({ ...shop, returnsUrl: null, countries: ['UK', 'XK', 'GB'] })).toEqual({ ok: true, value: shop });
-  expect(await promotion.client.ask('getShop', callOf({ actor: merchant }))).toEqual({ ok: true, value: shop });
+  expect(await promotion.client.request('getShop', callOf({ actor: merchant }))).toEqual({ ok: true, value: shop });
   expect((await published(before.mark)).sales.find(({ saleId }) => saleId === id)).toMatchObject({ shop });
   expect(await auditEntriesAbout(promotion.service, merchant.accountId)).toMatchObject([
     { action: 'save-shop', after: shop },
@@ -74,7 +74,7 @@ it('keeps every version of the text of the terms, and sales carry neither it nor
   for (const termsText of texts) await save({ ...withTerms, termsText });
   for (const text of texts) {
     const textId = hash('sha256', text, 'hex');
-    expect(await promotion.client.ask('find-terms-text', { textId })).toEqual({ text });
+    expect(await promotion.client.request('find-terms-text', { textId })).toEqual({ text });
     await eventually(() =>
       expect(promotion.service.heard).toContainEqual(
         expect.objectContaining({
@@ -84,7 +84,7 @@ it('keeps every version of the text of the terms, and sales carry neither it nor
       ),
     );
   }
-  const found = await promotion.client.ask('find-shop', { merchantId: merchant.accountId });
+  const found = await promotion.client.request('find-shop', { merchantId: merchant.accountId });
   expect(found).toEqual({ shop: { ...withTerms, termsText: texts[1] } });
   const sale = (await published()).sales.find(({ saleId }) => saleId === id);
   expect(sale?.shop).toEqual({ ...shop, termsUrl: withTerms.termsUrl });
@@ -94,9 +94,9 @@ it('keeps every version of the text of the terms, and sales carry neither it nor
 
 it('a mail about no sale belongs to a shop only while the platform has no other', async () => {
   await save(shop);
-  expect(await promotion.client.ask('find-shop', { merchantId: null })).toEqual({ shop });
+  expect(await promotion.client.request('find-shop', { merchantId: null })).toEqual({ shop });
   await save({ name: 'Other' }, { ...merchant, accountId: 'other-merchant' });
-  expect(await promotion.client.ask('find-shop', { merchantId: null })).toEqual({ shop: null });
+  expect(await promotion.client.request('find-shop', { merchantId: null })).toEqual({ shop: null });
 });
 
 it('only merchants have a profile', async () => {
@@ -106,7 +106,7 @@ it('only merchants have a profile', async () => {
 it('a picture that browsers do not show is accepted with a warning', async () => {
   const [first, second] = saleInput().items;
   const input = saleInput({ items: [{ ...first!, imageUrl: 'http://cdn.example/a.png' }, second!] });
-  const created = await promotion.client.ask('create-sale', { actor: merchant, input });
+  const created = await promotion.client.request('create-sale', { actor: merchant, input });
   expect(created).toMatchObject({
     ok: true,
     value: { warnings: [{ check: 'pictures', detail: expect.stringContaining('21730 (row 1)') }] },
@@ -123,8 +123,8 @@ const defaults = {
   deliveryNote: 'Ships within two days.',
 };
 const saveDefaults = (input: unknown, actor: Actor = merchant) =>
-  promotion.client.ask('saveSaleDefaults', callOf({ actor, body: input as never }));
-const defaultsOf = (actor: Actor) => promotion.client.ask('getSaleDefaults', callOf({ actor }));
+  promotion.client.request('saveSaleDefaults', callOf({ actor, body: input as never }));
+const defaultsOf = (actor: Actor) => promotion.client.request('getSaleDefaults', callOf({ actor }));
 
 it('defaults belong to one merchant, survive a new profile, and reach no sale by themselves', async () => {
   const given = { ...defaults, currency: undefined, shipping: { fee, countries: ['DE', 'UK'] }, description: null };

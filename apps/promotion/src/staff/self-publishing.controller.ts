@@ -1,4 +1,12 @@
-import { accept, accountSchema, merchantOf, refuse, refuseCursor, type Answer, type Ask } from '@floodgate/contracts';
+import {
+  accept,
+  accountSchema,
+  merchantOf,
+  refuse,
+  refuseCursor,
+  type Answer,
+  type RequestOf,
+} from '@floodgate/contracts';
 import { Answers } from '@floodgate/platform';
 import { Controller } from '@nestjs/common';
 import { SaleStore } from '../sale/sale.store.js';
@@ -20,7 +28,7 @@ export class SelfPublishingController {
 
   /** The cursor is encoded, because it is an account and goes into a URL. */
   @Answers('listSelfPublishers')
-  async page({ query }: Ask<'listSelfPublishers'>): Promise<Answer<'listSelfPublishers'>> {
+  async page({ query }: RequestOf<'listSelfPublishers'>): Promise<Answer<'listSelfPublishers'>> {
     const { cursor = null, limit } = query;
     const after = Buffer.from(cursor ?? '', 'base64url').toString();
     if (cursor !== null && !accountSchema.safeParse(after).success) return refuseCursor();
@@ -31,23 +39,29 @@ export class SelfPublishingController {
   }
 
   @Answers('allowSelfPublishing')
-  async allow({ actor, path: { merchantId } }: Ask<'allowSelfPublishing'>): Promise<Answer<'allowSelfPublishing'>> {
+  async allow({
+    actor,
+    path: { merchantId },
+  }: RequestOf<'allowSelfPublishing'>): Promise<Answer<'allowSelfPublishing'>> {
     return accept(await this.publishers.allow(actor.accountId, merchantId));
   }
 
   @Answers('forbidSelfPublishing')
-  async forbid({ actor, path: { merchantId } }: Ask<'forbidSelfPublishing'>): Promise<Answer<'forbidSelfPublishing'>> {
+  async forbid({
+    actor,
+    path: { merchantId },
+  }: RequestOf<'forbidSelfPublishing'>): Promise<Answer<'forbidSelfPublishing'>> {
     const wasAllowed = await this.publishers.forbid(actor.accountId, merchantId);
     return wasAllowed ? accept(null) : refuse('NOT_FOUND', 'self-publisher-not-found');
   }
 
   @Answers('check-self-publishing')
-  async check({ actor }: Ask<'check-self-publishing'>): Promise<Answer<'check-self-publishing'>> {
+  async check({ actor }: RequestOf<'check-self-publishing'>): Promise<Answer<'check-self-publishing'>> {
     return accept((await this.publishers.check(actor)).publishesAlone === true);
   }
 
   @Answers('get-approvers')
-  async approvers({ actor, hasStaffList }: Ask<'get-approvers'>): Promise<Answer<'get-approvers'>> {
+  async approvers({ actor, hasStaffList }: RequestOf<'get-approvers'>): Promise<Answer<'get-approvers'>> {
     const others = (accounts: string[]): string[] =>
       accounts.filter((account) => !isAuthor(actor, account)).slice(0, approversMax);
     return accept({

@@ -1,5 +1,5 @@
 import { afterAll, beforeAll, beforeEach, describe, expect, it } from '@jest/globals';
-import type { Actor, Ask, Outcome, SaleView } from '@floodgate/contracts';
+import type { Actor, RequestOf, Outcome, SaleView } from '@floodgate/contracts';
 import { callOf } from '@floodgate/platform/testing';
 import { auditEntriesAbout } from '../support/audit-entries-about.js';
 import { approver, fromNow, merchant, minuteMs, operator, PromotionFixture } from '../support/promotion.fixture.js';
@@ -22,20 +22,20 @@ function valueOf<T>(answer: Outcome<T>): T {
 }
 
 const allow = async (id: string): Promise<void> =>
-  void valueOf(await at.client.ask('allowSelfPublishing', callOf({ actor: operator, path: { merchantId: id } })));
+  void valueOf(await at.client.request('allowSelfPublishing', callOf({ actor: operator, path: { merchantId: id } })));
 const forbid = (id: string) =>
-  at.client.ask('forbidSelfPublishing', callOf({ actor: operator, path: { merchantId: id } }));
+  at.client.request('forbidSelfPublishing', callOf({ actor: operator, path: { merchantId: id } }));
 const actionsAbout = async (subject: string): Promise<string[]> =>
   (await auditEntriesAbout(at.service, subject)).map(({ accountId, action }) => `${accountId} ${action}`);
 
 function setPrice({ id, items }: SaleView, amount: number, actor: Actor) {
   const patch = { items: items.map((item) => ({ ...item, price: { ...item.price, amount } })) };
-  return at.client.ask('update-sale', { actor, saleId: id, patch, nowMs: Date.now() });
+  return at.client.request('update-sale', { actor, saleId: id, patch, nowMs: Date.now() });
 }
 
 function applyProposal({ id, proposal }: SaleView, actor: Actor) {
   const approves = { proposedAtMs: Date.parse(proposal!.proposedAt) };
-  return at.client.ask('judge-proposal', { actor, saleId: id, approves, nowMs: Date.now() });
+  return at.client.request('judge-proposal', { actor, saleId: id, approves, nowMs: Date.now() });
 }
 
 describe('a merchant who publishes alone', () => {
@@ -43,12 +43,20 @@ describe('a merchant who publishes alone', () => {
     const { id } = await at.draft(later());
     const sale = valueOf(await at.move(id, 'publish', colleague));
     expect(sale).toMatchObject({ state: 'APPROVED', submittedBy: 'auth0|bo', approvedBy: 'auth0|bo', warnings: [] });
-    const rules = await at.client.ask('getChangeRules', callOf({ actor: colleague, nowMs: Date.now(), path: { id } }));
+    const rules = await at.client.request(
+      'getChangeRules',
+      callOf({ actor: colleague, nowMs: Date.now(), path: { id } }),
+    );
     expect(valueOf(rules).consent).toEqual([]);
     const changed = valueOf(await setPrice(sale, 7, colleague));
     expect([changed.items[0]!.price.amount, changed.proposal ?? null]).toEqual([7, null]);
     valueOf(
-      await at.client.ask('update-sale', { actor: colleague, saleId: id, patch: { title: 'New' }, nowMs: Date.now() }),
+      await at.client.request('update-sale', {
+        actor: colleague,
+        saleId: id,
+        patch: { title: 'New' },
+        nowMs: Date.now(),
+      }),
     );
     expect(valueOf(await at.move(id, 'withdraw', colleague)).state).toBe('WITHDRAWN');
     expect((await actionsAbout(id)).slice(1)).toEqual(
@@ -67,12 +75,12 @@ describe('a merchant who publishes alone', () => {
   it('publishes all sessions of an activity, also rejected and submitted ones', async () => {
     const saleIds = [(await at.draft(later())).id, (await at.draft(later())).id, (await at.draft(later())).id];
     const input = { title: 'Hours', saleIds };
-    const { id } = valueOf(await at.client.ask('create-activity', { actor: merchant, input, nowMs: Date.now() }));
+    const { id } = valueOf(await at.client.request('create-activity', { actor: merchant, input, nowMs: Date.now() }));
     for (const saleId of saleIds.slice(1)) valueOf(await at.move(saleId, 'submit', merchant));
     valueOf(await at.move(saleIds[1]!, 'reject', approver, { reason: 'too dear' }));
     const request = { activityId: id, action: 'publish', reason: null, nowMs: Date.now() } as const;
-    expect(await at.client.ask('move-activity', { ...request, actor: key })).toMatchObject({ code: 'FORBIDDEN' });
-    const { sessions } = valueOf(await at.client.ask('move-activity', { ...request, actor: merchant }));
+    expect(await at.client.request('move-activity', { ...request, actor: key })).toMatchObject({ code: 'FORBIDDEN' });
+    const { sessions } = valueOf(await at.client.request('move-activity', { ...request, actor: merchant }));
     expect(sessions.map(({ state }) => state)).toEqual(['APPROVED', 'APPROVED', 'APPROVED']);
   });
 
@@ -113,7 +121,7 @@ describe('the permission', () => {
   it('is listed page by page, and each change is in the audit log once', async () => {
     for (const id of ['a/1', 'a/1', 'a/2']) await allow(id);
     const page = (cursor: string | null) =>
-      at.client.ask('listSelfPublishers', callOf({ query: { limit: 1, cursor } }));
+      at.client.request('listSelfPublishers', callOf({ query: { limit: 1, cursor } }));
     const first = valueOf(await page(null));
     expect([...first.items, ...valueOf(await page(first.nextCursor)).items]).toMatchObject([
       { merchantId: 'a/1', actor: operator.accountId },
@@ -135,7 +143,7 @@ it('merchants see who else can approve, and who has approved their own sales', a
     'di@shop.example': 'support',
   } as const;
   for (const [email, role] of Object.entries(staff))
-    await at.client.ask('save-staff-member', {
+    await at.client.request('save-staff-member', {
       actor: operator,
       fixedOperators: [],
       email,
@@ -144,9 +152,13 @@ it('merchants see who else can approve, and who has approved their own sales', a
     });
   await at.approved(later());
   const actor = { ...colleague, accountId: 'ann@shop.example' };
-  const ask = async (request: Ask<'get-approvers'>) => valueOf(await at.client.ask('get-approvers', request));
-  expect(await ask({ actor, hasStaffList: true })).toEqual({ listed: ['cy@shop.example'], earlier: ['approver-1'] });
-  expect(await ask({ actor: { ...actor, merchantId: 'new' }, hasStaffList: false })).toEqual({
+  const request = async (request: RequestOf<'get-approvers'>) =>
+    valueOf(await at.client.request('get-approvers', request));
+  expect(await request({ actor, hasStaffList: true })).toEqual({
+    listed: ['cy@shop.example'],
+    earlier: ['approver-1'],
+  });
+  expect(await request({ actor: { ...actor, merchantId: 'new' }, hasStaffList: false })).toEqual({
     listed: [],
     earlier: [],
   });

@@ -1,4 +1,4 @@
-import { staffLoginHours, type ActiveStaffLogin, type Ask } from '@floodgate/contracts';
+import { staffLoginHours, type ActiveStaffLogin, type RequestOf } from '@floodgate/contracts';
 import { Database, texts } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
 import { AuditLogStore } from '../audit-log/audit-log.store.js';
@@ -14,7 +14,7 @@ export class StaffLoginStore {
   ) {}
 
   /** @returns when the login expires, in epoch milliseconds; null if the address is not listed */
-  async start({ fixedOperators, email, hash }: Ask<'start-staff-login'>): Promise<number | null> {
+  async start({ fixedOperators, email, hash }: RequestOf<'start-staff-login'>): Promise<number | null> {
     await this.database.query(removeExpiredSql);
     return this.database.transaction(async (tx) => {
       const member = await this.list.lock(tx, fixedOperators, email);
@@ -26,11 +26,11 @@ export class StaffLoginStore {
   }
 
   /** The valid logins among these hashes. */
-  check({ fixedOperators, hashes }: Ask<'check-staff-logins'>): Promise<ActiveStaffLogin[]> {
+  check({ fixedOperators, hashes }: RequestOf<'check-staff-logins'>): Promise<ActiveStaffLogin[]> {
     return this.database.query<ActiveStaffLogin>(checkSql, [texts(fixedOperators), texts(hashes)]);
   }
 
-  async end({ hash, everywhere }: Ask<'log-out-staff'>): Promise<void> {
+  async end({ hash, everywhere }: RequestOf<'log-out-staff'>): Promise<void> {
     await this.database.transaction(async (tx) => {
       const [login] = await tx.query<{ email: string }>(
         'SELECT email FROM staff_login WHERE hash = $1 AND expires_at > now()',

@@ -8,7 +8,7 @@ import {
   refuseMerchantId,
   accountOfMail,
   type Answer,
-  type Ask,
+  type RequestOf,
   type Refusal,
 } from '@floodgate/contracts';
 import { Answers } from '@floodgate/platform';
@@ -26,7 +26,7 @@ export class StaffController {
 
   /** The cursor is encoded, because it is an address and goes into a URL. */
   @Answers('list-staff')
-  async page({ fixedOperators, cursor, limit }: Ask<'list-staff'>): Promise<Answer<'list-staff'>> {
+  async page({ fixedOperators, cursor, limit }: RequestOf<'list-staff'>): Promise<Answer<'list-staff'>> {
     const after = cursor === null ? null : accountOfMail(Buffer.from(cursor, 'base64url').toString());
     if (cursor !== null && after === null) return refuseCursor();
     const { items, nextCursor } = await this.list.page(fixedOperators, after, limit);
@@ -34,13 +34,13 @@ export class StaffController {
   }
 
   @Answers('find-staff-member')
-  async find({ fixedOperators, email }: Ask<'find-staff-member'>): Promise<Answer<'find-staff-member'>> {
+  async find({ fixedOperators, email }: RequestOf<'find-staff-member'>): Promise<Answer<'find-staff-member'>> {
     const member = await this.list.find(fixedOperators, email);
     return accept({ isListed: member !== null, needsStaffHost: member?.roles.some(isStaffRole) ?? false });
   }
 
   @Answers('save-staff-member')
-  async save(request: Ask<'save-staff-member'>): Promise<Answer<'save-staff-member'>> {
+  async save(request: RequestOf<'save-staff-member'>): Promise<Answer<'save-staff-member'>> {
     const { actor, fixedOperators, email, merchantId } = request;
     const roles = listedRoles.filter((role) => request.roles.includes(role));
     const change = { accountId: actor.accountId, fixedOperators };
@@ -48,7 +48,11 @@ export class StaffController {
   }
 
   @Answers('remove-staff-member')
-  async remove({ actor, fixedOperators, email }: Ask<'remove-staff-member'>): Promise<Answer<'remove-staff-member'>> {
+  async remove({
+    actor,
+    fixedOperators,
+    email,
+  }: RequestOf<'remove-staff-member'>): Promise<Answer<'remove-staff-member'>> {
     const result = await this.list.remove({ accountId: actor.accountId, fixedOperators }, email);
     if (result === 'removed') return accept(null);
     if (result === 'not-listed') return notListed();
@@ -56,26 +60,30 @@ export class StaffController {
   }
 
   @Answers('end-staff-logins')
-  async endLogins({ actor, fixedOperators, email }: Ask<'end-staff-logins'>): Promise<Answer<'end-staff-logins'>> {
+  async endLogins({
+    actor,
+    fixedOperators,
+    email,
+  }: RequestOf<'end-staff-logins'>): Promise<Answer<'end-staff-logins'>> {
     const isListed = await this.list.endLogins({ accountId: actor.accountId, fixedOperators }, email);
     return isListed ? accept(null) : notListed();
   }
 
   @Answers('start-staff-login')
-  async startLogin(request: Ask<'start-staff-login'>): Promise<Answer<'start-staff-login'>> {
+  async startLogin(request: RequestOf<'start-staff-login'>): Promise<Answer<'start-staff-login'>> {
     const expiresMs = await this.logins.start(request);
     if (expiresMs !== null) return accept({ expiresMs });
     return refuse('FORBIDDEN', 'not-on-staff-list');
   }
 
   @Answers('log-out-staff')
-  async logOut(request: Ask<'log-out-staff'>): Promise<Answer<'log-out-staff'>> {
+  async logOut(request: RequestOf<'log-out-staff'>): Promise<Answer<'log-out-staff'>> {
     await this.logins.end(request);
     return accept(null);
   }
 
   @Answers('check-staff-logins')
-  async check(request: Ask<'check-staff-logins'>): Promise<Answer<'check-staff-logins'>> {
+  async check(request: RequestOf<'check-staff-logins'>): Promise<Answer<'check-staff-logins'>> {
     return { logins: await this.logins.check(request) };
   }
 }

@@ -21,18 +21,18 @@ beforeEach(() => {
 afterAll(() => promotion?.service.stop());
 
 const save = (roles: ListedRole[], merchantId: string | null = null, address = email) =>
-  promotion.client.ask('save-staff-member', { actor, fixedOperators, email: address, roles, merchantId });
-const remove = () => promotion.client.ask('remove-staff-member', { actor, fixedOperators, email });
+  promotion.client.request('save-staff-member', { actor, fixedOperators, email: address, roles, merchantId });
+const remove = () => promotion.client.request('remove-staff-member', { actor, fixedOperators, email });
 const newHash = (): string => randomBytes(32).toString('hex');
 const start = (hash: string, address = email) =>
-  promotion.client.ask('start-staff-login', { fixedOperators, email: address, hash });
+  promotion.client.request('start-staff-login', { fixedOperators, email: address, hash });
 async function logIn(address = email): Promise<string> {
   const hash = newHash();
   expect(await start(hash, address)).toMatchObject({ ok: true });
   return hash;
 }
 async function actorsOf(...hashes: string[]) {
-  const { logins } = await promotion.client.ask('check-staff-logins', { fixedOperators, hashes });
+  const { logins } = await promotion.client.request('check-staff-logins', { fixedOperators, hashes });
   return logins.map((login) => login.actor);
 }
 
@@ -89,14 +89,14 @@ it('an owner ends one login or all, and an operator all, but none of a colleague
   const colleague = `${name}+2@gmail.com`;
   fixedOperators = [email, colleague];
   const hashes = [await logIn(), await logIn(), await logIn(), await logIn(colleague)];
-  const logOut = (hash: string, everywhere: boolean) => promotion.client.ask('log-out-staff', { hash, everywhere });
+  const logOut = (hash: string, everywhere: boolean) => promotion.client.request('log-out-staff', { hash, everywhere });
   await logOut(hashes[0]!, false);
   await logOut(hashes[0]!, true);
   expect(await actorsOf(...hashes)).toHaveLength(3);
   await logOut(hashes[1]!, true);
   expect(await actorsOf(...hashes)).toMatchObject([{ accountId: colleague }]);
   hashes.push(await logIn());
-  await promotion.client.ask('end-staff-logins', { actor, fixedOperators, email });
+  await promotion.client.request('end-staff-logins', { actor, fixedOperators, email });
   expect(await actorsOf(...hashes)).toMatchObject([{ accountId: colleague }]);
 });
 
@@ -114,7 +114,11 @@ it('the pages of the list have the table and the setting, each address once', as
   const items = [];
   let cursor: string | null = null;
   do {
-    const page: Answer<'list-staff'> = await promotion.client.ask('list-staff', { fixedOperators, cursor, limit: 2 });
+    const page: Answer<'list-staff'> = await promotion.client.request('list-staff', {
+      fixedOperators,
+      cursor,
+      limit: 2,
+    });
     if (!page.ok) throw new Error(page.detail);
     items.push(...page.value.items.filter((item) => item.email.startsWith(name)));
     cursor = page.value.nextCursor;
@@ -123,7 +127,7 @@ it('the pages of the list have the table and the setting, each address once', as
     { email: `${name}@first.example`, roles: ['operator'], merchantId: null, isFixedOperator: true, logins: 0 },
     { email, roles: ['approver', 'operator'], merchantId: null, isFixedOperator: true, logins: 1 },
   ]);
-  const invented = await promotion.client.ask('list-staff', { fixedOperators, cursor: 'x', limit: 2 });
+  const invented = await promotion.client.request('list-staff', { fixedOperators, cursor: 'x', limit: 2 });
   expect(invented).toMatchObject({ code: 'INVALID_REQUEST' });
 });
 

@@ -3,7 +3,7 @@ import {
   accept,
   type Actor,
   type Answer,
-  type Ask,
+  type RequestOf,
   type MessageBody,
   type MessageName,
   type SaleAction,
@@ -63,7 +63,7 @@ export class PromotionFixture {
   /** Creates a draft. Its opening time was a second ago, unless `changes` has another time. */
   async draft(changes: Changes = {}): Promise<SaleView> {
     const input = saleInput({ opensAt: fromNow(-1_000), closesAt: fromNow(60 * minuteMs), ...changes });
-    return valueOf(await this.client.ask('create-sale', { actor: merchant, input }));
+    return valueOf(await this.client.request('create-sale', { actor: merchant, input }));
   }
 
   async submitted(changes: Changes = {}): Promise<SaleView> {
@@ -92,13 +92,13 @@ export class PromotionFixture {
     saleId: string,
     action: SaleAction,
     actor: Actor,
-    options: Partial<Ask<'move-sale'>> = {},
+    options: Partial<RequestOf<'move-sale'>> = {},
   ): Promise<Answer<'move-sale'>> {
-    return this.client.ask('move-sale', { actor, saleId, action, reason: null, nowMs: Date.now(), ...options });
+    return this.client.request('move-sale', { actor, saleId, action, reason: null, nowMs: Date.now(), ...options });
   }
 
   get(saleId: string, actor: Actor = operator): Promise<Answer<'get-sale'>> {
-    return this.client.ask('get-sale', { actor, saleId, nowMs: Date.now() });
+    return this.client.request('get-sale', { actor, saleId, nowMs: Date.now() });
   }
 
   /** The bodies of the messages about a sale, oldest first. */

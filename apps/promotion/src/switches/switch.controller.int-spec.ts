@@ -1,5 +1,5 @@
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
-import { switchNames, type Actor, type Answer, type Ask, type SwitchView } from '@floodgate/contracts';
+import { switchNames, type Actor, type Answer, type RequestOf, type SwitchView } from '@floodgate/contracts';
 import { Database, type RequestClient } from '@floodgate/platform';
 import { callOf, eventually, startService, type RunningService } from '@floodgate/platform/testing';
 import { AppModule } from '../app.module.js';
@@ -17,7 +17,7 @@ beforeAll(async () => {
 afterAll(() => service.stop());
 
 const set = (value: unknown, of: string = name, actor = operator) =>
-  client.ask('set-switch', { actor, name: of, value });
+  client.request('set-switch', { actor, name: of, value });
 const trail = async (of: string) =>
   (await auditEntriesAbout(service, of)).map(({ accountId, action, before, after }) => ({
     accountId,
@@ -31,8 +31,8 @@ describe('switches', () => {
   it('have their defaults until an operator sets them, and are listed page by page', async () => {
     const seen: SwitchView[] = [];
     for (let cursor: string | null = null; ;) {
-      const call: Ask<'listSwitches'> = callOf({ query: { limit: 4, cursor } });
-      const page: Answer<'listSwitches'> = await client.ask('listSwitches', call);
+      const call: RequestOf<'listSwitches'> = callOf({ query: { limit: 4, cursor } });
+      const page: Answer<'listSwitches'> = await client.request('listSwitches', call);
       if (!page.ok) throw new Error(page.detail);
       seen.push(...page.value.items);
       cursor = page.value.nextCursor;
@@ -40,24 +40,24 @@ describe('switches', () => {
     }
     expect(seen.map((one) => one.name)).toEqual(switchNames.toSorted());
     expect(seen.every((one) => one.value === one.default && one.changedAt === null && one.meaning !== '')).toBe(true);
-    expect(await client.ask('listSwitches', callOf({ query: { limit: 4, cursor: 'made up' } }))).toMatchObject({
+    expect(await client.request('listSwitches', callOf({ query: { limit: 4, cursor: 'made up' } }))).toMatchObject({
       code: 'INVALID_REQUEST',
     });
   });
 
   it('are set with an entry in the audit log and an event; the same value again changes nothing', async () => {
-    const before = await client.ask('read-switches', {});
+    const before = await client.request('read-switches', {});
     expect(await set(3)).toMatchObject({
       ok: true,
       value: { name, value: 3, default: 10, min: 1, max: 1_000, changedBy: 'operator-1' },
     });
-    expect(await client.ask('getSwitch', callOf({ path: { name } }))).toMatchObject({ value: { value: 3 } });
-    const after = await client.ask('read-switches', {});
+    expect(await client.request('getSwitch', callOf({ path: { name } }))).toMatchObject({ value: { value: 3 } });
+    const after = await client.request('read-switches', {});
     expect(after).toEqual({ version: expect.any(Number), values: { ...before.values, [name]: 3 } });
     expect(after.version).toBeGreaterThan(before.version);
     await eventually(() => expect(heard().at(-1)).toEqual(after));
     expect(await set(3)).toMatchObject({ ok: true, value: { value: 3 } });
-    expect(await client.ask('read-switches', {})).toEqual(after);
+    expect(await client.request('read-switches', {})).toEqual(after);
     expect(await set(4)).toMatchObject({ ok: true, value: { value: 4 } });
     expect(await trail(name)).toEqual([
       { accountId: 'operator-1', action: 'set-switch', before: { value: 10 }, after: { value: 3 } },
@@ -73,30 +73,32 @@ describe('switches', () => {
       ['limits.account.burst', 8],
     ] as const;
     await Promise.all(changes.map(([of, value]) => set(value, of)));
-    expect(await client.ask('read-switches', {})).toMatchObject({ values: Object.fromEntries(changes) });
+    expect(await client.request('read-switches', {})).toMatchObject({ values: Object.fromEntries(changes) });
   });
 
   it('keep the newer values of a gateway after a backup was restored, until an operator sets them', async () => {
     const of = 'reservations.enabled';
     await set(false, of);
-    const known = await client.ask('read-switches', {});
+    const known = await client.request('read-switches', {});
     const database = service.get(Database);
     await database.query("DELETE FROM switch WHERE name = 'reservations.enabled'");
-    expect(await client.ask('getSwitch', callOf({ path: { name: of } }))).toMatchObject({ value: { value: true } });
-    const answers = await Promise.all([1, 2].map(() => client.ask('read-switches', { known })));
+    expect(await client.request('getSwitch', callOf({ path: { name: of } }))).toMatchObject({ value: { value: true } });
+    const answers = await Promise.all([1, 2].map(() => client.request('read-switches', { known })));
     for (const { version, values } of answers) {
       expect(values).toEqual(known.values);
       expect(version).toBeGreaterThan(known.version);
     }
-    expect(await client.ask('getSwitch', callOf({ path: { name: of } }))).toMatchObject({ value: { value: false } });
+    expect(await client.request('getSwitch', callOf({ path: { name: of } }))).toMatchObject({
+      value: { value: false },
+    });
     await set(true, of);
-    expect((await client.ask('read-switches', { known })).values).toMatchObject({ [of]: true });
+    expect((await client.request('read-switches', { known })).values).toMatchObject({ [of]: true });
   });
 
   it('refuse unknown names, values out of bounds, and accounts that are not operators', async () => {
     expect(await set(1, 'no.such-switch')).toMatchObject({ code: 'NOT_FOUND' });
     expect(await set(1, 'toString')).toMatchObject({ code: 'NOT_FOUND' });
-    expect(await client.ask('getSwitch', callOf({ path: { name: 'no.such-switch' } }))).toMatchObject({
+    expect(await client.request('getSwitch', callOf({ path: { name: 'no.such-switch' } }))).toMatchObject({
       code: 'NOT_FOUND',
     });
     for (const value of [0, 1_001, 2.5, '3', true, null]) {

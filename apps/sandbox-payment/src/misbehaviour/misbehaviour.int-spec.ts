@@ -190,10 +190,10 @@ describe('calls', () => {
       const { paymentId, redirectUrl } = await at.open();
       await at.call('POST', redirectUrl, { outcome: 'capture', delayMs: 1 });
       await at.misbehave({ down });
-      const asked = at.call('GET', `/v1/payments/${paymentId}`, undefined, {
+      const requested = at.call('GET', `/v1/payments/${paymentId}`, undefined, {
         timeoutMs: down === 'hangs' ? 700 : 20_000,
       });
-      await expect(asked).rejects.toMatchObject(
+      await expect(requested).rejects.toMatchObject(
         down === 'hangs' ? { name: 'TimeoutError' } : { message: expect.stringMatching(/fetch failed/) },
       );
       const clicked = at.call('POST', redirectUrl, { outcome: 'capture' }).then(

@@ -1,4 +1,4 @@
-import type { Answer, Ask } from '@floodgate/contracts';
+import type { Answer, RequestOf } from '@floodgate/contracts';
 import { Answers } from '@floodgate/platform';
 import { Controller } from '@nestjs/common';
 import { unlessAway } from '../unless-away.js';
@@ -12,7 +12,7 @@ export class ChallengeController {
   constructor(private readonly used: UsedChallengeStore) {}
 
   @Answers('use-challenges')
-  useChallenges({ challenges }: Ask<'use-challenges'>): Promise<Answer<'use-challenges'>> {
+  useChallenges({ challenges }: RequestOf<'use-challenges'>): Promise<Answer<'use-challenges'>> {
     return this.answer(async () => ({ fresh: await this.used.use(challenges) }));
   }
 }

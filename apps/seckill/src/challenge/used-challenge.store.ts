@@ -1,9 +1,9 @@
-import type { Ask } from '@floodgate/contracts';
+import type { RequestOf } from '@floodgate/contracts';
 import { InfrastructureError } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
 import { Redis } from 'ioredis';
 
-export type Challenge = Ask<'use-challenges'>['challenges'][number];
+export type Challenge = RequestOf<'use-challenges'>['challenges'][number];
 
 /**
  * How long a used challenge is kept after its expiry. Gateways only estimate Redis's clock, and it must be kept until all of them consider

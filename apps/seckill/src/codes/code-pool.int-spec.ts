@@ -33,7 +33,7 @@ const load = (number: number, from: number, to: number, change: Partial<Paramete
     codeIds: range(from, to),
     ...change,
   });
-const ask = (rid: string, ...wants: [number, number][]) => ({
+const request = (rid: string, ...wants: [number, number][]) => ({
   rid,
   items: wants.map(([number, quantity]) => ({ itemId: item(number), quantity })),
 });
@@ -42,7 +42,7 @@ const left = (number: number) => redis.lrange(`{${saleId}:codes}:free:${item(num
 describe('dispensing codes', () => {
   it('gives each order all its codes, in the order of the pool, and no code twice', async () => {
     await load(1, 1, 5);
-    expect(await pools.issue(saleId, [ask('a', [1, 2]), ask('b', [1, 1])])).toEqual([
+    expect(await pools.issue(saleId, [request('a', [1, 2]), request('b', [1, 1])])).toEqual([
       { rid: 'a', word: 'issued', items: [{ itemId: item(1), codeIds: [1, 2] }] },
       { rid: 'b', word: 'issued', items: [{ itemId: item(1), codeIds: [3] }] },
     ]);
@@ -51,21 +51,21 @@ describe('dispensing codes', () => {
 
   it('again for the same order gives the same codes, and takes no more from the pool', async () => {
     await load(1, 1, 5);
-    const first = await pools.issue(saleId, [ask('a', [1, 2])]);
-    expect(await pools.issue(saleId, [ask('a', [1, 2]), ask('a', [1, 2])])).toEqual([...first, ...first]);
+    const first = await pools.issue(saleId, [request('a', [1, 2])]);
+    expect(await pools.issue(saleId, [request('a', [1, 2]), request('a', [1, 2])])).toEqual([...first, ...first]);
     expect(await left(1)).toEqual(['3', '4', '5']);
   });
 
   it('gives all items of an order or none of them', async () => {
     await load(1, 1, 5);
     await load(2, 10, 10, { after: 0 });
-    const [short] = await pools.issue(saleId, [ask('a', [1, 2], [2, 2])]);
+    const [short] = await pools.issue(saleId, [request('a', [1, 2], [2, 2])]);
     expect(short).toEqual({ rid: 'a', word: 'short', itemId: item(2), pool: { load: '', upTo: 10 } });
     expect([await left(1), await left(2)]).toEqual([['1', '2', '3', '4', '5'], ['10']]);
   });
 
   it('returns `short` if the pool was never loaded, or Redis has lost it', async () => {
-    expect(await pools.issue(saleId, [ask('a', [1, 1])])).toEqual([
+    expect(await pools.issue(saleId, [request('a', [1, 1])])).toEqual([
       { rid: 'a', word: 'short', itemId: item(1), pool: { load: '', upTo: 0 } },
     ]);
   });
@@ -99,7 +99,7 @@ describe('loading a pool', () => {
 describe('settling', () => {
   it('returns unused codes to the head of the pool', async () => {
     await load(1, 1, 5);
-    await pools.issue(saleId, [ask('a', [1, 2]), ask('b', [1, 1])]);
+    await pools.issue(saleId, [request('a', [1, 2]), request('b', [1, 1])]);
     await pools.settle({
       saleId,
       orders: [
@@ -114,7 +114,7 @@ describe('settling', () => {
 
   it('the same order twice returns its codes once', async () => {
     await load(1, 1, 2);
-    await pools.issue(saleId, [ask('a', [1, 1])]);
+    await pools.issue(saleId, [request('a', [1, 1])]);
     const settlement = { saleId, orders: [{ rid: 'a', what: 'return' as const, itemIds: [item(1)] }] };
     await pools.settle(settlement);
     await pools.settle(settlement);

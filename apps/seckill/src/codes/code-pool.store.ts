@@ -1,4 +1,4 @@
-import type { Ask, DispensedCodes, ItemQuantity, PoolCursor } from '@floodgate/contracts';
+import type { RequestOf, DispensedCodes, ItemQuantity, PoolCursor } from '@floodgate/contracts';
 import { Injectable } from '@nestjs/common';
 import { Redis } from 'ioredis';
 import { outage } from '../stock/redis.script.js';
@@ -33,7 +33,7 @@ export class CodePoolStore {
   }
 
   /** Adds a page of free ids. @throws InfrastructureError; the page may have been added, and then a repeated call returns `stale` */
-  load({ saleId, itemId, mode, load, after, upTo, codeIds }: Ask<'load-codes'>): Promise<'loaded' | 'stale'> {
+  load({ saleId, itemId, mode, load, after, upTo, codeIds }: RequestOf<'load-codes'>): Promise<'loaded' | 'stale'> {
     const keys = keysOf(saleId);
     return scripts.loadCodes.run(
       this.redis,
@@ -43,7 +43,7 @@ export class CodePoolStore {
   }
 
   /** @throws InfrastructureError */
-  settle({ saleId, orders }: Ask<'settle-codes'>): Promise<'settled'> {
+  settle({ saleId, orders }: RequestOf<'settle-codes'>): Promise<'settled'> {
     const itemIds = [...new Set(orders.flatMap((order) => order.itemIds))];
     const keys = keysOf(saleId);
     return scripts.settleCodes.run(

@@ -1,4 +1,4 @@
-import type { Answer, Ask } from '@floodgate/contracts';
+import type { Answer, RequestOf } from '@floodgate/contracts';
 import { Answers } from '@floodgate/platform';
 import { Controller } from '@nestjs/common';
 import { unlessAway } from '../unless-away.js';
@@ -15,17 +15,17 @@ export class CodeController {
   constructor(private readonly pools: CodePoolStore) {}
 
   @Answers('issue-codes')
-  issue({ saleId, orders }: Ask<'issue-codes'>): Promise<Answer<'issue-codes'>> {
+  issue({ saleId, orders }: RequestOf<'issue-codes'>): Promise<Answer<'issue-codes'>> {
     return this.answer(() => this.pools.issue(saleId, orders));
   }
 
   @Answers('load-codes')
-  load(ask: Ask<'load-codes'>): Promise<Answer<'load-codes'>> {
-    return this.answer(() => this.pools.load(ask));
+  load(request: RequestOf<'load-codes'>): Promise<Answer<'load-codes'>> {
+    return this.answer(() => this.pools.load(request));
   }
 
   @Answers('settle-codes')
-  settle(ask: Ask<'settle-codes'>): Promise<Answer<'settle-codes'>> {
-    return this.answer(() => this.pools.settle(ask));
+  settle(request: RequestOf<'settle-codes'>): Promise<Answer<'settle-codes'>> {
+    return this.answer(() => this.pools.settle(request));
   }
 }

@@ -30,8 +30,8 @@ afterAll(async () => {
 }, 60_000);
 
 const portOf = (lane: LaneFixture): number => Number(servers.of(lane.keys.sale)?.options.port);
-const ask = async (lane: LaneFixture, ...attempts: Attempt[]): Promise<string[]> => {
-  const { results } = await harness.client.ask('reserve', {
+const request = async (lane: LaneFixture, ...attempts: Attempt[]): Promise<string[]> => {
+  const { results } = await harness.client.request('reserve', {
     saleId: lane.saleId,
     lane: 0,
     deadlineAtMs: Date.now() + 60_000,
@@ -70,18 +70,18 @@ async function saleOnEach(): Promise<LaneFixture[]> {
  */
 async function otherServersWork(affected: LaneFixture, undelivered: SyncRow, other: LaneFixture): Promise<void> {
   await eventually(async () =>
-    expect(await cluster.at(portOf(other)).ask((one) => one.cluster('INFO'))).toMatch(/cluster_slots_fail:[1-9]/),
+    expect(await cluster.at(portOf(other)).request((one) => one.cluster('INFO'))).toMatch(/cluster_slots_fail:[1-9]/),
   );
   const publish = ({ saleId }: LaneFixture, row: SyncRow): Promise<void> =>
     harness.publisher.publish('sync-stock', { saleId, lane: 0, rows: [row] });
   for (let times = 0; times < queues['seckill.sync-stock'].prefetch * 2; times++) await publish(affected, undelivered);
   await publish(other, other.row(other.attempt('ada', 'k'), 1, 'closed', { number: 1 }));
   await eventually(async () => expect((await other.counts())[1]).toEqual([5, 0]));
-  await eventually(async () => expect(await ask(other, other.attempt('eve', 'k'))).toEqual(['reserved']));
+  await eventually(async () => expect(await request(other, other.attempt('eve', 'k'))).toEqual(['reserved']));
 }
 
 const replicaOf = async (master: PrivateRedis): Promise<PrivateRedis> =>
-  cluster.at(Number((await master.ask((one) => one.info('replication'))).match(/^slave0:.*port=(\d+)/m)![1]));
+  cluster.at(Number((await master.request((one) => one.info('replication'))).match(/^slave0:.*port=(\d+)/m)![1]));
 
 it('a service connects to a cluster with TLS by the names of its nodes', async () => {
   const start = AppProcess.start('seckill', {
@@ -100,20 +100,20 @@ it('buyers of sales on every server join lines and solve challenges, and their o
   for (const { saleId } of await saleOnEach()) {
     const itemId = `${saleId}-1`;
     const codes = { saleId, itemId, mode: 'append' as const, load: '', after: 0, upTo: 3, codeIds: [1, 2, 3] };
-    expect(await harness.client.ask('load-codes', codes)).toEqual(accept('loaded'));
+    expect(await harness.client.request('load-codes', codes)).toEqual(accept('loaded'));
     expect(
-      await harness.client.ask('issue-codes', { saleId, orders: [{ rid: 'a', items: [{ itemId, quantity: 2 }] }] }),
+      await harness.client.request('issue-codes', { saleId, orders: [{ rid: 'a', items: [{ itemId, quantity: 2 }] }] }),
     ).toEqual(accept([{ rid: 'a', word: 'issued', items: [{ itemId, codeIds: [1, 2] }] }]));
     const orders = [{ rid: 'a', what: 'return' as const, itemIds: [itemId] }];
-    expect(await harness.client.ask('settle-codes', { saleId, orders })).toEqual(accept('settled'));
+    expect(await harness.client.request('settle-codes', { saleId, orders })).toEqual(accept('settled'));
 
     const [drawAtMs, closesAtMs] = [Date.now() - 1, Date.now() + 60_000];
     const accounts = ['ada', 'bob'].map((account) => ({ pseudonym: pseudonymOf('ab'.repeat(16), account), drawn: 0 }));
     const waitingLine = { saleId, drawAtMs, opensAtMs: drawAtMs, closesAtMs, joined: 0, last: 0, accounts };
-    expect(await harness.client.ask('join-line', waitingLine)).toEqual(accept({ numbers: [1, 2] }));
+    expect(await harness.client.request('join-line', waitingLine)).toEqual(accept({ numbers: [1, 2] }));
 
     const challenges = [{ saleId, id: 'ab'.repeat(16), expiresMs: closesAtMs }];
-    const use = () => harness.client.ask('use-challenges', { challenges });
+    const use = () => harness.client.request('use-challenges', { challenges });
     expect([await use(), await use()]).toEqual([accept({ fresh: [true] }), accept({ fresh: [false] })]);
   }
 });
@@ -121,14 +121,14 @@ it('buyers of sales on every server join lines and solve challenges, and their o
 it('a lane moves to a replica, then only the replica sells from it, and the lanes on other servers are not loaded again', async () => {
   const [moved, ...others] = (await saleOnEach()) as [LaneFixture, ...LaneFixture[]];
   const attempt = moved.attempt('ada', 'k');
-  expect(await ask(moved, attempt)).toEqual(['reserved']);
+  expect(await request(moved, attempt)).toEqual(['reserved']);
   harness.book.rows = [moved.row(attempt, 1, 'open', { number: 1 })];
   const master = cluster.at(portOf(moved));
   const replica = await replicaOf(master);
-  await replica.ask((one) => one.cluster('FAILOVER'));
+  await replica.request((one) => one.cluster('FAILOVER'));
   await selling(moved, 2);
   await isServedBy(moved, replica);
-  expect(await ask(moved, attempt)).toEqual(['replayed']);
+  expect(await request(moved, attempt)).toEqual(['replayed']);
   const former = await master.connect();
   expect((await new LaneFixture(former, moved.saleId).reserve(moved.attempt('bob', 'k'))).word).toBe('moved');
   former.disconnect();
@@ -139,24 +139,28 @@ it('a lane moves to a replica, then only the replica sells from it, and the lane
 it('a cluster sells, and a replica that takes over sells only after a load from Postgres', async () => {
   const [affected, ...others] = (await saleOnEach()) as [LaneFixture, ...LaneFixture[]];
   const [known, lost] = [affected.attempt('ada', 'k', [[1, 2]]), affected.attempt('bob', 'k')];
-  for (const lane of others) expect(await ask(lane, lane.attempt('ada', 'k'))).toEqual(['reserved']);
-  expect(await ask(affected, known)).toEqual(['reserved']);
+  for (const lane of others) expect(await request(lane, lane.attempt('ada', 'k'))).toEqual(['reserved']);
+  expect(await request(affected, known)).toEqual(['reserved']);
   const master = cluster.at(portOf(affected));
   const replica = await replicaOf(master);
   // The master accepts this reservation, but the stopped replica does not receive it.
   replica.signal('SIGSTOP');
-  expect(await ask(affected, lost)).toEqual(['reserved']);
+  expect(await request(affected, lost)).toEqual(['reserved']);
   harness.book.rows = [affected.row(known, 1, 'open', { number: 1 }), affected.row(lost, 1, 'open', { number: 2 })];
   await master.kill();
   await otherServersWork(affected, harness.book.rows[0]!, others[0]!);
   replica.signal('SIGCONT');
   await selling(affected, 2);
   await isServedBy(affected, replica);
-  expect(await ask(affected, known, lost, affected.attempt('cat', 'k'))).toEqual(['replayed', 'replayed', 'reserved']);
+  expect(await request(affected, known, lost, affected.attempt('cat', 'k'))).toEqual([
+    'replayed',
+    'replayed',
+    'reserved',
+  ]);
   expect(await affected.counts()).toEqual({ 1: [1, 4], 2: [3, 0] });
   // The other servers had no fault, so their sales were not loaded again.
   for (const lane of others) {
     expect(harness.book.loaded.filter(({ saleId }) => saleId === lane.saleId).map(({ epoch }) => epoch)).toEqual([1]);
-    await eventually(async () => expect(await ask(lane, lane.attempt('bob', 'k'))).toEqual(['reserved']));
+    await eventually(async () => expect(await request(lane, lane.attempt('bob', 'k'))).toEqual(['reserved']));
   }
 });

@@ -34,8 +34,8 @@ const armed = async (change = {}): Promise<LaneFixture> => {
   await selling(lane, 1);
   return lane;
 };
-const ask = async (lane: LaneFixture, ...attempts: Attempt[]): Promise<string[]> => {
-  const { results } = await harness.client.ask('reserve', {
+const request = async (lane: LaneFixture, ...attempts: Attempt[]): Promise<string[]> => {
+  const { results } = await harness.client.request('reserve', {
     saleId: lane.saleId,
     lane: 0,
     deadlineAtMs: Date.now() + 60_000,
@@ -60,7 +60,7 @@ describe('after a restart of Redis', () => {
       lanes[0]!.attempt('bob', 'k'),
       lanes[0]!.attempt('cat', 'k'),
     ];
-    expect(await ask(lanes[0]!, kept, released)).toEqual(['reserved', 'reserved']);
+    expect(await request(lanes[0]!, kept, released)).toEqual(['reserved', 'reserved']);
     harness.book.rows = [
       lanes[0]!.row(kept, 1, 'open', { number: 1 }),
       lanes[0]!.row(released, 2, 'closed', { number: 2 }),
@@ -80,18 +80,18 @@ describe('after a restart of Redis', () => {
         lanes.every((lane) => seen.some(({ saleId }) => saleId === lane.saleId)),
       ),
     ).not.toEqual([]);
-    expect(await ask(lanes[0]!, kept, released, fresh)).toEqual(['replayed', 'replayed', 'reserved']);
-    expect(await ask(lanes[1]!, lanes[1]!.attempt('ada', 'k'))).toEqual(['reserved']);
+    expect(await request(lanes[0]!, kept, released, fresh)).toEqual(['replayed', 'replayed', 'reserved']);
+    expect(await request(lanes[1]!, lanes[1]!.attempt('ada', 'k'))).toEqual(['reserved']);
     expect(await lanes[0]!.counts()).toEqual({ 1: [2, 3], 2: [3, 0] });
   });
 
   it('rebuilds the lane even if Redis has kept all data, because its last second may be missing', async () => {
     const lane = await armed();
     const attempt = lane.attempt('ada', 'k');
-    expect(await ask(lane, attempt)).toEqual(['reserved']);
+    expect(await request(lane, attempt)).toEqual(['reserved']);
     await reconnected(() => server.restart());
     await selling(lane, 2);
-    expect(await ask(lane, attempt)).toEqual(['replayed']);
+    expect(await request(lane, attempt)).toEqual(['replayed']);
     expect(await lane.counts()).toEqual({ 1: [4, 1], 2: [3, 0] });
   });
 
@@ -100,12 +100,12 @@ describe('after a restart of Redis', () => {
     harness.book.undecided = 3;
     await reconnected(() => server.restart());
     await eventually(() => expect(harness.book.lanes[0]!.epoch).toBe(2));
-    await eventually(async () => expect(await ask(lane, lane.attempt('ada', 'k'))).toEqual(['unavailable']));
+    await eventually(async () => expect(await request(lane, lane.attempt('ada', 'k'))).toEqual(['unavailable']));
     // The increasing `beats` show other processes that the load is still running, so they do not request another one.
     await eventually(async () => expect((await lane.view()).beats).toBeGreaterThan(1));
     harness.book.undecided = 0;
     await selling(lane, 2);
-    expect(await ask(lane, lane.attempt('ada', 'k'))).toEqual(['reserved']);
+    expect(await request(lane, lane.attempt('ada', 'k'))).toEqual(['reserved']);
   });
 
   it('waits also if only the slower one of two order processes has undecided reservations', async () => {
@@ -138,12 +138,12 @@ describe('without a restart', () => {
     await cause(lane);
     await eventually(async () => {
       // Until the rebuild, buyers may get `unavailable`, but no wrong answer.
-      const [word] = await ask(lane, lane.attempt('ada', 'k'));
+      const [word] = await request(lane, lane.attempt('ada', 'k'));
       expect(['unavailable', 'reserved', 'replayed']).toContain(word);
       expect(epochsLoaded(lane)).toContain(2);
     });
     await selling(lane, 2);
-    expect(['reserved', 'replayed']).toContain((await ask(lane, lane.attempt('ada', 'k')))[0]);
+    expect(['reserved', 'replayed']).toContain((await request(lane, lane.attempt('ada', 'k')))[0]);
     expect(await lane.counts()).toEqual({ 1: [4, 1], 2: [3, 0] });
   });
 
@@ -162,22 +162,24 @@ describe('without a restart', () => {
   it('a lost connection causes no rebuild: the lane sells again with the same epoch', async () => {
     const lane = await armed();
     await redis.call('CLIENT', 'KILL', 'TYPE', 'normal', 'SKIPME', 'yes');
-    await eventually(async () => expect(await ask(lane, lane.attempt('ada', 'k'))).toEqual(['reserved']));
+    await eventually(async () => expect(await request(lane, lane.attempt('ada', 'k'))).toEqual(['reserved']));
     expect(epochsLoaded(lane)).toEqual([1]);
   });
 
   it('a server that hangs gives outcome-unknown, then unavailable at once, and sells again afterwards', async () => {
     const lane = await armed();
     server.signal('SIGSTOP');
-    expect(['outcome-unknown', 'unavailable']).toContain((await ask(lane, lane.attempt('ada', 'k')))[0]);
+    expect(['outcome-unknown', 'unavailable']).toContain((await request(lane, lane.attempt('ada', 'k')))[0]);
     await eventually(async () => {
       const before = performance.now();
-      expect(await ask(lane, lane.attempt('ada', 'k'))).toEqual(['unavailable']);
+      expect(await request(lane, lane.attempt('ada', 'k'))).toEqual(['unavailable']);
       expect(performance.now() - before).toBeLessThan(200);
     });
     expect(lastUpdate(lane)).toMatchObject({ selling: false });
     server.signal('SIGCONT');
-    await eventually(async () => expect((await ask(lane, lane.attempt('ada', 'k')))[0]).toMatch(/^re(served|played)$/));
+    await eventually(async () =>
+      expect((await request(lane, lane.attempt('ada', 'k')))[0]).toMatch(/^re(served|played)$/),
+    );
     expect(epochsLoaded(lane)).toEqual([1]);
     expect(await lane.counts()).toEqual({ 1: [4, 1], 2: [3, 0] });
   });
@@ -210,14 +212,14 @@ describe('arming', () => {
 
   it('loads a lane once and reports it again, even if the message arrives twice or too late', async () => {
     const lane = await armed();
-    expect(await ask(lane, lane.attempt('ada', 'k'))).toEqual(['reserved']);
+    expect(await request(lane, lane.attempt('ada', 'k'))).toEqual(['reserved']);
     const { loadedEpoch: _loadedEpoch, ...load } = harness.book.lanes[0]!;
     await harness.publisher.publish('load-lanes', { reason: 'arm', lanes: [load] });
     await eventually(() => expect(epochsLoaded(lane)).toEqual([1, 1]));
     await reconnected(() => server.restart());
     await selling(lane, 2);
     await harness.publisher.publish('load-lanes', { reason: 'arm', lanes: [load] });
-    expect(await ask(lane, lane.attempt('ada', 'k'))).toEqual(['replayed']);
+    expect(await request(lane, lane.attempt('ada', 'k'))).toEqual(['replayed']);
     expect(await lane.counts()).toEqual({ 1: [4, 1], 2: [3, 0] });
   });
 
@@ -248,12 +250,12 @@ describe('arming', () => {
     await eventually(() => expect(sources(1)).toBe(2));
     // The queue sends the requests to both processes in turn.
     expect(
-      new Set([await ask(lane, lane.attempt('ada', 'k')), await ask(lane, lane.attempt('bob', 'k'))].flat()),
+      new Set([await request(lane, lane.attempt('ada', 'k')), await request(lane, lane.attempt('bob', 'k'))].flat()),
     ).toEqual(new Set(['reserved']));
     await reconnected(() => server.restart());
     await eventually(() => expect(sources(2)).toBe(2), 30_000);
     expect(
-      new Set([await ask(lane, lane.attempt('cat', 'k')), await ask(lane, lane.attempt('dan', 'k'))].flat()),
+      new Set([await request(lane, lane.attempt('cat', 'k')), await request(lane, lane.attempt('dan', 'k'))].flat()),
     ).toEqual(new Set(['reserved']));
   });
 });

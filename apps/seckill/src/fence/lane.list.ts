@@ -27,20 +27,20 @@ export class LaneList {
   ) {}
 
   /** Requests the list and applies it. @throws RequestError */
-  ask(): Promise<OrderedLane[]> {
-    this.underWay ??= this.askNow().finally(() => {
+  request(): Promise<OrderedLane[]> {
+    this.underWay ??= this.fetchNow().finally(() => {
       this.underWay = null;
     });
     return this.underWay;
   }
 
-  /** As {@link ask}, but ignores errors: the list is requested again soon. */
+  /** As {@link request}, but ignores errors: the list is requested again soon. */
   refresh(): void {
-    this.ask().catch((error: unknown) => this.logger.debug(errorText(error)));
+    this.request().catch((error: unknown) => this.logger.debug(errorText(error)));
   }
 
-  private async askNow(): Promise<OrderedLane[]> {
-    const { lanes } = await this.client.ask('list-lanes', {}, { timeoutMs: listTimeoutMs });
+  private async fetchNow(): Promise<OrderedLane[]> {
+    const { lanes } = await this.client.request('list-lanes', {}, { timeoutMs: listTimeoutMs });
     const listed = new Set<string>();
     for (const ordered of lanes) {
       const lane = this.lanes.obtain(ordered.saleId, ordered.lane);

@@ -162,7 +162,7 @@ export class LaneLoader {
   }
 
   private rows({ saleId, lane }: LaneLoad, after: string | null): Promise<Answer<'read-rows'>> {
-    return this.client.ask('read-rows', { saleId, lane, after, limit: rowsPage }, { timeoutMs: readTimeoutMs });
+    return this.client.request('read-rows', { saleId, lane, after, limit: rowsPage }, { timeoutMs: readTimeoutMs });
   }
 
   /**
@@ -176,7 +176,7 @@ export class LaneLoader {
     let undecided = 1;
     for (let quiet = 0; ;) {
       try {
-        const counts = await this.client.askAll('count-unjudged', {}, isComplete);
+        const counts = await this.client.requestAll('count-unjudged', {}, isComplete);
         const messages = counts.reduce((sum, { placeOrderMessages }) => sum + placeOrderMessages, 0);
         timeout.progress(messages, performance.now());
         undecided = Math.max(1, messages);

@@ -19,10 +19,10 @@ const ordered = (epoch: number, loadedEpoch: number) => ({
  * @returns the requested rebuilds
  */
 async function rebuildsOf(lane: Lane, meanwhile: () => void): Promise<unknown[]> {
-  const asked: unknown[] = [];
+  const requested: unknown[] = [];
   const fence = { whenClosed: () => undefined, check: async () => meanwhile() } as unknown as Fence;
   const publisher = {
-    publish: async (_queue: string, { seen }: { seen: unknown[] }) => void asked.push(...seen),
+    publish: async (_queue: string, { seen }: { seen: unknown[] }) => void requested.push(...seen),
   } as unknown as Publisher;
   const list = { known: true, refresh: () => undefined } as unknown as LaneList;
   await new LaneWatch(
@@ -32,7 +32,7 @@ async function rebuildsOf(lane: Lane, meanwhile: () => void): Promise<unknown[]>
     { all: () => [lane] } as unknown as LaneRegistry,
     publisher,
   ).round();
-  return asked;
+  return requested;
 }
 
 describe('a lane that Redis has lost', () => {

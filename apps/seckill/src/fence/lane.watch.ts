@@ -1,6 +1,6 @@
 import { createLogger, errorText, Publisher } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
-import { rebuildsAsked } from '../metrics.js';
+import { rebuildsRequested } from '../metrics.js';
 import { Fence } from './fence.js';
 import { LaneList } from './lane.list.js';
 import { LaneRegistry, type Lane } from './lane.registry.js';
@@ -12,14 +12,14 @@ const listEveryMs = 5_000;
 const listEveryClosedMs = 1_000;
 // After this time the same rebuild is requested again, because a crashed process may have lost the request. A repeated request does no
 // harm: the epoch increases only once.
-const askAgainMs = 2_000;
+const retryMs = 2_000;
 
 /** Checks all lanes in rounds. If Redis has lost a lane, requests a rebuild until Redis has the lane again. */
 @Injectable()
 export class LaneWatch {
   private readonly logger = createLogger('lane-watch');
   private listedAtMs = Number.NEGATIVE_INFINITY;
-  private asked = { seen: '', atMs: 0 };
+  private requested = { seen: '', atMs: 0 };
   private readonly rounds = new LaneRounds();
   private readonly onWake: (() => void)[] = [];
 
@@ -62,7 +62,7 @@ export class LaneWatch {
       const epoch = lost.get(lane) ?? (lane.hasWaitedTooLong(performance.now()) ? lane.orderedEpoch : null);
       return epoch === null ? [] : [{ saleId: lane.saleId, lane: lane.lane, epoch }];
     });
-    await this.askForRebuild(seen).catch((error: unknown) => this.logger.debug(errorText(error)));
+    await this.rebuildIfForgotten(seen).catch((error: unknown) => this.logger.debug(errorText(error)));
   }
 
   private refreshList(): void {
@@ -83,18 +83,18 @@ export class LaneWatch {
     );
   }
 
-  private async askForRebuild(seen: { saleId: string; lane: number; epoch: number }[]): Promise<void> {
+  private async rebuildIfForgotten(seen: { saleId: string; lane: number; epoch: number }[]): Promise<void> {
     if (seen.length === 0 || !this.link.up) return;
     const name = JSON.stringify(seen);
-    if (name === this.asked.seen && performance.now() - this.asked.atMs < askAgainMs) return;
-    this.asked = { seen: name, atMs: performance.now() };
+    if (name === this.requested.seen && performance.now() - this.requested.atMs < retryMs) return;
+    this.requested = { seen: name, atMs: performance.now() };
     await this.requestRebuild('redis-forgot', seen);
   }
 
   /** Requests a new load of these lanes. The order service ignores lanes whose epoch has increased since. @throws PublishError */
   async requestRebuild(reason: string, seen: { saleId: string; lane: number; epoch: number }[]): Promise<void> {
     await this.publisher.publish('rebuild-lanes', { reason, seen });
-    rebuildsAsked.inc();
+    rebuildsRequested.inc();
     this.logger.warn({ reason, lanes: seen.length }, 'rebuild requested');
   }
 }

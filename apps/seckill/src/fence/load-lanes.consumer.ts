@@ -44,11 +44,11 @@ export class LoadLanesConsumer {
   }
 
   private async loadLanes({ reason, lanes }: DeliveryOf<'seckill.load-lanes'>['body']): Promise<void> {
-    let ordered = await this.list.ask();
+    let ordered = await this.list.request();
     let listed = new Set(ordered.map(nameOf));
     if (!lanes.every((load) => listed.has(nameOf(load)))) {
       // The list may be the answer to an earlier request, from before the message was sent. So it is requested again.
-      ordered = await this.list.ask();
+      ordered = await this.list.request();
       listed = new Set(ordered.map(nameOf));
     }
     const wanted: LaneToLoad[] = [];
@@ -61,7 +61,7 @@ export class LoadLanesConsumer {
       if (lane.orderedEpoch === load.epoch) wanted.push({ lane, load });
     }
     if (reason === 'arm' && (await this.mustRebuildInstead(wanted, ordered))) return;
-    const { selling, restarted } = await this.loader.load(reason, wanted, () => this.list.ask());
+    const { selling, restarted } = await this.loader.load(reason, wanted, () => this.list.request());
     await this.loader.announce(selling);
     for (const { lane, load } of restarted) lane.distrustedEpoch = Math.max(lane.distrustedEpoch, load.epoch);
     this.logger.info(

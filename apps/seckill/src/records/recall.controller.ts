@@ -1,4 +1,4 @@
-import { accept, refuse, type Answer, type Ask } from '@floodgate/contracts';
+import { accept, refuse, type Answer, type RequestOf } from '@floodgate/contracts';
 import { Answers, createLogger, errorText, Publisher, PublishError } from '@floodgate/platform';
 import { Controller } from '@nestjs/common';
 import { RedisClock } from '../fence/redis.clock.js';
@@ -25,7 +25,11 @@ export class RecallController {
   ) {}
 
   @Answers('recall-reservations')
-  async recall({ saleId, lane: number, rids }: Ask<'recall-reservations'>): Promise<Answer<'recall-reservations'>> {
+  async recall({
+    saleId,
+    lane: number,
+    rids,
+  }: RequestOf<'recall-reservations'>): Promise<Answer<'recall-reservations'>> {
     return this.reader.withLane(saleId, number, async ({ keys }) => {
       const [rows, allotments] = [await this.records.findMany(keys, rids), await this.records.allotments(keys)];
       const nowMs = this.clock.now();
@@ -38,11 +42,11 @@ export class RecallController {
    * decided since.
    */
   @Answers('republish-reservations')
-  async republish(ask: Ask<'republish-reservations'>): Promise<Answer<'republish-reservations'>> {
-    return this.reader.withLane(ask.saleId, ask.lane, async (lane) => {
+  async republish(request: RequestOf<'republish-reservations'>): Promise<Answer<'republish-reservations'>> {
+    return this.reader.withLane(request.saleId, request.lane, async (lane) => {
       const { epoch } = lane;
       const nowMs = this.clock.now();
-      const rows = await this.records.findMany(lane.keys, ask.rids);
+      const rows = await this.records.findMany(lane.keys, request.rids);
       const overdue = rows.filter((row) => isOverdue(row, nowMs)).map(reservationOf);
       if (!lane.open || lane.epoch !== epoch) return refuse('UNAVAILABLE', 'lane-loading');
       try {

@@ -1,4 +1,4 @@
-import type { Answer, Ask } from '@floodgate/contracts';
+import type { Answer, RequestOf } from '@floodgate/contracts';
 import { Answers } from '@floodgate/platform';
 import { Controller } from '@nestjs/common';
 import { CodePoolStore } from '../codes/code-pool.store.js';
@@ -20,7 +20,7 @@ export class RemoveSaleController {
   ) {}
 
   @Answers('remove-sale')
-  remove({ saleId, lanes, voucherIds }: Ask<'remove-sale'>): Promise<Answer<'remove-sale'>> {
+  remove({ saleId, lanes, voucherIds }: RequestOf<'remove-sale'>): Promise<Answer<'remove-sale'>> {
     return this.answer(async () => {
       for (let lane = 0; lane < lanes; lane++) await this.loads.remove(keysOf(saleId, lane));
       if (voucherIds.length > 0) await this.codes.remove(saleId, voucherIds);

@@ -26,10 +26,10 @@ it('after a sale is archived, the process forgets its lanes, deletes its keys, a
   await eventually(() => expect(harness.get(LaneRegistry).get(saleId, 0)?.open).toBe(true));
   const attempts = [lane.attempt('ada', 'k')];
   const reserve = async () =>
-    (await harness.client.ask('reserve', { saleId, lane: 0, deadlineAtMs: Date.now() + 60_000, attempts })).results;
+    (await harness.client.request('reserve', { saleId, lane: 0, deadlineAtMs: Date.now() + 60_000, attempts })).results;
   expect(await reserve()).toMatchObject([{ word: 'reserved' }]);
   const item = lane.item(1);
-  await harness.client.ask('load-codes', {
+  await harness.client.request('load-codes', {
     saleId,
     itemId: item,
     mode: 'anew',
@@ -44,7 +44,7 @@ it('after a sale is archived, the process forgets its lanes, deletes its keys, a
   const loads = harness.book.lanes.map(({ loadedEpoch: _loadedEpoch, ...load }) => load);
   harness.book.lanes = [];
   await eventually(() => expect(known()).toBe(0), 20_000);
-  const remove = () => harness.client.ask('remove-sale', { saleId, lanes: 2, voucherIds: [item] });
+  const remove = () => harness.client.request('remove-sale', { saleId, lanes: 2, voucherIds: [item] });
   expect(await remove()).toEqual({ ok: true, value: null });
   expect(await keys()).toEqual([]);
   expect(await remove()).toEqual({ ok: true, value: null });

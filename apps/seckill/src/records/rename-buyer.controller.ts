@@ -1,4 +1,4 @@
-import type { Answer, Ask } from '@floodgate/contracts';
+import type { Answer, RequestOf } from '@floodgate/contracts';
 import { Answers } from '@floodgate/platform';
 import { Controller } from '@nestjs/common';
 import { keysOf } from '../stock/lane.keys.js';
@@ -16,7 +16,7 @@ export class RenameBuyerController {
   constructor(private readonly stock: StockStore) {}
 
   @Answers('rename-buyer')
-  rename({ saleId, lane, rids, name }: Ask<'rename-buyer'>): Promise<Answer<'rename-buyer'>> {
+  rename({ saleId, lane, rids, name }: RequestOf<'rename-buyer'>): Promise<Answer<'rename-buyer'>> {
     return this.answer(async () => {
       await this.stock.renameBuyer(keysOf(saleId, lane), rids, name);
       return null;

@@ -53,7 +53,7 @@ describe('a request with several attempts', () => {
       lane.attempt('cat', 'k', [[2, 9]]),
     ];
     expect(
-      await harness.client.ask('reserve', {
+      await harness.client.request('reserve', {
         saleId: lane.saleId,
         lane: 0,
         deadlineAtMs: Date.now() + 60_000,

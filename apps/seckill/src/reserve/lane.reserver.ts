@@ -1,4 +1,4 @@
-import { isStockAccount, type Ask, type AttemptResult, type Reservation } from '@floodgate/contracts';
+import { isStockAccount, type RequestOf, type AttemptResult, type Reservation } from '@floodgate/contracts';
 import { crashPoint, createLogger, errorText, Publisher } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
 import { StockBroadcaster } from '../stock-updates/stock-broadcaster.js';
@@ -20,7 +20,7 @@ const unavailable: AttemptResult = Object.freeze({ word: 'unavailable' });
 const outcomeUnknown: AttemptResult = Object.freeze({ word: 'outcome-unknown' });
 
 /** Several attempts for one lane, in one request. They come from buyers, from an operator, or from a lane that needs units. */
-export type ReserveBatch = Omit<Ask<'reserve'>, 'attempts'> & { attempts: ReserveAttempt[] };
+export type ReserveBatch = Omit<RequestOf<'reserve'>, 'attempts'> & { attempts: ReserveAttempt[] };
 
 /**
  * Reserves units in one lane. First Redis decides, then the broker confirms the message to the order service, and then the attempts get

@@ -1,4 +1,4 @@
-import { holderOf, stockAccount, type Answer, type Ask, type Attempt } from '@floodgate/contracts';
+import { holderOf, stockAccount, type Answer, type RequestOf, type Attempt } from '@floodgate/contracts';
 import { Answers } from '@floodgate/platform';
 import { Controller } from '@nestjs/common';
 import { SaleReserver } from './sale.reserver.js';
@@ -10,8 +10,8 @@ export class ReserveController {
 
   /** Handles buyers' attempts. A gateway sends several of them in one request. Most load of a sale is here, so this code must be fast. */
   @Answers('reserve')
-  async reserve(ask: Ask<'reserve'>): Promise<Answer<'reserve'>> {
-    return { results: await this.sale.reserve({ ...ask, attempts: ask.attempts.map(ofHolder) }) };
+  async reserve(request: RequestOf<'reserve'>): Promise<Answer<'reserve'>> {
+    return { results: await this.sale.reserve({ ...request, attempts: request.attempts.map(ofHolder) }) };
   }
 
   /**
@@ -20,7 +20,12 @@ export class ReserveController {
    * taken only once.
    */
   @Answers('hold-take-back')
-  async holdTakeBack({ rid, itemId, quantity, ...batch }: Ask<'hold-take-back'>): Promise<Answer<'hold-take-back'>> {
+  async holdTakeBack({
+    rid,
+    itemId,
+    quantity,
+    ...batch
+  }: RequestOf<'hold-take-back'>): Promise<Answer<'hold-take-back'>> {
     const attempt = {
       rid,
       accountId: stockAccount,

@@ -33,7 +33,7 @@ beforeEach(async () => {
 
 const reserve = async (lane: LaneFixture, ...attempts: Attempt[]): Promise<AttemptResult[]> =>
   (
-    await harness.client.ask(
+    await harness.client.request(
       'reserve',
       { saleId: lane.saleId, lane: lane.lane, deadlineAtMs: Date.now() + 10_000, attempts },
       { timeoutMs: 15_000 },
@@ -122,7 +122,7 @@ describe('a lane that lacks units', () => {
     expect(harness.book.takenBack.filter(({ saleId }) => saleId === first.saleId)).toMatchObject([
       { lane: 1, takeBacks: [{ toLane: 0, quantity: 5 }] },
     ]);
-    const stockUpdate = await harness.client.ask('get-board', { saleIds: [first.saleId] });
+    const stockUpdate = await harness.client.request('get-board', { saleIds: [first.saleId] });
     expect(stockUpdate.lanes.map(({ items }) => items[0])).toEqual([
       [first.item(1), 0, 5],
       [first.item(1), 5, 0],
@@ -176,7 +176,7 @@ describe('a lane that lacks units', () => {
 
   it('lets an operator take back more units than one lane has', async () => {
     const [first] = lanes;
-    const { result } = await harness.client.ask(
+    const { result } = await harness.client.request(
       'hold-take-back',
       {
         saleId: first.saleId,

@@ -39,13 +39,13 @@ export class SaleReserver {
   async reserve(batch: ReserveBatch): Promise<AttemptResult[]> {
     const results = await this.lane.reserve(batch);
     const lane = this.lanes.get(batch.saleId, batch.lane);
-    if (lane?.view && lane.view.lanes > 1 && results.some(isSoldOut)) await this.askOtherLanes(lane, batch, results);
+    if (lane?.view && lane.view.lanes > 1 && results.some(isSoldOut)) await this.tryOtherLanes(lane, batch, results);
     countWords(results);
     return results;
   }
 
   /** Replaces `sold-out` results, which are true only for this lane, by results for the whole sale. */
-  private async askOtherLanes(lane: Lane, batch: ReserveBatch, results: AttemptResult[]): Promise<void> {
+  private async tryOtherLanes(lane: Lane, batch: ReserveBatch, results: AttemptResult[]): Promise<void> {
     try {
       const endsAtMs = performance.now() + transfersMaxMs;
       for (let round = 0; round < roundsMax && performance.now() < endsAtMs; round++) {

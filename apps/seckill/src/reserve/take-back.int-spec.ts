@@ -34,7 +34,7 @@ beforeEach(async () => {
 const rid = (key: string) => lane.attempt('operator', key).rid;
 const hold = async (key: string, quantity: number, item = 1) =>
   (
-    await harness.client.ask('hold-take-back', {
+    await harness.client.request('hold-take-back', {
       saleId: lane.saleId,
       lane: 0,
       rid: rid(key),

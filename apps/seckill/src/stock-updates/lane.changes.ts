@@ -1,4 +1,4 @@
-import type { Ask, LaneUpdate } from '@floodgate/contracts';
+import type { RequestOf, LaneUpdate } from '@floodgate/contracts';
 import type { Lane } from '../fence/lane.registry.js';
 import { isAtRest } from '../fence/lane.rounds.js';
 import type { LaneView } from '../stock/stock-update.store.js';
@@ -65,7 +65,7 @@ export function wholeLane(lane: Lane, nowMs: number, known: number): LaneUpdate 
 }
 
 /** Returns a function that tells how many of a lane's admitted accounts the asker has. */
-export function admissionsIn(known: Ask<'get-board'>['known'] = []): (lane: Lane) => number {
+export function admissionsIn(known: RequestOf<'get-board'>['known'] = []): (lane: Lane) => number {
   if (known === 'all') return () => Infinity;
   const counts = new Map(known.map(({ saleId, lane, load, admitted }) => [`${saleId}:${lane} ${load}`, admitted]));
   return ({ name, admittedLoad }) => counts.get(`${name} ${admittedLoad}`) ?? 0;

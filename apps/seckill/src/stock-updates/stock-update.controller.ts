@@ -1,4 +1,4 @@
-import type { Answer, Ask, LaneUpdate } from '@floodgate/contracts';
+import type { Answer, RequestOf, LaneUpdate } from '@floodgate/contracts';
 import { Answers, createLogger, errorText } from '@floodgate/platform';
 import { Controller } from '@nestjs/common';
 import { Fence } from '../fence/fence.js';
@@ -24,7 +24,7 @@ export class StockUpdateController {
    * estimated time of Redis's clock.
    */
   @Answers('get-board')
-  async getStockUpdate({ saleIds, known }: Ask<'get-board'>): Promise<Answer<'get-board'>> {
+  async getStockUpdate({ saleIds, known }: RequestOf<'get-board'>): Promise<Answer<'get-board'>> {
     const lanes = saleIds === null ? this.lanes.all() : await this.lanesOf(saleIds);
     await this.fence.check(lanes).catch((error: unknown) => this.logger.debug(errorText(error)));
     const atMs = this.clock.now();

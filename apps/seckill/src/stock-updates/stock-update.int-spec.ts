@@ -1,5 +1,5 @@
 import { afterAll, beforeAll, beforeEach, describe, expect, it, jest } from '@jest/globals';
-import { hash32, type Ask, type Attempt, type LaneUpdate } from '@floodgate/contracts';
+import { hash32, type RequestOf, type Attempt, type LaneUpdate } from '@floodgate/contracts';
 import { eventually, testUrl } from '@floodgate/platform/testing';
 import type { Redis } from 'ioredis';
 import { LaneFixture } from '../support/lane.fixture.js';
@@ -24,8 +24,8 @@ afterAll(async () => {
 /** All messages to the gateways about the lane. */
 const sent = (): LaneUpdate[] =>
   harness.stockUpdates.flatMap(({ lanes }) => lanes).filter(({ saleId }) => saleId === lane.saleId);
-const ask = (...attempts: Attempt[]) =>
-  harness.client.ask('reserve', { saleId: lane.saleId, lane: 0, deadlineAtMs: Date.now() + 60_000, attempts });
+const request = (...attempts: Attempt[]) =>
+  harness.client.request('reserve', { saleId: lane.saleId, lane: 0, deadlineAtMs: Date.now() + 60_000, attempts });
 
 it('the stock update is sent again and again with the time by the clock of Redis, even if there are no lanes', async () => {
   await eventually(() => expect(harness.stockUpdates.length).toBeGreaterThan(2));
@@ -55,7 +55,7 @@ describe('the stock update of a lane', () => {
       admittedFrom: 0,
       admitted: [],
     });
-    await ask(lane.attempt('ada', 'k', [[1, 2]]), lane.attempt('bob', 'k'));
+    await request(lane.attempt('ada', 'k', [[1, 2]]), lane.attempt('bob', 'k'));
     await eventually(() =>
       expect(sent()).toContainEqual(
         expect.objectContaining({
@@ -66,7 +66,7 @@ describe('the stock update of a lane', () => {
         }),
       ),
     );
-    await ask(lane.attempt('cat', 'k', [[2, 1]]));
+    await request(lane.attempt('cat', 'k', [[2, 1]]));
     await eventually(() =>
       expect(sent()).toContainEqual(
         expect.objectContaining({
@@ -81,7 +81,7 @@ describe('the stock update of a lane', () => {
 
   it('is sent at once after a decision of Postgres', async () => {
     const attempt = lane.attempt('ada', 'k', [[1, 5]]);
-    await ask(attempt);
+    await request(attempt);
     await eventually(() => expect(sent()).toContainEqual(expect.objectContaining({ items: [[lane.item(1), 0, 5]] })));
     await harness.publisher.publish('sync-stock', {
       saleId: lane.saleId,
@@ -112,8 +112,8 @@ describe('the stock update of a lane', () => {
   });
 
   it('is complete in an answer to get-board', async () => {
-    await ask(lane.attempt('ada', 'k', [[1, 2]]));
-    const { atMs, lanes } = await harness.client.ask('get-board', { saleIds: [lane.saleId] });
+    await request(lane.attempt('ada', 'k', [[1, 2]]));
+    const { atMs, lanes } = await harness.client.request('get-board', { saleIds: [lane.saleId] });
     expect(lanes).toEqual([
       {
         saleId: lane.saleId,
@@ -136,17 +136,17 @@ describe('the stock update of a lane', () => {
         undecidedSinceMs: expect.any(Number),
       },
     ]);
-    expect((await harness.client.ask('get-board', { saleIds: null })).lanes.map(({ saleId }) => saleId)).toContain(
+    expect((await harness.client.request('get-board', { saleIds: null })).lanes.map(({ saleId }) => saleId)).toContain(
       lane.saleId,
     );
-    expect((await harness.client.ask('get-board', { saleIds: ['nosuchsale'] })).lanes).toEqual([]);
+    expect((await harness.client.request('get-board', { saleIds: ['nosuchsale'] })).lanes).toEqual([]);
   });
 
   it('leaves out of an answer the admissions that the asker has', async () => {
-    await ask(lane.attempt('ada', 'k'), lane.attempt('bob', 'k'));
+    await request(lane.attempt('ada', 'k'), lane.attempt('bob', 'k'));
     const { saleId } = lane;
-    const get = async (known?: Ask<'get-board'>['known']) =>
-      (await harness.client.ask('get-board', { saleIds: [saleId], known })).lanes[0]!;
+    const get = async (known?: RequestOf<'get-board'>['known']) =>
+      (await harness.client.request('get-board', { saleIds: [saleId], known })).lanes[0]!;
     const { load = '' } = await get();
     const [ada, bob] = ['ada', 'bob'].map(hash32);
     for (const [known, from, admitted] of [
@@ -156,12 +156,12 @@ describe('the stock update of a lane', () => {
       [[{ saleId, lane: 0, load: 'another', admitted: 1 }], 0, [ada, bob]],
       ['all', 2, []],
     ] as const)
-      expect(await get(known as Ask<'get-board'>['known'])).toMatchObject({ admittedFrom: from, admitted });
+      expect(await get(known as RequestOf<'get-board'>['known'])).toMatchObject({ admittedFrom: from, admitted });
   });
 
   it('agrees with the records that the audit and buyers read', async () => {
     const attempt = lane.attempt('ada', 'k', [[1, 2]], { ipHash: 'a1' });
-    await ask(attempt);
+    await request(attempt);
     const row = {
       rid: attempt.rid,
       accountId: 'ada',
@@ -172,30 +172,30 @@ describe('the stock update of a lane', () => {
       version: 0,
       holds: true,
     };
-    expect(await harness.client.ask('find-reservation', { rid: attempt.rid })).toEqual({
+    expect(await harness.client.request('find-reservation', { rid: attempt.rid })).toEqual({
       found: { ...row, lane: 0 },
       sure: true,
     });
-    expect(await harness.client.ask('find-reservation', { rid: lane.attempt('bob', 'k').rid })).toEqual({
+    expect(await harness.client.request('find-reservation', { rid: lane.attempt('bob', 'k').rid })).toEqual({
       found: null,
       sure: true,
     });
     expect(
-      await harness.client.ask('find-reservation', { rid: new LaneFixture(redis).attempt('bob', 'k').rid }),
+      await harness.client.request('find-reservation', { rid: new LaneFixture(redis).attempt('bob', 'k').rid }),
     ).toEqual({ found: null, sure: true });
     const rids = [lane.attempt('bob', 'k').rid, attempt.rid];
-    expect(await harness.client.ask('find-reservations', { rids })).toEqual({
+    expect(await harness.client.request('find-reservations', { rids })).toEqual({
       all: [
         { found: null, sure: true },
         { found: { ...row, lane: 0 }, sure: true },
       ],
     });
-    expect(await harness.client.ask('list-holds', { saleId: lane.saleId, lane: 0, cursor: '' })).toEqual({
+    expect(await harness.client.request('list-holds', { saleId: lane.saleId, lane: 0, cursor: '' })).toEqual({
       ok: true,
       value: { rows: [{ ...row, settled: false }], cursor: null },
     });
     await eventually(async () =>
-      expect(await harness.client.ask('audit-lane', { saleId: lane.saleId, lane: 0 })).toEqual({
+      expect(await harness.client.request('audit-lane', { saleId: lane.saleId, lane: 0 })).toEqual({
         ok: true,
         value: {
           epoch: 1,
@@ -209,11 +209,11 @@ describe('the stock update of a lane', () => {
         },
       }),
     );
-    expect(await harness.client.ask('count-free-units', { saleIds: [lane.saleId, 'nosuchsale'] })).toEqual({
+    expect(await harness.client.request('count-free-units', { saleIds: [lane.saleId, 'nosuchsale'] })).toEqual({
       ok: true,
       value: [{ saleId: lane.saleId, units: 6 }],
     });
-    expect(await harness.client.ask('audit-lane', { saleId: 'nosuchsale', lane: 0 })).toMatchObject({
+    expect(await harness.client.request('audit-lane', { saleId: 'nosuchsale', lane: 0 })).toMatchObject({
       ok: false,
       code: 'SALE_NOT_FOUND',
     });

@@ -3,7 +3,10 @@ import { readFileSync } from 'node:fs';
 import { InfrastructureError, traced } from '@floodgate/platform';
 import { ReplyError, type Redis } from 'ioredis';
 
-const asking = { kind: 'client', attributes: { 'db.system.name': 'redis', 'db.operation.name': 'EVALSHA' } } as const;
+const clientSpan = {
+  kind: 'client',
+  attributes: { 'db.system.name': 'redis', 'db.operation.name': 'EVALSHA' },
+} as const;
 
 /**
  * A Lua script for Redis. Its file is read at the start of the process, from the folder of the source or of the bundle. Scripts cannot
@@ -34,7 +37,7 @@ export class RedisScript {
 
   /** Adds the call to the current trace. */
   traced<T>(run: () => Promise<T>): Promise<T> {
-    return traced(this.name, asking, run);
+    return traced(this.name, clientSpan, run);
   }
 
   private async evaluate<T>(redis: Redis, keys: readonly string[], args: readonly (string | number)[]): Promise<T> {

@@ -1,7 +1,7 @@
 import {
   stockAccount,
   type Answer,
-  type Ask,
+  type RequestOf,
   type LaneLoad,
   type MessageBody,
   type SyncRow,
@@ -50,7 +50,7 @@ export function orderFake(
     }
 
     @Answers('read-rows')
-    readRows({ saleId, after, limit }: Ask<'read-rows'>): Answer<'read-rows'> {
+    readRows({ saleId, after, limit }: RequestOf<'read-rows'>): Answer<'read-rows'> {
       const all = records.rows
         .filter(({ rid }) => rid.startsWith(`${saleId}.`) && (after === null || rid > after))
         .sort((a, b) => (a.rid < b.rid ? -1 : 1));

@@ -67,7 +67,7 @@ export class PrivateCluster {
     ]);
     await eventually(async () => {
       for (const node of cluster.nodes)
-        if (!(await node.ask((redis) => redis.cluster('INFO'))).includes('cluster_state:ok'))
+        if (!(await node.request((redis) => redis.cluster('INFO'))).includes('cluster_state:ok'))
           throw new Error('the cluster is not ready');
     }, 30_000);
     return cluster;

@@ -32,7 +32,7 @@ export class PrivateRedis {
   }
 
   /** Runs commands over a new connection. */
-  async ask<T>(question: (redis: Redis) => Promise<T>): Promise<T> {
+  async request<T>(question: (redis: Redis) => Promise<T>): Promise<T> {
     const redis = await this.connect();
     try {
       return await question(redis);

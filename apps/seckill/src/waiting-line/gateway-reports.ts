@@ -1,11 +1,11 @@
-import type { Ask, SaleAttempts } from '@floodgate/contracts';
+import type { RequestOf, SaleAttempts } from '@floodgate/contracts';
 import type { Looked } from './waiting-line.store.js';
 
 /** A gateway that has not reported for this long has stopped, or nothing comes to it. */
 const reportsKeptMs = 3_000;
 
 /** Reports that another release has stored in Redis lack `soon` and `sales`. */
-export type Report = Omit<Ask<'report-line'>, 'lines' | 'watched' | 'soon'> & { atMs: number; soon?: number };
+export type Report = Omit<RequestOf<'report-line'>, 'lines' | 'watched' | 'soon'> & { atMs: number; soon?: number };
 
 /** The latest report of each gateway, and the names of the outdated ones. */
 export function reportsIn({ fields, nowMs }: Looked): { reports: Report[]; gone: string[] } {

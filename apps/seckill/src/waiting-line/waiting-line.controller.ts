@@ -1,4 +1,4 @@
-import { busyFrom, type Answer, type Ask } from '@floodgate/contracts';
+import { busyFrom, type Answer, type RequestOf } from '@floodgate/contracts';
 import { Answers } from '@floodgate/platform';
 import { Controller } from '@nestjs/common';
 import { RedisClock } from '../fence/redis.clock.js';
@@ -22,32 +22,32 @@ export class WaitingLineController {
   ) {}
 
   @Answers('join-line')
-  join(ask: Ask<'join-line'>): Promise<Answer<'join-line'>> {
+  join(request: RequestOf<'join-line'>): Promise<Answer<'join-line'>> {
     return this.answer(async () => {
-      const numbers = await this.store.join(ask);
-      this.service.note(ask.saleId);
+      const numbers = await this.store.join(request);
+      this.service.note(request.saleId);
       return { numbers };
     });
   }
 
   @Answers('find-line-places')
-  find({ saleId, pseudonyms }: Ask<'find-line-places'>): Promise<Answer<'find-line-places'>> {
+  find({ saleId, pseudonyms }: RequestOf<'find-line-places'>): Promise<Answer<'find-line-places'>> {
     return this.answer(async () => ({ pseudonyms: await this.store.find(saleId, pseudonyms) }));
   }
 
   @Answers('report-line')
-  report(ask: Ask<'report-line'>): Promise<Answer<'report-line'>> {
+  report(request: RequestOf<'report-line'>): Promise<Answer<'report-line'>> {
     return this.answer(async () => {
-      await this.store.report(ask, this.clock.now());
-      if (ask.lines.length > 0 || ask.judged >= busyFrom) this.service.reported();
-      for (const { known } of ask.lines) this.service.remember(known);
-      const { watched = [] } = ask;
+      await this.store.report(request, this.clock.now());
+      if (request.lines.length > 0 || request.judged >= busyFrom) this.service.reported();
+      for (const { known } of request.lines) this.service.remember(known);
+      const { watched = [] } = request;
       return watched.length === 0 ? null : attemptsAt(await this.store.lookAtPace(), watched);
     });
   }
 
   @Answers('set-line-pace')
-  setPace({ reservationsPerSecond }: Ask<'set-line-pace'>): Promise<Answer<'set-line-pace'>> {
+  setPace({ reservationsPerSecond }: RequestOf<'set-line-pace'>): Promise<Answer<'set-line-pace'>> {
     return this.answer(async () => {
       await this.service.beginWith(reservationsPerSecond);
       return null;

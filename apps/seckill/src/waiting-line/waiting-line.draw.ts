@@ -12,7 +12,7 @@ import { WaitingLineStore, type Fields, type Looked } from './waiting-line.store
  * repeats the step.
  */
 const closingMs = 20_000;
-const askingMs = 3_000;
+const requestTimeoutMs = 3_000;
 /**
  * The digest of the list must be published at least this long before the round. So everybody can read it before the round, even if a clock
  * or a cache is a little behind.
@@ -69,7 +69,7 @@ export class WaitingLineDraw {
     const isClosed = fields.has('digest');
     if (isClosed && nowMs < (roundIn(fields)?.atMs ?? 0)) return;
     if (nowMs < Number(fields.get('drawingUntilMs') ?? '0')) return;
-    const drawingUntilMs = nowMs + (isClosed ? askingMs : closingMs);
+    const drawingUntilMs = nowMs + (isClosed ? requestTimeoutMs : closingMs);
     if ((await this.store.advance(saleId, version, { drawingUntilMs })) === 'outdated') return;
     const newer = await this.store.look(saleId);
     if (newer) Object.assign(seen, newer);

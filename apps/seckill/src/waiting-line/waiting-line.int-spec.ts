@@ -114,7 +114,7 @@ describe('a line of a running seckill', () => {
       return found;
     });
   const join = (drawInMs: number, opensInMs: number, ...accounts: string[]) =>
-    seckill.client.ask('join-line', {
+    seckill.client.request('join-line', {
       ...waitingLine(drawInMs),
       opensAtMs: Date.now() + opensInMs,
       accounts: names(...accounts),
@@ -124,11 +124,13 @@ describe('a line of a running seckill', () => {
   it('a gateway learns with its report what came to the others, and a quiet one does not change the pace', async () => {
     const quiet = { judged: 1, waitedMs: 0, waiting: 0, soon: 0, away: 0, calling: true, pace: 0, lines: [] };
     const sales = [{ saleId: 'S', attempts: 40, refused: { SOLD_OUT: 3 } }];
-    expect(await seckill.client.ask('report-line', { ...quiet, gateway: 'quiet-1', sales })).toEqual({
+    expect(await seckill.client.request('report-line', { ...quiet, gateway: 'quiet-1', sales })).toEqual({
       ok: true,
       value: null,
     });
-    expect(await seckill.client.ask('report-line', { ...quiet, gateway: 'quiet-2', sales, watched: ['S'] })).toEqual({
+    expect(
+      await seckill.client.request('report-line', { ...quiet, gateway: 'quiet-2', sales, watched: ['S'] }),
+    ).toEqual({
       ok: true,
       value: [{ saleId: 'S', attempts: 80, refused: { SOLD_OUT: 6 } }],
     });
@@ -156,7 +158,7 @@ describe('a line of a running seckill', () => {
         expect(known!.opensAtMs).toBeLessThan(Date.now());
       });
     expect(called).toMatchObject({ validFrom: 1, last: 3, stopped: null });
-    expect((await seckill.client.ask('get-board', { saleIds: null })).lines).toContainEqual(
+    expect((await seckill.client.request('get-board', { saleIds: null })).lines).toContainEqual(
       expect.objectContaining({
         saleId,
         counter: 3,
@@ -193,7 +195,7 @@ describe('a line of a running seckill', () => {
       lines: [],
     };
     await eventually(async () => {
-      await seckill.client.ask('report-line', load);
+      await seckill.client.request('report-line', load);
       const { fields } = (await new WaitingLineStore(redis).lookAtPace())!;
       expect(JSON.parse(fields.get('pace') ?? '{}').pace).toBeGreaterThan(1_000);
     });
@@ -206,7 +208,7 @@ describe('a line of a running seckill', () => {
     await join(-1, -1, 'p', 'q');
     await waitingLineWhen(({ last }) => last === 2);
     saleId = selling;
-    const answer = await seckill.client.ask('set-line-pace', { reservationsPerSecond: 321 });
+    const answer = await seckill.client.request('set-line-pace', { reservationsPerSecond: 321 });
     expect(answer).toEqual({ ok: true, value: null });
     await join(hour, hour, 'a');
     const { perSecond, pace } = await waitingLineWhen((one) => one.pace?.perSecond === 321 && one.perSecond < 1_000);

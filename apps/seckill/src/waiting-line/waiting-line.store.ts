@@ -1,4 +1,4 @@
-import { isRehearsal, type Ask, type WaitingLine } from '@floodgate/contracts';
+import { isRehearsal, type RequestOf, type WaitingLine } from '@floodgate/contracts';
 import { InfrastructureError } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
 import { Redis } from 'ioredis';
@@ -32,7 +32,15 @@ export class WaitingLineStore {
    * @returns the number of each account, in the same order; 0 for accounts that wait for the draw.
    * @throws InfrastructureError; a repeated call returns the same numbers
    */
-  async join({ saleId, accounts, drawAtMs, opensAtMs, closesAtMs, joined, last }: Ask<'join-line'>): Promise<number[]> {
+  async join({
+    saleId,
+    accounts,
+    drawAtMs,
+    opensAtMs,
+    closesAtMs,
+    joined,
+    last,
+  }: RequestOf<'join-line'>): Promise<number[]> {
     const expiresAtMs = closesAtMs + (isRehearsal(saleId) ? rehearsalKeptMs : keptMs);
     const joining = accounts.flatMap(({ pseudonym, drawn }) => [pseudonym, drawn]);
     const [, ...numbers] = await scripts.joinLine.run<['joined', ...number[]]>(
@@ -76,7 +84,7 @@ export class WaitingLineStore {
   }
 
   /** Stores a gateway's report about called buyers. @throws InfrastructureError; the report may have been counted */
-  async report({ lines: waitingLines, watched: _, ...report }: Ask<'report-line'>, nowMs: number): Promise<void> {
+  async report({ lines: waitingLines, watched: _, ...report }: RequestOf<'report-line'>, nowMs: number): Promise<void> {
     await this.redis
       .hset(paceKey, `gateway ${report.gateway}`, JSON.stringify({ ...report, atMs: nowMs }))
       .catch(asOutage);

@@ -1,4 +1,4 @@
-import { packItems, requests, type Ask, type MessageName } from '@floodgate/contracts';
+import { packItems, requests, type RequestOf, type MessageName } from '@floodgate/contracts';
 import {
   encodeBody,
   parseBy,
@@ -53,14 +53,14 @@ export async function warmUpSeckill(maxMs: number = warmUpMaxMs('production')): 
   const untilMs = performance.now() + maxMs;
   for (let nth = 0; nth < batches && performance.now() < untilMs; nth++) {
     // Parses and checks the request and the answer, as the messaging code does.
-    const ask = parseBy(requests.reserve.ask, JSON.parse(JSON.stringify(batch(nth))));
-    const answer = await controller.reserve(ask.data!);
+    const request = parseBy(requests.reserve.request, JSON.parse(JSON.stringify(batch(nth))));
+    const answer = await controller.reserve(request.data!);
     JSON.stringify(parseBy(requests.reserve.answer, answer).data);
     if (answer.results[0]?.word !== 'reserved') throw new Error(`the warm-up got ${JSON.stringify(answer.results[0])}`);
   }
 }
 
-const batch = (nth: number): Ask<'reserve'> => ({
+const batch = (nth: number): RequestOf<'reserve'> => ({
   saleId,
   lane: 0,
   deadlineAtMs: Date.now() + 1_000,

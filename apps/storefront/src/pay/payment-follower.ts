@@ -40,7 +40,7 @@ export class PaymentFollower {
     const { page } = this.shown;
     const hasOldCode = page?.way?.kind === 'code' && Date.now() - this.wayAtMs >= codeRenewedAfterMs;
     // If this choice fails, the buyer sees the providers again, and no code that cannot be paid.
-    await (hasOldCode ? this.choose(page.provider) : this.ask('look', {}));
+    await (hasOldCode ? this.choose(page.provider) : this.request('look', {}));
   }
 
   /** Returns how the buyer pays at this provider. Null: not at all, or the answer came too late. */
@@ -50,14 +50,14 @@ export class PaymentFollower {
     this.refusedChoice = null;
     // The QR code belongs to a payment that this choice closes.
     this.set({ page: page && { ...page, way: null }, refusal: null, busy: provider });
-    return (await this.ask('choice', { provider, ...(code ? { code } : {}) }))?.way ?? null;
+    return (await this.request('choice', { provider, ...(code ? { code } : {}) }))?.way ?? null;
   }
 
   private get isPaid(): boolean {
     return this.shown.page?.state === 'paid';
   }
 
-  private async ask(kind: 'look' | 'choice', request: PageRequest): Promise<Page | null> {
+  private async request(kind: 'look' | 'choice', request: PageRequest): Promise<Page | null> {
     const number = ++this.newest;
     this.awaited = kind;
     let answer = await this.send(this.paymentId, request);

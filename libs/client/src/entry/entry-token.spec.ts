@@ -39,7 +39,7 @@ describe('an entry token', () => {
 
   it('is never that of the previous login', async () => {
     let account = 'ann';
-    const { client } = scriptedClient(({ account: asker }) => ({ token: `for ${asker}` }), {
+    const { client } = scriptedClient(({ account: requester }) => ({ token: `for ${requester}` }), {
       token: () => tokenOf(account),
     });
     await entryToken(client, 'S1');

@@ -61,9 +61,9 @@ describe("a sale's session", () => {
     once = null;
     return answer(usualAnswer(sent));
   }
-  function usualAnswer({ path, method, account: asker, body }: Sent): unknown {
+  function usualAnswer({ path, method, account: requester, body }: Sent): unknown {
     if (offline) throw new TypeError('fetch failed');
-    const mine = (reservations[asker ?? ''] ??= []);
+    const mine = (reservations[requester ?? ''] ??= []);
     if (path === '/v1/time') return { now: new Date(Date.now() - aheadMs).toISOString() };
     if (path.endsWith('/entry-token')) return { token: 't' };
     if (path.endsWith('/events')) return problem(503, 'OVERLOADED');

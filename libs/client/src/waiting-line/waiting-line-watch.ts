@@ -9,7 +9,7 @@ import { nextLineLookMs, spread } from './pace.js';
 import { numberOf, placeOf, placeOfNewcomer, waits, type Place, type PlaceState } from './place.js';
 
 /** The pause between requests while the platform does not answer. */
-const askAgainMs = 5_000;
+const retryMs = 5_000;
 /** A buyer who gets no number within this time sees the line without one. */
 const numberWithinMs = 2_000;
 
@@ -125,10 +125,10 @@ class Watch implements LineWatch {
     this.stopTimers();
     const mine = await this.entrySoon();
     if (mine === null) return this.lookWithoutNumber(0);
-    if (!mine.ok && isTemporary(mine)) return this.lookWithoutNumber(Math.max(askAgainMs, mine.retryAfterMs ?? 0));
+    if (!mine.ok && isTemporary(mine)) return this.lookWithoutNumber(Math.max(retryMs, mine.retryAfterMs ?? 0));
     if (!mine.ok || !mine.value.line) return this.set(null);
     const line = await getLine(this.client, this.saleId);
-    if (!line.ok) return this.plan(Math.max(spread(askAgainMs), line.retryAfterMs ?? 0));
+    if (!line.ok) return this.plan(Math.max(spread(retryMs), line.retryAfterMs ?? 0));
     this.show(line.value, await this.numberIn(mine.value, line.value));
     this.plan(0);
   }
@@ -167,14 +167,14 @@ class Watch implements LineWatch {
       this.set(placeOfNewcomer(line.value));
     }
     if (againMs) this.afterSync((nowMs) => this.at(nowMs + againMs, () => void this.look()));
-    else this.plan(askAgainMs);
+    else this.plan(retryMs);
   }
 
   /** Returns the buyer's number. Pages that cannot compute it ask the gateway, spread over some seconds. */
   private async numberIn(mine: HeldEntryToken, line: SaleLine): Promise<number | null> {
     const number = await numberOf(mine.line!, line);
     if (number !== null || !line.draw) return number;
-    await pause(Math.random() * askAgainMs);
+    await pause(Math.random() * retryMs);
     const again = await entry(this.client, this.saleId, mine.token);
     return again.ok ? (again.value.line?.number ?? null) : null;
   }

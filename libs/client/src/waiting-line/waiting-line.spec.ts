@@ -147,9 +147,12 @@ describe('a buyer in the line', () => {
     const session = open();
     await after(second);
     isFull = false;
-    const asked = joins();
+    const requested = joins();
     await after(minute - 5 * second);
-    expect([joins(), session.view.place]).toEqual([asked, expect.objectContaining({ state: 'joining', number: null })]);
+    expect([joins(), session.view.place]).toEqual([
+      requested,
+      expect.objectContaining({ state: 'joining', number: null }),
+    ]);
     await after(10 * second);
     expect(session.view.place).toMatchObject({ state: 'waiting', number: 300 });
   });

@@ -15,8 +15,8 @@ it.each([
   ['HK', 'en', 'lines city region phone?'],
   ['SG', 'en', 'lines postalCode phone?'],
 ])('asks for an address in %s, in %s, with %s', (country, language, fields) => {
-  const asked = rows({ country }, language).map(({ field, isOptional }) => field + (isOptional ? '?' : ''));
-  expect(asked.join(' ')).toBe(`country name ${fields} mail?`);
+  const requested = rows({ country }, language).map(({ field, isOptional }) => field + (isOptional ? '?' : ''));
+  expect(requested.join(' ')).toBe(`country name ${fields} mail?`);
 });
 
 it.each<[Field, string]>([

@@ -26,9 +26,9 @@ export interface Row {
 const fieldsByLetter: Readonly<Record<string, Field>> = { A: 'lines', C: 'city', S: 'region', Z: 'postalCode' };
 
 /** The fields of the form, in the order in which readers of this language write an address of the chosen country. */
-export function rowsOf(asked: RecipientKind, { country, mail, phone }: Typed, language: string): Row[] {
+export function rowsOf(requested: RecipientKind, { country, mail, phone }: Typed, language: string): Row[] {
   const name: Row = { field: 'name', isOptional: false };
-  if (asked !== 'address')
+  if (requested !== 'address')
     return [name, { field: 'mail', isOptional: Boolean(phone) }, { field: 'phone', isOptional: Boolean(mail) }];
   const format = addressFormatOf(country);
   const layout = (language !== 'zh-CN' && format.latinLayout) || format.layout;

@@ -27,7 +27,7 @@ type ValueOf<N extends ForwardedName> = undefined extends AnswerOf<N> ? null : A
 export type ForwardedRequests = {
   readonly [N in ForwardedName]: {
     to: RequestQueueName;
-    ask: z.ZodType<ForwardedCall<N>>;
+    request: z.ZodType<ForwardedCall<N>>;
     answer: z.ZodType<Outcome<ValueOf<N>>>;
   };
 };
@@ -51,6 +51,6 @@ const answer = typed<Outcome<unknown>>();
 export const forwardedRequests = Object.fromEntries(
   Object.entries(forwardedOperations).map(([name, service]) => {
     const to: RequestQueueName = `${service}.requests`;
-    return [name, { to, ask: callSchema, answer }];
+    return [name, { to, request: callSchema, answer }];
   }),
 ) as unknown as ForwardedRequests;

@@ -7,12 +7,12 @@ import { page } from './fields.js';
 /** A row of the table of requests names the queue, the fields of the request, and the answer: `toOrder({ rid }).outcome<OrderView>()`. */
 function requestTo(to: RequestQueueName) {
   return <Fields extends z.ZodRawShape>(fields: Fields) => {
-    const row = <Answer extends z.ZodType>(answer: Answer) => ({ to, ask: z.object(fields), answer });
+    const row = <Answer extends z.ZodType>(answer: Answer) => ({ to, request: z.object(fields), answer });
     return {
       /** The answer is a value or a refusal. */
       outcome: <T>() => row(typed<Outcome<T>>()),
       /** The request also has a `limit` and a `cursor`. The answer is a page of these items, or a refusal. */
-      page: <Item>() => ({ to, ask: z.object({ ...fields, ...page }), answer: typed<Outcome<Page<Item>>>() }),
+      page: <Item>() => ({ to, request: z.object({ ...fields, ...page }), answer: typed<Outcome<Page<Item>>>() }),
       /** The answer is always a value. */
       answer: <T>() => row(typed<T>()),
       /** The same, and the answering service checks it against these fields before it sends it. */

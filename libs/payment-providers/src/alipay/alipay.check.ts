@@ -46,7 +46,7 @@ export async function checkAlipay(
   };
   let check = 'query';
   try {
-    const answer = await client.ask('later', 'alipay.trade.query', {
+    const answer = await client.request('later', 'alipay.trade.query', {
       out_trade_no: `check_${randomBytes(12).toString('hex')}`,
     });
     // After a failure, the later checks would fail for the same reason.

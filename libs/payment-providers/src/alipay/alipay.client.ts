@@ -41,7 +41,7 @@ export class AlipayClient {
 
   /** @throws {@link WalletRefusal}, {@link ProviderBusyError}, {@link ProviderUnavailableError} */
   async call<T>(purpose: CallPurpose, method: string, content: object, schema: z.ZodType<T>): Promise<T> {
-    const { content: head, isSigned } = await this.ask(purpose, method, content);
+    const { content: head, isSigned } = await this.request(purpose, method, content);
     const subCode = head.sub_code ?? head.code;
     if (!isSigned) {
       const hint = head.code === '10000' ? '' : ` (it says ${subCode.slice(0, 64)})`;
@@ -63,7 +63,7 @@ export class AlipayClient {
   }
 
   /** Alipay's answer, also if it is a refusal or is not signed. Throws {@link ProviderUnavailableError}. */
-  async ask(purpose: CallPurpose, method: string, content: object): Promise<AlipayAnswer> {
+  async request(purpose: CallPurpose, method: string, content: object): Promise<AlipayAnswer> {
     // Like Alipay's own packages, this puts the common fields into the URL. The gateway looks for the charset only there.
     const { biz_content: business, ...common } = this.form(method, content);
     const answer = await this.http.call({

@@ -86,7 +86,7 @@ export class AlipayProvider extends WalletProvider {
     // The list is searched by the times at which trades began.
     const span = { fromMs: Math.max(firstMs - dayMs, within.fromMs - refundableMs), untilMs };
     const listed = this.bill.payments(span, { movedIn: within });
-    for await (const payment of this.orAskEach(listed, () => this.trades.changed(this.name, { ...within, untilMs })))
+    for await (const payment of this.orQueryEach(listed, () => this.trades.changed(this.name, { ...within, untilMs })))
       if (payment.state === 'captured' || payment.state === 'refunded') yield moneyOf(payment);
   }
 
@@ -97,7 +97,7 @@ export class AlipayProvider extends WalletProvider {
       { fromMs: span.fromMs - 60_000, untilMs: span.untilMs + lateTradeMs },
       { orderPrefix },
     );
-    yield* this.orAskEach(listed, () => this.trades.ofOrders(this.name, orderPrefix));
+    yield* this.orQueryEach(listed, () => this.trades.ofOrders(this.name, orderPrefix));
   }
 
   override async money(paymentId: string): Promise<MovedMoney | null> {
@@ -120,7 +120,7 @@ export class AlipayProvider extends WalletProvider {
     const read = readAlipayWebhook(body, { appId, sellerId, isSigned: this.client.isSigned });
     if (typeof read === 'string') return read;
     const { tradeNo, ...webhook } = read;
-    const known = await this.finder.ask(webhook.paymentId);
+    const known = await this.finder.request(webhook.paymentId);
     if (!known) return webhook;
     const paymentId = await this.atAlipay.paymentIdOf(known, tradeNo);
     // The buyer pays on another device, so the end of this trade must not end the payment. An authorisation changes nothing.
@@ -212,7 +212,7 @@ export class AlipayProvider extends WalletProvider {
   }
 
   /** The listed payments. If the app may not read the list, this asks about each of our own payments instead. */
-  private async *orAskEach(
+  private async *orQueryEach(
     listed: AsyncIterable<ProviderPayment>,
     ours: () => Promise<string[]>,
   ): AsyncIterable<ProviderPayment> {

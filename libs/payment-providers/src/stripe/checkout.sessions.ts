@@ -11,7 +11,7 @@ import type { SessionRecord, StripeSessions } from './stripe-sessions.js';
 import { toStripe } from './stripe.amounts.js';
 import {
   answerTimeoutMs,
-  asked,
+  called,
   listed,
   StripeUnavailableError,
   StripeRefusal,
@@ -66,11 +66,11 @@ export class CheckoutSessions {
       const found = await this.lookFor(payment.paymentId, record, 'open');
       if (found) return found;
     }
-    if (!(await this.store.ask(payment.paymentId))) return null;
+    if (!(await this.store.request(payment.paymentId))) return null;
     try {
       return await this.create(payment, record.failures, 'open');
     } catch (error) {
-      if (error instanceof ProviderBusyError) await this.store.unask(payment.paymentId);
+      if (error instanceof ProviderBusyError) await this.store.undoRequest(payment.paymentId);
       throw error instanceof StripeRefusal ? new PaymentRefusedError(error.message, { cause: error }) : error;
     }
   }
@@ -84,7 +84,7 @@ export class CheckoutSessions {
     try {
       // This call has no idempotency key: with one, Stripe would repeat a failure for a day. Expiring a session twice
       // does no harm.
-      return await asked(this.clients.close.checkout.sessions.expire(id));
+      return await called(this.clients.close.checkout.sessions.expire(id));
     } catch (error) {
       if (!(error instanceof StripeRefusal)) throw error;
       // The session was paid or has expired meanwhile; reading it shows which.
@@ -98,7 +98,7 @@ export class CheckoutSessions {
   }
 
   retrieve(id: string, purpose: CallPurpose): Promise<Session> {
-    return asked(this.clients[purpose].checkout.sessions.retrieve(id, { expand: withCharge }));
+    return called(this.clients[purpose].checkout.sessions.retrieve(id, { expand: withCharge }));
   }
 
   /** Sessions created within a span of time, in whole seconds. */
@@ -129,7 +129,7 @@ export class CheckoutSessions {
     // Stripe answers a repeated idempotency key with the same failure, so the next attempt needs another key.
     const idempotencyKey = `open.${paymentId}${failures === 0 ? '' : `.${failures}`}`;
     try {
-      const session = await asked(
+      const session = await called(
         this.clients[purpose].checkout.sessions.create(this.request(payment), { idempotencyKey }),
       );
       await this.store.note(paymentId, session.id);

@@ -30,7 +30,7 @@ export class OpeningQueue {
 
   /** Resolves if the payment may be opened now. Otherwise throws {@link ProviderBusyError} with the time until its turn. */
   async enter(payment: PaymentOrder): Promise<SessionRecord> {
-    const record = await this.entries.ask(payment);
+    const record = await this.entries.request(payment);
     const leftMs = payment.expiresAtMs - Date.now();
     const standbyMs = Math.max(patienceMs, Math.min(standbyMaxMs, leftMs / 2));
     const waitMs = record.turnAtMs === null ? standbyMs : record.turnAtMs - Date.now();

@@ -29,10 +29,10 @@ export interface StripeSessions {
   begin(sessions: readonly NewSession[]): Promise<void>;
 
   /** Records that Stripe is about to be asked for the session. False: the payment was closed, so it may not be opened. */
-  ask(paymentId: string): Promise<boolean>;
+  request(paymentId: string): Promise<boolean>;
 
-  /** Undoes {@link ask}, because the request was not sent. Not after a close, which may have sent the same request. */
-  unask(paymentId: string): Promise<void>;
+  /** Undoes {@link request}, because the request was not sent. Not after a close, which may have sent the same request. */
+  undoRequest(paymentId: string): Promise<void>;
 
   /** Records that Stripe failed to create the session. */
   fail(paymentId: string): Promise<void>;

@@ -1,7 +1,7 @@
 import type { Stripe } from 'stripe';
 import type { MovedMoney, Span } from '../payment-provider.js';
 import { fromStripe } from './stripe.amounts.js';
-import { asked, listed, StripeKeyRefusal, type StripeClients } from './stripe.clients.js';
+import { called, listed, StripeKeyRefusal, type StripeClients } from './stripe.clients.js';
 import { idOf, idsIn, isLateSuccess } from './stripe.events.js';
 
 const pageSize = 100;
@@ -24,7 +24,7 @@ export class StripeCharges {
   }
 
   retrieve(id: string): Promise<Stripe.Charge> {
-    return asked(this.clients.later.charges.retrieve(id, { expand: ['refunds'] }));
+    return called(this.clients.later.charges.retrieve(id, { expand: ['refunds'] }));
   }
 
   /** All refunds of a charge. One that was read with its refunds needs no call, unless it has more than ten. */
@@ -58,7 +58,7 @@ export class StripeCharges {
   private async givenBack(charge: Stripe.Charge): Promise<number> {
     const refunds = charge.amount_refunded === 0 ? [] : await this.refundsOf(charge);
     const disputes = charge.disputed
-      ? (await asked(this.clients.later.disputes.list({ charge: charge.id, limit: pageSize }))).data
+      ? (await called(this.clients.later.disputes.list({ charge: charge.id, limit: pageSize }))).data
       : [];
     const back = [
       ...refunds.filter(({ status }) => status === 'succeeded'),

@@ -1,7 +1,7 @@
 import type { Stripe } from 'stripe';
 import { ProviderUnavailableError, type ProviderFinding } from '../payment-provider.js';
 import { createdIn } from './stripe.charges.js';
-import { asked, StripeKeyRefusal, StripeRefusal } from './stripe.clients.js';
+import { called, StripeKeyRefusal, StripeRefusal } from './stripe.clients.js';
 import { neededEvents } from './stripe.events.js';
 
 type Verdict = Omit<ProviderFinding, 'check'>;
@@ -112,7 +112,7 @@ function addressOf({ url }: Stripe.WebhookEndpoint): string {
 /** Null: the key lacks the permission for this call. */
 async function ifPermitted<T>(call: Promise<T>): Promise<T | null> {
   try {
-    return await asked(call);
+    return await called(call);
   } catch (error) {
     if (error instanceof StripeKeyRefusal && error.lacks === 'permission') return null;
     throw error;

@@ -77,7 +77,7 @@ export class StripeKeyRefusal extends ProviderUnavailableError {
   }
 }
 
-export async function asked<T>(call: Promise<T>): Promise<T> {
+export async function called<T>(call: Promise<T>): Promise<T> {
   try {
     return await call;
   } catch (error) {

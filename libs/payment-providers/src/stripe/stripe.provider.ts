@@ -22,7 +22,7 @@ import type { StripeSessions } from './stripe-sessions.js';
 import { fromStripe, stripeAmounts } from './stripe.amounts.js';
 import { createdIn, StripeCharges } from './stripe.charges.js';
 import { checkStripe } from './stripe.check.js';
-import { asked, stripeClients, type StripeClients } from './stripe.clients.js';
+import { called, stripeClients, type StripeClients } from './stripe.clients.js';
 import { idsIn, webhookOf, readEvent, refundReading, wholeOrPart, type EventReading } from './stripe.events.js';
 import { StripeRefunds } from './stripe.refunds.js';
 
@@ -151,7 +151,7 @@ export class StripeProvider extends PaymentProvider {
     const reading = readEvent(event);
     if (reading.of !== null && 'charge' in reading.of) return this.refundWebhook(event, reading, reading.of.charge);
     if (reading.of === null || !('intent' in reading.of)) return webhookOf(event, reading, reading.of);
-    const intent = await asked(this.clients.later.paymentIntents.retrieve(reading.of.intent));
+    const intent = await called(this.clients.later.paymentIntents.retrieve(reading.of.intent));
     return webhookOf(event, wholeOrPart(reading, intent), idsIn(intent.metadata));
   }
 

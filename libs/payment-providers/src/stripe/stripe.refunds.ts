@@ -4,7 +4,7 @@ import type { Stripe } from 'stripe';
 import { ProviderUnavailableError, RefundFailedError } from '../payment-provider.js';
 import { toStripe } from './stripe.amounts.js';
 import { totalOf, type StripeCharges } from './stripe.charges.js';
-import { asked, StripeUnavailableError, type StripeClients } from './stripe.clients.js';
+import { called, StripeUnavailableError, type StripeClients } from './stripe.clients.js';
 import { idOf } from './stripe.events.js';
 
 /** `refundId`: the id that we gave the refund. */
@@ -26,8 +26,8 @@ export class StripeRefunds {
     const refunds = await this.charges.refundsOf(charge);
     const own = refunds.filter((refund) => hasId(refund, metadata));
     const standing = refunds.filter((refund) => !hasFailed(refund));
-    const isAllAsked = totalOf(standing) >= charge.amount_captured;
-    if (!isAllAsked) {
+    const isAllRequested = totalOf(standing) >= charge.amount_captured;
+    if (!isAllRequested) {
       own.filter(hasFailed).forEach(demandSuccess);
       // Our first refund has left out a pending one of the dashboard, which has failed since.
       const key = own.length === 0 ? metadata.refundId : `${metadata.refundId}.rest-${own.length}`;
@@ -62,7 +62,7 @@ export class StripeRefunds {
   ): Promise<Stripe.Refund> {
     const request = { payment_intent: idOf(charge.payment_intent)!, ...wanted };
     const send = (idempotencyKey: string): Promise<Stripe.Refund> =>
-      asked(this.clients.later.refunds.create(request, { idempotencyKey }));
+      called(this.clients.later.refunds.create(request, { idempotencyKey }));
     try {
       return await send(key);
     } catch (error) {

@@ -50,7 +50,10 @@ export class WechatLogin {
   async openidOf(code: string, paymentId: string): Promise<string | null> {
     const { appId, appSecret } = this.settings;
     const query = new URLSearchParams({ appid: appId, secret: appSecret, code, grant_type: 'authorization_code' });
-    const { errcode, openid } = await this.ask({ method: 'GET', path: `/sns/oauth2/access_token?${query.toString()}` });
+    const { errcode, openid } = await this.request({
+      method: 'GET',
+      path: `/sns/oauth2/access_token?${query.toString()}`,
+    });
     const isSecondLogin = this.repeated.has(paymentId);
     this.repeated.delete(paymentId);
     if (openid !== undefined) return openid;
@@ -70,7 +73,7 @@ export class WechatLogin {
    */
   async trySecret(): Promise<number> {
     const { appId, appSecret } = this.settings;
-    const { errcode, access_token: token } = await this.ask({
+    const { errcode, access_token: token } = await this.request({
       method: 'POST',
       path: '/cgi-bin/stable_token',
       headers: { 'content-type': 'application/json' },
@@ -84,7 +87,7 @@ export class WechatLogin {
     return this.http.close();
   }
 
-  private async ask(call: Omit<HttpCall, 'purpose' | 'endpoint'>): Promise<z.infer<typeof answerSchema>> {
+  private async request(call: Omit<HttpCall, 'purpose' | 'endpoint'>): Promise<z.infer<typeof answerSchema>> {
     const { status, text } = await this.http.call({ ...call, purpose: 'open', endpoint: 'login' });
     const answer = status === 200 ? answerSchema.safeParse(parseJson(text)).data : undefined;
     if (!answer) throw new ProviderUnavailableError(`wechat answered a login with ${status} in an unknown form`);

@@ -58,7 +58,7 @@ const newTradeNo = (): string => `check-${randomBytes(12).toString('hex')}`;
 
 async function checkSignature({ client, settings }: CheckedParts): Promise<Result> {
   const path = `/v3/pay/transactions/out-trade-no/${newTradeNo()}?mchid=${settings.merchantId}`;
-  const { status, code, isMissing, hasSignature, signatureError } = await client.ask('later', path);
+  const { status, code, isMissing, hasSignature, signatureError } = await client.request('later', path);
   if (status === 401)
     return failed(
       `WeChat Pay refuses our signature (${code}). Check WECHAT_PAY_MERCHANT_ID, the serial number and the key in WECHAT_PAY_PRIVATE_KEY, and this machine's clock.`,

@@ -49,7 +49,7 @@ export class WechatPayClient {
 
   /** @throws {@link WalletRefusal}, {@link ProviderBusyError}, {@link ProviderUnavailableError} */
   async call<T>(purpose: CallPurpose, path: string, schema: z.ZodType<T>, content?: object): Promise<T> {
-    const { status, text, code, isMissing, signatureError } = await this.ask(purpose, path, content);
+    const { status, text, code, isMissing, signatureError } = await this.request(purpose, path, content);
     if (status >= 200 && status < 300) {
       if (signatureError !== null)
         throw new ProviderUnavailableError(`wechat-pay's answer to ${nameOf(path)} ${signatureError}`);
@@ -81,7 +81,7 @@ export class WechatPayClient {
   }
 
   /** Returns any answer, also a refusal. Throws {@link ProviderUnavailableError} if none comes. */
-  async ask(purpose: CallPurpose, path: string, content?: object): Promise<WechatAnswer> {
+  async request(purpose: CallPurpose, path: string, content?: object): Promise<WechatAnswer> {
     const { status, headers, text } = await this.send(purpose, path, content);
     const code = problemSchema.safeParse(parseJson(text)).data?.code ?? String(status);
     const [hasSignature, signatureError] = ['wechatpay-signature' in headers, this.signatureError(headers, text)];

@@ -5,14 +5,14 @@ import { Batchers, type LaneKey } from './batchers.js';
 import { pauseBetweenBatchesMs } from './pause-between-batches.js';
 
 /** Returns a batcher whose work waits for `release`, and the list of batches that it has run. */
-function heldBatcher(run: (ask: number) => string = String, sizeMax = 3) {
+function heldBatcher(run: (request: number) => string = String, sizeMax = 3) {
   const batches: number[][] = [];
   const gates: (() => void)[] = [];
   const batcher = new Batcher<number, string>(
-    async (asks) => {
-      batches.push(asks);
+    async (requests) => {
+      batches.push(requests);
       await new Promise<void>((resolve) => gates.push(resolve));
-      return asks.map(run);
+      return requests.map(run);
     },
     { sizeMax, batchesInFlightMax: 1 },
   );
@@ -28,7 +28,7 @@ afterEach(() => void jest.useRealTimers());
 describe('Batcher', () => {
   it('sends the first question alone and at once, batches the rest, and returns each answer to its caller', async () => {
     const { batcher, batches, letGo } = heldBatcher();
-    const answers = Promise.all([1, 2, 3, 4, 5].map((ask) => batcher.ask(ask)));
+    const answers = Promise.all([1, 2, 3, 4, 5].map((request) => batcher.request(request)));
     expect(batches).toEqual([[1]]);
     await letGo();
     expect(batches).toEqual([[1], [2, 3, 4]]);
@@ -42,25 +42,25 @@ describe('Batcher', () => {
     jest.useFakeTimers();
     const sizes: number[] = [];
     let paceMs = 100;
-    const run = async (asks: number[]) => {
-      sizes.push(asks.length);
-      return asks;
+    const run = async (requests: number[]) => {
+      sizes.push(requests.length);
+      return requests;
     };
     const batcher = new Batcher(run, { sizeMax: 3, batchesInFlightMax: 2, paceMs: () => paceMs });
-    const ask = async (count: number, laterMs: number) => {
-      for (let left = count; left > 0; left--) void batcher.ask(left);
+    const request = async (count: number, laterMs: number) => {
+      for (let left = count; left > 0; left--) void batcher.request(left);
       await jest.advanceTimersByTimeAsync(laterMs);
     };
-    await ask(1, 0);
-    await ask(2, 99);
+    await request(1, 0);
+    await request(2, 99);
     expect(sizes).toEqual([1]);
-    await ask(0, 1);
+    await request(0, 1);
     expect(sizes).toEqual([1, 2]);
-    await ask(4, 0);
+    await request(4, 0);
     expect(sizes).toEqual([1, 2, 3]);
     paceMs = 0;
-    await ask(0, 100);
-    await ask(1, 0);
+    await request(0, 100);
+    await request(1, 0);
     expect(sizes).toEqual([1, 2, 3, 1, 1]);
   });
 
@@ -71,16 +71,16 @@ describe('Batcher', () => {
   ])('after a batch that took %i ms, a pace of 50 ms that follows the load lasts %i ms', async (tookMs, pauseMs) => {
     jest.useFakeTimers();
     const begunAtMs: number[] = [];
-    const run = (asks: number[]) => {
+    const run = (requests: number[]) => {
       begunAtMs.push(Date.now());
       return new Promise<number[]>((resolve) => {
-        setTimeout(() => resolve(asks), tookMs);
+        setTimeout(() => resolve(requests), tookMs);
       });
     };
     const paceMs = (lastMs: number) => pauseBetweenBatchesMs(50, lastMs);
     const batcher = new Batcher(run, { sizeMax: 1_000, batchesInFlightMax: 1, paceMs });
     for (let nth = 0; nth < 500; nth++) {
-      void batcher.ask(nth);
+      void batcher.request(nth);
       await jest.advanceTimersByTimeAsync(1);
     }
     expect(begunAtMs[2]! - begunAtMs[1]!).toBe(pauseMs);
@@ -89,26 +89,26 @@ describe('Batcher', () => {
   it('rejects questions that wait too long, and answers those that it has sent', async () => {
     jest.useFakeTimers();
     const batcher = new Batcher<number, number>(
-      (asks) =>
+      (requests) =>
         new Promise((resolve) => {
-          setTimeout(() => resolve(asks), 150);
+          setTimeout(() => resolve(requests), 150);
         }),
       { sizeMax: 1, batchesInFlightMax: 1, waitMaxMs: 100 },
     );
-    const settled = Promise.allSettled([batcher.ask(1), batcher.ask(2), batcher.ask(3, 50)]);
+    const settled = Promise.allSettled([batcher.request(1), batcher.request(2), batcher.request(3, 50)]);
     await jest.advanceTimersByTimeAsync(200);
     expect((await settled).map(({ status }) => status)).toEqual(['fulfilled', 'rejected', 'rejected']);
   });
 
   it('rejects only the question that caused the error', async () => {
     const batcher = new Batcher<number, string>(
-      (asks) => {
-        if (asks.includes(3)) return Promise.reject(new Error('three'));
-        return Promise.resolve(asks.map(String));
+      (requests) => {
+        if (requests.includes(3)) return Promise.reject(new Error('three'));
+        return Promise.resolve(requests.map(String));
       },
       { sizeMax: 10, batchesInFlightMax: 1 },
     );
-    const settled = await Promise.allSettled([0, 1, 2, 3, 4].map((ask) => batcher.ask(ask)));
+    const settled = await Promise.allSettled([0, 1, 2, 3, 4].map((request) => batcher.request(request)));
     expect(settled.map((one) => (one.status === 'fulfilled' ? one.value : (one.reason as Error).message))).toEqual([
       '0',
       '1',
@@ -127,7 +127,7 @@ describe('Batcher', () => {
       },
       { sizeMax: 10, batchesInFlightMax: 1 },
     );
-    const settled = await Promise.allSettled([0, 1, 2, 3, 4].map((ask) => batcher.ask(ask)));
+    const settled = await Promise.allSettled([0, 1, 2, 3, 4].map((request) => batcher.request(request)));
     expect(settled.every((one) => one.status === 'rejected' && one.reason instanceof InfrastructureError)).toBe(true);
     expect(runs).toBe(2);
   });
@@ -137,20 +137,20 @@ describe('Batcher', () => {
       sizeMax: 10,
       batchesInFlightMax: 1,
     });
-    await expect(batcher.ask(1)).rejects.toThrow('2 answers to 1 questions');
+    await expect(batcher.request(1)).rejects.toThrow('2 answers to 1 questions');
   });
 });
 
 it('Batchers joins only questions with the same key', async () => {
   const batchers = new Batchers<LaneKey, string, string>(
-    async ([saleId, lane], asks) => asks.map(() => `${saleId} ${lane} ${asks.join('')}`),
+    async ([saleId, lane], requests) => requests.map(() => `${saleId} ${lane} ${requests.join('')}`),
     { sizeMax: 10, batchesInFlightMax: 1, gathers: true },
   );
   const answers = await Promise.all([
-    batchers.ask(['s', 1], 'a'),
-    batchers.ask(['s', 11], 'b'),
-    batchers.ask(['s1', 1], 'c'),
-    batchers.ask(['s', 1], 'd'),
+    batchers.request(['s', 1], 'a'),
+    batchers.request(['s', 11], 'b'),
+    batchers.request(['s1', 1], 'c'),
+    batchers.request(['s', 1], 'd'),
   ]);
   expect(answers).toEqual(['s 1 ad', 's 11 b', 's1 1 c', 's 1 ad']);
 });

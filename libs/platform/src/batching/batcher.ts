@@ -26,7 +26,7 @@ export interface BatcherOptions {
 const waitedTooLong = new Error('the question waited too long');
 
 interface Waiting<A, R> {
-  ask: A;
+  request: A;
   work: Work | undefined;
   sinceMs: number;
   resolve: (answer: R) => void;
@@ -51,7 +51,7 @@ export class Batcher<A, R> {
 
   /** @param run returns the answers in the order of the questions */
   constructor(
-    private readonly run: (asks: A[]) => Promise<readonly R[]>,
+    private readonly run: (requests: A[]) => Promise<readonly R[]>,
     private readonly options: BatcherOptions,
   ) {}
 
@@ -64,9 +64,9 @@ export class Batcher<A, R> {
    * Resolves with this question's answer. Rejects with the error that the question caused alone.
    * @param waitedMs time that counts as waited already
    */
-  ask(ask: A, waitedMs = 0): Promise<R> {
+  request(request: A, waitedMs = 0): Promise<R> {
     return new Promise<R>((resolve, reject) => {
-      this.waiting.push({ ask, work: currentWork(), sinceMs: performance.now() - waitedMs, resolve, reject });
+      this.waiting.push({ request, work: currentWork(), sinceMs: performance.now() - waitedMs, resolve, reject });
       const { waitMaxMs } = this.options;
       if (waitMaxMs !== undefined) this.limit ??= setTimeout(() => this.rejectLate(waitMaxMs), waitMaxMs - waitedMs);
       this.next();
@@ -136,7 +136,7 @@ export class Batcher<A, R> {
       part.map(({ work }) => work),
       this.options.name ?? 'batch',
       () => ({ kind: 'internal', attributes: { 'floodgate.batch.size': part.length } }),
-      () => this.run(part.map(({ ask }) => ask)),
+      () => this.run(part.map(({ request }) => request)),
     );
     if (answers.length !== part.length) throw new Error(`${answers.length} answers to ${part.length} questions`);
     part.forEach(({ resolve }, index) => resolve(answers[index] as R));

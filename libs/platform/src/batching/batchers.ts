@@ -9,7 +9,7 @@ export class Batchers<Key extends readonly (string | number)[], A, R> {
   private readonly all = new QuickLRU<string, Batcher<A, R>>({ maxSize: batchersMax });
 
   constructor(
-    private readonly run: (key: Key, asks: A[]) => Promise<readonly R[]>,
+    private readonly run: (key: Key, requests: A[]) => Promise<readonly R[]>,
     private readonly options: BatcherOptions,
   ) {}
 
@@ -18,11 +18,11 @@ export class Batchers<Key extends readonly (string | number)[], A, R> {
     return this.all.peek(key.join('/'))?.waitingCount ?? 0;
   }
 
-  ask(key: Key, ask: A): Promise<R> {
+  request(key: Key, request: A): Promise<R> {
     const name = key.join('/');
     let batcher = this.all.get(name);
-    if (!batcher) this.all.set(name, (batcher = new Batcher((asks) => this.run(key, asks), this.options)));
-    return batcher.ask(ask);
+    if (!batcher) this.all.set(name, (batcher = new Batcher((requests) => this.run(key, requests), this.options)));
+    return batcher.request(request);
   }
 }
 

@@ -137,7 +137,7 @@ export class Crowd {
     const work = async (): Promise<void> => {
       while (this.hasLine && next < buyers - late && Date.now() < sale.drawAtMs && !signal.aborted) {
         const buyer = next++;
-        const answer = await this.ask(this.joinRequest(buyer));
+        const answer = await this.request(this.joinRequest(buyer));
         if (answer.status === 0 || answer.status === 429 || answer.status === 503) continue; // This buyer stays away.
         if (answer.status === 425) {
           this.hasLine = false;
@@ -203,7 +203,7 @@ export class Crowd {
   private async draw(): Promise<void> {
     const { sale, signal, machines, buyers } = this.plan;
     while (!signal.aborted) {
-      const { draw } = bodyOf((await this.ask(this.lineRequest())).text) as LineDocument;
+      const { draw } = bodyOf((await this.request(this.lineRequest())).text) as LineDocument;
       if (draw) {
         const key = createSecretKey(Buffer.from(draw.key, 'hex'));
         for (let buyer = machines; buyer < buyers; buyer++) {
@@ -315,7 +315,7 @@ export class Crowd {
     return performance.now() - this.startedAtMs;
   }
 
-  private ask(request: string): Promise<{ status: number; text: Buffer }> {
+  private request(request: string): Promise<{ status: number; text: Buffer }> {
     return new Promise((resolve) => {
       this.pool.send(
         () => request,

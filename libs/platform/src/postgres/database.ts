@@ -122,7 +122,7 @@ export class Database {
     if (this.route === 'pooler') return this.transaction((tx) => tx.execute(statement, values), { attemptsMax: 1 });
     return traced(
       () => nameOf(statement),
-      asking,
+      clientSpan,
       () => this.executeAlone(statement, values),
     );
   }
@@ -144,7 +144,7 @@ export class Database {
    * @throws InfrastructureError; its outcome is `unknown` only if COMMIT was sent and not answered
    */
   transaction<T>(work: (tx: Transaction) => Promise<T>, options: TransactionOptions = {}): Promise<T> {
-    return traced('transaction', asking, () => this.tryRepeatedly(work, options));
+    return traced('transaction', clientSpan, () => this.tryRepeatedly(work, options));
   }
 
   /** Whether the server answers. */
@@ -271,7 +271,7 @@ export class Transaction {
   execute(statement: Statement, values?: unknown[]): Promise<pg.QueryResult> {
     return traced(
       () => nameOf(statement),
-      asking,
+      clientSpan,
       () => run(this.client, this.route, statement, values),
     );
   }
@@ -307,7 +307,7 @@ export class Transaction {
   }
 }
 
-const asking = { kind: 'client', attributes: { 'db.system.name': 'postgresql' } } as const;
+const clientSpan = { kind: 'client', attributes: { 'db.system.name': 'postgresql' } } as const;
 
 /** The name of a statement in a trace. Never its text, which may contain a value. */
 const nameOf = (statement: Statement): string =>

@@ -32,19 +32,19 @@ export function reportLockWaits(
   lockNames: readonly string[],
   report: (line: string) => void,
 ): () => void {
-  let isAsking = false;
+  let isRequesting = false;
   let reported = '';
   const look = async (): Promise<void> => {
-    isAsking = true;
+    isRequesting = true;
     // If the server is down, the waiting statement fails and says so.
     const blockers = await dataSource.query<Blocker[]>(blockersSql, [pid, lockNames]).catch(() => []);
-    isAsking = false;
+    isRequesting = false;
     const seen = blockers.map((one) => `${one.lockOf} ${one.pid}`).join();
     if (blockers[0] && seen !== reported)
       report(`waiting for the lock of ${blockers[0].lockOf}, behind ${blockers.map(processText).join(' and ')}`);
     reported = seen;
   };
-  const timer = setInterval(() => void (isAsking || look()), everyMs);
+  const timer = setInterval(() => void (isRequesting || look()), everyMs);
   return () => clearInterval(timer);
 }
 

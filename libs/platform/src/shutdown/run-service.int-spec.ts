@@ -68,9 +68,9 @@ describe('a service', () => {
       messaging: { url: testUrl('TEST_AMQP_URL'), namespace: borrowed.name, retryDelaysMs: retryDelaysMs },
       http: { port: 0 },
     });
-    await eventually(async () => expect((await ask('/readyz')).status).toBe(200));
+    await eventually(async () => expect((await request('/readyz')).status).toBe(200));
   };
-  const ask = (path: string) => fetch(`http://127.0.0.1:${service.internalPort}${path}`);
+  const request = (path: string) => fetch(`http://127.0.0.1:${service.internalPort}${path}`);
   const base = () => service.app.getUrl();
 
   beforeAll(async () => {
@@ -94,7 +94,7 @@ describe('a service', () => {
     expect([taken.status, await taken.json()]).toEqual([202, { authorization: 'Bearer x', bytes: 3 }]);
     expect((await post('/things', 'x'.repeat(1_048_577))).status).toBe(413);
     expect((await post('/others', 'abc')).status).toBe(404);
-    expect((await ask('/things')).status).toBe(404);
+    expect((await request('/things')).status).toBe(404);
     await service.stop();
   });
 
@@ -162,24 +162,24 @@ describe('a service', () => {
     await eventually(() => expect([...trace].sort()).toEqual(['message in', 'request in']));
     const stopped = service.stop();
     await eventually(async () =>
-      expect(await (await ask('/readyz')).json()).toEqual({ ok: false, failing: ['stopping'] }),
+      expect(await (await request('/readyz')).json()).toEqual({ ok: false, failing: ['stopping'] }),
     );
-    expect((await ask('/livez')).status).toBe(200);
+    expect((await request('/livez')).status).toBe(200);
     http.open();
     expect((await answer).headers.get('connection')).toBe('close');
     expect(await (await answer).text()).toBe('ok');
     handler.open();
     await stopped;
     expect(trace.slice(2)).toEqual(['intake', 'request done', 'message done', 'drain, publisher up']);
-    await expect(ask('/livez')).rejects.toThrow();
+    await expect(request('/livez')).rejects.toThrow();
   });
 
   it('says which condition of its readiness fails, and shows its metrics', async () => {
     await boot();
     service.app.get(Readiness).register('redis', () => false);
-    const response = await ask('/readyz');
+    const response = await request('/readyz');
     expect([response.status, await response.json()]).toEqual([503, { ok: false, failing: ['redis'] }]);
-    const metrics = await (await ask('/metrics')).text();
+    const metrics = await (await request('/metrics')).text();
     expect(metrics).toContain('nodejs_eventloop_lag_seconds{service="test"}');
     expect(metrics).toContain('floodgate_publishes_pending');
     http.open();

@@ -111,7 +111,7 @@ export const queueMessages = gaugeFrom(
   'queue',
   'kind',
 );
-export const asked = counter(
+export const requestsSent = counter(
   'floodgate_requests_asked_total',
   'Requests to other services by outcome.',
   'request',

@@ -56,13 +56,13 @@ export const partnerActs = [
     sends: ['refundForPartner'],
     on: orders((order) => isStanding(order) && payerOf(order)?.takenBy === 'partner'),
     async play(scene, order, die) {
-      const asksFirst = die % 3 > 0;
+      const checksFirst = die % 3 > 0;
       const wasRedeemed = order.items[0]!.codes[0]!.state === 'redeemed';
-      const answer = asksFirst ? await refund(scene, order, false) : null;
+      const answer = checksFirst ? await refund(scene, order, false) : null;
       if (answer?.isAccepted === false) return outcomeOf(answer);
-      demand(!(asksFirst && wasRedeemed), 'a partner learns that a voucher was redeemed', order.name);
+      demand(!(checksFirst && wasRedeemed), 'a partner learns that a voucher was redeemed', order.name);
       await returnAll(scene, order);
-      return asksFirst ? 'done' : 'done, without asking';
+      return checksFirst ? 'done' : 'done, without asking';
     },
   }),
 ];

@@ -70,7 +70,7 @@ export const refusalActs = [
       const payment = payerOf(order)!;
       payment.refusal = 'now';
       await scene.dashboards.refuseRefunds(providerOf(payment), payment.reference, true);
-      const { words, isAsked } = await askForRefund(scene, order, die);
+      const { words, isAsked } = await requestRefund(scene, order, die);
       if (!isAsked) return words;
       await scene.caller.until(async () => {
         const refused = await refusedRefunds(scene, order);
@@ -100,7 +100,7 @@ export const refusalActs = [
     async play(scene, order, die) {
       const { reference } = payerOf(order)!;
       scene.stripe.holdRefunds(reference, 'pending');
-      const { words, isAsked } = await askForRefund(scene, order, die);
+      const { words, isAsked } = await requestRefund(scene, order, die);
       if (isAsked) await watchPending(scene, order, reference);
       scene.stripe.releaseRefunds(reference);
       return words;
@@ -129,7 +129,7 @@ async function acceptRefunds({ dashboards }: Scene, payment: Payment): Promise<v
   payment.refusal = 'over';
 }
 
-async function askForRefund(scene: Scene, order: Order, die: number): Promise<{ words: string; isAsked: boolean }> {
+async function requestRefund(scene: Scene, order: Order, die: number): Promise<{ words: string; isAsked: boolean }> {
   const itemId = order.items.find(({ price }) => price > 0)?.itemId;
   // If all items are free, the buyer has paid for shipping.
   const part = itemId ? { items: [{ itemId, quantity: 1 }] } : { shipping: true };

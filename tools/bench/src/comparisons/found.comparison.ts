@@ -28,11 +28,11 @@ export const found: Comparison = {
     const sale = play();
     const latencies = new Map<string, LatencyRecorder>();
     const all = new LatencyRecorder();
-    let asked = 0;
-    for (; performance.now() < untilMs && !options.signal.aborted; asked++)
+    let requested = 0;
+    for (; performance.now() < untilMs && !options.signal.aborted; requested++)
       for (const [question, of] of Object.entries(questionsOf(orders))) {
-        const [role, path] = of(asked);
-        const account = role === 'merchant' ? `paid-m${asked % people}` : `staff-${asked % people}`;
+        const [role, path] = of(requested);
+        const account = role === 'merchant' ? `paid-m${requested % people}` : `staff-${requested % people}`;
         const headers = { authorization: `Bearer ${floodgate.staffToken(role, account)}` };
         const sentMs = performance.now();
         const answer = await fetch(new URL(path, origin), { headers });
@@ -49,7 +49,7 @@ export const found: Comparison = {
     await sale;
     const p99 = [...latencies].map(([question, { latency }]): [string, number] => [question, latency.p99]);
     return {
-      operations: asked * latencies.size,
+      operations: requested * latencies.size,
       ...used(),
       cpuUs,
       latencyMs: all.latency,

@@ -81,17 +81,17 @@ describe('load', () => {
   });
 
   it('in an open loop sends each request when it is due, and measures latency from that time', async () => {
-    let asked = 0;
+    let requested = 0;
     const { answers, latencyMs, answerMs } = await load(
       await plan(
         (_, response) => {
-          asked++;
+          requested++;
           setTimeout(() => response.writeHead(202, { 'content-length': 2 }).end('{}'), 200);
         },
         { connections: 2, perSecond: 50, seconds: 0.2 },
       ),
     );
-    expect([asked, answers.get(202)]).toEqual([10, 10]);
+    expect([requested, answers.get(202)]).toEqual([10, 10]);
     // Two at a time, 200 ms each: the last of ten is due after 180 ms, and answered after a second.
     expect(latencyMs.p99).toBeGreaterThan(700);
     // This excludes the time that requests waited for a connection.
@@ -99,18 +99,18 @@ describe('load', () => {
   });
 
   it('counts a broken connection as no answer, and opens another', async () => {
-    let asked = 0;
+    let requested = 0;
     const { answers } = await load(
       await plan(
         (request, response) => {
-          if (++asked === 1) request.socket.destroy();
+          if (++requested === 1) request.socket.destroy();
           else response.writeHead(202, { 'content-length': 2 }).end('{}');
         },
         { connections: 1 },
       ),
     );
     expect(answers.get(0)).toBe(1);
-    expect(answers.get(202)).toBe(asked - 1);
+    expect(answers.get(202)).toBe(requested - 1);
   });
 
   it('reads an answer that arrives in pieces', async () => {

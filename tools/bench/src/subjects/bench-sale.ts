@@ -56,7 +56,7 @@ export async function makeBenchSale(
  * without a waiting line.
  */
 export async function setDraw(stage: Stage, sale: StagedSale, seconds: number, operator: Caller): Promise<void> {
-  const set = await operator.ask('setSwitch', { path: { name: 'line.draw-seconds' }, body: { value: seconds } });
+  const set = await operator.request('setSwitch', { path: { name: 'line.draw-seconds' }, body: { value: seconds } });
   if (set.status === 404) return;
   const drawAt = new Date(sale.opensAtMs - seconds * 1_000).toISOString();
   const read = () => new Caller(stage).call('getSaleLine', { path: { saleId: sale.id } });

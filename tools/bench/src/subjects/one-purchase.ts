@@ -26,7 +26,7 @@ export async function grab(
 /** Buys a unit and pays it at the sandbox provider. */
 export async function buyAndPay(stage: Stage, sale: StagedSale, entry: Admission, buyer: string): Promise<void> {
   const input = { path: { id: await grab(stage, sale, buyer, entry) }, body: { provider: 'sandbox' } };
-  const start = () => new Caller(stage, stage.as(buyer)).ask('startPayment', input, 'pay');
+  const start = () => new Caller(stage, stage.as(buyer)).request('startPayment', input, 'pay');
   // Until the order service has processed the reservation, there is no order to pay.
   const payment = await stage.pauses.poll(start, ({ body }) => body['state'] !== 'QUEUED', { everyMs: pollMs });
   if (payment.status !== 201) throw new Error(`a payment was answered ${payment.status} ${codeOf(payment)}`);

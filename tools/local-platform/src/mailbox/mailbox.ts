@@ -77,12 +77,12 @@ export class Mailbox {
     // A foreign page could point its own host name at this machine, and then read the answers.
     if (!/^(?:127\.0\.0\.1|localhost):\d+$/.test(headers.host ?? ''))
       return send(403, 'text/plain', `Open the mailbox at ${host} or localhost.`);
-    const asked = URL.parse(url, `http://${host}`);
-    const to = asciiOf(asked?.searchParams.get('to') ?? '').toLowerCase();
+    const requested = URL.parse(url, `http://${host}`);
+    const to = asciiOf(requested?.searchParams.get('to') ?? '').toLowerCase();
     const mails = this.mails.filter((mail) => !to || mail.to.some((one) => one.toLowerCase() === to));
-    if (asked?.pathname === '/') return send(200, 'text/html', mailboxPage(mails));
-    if (asked?.pathname === '/mails') return send(200, 'application/json', JSON.stringify(mails));
-    const html = mails.find(({ id }) => asked?.pathname === `/mails/${id}`)?.html;
+    if (requested?.pathname === '/') return send(200, 'text/html', mailboxPage(mails));
+    if (requested?.pathname === '/mails') return send(200, 'application/json', JSON.stringify(mails));
+    const html = mails.find(({ id }) => requested?.pathname === `/mails/${id}`)?.html;
     return html ? send(200, 'text/html', html) : send(404, 'text/plain', 'There is no such mail.');
   }
 }

@@ -77,9 +77,9 @@ export class BotRequests {
     const stolen = this.entryTokens.get(victim.buyer) ?? 'none';
     switch (kind) {
       case 'hammer':
-        return n % 4 === 0 ? this.asking(common, {}) : { ...common, body: this.body('none') };
+        return n % 4 === 0 ? this.requesting(common, {}) : { ...common, body: this.body('none') };
       case 'no-work':
-        return this.asking(common, { solution: Buffer.from(`{"solution":{"counter":${n}}}`).toString('base64') });
+        return this.requesting(common, { solution: Buffer.from(`{"solution":{"counter":${n}}}`).toString('base64') });
       case 'forged-entry':
         return { ...common, body: this.body(forged(stolen, n)) };
       case 'stolen-entry':
@@ -100,7 +100,7 @@ export class BotRequests {
     return ready ? kind : n % 2 === 0 ? 'hammer' : 'forged-jwt';
   }
 
-  private asking({ key: _, ...common }: Omit<BotRequest, 'body'>, body: object): BotRequest {
+  private requesting({ key: _, ...common }: Omit<BotRequest, 'body'>, body: object): BotRequest {
     return { ...common, path: `${this.path}/entry-token`, body };
   }
 

@@ -59,19 +59,19 @@ export class Admission {
   }
 
   private async earn(buyer: string): Promise<string | null> {
-    if (this.challenge === 'none') return tokenIn(await this.ask(buyer, 'entry-token', {}));
+    if (this.challenge === 'none') return tokenIn(await this.request(buyer, 'entry-token', {}));
     for (let puzzles = 1; puzzles <= puzzlesMax && !this.stage.pauses.stopped; puzzles++) {
       const solution = this.solutions.get(buyer) ?? (await this.solve(buyer));
       this.solutions.delete(buyer);
       if (solution === null) return null;
-      const answer = await this.ask(buyer, 'entry-token', { solution });
+      const answer = await this.request(buyer, 'entry-token', { solution });
       if (!answer || codeOf(answer) !== 'CHALLENGE_FAILED') return tokenIn(answer);
     }
     return null;
   }
 
   private async solve(buyer: string): Promise<string | null> {
-    const answer = await this.ask(buyer, 'challenge', {});
+    const answer = await this.request(buyer, 'challenge', {});
     if (answer?.status !== 200) return null;
     // Solve one puzzle at a time; if all were solved together, all would finish late.
     const mine = this.working.then(() =>
@@ -81,7 +81,7 @@ export class Admission {
     return mine.catch(() => null); // The puzzle expired first. Without a solution there is no token.
   }
 
-  private ask(buyer: string, what: 'entry-token' | 'challenge', body: object): Promise<Answered | null> {
+  private request(buyer: string, what: 'entry-token' | 'challenge', body: object): Promise<Answered | null> {
     const call = {
       method: 'POST',
       path: `/v1/sales/${this.sale.id}/${what}`,

@@ -10,9 +10,11 @@ export const isPassing = (answer: Answer): boolean =>
 
 /** Milliseconds before the next try: the server's `retryAfterMs` if present, else the back-off. */
 export function pauseBefore(answer: Answer, tries: number): number {
-  const asked = answer.kind === 'answered' ? answer.body.retryAfterMs : undefined;
+  const requested = answer.kind === 'answered' ? answer.body.retryAfterMs : undefined;
   const ms =
-    typeof asked === 'number' && asked > 0 ? asked : (backoffMs[Math.min(tries, backoffMs.length) - 1] ?? 1_000);
+    typeof requested === 'number' && requested > 0
+      ? requested
+      : (backoffMs[Math.min(tries, backoffMs.length) - 1] ?? 1_000);
   return Math.min(ms, 5_000);
 }
 

@@ -107,10 +107,11 @@ describe('the plan of the scenario internal-sale', () => {
   });
 
   it('requests popular items more often', () => {
-    const asked = new Map<number, number>();
-    for (const press of plan.presses) for (const { item } of press.items) asked.set(item, (asked.get(item) ?? 0) + 1);
-    const top = sum([...asked.values()].toSorted((a, b) => b - a).slice(0, 231));
-    expect(top / sum([...asked.values()])).toBeGreaterThan(0.3);
+    const requested = new Map<number, number>();
+    for (const press of plan.presses)
+      for (const { item } of press.items) requested.set(item, (requested.get(item) ?? 0) + 1);
+    const top = sum([...requested.values()].toSorted((a, b) => b - a).slice(0, 231));
+    expect(top / sum([...requested.values()])).toBeGreaterThan(0.3);
   });
 });
 

@@ -79,7 +79,7 @@ async function enter({ stage, sale, entrants }: Scene, press: Press): Promise<vo
   if (dueAtMs > Date.now()) await stage.pauses.sleep(dueAtMs - Date.now());
   const itemId = sale.items[press.items[0]!.item]!.id;
   const buyer = new Caller(stage, stage.as(press.buyer));
-  const answer = await buyer.ask('enterRaffle', { path: { saleId: sale.id }, body: { itemId } });
+  const answer = await buyer.request('enterRaffle', { path: { saleId: sale.id }, body: { itemId } });
   stage.tally.attempts++;
   stage.tally.recordLatency(Date.now() - dueAtMs);
   if (answer.status === 200) return void entrants.set(String(answer.body.pseudonym), { press, itemId, number: null });
@@ -91,8 +91,8 @@ async function enter({ stage, sale, entrants }: Scene, press: Press): Promise<vo
 /** An operator lets the draw go ahead, if the platform has a beacon that the scenario does not count on. That is refused until the time of the round. */
 async function goAhead({ stage, sale, staff }: Scene): Promise<void> {
   const input = { path: { id: sale.id }, body: { reason: 'This platform has no public beacon.' } };
-  const ask = () => staff.operator.ask('drawRaffleWithoutBeacon', input);
-  await stage.pauses.poll(ask, ({ body }) => body.reason !== 'round-not-due', { everyMs });
+  const request = () => staff.operator.request('drawRaffleWithoutBeacon', input);
+  await stage.pauses.poll(request, ({ body }) => body.reason !== 'round-not-due', { everyMs });
 }
 
 async function readList({ stage, sale }: Scene, pages: number): Promise<ListedRaffleEntry[]> {

@@ -1,6 +1,6 @@
 import { connect, type ChannelModel } from 'amqplib';
 
-const askEveryMs = 1_000;
+const pollEveryMs = 1_000;
 /** The queue between a 202 and its order, in the default namespace. */
 const queue = 'floodgate.order.place-order';
 
@@ -9,11 +9,11 @@ export class QueueDepth {
   /** Null if unknown. */
   current: number | null = null;
   private connection: ChannelModel | null = null;
-  private asking = false;
+  private requesting = false;
   private readonly timer: NodeJS.Timeout;
 
   constructor(private readonly url: string) {
-    this.timer = setInterval(() => void this.ask(), askEveryMs);
+    this.timer = setInterval(() => void this.request(), pollEveryMs);
   }
 
   async stop(): Promise<void> {
@@ -21,9 +21,9 @@ export class QueueDepth {
     await this.drop();
   }
 
-  private async ask(): Promise<void> {
-    if (this.asking) return;
-    this.asking = true;
+  private async request(): Promise<void> {
+    if (this.requesting) return;
+    this.requesting = true;
     try {
       this.connection ??= await this.open();
       const channel = await this.connection.createChannel();
@@ -33,7 +33,7 @@ export class QueueDepth {
     } catch {
       await this.drop(); // The broker may be restarting; try again in a second.
     } finally {
-      this.asking = false;
+      this.requesting = false;
     }
   }
 

@@ -74,12 +74,12 @@ export function* soldOutOnlyIfTooFewLeft({ attempts }: Evidence): Iterable<Viola
   for (const { key, exchanges, items } of attempts.values()) {
     for (const { word, itemId, remaining } of exchanges) {
       // An item that was not requested means that the whole sale has no units left.
-      const asked = items.find((item) => item.itemId === itemId)?.quantity ?? 1;
-      if (word === 'SOLD_OUT' && (remaining ?? 0) >= asked)
+      const requested = items.find((item) => item.itemId === itemId)?.quantity ?? 1;
+      if (word === 'SOLD_OUT' && (remaining ?? 0) >= requested)
         yield violation(
           'unexplained',
           key,
-          `key ${key} was told SOLD_OUT for ${asked} of ${itemId ?? 'nothing'} with ${remaining ?? 0} left`,
+          `key ${key} was told SOLD_OUT for ${requested} of ${itemId ?? 'nothing'} with ${remaining ?? 0} left`,
         );
     }
   }
@@ -123,13 +123,13 @@ export function* orderMatchesRequest({ items, purchases, orders }: Evidence): It
   for (const order of orders) {
     const purchase = purchases.get(order.reservationId);
     if (!purchase) continue;
-    const asked = describeItems(purchase.items);
+    const requested = describeItems(purchase.items);
     const amount = purchase.items.reduce((sum, item) => sum + item.quantity * (price.get(item.itemId) ?? 0), 0);
-    if (describeItems(order.items) !== asked)
+    if (describeItems(order.items) !== requested)
       yield violation(
         'unexplained',
         purchase.rid,
-        `order ${purchase.rid} is for ${describeItems(order.items)}, asked was ${asked}`,
+        `order ${purchase.rid} is for ${describeItems(order.items)}, asked was ${requested}`,
       );
     else if (order.amount.amount !== amount)
       yield violation(

@@ -48,7 +48,7 @@ export class AudienceAdminController {
     list: UploadedList<Item>,
     file: StreamedBody,
   ): Promise<Outcome<UploadView>> {
-    const sale = await this.services.ask('get-sale', { ...targetOf(call), nowMs: this.clock.nowOrLocalMs() });
+    const sale = await this.services.request('get-sale', { ...targetOf(call), nowMs: this.clock.nowOrLocalMs() });
     return sale.ok ? this.uploads.run(list, file) : sale;
   }
 }

@@ -42,7 +42,7 @@ export class AccountList implements UploadedList<string> {
   }
 
   async store({ items }: Pick<Chunk<string>, 'items'>): Promise<Added | Refusal> {
-    return valueOf(await this.services.ask('add-audience', { ...this.target, accounts: [...items] }));
+    return valueOf(await this.services.request('add-audience', { ...this.target, accounts: [...items] }));
   }
 }
 
@@ -77,7 +77,7 @@ export class EntryCodeList implements UploadedList<EntryCode> {
   }
 
   async store({ items }: Pick<Chunk<EntryCode>, 'items'>): Promise<Added | Refusal> {
-    return valueOf(await this.services.ask('add-audience-codes', { ...this.target, codes: [...items] }));
+    return valueOf(await this.services.request('add-audience-codes', { ...this.target, codes: [...items] }));
   }
 }
 

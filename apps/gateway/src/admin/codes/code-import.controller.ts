@@ -46,7 +46,7 @@ export class CodeImportController {
   async getCodePool(call: Call<'getCodePool'>): Promise<Answer> {
     const item = await this.voucherItem(call);
     if (!item.ok) return item;
-    const pool = await this.services.ask('get-code-pool', { saleId: call.path.id, itemId: item.value.id });
+    const pool = await this.services.request('get-code-pool', { saleId: call.path.id, itemId: item.value.id });
     return 'ok' in pool ? pool : { ok: true, value: pool };
   }
 
@@ -54,7 +54,7 @@ export class CodeImportController {
   async setCodePolicy(call: Call<'setCodePolicy'>): Promise<Answer> {
     const item = await this.voucherItem(call);
     if (!item.ok) return item;
-    const pool = await this.services.ask('set-code-policy', {
+    const pool = await this.services.request('set-code-policy', {
       actor: call.actor,
       saleId: call.path.id,
       itemId: item.value.id,
@@ -71,7 +71,7 @@ export class CodeImportController {
     actor,
     path,
   }: Call<'importCodes' | 'getCodePool' | 'setCodePolicy'>): Promise<Outcome<SaleItemView>> {
-    const sale = await this.services.ask('get-sale', { actor, saleId: path.id, nowMs: this.clock.nowOrLocalMs() });
+    const sale = await this.services.request('get-sale', { actor, saleId: path.id, nowMs: this.clock.nowOrLocalMs() });
     if (!sale.ok) return sale;
     // A merchant with a staff role may read this sale, but may not add codes to it.
     const item =

@@ -5,7 +5,7 @@ import {
   codeSchema,
   codeWithPin,
   importChunkMax,
-  type Ask,
+  type RequestOf,
   type CodePlace,
   type ImportedCode,
   type Refusal,
@@ -15,7 +15,7 @@ import { isRefusal, Services } from '../../services.js';
 import { codeHeadings, pinWords, type Column } from '@floodgate/contracts/tables';
 import type { Chunk, Read, UploadedList } from '../uploads/upload.js';
 
-export type ImportTarget = Omit<Ask<'import-codes'>, 'importId' | 'chunk' | 'codes'>;
+export type ImportTarget = Omit<RequestOf<'import-codes'>, 'importId' | 'chunk' | 'codes'>;
 
 /** A chunk without an answer is sent again with the same number, for about as long as a service needs to restart. */
 const retryDelaysMs = [250, 500, 1_000, 2_000, 4_000, 4_000, 4_000, 4_000, 4_000, 4_000];
@@ -63,7 +63,7 @@ export class CodeImport implements UploadedList<ImportedCode> {
 
   async store({ number, items, lines }: Chunk<ImportedCode>): Promise<{ added: number; duplicates: number } | Refusal> {
     for (let attempt = 0; ; attempt++) {
-      const answer = await this.services.ask('import-codes', {
+      const answer = await this.services.request('import-codes', {
         ...this.target,
         importId: this.importId,
         chunk: number,

@@ -23,24 +23,24 @@ export class OrderCodesController {
     const rid = path.id;
     return saleOfReservation(rid) === null
       ? notFound()
-      : this.services.ask('redeem-codes', { ...body, actor, rid, codes: body.codes.map(codeText) });
+      : this.services.request('redeem-codes', { ...body, actor, rid, codes: body.codes.map(codeText) });
   }
 
   @Operation('redeemAtTill', { rule: checkCodes })
   redeemAtTill({ actor, body }: Call<'redeemAtTill'>): Promise<Answer> {
-    return this.services.ask('redeem-at-till', { ...body, actor, codes: body.codes.map(codeText) });
+    return this.services.request('redeem-at-till', { ...body, actor, codes: body.codes.map(codeText) });
   }
 
   @Operation('lookUpCode', { rule: (body: { code?: unknown } | null) => checkCode(body?.code, '/code') })
   lookUpCode({ actor, body }: Call<'lookUpCode'>): Promise<Answer> {
-    return this.services.ask('look-up-code', { actor, code: codeText(body.code), fuzzy: body.fuzzy });
+    return this.services.request('look-up-code', { actor, code: codeText(body.code), fuzzy: body.fuzzy });
   }
 
   @Operation('reissueCodes', { rule: checkCodes })
   async reissueCodes({ actor, path, headers, body }: Call<'reissueCodes'>): Promise<Answer> {
     const rid = path.id;
     if (saleOfReservation(rid) === null) return notFound();
-    const answer = await this.services.ask('reissue-codes', {
+    const answer = await this.services.request('reissue-codes', {
       actor,
       rid,
       key: headers['idempotency-key'] ?? '',

@@ -32,7 +32,7 @@ export class UnsoldCodesController {
     const from = itemOf(call);
     const sale = await this.ownSale(call, from.saleId);
     if (!sale.ok) return sale;
-    return repeat('removed', (part) => this.services.ask('remove-codes', { actor: call.actor, ...from, part }));
+    return repeat('removed', (part) => this.services.request('remove-codes', { actor: call.actor, ...from, part }));
   }
 
   /** Also moves codes of an item that was removed from its draft, so it does not check that the sale has the old item. */
@@ -52,7 +52,7 @@ export class UnsoldCodesController {
     if (item.kind !== 'voucher') return wrongItem('target-is-no-voucher');
     if (overStates.has(next.value.state)) return wrongItem(because('target-sale-over', { state: next.value.state }));
     if (to.itemId === from.itemId) return wrongItem('target-is-source');
-    return repeat('moved', (part) => this.services.ask('move-codes', { actor: call.actor, from, to, part }));
+    return repeat('moved', (part) => this.services.request('move-codes', { actor: call.actor, from, to, part }));
   }
 
   /**
@@ -60,7 +60,7 @@ export class UnsoldCodesController {
    * in them.
    */
   private async ownSale({ actor }: Call<'removeCodes' | 'moveCodes'>, saleId: string): Promise<Outcome<SaleView>> {
-    const sale = await this.services.ask('get-sale', { actor, saleId, nowMs: this.clock.nowOrLocalMs() });
+    const sale = await this.services.request('get-sale', { actor, saleId, nowMs: this.clock.nowOrLocalMs() });
     return sale.ok && sale.value.merchantId !== merchantOf(actor) ? refuse('NOT_FOUND', 'sale-not-found') : sale;
   }
 }
@@ -71,12 +71,12 @@ const itemOf = ({ path }: Call<'removeCodes' | 'moveCodes'>) => ({ saleId: path.
 /** Requests one part after the other, and adds up their counts. If a part is refused, the earlier parts stay done. */
 async function repeat<Name extends 'removed' | 'moved'>(
   name: Name,
-  ask: (part: number) => Promise<({ isDone: boolean } & Record<Name, number>) | Refusal>,
+  request: (part: number) => Promise<({ isDone: boolean } & Record<Name, number>) | Refusal>,
 ): Promise<Answer> {
   const endMs = performance.now() + workMs;
   let count = 0;
   for (let part = 0; ; part++) {
-    const answer = await ask(part);
+    const answer = await request(part);
     if (isRefusal(answer)) return answer;
     count += answer[name];
     if (answer.isDone || performance.now() > endMs)

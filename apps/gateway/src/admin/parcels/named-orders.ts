@@ -11,7 +11,7 @@ export async function findOrders(
   all: readonly string[],
 ): Promise<NamedOrder[] | Refusal> {
   const names = [...new Set(all.filter((name) => saleOfReservation(name) === null))];
-  const found = names.length === 0 ? { rids: [] } : await services.ask('find-named-orders', { actor, names });
+  const found = names.length === 0 ? { rids: [] } : await services.request('find-named-orders', { actor, names });
   if (isRefusal(found)) return found;
   return all.map((name) => {
     const [rid = name, other] = found.rids[names.indexOf(name)] ?? [];

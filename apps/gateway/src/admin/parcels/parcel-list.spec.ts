@@ -1,5 +1,5 @@
 import { afterAll, beforeEach, describe, expect, it } from '@jest/globals';
-import type { Ask } from '@floodgate/contracts';
+import type { RequestOf } from '@floodgate/contracts';
 import { callOperation } from '../../testing/contract.js';
 import { FakeClient } from '../../testing/fake.client.js';
 import { bearer, startGateway } from '../../testing/gateway.fixture.js';
@@ -10,14 +10,14 @@ afterAll(() => gateway.close());
 
 const [one, two] = [`S1.${'a'.repeat(22)}`, `S1.${'b'.repeat(22)}`];
 const references: Record<string, string[]> = { '#1001': [one], '2026/7': [one, two] };
-let moved: Ask<'move-parcels'>[];
+let moved: RequestOf<'move-parcels'>[];
 beforeEach(() => {
   moved = [];
   client
     .on('find-named-orders', ({ names }) => ({ rids: names.map((name) => references[name] ?? []) }))
-    .on('move-parcels', (ask) => {
-      moved.push(ask);
-      return { ok: true, value: { results: ask.parcels.map(() => ({ result: 'moved' as const })) } };
+    .on('move-parcels', (request) => {
+      moved.push(request);
+      return { ok: true, value: { results: request.parcels.map(() => ({ result: 'moved' as const })) } };
     });
 });
 

@@ -152,7 +152,7 @@ export class ParcelList implements UploadedList<ParcelInput> {
       ...parcel,
       isFurther: this.isNamed(rid) || further,
     }));
-    const moved = await this.services.ask('move-parcels', {
+    const moved = await this.services.request('move-parcels', {
       actor: this.actor,
       step,
       isPreview: preview,

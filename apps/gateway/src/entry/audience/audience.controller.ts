@@ -26,7 +26,11 @@ export class AudienceController {
     const document = await this.catalogue.find(path.saleId);
     if (isRefusal(document)) return document;
     if (!document.audience?.byCode) return refuse('NOT_ELIGIBLE', 'sale-has-no-invitations');
-    const joined = await this.services.ask('join-audience', { saleId: document.saleId, accountId, code: body.code });
+    const joined = await this.services.request('join-audience', {
+      saleId: document.saleId,
+      accountId,
+      code: body.code,
+    });
     if (joined.ok) await this.audiences.settle(document, accountId);
     else if (joined.code === 'NOT_ELIGIBLE' && this.wrongCodes.isGuess(document.saleId, accountId, body.code))
       this.report.noteAbuse(document.saleId, accountId);

@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, describe, expect, it } from '@jest/globals';
-import { audienceHash, packHashes, unpackHashes, type Ask, type AttemptResult } from '@floodgate/contracts';
+import { audienceHash, packHashes, unpackHashes, type RequestOf, type AttemptResult } from '@floodgate/contracts';
 import { callOperation } from '../../testing/contract.js';
 import { aLane, aSale, bearer, startBuyersGateway, type Gateway } from '../../testing/gateway.fixture.js';
 import { FakeClient } from '../../testing/fake.client.js';
@@ -39,15 +39,15 @@ describe('a sale with an audience', () => {
   beforeEach(async () => {
     guests = [];
     client = new FakeClient();
-    client.on('reserve', ({ attempts }: Ask<'reserve'>) => ({
+    client.on('reserve', ({ attempts }: RequestOf<'reserve'>) => ({
       results: attempts.map(({ gate }): AttemptResult =>
         gate === 'clear' ? { word: 'reserved', number: 1, reservedAtMs: Date.now() } : { word: 'gated' },
       ),
     }));
-    client.on('list-audience', ({ after }: Ask<'list-audience'>) =>
+    client.on('list-audience', ({ after }: RequestOf<'list-audience'>) =>
       after === -1 ? { hashes: packHashes([hashOf('member')]), next: hashOf('member') } : { hashes: '', next: null },
     );
-    client.on('list-guests', ({ after }: Ask<'list-guests'>) => ({
+    client.on('list-guests', ({ after }: RequestOf<'list-guests'>) => ({
       hashes: guests.slice(after).map(hashOf),
       last: guests.length,
       more: false,
@@ -78,9 +78,9 @@ describe('a sale with an audience', () => {
 
   it('admits members without a request to promotion, and sends others to seckill as not eligible', async () => {
     expect((await reserve('stranger')).json).toMatchObject({ status: 403, code: 'NOT_ELIGIBLE' });
-    const asked = client.count('list-guests');
+    const requested = client.count('list-guests');
     expect((await reserve('member')).status).toBe(202);
-    expect(client.count('list-guests')).toBe(asked);
+    expect(client.count('list-guests')).toBe(requested);
     expect(client.bodies('reserve').flatMap(({ attempts }) => attempts.map(({ gate }) => gate))).toEqual([
       'not-eligible',
       'clear',
@@ -118,7 +118,7 @@ describe('a sale with an audience', () => {
   });
 
   it('accepts a correct code, and reports an account for abuse only after many different wrong codes', async () => {
-    client.on('join-audience', ({ code, accountId, saleId }: Ask<'join-audience'>) => {
+    client.on('join-audience', ({ code, accountId, saleId }: RequestOf<'join-audience'>) => {
       if (code !== 'right') return { ok: false, code: 'NOT_ELIGIBLE', detail: 'no' };
       guests.push(accountId);
       return { ok: true, value: { saleId } };

@@ -44,7 +44,7 @@ export class Audiences implements OnApplicationBootstrap {
   async settle(document: SaleDocument, accountId: string): Promise<Refusal | null> {
     const known = this.has(document, accountId);
     if (known || (known === false && !document.audience?.byCode)) return null;
-    const isCurrent = known === null ? await this.follow(document) : await this.askGuests(document.saleId);
+    const isCurrent = known === null ? await this.follow(document) : await this.fetchGuests(document.saleId);
     return isCurrent ? null : refuse('UNAVAILABLE', 'audience-unknown');
   }
 
@@ -66,7 +66,7 @@ export class Audiences implements OnApplicationBootstrap {
   private async follow(document: SaleDocument): Promise<boolean> {
     const { saleId, audience } = document;
     if (!this.loaded.has(saleId) && !(await this.load(saleId))) return false;
-    return audience?.byCode ? this.askGuests(saleId) : true;
+    return audience?.byCode ? this.fetchGuests(saleId) : true;
   }
 
   private load(saleId: string): Promise<boolean> {
@@ -78,7 +78,7 @@ export class Audiences implements OnApplicationBootstrap {
   private async readMembers(saleId: string): Promise<boolean> {
     const pages: Float64Array[] = [];
     for (let after: number | null = -1; after !== null;) {
-      const page: Answer<'list-audience'> | Refusal = await this.services.ask('list-audience', { saleId, after });
+      const page: Answer<'list-audience'> | Refusal = await this.services.request('list-audience', { saleId, after });
       if (isRefusal(page)) return false;
       pages.push(unpackHashes(page.hashes));
       after = page.next;
@@ -94,7 +94,7 @@ export class Audiences implements OnApplicationBootstrap {
   }
 
   /** Calls during a request share the next request, because the running one may miss guests who joined after it began. */
-  private askGuests(saleId: string): Promise<boolean> {
+  private fetchGuests(saleId: string): Promise<boolean> {
     const requests = this.guests.get(saleId) ?? { current: null, next: null };
     this.guests.set(saleId, requests);
     if (!requests.current) {
@@ -105,7 +105,7 @@ export class Audiences implements OnApplicationBootstrap {
     }
     requests.next ??= requests.current.then(() => {
       requests.next = null;
-      return this.askGuests(saleId);
+      return this.fetchGuests(saleId);
     });
     return requests.next;
   }
@@ -114,7 +114,7 @@ export class Audiences implements OnApplicationBootstrap {
     for (;;) {
       const audience = this.loaded.get(saleId);
       if (!audience) return false;
-      const page = await this.services.ask('list-guests', { saleId, after: audience.guestsTo });
+      const page = await this.services.request('list-guests', { saleId, after: audience.guestsTo });
       if (isRefusal(page)) return false;
       audience.addGuests(page.hashes, page.last);
       if (!page.more) return true;

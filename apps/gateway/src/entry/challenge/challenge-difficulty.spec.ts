@@ -5,7 +5,7 @@ import { ChallengeDifficulty, triesUnder } from './challenge-difficulty.js';
 
 const values = switchValues(true);
 const measured = () => new ChallengeDifficulty({ values } as never);
-const calm = { solvedPerSecond: 0, askedByAccount: 1 };
+const calm = { solvedPerSecond: 0, requestedByAccount: 1 };
 
 describe('the difficulty of a puzzle', () => {
   it.each([
@@ -13,23 +13,23 @@ describe('the difficulty of a puzzle', () => {
     [{ ...calm, solvedPerSecond: 50 }, 1_000],
     [{ ...calm, solvedPerSecond: 200 }, 4_000],
     [{ ...calm, solvedPerSecond: 1e9 }, 32_000],
-    [{ ...calm, askedByAccount: 3 }, 1_000],
-    [{ ...calm, askedByAccount: 4 }, 2_000],
-    [{ ...calm, askedByAccount: 8 }, 32_000],
-    [{ ...calm, askedByAccount: 1e9 }, 32_000],
-    [{ solvedPerSecond: 100, askedByAccount: 5 }, 8_000],
+    [{ ...calm, requestedByAccount: 3 }, 1_000],
+    [{ ...calm, requestedByAccount: 4 }, 2_000],
+    [{ ...calm, requestedByAccount: 8 }, 32_000],
+    [{ ...calm, requestedByAccount: 1e9 }, 32_000],
+    [{ solvedPerSecond: 100, requestedByAccount: 5 }, 8_000],
   ])('under %j is %i tries', (pressure, tries) => expect(triesUnder(pressure, values)).toBe(tries));
 
   it('never decreases while the pressure rises, and stays within its limits', () => {
     const pressure = fc.record({
       solvedPerSecond: fc.float({ min: 0, max: 1e6, noNaN: true }),
-      askedByAccount: fc.nat(1e6),
+      requestedByAccount: fc.nat(1e6),
     });
     fc.assert(
       fc.property(pressure, pressure, (a, b) => {
         const more = {
           solvedPerSecond: Math.max(a.solvedPerSecond, b.solvedPerSecond),
-          askedByAccount: Math.max(a.askedByAccount, b.askedByAccount),
+          requestedByAccount: Math.max(a.requestedByAccount, b.requestedByAccount),
         };
         expect(triesUnder(more, values)).toBeGreaterThanOrEqual(triesUnder(a, values));
         expect(triesUnder(a, values)).toBeGreaterThanOrEqual(values['challenge.tries-easiest']);
@@ -42,21 +42,21 @@ describe('the difficulty of a puzzle', () => {
 describe('the pressure', () => {
   it('rises with solved puzzles, not with requested ones, and falls to zero without solutions', () => {
     const difficulty = measured();
-    for (let n = 0; n < 5_000; n++) difficulty.ask(`bot-${n}`, n);
-    expect(difficulty.ask('buyer-1', 5_000)).toBe(1_000);
+    for (let n = 0; n < 5_000; n++) difficulty.request(`bot-${n}`, n);
+    expect(difficulty.request('buyer-1', 5_000)).toBe(1_000);
     for (let n = 0; n < 2_000; n++) difficulty.solved(5_000);
-    expect(difficulty.ask('buyer-2', 5_000)).toBe(4_000);
+    expect(difficulty.request('buyer-2', 5_000)).toBe(4_000);
     // A new window: the previous one still counts, with decreasing weight.
-    expect(difficulty.ask('buyer-3', 15_000)).toBe(4_000);
-    expect(difficulty.ask('buyer-4', 20_000)).toBe(2_000);
-    expect(difficulty.ask('buyer-5', 60_000)).toBe(1_000);
+    expect(difficulty.request('buyer-3', 15_000)).toBe(4_000);
+    expect(difficulty.request('buyer-4', 20_000)).toBe(2_000);
+    expect(difficulty.request('buyer-5', 60_000)).toBe(1_000);
   });
 
   it('of one account does not affect others, and ends after a while', () => {
     const difficulty = measured();
-    expect(Array.from({ length: 6 }, () => difficulty.ask('bot', 0))).toEqual([
+    expect(Array.from({ length: 6 }, () => difficulty.request('bot', 0))).toEqual([
       1_000, 1_000, 1_000, 2_000, 4_000, 8_000,
     ]);
-    expect([difficulty.ask('buyer', 0), difficulty.ask('bot', 180_000)]).toEqual([1_000, 1_000]);
+    expect([difficulty.request('buyer', 0), difficulty.request('bot', 180_000)]).toEqual([1_000, 1_000]);
   });
 });

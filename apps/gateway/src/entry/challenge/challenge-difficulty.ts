@@ -21,16 +21,17 @@ export interface Pressure {
    */
   solvedPerSecond: number;
   /** Puzzles that this account requested within three minutes. */
-  askedByAccount: number;
+  requestedByAccount: number;
 }
 
 /**
  * Returns the most tries that a puzzle can need; the average is half of that. The number rises with the pressure,
  * within the limits that the switches set.
  */
-export function triesUnder({ solvedPerSecond, askedByAccount }: Pressure, values: SwitchValues): number {
+export function triesUnder({ solvedPerSecond, requestedByAccount }: Pressure, values: SwitchValues): number {
   const solvedFactor = Math.max(1, solvedPerSecond / values['challenge.solutions-per-second-calm']);
-  const requestedFactor = 2 ** Math.min(16, Math.max(0, askedByAccount - values['challenge.puzzles-per-account-calm']));
+  const requestedFactor =
+    2 ** Math.min(16, Math.max(0, requestedByAccount - values['challenge.puzzles-per-account-calm']));
   return Math.round(
     Math.min(values['challenge.tries-hardest'], values['challenge.tries-easiest'] * solvedFactor * requestedFactor),
   );
@@ -39,25 +40,28 @@ export function triesUnder({ solvedPerSecond, askedByAccount }: Pressure, values
 /** Measures the pressure on this gateway only, which is the load that it must handle. */
 @Injectable()
 export class ChallengeDifficulty {
-  private readonly asked = new QuickLRU<string, { count: number; sinceMs: number }>({ maxSize: accountsMax });
+  private readonly requested = new QuickLRU<string, { count: number; sinceMs: number }>({ maxSize: accountsMax });
   private window = { startedMs: -Infinity, solved: 0 };
   private previousSolved = 0;
 
   constructor(private readonly switches: Switches) {}
 
   /** Counts a requested puzzle. @returns the most tries that it may need */
-  ask(accountId: string, nowMs: number): number {
-    const known = this.asked.get(accountId);
+  request(accountId: string, nowMs: number): number {
+    const known = this.requested.get(accountId);
     const recent = known && nowMs - known.sinceMs < accountMemoryMs ? known : { count: 0, sinceMs: nowMs };
     const count = recent.count + 1;
-    this.asked.set(accountId, { count, sinceMs: recent.sinceMs });
-    return triesUnder({ solvedPerSecond: this.solvedPerSecond(nowMs), askedByAccount: count }, this.switches.values);
+    this.requested.set(accountId, { count, sinceMs: recent.sinceMs });
+    return triesUnder(
+      { solvedPerSecond: this.solvedPerSecond(nowMs), requestedByAccount: count },
+      this.switches.values,
+    );
   }
 
   /** The most tries of a puzzle that is this many times harder than a buyer's first one. It counts nothing. */
   scaled(factor: number, nowMs: number): number {
     const { values } = this.switches;
-    const usual = triesUnder({ solvedPerSecond: this.solvedPerSecond(nowMs), askedByAccount: 0 }, values);
+    const usual = triesUnder({ solvedPerSecond: this.solvedPerSecond(nowMs), requestedByAccount: 0 }, values);
     return Math.round(Math.min(values['challenge.tries-hardest'], usual * factor));
   }
 

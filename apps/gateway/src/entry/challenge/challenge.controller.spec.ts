@@ -109,9 +109,9 @@ describe('a sale with proof of work', () => {
 
   it('gives an account a different puzzle for each request', async () => {
     const gateway = await another();
-    const asked: unknown[] = [];
-    for (let n = 0; n < 9; n++) asked.push((await challenge(gateway)).json.puzzle.parameters.keyPrefix);
-    expect(new Set(asked).size).toBe(9);
+    const requested: unknown[] = [];
+    for (let n = 0; n < 9; n++) requested.push((await challenge(gateway)).json.puzzle.parameters.keyPrefix);
+    expect(new Set(requested).size).toBe(9);
   });
 });
 

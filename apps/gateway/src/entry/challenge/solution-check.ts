@@ -16,7 +16,7 @@ interface Use extends Solved {
 @Injectable()
 export class SolutionCheck {
   private inFlight = 0;
-  private readonly uses = new Batcher<Use, boolean>((asks) => this.markUsed(asks), {
+  private readonly uses = new Batcher<Use, boolean>((requests) => this.markUsed(requests), {
     sizeMax: 256,
     batchesInFlightMax: 2,
   });
@@ -29,7 +29,7 @@ export class SolutionCheck {
 
   /** @param nowMs by the platform's clock */
   create(saleId: string, accountId: string, nowMs: number): ReturnType<Challenges['create']> {
-    return this.challenges.create(saleId, accountId, this.difficulty.ask(accountId, nowMs), nowMs);
+    return this.challenges.create(saleId, accountId, this.difficulty.request(accountId, nowMs), nowMs);
   }
 
   /** @returns the refusal, or null if the solution is accepted; it cannot be used again then */
@@ -39,7 +39,7 @@ export class SolutionCheck {
     if (this.inFlight >= inFlightMax) return refuse('OVERLOADED', 'too-many-solutions');
     this.inFlight++;
     try {
-      if (!(await this.uses.ask({ saleId, ...solved }))) return refuse('CHALLENGE_FAILED', 'solution-used');
+      if (!(await this.uses.request({ saleId, ...solved }))) return refuse('CHALLENGE_FAILED', 'solution-used');
     } catch (error) {
       if (!(error instanceof UnansweredError)) throw error;
       return error.refusal;
@@ -51,7 +51,7 @@ export class SolutionCheck {
   }
 
   private async markUsed(challenges: Use[]): Promise<boolean[]> {
-    const answer = await this.services.ask('use-challenges', { challenges }, 1_000);
+    const answer = await this.services.request('use-challenges', { challenges }, 1_000);
     if (isRefusal(answer)) throw new UnansweredError(answer);
     return answer.value.fresh;
   }

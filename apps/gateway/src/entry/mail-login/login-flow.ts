@@ -43,7 +43,7 @@ export class LoginFlow {
     const place = (await placeOf?.(mail)) ?? accept({});
     if (!place.ok) return place;
     const loginId = body.loginId ?? this.secrets.newLoginId(mail);
-    const sent = await this.services.ask('send-login-code', {
+    const sent = await this.services.request('send-login-code', {
       ...place.value,
       mail,
       loginId,
@@ -66,14 +66,16 @@ export class LoginFlow {
     const code = body.code.normalize('NFKC').replaceAll(/[\s\p{Pd}\p{Cf}]/gu, '');
     if (!/^\d{6,10}$/.test(code)) return refuseField('/code', 'login-code-malformed');
     const { loginId } = body;
-    return this.use(request, mail, loginId, () => this.services.ask('use-login-code', { mail, area, loginId, code }));
+    return this.use(request, mail, loginId, () =>
+      this.services.request('use-login-code', { mail, area, loginId, code }),
+    );
   }
 
   async useLink(request: Incoming, body: View.Schema<'LoginLinkTry'>, area?: LoginPlace['area']): Promise<Proof> {
     const mail = accountOfMail(body.email);
     if (mail === null) return noAddress();
     const { secret: linkSecret, loginId } = body;
-    const check = () => this.services.ask('use-login-link', { mail, area, linkSecret, loginId });
+    const check = () => this.services.request('use-login-link', { mail, area, linkSecret, loginId });
     return this.use(request, mail, linkSecret, check);
   }
 

@@ -136,12 +136,12 @@ describe('the login by mail', () => {
   });
 
   it('demands a puzzle from everybody while very many clients ask', async () => {
-    const ask = (at: number) =>
+    const send = (at: number) =>
       callOperation(gateway.app, 'requestLoginCode', {
         headers: { 'x-forwarded-for': `2001:db8:${at}::1` },
         body: { email: `b${at}@shop.example` },
       });
-    const answers = await Promise.all(Array.from({ length: 360 }, (_, at) => ask(at)));
+    const answers = await Promise.all(Array.from({ length: 360 }, (_, at) => send(at)));
     expect(new Set(answers.map(({ status }) => status))).toEqual(new Set([202, 403]));
   });
 

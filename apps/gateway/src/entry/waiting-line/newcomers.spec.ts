@@ -36,13 +36,13 @@ function play(
   let [reportedMs, nextMs, waiting] = [newcomers.waitMsOf('S'), newcomers.waitMsOf('S'), 0];
   for (let at = 0; at < seconds; at++) {
     const deciding = (at < until ? perSecond : 0) + (due.get(at) ?? 0);
-    const asked = Math.round(deciding * Math.min(1, (3 * second) / (reportedMs || 1)));
-    for (let nth = 0; nth < asked; nth++) newcomers.came();
-    due.set(at + 3, deciding - asked);
-    waiting += (at < until ? perSecond : 0) - asked;
+    const requested = Math.round(deciding * Math.min(1, (3 * second) / (reportedMs || 1)));
+    for (let nth = 0; nth < requested; nth++) newcomers.came();
+    due.set(at + 3, deciding - requested);
+    waiting += (at < until ? perSecond : 0) - requested;
     nowMs += second;
     [reportedMs, nextMs] = [nextMs, newcomers.waitMsOf('S')];
-    played.push({ asked, waitMs: nextMs, waiting });
+    played.push({ asked: requested, waitMs: nextMs, waiting });
   }
   return played;
 }

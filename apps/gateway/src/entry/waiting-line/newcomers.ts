@@ -23,7 +23,7 @@ const learnt = 0.4;
 export class Newcomers {
   /** Monotonic milliseconds. */
   now: () => number = () => performance.now();
-  private asked = 0;
+  private requested = 0;
   private steppedMs = -Infinity;
   /** How many pages wait, as far as this gateway can tell. */
   private pages = 0;
@@ -34,7 +34,7 @@ export class Newcomers {
 
   /** Counts a request for an entry token. */
   came(): void {
-    this.asked++;
+    this.requested++;
   }
 
   /** Whether newcomers may be refused, because buyers with a number need the gateway. */
@@ -58,11 +58,11 @@ export class Newcomers {
       this.pages = this.waitingLines.waitingLong * expected;
     } else {
       const seenMs = Math.max(waitMinMs, this.reported.reduce((sum, ms) => sum + ms, 0) / this.reported.length);
-      this.pages += ((this.asked / passedMs) * seenMs - this.pages) * learnt;
+      this.pages += ((this.requested / passedMs) * seenMs - this.pages) * learnt;
     }
     const waitMs = Math.round(this.pages / wantedPerMs);
     this.reported = [...this.reported.slice(1 - stepsRead), waitMs < waitMinMs ? 0 : Math.min(waitMs, waitMaxMs)];
     this.steppedMs = this.now();
-    this.asked = 0;
+    this.requested = 0;
   }
 }

@@ -25,7 +25,7 @@ interface Joining {
 @Injectable()
 export class WaitingLineClient {
   private readonly letIn = new TokenBuckets(1_024);
-  private readonly batchers = new Batchers<[saleId: string], Joining, number>((_, all) => this.ask(all), {
+  private readonly batchers = new Batchers<[saleId: string], Joining, number>((_, all) => this.request(all), {
     sizeMax: 500,
     batchesInFlightMax: 2,
     paceMs: () => (this.waitingLines.areCalling ? paceMs : 0),
@@ -59,7 +59,7 @@ export class WaitingLineClient {
     const draw = waitingLine ? this.waitingLines.drawOf(document, waitingLine) : null;
     const drawn = draw ? drawnNumber(draw.key, pseudonym, draw.joined) : 0;
     try {
-      const number = await this.batchers.ask([document.saleId], { document, pseudonym, drawn });
+      const number = await this.batchers.request([document.saleId], { document, pseudonym, drawn });
       return { number: number || drawn, pseudonym };
     } catch (error) {
       if (!(error instanceof UnansweredError)) throw error;
@@ -71,11 +71,11 @@ export class WaitingLineClient {
     return this.waitingLines.drawAtMs(document, this.switches.values['line.draw-seconds']);
   }
 
-  private async ask(all: Joining[]): Promise<number[]> {
+  private async request(all: Joining[]): Promise<number[]> {
     const { document } = all[0]!;
     const { saleId, opensAtMs, closesAtMs } = document;
     const { joined = 0, last = 0 } = this.waitingLines.of(saleId) ?? {};
-    const answer = await this.services.ask(
+    const answer = await this.services.request(
       'join-line',
       {
         saleId,

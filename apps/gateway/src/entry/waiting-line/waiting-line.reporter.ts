@@ -58,7 +58,7 @@ export class WaitingLineReporter implements OnApplicationBootstrap {
     const load = this.load.read();
     const attempts = this.load.attempts.nextReport(waitingLines.length > 0 || load.judged >= busyFrom);
     if (!attempts) return;
-    const answer = await this.services.ask(
+    const answer = await this.services.request(
       'report-line',
       {
         gateway: this.gateway,

@@ -20,7 +20,7 @@ export class ApiKeyController {
     body: { name, rights, expiresAt },
   }: Call<'createApiKey'>): Promise<Answer<NewApiKeyView>> {
     const secret = newSecret();
-    const created = await this.services.ask('create-api-key', {
+    const created = await this.services.request('create-api-key', {
       actor,
       name,
       rights,
@@ -35,7 +35,7 @@ export class ApiKeyController {
   @Operation('revokeApiKey')
   async revokeApiKey({ actor, path, query }: Call<'revokeApiKey'>): Promise<Answer<ApiKeyView>> {
     const merchantId = query.merchantId ?? null;
-    const revoked = await this.services.ask('revoke-api-key', { actor, merchantId, id: path.id });
+    const revoked = await this.services.request('revoke-api-key', { actor, merchantId, id: path.id });
     if (revoked.ok) this.verifier.forget(path.id);
     return revoked;
   }

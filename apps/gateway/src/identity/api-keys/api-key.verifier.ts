@@ -27,7 +27,7 @@ export class ApiKeyVerifier {
   }
 
   private async findValid(hashes: string[]): Promise<ValidSecret[]> {
-    const answer = await this.services.ask('check-api-keys', { hashes });
+    const answer = await this.services.request('check-api-keys', { hashes });
     if (isRefusal(answer)) throw new UnansweredError(answer);
     return answer.keys.map((key) => ({ hash: key.hash, actor: actorOf(key), expiresInMs: key.expiresInMs }));
   }

@@ -21,19 +21,19 @@ export class StaffListController {
 
   @Operation('listStaff')
   listStaff({ query }: Call<'listStaff'>): Promise<Answer> {
-    return this.services.ask('list-staff', { fixedOperators: this.fixedOperators, ...pageQuery(query) });
+    return this.services.request('list-staff', { fixedOperators: this.fixedOperators, ...pageQuery(query) });
   }
 
   @Operation('getApprovers')
   getApprovers({ actor }: Call<'getApprovers'>): Promise<Answer> {
-    return this.services.ask('get-approvers', { actor, hasStaffList: this.logins.isOn });
+    return this.services.request('get-approvers', { actor, hasStaffList: this.logins.isOn });
   }
 
   @Operation('saveStaffMember')
   saveStaffMember({ actor, path, body: { roles, merchantId = null } }: Call<'saveStaffMember'>): Promise<Answer> {
     const { fixedOperators } = this;
     return this.change(path.email, (email) =>
-      this.services.ask('save-staff-member', { actor, fixedOperators, email, roles, merchantId }),
+      this.services.request('save-staff-member', { actor, fixedOperators, email, roles, merchantId }),
     );
   }
 
@@ -41,14 +41,16 @@ export class StaffListController {
   removeStaffMember({ actor, path }: Call<'removeStaffMember'>): Promise<Answer> {
     const { fixedOperators } = this;
     return this.change(path.email, (email) =>
-      this.services.ask('remove-staff-member', { actor, fixedOperators, email }),
+      this.services.request('remove-staff-member', { actor, fixedOperators, email }),
     );
   }
 
   @Operation('endStaffLogins')
   endStaffLogins({ actor, path }: Call<'endStaffLogins'>): Promise<Answer> {
     const { fixedOperators } = this;
-    return this.change(path.email, (email) => this.services.ask('end-staff-logins', { actor, fixedOperators, email }));
+    return this.change(path.email, (email) =>
+      this.services.request('end-staff-logins', { actor, fixedOperators, email }),
+    );
   }
 
   private async change<T>(typed: string, send: (email: string) => Promise<Outcome<T>>): Promise<Outcome<T>> {

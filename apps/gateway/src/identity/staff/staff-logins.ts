@@ -1,5 +1,12 @@
 import { randomBytes } from 'node:crypto';
-import { accept, refuse, staffTokenPrefix, type Ask, type Outcome, type StaffLoginView } from '@floodgate/contracts';
+import {
+  accept,
+  refuse,
+  staffTokenPrefix,
+  type RequestOf,
+  type Outcome,
+  type StaffLoginView,
+} from '@floodgate/contracts';
 import { isoTime } from '@floodgate/platform';
 import { Inject, Injectable } from '@nestjs/common';
 import { gatewayConfigToken, type GatewayConfig } from '../../config.js';
@@ -10,7 +17,7 @@ import { StoredSecrets, type ValidSecret } from '../stored-secrets.js';
 import { consoleUrlOf } from './console-url.js';
 
 /** What a login mail to staff needs, and one to a buyer does not. */
-export type LoginPlace = Pick<Ask<'send-login-code'>, 'area' | 'pageUrl' | 'isKnown'>;
+export type LoginPlace = Pick<RequestOf<'send-login-code'>, 'area' | 'pageUrl' | 'isKnown'>;
 
 const tokenBytes = 24;
 const wholeToken = new RegExp(`^${staffTokenPrefix}[0-9a-f]{${tokenBytes * 2}}$`);
@@ -37,7 +44,10 @@ export class StaffLogins {
 
   /** What the mail to this address needs. Nothing of it may reach the response to the request for a code. */
   async placeOf(email: string): Promise<Outcome<LoginPlace>> {
-    const found = await this.services.ask('find-staff-member', { fixedOperators: this.config.STAFF_OPERATORS, email });
+    const found = await this.services.request('find-staff-member', {
+      fixedOperators: this.config.STAFF_OPERATORS,
+      email,
+    });
     if (!found.ok) return found;
     const { isListed, needsStaffHost } = found.value;
     return accept({ area: 'staff', isKnown: isListed, pageUrl: consoleUrlOf(this.config, needsStaffHost) });
@@ -47,7 +57,7 @@ export class StaffLogins {
   async start(email: string): Promise<Outcome<StaffLoginView>> {
     const token = staffTokenPrefix + randomBytes(tokenBytes).toString('hex');
     const fixedOperators = this.config.STAFF_OPERATORS;
-    const started = await this.services.ask('start-staff-login', { fixedOperators, email, hash: hashOf(token) });
+    const started = await this.services.request('start-staff-login', { fixedOperators, email, hash: hashOf(token) });
     return started.ok ? accept({ token, accountId: email, expiresAt: isoTime(started.value.expiresMs) }) : started;
   }
 
@@ -61,7 +71,7 @@ export class StaffLogins {
     const caller = await this.verify(token);
     if (caller === null) return accept(null);
     if (caller === 'unavailable') return refuse('UNAVAILABLE', 'token-unchecked');
-    const ended = await this.services.ask('log-out-staff', { hash: hashOf(token), everywhere });
+    const ended = await this.services.request('log-out-staff', { hash: hashOf(token), everywhere });
     this.forget(caller.accountId);
     return ended;
   }
@@ -73,7 +83,7 @@ export class StaffLogins {
 
   private async findValid(hashes: string[]): Promise<ValidSecret[]> {
     const fixedOperators = this.config.STAFF_OPERATORS;
-    const answer = await this.services.ask('check-staff-logins', { fixedOperators, hashes });
+    const answer = await this.services.request('check-staff-logins', { fixedOperators, hashes });
     if (isRefusal(answer)) throw new UnansweredError(answer);
     return answer.logins;
   }

@@ -1,4 +1,4 @@
-import { merchantOf, type Ask, type CodePoolView } from '@floodgate/contracts';
+import { merchantOf, type RequestOf, type CodePoolView } from '@floodgate/contracts';
 import { Answers, Database } from '@floodgate/platform';
 import { Controller } from '@nestjs/common';
 import { AdminActs } from '../../common/admin-acts.js';
@@ -16,12 +16,12 @@ export class CodePolicy {
   ) {}
 
   @Answers('get-code-pool')
-  view({ saleId, itemId }: Ask<'get-code-pool'>): Promise<CodePoolView> {
+  view({ saleId, itemId }: RequestOf<'get-code-pool'>): Promise<CodePoolView> {
     return this.pools.view(saleId, itemId);
   }
 
   @Answers('set-code-policy')
-  set({ actor, saleId, itemId, onRefund }: Ask<'set-code-policy'>): Promise<CodePoolView> {
+  set({ actor, saleId, itemId, onRefund }: RequestOf<'set-code-policy'>): Promise<CodePoolView> {
     return this.database.transaction(async (tx) => {
       const { poolId } = await this.pools.open(tx, saleId, itemId, merchantOf(actor));
       const before = await this.pools.view(saleId, itemId, tx);

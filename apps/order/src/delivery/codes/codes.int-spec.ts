@@ -92,12 +92,12 @@ describe('issuing codes', () => {
     const codes = await Promise.all(orders.map((order) => vouchers.fulfilled(order)));
     expect(new Set(codes.flat()).size).toBe(2);
     expect((await vouchers.seen(orders[0]!)).codes).toEqual(codes[0]);
-    expect(await at.service.client.ask('get-order', { rid: orders[0]!.rid, accountId: 'another' })).toMatchObject({
+    expect(await at.service.client.request('get-order', { rid: orders[0]!.rid, accountId: 'another' })).toMatchObject({
       ok: false,
       code: 'NOT_FOUND',
     });
     expect(
-      await at.service.client.ask('get-reservation', { rid: orders[0]!.rid, accountId: orders[0]!.accountId }),
+      await at.service.client.request('get-reservation', { rid: orders[0]!.rid, accountId: orders[0]!.accountId }),
     ).toMatchObject({ value: { state: 'FULFILLED', terminal: true } });
     expect(
       at.service.heard.filter(
@@ -137,7 +137,7 @@ describe('issuing codes', () => {
       20_000,
     );
     expect(
-      await at.service.client.ask('get-reservation', { rid: order.rid, accountId: order.accountId }),
+      await at.service.client.request('get-reservation', { rid: order.rid, accountId: order.accountId }),
     ).toMatchObject({ value: { state: 'PAID', terminal: false } });
     expect((await vouchers.seen(order)).codes).toBeUndefined();
     pools.away = false;
@@ -214,7 +214,7 @@ describe('changes to issued codes', () => {
   ] as const)('a refund frees the codes or makes them unusable, as the policy %s says', async (onRefund, counts) => {
     const sale = await vouchers.sale(['back-or-not']);
     expect(
-      await at.service.client.ask('set-code-policy', {
+      await at.service.client.request('set-code-policy', {
         actor: merchantOf(sale),
         saleId: sale.saleId,
         itemId: itemOf(sale),
@@ -239,8 +239,9 @@ describe('changes to issued codes', () => {
     const sale = await vouchers.sale(named('r', 2));
     const order = await vouchers.paid(sale);
     const [old] = await vouchers.fulfilled(order);
-    const ask = { actor: operator, rid: order.rid, key: 'k-1', codes: [old!], reason: 'does not scan' };
-    const reissue = (change: Partial<typeof ask> = {}) => at.service.client.ask('reissue-codes', { ...ask, ...change });
+    const request = { actor: operator, rid: order.rid, key: 'k-1', codes: [old!], reason: 'does not scan' };
+    const reissue = (change: Partial<typeof request> = {}) =>
+      at.service.client.request('reissue-codes', { ...request, ...change });
     const once = await reissue();
     expect(once).toMatchObject({
       ok: true,
@@ -273,7 +274,7 @@ describe('changes to issued codes', () => {
     const codes = await vouchers.fulfilled(placed);
     expect(codes).toHaveLength(3);
     const redeem = (some: string[], actor = merchantOf(sale)) =>
-      at.service.client.ask('redeem-codes', { actor, rid: placed.rid, codes: some });
+      at.service.client.request('redeem-codes', { actor, rid: placed.rid, codes: some });
     expect(await redeem(codes, { ...merchantOf(sale), accountId: 'm-2' })).toMatchObject({ code: 'NOT_FOUND' });
     expect(await redeem([codes[0]!, 'd-none'])).toMatchObject({ code: 'NOT_FOUND' });
     const together = await Promise.all([

@@ -5,7 +5,7 @@ import {
   refuse,
   saleOfReservation,
   type Answer,
-  type Ask,
+  type RequestOf,
   type Refusal,
   type View,
 } from '@floodgate/contracts';
@@ -35,17 +35,17 @@ export class RedeemAtTillController {
    * Refusals: NOT_FOUND, INVALID_TRANSITION.
    */
   @Answers('redeem-at-till')
-  async redeem(ask: Ask<'redeem-at-till'>): Promise<Answer<'redeem-at-till'>> {
-    const { actor, codes } = ask;
+  async redeem(request: RequestOf<'redeem-at-till'>): Promise<Answer<'redeem-at-till'>> {
+    const { actor, codes } = request;
     return this.database.transaction(async (tx) => {
       const owners = await this.finder.owners(tx, merchantOf(actor), codes);
       const orders = await this.lock(tx, owners);
-      const scope = scopeOf(ask, orders.get(owners[0] ?? ''));
+      const scope = scopeOf(request, orders.get(owners[0] ?? ''));
       const [bound] = scope ? await this.keys.findAll(tx, [scope]) : [];
       if (bound) return accept(bound.body as View.TillRedemptionView);
       const picked = await this.pick(tx, codes, owners, orders);
       if ('ok' in picked) return picked;
-      const refused = await this.codes.redeemer.redeem(tx, actor, picked, ask.despiteWithdrawal);
+      const refused = await this.codes.redeemer.redeem(tx, actor, picked, request.despiteWithdrawal);
       if (refused) return refusalAt(refused.index, refused.refusal);
       const view = await this.view(tx, picked);
       if (scope) await this.keys.bind(tx, scope, { fingerprint: '', status: 200, body: view });
@@ -55,7 +55,7 @@ export class RedeemAtTillController {
 
   /** Says what `redeem` would do with a code. Refusals: NOT_FOUND, and INVALID_TRANSITION if the records of its sale are deleted. */
   @Answers('look-up-code')
-  async lookUp({ actor, code: typed, fuzzy }: Ask<'look-up-code'>): Promise<Answer<'look-up-code'>> {
+  async lookUp({ actor, code: typed, fuzzy }: RequestOf<'look-up-code'>): Promise<Answer<'look-up-code'>> {
     const { owners, reader, redeemer } = this.codes;
     return this.database.transaction(async (tx) => {
       const [exact] = await this.finder.owners(tx, merchantOf(actor), [typed]);
@@ -127,7 +127,10 @@ export class RedeemAtTillController {
  * Where the answer to a request with a `reference` is stored: with the buyer's keys of the first order, so that it is deleted with
  * them. The key is a digest, because the record must not show the codes.
  */
-function scopeOf({ actor, codes, reference }: Ask<'redeem-at-till'>, order: OrderRow | undefined): KeyScope | null {
+function scopeOf(
+  { actor, codes, reference }: RequestOf<'redeem-at-till'>,
+  order: OrderRow | undefined,
+): KeyScope | null {
   if (reference === undefined || !order) return null;
   const key = createHash('sha256')
     .update(JSON.stringify([actor.accountId, reference, codes]))

@@ -9,9 +9,9 @@ beforeAll(async () => {
 afterAll(() => vouchers.stop());
 
 const redeem = (sale: SaleDocument, codes: string[], reference?: string) =>
-  vouchers.at.service.client.ask('redeem-at-till', { actor: merchantOf(sale), codes, reference });
+  vouchers.at.service.client.request('redeem-at-till', { actor: merchantOf(sale), codes, reference });
 const lookUp = (sale: SaleDocument, code: string, fuzzy?: boolean) =>
-  vouchers.at.service.client.ask('look-up-code', { actor: merchantOf(sale), code, fuzzy });
+  vouchers.at.service.client.request('look-up-code', { actor: merchantOf(sale), code, fuzzy });
 
 describe('a till that has only codes', () => {
   it('redeems codes of several orders and sales at once, and learns what they are for', async () => {

@@ -11,7 +11,7 @@ beforeAll(async () => {
 afterAll(() => vouchers.stop());
 
 const redeem = (sale: CodeSale, { rid }: Placed, codes: string[]) =>
-  vouchers.at.service.client.ask('redeem-codes', { actor: merchantOf(sale), rid, codes });
+  vouchers.at.service.client.request('redeem-codes', { actor: merchantOf(sale), rid, codes });
 
 describe('withdrawing a sale of vouchers', () => {
   it('refunds paid orders without codes, and leaves buyers the vouchers that they have, redeemed or not', async () => {
@@ -26,7 +26,8 @@ describe('withdrawing a sale of vouchers', () => {
     await at.service.publisher.publish('sale.changed', { saleId: sale.saleId, version: 9, state: 'WITHDRAWN' });
     await eventually(async () => expect(await at.state(waiting)).toBe('CLOSED sale-withdrawn'), 20_000);
     pools.away = false;
-    const progress = () => at.service.client.ask('get-withdrawal', { actor: merchantOf(sale), saleId: sale.saleId });
+    const progress = () =>
+      at.service.client.request('get-withdrawal', { actor: merchantOf(sale), saleId: sale.saleId });
     await eventually(async () =>
       expect(
         await at.database.query('SELECT withdrawal_done AS done FROM sale WHERE sale_id = $1', [sale.saleId]),

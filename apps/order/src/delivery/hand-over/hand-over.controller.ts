@@ -5,7 +5,7 @@ import {
   refuseField,
   type Actor,
   type Answer,
-  type Ask,
+  type RequestOf,
   type Refusal,
 } from '@floodgate/contracts';
 import type { ProviderPayment } from '@floodgate/payment-providers';
@@ -22,7 +22,7 @@ import { noSuchOrder, type OrderRow } from '../../purchase/order/order.row.js';
 import { StaffOrders, type FoundOrder } from '../../purchase/staff/staff-orders.js';
 import { HandOverOrder, notPaid } from './hand-over-order.js';
 
-type HandOverRequest = Ask<'handOverOrder'>['body'];
+type HandOverRequest = RequestOf<'handOverOrder'>['body'];
 
 /** Staff hand goods over. If the buyer pays at that moment, this also records the payment. */
 @Controller()
@@ -40,7 +40,11 @@ export class HandOverController {
    * INVALID_TRANSITION, with `handedOverAt` if another till was first.
    */
   @Answers('handOverOrder')
-  async give({ actor, path: { id: rid }, body: request }: Ask<'handOverOrder'>): Promise<Answer<'handOverOrder'>> {
+  async give({
+    actor,
+    path: { id: rid },
+    body: request,
+  }: RequestOf<'handOverOrder'>): Promise<Answer<'handOverOrder'>> {
     const begun = await orRefusal(() => this.database.transaction((tx) => this.begin(tx, actor, rid, request)));
     if ('ok' in begun) return begun;
     if (begun.payment) await this.webhooks.handleAnswer(outsideName, begun.payment);

@@ -1,5 +1,12 @@
 import { randomUUID } from 'node:crypto';
-import { itemId, type Actor, type Ask, type ItemQuantity, type SaleDocument, type View } from '@floodgate/contracts';
+import {
+  itemId,
+  type Actor,
+  type RequestOf,
+  type ItemQuantity,
+  type SaleDocument,
+  type View,
+} from '@floodgate/contracts';
 import { callOf, eventually } from '@floodgate/platform/testing';
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import { OutsideMoneyStore } from '../../payment/money-records/outside-money.store.js';
@@ -21,10 +28,10 @@ beforeAll(async () => {
 }, 60_000);
 afterAll(() => at.stop());
 
-type Changes = Ask<'handOverOrder'>['body'] & { actor?: Actor };
+type Changes = RequestOf<'handOverOrder'>['body'] & { actor?: Actor };
 
 const handOver = (placed: Pick<Placed, 'rid'>, { actor = merchant, ...body }: Changes = {}) =>
-  at.service.client.ask('handOverOrder', callOf({ actor, path: { id: placed.rid }, body }));
+  at.service.client.request('handOverOrder', callOf({ actor, path: { id: placed.rid }, body }));
 
 async function handedOver(placed: Pick<Placed, 'rid'>, changes: Changes = {}) {
   return accepted(await handOver(placed, changes));
@@ -39,7 +46,7 @@ async function orderOf(sale: SaleDocument, items: ItemQuantity[]): Promise<Place
 }
 
 async function seen({ rid, accountId }: Pick<Placed, 'rid' | 'accountId'>): Promise<View.OrderView> {
-  return accepted(await at.service.client.ask('get-order', { rid, accountId }));
+  return accepted(await at.service.client.request('get-order', { rid, accountId }));
 }
 
 /** What the audit would find wrong within Postgres. */
@@ -76,7 +83,7 @@ describe('goods that are handed over', () => {
       );
     await eventually(() => expect(reported()).toHaveLength(1));
     const refund = { actor: merchant, rid: placed.rid, key: randomUUID(), reason: 'r', units: 'sell' } as const;
-    expect(await at.service.client.ask('refund-order', refund)).toMatchObject({ code: 'INVALID_TRANSITION' });
+    expect(await at.service.client.request('refund-order', refund)).toMatchObject({ code: 'INVALID_TRANSITION' });
   });
 
   it('keep their answer if a refund follows, but only for a till with a receipt', async () => {
@@ -85,7 +92,7 @@ describe('goods that are handed over', () => {
     await handedOver(withoutReceipt);
     for (const { rid } of [placed, withoutReceipt]) {
       const refund = { actor: merchant, rid, key: randomUUID(), reason: 'r', units: 'missing' } as const;
-      expect(await at.service.client.ask('refund-order', refund)).toMatchObject({ ok: true });
+      expect(await at.service.client.request('refund-order', refund)).toMatchObject({ ok: true });
     }
     expect(await handOver(placed, { reference: 'till-1' })).toEqual({ ok: true, value: answer });
     expect(await handOver(withoutReceipt)).toMatchObject({ code: 'INVALID_TRANSITION' });
@@ -146,7 +153,7 @@ describe('an order that is paid at pickup', () => {
     const answers = await Promise.all([handedOver(placed), handedOver(placed)]);
     expect(answers[0]).toEqual(answers[1]);
     expect(await at.entries(placed)).toEqual(['HOLD', 'SELL']);
-    const { orders } = await at.service.client.ask('describe-orders', { rids: [placed.rid], actor: null });
+    const { orders } = await at.service.client.request('describe-orders', { rids: [placed.rid], actor: null });
     expect(orders[0]).toMatchObject({
       state: 'FULFILLED',
       payments: [{ provider: 'outside', state: 'CAPTURED', reference: 'pickup' }],
@@ -194,7 +201,7 @@ describe('an order that is paid at pickup', () => {
   it('keeps its reference and its answer if only free units are left', async () => {
     const sale = await saleOf([price, 0]);
     const placed = await orderOf(sale, oneOfEach(sale));
-    await at.service.client.ask('set-reference', { actor: merchant, rid: placed.rid, reference: 'shop-17' });
+    await at.service.client.request('set-reference', { actor: merchant, rid: placed.rid, reference: 'shop-17' });
     const missing = oneOfEach(sale).slice(0, 1);
     const answer = await handedOver(placed, { missing });
     expect(await handedOver(placed, { missing })).toEqual(answer);
@@ -209,13 +216,13 @@ describe('an order that is paid at pickup', () => {
     const { itemId: item, skuId } = sale.items[0]!;
     const three = [{ itemId: item, quantity: 3 }];
     const [first] = [await orderOf(sale, three), await orderOf(sale, three)];
-    await at.service.client.ask(
+    await at.service.client.request(
       'setInventory',
       callOf({ actor: merchant, path: { skuId }, query: { merchantId: 'm-1' }, body: { units: 4 } }),
     );
     await handedOver(first, { missing: [{ itemId: item, quantity: 1 }] });
     expect(
-      await at.service.client.ask('getInventory', callOf({ path: { skuId }, query: { merchantId: 'm-1' } })),
+      await at.service.client.request('getInventory', callOf({ path: { skuId }, query: { merchantId: 'm-1' } })),
     ).toMatchObject({
       value: { onShelf: 2 },
     });

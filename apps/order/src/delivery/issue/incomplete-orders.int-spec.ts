@@ -35,7 +35,7 @@ async function mixedSale(codes: number): Promise<SaleDocument> {
     items: [item(1, 'goods', 250), item(2, 'voucher', 100)],
     limits: { perAccount: 6, perIp: null },
   });
-  await at.service.client.ask('import-codes', {
+  await at.service.client.request('import-codes', {
     importId: randomUUID(),
     chunk: 0,
     actor: { accountId: 'm-1', roles: ['merchant'] },
@@ -90,7 +90,7 @@ it('refunds an order without all of its codes, writes off only the units that ha
     ).toMatchObject([{ allotments: [{ itemId: sale.items[1]!.itemId, version: 2, allotment: 2 }] }]),
   );
   expect(
-    (await at.service.client.ask('list-lanes', {})).lanes.find(({ saleId }) => saleId === sale.saleId),
+    (await at.service.client.request('list-lanes', {})).lanes.find(({ saleId }) => saleId === sale.saleId),
   ).toMatchObject({
     items: [{ allotment: 3 }, { allotment: 2, allotmentVersion: 2 }],
   });

@@ -1,4 +1,4 @@
-import { owedGoods, saleOfReservation, type Answer, type Ask } from '@floodgate/contracts';
+import { owedGoods, saleOfReservation, type Answer, type RequestOf } from '@floodgate/contracts';
 import { Answers, Database, type Transaction } from '@floodgate/platform';
 import { Controller } from '@nestjs/common';
 import { SaleWithdrawalStore } from '../../payment/closing/sale-withdrawal/sale-withdrawal.store.js';
@@ -32,34 +32,34 @@ export class ShipmentController {
   ) {}
 
   @Answers('note-shipments')
-  async note(ask: Ask<'note-shipments'>): Promise<Answer<'note-shipments'>> {
+  async note(request: RequestOf<'note-shipments'>): Promise<Answer<'note-shipments'>> {
     const noted: Noted[] = [];
-    for (const [saleId, rids] of Map.groupBy(new Set(ask.rids), (rid) => saleOfReservation(rid) ?? ''))
-      noted.push(await this.database.transaction((tx) => this.move(tx, saleId, { ...ask, rids })));
+    for (const [saleId, rids] of Map.groupBy(new Set(request.rids), (rid) => saleOfReservation(rid) ?? ''))
+      noted.push(await this.database.transaction((tx) => this.move(tx, saleId, { ...request, rids })));
     const refused = noted.flatMap((one) => one.refused);
     const withBuyerWithdrawal = noted.flatMap((one) => one.withBuyerWithdrawal);
     return { refused, ...(withBuyerWithdrawal.length > 0 && { withBuyerWithdrawal }) };
   }
 
-  private async move(tx: Transaction, saleId: string, ask: Ask<'note-shipments'>): Promise<Noted> {
-    if (!ask.isShipped) await this.lockLanes(tx, saleId, ask.rids);
-    const orders = new Map((await this.orders.lockAll(tx, saleId, ask.rids)).map((order) => [order.rid, order]));
+  private async move(tx: Transaction, saleId: string, request: RequestOf<'note-shipments'>): Promise<Noted> {
+    if (!request.isShipped) await this.lockLanes(tx, saleId, request.rids);
+    const orders = new Map((await this.orders.lockAll(tx, saleId, request.rids)).map((order) => [order.rid, order]));
     const found = await readOrderLines(tx, [...orders.values()]);
     const isWithdrawn = (await this.sales.read(tx, saleId))?.state === 'WITHDRAWN';
     const refused: Noted['refused'] = [];
-    const moves = ask.rids.flatMap((rid): NewMove[] => {
+    const moves = request.rids.flatMap((rid): NewMove[] => {
       const [order, own] = [orders.get(rid), found.get(rid)];
-      if (!ask.isShipped) return undoParcels(rid, own?.moves ?? []);
+      if (!request.isShipped) return undoParcels(rid, own?.moves ?? []);
       const state = order && own ? errorOf(order, own, isWithdrawn) : null;
       if (state !== undefined) refused.push({ rid, state });
       const items = state === undefined ? owedGoods(own!.lines) : [];
       return items.length > 0
-        ? [{ rid, kind: 'out', cause: 'parcel', causeId: `${ask.parcels?.[rid] ?? 1}`, items }]
+        ? [{ rid, kind: 'out', cause: 'parcel', causeId: `${request.parcels?.[rid] ?? 1}`, items }]
         : [];
     });
     await addMoves(tx, saleId, moves);
     const moved = moves.map(({ rid }) => orders.get(rid)!);
-    await this.announcer.changed(tx, moved, ask.isShipped ? { byParcel: true } : {});
+    await this.announcer.changed(tx, moved, request.isShipped ? { byParcel: true } : {});
     // The buyer has neither the goods nor the money now, so the withdrawal must look at the order again.
     if (isWithdrawn && moves.length > 0) await this.withdrawals.reopen(tx, saleId);
     const hasWithdrawn = (order: OrderRow): boolean => openOf(order, found.get(order.rid)!.declared).length > 0;

@@ -21,9 +21,10 @@ async function paid(sale: SaleDocument): Promise<Placed> {
   });
   return placed;
 }
-const ship = ({ rid }: Placed, isShipped = true) => at.service.client.ask('note-shipments', { rids: [rid], isShipped });
+const ship = ({ rid }: Placed, isShipped = true) =>
+  at.service.client.request('note-shipments', { rids: [rid], isShipped });
 const refund = ({ rid }: Placed, units: 'sell' | 'missing') =>
-  at.service.client.ask('refund-order', {
+  at.service.client.request('refund-order', {
     ...{ actor: { accountId: 'o', roles: ['operator'] }, rid, key: randomUUID(), reason: 'called', units },
   });
 
@@ -70,7 +71,7 @@ it('a withdrawal refunds no order that is shipped while it runs', async () => {
   await eventually(async () => expect(await at.state(open)).toBe('CLOSED sale-withdrawn'), 20_000);
   expect(await at.state(shipped)).toBe('PAID');
   expect(await ship(open)).toEqual({ refused: [{ rid: open.rid, state: 'RELEASED' }] });
-  const progress = await at.service.client.ask('get-withdrawal', {
+  const progress = await at.service.client.request('get-withdrawal', {
     actor: { accountId: 'o', roles: ['operator'] },
     saleId,
   });

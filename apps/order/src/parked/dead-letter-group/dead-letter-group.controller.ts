@@ -5,7 +5,7 @@ import {
   refuseCursor,
   type Actor,
   type Answer,
-  type Ask,
+  type RequestOf,
   type Outcome,
   type View,
 } from '@floodgate/contracts';
@@ -39,7 +39,7 @@ export class DeadLetterGroupController {
   ) {}
 
   @Answers('listDeadLetterGroups')
-  async list({ query }: Ask<'listDeadLetterGroups'>): Promise<Answer<'listDeadLetterGroups'>> {
+  async list({ query }: RequestOf<'listDeadLetterGroups'>): Promise<Answer<'listDeadLetterGroups'>> {
     const { limit, cursor = null } = query;
     if (cursor !== null && !/^\d{1,15}$/.test(cursor)) return refuseCursor();
     const rows = await this.groups.page(limit + 1, Number(cursor ?? 0));
@@ -51,7 +51,7 @@ export class DeadLetterGroupController {
   }
 
   @Answers('replayDeadLetterGroup')
-  replay({ actor, body: group }: Ask<'replayDeadLetterGroup'>): Promise<Answer<'replayDeadLetterGroup'>> {
+  replay({ actor, body: group }: RequestOf<'replayDeadLetterGroup'>): Promise<Answer<'replayDeadLetterGroup'>> {
     return this.start(actor, 'replay', group, null);
   }
 
@@ -59,21 +59,21 @@ export class DeadLetterGroupController {
   discard({
     actor,
     body: { reason, ...group },
-  }: Ask<'discardDeadLetterGroup'>): Promise<Answer<'discardDeadLetterGroup'>> {
+  }: RequestOf<'discardDeadLetterGroup'>): Promise<Answer<'discardDeadLetterGroup'>> {
     return this.start(actor, 'discard', group, reason);
   }
 
   @Answers('getDeadLetterRun')
-  async get({ path: { id } }: Ask<'getDeadLetterRun'>): Promise<Answer<'getDeadLetterRun'>> {
+  async get({ path: { id } }: RequestOf<'getDeadLetterRun'>): Promise<Answer<'getDeadLetterRun'>> {
     const run = await this.runs.find(id);
     return run ? accept(run) : refuse('NOT_FOUND', 'letter-run-not-found');
   }
 
   @Answers('prolongDeadLetterGroup')
-  prolong(ask: Ask<'prolongDeadLetterGroup'>): Promise<Answer<'prolongDeadLetterGroup'>> {
-    const { accountId } = ask.actor;
-    return this.withGroup(ask.body, async (tx, group) => {
-      const { letters, closesAt } = await this.groups.prolong(tx, group, ask.body.minutes);
+  prolong(request: RequestOf<'prolongDeadLetterGroup'>): Promise<Answer<'prolongDeadLetterGroup'>> {
+    const { accountId } = request.actor;
+    return this.withGroup(request.body, async (tx, group) => {
+      const { letters, closesAt } = await this.groups.prolong(tx, group, request.body.minutes);
       if (!closesAt)
         return refuse('INVALID_TRANSITION', 'letters-have-no-deadline', {
           state: 'waiting',

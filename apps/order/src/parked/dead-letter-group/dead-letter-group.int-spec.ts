@@ -17,12 +17,12 @@ beforeAll(async () => {
 });
 afterAll(() => harness.stop());
 
-const ask = <N extends Parameters<OrderHarness['service']['client']['ask']>[0]>(
-  ...[name, body]: Parameters<typeof harness.service.client.ask<N>>
-) => harness.service.client.ask(name, body);
+const request = <N extends Parameters<OrderHarness['service']['client']['request']>[0]>(
+  ...[name, body]: Parameters<typeof harness.service.client.request<N>>
+) => harness.service.client.request(name, body);
 
 async function groups(): Promise<DeadLetterGroupView[]> {
-  const answer = await ask('listDeadLetterGroups', callOf({ query: { limit: 100 } }));
+  const answer = await request('listDeadLetterGroups', callOf({ query: { limit: 100 } }));
   return answer.ok ? answer.value.items : [];
 }
 
@@ -39,7 +39,7 @@ const causeOf = (error: string): string => `Error: account … ${error} …`;
 
 /** Replays a group, and waits for the end. */
 async function replayed(error: string): Promise<DeadLetterRunView> {
-  const started = await ask('replayDeadLetterGroup', callOf({ actor, body: { queue, error } }));
+  const started = await request('replayDeadLetterGroup', callOf({ actor, body: { queue, error } }));
   if (!started.ok) throw new Error(started.detail);
   expect(started.value.state).toBe('running');
   return ended(started.value);
@@ -47,7 +47,7 @@ async function replayed(error: string): Promise<DeadLetterRunView> {
 
 const ended = ({ id }: DeadLetterRunView): Promise<DeadLetterRunView> =>
   eventually(async () => {
-    const answer = await ask('getDeadLetterRun', callOf({ path: { id } }));
+    const answer = await request('getDeadLetterRun', callOf({ path: { id } }));
     if (!answer.ok || answer.value.state === 'running') throw new Error('it is not over');
     return answer.value;
   });
@@ -103,7 +103,7 @@ describe('a replay of a group', () => {
     expect(await states(orders)).toEqual(orders.map(() => 'STUCK'));
     // The letter that failed gets its new error when it comes back from the broker, which may be after the end of the run.
     await eventually(async () => {
-      const listed = await ask(
+      const listed = await request(
         'listDeadLetters',
         callOf({
           query: { limit: 100, state: 'waiting', queue, error: causeOf('is stopped') },
@@ -141,12 +141,12 @@ describe('a replay of a group', () => {
 
   it('is refused if no letter has this error', async () => {
     expect(
-      await ask('replayDeadLetterGroup', callOf({ actor, body: { queue, error: 'no such error' } })),
+      await request('replayDeadLetterGroup', callOf({ actor, body: { queue, error: 'no such error' } })),
     ).toMatchObject({
       ok: false,
       code: 'NOT_FOUND',
     });
-    expect(await ask('getDeadLetterRun', callOf({ path: { id: 'none' } }))).toMatchObject({
+    expect(await request('getDeadLetterRun', callOf({ path: { id: 'none' } }))).toMatchObject({
       ok: false,
       code: 'NOT_FOUND',
     });
@@ -163,8 +163,8 @@ describe('a discard of a group', () => {
     const orders = many(2, await harness.sale(), (sale) => dlq.poisoned(sale));
     await letters('is discarded', ...orders);
     const group = { queue, error: causeOf('is discarded') };
-    const started = await ask('discardDeadLetterGroup', callOf({ actor, body: { ...group, reason: 'a test' } }));
-    expect(await ask('replayDeadLetterGroup', callOf({ actor, body: group }))).toMatchObject({
+    const started = await request('discardDeadLetterGroup', callOf({ actor, body: { ...group, reason: 'a test' } }));
+    expect(await request('replayDeadLetterGroup', callOf({ actor, body: group }))).toMatchObject({
       ok: false,
       code: 'INVALID_TRANSITION',
     });
@@ -186,12 +186,12 @@ describe('the time until the orders of dead letters are closed', () => {
     await letters('is prolonged', dlq.poisoned(await harness.sale()));
     const group = { queue, error: causeOf('is prolonged') };
     for (const minutes of [120, 5]) {
-      const answer = await ask('prolongDeadLetterGroup', callOf({ actor, body: { ...group, minutes } }));
+      const answer = await request('prolongDeadLetterGroup', callOf({ actor, body: { ...group, minutes } }));
       expect(answer.ok && [answer.value.letters, minutesLeft(answer.value.closesAt)]).toEqual([1, 120]);
     }
     await dlq.deliver(deadLetter({}, { lastError: 'no order waits' }));
     expect(
-      await ask('prolongDeadLetterGroup', callOf({ actor, body: { queue, error: 'no order waits', minutes: 5 } })),
+      await request('prolongDeadLetterGroup', callOf({ actor, body: { queue, error: 'no order waits', minutes: 5 } })),
     ).toMatchObject({ ok: false, code: 'INVALID_TRANSITION' });
   });
 
@@ -227,7 +227,7 @@ describe('the list of queues', () => {
       expect(look).toMatchObject({ waiting: before + 1, consumers: 0, retrying: 0, drainSeconds: null });
       expect(Date.now() - look!.oldestAtMs!).toBeGreaterThan(80_000);
     });
-    const answer = await ask('listQueues', callOf({}));
+    const answer = await request('listQueues', callOf({}));
     expect(answer.ok && answer.value.items).toContainEqual(
       expect.objectContaining({ name: 'promotion.note-archived', waiting: before + 1, deadLetters: 0 }),
     );

@@ -1,4 +1,4 @@
-import type { Answer, Ask } from '@floodgate/contracts';
+import type { Answer, RequestOf } from '@floodgate/contracts';
 import { Answers } from '@floodgate/platform';
 import { Controller } from '@nestjs/common';
 import { DeadLetterService } from './dead-letter.service.js';
@@ -13,24 +13,32 @@ export class DeadLetterController {
   ) {}
 
   @Answers('listDeadLetters')
-  list({ query }: Ask<'listDeadLetters'>): Promise<Answer<'listDeadLetters'>> {
+  list({ query }: RequestOf<'listDeadLetters'>): Promise<Answer<'listDeadLetters'>> {
     const { limit, cursor = null, state = null, queue = null, error = null } = query;
     return state === 'retrying' ? this.retries.list(limit) : this.service.list(limit, cursor, { state, queue, error });
   }
 
   @Answers('getDeadLetter')
-  get({ path: { id } }: Ask<'getDeadLetter'>): Promise<Answer<'getDeadLetter'>> {
+  get({ path: { id } }: RequestOf<'getDeadLetter'>): Promise<Answer<'getDeadLetter'>> {
     return this.retries.owns(id) ? this.retries.get(id) : this.service.get(id);
   }
 
   @Answers('replayDeadLetter')
-  replay({ actor, path: { id }, query: { dryRun } }: Ask<'replayDeadLetter'>): Promise<Answer<'replayDeadLetter'>> {
+  replay({
+    actor,
+    path: { id },
+    query: { dryRun },
+  }: RequestOf<'replayDeadLetter'>): Promise<Answer<'replayDeadLetter'>> {
     const service = this.retries.owns(id) ? this.retries : this.service;
     return dryRun ? service.rehearse(id) : service.replay(id, actor.accountId);
   }
 
   @Answers('discardDeadLetter')
-  discard({ actor, path: { id }, body: { reason } }: Ask<'discardDeadLetter'>): Promise<Answer<'discardDeadLetter'>> {
+  discard({
+    actor,
+    path: { id },
+    body: { reason },
+  }: RequestOf<'discardDeadLetter'>): Promise<Answer<'discardDeadLetter'>> {
     return this.service.discard(id, actor.accountId, reason);
   }
 }

@@ -336,7 +336,7 @@ describe('dead letters', () => {
       value: { body: { n: 2 } },
     });
     expect(
-      await harness.service.client.ask('listDeadLetters', callOf({ query: { limit: 2, cursor: 'x' } })),
+      await harness.service.client.request('listDeadLetters', callOf({ query: { limit: 2, cursor: 'x' } })),
     ).toMatchObject({
       ok: false,
       code: 'INVALID_REQUEST',
@@ -353,7 +353,7 @@ describe('a message that waits for its next attempt', () => {
     const letter = deadLetter(placeOrderBody(placed), { attempts: 5 });
     // The retry queues of this harness keep a message for some milliseconds only. retry.queues.int-spec.ts tests real ones.
     const read = jest.spyOn(harness.service.get(RetryQueues), 'list').mockResolvedValue([letter]);
-    const answer = await harness.service.client.ask(
+    const answer = await harness.service.client.request(
       'listDeadLetters',
       callOf({ query: { limit: 5, state: 'retrying' } }),
     );
@@ -379,7 +379,7 @@ describe('a message that waits for its next attempt', () => {
   it('is not among the dead letters of a state', async () => {
     const { id } = await dlq.stored({ n: 1 });
     const ids = async (state: 'waiting' | 'discarded') => {
-      const answer = await harness.service.client.ask('listDeadLetters', callOf({ query: { limit: 100, state } }));
+      const answer = await harness.service.client.request('listDeadLetters', callOf({ query: { limit: 100, state } }));
       return answer.ok ? answer.value.items.map((one) => one.id) : [];
     };
     expect([(await ids('waiting')).includes(id), (await ids('discarded')).includes(id)]).toEqual([true, false]);

@@ -17,7 +17,7 @@ beforeEach(() => {
 afterAll(() => at.stop());
 
 async function list(limit = 100, cursor: string | null = null) {
-  return accepted(await at.service.client.ask('listSagas', callOf({ query: { limit, cursor } })));
+  return accepted(await at.service.client.request('listSagas', callOf({ query: { limit, cursor } })));
 }
 
 const entryOf = async ({ rid }: Placed) => (await list()).items.find(({ orderId }) => orderId === rid);
@@ -159,7 +159,9 @@ describe('a stuck saga', () => {
       cursor = page.nextCursor;
     }
     expect(paged).toEqual(whole);
-    expect(await at.service.client.ask('listSagas', callOf({ query: { limit: 2, cursor: 'made up' } }))).toMatchObject({
+    expect(
+      await at.service.client.request('listSagas', callOf({ query: { limit: 2, cursor: 'made up' } })),
+    ).toMatchObject({
       ok: false,
       code: 'INVALID_REQUEST',
     });

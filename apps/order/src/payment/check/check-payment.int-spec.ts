@@ -10,7 +10,7 @@ beforeAll(async () => {
 afterAll(() => at.stop());
 
 const check = ({ rid, accountId }: Pick<Placed, 'rid' | 'accountId'>) =>
-  at.service.client.ask('check-payment', { rid, accountId });
+  at.service.client.request('check-payment', { rid, accountId });
 
 /** What the provider has, what the buyer is told, and the order's state afterwards. */
 it.each<[string, Partial<ProviderPayment> | null, PaymentProgress, string]>([

@@ -1,4 +1,4 @@
-import { accept, refuse, type Answer, type Ask, type PaymentProgress } from '@floodgate/contracts';
+import { accept, refuse, type Answer, type RequestOf, type PaymentProgress } from '@floodgate/contracts';
 import { ProviderUnavailableError } from '@floodgate/payment-providers';
 import { Answers, Database } from '@floodgate/platform';
 import { Controller } from '@nestjs/common';
@@ -28,13 +28,13 @@ export class CheckPayment {
   ) {}
 
   @Answers('check-payment')
-  async check({ rid, accountId }: Ask<'check-payment'>): Promise<Answer<'check-payment'>> {
+  async check({ rid, accountId }: RequestOf<'check-payment'>): Promise<Answer<'check-payment'>> {
     const order = await this.orders.find(rid, accountId);
     if (!order) return refuse('NOT_FOUND', 'own-order-not-found');
-    const asked = this.recent.get(rid) ?? this.progressOf(order);
-    this.recent.set(rid, asked);
+    const requested = this.recent.get(rid) ?? this.progressOf(order);
+    this.recent.set(rid, requested);
     try {
-      return accept({ state: await asked });
+      return accept({ state: await requested });
     } catch (error) {
       if (!(error instanceof ProviderUnavailableError)) throw error;
       return refuse('UNAVAILABLE', 'payment-state-unknown');
@@ -45,12 +45,12 @@ export class CheckPayment {
   async progressOf(order: { saleId: string; rid: string }): Promise<PaymentProgress> {
     const payments = await this.payments.ofOrders(this.database, [order]);
     const live = payments.find(isLive);
-    if (live) return this.askAbout(live);
+    if (live) return this.fetchProgress(live);
     if (payments.some(({ pays }) => pays)) return 'captured';
     return payments.some(({ state }) => state === 'DECLINED') ? 'declined' : 'none';
   }
 
-  private async askAbout(payment: PaymentRow): Promise<PaymentProgress> {
+  private async fetchProgress(payment: PaymentRow): Promise<PaymentProgress> {
     const found = payment.state === 'STARTING' ? null : await this.providers.of(payment).read(payment.paymentId);
     if (!found || found.state === 'closed') return 'none';
     if (found.state === 'open') return found.isConfirming ? 'confirming' : 'open';

@@ -28,7 +28,7 @@ async function due(...paymentIds: string[]): Promise<void> {
   ]);
   at.service.get(Jobs).wake('payment-poller');
 }
-const asksOf = async (paymentId: string) =>
+const pollsOf = async (paymentId: string) =>
   (
     await at.database.query<{ asks: number; inSeconds: number }>(
       'SELECT asks, extract(epoch FROM next_ask_at - clock_timestamp())::float8 AS "inSeconds" FROM payment WHERE payment_id = $1',
@@ -49,12 +49,12 @@ describe('a payment whose webhook never arrives', () => {
 
   it('is polled with growing intervals while it is open', async () => {
     const { paymentId } = await started();
-    expect(await asksOf(paymentId)).toMatchObject({ asks: 0 });
+    expect(await pollsOf(paymentId)).toMatchObject({ asks: 0 });
     let before = 0;
-    for (const asks of [1, 2, 3]) {
+    for (const requests of [1, 2, 3]) {
       await due(paymentId);
-      await eventually(async () => expect(await asksOf(paymentId)).toMatchObject({ asks }));
-      const { inSeconds } = await asksOf(paymentId);
+      await eventually(async () => expect(await pollsOf(paymentId)).toMatchObject({ asks: requests }));
+      const { inSeconds } = await pollsOf(paymentId);
       expect(inSeconds).toBeGreaterThan(before);
       before = inSeconds;
     }
@@ -109,7 +109,7 @@ describe('a payment whose webhook never arrives', () => {
       [paymentId],
     );
     await eventually(async () => {
-      const { asks, inSeconds } = await asksOf(paymentId);
+      const { asks, inSeconds } = await pollsOf(paymentId);
       expect([asks, inSeconds > 0]).toEqual([0, true]);
       expect(await metrics.metrics()).toMatch(
         /floodgate_payment_asks_total\{[^}]*provider="other",outcome="unavailable"\} [1-9]/,
@@ -137,7 +137,7 @@ describe('a payment stays with its own provider', () => {
       occurredAt: new Date().toISOString(),
     };
     const send = (provider: string) =>
-      at.service.client.ask('payment-notice', {
+      at.service.client.request('payment-notice', {
         provider,
         headers: {},
         body: Buffer.from(JSON.stringify(body)).toString('base64'),

@@ -16,7 +16,7 @@ const unansweredGauge = new Gauge({
   labelNames: ['provider'],
   registers: [metrics],
 });
-const asksCounter = new Counter({
+const pollsCounter = new Counter({
   name: 'floodgate_payment_asks_total',
   help: 'Questions to providers about payments without a notice, by outcome.',
   labelNames: ['provider', 'outcome'],
@@ -51,7 +51,7 @@ export class PaymentPoller {
       const open = await this.unanswered.takeOpen(provider.name, limit);
       const ended = open.length < limit ? await this.unanswered.takeEnded(provider.name, limit - open.length) : [];
       const taken = [...open, ...ended];
-      const answered = await Promise.all(taken.map((payment) => this.askFor(provider, payment)));
+      const answered = await Promise.all(taken.map((payment) => this.pollProvider(provider, payment)));
       await this.unanswered.putBack(taken.filter((_, index) => !answered[index]).map(({ paymentId }) => paymentId));
       if (taken.length > 0) this.silent[answered.includes(true) ? 'delete' : 'add'](provider.name);
       if (taken.length < limit || this.silent.has(provider.name)) return;
@@ -59,8 +59,8 @@ export class PaymentPoller {
   }
 
   /** False: the provider did not answer. */
-  private async askFor(provider: PaymentProvider, { paymentId, state }: Unanswered): Promise<boolean> {
-    const count = (outcome: string) => asksCounter.inc({ provider: provider.name, outcome });
+  private async pollProvider(provider: PaymentProvider, { paymentId, state }: Unanswered): Promise<boolean> {
+    const count = (outcome: string) => pollsCounter.inc({ provider: provider.name, outcome });
     try {
       const found = await provider.read(paymentId);
       if (!found) {

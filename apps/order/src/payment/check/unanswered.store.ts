@@ -9,8 +9,8 @@ export interface Unanswered {
 }
 
 /** A buyer may take minutes on the provider's page, so the poller asks seldom, with growing intervals. */
-const askFirstSeconds = 30;
-const askMaxSeconds = 600;
+const firstPollSeconds = 30;
+const pollMaxSeconds = 600;
 /** Retry after the provider did not answer. It does not count as an attempt. */
 const putBackSeconds = 10;
 
@@ -23,7 +23,7 @@ export class UnansweredStore {
   async takeOpen(provider: string, limit: number): Promise<Unanswered[]> {
     return this.database.query<Unanswered>({
       name: 'unanswered-take-open',
-      text: `UPDATE payment p SET asks = p.asks + 1, next_ask_at = clock_timestamp() + make_interval(secs => least(${askMaxSeconds}, ${askFirstSeconds} * 2 ^ least(p.asks, 10))) FROM (
+      text: `UPDATE payment p SET asks = p.asks + 1, next_ask_at = clock_timestamp() + make_interval(secs => least(${pollMaxSeconds}, ${firstPollSeconds} * 2 ^ least(p.asks, 10))) FROM (
           SELECT payment_id FROM payment WHERE provider = $1 AND state = 'OPEN' AND next_ask_at <= statement_timestamp() ORDER BY next_ask_at LIMIT $2 FOR UPDATE SKIP LOCKED
         ) AS due WHERE p.payment_id = due.payment_id RETURNING p.payment_id AS "paymentId", p.state`,
       values: [provider, limit],

@@ -37,7 +37,7 @@ describe('late money (captured after its order was closed) in a sale that reserv
   it('pays a new order for the same units, which is linked, announced, and explained in every record', async () => {
     const all = await harness.late();
     const { sale, old, renewed, paymentId } = all;
-    await at.service.client.ask('set-order-country', { rid: old.rid, country: 'AT' });
+    await at.service.client.request('set-order-country', { rid: old.rid, country: 'AT' });
     expect(await harness.notify(all, 'captured')).toBe('late');
     await eventually(() => harness.expectReacquired(all));
     const countries = await at.database.query('SELECT country FROM order_country WHERE rid = $1', [renewed.rid]);
@@ -53,14 +53,14 @@ describe('late money (captured after its order was closed) in a sale that reserv
       old.rid,
     ]);
     const reservation = async ({ rid, accountId }: typeof old) => {
-      const found = await at.service.client.ask('get-reservation', { rid, accountId });
+      const found = await at.service.client.request('get-reservation', { rid, accountId });
       return found.ok ? [found.value.replacedBy, found.value.replaces] : found;
     };
     expect([await reservation(old), await reservation(renewed)]).toEqual([
       [renewed.rid, undefined],
       [undefined, old.rid],
     ]);
-    const list = await at.service.client.ask('list-orders', { accountId: old.accountId, limit: 10, cursor: null });
+    const list = await at.service.client.request('list-orders', { accountId: old.accountId, limit: 10, cursor: null });
     expect(
       list.ok && list.value.items.map(({ id, state, replacedBy, replaces }) => [id, state, replacedBy ?? replaces]),
     ).toEqual([
@@ -98,7 +98,7 @@ describe('late money (captured after its order was closed) in a sale that reserv
     await reprice(all, price - 100);
     await harness.notify(all, 'captured');
     await eventually(async () => expect(await harness.paymentNow(all.paymentId)).toMatchObject({ refund: 'DONE' }));
-    const { orders } = await at.service.client.ask('describe-orders', { rids: [all.renewed.rid], actor: null });
+    const { orders } = await at.service.client.request('describe-orders', { rids: [all.renewed.rid], actor: null });
     const money = { taken: { amount: price }, returned: { amount: 100 }, refunded: { amount: 0 } };
     expect(orders).toMatchObject([{ state: 'PAID', amount: { amount: price - 100 }, money }]);
     await eventually(async () => expect(await harness.audit(saleId)).toMatchObject({ verdict: 'clean' }));

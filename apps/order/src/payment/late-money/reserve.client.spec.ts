@@ -10,7 +10,7 @@ it.each([
 ])('the units for late money are %s after %j', async (answer, words) => {
   const late = { items: [{ itemId: 'Sale1-1', quantity: 1 }] } as Reacquisition;
   for (const word of words) {
-    const seckill = { ask: () => Promise.resolve({ results: [{ word }] }) } as unknown as RequestClient;
+    const seckill = { request: () => Promise.resolve({ results: [{ word }] }) } as unknown as RequestClient;
     expect(await new ReserveClient(seckill).reserve(late)).toEqual({ answer, word });
   }
 });

@@ -45,7 +45,7 @@ export class ReserveClient {
     const attempt = { rid: newRid, accountId, ipHash, gate: 'readmitted' as const, items: packItems(items) };
     const batch = { saleId, lane, deadlineAtMs: Date.now() + goodForMs, attempts: [attempt] };
     try {
-      const [result] = (await this.client.ask('reserve', batch, { timeoutMs })).results;
+      const [result] = (await this.client.request('reserve', batch, { timeoutMs })).results;
       return result ? { answer: meanings[result.word], word: result.word } : { answer: 'unknown', word: 'no result' };
     } catch (error) {
       if (error instanceof RequestError || error instanceof InfrastructureError)

@@ -25,8 +25,8 @@ describe('money that the provider has returned in all', () => {
     ['again by hand after a failure', [refund(0, 100, made), refund(1, 50, failed)], 150, null, [1], 0],
     ['less than the failed refund', [refund(0, 50, failed)], 30, null, [], 30],
     ['besides what staff gave back in another way', [refund(0, 50, { ...made, isOutside: true })], 30, null, [], 30],
-  ] as const)('%s', (_, refunds, returned, confirmed, done, unasked) => {
-    expect(readTotal(refunds, returned, confirmed)).toEqual({ done, unasked });
+  ] as const)('%s', (_, refunds, returned, confirmed, done, unrequested) => {
+    expect(readTotal(refunds, returned, confirmed)).toEqual({ done, unasked: unrequested });
   });
 });
 

@@ -57,14 +57,14 @@ export function readTotal(
   const atProvider = refunds.filter(({ isOutside }) => !isOutside);
   const done = atProvider.filter(({ number, state }) => state === 'WAITING' && number === confirmed);
   const known = atProvider.filter((one) => done.includes(one) || one.state === 'DONE' || !one.isFailed);
-  let unasked = returned - sum(known);
+  let unrequested = returned - sum(known);
   // Staff have refunded these again in the provider's dashboard.
   for (const failed of atProvider) {
-    if (known.includes(failed) || failed.amount > unasked) continue;
+    if (known.includes(failed) || failed.amount > unrequested) continue;
     done.push(failed);
-    unasked -= failed.amount;
+    unrequested -= failed.amount;
   }
-  return { done: done.map(({ number }) => number), unasked: Math.max(0, unasked) };
+  return { done: done.map(({ number }) => number), unasked: Math.max(0, unrequested) };
 }
 
 /** Records what the providers report of refunds, and tells buyers of parts that they get back. Call these methods under the lane's lock. */

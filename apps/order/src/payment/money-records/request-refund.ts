@@ -27,15 +27,15 @@ export class RequestRefund {
     payments: readonly { paymentId: string; rid: string }[],
     reason: string,
   ): Promise<void> {
-    const asked = await this.refunds.request(
+    const requested = await this.refunds.request(
       tx,
       payments.map((payment) => payment.paymentId),
       reason,
     );
-    if (asked.size === 0) return;
+    if (requested.size === 0) return;
     const money = await tx.query<{ rid: string; taken: number }>(
       `SELECT p.rid, m.taken FROM payment p JOIN ${moneySql} WHERE p.payment_id = ANY ($1::text[])`,
-      [texts([...asked])],
+      [texts([...requested])],
     );
     const taken = new Map(money.map((one) => [one.rid, one.taken]));
     await this.announcer.returned(tx, saleId, await this.orders.read(tx, saleId, [...taken.keys()]), taken);

@@ -1,5 +1,5 @@
 import { randomUUID } from 'node:crypto';
-import type { Actor, Ask, ReleaseReason, SaleDocument, View } from '@floodgate/contracts';
+import type { Actor, RequestOf, ReleaseReason, SaleDocument, View } from '@floodgate/contracts';
 import type { ProviderWebhook } from '@floodgate/payment-providers';
 import { Jobs } from '@floodgate/platform';
 import { callOf, eventually } from '@floodgate/platform/testing';
@@ -42,10 +42,10 @@ beforeAll(async () => {
 }, 60_000);
 afterAll(() => at.stop());
 
-type Changes = Partial<Ask<'reportMoney'>['body']> & { actor?: Actor; rid?: string };
+type Changes = Partial<RequestOf<'reportMoney'>['body']> & { actor?: Actor; rid?: string };
 
 const report = (placed: Placed, { actor = merchant, rid = placed.rid, ...changes }: Changes = {}) =>
-  at.service.client.ask(
+  at.service.client.request(
     'reportMoney',
     callOf({
       actor,
@@ -136,7 +136,7 @@ describe('the payment race with money that the shop took', () => {
       ];
       for (const [outcome, changes] of webhooks) expect(await handle({ ...first, ...changes })).toBe(outcome);
       const callback = { provider: 'outside', headers: {}, body: Buffer.from('{}').toString('base64') };
-      expect(await at.service.client.ask('payment-notice', callback)).toMatchObject({ code: 'BAD_SIGNATURE' });
+      expect(await at.service.client.request('payment-notice', callback)).toMatchObject({ code: 'BAD_SIGNATURE' });
       expect(await at.row(placed)).toEqual(before);
     },
   );
@@ -150,7 +150,7 @@ describe('a payment that the shop reports', () => {
     expect(new Set(answers.map((one) => JSON.stringify(one))).size).toBe(1);
     expect(answers[0]).toMatchObject({ orderId: placed.rid, state: 'PAID', money: 'CAPTURED', refunds: [] });
     expect(await at.entries(placed)).toEqual(['HOLD', 'SELL']);
-    const { orders } = await at.service.client.ask('describe-orders', { rids: [placed.rid], actor: null });
+    const { orders } = await at.service.client.request('describe-orders', { rids: [placed.rid], actor: null });
     expect(orders[0]!.payments).toEqual([
       expect.objectContaining({ provider: 'outside', reference: 'till-7', paid, amount: { amount: price, currency } }),
     ]);
@@ -221,8 +221,8 @@ describe('a refund that only the shop can make', () => {
     (await at.service.get(StuckSagaStore).tally()).find(({ kind }) => kind === 'refunding')?.count,
   ];
   const work = () => at.service.get(RefundWorker).run();
-  const refundOrder = (placed: Placed, request: Partial<Ask<'refund-order'>>) =>
-    at.service.client.ask('refund-order', {
+  const refundOrder = (placed: Placed, request: Partial<RequestOf<'refund-order'>>) =>
+    at.service.client.request('refund-order', {
       actor: merchant,
       rid: placed.rid,
       key: randomUUID(),
@@ -269,9 +269,9 @@ describe('a refund that only the shop can make', () => {
 
   const inEuros = (amount: number) => ({ amount, currency });
   const documentOf = async ({ rid }: Placed) =>
-    (await at.service.client.ask('describe-orders', { rids: [rid], actor: null })).orders[0]!;
+    (await at.service.client.request('describe-orders', { rids: [rid], actor: null })).orders[0]!;
   const settle = (refundId: string) =>
-    at.service.client.ask(
+    at.service.client.request(
       'settleRefund',
       callOf({
         actor: { accountId: 'o-1', roles: ['operator'] },
@@ -348,8 +348,8 @@ describe('a refund that only the shop can make', () => {
   });
 
   it('leaves the statement and our records equal', async () => {
-    const ask = { path: { provider: 'outside' } };
-    const answer = await at.service.client.ask('compareSettlement', callOf(ask), { timeoutMs: 20_000 });
+    const request = { path: { provider: 'outside' } };
+    const answer = await at.service.client.request('compareSettlement', callOf(request), { timeoutMs: 20_000 });
     if (!answer.ok) throw new Error(answer.detail);
     expect(answer.value.payments.there).toBeGreaterThanOrEqual(returned.length);
     const differing = new Set(answer.value.differences.map(({ orderId }) => orderId));

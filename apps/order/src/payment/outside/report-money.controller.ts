@@ -1,4 +1,4 @@
-import { accept, because, merchantOf, refuseField, type Answer, type Ask } from '@floodgate/contracts';
+import { accept, because, merchantOf, refuseField, type Answer, type RequestOf } from '@floodgate/contracts';
 import { Answers, Database } from '@floodgate/platform';
 import { Controller } from '@nestjs/common';
 import { noSuchOrder } from '../../purchase/order/order.row.js';
@@ -19,7 +19,7 @@ export class ReportMoneyController {
 
   /** Answers after the order has changed. After a crash or an error, the shop repeats its report, and the result is the same. */
   @Answers('reportMoney')
-  async report({ actor, path: { id: rid }, body: report }: Ask<'reportMoney'>): Promise<Answer<'reportMoney'>> {
+  async report({ actor, path: { id: rid }, body: report }: RequestOf<'reportMoney'>): Promise<Answer<'reportMoney'>> {
     // The API has no maximum, but a larger amount could not be stored exactly.
     if (report.paid && !Number.isSafeInteger(report.paid.amount))
       return refuseField(

@@ -4,7 +4,7 @@ import {
   refuse,
   refuseField,
   type Actor,
-  type Ask,
+  type RequestOf,
   type Money,
   type Refusal,
   type View,
@@ -21,7 +21,7 @@ import { RefundStore, type RefundRow } from '../money-records/refund.store.js';
 import { ReplacedPaymentStore } from '../money-records/replaced-payment.store.js';
 import { outsideName, paymentOf } from '../provider/outside.provider.js';
 
-type Report = Ask<'reportMoney'>['body'];
+type Report = RequestOf<'reportMoney'>['body'];
 
 /** What the statement contains after a report. `refundId`: the refund that the report is about, as `providerRefundId` names it. */
 export interface Recorded {

@@ -36,7 +36,7 @@ async function orderOf(...quantities: number[]): Promise<Placed> {
 }
 
 const use = (paymentId: string, provider: string | null = null) =>
-  at.service.client.ask('use-payment-page', { paymentId, provider, device: 'computer', ip: '', code: null });
+  at.service.client.request('use-payment-page', { paymentId, provider, device: 'computer', ip: '', code: null });
 
 async function pageOf(paymentId: string, provider: string | null = null): Promise<View.PaymentPageView> {
   return accepted(await use(paymentId, provider));

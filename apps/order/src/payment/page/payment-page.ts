@@ -7,7 +7,7 @@ import {
   orderNumber,
   refuse,
   type Answer,
-  type Ask,
+  type RequestOf,
   type Outcome,
   type Refusal,
   type View,
@@ -30,7 +30,7 @@ import { PaymentPageStore, type PagePayment } from './payment-page.store.js';
 import QuickLRU from 'quick-lru';
 
 /** Open pages look every few seconds. The provider is asked only this often, for the case that its webhook was lost. */
-const askEveryMs = 10_000;
+const pollEveryMs = 10_000;
 
 /**
  * The page on which buyers choose a provider and pay. It needs no login, because the id of the payment is secret. So it shows nothing about
@@ -39,7 +39,10 @@ const askEveryMs = 10_000;
 @Controller()
 export class PaymentPage {
   /** The payments about which a provider was asked lately, and whether it still confirms them. */
-  private readonly asked = new QuickLRU<string, { isConfirming: boolean }>({ maxSize: 10_000, maxAge: askEveryMs });
+  private readonly requested = new QuickLRU<string, { isConfirming: boolean }>({
+    maxSize: 10_000,
+    maxAge: pollEveryMs,
+  });
 
   constructor(
     private readonly payments: PaymentPageStore,
@@ -50,34 +53,37 @@ export class PaymentPage {
 
   /** Refusals: NOT_FOUND, INVALID_REQUEST (the provider), INVALID_TRANSITION, UNAVAILABLE. */
   @Answers('use-payment-page')
-  async use(ask: Ask<'use-payment-page'>): Promise<Answer<'use-payment-page'>> {
-    const payment = await this.payments.find(ask.paymentId);
+  async use(request: RequestOf<'use-payment-page'>): Promise<Answer<'use-payment-page'>> {
+    const payment = await this.payments.find(request.paymentId);
     if (!payment) return noSuchPayment();
     if (!isOpen(payment)) return accept(this.view(payment, null));
-    if (ask.provider === null) return accept(this.view(await this.lookedAt(payment), null));
-    this.asked.set(ask.paymentId, { isConfirming: false });
-    const isStarted = payment.provider === ask.provider && payment.state !== 'STARTING';
-    return isStarted ? this.payHere(payment, ask) : this.startAt(payment, ask);
+    if (request.provider === null) return accept(this.view(await this.lookedAt(payment), null));
+    this.requested.set(request.paymentId, { isConfirming: false });
+    const isStarted = payment.provider === request.provider && payment.state !== 'STARTING';
+    return isStarted ? this.payHere(payment, request) : this.startAt(payment, request);
   }
 
   /** Starts a payment at the chosen provider, as the buyer. A payment at another provider is closed. */
-  private async startAt(payment: PagePayment, ask: Ask<'use-payment-page'>): Promise<Outcome<View.PaymentPageView>> {
+  private async startAt(
+    payment: PagePayment,
+    request: RequestOf<'use-payment-page'>,
+  ): Promise<Outcome<View.PaymentPageView>> {
     const started = await this.start.start({
       rid: payment.rid,
       accountId: payment.accountId,
       key: randomUUID(),
-      provider: ask.provider ?? '',
+      provider: request.provider ?? '',
       returnUrl: payment.returnUrl,
       language: payment.language ?? undefined,
     });
     if (!started.ok) return started;
     const next = await this.payments.find(started.value.payment.paymentId);
-    return next ? this.payHere(next, ask) : noSuchPayment();
+    return next ? this.payHere(next, request) : noSuchPayment();
   }
 
   private async payHere(
     payment: PagePayment,
-    { device, ip, code }: Ask<'use-payment-page'>,
+    { device, ip, code }: RequestOf<'use-payment-page'>,
   ): Promise<Outcome<View.PaymentPageView>> {
     const provider = this.providers.of(payment);
     if (!(provider instanceof WalletProvider))
@@ -97,9 +103,9 @@ export class PaymentPage {
 
   /** The payment after a question to its provider, if none was asked lately. */
   private async lookedAt(payment: PagePayment): Promise<PagePayment> {
-    if (this.asked.has(payment.paymentId)) return payment;
+    if (this.requested.has(payment.paymentId)) return payment;
     const answer = { isConfirming: false };
-    this.asked.set(payment.paymentId, answer);
+    this.requested.set(payment.paymentId, answer);
     try {
       answer.isConfirming = (await this.checks.progressOf(payment)) === 'confirming';
     } catch (error) {
@@ -133,7 +139,7 @@ export class PaymentPage {
       order,
       saleId: payment.saleId,
       orderNumber: orderNumber(payment.rid),
-      isConfirming: state === 'open' && (this.asked.peek(paymentId)?.isConfirming ?? false),
+      isConfirming: state === 'open' && (this.requested.peek(paymentId)?.isConfirming ?? false),
       replacedBy: order === 'payable' && liveId !== paymentId ? liveId : null,
       returnUrl: payment.returnUrl,
       way: state === 'open' ? way : null,

@@ -17,7 +17,7 @@ afterAll(() => at.stop());
 
 const actor = { accountId: 'o-1', roles: ['operator'] };
 const check = (provider: string) =>
-  at.service.client.ask('checkPaymentProvider', callOf({ actor, path: { provider } }));
+  at.service.client.request('checkPaymentProvider', callOf({ actor, path: { provider } }));
 
 /** Checks the real provider, which has a finding for each of these results. */
 function checkWith(...results: ProviderFinding['result'][]) {
@@ -28,7 +28,7 @@ function checkWith(...results: ProviderFinding['result'][]) {
 }
 
 const beforeSale = async () =>
-  (await at.service.client.ask('check-stock', { saleId: 'S1', skuIds: [], currency: 'GBP' })).providerChecks;
+  (await at.service.client.request('check-stock', { saleId: 'S1', skuIds: [], currency: 'GBP' })).providerChecks;
 
 describe('the check of a payment provider', () => {
   it.each<[ProviderFinding['result'][], string, string[]]>([

@@ -103,10 +103,12 @@ async function audited({ placed }: Started): Promise<Record<string, number[]>> {
 /** The kinds of differences that a comparison with Alipay finds for an order. */
 async function compared({ placed }: Started): Promise<string[]> {
   const { client } = at.service;
-  const answer = await client.ask('compareSettlement', callOf({ path: { provider: 'alipay' } }), { timeoutMs: 20_000 });
+  const answer = await client.request('compareSettlement', callOf({ path: { provider: 'alipay' } }), {
+    timeoutMs: 20_000,
+  });
   if (!answer.ok) throw new Error(answer.detail);
   const view = await eventually(async () => {
-    const read = await client.ask(
+    const read = await client.request(
       'getSettlement',
       callOf({ path: { provider: 'alipay', id: answer.value.id }, query: { limit: 100 } }),
     );
@@ -120,7 +122,7 @@ async function compared({ placed }: Started): Promise<string[]> {
 async function paid(more: Partial<PaymentOrder> = {}): Promise<Started> {
   const payment = await started(more);
   await pay(await codeOn('computer', payment));
-  await at.service.client.ask('check-payment', { rid: payment.placed.rid, accountId: payment.placed.accountId });
+  await at.service.client.request('check-payment', { rid: payment.placed.rid, accountId: payment.placed.accountId });
   await untilPaid(payment);
   return payment;
 }
@@ -205,7 +207,7 @@ describe('a payment that an earlier release began', () => {
     const payment = await started();
     const [first, second] = await twoTrades(payment);
     await pay(second);
-    await at.service.client.ask('check-payment', { rid: payment.placed.rid, accountId: payment.placed.accountId });
+    await at.service.client.request('check-payment', { rid: payment.placed.rid, accountId: payment.placed.accountId });
     await pay(first);
     expect(await compared(payment)).toContain('state');
     await untilRefunded(payment, [`refunded ${price}`, 'captured 0']);

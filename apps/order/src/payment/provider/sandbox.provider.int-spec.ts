@@ -105,7 +105,7 @@ describe('with the sandbox provider', () => {
       extra: { errors: [{ message: expect.any(String) }] },
     });
     expect(
-      await harness.service.client.ask('payment-notice', { provider: 'cash', headers: {}, body: '' }),
+      await harness.service.client.request('payment-notice', { provider: 'cash', headers: {}, body: '' }),
     ).toMatchObject({ ok: false, code: 'NOT_FOUND' });
   });
 });

@@ -35,7 +35,7 @@ export class StripeSessionStore implements StripeSessions {
     });
   }
 
-  async ask(paymentId: string): Promise<boolean> {
+  async request(paymentId: string): Promise<boolean> {
     const rows = await this.database.query({
       name: 'stripe-session-ask',
       text: 'UPDATE stripe_session SET asks = asks + 1, asked_at = clock_timestamp() WHERE payment_id = $1 AND NOT closed RETURNING payment_id',
@@ -44,7 +44,7 @@ export class StripeSessionStore implements StripeSessions {
     return rows.length > 0;
   }
 
-  async unask(paymentId: string): Promise<void> {
+  async undoRequest(paymentId: string): Promise<void> {
     await this.database.query({
       name: 'stripe-session-unask',
       text: 'UPDATE stripe_session SET asks = asks - 1 WHERE payment_id = $1 AND NOT closed',

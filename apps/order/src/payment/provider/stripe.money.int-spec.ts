@@ -190,7 +190,7 @@ describe('a refund that fails days later', () => {
     stripe.aheadMs = 20 * dayMs;
     expect(await harness.outcomeOf(stripe.failRefund(session))).toBe('refund-failed');
     expect(await refundOf(paymentId)).toMatchObject({ state: 'WAITING', failures: 1 });
-    const stuck = await harness.at.service.client.ask('listSagas', callOf({ query: { limit: 100 } }));
+    const stuck = await harness.at.service.client.request('listSagas', callOf({ query: { limit: 100 } }));
     expect(stuck.ok && stuck.value.items.find((one) => one.paymentId === paymentId)).toMatchObject({
       kind: 'refunding',
       nextAttemptAt: null,
@@ -330,7 +330,7 @@ describe('money', () => {
     const { placed, paymentId } = await harness.started();
     stripe.pay(stripe.sessionOf(paymentId));
     const kinds = async () => {
-      const answer = await harness.at.service.client.ask(
+      const answer = await harness.at.service.client.request(
         'compareSettlement',
         callOf({ path: { provider: 'stripe' } }),
         { timeoutMs: 20_000 },

@@ -227,11 +227,11 @@ describe('a close', () => {
     const payment = paymentOrder();
     const store = new StripeSessionStore(harness.at.database);
     await store.begin([{ ...payment, turnAtMs: null }]);
-    await store.ask(payment.paymentId);
+    await store.request(payment.paymentId);
     stripe.trouble = 'lose';
     await expect(harness.provider.close(payment)).rejects.toThrow(ProviderUnavailableError);
     stripe.trouble = 'none';
-    await store.unask(payment.paymentId);
+    await store.undoRequest(payment.paymentId);
     await harness.provider.close(payment);
     expect(stripe.sessionOf(payment.paymentId)).toMatchObject({ status: 'expired' });
   });
@@ -254,7 +254,7 @@ describe('a webhook', () => {
       return { provider: 'stripe', headers, body: body.toString('base64') };
     });
     const webhooks = [first!, { ...second!, headers: first!.headers }, second!, first!];
-    const { all } = await harness.at.service.client.ask('payment-notices', { notices: webhooks });
+    const { all } = await harness.at.service.client.request('payment-notices', { notices: webhooks });
     expect(all.map((one) => (one.ok ? one.value['outcome'] : one.code))).toEqual([
       'mark-paid',
       'BAD_SIGNATURE',

@@ -38,13 +38,13 @@ const refuseRefunds = ({ paymentId }: Started, code: string, times?: number) =>
 const refundInDashboard = ({ paymentId }: Started) =>
   at.control('POST', `/v1/payments/${paymentId}/refund`, { refundId: 'by-hand' });
 const settle = ({ paymentId }: Started, by: 'staff' | 'provider') =>
-  at.order.service.client.ask(
+  at.order.service.client.request(
     'settleRefund',
     callOf({ actor: operator, path: { id: paymentId }, body: { by, reason: 'asked the buyer' } }),
   );
 
 async function compare(day: string) {
-  const id = await at.order.service.get(SettlementService).ask(at.provider, day, 60_000);
+  const id = await at.order.service.get(SettlementService).request(at.provider, day, 60_000);
   return at.order.service.get(SettlementStore).find('wechat-pay', id);
 }
 

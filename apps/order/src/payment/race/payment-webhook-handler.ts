@@ -52,10 +52,10 @@ export class PaymentWebhookHandler {
    * unavailable, or because of a bug.
    */
   async handle(provider: string, webhook: ProviderWebhook): Promise<WebhookOutcome> {
-    const payment = await this.finder.ask(webhook.paymentId);
+    const payment = await this.finder.request(webhook.paymentId);
     const outcome =
       payment?.provider === provider
-        ? await this.lanes.ask([payment.saleId, payment.lane], { provider, notice: webhook, payment })
+        ? await this.lanes.request([payment.saleId, payment.lane], { provider, notice: webhook, payment })
         : await this.noteUnknown(provider, webhook);
     const { id, type, paymentId } = webhook;
     this.log[isAlarming(outcome) ? 'warn' : 'debug'](

@@ -1,4 +1,4 @@
-import { accept, refuse, refuseField, type Answer, type Ask } from '@floodgate/contracts';
+import { accept, refuse, refuseField, type Answer, type RequestOf } from '@floodgate/contracts';
 import { parseJson } from '@floodgate/payment-providers';
 import { Answers, packCursor } from '@floodgate/platform';
 import { Controller } from '@nestjs/common';
@@ -25,11 +25,14 @@ export class SettlementController {
   ) {}
 
   @Answers('compareSettlement')
-  async compare({ path: { provider: name }, query }: Ask<'compareSettlement'>): Promise<Answer<'compareSettlement'>> {
+  async compare({
+    path: { provider: name },
+    query,
+  }: RequestOf<'compareSettlement'>): Promise<Answer<'compareSettlement'>> {
     const { day = null } = query;
     const provider = this.providers.find(name);
     if (!provider) return refuse('NOT_FOUND', 'provider-not-found');
-    const id = await this.service.ask(provider, day, waitMs);
+    const id = await this.service.request(provider, day, waitMs);
     return this.read({ path: { provider: name, id }, query: { limit: firstPage } });
   }
 
@@ -37,7 +40,7 @@ export class SettlementController {
   async read({
     path: { provider, id },
     query,
-  }: Pick<Ask<'getSettlement'>, 'path' | 'query'>): Promise<Answer<'getSettlement'>> {
+  }: Pick<RequestOf<'getSettlement'>, 'path' | 'query'>): Promise<Answer<'getSettlement'>> {
     const { cursor = null, limit } = query;
     const after = placeOf(cursor);
     if (!after) return refuseField('/cursor', 'settlement-cursor-invalid');

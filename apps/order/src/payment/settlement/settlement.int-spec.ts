@@ -17,12 +17,12 @@ afterAll(() => at.stop());
 
 async function compare(day: string | null = null): Promise<SettlementView> {
   const { id } = accepted(
-    await at.service.client.ask('compareSettlement', callOf({ path: { provider: 'sandbox' }, query: { day } }), {
+    await at.service.client.request('compareSettlement', callOf({ path: { provider: 'sandbox' }, query: { day } }), {
       timeoutMs: 20_000,
     }),
   );
   return eventually(async () => {
-    const read = await at.service.client.ask(
+    const read = await at.service.client.request(
       'getSettlement',
       callOf({ path: { provider: 'sandbox', id }, query: { limit: 100 } }),
     );
@@ -49,7 +49,7 @@ async function webhook(placed: Placed, paymentId: string, state: 'captured' | 'r
     amount: { amount: price, currency },
     occurredAt: new Date().toISOString(),
   };
-  const answer = await at.service.client.ask('payment-notice', {
+  const answer = await at.service.client.request('payment-notice', {
     provider: 'sandbox',
     headers: {},
     body: Buffer.from(JSON.stringify(body)).toString('base64'),
@@ -207,15 +207,15 @@ describe('a comparison', () => {
     const placed = await at.order();
     const { paymentId } = await at.payment(placed);
     at.provider.settle(paymentId, 'captured');
-    const asked = at.provider.money.bind(at.provider);
+    const requested = at.provider.money.bind(at.provider);
     at.provider.money = async (id) => {
       await webhook(placed, id, 'captured');
-      return asked(id);
+      return requested(id);
     };
     try {
       expect(await compare()).toMatchObject({ state: 'equal', differences: [] });
     } finally {
-      at.provider.money = asked;
+      at.provider.money = requested;
     }
   });
 
@@ -248,7 +248,7 @@ describe('a comparison', () => {
     const listed: (string | null)[] = [];
     for (let cursor: string | null = null; ;) {
       const page: SettlementView = accepted(
-        await at.service.client.ask(
+        await at.service.client.request(
           'getSettlement',
           callOf({ path: { provider: 'sandbox', id: view.id }, query: { cursor, limit: 100 } }),
         ),
@@ -263,18 +263,18 @@ describe('a comparison', () => {
   });
 
   it('answers NOT_FOUND for an unknown provider or id', async () => {
-    expect(await at.service.client.ask('compareSettlement', callOf({ path: { provider: 'cash' } }))).toMatchObject({
+    expect(await at.service.client.request('compareSettlement', callOf({ path: { provider: 'cash' } }))).toMatchObject({
       ok: false,
       code: 'NOT_FOUND',
     });
     expect(
-      await at.service.client.ask(
+      await at.service.client.request(
         'getSettlement',
         callOf({ path: { provider: 'sandbox', id: 'set-none' }, query: { limit: 10 } }),
       ),
     ).toMatchObject({ ok: false, code: 'NOT_FOUND' });
     expect(
-      await at.service.client.ask(
+      await at.service.client.request(
         'getSettlement',
         callOf({ path: { provider: 'sandbox', id: 'set-none' }, query: { cursor: 'x', limit: 10 } }),
       ),

@@ -42,7 +42,7 @@ export class SettlementService {
   }
 
   /** Compares a day (`YYYY-MM-DD`, UTC), or all time for null. Returns the comparison's id when it has ended, or after `waitMs`. */
-  async ask(provider: PaymentProvider, day: string | null, waitMs: number): Promise<string> {
+  async request(provider: PaymentProvider, day: string | null, waitMs: number): Promise<string> {
     const id = newId();
     await this.settlements.begin(id, provider.name, day);
     await Promise.race([this.start(id, provider, day), wait(waitMs, undefined, { ref: false })]);

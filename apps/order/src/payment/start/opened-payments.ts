@@ -38,7 +38,7 @@ export class OpenedPayments {
 
   /** Returns the answer that belongs to the request's key. Null: the payment was closed meanwhile, and nothing was stored. */
   store(start: OpenedStart): Promise<Binding | null> {
-    return this.batcher.ask(start);
+    return this.batcher.request(start);
   }
 
   private async storeAll(tx: Transaction, starts: OpenedStart[]): Promise<(Binding | null)[]> {

@@ -1,5 +1,5 @@
 import { randomBytes } from 'node:crypto';
-import { because, refuse, refuseField, saleOfReservation, type Ask, type Refusal } from '@floodgate/contracts';
+import { because, refuse, refuseField, saleOfReservation, type RequestOf, type Refusal } from '@floodgate/contracts';
 import type { PaymentProvider } from '@floodgate/payment-providers';
 import { Batcher, Database, pauseBetweenBatchesMs, type BatcherOptions, type Transaction } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
@@ -19,7 +19,7 @@ import { startAnswer } from './start-answer.js';
 
 /** A request to start a payment, with the provider that it names. */
 export interface PaymentStart {
-  ask: Ask<'start-payment'>;
+  request: RequestOf<'start-payment'>;
   provider: PaymentProvider;
   /** False: the buyer named no provider, so a live payment at any provider will do. */
   isChosen: boolean;
@@ -59,7 +59,7 @@ export class PaymentClaims {
 
   /** Returns the payment to open. It replaces a live payment of the order at another provider. */
   async claim(start: PaymentStart): Promise<Claim> {
-    const found = await this.claims.ask(start);
+    const found = await this.claims.request(start);
     return found.kind === 'elsewhere' ? this.replace(start, found.order) : found;
   }
 
@@ -78,7 +78,7 @@ export class PaymentClaims {
       await lockStock(tx, saleId, new Map([[lane, []]]));
       return this.claimIn(tx, [start], true);
     });
-    if (!found || found.kind === 'elsewhere') throw new Error(`the payment of ${start.ask.rid} was not replaced`);
+    if (!found || found.kind === 'elsewhere') throw new Error(`the payment of ${start.request.rid} was not replaced`);
     return found;
   }
 
@@ -86,12 +86,12 @@ export class PaymentClaims {
     // The row locks serialize a start and a close of the same order, so that no payment begins after the close.
     const orders = await this.lock(
       tx,
-      starts.map(({ ask }) => ask.rid),
+      starts.map(({ request }) => request.rid),
     );
     const payments = Map.groupBy(await this.payments.ofOrders(tx, [...orders.values()]), ({ rid }) => rid);
     // An answer is stored only for a payment, and payments leave only orders that have ended. So the first start of an
     // order has no stored answer.
-    const isFirst = ({ ask: { rid } }: PaymentStart): boolean =>
+    const isFirst = ({ request: { rid } }: PaymentStart): boolean =>
       orders.get(rid)?.state === 'PENDING' && !payments.has(rid);
     const bound = await this.storedAnswers(
       tx,
@@ -103,17 +103,17 @@ export class PaymentClaims {
       const payment = ofOrder.find(isLive);
       if (payment && isPayable(orders.get(rid)!)) live.set(rid, payment);
     }
-    const startedBy = ({ ask }: PaymentStart): PaymentRow | undefined =>
-      payments.get(ask.rid)?.find(({ startKey }) => startKey === ask.key);
+    const startedBy = ({ request }: PaymentStart): PaymentRow | undefined =>
+      payments.get(request.rid)?.find(({ startKey }) => startKey === request.key);
     const fresh = new Map<string, NewPayment>();
     const makers = new Set<PaymentStart>();
     for (const start of open) {
-      const { ask } = start;
-      const order = orders.get(ask.rid);
-      const other = live.get(ask.rid);
-      const isFree = !startedBy(start) && (!other || (mayReplace && other.provider !== ask.provider));
-      if (!isFree || fresh.has(ask.rid) || !isOwn(start, order) || refusalOf(start, order) !== null) continue;
-      fresh.set(ask.rid, newPayment(start, order));
+      const { request } = start;
+      const order = orders.get(request.rid);
+      const other = live.get(request.rid);
+      const isFree = !startedBy(start) && (!other || (mayReplace && other.provider !== request.provider));
+      if (!isFree || fresh.has(request.rid) || !isOwn(start, order) || refusalOf(start, order) !== null) continue;
+      fresh.set(request.rid, newPayment(start, order));
       makers.add(start);
     }
     if (mayReplace) await this.replaced.replaceLive(tx, [...fresh.values()]);
@@ -123,14 +123,14 @@ export class PaymentClaims {
       payments.set(payment.rid, [...(payments.get(payment.rid) ?? []), payment]);
     }
     return starts.map((start) => {
-      const order = orders.get(start.ask.rid);
+      const order = orders.get(start.request.rid);
       const started = isOwn(start, order) ? startedBy(start) : undefined;
       if (started && makers.has(start)) return { kind: 'opened', bound: startAnswer(started) };
       return foundOf(
         start,
         bound.get(start) ?? (started ? startAnswer(started) : null),
         order,
-        live.get(start.ask.rid),
+        live.get(start.request.rid),
       );
     });
   }
@@ -139,7 +139,7 @@ export class PaymentClaims {
     tx: Transaction,
     starts: readonly PaymentStart[],
   ): Promise<Map<PaymentStart, BoundAnswer | null>> {
-    const scopes = starts.map(({ ask }) => scopeOf(ask));
+    const scopes = starts.map(({ request }) => scopeOf(request));
     const answers = scopes.length === 0 ? [] : await this.keys.findAll(tx, scopes);
     return new Map(starts.map((start, index) => [start, answers[index] ?? null]));
   }
@@ -154,11 +154,11 @@ export class PaymentClaims {
   }
 }
 
-export const scopeOf = (ask: Ask<'start-payment'>): KeyScope => ({
-  accountId: ask.accountId,
+export const scopeOf = (request: RequestOf<'start-payment'>): KeyScope => ({
+  accountId: request.accountId,
   route: 'start-payment',
-  subject: ask.rid,
-  key: ask.key,
+  subject: request.rid,
+  key: request.key,
 });
 
 const isPayable = (order: OrderToPay): boolean => order.state === 'PENDING' && order.payBy !== null;
@@ -171,15 +171,15 @@ function foundOf(
 ): Found {
   if (bound) return { kind: 'bound', bound };
   if (!isOwn(start, order)) return { kind: 'refused', refusal: refuse('NOT_FOUND', 'own-order-not-found') };
-  if (payment && (payment.provider === start.ask.provider || !start.isChosen)) return { kind: 'payment', payment };
+  if (payment && (payment.provider === start.request.provider || !start.isChosen)) return { kind: 'payment', payment };
   const refusal = refusalOf(start, order);
   if (refusal) return { kind: 'refused', refusal };
   // If there is no payment, the time to pay was over, and none was inserted.
   return payment ? { kind: 'elsewhere', order } : { kind: 'refused', refusal: notPayable(order) };
 }
 
-const isOwn = ({ ask }: PaymentStart, order: OrderToPay | undefined): order is OrderToPay =>
-  order?.accountId === ask.accountId;
+const isOwn = ({ request }: PaymentStart, order: OrderToPay | undefined): order is OrderToPay =>
+  order?.accountId === request.accountId;
 
 /**
  * Why no new payment of this order can begin at the chosen provider, or null. Whether the time to pay is over is
@@ -196,25 +196,25 @@ function notPayable(order: OrderToPay): Refusal {
   return refuse('INVALID_TRANSITION', cause, { state: publicState(order.state, order.payBy) });
 }
 
-function newPayment({ ask, provider }: PaymentStart, order: OrderToPay): NewPayment {
+function newPayment({ request, provider }: PaymentStart, order: OrderToPay): NewPayment {
   const paymentId = `pay-${randomBytes(16).toString('base64url')}`;
   const redirectUrl = provider.knownAddress(paymentId);
   return {
     paymentId,
     saleId: order.saleId,
     rid: order.rid,
-    provider: ask.provider,
+    provider: request.provider,
     amount: order.amount,
     shipping: order.shipping,
     currency: order.currency,
     state: redirectUrl === null ? 'STARTING' : 'OPEN',
     redirectUrl,
-    returnUrl: ask.returnUrl,
+    returnUrl: request.returnUrl,
     expiresAt: order.payBy!,
     pays: false,
     openedFor: null,
-    startKey: redirectUrl === null ? null : ask.key,
-    language: ask.language ?? null,
-    mail: provider.asksForMail ? (ask.mail ?? null) : null,
+    startKey: redirectUrl === null ? null : request.key,
+    language: request.language ?? null,
+    mail: provider.asksForMail ? (request.mail ?? null) : null,
   };
 }

@@ -1,4 +1,4 @@
-import { because, refuse, refuseField, saleOfReservation, type Ask, type Refusal } from '@floodgate/contracts';
+import { because, refuse, refuseField, saleOfReservation, type RequestOf, type Refusal } from '@floodgate/contracts';
 import { WalletProvider } from '@floodgate/payment-providers';
 import { Injectable } from '@nestjs/common';
 import { OrderStore } from '../../purchase/order/order.store.js';
@@ -20,16 +20,16 @@ export class StartChecks {
   ) {}
 
   /** Also chooses the provider, if the buyer has named none. */
-  async check(asked: Ask<'start-payment'>): Promise<PaymentStart | Refusal> {
-    if (await this.pickups.has(saleOfReservation(asked.rid) ?? ''))
+  async check(requested: RequestOf<'start-payment'>): Promise<PaymentStart | Refusal> {
+    if (await this.pickups.has(saleOfReservation(requested.rid) ?? ''))
       return refuse('INVALID_TRANSITION', 'paid-at-pickup', { state: 'ORDERED' });
     const { choices } = this.providers;
-    const ask = { ...asked, provider: asked.provider || (await this.usualProvider(asked.rid)) };
-    const provider = choices.includes(ask.provider) ? this.providers.find(ask.provider) : null;
+    const request = { ...requested, provider: requested.provider || (await this.usualProvider(requested.rid)) };
+    const provider = choices.includes(request.provider) ? this.providers.find(request.provider) : null;
     if (!provider) return refuseField('/provider', because('provider-not-offered', { providers: choices }));
-    const addressError = ask.returnUrl === null ? null : this.returnAddresses.errorOf(ask.returnUrl);
+    const addressError = request.returnUrl === null ? null : this.returnAddresses.errorOf(request.returnUrl);
     if (addressError) return refuseField('/returnUrl', because('return-url-invalid', { problem: addressError }));
-    return { ask, provider, isChosen: asked.provider !== '' };
+    return { request, provider, isChosen: requested.provider !== '' };
   }
 
   /** The first provider. Alipay and WeChat Pay take only yuan, so other orders get the first one that takes their amount. */

@@ -100,11 +100,11 @@ describe('start-payment', () => {
   it('answers many concurrent buyers, each for their own order', async () => {
     const sale = await harness.sale({}, 30);
     const orders = await Promise.all(Array.from({ length: 30 }, () => harness.order(sale)));
-    const asks = orders.flatMap((placed, i) => [
+    const requests = orders.flatMap((placed, i) => [
       placed,
       i % 3 === 0 ? { ...placed, accountId: 'another-account' } : placed,
     ]);
-    const outcomes = await Promise.all(asks.map((placed) => harness.startPayment(placed)));
+    const outcomes = await Promise.all(requests.map((placed) => harness.startPayment(placed)));
     const seen = outcomes.map((outcome) => (outcome.ok ? outcome.value.payment.paymentId : outcome.code));
     expect(new Set(seen).size).toBe(31);
     orders.forEach((_, i) => expect(seen[2 * i + 1]).toBe(i % 3 === 0 ? 'NOT_FOUND' : seen[2 * i]));

@@ -3,7 +3,7 @@ import {
   because,
   refuse,
   refuseField,
-  type Ask,
+  type RequestOf,
   type Outcome,
   type Refusal,
   type View,
@@ -40,11 +40,11 @@ export class StartPayment {
    * Refusals: INVALID_REQUEST, NOT_FOUND, IDEMPOTENCY_KEY_REUSED, INVALID_TRANSITION, UNAVAILABLE (the provider; retry
    * with the same key).
    */
-  async start(asked: Ask<'start-payment'>): Promise<Outcome<StartedPayment>> {
-    const start = await this.checks.check(asked);
+  async start(requested: RequestOf<'start-payment'>): Promise<Outcome<StartedPayment>> {
+    const start = await this.checks.check(requested);
     if ('ok' in start) return start;
-    const { ask } = start;
-    const fingerprint = fingerprintOf(ask);
+    const { request } = start;
+    const fingerprint = fingerprintOf(request);
     const claim = await this.claims.claim(start);
     if (claim.kind === 'refused') return claim.refusal;
     if (claim.kind === 'opened') crashPoint('payment.after-commit');
@@ -52,9 +52,9 @@ export class StartPayment {
     const { payment } = claim;
     const redirectUrl = payment.redirectUrl ?? (await this.openAtProvider(payment));
     if (typeof redirectUrl !== 'string') return redirectUrl;
-    const binding = await this.opened.store({ scope: scopeOf(ask), payment, redirectUrl, fingerprint });
+    const binding = await this.opened.store({ scope: scopeOf(request), payment, redirectUrl, fingerprint });
     crashPoint('payment.after-commit');
-    if (!binding) return this.closedMeanwhile(ask);
+    if (!binding) return this.closedMeanwhile(request);
     return answerOf(binding.bound, fingerprint, !binding.first);
   }
 
@@ -85,7 +85,7 @@ export class StartPayment {
     }
   }
 
-  private async closedMeanwhile({ rid }: Ask<'start-payment'>): Promise<Outcome<never>> {
+  private async closedMeanwhile({ rid }: RequestOf<'start-payment'>): Promise<Outcome<never>> {
     const order = await this.orders.find(rid);
     return refuse(
       'INVALID_TRANSITION',

@@ -9,9 +9,9 @@ import { StripeHarness } from '../../support/stripe.harness.js';
 
 const actor = { accountId: 'o-1', roles: ['operator'] };
 const start = (order: OrderHarness, provider: string, currency?: string) =>
-  order.service.client.ask('startTestPayment', callOf({ actor, body: { provider, currency } }));
+  order.service.client.request('startTestPayment', callOf({ actor, body: { provider, currency } }));
 const settle = async (order: OrderHarness, id: string) =>
-  accepted(await order.service.client.ask('settleTestPayment', callOf({ path: { id } })));
+  accepted(await order.service.client.request('settleTestPayment', callOf({ path: { id } })));
 
 describe('a test payment at Stripe', () => {
   const all = new StripeHarness();
@@ -55,7 +55,7 @@ describe('a test payment at Stripe', () => {
 
   it("is a difference in the provider's statement only until it is refunded", async () => {
     const differences = async () =>
-      accepted(await all.at.service.client.ask('compareSettlement', callOf({ path: { provider: 'stripe' } })))
+      accepted(await all.at.service.client.request('compareSettlement', callOf({ path: { provider: 'stripe' } })))
         .differences;
     await settle(all.at, (await paid()).id);
     const { id } = await paid();

@@ -1,4 +1,4 @@
-import { accept, because, refuse, type Answer, type Ask } from '@floodgate/contracts';
+import { accept, because, refuse, type Answer, type RequestOf } from '@floodgate/contracts';
 import { Answers, Database } from '@floodgate/platform';
 import { Controller } from '@nestjs/common';
 import { AdminActs } from '../../common/admin-acts.js';
@@ -19,7 +19,11 @@ export class AnswerBuyerWithdrawalController {
   ) {}
 
   @Answers('find-buyer-withdrawals')
-  async find({ merchantId, saleId, rids }: Ask<'find-buyer-withdrawals'>): Promise<Answer<'find-buyer-withdrawals'>> {
+  async find({
+    merchantId,
+    saleId,
+    rids,
+  }: RequestOf<'find-buyer-withdrawals'>): Promise<Answer<'find-buyer-withdrawals'>> {
     return { rids: await findOpenWithdrawals(this.database, { merchantId, saleId, rids }) };
   }
 
@@ -29,7 +33,7 @@ export class AnswerBuyerWithdrawalController {
     actor,
     path: { id: rid },
     body: { number },
-  }: Ask<'answerBuyerWithdrawal'>): Promise<Answer<'answerBuyerWithdrawal'>> {
+  }: RequestOf<'answerBuyerWithdrawal'>): Promise<Answer<'answerBuyerWithdrawal'>> {
     return this.database.transaction(async (tx) => {
       const found = await this.staffOrders.lock(tx, actor, rid);
       if ('ok' in found) return found;

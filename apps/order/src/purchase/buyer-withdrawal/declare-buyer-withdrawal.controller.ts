@@ -5,7 +5,7 @@ import {
   refuse,
   refuseField,
   type Answer,
-  type Ask,
+  type RequestOf,
   type Cause,
   type ItemQuantity,
   type Refusal,
@@ -50,7 +50,7 @@ export class DeclareBuyerWithdrawalController {
     path,
     headers,
     body,
-  }: Ask<'declareBuyerWithdrawal'>): Promise<Answer<'declareBuyerWithdrawal'>> {
+  }: RequestOf<'declareBuyerWithdrawal'>): Promise<Answer<'declareBuyerWithdrawal'>> {
     const request: Declaration = {
       rid: path.id,
       accountId: actor.accountId,

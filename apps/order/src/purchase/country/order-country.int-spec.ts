@@ -38,7 +38,7 @@ function mugsAndNovels(): Promise<SaleDocument> {
 }
 
 const setCountry = ({ rid }: Placed, country: string | null) =>
-  at.service.client.ask('set-order-country', { rid, country });
+  at.service.client.request('set-order-country', { rid, country });
 
 /** A paid order of one mug and one book. It gets its country before it exists. */
 async function paid(sale: SaleDocument, country?: string): Promise<Placed> {
@@ -51,7 +51,7 @@ async function paid(sale: SaleDocument, country?: string): Promise<Placed> {
 }
 
 const documentOf = async ({ rid }: Placed) =>
-  (await at.service.client.ask('describe-orders', { rids: [rid], actor: null })).orders[0]!;
+  (await at.service.client.request('describe-orders', { rids: [rid], actor: null })).orders[0]!;
 const grossOf = (rows: readonly TaxRow[] = []): string =>
   rows.map(({ country = '', rate, charged }) => `${country}${rate}: ${charged.gross}`).join(', ');
 const taxOf = async (placed: Placed): Promise<string> => grossOf((await documentOf(placed)).tax);
@@ -66,7 +66,7 @@ describe('the tax of an order', () => {
     expect(await taxOf(austrian)).toBe('7: 2400, AT20: 1200');
     expect((await documentOf(austrian)).items.map(({ taxRate }) => taxRate)).toEqual([20, 7]);
     await eventually(() => expect(heard('order.paid', austrian)).toContain('"country":"AT"'));
-    const report = accepted(await at.service.client.ask('get-sale-report', { actor, saleId: sale.saleId }));
+    const report = accepted(await at.service.client.request('get-sale-report', { actor, saleId: sale.saleId }));
     expect(grossOf(report.tax)).toBe('19: 1200, 7: 4800, AT20: 1200');
   });
 
@@ -102,7 +102,7 @@ describe('the tax of an order', () => {
 
 describe('the cancellation of a paid order without an address', () => {
   const cancel = ({ rid, reservation }: Placed, key: string = randomUUID(), accountId = reservation.accountId) =>
-    at.service.client.ask('cancel-paid-order', { rid, accountId, key });
+    at.service.client.request('cancel-paid-order', { rid, accountId, key });
 
   it('returns all money once, and frees the units', async () => {
     const placed = await paid(await mugsAndNovels());

@@ -1,5 +1,5 @@
 import { randomUUID } from 'node:crypto';
-import { itemId, type Ask, type OrderLineView, type SaleDocument } from '@floodgate/contracts';
+import { itemId, type RequestOf, type OrderLineView, type SaleDocument } from '@floodgate/contracts';
 import { callOf, eventually } from '@floodgate/platform/testing';
 import { afterAll, afterEach, beforeAll, describe, expect, it } from '@jest/globals';
 import { PaymentWebhookHandler } from '../../payment/race/payment-webhook-handler.js';
@@ -71,13 +71,13 @@ async function buy({ tickets = 0, mugs = 0, ticketPrice = 250, codes = 20 }): Pr
 
 const client = () => vouchers.at.service.client;
 const ship = async ({ rid }: Placed, isShipped = true) =>
-  (await client().ask('note-shipments', { rids: [rid], isShipped })).refused.map(({ state }) => state);
+  (await client().request('note-shipments', { rids: [rid], isShipped })).refused.map(({ state }) => state);
 const handOver = ({ sale, rid }: Bought) =>
-  client().ask('handOverOrder', callOf({ actor: merchantOf(sale), path: { id: rid }, body: {} }));
+  client().request('handOverOrder', callOf({ actor: merchantOf(sale), path: { id: rid }, body: {} }));
 const redeem = ({ sale }: Bought, codes: string[]) =>
-  client().ask('redeem-at-till', { actor: merchantOf(sale), codes });
-const refund = ({ sale, rid }: Bought, request: Pick<Ask<'refund-order'>, 'items' | 'units'>) =>
-  client().ask('refund-order', { actor: merchantOf(sale), rid, key: randomUUID(), reason: 'asked', ...request });
+  client().request('redeem-at-till', { actor: merchantOf(sale), codes });
+const refund = ({ sale, rid }: Bought, request: Pick<RequestOf<'refund-order'>, 'items' | 'units'>) =>
+  client().request('refund-order', { actor: merchantOf(sale), rid, key: randomUUID(), reason: 'asked', ...request });
 const one = (id: string) => ({ items: [{ itemId: id, quantity: 1 }] });
 /** Each line as `[out, dropped, owed]`. */
 const fates = async (order: Placed) =>
@@ -200,7 +200,7 @@ describe('a refund by item', () => {
   it("returns a ticket's code to the pool if the item's policy says so", async () => {
     const order = await buy({ tickets: 2, codes: 10 });
     const { sale, saleId, ticket } = order;
-    await client().ask('set-code-policy', { actor: merchantOf(sale), saleId, itemId: ticket, onRefund: 'return' });
+    await client().request('set-code-policy', { actor: merchantOf(sale), saleId, itemId: ticket, onRefund: 'return' });
     await refund(order, one(ticket));
     expect(await vouchers.pool(sale)).toMatchObject({ free: 9, issued: 1, burned: 0 });
     expect(await free(order)).toEqual([9, 10]);

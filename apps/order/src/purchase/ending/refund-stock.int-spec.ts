@@ -1,7 +1,7 @@
 import { randomUUID } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import path from 'node:path';
-import { itemId, type Ask, type MessageBody, type SaleDocument, type SyncRow } from '@floodgate/contracts';
+import { itemId, type RequestOf, type MessageBody, type SaleDocument, type SyncRow } from '@floodgate/contracts';
 import { RefundFailedError } from '@floodgate/payment-providers';
 import { callOf, eventually } from '@floodgate/platform/testing';
 import { afterAll, beforeAll, describe, expect, it, jest } from '@jest/globals';
@@ -24,13 +24,14 @@ afterAll(() => harness.stop());
 
 const quota = 3;
 const actor = { accountId: 'o-1', roles: ['operator' as const] };
-type Request = Pick<Ask<'refund-order'>, 'items' | 'itemUnits' | 'units'>;
+type Request = Pick<RequestOf<'refund-order'>, 'items' | 'itemUnits' | 'units'>;
 const refund = ({ rid }: Placed, request: Request) =>
-  at.service.client.ask('refund-order', { actor, rid, key: randomUUID(), reason: 'asked', ...request });
+  at.service.client.request('refund-order', { actor, rid, key: randomUUID(), reason: 'asked', ...request });
 const lamps = ({ saleId }: Placed, quantity: number) => [{ itemId: itemId(saleId, 1), quantity }];
 const refundLamps = async (order: Placed, quantity: number, itemUnits?: 'missing') =>
   accepted(await refund(order, { items: lamps(order, quantity), itemUnits })).refund;
-const ship = ({ rid }: Placed, isShipped = true) => at.service.client.ask('note-shipments', { rids: [rid], isShipped });
+const ship = ({ rid }: Placed, isShipped = true) =>
+  at.service.client.request('note-shipments', { rids: [rid], isShipped });
 const ended = (order: Placed) => eventually(async () => expect(await at.state(order)).toMatch(/^CLOSED/), 20_000);
 
 async function place(sale: SaleDocument, quantity: number, accountId?: string): Promise<Placed> {
@@ -134,7 +135,7 @@ describe('a refunded unit', () => {
           : request(paymentId, ...more),
       );
     const documentOf = async () =>
-      (await at.service.client.ask('describe-orders', { rids: [order.rid], actor: null })).orders[0]!;
+      (await at.service.client.request('describe-orders', { rids: [order.rid], actor: null })).orders[0]!;
     await refundLamps(order, 1);
     const failed = await eventually(async () => {
       const { refunds } = await documentOf();
@@ -145,7 +146,7 @@ describe('a refunded unit', () => {
     await expectLamps(order, { free: 1, sold: 2, burned: 0 });
     expect(await refund(order, { items: lamps(order, 3) })).toMatchObject({ extra: { remaining: 2 } });
     accepted(
-      await at.service.client.ask(
+      await at.service.client.request(
         'settleRefund',
         callOf({ actor, path: { id: failed.id }, body: { by: 'staff', reason: 'cash' } }),
       ),

@@ -1,5 +1,5 @@
 import { randomUUID } from 'node:crypto';
-import type { Actor, Ask, OrderEvent } from '@floodgate/contracts';
+import type { Actor, RequestOf, OrderEvent } from '@floodgate/contracts';
 import { callOf, eventually } from '@floodgate/platform/testing';
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import { OutsideMoneyStore } from '../../payment/money-records/outside-money.store.js';
@@ -34,15 +34,16 @@ async function paidAtTill(placed: Placed, amount: number): Promise<Placed> {
     path: { id: placed.rid },
     body: { state: 'captured', reference: 'till-1', paid: money(amount) },
   } as const;
-  accepted(await at.service.client.ask('reportMoney', callOf(report)));
+  accepted(await at.service.client.request('reportMoney', callOf(report)));
   return placed;
 }
 
-const refund = async ({ rid }: Placed, what: Pick<Ask<'refund-order'>, 'amount' | 'items' | 'units'>) =>
-  accepted(await at.service.client.ask('refund-order', { actor, rid, key: randomUUID(), reason: 'why', ...what }));
+const refund = async ({ rid }: Placed, what: Pick<RequestOf<'refund-order'>, 'amount' | 'items' | 'units'>) =>
+  accepted(await at.service.client.request('refund-order', { actor, rid, key: randomUUID(), reason: 'why', ...what }));
 const documentOf = async ({ rid }: Placed) =>
-  (await at.service.client.ask('describe-orders', { rids: [rid], actor: null })).orders[0]!;
-const reportOf = async (saleId: string) => accepted(await at.service.client.ask('get-sale-report', { actor, saleId }));
+  (await at.service.client.request('describe-orders', { rids: [rid], actor: null })).orders[0]!;
+const reportOf = async (saleId: string) =>
+  accepted(await at.service.client.request('get-sale-report', { actor, saleId }));
 const eventOf = (name: string, { rid }: Placed): OrderEvent | undefined =>
   at.service.heard
     .filter((message) => message.name === name)
@@ -66,9 +67,12 @@ it("shows a shop's discount alike to the buyer and to staff, in the receipt, the
     left: money(price + fee - 70),
   };
   const views = [
-    accepted(await at.service.client.ask('get-order', { rid, accountId })),
+    accepted(await at.service.client.request('get-order', { rid, accountId })),
     accepted(
-      await at.service.client.ask('getReceipt', callOf({ actor: { accountId, roles: ['buyer'] }, path: { id: rid } })),
+      await at.service.client.request(
+        'getReceipt',
+        callOf({ actor: { accountId, roles: ['buyer'] }, path: { id: rid } }),
+      ),
     ),
     await documentOf(placed),
     await reportOf(saleId),
@@ -116,7 +120,7 @@ it('describes for mails the offer of an order, and the units that it keeps after
   const placed = await paidAtTill(await at.order(await at.sale({ shipping })), price + fee);
   const { items } = placed.reservation;
   const offers = async () =>
-    (await at.service.client.ask('describe-offers', { rids: [`${placed.saleId}.unknown`, placed.rid] })).offers;
+    (await at.service.client.request('describe-offers', { rids: [`${placed.saleId}.unknown`, placed.rid] })).offers;
   expect(await offers()).toMatchObject([{ rid: placed.rid, items: [{ ...items[0], price }], keptUnits: items }]);
   await refund(placed, { items });
   expect(await offers()).toMatchObject([{ items, keptUnits: [] }]);
@@ -126,7 +130,7 @@ it('reports a refund by staff under its own cause', async () => {
   const placed = await paidAtTill(await at.order(await at.sale()), price);
   await refund(placed, { units: 'sell' });
   const returned = { actor, path: { id: placed.rid }, body: { state: 'refunded', reference: 'till-1' } } as const;
-  accepted(await at.service.client.ask('reportMoney', callOf(returned)));
+  accepted(await at.service.client.request('reportMoney', callOf(returned)));
   await eventually(async () => expect((await reportOf(placed.saleId)).causes).toEqual({ 'refunded-by-staff': 1 }));
 });
 
@@ -153,7 +157,7 @@ describe('after a till has taken more than twice the price', () => {
       for (const { id: refundId, madeAt } of (await documentOf(placed)).refunds)
         if (madeAt === null)
           accepted(
-            await at.service.client.ask(
+            await at.service.client.request(
               'reportMoney',
               callOf({ actor, path: { id: rid }, body: { ...report, refundId } }),
             ),
@@ -165,7 +169,7 @@ describe('after a till has taken more than twice the price', () => {
     expect(statement).toMatchObject([{ captured: 3 * price + surplus, refunded: 3 * price + surplus - kept }]);
     expect(compareStatement((await at.service.get(PostgresRecordsStore).read(saleId))!, statement).errors).toEqual([]);
     expect(await harness.findingsOf(await harness.exported(saleId))).toBe('');
-    const compared = await at.service.client.ask('compareSettlement', callOf({ path: { provider: 'outside' } }), {
+    const compared = await at.service.client.request('compareSettlement', callOf({ path: { provider: 'outside' } }), {
       timeoutMs: 20_000,
     });
     expect(accepted(compared).differences.filter(({ orderId }) => orderId === rid)).toEqual([]);
@@ -182,8 +186,8 @@ describe('after a till has taken more than twice the price', () => {
       headers: { 'idempotency-key': randomUUID() },
       body: { items: lamps(placed, 1) },
     };
-    accepted(await at.service.client.ask('declareBuyerWithdrawal', callOf(withdrawal)));
-    accepted(await at.service.client.ask('settle-buyer-withdrawal', { actor, rid, number: 1, dayMax: 10 }));
+    accepted(await at.service.client.request('declareBuyerWithdrawal', callOf(withdrawal)));
+    accepted(await at.service.client.request('settle-buyer-withdrawal', { actor, rid, number: 1, dayMax: 10 }));
     await expectKept(placed, price);
     await refund(placed, { units: 'sell' });
     await expectKept(placed, 0, 'RELEASED');

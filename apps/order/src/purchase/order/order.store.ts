@@ -52,7 +52,7 @@ export class OrderStore {
   async find(rid: string, accountId?: string): Promise<OrderRow | null> {
     const saleId = saleOfReservation(rid);
     if (saleId === null) return null;
-    const row = await this.finder.ask({ saleId, rid });
+    const row = await this.finder.request({ saleId, rid });
     return row && (accountId === undefined || row.accountId === accountId) ? row : null;
   }
 

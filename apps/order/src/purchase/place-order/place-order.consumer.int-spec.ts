@@ -73,7 +73,7 @@ describe('place-order', () => {
       expect(await states(reservations)).toEqual(['PENDING', 'PENDING', 'PENDING', 'PENDING']),
     );
     await eventually(async () =>
-      expect(await at.service.client.ask('count-unjudged', {})).toEqual({
+      expect(await at.service.client.request('count-unjudged', {})).toEqual({
         placeOrderMessages: 0,
         instances: 1,
         consumes: true,

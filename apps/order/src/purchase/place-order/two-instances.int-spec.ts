@@ -110,7 +110,7 @@ describe('two instances of the order service on one database', () => {
     await eventually(async () => {
       await both((at) => at.service.get(Jobs).run('withdraw-sale'));
       expect(
-        await a.service.client.ask('get-withdrawal', {
+        await a.service.client.request('get-withdrawal', {
           actor: { accountId: 'o', roles: ['operator'] },
           saleId: sale.saleId,
         }),

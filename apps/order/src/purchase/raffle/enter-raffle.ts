@@ -8,7 +8,7 @@ import {
   refuse,
   refuseInRaffle,
   type Answer,
-  type Ask,
+  type RequestOf,
   type Refusal,
 } from '@floodgate/contracts';
 import { Batcher, Database, isoTime, Outbox, texts, type Transaction } from '@floodgate/platform';
@@ -17,7 +17,7 @@ import { countRaffleEntries, findRaffleEntries, type RaffleEntryRow } from './ra
 import { lockRaffle, readRaffle, refuseMissing, takesNoEntries, type Raffle } from './raffle.row.js';
 import { raffleEntryView } from './raffle.views.js';
 
-type Request = Ask<'enter-raffle'>;
+type Request = RequestOf<'enter-raffle'>;
 type Result = Answer<'enter-raffle'>;
 
 /**
@@ -38,7 +38,7 @@ export class EnterRaffle {
   ) {}
 
   enter(request: Request): Promise<Result> {
-    return this.batcher.ask(request);
+    return this.batcher.request(request);
   }
 
   /** If one sale fails, the batcher repeats the requests of the others, which changes nothing. */

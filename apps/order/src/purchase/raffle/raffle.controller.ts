@@ -6,7 +6,7 @@ import {
   refuseInRaffle,
   type Actor,
   type Answer,
-  type Ask,
+  type RequestOf,
   type Refusal,
 } from '@floodgate/contracts';
 import { Answers, Database, Jobs } from '@floodgate/platform';
@@ -29,13 +29,13 @@ export class RaffleController {
   ) {}
 
   @Answers('get-raffle')
-  async get({ saleId }: Ask<'get-raffle'>): Promise<Answer<'get-raffle'>> {
+  async get({ saleId }: RequestOf<'get-raffle'>): Promise<Answer<'get-raffle'>> {
     const raffle = await readRaffle(this.database, saleId);
     return raffle ? accept(await raffleView(this.database, raffle)) : refuseMissing(this.database, saleId);
   }
 
   @Answers('get-raffle-list')
-  async list({ saleId, page }: Ask<'get-raffle-list'>): Promise<Answer<'get-raffle-list'>> {
+  async list({ saleId, page }: RequestOf<'get-raffle-list'>): Promise<Answer<'get-raffle-list'>> {
     const raffle = await readRaffle(this.database, saleId);
     if (!raffle) return refuseMissing(this.database, saleId);
     const list = await listView(this.database, raffle, page);
@@ -45,7 +45,7 @@ export class RaffleController {
 
   /** Only stores the permission, so that the job makes the draw also after a crash. The gateway has checked the actor's right. */
   @Answers('draw-raffle')
-  async goAhead({ actor, saleId, reason }: Ask<'draw-raffle'>): Promise<Answer<'draw-raffle'>> {
+  async goAhead({ actor, saleId, reason }: RequestOf<'draw-raffle'>): Promise<Answer<'draw-raffle'>> {
     const raffle = await readRaffle(this.database, saleId);
     if (!raffle) {
       const missing = await refuseMissing(this.database, saleId);

@@ -10,7 +10,7 @@ import { lockRaffle, readRaffle, type Raffle } from './raffle.row.js';
 /** Seckill asks the servers of the beacon one after another, each for two seconds. */
 const beaconWithinMs = 20_000;
 /** The pause between two requests for a round that is late. */
-const askAgainAfterMs = 3_000;
+const retryAfterMs = 3_000;
 
 /**
  * Closes the list of a raffle, and draws its numbers. Each is one transaction in one instance. After a crash it is repeated, and the
@@ -20,7 +20,7 @@ const askAgainAfterMs = 3_000;
 export class RaffleDraw {
   private readonly log = createLogger('raffle');
   /** When this process last asked in vain for the round of a sale. */
-  private readonly askedAtMs = new Map<string, number>();
+  private readonly requestedAtMs = new Map<string, number>();
 
   constructor(
     private readonly database: Database,
@@ -58,7 +58,7 @@ export class RaffleDraw {
 
   /** A raffle of format 1 publishes its digest together with a round that is still in the future. */
   private async roundsOfFirstFormat(): Promise<(closedAt: Date) => NamedRound> {
-    const { chain } = await this.client.ask('get-beacon-chain', {});
+    const { chain } = await this.client.request('get-beacon-chain', {});
     const delayMs = this.settings.earlierDelaySeconds * 1_000;
     return (closedAt) => ({ chain: chain.hash, ...roundFrom(chain, closedAt.getTime() + delayMs) });
   }
@@ -72,13 +72,13 @@ export class RaffleDraw {
     if (!round) return this.number(saleId, null);
     await this.witness.stamp(raffle);
     if (nowMs < round.atMs) return false;
-    if (!goAheadAt && nowMs < (this.askedAtMs.get(saleId) ?? 0) + askAgainAfterMs) return false;
-    const { beacon } = await this.client.ask('get-beacon-round', round, { timeoutMs: beaconWithinMs });
+    if (!goAheadAt && nowMs < (this.requestedAtMs.get(saleId) ?? 0) + retryAfterMs) return false;
+    const { beacon } = await this.client.request('get-beacon-round', round, { timeoutMs: beaconWithinMs });
     if (!beacon && !goAheadAt) {
-      this.askedAtMs.set(saleId, nowMs);
+      this.requestedAtMs.set(saleId, nowMs);
       return false;
     }
-    this.askedAtMs.delete(saleId);
+    this.requestedAtMs.delete(saleId);
     return this.number(saleId, beacon);
   }
 

@@ -18,7 +18,7 @@ afterAll(() => at.stop());
 
 const because = (reason: string) => ({ code: 'INVALID_TRANSITION', extra: { reason } });
 const page = ({ saleId }: TestRaffle, number: number) =>
-  at.service.client.ask('get-raffle-list', { saleId, page: number });
+  at.service.client.request('get-raffle-list', { saleId, page: number });
 const entriesByItem = async (raffle: TestRaffle) => (await raffle.view()).items.map(({ entries }) => entries);
 
 async function erase(accountId: string): Promise<unknown> {
@@ -75,7 +75,7 @@ describe('an entry', () => {
     await raffle.change({ state: 'ENDED' });
     expect(await raffle.enter('bo')).toMatchObject({ code: 'SALE_ENDED' });
     const enter = (saleId: string) =>
-      at.service.client.ask('enter-raffle', { saleId, accountId: 'ada', ipHash: '', itemId: 'x' });
+      at.service.client.request('enter-raffle', { saleId, accountId: 'ada', ipHash: '', itemId: 'x' });
     expect(await enter((await at.sale()).saleId)).toMatchObject({ code: 'NOT_FOUND' });
     expect(await enter('unknown')).toMatchObject({ code: 'SALE_NOT_FOUND' });
   });
@@ -162,7 +162,7 @@ describe('the draw', () => {
     const { number, ahead } = await raffle.entry(account!);
     expect(ahead).toBe(list.filter(([one, item]) => item === raffle.item(1) && numbers.get(one)! < number!).length);
     const timeline = accepted(
-      await at.service.client.ask('tell-person', { accountId: account!, saleId: raffle.saleId }),
+      await at.service.client.request('tell-person', { accountId: account!, saleId: raffle.saleId }),
     );
     expect(timeline.events[0]).toMatchObject({ text: `entered the raffle for Size 1; drew number ${number}` });
   });
@@ -200,7 +200,7 @@ describe('the draw', () => {
 describe('the units', () => {
   const [won, waiting] = ['WON', 'WAITING'];
   const changeStock = ({ saleId, sale }: TestRaffle, delta: number) =>
-    at.service.client.ask('change-stock', {
+    at.service.client.request('change-stock', {
       ...{ actor: operator, saleId, itemId: sale.items[0]!.itemId, key: randomUUID() },
       ...{ delta, reason: 'counted', nowMs: Date.now() },
     });
@@ -228,12 +228,12 @@ describe('the units', () => {
     expect(accepted(await raffle.find(winner.toUpperCase())).order).toBeNull();
     const { saleId } = raffle;
     await eventually(async () =>
-      expect(accepted(await at.service.client.ask('auditSale', callOf({ path: { id: saleId } })))).toMatchObject({
+      expect(accepted(await at.service.client.request('auditSale', callOf({ path: { id: saleId } })))).toMatchObject({
         verdict: 'clean',
       }),
     );
     const result = accepted(
-      await at.service.client.ask('getSaleResult', callOf({ actor: operator, path: { id: saleId } })),
+      await at.service.client.request('getSaleResult', callOf({ actor: operator, path: { id: saleId } })),
     );
     expect(result.items).toMatchObject([
       { entries: 4, missed: 2 },

@@ -33,7 +33,7 @@ describe('a winner', () => {
     const upload = async (count: number) => {
       const codes = Array.from({ length: count }, () => randomUUID());
       const chunk = { importId: randomUUID(), chunk: 0, actor, saleId, itemId, codes };
-      expect(await at.service.client.ask('import-codes', chunk)).toMatchObject({ added: count });
+      expect(await at.service.client.request('import-codes', chunk)).toMatchObject({ added: count });
     };
     await Promise.all([raffle.crowd(4), upload(1)]);
     const drawn = await raffle.draw();
@@ -64,7 +64,7 @@ describe('a winner', () => {
     const { paymentId } = accepted(await at.startPayment(order)).payment;
     at.provider.settle(paymentId, 'declined');
     await eventually(async () => {
-      await at.service.client.ask('check-payment', { rid: order.rid, accountId: order.accountId });
+      await at.service.client.request('check-payment', { rid: order.rid, accountId: order.accountId });
       const payments = await at.database.query('SELECT state FROM payment WHERE rid = $1', [order.rid]);
       expect(payments).toEqual([{ state: 'DECLINED' }]);
     });
@@ -184,7 +184,7 @@ describe('an entry', () => {
     for (const [index, raffle] of raffles.entries()) accepted(await raffle.enter(`lis+${index}@shop.example`));
     accepted(await raffles[0]!.enter('other@shop.example'));
     const list = (cursor: string | null) =>
-      at.service.client.ask('list-raffle-entries', { accountId: 'lis@shop.example', limit: 2, cursor });
+      at.service.client.request('list-raffle-entries', { accountId: 'lis@shop.example', limit: 2, cursor });
     const first = accepted(await list(null));
     const second = accepted(await list(first.nextCursor));
     expect([...first.items, ...second.items].map(({ saleId }) => saleId)).toEqual(

@@ -1,10 +1,10 @@
-import { accept, refuseInRaffle, type Answer, type Ask } from '@floodgate/contracts';
+import { accept, refuseInRaffle, type Answer, type RequestOf } from '@floodgate/contracts';
 import { Batcher, Database } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
 import { findRaffleEntries, takeOut, type RaffleEntryRow } from './raffle-entries.sql.js';
 import { lockRaffle, readRaffle, refuseMissing } from './raffle.row.js';
 
-type Request = Ask<'withdraw-raffle-entry'>;
+type Request = RequestOf<'withdraw-raffle-entry'>;
 type Result = Answer<'withdraw-raffle-entry'>;
 
 /**
@@ -23,7 +23,7 @@ export class WithdrawRaffleEntry {
 
   /** @param seen the caller's entry, as it was read without the lock */
   async withdraw(request: Request, seen: RaffleEntryRow | null): Promise<Result> {
-    if (seen) return canLeave(seen) ? this.batcher.ask(request) : resultOf(seen);
+    if (seen) return canLeave(seen) ? this.batcher.request(request) : resultOf(seen);
     const { saleId } = request;
     return (await readRaffle(this.database, saleId)) ? accept(null) : refuseMissing(this.database, saleId);
   }

@@ -1,4 +1,4 @@
-import { accept, refuse, saleStateAt, type Answer, type Ask, type Outcome } from '@floodgate/contracts';
+import { accept, refuse, saleStateAt, type Answer, type RequestOf, type Outcome } from '@floodgate/contracts';
 import { Answers, Database } from '@floodgate/platform';
 import { Controller } from '@nestjs/common';
 import { AdminActs } from '../../common/admin-acts.js';
@@ -21,7 +21,7 @@ export class UnpaidController {
   async count({
     actor: { accountId },
     path: { saleId },
-  }: Ask<'getUnpaidReservations'>): Promise<Answer<'getUnpaidReservations'>> {
+  }: RequestOf<'getUnpaidReservations'>): Promise<Answer<'getUnpaidReservations'>> {
     return answerOf(await this.unpaid.inSale(this.database, saleId, accountId));
   }
 
@@ -31,7 +31,7 @@ export class UnpaidController {
     actor,
     path: { accountId },
     body: { saleId, reason },
-  }: Ask<'resetUnpaidReservations'>): Promise<Answer<'resetUnpaidReservations'>> {
+  }: RequestOf<'resetUnpaidReservations'>): Promise<Answer<'resetUnpaidReservations'>> {
     const sale = await this.sales.find(saleId, actor);
     if (!sale) return noSuchSale();
     const state = saleStateAt(sale, sale.readAtMs);

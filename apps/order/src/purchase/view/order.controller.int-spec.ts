@@ -1,4 +1,4 @@
-import type { Actor, Answer, Ask, OrderView, Outcome, Page, SaleDocument } from '@floodgate/contracts';
+import type { Actor, Answer, RequestOf, OrderView, Outcome, Page, SaleDocument } from '@floodgate/contracts';
 import { callOf, eventually } from '@floodgate/platform/testing';
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import { OrderHarness, type Placed } from '../../support/order.harness.js';
@@ -20,16 +20,16 @@ async function orderOf(sale: SaleDocument, accountId: string): Promise<Placed> {
   return placed;
 }
 
-const reservation = ({ rid, accountId }: Placed) => at.service.client.ask('get-reservation', { rid, accountId });
-const order = ({ rid, accountId }: Placed) => at.service.client.ask('get-order', { rid, accountId });
-const explain = ({ rid, accountId }: Placed) => at.service.client.ask('explain-reservation', { rid, accountId });
+const reservation = ({ rid, accountId }: Placed) => at.service.client.request('get-reservation', { rid, accountId });
+const order = ({ rid, accountId }: Placed) => at.service.client.request('get-order', { rid, accountId });
+const explain = ({ rid, accountId }: Placed) => at.service.client.request('explain-reservation', { rid, accountId });
 const actor = (role: string, accountId = 'staff'): Actor => ({ accountId, roles: [role] });
 
 describe('a buyer', () => {
   it('sees when refunded money arrives, in the reservation and in the order', async () => {
     const placed = await at.order();
     at.provider.settle((await at.payment(placed)).paymentId, 'captured');
-    expect(value(await at.service.client.ask('check-payment', placed))).toEqual({ state: 'captured' });
+    expect(value(await at.service.client.request('check-payment', placed))).toEqual({ state: 'captured' });
     await at.database.transaction((tx) => at.orders.startRefunding(tx, placed.saleId, [placed.rid], 'sale-withdrawn'));
     await eventually(async () => expect(await at.state(placed)).toBe('CLOSED sale-withdrawn'));
     const refund = {
@@ -85,8 +85,8 @@ describe('a buyer', () => {
     const sale = await at.sale();
     const [ann, ben] = [await orderOf(sale, 'ann'), await orderOf(sale, 'ben')];
     const wanted = [ben, { ...ann, accountId: 'ben' }, ann].map(({ rid, accountId }) => ({ rid, accountId }));
-    const { all } = await at.service.client.ask('get-reservations', { wanted });
-    expect(all).toEqual(await Promise.all(wanted.map((one) => at.service.client.ask('get-reservation', one))));
+    const { all } = await at.service.client.request('get-reservations', { wanted });
+    expect(all).toEqual(await Promise.all(wanted.map((one) => at.service.client.request('get-reservation', one))));
     expect(all.map((answer) => answer.ok)).toEqual([true, false, true]);
   });
 
@@ -104,7 +104,7 @@ describe('a buyer', () => {
     const sale = await at.sale();
     const placed = await orderOf(sale, 'ann');
     const put = (reference: string | null, accountId: string, ...roles: string[]) =>
-      at.service.client.ask('set-reference', { actor: { accountId, roles }, rid: placed.rid, reference });
+      at.service.client.request('set-reference', { actor: { accountId, roles }, rid: placed.rid, reference });
     const text = "'; DROP TABLE orders; -- 订单 🛍";
     expect(value(await put(text, 'ann', 'buyer'))).toMatchObject({ id: placed.rid, reference: text, version: 1 });
     expect([value(await reservation(placed)).reference, value(await order(placed)).reference]).toEqual([text, text]);
@@ -151,7 +151,7 @@ describe('a buyer', () => {
     await orderOf(one, 'ann');
     const seen: string[] = [];
     for (let cursor: string | null = null, first = true; first || cursor !== null; first = false) {
-      const answer: Answer<'list-orders'> = await at.service.client.ask('list-orders', {
+      const answer: Answer<'list-orders'> = await at.service.client.request('list-orders', {
         accountId: 'lou',
         limit: 3,
         cursor,
@@ -162,7 +162,7 @@ describe('a buyer', () => {
     }
     expect(seen).toEqual(mine.toReversed());
     const ofOne = value(
-      await at.service.client.ask('list-reservations', {
+      await at.service.client.request('list-reservations', {
         accountId: 'lou',
         saleId: one.saleId,
         limit: 20,
@@ -178,7 +178,7 @@ describe('a buyer', () => {
     Buffer.from('["a","b"]').toString('base64url'),
     Buffer.from('[1e300,""]').toString('base64url'),
   ])('gets INVALID_REQUEST for an unknown cursor: %s', async (cursor) => {
-    expect(await at.service.client.ask('list-orders', { accountId: 'lou', limit: 3, cursor })).toMatchObject({
+    expect(await at.service.client.request('list-orders', { accountId: 'lou', limit: 3, cursor })).toMatchObject({
       ok: false,
       code: 'INVALID_REQUEST',
     });
@@ -222,14 +222,14 @@ describe('staff', () => {
     const sale = await at.sale();
     const placed = [await at.order(sale), await at.order(sale)].map(({ rid }) => rid).sort();
     const list = (cursor: string | null) =>
-      at.service.client.ask('list-sale-orders', {
+      at.service.client.request('list-sale-orders', {
         actor: actor(role, accountId),
         saleId: sale.saleId,
         limit: 1,
         cursor,
       });
     const first = await list(null);
-    const report = await at.service.client.ask('get-sale-report', {
+    const report = await at.service.client.request('get-sale-report', {
       actor: actor(role, accountId),
       saleId: sale.saleId,
     });
@@ -253,14 +253,14 @@ describe('staff', () => {
     await at.database.transaction((tx) =>
       at.purchaseService.closeOrders(tx, sale.saleId, [closed.rid], 'payment-timeout'),
     );
-    await at.service.client.ask('set-reference', {
+    await at.service.client.request('set-reference', {
       actor: actor('merchant', 'm-1'),
       rid: open.rid,
       reference: 'SHOP 1',
     });
-    const list = async (filter: Partial<Ask<'list-sale-orders'>>) => {
-      const ask = { actor: actor('auditor'), saleId: sale.saleId, limit: 9, cursor: null, ...filter };
-      return value(await at.service.client.ask('list-sale-orders', ask)).items.map(({ id }) => id);
+    const list = async (filter: Partial<RequestOf<'list-sale-orders'>>) => {
+      const request = { actor: actor('auditor'), saleId: sale.saleId, limit: 9, cursor: null, ...filter };
+      return value(await at.service.client.request('list-sale-orders', request)).items.map(({ id }) => id);
     };
     expect([
       await list({ state: 'PAID' }),
@@ -279,8 +279,13 @@ describe('staff', () => {
     const sale = await at.sale();
     await at.order(sale);
     const may = async (merchantId: string) => {
-      const ask = { actor: { ...actor('merchant', 'ann'), merchantId }, saleId: sale.saleId, limit: 9, cursor: null };
-      return (await at.service.client.ask('list-sale-orders', ask)).ok;
+      const request = {
+        actor: { ...actor('merchant', 'ann'), merchantId },
+        saleId: sale.saleId,
+        limit: 9,
+        cursor: null,
+      };
+      return (await at.service.client.request('list-sale-orders', request)).ok;
     };
     expect([await may('m-1'), await may('m-2')]).toEqual([true, false]);
   });
@@ -294,7 +299,7 @@ describe('staff', () => {
       at.purchaseService.closeOrders(tx, sale.saleId, [closed.rid], 'payment-timeout'),
     );
     const report = value(
-      await at.service.client.ask('get-sale-report', { actor: actor('operator'), saleId: sale.saleId }),
+      await at.service.client.request('get-sale-report', { actor: actor('operator'), saleId: sale.saleId }),
     );
     expect(report).toMatchObject({
       saleId: sale.saleId,
@@ -316,12 +321,15 @@ describe('staff', () => {
     expect(report.perSecond.map(({ second }) => second)).toEqual(
       [...new Set(report.perSecond.map(({ second }) => second))].toSorted((a, b) => a - b),
     );
-    expect(value(await at.service.client.ask('count-orders', { saleId: sale.saleId }))).toEqual({
+    expect(value(await at.service.client.request('count-orders', { saleId: sale.saleId }))).toEqual({
       ...{ reserved: 4, ordered: 3, paid: 1, open: 1, released: 2, amount: 250 },
       asOfMs: expect.any(Number),
     });
     const fresh = value(
-      await at.service.client.ask('get-sale-report', { actor: actor('operator'), saleId: (await at.sale()).saleId }),
+      await at.service.client.request('get-sale-report', {
+        actor: actor('operator'),
+        saleId: (await at.sale()).saleId,
+      }),
     );
     expect(fresh).toMatchObject({
       funnel: { reserved: 0 },
@@ -339,7 +347,7 @@ describe('staff', () => {
     } = await at.sale({}, 4);
     const { skuId } = item!;
     const set = (sku: string, units: number) =>
-      at.service.client.ask(
+      at.service.client.request(
         'setInventory',
         callOf({ actor: actor('operator', 'op-7'), path: { skuId: sku }, body: { units } }),
       );
@@ -347,11 +355,13 @@ describe('staff', () => {
     expect(value(await set(`new-${skuId}`, 9))).toMatchObject({ skuId: `new-${skuId}`, units: 9 });
     // Blanks at the ends and the Unicode form make no other SKU.
     expect(value(await set(' Tu\u0308r ', 2))).toMatchObject({ skuId: 'Tür', units: 2 });
-    expect(value(await at.service.client.ask('getInventory', callOf({ path: { skuId: `${skuId} ` } })))).toMatchObject({
+    expect(
+      value(await at.service.client.request('getInventory', callOf({ path: { skuId: `${skuId} ` } }))),
+    ).toMatchObject({
       skuId,
       units: 1,
     });
-    expect(await at.service.client.ask('getInventory', callOf({ path: { skuId: 'nothing' } }))).toMatchObject({
+    expect(await at.service.client.request('getInventory', callOf({ path: { skuId: 'nothing' } }))).toMatchObject({
       ok: false,
       code: 'NOT_FOUND',
     });

@@ -3,7 +3,7 @@ import {
   refuse,
   refuseCursor,
   type Answer,
-  type Ask,
+  type RequestOf,
   type ExplanationView,
   type ReservationView,
 } from '@floodgate/contracts';
@@ -30,26 +30,26 @@ export class OrderController {
   ) {}
 
   @Answers('get-reservation')
-  async getReservation(wanted: Ask<'get-reservation'>): Promise<Answer<'get-reservation'>> {
+  async getReservation(wanted: RequestOf<'get-reservation'>): Promise<Answer<'get-reservation'>> {
     return (await this.getReservations({ wanted: [wanted] })).all[0]!;
   }
 
   @Answers('get-reservations')
-  async getReservations({ wanted }: Ask<'get-reservations'>): Promise<Answer<'get-reservations'>> {
+  async getReservations({ wanted }: RequestOf<'get-reservations'>): Promise<Answer<'get-reservations'>> {
     const orders = await Promise.all(wanted.map(({ rid, accountId }) => this.orders.find(rid, accountId)));
     const views = await this.reservationViews(orders.filter((order) => order !== null));
     return { all: orders.map((order) => (order ? accept(views.shift()!) : noSuchOrder())) };
   }
 
   @Answers('list-reservations')
-  async listReservations(ask: Ask<'list-reservations'>): Promise<Answer<'list-reservations'>> {
-    const page = await this.lists.ofAccount(ask.accountId, ask.saleId, ask);
+  async listReservations(request: RequestOf<'list-reservations'>): Promise<Answer<'list-reservations'>> {
+    const page = await this.lists.ofAccount(request.accountId, request.saleId, request);
     if (page === 'invalid-cursor') return refuseCursor();
     return accept({ items: await this.reservationViews(page.orders), nextCursor: page.nextCursor });
   }
 
   @Answers('get-order')
-  async getOrder({ rid, accountId }: Ask<'get-order'>): Promise<Answer<'get-order'>> {
+  async getOrder({ rid, accountId }: RequestOf<'get-order'>): Promise<Answer<'get-order'>> {
     const order = await this.orders.find(rid, accountId);
     if (!order) return noSuchOrder();
     const view = (await this.lists.views([order]))[0]!;
@@ -57,14 +57,18 @@ export class OrderController {
   }
 
   @Answers('list-orders')
-  async listOrders({ accountId, limit, cursor }: Ask<'list-orders'>): Promise<Answer<'list-orders'>> {
+  async listOrders({ accountId, limit, cursor }: RequestOf<'list-orders'>): Promise<Answer<'list-orders'>> {
     const page = await this.lists.ofAccount(accountId, null, { limit, cursor });
     if (page === 'invalid-cursor') return refuseCursor();
     return accept({ items: await this.lists.views(page.orders), nextCursor: page.nextCursor });
   }
 
   @Answers('list-sale-orders')
-  async listSaleOrders({ actor, saleId, ...query }: Ask<'list-sale-orders'>): Promise<Answer<'list-sale-orders'>> {
+  async listSaleOrders({
+    actor,
+    saleId,
+    ...query
+  }: RequestOf<'list-sale-orders'>): Promise<Answer<'list-sale-orders'>> {
     const sale = await this.sales.find(saleId, actor);
     if (!sale) return refuse('NOT_FOUND', 'sale-not-found');
     const page = await this.lists.ofSale(saleId, query);
@@ -75,7 +79,7 @@ export class OrderController {
   }
 
   @Answers('explain-reservation')
-  async explain({ rid, accountId }: Ask<'explain-reservation'>): Promise<Answer<'explain-reservation'>> {
+  async explain({ rid, accountId }: RequestOf<'explain-reservation'>): Promise<Answer<'explain-reservation'>> {
     const order = await this.orders.find(rid, accountId);
     if (!order) return noSuchOrder();
     const entries = (await this.lists.entriesOf(order)).map(explained);

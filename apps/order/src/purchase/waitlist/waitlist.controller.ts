@@ -4,7 +4,7 @@ import {
   refuseProductLimit,
   refuseUnpaid,
   type Answer,
-  type Ask,
+  type RequestOf,
   type Refusal,
   type WaitlistEntryView,
 } from '@floodgate/contracts';
@@ -16,7 +16,7 @@ import { demandsOf, type Limits } from '../steps/purchase-limits.js';
 import { UnpaidStore } from '../unpaid/unpaid.store.js';
 import { WaitlistStore, type StoredWaitlistEntry } from './waitlist.store.js';
 
-type NewWaitlistEntry = Omit<Ask<'make-wish'>, 'saleId'>;
+type NewWaitlistEntry = Omit<RequestOf<'make-wish'>, 'saleId'>;
 
 /** Buyers make, see and remove their waitlist entries for units that come back. */
 @Controller()
@@ -31,7 +31,7 @@ export class WaitlistController {
 
   /** Refuses a waitlist entry that would break a limit, because it would never get units. */
   @Answers('make-wish')
-  async make({ saleId, ...waitlistEntry }: Ask<'make-wish'>): Promise<Answer<'make-wish'>> {
+  async make({ saleId, ...waitlistEntry }: RequestOf<'make-wish'>): Promise<Answer<'make-wish'>> {
     const refusal = await this.database.transaction(async (tx) => {
       const sale = await this.sales.read(tx, saleId);
       return sale ? this.refusal(tx, sale, waitlistEntry) : refuse('SALE_NOT_FOUND', 'sale-not-found');
@@ -43,7 +43,7 @@ export class WaitlistController {
   }
 
   @Answers('get-wish')
-  async get({ saleId, accountId }: Ask<'get-wish'>): Promise<Answer<'get-wish'>> {
+  async get({ saleId, accountId }: RequestOf<'get-wish'>): Promise<Answer<'get-wish'>> {
     const waitlistEntry = await this.waitlist.find(this.database, saleId, accountId);
     if (!waitlistEntry) return refuse('NOT_FOUND', 'waitlist-entry-not-found');
     const order =
@@ -52,7 +52,7 @@ export class WaitlistController {
   }
 
   @Answers('deleteWish')
-  async remove({ actor: { accountId }, path: { saleId } }: Ask<'deleteWish'>): Promise<Answer<'deleteWish'>> {
+  async remove({ actor: { accountId }, path: { saleId } }: RequestOf<'deleteWish'>): Promise<Answer<'deleteWish'>> {
     await this.waitlist.withdraw(this.database, saleId, accountId);
     return accept(null);
   }

@@ -68,7 +68,7 @@ async function aSale(changes: Partial<SaleDocument> = {}): Promise<SaleDocument>
 }
 
 const isListed = async ({ saleId }: SaleDocument): Promise<boolean> =>
-  (await at.service.client.ask('list-lanes', {})).lanes.some((lane) => lane.saleId === saleId);
+  (await at.service.client.request('list-lanes', {})).lanes.some((lane) => lane.saleId === saleId);
 const audit = (sale: SaleDocument): Promise<AuditView> => harness.audit(sale.saleId);
 
 describe('an ended sale', () => {
@@ -95,7 +95,7 @@ describe('an ended sale', () => {
       redisEqualsPostgres: true,
       items: [{ available: 10, redisAvailable: 10 }],
     });
-    expect(await at.service.client.ask('reconcile-sale', { saleId: sale.saleId, fix: null })).toMatchObject({
+    expect(await at.service.client.request('reconcile-sale', { saleId: sale.saleId, fix: null })).toMatchObject({
       ok: true,
       value: { differences: [], more: 0 },
     });

@@ -103,7 +103,7 @@ export class ArchiveJob {
   private async removeKeys(): Promise<void> {
     for (const sale of await this.archives.leaving()) {
       try {
-        const answer = await this.client.ask('remove-sale', sale, { timeoutMs });
+        const answer = await this.client.request('remove-sale', sale, { timeoutMs });
         if (!answer.ok) throw new InfrastructureError(answer.detail);
       } catch (error) {
         if (!(error instanceof RequestError || error instanceof InfrastructureError)) throw error;

@@ -4,7 +4,7 @@ import {
   refuse,
   saleOfReservation,
   type Answer,
-  type Ask,
+  type RequestOf,
   type OrderDocumentView,
 } from '@floodgate/contracts';
 import { Answers, isoTime } from '@floodgate/platform';
@@ -36,10 +36,11 @@ export class DescribeOrdersController {
   ) {}
 
   @Answers('describe-orders')
-  describe(ask: Ask<'describe-orders'>): Promise<Answer<'describe-orders'>> {
-    if (!ask.isExport) return describe(ask, { orders: this.orders, lists: this.lists, documents: this.documents });
+  describe(request: RequestOf<'describe-orders'>): Promise<Answer<'describe-orders'>> {
+    if (!request.isExport)
+      return describe(request, { orders: this.orders, lists: this.lists, documents: this.documents });
     return this.standby.read((from) =>
-      describe(ask, {
+      describe(request, {
         orders: new OrderStore(from, this.announcer),
         lists: new OrderListStore(from),
         documents: new OrderDocumentStore(from),
@@ -48,12 +49,12 @@ export class DescribeOrdersController {
   }
 
   @Answers('describe-offers')
-  async offers({ rids }: Ask<'describe-offers'>): Promise<Answer<'describe-offers'>> {
+  async offers({ rids }: RequestOf<'describe-offers'>): Promise<Answer<'describe-offers'>> {
     return { offers: await this.documents.offers(rids) };
   }
 
   @Answers('getReceipt')
-  async receipt({ actor: { accountId }, path: { id: rid } }: Ask<'getReceipt'>): Promise<Answer<'getReceipt'>> {
+  async receipt({ actor: { accountId }, path: { id: rid } }: RequestOf<'getReceipt'>): Promise<Answer<'getReceipt'>> {
     const [order] = (await this.describe({ rids: [rid], actor: null })).orders;
     if (order?.accountId !== accountId) return noSuchOrder();
     const receipt = receiptOf(order, await this.documents.seller(order));
@@ -63,7 +64,10 @@ export class DescribeOrdersController {
   }
 }
 
-async function describe({ rids, actor }: Ask<'describe-orders'>, stores: Stores): Promise<Answer<'describe-orders'>> {
+async function describe(
+  { rids, actor }: RequestOf<'describe-orders'>,
+  stores: Stores,
+): Promise<Answer<'describe-orders'>> {
   const saleOf = (rid: string): string => saleOfReservation(rid) ?? '';
   const gone = await stores.documents.purgedOf([...new Set(rids.map(saleOf))]);
   const [purged, kept] = [rids.filter((rid) => gone.has(saleOf(rid))), rids.filter((rid) => !gone.has(saleOf(rid)))];

@@ -6,7 +6,7 @@ import {
   soldSumSql,
   withoutBlanks,
   type Answer,
-  type Ask,
+  type RequestOf,
   type SoldOrder,
   type SoldSale,
   type SoldSum,
@@ -41,7 +41,11 @@ export class SoldOrdersStore {
   ) {}
 
   /** The newest orders of a person, the order of a payment or a code, or waiting orders, which fulfilment has no copy of. */
-  async find({ text, merchantId = null, saleId = null }: Ask<'find-paid-orders'>): Promise<Answer<'find-paid-orders'>> {
+  async find({
+    text,
+    merchantId = null,
+    saleId = null,
+  }: RequestOf<'find-paid-orders'>): Promise<Answer<'find-paid-orders'>> {
     const spellings = [text, withoutBlanks(text)];
     const inScope = `($4::text IS NULL OR s.merchant_id = $4) AND ($5::text IS NULL OR s.sale_id = $5)`;
     const rows = await this.database.query<{ rid: string }>(
@@ -64,8 +68,8 @@ export class SoldOrdersStore {
     return rows.map(({ account }) => account);
   }
 
-  async waiting(ask: Ask<'list-waiting-orders'>): Promise<Answer<'list-waiting-orders'>> {
-    const { merchantId, saleId, itemId, rids, changedSinceMs, after, limit } = ask;
+  async waiting(request: RequestOf<'list-waiting-orders'>): Promise<Answer<'list-waiting-orders'>> {
+    const { merchantId, saleId, itemId, rids, changedSinceMs, after, limit } = request;
     const [page] = await this.database.query<Answer<'list-waiting-orders'>>(
       `WITH found AS (
          SELECT o.rid COLLATE "C" AS rid, floor(extract(epoch FROM o.created_at) * 1000)::float8 AS "atMs" FROM ${waitingSql}
@@ -79,7 +83,7 @@ export class SoldOrdersStore {
     return page!;
   }
 
-  async failedRefunds({ merchantId }: Ask<'find-failed-refunds'>): Promise<Answer<'find-failed-refunds'>> {
+  async failedRefunds({ merchantId }: RequestOf<'find-failed-refunds'>): Promise<Answer<'find-failed-refunds'>> {
     const rows = await this.database.query<{ rid: string }>(
       `SELECT r.rid FROM refund r JOIN sale s USING (sale_id)
        WHERE ${hasFailedSql} AND (s.merchant_id = $1::text OR $1 IS NULL) GROUP BY r.rid ORDER BY min(r.failed_at) LIMIT ${failedMax}`,
@@ -89,7 +93,7 @@ export class SoldOrdersStore {
   }
 
   /** Sales that have opened. Without `archived`, an index finds the few that are still in Redis. */
-  async sales({ archived, after }: Ask<'list-sold-sales'>): Promise<Answer<'list-sold-sales'>> {
+  async sales({ archived, after }: RequestOf<'list-sold-sales'>): Promise<Answer<'list-sold-sales'>> {
     const sales = await this.database.query<SoldSale>(
       `${salesSql} WHERE sale_id > $1 AND opens_at_ms <= extract(epoch FROM clock_timestamp()) * 1000
        ${archived ? '' : 'AND archived_at IS NULL'}
@@ -99,13 +103,13 @@ export class SoldOrdersStore {
     return { sales, next: sales.length < salesMax ? null : sales.at(-1)!.saleId };
   }
 
-  async findSales({ saleIds }: Ask<'find-sold-sales'>): Promise<Answer<'find-sold-sales'>> {
+  async findSales({ saleIds }: RequestOf<'find-sold-sales'>): Promise<Answer<'find-sold-sales'>> {
     const purged = await this.documents.purgedOf(saleIds);
     const sales = await this.database.query<SoldSale>(`${salesSql} WHERE sale_id = ANY ($1::text[])`, [saleIds]);
     return { sales: sales.filter(({ saleId }) => !purged.has(saleId)), purged: [...purged] };
   }
 
-  async sums({ saleId, paidBeforeMs }: Ask<'sum-sold-orders'>): Promise<Answer<'sum-sold-orders'>> {
+  async sums({ saleId, paidBeforeMs }: RequestOf<'sum-sold-orders'>): Promise<Answer<'sum-sold-orders'>> {
     const sums = await this.database.query<SoldSum>(
       `SELECT ${soldPartSql} AS part, ${soldSumSql(soldStateSql, 'coalesce(m.moves, 0)')} FROM orders o
        LEFT JOIN (SELECT rid, count(*)::int AS moves FROM order_move WHERE sale_id = $1 GROUP BY 1) AS m ON m.rid = o.rid
@@ -116,7 +120,7 @@ export class SoldOrdersStore {
   }
 
   /** The paid orders of a part whose ids come after `after`. */
-  async read({ saleId, part, after }: Ask<'read-sold-orders'>): Promise<Answer<'read-sold-orders'>> {
+  async read({ saleId, part, after }: RequestOf<'read-sold-orders'>): Promise<Answer<'read-sold-orders'>> {
     const rows = await this.database.page<OrderRow & { soldState: SoldOrder['state'] }>(
       `SELECT ${orderColumns}, ${soldStateSql} AS "soldState" FROM orders o
        WHERE o.sale_id = $1 AND o.rid > $2 AND o.rid < $3 AND o.paid_at IS NOT NULL ORDER BY o.rid LIMIT ${ordersMax}`,

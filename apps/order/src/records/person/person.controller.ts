@@ -5,7 +5,7 @@ import {
   refuse,
   type Actor,
   type Answer,
-  type Ask,
+  type RequestOf,
   type PlainReason,
   type Refusal,
   type Remainders,
@@ -46,25 +46,25 @@ export class PersonController {
   ) {}
 
   @Answers('find-buyer')
-  find({ accountId, match }: Ask<'find-buyer'>): Promise<Answer<'find-buyer'>> {
+  find({ accountId, match }: RequestOf<'find-buyer'>): Promise<Answer<'find-buyer'>> {
     return orUnavailable(async () => {
       const buyer = await this.persons.find(accountId, match);
       const found = [
         await this.persons.read(buyer),
-        await this.client.ask('find-buyer-contact', { accountId, match }, patient),
+        await this.client.request('find-buyer-contact', { accountId, match }, patient),
       ];
       for (const rids of ridsOf(buyer)) {
-        found.push(await this.client.ask('find-buyer-messages', { rids }, patient));
-        found.push(await this.client.ask('find-recipients', { rids, accountId }, patient));
+        found.push(await this.client.request('find-buyer-messages', { rids }, patient));
+        found.push(await this.client.request('find-recipients', { rids, accountId }, patient));
       }
       for (const subjects of chunks(buyer.subjects, idsAtOnce))
-        found.push(await this.client.ask('find-audit-texts', { subjects }, patient));
+        found.push(await this.client.request('find-audit-texts', { subjects }, patient));
       return accept(joinRecords(found));
     });
   }
 
   @Answers('erase-buyer')
-  erase({ accountId, unfinished, actor }: Ask<'erase-buyer'>): Promise<Answer<'erase-buyer'>> {
+  erase({ accountId, unfinished, actor }: RequestOf<'erase-buyer'>): Promise<Answer<'erase-buyer'>> {
     return orUnavailable(async () => {
       const buyer = await this.persons.find(accountId);
       const before = await this.persons.hindranceOf(buyer);
@@ -96,16 +96,16 @@ export class PersonController {
   ): Promise<Remainders | Refusal> {
     const { accountId, orders } = buyer;
     for (const { key, ...lane } of groupsOf(orders)) {
-      const renamed = await this.client.ask('rename-buyer', { ...lane, name: further.get(key) ?? pseudonym });
+      const renamed = await this.client.request('rename-buyer', { ...lane, name: further.get(key) ?? pseudonym });
       if (!renamed.ok) return renamed;
     }
-    const left = [await this.client.ask('erase-buyer-contact', { accountId }, patient)];
+    const left = [await this.client.request('erase-buyer-contact', { accountId }, patient)];
     for (const rids of ridsOf(buyer)) {
-      left.push(await this.client.ask('erase-buyer-messages', { rids }, patient));
-      left.push(await this.client.ask('erase-recipients', { rids, accountId }, patient));
+      left.push(await this.client.request('erase-buyer-messages', { rids }, patient));
+      left.push(await this.client.request('erase-recipients', { rids, accountId }, patient));
     }
     for (const subjects of chunks(buyer.subjects, idsAtOnce))
-      left.push(await this.client.ask('erase-audit-texts', { subjects }, patient));
+      left.push(await this.client.request('erase-audit-texts', { subjects }, patient));
     return left.every(({ kept }) => kept !== undefined)
       ? joinRemainders(left)
       : refuse('UNAVAILABLE', 'erasure-needs-update');

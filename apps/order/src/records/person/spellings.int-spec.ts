@@ -49,26 +49,30 @@ describe('the orders of several spellings', () => {
   });
 
   it('are all found by support', async () => {
-    const timeline = accepted(await at.service.client.ask('tell-person', { accountId: capital, saleId: sale.saleId }));
+    const timeline = accepted(
+      await at.service.client.request('tell-person', { accountId: capital, saleId: sale.saleId }),
+    );
     expect(new Set(timeline.events.map(({ orderId }) => orderId))).toEqual(new Set(Object.values(rids)));
     expect(timeline.otherAccounts?.toSorted()).toEqual([tagged, plain]);
-    const found = await at.service.client.ask('find-paid-orders', { text: ` ${capital} ` });
+    const found = await at.service.client.request('find-paid-orders', { text: ` ${capital} ` });
     expect(new Set(found.rids)).toEqual(new Set(Object.values(rids)));
   });
 
   it('are each seen only by their own account', async () => {
     const { client } = at.service;
-    const list = accepted(await client.ask('list-orders', { accountId: plain, limit: 10, cursor: null }));
+    const list = accepted(await client.request('list-orders', { accountId: plain, limit: 10, cursor: null }));
     expect(list.items.map(({ id }) => id)).toEqual([rids.plain]);
-    expect(await client.ask('get-order', { rid: rids.tagged, accountId: plain })).toMatchObject({ ok: false });
+    expect(await client.request('get-order', { rid: rids.tagged, accountId: plain })).toMatchObject({ ok: false });
 
     const { saleId, items } = sale;
     const waitlistEntry = { accountId: plain, ipHash: '', items: [{ itemId: items[0]!.itemId, quantity: 1 }] };
     await at.service.get(WaitlistStore).add(at.database, saleId, waitlistEntry);
     await at.database.query('UPDATE wish SET rid = $2 WHERE sale_id = $1', [saleId, rids.plain]);
-    expect(accepted(await client.ask('get-wish', { saleId, accountId: plain })).wish.reservationId).toBe(rids.plain);
+    expect(accepted(await client.request('get-wish', { saleId, accountId: plain })).wish.reservationId).toBe(
+      rids.plain,
+    );
     for (const accountId of [capital, tagged])
-      expect(await client.ask('get-wish', { saleId, accountId })).toMatchObject({ code: 'NOT_FOUND' });
+      expect(await client.request('get-wish', { saleId, accountId })).toMatchObject({ code: 'NOT_FOUND' });
   });
 
   it('are all in the export, or only those of one address', async () => {

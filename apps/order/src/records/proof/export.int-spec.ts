@@ -140,12 +140,12 @@ describe('the export of a sale', () => {
   });
 
   it('answers NOT_FOUND for an unknown sale or page', async () => {
-    const asked = await Promise.all([
+    const requested = await Promise.all([
       harness.page('Nothing', null),
       harness.page(orders.open.saleId, 'exp-AAAAAAAAAAAAAAAA.1'),
       harness.page(orders.open.saleId, 'what'),
     ]);
-    expect(asked.map((answer) => !answer.ok && answer.code)).toEqual(['NOT_FOUND', 'NOT_FOUND', 'NOT_FOUND']);
+    expect(requested.map((answer) => !answer.ok && answer.code)).toEqual(['NOT_FOUND', 'NOT_FOUND', 'NOT_FOUND']);
   });
 });
 

@@ -8,7 +8,7 @@ import {
   raffleDigest,
   raffleNumbers,
   type Answer,
-  type Ask,
+  type RequestOf,
   type ItemQuantity,
   type SaleDocument,
 } from '@floodgate/contracts';
@@ -43,7 +43,7 @@ class FakeSeckill {
   }
 
   @Answers('get-beacon-round')
-  round({ chain, round }: Ask<'get-beacon-round'>): Answer<'get-beacon-round'> {
+  round({ chain, round }: RequestOf<'get-beacon-round'>): Answer<'get-beacon-round'> {
     return { beacon: { chain, round, randomness, signature } };
   }
 }
@@ -82,7 +82,7 @@ async function draw(): Promise<void> {
     .filter(({ itemId }) => itemId === sale.items[0]!.itemId)
     .sort((one, other) => one.number - other.number)
     .map(({ accountId }) => accountId);
-  accepted(await at.service.client.ask('withdraw-raffle-entry', { saleId, accountId: withdrawn! }));
+  accepted(await at.service.client.request('withdraw-raffle-entry', { saleId, accountId: withdrawn! }));
   await erase(erased!);
   await eventually(async () => {
     const raffle = (await readRaffle(at.database, saleId))!;
@@ -90,7 +90,7 @@ async function draw(): Promise<void> {
     expect(raffle.drawnAt).not.toBeNull();
   });
   await at.service.get(GrantUnits).grant(saleId);
-  const { entry } = accepted(await at.service.client.ask('get-raffle-entry', { saleId, accountId: cancelled! }));
+  const { entry } = accepted(await at.service.client.request('get-raffle-entry', { saleId, accountId: cancelled! }));
   await at.database.transaction(async (tx) => {
     await at.purchaseService.closeOrders(
       tx,
@@ -113,7 +113,7 @@ beforeAll(async () => {
   const { saleId } = sale;
   const empty = await harness.exported(saleId);
   const enter = (accountId: string) =>
-    at.service.client.ask('enter-raffle', { saleId, accountId, ipHash: '', itemId: itemOf(accountId) });
+    at.service.client.request('enter-raffle', { saleId, accountId, ipHash: '', itemId: itemOf(accountId) });
   (await Promise.all(accounts.map(enter))).forEach(accepted);
   const open = await harness.exported(saleId);
   await at.database.query('UPDATE sale SET entries_close_at_ms = opens_at_ms + 1 WHERE sale_id = $1', [saleId]);

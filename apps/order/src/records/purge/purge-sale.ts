@@ -3,7 +3,7 @@ import {
   because,
   refuse,
   type Answer,
-  type Ask,
+  type RequestOf,
   type PlainReason,
   type PurgeHindrance,
   type Refusal,
@@ -47,7 +47,7 @@ export class PurgeSale {
     body: proof,
     path: { id: saleId },
     query: { unfinished },
-  }: Ask<'purgeSale'>): Promise<Answer<'purgeSale'>> {
+  }: RequestOf<'purgeSale'>): Promise<Answer<'purgeSale'>> {
     return this.database.transaction(async (tx) => {
       const sale = await this.sales.read(tx, saleId);
       // Every decision about an order or a payment holds its lane's lock, so the records stay as they are checked here.

@@ -61,8 +61,8 @@ describe('a purged sale', () => {
     const sale = await harness.ended();
     const skuId = `sku-${sale.saleId}`;
     const stock = async () =>
-      at.service.client.ask('getInventory', callOf({ path: { skuId }, query: { merchantId: 'm-1' } }));
-    await at.service.client.ask(
+      at.service.client.request('getInventory', callOf({ path: { skuId }, query: { merchantId: 'm-1' } }));
+    await at.service.client.request(
       'setInventory',
       callOf({
         actor: { accountId: 'o', roles: [] },
@@ -148,12 +148,12 @@ describe('a capture that is reported after its sale was purged', () => {
   it('is no difference in a comparison with the provider, unless it was not refunded', async () => {
     const differing = async () => {
       const { id } = accepted(
-        await at.service.client.ask('compareSettlement', callOf({ path: { provider: 'sandbox' } }), {
+        await at.service.client.request('compareSettlement', callOf({ path: { provider: 'sandbox' } }), {
           timeoutMs: 20_000,
         }),
       );
       return eventually(async () => {
-        const read = await at.service.client.ask(
+        const read = await at.service.client.request(
           'getSettlement',
           callOf({ path: { provider: 'sandbox', id }, query: { limit: 100 } }),
         );
@@ -199,7 +199,7 @@ describe('a sale is not purged', () => {
     );
     const { proof } = await harness.export(saleId);
     const refusal = { detail: expect.stringContaining('has not settled'), extra: { orders: [rid] } };
-    expect(await harness.ask({ saleId, proof })).toMatchObject(refusal);
+    expect(await harness.request({ saleId, proof })).toMatchObject(refusal);
     await sql('UPDATE partner_order SET settled_rids = rids WHERE sale_id = $1', saleId);
     expect(await harness.outcome({ saleId, proof })).toBe('purging');
   });
@@ -209,12 +209,12 @@ describe('a sale is not purged', () => {
     await sql('DELETE FROM old_move WHERE sale_id = $1', ended.saleId);
     const { saleId } = ended;
     const { proof } = await harness.export(saleId);
-    expect(await harness.ask({ saleId, proof })).toMatchObject({
+    expect(await harness.request({ saleId, proof })).toMatchObject({
       extra: { state: 'order-open', orders: [ended.orders.paid.rid] },
     });
     const actor = { accountId: 'o-1', roles: ['operator'] };
     expect(
-      await at.service.client.ask(
+      await at.service.client.request(
         'purgeSale',
         callOf({ actor, body: proof, path: { id: saleId }, query: { unfinished: 'abandon' } }),
       ),

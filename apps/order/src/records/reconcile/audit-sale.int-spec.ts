@@ -16,7 +16,7 @@ beforeAll(async () => {
 afterAll(() => at.stop());
 
 async function audit(saleId: string): Promise<AuditView> {
-  return accepted(await at.service.client.ask('auditSale', callOf({ path: { id: saleId } })));
+  return accepted(await at.service.client.request('auditSale', callOf({ path: { id: saleId } })));
 }
 
 interface Scene {
@@ -86,7 +86,7 @@ describe('the audit', () => {
   });
 
   it('answers NOT_FOUND for a sale that was never approved', async () => {
-    expect(await at.service.client.ask('auditSale', callOf({ path: { id: 'Nothing' } }))).toMatchObject({
+    expect(await at.service.client.request('auditSale', callOf({ path: { id: 'Nothing' } }))).toMatchObject({
       ok: false,
       code: 'NOT_FOUND',
     });
@@ -231,7 +231,7 @@ describe('the audit', () => {
     const { sale, paid } = await scene();
     const actor = { accountId: 'o-1', roles: ['operator'] };
     const part = { actor, rid: paid.rid, key: 'part', reason: 'scratched', amount: { amount: 50, currency } };
-    accepted(await at.service.client.ask('refund-order', part));
+    accepted(await at.service.client.request('refund-order', part));
     const payments = { captured: 1, refunded: 0, partlyRefunded: 1 };
     await eventually(async () => expect(await audit(sale.saleId)).toMatchObject({ verdict: 'clean', payments }));
   });

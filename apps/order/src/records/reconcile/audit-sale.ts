@@ -74,13 +74,13 @@ export class AuditSale {
 
   /**
    * Reads and compares the records once. Data in transit looks like a difference. Null: no such sale.
-   * @param askOthers also counts the messages that other instances have
+   * @param checksOthers also counts the messages that other instances have
    */
-  async once(saleId: string, withStatement: boolean, askOthers = false): Promise<Reading | null> {
+  async once(saleId: string, withStatement: boolean, checksOthers = false): Promise<Reading | null> {
     const last = await this.archives.find(saleId);
     const records = await (last
       ? this.readArchived(saleId, withStatement, last)
-      : this.readLive(saleId, withStatement, askOthers));
+      : this.readLive(saleId, withStatement, checksOthers));
     return records && { records, result: compare(records) };
   }
 
@@ -114,11 +114,11 @@ export class AuditSale {
     return postgres && { postgres, book: statement, relay: 0, messages: 0, redis };
   }
 
-  private async readLive(saleId: string, withStatement: boolean, askOthers: boolean): Promise<Records | null> {
+  private async readLive(saleId: string, withStatement: boolean, checksOthers: boolean): Promise<Records | null> {
     const lanes = await this.postgres.lanes(saleId);
     const early = await this.counters(saleId, lanes);
     const isReloaded = early.some(mayHaveLost);
-    const undecided = await this.messages.toPostgres(saleId, askOthers || isReloaded);
+    const undecided = await this.messages.toPostgres(saleId, checksOthers || isReloaded);
     const postgres = await this.postgres.read(saleId);
     if (!postgres) return null;
     const statement = withStatement ? await this.statement.payments(saleId) : 'unreachable';

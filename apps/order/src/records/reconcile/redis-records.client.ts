@@ -22,7 +22,7 @@ export class RedisRecordsClient {
   /** Only the counters; `unreachable` if seckill does not answer or does not have the lane. */
   async lane(saleId: string, lane: number): Promise<LaneRecord | 'unreachable'> {
     return this.orUnreachable(async () => {
-      const answer = await this.client.ask('audit-lane', { saleId, lane }, { timeoutMs });
+      const answer = await this.client.request('audit-lane', { saleId, lane }, { timeoutMs });
       return answer.ok ? answer.value : 'unreachable';
     });
   }
@@ -33,7 +33,7 @@ export class RedisRecordsClient {
       const holds = new Map<string, boolean>();
       const unsettled = new Set<string>();
       for (let cursor: string | null = '0'; cursor !== null;) {
-        const answer: Answer<'list-holds'> = await this.client.ask(
+        const answer: Answer<'list-holds'> = await this.client.request(
           'list-holds',
           { saleId, lane, cursor },
           { timeoutMs },
@@ -60,7 +60,7 @@ export class RedisRecordsClient {
       const rows: RecalledRow[] = [];
       for (let from = 0; ; from += recallMax) {
         const some = rids.slice(from, from + recallMax);
-        const answer = await this.client.ask('recall-reservations', { saleId, lane, rids: some }, { timeoutMs });
+        const answer = await this.client.request('recall-reservations', { saleId, lane, rids: some }, { timeoutMs });
         if (!answer.ok) return 'unreachable';
         rows.push(...answer.value.rows);
         if (from + recallMax >= rids.length) return { rows, allotments: answer.value.allotments };
@@ -73,7 +73,7 @@ export class RedisRecordsClient {
     const republished: string[] = [];
     for (const some of chunks(rids, recallMax)) {
       const answer = await this.orUnreachable(() =>
-        this.client.ask('republish-reservations', { saleId, lane, rids: some }, { timeoutMs }),
+        this.client.request('republish-reservations', { saleId, lane, rids: some }, { timeoutMs }),
       );
       // The others are still listed as differences.
       if (answer !== 'unreachable' && answer.ok) republished.push(...answer.value.republished);
@@ -81,9 +81,9 @@ export class RedisRecordsClient {
     return republished;
   }
 
-  private async orUnreachable<T>(ask: () => Promise<T | 'unreachable'>): Promise<T | 'unreachable'> {
+  private async orUnreachable<T>(request: () => Promise<T | 'unreachable'>): Promise<T | 'unreachable'> {
     try {
-      return await ask();
+      return await request();
     } catch (error) {
       if (error instanceof RequestError || error instanceof InfrastructureError) return 'unreachable';
       throw error;

@@ -20,11 +20,11 @@ export class SaleMessages {
     private readonly client: RequestClient,
   ) {}
 
-  /** @param askOthers also counts what other instances have, which costs a request to each */
-  async toPostgres(saleId: string, askOthers: boolean): Promise<MessageCount | 'unreachable'> {
+  /** @param checksOthers also counts what other instances have, which costs a request to each */
+  async toPostgres(saleId: string, checksOthers: boolean): Promise<MessageCount | 'unreachable'> {
     const count = await this.count(saleId, toPostgres);
-    if (count === 'unreachable' || !askOthers || count.own + count.ofAnySale > 0) return count;
-    const answers = await unlessSilent(this.client.askAll('count-unjudged', { saleId }, isComplete));
+    if (count === 'unreachable' || !checksOthers || count.own + count.ofAnySale > 0) return count;
+    const answers = await unlessSilent(this.client.requestAll('count-unjudged', { saleId }, isComplete));
     // An instance that does not answer may have a message.
     return { own: 0, ofAnySale: answers?.reduce((sum, one) => sum + one.placeOrderMessages, 0) ?? 1 };
   }

@@ -1,4 +1,4 @@
-import type { Ask, View } from '@floodgate/contracts';
+import type { RequestOf, View } from '@floodgate/contracts';
 import { Database } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
 import type { SaleCopy } from '../../stock/sale/sale.store.js';
@@ -26,7 +26,7 @@ export class AttemptTallyStore {
   constructor(private readonly database: Database) {}
 
   /** A repeated or overtaken request changes nothing. Neither does one for a purged sale. */
-  async record({ saleId, tallyId, attempts, refused, missed }: Ask<'record-attempts'>): Promise<void> {
+  async record({ saleId, tallyId, attempts, refused, missed }: RequestOf<'record-attempts'>): Promise<void> {
     await this.database.query(
       `INSERT INTO attempt_tally AS t (sale_id, tally_id, attempts, refused, missed) SELECT sale_id, $2, $3, $4, $5 FROM sale WHERE sale_id = $1
        ON CONFLICT (sale_id, tally_id) DO UPDATE SET attempts = excluded.attempts, refused = excluded.refused, missed = excluded.missed

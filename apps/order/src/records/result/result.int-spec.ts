@@ -1,5 +1,5 @@
 import { randomBytes, randomUUID } from 'node:crypto';
-import type { Actor, Ask, SaleDocument } from '@floodgate/contracts';
+import type { Actor, RequestOf, SaleDocument } from '@floodgate/contracts';
 import { callOf, eventually } from '@floodgate/platform/testing';
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import { PaymentWebhookHandler } from '../../payment/race/payment-webhook-handler.js';
@@ -22,7 +22,7 @@ const operator: Actor = { accountId: 'o-1', roles: ['operator'] };
 const stranger: Actor = { accountId: 'another-merchant', roles: ['merchant'] };
 
 async function resultOf({ saleId }: SaleDocument) {
-  const answer = await harness.at.service.client.ask(
+  const answer = await harness.at.service.client.request(
     'getSaleResult',
     callOf({ actor: operator, path: { id: saleId } }),
   );
@@ -31,15 +31,15 @@ async function resultOf({ saleId }: SaleDocument) {
 }
 
 async function totalsOf({ saleId }: SaleDocument, actor = operator) {
-  const answer = await harness.at.service.client.ask(
+  const answer = await harness.at.service.client.request(
     'listSaleTotals',
     callOf({ actor, query: { saleIds: [saleId, 'unknown'] } }),
   );
   return answer.ok ? answer.value.items : answer;
 }
 
-const record = (saleId: string, tally: Partial<Ask<'record-attempts'>>) =>
-  harness.at.service.client.ask('record-attempts', {
+const record = (saleId: string, tally: Partial<RequestOf<'record-attempts'>>) =>
+  harness.at.service.client.request('record-attempts', {
     saleId,
     tallyId: randomUUID(),
     attempts: 1,
@@ -69,7 +69,7 @@ describe('the result of a sale', () => {
     const money = (amount: number) => ({ amount, currency: sale.currency });
     const price = sale.items[0]!.price;
     await eventually(async () => expect(await totalsOf(sale)).toMatchObject([{ sold: 2, kept: money(2 * price) }]));
-    await at.service.client.ask('refund-order', {
+    await at.service.client.request('refund-order', {
       actor: operator,
       rid: first.rid,
       key: 'k',
@@ -138,7 +138,7 @@ describe('the result of a sale', () => {
 
   it('is hidden from other merchants', async () => {
     const sale = await harness.at.sale();
-    const answer = await harness.at.service.client.ask(
+    const answer = await harness.at.service.client.request(
       'getSaleResult',
       callOf({ actor: stranger, path: { id: sale.saleId } }),
     );
@@ -192,13 +192,13 @@ describe('the units of a result', () => {
     );
     await expectUnits(sale, { sold: 4, held: 1, left: 4, writtenOff: 1 });
     const refund = { actor: operator, rid, reason: 'withdrawn', items };
-    accepted(await at.service.client.ask('refund-order', { ...refund, key: 'free' }));
-    accepted(await at.service.client.ask('refund-order', { ...refund, key: 'broken', itemUnits: 'missing' }));
+    accepted(await at.service.client.request('refund-order', { ...refund, key: 'free' }));
+    accepted(await at.service.client.request('refund-order', { ...refund, key: 'broken', itemUnits: 'missing' }));
     await expectUnits(sale, { sold: 2, held: 1, left: 5, writtenOff: 2 });
     // The audit repeats the ledger, in which the unit of the earlier release is still sold.
-    expect(accepted(await at.service.client.ask('auditSale', callOf({ path: { id: saleId } }))).items).toMatchObject([
-      { quota: 10, sold: 3, held: 1, available: 5, burned: 1 },
-    ]);
+    expect(
+      accepted(await at.service.client.request('auditSale', callOf({ path: { id: saleId } }))).items,
+    ).toMatchObject([{ quota: 10, sold: 3, held: 1, available: 5, burned: 1 }]);
   });
 
   it('are not sold out in a session that has passed them on', async () => {
@@ -214,7 +214,7 @@ describe('the units of a result', () => {
     ]);
     await at.service.get(PassOnUnitsJob).run(new AbortController().signal);
     await expectUnits(sale, { passedOn: 10 });
-    const audit = accepted(await at.service.client.ask('auditSale', callOf({ path: { id: sale.saleId } })));
+    const audit = accepted(await at.service.client.request('auditSale', callOf({ path: { id: sale.saleId } })));
     expect(audit.items).toMatchObject([{ quota: 0, passedOn: 10 }]);
     expect(await resultOf(sale)).toMatchObject({
       items: [{ soldOutAfterMs: null }],

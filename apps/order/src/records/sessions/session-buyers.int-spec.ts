@@ -19,7 +19,7 @@ const free = ({ saleId }: SaleDocument, more = '') =>
   at.database.query(`UPDATE sale SET stock_freed = true${more} WHERE sale_id = $1`, [saleId]);
 const rising = (a: number, b: number): number => a - b;
 const list = async (activityId: string, { saleId }: SaleDocument) => {
-  const { isSettled, hashes, next } = await at.service.client.ask('list-session-buyers', {
+  const { isSettled, hashes, next } = await at.service.client.request('list-session-buyers', {
     activityId,
     saleId,
     after: '',

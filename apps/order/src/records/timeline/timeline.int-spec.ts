@@ -14,11 +14,11 @@ afterAll(() => at.stop());
 
 const support: Actor = { accountId: 's-1', roles: ['support'] };
 const timelineOf = (placed: Pick<Placed, 'rid'>, actor = support) =>
-  at.service.client.ask('tell-order', { actor, rid: placed.rid });
+  at.service.client.request('tell-order', { actor, rid: placed.rid });
 const getTimeline = (accountId: string, saleId: string | null) =>
-  at.service.client.ask('tell-person', { accountId, saleId });
+  at.service.client.request('tell-person', { accountId, saleId });
 const refund = (placed: Placed, changes: object = {}) =>
-  at.service.client.ask('refund-order', {
+  at.service.client.request('refund-order', {
     actor: support,
     rid: placed.rid,
     key: randomUUID(),
@@ -102,7 +102,7 @@ describe('the timeline of a person', () => {
 
 describe('a person of the support', () => {
   const cancel = (placed: Placed, actor: Actor, dayMax = 2) =>
-    at.service.client.ask('cancel-buyers-order', { actor, rid: placed.rid, reason: 'called', dayMax });
+    at.service.client.request('cancel-buyers-order', { actor, rid: placed.rid, reason: 'called', dayMax });
 
   it('refunds and cancels only a limited number of orders a day, also with many requests at once', async () => {
     const actor: Actor = { accountId: randomUUID(), roles: ['support'] };

@@ -65,7 +65,7 @@ describe('the draw in an export', () => {
 
 it('buyers can see from which round of the beacon their number was computed', async () => {
   const { saleId } = await drawn(round(signatures[0]));
-  const { place } = await harness.at.service.client.ask('explain-line', { saleId, accountId: 'ann' });
+  const { place } = await harness.at.service.client.request('explain-line', { saleId, accountId: 'ann' });
   expect(place).toMatchObject({ draw: { joined: 3, beacon: round(signatures[0]) } });
   expect([1, 2, 3]).toContain(place!.number);
 });

@@ -46,7 +46,7 @@ describe('arming', () => {
       ],
     });
     expect(
-      await at.service.client.ask('getInventory', callOf({ path: { skuId: sale.items[0]!.skuId } })),
+      await at.service.client.request('getInventory', callOf({ path: { skuId: sale.items[0]!.skuId } })),
     ).toMatchObject({
       value: { units: 5, taken: 0, setAside: 5 },
     });
@@ -55,7 +55,7 @@ describe('arming', () => {
     expect(heard('sale.armed').map((body) => body.saleId)).not.toContain(sale.saleId);
     await loaded(sale.saleId, 1, 1);
     await eventually(() => expect(heard('sale.armed').filter((body) => body.saleId === sale.saleId)).toHaveLength(1));
-    const { lanes } = await at.service.client.ask('list-lanes', {});
+    const { lanes } = await at.service.client.request('list-lanes', {});
     expect(lanes.filter((lane) => lane.saleId === sale.saleId)).toMatchObject([
       { lane: 0, epoch: 1, loadedEpoch: 1 },
       { lane: 1, epoch: 1, loadedEpoch: 1 },
@@ -77,7 +77,7 @@ describe('arming', () => {
     const sale: SaleDocument = { ...known, saleId, items: [...items, { ...item, itemId: `${saleId}-3` }] };
     await at.service.publisher.publish('sale.approved', sale);
     await eventually(async () => expect(await stateOf(saleId)).toBeDefined());
-    const units = async (skuId: string) => await at.service.client.ask('getInventory', callOf({ path: { skuId } }));
+    const units = async (skuId: string) => await at.service.client.request('getInventory', callOf({ path: { skuId } }));
     expect([await units(`both-${saleId}`), await units(item.skuId)]).toMatchObject([
       { ok: true, value: { units: 8 } },
       { ok: true, value: { units: 10 } },
@@ -88,7 +88,7 @@ describe('arming', () => {
     const known = await at.sale({}, 5);
     const [saleId, skuId] = [`F${known.saleId}`.slice(0, 10), `short-${known.saleId}`];
     const count = (units: number) =>
-      at.service.client.ask(
+      at.service.client.request(
         'setInventory',
         callOf({ actor: { accountId: 'operator', roles: ['operator'] }, path: { skuId }, body: { units } }),
       );
@@ -198,7 +198,7 @@ describe('a rebuild', () => {
     await at.database.transaction((tx) => at.purchaseService.markPaid(tx, sale.saleId, [placed[1]!.rid]));
     const rows: SyncRow[] = [];
     for (let after: string | null = null, pages = 0; pages === 0 || after !== null; pages++) {
-      const page: Answer<'read-rows'> = await at.service.client.ask('read-rows', {
+      const page: Answer<'read-rows'> = await at.service.client.request('read-rows', {
         saleId: sale.saleId,
         lane: 0,
         after,
@@ -218,7 +218,7 @@ describe('a rebuild', () => {
 
   it('counts the messages that are not processed yet', async () => {
     await eventually(async () =>
-      expect(await at.service.client.ask('count-unjudged', {})).toEqual({
+      expect(await at.service.client.request('count-unjudged', {})).toEqual({
         placeOrderMessages: 0,
         instances: 1,
         consumes: true,

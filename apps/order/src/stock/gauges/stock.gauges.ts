@@ -110,7 +110,7 @@ export class StockGauges {
   /** Empty if seckill or Redis does not answer: then the difference has no value. */
   private async unitsInRedis(saleIds: string[]): Promise<{ saleId: string; units: number }[]> {
     try {
-      const answer = await this.client.ask('count-free-units', { saleIds }, { timeoutMs: redisWithinMs });
+      const answer = await this.client.request('count-free-units', { saleIds }, { timeoutMs: redisWithinMs });
       return answer.ok ? answer.value : [];
     } catch (error) {
       if (error instanceof RequestError || error instanceof InfrastructureError) return [];

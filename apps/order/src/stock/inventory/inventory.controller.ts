@@ -1,4 +1,4 @@
-import { because, refuseField, skuSchema, type Answer, type Ask } from '@floodgate/contracts';
+import { because, refuseField, skuSchema, type Answer, type RequestOf } from '@floodgate/contracts';
 import { Answers } from '@floodgate/platform';
 import { Controller } from '@nestjs/common';
 import { unitsMax } from '../warehouse/warehouse.js';
@@ -10,13 +10,18 @@ export class InventoryController {
   constructor(private readonly inventory: InventoryStore) {}
 
   @Answers('getInventory')
-  get({ path: { skuId }, query }: Ask<'getInventory'>): Promise<Answer<'getInventory'>> {
+  get({ path: { skuId }, query }: RequestOf<'getInventory'>): Promise<Answer<'getInventory'>> {
     const { merchantId = null } = query;
     return this.inventory.find(skuSchema.parse(skuId), merchantId);
   }
 
   @Answers('setInventory')
-  async set({ actor, path: { skuId }, query, body: { units } }: Ask<'setInventory'>): Promise<Answer<'setInventory'>> {
+  async set({
+    actor,
+    path: { skuId },
+    query,
+    body: { units },
+  }: RequestOf<'setInventory'>): Promise<Answer<'setInventory'>> {
     const { merchantId = null } = query;
     if (units > unitsMax) return refuseField('/units', because('inventory-too-large', { max: unitsMax }));
     return this.inventory.count(skuSchema.parse(skuId), merchantId, units, actor.accountId);

@@ -48,7 +48,7 @@ describe('the price of an order', () => {
     await change(sale, 6, priced(sale, first + 10, raisedMs));
     const orders = [early, late, lower, await orderOf(sale, raisedMs - 1), await orderOf(sale, raisedMs)];
     expect(await Promise.all(orders.map(amountOf))).toEqual([first, first, first - 10, first - 10, first + 10]);
-    const seen = await at.service.client.ask('get-order', { rid: early.rid, accountId: early.accountId });
+    const seen = await at.service.client.request('get-order', { rid: early.rid, accountId: early.accountId });
     expect(seen).toMatchObject({ value: { items: [{ price: { amount: first } }] } });
   });
 
@@ -79,10 +79,10 @@ describe('the price of an order', () => {
     const { saleId } = sale;
     const holder = await orderOf(sale);
     const waitlistEntry = { saleId, accountId: 'ann' };
-    await at.service.client.ask('make-wish', { ...waitlistEntry, ipHash: '', items: holder.reservation.items });
+    await at.service.client.request('make-wish', { ...waitlistEntry, ipHash: '', items: holder.reservation.items });
     await change(sale, 5, priced(sale, 900, Date.now() + 1));
     await at.database.transaction((tx) => at.purchaseService.closeOrders(tx, saleId, [holder.rid], 'payment-timeout'));
-    const rid = accepted(await at.service.client.ask('get-wish', waitlistEntry)).wish.reservationId!;
+    const rid = accepted(await at.service.client.request('get-wish', waitlistEntry)).wish.reservationId!;
     await payOrder(at, { ...holder, ...waitlistEntry, rid });
     const dir = await harness.exported(saleId);
     expect(linesOf(dir, 'orders.ndjson')).toContainEqual(
@@ -111,7 +111,7 @@ describe('the price of an order', () => {
     await eventually(async () =>
       expect(
         accepted(
-          await at.service.client.ask(
+          await at.service.client.request(
             'getReceipt',
             callOf({ actor: { accountId, roles: ['buyer'] }, path: { id: rid } }),
           ),

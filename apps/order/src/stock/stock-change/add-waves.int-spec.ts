@@ -52,10 +52,10 @@ const entries = async ({ saleId }: SaleDocument) =>
     )
   ).map(({ text }) => text);
 const inventory = async ({ items: [item] }: SaleDocument) => {
-  return accepted(await at.service.client.ask('getInventory', callOf({ path: { skuId: item!.skuId } })));
+  return accepted(await at.service.client.request('getInventory', callOf({ path: { skuId: item!.skuId } })));
 };
 const count = (skuId: string, units: number) =>
-  at.service.client.ask(
+  at.service.client.request(
     'setInventory',
     callOf({ actor: { accountId: 'operator', roles: ['operator'] }, path: { skuId }, body: { units } }),
   );

@@ -5,7 +5,7 @@ import {
   refuseField,
   refuseStockChange,
   saleStateAt,
-  type Ask,
+  type RequestOf,
   type AttemptResult,
   type Outcome,
   type Refusal,
@@ -47,17 +47,17 @@ export class ChangeStock {
    * with `available`, IDEMPOTENCY_KEY_REUSED, INVALID_REQUEST, UNAVAILABLE. With `outcome` `unknown` the change may
    * have happened; a repeated request with the same key returns the result.
    */
-  async change(ask: Ask<'change-stock'>): Promise<Outcome<StockChanged>> {
-    const { saleId, itemId, delta, reason, nowMs } = ask;
-    const accountId = ask.actor.accountId;
+  async change(request: RequestOf<'change-stock'>): Promise<Outcome<StockChanged>> {
+    const { saleId, itemId, delta, reason, nowMs } = request;
+    const accountId = request.actor.accountId;
     const [sale, item] = await Promise.all([this.sales.find(saleId), this.changes.item(saleId, itemId)]);
     if (!sale) return refuse('NOT_FOUND', 'approved-sale-not-found');
-    const forbidden = refuseStockChange(ask.actor, sale, delta);
+    const forbidden = refuseStockChange(request.actor, sale, delta);
     if (forbidden) return forbidden;
     if (!item) return refuse('NOT_FOUND', 'item-not-in-sale');
-    const rid = changeId(saleId, itemId, item.ridSecret, accountId, ask.key);
+    const rid = changeId(saleId, itemId, item.ridSecret, accountId, request.key);
     const known = await this.changes.find(this.database, saleId, rid);
-    const bound = known && known.state !== 'REFUSED' ? boundAnswer(known, ask) : null;
+    const bound = known && known.state !== 'REFUSED' ? boundAnswer(known, request) : null;
     if (bound) return bound;
     const lane = known?.lane ?? item.fullestLane;
     const wanted: NewStockChange = { saleId, rid, lane, itemId, delta, accountId, reason };
@@ -85,11 +85,12 @@ export class ChangeStock {
     }
   }
 
-  private async takeBack(wanted: NewStockChange, nowMs: number, wasAsked: boolean): Promise<Outcome<StockChanged>> {
+  private async takeBack(wanted: NewStockChange, nowMs: number, wasRequested: boolean): Promise<Outcome<StockChanged>> {
     const { saleId, rid, lane, itemId } = wanted;
-    const asked = await this.changes.ask(wanted);
+    const requested = await this.changes.request(wanted);
     // A parallel request with this key was faster, and either had another body or is finished.
-    if (asked.delta !== wanted.delta || asked.state !== 'ASKED') return boundAnswer(asked, wanted) ?? unknown();
+    if (requested.delta !== wanted.delta || requested.state !== 'ASKED')
+      return boundAnswer(requested, wanted) ?? unknown();
     const result = await this.hold(wanted, nowMs);
     if (result.word === 'reserved' || result.word === 'replayed') {
       const takeBack = {
@@ -104,15 +105,15 @@ export class ChangeStock {
     }
     if (result.word === 'key-reused') return reused();
     // Redis was down or slow, and an earlier request may have held the units.
-    if (result.word === 'outcome-unknown' || (result.word === 'unavailable' && wasAsked)) return unknown();
+    if (result.word === 'outcome-unknown' || (result.word === 'unavailable' && wasRequested)) return unknown();
     await this.changes.refuse(saleId, rid);
     return refusalOf(result);
   }
 
   private async hold({ saleId, lane, rid, itemId, delta }: NewStockChange, nowMs: number): Promise<AttemptResult> {
     try {
-      const ask = { saleId, lane, rid, itemId, quantity: -delta, deadlineAtMs: nowMs + holdTimeoutMs };
-      return (await this.client.ask('hold-take-back', ask, { timeoutMs: holdTimeoutMs })).result;
+      const request = { saleId, lane, rid, itemId, quantity: -delta, deadlineAtMs: nowMs + holdTimeoutMs };
+      return (await this.client.request('hold-take-back', request, { timeoutMs: holdTimeoutMs })).result;
     } catch (error) {
       if (!(error instanceof RequestError)) throw error;
       return { word: error.outcome === 'unknown' ? 'outcome-unknown' : 'unavailable' };

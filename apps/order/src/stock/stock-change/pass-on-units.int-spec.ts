@@ -1,6 +1,6 @@
 import { randomBytes } from 'node:crypto';
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
-import type { Ask, SaleDocument } from '@floodgate/contracts';
+import type { RequestOf, SaleDocument } from '@floodgate/contracts';
 import { callOf, eventually } from '@floodgate/platform/testing';
 import { SyncRowStore } from '../../records/reconcile/sync-row.store.js';
 import { accepted } from '../../support/accepted.js';
@@ -90,9 +90,9 @@ describe('the units that are left of a session', () => {
     placed.reservation.items = units(4);
     await at.database.transaction((tx) => at.purchaseService.place(tx, first.saleId, 0, [placed.reservation]));
     await payOrder(at, placed);
-    const refund = async (what: Pick<Ask<'refund-order'>, 'items' | 'units'>) => {
+    const refund = async (what: Pick<RequestOf<'refund-order'>, 'items' | 'units'>) => {
       const request = { actor: { accountId: 'o-1', roles: ['operator'] }, rid: placed.rid, key: newId(), reason: 'r' };
-      accepted(await at.service.client.ask('refund-order', { ...request, ...what }));
+      accepted(await at.service.client.request('refund-order', { ...request, ...what }));
     };
     /** Redis must offer nothing in the old session, where the reservation holds all of its units until its order ends. */
     const expectPassedOn = async (passed: number, heldInRedis: number) => {
@@ -165,11 +165,11 @@ describe('the units that are left of a session', () => {
   it('are free for every sale if the SKU is counted', async () => {
     const { first, second, skuId } = await sessions();
     const actor = { accountId: 'operator', roles: ['operator'] };
-    await at.service.client.ask('setInventory', callOf({ actor, path: { skuId }, body: { units: 20 } }));
+    await at.service.client.request('setInventory', callOf({ actor, path: { skuId }, body: { units: 20 } }));
     await end(first);
     await run();
     expect(await quota(second)).toBe(10);
-    expect(await at.service.client.ask('getInventory', callOf({ path: { skuId } }))).toMatchObject({
+    expect(await at.service.client.request('getInventory', callOf({ path: { skuId } }))).toMatchObject({
       value: { free: 10 },
     });
   });

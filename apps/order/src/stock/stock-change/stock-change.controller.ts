@@ -1,4 +1,4 @@
-import { accept, type Answer, type Ask } from '@floodgate/contracts';
+import { accept, type Answer, type RequestOf } from '@floodgate/contracts';
 import { Answers, Consume, Database, type DeliveryOf } from '@floodgate/platform';
 import { Controller } from '@nestjs/common';
 import { CodePoolStore } from '../codes/pool/code-pool.store.js';
@@ -19,10 +19,10 @@ export class StockChangeController {
 
   /** For a voucher, also says how many codes are missing now. */
   @Answers('change-stock')
-  async change(ask: Ask<'change-stock'>): Promise<Answer<'change-stock'>> {
-    const changed = await this.changeStock.change(ask);
+  async change(request: RequestOf<'change-stock'>): Promise<Answer<'change-stock'>> {
+    const changed = await this.changeStock.change(request);
     if (!changed.ok || changed.value.change.kind !== 'voucher') return changed;
-    const { total, burned } = await this.codes.view(ask.saleId, ask.itemId);
+    const { total, burned } = await this.codes.view(request.saleId, request.itemId);
     const codesMissing = Math.max(0, changed.value.change.quota - (total - burned));
     return accept({ ...changed.value, change: { ...changed.value.change, codesMissing } });
   }

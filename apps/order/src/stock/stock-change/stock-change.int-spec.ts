@@ -1,5 +1,5 @@
 import { randomUUID } from 'node:crypto';
-import { stockAccount, type Ask, type SaleDocument } from '@floodgate/contracts';
+import { stockAccount, type RequestOf, type SaleDocument } from '@floodgate/contracts';
 import { sqlState } from '@floodgate/platform';
 import { callOf, eventually } from '@floodgate/platform/testing';
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
@@ -26,8 +26,8 @@ async function armed(changes: Partial<SaleDocument> = {}): Promise<SaleDocument>
 }
 
 const lane = (sale: SaleDocument) => fakeLanes.get(sale.saleId)!;
-const change = (sale: SaleDocument, delta: number, changes: Partial<Ask<'change-stock'>> = {}) =>
-  at.service.client.ask(
+const change = (sale: SaleDocument, delta: number, changes: Partial<RequestOf<'change-stock'>> = {}) =>
+  at.service.client.request(
     'change-stock',
     {
       actor: { accountId: 'operator', roles: ['operator'] },
@@ -62,7 +62,7 @@ const announced = (sale: SaleDocument) =>
 /** Waits until Redis and Postgres agree about every unit. */
 const settles = (sale: SaleDocument, available: number) =>
   eventually(async () => {
-    const audit = await at.service.client.ask('auditSale', callOf({ path: { id: sale.saleId } }), {
+    const audit = await at.service.client.request('auditSale', callOf({ path: { id: sale.saleId } }), {
       timeoutMs: 20_000,
     });
     expect(audit).toMatchObject({
@@ -125,7 +125,7 @@ describe('adding units', () => {
 
   it('is refused if the real stock has too few free units; the key can be used again', async () => {
     const sale = await armed();
-    await at.service.client.ask(
+    await at.service.client.request(
       'setInventory',
       callOf({
         actor: { accountId: 'operator', roles: ['operator'] },
@@ -277,7 +277,7 @@ describe('removing units', () => {
     await change(sale, -4);
     const rows: { rid: string; holds: boolean }[] = [];
     for (let after: string | null = null, first = true; first || after !== null; first = false) {
-      const page: { rows: { rid: string; holds: boolean }[]; next: string | null } = await at.service.client.ask(
+      const page: { rows: { rid: string; holds: boolean }[]; next: string | null } = await at.service.client.request(
         'read-rows',
         { saleId: sale.saleId, lane: 0, after, limit: 1 },
       );
@@ -288,7 +288,7 @@ describe('removing units', () => {
       new Set(['order true', 'take-back false']),
     );
     expect(rows).toHaveLength(2);
-    const { lanes } = await at.service.client.ask('list-lanes', {});
+    const { lanes } = await at.service.client.request('list-lanes', {});
     expect(lanes.find(({ saleId }) => saleId === sale.saleId)!.items).toMatchObject([
       { allotment: 6, allotmentVersion: 2 },
     ]);

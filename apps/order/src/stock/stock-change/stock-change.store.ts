@@ -97,14 +97,14 @@ export class StockChangeStore {
    * Stores a change before the request to Redis. A refused change can be asked again, also with another number of
    * units. Returns the stored row.
    */
-  async ask(change: NewStockChange): Promise<StockChange> {
+  async request(change: NewStockChange): Promise<StockChange> {
     return this.database.transaction(async (tx) => {
       await this.write(tx, change);
       return (await this.find(tx, change.saleId, change.rid))!;
     });
   }
 
-  /** Stores a change like {@link ask}, but in a transaction that also decides the change. */
+  /** Stores a change like {@link request}, but in a transaction that also decides the change. */
   async write(tx: Transaction, change: NewStockChange): Promise<void> {
     await tx.query(
       `INSERT INTO stock_change AS c (sale_id, rid, lane, item_id, delta, account_id, reason, other_sale_id, state) VALUES ($1, $2, $3, $4, $5, $6, $7, $8, 'ASKED')

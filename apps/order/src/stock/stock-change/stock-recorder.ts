@@ -99,7 +99,7 @@ export class StockRecorder {
     const stock = await lockStock(tx, saleId, new Map([[lane, [itemId]]]));
     const item = stock.find(lane, itemId);
     if (!item) throw new SaleMissingError(saleId);
-    const row = await this.asked(tx, saleId, lane, takeBack);
+    const row = await this.requested(tx, saleId, lane, takeBack);
     if (row.state === 'BOOKED' || row.state === 'REJECTED') {
       await this.settle(tx, row, takeBack);
       return row;
@@ -118,7 +118,7 @@ export class StockRecorder {
    * Locks the row of the change, which was written before the request to Redis. Without this row, the operator and the
    * reason are unknown, so the change is rejected, and Redis releases the units.
    */
-  private async asked(
+  private async requested(
     tx: Transaction,
     saleId: string,
     lane: number,

@@ -52,7 +52,7 @@ async function sale(quota: number, has = quota, changes: Partial<SaleDocument> =
 
 const sku = (of: SaleDocument) => of.items[0]!.skuId;
 const ours = async (of: SaleDocument) => {
-  const answer = await at.service.client.ask('getInventory', callOf({ path: { skuId: sku(of) } }));
+  const answer = await at.service.client.request('getInventory', callOf({ path: { skuId: sku(of) } }));
   if (!answer.ok) throw new Error(answer.detail);
   return { units: answer.value.units, taken: answer.value.taken };
 };

@@ -20,10 +20,10 @@ export class WarehouseJob {
   @Job({ name: 'warehouse', everyMs: pauseMs, watches: ['warehouse_block'] })
   async run(): Promise<void> {
     const due = await this.blocks.due(batchMax);
-    await Promise.all(due.map((block) => this.ask(block)));
+    await Promise.all(due.map((block) => this.request(block)));
   }
 
-  private async ask(block: WarehouseBlock): Promise<void> {
+  private async request(block: WarehouseBlock): Promise<void> {
     let units: number;
     try {
       units = await this.client.carryOut(block);

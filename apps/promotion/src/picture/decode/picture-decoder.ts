@@ -39,7 +39,7 @@ export class PictureDecoder {
    */
   async decode(file: Buffer, isStrict: boolean): Promise<Outcome<PictureFiles>> {
     if (this.tasks.waitingCount >= waitingMax) return refuse('OVERLOADED', 'too-many-resizes');
-    const decoded = await this.tasks.ask({ file, isStrict });
+    const decoded = await this.tasks.request({ file, isStrict });
     return decoded.result === 'decoded' ? accept(decoded) : refusalOf(decoded);
   }
 }

@@ -9,9 +9,9 @@ export const armLeadMs = 10 * 60_000;
 /**
  * How long to wait for `sale.armed` before the arming is requested again. A lost request must be repeated, but a large sale that is still
  * loading must not be requested all the time.
- * @param asks the number of requests so far, at least 1
+ * @param requests the number of requests so far, at least 1
  */
-export const armAgainAfterMs = (asks: number): number => backOffDelay(asks, 5_000, 30_000);
+export const armAgainAfterMs = (requests: number): number => backOffDelay(requests, 5_000, 30_000);
 
 /**
  * The time until the next check of a sale that failed its checklist. It is short, so that a sale is armed soon after its errors are

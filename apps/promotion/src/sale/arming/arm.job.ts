@@ -69,15 +69,15 @@ export class ArmJob {
         else await tx.query(passSql, [id, silenceNote]);
       }
       const passed = same.filter(({ id }) => errors.get(id) === null);
-      if (passed.length > 0) await this.askToArm(tx, passed, nowMs);
+      if (passed.length > 0) await this.requestArming(tx, passed, nowMs);
       return { lookedAt: same.length, asked: passed.map(({ id }) => id) };
     });
   }
 
   /** Publishes `sale.approved`, and stores the time of the request. Repeated requests do no harm. */
-  private async askToArm(tx: Transaction, sales: readonly Sale[], nowMs: number): Promise<void> {
-    const asked = { armAskedAtMs: nowMs, armAsks: () => 'arm_asks + 1', heldBackAtMs: null };
-    await tx.with(this.rows).update({ id: In(sales.map(({ id }) => id)) }, asked);
+  private async requestArming(tx: Transaction, sales: readonly Sale[], nowMs: number): Promise<void> {
+    const requested = { armAskedAtMs: nowMs, armAsks: () => 'arm_asks + 1', heldBackAtMs: null };
+    await tx.with(this.rows).update({ id: In(sales.map(({ id }) => id)) }, requested);
     await this.outbox.add(tx, 'sale.approved', sales.map(saleDocument));
   }
 
@@ -91,7 +91,7 @@ const silenceNote = 'Nobody has confirmed the arming yet; it was asked for again
 
 // The waiting time after the n-th request is armAgainAfterMs(n); from the fifth on it stays the same.
 const waits = [1, 2, 3, 4]
-  .map((asks) => `WHEN ${asks} THEN interval '${armAgainAfterMs(asks)} milliseconds'`)
+  .map((requests) => `WHEN ${requests} THEN interval '${armAgainAfterMs(requests)} milliseconds'`)
   .join(' ');
 const isDue = `state = 'APPROVED' AND opens_at <= :until AND closes_at > :now
   AND (held_back_at IS NULL OR held_back_at <= CAST(:now AS timestamptz) - interval '${checkAgainAfterMs} milliseconds')

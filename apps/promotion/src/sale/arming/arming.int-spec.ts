@@ -73,7 +73,7 @@ describe('arming', () => {
       expect(await at.get(id)).toMatchObject({ value: { state: 'APPROVED', armError: 'Redis is full', version } }),
     );
     expect(
-      await at.client.ask('getPreflight', callOf({ actor: operator, nowMs: Date.now(), path: { id } })),
+      await at.client.request('getPreflight', callOf({ actor: operator, nowMs: Date.now(), path: { id } })),
     ).toMatchObject({
       value: { ok: false },
     });
@@ -159,8 +159,8 @@ describe('arming is blocked by', () => {
     for (const id of ids) await approve(id);
     const nowMs = dueMs();
     // At the time of the second round, the faulty sales of the first round are due again.
-    const asked = [(await job.armDue(nowMs)).asked, (await job.armDue(nowMs + 4_000)).asked];
-    expect(asked.flat()).toContain(ids[6]);
+    const requested = [(await job.armDue(nowMs)).asked, (await job.armDue(nowMs + 4_000)).asked];
+    expect(requested.flat()).toContain(ids[6]);
     for (const id of ids) await at.move(id, 'withdraw', operator);
   });
 

@@ -10,7 +10,7 @@ afterAll(() => at.service.stop());
 
 const inDays = (days: number): string => new Date(Date.now() + days * 86_400_000).toISOString();
 const rulesOf = async (saleId: string) => {
-  const answer = await at.client.ask(
+  const answer = await at.client.request(
     'getChangeRules',
     callOf({ actor: merchant, nowMs: Date.now(), path: { id: saleId } }),
   );
@@ -34,12 +34,12 @@ describe('the list of sales', () => {
     const { id } = await at.approved({ opensAt: inDays(1), closesAt: inDays(3) });
     const waiting = async (nowMs = Date.now()) => {
       const query = { proposal: 'waiting', brief: true, limit: 100 } as const;
-      const answer = await at.client.ask('listAdminSales', callOf({ actor: approver, nowMs, query }));
+      const answer = await at.client.request('listAdminSales', callOf({ actor: approver, nowMs, query }));
       return answer.ok && answer.value.items;
     };
     expect(await waiting()).toEqual([]);
     const opensAt = inDays(2);
-    await at.client.ask('update-sale', { actor: merchant, saleId: id, patch: { opensAt }, nowMs: Date.now() });
+    await at.client.request('update-sale', { actor: merchant, saleId: id, patch: { opensAt }, nowMs: Date.now() });
     expect(await waiting()).toMatchObject([{ id, proposal: { changes: [{ field: 'opensAt', to: opensAt }] } }]);
     expect(await waiting(Date.parse(inDays(4)))).toEqual([]);
   });

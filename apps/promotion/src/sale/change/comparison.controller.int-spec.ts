@@ -10,9 +10,9 @@ beforeAll(async () => {
 afterAll(() => at.service.stop());
 
 const patch = (saleId: string, change: object, seenVersion?: number) =>
-  at.client.ask('update-sale', { actor: merchant, saleId, patch: change, seenVersion, nowMs: Date.now() });
+  at.client.request('update-sale', { actor: merchant, saleId, patch: change, seenVersion, nowMs: Date.now() });
 const compare = (saleId: string, actor = approver) =>
-  at.client.ask('getSaleChanges', callOf({ actor, path: { id: saleId } }));
+  at.client.request('getSaleChanges', callOf({ actor, path: { id: saleId } }));
 
 function valueOf(answer: Answer<'get-sale'>): SaleView {
   if (!answer.ok) throw new Error(JSON.stringify(answer));
@@ -44,7 +44,7 @@ describe('what an approver has not seen yet', () => {
     const original = await at.draft();
     expect(await compare(original.id)).toEqual({ ok: true, value: { since: null, changes: [], more: 0 } });
     const times = { opensAt: '2090-01-01T00:00:00.000Z', closesAt: '2090-01-02T00:00:00.000Z' };
-    const copy = valueOf(await at.client.ask('copy-sale', { actor: merchant, saleId: original.id, ...times }));
+    const copy = valueOf(await at.client.request('copy-sale', { actor: merchant, saleId: original.id, ...times }));
     expect(await compare(copy.id)).toMatchObject({
       value: {
         since: { kind: 'copied', saleId: original.id },
@@ -66,12 +66,12 @@ describe('two people who change the same sale', () => {
     const late = { code: 'INVALID_TRANSITION', detail: expect.stringContaining('has changed') };
     expect(await patch(id, { title: 'By Bob' }, version)).toMatchObject(late);
     const preview = { actor: merchant, saleId: id, patch: {}, seenVersion: version, nowMs: Date.now() };
-    expect(await at.client.ask('preview-sale-update', preview)).toMatchObject(late);
+    expect(await at.client.request('preview-sale-update', preview)).toMatchObject(late);
     expect(valueOf(await at.get(id, merchant)).title).toBe('By Ann');
     const submitted = valueOf(await at.move(id, 'submit', merchant));
     const approval = { actor: approver, saleId: id, action: 'approve', reason: null, nowMs: Date.now() } as const;
-    expect(await at.client.ask('move-sale', { ...approval, seenVersion: changed.version })).toMatchObject(late);
-    expect(await at.client.ask('move-sale', { ...approval, seenVersion: submitted.version })).toMatchObject({
+    expect(await at.client.request('move-sale', { ...approval, seenVersion: changed.version })).toMatchObject(late);
+    expect(await at.client.request('move-sale', { ...approval, seenVersion: submitted.version })).toMatchObject({
       ok: true,
     });
   });

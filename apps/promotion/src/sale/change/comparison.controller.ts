@@ -1,4 +1,4 @@
-import { accept, type Answer, type Ask, type SaleChangesView } from '@floodgate/contracts';
+import { accept, type Answer, type RequestOf, type SaleChangesView } from '@floodgate/contracts';
 import { Answers, isoTime } from '@floodgate/platform';
 import { Controller } from '@nestjs/common';
 import { AuditLogStore } from '../../audit-log/audit-log.store.js';
@@ -22,7 +22,7 @@ export class ComparisonController {
 
   /** Refuses with `NOT_FOUND` if the actor may not see the sale. */
   @Answers('getSaleChanges')
-  async compare({ actor, path: { id: saleId } }: Ask<'getSaleChanges'>): Promise<Answer<'getSaleChanges'>> {
+  async compare({ actor, path: { id: saleId } }: RequestOf<'getSaleChanges'>): Promise<Answer<'getSaleChanges'>> {
     const sale = await this.sales.find(saleId);
     if (!sale || !maySee(sale, actor)) return notFound();
     const rejected = await this.auditLog.since(saleId, 'reject');

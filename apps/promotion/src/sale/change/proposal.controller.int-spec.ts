@@ -14,9 +14,9 @@ beforeAll(async () => {
 afterAll(() => at.service.stop());
 
 const patch = (saleId: string, change: object) =>
-  at.client.ask('update-sale', { actor: clerk, saleId, patch: change, nowMs: Date.now() });
+  at.client.request('update-sale', { actor: clerk, saleId, patch: change, nowMs: Date.now() });
 const validator = (saleId: string, proposedAt: string | null) =>
-  at.client.ask('judge-proposal', {
+  at.client.request('judge-proposal', {
     ...{ actor: approver, saleId, nowMs: Date.now() },
     approves: proposedAt === null ? null : { proposedAtMs: Date.parse(proposedAt) },
   });

@@ -12,7 +12,7 @@ beforeAll(async () => {
 afterAll(() => at.service.stop());
 
 const patch = (saleId: string, change: object) =>
-  at.client.ask('update-sale', { actor: merchant, saleId, patch: change, nowMs: Date.now() });
+  at.client.request('update-sale', { actor: merchant, saleId, patch: change, nowMs: Date.now() });
 const sellers = () => at.service.heard.filter(({ name }) => name === 'seller.changed').map(({ body }) => body);
 const seller = { name: 'Lantern', legalName: 'Lantern Ltd', address: ['1 Candle Row'] };
 
@@ -23,7 +23,7 @@ it('the order service gets only the words that have changed, and each seller', a
   await patch(id, { description: 'No order shows this.' });
   await patch(id, { items: [{ ...lamp, title: undefined, product: 'Runner', options }, other] });
   await patch(id, { title: 'Shoes' });
-  await at.client.ask('saveShop', callOf({ actor: merchant, body: { ...seller, accentColor: '#000000' } }));
+  await at.client.request('saveShop', callOf({ actor: merchant, body: { ...seller, accentColor: '#000000' } }));
   await eventually(() => {
     expect(at.messagesOf('sale.reworded', id)).toMatchObject([
       { items: [{ itemId: items[0]!.id, title: 'Runner (44)', options }] },
@@ -35,7 +35,7 @@ it('the order service gets only the words that have changed, and each seller', a
 
 it('an upgrade sends the present sellers, and the words of running sales', async () => {
   const { id, title, items } = await at.armed();
-  await at.client.ask('saveShop', callOf({ actor: merchant, body: seller }));
+  await at.client.request('saveShop', callOf({ actor: merchant, body: seller }));
   await runStatements(announceOffers, at.service.get(Database));
   // Any change wakes the relay of the outbox.
   await patch(id, { description: 'Changed' });

@@ -1,4 +1,12 @@
-import { accept, hasRight, refuseField, type Answer, type Ask, type Outcome, type Refusal } from '@floodgate/contracts';
+import {
+  accept,
+  hasRight,
+  refuseField,
+  type Answer,
+  type RequestOf,
+  type Outcome,
+  type Refusal,
+} from '@floodgate/contracts';
 import { Answers } from '@floodgate/platform';
 import { Controller, Inject } from '@nestjs/common';
 import { SelfPublisherStore } from '../self-publisher.store.js';
@@ -16,7 +24,7 @@ import { decidesAlone, type CheckedActor } from '../second-person.js';
 import { approveProposal } from './change-sale.js';
 import { applied } from './changed-fields.js';
 
-type Request = Ask<'update-sale'> & { actor: CheckedActor };
+type Request = RequestOf<'update-sale'> & { actor: CheckedActor };
 
 /** What a patch does to a sale. */
 interface Update {
@@ -43,7 +51,7 @@ export class UpdateController {
    * codes.
    */
   @Answers('update-sale')
-  async update(given: Ask<'update-sale'>): Promise<Answer<'update-sale'>> {
+  async update(given: RequestOf<'update-sale'>): Promise<Answer<'update-sale'>> {
     const request = { ...given, actor: await this.publishers.check(given.actor) };
     const { actor, saleId, nowMs } = request;
     const preview = await this.preview(request);
@@ -61,7 +69,7 @@ export class UpdateController {
 
   /** Returns what `update` would return, but changes nothing. */
   @Answers('preview-sale-update')
-  async previewUpdate(request: Ask<'preview-sale-update'>): Promise<Answer<'preview-sale-update'>> {
+  async previewUpdate(request: RequestOf<'preview-sale-update'>): Promise<Answer<'preview-sale-update'>> {
     return this.preview({ ...request, actor: await this.publishers.check(request.actor) });
   }
 

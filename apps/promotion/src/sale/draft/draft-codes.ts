@@ -16,7 +16,7 @@ export class DraftCodes {
 
   /** The number of codes by item id, including items that were removed from the draft. Null if the order service does not answer. */
   async count({ id }: Sale): Promise<Map<string, number> | null> {
-    const stock = await unlessSilent(this.client.ask('check-stock', { saleId: id, skuIds: [] }));
+    const stock = await unlessSilent(this.client.request('check-stock', { saleId: id, skuIds: [] }));
     return stock && new Map(stock.codes.map((row) => [row.itemId, row.codes]));
   }
 
@@ -31,7 +31,9 @@ export class DraftCodes {
     for (const itemId of counts.keys())
       for (let part = 0; ; part++) {
         if (performance.now() > untilMs) return codesAreLeft();
-        const removed = await unlessSilent(this.client.ask('remove-codes', { actor, saleId: sale.id, itemId, part }));
+        const removed = await unlessSilent(
+          this.client.request('remove-codes', { actor, saleId: sale.id, itemId, part }),
+        );
         if (!removed) return codesAreLeft();
         if (removed.isDone) break;
       }

@@ -16,13 +16,13 @@ afterAll(() => at.service.stop());
 const [star, box] = saleInput().items as [SaleView['items'][number], SaleView['items'][number]];
 const gift = { ...star, skuId: 'Gift / 10 €', kind: 'voucher' as const };
 const ofSale = (saleId: string, actor = merchant) => ({ actor, saleId, nowMs: Date.now() });
-const create = (input: unknown) => at.client.ask('create-sale', { actor: merchant, input });
+const create = (input: unknown) => at.client.request('create-sale', { actor: merchant, input });
 const patch = (saleId: string, change: unknown) =>
-  at.client.ask('update-sale', { ...ofSale(saleId), patch: change }).then(valueOf);
+  at.client.request('update-sale', { ...ofSale(saleId), patch: change }).then(valueOf);
 const preview = (saleId: string, change: unknown) =>
-  at.client.ask('preview-sale-update', { ...ofSale(saleId), patch: change }).then(valueOf);
+  at.client.request('preview-sale-update', { ...ofSale(saleId), patch: change }).then(valueOf);
 const remove = (saleId: string, actor = merchant) =>
-  at.client.ask('deleteSale', callOf({ actor, path: { id: saleId } }));
+  at.client.request('deleteSale', callOf({ actor, path: { id: saleId } }));
 const shown = async (saleId: string) => valueOf(await at.get(saleId, merchant));
 const rejected = async (): Promise<SaleView> =>
   valueOf(await at.move((await at.submitted()).id, 'reject', approver, { reason: 'too dear' }));
@@ -155,7 +155,7 @@ describe('a sale that a client sends back exactly as it was returned', () => {
     const sameItems = items.map(({ id: _id, stockVersion: _version, ...item }) => item);
     expect(copied).toMatchObject({ title, opensAt, limits, audience, latePayment, state: 'DRAFT', items: sameItems });
     expect(copied.id).not.toBe(answer.id);
-    const changed = await at.client.ask('preview-sale-update', { ...ofSale(answer.id), patch: answer });
+    const changed = await at.client.request('preview-sale-update', { ...ofSale(answer.id), patch: answer });
     expect(changed).toMatchObject(
       state !== 'SUBMITTED' && state !== 'ENDED' && state !== 'WITHDRAWN'
         ? { ok: true, value: { title, opensAt, limits, audience, latePayment, items } }
@@ -167,15 +167,19 @@ describe('a sale that a client sends back exactly as it was returned', () => {
     const { id } = await at.draft({ audience: { accounts: ['ann@shop.example', 'ben'] } });
     const key = { ...merchant, key: { rights: ['manage-sales'], createdBy: merchant.accountId } };
     const accountsAfter = async (audience: object) =>
-      valueOf(await at.client.ask('update-sale', { ...ofSale(id, key), patch: { audience } })).audience?.accounts;
+      valueOf(await at.client.request('update-sale', { ...ofSale(id, key), patch: { audience } })).audience?.accounts;
     expect(await accountsAfter({ accounts: ['ben', 'cleo'], omitted: 1 })).toEqual(['ann@shop.example', 'ben', 'cleo']);
     expect(await accountsAfter({ accounts: ['dan'] })).toEqual(['ann@shop.example', 'dan']);
   });
 
   it('keeps its imported accounts and codes until the audience is removed, even if it comes from a list that omits the accounts', async () => {
     const { id } = await at.draft({ audience: { accounts: ['ann'] } });
-    await at.client.ask('add-audience', { actor: merchant, saleId: id, accounts: ['ben', 'cleo'] });
-    await at.client.ask('add-audience-codes', { actor: merchant, saleId: id, codes: [{ code: 'come-in', uses: 5 }] });
+    await at.client.request('add-audience', { actor: merchant, saleId: id, accounts: ['ben', 'cleo'] });
+    await at.client.request('add-audience-codes', {
+      actor: merchant,
+      saleId: id,
+      codes: [{ code: 'come-in', uses: 5 }],
+    });
     const counts = async () =>
       at.service
         .get(Database)
@@ -185,7 +189,10 @@ describe('a sale that a client sends back exactly as it was returned', () => {
         )
         .then(([row]) => row);
     await patch(id, await shown(id));
-    const list = await at.client.ask('listAdminSales', callOf({ actor: merchant, nowMs: 0, query: { limit: 100 } }));
+    const list = await at.client.request(
+      'listAdminSales',
+      callOf({ actor: merchant, nowMs: 0, query: { limit: 100 } }),
+    );
     const listed = list.ok ? list.value.items.find((sale) => sale.id === id) : undefined;
     expect(listed?.audience).toEqual({ accounts: [], omitted: 1 });
     await patch(id, listed);
@@ -221,7 +228,7 @@ describe('a rejected sale', () => {
 
   it('is a draft again when accounts are added to its audience', async () => {
     const { id } = await rejected();
-    const added = await at.client.ask('add-audience', { actor: merchant, saleId: id, accounts: ['ann'] });
+    const added = await at.client.request('add-audience', { actor: merchant, saleId: id, accounts: ['ann'] });
     expect(added).toMatchObject({ ok: true });
     expect(await shown(id)).toMatchObject({ state: 'DRAFT', submittedBy: null });
   });
@@ -262,7 +269,7 @@ describe('a submission', () => {
 describe('a deletion', () => {
   it('removes a draft or a rejected sale with its audience, and is recorded in the audit log', async () => {
     const draft = await at.draft({ audience: { accounts: ['ann'] } });
-    await at.client.ask('add-audience-codes', {
+    await at.client.request('add-audience-codes', {
       actor: merchant,
       saleId: draft.id,
       codes: [{ code: 'come-in', uses: 5 }],

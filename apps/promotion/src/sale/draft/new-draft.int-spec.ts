@@ -13,7 +13,7 @@ afterAll(() => at?.service.stop());
 const colleague = { ...merchant, accountId: 'colleague', merchantId: merchant.accountId };
 const stranger = { accountId: 'merchant-2', roles: ['merchant'] };
 const create = (key: string, input: unknown = saleInput(), actor = merchant) =>
-  at.client.ask('create-sale', { actor, input, key });
+  at.client.request('create-sale', { actor, input, key });
 const idOf = (answer: Answer<'create-sale'>): string => {
   if (!answer.ok) throw new Error(JSON.stringify(answer));
   return answer.value.id;
@@ -40,7 +40,7 @@ describe('a request with an idempotency key', () => {
 describe('a copy of a sale', () => {
   const times = { opensAt: '2090-01-01T00:00:00.000Z', closesAt: '2090-01-02T00:00:00.000Z' };
   const copy = (saleId: string, actor = merchant, change = {}) =>
-    at.client.ask('copy-sale', { actor, saleId, ...times, ...change });
+    at.client.request('copy-sale', { actor, saleId, ...times, ...change });
 
   it('is a draft that differs only in its times, also with 2,000 items', async () => {
     const [first] = saleInput().items;
@@ -76,7 +76,7 @@ describe('a copy of a sale', () => {
 
   it('warns about uploaded accounts, which it does not have', async () => {
     const { id } = await at.draft({ audience: { accounts: ['ann'] } });
-    await at.client.ask('add-audience', { actor: merchant, saleId: id, accounts: ['bob', 'eve'] });
+    await at.client.request('add-audience', { actor: merchant, saleId: id, accounts: ['bob', 'eve'] });
     expect(await copy(id)).toMatchObject({
       value: {
         audience: { accounts: ['ann'] },
@@ -97,7 +97,7 @@ describe('a copy of a sale', () => {
 
 describe('a search', () => {
   const search = async (text: string, merchantId: string | null = null) =>
-    (await at.client.ask('search-sales', { text, merchantId })).saleIds;
+    (await at.client.request('search-sales', { text, merchantId })).saleIds;
   const [item] = saleInput().items;
 
   it('finds public sales by their texts and SKUs, and drafts not', async () => {

@@ -48,8 +48,8 @@ describe('the terms of shipping', () => {
       patched({ shipping, recipient: 'none' }),
       patched({ title: 'New' }, { shipping }),
     ];
-    const asked = outcomes.map((outcome) => outcome.ok && outcome.value.recipient);
-    expect(asked).toEqual(['address', 'address', 'none', 'none', 'none', 'none']);
+    const requested = outcomes.map((outcome) => outcome.ok && outcome.value.recipient);
+    expect(requested).toEqual(['address', 'address', 'none', 'none', 'none', 'none']);
   });
 
   it('cause a warning if the sale asks for no address', () => {

@@ -7,7 +7,7 @@ import {
   seesAllSales,
   vouchersComparedMax,
   type Answer,
-  type Ask,
+  type RequestOf,
   type View,
 } from '@floodgate/contracts';
 import { Answers, RequestClient } from '@floodgate/platform';
@@ -29,7 +29,7 @@ export class CodeShortageController {
 
   /** Refuses with `NOT_FOUND` if the actor may not see the sale that the request names. */
   @Answers('listCodeShortages')
-  async list({ actor, nowMs, query }: Ask<'listCodeShortages'>): Promise<Answer<'listCodeShortages'>> {
+  async list({ actor, nowMs, query }: RequestOf<'listCodeShortages'>): Promise<Answer<'listCodeShortages'>> {
     const { saleId = null } = query;
     if (!hasRight(actor, 'see')) return refuse('FORBIDDEN', 'sale-list-needs-staff');
     if (saleId === null) {
@@ -45,7 +45,7 @@ export class CodeShortageController {
   private async shortOf(sales: readonly Sale[]): Promise<View.Schema<'CodeShortage'>[]> {
     const vouchers = sales.flatMap(vouchersOf).slice(0, vouchersComparedMax);
     if (vouchers.length === 0) return [];
-    const found = await this.client.ask('find-short-vouchers', { vouchers });
+    const found = await this.client.request('find-short-vouchers', { vouchers });
     const short = new Map(found.items.map((item) => [item.itemId, item]));
     return sales.flatMap((sale) => {
       const items = vouchersOf(sale).flatMap(({ itemId }) => short.get(itemId) ?? []);
@@ -55,7 +55,7 @@ export class CodeShortageController {
   }
 }
 
-const vouchersOf = (sale: Sale): Ask<'find-short-vouchers'>['vouchers'] =>
+const vouchersOf = (sale: Sale): RequestOf<'find-short-vouchers'>['vouchers'] =>
   sale.items
     .filter(({ kind }) => kind === 'voucher')
     .map((item) => ({ saleId: sale.id, itemId: idOfItem(sale, item), quota: item.quota }));

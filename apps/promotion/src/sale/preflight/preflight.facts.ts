@@ -85,7 +85,7 @@ export class PreflightFacts {
       this.ofSale(sale),
       this.ofServers(use),
       this.lanesOf(sale),
-      use === 'person' ? unlessSilent(this.client.ask('check-alerts', {})) : null,
+      use === 'person' ? unlessSilent(this.client.request('check-alerts', {})) : null,
       use === 'person' ? this.mailOf(sale) : null,
       use === 'person' ? this.drawOf(sale) : null,
       use === 'person' ? readDoctorReport(this.database) : undefined,
@@ -95,7 +95,7 @@ export class PreflightFacts {
 
   async ofServers(use: FactsUse): Promise<ServerFacts> {
     const [redis, postgres, brokerErrors] = await Promise.all([
-      this.timed(() => unlessSilent(this.client.ask('check-redis', {}))),
+      this.timed(() => unlessSilent(this.client.request('check-redis', {}))),
       this.timed(() => this.database.query<{ atMs: number }>(clockSql)),
       this.brokerErrors(use),
     ]);
@@ -111,7 +111,7 @@ export class PreflightFacts {
   }
 
   async ofSale(sale: Sale): Promise<SaleFacts> {
-    const check = this.client.ask('check-stock', {
+    const check = this.client.request('check-stock', {
       saleId: sale.id,
       merchantId: sale.merchantId,
       skuIds: sale.items.map((item) => item.skuId),
@@ -147,20 +147,20 @@ export class PreflightFacts {
     const { id: saleId, opensAtMs, closesAtMs, entriesCloseAtMs } = sale;
     const resultsMs = isRaffle(sale) ? closesAtMs - entriesCloseAtMs! : null;
     const [mail, raffle] = await Promise.all([
-      unlessSilent(this.client.ask('check-mail', { saleId, opensAtMs, resultsMs })),
-      resultsMs === null ? null : unlessSilent(this.client.ask('get-raffle', { saleId })),
+      unlessSilent(this.client.request('check-mail', { saleId, opensAtMs, resultsMs })),
+      resultsMs === null ? null : unlessSilent(this.client.request('get-raffle', { saleId })),
     ]);
     return mail && { ...mail, entries: raffle?.ok && raffle.value.drawnAt === null ? raffle.value.entries : 0 };
   }
 
   /** How the raffle would be drawn if it were approved now. Null for a race. */
   async drawOf({ mode }: Sale): Promise<Answer<'get-draw-terms'> | null> {
-    return isRaffle({ mode }) ? unlessSilent(this.client.ask('get-draw-terms', {})) : null;
+    return isRaffle({ mode }) ? unlessSilent(this.client.request('get-draw-terms', {})) : null;
   }
 
   private async lanesOf({ id: saleId, lanes: laneCount }: Sale): Promise<LaneRecord[] | null> {
     const lanes = await Promise.all(
-      Array.from({ length: laneCount }, (_, lane) => unlessSilent(this.client.ask('audit-lane', { saleId, lane }))),
+      Array.from({ length: laneCount }, (_, lane) => unlessSilent(this.client.request('audit-lane', { saleId, lane }))),
     );
     const records: LaneRecord[] = [];
     for (const lane of lanes) {

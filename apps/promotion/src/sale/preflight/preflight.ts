@@ -42,7 +42,7 @@ export const visibleChecks = (actor: Actor, view: PreflightView): PreflightView 
     : { ...view, rows: view.rows.filter(({ check }) => check !== 'alerts' && check !== 'installation') };
 
 /** Stands for the data that only the platform's checks need. It is not collected for warnings. */
-const unasked = {
+const unrequested = {
   redis: null,
   brokerErrors: null,
   lanes: null,
@@ -56,7 +56,7 @@ const unasked = {
  * platform are left out, because operators repair them.
  */
 export function warnings(sale: Sale, ofSale: SaleFacts, nowMs: number): SaleWarning[] {
-  const facts = { ...unasked, ...ofSale };
+  const facts = { ...unrequested, ...ofSale };
   return checks
     .filter(({ when, about }) => when === 'before' && about !== 'platform')
     .flatMap(({ check, error, warning, isAdvice }) => {

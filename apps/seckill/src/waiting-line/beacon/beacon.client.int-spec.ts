@@ -14,11 +14,11 @@ beforeEach(() => {
 });
 afterAll(() => Promise.all([first?.stop(), second?.stop()]));
 
-const ask = (...urls: string[]) => new BeaconClient({ urls, chain: testChain, timeoutMs: 60_000 }).get(round);
+const request = (...urls: string[]) => new BeaconClient({ urls, chain: testChain, timeoutMs: 60_000 }).get(round);
 
 describe('a round of the beacon', () => {
   it('is requested only from the first server if that answers correctly', async () => {
-    expect(await ask(`${first!.url}/`, second!.url)).toEqual(expected);
+    expect(await request(`${first!.url}/`, second!.url)).toEqual(expected);
     expect([first!.asked, second!.asked]).toEqual([[1_000], []]);
   });
 
@@ -30,8 +30,8 @@ describe('a round of the beacon', () => {
     ['is no round', () => ({ message: 'hello' })],
   ])('is refused if it %s, and the second server takes over', async (_, answer) => {
     first!.answer = answer;
-    expect(await ask(first!.url)).toBeNull();
-    expect(await ask(first!.url, second!.url)).toEqual(expected);
+    expect(await request(first!.url)).toBeNull();
+    expect(await request(first!.url, second!.url)).toEqual(expected);
   });
 
   it('is given up if it does not come in time', async () => {

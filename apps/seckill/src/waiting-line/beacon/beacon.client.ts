@@ -58,7 +58,7 @@ export class BeaconClient {
     if (chain !== this.options.chain.hash) return null;
     for (const url of this.options.urls) {
       try {
-        return await this.ask(url, round);
+        return await this.request(url, round);
       } catch (error) {
         this.logger.warn({ url, round }, `no round of the beacon: ${errorText(error)}`);
       }
@@ -71,12 +71,12 @@ export class BeaconClient {
     return Promise.all(
       this.options.urls.map(async (url) => ({
         host: new URL(url).host,
-        error: await this.ask(url, round).then(() => null, errorText),
+        error: await this.request(url, round).then(() => null, errorText),
       })),
     );
   }
 
-  private async ask(url: string, round: number): Promise<BeaconRound> {
+  private async request(url: string, round: number): Promise<BeaconRound> {
     const { chain } = this.options;
     const { status, body } = await this.outbound.request(`${url.replace(/\/+$/, '')}/${chain.hash}/public/${round}`);
     if (status !== 200) throw new Error(`status ${status}`);

@@ -1,4 +1,4 @@
-import type { Answer, Ask } from '@floodgate/contracts';
+import type { Answer, RequestOf } from '@floodgate/contracts';
 import { Answers } from '@floodgate/platform';
 import { Controller } from '@nestjs/common';
 import { BeaconClient } from './beacon.client.js';
@@ -16,7 +16,7 @@ export class BeaconController {
   }
 
   @Answers('get-beacon-round')
-  async round(named: Ask<'get-beacon-round'>): Promise<Answer<'get-beacon-round'>> {
+  async round(named: RequestOf<'get-beacon-round'>): Promise<Answer<'get-beacon-round'>> {
     return { beacon: await this.beacon.get(named) };
   }
 

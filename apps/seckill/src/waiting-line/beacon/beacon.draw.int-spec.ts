@@ -65,7 +65,7 @@ describe('a draw with the public beacon', () => {
     });
   };
   const join = (saleId: string, opensAfterMs: number) =>
-    seckill.client.ask('join-line', {
+    seckill.client.request('join-line', {
       saleId,
       drawAtMs,
       ...timesOf(opensAfterMs),
@@ -109,11 +109,13 @@ describe('a draw with the public beacon', () => {
 
   it('gives the order service the chain and its rounds, for raffles', async () => {
     const { hash, genesis_time, period } = testChain;
-    expect(await seckill.client.ask('get-beacon-chain', {})).toEqual({
+    expect(await seckill.client.request('get-beacon-chain', {})).toEqual({
       chain: { hash, genesis_time, period },
       isOn: true,
     });
-    expect(await seckill.client.ask('get-beacon-round', { chain: hash, round: 1_000 }, { timeoutMs: 20_000 })).toEqual({
+    expect(
+      await seckill.client.request('get-beacon-round', { chain: hash, round: 1_000 }, { timeoutMs: 20_000 }),
+    ).toEqual({
       beacon: { chain: hash, ...signedRound(1_000) },
     });
   }, 30_000);

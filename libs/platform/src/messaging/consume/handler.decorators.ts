@@ -3,7 +3,7 @@ import { EventPattern, MessagePattern } from '@nestjs/microservices';
 import {
   queues,
   type Answer,
-  type Ask,
+  type RequestOf,
   type StockUpdate,
   type instanceQueues,
   type InstanceQueueName,
@@ -115,6 +115,6 @@ export const ConsumeDeadLetters = () =>
 /** Answers a request. An error thrown here reaches the caller as FAILED with its message; refusals are return values. */
 export const Answers = <N extends RequestName>(request: N) =>
   handler(MessagePattern(`answer:${request}`, { kind: 'answer', request } satisfies HandlerKind)) as Handler<
-    Ask<N>,
+    RequestOf<N>,
     Promise<Answer<N>> | Answer<N>
   >;

@@ -1,7 +1,7 @@
 import type { Broker } from '../connection/broker.js';
 import { KeptChannel } from '../connection/kept.channel.js';
 
-const askEveryMs = 1_000;
+const pollEveryMs = 1_000;
 /** The broker is silent if a question has no answer after this many beats. Beats are counted, so a pause of this process is no silence. */
 const silentBeats = 2;
 /** A process that starts has this time to connect. */
@@ -27,16 +27,16 @@ export class BrokerWatch {
   }
 
   /**
-   * @param asks whether to look for silence. Without a second transport, it is better to wait for a slow broker
+   * @param requests whether to look for silence. Without a second transport, it is better to wait for a slow broker
    * @param afterBeat runs once a second
    */
-  start(asks: boolean, afterBeat: () => void): void {
+  start(requests: boolean, afterBeat: () => void): void {
     this.startedAtMs = performance.now();
-    if (asks) this.kept = new KeptChannel(this.broker.request, 'plain', { name: 'watch' });
+    if (requests) this.kept = new KeptChannel(this.broker.request, 'plain', { name: 'watch' });
     this.timer = setInterval(() => {
       this.beat();
       afterBeat();
-    }, askEveryMs).unref();
+    }, pollEveryMs).unref();
   }
 
   /** Whether a link is down or blocked, or the broker does not answer. */

@@ -110,7 +110,7 @@ describe('requests and messages go by HTTP', () => {
     begin();
     // Heartbeats alone would need 20 s at least.
     await eventually(() => expect(sender.client.fallback.transport).toBe('http'), 15_000);
-    expect(await wholeOf(workFor('of-a-buyer'), () => sender.client.ask('list-lanes', {}))).toEqual({ lanes: [] });
+    expect(await wholeOf(workFor('of-a-buyer'), () => sender.client.request('list-lanes', {}))).toEqual({ lanes: [] });
     expect(requestIds.at(-1)).toBe('of-a-buyer');
     const rid = `sale1.${error.replace(' ', '-')}`;
     await sender.publisher.publish('place-order', placeOrder(rid));
@@ -122,7 +122,7 @@ describe('requests and messages go by HTTP', () => {
   it('if only the answering service has lost the broker', async () => {
     orderLink.refuse();
     await untilTransport('http', order);
-    expect(await eventually(() => sender.client.ask('list-lanes', {}), 10_000)).toEqual({ lanes: [] });
+    expect(await eventually(() => sender.client.request('list-lanes', {}), 10_000)).toEqual({ lanes: [] });
     await restoreBroker();
   });
 });
@@ -161,20 +161,20 @@ describe('without the broker', () => {
   it('a request without an answer has an unknown outcome', async () => {
     const answer = gate();
     work = () => answer.opened;
-    const asked = sender.client.ask('list-lanes', {}, { timeoutMs: 500 });
-    await expect(asked.finally(answer.open)).rejects.toMatchObject({ code: 'TIMEOUT', outcome: 'unknown' });
+    const requested = sender.client.request('list-lanes', {}, { timeoutMs: 500 });
+    await expect(requested.finally(answer.open)).rejects.toMatchObject({ code: 'TIMEOUT', outcome: 'unknown' });
   });
 
   it('a request is checked against its schema, and fails with the error of its handler', async () => {
-    await expect(sender.client.ask('list-lanes', null as never)).rejects.toThrow('does not fit its schema');
+    await expect(sender.client.request('list-lanes', null as never)).rejects.toThrow('does not fit its schema');
     work = () => Promise.reject(new Error('bad'));
-    await expect(sender.client.ask('list-lanes', {})).rejects.toThrow('FAILED: list-lanes: Error: bad');
+    await expect(sender.client.request('list-lanes', {})).rejects.toThrow('FAILED: list-lanes: Error: bad');
   });
 
   it('no lane can be loaded, and other messages wait', async () => {
     const { client, publisher } = sender;
     for (const refused of [
-      () => client.ask('read-rows', { saleId: 'sale1', lane: 0, after: null, limit: 1 }),
+      () => client.request('read-rows', { saleId: 'sale1', lane: 0, after: null, limit: 1 }),
       () =>
         publisher.publish('rebuild-lanes', { reason: 'redis-forgot', seen: [{ saleId: 'sale1', lane: 0, epoch: 1 }] }),
       () => publisher.publish('lane.loaded', laneLoaded(1)),
@@ -185,7 +185,7 @@ describe('without the broker', () => {
   it('the switch ends the way by HTTP, and can be turned on again', async () => {
     turn(false);
     await eventually(() => expect(sender.client.fallback.transport).toBe('none'), 10_000);
-    await expect(sender.client.ask('list-lanes', {})).rejects.toMatchObject({ outcome: 'not-executed' });
+    await expect(sender.client.request('list-lanes', {})).rejects.toMatchObject({ outcome: 'not-executed' });
     await expect(sender.publisher.publish('place-order', placeOrder('sale1.off'))).rejects.toMatchObject({
       outcome: 'not-published',
     });
@@ -198,7 +198,7 @@ describe('without the broker', () => {
     try {
       await untilTransport('http', stranger);
       const before = requestIds.length;
-      await expect(stranger.client.ask('list-lanes', {})).rejects.toMatchObject({
+      await expect(stranger.client.request('list-lanes', {})).rejects.toMatchObject({
         message: expect.stringContaining('it has another secret'),
         outcome: 'not-executed',
       });
@@ -226,12 +226,12 @@ describe('without the broker', () => {
     const answer = gate();
     work = () => answer.opened;
     const before = requestIds.length;
-    const asked = sender.client.ask('list-lanes', {}, { timeoutMs: 30_000 });
+    const requested = sender.client.request('list-lanes', {}, { timeoutMs: 30_000 });
     await eventually(() => expect(requestIds).toHaveLength(before + 1));
     const stopped = order.server.close();
-    await expect(sender.client.ask('list-lanes', {})).rejects.toMatchObject({ outcome: 'not-executed' });
+    await expect(sender.client.request('list-lanes', {})).rejects.toMatchObject({ outcome: 'not-executed' });
     answer.open();
-    expect(await asked).toEqual({ lanes: [] });
+    expect(await requested).toEqual({ lanes: [] });
     await stopped;
   });
 });

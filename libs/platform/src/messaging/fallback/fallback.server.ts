@@ -130,7 +130,7 @@ export class FallbackServer {
     const key: [string] = [consumer.isBySale ? (delivery.body as OfLane).saleId : ''];
     if (consumer.batchers.waitingCount(key) >= waitingMax)
       throw new InfrastructureError(`${waitingMax} messages wait for ${queue}`);
-    const verdict = await this.inspector.whileUnsettled(queue, consumer.batchers.ask(key, delivery));
+    const verdict = await this.inspector.whileUnsettled(queue, consumer.batchers.request(key, delivery));
     if (verdict !== 'done') throw verdict.failed;
     handled.inc({ queue, outcome: 'done' });
     return verdict;

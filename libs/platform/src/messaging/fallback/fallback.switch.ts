@@ -41,8 +41,8 @@ export class FallbackSwitch implements OnApplicationBootstrap, OnModuleDestroy {
   private async read(): Promise<void> {
     // A process that starts during an outage must know the switch before it gives up waiting for the broker.
     const { version, values } = this.fallback.watch.wasThere
-      ? await this.client.ask('read-switches', {}, { timeoutMs: answerTimeoutMs })
-      : ((await this.fallback.ask('read-switches', '{}', answerTimeoutMs)) as SwitchState);
+      ? await this.client.request('read-switches', {}, { timeoutMs: answerTimeoutMs })
+      : ((await this.fallback.request('read-switches', '{}', answerTimeoutMs)) as SwitchState);
     this.readAtMs = performance.now();
     if (version < this.version) return;
     this.version = version;

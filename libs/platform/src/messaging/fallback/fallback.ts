@@ -102,7 +102,7 @@ export class Fallback {
   }
 
   /** Sends a request that {@link takes} allows. @throws RequestError */
-  async ask(name: RequestName, json: string, timeoutMs: number): Promise<unknown> {
+  async request(name: RequestName, json: string, timeoutMs: number): Promise<unknown> {
     const untilMs = performance.now() + timeoutMs;
     const send = (request: WireRequest, withinMs: number) =>
       this.client!.send(serviceOf(requests[name].to), { kind: 'request', ...request, origin: workHeaders() }, withinMs);

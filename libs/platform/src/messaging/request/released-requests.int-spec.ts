@@ -1,4 +1,4 @@
-import { accept, type Answer, type Ask } from '@floodgate/contracts';
+import { accept, type Answer, type RequestOf } from '@floodgate/contracts';
 import { Controller } from '@nestjs/common';
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import { connect, type Channel, type ChannelModel } from 'amqplib';
@@ -14,14 +14,14 @@ import { presence } from './request.client.js';
 import { encode, sendReply } from './request.responder.js';
 
 const actor = { accountId: 'ann', roles: ['operator'] };
-const call = callOf<Ask<'removeChannel'>>({ actor, path: { name: 'on-call' } });
+const call = callOf<RequestOf<'removeChannel'>>({ actor, path: { name: 'on-call' } });
 const released = { actor, name: 'on-call' };
 const received: unknown[] = [];
 
 @Controller()
 class NewService {
   @Answers('removeChannel')
-  remove(request: Ask<'removeChannel'>): Answer<'removeChannel'> {
+  remove(request: RequestOf<'removeChannel'>): Answer<'removeChannel'> {
     received.push(request);
     return accept(null);
   }
@@ -69,7 +69,7 @@ describe('a forwarded operation during a rolling update', () => {
       sendReply(channel, properties, encode({ value: accept(null) }));
     });
     await eventually(async () => {
-      await gateway.client.ask('removeChannel', call);
+      await gateway.client.request('removeChannel', call);
       expect(atOld).toContainEqual(['remove-channel', released]);
       expect(received).toContainEqual(call);
     });
@@ -83,7 +83,7 @@ describe('a forwarded operation during a rolling update', () => {
     server['execute'] = (request) =>
       names.push(request.name) === 1 ? Promise.reject(new Error('this service does not answer it')) : execute(request);
     received.length = 0;
-    expect(await gateway.client.fallback.ask('removeChannel', JSON.stringify(call), 3_000)).toEqual(accept(null));
+    expect(await gateway.client.fallback.request('removeChannel', JSON.stringify(call), 3_000)).toEqual(accept(null));
     expect([names, received]).toEqual([['removeChannel', 'remove-channel'], [{ ...call, nowMs: 0 }]]);
   });
 });

@@ -3,14 +3,14 @@ import {
   requests,
   toReleasedRequest,
   type Answer,
-  type Ask,
+  type RequestOf,
   type RequestName,
   type RequestQueueName,
 } from '@floodgate/contracts';
 import { Injectable } from '@nestjs/common';
 import type { ConsumeMessage, Message, Options } from 'amqplib';
 import { RequestError, type RequestErrorCode } from '../../errors.js';
-import { asked } from '../../telemetry/metrics.js';
+import { requestsSent } from '../../telemetry/metrics.js';
 import { traced } from '../../telemetry/trace.js';
 import { workHeaders } from '../../telemetry/work.js';
 import { Answerers } from './answerers.js';
@@ -21,7 +21,7 @@ import { Fallback } from '../fallback/fallback.js';
 import { KeptChannel } from '../connection/kept.channel.js';
 import { declareExchanges } from '../connection/topology.declaration.js';
 
-const askTimeoutMs = 3_000;
+const requestTimeoutMs = 3_000;
 const pendingMax = 10_000;
 /** With less time, a second attempt would only turn a refusal into an unknown outcome. */
 const leftMinMs = 100;
@@ -31,9 +31,9 @@ export const replyTo = 'amq.rabbitmq.reply-to';
 /** The type of the call that looks for instances. The answer is the name of a queue. */
 export const presence = 'presence';
 
-const asking = { kind: 'client', attributes: { 'messaging.system': 'rabbitmq' } } as const;
+const clientSpan = { kind: 'client', attributes: { 'messaging.system': 'rabbitmq' } } as const;
 
-export interface AskOptions {
+export interface RequestOptions {
   /** Absent: 3 s. A request that no instance has taken by then is dropped from its queue, too. */
   readonly timeoutMs?: number;
   /** For small requests that many buyers make at once: those of one event-loop turn share a message. */
@@ -103,17 +103,17 @@ export class RequestClient {
    * It goes by HTTP if this process or all instances of that service have no broker.
    * @throws RequestError with code and outcome
    */
-  ask<N extends RequestName>(name: N, body: Ask<N>, options: AskOptions = {}): Promise<Answer<N>> {
-    const { timeoutMs = askTimeoutMs, isBundled = false } = options;
-    return traced(`ask ${name}`, asking, () => {
-      if (this.fallback.watch.isAway && this.fallback.takes(name)) return this.askByHttp(name, body, timeoutMs);
+  request<N extends RequestName>(name: N, body: RequestOf<N>, options: RequestOptions = {}): Promise<Answer<N>> {
+    const { timeoutMs = requestTimeoutMs, isBundled = false } = options;
+    return traced(`ask ${name}`, clientSpan, () => {
+      if (this.fallback.watch.isAway && this.fallback.takes(name)) return this.requestByHttp(name, body, timeoutMs);
       const untilMs = performance.now() + timeoutMs;
       return new Promise<unknown>((resolve, reject) => {
         const failed = (error: RequestError): void => {
           const leftMs = untilMs - performance.now();
           // No instance has got the request, so it does not run twice.
           if (error.code === 'UNROUTABLE' && leftMs > leftMinMs && this.fallback.takes(name))
-            resolve(this.askByHttp(name, body, leftMs));
+            resolve(this.requestByHttp(name, body, leftMs));
           else reject(error);
         };
         const pending = this.prepare(name, body, { timeoutMs, isBundled }, failed, (value) => {
@@ -128,25 +128,31 @@ export class RequestClient {
   /**
    * Sends a request to all instances of a service, for facts that each instance knows only about itself.
    * @param complete whether these are the answers of all instances
-   * @throws RequestError as {@link ask}, also if some instances do not answer
+   * @throws RequestError as {@link request}, also if some instances do not answer
    */
-  askAll<N extends RequestName>(
+  requestAll<N extends RequestName>(
     name: N,
-    body: Ask<N>,
+    body: RequestOf<N>,
     complete: (answers: readonly Answer<N>[]) => boolean,
   ): Promise<Answer<N>[]> {
     const answers: Answer<N>[] = [];
     return traced(
       `ask all ${name}`,
-      asking,
+      clientSpan,
       () =>
         new Promise((resolve, reject) => {
-          const pending = this.prepare(name, body, { timeoutMs: askTimeoutMs, isBundled: false }, reject, (value) => {
-            answers.push(value as Answer<N>);
-            const done = complete(answers);
-            if (done) resolve(answers);
-            return done;
-          });
+          const pending = this.prepare(
+            name,
+            body,
+            { timeoutMs: requestTimeoutMs, isBundled: false },
+            reject,
+            (value) => {
+              answers.push(value as Answer<N>);
+              const done = complete(answers);
+              if (done) resolve(answers);
+              return done;
+            },
+          );
           if (!pending) return;
           pending.sent = true;
           this.publish(this.broker.names.exchange('answerers'), requests[name].to, pending.json, pending.options);
@@ -158,13 +164,13 @@ export class RequestClient {
     await this.kept.close();
   }
 
-  private async askByHttp(name: RequestName, body: unknown, timeoutMs: number): Promise<unknown> {
+  private async requestByHttp(name: RequestName, body: unknown, timeoutMs: number): Promise<unknown> {
     try {
-      const value = await this.fallback.ask(name, JSON.stringify(body), timeoutMs);
-      asked.inc({ request: name, outcome: 'answered' });
+      const value = await this.fallback.request(name, JSON.stringify(body), timeoutMs);
+      requestsSent.inc({ request: name, outcome: 'answered' });
       return value;
     } catch (error) {
-      if (error instanceof RequestError) asked.inc({ request: name, outcome: error.code });
+      if (error instanceof RequestError) requestsSent.inc({ request: name, outcome: error.code });
       throw error;
     }
   }
@@ -173,12 +179,12 @@ export class RequestClient {
   private prepare(
     name: RequestName,
     body: unknown,
-    { timeoutMs, isBundled }: Required<AskOptions>,
+    { timeoutMs, isBundled }: Required<RequestOptions>,
     reject: Pending['reject'],
     answered: Pending['answered'],
   ): Pending | undefined {
     const refuse = (code: RequestErrorCode, detail: string): undefined => {
-      asked.inc({ request: name, outcome: code });
+      requestsSent.inc({ request: name, outcome: code });
       reject(new RequestError(code, `${name}: ${detail}`));
     };
     if (!this.kept.channel || this.broker.request.blocked)
@@ -257,7 +263,7 @@ export class RequestClient {
       replyTo: replyTo,
       mandatory: true,
       persistent: false,
-      expiration: askTimeoutMs,
+      expiration: requestTimeoutMs,
     };
     this.publish(this.broker.names.exchange('answerers'), kind, '', options);
   }
@@ -297,7 +303,7 @@ export class RequestClient {
       return this.fail(id, 'FAILED', 'error' in reply ? reply.error : 'its instance has stopped');
     if (!pending.answered(reply.value)) return;
     this.take(id);
-    asked.inc({ request: pending.name, outcome: 'answered' });
+    requestsSent.inc({ request: pending.name, outcome: 'answered' });
   }
 
   private onPresence(called: Answerers<Pending>, reply: ReplyBody): void {
@@ -314,7 +320,7 @@ export class RequestClient {
   private fail(id: string, code: RequestErrorCode, detail: string): void {
     const pending = this.take(id);
     if (!pending) return;
-    asked.inc({ request: pending.name, outcome: code });
+    requestsSent.inc({ request: pending.name, outcome: code });
     pending.reject(new RequestError(code, `${pending.name}: ${detail}`));
   }
 

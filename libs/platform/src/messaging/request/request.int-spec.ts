@@ -1,4 +1,4 @@
-import { requests, type Answer, type Ask } from '@floodgate/contracts';
+import { requests, type Answer, type RequestOf } from '@floodgate/contracts';
 import { Controller } from '@nestjs/common';
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it } from '@jest/globals';
 import { connect } from 'amqplib';
@@ -19,13 +19,13 @@ let onCount: () => Promise<unknown>;
 @Controller()
 class TestAnswers {
   @Answers('count-unjudged')
-  async countUndecided(_ask: Ask<'count-unjudged'>): Promise<Answer<'count-unjudged'>> {
+  async countUndecided(_request: RequestOf<'count-unjudged'>): Promise<Answer<'count-unjudged'>> {
     return (await onCount()) as Answer<'count-unjudged'>;
   }
 
   @Answers('read-rows')
-  async readRows(ask: Ask<'read-rows'>): Promise<Answer<'read-rows'>> {
-    return { rows: [], next: ask.after };
+  async readRows(request: RequestOf<'read-rows'>): Promise<Answer<'read-rows'>> {
+    return { rows: [], next: request.after };
   }
 }
 
@@ -38,14 +38,14 @@ describe.each([
   /** For tests that start their own instances. */
   let spare: BorrowedNamespace;
   let url: string;
-  let asker: MessagingHarness;
+  let requester: MessagingHarness;
   let answerer: MessagingHarness;
 
   beforeAll(async () => {
     url = await proxy.start();
     [borrowed, spare] = await Promise.all([borrowNamespace(), borrowNamespace()]);
     const namespace = borrowed.name;
-    asker = await (await MessagingHarness.start({ namespace, url, service: 'asker' })).ready();
+    requester = await (await MessagingHarness.start({ namespace, url, service: 'asker' })).ready();
     answerer = await (
       await MessagingHarness.start({ namespace, controllers: [TestAnswers], service: 'answerer' })
     ).ready();
@@ -54,20 +54,20 @@ describe.each([
   beforeEach(async () => {
     onCount = () => Promise.resolve({ placeOrderMessages: 3, instances: 1, consumes: true });
     proxy.release();
-    await asker.ready();
+    await requester.ready();
   });
 
   afterEach(() => proxy.accept());
 
   afterAll(async () => {
-    await asker.close();
+    await requester.close();
     await answerer.close();
     await proxy.stop();
     await borrowed.giveBack();
     await spare.giveBack();
   });
 
-  const count = (timeoutMs?: number) => asker.client.ask('count-unjudged', {}, { timeoutMs, isBundled });
+  const count = (timeoutMs?: number) => requester.client.request('count-unjudged', {}, { timeoutMs, isBundled });
   const failure = async (attempt: Promise<unknown>) => {
     const error = await attempt.then(
       () => null,
@@ -85,7 +85,9 @@ describe.each([
   it('many requests at once each get their own answer', async () => {
     const afters = Array.from({ length: 500 }, (_, index) => String(index));
     const answers = await Promise.all(
-      afters.map((after) => asker.client.ask('read-rows', { saleId: 's', lane: 0, after, limit: 1 }, { isBundled })),
+      afters.map((after) =>
+        requester.client.request('read-rows', { saleId: 's', lane: 0, after, limit: 1 }, { isBundled }),
+      ),
     );
     expect(answers.map(({ next }) => next)).toEqual(afters);
   });
@@ -113,11 +115,11 @@ describe.each([
   });
 
   it('fails at once if no instance answers this kind', async () => {
-    expect(await failure(asker.client.ask('get-board', { saleIds: null }))).toBe('UNROUTABLE, not-executed');
+    expect(await failure(requester.client.request('get-board', { saleIds: null }))).toBe('UNROUTABLE, not-executed');
   });
 
   it('fails if the instance does not know the request', async () => {
-    expect(await failure(asker.client.ask('list-lanes', {}))).toBe('FAILED, unknown');
+    expect(await failure(requester.client.request('list-lanes', {}))).toBe('FAILED, unknown');
   });
 
   it('fails with the message of the handler’s error', async () => {
@@ -132,7 +134,7 @@ describe.each([
 
   it('fails if the request does not fit its schema', async () => {
     await expect(
-      asker.client.ask('read-rows', { saleId: 'not an id', lane: 0, after: null, limit: 1 }),
+      requester.client.request('read-rows', { saleId: 'not an id', lane: 0, after: null, limit: 1 }),
     ).rejects.toThrow(/the ask does not fit its schema: saleId/);
   });
 
@@ -175,31 +177,32 @@ describe.each([
       }
       return (await MessagingHarness.start({ namespace, controllers: [Named], service })).ready();
     };
-    const ask = () => asking.client.ask('read-rows', { saleId: 's', lane: 0, after: null, limit: 1 }, { isBundled });
-    const asking = await (await MessagingHarness.start({ namespace, service: 'asking' })).ready();
+    const request = () =>
+      requesting.client.request('read-rows', { saleId: 's', lane: 0, after: null, limit: 1 }, { isBundled });
+    const requesting = await (await MessagingHarness.start({ namespace, service: 'asking' })).ready();
     const [first, second] = [await start('first'), await start('second')];
     await eventually(async () => {
       here.length = 0;
-      for (let times = 0; times < 4; times++) await ask();
+      for (let times = 0; times < 4; times++) await request();
       expect(here.toSorted()).toEqual(['first', 'first', 'second', 'second']);
     });
     const left = new AbortController();
     const busy = Array.from({ length: 20 }, async () => {
-      while (!left.signal.aborted) await ask();
+      while (!left.signal.aborted) await request();
     });
     await first.close();
     left.abort();
     await Promise.all(busy); // all of them get an answer
     here.length = 0;
-    await ask();
+    await request();
     expect(here).toEqual(['second']);
     await second.close();
-    expect(await failure(ask())).toBe('UNROUTABLE, not-executed');
+    expect(await failure(request())).toBe('UNROUTABLE, not-executed');
     const third = await start('third');
-    await ask();
+    await request();
     expect(here.at(-1)).toBe('third');
     await third.close();
-    await asking.close();
+    await requesting.close();
   });
 
   it('to all instances gets an answer from each, and fails if one instance does not answer', async () => {
@@ -214,15 +217,15 @@ describe.each([
       }
       return (await MessagingHarness.start({ namespace, controllers: [Counts] })).ready();
     };
-    const asking = await (await MessagingHarness.start({ namespace, service: 'asking' })).ready();
-    const ask = () => asking.client.askAll('count-unjudged', {}, (all) => all.length === all[0]!.instances);
-    expect(await failure(ask())).toBe('UNROUTABLE, not-executed');
+    const requesting = await (await MessagingHarness.start({ namespace, service: 'asking' })).ready();
+    const request = () => requesting.client.requestAll('count-unjudged', {}, (all) => all.length === all[0]!.instances);
+    expect(await failure(request())).toBe('UNROUTABLE, not-executed');
     const [one, two] = [await start(1), await start(2)];
-    expect(new Set((await ask()).map(({ placeOrderMessages }) => placeOrderMessages))).toEqual(new Set([1, 2]));
+    expect(new Set((await request()).map(({ placeOrderMessages }) => placeOrderMessages))).toEqual(new Set([1, 2]));
     await two.close();
-    expect(await failure(ask())).toBe('TIMEOUT, unknown');
+    expect(await failure(request())).toBe('TIMEOUT, unknown');
     await one.close();
-    await asking.close();
+    await requesting.close();
   });
 
   it('a stopping instance answers the requests that it has, and its queue is deleted', async () => {
@@ -236,11 +239,13 @@ describe.each([
       await opened;
       return { placeOrderMessages: 9, instances: 1, consumes: true };
     };
-    const answer = other.client.ask('count-unjudged', {}, { timeoutMs: 30_000, isBundled });
+    const answer = other.client.request('count-unjudged', {}, { timeoutMs: 30_000, isBundled });
     await eventually(() => expect(started).toBe(1));
     const closing = other.server.close();
     await eventually(async () =>
-      expect(await failure(other.client.ask('count-unjudged', {}, { timeoutMs: 50 }))).toBe('UNROUTABLE, not-executed'),
+      expect(await failure(other.client.request('count-unjudged', {}, { timeoutMs: 50 }))).toBe(
+        'UNROUTABLE, not-executed',
+      ),
     );
     open();
     expect(await answer).toEqual({ placeOrderMessages: 9, instances: 1, consumes: true });
@@ -254,7 +259,7 @@ it.each([
   ['one by one to an instance of an earlier release', {}, 300],
 ])('sends many requests %s', async (_name, abilities, messages) => {
   const borrowed = await borrowNamespace();
-  const asking = await (await MessagingHarness.start({ namespace: borrowed.name })).ready();
+  const requesting = await (await MessagingHarness.start({ namespace: borrowed.name })).ready();
   const connection = await connect(testUrl('TEST_AMQP_URL'));
   const channel = await connection.createChannel();
   const queue = await declareRequestQueue(channel, new BrokerNames(borrowed.name), requests['count-unjudged'].to);
@@ -264,12 +269,12 @@ it.each([
     if (properties.type === presence) sendReply(channel, properties, encode({ value: queue, ...abilities }));
     else received.push(properties.contentType === bundleType ? partsOf(content).length : 1);
   });
-  const asked = Array.from({ length: 300 }, () =>
-    asking.client.ask('count-unjudged', {}, { isBundled: true, timeoutMs: 30_000 }).catch(() => null),
+  const requested = Array.from({ length: 300 }, () =>
+    requesting.client.request('count-unjudged', {}, { isBundled: true, timeoutMs: 30_000 }).catch(() => null),
   );
-  await eventually(() => expect(received.reduce((sum, count) => sum + count, 0)).toBe(asked.length));
+  await eventually(() => expect(received.reduce((sum, count) => sum + count, 0)).toBe(requested.length));
   expect(received).toHaveLength(messages);
   await connection.close();
-  await asking.close();
+  await requesting.close();
   await borrowed.giveBack();
 });

@@ -24,11 +24,11 @@ import { declareRequestQueue } from '../connection/topology.declaration.js';
 /** How long a stopping instance still accepts requests from callers that did not know yet that it stops. */
 const leavingMs = 100;
 /** A stopping instance informs the callers that have called within this time. A caller calls every second. */
-const askersKeptMs = 5_000;
+const requestersKeptMs = 5_000;
 
 const answering = { kind: 'server', attributes: { 'messaging.system': 'rabbitmq' } } as const;
 
-export type AnswerHandler = (ask: unknown) => Promise<unknown>;
+export type AnswerHandler = (request: unknown) => Promise<unknown>;
 
 /**
  * Answers requests of one kind, and replies to calls for instances. Requests are not acknowledged: if this instance dies, the caller repeats
@@ -36,11 +36,11 @@ export type AnswerHandler = (ask: unknown) => Promise<unknown>;
  */
 export class RequestResponder {
   private readonly logger: Logger;
-  private readonly asks: KeptChannel;
+  private readonly requests: KeptChannel;
   private tag: string | undefined;
   private address = '';
   /** Where callers expect replies to their calls, with the time of their last call. */
-  private readonly askers = new Map<string, number>();
+  private readonly requesters = new Map<string, number>();
   private readonly bundles = new Bundles<{ replyTo: string; json: string }>((all) =>
     this.send(
       { replyTo: all[0]!.replyTo, contentType: bundleType },
@@ -61,7 +61,7 @@ export class RequestResponder {
     private readonly replies: KeptChannel,
   ) {
     this.logger = new Logger(`answers ${queue}`);
-    this.asks = new KeptChannel(broker.consume, 'plain', {
+    this.requests = new KeptChannel(broker.consume, 'plain', {
       name: queue,
       setup: async (channel) => {
         this.address = await declareRequestQueue(channel, broker.names, queue);
@@ -71,7 +71,7 @@ export class RequestResponder {
             (message) => {
               if (message?.properties.type === presence) this.present(message);
               else if (message) this.receive(message);
-              else this.asks.reopen();
+              else this.requests.reopen();
             },
             { noAck: true },
           )
@@ -92,27 +92,28 @@ export class RequestResponder {
     const deadline = delay(deadlineMs, undefined, { ref: false });
     await Promise.race([this.leave().catch(() => undefined), deadline]); // without a channel no requests arrive
     // The channel is closed, and the subscription with it.
-    if (this.tag) await Promise.race([this.asks.channel?.cancel(this.tag).catch(() => undefined), deadline]);
+    if (this.tag) await Promise.race([this.requests.channel?.cancel(this.tag).catch(() => undefined), deadline]);
     if (this.running > 0) await Promise.race([new Promise<void>((resolve) => (this.idle = resolve)), deadline]);
     this.bundles.flush();
-    await Promise.race([this.asks.close(), deadline]);
+    await Promise.race([this.requests.close(), deadline]);
   }
 
   private present(message: ConsumeMessage): void {
     const now = performance.now();
-    for (const [asker, calledAtMs] of this.askers) if (now - calledAtMs > askersKeptMs) this.askers.delete(asker);
-    this.askers.set(String(message.properties.replyTo), now);
-    this.send(askerOf(message), encode({ value: this.address, takesBundles: true, takesCalls: true }));
+    for (const [requester, calledAtMs] of this.requesters)
+      if (now - calledAtMs > requestersKeptMs) this.requesters.delete(requester);
+    this.requesters.set(String(message.properties.replyTo), now);
+    this.send(requesterOf(message), encode({ value: this.address, takesBundles: true, takesCalls: true }));
   }
 
   /** The broker drops requests that arrive while it deletes a queue. So all callers must use other instances first. */
   private async leave(): Promise<void> {
-    const { channel } = this.asks;
+    const { channel } = this.requests;
     if (!channel || !this.tag) return;
     await channel.unbindQueue(this.address, this.broker.names.exchange('answerers'), this.queue);
-    for (const replyTo of this.askers.keys())
+    for (const replyTo of this.requesters.keys())
       this.send({ replyTo, correlationId: this.queue }, encode({ gone: this.address }));
-    if (this.askers.size > 0) await delay(leavingMs);
+    if (this.requesters.size > 0) await delay(leavingMs);
   }
 
   private receive(message: ConsumeMessage): void {
@@ -121,7 +122,7 @@ export class RequestResponder {
     const begin = (headers: MessagePropertyHeaders | undefined, body: Buffer, send: (reply: ReplyBody) => void): void =>
       void resumed(originOf(headers), `answer ${sentName}`, answering, () => this.answer(sentName, body, send));
     if (properties.contentType !== bundleType)
-      return begin(properties.headers, content, (reply) => this.send(askerOf(message), encode(reply)));
+      return begin(properties.headers, content, (reply) => this.send(requesterOf(message), encode(reply)));
     const replyTo = String(properties.replyTo);
     for (const [id, headers, body] of partsOf<BundledRequest>(content))
       begin(headers, Buffer.from(body), (reply) =>
@@ -150,7 +151,7 @@ export class RequestResponder {
     return execute(sentName, handler, content);
   }
 
-  private send({ contentType, ...to }: Asker & { contentType?: string }, body: Buffer): void {
+  private send({ contentType, ...to }: Requester & { contentType?: string }, body: Buffer): void {
     sendReply(this.replies.channel, to, body, contentType);
   }
 }
@@ -163,24 +164,27 @@ export const requestNameOf = (sentName: string): RequestName =>
 export async function execute(sentName: string, handler: AnswerHandler, content: Buffer): Promise<unknown> {
   const name = requestNameOf(sentName);
   const sent = parseJson(content);
-  const ask = parseBy<z.ZodType>(requests[name].ask, name === sentName ? sent : callOfReleased(sentName, sent));
-  if (!ask.success) throw new Error(`the ask does not fit its schema: ${issuesOf(ask.error)}`);
-  const answer = parseBy<z.ZodType>(requests[name].answer, await handler(ask.data));
+  const request = parseBy<z.ZodType>(requests[name].request, name === sentName ? sent : callOfReleased(sentName, sent));
+  if (!request.success) throw new Error(`the ask does not fit its schema: ${issuesOf(request.error)}`);
+  const answer = parseBy<z.ZodType>(requests[name].answer, await handler(request.data));
   if (!answer.success) throw new Error(`the answer does not fit its schema: ${issuesOf(answer.error)}`);
   return answer.data;
 }
 
-interface Asker {
+interface Requester {
   replyTo?: string;
   correlationId?: string;
 }
 
-const askerOf = ({ properties: { replyTo, correlationId } }: ConsumeMessage): Asker => ({ replyTo, correlationId });
+const requesterOf = ({ properties: { replyTo, correlationId } }: ConsumeMessage): Requester => ({
+  replyTo,
+  correlationId,
+});
 
 /** Answers a message whose sender waits for an answer. Without a channel, the sender waits until its time-out. */
 export function sendReply(
   channel: Channel | undefined,
-  { replyTo, correlationId }: Asker,
+  { replyTo, correlationId }: Requester,
   body: Buffer,
   contentType?: string,
 ): void {

@@ -6,7 +6,7 @@ import {
   refuseField,
   skuSchema,
   type Answer,
-  type Ask,
+  type RequestOf,
   type Refusal,
 } from '@floodgate/contracts';
 import { Answers, Database, isoTime, OutboundClient, type Transaction } from '@floodgate/platform';
@@ -20,11 +20,11 @@ import { addSettlementTasks } from './unsettled.js';
 /** The most partners of a merchant. */
 const partnersMax = 10;
 
-type One = Pick<Ask<'removePartner'>, 'actor' | 'path' | 'query'>;
+type One = Pick<RequestOf<'removePartner'>, 'actor' | 'path' | 'query'>;
 
 /** A partner as a merchant saves it, with the defaults. */
 type Wanted = Pick<Partner, 'dialect' | 'callbackUrl' | 'clientKey'> &
-  Pick<Ask<'savePartner'>['body'], 'skuIds' | 'storeId'> & { secret: string | null };
+  Pick<RequestOf<'savePartner'>['body'], 'skuIds' | 'storeId'> & { secret: string | null };
 
 /** Merchants say which sales platforms may sell which of their vouchers. */
 @Controller()
@@ -37,18 +37,18 @@ export class PartnerController {
   ) {}
 
   @Answers('listPartners')
-  async list(ask: Ask<'listPartners'>): Promise<Answer<'listPartners'>> {
-    const owner = merchantFor(ask.actor, ask.query.merchantId ?? null);
+  async list(request: RequestOf<'listPartners'>): Promise<Answer<'listPartners'>> {
+    const owner = merchantFor(request.actor, request.query.merchantId ?? null);
     return typeof owner === 'string' ? accept({ items: await this.partners.list(owner) }) : owner;
   }
 
   @Answers('savePartner')
-  async save(ask: Ask<'savePartner'>): Promise<Answer<'savePartner'>> {
-    const { actor } = ask;
-    const { name } = ask.path;
-    const wanted: Wanted = { dialect: 'floodgate', callbackUrl: null, clientKey: null, secret: null, ...ask.body };
+  async save(request: RequestOf<'savePartner'>): Promise<Answer<'savePartner'>> {
+    const { actor } = request;
+    const { name } = request.path;
+    const wanted: Wanted = { dialect: 'floodgate', callbackUrl: null, clientKey: null, secret: null, ...request.body };
     const { dialect, callbackUrl, clientKey, secret } = wanted;
-    const merchantId = merchantFor(ask.actor, ask.query.merchantId ?? null);
+    const merchantId = merchantFor(request.actor, request.query.merchantId ?? null);
     if (typeof merchantId !== 'string') return merchantId;
     const refusal = errorOf(wanted) ?? (callbackUrl && (await this.outbound.refusalOf(callbackUrl, '/callbackUrl')));
     if (refusal) return refusal;
@@ -64,7 +64,7 @@ export class PartnerController {
       if (!(await this.partners.save(tx, partner, actor.accountId)))
         return refuseField('/path/name', 'partner-name-taken');
       if (canSettle(partner) && !canSettle(before)) await addSettlementTasks(tx, name);
-      await this.note(tx, ask, 'save-partner', before, partner);
+      await this.note(tx, request, 'save-partner', before, partner);
       const saved = (await this.partners.list(merchantId, tx)).find((one) => one.name === name)!;
       return accept(before || secret ? saved : { ...saved, secret: secrets.now });
     });
@@ -80,7 +80,7 @@ export class PartnerController {
   }
 
   @Answers('changePartnerSecret')
-  changeSecret({ body, ...one }: Ask<'changePartnerSecret'>): Promise<Answer<'changePartnerSecret'>> {
+  changeSecret({ body, ...one }: RequestOf<'changePartnerSecret'>): Promise<Answer<'changePartnerSecret'>> {
     const secret = body?.secret ?? null;
     return this.change(one, async (tx, partner): Promise<Answer<'changePartnerSecret'>> => {
       const refusal = givenError(partner.dialect, '/secret', secret);

@@ -33,7 +33,7 @@ export class PartnerStore {
   ) {}
 
   find(name: string): Promise<Partner | null> {
-    return this.finder.ask(name);
+    return this.finder.request(name);
   }
 
   /** As {@link find}, but waits for a change of the partner that is under way. */

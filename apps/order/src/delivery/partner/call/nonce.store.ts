@@ -23,7 +23,7 @@ export class NonceStore {
 
   /** False: the nonce was used before, and not with the same `retriedCall`. */
   use(partner: string, nonce: string, retriedCall: string | null = null): Promise<boolean> {
-    return this.user.ask({ partner, nonce, retriedCall });
+    return this.user.request({ partner, nonce, retriedCall });
   }
 
   private async useAll(all: readonly Nonce[]): Promise<boolean[]> {

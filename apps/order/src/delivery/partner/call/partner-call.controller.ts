@@ -1,4 +1,4 @@
-import { refuse, type Answer, type Ask, type Outcome, type View } from '@floodgate/contracts';
+import { refuse, type Answer, type RequestOf, type Outcome, type View } from '@floodgate/contracts';
 import { Answers } from '@floodgate/platform';
 import { Controller } from '@nestjs/common';
 import { validSecrets } from '../account/partner.secrets.js';
@@ -23,7 +23,7 @@ export class PartnerCallController {
   ) {}
 
   @Answers('partner-call')
-  async answer({ name, body, ...sent }: Ask<'partner-call'>): Promise<Answer<'partner-call'>> {
+  async answer({ name, body, ...sent }: RequestOf<'partner-call'>): Promise<Answer<'partner-call'>> {
     const untilMs = performance.now() + answerWithinMs;
     const partner = await this.partners.find(name);
     if (!partner) return badSignature;

@@ -149,10 +149,10 @@ const wanted = (body: z.infer<z.ZodObject<typeof order>>, skuId: string) => ({
 });
 
 /** A voucher has no code if Douyin never got it. If it has no id either, its place in the list names it. */
-function refundOf(orderId: string, listed: z.infer<typeof vouchers>, isAsked: boolean): PartnerCall {
+function refundOf(orderId: string, listed: z.infer<typeof vouchers>, isRequested: boolean): PartnerCall {
   const codes = listed.flatMap(({ code }) => code || []);
   const aliases = listed.flatMap(({ code, certificate_id: id }, at) => (code ? [] : (id ?? `#${at}`)));
-  return { kind: 'refund', orderId, codes, aliases: [...new Set(aliases)], isAsked, isMade: true };
+  return { kind: 'refund', orderId, codes, aliases: [...new Set(aliases)], isAsked: isRequested, isMade: true };
 }
 
 /** Douyin ignores a refusal without the codes that it lacks (补码), and refunds the buyer after 24 hours. */

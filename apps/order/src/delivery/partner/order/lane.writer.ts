@@ -34,7 +34,7 @@ export class LaneWriter {
       // Such an order has ended, and has nothing that could change.
       return changeOf(order, cause).refusal ?? null;
     }
-    return this.lanes.ask([place.saleId, place.lane], { partner, orderId, cause });
+    return this.lanes.request([place.saleId, place.lane], { partner, orderId, cause });
   }
 
   private commit([saleId, lane]: LaneKey, writes: readonly Write[]): Promise<(Refusal | null)[]> {

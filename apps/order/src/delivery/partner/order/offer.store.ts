@@ -44,7 +44,7 @@ export class OfferStore {
     { name, merchantId, skuIds }: Partner,
     { orderId, skuId, quantity, buyer }: OrderCall,
   ): Promise<Placed | null> {
-    const offer = skuIds.includes(skuId) ? await this.finder.ask({ merchantId, skuId }) : null;
+    const offer = skuIds.includes(skuId) ? await this.finder.request({ merchantId, skuId }) : null;
     if (!offer) return null;
     const { saleId, itemId, lanes, sessions } = offer;
     type Secret = Pick<Offer, 'saleId' | 'ridSecret'>;

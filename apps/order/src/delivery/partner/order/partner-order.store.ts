@@ -65,12 +65,12 @@ export class PartnerOrderStore {
   ) {}
 
   find(key: OrderKey): Promise<PartnerOrder | null> {
-    return this.finder.ask(key);
+    return this.finder.request(key);
   }
 
   /** Creates the order, unless it exists. An issue of the same vouchers makes a pre-order ISSUING. Such an order gets a task. */
   note(order: NewOrder): Promise<void> {
-    return this.noter.ask(order);
+    return this.noter.request(order);
   }
 
   /**

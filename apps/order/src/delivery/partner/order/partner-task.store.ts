@@ -55,17 +55,17 @@ export class PartnerTaskStore {
 
   /** The partner was told that its codes are being issued, so it waits for a callback. */
   promiseCallback(key: OrderKey): Promise<void> {
-    return this.promiser.ask(key);
+    return this.promiser.request(key);
   }
 
   /** A request has finished the order, and its answer tells the partner. */
   async answered({ partner, orderId, taskVersion: version }: PartnerOrder): Promise<void> {
-    if (version) await this.finisher.ask({ partner, orderId, version, isCalledBack: false });
+    if (version) await this.finisher.request({ partner, orderId, version, isCalledBack: false });
   }
 
   /** False: the task stays, because the order has changed again since the job took it. */
   finish({ partner, orderId, version }: PartnerTask): Promise<boolean> {
-    return this.finisher.ask({ partner, orderId, version, isCalledBack: true });
+    return this.finisher.request({ partner, orderId, version, isCalledBack: true });
   }
 
   /** Skips locked rows: they are getting a new version, and waiting for them could deadlock. */

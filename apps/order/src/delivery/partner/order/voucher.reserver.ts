@@ -37,13 +37,19 @@ export class VoucherReserver {
   /** @param isPaid the buyer has paid, so the sale's window and a pause do not apply */
   reserve({ saleId, lane, itemId, accountId }: Place, rid: string, isPaid: boolean): Promise<Reserved> {
     const items = packItems([{ itemId, quantity: 1 }]);
-    return this.lanes.ask([saleId, lane], { rid, accountId, ipHash: '', gate: isPaid ? 'readmitted' : 'clear', items });
+    return this.lanes.request([saleId, lane], {
+      rid,
+      accountId,
+      ipHash: '',
+      gate: isPaid ? 'readmitted' : 'clear',
+      items,
+    });
   }
 
   private async send([saleId, lane]: LaneKey, attempts: Attempt[]): Promise<Reserved[]> {
     try {
       const batch = { saleId, lane, deadlineAtMs: Date.now() + goodForMs, attempts };
-      return (await this.client.ask('reserve', batch, { timeoutMs })).results.map(({ word }) => meanings[word]);
+      return (await this.client.request('reserve', batch, { timeoutMs })).results.map(({ word }) => meanings[word]);
     } catch (error) {
       if (error instanceof RequestError || error instanceof InfrastructureError) return attempts.map(() => 'unknown');
       throw error;

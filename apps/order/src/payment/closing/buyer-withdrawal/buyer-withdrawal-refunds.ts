@@ -1,7 +1,7 @@
 import {
   keptOf,
   storedRefundReasons,
-  type Ask,
+  type RequestOf,
   type ItemQuantity,
   type OrderLineView,
   type Refusal,
@@ -72,7 +72,7 @@ export class BuyerWithdrawalRefunds implements RefundCredits {
     found: FoundOrder,
     withdrawal: Declared,
     { items, amount, shipping }: Due,
-    units?: Ask<'settle-buyer-withdrawal'>['units'],
+    units?: RequestOf<'settle-buyer-withdrawal'>['units'],
   ): Promise<StartedRefund | Refusal> {
     const isOnlyMoney = items.length === 0 && amount > 0;
     const part = { amount, items: isOnlyMoney ? null : items, ...(shipping > 0 && { shipping }) };

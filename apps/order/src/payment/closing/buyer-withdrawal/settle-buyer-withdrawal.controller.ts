@@ -1,4 +1,4 @@
-import { accept, because, moneyText, refuse, type Answer, type Ask, type View } from '@floodgate/contracts';
+import { accept, because, moneyText, refuse, type Answer, type RequestOf, type View } from '@floodgate/contracts';
 import { Answers, Database, type Transaction } from '@floodgate/platform';
 import { Controller } from '@nestjs/common';
 import { AdminActs } from '../../../common/admin-acts.js';
@@ -12,7 +12,7 @@ import { quantityOf } from '../../../purchase/order/refunded-units.js';
 import { StaffOrders, type FoundOrder } from '../../../purchase/staff/staff-orders.js';
 import { moneyLeftOf, BuyerWithdrawalRefunds, type Due } from './buyer-withdrawal-refunds.js';
 
-type Request = Ask<'settle-buyer-withdrawal'>;
+type Request = RequestOf<'settle-buyer-withdrawal'>;
 type Response = Answer<'settle-buyer-withdrawal'>;
 type Settlement = View.Schema<'BuyerWithdrawalSettlement'>;
 

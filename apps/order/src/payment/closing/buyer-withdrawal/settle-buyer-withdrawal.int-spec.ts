@@ -1,5 +1,5 @@
 import { randomUUID } from 'node:crypto';
-import { itemId, type Actor, type Ask, type ItemQuantity } from '@floodgate/contracts';
+import { itemId, type Actor, type RequestOf, type ItemQuantity } from '@floodgate/contracts';
 import { beforeMigration, callOf, eventually } from '@floodgate/platform/testing';
 import { afterAll, beforeAll, describe, expect, it, jest } from '@jest/globals';
 import { migrations } from '../../../migrations/migrations.js';
@@ -51,7 +51,7 @@ async function bought(basket: Basket, { hasFee = true } = {}) {
   await at.database.transaction((tx) => at.purchaseService.place(tx, saleId, 0, [placed.reservation]));
   const { rid, accountId } = placed;
   const actor = merchantOf(sale);
-  const document = async () => (await client().ask('describe-orders', { rids: [rid], actor: null })).orders[0]!;
+  const document = async () => (await client().request('describe-orders', { rids: [rid], actor: null })).orders[0]!;
   const payment = (await document()).amount.amount > 0 ? await at.payment(placed) : null;
   const notify = (type: string, amount = payment!.amount) =>
     at.service
@@ -74,16 +74,16 @@ async function bought(basket: Basket, { hasFee = true } = {}) {
         headers: { 'idempotency-key': randomUUID() },
         body: some ? { items: units(some) } : {},
       };
-      return accepted(await client().ask('declareBuyerWithdrawal', callOf(request)));
+      return accepted(await client().request('declareBuyerWithdrawal', callOf(request)));
     },
     answer: (number: number) =>
-      client().ask('answerBuyerWithdrawal', callOf({ actor, path: { id: rid }, body: { number } })),
-    settle: (number: number, more: Partial<Ask<'settle-buyer-withdrawal'>> = {}) =>
-      client().ask('settle-buyer-withdrawal', { actor, rid, number, dayMax: 0, ...more }),
-    refund: async (what: Partial<Ask<'refund-order'>>) =>
-      accepted(await client().ask('refund-order', { actor, rid, key: randomUUID(), reason: 'by hand', ...what })),
+      client().request('answerBuyerWithdrawal', callOf({ actor, path: { id: rid }, body: { number } })),
+    settle: (number: number, more: Partial<RequestOf<'settle-buyer-withdrawal'>> = {}) =>
+      client().request('settle-buyer-withdrawal', { actor, rid, number, dayMax: 0, ...more }),
+    refund: async (what: Partial<RequestOf<'refund-order'>>) =>
+      accepted(await client().request('refund-order', { actor, rid, key: randomUUID(), reason: 'by hand', ...what })),
     states: async () => (await document()).buyerWithdrawals?.map(({ state }) => state),
-    isToDo: async () => (await client().ask('find-buyer-withdrawals', { merchantId, saleId })).rids.includes(rid),
+    isToDo: async () => (await client().request('find-buyer-withdrawals', { merchantId, saleId })).rids.includes(rid),
   };
 }
 type Bought = Awaited<ReturnType<typeof bought>>;
@@ -114,7 +114,7 @@ describe('settling a withdrawal', () => {
       units: 'sell',
     });
     await ended(order);
-    const timeline = await client().ask('tell-order', { actor: order.actor, rid: order.placed.rid });
+    const timeline = await client().request('tell-order', { actor: order.actor, rid: order.placed.rid });
     expect(JSON.stringify(timeline)).toContain('withdrawal 2 was settled');
   });
 
@@ -218,14 +218,14 @@ describe('a withdrawn voucher', () => {
     const { actor, placed } = order;
     const [kept, despite, stopped] = (await vouchers.fulfilled(placed)) as [string, string, string];
     await order.withdraw({ ticket: 2 });
-    const lookUp = async (code: string) => accepted(await client().ask('look-up-code', { actor, code }));
+    const lookUp = async (code: string) => accepted(await client().request('look-up-code', { actor, code }));
     const redeem = (codes: string[], despiteWithdrawal = false) =>
-      client().ask('redeem-at-till', { actor, codes, despiteWithdrawal });
+      client().request('redeem-at-till', { actor, codes, despiteWithdrawal });
     const refusal = { code: 'INVALID_TRANSITION', extra: { state: 'WITHDRAWN' } };
     expect(await redeem([kept, despite])).toMatchObject(refusal);
     expect([(await lookUp(kept)).state, (await redeem([kept])).ok]).toEqual(['valid', true]);
     expect(await lookUp(despite)).toMatchObject({ state: 'invalid', withdrawn: true });
-    expect(await client().ask('redeem-codes', { actor, rid: placed.rid, codes: [despite] })).toMatchObject(refusal);
+    expect(await client().request('redeem-codes', { actor, rid: placed.rid, codes: [despite] })).toMatchObject(refusal);
     accepted(await redeem([despite], true));
     expect(accepted(await order.settle(1)).settlement).toMatchObject({ amount: money(1_000), redeemed: 1 });
     expect((await redeem([stopped], true)).ok).toBe(false);

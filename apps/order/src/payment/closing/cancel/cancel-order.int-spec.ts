@@ -136,11 +136,11 @@ describe('cancel-order', () => {
   it('releases the unit once for twenty concurrent requests, some while the order is created', async () => {
     const sale = await harness.sale();
     const placed = harness.reserved(sale);
-    const ask = () => harness.cancel(placed, { reservation: { ...placed.reservation, lane: 0 } });
+    const request = () => harness.cancel(placed, { reservation: { ...placed.reservation, lane: 0 } });
     const making = harness.database.transaction((tx) =>
       harness.purchaseService.place(tx, placed.saleId, 0, [placed.reservation]),
     );
-    const outcomes = await Promise.all([...Array.from({ length: 20 }, ask), making]);
+    const outcomes = await Promise.all([...Array.from({ length: 20 }, request), making]);
     expect(outcomes.slice(0, 20)).toEqual(Array.from({ length: 20 }, () => cancelled(placed)));
     expect(await harness.state(placed)).toBe('CLOSED cancelled-by-buyer');
     expect(await harness.units(placed)).toEqual({ held: 0, sold: 0, free: 10 });
@@ -159,7 +159,7 @@ describe('cancel-order', () => {
         .catch(String);
     const outcomes = await harness.database.transaction(async (tx) => {
       await lockStock(tx, sale.saleId, new Map([[0, []]]));
-      const asked = all.map(cancel);
+      const requested = all.map(cancel);
       const pid = (await tx.query<{ pid: number }>('SELECT pg_backend_pid() AS pid'))[0]!.pid;
       const blocked = async () => {
         await tx.query('SELECT pg_stat_clear_snapshot()');
@@ -169,7 +169,7 @@ describe('cancel-order', () => {
       expect(await blocked()).toBeLessThanOrEqual(2);
       expect(await cancel(other)).toEqual(cancelled(other));
       expect(await blocked()).toBeLessThanOrEqual(2);
-      return asked;
+      return requested;
     });
     expect(await Promise.all(outcomes)).toEqual(all.map((one) => cancelled(one)));
     expect(await harness.units(sale)).toEqual({ held: 0, sold: 0, free: 50 });

@@ -2,7 +2,7 @@ import {
   accept,
   refuse,
   saleOfReservation,
-  type Ask,
+  type RequestOf,
   type EndCause,
   type Outcome,
   type Refusal,
@@ -18,7 +18,7 @@ import { publicState } from '../../../purchase/order/order.transitions.js';
 import { PurchaseService } from '../../../purchase/place-order/purchase.service.js';
 import { oneAfterTheOther, OrderCloser } from '../close/order.closer.js';
 
-type WithoutKey = Omit<Ask<'cancel-order'>, 'key'>;
+type WithoutKey = Omit<RequestOf<'cancel-order'>, 'key'>;
 export type Cancelled = { replayed: boolean; cancelled: { id: string; state: string } };
 
 const reason: ReleaseReason = 'cancelled-by-buyer';
@@ -54,25 +54,34 @@ export class CancelOrder {
    * another reason), and UNAVAILABLE if the provider did not say whether the order was paid. In this case the sweeper
    * finishes the cancellation, and a later request gets the result.
    */
-  async cancel(ask: Ask<'cancel-order'>): Promise<Outcome<Cancelled>> {
-    const scope: KeyScope = { accountId: ask.accountId, route: 'cancel-order', subject: ask.rid, key: ask.key };
+  async cancel(request: RequestOf<'cancel-order'>): Promise<Outcome<Cancelled>> {
+    const scope: KeyScope = {
+      accountId: request.accountId,
+      route: 'cancel-order',
+      subject: request.rid,
+      key: request.key,
+    };
     const bound = await this.keys.find(scope);
     if (bound) return accept({ replayed: true, cancelled: bound.body as Cancelled['cancelled'] });
-    return (await this.release(ask)) ?? this.bind(scope);
+    return (await this.release(request)) ?? this.bind(scope);
   }
 
   /**
    * Does the same for a request without a key. Returns null once the units are released.
    * @param started is called in the transaction that starts the cancellation, but not if it was started before
    */
-  async release(ask: WithoutKey, started = async (_: Transaction) => {}, cause?: EndCause): Promise<Refusal | null> {
+  async release(
+    request: WithoutKey,
+    started = async (_: Transaction) => {},
+    cause?: EndCause,
+  ): Promise<Refusal | null> {
     for (let round = 0; round < roundsMax; round++) {
-      const order = await this.orders.find(ask.rid, ask.accountId);
+      const order = await this.orders.find(request.rid, request.accountId);
       if (order?.state === 'CLOSED' && order.reason === reason) return null;
-      const refusal = order ? await this.takeStep(order, started, cause) : await this.cancelUnplaced(ask);
+      const refusal = order ? await this.takeStep(order, started, cause) : await this.cancelUnplaced(request);
       if (refusal) return refusal;
     }
-    throw new Error(`order ${ask.rid} does not reach a final state`);
+    throw new Error(`order ${request.rid} does not reach a final state`);
   }
 
   /** Takes one step towards the closed order. Returns a refusal if it cannot be cancelled. */
@@ -122,7 +131,7 @@ export class CancelOrder {
     if (saleId === null || reservation?.rid !== rid || reservation.accountId !== accountId)
       return refuse('NOT_FOUND', 'own-order-not-found');
     const { lane, ...reserved } = reservation;
-    return this.unplaced.ask([saleId, lane], reserved);
+    return this.unplaced.request([saleId, lane], reserved);
   }
 
   private async tombstone([saleId, lane]: LaneKey, reservations: readonly Reservation[]): Promise<null[]> {

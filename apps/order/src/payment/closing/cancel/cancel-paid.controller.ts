@@ -1,4 +1,4 @@
-import { accept, awaitsFirstDelivery, refuse, type Ask, type Outcome } from '@floodgate/contracts';
+import { accept, awaitsFirstDelivery, refuse, type RequestOf, type Outcome } from '@floodgate/contracts';
 import { Answers, Database } from '@floodgate/platform';
 import { Controller } from '@nestjs/common';
 import { OrderEnding } from '../../../purchase/ending/order-ending.js';
@@ -25,7 +25,7 @@ export class CancelPaidController {
 
   /** Starts the refund of all its money. Refuses with INVALID_TRANSITION if it awaits no parcel, or the buyer has got a part of it. */
   @Answers('cancel-paid-order')
-  async cancel({ rid, accountId, key }: Ask<'cancel-paid-order'>): Promise<Outcome<Cancelled>> {
+  async cancel({ rid, accountId, key }: RequestOf<'cancel-paid-order'>): Promise<Outcome<Cancelled>> {
     const found = await this.orders.find(rid, accountId);
     if (!found) return noSuchOrder();
     const { saleId, lane } = found;

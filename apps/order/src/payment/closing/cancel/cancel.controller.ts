@@ -1,4 +1,4 @@
-import { accept, refuse, type Answer, type Ask, type Outcome, type Refusal } from '@floodgate/contracts';
+import { accept, refuse, type Answer, type RequestOf, type Outcome, type Refusal } from '@floodgate/contracts';
 import { ProviderUnavailableError } from '@floodgate/payment-providers';
 import { Answers } from '@floodgate/platform';
 import { Controller } from '@nestjs/common';
@@ -24,15 +24,15 @@ export class CancelController {
    * For other refusals see {@link CancelOrder}.
    */
   @Answers('cancel-order')
-  async cancel(ask: Ask<'cancel-order'>): Promise<Outcome<Cancelled>> {
-    const order = await this.orders.find(ask.rid, ask.accountId);
-    return (await this.whileBeingPaid(order)) ?? this.cancelOrder.cancel(ask);
+  async cancel(request: RequestOf<'cancel-order'>): Promise<Outcome<Cancelled>> {
+    const order = await this.orders.find(request.rid, request.accountId);
+    return (await this.whileBeingPaid(order)) ?? this.cancelOrder.cancel(request);
   }
 
   /** Staff cancel an order for a buyer, or a shop's server because the payment in its own checkout has failed. */
   @Answers('cancel-buyers-order')
-  async cancelForBuyer(ask: Ask<'cancel-buyers-order'>): Promise<Answer<'cancel-buyers-order'>> {
-    const { actor, rid, reason, dayMax, paymentFailed = actor.key !== undefined } = ask;
+  async cancelForBuyer(request: RequestOf<'cancel-buyers-order'>): Promise<Answer<'cancel-buyers-order'>> {
+    const { actor, rid, reason, dayMax, paymentFailed = actor.key !== undefined } = request;
     const found = await this.staffOrders.find(actor, rid);
     if ('ok' in found) return found;
     const { accountId, state } = found.order;

@@ -32,10 +32,10 @@ const unknown = (problem: string): CloseResult => ({ word: 'unknown', problem })
 /** Closing locks the lane, so a second transaction for the sale would only wait, and occupy a connection meanwhile. */
 export const oneAfterTheOther = { sizeMax: 256, batchesInFlightMax: 1, gathers: true };
 /** Concurrent requests to the provider. */
-const askingMax = 16;
+const requestsMax = 16;
 /** After this time no further payments are closed, because the sweeper's lease of the orders ends a little later. */
-const askingMaxMs = 15_000;
-const notAsked: CloseResult = { word: 'unknown', problem: 'the provider was not asked yet', isWaiting: true };
+const requestsMaxMs = 15_000;
+const notRequested: CloseResult = { word: 'unknown', problem: 'the provider was not asked yet', isWaiting: true };
 
 /**
  * Closes orders that are in CLOSING. If an order has an open payment, the payment is first closed at the provider, and
@@ -64,15 +64,15 @@ export class OrderCloser {
   async finish(orders: readonly ClosingOrder[]): Promise<Map<string, CloseResult>> {
     const results = new Map<string, CloseResult>(orders.map((order) => [order.rid, closed]));
     const live = await this.payments.liveOf(this.database, orders);
-    const untilMs = performance.now() + askingMaxMs;
-    for (let at = 0; at < live.length; at += askingMax) {
-      const asked = live.slice(at, at + askingMax);
-      const answers = await Promise.all(asked.map((payment) => this.closePayment(payment)));
-      asked.forEach(({ rid }, index) => results.set(rid, answers[index]!));
+    const untilMs = performance.now() + requestsMaxMs;
+    for (let at = 0; at < live.length; at += requestsMax) {
+      const requested = live.slice(at, at + requestsMax);
+      const answers = await Promise.all(requested.map((payment) => this.closePayment(payment)));
+      requested.forEach(({ rid }, index) => results.set(rid, answers[index]!));
       const isAnswered = answers.some(({ word }) => word !== 'unknown');
       if (isAnswered && performance.now() < untilMs) continue;
       // If the provider does not answer, further groups would only wait for the same time-out, one after the other.
-      for (const { rid } of live.slice(at + askingMax)) results.set(rid, isAnswered ? notAsked : answers[0]!);
+      for (const { rid } of live.slice(at + requestsMax)) results.set(rid, isAnswered ? notRequested : answers[0]!);
       break;
     }
     const closable = orders.filter((order) => results.get(order.rid)?.word === 'closed');
@@ -94,7 +94,7 @@ export class OrderCloser {
       return closed;
     } catch (error) {
       if (classifyFailure(error) === 'infrastructure') throw error;
-      if (error instanceof ProviderBusyError) return notAsked;
+      if (error instanceof ProviderBusyError) return notRequested;
       const { paymentId } = payment;
       // Only this payment fails; the others are still closed.
       if (error instanceof ProviderUnavailableError)
@@ -107,7 +107,7 @@ export class OrderCloser {
   /** If this order cannot be closed, the others of its batch still are. */
   private async closeOrder(order: ClosingOrder): Promise<CloseResult> {
     try {
-      return await this.releases.ask([order.saleId], order);
+      return await this.releases.request([order.saleId], order);
     } catch (error) {
       if (classifyFailure(error) === 'infrastructure') throw error;
       // The sweeper warns if a lane stays locked.

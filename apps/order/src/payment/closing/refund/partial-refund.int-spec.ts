@@ -1,5 +1,5 @@
 import { randomUUID } from 'node:crypto';
-import { itemId, type Actor, type Ask, type SaleDocument } from '@floodgate/contracts';
+import { itemId, type Actor, type RequestOf, type SaleDocument } from '@floodgate/contracts';
 import { callOf, eventually } from '@floodgate/platform/testing';
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import type { Placed } from '../../../support/order.harness.js';
@@ -16,9 +16,9 @@ afterAll(() => vouchers.stop());
 const currency = 'GBP';
 const money = (amount: number) => ({ amount, currency });
 const operator: Actor = { accountId: 'o-1', roles: ['operator'] };
-type RefundRequest = Pick<Ask<'refund-order'>, 'amount' | 'items' | 'units'>;
+type RefundRequest = Pick<RequestOf<'refund-order'>, 'amount' | 'items' | 'units'>;
 const refund = ({ rid }: Pick<Placed, 'rid'>, request: RefundRequest, key: string = randomUUID()) =>
-  vouchers.at.service.client.ask('refund-order', { actor: operator, rid, key, reason: 'scratched', ...request });
+  vouchers.at.service.client.request('refund-order', { actor: operator, rid, key, reason: 'scratched', ...request });
 
 interface Paid extends Placed {
   paymentId: string;
@@ -107,7 +107,7 @@ describe('a partial refund', () => {
         { part: { amount: 30, items: null }, returned: 280 },
       ]),
     );
-    const report = await at.service.client.ask('get-sale-report', { actor: operator, saleId: placed.saleId });
+    const report = await at.service.client.request('get-sale-report', { actor: operator, saleId: placed.saleId });
     expect(report).toMatchObject({ value: { amount: money(600), refunded: money(280) } });
   }, 60_000);
 
@@ -214,7 +214,7 @@ describe('a partial refund', () => {
     expect(await refund(placed, { amount: money(50) })).toMatchObject({ ok: true });
     await eventually(() => expect(returned(paymentId)).toBe(50));
     expect(
-      await vouchers.at.service.client.ask('redeem-codes', { actor: merchantOf(sale), rid: placed.rid, codes }),
+      await vouchers.at.service.client.request('redeem-codes', { actor: merchantOf(sale), rid: placed.rid, codes }),
     ).toMatchObject({ ok: true });
   });
 
@@ -234,7 +234,7 @@ describe('a partial refund', () => {
       expect(await webhook('refund-failed', 40, { refundId })).toBe('old-news');
     expect(await webhook('refund-failed', 40, { refundId: `refund.${placed.paymentId}~1` })).toBe('refund-failed');
     const waiting = async () => {
-      const answer = await at.service.client.ask('listSagas', callOf({ query: { limit: 100 } }));
+      const answer = await at.service.client.request('listSagas', callOf({ query: { limit: 100 } }));
       return answer.ok ? answer.value.items.filter(({ orderId }) => orderId === placed.rid) : [];
     };
     const [stuck] = await waiting();
@@ -244,7 +244,7 @@ describe('a partial refund', () => {
       path: { id: stuck!.refundId! },
       body: { by: 'staff', reason: 'sent by cheque' },
     } as const;
-    expect(await at.service.client.ask('settleRefund', callOf(settle))).toMatchObject({
+    expect(await at.service.client.request('settleRefund', callOf(settle))).toMatchObject({
       value: { amount: money(40), state: 'DONE' },
     });
     expect(await waiting()).toEqual([]);

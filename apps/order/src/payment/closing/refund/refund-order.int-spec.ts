@@ -1,5 +1,5 @@
 import { randomUUID } from 'node:crypto';
-import type { Ask } from '@floodgate/contracts';
+import type { RequestOf } from '@floodgate/contracts';
 import { eventually } from '@floodgate/platform/testing';
 import { afterAll, afterEach, beforeAll, describe, expect, it } from '@jest/globals';
 import type { Placed } from '../../../support/order.harness.js';
@@ -15,8 +15,8 @@ afterEach(() => {
 afterAll(() => vouchers.stop());
 
 const operator = { accountId: 'o-1', roles: ['operator'] };
-const refund = ({ rid }: Pick<Placed, 'rid'>, changes: Partial<Ask<'refund-order'>> = {}) =>
-  vouchers.at.service.client.ask('refund-order', {
+const refund = ({ rid }: Pick<Placed, 'rid'>, changes: Partial<RequestOf<'refund-order'>> = {}) =>
+  vouchers.at.service.client.request('refund-order', {
     actor: operator,
     rid,
     key: randomUUID(),
@@ -25,7 +25,7 @@ const refund = ({ rid }: Pick<Placed, 'rid'>, changes: Partial<Ask<'refund-order
     ...changes,
   });
 const cancel = ({ rid }: Pick<Placed, 'rid'>, actor = operator) =>
-  vouchers.at.service.client.ask('cancel-buyers-order', { actor, rid, reason: 'the buyer called' });
+  vouchers.at.service.client.request('cancel-buyers-order', { actor, rid, reason: 'the buyer called' });
 
 const closed = (placed: Placed) =>
   eventually(async () => expect(await vouchers.at.state(placed)).toBe('CLOSED cancelled-by-buyer'), 20_000);
@@ -108,7 +108,7 @@ describe('refunding one order', () => {
     const codes = [await vouchers.fulfilled(sold), await vouchers.fulfilled(missing)];
     expect(await refund(sold)).toMatchObject({ ok: true });
     expect(
-      await at.service.client.ask('redeem-codes', { actor: merchantOf(sale), rid: sold.rid, codes: codes[0]! }),
+      await at.service.client.request('redeem-codes', { actor: merchantOf(sale), rid: sold.rid, codes: codes[0]! }),
     ).toMatchObject({ code: 'INVALID_TRANSITION' });
     await closed(sold);
     // There is another code for the first unit, so it can be sold again.
@@ -186,7 +186,7 @@ describe('cancelling an order for its buyer', () => {
     const { rid } = await at.order(sale);
     const key = isKey ? { rights: ['report-money'], createdBy: 'ann' } : undefined;
     const actor = { accountId: 'checkout', roles: ['merchant'], merchantId: sale.merchantId, key };
-    await at.service.client.ask('cancel-buyers-order', { actor, rid, reason: 'no money', paymentFailed });
+    await at.service.client.request('cancel-buyers-order', { actor, rid, reason: 'no money', paymentFailed });
     expect(await at.row({ rid })).toMatchObject({ state: 'CLOSED', reason: 'cancelled-by-buyer', cause });
   });
 

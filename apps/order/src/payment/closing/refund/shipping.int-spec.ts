@@ -1,7 +1,7 @@
 import { randomUUID } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import path from 'node:path';
-import { itemId, type Actor, type Ask, type SaleDocument, type Shipping } from '@floodgate/contracts';
+import { itemId, type Actor, type RequestOf, type SaleDocument, type Shipping } from '@floodgate/contracts';
 import { eventually } from '@floodgate/platform/testing';
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import { PostgresRecordsStore } from '../../../records/reconcile/postgres-records.store.js';
@@ -54,11 +54,11 @@ async function paid(sale: SaleDocument, basket: Basket): Promise<Placed> {
 }
 
 const actor: Actor = { accountId: 'o-1', roles: ['operator'] };
-type RefundRequest = Pick<Ask<'refund-order'>, 'amount' | 'items' | 'units' | 'shipping'>;
+type RefundRequest = Pick<RequestOf<'refund-order'>, 'amount' | 'items' | 'units' | 'shipping'>;
 const refund = ({ rid }: Placed, request: RefundRequest, key: string = randomUUID()) =>
-  at.service.client.ask('refund-order', { actor, rid, key, reason: 'late', ...request });
+  at.service.client.request('refund-order', { actor, rid, key, reason: 'late', ...request });
 const documentOf = async ({ rid }: Placed) =>
-  (await at.service.client.ask('describe-orders', { rids: [rid], actor: null })).orders[0]!;
+  (await at.service.client.request('describe-orders', { rids: [rid], actor: null })).orders[0]!;
 const returned = (placed: Placed, amount: number) =>
   eventually(async () => expect((await documentOf(placed)).money.returned).toEqual(money(amount)), 20_000);
 const errorsOf = async ({ saleId }: { saleId: string }) =>
@@ -115,7 +115,7 @@ describe('the shipping fee', () => {
     expect([state, refunds.map(({ shipping }) => shipping)]).toEqual(['PAID', [undefined, money(390)]]);
     const parts = () => at.service.heard.filter(({ name }) => name === 'order.part-refunded').map(({ body }) => body);
     await eventually(() => expect(JSON.stringify(parts())).toContain('"items":null,"shipping":390'));
-    const report = accepted(await at.service.client.ask('get-sale-report', { actor, saleId: placed.saleId }));
+    const report = accepted(await at.service.client.request('get-sale-report', { actor, saleId: placed.saleId }));
     expect(report).toMatchObject({ amount: money(1_140), shipping: money(390), refunded: money(640) });
   });
 

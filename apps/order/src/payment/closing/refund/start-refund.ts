@@ -5,7 +5,7 @@ import {
   owedGoods,
   refuse,
   refuseField,
-  type Ask,
+  type RequestOf,
   type Cause,
   type ItemQuantity,
   type Money,
@@ -30,7 +30,10 @@ import { RefundStore, type RefundedPart } from '../../money-records/refund.store
 import { PaymentProviders } from '../../provider/payment-providers.js';
 import { itemsShare, shippingShare, type RefundBasis } from './refund-shares.js';
 
-type RefundRequest = Pick<Ask<'refund-order'>, 'units' | 'amount' | 'items' | 'itemUnits' | 'shipping' | 'reason'>;
+type RefundRequest = Pick<
+  RequestOf<'refund-order'>,
+  'units' | 'amount' | 'items' | 'itemUnits' | 'shipping' | 'reason'
+>;
 type UnitsChoice = 'sell' | 'missing';
 
 /** What a refund has started. */

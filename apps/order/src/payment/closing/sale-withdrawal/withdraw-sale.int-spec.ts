@@ -10,7 +10,7 @@ beforeAll(async () => {
 afterAll(() => at.stop());
 
 const progress = (saleId: string, accountId = 'o', role = 'operator') =>
-  at.service.client.ask('get-withdrawal', { actor: { accountId, roles: [role] }, saleId });
+  at.service.client.request('get-withdrawal', { actor: { accountId, roles: [role] }, saleId });
 
 async function pay(placed: Placed): Promise<void> {
   const { paymentId } = await at.payment(placed);
@@ -85,7 +85,7 @@ describe('withdrawing a sale', () => {
     expect(await progress(sale.saleId)).toMatchObject({ ok: false, code: 'INVALID_TRANSITION' });
     // Promotion has withdrawn the sale, and its message is on the way.
     expect(
-      await at.service.client.ask('get-withdrawal', {
+      await at.service.client.request('get-withdrawal', {
         actor: { accountId: 'o', roles: ['operator'] },
         saleId: sale.saleId,
         withdrawn: true,

@@ -50,13 +50,13 @@ describe('an order whose time to pay is over', () => {
   it('has its payment closed at the provider first', async () => {
     const placed = await harness.order();
     const { paymentId } = await harness.payment(placed);
-    let heldWhileAsked = 0;
+    let heldDuringRequest = 0;
     harness.provider.whileClosing = async () => {
-      heldWhileAsked = (await harness.units(placed)).held;
+      heldDuringRequest = (await harness.units(placed)).held;
     };
     await passTime(placed);
     await eventually(() => released(placed));
-    expect([heldWhileAsked, harness.provider.payments.get(paymentId)?.state]).toEqual([1, 'closed']);
+    expect([heldDuringRequest, harness.provider.payments.get(paymentId)?.state]).toEqual([1, 'closed']);
     expect(await harness.database.query('SELECT state FROM payment WHERE payment_id = $1', [paymentId])).toEqual([
       { state: 'CLOSED' },
     ]);

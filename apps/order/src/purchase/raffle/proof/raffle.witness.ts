@@ -8,7 +8,7 @@ import { requestStamp } from './time-stamp.client.js';
 import type { TimeStamp } from './time-stamp.js';
 
 /** Public authorities ask for pauses between requests, and the other raffles wait while one is asked. */
-const askAgainAfterMs = 15_000;
+const retryAfterMs = 15_000;
 /** A check adds this much to a stamp's time, which has whole seconds. */
 const stampAccuracyMs = 1_000;
 
@@ -40,8 +40,8 @@ export class RaffleWitness {
       ...{ delaySeconds: terms!.delaySeconds, seedHash: seedHash(drawSeed(raffle.ridSecret)) },
       ...{ round: round!, digest: digest!, root: root!, closing: closing! },
     });
-    const stamp = await this.askInTurn(saleId, statement, round!.atMs);
-    if (!stamp) return void this.pausedUntilMs.set(saleId, nowMs + askAgainAfterMs);
+    const stamp = await this.requestInTurn(saleId, statement, round!.atMs);
+    if (!stamp) return void this.pausedUntilMs.set(saleId, nowMs + retryAfterMs);
     crashPoint('raffle.before-stamp-commit');
     await this.database.query('UPDATE raffle SET stamp = $2, stamped_at = $3 WHERE sale_id = $1 AND stamp IS NULL', [
       saleId,
@@ -51,7 +51,7 @@ export class RaffleWitness {
     this.log.info({ saleId }, 'the list is stamped');
   }
 
-  private async askInTurn(saleId: string, statement: string, roundAtMs: number): Promise<TimeStamp | null> {
+  private async requestInTurn(saleId: string, statement: string, roundAtMs: number): Promise<TimeStamp | null> {
     for (const url of this.settings.witnessUrls) {
       try {
         const stamp = await requestStamp(url, statement);

@@ -1,4 +1,4 @@
-import { merchantOf, type Ask } from '@floodgate/contracts';
+import { merchantOf, type RequestOf } from '@floodgate/contracts';
 import { Answers, Database } from '@floodgate/platform';
 import { Controller } from '@nestjs/common';
 import { AdminActs } from '../../../common/admin-acts.js';
@@ -20,9 +20,9 @@ export class ImportCodes {
    * number.
    */
   @Answers('import-codes')
-  async take(ask: Ask<'import-codes'>): Promise<ChunkResult> {
+  async take(request: RequestOf<'import-codes'>): Promise<ChunkResult> {
     // Only merchants import codes, each for their own sales.
-    const { importId, chunk, actor, saleId, itemId, merchantId = merchantOf(actor), codes } = ask;
+    const { importId, chunk, actor, saleId, itemId, merchantId = merchantOf(actor), codes } = request;
     return this.database.transaction(async (tx) => {
       const pool = await this.pools.open(tx, saleId, itemId, merchantId);
       const before = await this.pools.beginChunk(tx, { importId, chunk, poolId: pool.poolId, actor: actor.accountId });

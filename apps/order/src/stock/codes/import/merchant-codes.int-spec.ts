@@ -47,7 +47,7 @@ describe('a code of a merchant', () => {
     const order = await vouchers.paid(sale);
     expect(await vouchers.fulfilled(order)).toEqual(['6035-0001 PIN 0815']);
     const redeem = (code: string) =>
-      vouchers.at.service.client.ask('redeem-codes', { actor: merchantOf(sale), rid: order.rid, codes: [code] });
+      vouchers.at.service.client.request('redeem-codes', { actor: merchantOf(sale), rid: order.rid, codes: [code] });
     expect(await redeem('0815')).toMatchObject({ code: 'NOT_FOUND' });
     expect(await redeem('6035-0001')).toMatchObject({ ok: true });
     // Found, but redeemed already.
@@ -60,7 +60,7 @@ describe('a code of a merchant', () => {
     const order = await vouchers.paid(sale);
     expect(await vouchers.fulfilled(order)).toEqual(['Caf\u00e9-1']);
     const redeem = (code: string) =>
-      vouchers.at.service.client.ask('redeem-codes', { actor: merchantOf(sale), rid: order.rid, codes: [code] });
+      vouchers.at.service.client.request('redeem-codes', { actor: merchantOf(sale), rid: order.rid, codes: [code] });
     expect(await redeem('CAF\u00c9-1')).toMatchObject({ code: 'NOT_FOUND' });
     expect(await redeem('Cafe\u0301-1')).toMatchObject({ ok: true, value: { redeemed: 1 } });
   });
@@ -80,7 +80,7 @@ describe('codes that the released version has stored', () => {
     const codes = await Promise.all(orders.map((order) => vouchers.fulfilled(order)));
     const cafe = orders[codes.findIndex(([code]) => code !== 'plain')]!;
     expect(
-      await vouchers.at.service.client.ask('redeem-codes', {
+      await vouchers.at.service.client.request('redeem-codes', {
         actor: merchantOf(sale),
         rid: cafe.rid,
         codes: ['Caf\u00e9'],

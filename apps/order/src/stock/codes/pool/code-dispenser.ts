@@ -42,7 +42,7 @@ export class CodeDispenser {
     for (let round = 0; open.length > 0 && round < roundsMax; round++) {
       const answers: DispensedCodes[] = [];
       for (const orders of chunks(open, togetherMax))
-        answers.push(...value(await this.client.ask('issue-codes', { saleId, orders })));
+        answers.push(...value(await this.client.request('issue-codes', { saleId, orders })));
       const dry = new Map<string, PoolCursor>();
       for (const answer of answers) {
         if (answer.word === 'issued') result.issued.set(answer.rid, answer.items);
@@ -61,7 +61,7 @@ export class CodeDispenser {
   async refill(saleId: string, itemId: string): Promise<void> {
     const codeIds = await this.pools.freePage(saleId, itemId, 0, pageSize);
     const place = { load: randomBytes(9).toString('base64url'), after: 0, upTo: codeIds.at(-1) ?? 0 };
-    value(await this.client.ask('load-codes', { saleId, itemId, mode: 'anew', ...place, codeIds }));
+    value(await this.client.request('load-codes', { saleId, itemId, mode: 'anew', ...place, codeIds }));
   }
 
   async settle(
@@ -70,7 +70,7 @@ export class CodeDispenser {
   ): Promise<void> {
     const settled = orders.map(({ rid, what, items }) => ({ rid, what, itemIds: items.map(({ itemId }) => itemId) }));
     for (const some of chunks(settled, togetherMax))
-      value(await this.client.ask('settle-codes', { saleId, orders: some }));
+      value(await this.client.request('settle-codes', { saleId, orders: some }));
   }
 
   /** Loads the next free codes into Redis. Returns false if Postgres has none after the last one that was loaded. */
@@ -78,7 +78,7 @@ export class CodeDispenser {
     const codeIds = await this.pools.freePage(saleId, itemId, upTo, pageSize);
     if (codeIds.length === 0) return false;
     const place = { load, after: upTo, upTo: codeIds.at(-1)! };
-    value(await this.client.ask('load-codes', { saleId, itemId, mode: 'append', ...place, codeIds }));
+    value(await this.client.request('load-codes', { saleId, itemId, mode: 'append', ...place, codeIds }));
     return true;
   }
 }

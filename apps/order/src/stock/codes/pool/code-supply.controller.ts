@@ -1,4 +1,4 @@
-import type { Answer, Ask } from '@floodgate/contracts';
+import type { Answer, RequestOf } from '@floodgate/contracts';
 import { Answers } from '@floodgate/platform';
 import { Controller } from '@nestjs/common';
 import { CodeSupplyStore } from './code-supply.store.js';
@@ -9,7 +9,7 @@ export class CodeSupplyController {
   constructor(private readonly supply: CodeSupplyStore) {}
 
   @Answers('find-short-vouchers')
-  async find({ vouchers }: Ask<'find-short-vouchers'>): Promise<Answer<'find-short-vouchers'>> {
+  async find({ vouchers }: RequestOf<'find-short-vouchers'>): Promise<Answer<'find-short-vouchers'>> {
     return { items: await this.supply.findShort(vouchers) };
   }
 }

@@ -1,4 +1,4 @@
-import type { Answer, Ask } from '@floodgate/contracts';
+import type { Answer, RequestOf } from '@floodgate/contracts';
 import { Database, numbers, texts } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
 import { joinItemLanesSql } from '../../sale/item-lanes.sql.js';
@@ -17,7 +17,7 @@ export class CodeSupplyStore {
   constructor(private readonly database: Database) {}
 
   /** The vouchers that have fewer codes than units. */
-  findShort(vouchers: Ask<'find-short-vouchers'>['vouchers']): Promise<ShortVoucher[]> {
+  findShort(vouchers: RequestOf<'find-short-vouchers'>['vouchers']): Promise<ShortVoucher[]> {
     return this.database.query<ShortVoucher>(
       `SELECT v.item_id AS "itemId", n.units::float8 AS units, f.codes::float8 AS codes
        FROM unnest($1::text[], $2::text[], $3::bigint[]) AS v (sale_id, item_id, quota),

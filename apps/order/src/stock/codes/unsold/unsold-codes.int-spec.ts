@@ -12,9 +12,14 @@ afterAll(() => vouchers.stop());
 
 const place = (sale: CodeSale) => ({ saleId: sale.saleId, itemId: itemOf(sale) });
 const remove = (sale: CodeSale) =>
-  vouchers.at.service.client.ask('remove-codes', { actor: merchantOf(sale), ...place(sale), part: 0 });
+  vouchers.at.service.client.request('remove-codes', { actor: merchantOf(sale), ...place(sale), part: 0 });
 const move = (from: CodeSale, to: CodeSale) =>
-  vouchers.at.service.client.ask('move-codes', { actor: merchantOf(from), from: place(from), to: place(to), part: 0 });
+  vouchers.at.service.client.request('move-codes', {
+    actor: merchantOf(from),
+    from: place(from),
+    to: place(to),
+    part: 0,
+  });
 
 describe('codes that no buyer has', () => {
   it('can be removed and imported again, except as many as open orders can need', async () => {
@@ -70,7 +75,7 @@ describe('codes that no buyer has', () => {
     const [other] = await vouchers.fulfilled(await vouchers.paid(next));
     expect([one, other].sort((a, b) => a!.localeCompare(b!))).toEqual(['a PIN card PIN 4711', 'b PIN card PIN 4711']);
     const till = (code: string) =>
-      vouchers.at.service.client.ask('redeem-at-till', { actor: merchantOf(next), codes: [code] });
+      vouchers.at.service.client.request('redeem-at-till', { actor: merchantOf(next), codes: [code] });
     expect(await till(one!.replace('4711', '1'))).toMatchObject({ code: 'NOT_FOUND' });
     expect([await till(one!), await till(other!.replace(' PIN 4711', ''))]).toMatchObject([{ ok: true }, { ok: true }]);
   });
@@ -133,7 +138,7 @@ describe('a sale that needs a code for every unit', () => {
   it('keeps the codes of its units, also of later waves, and gets no unit without one', async () => {
     const sale = await withWave(4);
     const add = (delta: number) =>
-      vouchers.at.service.client.ask('change-stock', {
+      vouchers.at.service.client.request('change-stock', {
         actor,
         ...place(sale),
         delta,
@@ -157,7 +162,7 @@ describe('a sale that needs a code for every unit', () => {
       codes: await vouchers.fulfilled(order),
       reason: 'leaked',
     };
-    expect(await at.service.client.ask('reissue-codes', reissue)).toMatchObject({ code: 'INSUFFICIENT_STOCK' });
+    expect(await at.service.client.request('reissue-codes', reissue)).toMatchObject({ code: 'INSUFFICIENT_STOCK' });
     await at.database.transaction((tx) =>
       at.purchaseService.ending.begin(tx, sale.saleId, [order.rid], 'refunded-by-staff'),
     );

@@ -1,4 +1,4 @@
-import { codesWithPin, merchantOf, type Answer, type Ask, type ImportedCode } from '@floodgate/contracts';
+import { codesWithPin, merchantOf, type Answer, type RequestOf, type ImportedCode } from '@floodgate/contracts';
 import { Answers, createLogger, Database, errorText, type Transaction } from '@floodgate/platform';
 import { Controller, Injectable } from '@nestjs/common';
 import { AdminActs } from '../../../common/admin-acts.js';
@@ -57,22 +57,22 @@ export class UnsoldCodes {
   ) {}
 
   @Answers('remove-codes')
-  async remove(ask: Ask<'remove-codes'>): Promise<Answer<'remove-codes'>> {
+  async remove(request: RequestOf<'remove-codes'>): Promise<Answer<'remove-codes'>> {
     const removed = await this.database.transaction(async (tx) => {
-      const codes = await this.unsold.take(tx, { ...ask, limit: removedMax });
-      await this.note(tx, ask, 'remove-codes', ask.itemId, { saleId: ask.saleId, firstPart: codes.length });
+      const codes = await this.unsold.take(tx, { ...request, limit: removedMax });
+      await this.note(tx, request, 'remove-codes', request.itemId, { saleId: request.saleId, firstPart: codes.length });
       return codes.length;
     });
-    return { removed, isDone: await this.isDone(ask, removed < removedMax) };
+    return { removed, isDone: await this.isDone(request, removed < removedMax) };
   }
 
   @Answers('move-codes')
-  async move(ask: Ask<'move-codes'>): Promise<Answer<'move-codes'>> {
-    const { actor, from, to } = ask;
+  async move(request: RequestOf<'move-codes'>): Promise<Answer<'move-codes'>> {
+    const { actor, from, to } = request;
     const { taken, moved } = await this.database.transaction(async (tx) => {
       const codes = await this.unsold.take(tx, { ...from, limit: movedMax });
       const added = await this.target.add(tx, to, merchantOf(actor), codes);
-      await this.note(tx, ask, 'move-codes', from.itemId, { from: from.saleId, to, firstPart: added });
+      await this.note(tx, request, 'move-codes', from.itemId, { from: from.saleId, to, firstPart: added });
       return { taken: codes.length, moved: added };
     });
     return { moved, isDone: await this.isDone(from, taken < movedMax) };
@@ -81,7 +81,7 @@ export class UnsoldCodes {
   /** Writes one audit entry per operation, with the result of its first part. */
   private async note(
     tx: Transaction,
-    { actor, part }: Pick<Ask<'remove-codes'>, 'actor' | 'part'>,
+    { actor, part }: Pick<RequestOf<'remove-codes'>, 'actor' | 'part'>,
     action: string,
     subject: string,
     after: Record<string, unknown>,
