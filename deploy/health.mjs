@@ -2,11 +2,11 @@
 // needed because the images have no curl.
 const [what = 'livez'] = process.argv.slice(2);
 try {
-  const answer = await fetch(`http://127.0.0.1:${process.env.INTERNAL_PORT}/${what}`, {
+  const response = await fetch(`http://127.0.0.1:${process.env.INTERNAL_PORT}/${what}`, {
     signal: AbortSignal.timeout(2_000),
   });
-  console.log(await answer.text());
-  process.exitCode = answer.ok ? 0 : 1;
+  console.log(await response.text());
+  process.exitCode = response.ok ? 0 : 1;
 } catch (error) {
   console.log(error.cause?.message ?? error.message);
   process.exitCode = 1;

@@ -190,8 +190,8 @@ function pinnedNode() {
     .map((_, index, parts) => parts.slice(0, parts.length - index).join(path.sep) || '/');
   for (const candidate of [...above.map((folder) => path.join(folder, name)), process.execPath]) {
     if (!existsSync(candidate)) continue;
-    const answer = spawnSync(candidate, ['-p', 'process.versions.node'], { encoding: 'utf8' }); // A binary for glibc does not run on musl.
-    if (answer.status === 0 && supportsTools(answer.stdout.trim(), '24.9.0')) return candidate;
+    const response = spawnSync(candidate, ['-p', 'process.versions.node'], { encoding: 'utf8' }); // A binary for glibc does not run on musl.
+    if (response.status === 0 && supportsTools(response.stdout.trim(), '24.9.0')) return candidate;
   }
   throw new Impossible(
     `Node 24.9 or newer is needed to run the platform, and there is no package of it for ${process.platform} ${process.arch}: install it and try again`,

@@ -34,7 +34,7 @@ describe('queues', () => {
 
 describe('requests', () => {
   it.each(Object.entries(requests))('%s is sent, and answered by the app of its queue', (request, { to }) => {
-    expect(answerers(production, request)).toEqual([expect.stringMatching(`^apps/${to.split('.')[0]}/`)]);
+    expect(responders(production, request)).toEqual([expect.stringMatching(`^apps/${to.split('.')[0]}/`)]);
     // The gateway sends each forwarded operation.
     if (!(request in forwardedOperations)) expect(senders(production, request)).not.toEqual([]);
   });
@@ -48,7 +48,7 @@ describe('the rules', () => {
     expect([
       publishers(fixture, 'sale.armed'),
       consumers(fixture, 'a.b'),
-      answerers(fixture, 'c'),
+      responders(fixture, 'c'),
       senders(fixture, 'c'),
     ]).toEqual([[], [], [], []]);
   });
@@ -77,7 +77,7 @@ function consumers(sources: readonly SourceFile[], queue: string): string[] {
   return places(sources, new RegExp(`@Consume(?:Instance)?\\(\\s*('${escaped(queue)}')`, 'g'));
 }
 
-function answerers(sources: readonly SourceFile[], request: string): string[] {
+function responders(sources: readonly SourceFile[], request: string): string[] {
   return places(sources, new RegExp(`@Answers\\(\\s*('${escaped(request)}')`, 'g'));
 }
 

@@ -33,8 +33,8 @@ describe('promise: people run a sale in the browser, and see only what is theirs
   /** Notes what a page must not show: refused requests and errors of its code. */
   function watch(page: Page): string[] {
     const errors: string[] = [];
-    page.on('response', (answer) => {
-      if ([401, 403, 500].includes(answer.status())) errors.push(`${answer.status()} ${answer.url()}`);
+    page.on('response', (response) => {
+      if ([401, 403, 500].includes(response.status())) errors.push(`${response.status()} ${response.url()}`);
     });
     page.on('pageerror', (error) => errors.push(String(error)));
     return errors;
@@ -48,7 +48,7 @@ describe('promise: people run a sale in the browser, and see only what is theirs
       await page.getByRole('link', { name: title.en, exact: true }).click();
       await page.waitForURL(`**/#/${path}**`);
       await page.locator('main h1').first().waitFor();
-      await stage.untilAnswered(page);
+      await stage.untilResponse(page);
     }
     expect(errors).toEqual([]);
     const links = await page.locator('.side nav a').evaluateAll((all) => all.map((link) => link.getAttribute('href')));
@@ -86,8 +86,8 @@ describe('promise: people run a sale in the browser, and see only what is theirs
   /** The size of a compressed answer. The gateway compresses only files; a proxy in front of it compresses answers of the API. */
   async function sizeOf(request: Request): Promise<number> {
     const { responseBodySize, responseHeadersSize } = await request.sizes();
-    const isAnswer = new URL(request.url()).pathname.startsWith('/v1/');
-    const body = isAnswer ? await (await request.response())?.body() : undefined;
+    const isResponse = new URL(request.url()).pathname.startsWith('/v1/');
+    const body = isResponse ? await (await request.response())?.body() : undefined;
     return responseHeadersSize + (body ? gzipSync(body).length : responseBodySize);
   }
 });

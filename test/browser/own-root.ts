@@ -9,7 +9,7 @@ const quicknet = /\{hash:.52db9ba7[^}]+\}/;
 
 /**
  * Gives a page its scripts with the root of a test's authority in place of the first public one. Pages have no setting for that, because a
- * checker must not take its roots from the platform's answers.
+ * checker must not take its roots from the platform's responses.
  * @param chain takes the place of drand's, if the page is opened afterwards
  */
 export async function trustRoot(

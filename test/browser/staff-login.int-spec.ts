@@ -173,14 +173,14 @@ describe('promise: staff and merchants log in by mail', () => {
 describe('floodgate login', () => {
   const file = path.join(home, '.config/floodgate/logins.json');
 
-  /** @param answers what the user types at each prompt */
-  async function run(line: string, ...answers: (() => Promise<string>)[]): Promise<{ exit: number; text: string }> {
+  /** @param responses what the user types at each prompt */
+  async function run(line: string, ...responses: (() => Promise<string>)[]): Promise<{ exit: number; text: string }> {
     let text = '';
     const write = (more: string): void => void (text += more);
     const exit = await runCli(line.split(' '), {
       config: loadCliConfig({ HOME: home, FLOODGATE_URL: `http://localhost:${port}` }),
       ...{ out: write, err: write, columns: null, ask: null, stop: new AbortController().signal },
-      prompt: async () => (await answers.shift()?.()) ?? null,
+      prompt: async () => (await responses.shift()?.()) ?? null,
     });
     return { exit, text };
   }

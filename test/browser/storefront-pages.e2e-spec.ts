@@ -54,14 +54,14 @@ describe('promise: the pages are small, and fit into any shop', () => {
   /** The size of a compressed answer. The gateway compresses only files; a proxy in front of it compresses answers of the API. */
   async function compressedSize(request: Request): Promise<number> {
     const { responseBodySize, responseHeadersSize } = await request.sizes();
-    const isAnswer = new URL(request.url()).pathname.startsWith('/v1/');
-    const body = isAnswer ? await (await request.response())?.body() : undefined;
+    const isResponse = new URL(request.url()).pathname.startsWith('/v1/');
+    const body = isResponse ? await (await request.response())?.body() : undefined;
     return responseHeadersSize + (body ? gzipSync(body).length : responseBodySize);
   }
 
   /** Opens a page, and counts what it loads until it is complete. */
   async function measure(page: Page, place: string, untilComplete: () => Promise<unknown>): Promise<Loaded> {
-    // On a slow machine the page polls before it is complete. Only the first of these answers belongs to the first view.
+    // On a slow machine the page polls before it is complete. Only the first of these responses belongs to the first view.
     const requests = new Map<string, Request>();
     const paths: string[] = [];
     const note = (request: Request): void => {
@@ -130,7 +130,7 @@ describe('promise: the pages are small, and fit into any shop', () => {
       await listOnly(context, merchantId);
       const list = await context.newPage();
       const loaded = await measure(list, '#/', () => list.locator('main li.card').waitFor());
-      // Only index.html requests the list. The script of the page uses this answer.
+      // Only index.html requests the list. The script of the page uses this response.
       expect(loaded.paths.filter((path) => path === '/v1/sales')).toHaveLength(1);
       expect(loaded.bytes).toBeGreaterThan(10_000);
       expect(loaded.bytes).toBeLessThan(firstViewBytesMax);

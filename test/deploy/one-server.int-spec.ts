@@ -14,7 +14,7 @@ import { root, type Manifest } from './manifests.js';
 // The drill `one-server` runs the installation. These tests check what its setup writes.
 const compose = parse(readFileSync(path.join(root, 'deploy/server/compose.yaml'), 'utf8'), { merge: true });
 const services = Object.entries<Manifest>(compose.services);
-const answers = [
+const responses = [
   ...['--host', 'Shop.Example.com', '--owner', 'ann@example.com', '--mail-server', 'mail.example.com:465'],
   ...['--mail-user', 'sales@example.com', '--mail-from', "Ann's Shop <sales@example.com>", '--payments', 'stripe'],
 ];
@@ -64,7 +64,7 @@ describe('the setup for one server', () => {
       WECHAT_PAY_APP_SECRET: '0123456789abcdef'.repeat(2),
     };
     const env = { ...wallets, ...secrets, ...wechat };
-    expect(setUp([...answers, '--payments', 'stripe,alipay,wechat-pay,sandbox', '--test-payments'], env)).toBe('');
+    expect(setUp([...responses, '--payments', 'stripe,alipay,wechat-pay,sandbox', '--test-payments'], env)).toBe('');
     for (const app of appNames) expect(configOf(app)).toMatchObject({ NODE_ENV: 'production' });
     expect(configOf('gateway')).toMatchObject({ PUBLIC_URL: 'https://shop.example.com', DEV_LOGIN: false });
     expect(configOf('notification')).toMatchObject({
@@ -83,7 +83,7 @@ describe('the setup for one server', () => {
 
   it('names all wrong answers, and writes nothing', () => {
     const wrong = ['--host', 'https://shop.example.com', '--mail-server', 'mail', '--mail-from', '$USER <a@b.example>'];
-    expect(setUp([...answers, ...wrong]).match(/(?<=^ {2}).*?(?= must| is)/gm)).toEqual([
+    expect(setUp([...responses, ...wrong]).match(/(?<=^ {2}).*?(?= must| is)/gm)).toEqual([
       '--host',
       '--mail-server',
       'the variable MAIL_PASSWORD',
@@ -96,13 +96,13 @@ describe('the setup for one server', () => {
 
   it('refuses test payments that were not asked for', () => {
     const testKey = { ...secrets, STRIPE_SECRET_KEY: secrets.STRIPE_SECRET_KEY.replace('live', 'test') };
-    expect(setUp(answers, testKey)).toContain("Stripe's key is a test key");
-    expect(setUp([...answers, '--payments', 'sandbox'], secrets)).toContain('sandbox is a fake');
+    expect(setUp(responses, testKey)).toContain("Stripe's key is a test key");
+    expect(setUp([...responses, '--payments', 'sandbox'], secrets)).toContain('sandbox is a fake');
     expect(readdirSync(folder)).toEqual([]);
   });
 
   it("keeps the secrets and the user's settings when it runs again, and never replaces a lost key of stored data", () => {
-    setUp(answers, secrets);
+    setUp(responses, secrets);
     appendFileSync(inside('.env'), '# Mine.\nBUYER_TIME_ZONE=Europe/Berlin\n');
     const [settings, order] = [read('.env'), configOf('order')];
     expect(order).toMatchObject({ TEST_PAYMENTS: false });

@@ -16,7 +16,7 @@ interface Received {
 
 /** Requests to a fake server that plays both the gateway and the Kubernetes API. */
 const received: Received[] = [];
-/** The gateway's answer. */
+/** The gateway's response. */
 let metrics: { status: number; text: string };
 /** The Deployments with their autoscalers. */
 let deployments: Record<string, { minReplicas: number; replicas: number; selectPolicy?: string }>;
@@ -37,7 +37,7 @@ beforeAll(async () => {
         headers: { authorization },
       } = request;
       received.push({ method, url, ...(authorization ? { authorization } : {}), body });
-      const { status, text } = url === '/metrics' ? metrics : answerOfCluster(url, body);
+      const { status, text } = url === '/metrics' ? metrics : responseOfCluster(url, body);
       response.writeHead(status).end(text);
     });
   });
@@ -61,7 +61,7 @@ afterAll(async () => {
   });
 });
 
-function answerOfCluster(url: string, body: string): { status: number; text: string } {
+function responseOfCluster(url: string, body: string): { status: number; text: string } {
   const pattern =
     /^\/apis\/(?:autoscaling\/v2\/namespaces\/shop\/horizontalpodautoscalers\/(\w+)|apps\/v1\/namespaces\/shop\/deployments\/(\w+)\/scale)$/;
   const [, autoscaler, scaled] = pattern.exec(url) ?? [];
@@ -140,8 +140,8 @@ describe('the sizes of gateway and seckill', () => {
       { status: 200, text: 'floodgate_next_sale_seconds 0' },
       { SIZES: 'gateway=three:12' },
     ],
-  ])('do not change if %s', async (_what, answer, env) => {
-    metrics = answer;
+  ])('do not change if %s', async (_what, response, env) => {
+    metrics = response;
     const { code, output } = await preScale(env);
     expect({ code, changes: changes() }).toEqual({ code: 1, changes: [] });
     expect(output).toContain('nothing more was changed');

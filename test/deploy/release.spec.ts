@@ -40,5 +40,5 @@ Faster:
     ['1.0.0', '0.9.9', true],
     ['0.9.9', '0.10.0', false],
     ['0.2.0', '0.2.0', false],
-  ])('takes %s after %s: %s', (version, last, answer) => expect(isHigher(version, last)).toBe(answer));
+  ])('takes %s after %s: %s', (version, last, response) => expect(isHigher(version, last)).toBe(response));
 });

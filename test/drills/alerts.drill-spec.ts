@@ -78,8 +78,8 @@ describe('promise: the team hears of each fault once, within a minute, and of no
 
   /** Buyers reserve one unit each, and do not pay. */
   async function reserve(saleId: string, itemId: string, ...buyers: Buyer[]): Promise<string[]> {
-    const answers = await Promise.all(buyers.map((buyer) => buyer.reserve(saleId, [{ itemId, quantity: 1 }])));
-    return answers.map((answer) => expectStatus(202, answer).reservationId as string);
+    const responses = await Promise.all(buyers.map((buyer) => buyer.reserve(saleId, [{ itemId, quantity: 1 }])));
+    return responses.map((response) => expectStatus(202, response).reservationId as string);
   }
 
   it(

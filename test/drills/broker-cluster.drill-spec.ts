@@ -43,7 +43,7 @@ describe('promise: a sale on three brokers continues as long as two of them run'
     rmSync(dir, { recursive: true, force: true });
   });
 
-  /** Sells out a sale. Each buyer repeats the request with one key until the answer is definite. `event` disturbs the brokers meanwhile. */
+  /** Sells out a sale. Each buyer repeats the request with one key until the response is definite. `event` disturbs the brokers meanwhile. */
   async function expectSoldThrough(event: () => unknown): Promise<void> {
     const sale = await api.armedSale([{ quota }]);
     const items = [{ itemId: sale.items[0]!.id, quantity: 1 }];
@@ -56,9 +56,9 @@ describe('promise: a sale on three brokers continues as long as two of them run'
     const request = ({ buyer, entryToken }: { buyer: Buyer; entryToken: string }) =>
       eventually(
         async () => {
-          const answer = await buyer.reserve(sale.id, items, { key: 'k', entryToken });
-          expect([202, 409]).toContain(answer.status);
-          return { buyer, ...answer };
+          const response = await buyer.reserve(sale.id, items, { key: 'k', entryToken });
+          expect([202, 409]).toContain(response.status);
+          return { buyer, ...response };
         },
         { timeoutMs },
       );
@@ -93,8 +93,8 @@ describe('promise: a sale on three brokers continues as long as two of them run'
     const buyer = api.buyer();
     const entryToken = await buyer.entryToken(sale.id);
     await Promise.all([brokers.kill(0), brokers.kill(1)]);
-    const answer = await buyer.reserve(sale.id, items, { key: 'k', entryToken });
-    expect(answer).toMatchObject({
+    const response = await buyer.reserve(sale.id, items, { key: 'k', entryToken });
+    expect(response).toMatchObject({
       status: 503,
       body: { code: expect.stringMatching(/^(?:UNAVAILABLE|OUTCOME_UNKNOWN)$/) },
     });

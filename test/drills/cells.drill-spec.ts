@@ -63,8 +63,8 @@ type Reserved = Awaited<ReturnType<typeof reserve>>;
 
 async function reserve(api: Api, sale: Sale) {
   const buyer = api.buyer();
-  const answer = await buyer.reserve(sale.id, [{ itemId: sale.items[0]!.id, quantity: 1 }]);
-  return { buyer, id: (expectStatus(202, answer) as { reservationId: string }).reservationId };
+  const response = await buyer.reserve(sale.id, [{ itemId: sale.items[0]!.id, quantity: 1 }]);
+  return { buyer, id: (expectStatus(202, response) as { reservationId: string }).reservationId };
 }
 
 async function pay({ buyer, id }: Reserved): Promise<void> {

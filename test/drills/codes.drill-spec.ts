@@ -1,6 +1,6 @@
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import { CodeDrill } from '../../tools/commands/src/codes/drill.js';
-import { Api, expectStatus, type ApiAnswer } from '../support/api.js';
+import { Api, expectStatus, type ApiResponse } from '../support/api.js';
 import { placesWith } from '../support/leaks.js';
 import { sharedPlatform, type Platform } from '../support/platform.js';
 
@@ -15,7 +15,7 @@ describe('promise: large files of codes are imported, and buyers who paid but go
 
   const codes = (count: number, name: string) => Array.from({ length: count }, (_, index) => `CODE-${name}-${index}`);
 
-  const importCodes = (sale: { id: string; items: { id: string }[] }, body: string): Promise<ApiAnswer> =>
+  const importCodes = (sale: { id: string; items: { id: string }[] }, body: string): Promise<ApiResponse> =>
     api.call('POST', `/v1/admin/sales/${sale.id}/items/${sale.items[0]!.id}/codes`, {
       token: api.as('m-test', 'merchant'),
       body,

@@ -53,7 +53,7 @@ describe('promise: nothing of a merchant’s week needs a terminal', () => {
     await confirm(page);
     const [file] = await Promise.all([page.waitForEvent('download'), press(page, 'Download CSV')]);
     const [code] = (await readFile(await file.path(), 'utf8')).trim().split('\r\n').at(-1)!.split(',');
-    await stage.untilAnswered(page);
+    await stage.untilResponse(page);
     for (const name of ['Plan waves', 'Repeat this sale', 'Submit 3 sessions']) {
       await press(page, name);
       await confirm(page);

@@ -1,7 +1,7 @@
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import { TcpProxy } from '@floodgate/platform/testing';
 import { randomUUID } from 'node:crypto';
-import { Api, expectStatus, type ApiAnswer, type Buyer } from '../support/api.js';
+import { Api, expectStatus, type ApiResponse, type Buyer } from '../support/api.js';
 import { eventually } from '../support/eventually.js';
 import { startPlatform, type Platform } from '../support/platform.js';
 
@@ -11,7 +11,7 @@ describe('promise: requests are refused during a fault, and an unknown outcome i
   let broker: TcpProxy;
   beforeAll(async () => {
     platform = await startPlatform({
-      // Only seckill reaches the broker through the proxy, so that the test can hold back the broker's answers to seckill.
+      // Only seckill reaches the broker through the proxy, so that the test can hold back the broker's responses to seckill.
       serviceEnv: async ({ amqpUrl }) => {
         broker = new TcpProxy(new URL(amqpUrl));
         // Without the way by HTTP, a 202 can only follow a confirm.
@@ -44,10 +44,10 @@ describe('promise: requests are refused during a fault, and an unknown outcome i
     };
   }
 
-  it('sends no 202 before the broker confirms, first or second time, and the key gets its one answer afterwards', async () => {
+  it('sends no 202 before the broker confirms, first or second time, and the key gets its one response afterwards', async () => {
     const { saleId, items, buyer, entryToken, key } = await saleAndBuyer();
     const send = () => buyer.reserve(saleId, items, { key, entryToken });
-    const early: ApiAnswer[] = [];
+    const early: ApiResponse[] = [];
     broker.hold();
     try {
       // Neither request may be answered with 202, whether it reached seckill or not.
@@ -55,15 +55,15 @@ describe('promise: requests are refused during a fault, and an unknown outcome i
     } finally {
       broker.release();
     }
-    for (const answer of early) {
-      expect(answer.status).toBe(503);
-      expect(['OUTCOME_UNKNOWN', 'UNAVAILABLE']).toContain(answer.body.code);
-      expect(answer.headers.get('retry-after')).toMatch(/^[1-9]\d*$/);
+    for (const response of early) {
+      expect(response.status).toBe(503);
+      expect(['OUTCOME_UNKNOWN', 'UNAVAILABLE']).toContain(response.body.code);
+      expect(response.headers.get('retry-after')).toMatch(/^[1-9]\d*$/);
     }
     const definite = await eventually(async () => {
-      const answer = await send();
-      expect(answer.status).toBe(202);
-      return answer.body;
+      const response = await send();
+      expect(response.status).toBe(202);
+      return response.body;
     });
     expect((await send()).body).toEqual(definite);
     await eventually(async () => {
@@ -90,11 +90,13 @@ describe('promise: requests are refused during a fault, and an unknown outcome i
     const won = new Set<string>();
     await eventually(
       async () => {
-        const answers = await Promise.all(
+        const responses = await Promise.all(
           buyers.map(({ buyer, key, entryToken }) => buyer.reserve(saleId, items, { key, entryToken })),
         );
-        expect(new Set(answers.map((answer) => answer.body.code ?? answer.status))).toEqual(new Set([202, 'SOLD_OUT']));
-        for (const answer of answers) if (answer.status === 202) won.add(answer.body.reservationId);
+        expect(new Set(responses.map((response) => response.body.code ?? response.status))).toEqual(
+          new Set([202, 'SOLD_OUT']),
+        );
+        for (const response of responses) if (response.status === 202) won.add(response.body.reservationId);
       },
       { timeoutMs: 30_000 },
     );
@@ -120,10 +122,10 @@ describe('promise: requests are refused during a fault, and an unknown outcome i
     const codes = new Set<string>();
     const second = await eventually(
       async () => {
-        const answer = await other.reserve(saleId, items, { key: 'the-others', entryToken: othersToken });
-        if (answer.status !== 202) codes.add(answer.body.code);
-        expect(answer.status).toBe(202);
-        return answer.body;
+        const response = await other.reserve(saleId, items, { key: 'the-others', entryToken: othersToken });
+        if (response.status !== 202) codes.add(response.body.code);
+        expect(response.status).toBe(202);
+        return response.body;
       },
       { timeoutMs: 40_000 },
     );
@@ -152,17 +154,19 @@ describe('promise: requests are refused during a fault, and an unknown outcome i
     );
     const { pid } = platform.run.services.find((service) => service.name === 'seckill')!;
     process.kill(pid, 'SIGSTOP');
-    let answers: ApiAnswer[];
+    let responses: ApiResponse[];
     try {
-      answers = await Promise.all(buyers.map(({ buyer, entryToken }) => buyer.reserve(saleId, items, { entryToken })));
+      responses = await Promise.all(
+        buyers.map(({ buyer, entryToken }) => buyer.reserve(saleId, items, { entryToken })),
+      );
     } finally {
       process.kill(pid, 'SIGCONT');
     }
     // The gateway sends up to two requests to seckill, each with several attempts. The other attempts wait, and are never sent.
-    const codes = answers.map((answer) => answer.body.code as string);
+    const codes = responses.map((response) => response.body.code as string);
     expect(codes).toContain('OUTCOME_UNKNOWN');
     expect(codes.filter((code) => !['OUTCOME_UNKNOWN', 'OVERLOADED'].includes(code))).toEqual([]);
-    for (const answer of answers) expect(answer.headers.get('retry-after')).toMatch(/^\d+$/);
+    for (const response of responses) expect(response.headers.get('retry-after')).toMatch(/^\d+$/);
     await eventually(async () => {
       expect(await api.audit(saleId)).toMatchObject({
         verdict: 'clean',
@@ -179,9 +183,9 @@ describe('promise: requests are refused during a fault, and an unknown outcome i
     const codes = new Set<string>();
     await eventually(
       async () => {
-        const answer = await buyer.reserve(saleId, items, { entryToken });
-        codes.add(answer.body.code ?? String(answer.status));
-        expect(answer.status).toBe(202);
+        const response = await buyer.reserve(saleId, items, { entryToken });
+        codes.add(response.body.code ?? String(response.status));
+        expect(response.status).toBe(202);
       },
       { timeoutMs: 20_000 },
     );

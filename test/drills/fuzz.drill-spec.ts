@@ -61,18 +61,18 @@ describe(`promise: random requests cause no server errors and change nothing (FU
     const seen = new Set<number>();
     await fc.assert(
       fc.asyncProperty(invented(route), async ({ path, headers, body }) => {
-        const answer = await call(route.method, path, headers, body);
-        seen.add(answer.status);
-        expect([answer.status, answer.text]).toEqual([
+        const response = await call(route.method, path, headers, body);
+        seen.add(response.status);
+        expect([response.status, response.text]).toEqual([
           expect.any(Number),
           expect.not.stringMatching(/\n\s+at |node_modules|\.(ts|js|lua|sql):\d|duplicate key|syntax error/),
         ]);
         // 503 would be wrong too: every part of the platform is available.
-        expect(answer.status).toBeLessThan(500);
-        if (answer.status >= 400)
-          expect(JSON.parse(answer.text)).toMatchObject({
+        expect(response.status).toBeLessThan(500);
+        if (response.status >= 400)
+          expect(JSON.parse(response.text)).toMatchObject({
             code: expect.any(String),
-            status: answer.status,
+            status: response.status,
             requestId: expect.any(String),
           });
       }),

@@ -36,9 +36,9 @@ describe('promise: no sale holds up another', () => {
   /** Resolves when the buyer sees the order, with the time since the 202. */
   async function buy(sale: Sale) {
     const buyer = api.buyer();
-    const answer = await buyer.reserve(sale.id, [{ itemId: sale.items[0]!.id, quantity: 1 }]);
+    const response = await buyer.reserve(sale.id, [{ itemId: sale.items[0]!.id, quantity: 1 }]);
     const acceptedAtMs = performance.now();
-    const rid = expectStatus(202, answer).reservationId as string;
+    const rid = expectStatus(202, response).reservationId as string;
     await buyer.until(rid, ['ORDERED'], patience.timeoutMs);
     return { buyer, rid, tookMs: performance.now() - acceptedAtMs };
   }

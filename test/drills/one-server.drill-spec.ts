@@ -73,12 +73,12 @@ describe('promise: a shop runs on one server, and survives the loss of that serv
       expect([image, others]).toEqual([expect.stringMatching(/^image=/), [expect.stringMatching(/ doctor$/)]]);
       const { mailUser, secrets } = server.internet;
       const longAfterTheDrill = new Date(Date.now() + 12 * 3_600_000).toISOString().slice(11, 16);
-      const answers = `--host ${shopHost} --owner ${owner} --mail-server ${Internet.hosts.mail}:587 --mail-user ${mailUser} \
+      const responses = `--host ${shopHost} --owner ${owner} --mail-server ${Internet.hosts.mail}:587 --mail-user ${mailUser} \
       --mail-from "Ann's Shop <sales@shop.example>" --payments stripe \
       --set STRIPE_API_URL=https://${Internet.hosts.stripe} --set BEACON_URLS= --set WITNESS_URLS= \
       --set BACKUP_TIME=${longAfterTheDrill}`;
       const variables = Object.keys(secrets).map((name) => `--env ${name}`);
-      const line = `image=${versions.first}; ${setup!.replace('-it', variables.join(' '))} ${answers} && ${start!}`;
+      const line = `image=${versions.first}; ${setup!.replace('-it', variables.join(' '))} ${responses} && ${start!}`;
       expect(await server.shell(line, { env: secrets })).toEqual({
         code: 0,
         output: expect.stringContaining(`Log in as ${owner} at https://${shopHost}/console/`),

@@ -45,7 +45,7 @@ describe('promise: a slow Postgres loses no accepted buyer, and the platform can
     eventually(async () => {
       expect(await api.audit(saleId)).toMatchObject({ verdict: 'clean', items: [item] });
     }, patiently);
-  /** Reserves a unit for a new buyer. `told` is the answer, and `again` repeats the request. */
+  /** Reserves a unit for a new buyer. `told` is the response, and `again` repeats the request. */
   const winner = async (sale: Awaited<ReturnType<Api['armedSale']>>, key: string) => {
     const buyer = api.buyer();
     const items = [{ itemId: sale.items[0]!.id, quantity: 1 }];
@@ -81,7 +81,7 @@ describe('promise: a slow Postgres loses no accepted buyer, and the platform can
     await clean(sale.id, { held: 3, available: 2, redisAvailable: 2 });
   });
 
-  it('restored beside the lost one and put in its place, Redis empty: every answer as before, and the sale goes on', async () => {
+  it('restored beside the lost one and put in its place, Redis empty: every response as before, and the sale goes on', async () => {
     const sale = await api.armedSale([{ quota: 5 }]);
     const winners = await Promise.all(['a', 'b'].map((key) => winner(sale, key)));
     await Promise.all(

@@ -136,8 +136,8 @@ describe('promise: a raffle of a million entries is drawn within a minute, and a
   it('the check of a buyer loads at most 500 KB, also without compression', async () => {
     let bytes = 0;
     for (const route of ['', '/proof', `/items/${saleId}-1/winners/1`, '/entry', '/entry/path']) {
-      const answer = await api.call('GET', `/v1/sales/${saleId}/raffle${route}`, { token: buyer.token });
-      bytes += JSON.stringify(expectStatus(200, answer)).length;
+      const response = await api.call('GET', `/v1/sales/${saleId}/raffle${route}`, { token: buyer.token });
+      bytes += JSON.stringify(expectStatus(200, response)).length;
     }
     console.log(`The check loaded ${bytes} bytes.`);
     expect(bytes).toBeLessThanOrEqual(500_000 - scriptBytes);

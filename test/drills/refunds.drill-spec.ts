@@ -46,7 +46,7 @@ interface PaidSale {
   provider: ProviderName;
   id: string;
   itemId: string;
-  /** What was returned of each order, by the answers to the requests. */
+  /** What was returned of each order, by the responses to the requests. */
   returned: Map<string, number>;
 }
 
@@ -92,15 +92,15 @@ describe(`promise: after ${refunds} refunds, whole and partial, with crashes bet
     return { provider, id, itemId, returned: new Map(ids.toSorted().map((order) => [order, 0])) };
   }
 
-  /** Repeats a request with its key until the answer is certain. Returns the amount that goes back. */
+  /** Repeats a request with its key until the response is certain. Returns the amount that goes back. */
   async function requestRefund(id: string, request: object): Promise<number> {
     const [key, token] = [randomUUID(), api.as('o-test', 'operator')];
     const body = { reason: 'drill', ...request };
     for (;;) {
-      const answer = await api.call('POST', `/v1/admin/orders/${id}/refund`, { token, key, body });
-      if (answer.status === 202) return answer.body.amount.amount;
-      if (answer.status === 409) return 0;
-      expect(answer.status).toBe(503);
+      const response = await api.call('POST', `/v1/admin/orders/${id}/refund`, { token, key, body });
+      if (response.status === 202) return response.body.amount.amount;
+      if (response.status === 409) return 0;
+      expect(response.status).toBe(503);
       await nextPoll();
     }
   }

@@ -12,18 +12,18 @@ const buyersAtOnce = 4;
 /** More units than the buyers can buy during the test. */
 const units = 50_000 * rounds;
 
-interface Answer {
+interface HttpResponse {
   status: number;
   body: any;
 }
 
-/** Requests without an answer. `refused`: connections that were refused, as expected while a gateway stops. `broken`: all others. */
+/** Requests without a response. `refused`: connections that were refused, as expected while a gateway stops. `broken`: all others. */
 interface Troubles {
   refused: number;
   broken: string[];
 }
 
-/** One buyer's keep-alive connection. A request without an answer resolves to null, and is counted in `troubles`. */
+/** One buyer's keep-alive connection. A request without a response resolves to null, and is counted in `troubles`. */
 class Connection {
   private readonly agent = new http.Agent({ keepAlive: true, maxSockets: 1 });
 
@@ -32,7 +32,7 @@ class Connection {
     private readonly troubles: Troubles,
   ) {}
 
-  send(path: string, token: string, key: string, body: unknown): Promise<Answer | null> {
+  send(path: string, token: string, key: string, body: unknown): Promise<HttpResponse | null> {
     return new Promise((resolve) => {
       const headers = { authorization: `Bearer ${token}`, 'content-type': 'application/json', 'idempotency-key': key };
       const request = http.request(
@@ -95,14 +95,14 @@ describe('promise: a restart breaks no promise to a buyer', () => {
       const odd: unknown[] = [];
       const shop = new AbortController();
 
-      /** Repeats a request with the same idempotency key until the answer is definite. */
-      async function insist(connection: Connection, path: string, token: string, body: unknown): Promise<Answer> {
+      /** Repeats a request with the same idempotency key until the response is definite. */
+      async function insist(connection: Connection, path: string, token: string, body: unknown): Promise<HttpResponse> {
         const key = randomUUID();
         return eventually(
           async () => {
-            const answer = await connection.send(path, token, key, body);
-            if (answer === null || answer.status === 503) throw new Error('not yet');
-            return answer;
+            const response = await connection.send(path, token, key, body);
+            if (response === null || response.status === 503) throw new Error('not yet');
+            return response;
           },
           { timeoutMs: 120_000 },
         );
@@ -113,12 +113,12 @@ describe('promise: a restart breaks no promise to a buyer', () => {
         while (!shop.signal.aborted) {
           const { token } = api.buyer();
           const entry = await insist(connection, `/v1/sales/${sale.id}/entry-token`, token, {});
-          const answer = await insist(connection, `/v1/sales/${sale.id}/reservations`, token, {
+          const response = await insist(connection, `/v1/sales/${sale.id}/reservations`, token, {
             entryToken: entry.body.token,
             items,
           });
-          if (answer.status === 202) promised.add(answer.body.reservationId);
-          else odd.push([entry, answer]);
+          if (response.status === 202) promised.add(response.body.reservationId);
+          else odd.push([entry, response]);
         }
         connection.close();
       }

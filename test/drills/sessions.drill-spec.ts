@@ -29,9 +29,9 @@ describe('promise: the sessions of an activity are approved together, and share 
 
     const winner = api.buyer();
     const buy = async (saleId: string, buyer = api.buyer()) => {
-      const answer = await buyer.reserve(saleId, [{ itemId: `${saleId}-1`, quantity: 1 }]);
-      if (answer.status === 202) await buyer.until(answer.body.reservationId, ['ORDERED']);
-      return answer.body.code ?? answer.status;
+      const response = await buyer.reserve(saleId, [{ itemId: `${saleId}-1`, quantity: 1 }]);
+      if (response.status === 202) await buyer.until(response.body.reservationId, ['ORDERED']);
+      return response.body.code ?? response.status;
     };
     await eventually(async () => expect(await buy(first, winner)).toBe(202), { timeoutMs: 25_000 });
     await eventually(
@@ -43,9 +43,9 @@ describe('promise: the sessions of an activity are approved together, and share 
       { timeoutMs: 120_000 },
     );
     await eventually(async () => expect(await buy(second, winner)).toBe('LIMIT_REACHED'), { timeoutMs: 20_000 });
-    const answers = [];
-    for (let buyers = 0; buyers < 6; buyers++) answers.push(await buy(second));
-    expect(answers).toEqual([202, 202, 202, 202, 202, 'SOLD_OUT']);
+    const responses = [];
+    for (let buyers = 0; buyers < 6; buyers++) responses.push(await buy(second));
+    expect(responses).toEqual([202, 202, 202, 202, 202, 'SOLD_OUT']);
     for (const [saleId, item] of [
       [first, { quota: 1, held: 1 }],
       [second, { quota: 5, held: 5 }],

@@ -43,7 +43,7 @@ function smallSiege(rules: Partial<SiegeRules>, opensInSeconds: number): Paramet
   };
 }
 
-/** Any number of answers. The report has no entry for an answer that never occurred. */
+/** Any number of responses. The report has no entry for a response that never occurred. */
 const some = expect.any(Number);
 
 describe('the scenario in which bots attack a sale, against a platform in memory', () => {

@@ -40,8 +40,8 @@ describe('promise: exports and reports read from a standby, and say what the pri
 
   async function order() {
     const buyer = api.buyer();
-    const answer = await buyer.reserve(sale.id, [{ itemId: sale.items[0]!.id, quantity: 1 }]);
-    const rid = expectStatus(202, answer).reservationId as string;
+    const response = await buyer.reserve(sale.id, [{ itemId: sale.items[0]!.id, quantity: 1 }]);
+    const rid = expectStatus(202, response).reservationId as string;
     await buyer.until(rid, ['ORDERED']);
     return { pay: () => buyer.pay(rid) };
   }

@@ -61,12 +61,12 @@ describe('promise: buyers in China pay as they are used to, on every device', ()
       await buttonOf(page, name).waitFor();
       await takePicture(page, `pay-choice-1280-${locale}`);
       expect(await accessibilityErrors(page)).toEqual([]);
-      const answered = page.waitForResponse(async (one) => (await one.json().catch(() => null))?.way?.kind === 'code');
+      const responded = page.waitForResponse(async (one) => (await one.json().catch(() => null))?.way?.kind === 'code');
       await buttonOf(page, name).click();
       await shows(page, scan);
       await takePicture(page, `pay-code-1280-${locale}`);
       expect(await accessibilityErrors(page)).toEqual([]);
-      const { way } = await (await answered).json();
+      const { way } = await (await responded).json();
       expect(await api.buyer().settle(way.text, { outcome: 'capture' })).toBe(202);
       expect(await isPaid()).toEqual(['PAID']);
     },
@@ -105,7 +105,7 @@ describe('promise: buyers in China pay as they are used to, on every device', ()
       api.buyer().settle(`${platform.run.sandboxPayment.url}/checkout/${prepayId}`, { outcome: 'capture' }),
     );
     await page.addInitScript(() => {
-      const invoke = async (_name: string, { package: content }: any, done: (answer: object) => void) => {
+      const invoke = async (_name: string, { package: content }: any, done: (response: object) => void) => {
         await (globalThis as any).payInWechat(content.replace('prepay_id=', ''));
         done({ err_msg: 'get_brand_wcpay_request:ok' });
       };

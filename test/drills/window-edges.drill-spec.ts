@@ -1,6 +1,6 @@
 import { afterEach, describe, expect, it } from '@jest/globals';
 import { randomUUID } from 'node:crypto';
-import { Api, nextPoll, type ApiAnswer, type Buyer } from '../support/api.js';
+import { Api, nextPoll, type ApiResponse, type Buyer } from '../support/api.js';
 import { startPlatform, type Platform } from '../support/platform.js';
 
 const minuteMs = 60_000;
@@ -13,7 +13,7 @@ const clocks = {
   'gateway and seckill slow, order and promotion fast': { gateway: -5, seckill: -5, order: 5, promotion: 5 },
 } as const;
 
-/** A request and its answer. The test and Redis use the same clock: that of this machine. */
+/** A request and its response. The test and Redis use the same clock: that of this machine. */
 interface Seen {
   sentAtMs: number;
   answeredAtMs: number;
@@ -99,17 +99,17 @@ async function shop(
   }
 }
 
-async function timed(call: () => Promise<ApiAnswer>): Promise<{ seen: Seen; answer: ApiAnswer }> {
+async function timed(call: () => Promise<ApiResponse>): Promise<{ seen: Seen; answer: ApiResponse }> {
   const sentAtMs = Date.now();
-  const answer = await call();
-  const code = answer.status === 202 ? 'ACCEPTED' : answer.status === 200 ? 'TOKEN' : String(answer.body.code);
+  const response = await call();
+  const code = response.status === 202 ? 'ACCEPTED' : response.status === 200 ? 'TOKEN' : String(response.body.code);
   return {
-    answer,
+    answer: response,
     seen: {
       sentAtMs,
       answeredAtMs: Date.now(),
       code,
-      judgedAtMs: answer.status === 202 ? Date.parse(answer.body.judgedAt) : null,
+      judgedAtMs: response.status === 202 ? Date.parse(response.body.judgedAt) : null,
     },
   };
 }

@@ -67,7 +67,8 @@ describe("promise: a merchant's machine can do what its key allows, and nothing 
       await callAs(till.secret, 'GET', `/orders/${collected}`),
       await callAs(till.secret, 'POST', `/orders/${collected}/handed-over`, {}),
     ];
-    for (const answer of seenByTill) expect(JSON.stringify(expectStatus(200, answer))).not.toContain(recipient.name);
+    for (const response of seenByTill)
+      expect(JSON.stringify(expectStatus(200, response))).not.toContain(recipient.name);
     expect((await callAs(till.secret, 'POST', '/order-exports', { format: 'csv' })).body).toMatchObject({
       status: 403,
       detail: 'This key needs the right ship.',

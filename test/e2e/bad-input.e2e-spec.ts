@@ -2,7 +2,7 @@ import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import { mkdirSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { repositoryRoot } from '../../tools/local-platform/src/config.js';
-import type { Answer, BadCase, World } from './bad-input/bad-case.js';
+import type { CaseResponse, BadCase, World } from './bad-input/bad-case.js';
 import { jsonCases } from './bad-input/json.cases.js';
 import { stateCases, statesNotHere } from './bad-input/state.cases.js';
 import { tokenCases, tokensNotHere } from './bad-input/token.cases.js';
@@ -22,7 +22,7 @@ describe('promise: bad input gets a clear answer and changes nothing', () => {
   let platform: Platform;
   let records: UntouchedRecords;
   let world: World;
-  let slowAnswers: Map<BadCase, Promise<Answer>>;
+  let slowResponses: Map<BadCase, Promise<CaseResponse>>;
   const report: string[] = [];
 
   beforeAll(async () => {
@@ -30,7 +30,7 @@ describe('promise: bad input gets a clear answer and changes nothing', () => {
     records = await UntouchedRecords.watch(platform.run.postgres.url);
     world = await makeWorld(platform);
     // These wait for the gateway's time-outs while the other cases run.
-    slowAnswers = new Map(slowCases.map((slow) => [slow, slow.go(world)]));
+    slowResponses = new Map(slowCases.map((slow) => [slow, slow.go(world)]));
   });
   afterAll(async () => {
     await records?.stop();
@@ -63,15 +63,15 @@ describe('promise: bad input gets a clear answer and changes nothing', () => {
 
   it.each(cases.map((one) => [`${one.n}: ${one.sent}`, one] as const))('%s', async (_, one) => {
     const before = one.sells ? null : await records.read();
-    const answer = await (slowAnswers.get(one) ?? one.go(world));
-    const code = codeOf(answer);
+    const response = await (slowResponses.get(one) ?? one.go(world));
+    const code = codeOf(response);
     report.push(
-      `| ${one.n} | ${one.sent.replaceAll('|', '\\|')} | ${wanted(one)} | ${answer.status}${code ? ` ${code}` : ''} |`,
+      `| ${one.n} | ${one.sent.replaceAll('|', '\\|')} | ${wanted(one)} | ${response.status}${code ? ` ${code}` : ''} |`,
     );
-    expect([one.status].flat()).toContain(answer.status);
+    expect([one.status].flat()).toContain(response.status);
     if (one.code) expect([one.code].flat()).toContain(code);
-    expectManners(answer);
-    await one.also?.(answer, world);
+    expectManners(response);
+    await one.also?.(response, world);
     if (before !== null) expect(await records.read()).toBe(before);
     else await settled();
   });
@@ -88,14 +88,14 @@ describe('promise: bad input gets a clear answer and changes nothing', () => {
   });
 });
 
-/** Checks that an answer shows no internals, and that a temporary refusal says when to retry. */
-function expectManners({ status, headers, text }: Answer): void {
+/** Checks that a response shows no internals, and that a temporary refusal says when to retry. */
+function expectManners({ status, headers, text }: CaseResponse): void {
   expect(text).not.toMatch(/\n\s+at |node_modules|\.(ts|js|lua|sql):\d|ECONN|duplicate key|syntax error/);
   if (status === 429 || status === 503) expect(headers['retry-after']).toMatch(/^\d+$/);
   if (status >= 400) expect(headers['content-type']).toBe('application/problem+json');
 }
 
-const codeOf = ({ text }: Answer): string | undefined => /"code":"([A-Z_]+)"/.exec(text)?.[1];
+const codeOf = ({ text }: CaseResponse): string | undefined => /"code":"([A-Z_]+)"/.exec(text)?.[1];
 const wanted = ({ status, code }: BadCase): string =>
   `${[status].flat().join(' or ')}${code ? ` ${[code].flat().join(' or ')}` : ''}`;
 

@@ -4,7 +4,7 @@ import { createHmac, randomBytes, randomUUID } from 'node:crypto';
 import { readFileSync, readdirSync } from 'node:fs';
 import path from 'node:path';
 import { Client } from 'pg';
-import { Api, Buyer, expectStatus, signToken, type ApiAnswer } from '../support/api.js';
+import { Api, Buyer, expectStatus, signToken, type ApiResponse } from '../support/api.js';
 import { eventually } from '../support/eventually.js';
 import { sharedPlatform, type Platform } from '../support/platform.js';
 import { solveChallenge } from '../../tools/scenario/src/buyers/solve-challenge.js';
@@ -51,7 +51,7 @@ describe('promise: buyers enter a guarded sale only after solving a challenge, a
     method: string,
     url: string,
     options: { body?: unknown; key?: string } = {},
-  ): Promise<ApiAnswer> =>
+  ): Promise<ApiResponse> =>
     api.call(method, url, { token: buyer.token, headers: { 'x-forwarded-for': address }, ...options });
   const solved = async (buyer: Buyer, saleId: string): Promise<string> =>
     canary(
@@ -60,7 +60,8 @@ describe('promise: buyers enter a guarded sale only after solving a challenge, a
     );
   const enter = (buyer: Buyer, saleId: string, solution?: string) =>
     call(buyer, 'POST', `/v1/sales/${saleId}/entry-token`, { body: solution === undefined ? {} : { solution } });
-  const failed = (answer: ApiAnswer) => expect([answer.status, answer.body.code]).toEqual([403, 'CHALLENGE_FAILED']);
+  const failed = (response: ApiResponse) =>
+    expect([response.status, response.body.code]).toEqual([403, 'CHALLENGE_FAILED']);
 
   it('a solved challenge gives one entry token, and only to the account that solved it', async () => {
     const sale = await api.armedSale([{ quota: 5 }], { challenge: 'proof-of-work' });

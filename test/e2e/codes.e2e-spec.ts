@@ -2,7 +2,7 @@ import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import { randomUUID } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import path from 'node:path';
-import { Api, expectStatus, type ApiAnswer } from '../support/api.js';
+import { Api, expectStatus, type ApiResponse } from '../support/api.js';
 import { eventually } from '../support/eventually.js';
 import { placesWith } from '../support/leaks.js';
 import { sharedPlatform, type Platform } from '../support/platform.js';
@@ -19,7 +19,7 @@ describe('promise: a code belongs to one buyer, and is never stored or logged in
   });
   afterAll(() => platform?.stop());
 
-  const importCodes = (sale: { id: string; items: { id: string }[] }, body: string, item = 0): Promise<ApiAnswer> =>
+  const importCodes = (sale: { id: string; items: { id: string }[] }, body: string, item = 0): Promise<ApiResponse> =>
     api.call('POST', `/v1/admin/sales/${sale.id}/items/${sale.items[item]!.id}/codes`, {
       token: api.as('m-test', 'merchant'),
       body,
@@ -27,8 +27,10 @@ describe('promise: a code belongs to one buyer, and is never stored or logged in
     });
 
   async function shortagesOf(sale: { id: string }, query = '', merchant = 'm-test'): Promise<object[]> {
-    const answer = await api.call('GET', `/v1/admin/code-shortages${query}`, { token: api.as(merchant, 'merchant') });
-    return expectStatus<{ items: { saleId: string }[] }>(200, answer).items.filter(({ saleId }) => saleId === sale.id);
+    const response = await api.call('GET', `/v1/admin/code-shortages${query}`, { token: api.as(merchant, 'merchant') });
+    return expectStatus<{ items: { saleId: string }[] }>(200, response).items.filter(
+      ({ saleId }) => saleId === sale.id,
+    );
   }
 
   it('a code imported for two items is sold only once, and buyers keep their vouchers when the sale is withdrawn', async () => {

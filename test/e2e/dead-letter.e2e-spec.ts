@@ -31,7 +31,7 @@ describe('promise: a message that always fails delays no other, and its order is
     const tokens = await Promise.all(buyers.map((buyer) => buyer.entryToken(sale.id)));
     const ids = (
       await Promise.all(buyers.map((buyer, i) => buyer.reserve(sale.id, items, { entryToken: tokens[i]! })))
-    ).map((answer) => expectStatus(202, answer).reservationId as string);
+    ).map((response) => expectStatus(202, response).reservationId as string);
     await Promise.all(buyers.slice(1).map((buyer, i) => buyer.until(ids[i + 1]!, ['ORDERED'])));
     const letter = await eventually(async () => {
       const letters = expectStatus(200, await api.admin('operator', 'GET', '/dead-letters?limit=100')).items;

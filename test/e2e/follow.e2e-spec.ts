@@ -130,9 +130,9 @@ describe('promise: a buyer can follow the state of a reservation', () => {
     );
     const path = `/v1/sales?merchantId=${merchantId}`;
     const list = await eventually(async () => {
-      const answer = await api.call('GET', path);
-      expect(answer.body.items).toMatchObject([{ id: sale.id, state: 'OPEN', soldOut: true }]);
-      return answer;
+      const response = await api.call('GET', path);
+      expect(response.body.items).toMatchObject([{ id: sale.id, state: 'OPEN', soldOut: true }]);
+      return response;
     });
     expect(list.headers.get('etag')).toMatch(/^W\//);
     expectStatus(304, await api.call('GET', path, { headers: { 'if-none-match': list.headers.get('etag')! } }));

@@ -1,7 +1,7 @@
 import { randomUUID } from 'node:crypto';
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import { Redis } from 'ioredis';
-import { Api, type ApiAnswer, type Buyer } from '../support/api.js';
+import { Api, type ApiResponse, type Buyer } from '../support/api.js';
 import { eventually } from '../support/eventually.js';
 import { sharedPlatform, type Platform } from '../support/platform.js';
 
@@ -28,7 +28,7 @@ describe('promise: a sale in several lanes works like one with a single lane', (
   it('sells every unit exactly once, including the last one, whichever lane a buyer is in', async () => {
     const sale = await api.armedSale([{ quota: units }], { limits: { perAccount: 1 } });
     expect(await lanesOf(sale.id)).toBe(4);
-    const reported: ApiAnswer[] = [];
+    const reported: ApiResponse[] = [];
     await Promise.all(
       Array.from({ length: 50 }, async () => {
         for (let turn = 0; turn < 10; turn++) reported.push(await buy(api.buyer(), sale.id, sale.items[0]!.id));
@@ -65,7 +65,7 @@ describe('promise: a sale in several lanes works like one with a single lane', (
       { length: 100 },
       (_, at) => `${names[at % 4]}+${at}@${at % 3 ? 'gmail' : 'googlemail'}.com`,
     );
-    const race = (accountIds: string[]): Promise<ApiAnswer[]> =>
+    const race = (accountIds: string[]): Promise<ApiResponse[]> =>
       Promise.all(accountIds.map((accountId, at) => buy(api.buyer(accountId), sale.id, sale.items[at % 8]!.id)));
     const results = (await race(accounts)).map(({ status, body }) => (status === 202 ? 'won' : String(body.code)));
     expect(results.toSorted()).toEqual([...Array.from({ length: 99 }, () => 'LIMIT_REACHED'), 'won']);
@@ -81,9 +81,9 @@ describe('promise: a sale in several lanes works like one with a single lane', (
       eventually(async () => {
         const token = api.as('o-test', 'operator');
         const path = `/v1/admin/sales/${sale.id}/items/${itemId}/stock`;
-        const answer = await api.call('POST', path, { token, key, body: { delta, reason: 'test' } });
-        expect(answer.status).not.toBe(503);
-        return answer;
+        const response = await api.call('POST', path, { token, key, body: { delta, reason: 'test' } });
+        expect(response.status).not.toBe(503);
+        return response;
       });
     expect((await change(-units - 1)).body).toMatchObject({ code: 'INSUFFICIENT_STOCK', available: units });
     expect((await change(-units + 10)).body).toMatchObject({ quota: 10 });
@@ -96,13 +96,13 @@ describe('promise: a sale in several lanes works like one with a single lane', (
   });
 });
 
-/** Reserves one unit like a client: repeats the request with the same key if the answer is OVERLOADED. */
-async function buy(buyer: Buyer, saleId: string, itemId: string): Promise<ApiAnswer> {
+/** Reserves one unit like a client: repeats the request with the same key if the response is OVERLOADED. */
+async function buy(buyer: Buyer, saleId: string, itemId: string): Promise<ApiResponse> {
   const key = randomUUID();
   const entryToken = await buyer.entryToken(saleId);
   return eventually(async () => {
-    const answer = await buyer.reserve(saleId, [{ itemId, quantity: 1 }], { key, entryToken });
-    expect(answer.status).not.toBe(503);
-    return answer;
+    const response = await buyer.reserve(saleId, [{ itemId, quantity: 1 }], { key, entryToken });
+    expect(response.status).not.toBe(503);
+    return response;
   });
 }

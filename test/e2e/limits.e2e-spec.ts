@@ -2,7 +2,7 @@ import { afterAll, afterEach, beforeAll, describe, expect, it } from '@jest/glob
 import { randomUUID } from 'node:crypto';
 import { shortRetryDelaysMs } from '../../tools/local-platform/src/supervisor/test-platform.js';
 import { AppProcess, freePort } from '../../libs/platform/src/support/app.process.js';
-import { Api, expectStatus, type ApiAnswer } from '../support/api.js';
+import { Api, expectStatus, type ApiResponse } from '../support/api.js';
 import { eventually } from '../support/eventually.js';
 import { sharedPlatform, type Platform } from '../support/platform.js';
 
@@ -53,10 +53,10 @@ describe('promise: limits work, can be changed at any time, and never refuse the
       headers: { 'x-forwarded-for': options.from },
     });
 
-  function expectLimited(answer: ApiAnswer, scope: string): void {
-    expect([answer.status, answer.body.code, answer.body.scope]).toEqual([429, 'RATE_LIMITED', scope]);
-    expect(answer.body.retryAfterMs).toBeGreaterThan(0);
-    expect(Number(answer.headers.get('retry-after'))).toBe(Math.ceil(answer.body.retryAfterMs / 1_000));
+  function expectLimited(response: ApiResponse, scope: string): void {
+    expect([response.status, response.body.code, response.body.scope]).toEqual([429, 'RATE_LIMITED', scope]);
+    expect(response.body.retryAfterMs).toBeGreaterThan(0);
+    expect(Number(response.headers.get('retry-after'))).toBe(Math.ceil(response.body.retryAfterMs / 1_000));
   }
 
   afterEach(async () => {
@@ -84,12 +84,12 @@ describe('promise: limits work, can be changed at any time, and never refuse the
       await set(stop, value);
       for (const gateway of gateways) {
         await eventually(async () => {
-          const answer = await gateway.call('POST', '/v1/orders/none/payments', {
+          const response = await gateway.call('POST', '/v1/orders/none/payments', {
             token: api.as('a', 'buyer'),
             key: 'k',
             body: { provider: 'sandbox' },
           });
-          expect(answer.status).toBe(status);
+          expect(response.status).toBe(status);
         });
       }
     }
@@ -106,7 +106,7 @@ describe('promise: limits work, can be changed at any time, and never refuse the
     }
   });
 
-  it('limits requests of an account, but a winner still gets the answer, however often the request is repeated', async () => {
+  it('limits requests of an account, but a winner still gets the response, however often the request is repeated', async () => {
     const sale = await api.armedSale([{ quota: 5 }]);
     const items = [{ itemId: sale.items[0]!.id, quantity: 1 }];
     const winner = api.buyer();

@@ -16,11 +16,11 @@ describe('promise: nothing is sold before a sale opens or after it ends', () => 
 
   it('a sale opens and ends at the exact millisecond of the platform clock', async () => {
     const buyer = api.buyer();
-    const answers: { sentMs: number; answeredMs: number; code?: string; judgedMs: number }[] = [];
+    const responses: { sentMs: number; answeredMs: number; code?: string; judgedMs: number }[] = [];
     const attempt = async ({ id, items }: { id: string; items: { id: string }[] }, entryToken: string) => {
       const sentMs = await nowMs();
       const { body } = await buyer.reserve(id, [{ itemId: items[0]!.id, quantity: 1 }], { entryToken });
-      answers.push({ sentMs, answeredMs: await nowMs(), code: body.code, judgedMs: Date.parse(body.judgedAt) });
+      responses.push({ sentMs, answeredMs: await nowMs(), code: body.code, judgedMs: Date.parse(body.judgedAt) });
     };
     const { sale, opensAtMs, closesAtMs, entryToken } = await inTime(async (byMs) => {
       // The sale opens half-way. It must refuse one attempt as too early and accept one before it ends.
@@ -29,9 +29,9 @@ describe('promise: nothing is sold before a sale opens or after it ends', () => 
         opensAt: new Date(times.opensAtMs).toISOString(),
         closesAt: new Date(times.closesAtMs).toISOString(),
       });
-      answers.length = 0;
+      responses.length = 0;
       let token = 'none-yet';
-      const has = (wanted?: string): boolean => answers.some(({ code }) => code === wanted);
+      const has = (wanted?: string): boolean => responses.some(({ code }) => code === wanted);
       while (Date.now() < byMs && !(has('SALE_NOT_OPEN') && has(undefined))) {
         const given = await api.call('POST', `/v1/sales/${armed.id}/entry-token`, { token: buyer.token });
         if (given.status === 200) token = given.body.token;
@@ -40,14 +40,14 @@ describe('promise: nothing is sold before a sale opens or after it ends', () => 
       }
       return { sale: armed, ...times, entryToken: token };
     });
-    while (answers.at(-1)!.sentMs < closesAtMs) await nextPoll().then(() => attempt(sale, entryToken));
+    while (responses.at(-1)!.sentMs < closesAtMs) await nextPoll().then(() => attempt(sale, entryToken));
 
-    const accepted = answers.filter(({ code }) => code === undefined).map(({ judgedMs }) => judgedMs);
+    const accepted = responses.filter(({ code }) => code === undefined).map(({ judgedMs }) => judgedMs);
     expect(accepted.length).toBeGreaterThan(0);
     expect(accepted.filter((ms) => !(ms >= opensAtMs && ms < closesAtMs))).toEqual([]);
-    expect(answers.filter(({ code, sentMs }) => code === 'SALE_NOT_OPEN' && sentMs >= opensAtMs)).toEqual([]);
-    expect(answers.filter(({ code, answeredMs }) => code === 'SALE_ENDED' && answeredMs < closesAtMs)).toEqual([]);
-    expect(answers.at(-1)!.code).toBe('SALE_ENDED');
+    expect(responses.filter(({ code, sentMs }) => code === 'SALE_NOT_OPEN' && sentMs >= opensAtMs)).toEqual([]);
+    expect(responses.filter(({ code, answeredMs }) => code === 'SALE_ENDED' && answeredMs < closesAtMs)).toEqual([]);
+    expect(responses.at(-1)!.code).toBe('SALE_ENDED');
     expect(expectStatus(200, await api.admin('merchant', 'GET', `/sales/${sale.id}`)).state).toBe('ENDED');
   });
 

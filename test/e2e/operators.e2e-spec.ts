@@ -65,8 +65,8 @@ describe('promise: the audit log records who changed a sale, and each attempt wi
     const accountId = `curious-${randomUUID()}`;
     const token = api.as(accountId, 'buyer');
     for (const { method, path } of served) {
-      const answer = await api.call(method, path.replaceAll(/\{\w+\}/g, 'x'), { token });
-      expect([path, answer.status, answer.body.code]).toEqual([path, 403, 'FORBIDDEN']);
+      const response = await api.call(method, path.replaceAll(/\{\w+\}/g, 'x'), { token });
+      expect([path, response.status, response.body.code]).toEqual([path, 403, 'FORBIDDEN']);
     }
     await eventually(async () => {
       const refused = (await log())

@@ -139,8 +139,8 @@ describe('promise: merchants get their paid orders as files, which say what the 
       [{ format: 'csv', saleId: 'unknown' }, 404, 'no such sale'],
     ];
     for (const [body, status, text] of errors) {
-      const answer = await post(body);
-      expect([answer.status, JSON.stringify(answer.body)]).toEqual([status, expect.stringContaining(text)]);
+      const response = await post(body);
+      expect([response.status, JSON.stringify(response.body)]).toEqual([status, expect.stringContaining(text)]);
     }
   });
 });

@@ -1,6 +1,6 @@
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import { randomUUID } from 'node:crypto';
-import { Api, type ApiAnswer } from '../support/api.js';
+import { Api, type ApiResponse } from '../support/api.js';
 import { eventually } from '../support/eventually.js';
 import { sharedPlatform, type Platform } from '../support/platform.js';
 
@@ -22,12 +22,12 @@ describe('promise: no unit is sold twice, and no accepted reservation is lost', 
         return { buyer, entryToken: await buyer.entryToken(sale.id) };
       }),
     );
-    const reported: { buyer: string; key: string; answer: ApiAnswer }[] = [];
+    const reported: { buyer: string; key: string; answer: ApiResponse }[] = [];
     await Promise.all(
       buyers.flatMap(({ buyer, entryToken }) =>
         [randomUUID(), randomUUID()].map(async (key) => {
-          const answer = await buyer.reserve(sale.id, [{ itemId, quantity: 1 }], { key, entryToken });
-          reported.push({ buyer: buyer.accountId, key, answer });
+          const response = await buyer.reserve(sale.id, [{ itemId, quantity: 1 }], { key, entryToken });
+          reported.push({ buyer: buyer.accountId, key, answer: response });
         }),
       ),
     );
@@ -59,12 +59,12 @@ describe('promise: no unit is sold twice, and no accepted reservation is lost', 
     const buyer = api.buyer();
     const entryToken = await buyer.entryToken(sale.id);
     const key = randomUUID();
-    const answers = await Promise.all(
+    const responses = await Promise.all(
       Array.from({ length: 20 }, () => buyer.reserve(sale.id, [{ itemId, quantity: 2 }], { key, entryToken })),
     );
-    expect(new Set(answers.map((answer) => answer.status))).toEqual(new Set([202]));
-    expect(new Set(answers.map((answer) => JSON.stringify(answer.body))).size).toBe(1);
-    expect(answers.filter((answer) => answer.headers.get('idempotency-replayed') === 'true')).toHaveLength(19);
+    expect(new Set(responses.map((response) => response.status))).toEqual(new Set([202]));
+    expect(new Set(responses.map((response) => JSON.stringify(response.body))).size).toBe(1);
+    expect(responses.filter((response) => response.headers.get('idempotency-replayed') === 'true')).toHaveLength(19);
     await eventually(async () => {
       expect((await api.audit(sale.id)).items[0]).toMatchObject({ available: 3, held: 2, redisAvailable: 3 });
     });

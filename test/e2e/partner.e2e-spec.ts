@@ -58,8 +58,8 @@ describe("promise: a sales partner's signed calls reach the platform unchanged, 
     await eventually(async () => {
       const body = { order_id: '1', count: 1, sku: { sku_name: '晚餐', third_sku_id: sale.skuIds[0] } };
       const { url, ...request } = douyin.signed(name, 'issue', body);
-      const answer = await fetch(new URL(url, platform.run.gatewayUrl), request);
-      expect([answer.status, await answer.json()]).toMatchObject([
+      const response = await fetch(new URL(url, platform.run.gatewayUrl), request);
+      expect([response.status, await response.json()]).toMatchObject([
         200,
         { data: { error_code: 0, result: 1, codes: [expect.any(String)] } },
       ]);

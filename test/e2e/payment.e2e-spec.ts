@@ -75,7 +75,7 @@ describe('promise: payments, orders and stock agree', () => {
     });
   });
 
-  it('a repeated cancel gets the same answer, a cancelled order cannot be paid, and a paid order cannot be cancelled', async () => {
+  it('a repeated cancel gets the same response, a cancelled order cannot be paid, and a paid order cannot be cancelled', async () => {
     const { buyer, id } = await ordered();
     const key = randomUUID();
     expect(expectStatus(202, await buyer.cancel(id, key))).toMatchObject({ id });

@@ -61,15 +61,15 @@ describe('promise: a person who has used every feature can be exported and erase
   const isMarked = (value: unknown): boolean =>
     new RegExp(`${person.mark}|${person.phone}`, 'i').test(JSON.stringify(value));
 
-  /** The answers that have a mark. They also show what is stored encrypted. */
-  async function markedAnswers(exportId: string): Promise<string[]> {
-    const answers = {
+  /** The responses that have a mark. They also show what is stored encrypted. */
+  async function markedResponses(exportId: string): Promise<string[]> {
+    const responses = {
       orders: expectStatus(200, await person.asMerchant('GET', '/orders')),
       events: expectStatus(200, await person.asMerchant('GET', '/events?after=0&limit=100')),
       file: (await person.asMerchant('GET', `/order-exports/${exportId}/file`)).body,
       auditLog: await auditLog(),
     };
-    return Object.entries(answers).flatMap(([name, answer]) => (isMarked(answer) ? [name] : []));
+    return Object.entries(responses).flatMap(([name, response]) => (isMarked(response) ? [name] : []));
   }
 
   it('the export has every table in which a dump finds the person, and nothing of other people', async () => {
@@ -88,7 +88,7 @@ describe('promise: a person who has used every feature can be exported and erase
     );
     // A job numbers the events a moment after they happen.
     await eventually(async () =>
-      expect(await markedAnswers(person.exportId)).toEqual(['orders', 'events', 'file', 'auditLog']),
+      expect(await markedResponses(person.exportId)).toEqual(['orders', 'events', 'file', 'auditLog']),
     );
 
     const { records } = expectStatus(200, await api.admin('operator', 'GET', `/persons/${person.accountId}`));
@@ -106,7 +106,7 @@ describe('promise: a person who has used every feature can be exported and erase
     expect((await erase(person.accountId)).body).toMatchObject({ state: 'order-open', orders: [person.orders.wished] });
   });
 
-  it('leaves no mark in a dump or an answer, and the sale stays proven', async () => {
+  it('leaves no mark in a dump or a response, and the sale stays proven', async () => {
     const { kept, underPseudonym } = expectStatus(200, await erase(person.accountId, '?unfinished=abandon'));
     expect(places(kept)).toEqual(['orders.idempotency_key']);
     expect(places(underPseudonym)).toEqual([
@@ -117,7 +117,7 @@ describe('promise: a person who has used every feature can be exported and erase
       'promotion.ended_login',
     ]);
     expect(await dump()).toEqual([]);
-    expect(await markedAnswers(person.exportId)).toEqual([]);
+    expect(await markedResponses(person.exportId)).toEqual([]);
     expect((await person.asMerchant('GET', `/order-exports/${person.exportId}`)).body.state).toBe('EXPIRED');
     const pieces = await sql.query('SELECT FROM fulfilment.order_export_piece WHERE export_id = $1', [person.exportId]);
     expect(pieces.rowCount).toBe(0);
@@ -161,7 +161,7 @@ describe('promise: a person who has used every feature can be exported and erase
       const actions = (await auditLog(`&subject=${orders.voucher}`)).map(({ action }: { action: string }) => action);
       expect(actions.filter((action: string) => action === 'report-payment')).toHaveLength(2);
     });
-    expect(await markedAnswers(await person.exportOrders())).toEqual([]);
+    expect(await markedResponses(await person.exportOrders())).toEqual([]);
     expect(expectStatus(200, await erase(person.otherSpelling))).toMatchObject({
       kept: [],
       underPseudonym: [{ place: 'promotion.ended_login' }],

@@ -1,7 +1,7 @@
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import { problems, type ProblemCode } from '@floodgate/contracts';
 import { randomUUID } from 'node:crypto';
-import { Api, expectStatus, signToken, type ApiAnswer } from '../support/api.js';
+import { Api, expectStatus, signToken, type ApiResponse } from '../support/api.js';
 import { eventually } from '../support/eventually.js';
 import { sharedPlatform, type Platform } from '../support/platform.js';
 import { openRaffle } from '../support/raffle-operations.js';
@@ -21,8 +21,8 @@ describe('promise: a refusal has the code of the first failed check in docs/buil
   });
   afterAll(() => platform?.stop());
 
-  function expectProblem(answer: ApiAnswer, code: ProblemCode, extra: Record<string, unknown> = {}): void {
-    expect(answer.body).toMatchObject({
+  function expectProblem(response: ApiResponse, code: ProblemCode, extra: Record<string, unknown> = {}): void {
+    expect(response.body).toMatchObject({
       type: `urn:floodgate:problem:${code}`,
       code,
       status: problems[code].status,
@@ -30,9 +30,9 @@ describe('promise: a refusal has the code of the first failed check in docs/buil
       detail: expect.any(String),
       ...extra,
     });
-    expect(answer.status).toBe(problems[code].status);
-    expect(answer.headers.get('content-type')).toMatch(/^application\/problem\+json/);
-    expect(answer.headers.get('x-request-id')).toBe(answer.body.requestId);
+    expect(response.status).toBe(problems[code].status);
+    expect(response.headers.get('content-type')).toMatch(/^application\/problem\+json/);
+    expect(response.headers.get('x-request-id')).toBe(response.body.requestId);
     seen.add(code);
   }
 
@@ -279,14 +279,14 @@ describe('promise: a refusal has the code of the first failed check in docs/buil
       { items: [{ itemId: 'a', quantity: 1, price: 1 }], account: 'me' },
       ['/account', '/items/0/price'],
     ],
-  ])('one answer names all faults of a reservation: %s', async (_, body, paths) => {
-    const answer = await api.call('POST', reservePath('AnySale'), {
+  ])('one response names all faults of a reservation: %s', async (_, body, paths) => {
+    const response = await api.call('POST', reservePath('AnySale'), {
       token: api.as('b-1', 'buyer'),
       key: '',
       body: { entryToken: 'x', ...body },
     });
-    expectProblem(answer, 'INVALID_REQUEST');
-    expect(answer.body.errors.map((error: any) => error.path).sort()).toEqual(
+    expectProblem(response, 'INVALID_REQUEST');
+    expect(response.body.errors.map((error: any) => error.path).sort()).toEqual(
       expect.arrayContaining(['/headers/idempotency-key', ...paths]),
     );
   });

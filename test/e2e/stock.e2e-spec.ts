@@ -1,6 +1,6 @@
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import { randomUUID } from 'node:crypto';
-import { Api, expectStatus, type ApiAnswer } from '../support/api.js';
+import { Api, expectStatus, type ApiResponse } from '../support/api.js';
 import { eventually } from '../support/eventually.js';
 import { sharedPlatform, type Platform } from '../support/platform.js';
 
@@ -13,7 +13,7 @@ describe('promise: operators can add and remove units during a sale, and every u
   });
   afterAll(() => platform?.stop());
 
-  const change = (saleId: string, itemId: string, delta: number, key: string = randomUUID()): Promise<ApiAnswer> =>
+  const change = (saleId: string, itemId: string, delta: number, key: string = randomUUID()): Promise<ApiResponse> =>
     api.call('POST', `/v1/admin/sales/${saleId}/items/${itemId}/stock`, {
       token: api.as('o-test', 'operator'),
       key,
@@ -75,8 +75,8 @@ describe('promise: operators can add and remove units during a sale, and every u
       status: 409,
       available: 3,
     });
-    const answers = await Promise.all(Array.from({ length: 5 }, () => change(sale.id, itemId, -3, key)));
-    expect(answers.map(({ status, body }) => [status, body.quota])).toEqual(answers.map(() => [200, 2]));
+    const responses = await Promise.all(Array.from({ length: 5 }, () => change(sale.id, itemId, -3, key)));
+    expect(responses.map(({ status, body }) => [status, body.quota])).toEqual(responses.map(() => [200, 2]));
     expect((await change(sale.id, itemId, -2, key)).body).toMatchObject({
       code: 'IDEMPOTENCY_KEY_REUSED',
       status: 422,
@@ -116,9 +116,9 @@ describe('promise: operators can add and remove units during a sale, and every u
     const won: { buyer: (typeof buyers)[number]['buyer']; id: string }[] = [];
     const buying = Promise.all(
       buyers.map(async ({ buyer, entryToken }) => {
-        const answer = await buyer.reserve(sale.id, [{ itemId, quantity: 1 }], { entryToken });
-        if (answer.status === 202) won.push({ buyer, id: answer.body.reservationId });
-        else expect(['SOLD_OUT']).toContain(answer.body.code);
+        const response = await buyer.reserve(sale.id, [{ itemId, quantity: 1 }], { entryToken });
+        if (response.status === 202) won.push({ buyer, id: response.body.reservationId });
+        else expect(['SOLD_OUT']).toContain(response.body.code);
       }),
     );
     const changes = await Promise.all(

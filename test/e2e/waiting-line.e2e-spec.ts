@@ -25,8 +25,8 @@ describe('promise: waiting buyers are served one after another, in the order of 
     const { sale, before, buyers, withoutJoining } = await inTime(async (drawAtMs) => {
       const armed = await api.armedSale([{ quota: 4 }], { opensAt: new Date(drawAtMs + 1_000).toISOString() });
       const join = async (buyer: Buyer) => {
-        const answer = await api.call('POST', enterPath(armed.id), { token: buyer.token, body: { join: true } });
-        const { token, line } = expectStatus(200, answer);
+        const response = await api.call('POST', enterPath(armed.id), { token: buyer.token, body: { join: true } });
+        const { token, line } = expectStatus(200, response);
         return { buyer, token, ...line };
       };
       return {
@@ -52,25 +52,25 @@ describe('promise: waiting buyers are served one after another, in the order of 
     expect(seedHash(draw.seed)).toBe(before.seedHash);
 
     const items = [{ itemId: sale.items[0]!.id, quantity: 1 }];
-    const answers = await Promise.all(
+    const responses = await Promise.all(
       buyers.map(async ({ buyer, token, pseudonym }) => {
         const again = await eventually(async () =>
           expectStatus(200, await api.call('POST', enter, { token: buyer.token, body: { join: true } })),
         );
         if (again.line) expect(again.line.number).toBe(drawnNumber(draw.key, pseudonym, draw.joined));
         return eventually(async () => {
-          const answer = await buyer.reserve(sale.id, items, { entryToken: token });
-          expect(answer.body.code ?? 'reserved').toMatch(/^(reserved|SOLD_OUT)$/);
-          return { buyer, token, id: answer.body.reservationId as string | undefined };
+          const response = await buyer.reserve(sale.id, items, { entryToken: token });
+          expect(response.body.code ?? 'reserved').toMatch(/^(reserved|SOLD_OUT)$/);
+          return { buyer, token, id: response.body.reservationId as string | undefined };
         });
       }),
     );
-    const winners = answers.filter(({ id }) => id !== undefined);
+    const winners = responses.filter(({ id }) => id !== undefined);
     expect(winners).toHaveLength(4);
     await eventually(async () => expect((await look()).state).toBe('sold-out'));
 
     expectStatus(202, await winners[0]!.buyer.cancel(winners[0]!.id!));
-    const others = answers.filter(({ id }) => id === undefined);
+    const others = responses.filter(({ id }) => id === undefined);
     await eventually(
       async () => {
         const again = await Promise.all(

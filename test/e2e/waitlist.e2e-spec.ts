@@ -66,7 +66,7 @@ describe('promise: units that come back reach the people who wished for them fir
   it('refuses a waitlist entry with the reason, and keeps one for each account', async () => {
     const { sale, first } = await soldOut(2, { limits: { perAccount: 1 } });
     const [ann, bob] = [api.buyer(), api.buyer()];
-    const codeOf = async (answer: ReturnType<typeof joinWaitlist>) => (await answer).body.code;
+    const codeOf = async (response: ReturnType<typeof joinWaitlist>) => (await response).body.code;
     expect(await codeOf(joinWaitlist(first[0]![0], sale))).toBe('LIMIT_REACHED');
     expect(await codeOf(joinWaitlist(ann, sale, 2))).toBe('LIMIT_REACHED');
     const other = { ...sale, items: [{ id: `${sale.id}-9`, skuId: '' }] };

@@ -27,17 +27,17 @@ async function start(server: Server, protocol: string): Promise<URL> {
 /** Sends the requests one after another on one connection. */
 async function request(origin: URL, ...paths: string[]): Promise<[status: number, body: string][]> {
   const connection = new LoadConnection(origin);
-  const answers: [number, string][] = [];
+  const responses: [number, string][] = [];
   for (const name of paths)
-    answers.push(
+    responses.push(
       await new Promise((resolve) => {
-        connection.send(`GET /${name} HTTP/1.1\r\nhost: here\r\n\r\n`, (status, answer) =>
-          resolve([status, answer.toString().split('\r\n\r\n')[1] ?? '']),
+        connection.send(`GET /${name} HTTP/1.1\r\nhost: here\r\n\r\n`, (status, response) =>
+          resolve([status, response.toString().split('\r\n\r\n')[1] ?? '']),
         );
       }),
     );
   connection.close();
-  return answers;
+  return responses;
 }
 
 /** Without a length, Node sends the body in chunks. */
@@ -47,7 +47,7 @@ const inChunks: RequestListener = ({ url }, response) => {
 };
 
 describe('a connection of virtual buyers', () => {
-  it('joins an answer that comes in chunks', async () => {
+  it('joins a response that comes in chunks', async () => {
     const origin = await start(createServer(inChunks), 'http');
     expect(await request(origin, 'a', 'b')).toEqual([
       [200, '{"path":"/a"}'],

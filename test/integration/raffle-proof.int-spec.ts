@@ -8,7 +8,7 @@ import {
   entrantPseudonym,
   raffleTicket,
   roundOfRaffle,
-  type Answer,
+  type ResponseOf,
   type RequestOf,
 } from '@floodgate/contracts';
 import { Answers } from '@floodgate/platform';
@@ -46,12 +46,12 @@ const drawTerms = { delaySeconds: 600, chain };
 @Controller()
 class Beacon {
   @Answers('get-beacon-chain')
-  chain(): Answer<'get-beacon-chain'> {
+  chain(): ResponseOf<'get-beacon-chain'> {
     return { chain, isOn: false };
   }
 
   @Answers('get-beacon-round')
-  round({ round }: RequestOf<'get-beacon-round'>): Answer<'get-beacon-round'> {
+  round({ round }: RequestOf<'get-beacon-round'>): ResponseOf<'get-beacon-round'> {
     return { beacon: { chain: chain.hash, ...signedRound(round) } };
   }
 }
@@ -188,9 +188,9 @@ describe('the witness', () => {
     ['is down', () => null],
     ['answers with a page', () => Buffer.from('<html>')],
     ['damages its signature', (reply) => reply.fill(reply.at(-1)! ^ 1, reply.length - 1)],
-    ['stamps another text', () => witness.answerFor('another text')],
-  ])('is replaced by the next one if it %s', async (_, answer) => {
-    witness.answer = answer;
+    ['stamps another text', () => witness.responseFor('another text')],
+  ])('is replaced by the next one if it %s', async (_, response) => {
+    witness.answer = response;
     const one = await TestRaffle.open(at, [1], { drawTerms });
     await one.close();
     await stamped(one);

@@ -1,4 +1,4 @@
-import type { ReadAnswer } from './reads.js';
+import type { ReadResponse } from './reads.js';
 import type { Recording } from './released-data.js';
 
 /**
@@ -29,30 +29,30 @@ const itemCounts: Readonly<Record<string, readonly (readonly [number, number, nu
 };
 
 /** A recorded answer as it must be today. The released version has given some wrong results, which this version corrects. */
-export function corrected(release: string, recording: Recording, answer: ReadAnswer): ReadAnswer {
+export function corrected(release: string, recording: Recording, response: ReadResponse): ReadResponse {
   // Both releases called a sale sold out although a wave was still to come.
-  if (answer.path === `/v1/admin/sales/${recording.names.sales['waves']}/report`) {
+  if (response.path === `/v1/admin/sales/${recording.names.sales['waves']}/report`) {
     const withoutTime = (name: string, value: unknown): unknown => (name === 'soldOutAt' ? null : value);
-    return { ...answer, body: JSON.parse(JSON.stringify(answer.body), withoutTime) };
+    return { ...response, body: JSON.parse(JSON.stringify(response.body), withoutTime) };
   }
-  // Auditors could read accounts that are mail addresses. The merchant's answers still have them.
-  if (release === '986c9e1' && answer.role === 'auditor') {
+  // Auditors could read accounts that are mail addresses. The merchant's responses still have them.
+  if (release === '986c9e1' && response.role === 'auditor') {
     const withoutAddress = (name: string, value: unknown): unknown =>
       name === 'accountId' && String(value).includes('@') ? '[hidden]' : value;
-    return { ...answer, body: JSON.parse(JSON.stringify(answer.body), withoutAddress) };
+    return { ...response, body: JSON.parse(JSON.stringify(response.body), withoutAddress) };
   }
-  return release === '0c2b779' ? correctedSince0c2b779(recording, answer) : answer;
+  return release === '0c2b779' ? correctedSince0c2b779(recording, response) : response;
 }
 
-function correctedSince0c2b779({ names }: Recording, answer: ReadAnswer): ReadAnswer {
+function correctedSince0c2b779({ names }: Recording, response: ReadResponse): ReadResponse {
   // The release has freed a delivered unit after a chargeback, and its audit did not notice.
-  if (answer.path === `/v1/admin/sales/${names.sales['chargeback']}/audit`)
-    return { ...answer, body: { ...(answer.body as object), verdict: 'broken', oversold: 1 } };
+  if (response.path === `/v1/admin/sales/${names.sales['chargeback']}/audit`)
+    return { ...response, body: { ...(response.body as object), verdict: 'broken', oversold: 1 } };
   for (const [sale, counts] of Object.entries(itemCounts)) {
     const saleId = names.sales[sale];
-    if (answer.path !== `/v1/admin/sales/${saleId}/sold-items`) continue;
+    if (response.path !== `/v1/admin/sales/${saleId}/sold-items`) continue;
     const items = counts.map(([sold, open, refunded], at) => ({ itemId: `${saleId}-${at + 1}`, sold, open, refunded }));
-    return { ...answer, body: { saleId, items } };
+    return { ...response, body: { saleId, items } };
   }
   // The partner's buyer has paid 200 of the price of 250, so only 200 go back.
   const orderId = names.orders['partner-refunding']?.orderId;
@@ -66,5 +66,5 @@ function correctedSince0c2b779({ names }: Recording, answer: ReadAnswer): ReadAn
       ...(refunds && { refunds: refunds.map((one) => ({ ...one, amount })) }),
     };
   };
-  return { ...answer, body: JSON.parse(JSON.stringify(answer.body), correct) };
+  return { ...response, body: JSON.parse(JSON.stringify(response.body), correct) };
 }

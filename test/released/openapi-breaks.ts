@@ -21,7 +21,7 @@ export function openapiBreaks(released: Node, today: Node): string[] {
     ...Object.keys(released['x-outside'] ?? {})
       .filter((path) => !(path in (today['x-outside'] ?? {})))
       .map((path) => `GET ${path}: is gone`),
-    ...answerBreaks(released['x-any-path'] ?? {}, today['x-any-path'] ?? {}, { released, today }).map(
+    ...responseBreaks(released['x-any-path'] ?? {}, today['x-any-path'] ?? {}, { released, today }).map(
       (text) => `any path: ${text}`,
     ),
   ];
@@ -62,7 +62,7 @@ function operationBreaks(was: Node, is: Node, documents: Documents): string[] {
     ...accessBreaks(was, is),
     ...parameterBreaks(was['parameters'], is['parameters'], documents),
     ...bodyBreaks(was['requestBody'], is['requestBody'], documents),
-    ...answerBreaks(was['responses'], is['responses'], documents),
+    ...responseBreaks(was['responses'], is['responses'], documents),
   ];
 }
 
@@ -111,13 +111,13 @@ function contentBreaks(was: Node, is: Node = {}, direction: Direction, documents
   });
 }
 
-function answerBreaks(was: Record<string, Node>, is: Record<string, Node>, documents: Documents): string[] {
+function responseBreaks(was: Record<string, Node>, is: Record<string, Node>, documents: Documents): string[] {
   const isSuccess = (status: string) => Number(status) < 400;
   return [
-    ...Object.entries(was).flatMap(([status, answer]) => {
+    ...Object.entries(was).flatMap(([status, response]) => {
       if (!is[status]) return [`answer ${status} is gone`];
-      const breaks = oneAnswerBreaks(
-        resolve(answer, documents.released),
+      const breaks = oneResponseBreaks(
+        resolve(response, documents.released),
         resolve(is[status], documents.today),
         documents,
       );
@@ -130,9 +130,11 @@ function answerBreaks(was: Record<string, Node>, is: Record<string, Node>, docum
   ];
 }
 
-function oneAnswerBreaks(was: Node, is: Node, documents: Documents): string[] {
+function oneResponseBreaks(was: Node, is: Node, documents: Documents): string[] {
   const codes: string[] = was['x-codes'] ?? [];
-  const [eventWas, event] = [was, is].map((answer) => answer['x-sse'] && [answer['x-sse'].event, answer['x-sse'].id]);
+  const [eventWas, event] = [was, is].map(
+    (response) => response['x-sse'] && [response['x-sse'].event, response['x-sse'].id],
+  );
   return [
     ...codes.filter((code) => !is['x-codes']?.includes(code)).map((code) => `the code ${code} is gone`),
     ...headerBreaks(was['headers'] ?? {}, is['headers'] ?? {}, documents),

@@ -97,7 +97,7 @@ interface Parts {
   list: Node;
   put: Node;
   input: Node;
-  /** The fields of the answer, apart from its id. */
+  /** The fields of the response, apart from its id. */
   order: Node;
   notFound: Node;
 }
@@ -205,7 +205,7 @@ const requestBreaks: Record<string, Case> = {
   ],
 };
 
-const answerBreaks: Record<string, Case> = {
+const responseBreaks: Record<string, Case> = {
   'a status that is gone': [({ put }) => delete put['responses'][404], `${put}: answer 404 is gone`],
   'another success': [({ put }) => (put['responses'][202] = {}), `${put}: may answer 202 now`],
   'a header that is gone': [
@@ -298,7 +298,7 @@ describe('the comparison of two OpenAPI documents', () => {
     expect(breaksAfter(change)).toEqual(breaks);
   });
 
-  it.each(Object.entries(answerBreaks))('finds in answers: %s', (_, [change, ...breaks]) => {
+  it.each(Object.entries(responseBreaks))('finds in answers: %s', (_, [change, ...breaks]) => {
     expect(breaksAfter(change)).toEqual(breaks);
   });
 

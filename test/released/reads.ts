@@ -1,4 +1,4 @@
-import type { Api, ApiAnswer } from '../support/api.js';
+import type { Api, ApiResponse } from '../support/api.js';
 
 /** A GET request, and the account that sends it. */
 export interface Read {
@@ -7,8 +7,8 @@ export interface Read {
   role: string;
 }
 
-/** The same with the answer of the released platform, without fields that always change. */
-export interface ReadAnswer extends Read {
+/** The same with the response of the released platform, without fields that always change. */
+export interface ReadResponse extends Read {
   status: number;
   body: unknown;
 }
@@ -20,8 +20,8 @@ const ignoredFields = new Set([
 ]);
 
 /** Sends the request. Reads all pages of a list, because page sizes and cursors may change between versions. */
-export async function read(api: Api, { path, accountId, role }: Read): Promise<Pick<ReadAnswer, 'status' | 'body'>> {
-  const request = (query: string): Promise<ApiAnswer> =>
+export async function read(api: Api, { path, accountId, role }: Read): Promise<Pick<ReadResponse, 'status' | 'body'>> {
+  const request = (query: string): Promise<ApiResponse> =>
     api.call('GET', `${path}${query}`, { token: api.as(accountId, role) });
   const first = await request('');
   const items: unknown[] = first.body.items ?? [];

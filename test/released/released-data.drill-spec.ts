@@ -11,7 +11,7 @@ import { corrected } from './corrections.js';
 import { exportOf, verdictOn } from './exports.js';
 import { partnerClient } from './partner.client.js';
 import { pageAt, platformData, readRecording, releases, usesWallets, type Recording } from './released-data.js';
-import { read, type ReadAnswer } from './reads.js';
+import { read, type ReadResponse } from './reads.js';
 import { Api, expectStatus } from '../support/api.js';
 import { eventually } from '../support/eventually.js';
 import { loadToolsConfig } from '../../tools/local-platform/src/config.js';
@@ -85,7 +85,7 @@ describe.each(releases)(
     const { underWay, names } = recording;
     const parent = mkdtempSync(path.join(tmpdir(), 'floodgate-released-'));
     /** The recorded answers of the released version, grouped by subject, such as `audit`, `orders` or `switches`. */
-    const answersBySubject = Map.groupBy(recording.answers, ({ path }) => {
+    const responsesBySubject = Map.groupBy(recording.answers, ({ path }) => {
       const [first = '', , third] = path.replace(/^\/v1\/(?:admin\/)?/, '').split(/[/?]/);
       return first === 'sales' ? (third ?? first) : first;
     });
@@ -122,8 +122,8 @@ describe.each(releases)(
       };
     };
 
-    /** Waits until the answer equals the recorded one. It may have new fields. */
-    async function expectSame({ path, accountId, role, status, body }: ReadAnswer): Promise<void> {
+    /** Waits until the response equals the recorded one. It may have new fields. */
+    async function expectSame({ path, accountId, role, status, body }: ReadResponse): Promise<void> {
       await eventually(
         async () =>
           expect({ path, ...(await read(api, { path, accountId, role })) }).toMatchObject({
@@ -135,11 +135,11 @@ describe.each(releases)(
       );
     }
 
-    it.each([...answersBySubject])('answers like the released version: %s', async (_, answers) => {
-      const waiting = answers.values();
+    it.each([...responsesBySubject])('answers like the released version: %s', async (_, responses) => {
+      const waiting = responses.values();
       await Promise.all(
         Array.from({ length: 8 }, async () => {
-          for (const answer of waiting) await expectSame(corrected(release, recording, answer));
+          for (const response of waiting) await expectSame(corrected(release, recording, response));
         }),
       );
     });
@@ -180,8 +180,8 @@ describe.each(releases)(
       const buyer = api.buyer();
       // After a start, a sale answers 503 until its lanes are loaded into Redis again.
       const entryToken = await eventually(() => buyer.entryToken(underWay.saleId), patience);
-      const answer = await buyer.reserve(underWay.saleId, [{ itemId: underWay.itemId, quantity: 1 }], { entryToken });
-      const { reservationId } = expectStatus(202, answer);
+      const response = await buyer.reserve(underWay.saleId, [{ itemId: underWay.itemId, quantity: 1 }], { entryToken });
+      const { reservationId } = expectStatus(202, response);
       await buyer.until(reservationId, ['ORDERED']);
       await buyer.pay(reservationId);
     });

@@ -9,7 +9,7 @@ import { Client } from 'pg';
 import type { RestoreAddresses } from '../../tools/local-platform/src/supervisor/platform.js';
 import type { PlatformData } from '../../tools/local-platform/src/supervisor/test-platform.js';
 import type { SaleExport } from './exports.js';
-import type { ReadAnswer } from './reads.js';
+import type { ReadResponse } from './reads.js';
 
 /** The released versions, oldest first. Each has a folder with its OpenAPI document and its data. */
 export const releases = ['1b2a009', '17abfa4', '0c2b779', '986c9e1'] as const;
@@ -45,14 +45,14 @@ export interface Names {
   partnerSecrets: Record<string, string>;
 }
 
-/** The recorded data of a released platform, and its answers after a start on this data. */
+/** The recorded data of a released platform, and its responses after a start on this data. */
 export interface Recording {
   secrets: Record<string, string>;
   postgres: string;
   redis: RedisKey[];
   sandbox: string;
   underWay: UnderWay;
-  answers: ReadAnswer[];
+  answers: ReadResponse[];
   names: Names;
   /** Exports that the release has made, by the name of their sale. */
   exports: Record<string, SaleExport>;

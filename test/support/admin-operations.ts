@@ -70,12 +70,12 @@ export const adminOperations: Record<string, AdminOperation> = {
   changeStock: {
     role: 'operator',
     act: async ({ api, saleId }) => {
-      const answer = await api.call('POST', `/v1/admin/sales/${saleId}/items/${saleId}-1/stock`, {
+      const response = await api.call('POST', `/v1/admin/sales/${saleId}/items/${saleId}-1/stock`, {
         token: api.as('o-test', 'operator'),
         key: randomUUID(),
         body: { delta: 2, reason: 'found two more' },
       });
-      expectStatus(200, answer);
+      expectStatus(200, response);
       return saleId;
     },
     entry: {

@@ -47,12 +47,12 @@ function schemaOf({ parameters, body, answer }: Operation): JsonSchema {
     return members.length === 0 ? [] : [{ name: place, required, schema: objectOf(members) }];
   };
   const defaulted = parameters.filter(({ schema }) => 'default' in schema).map(({ name }) => name);
-  const answerName = /\w+$/.exec(typeof answer?.['$ref'] === 'string' ? answer['$ref'] : '')?.[0];
+  const responseName = /\w+$/.exec(typeof answer?.['$ref'] === 'string' ? answer['$ref'] : '')?.[0];
   const input = objectOf([...group('path'), ...group('query'), ...(body ? [{ name: 'body', ...body }] : [])]);
   return objectOf([
     { name: 'input', required: true, schema: input },
     ...(answer ? [{ name: 'answer', required: true, schema: answer }] : []),
-    ...(answerName ? [{ name: 'answerName', required: true, schema: { const: answerName } }] : []),
+    ...(responseName ? [{ name: 'answerName', required: true, schema: { const: responseName } }] : []),
     ...(defaulted.length > 0 ? [{ name: 'defaulted', required: true, schema: { enum: defaulted } }] : []),
   ]);
 }

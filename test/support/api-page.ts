@@ -2,7 +2,7 @@ import { problems } from '@floodgate/contracts';
 import { code, nameOf, SchemaWriter, sentences, type Schema } from './api-page.schemas.js';
 
 type Content = Record<string, { schema: Schema }>;
-interface Answer {
+interface HttpResponse {
   $ref?: string;
   description?: string;
   content?: Content;
@@ -17,14 +17,14 @@ interface Operation {
   'x-rights'?: string[];
   parameters?: { $ref: string }[];
   requestBody?: { required: boolean; 'x-max-bytes'?: number; content: Content };
-  responses: Record<string, Answer>;
+  responses: Record<string, HttpResponse>;
 }
 export interface ApiDocument {
   paths: Record<string, Record<string, Operation>>;
   components: {
     securitySchemes: Record<string, { name?: string; description: string }>;
     parameters: Record<string, { name: string; in: string; required?: boolean; description?: string; schema: Schema }>;
-    responses: Record<string, Answer>;
+    responses: Record<string, HttpResponse>;
     schemas: Record<string, Schema>;
   };
 }
@@ -114,11 +114,11 @@ function overview(routes: readonly Route[]): string {
 }
 
 function section(route: Route, { components }: ApiDocument, writer: SchemaWriter): string[] {
-  const answers = Object.entries(route.responses).map(([status, answer]) => ({
+  const responses = Object.entries(route.responses).map(([status, response]) => ({
     status,
-    ...(answer.$ref === undefined ? answer : components.responses[nameOf(answer.$ref)]!),
+    ...(response.$ref === undefined ? response : components.responses[nameOf(response.$ref)]!),
   }));
-  const errors = answers.flatMap(({ status, 'x-codes': codes = [] }) => {
+  const errors = responses.flatMap(({ status, 'x-codes': codes = [] }) => {
     const own = codes.filter((one) => !commonCodes.includes(one));
     return own.length === 0 ? [] : [`${status} ${own.map(code).join(', ')}`];
   });
@@ -126,7 +126,7 @@ function section(route: Route, { components }: ApiDocument, writer: SchemaWriter
     `- **Access**: ${access(route, components)}`,
     ...parameters(route, components, writer),
     ...body(route, writer),
-    ...answers
+    ...responses
       .filter(({ status }) => status.startsWith('2'))
       .flatMap(({ status, content, description }) => contentItem(`**${status}**`, content, writer, description)),
     ...('304' in route.responses ? ['- **304**: Unchanged since the ETag in `If-None-Match`.'] : []),

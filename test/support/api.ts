@@ -9,7 +9,7 @@ export interface PlatformAddress {
 }
 
 /** An HTTP answer. `body` is parsed if it is JSON, and text otherwise. */
-export interface ApiAnswer<T = any> {
+export interface ApiResponse<T = any> {
   status: number;
   headers: Headers;
   body: T;
@@ -51,7 +51,7 @@ export class Api {
     method: string,
     path: string,
     options: { token?: string; body?: unknown; key?: string; headers?: Record<string, string> } = {},
-  ): Promise<ApiAnswer<T>> {
+  ): Promise<ApiResponse<T>> {
     const headers: Record<string, string> = { ...options.headers };
     if (options.token) headers['authorization'] = `Bearer ${options.token}`;
     if (options.key !== undefined) headers['idempotency-key'] = options.key;
@@ -103,7 +103,7 @@ export class Api {
     };
   }
 
-  async admin<T = any>(role: string, method: string, path: string, body?: unknown): Promise<ApiAnswer<T>> {
+  async admin<T = any>(role: string, method: string, path: string, body?: unknown): Promise<ApiResponse<T>> {
     const account = { merchant: 'm-test', approver: 'a-test', operator: 'o-test', auditor: 'u-test' }[role] ?? role;
     return this.call<T>(method, `/v1/admin${path}`, {
       token: this.as(account, role),
@@ -164,7 +164,7 @@ export class Buyer {
     saleId: string,
     items: { itemId: string; quantity: number }[],
     options: { key?: string; entryToken?: string } = {},
-  ): Promise<ApiAnswer> {
+  ): Promise<ApiResponse> {
     const entryToken = options.entryToken ?? (await this.entryToken(saleId));
     return this.api.call('POST', `/v1/sales/${saleId}/reservations`, {
       token: this.token,
@@ -173,7 +173,7 @@ export class Buyer {
     });
   }
 
-  reservation(id: string): Promise<ApiAnswer> {
+  reservation(id: string): Promise<ApiResponse> {
     return this.api.call('GET', `/v1/reservations/${id}`, { token: this.token });
   }
 
@@ -181,15 +181,15 @@ export class Buyer {
   async until(id: string, states: string[], timeoutMs = 20_000): Promise<any> {
     const startedAtMs = Date.now();
     for (;;) {
-      const answer = await this.reservation(id);
-      if (answer.status === 200 && states.includes(answer.body.state)) return answer.body;
+      const response = await this.reservation(id);
+      if (response.status === 200 && states.includes(response.body.state)) return response.body;
       if (Date.now() - startedAtMs > timeoutMs)
-        throw new Error(`reservation ${id} is ${answer.body.state ?? answer.status}, not ${states.join(' or ')}`);
+        throw new Error(`reservation ${id} is ${response.body.state ?? response.status}, not ${states.join(' or ')}`);
       await nextPoll(startedAtMs);
     }
   }
 
-  startPayment(id: string, key: string = randomUUID(), provider = 'sandbox'): Promise<ApiAnswer> {
+  startPayment(id: string, key: string = randomUUID(), provider = 'sandbox'): Promise<ApiResponse> {
     return this.api.call('POST', `/v1/orders/${id}/payments`, {
       token: this.token,
       key,
@@ -215,16 +215,16 @@ export class Buyer {
     return this.until(id, ['PAID']);
   }
 
-  cancel(id: string, key: string = randomUUID()): Promise<ApiAnswer> {
+  cancel(id: string, key: string = randomUUID()): Promise<ApiResponse> {
     return this.api.call('POST', `/v1/orders/${id}/cancel`, { token: this.token, key });
   }
 }
 
-/** Returns the body of an answer, or throws an error that shows the whole answer. */
-export function expectStatus<T>(status: number, answer: ApiAnswer<T>): T {
-  if (answer.status !== status)
-    throw new Error(`expected ${status}, got ${answer.status}: ${JSON.stringify(answer.body).slice(0, 600)}`);
-  return answer.body;
+/** Returns the body of a response, or throws an error that shows the whole answer. */
+export function expectStatus<T>(status: number, response: ApiResponse<T>): T {
+  if (response.status !== status)
+    throw new Error(`expected ${status}, got ${response.status}: ${JSON.stringify(response.body).slice(0, 600)}`);
+  return response.body;
 }
 
 /**

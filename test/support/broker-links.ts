@@ -3,8 +3,8 @@ import { once } from 'node:events';
 import net from 'node:net';
 
 /**
- * Message types of Erlang's port mapper (epmd): the question for a node's port; its answer, whose third and fourth bytes are the
- * port; and the question for all names, whose answer begins with the port of epmd itself.
+ * Message types of Erlang's port mapper (epmd): the question for a node's port; its response, whose third and fourth bytes are the
+ * port; and the question for all names, whose response begins with the port of epmd itself.
  */
 const [portPlease, portFollows, namesPlease] = [122, 119, 110];
 
@@ -62,11 +62,11 @@ export class BrokerLinks {
     const wanted = question.toString('latin1', 3);
     const ofAnother = question[2] === portPlease && wanted !== from;
     if (ofAnother || question[2] === namesPlease) {
-      const [answer] = (await once(epmd, 'data')) as [Buffer];
-      if (!ofAnother) answer.writeUInt32BE(client.localPort!);
-      else if (answer[0] === portFollows && answer[1] === 0)
-        answer.writeUInt16BE((await this.way(from, wanted, answer.readUInt16BE(2))).port, 2);
-      client.write(answer);
+      const [response] = (await once(epmd, 'data')) as [Buffer];
+      if (!ofAnother) response.writeUInt32BE(client.localPort!);
+      else if (response[0] === portFollows && response[1] === 0)
+        response.writeUInt16BE((await this.way(from, wanted, response.readUInt16BE(2))).port, 2);
+      client.write(response);
     }
     client.pipe(epmd).pipe(client); // A registered node stays connected while it runs.
   }

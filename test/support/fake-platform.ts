@@ -6,9 +6,9 @@ import { text as textOf } from 'node:stream/consumers';
 import { createChallenge } from 'altcha-lib';
 import { deriveKey } from 'altcha-lib/algorithms/pbkdf2';
 
-/** The faults of the platform. `loseAnswers`, `outcomeUnknown` and `unavailable` are shares of the requests, from 0 to 1. */
+/** The faults of the platform. `loseResponses`, `outcomeUnknown` and `unavailable` are shares of the requests, from 0 to 1. */
 export interface Trouble {
-  loseAnswers?: number;
+  loseResponses?: number;
   outcomeUnknown?: number;
   unavailable?: number;
   /** A fault that the checker must find. `open-entry`: no puzzle must be solved. `wide-network`: units per address are not limited. */
@@ -90,7 +90,7 @@ export class FakePlatform {
         ? [401, { code: 'UNAUTHENTICATED' }]
         : call.endsWith('/challenge')
           ? [200, { puzzle: await this.puzzleFor(account) }]
-          : this.answer(call, caller, request);
+          : this.respond(call, caller, request);
     if (status === 0) return void request.socket.destroy();
     if (call.endsWith('/events') && status === 200) {
       response.writeHead(200, { 'content-type': 'text/event-stream' });
@@ -104,7 +104,7 @@ export class FakePlatform {
       .end(text);
   }
 
-  private answer(call: string, caller: Caller, request: IncomingMessage): Reply {
+  private respond(call: string, caller: Caller, request: IncomingMessage): Reply {
     this.expire();
     const rid = /S\.\w+/.exec(call)?.[0] ?? '';
     if (call === 'GET /v1/time') return [200, { now: new Date().toISOString() }];
@@ -173,13 +173,13 @@ export class FakePlatform {
   private reserve({ account, network, key, body }: Caller): Reply {
     if (Date.now() < Date.parse(this.sale.opensAt)) return [425, { code: 'SALE_NOT_OPEN' }];
     if (body.entryToken !== `entry.${account}`) return [403, { code: 'ENTRY_TOKEN_INVALID' }];
-    const { loseAnswers = 0, outcomeUnknown = 0, unavailable = 0, whenTried } = this.trouble;
+    const { loseResponses = 0, outcomeUnknown = 0, unavailable = 0, whenTried } = this.trouble;
     whenTried?.();
     const dice = (this.requests++ * 0.6180339887) % 1; // Evenly distributed numbers that are the same in each run.
     if (dice < unavailable) return [503, { code: 'UNAVAILABLE', retryAfterMs: 20 }];
     const reply = this.decide({ account, network, key }, body.items);
-    if (dice < unavailable + loseAnswers) return [0, {}];
-    if (dice < unavailable + loseAnswers + outcomeUnknown)
+    if (dice < unavailable + loseResponses) return [0, {}];
+    if (dice < unavailable + loseResponses + outcomeUnknown)
       return [503, { code: 'OUTCOME_UNKNOWN', retryAfterMs: 20, reservationId: this.ridOf(account, key) }];
     return reply;
   }

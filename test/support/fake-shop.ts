@@ -13,10 +13,10 @@ database.exec(
 
 /** Null: 404. */
 async function get<T>(path: string): Promise<T | null> {
-  const answer = await fetch(gateway + path, { headers: { authorization: `Bearer ${token}` } });
-  if (answer.status === 404) return null;
-  if (!answer.ok) throw new Error(`${path}: ${answer.status}`);
-  return (await answer.json()) as T;
+  const response = await fetch(gateway + path, { headers: { authorization: `Bearer ${token}` } });
+  if (response.status === 404) return null;
+  if (!response.ok) throw new Error(`${path}: ${response.status}`);
+  return (await response.json()) as T;
 }
 
 /** Stores orders and the place in the events together, so that this program can die at any moment. */

@@ -67,8 +67,8 @@ export class IdentityProvider {
       await next();
       if (context['oidc']?.params?.['grant_type'] === 'refresh_token') this.renewals++;
     });
-    const answer = provider.callback();
-    this.server.on('request', (request, response) => void answer(request, response));
+    const respond = provider.callback();
+    this.server.on('request', (request, response) => void respond(request, response));
   }
 
   close(): void {

@@ -1,7 +1,7 @@
 import { randomBytes, randomInt, randomUUID } from 'node:crypto';
 import { expect } from '@jest/globals';
 import type pg from 'pg';
-import { expectStatus, type Api, type ApiAnswer, type Buyer } from './api.js';
+import { expectStatus, type Api, type ApiResponse, type Buyer } from './api.js';
 import { addDeadLetter } from './dead-letter-operations.js';
 import { eventually } from './eventually.js';
 import { openRaffle } from './raffle-operations.js';
@@ -44,7 +44,7 @@ export class MarkedPerson {
     this.neighbour = api.buyer(`ANN-mark-${randomUUID()}@shop.example`);
   }
 
-  asMerchant(method: string, path: string, body?: unknown): Promise<ApiAnswer> {
+  asMerchant(method: string, path: string, body?: unknown): Promise<ApiResponse> {
     const headers: Record<string, string> = typeof body === 'string' ? { 'content-type': 'text/csv' } : {};
     const token = this.api.as(this.merchantId, 'merchant');
     return this.api.call(method, `/v1/admin${path}`, { token, key: randomUUID(), body, headers });

@@ -11,8 +11,8 @@ export const partnerOperations: Record<string, AdminOperation> = {
   savePartner: {
     role: 'merchant',
     act: async ({ api }) => {
-      const answer = await api.admin('merchant', 'PUT', `/partners/${name}`, { skuIds: saved.skuIds });
-      expect(expectStatus(200, answer)).toMatchObject({ secret: expect.stringMatching(/^fgp_/) });
+      const response = await api.admin('merchant', 'PUT', `/partners/${name}`, { skuIds: saved.skuIds });
+      expect(expectStatus(200, response)).toMatchObject({ secret: expect.stringMatching(/^fgp_/) });
       return name;
     },
     entry: { action: 'save-partner', before: null, after: saved },

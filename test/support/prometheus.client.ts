@@ -17,9 +17,9 @@ export class PrometheusClient {
   /** @throws an error with Prometheus's explanation if the request fails */
   async request<T>(what: string, parameters: Record<string, string> = {}): Promise<T> {
     const response = await fetch(`${this.url}/api/v1/${what}?${new URLSearchParams(parameters).toString()}`);
-    const answer = (await response.json()) as { status: string; data: T; error?: string };
-    if (answer.status !== 'success') throw new Error(`${what}: ${answer.error}`);
-    return answer.data;
+    const result = (await response.json()) as { status: string; data: T; error?: string };
+    if (result.status !== 'success') throw new Error(`${what}: ${result.error}`);
+    return result.data;
   }
 
   async query(query: string): Promise<Sample[]> {

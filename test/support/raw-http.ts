@@ -1,7 +1,7 @@
 import net from 'node:net';
 
-/** The answer on a raw connection. `status` 0: the connection was closed without an answer. */
-export interface RawAnswer {
+/** The response on a raw connection. `status` 0: the connection was closed without a response. */
+export interface RawResponse {
   status: number;
   headers: Record<string, string>;
   text: string;
@@ -21,7 +21,7 @@ export async function sendRaw(
   origin: string,
   bytes: string | Buffer,
   { drip, untilMs = 25_000 }: RawOptions = {},
-): Promise<RawAnswer> {
+): Promise<RawResponse> {
   const { hostname, port } = new URL(origin);
   const socket = net.connect({ host: hostname, port: Number(port) });
   const received: Buffer[] = [];
@@ -37,7 +37,7 @@ export async function sendRaw(
       if (!drip && isComplete(Buffer.concat(received))) end();
     });
     socket.on('close', end);
-    socket.on('error', end); // A reset ends the answer too.
+    socket.on('error', end); // A reset ends the response too.
     socket.write(bytes);
     if (drip) timer = setInterval(() => socket.write(drip.piece), drip.everyMs);
   });
@@ -73,7 +73,7 @@ function isComplete(bytes: Buffer): boolean {
   );
 }
 
-function parse(received: string): RawAnswer {
+function parse(received: string): RawResponse {
   const text = received.replace(/^(HTTP\/1\.1 1\d\d [^\r]*\r\n\r\n)+/, ''); // Ignore interim answers such as "100 Continue".
   const statuses = [...text.matchAll(/HTTP\/1\.1 (\d{3})/g)].map((match) => Number(match[1]));
   const [head = '', ...rest] = text.split('\r\n\r\n');

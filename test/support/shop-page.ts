@@ -35,9 +35,9 @@ export function watchGateway(
   return listen((request, response) => {
     const { method = '', url = '', headers } = request;
     onRequest(method, url);
-    const passed = send(new URL(url, gatewayUrl), { method, headers }, (answer) => {
-      response.writeHead(answer.statusCode ?? 502, answer.headers);
-      answer.pipe(response);
+    const passed = send(new URL(url, gatewayUrl), { method, headers }, (result) => {
+      response.writeHead(result.statusCode ?? 502, result.headers);
+      result.pipe(response);
     });
     passed.on('error', () => response.destroy());
     response.on('close', () => passed.destroy());

@@ -60,7 +60,7 @@ export const steerCases = (
     const more = `sale stock ${id} ${items[0]!.skuId} 3 --reason found`;
     const line = `${id}-1 has a quota of 8, 8 are free\n`;
     expect((await ended(0, more)).out).toBe(line);
-    // The same command again changes nothing, because the first answer may have been lost.
+    // The same command again changes nothing, because the first response may have been lost.
     expect((await ended(0, more)).out).toBe(
       `${line}(this was done before, and not again: to repeat it, give another reason)\n`,
     );

@@ -1,7 +1,7 @@
 import { expect } from '@jest/globals';
 import { randomUUID } from 'node:crypto';
 import { solveChallenge } from '../../tools/scenario/src/buyers/solve-challenge.js';
-import { Buyer, expectStatus, nextPoll, type Api, type ApiAnswer } from './api.js';
+import { Buyer, expectStatus, nextPoll, type Api, type ApiResponse } from './api.js';
 import { eventually } from './eventually.js';
 
 /** Buyers who buy all the time, one after the other. If a gateway does not answer, they use the next one. */
@@ -96,7 +96,7 @@ export class Traffic {
         token,
         body: { solution: await solveChallenge(puzzle) },
       });
-      // If an answer was lost, its solution is used up, and a new puzzle is needed. With an answer, a refusal is an error.
+      // If a response was lost, its solution is used up, and a new puzzle is needed. With a response, a refusal is an error.
       if (tries === 1 || answer.status !== 403) return expectStatus(200, answer);
     }
   }
@@ -111,12 +111,16 @@ export class Traffic {
 
   private async send(status: number, method: string, path: string, options: object): Promise<any> {
     const { answer } = await this.request(method, path, options);
-    // If the answer to the first request was lost, the payment exists already, and the status is 200.
+    // If the response to the first request was lost, the payment exists already, and the status is 200.
     return expectStatus(status === 201 && answer.status === 200 ? 200 : status, answer);
   }
 
-  private async request(method: string, path: string, options: object): Promise<{ answer: ApiAnswer; tries: number }> {
-    let found: ApiAnswer | null = null;
+  private async request(
+    method: string,
+    path: string,
+    options: object,
+  ): Promise<{ answer: ApiResponse; tries: number }> {
+    let found: ApiResponse | null = null;
     let tries = 0;
     await this.retry(async () => {
       const api = this.apis[this.turn++ % this.apis.length]!;

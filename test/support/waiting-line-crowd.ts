@@ -2,10 +2,10 @@ import { createSecretKey } from 'node:crypto';
 import { expect } from '@jest/globals';
 import { Agenda } from '../../libs/platform/src/load/agenda.js';
 import { numberOf, Places } from '../../libs/platform/src/load/places.js';
-import { expectStatus, nextPoll, type Api, type ApiAnswer } from './api.js';
+import { expectStatus, nextPoll, type Api, type ApiResponse } from './api.js';
 import { eventually } from './eventually.js';
 
-/** One reservation request of a buyer in the line, and its answer. The times are from the clock of this process. */
+/** One reservation request of a buyer in the line, and its response. The times are from the clock of this process. */
 export interface Press {
   readonly number: number;
   readonly gateway: Api;
@@ -34,7 +34,7 @@ const spreadMs = (buyer: number): number => ((buyer * 0.618_033_988_75) % 1) * 1
 
 /**
  * Buyers who join the waiting line of a sale, and reserve when their number is called. The first ones are impatient: they try every
- * second from the opening on. Other buyers join after the opening. All use the gateways in turn, and every answer is recorded.
+ * second from the opening on. Other buyers join after the opening. All use the gateways in turn, and every response is recorded.
  */
 export class WaitingLineCrowd {
   readonly presses: Press[] = [];
@@ -42,7 +42,7 @@ export class WaitingLineCrowd {
   readonly newcomers: (number | null)[] = [];
   private readonly startedMs = Date.now();
   private readonly buyers: Waiting[] = [];
-  /** Buyers whose last request had no answer or an unknown outcome. */
+  /** Buyers whose last request had no response or an unknown outcome. */
   private readonly unsure = new Set<number>();
   private readonly agenda = new Agenda();
   private readonly places: Places;
@@ -149,52 +149,52 @@ export class WaitingLineCrowd {
   }
 
   private async callBuyers(): Promise<void> {
-    const answer = await this.look(this.next()).catch(() => null);
-    if (answer?.status !== 200) return;
+    const response = await this.look(this.next()).catch(() => null);
+    if (response?.status !== 200) return;
     const nowMs = Date.now() - this.startedMs;
-    for (const buyer of this.places.callUpTo(answer.body.counter)) this.agenda.add(nowMs + spreadMs(buyer), buyer);
+    for (const buyer of this.places.callUpTo(response.body.counter)) this.agenda.add(nowMs + spreadMs(buyer), buyer);
   }
 
   private async joinLate(): Promise<void> {
     const gateway = this.next();
-    const answer = await this.enter(gateway, gateway.buyer().token).catch(() => null);
-    if (answer?.status === 200) this.newcomers.push(answer.body.line?.number ?? null);
+    const response = await this.enter(gateway, gateway.buyer().token).catch(() => null);
+    if (response?.status === 200) this.newcomers.push(response.body.line?.number ?? null);
   }
 
   private async press(index: number): Promise<void> {
     const { token, entryToken, number } = this.buyers[index]!;
     const [gateway, sentAtMs] = [this.next(), Date.now()];
     const body = { entryToken, items: [{ itemId: this.sale.itemId, quantity: 1 }] };
-    const answer = await gateway
+    const response = await gateway
       .call('POST', `/v1/sales/${this.sale.id}/reservations`, { token, key: 'once', body })
       .catch(() => null);
-    const [word, answeredAtMs] = [wordOf(answer), Date.now()];
-    const reservation = word === 'reserved' ? answer!.body.number : null;
-    this.presses.push({ number: number!, gateway, sentAtMs, answeredAtMs, word, reservation });
+    const [word, respondedAtMs] = [wordOf(response), Date.now()];
+    const reservation = word === 'reserved' ? response!.body.number : null;
+    this.presses.push({ number: number!, gateway, sentAtMs, answeredAtMs: respondedAtMs, word, reservation });
     if (word === 'no-answer' || word === 'OUTCOME_UNKNOWN') this.unsure.add(index);
     else this.unsure.delete(index);
     if (word === 'reserved') return;
-    const waitMs = index < this.size.impatient ? retryMs : Number(answer?.headers.get('retry-after') ?? 1) * 1_000;
-    this.agenda.add(answeredAtMs - this.startedMs + waitMs, index);
+    const waitMs = index < this.size.impatient ? retryMs : Number(response?.headers.get('retry-after') ?? 1) * 1_000;
+    this.agenda.add(respondedAtMs - this.startedMs + waitMs, index);
   }
 
   private next(): Api {
     return this.gateways[this.turn++ % this.gateways.length]!;
   }
 
-  private look(gateway: Api): Promise<ApiAnswer> {
+  private look(gateway: Api): Promise<ApiResponse> {
     return gateway.call('GET', `/v1/sales/${this.sale.id}/line`);
   }
 
-  private enter(gateway: Api, token: string): Promise<ApiAnswer> {
+  private enter(gateway: Api, token: string): Promise<ApiResponse> {
     return gateway.call('POST', `/v1/sales/${this.sale.id}/entry-token`, { token, body: { join: true } });
   }
 }
 
-function wordOf(answer: ApiAnswer | null): string {
-  if (!answer) return 'no-answer';
-  if (answer.status === 202) return 'reserved';
-  return answer.body.counter === undefined ? answer.body.code : 'too-early';
+function wordOf(response: ApiResponse | null): string {
+  if (!response) return 'no-answer';
+  if (response.status === 202) return 'reserved';
+  return response.body.counter === undefined ? response.body.code : 'too-early';
 }
 
 /**

@@ -36,7 +36,7 @@ export class WitnessServer extends LocalServer {
   readonly rootFile = path.join(this.dir, 'root.pem');
   /** How many requests have arrived. */
   asked = 0;
-  /** Changes the answer to a request. Null means status 503. */
+  /** Changes the response to a request. Null means status 503. */
   answer: (reply: Buffer) => Buffer | null | Promise<Buffer | null> = (reply) => reply;
 
   static async start(): Promise<WitnessServer> {
@@ -60,11 +60,11 @@ export class WitnessServer extends LocalServer {
 
   /** Stamps a text now. Returns the token in base64. */
   async stamp(text: string): Promise<string> {
-    return (await this.answerFor(text, ' -token_out')).toString('base64');
+    return (await this.responseFor(text, ' -token_out')).toString('base64');
   }
 
   /** The whole answer to a request for this text. */
-  async answerFor(text: string, options = ''): Promise<Buffer> {
+  async responseFor(text: string, options = ''): Promise<Buffer> {
     return this.reply(await this.openssl(`ts -query -sha256 -cert -data ${this.fileWith(text)}`), options);
   }
 

@@ -4,7 +4,7 @@ import { callOf } from '@floodgate/platform/testing';
 import { Services } from './services.js';
 import { FakeClient } from './testing/fake.client.js';
 
-// FAILED is the answer of a service that needs another one which is away, as fulfilment needs order.
+// FAILED is the response of a service that needs another one which is away, as fulfilment needs order.
 it.each(['FAILED', 'UNROUTABLE', 'TIMEOUT', 'CLOSED', 'NOT_CONNECTED'] as const)(
   'a request that ends with %s is refused as UNAVAILABLE, and is no internal error',
   async (code) => {

@@ -1,5 +1,5 @@
 import { Injectable, Logger } from '@nestjs/common';
-import { refuse, type Answer, type RequestOf, type Refusal, type RequestName } from '@floodgate/contracts';
+import { refuse, type ResponseOf, type RequestOf, type Refusal, type RequestName } from '@floodgate/contracts';
 import { Batcher, InfrastructureError, RequestClient, RequestError } from '@floodgate/platform';
 
 /** Requests that may take longer than the usual three seconds. Forwarded operations have their time in `x-forward`. */
@@ -60,14 +60,14 @@ export class Services {
   }
 
   /**
-   * Without an answer the result is `UNAVAILABLE` or `OVERLOADED`, although the request may have been carried out:
+   * Without a response the result is `UNAVAILABLE` or `OVERLOADED`, although the request may have been carried out:
    * requests that must not run twice have an idempotency key.
    */
   async request<N extends RequestName>(
     name: N,
     body: RequestOf<N>,
     timeoutMs = timeoutsMs[name],
-  ): Promise<Answer<N> | Refusal> {
+  ): Promise<ResponseOf<N> | Refusal> {
     if (name === 'start-payment') await this.departures.request(null);
     try {
       return await this.client.request(name, body, { timeoutMs, isBundled: bundled.has(name) });
@@ -81,11 +81,11 @@ export class Services {
   }
 }
 
-/** Whether the answer is a refusal, for answers that are plain values. */
-export const isRefusal = (answer: object): answer is Refusal => 'ok' in answer && answer.ok === false;
+/** Whether the response is a refusal, for responses that are plain values. */
+export const isRefusal = (response: object): response is Refusal => 'ok' in response && response.ok === false;
 
-/** Thrown by a batch that got no answer. As an InfrastructureError, it keeps the batcher from looking for one faulty item. */
-export class UnansweredError extends InfrastructureError {
+/** Thrown by a batch that got no response. As an InfrastructureError, it keeps the batcher from looking for one faulty item. */
+export class NoResponseError extends InfrastructureError {
   constructor(readonly refusal: Refusal) {
     super(refusal.detail);
   }

@@ -45,8 +45,8 @@ describe('a deploy while a message is being sent', () => {
   });
 
   it('does not send it twice, neither to a buyer nor to the team', async () => {
-    const answer = gate();
-    mail.confirming = robot.answering = answer.opened;
+    const response = gate();
+    mail.confirming = robot.answering = response.opened;
     await sql.query(`
       INSERT INTO buyer_message (rid, kind, account_id, version, body, state, claimed_until) VALUES ('r', 'paid', 'buyer-1', 2, 'Paid.', 'pending', '-infinity');
       INSERT INTO channel (name, kind, url, secret, hears, saved_by) VALUES ('on-call', 'webhook', '${robot.url}', '${robot.secret}', '{alerts}', 'o');
@@ -56,7 +56,7 @@ describe('a deploy while a message is being sent', () => {
     const exit = notification.kill('SIGTERM');
     // Both receivers answer as late as possible: when the service waits only for them, or has exited.
     await Promise.race([exit, eventually(() => expect(notification.log).toContain('stopping waits for the jobs'))]);
-    answer.open();
+    response.open();
     expect(await exit).toBe(0);
     // Ends the old instance's claims, so that the new instance sends every message that is not recorded as sent.
     await sql.query(

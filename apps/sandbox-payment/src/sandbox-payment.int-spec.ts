@@ -168,19 +168,19 @@ describe('the sandbox payment provider', () => {
     expect((await at.call('POST', '/v1/payments/unknown/close')).status).toBe(404);
   });
 
-  it('sends the requested number of webhooks with one event id, and repeats each until the answer is 200', async () => {
-    const answers = [500, 'nothing', 200, 401, 200, 200] as const;
+  it('sends the requested number of webhooks with one event id, and repeats each until the response is 200', async () => {
+    const responses = [500, 'nothing', 200, 401, 200, 200] as const;
     let calls = 0;
     const { redirectUrl, paymentId } = await at.open();
-    at.shop.answer = async ({ body }) => (body.includes(paymentId) ? answers[calls++]! : 200);
+    at.shop.answer = async ({ body }) => (body.includes(paymentId) ? responses[calls++]! : 200);
     await at.call('POST', redirectUrl, { outcome: 'capture', repeat: 2 });
-    await eventually(() => expect(calls).toBe(answers.length));
+    await eventually(() => expect(calls).toBe(responses.length));
     expect(new Set(at.webhooksOf(paymentId).map((webhook) => webhook.id)).size).toBe(1);
     // The webhook of a later payment arrives, but no more webhooks of the first event.
     const later = await at.open();
     await at.call('POST', later.redirectUrl, { outcome: 'decline' });
     await eventually(() => expect(at.webhooksOf(later.paymentId)).toHaveLength(1));
-    expect(calls).toBe(answers.length);
+    expect(calls).toBe(responses.length);
   });
 
   it('refunds a captured payment once', async () => {

@@ -25,7 +25,7 @@ try {
 }
 
 /**
- * 0 while a sale is open, Infinity without a sale. An answer without this metric is an error, never "no sale": that would shrink the
+ * 0 while a sale is open, Infinity without a sale. A response without this metric is an error, never "no sale": that would shrink the
  * platform in the middle of one.
  */
 async function secondsToNextSale() {

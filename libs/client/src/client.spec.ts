@@ -45,11 +45,11 @@ describe('a request', () => {
 
   it('reads a date in Retry-After', async () => {
     const { client } = scriptedClient(() => html(503, { 'retry-after': new Date(Date.now() + 60_000).toUTCString() }));
-    const answer = await client.request('/v1/x');
-    expect(!answer.ok && answer.retryAfterMs).toBeGreaterThan(55_000);
+    const response = await client.request('/v1/x');
+    expect(!response.ok && response.retryAfterMs).toBeGreaterThan(55_000);
   });
 
-  it('reports a broken connection, a failed login and a time-out as no answer', async () => {
+  it('reports a broken connection, a failed login and a time-out as no response', async () => {
     const broken = scriptedClient(() => {
       throw new TypeError('fetch failed');
     });
@@ -93,8 +93,8 @@ describe('a payment', () => {
   it('uses one key for all retries of a click and a new key for the next click, and sends a double click once', async () => {
     jest.useFakeTimers();
     try {
-      const answers = [problem(503, 'OVERLOADED', { retryAfterMs: 900 }), html(502)];
-      const { client, sent } = scriptedClient(() => answers.shift() ?? { paymentId: 'P1' });
+      const responses = [problem(503, 'OVERLOADED', { retryAfterMs: 900 }), html(502)];
+      const { client, sent } = scriptedClient(() => responses.shift() ?? { paymentId: 'P1' });
       const press = () => pay(client, 'O1', { provider: 'sandbox' });
       const double = Promise.all([press(), press()]);
       await jest.advanceTimersByTimeAsync(800);

@@ -1,4 +1,4 @@
-import { answerOf, noAnswer } from './http/answer.js';
+import { answerOf, noAnswer } from './http/response.js';
 import { createClock, type ServerClock } from './clock.js';
 import { safeStore, type KeyStore } from './browser/key-store.js';
 import type { Result } from './http/refusal.js';
@@ -107,8 +107,8 @@ export function createClient(options: ClientOptions = {}): Client {
   }
 
   const clock = createClock(async () => {
-    const answer = await request<Schemas['Time']>('/v1/time', { anonymous: true });
-    return answer.ok ? Date.parse(answer.value.now) : null;
+    const response = await request<Schemas['Time']>('/v1/time', { anonymous: true });
+    return response.ok ? Date.parse(response.value.now) : null;
   });
 
   return {

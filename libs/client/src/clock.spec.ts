@@ -10,7 +10,7 @@ describe("the platform's clock", () => {
   let platformMs: () => number;
   let tripsMs: number[];
   let requested: number;
-  const answer = async (): Promise<number> => {
+  const respond = async (): Promise<number> => {
     const halfMs = tripsMs[requested++]! / 2;
     await pause(halfMs);
     const timeMs = platformMs();
@@ -28,7 +28,7 @@ describe("the platform's clock", () => {
   afterEach(() => void jest.useRealTimers());
 
   it('is exact on a device whose clock is wrong, with half of the round trip added', async () => {
-    const clock = createClock(answer);
+    const clock = createClock(respond);
     const synced = clock.sync();
     await jest.advanceTimersByTimeAsync(100);
     await synced;
@@ -38,7 +38,7 @@ describe("the platform's clock", () => {
 
   it('asks a second time if the first round trip was slow, and uses the faster one', async () => {
     tripsMs = [1_600, 100];
-    const clock = createClock(answer);
+    const clock = createClock(respond);
     const synced = clock.sync();
     await jest.advanceTimersByTimeAsync(1_700);
     await synced;
@@ -46,7 +46,7 @@ describe("the platform's clock", () => {
   });
 
   it.each([true, false])('asks after other requests only if they bring no time (they bring it: %s)', async (brings) => {
-    const clock = createClock(answer);
+    const clock = createClock(respond);
     void clock.sync(pause(3_000).then(() => brings && clock.offer(platformMs() - 125, 3_000)));
     clock.now();
     await jest.advanceTimersByTimeAsync(4_000);
@@ -54,7 +54,7 @@ describe("the platform's clock", () => {
   });
 
   it('asks again after the device slept or its clock was changed', async () => {
-    const clock = createClock(answer);
+    const clock = createClock(respond);
     void clock.sync();
     await jest.advanceTimersByTimeAsync(10_000);
     const sleptMs = 3_600_000;
@@ -67,18 +67,18 @@ describe("the platform's clock", () => {
   });
 
   it("uses the device's clock while the platform does not answer, and asks again", async () => {
-    let answers = false;
-    const clock = createClock(() => (answers ? answer() : Promise.resolve(null)));
+    let responses = false;
+    const clock = createClock(() => (responses ? respond() : Promise.resolve(null)));
     expect(clock.now()).toBe(Date.now());
     await jest.advanceTimersByTimeAsync(6_000);
-    answers = true;
+    responses = true;
     clock.now();
     await jest.advanceTimersByTimeAsync(100);
     expect(clock.now()).toBe(platformMs());
   });
 
   it('calls back at the opening, and not before', async () => {
-    const clock = createClock(answer);
+    const clock = createClock(respond);
     const openedMs: number[] = [];
     clock.at(start + 5_000, () => openedMs.push(platformMs()));
     clock.at(start + 6_000, () => openedMs.push(NaN))();
@@ -89,7 +89,7 @@ describe("the platform's clock", () => {
   });
 
   it("counts down to 0, once a second, and never by the device's wrong clock", async () => {
-    const clock = createClock(answer);
+    const clock = createClock(respond);
     const left: number[] = [];
     clock.countdown(start + 3_500, (leftMs) => left.push(leftMs));
     await jest.advanceTimersByTimeAsync(10_000);

@@ -1,6 +1,6 @@
 /** The platform's clock, which decides when a sale opens. The device's own may be wrong by minutes. */
 export interface ServerClock {
-  /** Epoch milliseconds by the platform's clock; until its first answer by the device's clock. */
+  /** Epoch milliseconds by the platform's clock; until its first response by the device's clock. */
   now(): number;
   /** Whether the platform's time is known. */
   readonly isKnown: boolean;
@@ -29,7 +29,7 @@ const jumpMs = 1_000;
 /** The pause between requests while the platform does not answer. */
 const retryMs = 5_000;
 
-/** @param request returns the platform's time, or null without an answer */
+/** @param request returns the platform's time, or null without a response */
 export function createClock(request: () => Promise<number | null>): SettableClock {
   /** The difference between the platform's clock and the device's monotonic clock, which users cannot change. */
   let offsetMs: number | null = null;

@@ -44,7 +44,7 @@ export type * from './raffle/verdict.js';
 export { getReceipt } from './receipt.js';
 export { getRecipient, setRecipient } from './recipient.js';
 export { getReminder, getReminderOffer, removeReminder, setReminder } from './reminders.js';
-export { answerOf, noAnswer } from './http/answer.js';
+export { answerOf, noAnswer } from './http/response.js';
 export type { ProblemCode, Refusal, RefusalCode, Result } from './http/refusal.js';
 export { reserve, type ReserveOptions } from './reserve/reserve.js';
 export { reserveAll, type AllReserved, type Wanted } from './reserve/reserve-all.js';

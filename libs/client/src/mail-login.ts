@@ -11,7 +11,7 @@ export type LoginArea = 'staff';
 
 /**
  * Sends a login code to a mail address, and solves a puzzle if the gateway demands one. It does not retry, because each request may send a
- * mail. To send a code again, pass the `loginId` of the first answer: then both codes work. If `RATE_LIMITED` has `hasLink`, tell the
+ * mail. To send a code again, pass the `loginId` of the first response: then both codes work. If `RATE_LIMITED` has `hasLink`, tell the
  * buyer to open the link in the newest mail.
  */
 export async function requestLoginCode(

@@ -27,7 +27,7 @@ export const listPaymentProviders = (
 
 /**
  * Starts the payment of an order. Send the buyer to `redirectUrl`. Each click has its own idempotency key, so that a new payment can
- * replace a failed one; retries after a lost answer use the same key.
+ * replace a failed one; retries after a lost response use the same key.
  */
 export const pay = (
   client: Client,
@@ -40,9 +40,9 @@ export const pay = (
  * provider's page at once.
  */
 export async function checkPayment(client: Client, orderId: string): Promise<Result<PaymentProgress>> {
-  const answer = await client.request<Schemas['PaymentProgress']>(`/v1/orders/${orderId}/payment`);
-  if (!answer.ok) return answer;
-  const { state } = answer.value;
+  const response = await client.request<Schemas['PaymentProgress']>(`/v1/orders/${orderId}/payment`);
+  if (!response.ok) return response;
+  const { state } = response.value;
   return { ok: true, value: state === 'captured' ? 'confirming' : state }; // The order is paid within moments.
 }
 

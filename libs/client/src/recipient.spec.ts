@@ -2,7 +2,7 @@ import { expect, it } from '@jest/globals';
 import { getRecipient, setRecipient } from './recipient.js';
 import { problem, scriptedClient } from './testing/scripted-client.js';
 
-it('stores and reads who gets an order, also after a lost answer', async () => {
+it('stores and reads who gets an order, also after a lost response', async () => {
   let recipient: object | null = null;
   let isDown = true;
   const { client } = scriptedClient(({ method, body }) => {

@@ -17,8 +17,8 @@ export const makeWish = (client: Client, saleId: string, items: readonly Reserva
  * that it shows the order.
  */
 export async function getWish(client: Client, saleId: string): Promise<Result<Wish | null>> {
-  const answer = await client.request<Wish>(pathOf(saleId));
-  return !answer.ok && answer.code === 'NOT_FOUND' ? { ok: true, value: null } : answer;
+  const response = await client.request<Wish>(pathOf(saleId));
+  return !response.ok && response.code === 'NOT_FOUND' ? { ok: true, value: null } : response;
 }
 
 /** Removes the buyer's waitlist entry. An order that it got already stays. */

@@ -35,7 +35,7 @@ export const problems = {
 
 export type ProblemCode = keyof typeof problems;
 
-/** The answer to a request between services: a value, or a refusal with its problem code. Exceptions are for errors only. */
+/** The response to a request between services: a value, or a refusal with its problem code. Exceptions are for errors only. */
 export type Outcome<T> = { ok: true; value: T } | Refusal;
 
 export interface Refusal {

@@ -25,7 +25,7 @@ export const erasedText = '[erased]';
 /** Whether the account is the pseudonym that an erasure has given to a person's orders. */
 export const isErasedAccount = (accountId: string): boolean => /^person-[0-9a-f]{32}$/.test(accountId);
 
-/** Joins the answers of several services or requests. A row that two of them have found is there once. */
+/** Joins the responses of several services or requests. A row that two of them have found is there once. */
 export function joinRecords(parts: readonly PersonalRecords[]): PersonalRecords {
   const byPlace = Map.groupBy(parts.flatMap(Object.entries<Record<string, unknown>[]>), ([place]) => place);
   const distinct = [...byPlace].map(([place, found]) => {
@@ -35,7 +35,7 @@ export function joinRecords(parts: readonly PersonalRecords[]): PersonalRecords 
   return Object.fromEntries(distinct);
 }
 
-/** Joins the answers of several services or requests. Each place is there once, with all of its reasons. */
+/** Joins the responses of several services or requests. Each place is there once, with all of its reasons. */
 export function joinRemainders(parts: readonly Partial<Remainders>[]): Remainders {
   const joined = (list: keyof Remainders): Remainder[] => {
     const all = parts.flatMap((part) => part[list] ?? []);

@@ -62,7 +62,7 @@ type Requests = { readonly [N in keyof Groups]: Groups[N] };
 
 /**
  * Every request between services, in the order in which a sale needs them. A row has the queue of the service that answers (`to`),
- * and the types of the request (`request`) and of the answer. Times are epoch milliseconds.
+ * and the types of the request (`request`) and of the response. Times are epoch milliseconds.
  */
 export const requests: Requests = {
   /** promotion: an operator makes a sale and its audience. */
@@ -117,8 +117,8 @@ export const requests: Requests = {
   ...doctorRequests,
   /** all: the operations of the API that the gateway passes on unchanged. */
   ...forwardedRequests,
-} satisfies Record<string, { to: RequestQueueName; request: z.ZodType; answer: z.ZodType }>;
+} satisfies Record<string, { to: RequestQueueName; request: z.ZodType; response: z.ZodType }>;
 
 export type RequestName = keyof typeof requests;
 export type RequestOf<N extends RequestName> = z.infer<(typeof requests)[N]['request']>;
-export type Answer<N extends RequestName> = z.infer<(typeof requests)[N]['answer']>;
+export type ResponseOf<N extends RequestName> = z.infer<(typeof requests)[N]['response']>;

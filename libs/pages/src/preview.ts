@@ -1,6 +1,6 @@
 import type { Schemas } from '@floodgate/client';
 
-/** What the console sends to the storefront in its frame: the answers that the gateway would give for a sale. */
+/** What the console sends to the storefront in its frame: the responses that the gateway would give for a sale. */
 export interface Preview {
   description: Schemas['SaleDescription'];
   stock: Schemas['SaleStock'];

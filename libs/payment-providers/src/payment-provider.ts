@@ -174,7 +174,7 @@ export abstract class PaymentProvider {
 
   /**
    * The webhook in a callback, or why it is not valid. `headers` in lower case; `body` as received. Throws {@link
-   * ProviderUnavailableError} if it has to ask the provider and gets no answer.
+   * ProviderUnavailableError} if it has to ask the provider and gets no response.
    */
   abstract readWebhook(headers: Record<string, string>, body: Buffer): WebhookReading | Promise<WebhookReading>;
 

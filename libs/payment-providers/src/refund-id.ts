@@ -14,7 +14,7 @@ export function refundKeyOf(refundId: string): RefundKey {
 }
 
 /**
- * The id under which the provider gets the refund. A retry has the same id, so the provider refunds once even if an answer
+ * The id under which the provider gets the refund. A retry has the same id, so the provider refunds once even if a response
  * was lost. After a refund that failed at the buyer's bank, the id is a new one.
  */
 export const providerRefundId = (refund: RefundKey & { failures: number }): string =>

@@ -5,7 +5,7 @@ export class PermanentError extends Error {
 
 /**
  * A server is down; the message or the statement is not the cause. A consumer pauses until the server is back, and does not count the
- * attempt. `outcome` is `unknown` if the change may have been made although the connection broke (a COMMIT without an answer).
+ * attempt. `outcome` is `unknown` if the change may have been made although the connection broke (a COMMIT without a response).
  */
 export class InfrastructureError extends Error {
   override name = 'InfrastructureError';
@@ -82,10 +82,10 @@ export class RequestError extends Error {
   }
 }
 
-/** The answer to a request, or null if it got no result. */
-export async function unlessSilent<T>(answer: Promise<T>): Promise<T | null> {
+/** The response to a request, or null if it got no result. */
+export async function unlessSilent<T>(response: Promise<T>): Promise<T | null> {
   try {
-    return await answer;
+    return await response;
   } catch (error) {
     if (error instanceof RequestError) return null;
     throw error;
@@ -102,7 +102,7 @@ export function classifyFailure(error: unknown): FailureClass {
     if (cause instanceof PermanentError) return 'permanent';
     if (cause instanceof InfrastructureError || cause instanceof PublishError) return 'infrastructure';
     if (cause instanceof BusyError) return 'busy';
-    // FAILED is an answer: the other service is up, but could not do it.
+    // FAILED is a response: the other service is up, but could not do it.
     if (cause instanceof RequestError) return cause.code === 'FAILED' ? 'transient' : 'infrastructure';
   }
   return 'transient';

@@ -56,7 +56,7 @@ export {
   OutboundClient,
   OutboundFailedError,
   OutboundRefusedError,
-  type OutboundAnswer,
+  type OutboundResponse,
 } from './outbound/outbound.client.js';
 export { outboundConfig } from './outbound/outbound.config.js';
 export { isPublicAddress } from './outbound/public-address.js';
@@ -88,7 +88,7 @@ export { deleteOldRows } from './retention/retention.job.js';
 export { retention, type RetentionRule } from './retention/retention.js';
 export { searchQuery, searchWords } from './search-words.js';
 export { createRedis, createRedisCluster } from './redis/redis.client.js';
-export { InternalRoutes, type InternalAnswer, type InternalRequest } from './shutdown/internal.routes.js';
+export { InternalRoutes, type InternalResponse, type InternalRequest } from './shutdown/internal.routes.js';
 export { Readiness } from './shutdown/readiness.js';
 export { runService } from './shutdown/run-service.js';
 export { ServiceModule } from './shutdown/service.module.js';

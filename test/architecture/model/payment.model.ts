@@ -32,7 +32,7 @@ export interface Purchase {
   readonly payment: PaymentState;
   readonly order: RaceState;
   readonly refunds: number;
-  /** A payment after the order was closed. `unsure`: Redis was asked for another unit, but no answer came. */
+  /** A payment after the order was closed. `unsure`: Redis was asked for another unit, but no response came. */
   readonly late: 'none' | 'waiting' | 'unsure' | 'ended';
   /** The new order for a late payment. `held`: so far only reserved in Redis. */
   readonly fresh: 'none' | 'held' | 'PENDING' | 'PAID' | 'CLOSED';

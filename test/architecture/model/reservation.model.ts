@@ -103,15 +103,15 @@ function requestSteps(state: State, party: Party, at: number, has: Has): Step<St
           to,
         });
     if (state.http && !has('a 202 by HTTP follows the commit'))
-      steps.push({ name: `${name}: gets 202 before the commit`, to: change(state, at, answered(party)) });
+      steps.push({ name: `${name}: gets 202 before the commit`, to: change(state, at, responded(party)) });
     if (!has('a 202 waits for the confirm'))
-      steps.push({ name: `${name}: gets 202 before the confirm`, to: change(state, at, answered(party)) });
+      steps.push({ name: `${name}: gets 202 before the confirm`, to: change(state, at, responded(party)) });
   }
   if (stage === 'sent') {
     const confirmed = { ...party, relay: false };
     steps.push(
       isCurrent
-        ? { name: `${name}: confirmed, gets 202`, to: change(state, at, { ...answered(confirmed), relay: false }) }
+        ? { name: `${name}: confirmed, gets 202`, to: change(state, at, { ...responded(confirmed), relay: false }) }
         : unknown(state, confirmed, at),
     );
   }
@@ -132,14 +132,14 @@ function decide(state: State, party: Party, at: number, has: Has): State {
   if (party.record) {
     // If the first attempt got no confirm, its replay waits for one.
     const unconfirmed = party.record.version === 0 && party.relay && has('a replay waits for the confirm');
-    return change(state, at, unconfirmed ? { stage: 'reserved', epoch: state.epoch } : answered(party));
+    return change(state, at, unconfirmed ? { stage: 'reserved', epoch: state.epoch } : responded(party));
   }
   if (available(state) < 1) return change(state, at, { stage: 'refused' });
   return change(state, at, { stage: 'reserved', epoch: state.epoch, record: { version: 0, holds: true }, relay: true });
 }
 
 /** A retry after the order was closed gets a 202 too, but that promises no unit. */
-const answered = (party: Party): Partial<Party> => ({
+const responded = (party: Party): Partial<Party> => ({
   stage: 'answered',
   promised: party.promised || party.row === 'none' || party.row === 'pending' || party.row === 'paid',
 });

@@ -51,7 +51,7 @@ export interface Party {
   readonly name: string;
   readonly kind: 'buyer' | 'operator' | 'wish';
   /**
-   * The progress of the request. `reserved`: in Redis. `sent`: published, not confirmed. `unknown`: no answer, or "outcome
+   * The progress of the request. `reserved`: in Redis. `sent`: published, not confirmed. `unknown`: no response, or "outcome
    * unknown".
    */
   readonly stage: 'away' | 'reserved' | 'sent' | 'unknown' | 'answered' | 'refused';
@@ -59,7 +59,7 @@ export interface Party {
   readonly epoch: number;
   /** A 202 was sent while the reservation was not closed. */
   readonly promised: boolean;
-  /** The buyer got the answer that the reservation is cancelled. */
+  /** The buyer got the response that the reservation is cancelled. */
   readonly cancelled: boolean;
   readonly record: Holding | null;
   /** Whether the relay entry exists; only a confirm removes it. */

@@ -151,7 +151,7 @@ export const deliveryMutants: readonly Mutant[] = [
     replace: '[actor.accountId, codes]',
     test: {
       path: 'apps/order/src/delivery/codes/redeem-at-till.int-spec.ts',
-      name: 'gets the same answer for the same reference',
+      name: 'gets the same response for the same reference',
     },
   },
   {
@@ -200,7 +200,7 @@ export const deliveryMutants: readonly Mutant[] = [
     replace: 'found.order.state === "FULFILLED"',
     test: {
       path: 'apps/order/src/delivery/hand-over/hand-over.int-spec.ts',
-      name: 'keep their answer if a refund follows',
+      name: 'keep their response if a refund follows',
     },
   },
   {
@@ -282,7 +282,7 @@ export const deliveryMutants: readonly Mutant[] = [
     file: 'apps/order/src/delivery/partner/order/partner-task.store.ts',
     find: ' AND (n."isCalledBack" OR NOT needs_callback)',
     replace: '',
-    test: { path: 'test/integration/partner/orders.int-spec.ts', name: 'follows the answer ISSUING' },
+    test: { path: 'test/integration/partner/orders.int-spec.ts', name: 'follows the response ISSUING' },
   },
   {
     name: 'partner-news-during-callback-lost',

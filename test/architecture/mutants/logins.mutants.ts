@@ -381,7 +381,10 @@ export const loginsMutants: readonly Mutant[] = [
     file: 'apps/order/src/delivery/partner/call/nonce.store.ts',
     find: 't.retried_call = excluded.retried_call',
     replace: 't.retried_call IS NOT NULL',
-    test: { path: 'test/integration/partner/douyin.int-spec.ts', name: 'get the same answer after an identical retry' },
+    test: {
+      path: 'test/integration/partner/douyin.int-spec.ts',
+      name: 'get the same response after an identical retry',
+    },
   },
   {
     name: 'partner-replay-in-batch',

@@ -265,7 +265,7 @@ export const noLostOrderMutants: readonly Mutant[] = [
   },
   {
     name: 'choice-reserved-again',
-    guard: 'a page that got no answer looks for the reservation first',
+    guard: 'a page that got no response looks for the reservation first',
     file: 'apps/storefront/src/sale/use-turn.ts',
     find: 'if (made) return onFound(made.id, items);',
     replace: '',
@@ -277,7 +277,7 @@ export const noLostOrderMutants: readonly Mutant[] = [
     file: 'libs/client/src/reserve/reserve.ts',
     find: 'writeAttempt(client, name, attempt);',
     replace: '',
-    test: { path: 'libs/client/src/reserve/reserve.spec.ts', name: 'after a lost answer uses the same key' },
+    test: { path: 'libs/client/src/reserve/reserve.spec.ts', name: 'after a lost response uses the same key' },
   },
   {
     name: 'client-drops-uncertain-key',
@@ -287,7 +287,7 @@ export const noLostOrderMutants: readonly Mutant[] = [
     replace: 'client.storage.removeItem(name);',
     test: {
       path: 'libs/client/src/reserve/reserve.spec.ts',
-      name: 'keeps the key of a lost answer until a refusal proves that it holds nothing',
+      name: 'keeps the key of a lost response until a refusal proves that it holds nothing',
     },
   },
   {
@@ -371,13 +371,13 @@ export const noLostOrderMutants: readonly Mutant[] = [
   },
   {
     name: 'http-lost-answer-not-executed',
-    guard: 'a call without an answer has an unknown outcome',
+    guard: 'a call without a response has an unknown outcome',
     file: 'libs/platform/src/messaging/fallback/fallback.client.ts',
     find: "isSent ? code : 'UNROUTABLE'",
     replace: "'UNROUTABLE'",
     test: {
       path: 'libs/platform/src/messaging/fallback/fallback.int-spec.ts',
-      name: 'a request without an answer has an unknown outcome',
+      name: 'a request without a response has an unknown outcome',
     },
   },
   {

@@ -225,15 +225,15 @@ export const paymentsMutants: readonly Mutant[] = [
   },
   {
     name: 'alipay-unreadable-amount-is-zero',
-    guard: 'an unreadable amount in an answer is an error',
-    file: 'libs/payment-providers/src/alipay/alipay.answers.ts',
+    guard: 'an unreadable amount in a response is an error',
+    file: 'libs/payment-providers/src/alipay/alipay.responses.ts',
     find: 'fenOf(String(amount))',
     replace: 'fenOf(String(amount)) ?? 0',
     test: { path: 'libs/payment-providers/src/alipay/alipay.client.spec.ts', name: 'is an error if an amount is' },
   },
   {
     name: 'alipay-answer-without-signature',
-    guard: 'only an answer that Alipay has signed counts',
+    guard: 'only a response that Alipay has signed counts',
     file: 'libs/payment-providers/src/alipay/alipay.client.ts',
     find: 'if (!isSigned) {',
     replace: 'if (isSigned === null) {',

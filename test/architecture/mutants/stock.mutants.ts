@@ -557,7 +557,7 @@ export const stockMutants: readonly Mutant[] = [
   },
   {
     name: 'resend-after-lost-reply',
-    guard: 'a command whose answer was lost is not sent again',
+    guard: 'a command whose response was lost is not sent again',
     file: 'libs/platform/src/redis/redis.client.ts',
     find: 'autoResendUnfulfilledCommands: false,\n    autoResubscribe: true,\n    commandTimeout: commandTimeoutMs ?? 1_000,\n    connectTimeout: 3_000,\n    maxRetriesPerRequest: 0,',
     // Two settings prevent this, and each is sufficient.

@@ -6,7 +6,7 @@ import { operations } from '../../../apps/gateway/src/openapi/openapi.document.j
 import { consolePolicy, mailFramePolicy, previewPolicy } from '../../../apps/gateway/src/pages/page-files.js';
 import { repositoryRoot } from '../../../tools/local-platform/src/config.js';
 import type { FakeGateway } from '../scene-tabs.js';
-import { noAnswer, refusalStatus, streamed, type Scene } from './scene.js';
+import { noResponse, refusalStatus, streamed, type Scene } from './scene.js';
 
 const files = path.join(repositoryRoot(), 'dist');
 const types: Record<string, string> = {
@@ -50,16 +50,21 @@ export function fakeGateway({
     if (!pathname.startsWith('/v1/')) return serveFile(route, pathname);
     const method = request.method();
     const found = given[`${method} ${pathname}`] ?? (pathname.endsWith('/mails') ? noMails : undefined);
-    const answer = typeof found === 'function' ? found({ method, query, body: bodyOf(request) }) : found;
-    if (answer === noAnswer) return route.abort('internetdisconnected');
-    const stream = (answer as { [streamed]?: object[] } | undefined)?.[streamed];
-    sent.push(stream ?? answer);
+    const response = typeof found === 'function' ? found({ method, query, body: bodyOf(request) }) : found;
+    if (response === noResponse) return route.abort('internetdisconnected');
+    const stream = (response as { [streamed]?: object[] } | undefined)?.[streamed];
+    sent.push(stream ?? response);
     if (stream)
       return route.fulfill({
         contentType: 'text/event-stream; charset=utf-8',
         body: stream.map((data) => `data: ${JSON.stringify(data)}\n\n`).join(''),
       });
-    const json = answer ?? { [refusalStatus]: 404, code: 'NOT_FOUND', type: 'urn', detail: `no ${method} ${pathname}` };
+    const json = response ?? {
+      [refusalStatus]: 404,
+      code: 'NOT_FOUND',
+      type: 'urn',
+      detail: `no ${method} ${pathname}`,
+    };
     await route.fulfill({ status: (json as { [refusalStatus]?: number })[refusalStatus] ?? 200, json });
   };
   return { stored: { 'floodgate console login ': JSON.stringify(login) }, answer: respond, sent };

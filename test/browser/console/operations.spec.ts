@@ -39,7 +39,7 @@ const elsewhere: Record<string, string> = {
 
 /** The operations that source code calls. Asking whether somebody may call one does not count. */
 const calledIn = (sources: readonly SourceFile[]): string[] =>
-  findAll(sources, /(?:\b(?:call|run|open|requestOf|useAnswer|usePages|useProgress)\(\s*'|\boperation=")(\w+)/g).map(
+  findAll(sources, /(?:\b(?:call|run|open|requestOf|useQuery|usePages|useProgress)\(\s*'|\boperation=")(\w+)/g).map(
     ({ found }) => found,
   );
 
@@ -61,7 +61,7 @@ describe('the operations for staff and the console', () => {
 
 it('calls are found in the source', () => {
   const text = `
-    const { value } = useAnswer('getAdminSale', { path });
+    const { value } = useQuery('getAdminSale', { path });
     if (may(me, 'approveSale')) run(
       'copySale', { path, body });
     // call('deleteSale', { path });

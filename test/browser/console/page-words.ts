@@ -6,17 +6,17 @@ import { englishSentences, technicalWords } from './wording.js';
 const engineers = ['operator', 'auditor'];
 /** "Details", what people copy into programs, and notices, which keep the language in which they were made. */
 const unread = '.technical samp, pre, code, kbd, textarea, script, noscript, .notices';
-/** The fields in which the platform writes English. All other texts of answers are users' data. */
+/** The fields in which the platform writes English. All other texts of responses are users' data. */
 const platformFields = new Set(['detail', 'message', 'warning', 'warnings', 'armError', 'lastError', 'meaning']);
 
 /**
  * Technical words, and English on the Chinese page. It reads the page in its language, and then in the other one.
- * @param answers what the gateway has sent
+ * @param responses what the gateway has sent
  */
-export async function wordingErrors(page: Page, { roles }: Scene, answers: readonly unknown[]): Promise<string[]> {
+export async function wordingErrors(page: Page, { roles }: Scene, responses: readonly unknown[]): Promise<string[]> {
   const isEngineer = roles !== null && roles.length > 0 && roles.every((role) => engineers.includes(role));
   const skipped = isEngineer ? `${unread}, .quoted, body [lang=en]` : unread;
-  const data = [...new Set(answers.flatMap(usersTexts))].sort((a, b) => b.length - a.length);
+  const data = [...new Set(responses.flatMap(usersTexts))].sort((a, b) => b.length - a.length);
   const pages = await page.evaluate(readTexts, skipped);
   const errors = pages.flatMap(({ language, texts }) =>
     texts.flatMap((text) => [

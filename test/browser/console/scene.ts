@@ -1,7 +1,7 @@
 import type { Page } from 'playwright-core';
 
-/** An answer of the fake gateway: a value, or a function of the request for answers that change. */
-export type GivenAnswer = object | ((request: { method: string; query: URLSearchParams; body: any }) => object);
+/** A response of the fake gateway: a value, or a function of the request for responses that change. */
+export type GivenResponse = object | ((request: { method: string; query: URLSearchParams; body: any }) => object);
 
 /** A refusal, such as `refused(409, 'INVALID_TRANSITION', { state: 'OPEN' })`. Its reason is a general one, unless `members` has another. */
 export const refused = (status: number, code: string, members: object = {}): object => ({
@@ -18,8 +18,8 @@ export const refusalStatus = Symbol('status of a refusal');
 /** An event stream, which ends after these events. */
 export const events = (...data: object[]): object => ({ [streamed]: data });
 export const streamed = Symbol('events of a stream');
-/** No answer: the connection is lost. */
-export const noAnswer = { lost: true };
+/** No response: the connection is lost. */
+export const noResponse = { lost: true };
 
 /** A state of a page. */
 export interface Scene {
@@ -32,7 +32,7 @@ export interface Scene {
   /** The address after `/console/`, such as `#/orders?state=PAID`. */
   at: string;
   /** By `GET /v1/admin/orders`, without the query. Other requests are answered with 404. */
-  answers?: Readonly<Record<string, GivenAnswer>>;
+  answers?: Readonly<Record<string, GivenResponse>>;
   /** What somebody does on the page. Use data, roles and classes to find elements, because the page is in two languages. */
   act?: (page: Page) => Promise<void>;
   /** What must then be visible: a selector of Playwright, such as `text=Headphones` or `.list tr`. */

@@ -19,14 +19,14 @@ describe('the address form', () => {
     made.sale.shop = { name: 'Hearth', ...made.sale.shop, countries };
     const gateway = fake(made);
     requests = [];
-    const answer: typeof gateway.answer = (route) => {
+    const respond: typeof gateway.answer = (route) => {
       const request = `${route.request().method()} ${new URL(route.request().url()).pathname}`;
       requests.push(request);
       // The payment is refused, so that the page stays.
       if (!/^POST .*payment/.test(request)) return gateway.answer(route);
       return route.fulfill({ status: 403, json: { code: 'FORBIDDEN', type: 'urn:floodgate:problem' } });
     };
-    const page = await tabs.open({ ...gateway, answer }, '/#/sale/S1', look);
+    const page = await tabs.open({ ...gateway, answer: respond }, '/#/sale/S1', look);
     await page.locator('.recipient .heading').waitFor();
     return page;
   }

@@ -153,7 +153,7 @@ describe('a choice from before the opening', () => {
     expect([presses(), await page.locator('.choice').count()]).toEqual([0, 0]);
   });
 
-  it('is not reserved again if the page was closed before the answer, and the order is over', async () => {
+  it('is not reserved again if the page was closed before the response, and the order is over', async () => {
     const made = before();
     await start(made);
     const page = await open();

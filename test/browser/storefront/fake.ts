@@ -32,7 +32,7 @@ export function fake(scene: Scene, shopPage = ''): FakeGateway {
     answer: (route) => {
       const { origin, pathname } = new URL(route.request().url());
       if (origin === shopUrl) return route.fulfill({ contentType: types['.html']!, body: shopPage });
-      return pathname.startsWith('/v1/') ? answer(route, scene, pathname) : serveFile(route, pathname);
+      return pathname.startsWith('/v1/') ? respond(route, scene, pathname) : serveFile(route, pathname);
     },
   };
 }
@@ -46,7 +46,7 @@ function serveFile(route: Route, pathname: string): Promise<void> {
   });
 }
 
-async function answer(route: Route, scene: Scene, pathname: string): Promise<void> {
+async function respond(route: Route, scene: Scene, pathname: string): Promise<void> {
   const body = scene.offline?.(pathname) ? undefined : bodyOf(route, scene, pathname.replace('/v1/', ''));
   if (body === undefined) return route.abort('internetdisconnected');
   await route.fulfill({
@@ -62,7 +62,7 @@ function bodyOf(route: Route, scene: Scene, place: string): object | undefined {
   if (name === 'login') return scene.login ?? { kind: 'name' };
   if (name === 'dev') return { token: tokenOf('Ann'), expiresAt: new Date(Date.now() + 3.6e6).toISOString() };
   if (name === 'orders' && part === 'payment') return { state: scene.payment ?? 'none' };
-  if (name === 'orders' && part === 'recipient') return recipientAnswer(route, scene, id!);
+  if (name === 'orders' && part === 'recipient') return recipientResponse(route, scene, id!);
   if (name === 'orders') return scene.orders?.find((one) => one.id === id) ?? { code: 'NOT_FOUND' };
   if (name === 'me' && id === 'messages') return route.request().postDataJSON();
   if (name === 'me' && id === 'raffle-entries') return { items: scene.entries ?? [], nextCursor: null };
@@ -77,7 +77,7 @@ function bodyOf(route: Route, scene: Scene, place: string): object | undefined {
   if (part === 'unpaid-reservations') return scene.unpaid;
   if (part === 'wishes') return waitlistResponse(route, scene);
   if (part === 'reminder-offer') return { available: scene.reminder !== undefined };
-  if (part === 'reminder') return reminderAnswer(route, scene);
+  if (part === 'reminder') return reminderResponse(route, scene);
   if (part === 'entry-token')
     return { token: 't', expiresAt: new Date(Date.now() + 3.6e6).toISOString(), line: scene.place ?? null };
   if (route.request().method() === 'POST') return scene.reserve(route.request().postDataJSON().items);
@@ -91,7 +91,7 @@ function waitlistResponse(route: Route, scene: Scene): object {
   return scene.wish ?? (method === 'DELETE' ? {} : { code: 'NOT_FOUND' });
 }
 
-function reminderAnswer(route: Route, scene: Scene): object {
+function reminderResponse(route: Route, scene: Scene): object {
   const method = route.request().method();
   if (scene.reminder === 'no-address')
     return method === 'PUT' ? { code: 'INVALID_TRANSITION', reason: 'no-address' } : { saleId: 'S1', state: 'none' };
@@ -99,7 +99,7 @@ function reminderAnswer(route: Route, scene: Scene): object {
   return { saleId: 'S1', state: scene.reminder };
 }
 
-function recipientAnswer(route: Route, scene: Scene, orderId: string): Schemas['OrderRecipient'] {
+function recipientResponse(route: Route, scene: Scene, orderId: string): Schemas['OrderRecipient'] {
   if (route.request().method() === 'PUT') scene.recipient = route.request().postDataJSON();
   const { recipient: requested = 'none' } = scene.sale;
   return { orderId, asked: requested, mayChange: true, recipient: scene.recipient ?? null };

@@ -24,7 +24,7 @@ const salePage = (): string =>
 function withMailLogin(made: Scene, kind = 'none', requests: object[] = []): FakeGateway {
   const gateway = fake({ ...made, account: null });
   const token = `e30.${Buffer.from(JSON.stringify({ sub: email })).toString('base64url')}.x`;
-  const answers: Record<string, (body: Record<string, string>) => object> = {
+  const responses: Record<string, (body: Record<string, string>) => object> = {
     '/v1/login': () => ({ kind, mail: true }),
     '/v1/login/code': (body) => {
       if (body['email'] === 'down@shop.example') return { code: 'UNAVAILABLE' };
@@ -44,7 +44,7 @@ function withMailLogin(made: Scene, kind = 'none', requests: object[] = []): Fak
     answer: (route) => {
       const { pathname } = new URL(route.request().url());
       if (pathname === '/sale/S1') return route.fulfill({ contentType: 'text/html', body: salePage() });
-      const json = answers[pathname]?.(route.request().postDataJSON());
+      const json = responses[pathname]?.(route.request().postDataJSON());
       if (!json) return gateway.answer(route);
       return route.fulfill('code' in json ? { status: 400, json: { ...json, type: 'urn' } } : { json });
     },
@@ -117,11 +117,11 @@ describe('the login by mail', () => {
     ['is forgotten if another device has ended it', 401],
   ])('%s', async (_, status) => {
     const gateway = fake(scene());
-    const answer: FakeGateway['answer'] = (route) =>
+    const respond: FakeGateway['answer'] = (route) =>
       route.request().method() === 'DELETE' && route.request().url().endsWith('/v1/me/logins')
         ? route.fulfill({ status })
         : gateway.answer(route);
-    const page = await tabs.open({ ...gateway, answer }, '/#/orders', looks[0]);
+    const page = await tabs.open({ ...gateway, answer: respond }, '/#/orders', looks[0]);
     await buttonOf(page, 'Log out everywhere').waitFor();
     expect(await layoutErrors(page, 'log-out-everywhere')).toEqual([]);
     await buttonOf(page, 'Log out everywhere').click();

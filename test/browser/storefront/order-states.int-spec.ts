@@ -36,13 +36,13 @@ function open(made: Scene, place: string, look: Look = looks[0], payPage: OrderS
     ...{ saleId: 'S1', orderNumber: number, state: 'open', order: 'payable' },
     ...payPage,
   };
-  const answer = (route: Route): Promise<void> => {
+  const respond = (route: Route): Promise<void> => {
     const { pathname } = new URL(route.request().url());
     if (pathname === '/embed') return route.fulfill({ contentType: 'text/html', body: embed });
     if (pathname === '/token') return route.fulfill({ json: { token, expiresInSeconds: 600 } });
     return pathname.endsWith('/page') ? route.fulfill({ json: payment }) : gateway.answer(route);
   };
-  return tabs.open({ ...gateway, answer }, place, look);
+  return tabs.open({ ...gateway, answer: respond }, place, look);
 }
 
 const expectText = (of: Locator, text: string) =>

@@ -14,7 +14,7 @@ export interface OrderState {
   /** A part of the text below the title. */
   detail?: string;
   isToPay?: true;
-  /** The answer for the payment page. Absent: the order has no payment. */
+  /** The response for the payment page. Absent: the order has no payment. */
   payPage?: Partial<Schemas['PaymentPage']>;
   /** The event that sends a mail. Absent: the state has none. */
   mail?: [kind: MailKind, news?: Partial<OrderUpdate>];
@@ -132,7 +132,7 @@ export const orderStates: Record<string, OrderState> = {
   },
 };
 
-/** The gateway's answers about a buyer with one order in this state. */
+/** The gateway's responses about a buyer with one order in this state. */
 export function sceneOf({ state, order: more = {}, sale, kind, payment }: OrderState): Scene & { order: Order } {
   const { reason = null, refund: money, payBy } = more;
   const held = reservation(state, {

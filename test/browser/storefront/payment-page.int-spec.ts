@@ -6,7 +6,7 @@ import { layoutErrors, looks, SceneTabs, type Look } from '../scene-tabs.js';
 import { scene } from './scenes.js';
 import { shopUrl, fake } from './fake.js';
 
-type Answer = Partial<Schemas['PaymentPage']>;
+type PageResponse = Partial<Schemas['PaymentPage']>;
 type PageRequest = Schemas['PaymentPageRequest'];
 
 const open: Schemas['PaymentPage'] = {
@@ -26,8 +26,8 @@ const open: Schemas['PaymentPage'] = {
   returnUrl: `${shopUrl}/basket`,
   way: null,
 };
-const atWechat: Answer = { paymentId: 'pay-2', provider: 'wechat-pay' };
-const withCode: Answer = { ...atWechat, way: { kind: 'code', text: 'weixin://wxpay/bizpayurl?pr=p4lpSuKzz' } };
+const atWechat: PageResponse = { paymentId: 'pay-2', provider: 'wechat-pay' };
+const withCode: PageResponse = { ...atWechat, way: { kind: 'code', text: 'weixin://wxpay/bizpayurl?pr=p4lpSuKzz' } };
 
 describe('the payment page', () => {
   let tabs: SceneTabs;
@@ -37,11 +37,14 @@ describe('the payment page', () => {
   afterAll(() => tabs?.close());
 
   /** @param answer what differs from an open payment */
-  function show(answer: (requested: PageRequest) => Answer | Promise<Answer>, look: Look = looks[0]): Promise<Page> {
+  function show(
+    respond: (requested: PageRequest) => PageResponse | Promise<PageResponse>,
+    look: Look = looks[0],
+  ): Promise<Page> {
     const files = fake(scene({}, { account: null }), '<title>Shop</title>');
     const serve = async (route: Route): Promise<void> =>
       route.request().url().endsWith('/page')
-        ? route.fulfill({ json: { ...open, ...(await answer(route.request().postDataJSON())) } })
+        ? route.fulfill({ json: { ...open, ...(await respond(route.request().postDataJSON())) } })
         : files.answer(route);
     return tabs.open({ ...files, answer: serve }, '/?pay=pay-1', look);
   }
@@ -49,14 +52,14 @@ describe('the payment page', () => {
   const wake = (page: Page) =>
     page.evaluate(() => (globalThis as any).document.dispatchEvent(new Event('visibilitychange')));
 
-  it.each<[string, Answer, Look, string]>([
+  it.each<[string, PageResponse, Look, string]>([
     ['choice', { shipping: { amount: 800, currency: 'CNY' }, inclTax: true }, looks[0], 'How would you like to pay?'],
     ['code', withCode, looks[1], '微信扫码支付'],
     ['closing', { state: 'over', order: 'closing' }, looks[2], '正在确认订单状态'],
     ['declined', { state: 'over' }, looks[3], 'Your order is still reserved.'],
-  ])('names shop and goods, has a way back, and fits a phone and a desktop: %s', (name, answer, look, text) =>
+  ])('names shop and goods, has a way back, and fits a phone and a desktop: %s', (name, response, look, text) =>
     withPicturesOnFailure(`pay-${name}`, tabs.pages, async () => {
-      const page = await show(() => answer, look);
+      const page = await show(() => response, look);
       await page.getByText(text).waitFor();
       expect(await page.locator('main').textContent()).toMatch(/^Hearth & Home <b>.*gift box× 2青瓷茶杯× 1/);
       expect(await page.locator('main').getByRole('link').getAttribute('href')).toBe(open.returnUrl);
@@ -65,18 +68,18 @@ describe('the payment page', () => {
           .locator('.sum')
           .getByText(/incl\. VAT|含税/)
           .count(),
-      ).toBe(answer.inclTax ? 1 : 0);
+      ).toBe(response.inclTax ? 1 : 0);
       expect(await layoutErrors(page, `pay-${name}`)).toEqual([]);
     }),
   );
 
-  it('keeps the QR code when a late answer about the replaced payment arrives, and then notices the money', async () => {
-    let look = (): Answer | Promise<Answer> => ({});
+  it('keeps the QR code when a late response about the replaced payment arrives, and then notices the money', async () => {
+    let look = (): PageResponse | Promise<PageResponse> => ({});
     const page = await show(({ provider }) => (provider ? withCode : look()));
     const wechat = page.getByRole('button', { name: /^WeChat Pay/ });
     await wechat.waitFor();
 
-    const [late, requested] = [Promise.withResolvers<Answer>(), Promise.withResolvers<void>()];
+    const [late, requested] = [Promise.withResolvers<PageResponse>(), Promise.withResolvers<void>()];
     look = () => {
       requested.resolve();
       return late.promise;

@@ -25,7 +25,7 @@ function open(made: Scene): Promise<Page> {
   const gateway = fake(made);
   const expiresAt = new Date(Date.now() + 3.6e6).toISOString();
   presses = 0;
-  const answer = (route: Route): Promise<void> => {
+  const respond = (route: Route): Promise<void> => {
     const { href, pathname } = new URL(route.request().url());
     if (href === providerUrl) return route.fulfill({ contentType: 'text/html', body: '<h1>Provider</h1>' });
     if (pathname === '/v1/login/code')
@@ -36,7 +36,7 @@ function open(made: Scene): Promise<Page> {
     paidFor = made.recipient;
     return route.fulfill({ status: 201, json: { redirectUrl: providerUrl } });
   };
-  return tabs.open({ ...gateway, answer }, '/#/sale/S1', { ...german, viewport: { width: 390, height: 664 } });
+  return tabs.open({ ...gateway, answer: respond }, '/#/sale/S1', { ...german, viewport: { width: 390, height: 664 } });
 }
 
 async function press(control: Locator): Promise<void> {

@@ -29,12 +29,12 @@ describe('products in the storefront', () => {
 
   async function open(made: Scene, look: Look = looks[0], place = '#/sale/S1'): Promise<Page> {
     const gateway = fake(made, embedding);
-    const answer: typeof gateway.answer = (route) => {
+    const respond: typeof gateway.answer = (route) => {
       const [, width, height] = /\/sized\/(\d+)x(\d+)/.exec(route.request().url()) ?? [];
       if (!width || !height) return gateway.answer(route);
       return route.fulfill({ contentType: 'image/svg+xml', body: sized(width, height) });
     };
-    const page = await tabs.open({ ...gateway, answer }, `/${place}`, look);
+    const page = await tabs.open({ ...gateway, answer: respond }, `/${place}`, look);
     await page.locator('main h2').first().waitFor();
     return page;
   }

@@ -1,6 +1,6 @@
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import type { Page } from 'playwright-core';
-import { sampleAnswer, sampleRoot, sampleTimes } from '../../../libs/client/src/testing/stamped-raffle.sample.js';
+import { sampleResponse, sampleRoot, sampleTimes } from '../../../libs/client/src/testing/stamped-raffle.sample.js';
 import { stampedRaffle, type StampedRaffle } from '../../../libs/client/src/testing/stamped-raffle.sample.js';
 import { eventually } from '../../support/eventually.js';
 import { trustRoot } from '../own-root.js';
@@ -25,7 +25,7 @@ describe('"Check my result", in a browser that opens the page for the first time
       answer: (route) => {
         const [, part] = new URL(route.request().url()).pathname.split('/v1/sales/S1/raffle');
         if (part === undefined) return others.answer(route);
-        return route.fulfill({ headers: { 'access-control-allow-origin': '*' }, json: sampleAnswer(made, part) });
+        return route.fulfill({ headers: { 'access-control-allow-origin': '*' }, json: sampleResponse(made, part) });
       },
     };
   }

@@ -46,7 +46,7 @@ export function fakeRaffle(made: RaffleScene): FakeGateway {
       made.asked.push(pathname);
       const [, part] = pathname.split('/v1/sales/S1/raffle');
       if (part === undefined) return others.answer(route);
-      const body = part === '/entry' ? entryResponse(route, made) : publicAnswer(part, made);
+      const body = part === '/entry' ? entryResponse(route, made) : publicResponse(part, made);
       return route.fulfill({
         status: 'code' in body ? 409 : 200,
         headers: { 'access-control-allow-origin': '*' },
@@ -56,7 +56,7 @@ export function fakeRaffle(made: RaffleScene): FakeGateway {
   };
 }
 
-const publicAnswer = (part: string, { raffle, list }: RaffleScene): object =>
+const publicResponse = (part: string, { raffle, list }: RaffleScene): object =>
   part === '' ? raffle : { entries: list[Number(part.split('/').at(-1)) - 1] };
 
 function entryResponse(route: Route, made: RaffleScene): object {

@@ -26,7 +26,7 @@ function open(made: Scene, place = '/#/sale/S1', look: Look = looks[0], gateway 
   made.sale.shop = { ...made.sale.shop!, countries: ['DE'], termsUrl: 'https://hearth.example/terms' };
   payments = [];
   isLoginOver = false;
-  const answer: FakeGateway['answer'] = (route: Route) => {
+  const respond: FakeGateway['answer'] = (route: Route) => {
     const request = route.request();
     if (request.url() === providerUrl) return route.fulfill({ contentType: 'text/html', body: '<h1>Provider</h1>' });
     if (request.url().endsWith('/v1/dev/login')) isLoginOver = false;
@@ -36,7 +36,7 @@ function open(made: Scene, place = '/#/sale/S1', look: Look = looks[0], gateway 
     payments.push({ ...request.postDataJSON(), recipient: made.recipient });
     return route.fulfill({ status: 201, json: { redirectUrl: providerUrl } });
   };
-  return tabs.open({ ...gateway, answer }, place, look);
+  return tabs.open({ ...gateway, answer: respond }, place, look);
 }
 
 const field = (page: Page, name: string) => page.locator(`.recipient [name=${name}]`);

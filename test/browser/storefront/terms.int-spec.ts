@@ -48,7 +48,7 @@ const byMail = { byMail: true, mailAddress: 'ann@mail.example' };
 function open(made: Scene, place: string, declared: unknown[] = [], mail: object = byMail): Promise<Page> {
   const gateway = fake(made);
   const { token } = JSON.parse(Object.values(gateway.stored)[0]!);
-  const answer = (route: Route): Promise<void> => {
+  const respond = (route: Route): Promise<void> => {
     const { pathname } = new URL(route.request().url());
     if (pathname === '/embed') return route.fulfill({ contentType: 'text/html', body: embed });
     if (pathname === '/token') return route.fulfill({ json: { token, expiresInSeconds: 600 } });
@@ -66,7 +66,7 @@ function open(made: Scene, place: string, declared: unknown[] = [], mail: object
     const one = { ...body, number: 1, state: 'open', declaredAt: '2026-11-27T12:00:00.000Z', answeredAt: null };
     return route.fulfill({ json: { buyerWithdrawals: [one], withdrawable: [mugs] } });
   };
-  return tabs.open({ ...gateway, answer }, place, looks[0]);
+  return tabs.open({ ...gateway, answer: respond }, place, looks[0]);
 }
 
 const expectLinks = (place: Locator, terms = 'terms') =>

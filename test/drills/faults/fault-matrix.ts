@@ -127,7 +127,7 @@ export const faultMatrix: Readonly<Record<string, readonly FaultRow[]>> = {
     {
       fault: 'no answer of the order service',
       holds: 'no 202 is sent, nothing is undone, and the relay sends the message again',
-      tests: withoutBroker('a lost answer undoes nothing', 'the relay sends the reservation later'),
+      tests: withoutBroker('a lost response undoes nothing', 'the relay sends the reservation later'),
     },
     {
       fault: 'Redis loses a lane',
@@ -208,8 +208,8 @@ export const faultMatrix: Readonly<Record<string, readonly FaultRow[]>> = {
       fault: 'answer to COMMIT lost',
       holds: 'the outcome is unknown; the next delivery finds the row',
       tests: [
-        ...database('the outcome of a COMMIT without an answer is unknown'),
-        ...orderFaults('creates no second order when the answer to COMMIT was lost'),
+        ...database('the outcome of a COMMIT without a response is unknown'),
+        ...orderFaults('creates no second order when the response to COMMIT was lost'),
       ],
     },
     {

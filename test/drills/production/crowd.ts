@@ -19,7 +19,7 @@ export interface Vouchers {
 
 /** The refusals that docs/reference/api.md tells buyers to expect: the number is not called, all is sold, or the same request works a moment later. */
 const expected = new Set(['RATE_LIMITED', 'SOLD_OUT', 'UNAVAILABLE', 'OVERLOADED', 'OUTCOME_UNKNOWN']);
-/** Long enough for a busy machine, so that each request without an answer is a fault. */
+/** Long enough for a busy machine, so that each request without a response is a fault. */
 const timeoutMs = 60_000;
 const patienceMs = 300_000;
 
@@ -100,7 +100,7 @@ export class Crowd {
       if (!expected.has(/"code":"(\w+)"/.exec(text)?.[1] ?? '')) note(text);
       return response;
     } catch (error) {
-      // A page also ends requests whose answers it no longer needs.
+      // A page also ends requests whose responses it no longer needs.
       if (!init.signal?.aborted || performance.now() - startMs >= timeoutMs) note((error as Error).cause ?? error);
       throw error;
     }

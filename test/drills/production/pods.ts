@@ -61,8 +61,8 @@ export class Pods {
     try {
       await eventually(
         async () => {
-          const answer = await fetch(`http://${address}:${containerPort}${probe}`);
-          if (!answer.ok) throw new Error(await answer.text());
+          const response = await fetch(`http://${address}:${containerPort}${probe}`);
+          if (!response.ok) throw new Error(await response.text());
         },
         { timeoutMs: 120_000 },
       );

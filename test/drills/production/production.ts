@@ -163,7 +163,7 @@ export class Production {
     for (const pod of this.redis) this.pods.fillVolumes(pod);
   }
 
-  /** The answer of the notification service to a post of Alertmanager. */
+  /** The response of the notification service to a post of Alertmanager. */
   async postAlert(): Promise<number> {
     const [{ address }] = this.running.get('notification') as [Pod];
     const { status } = await fetch(`http://${address}:9464/alerts`, {

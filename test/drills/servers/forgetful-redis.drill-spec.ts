@@ -5,7 +5,7 @@ import { PrivateRedis } from '../../../apps/seckill/src/support/private.redis.js
 import { Api, expectStatus } from '../../support/api.js';
 import { eventually } from '../../support/eventually.js';
 import { startPlatform, type Platform } from '../../support/platform.js';
-import { attemptOf, expectClean, patiently, reach, expectSellsOutThrough, untilAnswered } from './troubled-sale.js';
+import { attemptOf, expectClean, patiently, reach, expectSellsOutThrough, untilResponse } from './troubled-sale.js';
 
 let platform: Platform;
 let api: Api;
@@ -85,7 +85,7 @@ describe('promise: the platform sells with a Redis that forgets everything at a 
     });
     // The text is complete only when the gateway has ended the stream.
     expect((await stream.text()).match(/"state":"\w+"/g)).toEqual(['"state":"QUEUED"']);
-    expect((await untilAnswered(() => buyer.reservation(rid))).body.code).toBe('NOT_FOUND');
+    expect((await untilResponse(() => buyer.reservation(rid))).body.code).toBe('NOT_FOUND');
     await expectClean(api, sale, { held: 0, available: 1, redisAvailable: 1 });
     await reach(buyer, expectStatus(202, await attempt()).reservationId, 'ORDERED');
   });

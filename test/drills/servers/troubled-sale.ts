@@ -1,6 +1,6 @@
 import { expect } from '@jest/globals';
 import pg from 'pg';
-import { Api, expectStatus, nextPoll, type ApiAnswer, type Buyer } from '../../support/api.js';
+import { Api, expectStatus, nextPoll, type ApiResponse, type Buyer } from '../../support/api.js';
 import { eventually } from '../../support/eventually.js';
 import type { Platform } from '../../support/platform.js';
 
@@ -15,7 +15,7 @@ interface Winner {
   readonly rid: string;
   readonly pays: boolean;
   /** Repeats the request with its key. */
-  readonly again: () => Promise<ApiAnswer>;
+  readonly again: () => Promise<ApiResponse>;
 }
 
 /**
@@ -43,26 +43,26 @@ export const expectClean = (api: Api, sale: Sale, item: object): Promise<void> =
     expect(await api.audit(sale.id)).toMatchObject({ verdict: 'clean', items: [item] });
   }, patiently);
 
-/** Repeats a request for as long as the answer tells a client to. */
-export async function untilAnswered(request: () => Promise<ApiAnswer>): Promise<ApiAnswer> {
+/** Repeats a request for as long as the response tells a client to. */
+export async function untilResponse(request: () => Promise<ApiResponse>): Promise<ApiResponse> {
   for (const startedAtMs = Date.now(); ; await nextPoll(startedAtMs)) {
-    const answer = await request();
-    if (![429, 503, 504].includes(answer.status) || Date.now() - startedAtMs > patiently.timeoutMs) return answer;
+    const response = await request();
+    if (![429, 503, 504].includes(response.status) || Date.now() - startedAtMs > patiently.timeoutMs) return response;
   }
 }
 
 /** Reserves one unit. The result repeats the request, with the same key. */
-export async function attemptOf(buyer: Buyer, sale: Sale): Promise<() => Promise<ApiAnswer>> {
+export async function attemptOf(buyer: Buyer, sale: Sale): Promise<() => Promise<ApiResponse>> {
   const enter = () => buyer.api.call('POST', `/v1/sales/${sale.id}/entry-token`, { token: buyer.token });
-  const { token: entryToken } = expectStatus(200, await untilAnswered(enter));
+  const { token: entryToken } = expectStatus(200, await untilResponse(enter));
   const items = [{ itemId: sale.items[0]!.id, quantity: 1 }];
-  return () => untilAnswered(() => buyer.reserve(sale.id, items, { key: 'k', entryToken }));
+  return () => untilResponse(() => buyer.reserve(sale.id, items, { key: 'k', entryToken }));
 }
 
 /** Fails at once if the platform says meanwhile that the reservation does not exist, or is released. */
 export async function reach(buyer: Buyer, rid: string, wanted: string): Promise<void> {
   for (const startedAtMs = Date.now(); ; await nextPoll(startedAtMs)) {
-    const { state } = expectStatus(200, await untilAnswered(() => buyer.reservation(rid)));
+    const { state } = expectStatus(200, await untilResponse(() => buyer.reservation(rid)));
     if (state === wanted) return;
     if (state === 'RELEASED' || Date.now() - startedAtMs > patiently.timeoutMs)
       throw new Error(`${rid} is ${state}, not ${wanted}`);
@@ -76,9 +76,9 @@ async function wave(api: Api, sale: Sale, fault: () => unknown): Promise<Winner[
   const walk = async (): Promise<void> => {
     for (const buyer of buyers) {
       const again = await attemptOf(buyer, sale);
-      const answer = await again();
-      if (answer.body.code === 'SOLD_OUT') continue;
-      const winner = { rid: expectStatus(202, answer).reservationId, pays: winners.length % 2 === 0, again };
+      const response = await again();
+      if (response.body.code === 'SOLD_OUT') continue;
+      const winner = { rid: expectStatus(202, response).reservationId, pays: winners.length % 2 === 0, again };
       if (winners.push(winner) === faultAtBuyer) faulting = fault();
       await reach(buyer, winner.rid, 'ORDERED');
       if (winner.pays) await pay(buyer, winner.rid);
@@ -90,8 +90,8 @@ async function wave(api: Api, sale: Sale, fault: () => unknown): Promise<Winner[
 }
 
 async function pay(buyer: Buyer, rid: string): Promise<void> {
-  const started = await untilAnswered(() => buyer.startPayment(rid, 'k'));
-  // If the first answer was lost, the payment exists already, and the status is 200.
+  const started = await untilResponse(() => buyer.startPayment(rid, 'k'));
+  // If the first response was lost, the payment exists already, and the status is 200.
   const { redirectUrl } = expectStatus(started.status === 200 ? 200 : 201, started);
   expect(await buyer.settle(redirectUrl, { outcome: 'capture' })).toBe(202);
   await reach(buyer, rid, 'PAID');

@@ -1,5 +1,5 @@
 import { createHmac, randomUUID } from 'node:crypto';
-import type { Api, ApiAnswer, Buyer } from '../../support/api.js';
+import type { Api, ApiResponse, Buyer } from '../../support/api.js';
 import { requestText, sendRaw, type RawOptions } from '../../support/raw-http.js';
 
 /** The data that the cases need: an open sale, a buyer with an unpaid order, and one with a paid order. */
@@ -21,7 +21,7 @@ export interface World {
 }
 
 /** An HTTP answer. `status` 0: the connection was closed without one. */
-export interface Answer {
+export interface CaseResponse {
   status: number;
   headers: Record<string, string>;
   text: string;
@@ -34,9 +34,9 @@ export interface BadCase {
   /** The expected statuses, and the problem codes if any are listed. */
   status: number | readonly number[];
   code?: string | readonly string[];
-  go: (world: World) => Promise<Answer>;
+  go: (world: World) => Promise<CaseResponse>;
   /** Additional checks. */
-  also?: (answer: Answer, world: World) => void | Promise<void>;
+  also?: (response: CaseResponse, world: World) => void | Promise<void>;
   /** True if the gateway waits for the rest of the request, for up to ten seconds. Such cases come first, and begin together. */
   waits?: true;
   /** True if the request may reserve units. Such cases test that repetitions reserve only once. */
@@ -49,10 +49,10 @@ export interface NotHere {
   why: string;
 }
 
-export const toAnswer = (answer: ApiAnswer): Answer => ({
-  status: answer.status,
-  headers: Object.fromEntries(answer.headers),
-  text: typeof answer.body === 'string' ? answer.body : JSON.stringify(answer.body),
+export const toResponse = (response: ApiResponse): CaseResponse => ({
+  status: response.status,
+  headers: Object.fromEntries(response.headers),
+  text: typeof response.body === 'string' ? response.body : JSON.stringify(response.body),
 });
 
 /** Sends a valid reservation with the changes of a case. A body of text or bytes is sent unchanged. */
@@ -65,7 +65,7 @@ export async function reserve(
     token?: string;
     saleId?: string;
   } = {},
-): Promise<Answer> {
+): Promise<CaseResponse> {
   const {
     body = reservation(world),
     headers = {},
@@ -105,7 +105,7 @@ export function reserveRaw(
     path,
     options,
   }: { headers?: Record<string, string>; body?: string; path?: string; options?: RawOptions } = {},
-): Promise<Answer> {
+): Promise<CaseResponse> {
   const origin = world.api.run.gatewayUrl;
   const given: Record<string, string> = {
     authorization: `Bearer ${world.buyer.token}`,
@@ -129,14 +129,14 @@ export const get = async (
   path: string,
   token?: string,
   headers: Record<string, string> = {},
-): Promise<Answer> => toAnswer(await world.api.call('GET', path, { ...(token ? { token } : {}), headers }));
+): Promise<CaseResponse> => toResponse(await world.api.call('GET', path, { ...(token ? { token } : {}), headers }));
 
 export const send = async (
   world: World,
   method: string,
   path: string,
   options: Parameters<Api['call']>[2] = {},
-): Promise<Answer> => toAnswer(await world.api.call(method, path, options));
+): Promise<CaseResponse> => toResponse(await world.api.call(method, path, options));
 
 export const admin = async (
   world: World,
@@ -144,7 +144,7 @@ export const admin = async (
   method: string,
   path: string,
   body?: unknown,
-): Promise<Answer> => toAnswer(await world.api.admin(role, method, path, body));
+): Promise<CaseResponse> => toResponse(await world.api.admin(role, method, path, body));
 
 export const base64url = (value: unknown): string =>
   Buffer.from(typeof value === 'string' ? value : JSON.stringify(value)).toString('base64url');

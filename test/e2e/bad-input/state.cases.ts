@@ -1,6 +1,6 @@
 import { createHmac, randomUUID } from 'node:crypto';
 import { expectStatus } from '../../support/api.js';
-import { admin, get, send, type Answer, type BadCase, type NotHere, type World } from './bad-case.js';
+import { admin, get, send, type CaseResponse, type BadCase, type NotHere, type World } from './bad-case.js';
 
 const badSignature = { status: 401, code: 'BAD_SIGNATURE' } as const;
 const invalid = { status: 400, code: 'INVALID_REQUEST' } as const;
@@ -18,12 +18,12 @@ const webhook = (w: World, changes: Record<string, unknown> = {}): Record<string
 });
 const header = (w: World, body: string, at: number | string = seconds()): string =>
   `t=${at},v1=${hmac(w.webhookSecret, `${at}.${body}`)}`;
-const callback = (w: World, body: string, signature: string | undefined): Promise<Answer> =>
+const callback = (w: World, body: string, signature: string | undefined): Promise<CaseResponse> =>
   send(w, 'POST', '/v1/payments/callbacks/sandbox', {
     body,
     headers: signature === undefined ? {} : { 'x-signature': signature },
   });
-const sendWebhook = (w: World, changes: Record<string, unknown>): Promise<Answer> => {
+const sendWebhook = (w: World, changes: Record<string, unknown>): Promise<CaseResponse> => {
   const body = JSON.stringify(webhook(w, changes));
   return callback(w, body, header(w, body));
 };
@@ -225,14 +225,14 @@ export const statesNotHere: readonly NotHere[] = [
   { n: 120, why: 'Imports of codes: apps/gateway/src/admin/codes/code-import.spec.ts.' },
 ];
 
-const pay = (w: World): Promise<Answer> =>
+const pay = (w: World): Promise<CaseResponse> =>
   send(w, 'POST', `/v1/orders/${w.paid.orderId}/payments`, {
     token: w.paid.buyer.token,
     key: randomUUID(),
     body: { provider: 'sandbox' },
   });
 
-const changeStock = (w: World, body: unknown): Promise<Answer> =>
+const changeStock = (w: World, body: unknown): Promise<CaseResponse> =>
   send(w, 'POST', `/v1/admin/sales/${w.saleId}/items/${w.itemIds[0]}/stock`, {
     token: w.api.as('o-test', 'operator'),
     key: randomUUID(),
@@ -259,7 +259,7 @@ function saleErrors(): [string, Record<string, unknown>, Record<string, unknown>
   ];
 }
 
-async function selfApproval(w: World): Promise<Answer> {
+async function selfApproval(w: World): Promise<CaseResponse> {
   const draft = expectStatus(201, await w.api.admin('merchant', 'POST', '/sales', w.api.saleInput([{}])));
   expectStatus(200, await w.api.admin('merchant', 'POST', `/sales/${draft.id}/submit`));
   return send(w, 'POST', `/v1/admin/sales/${draft.id}/approve`, { token: w.api.as('m-test', 'merchant', 'approver') });

@@ -6,7 +6,7 @@ import {
   reservation,
   reserve,
   send,
-  type Answer,
+  type CaseResponse,
   type BadCase,
   type NotHere,
   type World,
@@ -15,7 +15,7 @@ import {
 const unauthenticated = { status: 401, code: 'UNAUTHENTICATED' } as const;
 const notAdmitted = { status: 403, code: 'ENTRY_TOKEN_INVALID' } as const;
 const seconds = (): number => Math.floor(Date.now() / 1000);
-const getOrders = (w: World, token: string): Promise<Answer> => get(w, '/v1/me/orders', token);
+const getOrders = (w: World, token: string): Promise<CaseResponse> => get(w, '/v1/me/orders', token);
 
 const heads: Record<string, Record<string, unknown>> = {
   'alg none': { alg: 'none' },
@@ -219,7 +219,7 @@ export const tokensNotHere: readonly NotHere[] = [
   },
 ];
 
-async function strangersOrder(w: World, what: 'GET' | 'cancel' | 'payments'): Promise<Answer> {
+async function strangersOrder(w: World, what: 'GET' | 'cancel' | 'payments'): Promise<CaseResponse> {
   if (what === 'GET') return get(w, `/v1/orders/${w.paid.orderId}`, w.buyer.token);
   return send(w, 'POST', `/v1/orders/${w.paid.orderId}/${what}`, {
     token: w.buyer.token,
@@ -228,7 +228,7 @@ async function strangersOrder(w: World, what: 'GET' | 'cancel' | 'payments'): Pr
   });
 }
 
-const reserveWith = (w: World, entryToken: string): Promise<Answer> =>
+const reserveWith = (w: World, entryToken: string): Promise<CaseResponse> =>
   reserve(w, { body: reservation(w, {}, { entryToken }) });
 
 /**
@@ -245,14 +245,14 @@ function resigned(token: string): string {
   return `${head}.${createHmac('sha256', 'a key of my own').update(head).digest('base64url')}`;
 }
 
-async function replayStorm(w: World): Promise<Answer> {
+async function replayStorm(w: World): Promise<CaseResponse> {
   const key = randomUUID();
-  const answers = await Promise.all(Array.from({ length: 200 }, () => reserve(w, { key })));
+  const responses = await Promise.all(Array.from({ length: 200 }, () => reserve(w, { key })));
   const ids = new Set(
-    answers
+    responses
       .filter(({ status }) => status === 202)
       .map(({ text }) => (JSON.parse(text) as { reservationId: string }).reservationId),
   );
   if (ids.size !== 1) throw new Error(`one key has ${ids.size} reservations`);
-  return answers.find(({ status }) => status !== 202) ?? answers[0]!;
+  return responses.find(({ status }) => status !== 202) ?? responses[0]!;
 }

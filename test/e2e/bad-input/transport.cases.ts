@@ -1,5 +1,5 @@
 import { randomUUID } from 'node:crypto';
-import { requestText, sendRaw, type RawAnswer } from '../../support/raw-http.js';
+import { requestText, sendRaw, type RawResponse } from '../../support/raw-http.js';
 import { get, reserve, reserveRaw, send, type BadCase, type World } from './bad-case.js';
 
 const invalid = { status: 400, code: 'INVALID_REQUEST' } as const;
@@ -10,7 +10,7 @@ const raw = (
   path: string,
   headers: Record<string, string> = {},
   body = '',
-): Promise<RawAnswer> => sendRaw(origin(world), requestText(origin(world), method, path, headers, body));
+): Promise<RawResponse> => sendRaw(origin(world), requestText(origin(world), method, path, headers, body));
 const head = (world: World): Record<string, string> => ({ authorization: `Bearer ${world.buyer.token}` });
 
 /** Numbers 1 to 25: bytes, framing, methods, paths. */
@@ -143,7 +143,7 @@ export const transportCases: readonly BadCase[] = [
     status: 405,
     code: 'METHOD_NOT_ALLOWED',
     go: (w) => raw(w, method, `/v1/sales/${w.saleId}/reservations`, head(w)),
-    also: (answer) => expectHeader(answer.headers, 'allow', /POST/),
+    also: (response) => expectHeader(response.headers, 'allow', /POST/),
   })),
   { n: 18, sent: 'TRACE', status: [404, 405], go: (w) => raw(w, 'TRACE', '/v1/time') },
   { n: 18, sent: 'CONNECT', status: [0, 404, 405], go: (w) => raw(w, 'CONNECT', 'internal:80') },

@@ -190,10 +190,12 @@ async function twice(w: World) {
 
 async function fiftyAtOnce(w: World) {
   const key = randomUUID();
-  const answers = await Promise.all(Array.from({ length: 50 }, () => reserve(w, { key })));
-  const ids = new Set(answers.map((answer) => (JSON.parse(answer.text) as { reservationId: string }).reservationId));
+  const responses = await Promise.all(Array.from({ length: 50 }, () => reserve(w, { key })));
+  const ids = new Set(
+    responses.map((response) => (JSON.parse(response.text) as { reservationId: string }).reservationId),
+  );
   if (ids.size !== 1) throw new Error(`one key has ${ids.size} reservations`);
-  return answers.find((answer) => answer.status !== 202) ?? answers[0]!;
+  return responses.find((response) => response.status !== 202) ?? responses[0]!;
 }
 
 async function anothersKey(w: World) {

@@ -34,15 +34,15 @@ describe('promise: no change adds a call to a server unnoticed', () => {
   });
 
   async function purchase(buyer: Buyer): Promise<void> {
-    const { reservationId } = expectStatus(202, await stepper.answer(buyer.reserve(saleId, items)));
-    const { redirectUrl } = expectStatus(201, await stepper.answer(buyer.startPayment(reservationId)));
+    const { reservationId } = expectStatus(202, await stepper.respond(buyer.reserve(saleId, items)));
+    const { redirectUrl } = expectStatus(201, await stepper.respond(buyer.startPayment(reservationId)));
     const before = stepper.calls.length;
     expect(await buyer.settle(redirectUrl, { outcome: 'capture' })).toBe(202);
     await stepper.until(() => stepper.calls.slice(before).some(({ name }) => name === 'order.paid'));
   }
 
   async function refusal(buyer: Buyer, code: string): Promise<void> {
-    expect((await stepper.answer(buyer.reserve(saleId, items))).body).toMatchObject({ code });
+    expect((await stepper.respond(buyer.reserve(saleId, items))).body).toMatchObject({ code });
   }
 
   it(

@@ -66,16 +66,16 @@ export class Stepper {
     } while (this.nowMs < untilMs);
   }
 
-  /** Runs the services until the request has its answer, and until all that follows from it is done. No time passes for them. */
-  async answer<T>(request: Promise<T>): Promise<T> {
-    let isAnswered = false;
-    const answered = request.finally(() => (isAnswered = true));
-    answered.catch(() => undefined); // Returned below.
-    await this.until(() => isAnswered);
-    return answered;
+  /** Runs the services until the request has its response, and until all that follows from it is done. No time passes for them. */
+  async respond<T>(request: Promise<T>): Promise<T> {
+    let hasResponse = false;
+    const responded = request.finally(() => (hasResponse = true));
+    responded.catch(() => undefined); // Returned below.
+    await this.until(() => hasResponse);
+    return responded;
   }
 
-  /** Like {@link answer}, for work that starts outside of the test. */
+  /** Like {@link respond}, for work that starts outside of the test. */
   async until(hasHappened: () => boolean): Promise<void> {
     while (!hasHappened()) {
       await this.settle();

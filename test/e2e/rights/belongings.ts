@@ -42,7 +42,7 @@ export class Belongings {
     this.buyer = api.buyer(`${this.recipientMark}@shop.example`);
   }
 
-  /** What no stranger may find in an answer, unless the request itself names it. */
+  /** What no stranger may find in a response, unless the request itself names it. */
   get secrets(): string[] {
     const { mark, recipientMark, draft, activityId, exportId, keyId, name, orders } = this;
     return [mark, recipientMark, draft.id, activityId, exportId, keyId, name, ...Object.values(orders)];

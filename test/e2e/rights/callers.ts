@@ -5,7 +5,7 @@ import { expectStatus, type Api } from '../../support/api.js';
 /** A kind of caller, with whom the tests try every operation. */
 export interface Caller {
   name: string;
-  /** The roles in which the caller may call the operation. None: the answer must be 403. */
+  /** The roles in which the caller may call the operation. None: the response must be 403. */
   rolesIn(operation: Operation): readonly string[];
   /** It gets no names and addresses, not even those of its own merchant's orders. */
   lacksRecipients?: boolean;

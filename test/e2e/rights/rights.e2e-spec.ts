@@ -62,40 +62,40 @@ async function call(caller: Caller, accountId: string, operation: Operation, req
 const error = (caller: Caller, { id }: Operation, what: string, { status, text }: Sent): string =>
   `${caller.name} ${id}: ${what}: ${status} ${text.slice(0, 200)}`;
 
-/** Calls with no right to the merchant's things, or without naming any. @returns what is wrong with the answer */
+/** Calls with no right to the merchant's things, or without naming any. @returns what is wrong with the response */
 async function tryAsStranger(caller: Caller, operation: Operation, row: Row): Promise<string[]> {
   // The sale in a buyer's path is the draft, of which buyers must learn nothing.
   const request = typeof row === 'object' ? row.aim(theirs) : { path: { saleId: theirs.draft.id } };
-  const answer = await call(caller, stranger, operation, request);
+  const response = await call(caller, stranger, operation, request);
   const isForbidden = row !== 'public' && caller.rolesIn(operation).length === 0;
   const expected = isForbidden ? 403 : typeof row === 'object' ? (row.strangers ?? 404) : null;
-  const isRight = expected ? answer.status === expected : answer.status < 500 && answer.status !== 403;
+  const isRight = expected ? response.status === expected : response.status < 500 && response.status !== 403;
   const named = JSON.stringify(request);
   const secrets = reachesAll(caller.rolesIn(operation), row) ? [] : theirs.secrets;
-  const leaked = secrets.filter((secret) => answer.text.includes(secret) && !named.includes(secret));
+  const leaked = secrets.filter((secret) => response.text.includes(secret) && !named.includes(secret));
   return [
-    ...(isRight ? [] : [error(caller, operation, `expected ${expected ?? 'to be let in'}`, answer)]),
-    ...leaked.map((secret) => error(caller, operation, `shows ${secret}`, answer)),
+    ...(isRight ? [] : [error(caller, operation, `expected ${expected ?? 'to be let in'}`, response)]),
+    ...leaked.map((secret) => error(caller, operation, `shows ${secret}`, response)),
   ];
 }
 
-/** Calls with a right to the merchant's things. @returns what is wrong with the answer */
+/** Calls with a right to the merchant's things. @returns what is wrong with the response */
 async function tryWithRight(
   caller: Caller,
   accountId: string,
   { operation, row }: (typeof aimed)[number],
   readsRecipients: boolean,
 ): Promise<string[]> {
-  const answer = await call(caller, accountId, operation, row.aim(theirs));
-  if (!hasReached(answer)) return [error(caller, operation, 'is refused', answer)];
-  if (answer.status < 300) await row.restore?.(theirs);
+  const response = await call(caller, accountId, operation, row.aim(theirs));
+  if (!hasReached(response)) return [error(caller, operation, 'is refused', response)];
+  if (response.status < 300) await row.restore?.(theirs);
   // If strangers get 200 too, only the content shows the right.
   const signs = row.success ? [row.success] : theirs.secrets;
-  if (row.strangers === 200 && !signs.some((sign) => answer.text.includes(sign)))
-    return [error(caller, operation, 'shows nothing', answer)];
-  const shows = answer.text.includes(theirs.recipientMark);
+  if (row.strangers === 200 && !signs.some((sign) => response.text.includes(sign)))
+    return [error(caller, operation, 'shows nothing', response)];
+  const shows = response.text.includes(theirs.recipientMark);
   if (readsRecipients ? row.hasRecipients && !shows : shows)
-    return [error(caller, operation, shows ? 'shows the recipient' : 'lacks the recipient', answer)];
+    return [error(caller, operation, shows ? 'shows the recipient' : 'lacks the recipient', response)];
   return [];
 }
 

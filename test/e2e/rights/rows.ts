@@ -11,13 +11,13 @@ export interface Request {
 /** How an operation is tried on what belongs to one merchant, or to this merchant's buyer. */
 export interface AimedRow {
   aim: (theirs: Belongings) => Request;
-  /** The status for another merchant or buyer. Default: 404. With 200, the answer only lacks their things. */
+  /** The status for another merchant or buyer. Default: 404. With 200, the response only lacks their things. */
   strangers?: number;
   /** Staff are strangers too. */
   isPrivate?: true;
-  /** With `strangers: 200`: a text in the answer that shows the right. Default: any of the merchant's secrets. */
+  /** With `strangers: 200`: a text in the response that shows the right. Default: any of the merchant's secrets. */
   success?: string;
-  /** The answer has names and addresses, for callers who may read them. */
+  /** The response has names and addresses, for callers who may read them. */
   hasRecipients?: true;
   /** Makes the object again, after the operation has deleted it. */
   restore?: (theirs: Belongings) => Promise<unknown>;

@@ -31,7 +31,7 @@ export interface Request {
   isInvalid?: boolean;
 }
 
-export interface Answer {
+export interface CallResponse {
   status: number;
   body: any;
   isAccepted: boolean;
@@ -43,7 +43,7 @@ export interface Answer {
 
 export type Repetition = 'once' | 'twice' | 'twice at once';
 
-/** Sends operations of the OpenAPI document as a careful client does: again with the same key, until the answer is final. */
+/** Sends operations of the OpenAPI document as a careful client does: again with the same key, until the response is final. */
 export class Caller {
   /** @param changes the operations other than GET that it may send; null: all */
   constructor(
@@ -53,12 +53,12 @@ export class Caller {
   ) {}
 
   /** Returns a success, or a refusal with 404, 409 or 425. Any other final status is a violation. */
-  async send(actor: Actor, operation: string, request: Request = {}): Promise<Answer> {
+  async send(actor: Actor, operation: string, request: Request = {}): Promise<CallResponse> {
     const isReading = operationOf(operation).method === 'GET';
     if (!isReading && this.changes?.includes(operation) === false)
       throw new Error(`the act sends ${operation}, but its row does not name it`);
     const key = randomUUID();
-    const one = (): Promise<Answer> => this.persist(actor, operation, request, key);
+    const one = (): Promise<CallResponse> => this.persist(actor, operation, request, key);
     if (isReading || this.repetition === 'once') return one();
     const both = this.repetition === 'twice' ? [await one(), await one()] : await Promise.all([one(), one()]);
     const accepted = both.filter(({ isAccepted }) => isAccepted);
@@ -89,7 +89,7 @@ export class Caller {
     });
   }
 
-  private persist(actor: Actor, operation: string, request: Request, key: string): Promise<Answer> {
+  private persist(actor: Actor, operation: string, request: Request, key: string): Promise<CallResponse> {
     let attempts = 0;
     return this.until(async () => {
       attempts++;

@@ -14,7 +14,7 @@ export function feeOf({ shipping }: Features, items: readonly Item[]): number {
   return terms.freeFrom !== null && priceOf({ items, fee: 0 }) >= terms.freeFrom ? 0 : terms.fee;
 }
 
-/** The payment that pays for the order. If the shop and a provider have both taken money, the shop's answer has told which. */
+/** The payment that pays for the order. If the shop and a provider have both taken money, the shop's response has told which. */
 export function payerOf({ state, payments }: Order): Payment | undefined {
   const able = state === 'paid' ? payments.filter(({ isSpare }) => !isSpare) : [];
   return able.find(takesOwnMoney) ?? able[0];

@@ -62,8 +62,8 @@ export async function press({ caller, stripe }: Scene, page: Page | null, outcom
     demand(status === 202 || status === 409, "the provider's page answers", `${status}`);
     return status === 202 ? body : null;
   };
-  const answer = provider === 'stripe' ? stripe.press(url, outcome) : await atSandbox();
-  return answer && { provider, reference: answer.paymentId, state: answer.state };
+  const response = provider === 'stripe' ? stripe.press(url, outcome) : await atSandbox();
+  return response && { provider, reference: response.paymentId, state: response.state };
 }
 
 export const hasTaken = (pressed: Pressed | null): pressed is Pressed =>

@@ -2,7 +2,7 @@ import { randomUUID } from 'node:crypto';
 import { providerNames, type ProviderName } from '../../support/payments/dashboards.js';
 import { addPayment, isVoucher, priceOf, withoutPin } from './records.js';
 import type { Item, Offer, Order, Product, Session } from './records.js';
-import type { Actor, Answer, Caller } from './caller.js';
+import type { Actor, CallResponse, Caller } from './caller.js';
 import { feeOf, hasEnded } from './fate.js';
 import { agreedOffer, readOffer } from './offers.js';
 import { awaitEnd, hasTaken, openPage, press, type Button } from './pages.js';
@@ -25,7 +25,7 @@ export function spellingOf(account: string, die: number): string {
   const spellings = [account, account.toUpperCase(), account.replace('@', `+${die}@`)];
   return spellings[die % spellings.length]!;
 }
-export const outcomeOf = ({ status, body, isAccepted }: Answer): string =>
+export const outcomeOf = ({ status, body, isAccepted }: CallResponse): string =>
   isAccepted ? 'done' : `refused with ${status} (${body.detail})`;
 
 /** A buyer reserves, by default a new one. Returns the order, or why there is none. */
@@ -205,16 +205,16 @@ export async function handOver(scene: Scene, order: Order, missing: Item | null)
   const [paysNow, hadEnded] = [order.state === 'unpaid', order.end !== null];
   const body = { reference: 'till-1', ...(missing && { missing: [{ itemId: missing.itemId, quantity: 1 }] }) };
   order.departures++;
-  const answer = await caller.send(cast.merchant, 'handOverOrder', { at: [order.id], body });
-  demand(!(answer.isAccepted && hadEnded && !order.isHandedOver), 'nothing leaves after a whole refund', order.name);
-  const given = answer.body.replaces ? await receiveSuccessor(scene, order, answer.body.orderId) : order;
+  const response = await caller.send(cast.merchant, 'handOverOrder', { at: [order.id], body });
+  demand(!(response.isAccepted && hadEnded && !order.isHandedOver), 'nothing leaves after a whole refund', order.name);
+  const given = response.body.replaces ? await receiveSuccessor(scene, order, response.body.orderId) : order;
   for (const item of order.items)
     if (given !== order)
       item.missing = item.quantity - (given.items.find((one) => one.itemId === item.itemId)?.quantity ?? 0);
-  if (answer.isAccepted) given.isHandedOver = true;
+  if (response.isAccepted) given.isHandedOver = true;
   order.departures--;
   if (paysNow) await learnOutcome(scene, given);
   if (paysNow && given.state === 'paid' && priceOf(given) > 0)
     addPayment(given, { takenBy: 'shop', reference: 'till-1', taken: priceOf(given) });
-  return given === order ? outcomeOf(answer) : `the rest becomes ${given.name}`;
+  return given === order ? outcomeOf(response) : `the rest becomes ${given.name}`;
 }

@@ -184,7 +184,7 @@ export async function withoutSecondPerson<T>(
 ): Promise<T> {
   await caller.must(cast.operator, 'allowSelfPublishing', { at: [name] });
   const result = await work();
-  // The repetition of a request whose answer was lost gets 404.
+  // The repetition of a request whose response was lost gets 404.
   await caller.send(cast.operator, 'forbidSelfPublishing', { at: [name] });
   return result;
 }
@@ -205,7 +205,7 @@ async function approve(caller: Caller, world: World): Promise<void> {
 async function connectPartner(caller: Caller, { name, cast, records }: World): Promise<void> {
   const body = { skuIds: records.products.map(({ skuId }) => skuId) };
   const { secret } = await caller.must(cast.merchant, 'savePartner', { at: [name], body });
-  // Only the first answer has the secret, and it may be lost.
+  // Only the first response has the secret, and it may be lost.
   const partnerSecret =
     secret ?? (await caller.must(cast.merchant, 'changePartnerSecret', { at: [name], body: {} })).secret;
   cast.partner = { partnerSecret };

@@ -63,10 +63,10 @@ export class FakeProxy {
     if (addsClientAddress)
       headers['x-forwarded-for'] = [headers['x-forwarded-for'] ?? [], socket.remoteAddress!].flat().join(', ');
     const options = { method, headers, localAddress: from, agent: false };
-    const outgoing = request(new URL(url, this.gatewayUrl), options, (answer) => {
-      response.writeHead(answer.statusCode!, answer.headers);
-      if (buffers) void buffer(answer).then((body) => response.end(body));
-      else answer.pipe(response);
+    const outgoing = request(new URL(url, this.gatewayUrl), options, (result) => {
+      response.writeHead(result.statusCode!, result.headers);
+      if (buffers) void buffer(result).then((body) => response.end(body));
+      else result.pipe(response);
     });
     response.once('close', () => outgoing.destroy());
     incoming.pipe(outgoing.on('error', () => response.destroy()));

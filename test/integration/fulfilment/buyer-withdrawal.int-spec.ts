@@ -108,8 +108,8 @@ async function listed(
   { actor }: Ordered,
   filters: Partial<RequestOf<'listSoldOrders'>['query']> = { buyerWithdrawal: 'open' },
 ) {
-  const answer = await client().request('listSoldOrders', callOf({ actor, query: { limit: 100, ...filters } }));
-  return answer.ok ? answer.value.items.map(({ id }) => id) : answer;
+  const response = await client().request('listSoldOrders', callOf({ actor, query: { limit: 100, ...filters } }));
+  return response.ok ? response.value.items.map(({ id }) => id) : response;
 }
 const inList = (order: Ordered) =>
   eventually(async () => expect(await listed(order, {})).toContain(order.rid), patienceMs);
@@ -138,12 +138,12 @@ describe("a buyer's withdrawal", () => {
     await Promise.all([inList(order), inList(other)]);
     const [row, entries] = [await orders.row(order), await orders.entries(order)];
     const request = { key: 'k', items: [{ itemId: mug, quantity: 1 }], reason: 'Too small' };
-    const answers = await Promise.all([withdraw(order, request), withdraw(order, request)]);
+    const responses = await Promise.all([withdraw(order, request), withdraw(order, request)]);
     const buyerWithdrawals = [
       { number: 1, state: 'open', items: request.items, reason: request.reason, answeredAt: null },
     ];
     const withdrawable = [mug, plate].map((id) => ({ itemId: id, quantity: 1 }));
-    expect(answers).toMatchObject(answers.map(() => ({ value: { buyerWithdrawals, withdrawable } })));
+    expect(responses).toMatchObject(responses.map(() => ({ value: { buyerWithdrawals, withdrawable } })));
     expect(await withdraw(order, { key: 'k' })).toMatchObject({ code: 'IDEMPOTENCY_KEY_REUSED' });
     await withdraw(order);
     expect(await withdraw(order)).toMatchObject({ value: { buyerWithdrawals: [{}, { items: withdrawable }] } });
@@ -209,7 +209,7 @@ describe("a buyer's withdrawal", () => {
     const sale = await saleWith();
     const order = await bought(sale);
     const units = (id: string, quantity: number) => ({ itemId: id, quantity });
-    const answers = [
+    const responses = [
       await withdraw(order, { accountId: 'stranger' }),
       await withdraw(await ordered(sale)),
       await withdraw(await bought(await saleWith(null))),
@@ -218,7 +218,7 @@ describe("a buyer's withdrawal", () => {
       await withdraw(order, { items: [units(order.mug, 2), units(order.mug, 2)] }),
     ];
     await refund(order, { units: 'sell' });
-    expect([...answers, await withdraw(order)].map((answer) => answer.ok || answer.detail)).toEqual([
+    expect([...responses, await withdraw(order)].map((response) => response.ok || response.detail)).toEqual([
       'There is no such order.',
       expect.stringContaining('not paid'),
       expect.stringContaining('no terms'),
@@ -252,13 +252,13 @@ describe("a buyer's withdrawal", () => {
     await client().request('handOverOrder', callOf({ actor, path: { id: rid }, body: {} }));
     await withdraw(order, { reason: 'My husband has one' });
     expect(await unfinishedOrders(orders.database, 'sale_id', saleId)).toEqual([rid]);
-    const answer = (number: number, by = actor) =>
+    const respond = (number: number, by = actor) =>
       client().request('answerBuyerWithdrawal', callOf({ actor: by, path: { id: rid }, body: { number } }));
-    expect(await answer(1, { ...actor, accountId: 'stranger' })).toMatchObject({ code: 'NOT_FOUND' });
-    expect(await answer(2)).toMatchObject({ code: 'NOT_FOUND' });
-    const answered = await answer(1);
-    expect(answered).toMatchObject({ value: { buyerWithdrawals: [{ state: 'answered' }] } });
-    expect(await answer(1)).toEqual(answered);
+    expect(await respond(1, { ...actor, accountId: 'stranger' })).toMatchObject({ code: 'NOT_FOUND' });
+    expect(await respond(2)).toMatchObject({ code: 'NOT_FOUND' });
+    const responded = await respond(1);
+    expect(responded).toMatchObject({ value: { buyerWithdrawals: [{ state: 'answered' }] } });
+    expect(await respond(1)).toEqual(responded);
     expect(await unfinishedOrders(orders.database, 'sale_id', saleId)).toEqual([]);
 
     await orders.database.query(`UPDATE sale SET state = 'ENDED' WHERE sale_id = $1`, [saleId]);

@@ -39,12 +39,12 @@ type Filters = Partial<Omit<RequestOf<'listSoldOrders'>['query'], 'cursor'>> & {
 };
 
 async function page({ actor: caller = actor, ...filters }: Filters) {
-  const answer = await orders.service.client.request(
+  const response = await orders.service.client.request(
     'listSoldOrders',
     callOf({ actor: caller, query: { limit: 100, ...filters } }),
   );
-  if (!answer.ok) throw new Error(answer.detail);
-  return answer.value;
+  if (!response.ok) throw new Error(response.detail);
+  return response.value;
 }
 const listed = async (filters: Filters) => (await page(filters)).items.map(({ id }) => id);
 const documentOf = async (rid: string) => (await page({ search: rid })).items[0] as OrderDocumentView;

@@ -40,8 +40,8 @@ type Filters = Partial<RequestOf<'listSoldOrders'>['query']> & { actor?: Actor }
 /** The ids of the orders, or the refusal's text. The merchant `own` searches, unless another actor is given. */
 async function found(search: string, { actor = merchantOf(own), ...more }: Filters = {}): Promise<string[] | string> {
   const request = { actor, query: { limit: 100, search, ...more } };
-  const answer = await fulfilment.client.request('listSoldOrders', callOf(request));
-  return answer.ok ? answer.value.items.map(({ id }) => id) : answer.detail;
+  const response = await fulfilment.client.request('listSoldOrders', callOf(request));
+  return response.ok ? response.value.items.map(({ id }) => id) : response.detail;
 }
 async function expectFound(searches: readonly string[], { rid }: Placed, more = {}): Promise<void> {
   for (const search of searches) expect([search, await found(search, more)]).toEqual([search, [rid]]);

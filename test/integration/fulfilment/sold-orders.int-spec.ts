@@ -26,14 +26,14 @@ type Filters = Partial<Omit<RequestOf<'listSoldOrders'>['query'], 'cursor'>> & {
 };
 
 const list = async ({ actor = operator, ...filters }: Filters = {}) => {
-  const answer = await orders.service.client.request(
+  const response = await orders.service.client.request(
     'listSoldOrders',
     callOf({
       actor,
       query: { limit: 100, ...filters },
     }),
   );
-  return answer.ok ? answer.value : answer;
+  return response.ok ? response.value : response;
 };
 const idsOf = (found: Awaited<ReturnType<typeof list>>) =>
   'items' in found ? found.items.map(({ id }) => id) : found.detail;

@@ -55,7 +55,7 @@ export class DouyinStage {
     return items.find((partner: any) => partner.name === name);
   }
 
-  /** Returns `data` of the answer, which a problem document does not have. */
+  /** Returns `data` of the response, which a problem document does not have. */
   async call(what: string, content: object, signing = {}): Promise<any> {
     const { body, ...sent } = this.douyin.signed(name, what, content, signing);
     const request = { ...sent, name, call: what, orderId: null, body: Buffer.from(body).toString('base64') };
@@ -64,9 +64,9 @@ export class DouyinStage {
 
   until(what: string, content: object, expected: Record<string, unknown>): Promise<any> {
     return eventually(async () => {
-      const answer = await this.call(what, content);
-      expect(answer).toMatchObject(expected);
-      return answer;
+      const response = await this.call(what, content);
+      expect(response).toMatchObject(expected);
+      return response;
     });
   }
 
@@ -75,16 +75,16 @@ export class DouyinStage {
     return { order_id: randomUUID(), count, third_sku_id: skuId, sku: { third_sku_id: skuId } };
   }
 
-  /** @param isAnswerLost Douyin never gets the codes */
-  async sell(count: number, { isAnswerLost = false } = {}): Promise<Sold> {
+  /** @param isResponseLost Douyin never gets the codes */
+  async sell(count: number, { isResponseLost = false } = {}): Promise<Sold> {
     const body = this.wanted(count);
     const id = body.order_id;
     const { codes } = await this.until('issue', body, { result: 1 });
     const [{ rids }] = await this.stage.sql('SELECT rids FROM partner_order WHERE order_id = $1', id);
-    return { id, codes, rids, certificates: this.douyin.record(id, isAnswerLost ? codes.map(() => '') : codes) };
+    return { id, codes, rids, certificates: this.douyin.record(id, isResponseLost ? codes.map(() => '') : codes) };
   }
 
-  /** Douyin asks for the refund of these vouchers. Returns what it makes of the answer. */
+  /** Douyin asks for the refund of these vouchers. Returns what it makes of the response. */
   async refund({ id, certificates }: Sold, ...places: number[]): Promise<string> {
     const requested = places.map((at) => certificates[at]!);
     const listed = requested.map(({ id: certificateId, code }) => ({ certificate_id: certificateId, code }));

@@ -69,14 +69,14 @@ describe("Douyin's calls", () => {
       expect(await at.call('query', { order_ids: ['x'] }, signing)).toMatchObject({ error_code: 20 });
   });
 
-  it('get the same answer after an identical retry, which cannot be sent to another call', async () => {
+  it('get the same response after an identical retry, which cannot be sent to another call', async () => {
     const body = { ...at.wanted(1), certificates: [{ certificate_id: 'c' }] };
     const { codes } = await at.until('issue', body, { result: 1 });
     // Douyin repeats an issue for ten minutes.
     const signing = { atMs: Date.now() - 600_000 };
     const send = (what: string) => at.call(what, body, signing);
-    const answers = [...(await Promise.all([send('issue'), send('issue'), send('issue')])), await send('issue')];
-    expect(answers).toMatchObject(Array.from({ length: 4 }, () => ({ error_code: 0, result: 1, codes })));
+    const responses = [...(await Promise.all([send('issue'), send('issue'), send('issue')])), await send('issue')];
+    expect(responses).toMatchObject(Array.from({ length: 4 }, () => ({ error_code: 0, result: 1, codes })));
     // The signature does not cover the path.
     expect(await send('refund')).toMatchObject({ error_code: 20 });
   });
@@ -104,7 +104,7 @@ describe("Douyin's calls", () => {
 
 describe('a refund of vouchers whose codes Douyin never got', () => {
   it('refunds one voucher of three, also if it is repeated', async () => {
-    const sold = await at.sell(3, { isAnswerLost: true });
+    const sold = await at.sell(3, { isResponseLost: true });
     expect([await at.refund(sold, 2), await at.refund(sold, 2)]).toEqual(['allowed', 'allowed']);
     expect(await at.counts(sold)).toEqual([0, 1]);
     expect(await stage.redeem(sold.codes[0]!)).toMatchObject({ status: 409 });
@@ -115,7 +115,7 @@ describe('a refund of vouchers whose codes Douyin never got', () => {
   });
 
   it('takes first a voucher that staff have refunded, and then an unused one', async () => {
-    const sold = await at.sell(3, { isAnswerLost: true });
+    const sold = await at.sell(3, { isResponseLost: true });
     await stage.redeem(sold.codes[0]!);
     await stage.request('refund-order', { ...staff, rid: sold.rids[2]!, units: 'sell' });
     const states = async () =>
@@ -128,7 +128,7 @@ describe('a refund of vouchers whose codes Douyin never got', () => {
   });
 
   it('is refused with the codes if one was redeemed, which Douyin then settles', async () => {
-    const sold = await at.sell(2, { isAnswerLost: true });
+    const sold = await at.sell(2, { isResponseLost: true });
     await stage.redeem(sold.codes[0]!);
     expect(await at.refund(sold, 0, 1)).toBe('refused');
     expect(sold.certificates.map(({ code }) => code)).toEqual(sold.codes.toReversed());
@@ -166,7 +166,7 @@ describe('a redeemed voucher', () => {
     expect([timesSettled(orders[0]), requestsTo('/verify/')]).toEqual([[1, 1, 1], 1]);
   });
 
-  it("counts as settled if Douyin's answer was lost, also after its idempotency key has expired", async () => {
+  it("counts as settled if Douyin's response was lost, also after its idempotency key has expired", async () => {
     const sold = await at.sell(1);
     await stage.redeem(...sold.codes);
     douyin.trouble = 'loses-answers';

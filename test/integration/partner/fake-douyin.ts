@@ -4,7 +4,7 @@ import { setImmediate as nextTurn } from 'node:timers/promises';
 import { LocalServer } from '@floodgate/platform/testing';
 
 const tokenSeconds = 7_200;
-/** For so long a token stays valid after the next one was fetched, and a `verify_token` gets its first answer. */
+/** For so long a token stays valid after the next one was fetched, and a `verify_token` gets its first response. */
 const graceSeconds = 300;
 
 /** A voucher in Douyin's books. `code` is empty until Douyin has got it. */
@@ -64,14 +64,14 @@ export class FakeDouyin extends LocalServer {
     return certificates;
   }
 
-  /** Records the answer to a refund. A refusal counts only with a reason and the missing codes; otherwise Douyin refunds after a day. */
-  recordRefund(requested: readonly Certificate[], answer: any): 'allowed' | 'refused' | 'allowed after a day' {
+  /** Records the response to a refund. A refusal counts only with a reason and the missing codes; otherwise Douyin refunds after a day. */
+  recordRefund(requested: readonly Certificate[], response: any): 'allowed' | 'refused' | 'allowed after a day' {
     const codeOf = ({ id, code }: Certificate): string =>
-      code || answer.certificate?.find((one: any) => one.certificate_id === id)?.code;
-    const isRefused = answer.error_code === 0 && answer.result === 2 && answer.reason && requested.every(codeOf);
+      code || response.certificate?.find((one: any) => one.certificate_id === id)?.code;
+    const isRefused = response.error_code === 0 && response.result === 2 && response.reason && requested.every(codeOf);
     for (const one of requested) Object.assign(one, isRefused ? { code: codeOf(one) } : { state: 'refunded' });
     if (isRefused) return 'refused';
-    return answer.error_code === 0 && answer.result === 1 ? 'allowed' : 'allowed after a day';
+    return response.error_code === 0 && response.result === 1 ? 'allowed' : 'allowed after a day';
   }
 
   /** Only the two newest tokens are valid, and the older one only for five more minutes. */
@@ -88,12 +88,12 @@ export class FakeDouyin extends LocalServer {
     const { url: path = '', headers } = request;
     this.requests.push(path);
     if (this.trouble === 'away') return void response.writeHead(503).end();
-    const data = await this.answer(path, headers['access-token'], body);
+    const data = await this.respond(path, headers['access-token'], body);
     if (this.trouble === 'loses-answers' && path.endsWith('/verify/')) response.destroy();
     else response.end(JSON.stringify({ data }));
   }
 
-  private async answer(path: string, given: unknown, body: any): Promise<object> {
+  private async respond(path: string, given: unknown, body: any): Promise<object> {
     if (path === '/oauth/client_token/')
       return body.client_key === this.clientKey && body.client_secret === this.secret
         ? { error_code: 0, access_token: this.newToken(), expires_in: tokenSeconds }
@@ -129,8 +129,8 @@ export class FakeDouyin extends LocalServer {
       certificate.settledAt.push(storeId);
       return { code, result: 0, certificate_id: certificate.id };
     });
-    const answer = { error_code: 0, verify_results: results };
-    this.verified.set(key, { atSeconds: this.seconds, answer });
-    return answer;
+    const response = { error_code: 0, verify_results: results };
+    this.verified.set(key, { atSeconds: this.seconds, answer: response });
+    return response;
   }
 }

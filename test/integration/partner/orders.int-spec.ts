@@ -18,18 +18,20 @@ describe("a partner's order", () => {
     async (steps) => {
       const { order, sale } = await stage.selling({ lanes: 2 });
       const one = order(2);
-      const answers: any[] = [];
+      const responses: any[] = [];
       for (const together of steps.split(', '))
-        answers.push(...(await Promise.all(together.split(' + ').map((call) => one[call as 'preOrder' | 'issue']()))));
-      const issued = answers.filter(({ state }) => state !== 'PRE_ORDERED');
+        responses.push(
+          ...(await Promise.all(together.split(' + ').map((call) => one[call as 'preOrder' | 'issue']()))),
+        );
+      const issued = responses.filter(({ state }) => state !== 'PRE_ORDERED');
       expect(new Set(codesOf(issued[0])).size).toBe(2);
-      for (const answer of issued) expect(answer).toEqual({ ...issued[0], state: 'ISSUED' });
+      for (const response of issued) expect(response).toEqual({ ...issued[0], state: 'ISSUED' });
       expect(await one.rows()).toEqual(['FULFILLED 250', 'FULFILLED 250']);
       expect(await stage.sql('SELECT FROM orders WHERE sale_id = $1', sale.saleId)).toHaveLength(2);
     },
   );
 
-  it("stores what the buyer has paid and the partner's id, and needs no callback after its answer", async () => {
+  it("stores what the buyer has paid and the partner's id, and needs no callback after its response", async () => {
     const one = (await stage.selling()).order(2);
     expect(await one.preOrder()).toMatchObject({ state: 'PRE_ORDERED', payBy: expect.any(String), vouchers: [] });
     expect(await one.rows()).toEqual(['PENDING 0', 'PENDING 0']);
@@ -160,7 +162,7 @@ describe("a partner's refund", () => {
     await eventually(async () => expect(await one.rows()).toEqual(['CLOSED 0', 'FULFILLED 250']));
   });
 
-  it('gets the same answer after its code was sold again, and leaves the new buyer alone', async () => {
+  it('gets the same response after its code was sold again, and leaves the new buyer alone', async () => {
     const { order, sale } = await stage.selling({ codes: 1 });
     await stage.sql(`UPDATE code_pool SET on_refund = 'return' WHERE sale_id = $1`, sale.saleId);
     const [one, next] = [order(), order()];
@@ -213,13 +215,13 @@ describe("a partner's refund", () => {
 });
 
 describe('a callback', () => {
-  it('follows the answer ISSUING, is signed, and is repeated until the partner accepts it', async () => {
+  it('follows the response ISSUING, is signed, and is repeated until the partner accepts it', async () => {
     const { order, partner } = await stage.selling();
     const one = order();
     await one.preOrder();
     stage.receiver.answer = async () => (one.callbacks().length === 1 ? 500 : 200);
     expect((await stage.whileLocked(one.id, () => one.issueOnce())).state).toBe('ISSUING');
-    // The answer to this call may get lost, so the promised callback must still come.
+    // The response to this call may get lost, so the promised callback must still come.
     const issued = await one.issue();
     await eventually(() => expect(one.callbacks()).toEqual([issued, issued]));
     const { headers, body } = stage.receiver.received.findLast((callback) => callback.body.includes(one.id))!;

@@ -44,10 +44,10 @@ export class PartnerStage {
     await this.receiver.stop();
   }
 
-  /** Returns the value of the answer, or the status and the members of its problem document. */
+  /** Returns the value of the response, or the status and the members of its problem document. */
   async request<N extends RequestName>(name: N, body: RequestOf<N>): Promise<any> {
-    const answer: any = await this.services.order.service.client.request(name, body, patience);
-    const { ok, value, code, extra } = answer;
+    const response: any = await this.services.order.service.client.request(name, body, patience);
+    const { ok, value, code, extra } = response;
     return ok ? value : { status: problems[code as keyof typeof problems].status, code, ...extra };
   }
 
@@ -182,9 +182,9 @@ export class PartnerOrder {
 
   private settled(method: SignedCall['method'], path: string, body: object): Promise<any> {
     return eventually(async () => {
-      const answer = await this.stage.send(this.stage.signed(this.partner, method, path, body));
-      expect(['RESERVING', 'ISSUING']).not.toContain(answer.state);
-      return answer;
+      const response = await this.stage.send(this.stage.signed(this.partner, method, path, body));
+      expect(['RESERVING', 'ISSUING']).not.toContain(response.state);
+      return response;
     });
   }
 }

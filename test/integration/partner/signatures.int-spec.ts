@@ -43,8 +43,8 @@ describe("a partner's request", () => {
 
   it('cannot be replayed, not even at the same time', async () => {
     const call = signedAt(-200);
-    const [, ...answers] = await Promise.all([query(), call, call, call, call].map((one) => stage.send(one)));
-    expect([...answers, await stage.send(call)]).toEqual([accepted, refused, refused, refused, refused]);
+    const [, ...responses] = await Promise.all([query(), call, call, call, call].map((one) => stage.send(one)));
+    expect([...responses, await stage.send(call)]).toEqual([accepted, refused, refused, refused, refused]);
     // Requests may arrive one by one. Here the first nonce keeps the store busy, so the others share a statement.
     const nonces = stage.services.order.service.get(NonceStore);
     const used = ['first', 'twice', 'twice'].map((nonce) => nonces.use('in-one-batch', nonce));
@@ -54,13 +54,13 @@ describe("a partner's request", () => {
   it('may have two secrets during a rotation, and none after the removal', async () => {
     const { name, secret } = await stage.save({});
     const rotate = () => stage.request('changePartnerSecret', callOf(own(name)));
-    const answers = (secrets: string[]) => Promise.all(secrets.map((one) => stage.send(query({ name, secret: one }))));
+    const responds = (secrets: string[]) => Promise.all(secrets.map((one) => stage.send(query({ name, secret: one }))));
     const secrets = [secret, (await rotate()).secret];
-    expect(await answers(secrets)).toEqual([accepted, accepted]);
+    expect(await responds(secrets)).toEqual([accepted, accepted]);
     secrets.push((await rotate()).secret);
-    expect(await answers(secrets)).toEqual([refused, accepted, accepted]);
+    expect(await responds(secrets)).toEqual([refused, accepted, accepted]);
     await stage.request('removePartner', callOf(own(name)));
-    expect(await answers(secrets)).toEqual([refused, refused, refused]);
+    expect(await responds(secrets)).toEqual([refused, refused, refused]);
   });
 
   it('cannot have the old secret after its time', () => {
@@ -113,7 +113,7 @@ describe('a partner', () => {
   });
 
   it('is not saved as the eleventh of its merchant', async () => {
-    const answers = await Promise.all(Array.from({ length: 11 }, () => stage.save({ actor: stranger })));
-    expect(answers.filter(({ status }) => status === 400)).toHaveLength(1);
+    const responses = await Promise.all(Array.from({ length: 11 }, () => stage.save({ actor: stranger })));
+    expect(responses.filter(({ status }) => status === 400)).toHaveLength(1);
   });
 });

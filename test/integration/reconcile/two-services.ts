@@ -73,7 +73,7 @@ export class TwoServices {
       items: packItems([{ itemId: sale.items[0]!.itemId, quantity }]),
     };
     await eventually(async () => {
-      // A repetition with the same key is a replay, so a lost answer does no harm.
+      // A repetition with the same key is a replay, so a lost response does no harm.
       const { results } = await this.order.service.client.request('reserve', {
         saleId: sale.saleId,
         lane,
@@ -108,9 +108,9 @@ export class TwoServices {
     saleId: string,
     fix: { actor: typeof actor; reason: string } | null,
   ): Promise<ReconciliationView> {
-    const answer = await this.order.service.client.request('reconcile-sale', { saleId, fix }, patience);
-    if (!answer.ok) throw new Error(answer.detail);
-    return answer.value;
+    const response = await this.order.service.client.request('reconcile-sale', { saleId, fix }, patience);
+    if (!response.ok) throw new Error(response.detail);
+    return response.value;
   }
 
   /** Waits until no messages are under way, nothing differs, and every lane sells. */

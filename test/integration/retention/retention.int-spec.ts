@@ -141,7 +141,7 @@ describe.each(retention.map((rule) => [`${rule.schema}.${rule.table}`, rule] as 
   });
 });
 
-it('keeps the answers of idempotency keys until their sale is archived', async () => {
+it('keeps the responses of idempotency keys until their sale is archived', async () => {
   const database = databases.get('orders')!;
   await database.query(
     `INSERT INTO sale (sale_id, version, state, title, merchant_id, opens_at_ms, closes_at_ms, payment_window_ms, late_payment, currency, rid_secret, lanes)

@@ -129,7 +129,7 @@ describe('the player of scenarios, against a platform in memory', () => {
   });
 
   it.concurrent('gives a correct platform the verdict clean although answers get lost, and counts the unknown outcomes', async () => {
-    const { verdict, report } = await playAgainst({ loseAnswers: 0.1, outcomeUnknown: 0.1, unavailable: 0.1 });
+    const { verdict, report } = await playAgainst({ loseResponses: 0.1, outcomeUnknown: 0.1, unavailable: 0.1 });
     expect({ verdict, findings: report.details.findings }).toEqual({ verdict: 'clean', findings: [] });
     expect(report.unknown.seen).toBeGreaterThan(20);
     expect(report.unknown.resolved).toBe(report.unknown.seen);

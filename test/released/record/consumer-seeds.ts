@@ -51,8 +51,8 @@ export async function consumerSeeds(scene: Scene): Promise<void> {
   const oneNovel = { items: shop.items([0, 0, 1]) };
   await shop.buy('fee-without-rate', [1, 0, 1]);
   await withdraw(scene, await shop.buy('withdrawal-open', [0, 0, 2]), oneNovel);
-  const answered = await withdraw(scene, await shop.buy('withdrawal-answered', [0, 0, 2]), oneNovel);
-  await scene.act('merchant', 'POST', `/orders/${answered.id}/buyer-withdrawals/answer`, { number: 1 });
+  const responded = await withdraw(scene, await shop.buy('withdrawal-answered', [0, 0, 2]), oneNovel);
+  await scene.act('merchant', 'POST', `/orders/${responded.id}/buyer-withdrawals/answer`, { number: 1 });
   await shop.refund(await withdraw(scene, await shop.buy('withdrawal-refunded', [1, 0, 1]), oneNovel), oneNovel);
   await shop.refund(await withdraw(scene, await shop.buy('withdrawal-without-fee', [0, 0, 1])), oneNovel);
   await shop.refund(await shop.buy('fee-refunded', [0, 1]), { shipping: true });

@@ -38,7 +38,7 @@ export async function missingStates(sql: Client): Promise<string[]> {
   return [...new Set(missing)];
 }
 
-/** Lists public states that no order in these answers has. */
+/** Lists public states that no order in these responses has. */
 export const missingPublicStates = (bodies: readonly unknown[]): string[] => {
   const text = JSON.stringify(bodies);
   return reservationStates

@@ -47,9 +47,14 @@ export async function partnerSeeds(scene: Scene): Promise<void> {
   const mall = await connect(scene, 'mall', { skuIds: [skuId, slowSkuId] });
   const issue = async (call: typeof mall, id: string, quantity = 1, sku = skuId): Promise<string[]> => {
     const vouchers: { orderId: string; code: string }[] = await eventually(async () => {
-      const answer = await call('POST', `${id}/issue`, { skuId: sku, quantity, buyer: id, paid: gbp(200 * quantity) });
-      if (answer.state !== 'ISSUED') throw new Error(`${id} is ${answer.state}`);
-      return answer.vouchers;
+      const response = await call('POST', `${id}/issue`, {
+        skuId: sku,
+        quantity,
+        buyer: id,
+        paid: gbp(200 * quantity),
+      });
+      if (response.state !== 'ISSUED') throw new Error(`${id} is ${response.state}`);
+      return response.vouchers;
     }, patience);
     const { rid, account } = await scene.untilFound(
       'SELECT rid, account_id AS account FROM orders.orders WHERE rid = $1',

@@ -3,7 +3,7 @@ import type { Client } from 'pg';
 
 import type { Api } from '../../support/api.js';
 import { eventually } from '../../support/eventually.js';
-import { read, type Read, type ReadAnswer } from '../reads.js';
+import { read, type Read, type ReadResponse } from '../reads.js';
 import type { Recording } from '../released-data.js';
 
 const staff = (role: string, ...paths: string[]): Read[] =>
@@ -113,17 +113,17 @@ async function namedQuestions(
 }
 
 /** Repeats all requests until two rounds have equal answers. Throws if a role is wrong or a service is unavailable. */
-export async function untilSettled(api: Api, requested: readonly Read[]): Promise<ReadAnswer[]> {
-  const readAll = async (): Promise<ReadAnswer[]> => {
-    const answers: ReadAnswer[] = [];
-    for (const one of requested) answers.push({ ...one, ...(await read(api, one)) });
-    return answers;
+export async function untilSettled(api: Api, requested: readonly Read[]): Promise<ReadResponse[]> {
+  const readAll = async (): Promise<ReadResponse[]> => {
+    const responses: ReadResponse[] = [];
+    for (const one of requested) responses.push({ ...one, ...(await read(api, one)) });
+    return responses;
   };
-  let before: ReadAnswer[] = [];
+  let before: ReadResponse[] = [];
   return eventually(
     async () => {
       const now = await readAll();
-      const moved = now.filter((answer, at) => !isDeepStrictEqual(answer, before[at]));
+      const moved = now.filter((response, at) => !isDeepStrictEqual(response, before[at]));
       before = now;
       const open = [...moved, ...now.filter(({ status }) => status === 403 || status >= 500)];
       if (open.length > 0) throw new Error(`still moving: ${JSON.stringify(open.slice(0, 3))}`);

@@ -146,8 +146,8 @@ const changedSettings = (mailUrl: string) => async () => {
   };
 };
 
-/** Starts the same version on the recorded data, and records its answers and its OpenAPI document. */
-async function recordAnswers(): Promise<void> {
+/** Starts the same version on the recorded data, and records its responses and its OpenAPI document. */
+async function recordResponses(): Promise<void> {
   const recording = readRecording(dir, ['secrets', 'postgres', 'redis', 'sandbox', 'underWay', 'names']);
   const platform = await startPlatform({
     data: platformData(recording),
@@ -157,14 +157,14 @@ async function recordAnswers(): Promise<void> {
   const sql = new Client({ connectionString: platform.run.postgres.url });
   await sql.connect();
   try {
-    const answers = await untilSettled(new Api(platform.run), await questions(sql, recording));
-    const missing = missingPublicStates(answers.map(({ body }) => body));
+    const responses = await untilSettled(new Api(platform.run), await questions(sql, recording));
+    const missing = missingPublicStates(responses.map(({ body }) => body));
     if (missing.length > 0) throw new Error(`no answer has ${missing.join(', ')}`);
     const addresses = { gateway: platform.run.gatewayUrl, sandbox: platform.run.sandboxPayment.url };
-    writeRecording(dir, { answers }, addresses);
+    writeRecording(dir, { answers: responses }, addresses);
     const document: unknown = await (await fetch(`${addresses.gateway}/openapi.json`)).json();
     writeFileSync(path.join(dir, 'openapi.json'), `${JSON.stringify(document, null, 2)}\n`);
-    note(`${answers.length} answers`);
+    note(`${responses.length} answers`);
   } finally {
     await sql.end();
     await platform.stop();
@@ -174,7 +174,7 @@ async function recordAnswers(): Promise<void> {
 const stateDir = mkdtempSync(path.join(tmpdir(), 'floodgate-record-'));
 try {
   if (!process.argv.includes('--answers')) await recordData(stateDir);
-  await recordAnswers();
+  await recordResponses();
 } finally {
   rmSync(stateDir, { recursive: true, force: true });
 }

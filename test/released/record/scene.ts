@@ -52,8 +52,8 @@ export class Scene {
 
   async reserve(saleId: string, name: string, { item = 1, quantity = 1 } = {}): Promise<Ordered> {
     const buyer = this.api.buyer(name);
-    const answer = await buyer.reserve(saleId, [{ itemId: `${saleId}-${item}`, quantity }]);
-    return { buyer, id: expectStatus(202, answer).reservationId };
+    const response = await buyer.reserve(saleId, [{ itemId: `${saleId}-${item}`, quantity }]);
+    return { buyer, id: expectStatus(202, response).reservationId };
   }
 
   async order(saleId: string, name: string, which: { item?: number; quantity?: number } = {}): Promise<Ordered> {

@@ -1,5 +1,5 @@
 import type { Chance } from '../../../tools/scenario/src/plan/random.js';
-import { expectStatus, type Api, type ApiAnswer } from '../api.js';
+import { expectStatus, type Api, type ApiResponse } from '../api.js';
 import { eventually } from '../eventually.js';
 import type { StatementPayment } from '../sandbox.js';
 
@@ -42,8 +42,8 @@ export class Checkouts {
   /** Goes through our payment page, on a computer or a phone. */
   private async walletPage(paymentId: string, provider: string): Promise<string | null> {
     const body = { provider, device: this.chance.happens(`phone|${paymentId}`, 0.5) ? 'phone' : 'computer' };
-    const answer = await persist(() => this.api.call('POST', `/v1/payments/${paymentId}/page`, { body }));
-    const way = answer.status === 409 ? null : expectStatus(200, answer).way;
+    const response = await persist(() => this.api.call('POST', `/v1/payments/${paymentId}/page`, { body }));
+    const way = response.status === 409 ? null : expectStatus(200, response).way;
     if (!way) return null;
     if (provider === 'wechat-pay') return way.text ?? way.url;
     // Alipay makes the trade when the browser comes.
@@ -52,7 +52,7 @@ export class Checkouts {
     return page.headers.get('location');
   }
 
-  /** Clicks again and again if the provider is down. The answer 409 means: too late to pay. */
+  /** Clicks again and again if the provider is down. The response 409 means: too late to pay. */
   private async click(url: string, outcome: 'capture' | 'decline'): Promise<void> {
     const status = await eventually(() => this.api.buyer().settle(url, { outcome }), patience);
     if (status !== 202 && status !== 409) throw new Error(`the provider's page answered ${status}`);
@@ -66,14 +66,15 @@ export class Checkouts {
     if (this.chance.happens(`lost|${paymentId}`, lostShare)) return;
     const { body, headers } = this.stripe.event('checkout.session.completed', session);
     const send = () => this.api.call('POST', '/v1/payments/callbacks/stripe', { body: body.toString(), headers });
-    for (const answer of await Promise.all([persist(send), persist(send)])) expectStatus(200, answer);
+    for (const response of await Promise.all([persist(send), persist(send)])) expectStatus(200, response);
   }
 }
 
-/** Repeats a request while the answer is 503 or 429. `request` must use the same idempotency key each time. */
-export const persist = (request: () => Promise<ApiAnswer>): Promise<ApiAnswer> =>
+/** Repeats a request while the response is 503 or 429. `request` must use the same idempotency key each time. */
+export const persist = (request: () => Promise<ApiResponse>): Promise<ApiResponse> =>
   eventually(async () => {
-    const answer = await request();
-    if (answer.status === 503 || answer.status === 429) throw new Error(`still ${answer.status} ${answer.body.code}`);
-    return answer;
+    const response = await request();
+    if (response.status === 503 || response.status === 429)
+      throw new Error(`still ${response.status} ${response.body.code}`);
+    return response;
   }, patience);

@@ -93,7 +93,7 @@ describe('a comparison between versions', () => {
     const options = {
       seconds: 1,
       connections: 1,
-      answersMin: 1,
+      responsesMin: 1,
       orders: 1,
       machines: 0,
       late: false,

@@ -10,11 +10,11 @@ export interface Measurement {
   readonly seconds: number;
   /** CPU microseconds of all operations together, by process. */
   readonly cpuUs: Readonly<Record<string, number>>;
-  /** Measured from the time at which the request was due; absent if no answer was awaited. */
+  /** Measured from the time at which the request was due; absent if no response was awaited. */
   readonly latencyMs?: Latency;
   /** Memory of each process at the end, without shared memory. */
   readonly memoryBytes: Readonly<Record<string, number>>;
-  /** HTTP answers by status; 0: no answer. */
+  /** HTTP answers by status; 0: no response. */
   readonly answers?: Readonly<Record<string, number>>;
   /** Further figures by name. */
   readonly extra?: Readonly<Record<string, number>>;

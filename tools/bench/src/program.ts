@@ -43,11 +43,11 @@ export async function measurePrograms(
     return child;
   };
   try {
-    const answering = await Promise.all(answers.map(start));
+    const responding = await Promise.all(answers.map(start));
     const sender = await start(asks);
     const roots: Roots = {
       [asks.name]: sender.pid!,
-      ...Object.fromEntries(answers.map(({ name }, index) => [name, answering[index]!.pid!])),
+      ...Object.fromEntries(answers.map(({ name }, index) => [name, responding[index]!.pid!])),
       ...servers,
     };
     const used = startMeter(roots);

@@ -10,7 +10,7 @@ import { buildCheckout } from './other-checkout.js';
 import { rotated } from './statistics.js';
 
 /** What the user chooses. */
-export interface BenchSettings extends Omit<RoundOptions, 'answersMin' | 'signal' | 'note' | 'duet'> {
+export interface BenchSettings extends Omit<RoundOptions, 'responsesMin' | 'signal' | 'note' | 'duet'> {
   readonly rounds: number;
   readonly comparisons: readonly Comparison[];
   /** Another checkout, whose platform is measured too; null: none. */
@@ -38,9 +38,9 @@ export interface Measured {
 /** A warm-up lasts three rounds, at most 20 s. It is long because functions that run once per batch are compiled late. */
 const warmUpRounds = 3;
 const warmUpSecondsMax = 20;
-/** A warm-up needs this many answers per second of a round, so that the hot functions are compiled. */
-const warmUpAnswersPerSecond = 4_000;
-const answersMin = 2_000;
+/** A warm-up needs this many responses per second of a round, so that the hot functions are compiled. */
+const warmUpResponsesPerSecond = 4_000;
+const responsesMin = 2_000;
 
 /** Starts all subjects, measures them, and stops them. Throws if one does not start, or if the run was stopped. */
 export async function runBench(options: BenchOptions): Promise<Measured[]> {
@@ -72,7 +72,7 @@ async function measureAll(
   arena: BenchArena,
   { rounds, comparisons, note, eachRound, ...more }: BenchOptions,
 ): Promise<Measured[]> {
-  const options: RoundOptions = { ...more, answersMin, note };
+  const options: RoundOptions = { ...more, responsesMin, note };
   const measured = comparisons.map((comparison) => ({ comparison, rounds: [] as ReadonlyMap<string, Measurement>[] }));
   const report = (): void => eachRound(measured.filter((one) => one.rounds.length > 0));
   const noteOf = ({ comparison, rounds: done }: Measured, line: string): void =>
@@ -122,7 +122,7 @@ async function warmAll(
       await warmUp?.(arena.subject(name), {
         ...options,
         seconds: Math.min(warmUpRounds * seconds, warmUpSecondsMax),
-        answersMin: warmUpAnswersPerSecond * Math.min(seconds, warmUpSecondsMax),
+        responsesMin: warmUpResponsesPerSecond * Math.min(seconds, warmUpSecondsMax),
       });
       warm.add(name);
     }

@@ -24,7 +24,7 @@ const dataNames = ['postgres', 'redis', 'rabbitmq', 'sandbox', 'secrets.json', '
 const livezTimeoutMs = 2_000;
 /** Delays between retries of a message. Short, so that messages that met a fault finish within the run. */
 const retryDelaysMs = '250,1000,3000,5000';
-/** The provider sometimes captures a closed payment, repeats a callback, or drops an answer. */
+/** The provider sometimes captures a closed payment, repeats a callback, or drops a response. */
 const misbehaviour = {
   captureAfterClose: 0.6,
   captureAfterCloseMs: 600,

@@ -92,7 +92,7 @@ function cutting(server: ServerName): Cause {
 }
 
 /**
- * Holds the server's answers back, then resets the connections. The requests may have been carried out, but their answers are
+ * Holds the server's responses back, then resets the connections. The requests may have been carried out, but their responses are
  * lost.
  */
 function muting(server: ServerName): Cause {
@@ -105,7 +105,7 @@ function muting(server: ServerName): Cause {
   );
 }
 
-/** Holds the server's answers back, then delivers them. They arrive at clients that have already given up. */
+/** Holds the server's responses back, then delivers them. They arrive at clients that have already given up. */
 function stalling(server: ServerName): Cause {
   return lasting(
     ({ links }) => links[server].hold(),

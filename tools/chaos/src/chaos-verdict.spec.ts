@@ -3,8 +3,8 @@ import { describe, expect, it } from '@jest/globals';
 import {
   attempt,
   cleanSale,
-  answer,
-  addAnswers,
+  responseOf,
+  addResponses,
   accepted,
   type SaleRecords,
 } from '@floodgate/scenario/support/fake-sale.js';
@@ -46,7 +46,7 @@ describe('a run', () => {
         w.orders = w.orders.filter((one) => one.id !== 'S.r2');
       }),
     ],
-    ['a key with two reservations', facts((w) => addAnswers(w, 'k1', accepted('S.r9', 1)))],
+    ['a key with two reservations', facts((w) => addResponses(w, 'k1', accepted('S.r9', 1)))],
     [
       'a broken audit',
       facts((w) => {
@@ -72,7 +72,7 @@ describe('a run', () => {
     ['a fault that could not be caused', facts(() => undefined, { doubts: ['broker-kill could not be caused'] })],
     [
       'a key without a lasting answer',
-      facts((w) => attempt(w, 'k4', 'dan', [['S-2', 1]], [answer('LOST', { reached: 'maybe' })])),
+      facts((w) => attempt(w, 'k4', 'dan', [['S-2', 1]], [responseOf('LOST', { reached: 'maybe' })])),
     ],
     [
       'messages under way',
@@ -94,7 +94,7 @@ describe('a run', () => {
 
   it('is invalid if both faults and unknowns are found', () => {
     expect(
-      evaluateChaos(facts((w) => addAnswers(w, 'k1', accepted('S.r9', 1)), { doubts: ['something'] })).verdict,
+      evaluateChaos(facts((w) => addResponses(w, 'k1', accepted('S.r9', 1)), { doubts: ['something'] })).verdict,
     ).toBe('invalid');
   });
 });

@@ -10,7 +10,7 @@ import type { OperationCounts, OperationName } from './operations.js';
 export type ChaosVerdict = 'valid' | 'invalid' | 'unknown';
 export const exitCodes: Readonly<Record<ChaosVerdict, number>> = { valid: 0, invalid: 1, unknown: 2 };
 
-/** One sale of a run: the answers that its buyers got, and the platform's records. */
+/** One sale of a run: the responses that its buyers got, and the platform's records. */
 export interface SaleFacts {
   readonly name: string;
   readonly history: Omit<Evidence, 'orders' | 'audit'>;

@@ -7,8 +7,8 @@ import {
   cleanSale,
   order,
   orderOf,
-  answer,
-  addAnswers,
+  responseOf,
+  addResponses,
   setItem,
   setOrder,
   accepted,
@@ -33,7 +33,7 @@ const violations: { name: string; apply: (sale: SaleRecords) => void; found: Par
   },
   {
     name: 'duplicated: a key with two reservations',
-    apply: (w) => addAnswers(w, 'k1', accepted('S.r9', 1)),
+    apply: (w) => addResponses(w, 'k1', accepted('S.r9', 1)),
     found: { duplicated: 1 },
   },
   {
@@ -43,7 +43,7 @@ const violations: { name: string; apply: (sale: SaleRecords) => void; found: Par
   },
   {
     name: 'taken back: a refusal after the 202',
-    apply: (w) => addAnswers(w, 'k1', answer('LIMIT_REACHED')),
+    apply: (w) => addResponses(w, 'k1', responseOf('LIMIT_REACHED')),
     found: { takenBack: 1 },
   },
   {

@@ -26,10 +26,10 @@ export class KillRush {
     run: RunFile,
     private readonly name: string,
     units: number,
-    onAnswer: Listener,
+    onResponse: Listener,
   ) {
     const item = { sku: 'kills', title: 'Popular item', price: 425, quota: units, perAccount: 1, weight: 1 };
-    this.stage = new Stage(run, planOf([item]), { onAnswer });
+    this.stage = new Stage(run, planOf([item]), { onResponse });
   }
 
   async start(): Promise<void> {
@@ -61,7 +61,7 @@ export class KillRush {
 
   /**
    * Repeats all successful attempts, and those with an unknown outcome, with the same keys. `asked` is the number of successful attempts,
-   * and `same` how many of them got the same answer again.
+   * and `same` how many of them got the same response again.
    */
   async repeatRequests(): Promise<{ asked: number; same: number }> {
     const before = new Map(
@@ -81,7 +81,7 @@ export class KillRush {
     return { asked: before.size, same: same.length };
   }
 
-  /** The answers that buyers got, and the platform's records. All orders stay open, because no buyer pays. */
+  /** The responses that buyers got, and the platform's records. All orders stay open, because no buyer pays. */
   async facts(): Promise<SaleFacts> {
     const records = await readRecords(this.stage, this.sale, signedIn(this.stage, accounts.auditor, 'auditor'));
     const items = this.stage.itemsOf(this.sale);

@@ -36,11 +36,11 @@ export class Market {
     run: RunFile,
     readonly terms: Terms,
     seed: number,
-    onAnswer: Listener,
+    onResponse: Listener,
   ) {
     this.chance = new Chance(seed);
     const plan = planOf([...terms.items], (key) => fateOf(terms, this.chance, key));
-    this.stage = new Stage(run, plan, { onAnswer });
+    this.stage = new Stage(run, plan, { onResponse });
     this.quotas = terms.items.map(({ quota }) => quota);
   }
 
@@ -89,7 +89,7 @@ export class Market {
   }
 
   /**
-   * Repeats each attempt with an unknown outcome, and some successful ones, which must get the same answer again. Call this when all
+   * Repeats each attempt with an unknown outcome, and some successful ones, which must get the same response again. Call this when all
    * faults have ended.
    */
   async repeatRequests(): Promise<void> {

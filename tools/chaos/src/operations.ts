@@ -1,9 +1,9 @@
 import { createWriteStream, type WriteStream } from 'node:fs';
 import { finished } from 'node:stream/promises';
 
-import { codeOf, type Answer, type Call } from '@floodgate/scenario/buyers/http-client.js';
+import { codeOf, type HttpResult, type Call } from '@floodgate/scenario/buyers/http-client.js';
 
-/** Every kind of request in a run. `replay`: a repeated reservation that got the same answer. */
+/** Every kind of request in a run. `replay`: a repeated reservation that got the same response. */
 export const operationNames = [
   'entry',
   'reserve',
@@ -44,15 +44,15 @@ const routes: readonly [RegExp, OperationName][] = [
 ];
 
 /** Finds the operation by route and answer. */
-export function operationOf({ method, path }: Call, answer: Answer): OperationName {
+export function operationOf({ method, path }: Call, response: HttpResult): OperationName {
   const name = routes.find(([route]) => route.test(`${method} ${path.split('?')[0]!}`))?.[1] ?? 'other';
-  return name === 'reserve' && answer.kind === 'answered' && answer.replayed ? 'replay' : name;
+  return name === 'reserve' && response.kind === 'answered' && response.replayed ? 'replay' : name;
 }
 
-export function resultOf(answer: Answer): OperationResult {
-  if (answer.kind === 'lost') return answer.reached === 'no' ? 'fail' : 'unknown';
-  if (answer.status < 400) return 'ok';
-  return answer.status >= 500 && !nothingDone.has(codeOf(answer)) ? 'unknown' : 'fail';
+export function resultOf(response: HttpResult): OperationResult {
+  if (response.kind === 'lost') return response.reached === 'no' ? 'fail' : 'unknown';
+  if (response.status < 400) return 'ok';
+  return response.status >= 500 && !nothingDone.has(codeOf(response)) ? 'unknown' : 'fail';
 }
 
 /** Counts all operations of a run. If a file is given, writes each as a line of JSON. */
@@ -67,13 +67,14 @@ export class Operations {
   }
 
   /** The listener for all HTTP clients of the run. */
-  readonly record = (call: Call, answer: Answer): void => {
-    const operation = operationOf(call, answer);
-    const result = resultOf(answer);
+  readonly record = (call: Call, response: HttpResult): void => {
+    const operation = operationOf(call, response);
+    const result = resultOf(response);
     this.counts[operation][result]++;
-    const word = answer.kind === 'lost' ? answer.why : answer.status < 400 ? String(answer.status) : codeOf(answer);
+    const word =
+      response.kind === 'lost' ? response.why : response.status < 400 ? String(response.status) : codeOf(response);
     this.out?.write(
-      `${JSON.stringify({ atMs: answer.sentAtMs, ms: Date.now() - answer.sentAtMs, operation, result, word, path: call.path, ...(call.key === undefined ? {} : { key: call.key }) })}\n`,
+      `${JSON.stringify({ atMs: response.sentAtMs, ms: Date.now() - response.sentAtMs, operation, result, word, path: call.path, ...(call.key === undefined ? {} : { key: call.key }) })}\n`,
     );
   };
 

@@ -4,7 +4,7 @@ import { signedIn, type Caller } from '@floodgate/scenario/caller.js';
 import type { Market } from './market.js';
 import { few } from './terms.js';
 
-/** The operator gives up after this time without an answer, and the run is `unknown`. */
+/** The operator gives up after this time without a response, and the run is `unknown`. */
 const patienceMs = 150_000;
 const restMs = [1_500, 4_000] as const;
 const pausedMs = [200, 1_200] as const;
@@ -12,7 +12,7 @@ const unitsMax = 5;
 
 /** Pauses and resumes a sale and changes its stock repeatedly, and closes it at the end. */
 export class Operator {
-  /** Requests without an answer, or with an unexpected one. */
+  /** Requests without a response, or with an unexpected one. */
   readonly doubts: string[] = [];
   private readonly chance: Chance;
   private readonly caller: Caller;
@@ -67,10 +67,10 @@ export class Operator {
     const { market } = this;
     const path = { id: market.id, itemId: market.itemId(item) };
     const body = { delta: units, reason: 'stock was counted again' };
-    const answer = await this.caller.request('changeStock', { path, body }, key).catch(this.doubt);
-    if (answer?.status === 200) market.changeQuota(item, units);
-    else if (answer && answer.body.code !== 'INSUFFICIENT_STOCK')
-      this.doubts.push(`${units} units were answered ${answer.status} ${String(answer.body.code)}`);
+    const response = await this.caller.request('changeStock', { path, body }, key).catch(this.doubt);
+    if (response?.status === 200) market.changeQuota(item, units);
+    else if (response && response.body.code !== 'INSUFFICIENT_STOCK')
+      this.doubts.push(`${units} units were answered ${response.status} ${String(response.body.code)}`);
   }
 
   private readonly doubt = ({ message }: Error): undefined => void this.doubts.push(message);

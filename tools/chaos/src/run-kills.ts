@@ -24,7 +24,7 @@ interface KillResult {
   readonly lost: number;
   readonly oversold: number;
   readonly stuck: number;
-  /** Successful buyers who repeated their request, and how many of them got the same answer. */
+  /** Successful buyers who repeated their request, and how many of them got the same response. */
   readonly askedAgain: number;
   readonly toldTheSame: number;
   /** Number of attempts whose outcome was unknown at first. */

@@ -1,7 +1,7 @@
-import { requestOf, type AnswerOf, type InputOf, type OperationName } from '@floodgate/contracts/api';
+import { requestOf, type OperationResponse, type InputOf, type OperationName } from '@floodgate/contracts/api';
 import type { SaleState } from '@floodgate/contracts';
 
-import { codeOf, type Answered, type Call, type HttpClient } from './buyers/http-client.js';
+import { codeOf, type Responded, type Call, type HttpClient } from './buyers/http-client.js';
 import type { Pauses } from './buyers/pauses.js';
 import { persist } from './buyers/persist.js';
 import { signToken } from './buyers/sign-token.js';
@@ -22,41 +22,41 @@ export class Caller {
     readonly patienceMs = 45_000,
   ) {}
 
-  /** The answer, also if it is a refusal. Throws a one-sentence error if there is none in time. */
-  request<N extends OperationName>(name: N, input: InputOf<N>, key?: string): Promise<Answered>;
-  async request(name: OperationName, input: { body?: unknown }, key?: string): Promise<Answered> {
+  /** The response, also if it is a refusal. Throws a one-sentence error if there is none in time. */
+  request<N extends OperationName>(name: N, input: InputOf<N>, key?: string): Promise<Responded>;
+  async request(name: OperationName, input: { body?: unknown }, key?: string): Promise<Responded> {
     const { calm, pauses } = this.stage;
     const { method, url: path } = requestOf(name, input);
     const call = { method, path, ...this.sender, key, body: input.body };
-    const answer = await persist(() => calm.call(call), { pauses, untilMs: Date.now() + this.patienceMs });
-    if (answer) return answer;
+    const response = await persist(() => calm.call(call), { pauses, untilMs: Date.now() + this.patienceMs });
+    if (response) return response;
     throw new Error(pauses.stopped ? 'stopped' : `${method} ${path} had no answer for ${this.patienceMs / 1000} s`);
   }
 
   /** The body of a success. Otherwise throws a one-sentence error. */
-  async call<N extends OperationName>(name: N, input: InputOf<N>, key?: string): Promise<AnswerOf<N>> {
-    const answer = await this.request(name, input, key);
-    if (answer.status >= 300) throw refused(name, answer);
-    return answer.body as AnswerOf<N>;
+  async call<N extends OperationName>(name: N, input: InputOf<N>, key?: string): Promise<OperationResponse<N>> {
+    const response = await this.request(name, input, key);
+    if (response.status >= 300) throw refused(name, response);
+    return response.body as OperationResponse<N>;
   }
 
-  /** Repeats a call until its answer passes the test. @returns the last answer, also if the time was over first */
+  /** Repeats a call until its response passes the test. @returns the last response, also if the time was over first */
   async until<N extends OperationName>(
     name: N,
     input: InputOf<N>,
-    isReached: (answer: AnswerOf<N>) => boolean,
-  ): Promise<AnswerOf<N>> {
+    isReached: (response: OperationResponse<N>) => boolean,
+  ): Promise<OperationResponse<N>> {
     return this.stage.pauses.poll(() => this.call(name, input), isReached, { everyMs: 250, withinMs: this.patienceMs });
   }
 
   /**
-   * Moves a sale to its next state. After a lost answer, the repeated call is refused because the sale is in one of the states `done`;
+   * Moves a sale to its next state. After a lost response, the repeated call is refused because the sale is in one of the states `done`;
    * this counts as success.
    */
   async move(name: Move, id: string, ...done: SaleState[]): Promise<void> {
-    const answer = await this.request(name, { path: { id } });
-    const isDone = answer.status === 409 && done.some((state) => state === answer.body.state);
-    if (answer.status !== 200 && !isDone) throw refused(name, answer);
+    const response = await this.request(name, { path: { id } });
+    const isDone = response.status === 409 && done.some((state) => state === response.body.state);
+    if (response.status !== 200 && !isDone) throw refused(name, response);
   }
 }
 
@@ -66,10 +66,10 @@ export const signedIn = (stage: Stage, accountId: string, role: string, patience
 
 type Move = `${'submit' | 'approve' | 'pause' | 'resume' | 'close' | 'withdraw'}Sale`;
 
-function refused(name: OperationName, answer: Answered): Error {
-  const { detail, errors } = answer.body;
+function refused(name: OperationName, response: Responded): Error {
+  const { detail, errors } = response.body;
   const violations = Array.isArray(errors) ? ` ${JSON.stringify(errors.slice(0, 3))}` : '';
   return new Error(
-    `${name} was answered ${answer.status} ${codeOf(answer)}: ${typeof detail === 'string' ? detail : ''}${violations}`,
+    `${name} was answered ${response.status} ${codeOf(response)}: ${typeof detail === 'string' ? detail : ''}${violations}`,
   );
 }

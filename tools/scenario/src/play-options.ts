@@ -6,7 +6,7 @@ export interface PlayOptions {
   run: RunFile;
   /** The JSON file for the report. */
   reportFile?: string;
-  /** The NDJSON file for the history: every answer to every key. */
+  /** The NDJSON file for the history: every response to every key. */
   historyFile?: string;
   /** Replaces the scenario's seed. */
   seed?: number;

@@ -44,17 +44,17 @@ export class Stage {
 
   /**
    * @param options.addressOf a buyer's address, which the player sends in X-Forwarded-For like a proxy
-   * @param options.onAnswer called with every answer, in any client of the run
+   * @param options.onResponse called with every response, in any client of the run
    */
   constructor(
     readonly run: RunFile,
     readonly plan: Plan,
-    private readonly options: { addressOf?: (buyer: string) => string; onAnswer?: Listener } = {},
+    private readonly options: { addressOf?: (buyer: string) => string; onResponse?: Listener } = {},
   ) {
-    const { onAnswer } = options;
-    this.rush = new HttpClient(run.gatewayUrl, 512, onAnswer);
-    this.till = new HttpClient(run.gatewayUrl, 128, onAnswer);
-    this.calm = new HttpClient(run.gatewayUrl, 128, onAnswer);
+    const { onResponse } = options;
+    this.rush = new HttpClient(run.gatewayUrl, 512, onResponse);
+    this.till = new HttpClient(run.gatewayUrl, 128, onResponse);
+    this.calm = new HttpClient(run.gatewayUrl, 128, onResponse);
     this.streams = new HttpClient(run.gatewayUrl, streamsMax);
   }
 
@@ -100,7 +100,7 @@ export class Stage {
   /** The HTTP client for the payment provider at this address. */
   providerAt(origin: string): HttpClient {
     let client = this.providers.get(origin);
-    if (!client) this.providers.set(origin, (client = new HttpClient(origin, 16, this.options.onAnswer)));
+    if (!client) this.providers.set(origin, (client = new HttpClient(origin, 16, this.options.onResponse)));
     return client;
   }
 

@@ -2,7 +2,7 @@ import { createHash } from 'node:crypto';
 import { createWriteStream, existsSync, mkdirSync, readdirSync, writeFileSync, type WriteStream } from 'node:fs';
 import { once } from 'node:events';
 import path from 'node:path';
-import type { AnswerOf } from '@floodgate/contracts/api';
+import type { OperationResponse } from '@floodgate/contracts/api';
 
 /** The members of a certificate that say whether the files are complete. The API leaves its form open. */
 interface Certificate {
@@ -10,7 +10,7 @@ interface Certificate {
 }
 type FetchPage = (
   cursor: string | null,
-) => Promise<Omit<AnswerOf<'exportSale'>, 'certificate'> & { certificate: object }>;
+) => Promise<Omit<OperationResponse<'exportSale'>, 'certificate'> & { certificate: object }>;
 
 /** Throws if the folder is not empty, so that no file is overwritten. */
 export function prepareFolder(dir: string): void {

@@ -1,9 +1,9 @@
-import type { AnswerOf } from '@floodgate/contracts/api';
+import type { OperationResponse } from '@floodgate/contracts/api';
 import type { Call, Result } from '../command/command.js';
 import { fileBody, type Progress } from '../gateway/upload.js';
 import { counted } from '../output/plain-text.js';
 
-type Imported = AnswerOf<'importCodes'>;
+type Imported = OperationResponse<'importCodes'>;
 type ImportCall = Call<readonly [string, string, string], Record<'column' | 'pin' | 'charset', string | undefined>>;
 
 const progressEveryMs = 1_000;

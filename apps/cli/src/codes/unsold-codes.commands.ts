@@ -36,7 +36,7 @@ export const unsoldCodeCommands: readonly Command[] = [
   }),
 ];
 
-/** Adds up a count of the answers. If `isDone` is false, there are more codes, and the same request continues with them. */
+/** Adds up a count of the responses. If `isDone` is false, there are more codes, and the same request continues with them. */
 async function untilDone<Name extends string>(
   request: () => Promise<{ isDone: boolean } & Record<NoInfer<Name>, number>>,
   name: Name,

@@ -19,8 +19,8 @@ interface Writers {
   err: (text: string) => void;
 }
 
-/** The usual time-out of an answer. It is long because the audit of a large sale reads all its orders. */
-const answerSeconds = 60;
+/** The usual time-out of a response. It is long because the audit of a large sale reads all its orders. */
+const responseSeconds = 60;
 const helpColumns = 80;
 const helpFooter = [
   ...Object.entries(helpTopics).map(
@@ -70,7 +70,7 @@ export function makeProgram(writers: Writers, found: (invocation: Invocation) =>
     .addOption(
       new CommanderOption('--timeout <seconds>', 'how long an answer may take')
         .argParser(integer('--timeout', 1, 3_600))
-        .default(answerSeconds),
+        .default(responseSeconds),
     )
     .option('--json', 'print JSON for programs')
     .option('-y, --yes', 'do not ask for confirmation')

@@ -12,8 +12,10 @@ function suggestions(lines: readonly string[][]): string[][] {
     return `COMP_WORDS=(${line}); COMP_CWORD=${words.length}; COMPREPLY=(); _floodgate; echo "\${COMPREPLY[*]}"`;
   });
   const script = [completionScript('bash', commands), ...requests].join('\n');
-  const answers = execFileSync('bash', ['-s'], { input: script, encoding: 'utf8' }).split('\n').slice(0, lines.length);
-  return answers.map((answer) => answer.split(' ').filter(Boolean));
+  const responses = execFileSync('bash', ['-s'], { input: script, encoding: 'utf8' })
+    .split('\n')
+    .slice(0, lines.length);
+  return responses.map((response) => response.split(' ').filter(Boolean));
 }
 
 describe('completion in a real bash', () => {

@@ -100,11 +100,15 @@ export const deadLetterCommands: readonly Command[] = [
       const { gateway, options } = call;
       const chosen = await deadLetterOrGroup(call);
       if (typeof chosen === 'string') {
-        const answer = await gateway.call('replayDeadLetter', {
+        const response = await gateway.call('replayDeadLetter', {
           path: { id: chosen },
           query: { dryRun: options.dryRun },
         });
-        return { value: answer, lines: [`${answer.id}: ${answer.outcome}`], ending: replayEnding(answer.outcome) };
+        return {
+          value: response,
+          lines: [`${response.id}: ${response.outcome}`],
+          ending: replayEnding(response.outcome),
+        };
       }
       const { queue, error, letters, orders } = chosen;
       if (!options.dryRun)
@@ -159,10 +163,12 @@ export const deadLetterCommands: readonly Command[] = [
     ],
     async run({ gateway, options }) {
       const { queue, error } = await groupOf(gateway, options.queue, options.error);
-      const answer = await gateway.call('prolongDeadLetterGroup', { body: { queue, error, minutes: options.minutes } });
+      const response = await gateway.call('prolongDeadLetterGroup', {
+        body: { queue, error, minutes: options.minutes },
+      });
       return {
-        value: answer,
-        lines: [`the orders of ${answer.letters} dead letters stay open until ${answer.closesAt}`],
+        value: response,
+        lines: [`the orders of ${response.letters} dead letters stay open until ${response.closesAt}`],
       };
     },
   }),

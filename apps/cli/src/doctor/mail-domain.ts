@@ -1,7 +1,7 @@
 import { Resolver } from 'node:dns/promises';
 import { findingsOf, type Finding } from '@floodgate/contracts';
 
-/** Returns the TXT records of a name that match. @throws if DNS gives no answer */
+/** Returns the TXT records of a name that match. @throws if DNS gives no response */
 type ReadRecords = (name: string, kind: RegExp) => Promise<string[]>;
 
 /** Large mailboxes refuse a sender's mails unless its domain says who may send them. */
@@ -18,14 +18,14 @@ export async function examineMailDomain(domain: string, dnsServer: string | unde
     // DNS splits a long record into parts.
     return records.map((parts) => parts.join('')).filter((record) => kind.test(record));
   };
-  const unanswered = (check: 'spf' | 'dmarc') => (error: NodeJS.ErrnoException) =>
+  const pending = (check: 'spf' | 'dmarc') => (error: NodeJS.ErrnoException) =>
     findingsOf(check).failed(
       `DNS gives no answer about ${domain} (${error.code}).`,
       "Check the domain's name servers, or ask another server with --dns-server.",
     );
   return Promise.all([
-    examineSpf(domain, read).catch(unanswered('spf')),
-    examineDmarc(domain, read).catch(unanswered('dmarc')),
+    examineSpf(domain, read).catch(pending('spf')),
+    examineDmarc(domain, read).catch(pending('dmarc')),
   ]);
 }
 

@@ -3,7 +3,7 @@ import { requestOf } from '@floodgate/contracts/api';
 import { isLoopback } from '../gateway/connection.js';
 import type { Gateway } from '../gateway/gateway.client.js';
 import { examineClientAddress } from './client-address.js';
-import { readProbe, type ProbeAnswer } from './read-probe.js';
+import { readProbe, type ProbeResponse } from './read-probe.js';
 import { examineMerchantUpload, examineUpload } from './uploads.js';
 
 const address = findingsOf('public-url');
@@ -22,10 +22,10 @@ export async function examinePublicUrl(
     ];
   const url = new URL(publicUrl.replace(/\/?$/, '/'));
   const probeUrl = new URL(requestOf('streamProbe', { path: { ticket } }).url.slice(1), url);
-  const answer = await readProbe(probeUrl, stop).catch((error: NodeJS.ErrnoException) => error);
-  if ('message' in answer) return [connectionFinding(url, answer)];
-  const { probe, status, localAddress } = answer;
-  const tls = examineCertificate(url, answer.certificate, Date.now());
+  const response = await readProbe(probeUrl, stop).catch((error: NodeJS.ErrnoException) => error);
+  if ('message' in response) return [connectionFinding(url, response)];
+  const { probe, status, localAddress } = response;
+  const tls = examineCertificate(url, response.certificate, Date.now());
   if (!probe) {
     const text = `${url.href} does not lead to this installation: it answers with status ${status}.`;
     return [address.failed(text, 'Correct PUBLIC_URL, or let the proxy forward all its paths to the gateway.'), tls];
@@ -37,7 +37,7 @@ export async function examinePublicUrl(
     tls,
     // The gateway has no TLS of its own.
     examineClientAddress(probe, { localAddress, hasProxy: url.protocol === 'https:' }),
-    examineStream(answer),
+    examineStream(response),
     await examineUpload(isForStaff ? gateway.at(url) : gateway),
     ...(merchantHost === null ? [] : [await examineMerchantUpload(url, merchantHost, stop)]),
   ];
@@ -60,7 +60,7 @@ function connectionFinding({ host }: URL, { code = '', message }: NodeJS.ErrnoEx
   );
 }
 
-export function examineCertificate(url: URL, valid: ProbeAnswer['certificate'], nowMs: number): Finding {
+export function examineCertificate(url: URL, valid: ProbeResponse['certificate'], nowMs: number): Finding {
   if (!valid) {
     const found = isLoopback(url.hostname) ? certificate.warning : certificate.failed;
     return found('PUBLIC_URL has no TLS, so others can read logins.', 'Put a proxy with TLS in front, and use https.');
@@ -73,7 +73,7 @@ export function examineCertificate(url: URL, valid: ProbeAnswer['certificate'], 
     : certificate.ok(text);
 }
 
-function examineStream({ isBuffered }: ProbeAnswer): Finding {
+function examineStream({ isBuffered }: ProbeResponse): Finding {
   const { ok, failed } = findingsOf('streams');
   return isBuffered
     ? failed(

@@ -7,7 +7,7 @@ import type { Gateway } from '../gateway/gateway.client.js';
 
 const { ok, warning, failed } = findingsOf('uploads');
 const advice = 'Let the proxy accept bodies of at least 6 MB from the console. In nginx: client_max_body_size.';
-const answerMs = 20_000;
+const responseMs = 20_000;
 
 /** Sends as many bytes as the largest picture has, and lets the gateway count them. */
 export async function examineUpload(gateway: Gateway): Promise<Finding> {
@@ -37,7 +37,7 @@ export async function examineMerchantUpload(publicUrl: URL, merchantHost: string
 /** Returns the first status, or the error of the connection. No body is sent. */
 function announceUpload(url: URL, stop: AbortSignal): Promise<number | string> {
   const headers = { 'content-length': String(pictureBytesMax), expect: '100-continue' };
-  const signal = AbortSignal.any([stop, AbortSignal.timeout(answerMs)]);
+  const signal = AbortSignal.any([stop, AbortSignal.timeout(responseMs)]);
   const request = (url.protocol === 'https:' ? https : http).request(url, {
     method: 'POST',
     headers,

@@ -50,11 +50,11 @@ export const webhookCommands: readonly Command[] = [
     options: [ofMerchant],
     async run(call) {
       const tested = await call.gateway.call('testWebhook', named(call));
-      const answer = `${tested.status ?? 'no answer'} ${tested.answer}`;
+      const response = `${tested.status ?? 'no answer'} ${tested.answer}`;
       return {
         value: tested,
         lines: [
-          tested.accepted ? `the server has accepted it: ${answer}` : `the server has not accepted it: ${answer}`,
+          tested.accepted ? `the server has accepted it: ${response}` : `the server has not accepted it: ${response}`,
         ],
         ending: tested.accepted ? 'done' : 'unknown',
       };

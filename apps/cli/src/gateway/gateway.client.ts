@@ -5,7 +5,7 @@ import { pipeline } from 'node:stream/promises';
 import type { Page } from '@floodgate/contracts';
 import {
   requestOf,
-  type AnswerOf,
+  type OperationResponse,
   type InputArgument,
   type InputOf,
   type OperationName,
@@ -15,19 +15,21 @@ import { Failure } from '../failure.js';
 import { checkedPath } from './checked-input.js';
 import type { Connection } from './local-platform.js';
 import { problemOf, refusal } from './refusal.js';
-import { sendFile, type Answer, type FileBody } from './upload.js';
+import { sendFile, type UploadResponse, type FileBody } from './upload.js';
 
 export interface Listed<T> {
   items: T[];
   more: boolean;
 }
-/** `isRepeated`: this is the answer to an earlier request with the same content. */
-export interface AnsweredOnce<T> {
+/** `isRepeated`: this is the response to an earlier request with the same content. */
+export interface OneTimeResponse<T> {
   value: T;
   isRepeated: boolean;
 }
-export type PagedOperation = { [N in OperationName]: AnswerOf<N> extends Page<unknown> ? N : never }[OperationName];
-export type ItemOf<N extends OperationName> = AnswerOf<N> extends { items: (infer Item)[] } ? Item : never;
+export type PagedOperation = {
+  [N in OperationName]: OperationResponse<N> extends Page<unknown> ? N : never;
+}[OperationName];
+export type ItemOf<N extends OperationName> = OperationResponse<N> extends { items: (infer Item)[] } ? Item : never;
 
 /** The input of any operation. */
 interface Input {
@@ -67,7 +69,7 @@ const notSent = new Set([
 
 /** Calls the gateway's operations by name, with one token. All calls throw a {@link Failure} unless they succeed. */
 export class Gateway {
-  /** @param timeoutMs for each answer, until its last byte */
+  /** @param timeoutMs for each response, until its last byte */
   constructor(
     private readonly connection: Connection,
     private readonly timeoutMs: number,
@@ -105,20 +107,20 @@ export class Gateway {
     return tokenOf ? new Gateway({ ...this.connection, token: tokenOf(accountId) }, this.timeoutMs, this.stop) : this;
   }
 
-  call<N extends OperationName>(name: N, ...input: InputArgument<N>): Promise<AnswerOf<N>>;
+  call<N extends OperationName>(name: N, ...input: InputArgument<N>): Promise<OperationResponse<N>>;
   async call(name: OperationName, input?: Input): Promise<unknown> {
     return (await this.send(name, input)).value;
   }
 
-  /** Sends an idempotency key made from the body, so the same command again gets the first answer. */
-  callOnce<N extends OperationName>(name: N, input: InputOf<N>): Promise<AnsweredOnce<AnswerOf<N>>>;
-  callOnce(name: OperationName, input: Input): Promise<AnsweredOnce<unknown>> {
+  /** Sends an idempotency key made from the body, so the same command again gets the first response. */
+  callOnce<N extends OperationName>(name: N, input: InputOf<N>): Promise<OneTimeResponse<OperationResponse<N>>>;
+  callOnce(name: OperationName, input: Input): Promise<OneTimeResponse<unknown>> {
     const key = createHash('sha256').update(JSON.stringify(input.body)).digest('base64url');
     return this.send(name, input, { headers: { 'idempotency-key': key } });
   }
 
   /** Returns the first event of a stream, and closes the stream. */
-  firstEvent<N extends OperationName>(name: N, input: InputOf<N>): Promise<AnswerOf<N>>;
+  firstEvent<N extends OperationName>(name: N, input: InputOf<N>): Promise<OperationResponse<N>>;
   async firstEvent(name: OperationName, input: Input): Promise<unknown> {
     return (await this.send(name, input, { headers: { accept: 'text/event-stream' }, read: firstEventIn })).value;
   }
@@ -138,23 +140,23 @@ export class Gateway {
   }
 
   /** Sends a file. It may take any time, because the gateway reads only as fast as it can store. */
-  upload<N extends OperationName>(name: N, input: UrlInputOf<N>, file: FileBody): Promise<AnswerOf<N>>;
+  upload<N extends OperationName>(name: N, input: UrlInputOf<N>, file: FileBody): Promise<OperationResponse<N>>;
   async upload(name: OperationName, input: Input, file: FileBody): Promise<unknown> {
     const target = this.targetOf(name, input);
-    return (await this.answerTo(target, () => sendFile(target.url, this.headers(), file, this.stop))).value;
+    return (await this.responseTo(target, () => sendFile(target.url, this.headers(), file, this.stop))).value;
   }
 
   /** Sends a body of a known length, as a browser does, within the usual time-out. */
-  sendBytes<N extends OperationName>(name: N, bytes: Buffer): Promise<AnswerOf<N>>;
+  sendBytes<N extends OperationName>(name: N, bytes: Buffer): Promise<OperationResponse<N>>;
   async sendBytes(name: OperationName, bytes: Buffer): Promise<unknown> {
     const target = this.targetOf(name, {});
     const headers = { ...this.headers(), 'content-length': String(bytes.length) };
     const file = { type: 'application/octet-stream', stream: Readable.from([bytes]) };
     const signal = AbortSignal.any([AbortSignal.timeout(this.timeoutMs), this.stop]);
-    return (await this.answerTo(target, () => sendFile(target.url, headers, file, signal))).value;
+    return (await this.responseTo(target, () => sendFile(target.url, headers, file, signal))).value;
   }
 
-  /** Writes an answer of any length into a new file. An incomplete answer leaves no file. */
+  /** Writes a response of any length into a new file. An incomplete answer leaves no file. */
   download<N extends OperationName>(name: N, input: InputOf<N>, file: string): Promise<void>;
   async download(name: OperationName, input: Input, file: string): Promise<void> {
     await this.send(name, input, { signal: this.stop, read: (body) => writeNewFile(file, body) });
@@ -162,7 +164,7 @@ export class Gateway {
 
   private send(name: OperationName, { body, ...input }: Input = {}, { headers, signal, read }: Sending = {}) {
     const target = this.targetOf(name, input);
-    return this.answerTo(target, async () => {
+    return this.responseTo(target, async () => {
       // The gateway sends no redirects, and one could send the token to another host.
       const response = await fetch(target.url, {
         method: target.method,
@@ -193,13 +195,16 @@ export class Gateway {
     return { authorization: `Bearer ${this.connection.token}`, accept: 'application/json' };
   }
 
-  private async answerTo({ method, url }: Target, request: () => Promise<Answer>): Promise<AnsweredOnce<unknown>> {
-    const answer = await request().catch((error: unknown) => {
+  private async responseTo(
+    { method, url }: Target,
+    request: () => Promise<UploadResponse>,
+  ): Promise<OneTimeResponse<unknown>> {
+    const response = await request().catch((error: unknown) => {
       if (!this.stop.aborted) throw unreachable(method, url, error, this.timeoutMs);
       const maybe = method === 'GET' ? '' : ' before the answer: it may have been done; look before you ask again';
       throw new Failure('interrupted', `stopped${maybe}`);
     });
-    return { value: valueOf(method, url, answer), isRepeated: answer.isRepeated ?? false };
+    return { value: valueOf(method, url, response), isRepeated: response.isRepeated ?? false };
   }
 }
 
@@ -224,7 +229,7 @@ async function writeNewFile(file: string, body: Body): Promise<''> {
 }
 
 /** @throws Failure unless the request succeeded */
-function valueOf(method: string, url: URL, { status, retryAfter, text }: Answer): unknown {
+function valueOf(method: string, url: URL, { status, retryAfter, text }: UploadResponse): unknown {
   const value = parse(text);
   if (status < 200 || status >= 300) throw refusal(method, problemOf(status, value), retryAfter);
   if (value !== undefined || text === '') return value;

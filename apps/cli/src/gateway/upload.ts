@@ -15,35 +15,35 @@ export interface FileBody {
 }
 
 /** What the gateway answered. */
-export interface Answer {
+export interface UploadResponse {
   readonly status: number;
   readonly retryAfter: string | null;
   readonly text: string;
-  /** The gateway has repeated its answer to an earlier request with the same idempotency key. */
+  /** The gateway has repeated its response to an earlier request with the same idempotency key. */
   readonly isRepeated?: boolean;
 }
 
-/** Sends the file and waits for the answer, however long both take. `fetch` would give up after five minutes. */
+/** Sends the file and waits for the response, however long both take. `fetch` would give up after five minutes. */
 export function sendFile(
   url: URL,
   headers: Readonly<Record<string, string>>,
   { type, stream }: FileBody,
   signal: AbortSignal,
-): Promise<Answer> {
+): Promise<UploadResponse> {
   const { request } = url.protocol === 'https:' ? https : http;
   return new Promise((resolve, reject) => {
-    let isAnswered = false;
+    let hasResponse = false;
     const sending = request(
       url,
       { method: 'POST', headers: { ...headers, 'content-type': type }, signal },
       (response) => {
-        isAnswered = true;
+        hasResponse = true;
         const retryAfter = response.headers['retry-after'] ?? null;
         text(response).then((body) => resolve({ status: response.statusCode!, retryAfter, text: body }), reject);
       },
     );
     // The gateway may refuse before the whole file was sent. That the connection then breaks is no error.
-    sending.on('error', (error) => isAnswered || reject(error));
+    sending.on('error', (error) => hasResponse || reject(error));
     stream.on('error', (error) => sending.destroy(error));
     stream.pipe(sending);
   });

@@ -1,6 +1,6 @@
 import type { PreflightView } from '@floodgate/contracts';
 
-/** One line for each warning of an answer. */
+/** One line for each warning of a response. */
 export const warningLines = (warnings: readonly string[] = []): string[] => warnings.map((one) => `warning: ${one}`);
 
 export const checkWarnings = ({ rows }: PreflightView): string[] =>

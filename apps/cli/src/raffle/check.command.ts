@@ -28,11 +28,11 @@ export const raffleCheckCommand = command({
   ],
   async run({ args: [id], options: { requireProof, roots, chain }, session, stop }) {
     const options = { ...(await import('./cryptography.js')), roots, chains: chain && [chain], signal: stop };
-    const answer = await checkRaffleDraw(clientOf(session, stop), checkedId(id), options);
-    if (!answer.ok) throw failureOf(answer);
-    const { verdict } = answer.value;
+    const response = await checkRaffleDraw(clientOf(session, stop), checkedId(id), options);
+    if (!response.ok) throw failureOf(response);
+    const { verdict } = response.value;
     const hasPassed = verdict === 'proven' || (verdict === 'consistent' && !requireProof);
-    return { value: answer.value, lines: verdictLines(answer.value), ending: hasPassed ? 'done' : 'refused' };
+    return { value: response.value, lines: verdictLines(response.value), ending: hasPassed ? 'done' : 'refused' };
   },
 });
 

@@ -39,7 +39,7 @@ export const raffleCommands: readonly Command[] = [
       `Draw the raffle ${id} now, for good? If the beacon does not answer, nobody can prove that the draw was fair, and buyers and the verifier are told so.`,
     async run({ gateway, args: [id], options: { reason } }) {
       const raffle = await gateway.call('drawRaffleWithoutBeacon', { path: { id }, body: { reason } });
-      // The draw of a long list takes longer than the answer.
+      // The draw of a long list takes longer than the response.
       const status =
         raffle.state === 'CLOSED' ? 'the draw has begun; `raffle show` has its result' : raffleStatus(raffle);
       return { value: raffle, lines: [`${id}: ${status}`] };

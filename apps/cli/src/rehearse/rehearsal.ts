@@ -17,7 +17,7 @@ export interface Rehearsal {
 const pollMs = 500;
 const paceEveryMs = 1_000;
 const progressEveryMs = 5_000;
-/** How long to wait after the last answer until all orders exist and the records are compared. */
+/** How long to wait after the last response until all orders exist and the records are compared. */
 const settleMs = 60_000;
 const rateSeconds = 5;
 /** Spreads the buyers' choices evenly over all units, with multiples of the golden ratio. */

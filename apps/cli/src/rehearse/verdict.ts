@@ -39,7 +39,7 @@ export interface Evaluation {
 
 const errorShareMax = 0.01;
 /** The longest acceptable answer time. Buyers who wait longer click again. */
-const answerMsMax = 1_000;
+const responseMsMax = 1_000;
 const busyMax = 0.9;
 /** A shorter rush says nothing about the pace that the platform can keep. */
 const measuredSecondsMin = 10;
@@ -53,7 +53,7 @@ export function evaluate(found: Figures): Evaluation {
     (pace.limitedBy === 'gateways' || pace.limitedBy === 'postgres') && found.sellingSeconds >= measuredSecondsMin;
   const isBusy = found.commandBusy > busyMax;
   const secondsToSellOut = Math.ceil(units / perSecondOf(found, isMeasured));
-  const isSlow = answerMs.p99 > answerMsMax;
+  const isSlow = answerMs.p99 > responseMsMax;
   const isLate = secondsToSellOut > saleSeconds;
   const isLimited = isMeasured || pace.limitedBy === 'operator';
 

@@ -172,15 +172,15 @@ describe('the page of a report', () => {
 
   it('shows the reasons of refusals, most frequent first, if a scenario counted them', () => {
     expect(page).not.toContain('Refused, by reason');
-    const withAnswers = reportPage({
+    const withResponses = reportPage({
       result,
       sale,
       report,
       audit,
-      answers: { sale: 's1', accepted: 9, refused: { LIMIT_REACHED: 2, SOLD_OUT: 30 } },
+      responses: { sale: 's1', accepted: 9, refused: { LIMIT_REACHED: 2, SOLD_OUT: 30 } },
     });
-    expect(figuresOf(withAnswers)).toMatchObject({ attempts: '41', accepted: '9', refused: '32' });
-    expect(withAnswers).toMatch(
+    expect(figuresOf(withResponses)).toMatchObject({ attempts: '41', accepted: '9', refused: '32' });
+    expect(withResponses).toMatch(
       /SOLD_OUT<\/span><span class="value">30<[^]*LIMIT_REACHED<\/span><span class="value">2</,
     );
   });

@@ -15,17 +15,17 @@ import { releaseCounts, stages } from './report-funnel.js';
 import { saleMoneyPairs } from './report-money.js';
 import { style } from './report-style.js';
 import { adviceLines, itemHeads, itemRows, resultRows } from './result-text.js';
-import type { BuyerAnswers } from './buyer-answers.js';
+import type { BuyerResponses } from './buyer-responses.js';
 
-/** The gateway's answers that the report shows. */
+/** The gateway's responses that the report shows. */
 export interface ReportParts {
   readonly sale: SaleView;
   readonly report: ReportView;
   readonly result: View.Schema<'SaleResult'>;
   readonly audit: AuditView;
   readonly raffle?: Raffle | undefined;
-  /** The answers to the buyers, if the scenario saved them. */
-  readonly answers?: BuyerAnswers | null;
+  /** The responses to the buyers, if the scenario saved them. */
+  readonly responses?: BuyerResponses | null;
 }
 
 const curves = [
@@ -40,7 +40,7 @@ const itemsMax = 200;
 const barsMax = 12;
 
 /** One HTML file without scripts, fonts or other files. */
-export function reportPage({ sale, report, result, audit, raffle, answers = null }: ReportParts): string {
+export function reportPage({ sale, report, result, audit, raffle, responses = null }: ReportParts): string {
   const count = (name: string): number => report.funnel[name] ?? 0;
   return `<!doctype html><html lang="en"><head><meta charset="utf-8"><meta name="viewport" content="width=device-width,initial-scale=1">
 <meta http-equiv="Content-Security-Policy" content="default-src 'none'; style-src 'unsafe-inline'"><title>${escapeHtml(sale.title)}</title><style>${style}</style></head><body>
@@ -55,7 +55,7 @@ ${card(
     stages.map((name) => ({ label: name, value: count(name), kind: name === 'released' ? 'd' : 'a' })),
   )}`,
 )}
-${answers === null ? '' : card('Refused, by reason', refused(answers))}
+${responses === null ? '' : card('Refused, by reason', refused(responses))}
 ${card('Per second', perSecond(report))}
 ${raffle ? '' : card('Sold out', soldOut(sale, report))}
 ${card(
@@ -79,7 +79,7 @@ ${card(
 )}
 ${report.tax ? card('Tax', taxTable(report.tax, report.amount.currency)) : ''}
 ${card('Audit', auditTable(sale, audit))}
-<footer>As of ${clock(audit.asOf)} UTC. One buyer can make several attempts.${answers === null ? '' : ' The refusals by reason were counted by who sent them.'}</footer></body></html>
+<footer>As of ${clock(audit.asOf)} UTC. One buyer can make several attempts.${responses === null ? '' : ' The refusals by reason were counted by who sent them.'}</footer></body></html>
 `;
 }
 
@@ -100,7 +100,7 @@ function resultCards(sale: SaleView, report: ReportView, result: ReportParts['re
   ].join('');
 }
 
-function refused({ accepted, refused: codes }: BuyerAnswers): string {
+function refused({ accepted, refused: codes }: BuyerResponses): string {
   const rows = Object.entries(codes).toSorted(([, a], [, b]) => b - a);
   const all = rows.reduce((total, [, count]) => total + count, 0);
   const figure = (name: string, value: number): string => `<b data-figure="${escapeHtml(name)}">${value}</b>`;

@@ -10,7 +10,7 @@ import { releaseCounts, stages } from './report-funnel.js';
 import { printedMoneyPairs } from './report-money.js';
 import { reportPage, type ReportParts } from './report-page.js';
 import { adviceLines, itemHeads, itemRows, resultRows } from './result-text.js';
-import { readBuyerAnswers } from './buyer-answers.js';
+import { readBuyerResponses } from './buyer-responses.js';
 
 /** The page and `--json` have more. */
 const itemsShown = 20;
@@ -34,7 +34,7 @@ export const reportCommands: readonly Command[] = [
     ],
     // Writes the report. Its exit code is that of the audit, so that scripts notice a sale with errors.
     async run({ gateway, args: [id], options: { out, told } }) {
-      const answers = told === undefined ? null : readBuyerAnswers(told, id);
+      const responses = told === undefined ? null : readBuyerResponses(told, id);
       const input = { path: { id } };
       const [sale, figures, result, audit] = await Promise.all([
         gateway.call('getAdminSale', input),
@@ -43,19 +43,19 @@ export const reportCommands: readonly Command[] = [
         gateway.call('auditSale', input),
       ]);
       const raffle = isRaffle(sale) ? await gateway.call('getAdminRaffle', input) : undefined;
-      const parts: ReportParts = { sale, report: figures, result, audit, answers, raffle };
+      const parts: ReportParts = { sale, report: figures, result, audit, responses, raffle };
       if (out !== undefined) write(out, reportPage(parts));
       const lines =
         out === undefined
           ? [...figureLines(parts), '', ...itemLines(parts)]
           : [`${out} is written; the audit says ${audit.verdict}`];
-      const value = { sale, report: figures, result, audit, raffle, told: answers ?? undefined, out };
+      const value = { sale, report: figures, result, audit, raffle, told: responses ?? undefined, out };
       return { value, lines, ending: verdictEnding(audit.verdict) };
     },
   }),
 ];
 
-const figureLines = ({ sale, report, result, audit, answers, raffle }: ReportParts): string[] =>
+const figureLines = ({ sale, report, result, audit, responses, raffle }: ReportParts): string[] =>
   pairs([
     ['sale', sale.id],
     ['title', sale.title],
@@ -64,7 +64,7 @@ const figureLines = ({ sale, report, result, audit, answers, raffle }: ReportPar
     ...taxPairs(report.tax, report.amount.currency),
     ...resultRows(result, raffle),
     ['sold out', report.soldOutAt],
-    ...Object.entries(answers?.refused ?? {}).map(([code, count]) => [`refused ${code}`, count] as const),
+    ...Object.entries(responses?.refused ?? {}).map(([code, count]) => [`refused ${code}`, count] as const),
     ...stages.map((name) => [name, report.funnel[name] ?? 0] as const),
     ...releaseCounts(report),
     ...Object.entries(report.percentiles),

@@ -1,5 +1,5 @@
 import type { WaitingLinesView, WaitingLineStatusView } from '@floodgate/contracts';
-import type { AnswerOf } from '@floodgate/contracts/api';
+import type { OperationResponse } from '@floodgate/contracts/api';
 import type { Cell } from '../output/table.js';
 
 type UsedField =
@@ -14,7 +14,7 @@ type UsedField =
   | 'perSecond'
   | 'unitsLeft';
 
-export type WaitingLineLook = Pick<AnswerOf<'getSaleLine'>, UsedField> &
+export type WaitingLineLook = Pick<OperationResponse<'getSaleLine'>, UsedField> &
   Pick<WaitingLineStatusView, 'waiting' | 'stillSince'> &
   Omit<WaitingLinesView, 'items'>;
 

@@ -34,10 +34,10 @@ export function NewKey({
     if (rights.length === 0 || isBusy) return;
     const days = Number(text('days'));
     const expiresAt = days > 0 ? new Date(Date.now() + days * dayMs).toISOString() : null;
-    const answer = await run('createApiKey', { body: { name: text('name'), rights, expiresAt } });
-    if (!answer.ok) return;
+    const response = await run('createApiKey', { body: { name: text('name'), rights, expiresAt } });
+    if (!response.ok) return;
     onClose();
-    onCreated(answer.value);
+    onCreated(response.value);
   };
   return (
     <Dialog title={t.newKey} onClose={onClose}>

@@ -3,7 +3,7 @@ import type { JSX } from 'preact';
 import { useState } from 'preact/hooks';
 import { may } from '../frame/may.js';
 import type { Me } from '../frame/page.js';
-import { useAnswer } from '../parts/answer.js';
+import { useQuery } from '../parts/use-query.js';
 import { Facts } from '../parts/facts.js';
 import { ErrorMessage } from '../parts/error-message.js';
 import { AddAccounts } from './add-accounts.js';
@@ -20,7 +20,7 @@ export function SaleAudience({ sale, me }: { sale: Schemas['Sale']; me: Me }): J
   const [batches, setBatches] = useState<readonly Invitation[][]>([]);
   const { id, state, audience } = sale;
   const isCounted = Boolean(audience) && may(me, 'getAudience', sale);
-  const { value: size, error, reload } = useAnswer('getAudience', isCounted && { path: { id } });
+  const { value: size, error, reload } = useQuery('getAudience', isCounted && { path: { id } });
   const isDraft = state === 'DRAFT' || state === 'REJECTED';
   const canGrow = Boolean(audience) && ['APPROVED', 'ARMED', 'OPEN', 'PAUSED'].includes(state);
   const mayAdd = may(me, 'importAudience', sale) && (isDraft || canGrow);

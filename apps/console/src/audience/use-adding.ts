@@ -31,9 +31,9 @@ export function useAdding(saleId: string): Adding {
     setBusy(true);
     try {
       for (let at = 0; at < entries.length; at += partMax[kind]) {
-        const answer = await send(entries.slice(at, at + partMax[kind]));
-        if (!answer.ok) return false;
-        added += answer.value.added;
+        const response = await send(entries.slice(at, at + partMax[kind]));
+        if (!response.ok) return false;
+        added += response.value.added;
       }
     } finally {
       setBusy(false);

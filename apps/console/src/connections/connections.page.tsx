@@ -1,6 +1,6 @@
 import type { JSX } from 'preact';
 import type { PageProps } from '../frame/page.js';
-import { useAnswer } from '../parts/answer.js';
+import { useQuery } from '../parts/use-query.js';
 import { ErrorMessage } from '../parts/error-message.js';
 import { Sections } from '../sections/sections.js';
 import { ConnectionList, merchantIn } from './connection-list.js';
@@ -30,7 +30,7 @@ export default function ConnectionsPage(props: PageProps): JSX.Element {
 function Webhooks(props: PageProps): JSX.Element {
   const t = useWebhookTexts();
   const merchantId = merchantIn(props);
-  const { value, error, reload } = useAnswer('listWebhooks', { query: { merchantId } }, { everyMs });
+  const { value, error, reload } = useQuery('listWebhooks', { query: { merchantId } }, { everyMs });
   const texts = merchantId === undefined ? { ...t, none: t.noneFails, noneNext: t.nameMerchant } : t;
   return (
     <ConnectionList {...props} rows={value?.items} texts={texts} card={WebhookCard} form={WebhookForm}>
@@ -42,7 +42,7 @@ function Webhooks(props: PageProps): JSX.Element {
 function Partners(props: PageProps): JSX.Element {
   const t = usePartnerTexts();
   const merchantId = merchantIn(props);
-  const { value, error, reload } = useAnswer('listPartners', merchantId !== undefined && { query: { merchantId } });
+  const { value, error, reload } = useQuery('listPartners', merchantId !== undefined && { query: { merchantId } });
   return (
     <ConnectionList {...props} rows={value?.items} texts={t} card={PartnerCard} form={PartnerForm}>
       <ErrorMessage error={error} onRetry={reload} />

@@ -13,8 +13,8 @@ async function findAmong(orders: ReturnType<typeof orderOf>[], text: string, loo
     const value = orders.find(({ id }) => id === path?.id);
     return value ? { ok: true, value } : { ok: false, status: name === 'lookUpCode' ? lookUpStatus : 404 };
   };
-  const answer = await find(call as Call, text, ({ sale }) => sale.merchantId === 'ann');
-  return answer.ok ? answer.value : answer;
+  const response = await find(call as Call, text, ({ sale }) => sale.merchantId === 'ann');
+  return response.ok ? response.value : response;
 }
 
 it('a number finds only own orders with this number, and leaves the choice among several', async () => {

@@ -48,9 +48,9 @@ export async function find(call: Call, typed: string, isOwn: (order: Order) => b
 const digitsOf = (text: string): string => text.replaceAll(/\D/g, '');
 
 async function findOrder(call: Call, id: string, isOwn: (order: Order) => boolean): Promise<Result<Found>> {
-  const answer = await call('getStaffOrder', { path: { id } });
-  if (!answer.ok) return isUnknown(answer) ? found({ is: 'unknown' }) : answer;
-  const order = answer.value;
+  const response = await call('getStaffOrder', { path: { id } });
+  if (!response.ok) return isUnknown(response) ? found({ is: 'unknown' }) : response;
+  const order = response.value;
   if (!isOwn(order)) return found({ is: 'unknown' });
   // The buyer may show the code of an order that another one has replaced.
   return order.replacedBy ? findOrder(call, order.replacedBy, isOwn) : found({ is: 'order', order });

@@ -24,7 +24,7 @@ export interface Counter {
 const idle: Counter = { found: null, isDone: false, isUnsure: false, isBusy: false, error: null };
 
 /** The references of requests without an answer, by code or order. They also count for a new scan, and after a visit to another page. */
-const unanswered = new Map<string, string>();
+const pending = new Map<string, string>();
 
 type Usable = Extract<Found, { is: 'voucher' | 'order' }>;
 
@@ -32,7 +32,8 @@ const isUsable = (found: Found | null): found is Usable => found?.is === 'vouche
 const nameOf = (found: Usable): string => (found.is === 'voucher' ? found.code : found.order.id);
 const isUsed = (found: Usable): boolean =>
   found.is === 'voucher' ? found.voucher.state === 'redeemed' : verdictOf(found.order) === 'collected';
-const isDecided = (answer: Result<unknown>): boolean => answer.ok || answer.status === 404 || answer.status === 409;
+const isDecided = (response: Result<unknown>): boolean =>
+  response.ok || response.status === 404 || response.status === 409;
 
 /** Looks a text up, and then uses what it has found. */
 export function useCounter(me: Me) {
@@ -46,14 +47,14 @@ export function useCounter(me: Me) {
     if (!isUsable(found) || isUsing.current) return;
     isUsing.current = true;
     setState((last) => ({ ...last, isBusy: true, error: null }));
-    const answer = await send(found);
+    const response = await send(found);
     // Another counter or a refund was first. The page then says which, and when.
-    const now = !answer.ok && answer.status === 409 ? await read(nameOf(found)) : null;
+    const now = !response.ok && response.status === 409 ? await read(nameOf(found)) : null;
     isUsing.current = false;
-    if (answer.ok) setState({ ...idle, found, isDone: true });
+    if (response.ok) setState({ ...idle, found, isDone: true });
     else if (now?.ok && JSON.stringify(now.value) !== JSON.stringify(found)) setState({ ...idle, found: now.value });
-    else if (answer.status === 0 || answer.status >= 500) setState({ ...idle, found, isUnsure: true });
-    else setState({ ...idle, found: null, error: answer });
+    else if (response.status === 0 || response.status >= 500) setState({ ...idle, found, isUnsure: true });
+    else setState({ ...idle, found: null, error: response });
   };
 
   const lookUp = async (text: string): Promise<void> => {
@@ -61,12 +62,12 @@ export function useCounter(me: Me) {
     if (isUsing.current) return;
     const own = ++turn.current;
     setState({ ...idle, isBusy: true });
-    const answer = await read(text);
+    const response = await read(text);
     if (own !== turn.current) return;
-    if (!answer.ok) return setState({ ...idle, error: answer });
-    const found = answer.value;
+    if (!response.ok) return setState({ ...idle, error: response });
+    const found = response.value;
     // Only the same request again tells whether this counter has used it. It changes nothing any more.
-    if (isUsable(found) && isUsed(found) && unanswered.has(nameOf(found))) return use(found);
+    if (isUsable(found) && isUsed(found) && pending.has(nameOf(found))) return use(found);
     setState({ ...idle, found });
   };
 
@@ -79,8 +80,8 @@ export function useCounter(me: Me) {
 
 async function send(found: Usable): Promise<Result<unknown>> {
   const name = nameOf(found);
-  const reference = unanswered.get(name) ?? newReference();
-  unanswered.set(name, reference);
+  const reference = pending.get(name) ?? newReference();
+  pending.set(name, reference);
   const once = (): Promise<Result<unknown>> =>
     found.is === 'voucher'
       ? call(
@@ -89,18 +90,18 @@ async function send(found: Usable): Promise<Result<unknown>> {
           { timeoutMs },
         )
       : call('handOverOrder', { path: { id: found.order.id }, body: { reference } }, { timeoutMs });
-  let answer = await loggedIn(once);
-  for (let attempt = 1; attempt < attemptsMax && !isDecided(answer); attempt++) {
+  let response = await loggedIn(once);
+  for (let attempt = 1; attempt < attemptsMax && !isDecided(response); attempt++) {
     await new Promise((resolve) => setTimeout(resolve, againMs));
-    answer = await once();
+    response = await once();
   }
-  if (isDecided(answer)) unanswered.delete(name);
-  return answer;
+  if (isDecided(response)) pending.delete(name);
+  return response;
 }
 
 async function loggedIn<T>(request: () => Promise<Result<T>>): Promise<Result<T>> {
-  const answer = await request();
-  return !answer.ok && answer.code === 'UNAUTHENTICATED' && (await logInAgain()) ? request() : answer;
+  const response = await request();
+  return !response.ok && response.code === 'UNAUTHENTICATED' && (await logInAgain()) ? request() : response;
 }
 
 const newReference = (): string =>

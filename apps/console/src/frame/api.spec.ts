@@ -21,7 +21,7 @@ async function mistakes(call: Call): Promise<unknown> {
   await call('pauseSale', {});
   // @ts-expect-error No sale has this state.
   await call('listAdminSales', { query: { state: 'OPENED' } });
-  const answer = await call('getAdminSale', { path: { id: 'x' } });
+  const response = await call('getAdminSale', { path: { id: 'x' } });
   // @ts-expect-error A sale has no such field.
-  return answer.ok && answer.value.name;
+  return response.ok && response.value.name;
 }

@@ -1,11 +1,11 @@
 import type { Page, RequestOptions, Result } from '@floodgate/client';
 import type { AuditLogEntryView, AuditView, DeadLetterView, SwitchView } from '@floodgate/contracts';
-import type { AnswerOf, InputOf, OperationName, UrlInputOf } from '@floodgate/contracts/api';
+import type { OperationResponse, InputOf, OperationName, UrlInputOf } from '@floodgate/contracts/api';
 import { requestOf } from '@floodgate/contracts/api';
 import { client } from './login.js';
 
 /** OpenAPI leaves some fields of these answers open. The views of the services have all of them. */
-interface FullAnswers {
+interface FullResponses {
   auditSale: AuditView;
 
   getDeadLetter: DeadLetterView;
@@ -14,7 +14,7 @@ interface FullAnswers {
   listSwitches: Page<SwitchView>;
 }
 
-export type Output<N extends OperationName> = N extends keyof FullAnswers ? FullAnswers[N] : AnswerOf<N>;
+export type Output<N extends OperationName> = N extends keyof FullResponses ? FullResponses[N] : OperationResponse<N>;
 /** The `path`, `query` and `body` of an operation. A `Blob` is sent unchanged, with its type. */
 export type Input<N extends OperationName> = InputOf<N> | (UrlInputOf<N> & { body: Blob });
 

@@ -11,7 +11,7 @@ export const { client } = logins;
 /** How people log in here; null until the gateway has answered. */
 export function useLoginOffer(): LoginOffer | null {
   const [offer, setOffer] = useState<LoginOffer | null>(null);
-  useEffect(() => void logins.howToLogIn().then((answer) => answer.ok && setOffer(answer.value)), []);
+  useEffect(() => void logins.howToLogIn().then((response) => response.ok && setOffer(response.value)), []);
   return offer;
 }
 

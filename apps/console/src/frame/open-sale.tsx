@@ -1,6 +1,6 @@
 import { formatCount } from '@floodgate/client';
 import type { JSX } from 'preact';
-import { useAnswer } from '../parts/answer.js';
+import { useQuery } from '../parts/use-query.js';
 import { useFrameTexts } from './frame.texts.js';
 import { may } from './may.js';
 import type { Me } from './page.js';
@@ -10,9 +10,9 @@ import { addressOf } from './place.js';
 export function OpenSale({ me }: { me: Me }): JSX.Element | null {
   const t = useFrameTexts();
   const query = { brief: true, state: 'OPEN', limit: 20 } as const;
-  const { value: open } = useAnswer('listAdminSales', { query }, { everyMs: 30_000 });
+  const { value: open } = useQuery('listAdminSales', { query }, { everyMs: 30_000 });
   const sale = open?.items[0];
-  const { value: stock } = useAnswer('getSaleStock', sale && { path: { saleId: sale.id } }, { everyMs: 10_000 });
+  const { value: stock } = useQuery('getSaleStock', sale && { path: { saleId: sale.id } }, { everyMs: 10_000 });
   if (!sale) return null;
   const left = stock?.items.reduce((sum, { remaining }) => sum + remaining, 0);
   return (

@@ -1,7 +1,7 @@
 import { orderNumber } from '@floodgate/client';
 import type { JSX, TargetedKeyboardEvent, TargetedSubmitEvent } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
-import { useAnswer } from '../parts/answer.js';
+import { useQuery } from '../parts/use-query.js';
 import { Dialog } from '../parts/confirm.js';
 import { timeText, useLanguage } from '../parts/values.js';
 import { useFrameTexts } from './frame.texts.js';
@@ -84,9 +84,9 @@ function useHits(typed: string, areas: readonly Area[]): Hit[] {
   const language = useLanguage();
   const query = useLater(typed);
   const may = (path: string): boolean => areas.some((area) => area.path === path);
-  const { value: sales } = useAnswer('listAdminSales', may('sales') && { query: { brief: true, limit: 100 } });
+  const { value: sales } = useQuery('listAdminSales', may('sales') && { query: { brief: true, limit: 100 } });
   const isWanted = may('orders') && query.length > 2;
-  const { value: orders } = useAnswer('listSoldOrders', isWanted && { query: { limit: 5, search: query } });
+  const { value: orders } = useQuery('listSoldOrders', isWanted && { query: { limit: 5, search: query } });
   const fits = (...texts: string[]): boolean => texts.some((text) => plain(text).includes(plain(typed)));
   const pages = areas
     .filter(({ title }) => fits(...Object.values(title)))

@@ -15,20 +15,20 @@ const refreshMs = 60_000;
 export function useMe(): { me: Me | 'nobody' | null; error: Refusal | null; load: () => void } {
   const [me, setMe] = useState<Me | 'nobody' | null>(logins.current ? null : 'nobody');
   const [error, setError] = useState<Refusal | null>(null);
-  const show = (answer: Schemas['Me']): void => {
-    const found = { ...answer, roles: roles.filter((role) => answer.roles.includes(role)) };
+  const show = (response: Schemas['Me']): void => {
+    const found = { ...response, roles: roles.filter((role) => response.roles.includes(role)) };
     setMe((known) => (JSON.stringify(known) === JSON.stringify(found) ? known : found));
   };
   const load = useCallback(async (): Promise<void> => {
     if (!logins.current) return setMe('nobody');
     setError(null);
     setMe((known) => (known === 'nobody' ? null : known));
-    const answer = await call('getMe', {});
+    const response = await call('getMe', {});
     // During an update, a gateway of an earlier release may answer. It does not say what the person may do.
-    if (answer.ok && !answer.value.operations) return setError(noAnswer('The gateway is being updated.'));
-    if (answer.ok) show(answer.value);
-    else if (answer.status === 401) logins.set(null);
-    else setError(answer);
+    if (response.ok && !response.value.operations) return setError(noAnswer('The gateway is being updated.'));
+    if (response.ok) show(response.value);
+    else if (response.status === 401) logins.set(null);
+    else setError(response);
   }, []);
   useEffect(() => {
     void load();
@@ -39,8 +39,8 @@ export function useMe(): { me: Me | 'nobody' | null; error: Refusal | null; load
     const refresh = async (): Promise<void> => {
       const token = logins.current?.token;
       if (!token || document.visibilityState !== 'visible') return;
-      const answer = await call('getMe', {});
-      if (answer.ok && answer.value.operations && logins.current?.token === token) show(answer.value);
+      const response = await call('getMe', {});
+      if (response.ok && response.value.operations && logins.current?.token === token) show(response.value);
     };
     const timer = setInterval(() => void refresh(), refreshMs);
     const unsubscribe = rightsChanged.subscribe(() => void refresh());

@@ -51,8 +51,8 @@ async function read(saleId: string, hear: (event: LiveEvent) => void, signal: Ab
   try {
     const response = await open('streamLiveSale', { query: { saleId } }, 'text/event-stream', silence.signal);
     if (!response.headers.get('content-type')?.startsWith('text/event-stream') || !response.body) {
-      const answer = answerOf(response, await response.text());
-      return answer.ok ? null : answer;
+      const result = answerOf(response, await response.text());
+      return result.ok ? null : result;
     }
     for await (const event of eventsIn(response.body.getReader())) {
       clearTimeout(timer);

@@ -74,12 +74,15 @@ function AddUnits({ saleId, item }: { saleId: string; item: LiveItem }): JSX.Ele
   const [reason, setReason] = useState('');
   const units = Math.trunc(Number(delta)) || 0;
   const change = async () => {
-    const answer = await run('changeStock', { path: { id: saleId, itemId: item.id }, body: { delta: units, reason } });
-    if (answer.ok) {
-      say(t.changed(item.title, answer.value.quota ?? item.quota + units));
+    const response = await run('changeStock', {
+      path: { id: saleId, itemId: item.id },
+      body: { delta: units, reason },
+    });
+    if (response.ok) {
+      say(t.changed(item.title, response.value.quota ?? item.quota + units));
       setDelta('');
     }
-    return answer;
+    return response;
   };
   return (
     <Confirm title={t.addTo(item.title)} action={t.addUnits} onConfirm={change}>

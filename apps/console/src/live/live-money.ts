@@ -1,5 +1,5 @@
 import type { Money } from '@floodgate/client';
-import { useAnswer } from '../parts/answer.js';
+import { useQuery } from '../parts/use-query.js';
 import type { LiveSale } from './live-sale.js';
 
 /** A report reads all orders of the sale. So a larger sale asks only once it is over, and seldom. */
@@ -11,7 +11,7 @@ export function useMoney({ saleId, orders, condition }: LiveSale): { kept: Money
   const isSmall = (orders?.reserved ?? 0) <= reservationsMax;
   const hasPayments = orders !== null && orders.paid + orders.released > 0;
   const isWanted = hasPayments && (isSmall || condition.is === 'over');
-  const { value: report } = useAnswer('getSaleReport', isWanted && { path: { id: saleId } }, {
+  const { value: report } = useQuery('getSaleReport', isWanted && { path: { id: saleId } }, {
     everyMs: isSmall ? everyMs.small : everyMs.large,
   });
   if (!orders) return null;

@@ -2,7 +2,7 @@ import { isRaffle, type Schemas } from '@floodgate/client';
 import type { JSX } from 'preact';
 import { may, mayForAll } from '../frame/may.js';
 import type { Me, PageProps } from '../frame/page.js';
-import { useAnswer } from '../parts/answer.js';
+import { useQuery } from '../parts/use-query.js';
 import { Empty } from '../parts/empty.js';
 import { ErrorMessage } from '../parts/error-message.js';
 import { Time } from '../parts/values.js';
@@ -49,17 +49,17 @@ export default function LivePage({ me, place }: PageProps): JSX.Element {
 /** The sales that are open or paused, then the next ones to open. The list may have sales that this person cannot follow. */
 function useSales(me: Me) {
   const listOf = (state: Summary['state']) =>
-    useAnswer('listAdminSales', { query: { brief: true, state, limit: 100 } }, { everyMs: 10_000 });
-  const answers = [listOf('OPEN'), listOf('PAUSED'), listOf('ARMED'), listOf('APPROVED')];
-  const [open = [], paused = [], ...planned] = answers.map(({ value }) =>
+    useQuery('listAdminSales', { query: { brief: true, state, limit: 100 } }, { everyMs: 10_000 });
+  const responses = [listOf('OPEN'), listOf('PAUSED'), listOf('ARMED'), listOf('APPROVED')];
+  const [open = [], paused = [], ...planned] = responses.map(({ value }) =>
     (value?.items ?? []).filter((sale) => may(me, 'streamLiveSale', sale)),
   );
   const next = planned.flat().toSorted((a, b) => Date.parse(a.opensAt) - Date.parse(b.opensAt));
   return {
     sales: [...open, ...paused, ...next.slice(0, 3)],
-    error: answers.find((answer) => answer.error)?.error ?? null,
-    isKnown: answers.every(({ value }) => value !== null),
-    retry: () => answers.forEach(({ reload }) => reload()),
+    error: responses.find((response) => response.error)?.error ?? null,
+    isKnown: responses.every(({ value }) => value !== null),
+    retry: () => responses.forEach(({ reload }) => reload()),
   };
 }
 

@@ -1,13 +1,13 @@
 import type { JSX } from 'preact';
 import { addressOf } from '../frame/place.js';
-import { useAnswer } from '../parts/answer.js';
+import { useQuery } from '../parts/use-query.js';
 import { CheckList } from '../sales/check-list.js';
 import { useLiveTexts } from './live.texts.js';
 
 /** The checks of a sale that has not opened: what would prevent the opening, and warnings, otherwise one line. */
 export function Preflight({ saleId }: { saleId: string }): JSX.Element | null {
   const t = useLiveTexts();
-  const { value } = useAnswer('getPreflight', { path: { id: saleId } }, { everyMs: 15_000 });
+  const { value } = useQuery('getPreflight', { path: { id: saleId } }, { everyMs: 15_000 });
   if (!value) return null;
   const failed = value.rows.filter(({ ok }) => !ok);
   const warned = value.rows.filter(({ warning }) => warning);

@@ -1,7 +1,7 @@
 import './mails.css';
 import type { Schemas } from '@floodgate/client';
 import type { JSX } from 'preact';
-import { useAnswer } from '../parts/answer.js';
+import { useQuery } from '../parts/use-query.js';
 import { Confirm } from '../parts/confirm.js';
 import { ErrorMessage } from '../parts/error-message.js';
 import { Technical } from '../parts/technical.js';
@@ -23,7 +23,7 @@ interface Props {
 /** What became of the mails about an order. */
 export function OrderMails({ id, heading: Heading, maySend }: Props): JSX.Element {
   const t = useMailTexts();
-  const { value: mails, error, reload } = useAnswer('listOrderMails', { path: { id } }, { everyMs });
+  const { value: mails, error, reload } = useQuery('listOrderMails', { path: { id } }, { everyMs });
   return (
     <div class="buyer-mails">
       <Heading>{t.title}</Heading>
@@ -49,7 +49,7 @@ export function OrderMails({ id, heading: Heading, maySend }: Props): JSX.Elemen
 /** A buyer's reminders and results of raffles. Nothing, if there are none and the mail server works. */
 export function SaleMails({ accountId }: { accountId: string }): JSX.Element | null {
   const t = useMailTexts();
-  const { value: mails, error, reload } = useAnswer('listPersonMails', { path: { accountId } });
+  const { value: mails, error, reload } = useQuery('listPersonMails', { path: { accountId } });
   if (!mails) return <ErrorMessage error={error} onRetry={reload} />;
   if (mails.items.length === 0) return <ServerDown {...mails} />;
   return (

@@ -6,7 +6,7 @@ import { may } from '../frame/may.js';
 import type { Me, PageProps } from '../frame/page.js';
 import { addressOf } from '../frame/place.js';
 import { useAction } from '../parts/action.js';
-import { useAnswer } from '../parts/answer.js';
+import { useQuery } from '../parts/use-query.js';
 import { ErrorMessage } from '../parts/error-message.js';
 import { Input, Select } from '../parts/field.js';
 import { Form, Submit } from '../parts/form.js';
@@ -29,8 +29,8 @@ export default function MailsPage({ me, place }: PageProps): JSX.Element {
   const view = views.find((one) => one === query['view']) ?? 'light';
   const saleId = query['saleId'] ?? '';
   const sample: Sample = { kind, language, ...(saleId && { saleId }) };
-  const { value: mail, error, reload } = useAnswer('previewMail', { query: sample });
-  const { value: sales } = useAnswer('listAdminSales', { query: { brief: true, limit: 100 } });
+  const { value: mail, error, reload } = useQuery('previewMail', { query: sample });
+  const { value: sales } = useQuery('listAdminSales', { query: { brief: true, limit: 100 } });
   const choose = (name: string) => (value: string) => place.go([], { [name]: value || null });
   return (
     <>
@@ -112,8 +112,8 @@ function TestForm({ me, sample }: { me: Me; sample: Sample }): JSX.Element {
   const send = async (): Promise<void> => {
     if (isBusy) return;
     setResult(null);
-    const answer = await run('sendTestMail', { body: { ...sample, to } });
-    if (answer.ok) setResult({ ...answer.value, to });
+    const response = await run('sendTestMail', { body: { ...sample, to } });
+    if (response.ok) setResult({ ...response.value, to });
   };
   return (
     <Form class="card test-mail" onSend={send}>

@@ -17,11 +17,11 @@ export async function collect(
   const orders: Order[] = [];
   for (let cursor: string | null = ''; cursor !== null && orders.length < max;) {
     const query: QueryOf<'listSoldOrders'> = { ...filters, limit: 100, cursor: cursor || undefined };
-    const answer = await call('listSoldOrders', { query });
-    if (!answer.ok) return answer;
-    orders.push(...answer.value.items);
+    const response = await call('listSoldOrders', { query });
+    if (!response.ok) return response;
+    orders.push(...response.value.items);
     onProgress(orders.length);
-    cursor = answer.value.nextCursor;
+    cursor = response.value.nextCursor;
   }
   return { ok: true, value: orders.slice(0, max) };
 }
@@ -31,9 +31,9 @@ export async function ordersOf(ids: readonly string[]): Promise<Result<Order[]>>
   const orders: Order[] = [];
   for (let at = 0; at < ids.length; at += parallel) {
     const some = await Promise.all(ids.slice(at, at + parallel).map((id) => call('getStaffOrder', { path: { id } })));
-    for (const answer of some) {
-      if (!answer.ok) return answer;
-      orders.push(answer.value);
+    for (const response of some) {
+      if (!response.ok) return response;
+      orders.push(response.value);
     }
   }
   return { ok: true, value: orders };

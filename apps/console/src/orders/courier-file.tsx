@@ -33,8 +33,8 @@ export function CourierFile({ place }: { place: Place }): JSX.Element {
   const [options, setOptions] = useState<Options>({ carrier: '', further: false, despiteWithdrawal: false });
   const sorted = useMemo(() => list.file && list.rows && courierRows(list.file, list.rows), [list]);
   // The answer counts only for the rows that it was given for.
-  const [answer, setAnswer] = useState<{ sorted: CourierRows; isShipped: boolean } | null>(null);
-  const shipsUntracked = answer?.sorted === sorted ? answer?.isShipped : undefined;
+  const [choice, setChoice] = useState<{ sorted: CourierRows; isShipped: boolean } | null>(null);
+  const shipsUntracked = choice?.sorted === sorted ? choice?.isShipped : undefined;
   const table = useMemo(() => {
     if (!sorted || (sorted.untracked.length > 0 && shipsUntracked === undefined)) return null;
     return listTable([...sorted.parcels, ...(shipsUntracked ? sorted.untracked : [])], courierLayout.fields);
@@ -65,7 +65,7 @@ export function CourierFile({ place }: { place: Place }): JSX.Element {
                 { value: true, text: t.shipAnyway },
               ]}
               answer={shipsUntracked}
-              onAnswer={(isShipped) => setAnswer({ sorted, isShipped })}
+              onAnswer={(isShipped) => setChoice({ sorted, isShipped })}
             />
           )}
           {voided.length > 0 && <p class="notice warn">{t.voided(rowList(voided), voided.length)}</p>}
@@ -94,11 +94,11 @@ function useShipping(table: ListTable | null, options: Options) {
     };
     // The merchant has answered for the rows without a tracking number.
     const query = { step: 'shipped', rows: true, preview: isPreview, untracked: true, ...chosen } as const;
-    const answer = await run('moveParcels', { query, body: bodyOf(table) });
-    if (!answer.ok) return;
-    if (!isPreview) noteDone('shipped', answer.value.rows ?? []);
+    const response = await run('moveParcels', { query, body: bodyOf(table) });
+    if (!response.ok) return;
+    if (!isPreview) noteDone('shipped', response.value.rows ?? []);
     if (request === requests.current)
-      setMoved({ ...answer.value, rows: allRows(answer.value, table), isPreview, table, options });
+      setMoved({ ...response.value, rows: allRows(response.value, table), isPreview, table, options });
   };
   useEffect(() => void send(true), [table, options]);
   const isPresent = moved?.table === table && moved?.options === options;

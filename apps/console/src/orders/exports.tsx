@@ -5,7 +5,7 @@ import { useState } from 'preact/hooks';
 import { open } from '../frame/api.js';
 import type { Place } from '../frame/place.js';
 import { useAction } from '../parts/action.js';
-import { usePages } from '../parts/answer.js';
+import { usePages } from '../parts/use-query.js';
 import { Empty } from '../parts/empty.js';
 import { ErrorMessage } from '../parts/error-message.js';
 import { More } from '../parts/more.js';

@@ -1,7 +1,7 @@
 import type { JSX } from 'preact';
 import { useState } from 'preact/hooks';
 import type { Place, QueryChange } from '../frame/place.js';
-import { useAnswer } from '../parts/answer.js';
+import { useQuery } from '../parts/use-query.js';
 import { Dialog } from '../parts/confirm.js';
 import { Input, Select } from '../parts/field.js';
 import { Form, Submit, type Entered } from '../parts/form.js';
@@ -56,7 +56,7 @@ export function FilterBar({ place }: { place: Place }): JSX.Element {
 export function useFilterText(isOfSale: boolean): (name: keyof Filters, value: string) => string {
   const t = useOrdersTexts();
   const language = useLanguage();
-  const { value: sales } = useAnswer('listAdminSales', isOfSale && latestSales);
+  const { value: sales } = useQuery('listAdminSales', isOfSale && latestSales);
   const { withdrew } = useBuyerWithdrawalTexts();
   const { failed } = useRefundTexts();
   return (name, value) => {
@@ -75,7 +75,7 @@ export function useFilterText(isOfSale: boolean): (name: keyof Filters, value: s
 function FilterDialog({ place, onClose }: { place: Place; onClose: () => void }): JSX.Element {
   const t = useOrdersTexts();
   const filters = filtersIn(place.query);
-  const { value: sales } = useAnswer('listAdminSales', latestSales);
+  const { value: sales } = useQuery('listAdminSales', latestSales);
   const go = (change: QueryChange): void => {
     place.go([], change);
     onClose();

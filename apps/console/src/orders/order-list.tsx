@@ -4,7 +4,7 @@ import { useMemo, useState } from 'preact/hooks';
 import { may } from '../frame/may.js';
 import type { Me } from '../frame/page.js';
 import type { Place } from '../frame/place.js';
-import { useAnswer, usePages } from '../parts/answer.js';
+import { useQuery, usePages } from '../parts/use-query.js';
 import { Empty } from '../parts/empty.js';
 import { ErrorMessage } from '../parts/error-message.js';
 import { List, type Column } from '../parts/list.js';
@@ -140,7 +140,7 @@ function Matching({
   onAll: () => void;
 }): JSX.Element | null {
   const t = useOrdersTexts();
-  const { value } = useAnswer('listSoldOrders', { query: { ...filters, limit: 1, total: true } });
+  const { value } = useQuery('listSoldOrders', { query: { ...filters, limit: 1, total: true } });
   if (value?.total === undefined) return null;
   const isMore = value.total > collectedMax;
   const count = isMore ? `>${formatCount(collectedMax)}` : formatCount(value.total);

@@ -7,7 +7,7 @@ import type { Me } from '../frame/page.js';
 import { addressOf, type Place } from '../frame/place.js';
 import { OrderMails } from '../mails/mail-list.js';
 import { useAction } from '../parts/action.js';
-import { useAnswer } from '../parts/answer.js';
+import { useQuery } from '../parts/use-query.js';
 import { Confirm } from '../parts/confirm.js';
 import { ErrorMessage } from '../parts/error-message.js';
 import { useKeys } from '../parts/keys.js';
@@ -41,7 +41,7 @@ const everyMs = 10_000;
 /** One order, beside the list. */
 export function OrderPanel({ id, me, place }: Props): JSX.Element {
   const t = useOrdersTexts();
-  const { value: order, error, reload } = useAnswer('getStaffOrder', { path: { id } }, { everyMs });
+  const { value: order, error, reload } = useQuery('getStaffOrder', { path: { id } }, { everyMs });
   const close = (): void => {
     place.go([]);
     // The keys of the list continue at the row of this order.

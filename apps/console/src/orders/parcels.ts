@@ -60,9 +60,9 @@ export async function moveParcels(
   const rows: ParcelRow[] = [];
   for (let at = 0; at < parcels.length; at += atOnce) {
     const body = { parcels: parcels.slice(at, at + atOnce) };
-    const answer = await run('moveParcels', { query: { step, rows: true, needsAddress: true }, body });
-    if (!answer.ok) return { rows, failure: answer };
-    rows.push(...(answer.value.rows ?? []).map((row) => ({ ...row, line: row.line + at })));
+    const response = await run('moveParcels', { query: { step, rows: true, needsAddress: true }, body });
+    if (!response.ok) return { rows, failure: response };
+    rows.push(...(response.value.rows ?? []).map((row) => ({ ...row, line: row.line + at })));
     noteDone(step, rows);
   }
   return { rows, failure: null };

@@ -2,7 +2,7 @@ import { formatMoney, type Schemas } from '@floodgate/client';
 import type { JSX } from 'preact';
 import { call } from '../frame/api.js';
 import { useAction } from '../parts/action.js';
-import { useLoaded } from '../parts/answer.js';
+import { useLoaded } from '../parts/use-query.js';
 import { Dialog } from '../parts/confirm.js';
 import { ErrorMessage } from '../parts/error-message.js';
 import { Form, Submit, type Entered } from '../parts/form.js';

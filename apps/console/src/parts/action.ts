@@ -3,7 +3,7 @@ import type { OperationName } from '@floodgate/contracts/api';
 import { useCallback, useRef, useState } from 'preact/hooks';
 import { call, type Input, type Output } from '../frame/api.js';
 import { logInAgain } from '../frame/login.js';
-import { actionsDone } from './answer.js';
+import { actionsDone } from './use-query.js';
 
 /** Longer than the gateway's own time-outs, because some actions change thousands of rows, and files take time to upload. */
 const patienceMs = 90_000;
@@ -30,15 +30,15 @@ export function useAction(): Action {
     const key = open.current?.request === request ? open.current.key : newKey();
     open.current = { request, key };
     const send = () => call(name, input, { key, timeoutMs: patienceMs });
-    let answer = await send();
-    while (!answer.ok && answer.code === 'UNAUTHENTICATED' && (await logInAgain())) answer = await send();
-    const isDecided = answer.ok || (answer.status >= 400 && answer.status < 500);
+    let response = await send();
+    while (!response.ok && response.code === 'UNAUTHENTICATED' && (await logInAgain())) response = await send();
+    const isDecided = response.ok || (response.status >= 400 && response.status < 500);
     if (isDecided) open.current = null;
     setBusy(false);
-    setError(answer.ok ? null : answer);
+    setError(response.ok ? null : response);
     // After a conflict, the page must show what has changed.
-    if (answer.ok || answer.status === 409) actionsDone.value++;
-    return answer;
+    if (response.ok || response.status === 409) actionsDone.value++;
+    return response;
   }, []);
   return { run, isBusy, error, forget: useCallback(() => setError(null), []) };
 }

@@ -3,7 +3,7 @@ import './pictures.css';
 import { megabytesText, pictureNameIn, unusedPictureDays } from '@floodgate/contracts/picture-file';
 import type { JSX } from 'preact';
 import type { PageProps } from '../frame/page.js';
-import { useAnswer, usePages } from '../parts/answer.js';
+import { useQuery, usePages } from '../parts/use-query.js';
 import { Empty } from '../parts/empty.js';
 import { ErrorMessage } from '../parts/error-message.js';
 import { More } from '../parts/more.js';
@@ -16,7 +16,7 @@ import { Thumbnail } from './thumbnail.js';
 export function PictureLibrary({ place }: Pick<PageProps, 'place'>): JSX.Element {
   const t = usePictureTexts();
   const { items, error, more, reload } = usePages('listPictures', {});
-  const { value: total } = useAnswer('listPictures', { query: { limit: 1 } });
+  const { value: total } = useQuery('listPictures', { query: { limit: 1 } });
   return (
     <>
       <a class="back" href={place.link([])}>

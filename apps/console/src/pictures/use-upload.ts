@@ -45,10 +45,10 @@ export function useUpload(list: PictureList) {
     const body = await uploadable(file);
     if (!body) return 'unreadable';
     const { method, url } = requestOf('uploadPicture', {});
-    const answer = await client.request<Output<'uploadPicture'>>(url, { method, body, timeoutMs: patienceMs });
-    if (!answer.ok) return answer;
+    const response = await client.request<Output<'uploadPicture'>>(url, { method, body, timeoutMs: patienceMs });
+    if (!response.ok) return response;
     if (isFull()) return 'too-many';
-    addUrl(answer.value.url);
+    addUrl(response.value.url);
     return null;
   };
   const addFiles = async (files: readonly File[]): Promise<void> => {

@@ -2,7 +2,7 @@ import type { JSX } from 'preact';
 import type { Output } from '../frame/api.js';
 import type { PageProps } from '../frame/page.js';
 import { useAction } from '../parts/action.js';
-import { useAnswer } from '../parts/answer.js';
+import { useQuery } from '../parts/use-query.js';
 import { Confirm } from '../parts/confirm.js';
 import { ErrorMessage } from '../parts/error-message.js';
 import { Time } from '../parts/values.js';
@@ -14,7 +14,7 @@ import { useQueueTexts } from './queues.texts.js';
 /** One message with its errors and its content. */
 export function DeadLetterPage({ place }: PageProps): JSX.Element {
   const t = useQueueTexts();
-  const { value: letter, error, reload } = useAnswer('getDeadLetter', { path: { id: place.parts[1] ?? '' } });
+  const { value: letter, error, reload } = useQuery('getDeadLetter', { path: { id: place.parts[1] ?? '' } });
   return (
     <>
       <a class="back" href={place.link(place.query['error'] ? ['group'] : [])}>

@@ -3,7 +3,7 @@ import type { JSX } from 'preact';
 import { useState } from 'preact/hooks';
 import type { PageProps } from '../frame/page.js';
 import { useAction } from '../parts/action.js';
-import { useAnswer } from '../parts/answer.js';
+import { useQuery } from '../parts/use-query.js';
 import { Confirm } from '../parts/confirm.js';
 import { Empty } from '../parts/empty.js';
 import { ErrorMessage } from '../parts/error-message.js';
@@ -28,7 +28,7 @@ export function GroupPage({ place }: PageProps): JSX.Element {
     value,
     error: problem,
     reload,
-  } = useAnswer('listDeadLetterGroups', { query: { limit: 100 } }, { everyMs: 5_000 });
+  } = useQuery('listDeadLetterGroups', { query: { limit: 100 } }, { everyMs: 5_000 });
   const group = value?.items.find((one) => one.queue === queue && one.error === error);
   const back = place.link([], { queue: null, error: null });
   return (
@@ -83,9 +83,9 @@ function Decisions({ group, place }: { group: Group; place: PageProps['place'] }
   const { queue, error, letters, orders } = group;
   const { forecast, why } = forecastOf(group.replay);
   const follow = async (begun: Promise<Result<Run>>) => {
-    const answer = await begun;
-    if (answer.ok) place.go(['run', answer.value.id]);
-    return answer;
+    const response = await begun;
+    if (response.ok) place.go(['run', response.value.id]);
+    return response;
   };
   const options = minuteChoices.map((choice) => [choice, duration(choice * 60)] as const);
   const prolong = () => run('prolongDeadLetterGroup', { body: { queue, error, minutes } });

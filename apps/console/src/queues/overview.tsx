@@ -2,7 +2,7 @@ import type { Schemas } from '@floodgate/client';
 import type { JSX } from 'preact';
 import type { PageProps } from '../frame/page.js';
 import type { Place } from '../frame/place.js';
-import { useAnswer } from '../parts/answer.js';
+import { useQuery } from '../parts/use-query.js';
 import { Empty } from '../parts/empty.js';
 import { ErrorMessage } from '../parts/error-message.js';
 import { List, type Column } from '../parts/list.js';
@@ -19,7 +19,7 @@ const everyMs = 5_000;
 
 export function Overview({ place }: PageProps): JSX.Element {
   const t = useQueueTexts();
-  const groups = useAnswer('listDeadLetterGroups', { query: { limit: 100 } }, { everyMs });
+  const groups = useQuery('listDeadLetterGroups', { query: { limit: 100 } }, { everyMs });
   const items = groups.value?.items.toSorted((a, b) => b.orders - a.orders || b.letters - a.letters);
   return (
     <>
@@ -122,7 +122,7 @@ export function QueueName({ name }: { name: string }): JSX.Element {
 function Queues({ place }: { place: Place }): JSX.Element {
   const t = useQueueTexts();
   const { duration } = useSectionTexts();
-  const { value, error, reload } = useAnswer('listQueues', {}, { everyMs });
+  const { value, error, reload } = useQuery('listQueues', {}, { everyMs });
   // Queues in which something waits come first.
   const rows = value?.items.toSorted((a, b) => Number(isBusy(b)) - Number(isBusy(a)));
   const columns: Column<Schemas['Queue']>[] = [

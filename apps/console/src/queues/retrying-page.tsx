@@ -13,8 +13,8 @@ export function RetryingPage({ place }: PageProps): JSX.Element {
   const t = useQueueTexts();
   const { run, isBusy, error } = useAction();
   const tryAll = async (): Promise<void> => {
-    const answer = await run('replayDeadLetter', { path: { id: 'retrying' } });
-    if (answer.ok) say(t.sentAgain);
+    const response = await run('replayDeadLetter', { path: { id: 'retrying' } });
+    if (response.ok) say(t.sentAgain);
   };
   return (
     <>

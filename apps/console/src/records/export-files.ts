@@ -29,9 +29,9 @@ export async function readExport<ErrorMessage extends { ok: false }>(
   const parts = new Map<string, string[]>();
   let bytes = 0;
   for (let cursor: string | null = null; ;) {
-    const answer = await request(cursor);
-    if (!answer.ok) return { error: answer };
-    const { certificate, file, text, nextCursor } = answer.value;
+    const response = await request(cursor);
+    if (!response.ok) return { error: response };
+    const { certificate, file, text, nextCursor } = response.value;
     parts.set(file, [...(parts.get(file) ?? []), text]);
     progress((bytes += text.length));
     if (bytes > exportBytesMax) return { isTooLarge: true };

@@ -3,7 +3,7 @@ import type { JSX } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
 import { call } from '../frame/api.js';
 import type { PageProps } from '../frame/page.js';
-import { useAnswer } from '../parts/answer.js';
+import { useQuery } from '../parts/use-query.js';
 import { ErrorMessage } from '../parts/error-message.js';
 import { List } from '../parts/list.js';
 import { Time } from '../parts/values.js';
@@ -18,8 +18,8 @@ const patienceMs = 90_000;
 export function SaleVerdict({ place }: PageProps): JSX.Element {
   const t = useRecordsTexts();
   const id = place.parts[1] ?? '';
-  const { value: sale } = useAnswer('getAdminSale', { path: { id } });
-  const { value: audit, error, isLoading, reload } = useAnswer('auditSale', { path: { id } });
+  const { value: sale } = useQuery('getAdminSale', { path: { id } });
+  const { value: audit, error, isLoading, reload } = useQuery('auditSale', { path: { id } });
   const count = (value: number): string => value.toLocaleString();
   return (
     <>

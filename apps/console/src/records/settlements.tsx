@@ -1,6 +1,6 @@
 import type { JSX } from 'preact';
 import type { PageProps } from '../frame/page.js';
-import { useAnswer } from '../parts/answer.js';
+import { useQuery } from '../parts/use-query.js';
 import { ErrorMessage } from '../parts/error-message.js';
 import { List } from '../parts/list.js';
 import { Facts } from '../parts/facts.js';
@@ -12,7 +12,7 @@ import { useRecordsTexts } from './records.texts.js';
 export function Settlements({ place }: PageProps): JSX.Element {
   const t = useRecordsTexts();
   const { provider = '', day } = place.query;
-  const begun = useAnswer(
+  const begun = useQuery(
     'compareSettlement',
     provider !== '' && { path: { provider }, query: { day: day || undefined } },
   );

@@ -3,7 +3,7 @@ import type { JSX } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
 import { call } from '../frame/api.js';
 import type { PageProps } from '../frame/page.js';
-import { useAnswer } from '../parts/answer.js';
+import { useQuery } from '../parts/use-query.js';
 import { Empty } from '../parts/empty.js';
 import { ErrorMessage } from '../parts/error-message.js';
 import { List } from '../parts/list.js';
@@ -25,7 +25,7 @@ export function Verdicts(props: PageProps): JSX.Element {
 
 function LastSales({ place }: PageProps): JSX.Element {
   const t = useRecordsTexts();
-  const { value, error, reload } = useAnswer('listAdminSales', { query });
+  const { value, error, reload } = useQuery('listAdminSales', { query });
   const verdicts = useVerdicts(value?.items ?? []);
   return (
     <>
@@ -61,9 +61,9 @@ function useVerdicts(sales: readonly Sale[]): ReadonlyMap<string, Verdict | null
     const stop = new AbortController();
     const load = async (): Promise<void> => {
       for (const id of ids.split(' ').filter(Boolean)) {
-        const answer = await call('auditSale', { path: { id } }, { signal: stop.signal, timeoutMs: patienceMs });
+        const response = await call('auditSale', { path: { id } }, { signal: stop.signal, timeoutMs: patienceMs });
         if (stop.signal.aborted) return;
-        setVerdicts((known) => new Map(known).set(id, answer.ok ? answer.value.verdict : null));
+        setVerdicts((known) => new Map(known).set(id, response.ok ? response.value.verdict : null));
       }
     };
     void load();

@@ -4,7 +4,7 @@ import type { JSX } from 'preact';
 import { useEffect, useMemo } from 'preact/hooks';
 import { may } from '../frame/may.js';
 import type { PageProps } from '../frame/page.js';
-import { useAnswer } from '../parts/answer.js';
+import { useQuery } from '../parts/use-query.js';
 import { ErrorMessage } from '../parts/error-message.js';
 import { useLanguage } from '../parts/values.js';
 import { Demand } from './demand.js';
@@ -31,7 +31,7 @@ export function SaleResult({ sale, me }: { sale: Sale; me: PageProps['me'] }): J
 
 function LoadedResult({ sale }: { sale: Sale }): JSX.Element | null {
   const t = useResultTexts();
-  const { value: result, error, reload } = useAnswer('getSaleResult', { path: { id: sale.id } });
+  const { value: result, error, reload } = useQuery('getSaleResult', { path: { id: sale.id } });
   useEffect(() => {
     if (Date.parse(sale.closesAt) < Date.now() - freshMs) return;
     const timer = setTimeout(reload, againMs);

@@ -3,7 +3,7 @@ import { useEffect } from 'preact/hooks';
 import { call } from '../frame/api.js';
 import { may } from '../frame/may.js';
 import type { PageProps } from '../frame/page.js';
-import { useLoaded } from '../parts/answer.js';
+import { useLoaded } from '../parts/use-query.js';
 import type { Column } from '../parts/list.js';
 import { Amount } from '../parts/values.js';
 import { useResultTexts } from './result.texts.js';
@@ -18,9 +18,9 @@ const opened = new Set(['OPEN', 'PAUSED', 'ENDED', 'WITHDRAWN']);
 async function totalsOf(ids: readonly string[]): Promise<Result<Map<string, Total>>> {
   const totals = new Map<string, Total>();
   for (let from = 0; from < ids.length; from += idsPerRequest) {
-    const answer = await call('listSaleTotals', { query: { saleIds: ids.slice(from, from + idsPerRequest) } });
-    if (!answer.ok) return answer;
-    for (const total of answer.value.items) totals.set(total.saleId, total);
+    const response = await call('listSaleTotals', { query: { saleIds: ids.slice(from, from + idsPerRequest) } });
+    if (!response.ok) return response;
+    for (const total of response.value.items) totals.set(total.saleId, total);
   }
   return { ok: true, value: totals };
 }

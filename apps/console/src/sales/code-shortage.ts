@@ -1,23 +1,23 @@
 import type { Schemas } from '@floodgate/client';
-import { useAnswer, type Answer } from '../parts/answer.js';
+import { useQuery, type QueryResult } from '../parts/use-query.js';
 
 export type Shortage = Schemas['CodeShortage'];
 /** The answer about one sale. Its list is empty if no code is missing. */
-export type ShortageAnswer = Answer<Schemas['CodeShortageList']>;
+export type ShortageResponse = QueryResult<Schemas['CodeShortageList']>;
 
 const everyMs = 15_000;
 
 /** @param saleId null: the sale needs no codes */
-export const useShortage = (saleId: string | null): ShortageAnswer => {
-  const answer = useAnswer('listCodeShortages', saleId !== null && { query: { saleId } }, { everyMs });
+export const useShortage = (saleId: string | null): ShortageResponse => {
+  const response = useQuery('listCodeShortages', saleId !== null && { query: { saleId } }, { everyMs });
   // While another sale loads, the answer of the last one stays.
-  const isOfOther = answer.value?.items.some((one) => one.saleId !== saleId);
-  return isOfOther ? { ...answer, value: null } : answer;
+  const isOfOther = response.value?.items.some((one) => one.saleId !== saleId);
+  return isOfOther ? { ...response, value: null } : response;
 };
 
 /** The missing codes of all approved sales, by sale. */
 export function useMissingCodes(): ReadonlyMap<string, number> {
-  const { value } = useAnswer('listCodeShortages', { query: {} });
+  const { value } = useQuery('listCodeShortages', { query: {} });
   return new Map(value?.items.map(({ saleId, missing }) => [saleId, missing]));
 }
 

@@ -35,11 +35,11 @@ export function CopySale({ sale, place }: Props): JSX.Element {
     if (Object.keys(errors).length > 0) return;
     const { opensAt, entriesCloseAt, closesAt } = fieldsOf(times);
     const body = { opensAt, closesAt, ...(entriesCloseAt && { entriesCloseAt }) };
-    const answer = keepWarnings(await run('copySale', { path: { id: sale.id }, body }));
-    if (!answer.ok) return;
+    const response = keepWarnings(await run('copySale', { path: { id: sale.id }, body }));
+    if (!response.ok) return;
     setOpen(false);
     say(t.copied);
-    place.go([answer.value.id]);
+    place.go([response.value.id]);
   };
   return (
     <>

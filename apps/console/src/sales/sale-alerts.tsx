@@ -3,7 +3,7 @@ import type { JSX } from 'preact';
 import { useState } from 'preact/hooks';
 import { ErrorMessage } from '../parts/error-message.js';
 import { AddCodes } from './add-codes.js';
-import { isOver, type ShortageAnswer } from './code-shortage.js';
+import { isOver, type ShortageResponse } from './code-shortage.js';
 import './outlook.css';
 import { useOutlookTexts } from './outlook.texts.js';
 import { useRaffleTexts } from './raffle/raffle.texts.js';
@@ -30,7 +30,7 @@ export function SaleAlerts({ sale, missing }: { sale: Schemas['SaleSummary']; mi
 
 interface Props {
   sale: Schemas['Sale'];
-  shortage: ShortageAnswer;
+  shortage: ShortageResponse;
   mayAddCodes: boolean;
 }
 

@@ -2,7 +2,7 @@ import type { Schemas } from '@floodgate/client';
 import type { JSX } from 'preact';
 import { useEffect } from 'preact/hooks';
 import type { PageProps } from '../frame/page.js';
-import { usePages } from '../parts/answer.js';
+import { usePages } from '../parts/use-query.js';
 import { ErrorMessage } from '../parts/error-message.js';
 import { useKeys } from '../parts/keys.js';
 import { useLanguage } from '../parts/values.js';

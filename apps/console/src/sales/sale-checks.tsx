@@ -1,6 +1,6 @@
 import type { Schemas } from '@floodgate/client';
 import type { JSX } from 'preact';
-import { useAnswer } from '../parts/answer.js';
+import { useQuery } from '../parts/use-query.js';
 import { ErrorMessage } from '../parts/error-message.js';
 import { timeText, useLanguage } from '../parts/values.js';
 import { CheckList, stateOf, type CheckRow } from './check-list.js';
@@ -15,7 +15,7 @@ import { ChangeTable } from './terms/change-table.js';
  */
 export function SaleChecks({ sale, isChecked }: { sale: Schemas['Sale']; isChecked: boolean }): JSX.Element | null {
   const t = useSalesTexts();
-  const { value, error, reload } = useAnswer('getPreflight', isChecked && { path: { id: sale.id } });
+  const { value, error, reload } = useQuery('getPreflight', isChecked && { path: { id: sale.id } });
   const rows = value?.rows ?? [];
   // The checks are newer than the warnings, except for those about what they do not look at.
   const warned = useWarnings(sale)
@@ -45,7 +45,7 @@ export function SaleChecks({ sale, isChecked }: { sale: Schemas['Sale']; isCheck
 
 /** What the checks have found, such as missing voucher codes, for a dialog that approves or publishes the sale. */
 export function CheckWarnings({ saleId }: { saleId: string }): JSX.Element {
-  const { value, error, reload } = useAnswer('getPreflight', { path: { id: saleId } });
+  const { value, error, reload } = useQuery('getPreflight', { path: { id: saleId } });
   // The row `arming` only repeats the others, and alerts and the installation are not about this sale.
   const found =
     value?.rows.filter((row) => stateOf(row) !== 'good' && !['arming', 'alerts', 'installation'].includes(row.check)) ??
@@ -62,7 +62,7 @@ export function CheckWarnings({ saleId }: { saleId: string }): JSX.Element {
 export function SaleChanges({ saleId }: { saleId: string }): JSX.Element | null {
   const t = useSalesTexts();
   const language = useLanguage();
-  const { value } = useAnswer('getSaleChanges', { path: { id: saleId } });
+  const { value } = useQuery('getSaleChanges', { path: { id: saleId } });
   if (!value?.since) return null;
   const { kind, at, title } = value.since;
   return (

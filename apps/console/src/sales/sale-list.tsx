@@ -4,7 +4,7 @@ import type { JSX } from 'preact';
 import { may } from '../frame/may.js';
 import type { PageProps } from '../frame/page.js';
 import { queryIn } from '../frame/place.js';
-import { usePages } from '../parts/answer.js';
+import { usePages } from '../parts/use-query.js';
 import { Empty } from '../parts/empty.js';
 import { ErrorMessage } from '../parts/error-message.js';
 import { Options } from '../parts/field.js';

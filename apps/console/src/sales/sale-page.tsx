@@ -5,7 +5,7 @@ import { SaleAudience } from '../audience/sale-audience.js';
 import { may } from '../frame/may.js';
 import type { PageProps } from '../frame/page.js';
 import { addressOf } from '../frame/place.js';
-import { useAnswer } from '../parts/answer.js';
+import { useQuery } from '../parts/use-query.js';
 import { Confirm } from '../parts/confirm.js';
 import { ErrorMessage } from '../parts/error-message.js';
 import { Loading } from '../parts/loading.js';
@@ -50,7 +50,7 @@ const beforeOpening = ['DRAFT', 'SUBMITTED', 'REJECTED', 'APPROVED', 'ARMED'] as
 /** One sale: its state, what to do next, its checks and its products. */
 export function SalePage({ me, place, id }: PageProps & { id: string }): JSX.Element {
   const t = useSalesTexts();
-  const { value: sale, error, reload } = useAnswer('getAdminSale', { path: { id } });
+  const { value: sale, error, reload } = useQuery('getAdminSale', { path: { id } });
   const shortage = useShortage(sale && needsCodes(sale) ? id : null);
   const approval = useApprovalTexts();
   useFollowing(sale, me);
@@ -124,7 +124,7 @@ function Terms({ sale }: { sale: Sale }): JSX.Element {
 function SaleWithdrawal({ saleId }: { saleId: string }): JSX.Element {
   const t = useSalesTexts();
   const language = useLanguage();
-  const { value } = useAnswer('getSaleReport', { path: { id: saleId } });
+  const { value } = useQuery('getSaleReport', { path: { id: saleId } });
   return (
     <>
       <p>{t.withdrawHint}</p>
@@ -174,9 +174,9 @@ function Actions({ sale, me, place, isOwn }: PageProps & { sale: Sale; isOwn: bo
           action={t.delete}
           isDangerous
           onConfirm={async (run) => {
-            const answer = await run('deleteSale', { path });
-            if (answer.ok) place.go([]);
-            return answer;
+            const response = await run('deleteSale', { path });
+            if (response.ok) place.go([]);
+            return response;
           }}
           done={t.deleted}
         >

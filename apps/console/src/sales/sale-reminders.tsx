@@ -1,7 +1,7 @@
 import { formatCount } from '@floodgate/client';
 import { textsOf } from '@floodgate/pages';
 import type { JSX } from 'preact';
-import { useAnswer } from '../parts/answer.js';
+import { useQuery } from '../parts/use-query.js';
 import { Facts, type FactRow } from '../parts/facts.js';
 import { ErrorMessage } from '../parts/error-message.js';
 
@@ -32,7 +32,7 @@ const everyMs = 30_000;
 export function SaleReminders({ saleId, isUpcoming }: { saleId: string; isUpcoming: boolean }): JSX.Element | null {
   const t = useTexts();
   const input = { path: { id: saleId } };
-  const { value: counts, error, reload } = useAnswer('getSaleReminders', input, isUpcoming ? { everyMs } : {});
+  const { value: counts, error, reload } = useQuery('getSaleReminders', input, isUpcoming ? { everyMs } : {});
   if (!counts) return isUpcoming ? <ErrorMessage error={error} onRetry={reload} /> : null;
   const rows = (['waiting', 'sent', 'dropped', 'failed', 'stopped'] as const)
     .filter((name) => counts[name] > 0 || (name === 'waiting' && isUpcoming && counts.available))

@@ -7,9 +7,9 @@ type Warned = Pick<Schemas['Sale'], 'id' | 'version' | 'warnings'>;
 const last = new Shared<Warned | null>(null);
 
 /** Keeps the warnings of a saved, copied or submitted sale for its page, and returns the answer. */
-export function keepWarnings<Answer extends Result<Warned>>(answer: Answer): Answer {
-  if (answer.ok) last.value = answer.value;
-  return answer;
+export function keepWarnings<Outcome extends Result<Warned>>(response: Outcome): Outcome {
+  if (response.ok) last.value = response.value;
+  return response;
 }
 
 /** The warnings about this version of a sale. */

@@ -2,7 +2,7 @@ import type { QueryOf } from '@floodgate/contracts/api';
 import type { ComponentChildren, JSX } from 'preact';
 import type { ListName, RowOf } from '../frame/api.js';
 import { queryIn, type Place } from '../frame/place.js';
-import { usePages } from '../parts/answer.js';
+import { usePages } from '../parts/use-query.js';
 import { Empty } from '../parts/empty.js';
 import { ErrorMessage } from '../parts/error-message.js';
 import { List, type Column } from '../parts/list.js';

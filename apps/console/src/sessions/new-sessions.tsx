@@ -29,11 +29,11 @@ export function NewSessions({ sale, onClose }: { sale: Sale; onClose: () => void
     setTried(true);
     if (title.trim() === '' || errors.some(Boolean)) return;
     const body = { title: title.trim(), oneSessionPerBuyer: isOneEach, ...membersOf(sale, openings) };
-    const answer = await run('createActivity', { body });
-    if (!answer.ok) return;
+    const response = await run('createActivity', { body });
+    if (!response.ok) return;
     onClose();
-    say(t.created(answer.value.sessions.length));
-    if (!joins(sale)) location.hash = addressOf('sales', [answer.value.sessions[0]!.saleId]);
+    say(t.created(response.value.sessions.length));
+    if (!joins(sale)) location.hash = addressOf('sales', [response.value.sessions[0]!.saleId]);
   };
   const repeat = (chosen: Rhythm, count: number): void => {
     setRhythm(chosen);

@@ -4,7 +4,7 @@ import { useState } from 'preact/hooks';
 import { may } from '../frame/may.js';
 import type { Me } from '../frame/page.js';
 import { addressOf } from '../frame/place.js';
-import { useAnswer } from '../parts/answer.js';
+import { useQuery } from '../parts/use-query.js';
 import { ErrorMessage } from '../parts/error-message.js';
 import { List } from '../parts/list.js';
 import { Time } from '../parts/values.js';
@@ -40,7 +40,7 @@ export function SaleSessions({ sale, me }: Props): JSX.Element | null {
 
 function Activity({ sale, me, id }: Props & { id: string }): JSX.Element {
   const t = useSessionTexts();
-  const { value: activity, error, reload } = useAnswer('getActivity', { path: { id } });
+  const { value: activity, error, reload } = useQuery('getActivity', { path: { id } });
   if (!activity) return <ErrorMessage error={error} onRetry={reload} />;
   return (
     <section class="sale-sessions sale-part" aria-label={t.title}>

@@ -2,7 +2,7 @@ import type { JSX } from 'preact';
 import { useState } from 'preact/hooks';
 import type { PageProps } from '../frame/page.js';
 import { useAction } from '../parts/action.js';
-import { useAnswer } from '../parts/answer.js';
+import { useQuery } from '../parts/use-query.js';
 import { Confirm } from '../parts/confirm.js';
 import { Empty } from '../parts/empty.js';
 import { ErrorMessage } from '../parts/error-message.js';
@@ -21,7 +21,7 @@ export function BlockList({ place }: PageProps): JSX.Element {
   const { reason } = useSectionTexts();
   const account = place.query['account'] ?? '';
   const path = { accountId: account };
-  const { value: block, error, reload } = useAnswer('getBlockedAccount', account !== '' && { path });
+  const { value: block, error, reload } = useQuery('getBlockedAccount', account !== '' && { path });
   const { run } = useAction();
   const isFree = error?.code === 'NOT_FOUND';
   const lift = async (): Promise<void> => {

@@ -58,8 +58,8 @@ function ChannelActions({ channel: { name } }: { channel: Channel }): JSX.Elemen
   const { run, isBusy, error } = useAction();
   const path = { name };
   const test = async (): Promise<void> => {
-    const answer = await run('testChannel', { path });
-    if (answer.ok) say(answer.value.outcome === 'sent' ? t.tested(name) : t.notTested(name, answer.value.error));
+    const response = await run('testChannel', { path });
+    if (response.ok) say(response.value.outcome === 'sent' ? t.tested(name) : t.notTested(name, response.value.error));
   };
   return (
     <span class="row end">
@@ -87,9 +87,9 @@ function NewChannel(): JSX.Element {
     const text = (name: string): string => form.text(name).trim();
     const [kind, hears] = [form.chosen('kind', kinds)[0]!, form.chosen('hears', topics)];
     const body = { kind, url: text('url'), hears, secret: text('secret') || undefined };
-    const answer = await run('saveChannel', { path: { name: text('name') }, body });
-    if (answer.ok) form.reset();
-    setWarnings((answer.ok && answer.value.warnings) || []);
+    const response = await run('saveChannel', { path: { name: text('name') }, body });
+    if (response.ok) form.reset();
+    setWarnings((response.ok && response.value.warnings) || []);
   };
   return (
     <Form class="form card" onSend={add}>

@@ -1,6 +1,6 @@
 import type { Schemas } from '@floodgate/client';
 import type { JSX } from 'preact';
-import { useAnswer } from '../parts/answer.js';
+import { useQuery } from '../parts/use-query.js';
 import { Empty } from '../parts/empty.js';
 import { Facts } from '../parts/facts.js';
 import { ErrorMessage } from '../parts/error-message.js';
@@ -15,7 +15,7 @@ const tones = { ok: 'good', warning: 'warn', failed: 'bad' } as const;
 /** The last report of `floodgate doctor`. A browser cannot make its checks. */
 export function Installation(): JSX.Element {
   const t = useInstallationTexts();
-  const { value, error, reload } = useAnswer('getDoctorReport', {});
+  const { value, error, reload } = useQuery('getDoctorReport', {});
   if (!value) return <ErrorMessage error={error} onRetry={reload} />;
   const { report } = value;
   if (!report)

@@ -3,7 +3,7 @@ import type { JSX } from 'preact';
 import { useState } from 'preact/hooks';
 import type { PageProps } from '../frame/page.js';
 import { useAction } from '../parts/action.js';
-import { useAnswer } from '../parts/answer.js';
+import { useQuery } from '../parts/use-query.js';
 import { Confirm } from '../parts/confirm.js';
 import { ErrorMessage } from '../parts/error-message.js';
 import { Facts } from '../parts/facts.js';
@@ -16,7 +16,7 @@ export function Inventory({ place }: PageProps): JSX.Element {
   const t = useSettingsTexts();
   const { sku = '', merchant = '' } = place.query;
   const of = { path: { skuId: sku }, query: { merchantId: merchant || undefined } };
-  const { value: stock, error, reload } = useAnswer('getInventory', sku !== '' && of);
+  const { value: stock, error, reload } = useQuery('getInventory', sku !== '' && of);
   const filters = [
     { name: 'sku', label: 'SKU', required: true },
     { name: 'merchant', label: `${t.merchant} (${t.merchantHint})` },

@@ -2,7 +2,7 @@ import type { Schemas } from '@floodgate/client';
 import type { JSX } from 'preact';
 import { useState } from 'preact/hooks';
 import { useAction } from '../parts/action.js';
-import { useAnswer } from '../parts/answer.js';
+import { useQuery } from '../parts/use-query.js';
 import { Confirm } from '../parts/confirm.js';
 import { Empty } from '../parts/empty.js';
 import { ErrorMessage } from '../parts/error-message.js';
@@ -16,7 +16,7 @@ import { useSettingsTexts } from './settings.texts.js';
 /** The waiting lines of all sales, and the pace that they share. */
 export function WaitingLineSettings(): JSX.Element {
   const t = useSettingsTexts();
-  const { value, error, reload } = useAnswer('listLines', {}, { everyMs: 2_000 });
+  const { value, error, reload } = useQuery('listLines', {}, { everyMs: 2_000 });
   return (
     <>
       <ErrorMessage error={error} onRetry={reload} />

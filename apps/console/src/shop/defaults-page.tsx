@@ -4,7 +4,7 @@ import type { JSX } from 'preact';
 import { useState } from 'preact/hooks';
 import type { PageProps } from '../frame/page.js';
 import { useAction } from '../parts/action.js';
-import { useAnswer } from '../parts/answer.js';
+import { useQuery } from '../parts/use-query.js';
 import { ErrorMessage } from '../parts/error-message.js';
 import { Field, Input, Select } from '../parts/field.js';
 import { useFirstError } from '../parts/first-error.js';
@@ -30,7 +30,7 @@ export function DefaultsPage({ me, place }: PageProps): JSX.Element {
   const t = useDefaultsTexts();
   const from = place.query['from'];
   const defaults = useSaleDefaults(me);
-  const source = useAnswer('getAdminSale', from !== undefined && { path: { id: from } });
+  const source = useQuery('getAdminSale', from !== undefined && { path: { id: from } });
   const start =
     defaults.value && (from ? source.value && withSettingsOf(source.value, defaults.value) : defaults.value);
   return (
@@ -56,7 +56,7 @@ export function DefaultsPage({ me, place }: PageProps): JSX.Element {
 
 function SaleChoice({ me, place }: PageProps): JSX.Element | null {
   const t = useDefaultsTexts();
-  const { value } = useAnswer('listAdminSales', { query: { brief: true, merchantId: me.merchantId, limit: 50 } });
+  const { value } = useQuery('listAdminSales', { query: { brief: true, merchantId: me.merchantId, limit: 50 } });
   if (!value?.items.length) return null;
   return (
     <div class="copy-from">

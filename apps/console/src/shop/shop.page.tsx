@@ -54,9 +54,9 @@ function Profile({ me, place }: PageProps): JSX.Element {
   const save = async (): Promise<void> => {
     if (Object.keys(errors).length > 0) return setTries(tries + 1);
     // The form offers only the words that the API takes.
-    const answer = await saving.run('saveShop', { body: shopOf(form) as Schemas['ShopInput'] });
-    if (!answer.ok) return;
-    setSaved(formOfShop(answer.value));
+    const response = await saving.run('saveShop', { body: shopOf(form) as Schemas['ShopInput'] });
+    if (!response.ok) return;
+    setSaved(formOfShop(response.value));
     setTyped(null);
     say(t.saved);
     // A new merchant goes on with the next of the first steps.

@@ -11,9 +11,9 @@ export async function openFile(file: File, options: ReadOptions = {}): Promise<W
   try {
     return await new Promise((resolve) => {
       const timer = setTimeout(() => resolve('unreadable'), patienceMs);
-      const settle = (answer: Workbook | FileError): void => {
+      const settle = (response: Workbook | FileError): void => {
         clearTimeout(timer);
-        resolve(answer);
+        resolve(response);
       };
       worker.addEventListener('message', ({ data }: MessageEvent<Workbook | FileError>) => settle(data));
       worker.addEventListener('error', () => settle('unreadable'));

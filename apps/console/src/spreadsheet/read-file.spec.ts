@@ -14,9 +14,9 @@ const bytesOf = (workbook: WorkBook, workbookType: BookType): Uint8Array<ArrayBu
   new Uint8Array(write(workbook, { type: 'buffer', bookType: workbookType }));
 const textBytes = (text: string): Uint8Array => new TextEncoder().encode(text);
 const read = (bytes: Uint8Array): Workbook => {
-  const answer = readFile(bytes, 'list');
-  if (typeof answer === 'string') throw new Error(answer);
-  return answer;
+  const response = readFile(bytes, 'list');
+  if (typeof response === 'string') throw new Error(response);
+  return response;
 };
 const cellsIn = (bytes: Uint8Array) => read(bytes).sheets[0]!.rows.map(({ cells }) => cells);
 
@@ -84,9 +84,9 @@ describe('a text file', () => {
     ['windows-1252', [...Buffer.from('Küche;Größe;Tür;für', 'latin1')]],
     ['gb18030', [0xb1, 0xa3, 0xce, 0xc2, 0xb1, 0xad, 0x3b, 0x31]],
   ])('is decoded as %s if its bytes show it', (encoding, bytes) => {
-    const answer = read(new Uint8Array(bytes));
-    expect(answer.encoding).toBe(encoding);
-    expect(answer.sheets[0]!.rows[0]!.cells.join()).toMatch(/保温杯|Küche,Größe,Tür,für/);
+    const response = read(new Uint8Array(bytes));
+    expect(response.encoding).toBe(encoding);
+    expect(response.sheets[0]!.rows[0]!.cells.join()).toMatch(/保温杯|Küche,Größe,Tür,für/);
   });
 
   it.each([
@@ -95,8 +95,8 @@ describe('a text file', () => {
     ['windows-1251', 'cde0e7e2e0ede8e52cd6e5ede0', 'Название,Цена'],
     ['windows-1252', '4772f6df652cc4726d656c', 'Größe,Ärmel'],
   ])('is told from Chinese if it is in %s', (encoding, hex, text) => {
-    const answer = read(new Uint8Array(Buffer.from(hex, 'hex')));
-    expect([answer.encoding, answer.sheets[0]!.rows[0]!.cells.join()]).toEqual([encoding, text]);
+    const response = read(new Uint8Array(Buffer.from(hex, 'hex')));
+    expect([response.encoding, response.sheets[0]!.rows[0]!.cells.join()]).toEqual([encoding, text]);
   });
 
   it('is decoded as the merchant says', () => {

@@ -6,7 +6,7 @@ import type { Me } from '../frame/page.js';
 import { addressOf } from '../frame/place.js';
 import { rightsChanged } from '../frame/use-me.js';
 import { useAction } from '../parts/action.js';
-import { useAnswer } from '../parts/answer.js';
+import { useQuery } from '../parts/use-query.js';
 import { isRefused } from '../parts/dialog-form.js';
 import { ErrorMessage } from '../parts/error-message.js';
 import { Input } from '../parts/field.js';
@@ -18,8 +18,8 @@ import './staff.css';
 /** Offers the operator of a platform without merchants to become its merchant. Only the staff list can give that role. */
 export function OpenShop({ me }: { me: Me }): JSX.Element | null {
   const isWanted = isMailLogin() && may(me, 'allowSelfPublishing') && !may(me, 'createSale');
-  const staff = useAnswer('listStaff', isWanted && { query: { limit: 100 } }).value;
-  const sales = useAnswer('listAdminSales', isWanted && { query: { brief: true, limit: 1 } }).value;
+  const staff = useQuery('listStaff', isWanted && { query: { limit: 100 } }).value;
+  const sales = useQuery('listAdminSales', isWanted && { query: { brief: true, limit: 1 } }).value;
   if (!staff || !sales || sales.items.length > 0) return null;
   const hasMerchants = staff.items.some(({ email, merchantId }) => merchantId !== null && email !== me.accountId);
   return hasMerchants ? null : <ShopForm me={me} />;

@@ -3,7 +3,7 @@ import { useState } from 'preact/hooks';
 import type { PageProps } from '../frame/page.js';
 import { rightsChanged } from '../frame/use-me.js';
 import { useAction } from '../parts/action.js';
-import { useAnswer } from '../parts/answer.js';
+import { useQuery } from '../parts/use-query.js';
 import { Confirm } from '../parts/confirm.js';
 import { DialogForm, isRefused } from '../parts/dialog-form.js';
 import { Input } from '../parts/field.js';
@@ -46,7 +46,7 @@ function Allow({ onClose }: { onClose: () => void }): JSX.Element {
   const t = usePublishingTexts();
   const { run, isBusy, error } = useAction();
   const [isEmpty, setEmpty] = useState(false);
-  const staff = useAnswer('listStaff', { query: { limit: 100 } }).value?.items ?? [];
+  const staff = useQuery('listStaff', { query: { limit: 100 } }).value?.items ?? [];
   const known = new Set(staff.flatMap(({ merchantId }) => merchantId ?? []));
   const allow = async ({ text }: Entered): Promise<void> => {
     const merchantId = text('merchantId').trim();

@@ -3,7 +3,7 @@ import type { JSX } from 'preact';
 import { useState } from 'preact/hooks';
 import { may } from '../frame/may.js';
 import type { Me } from '../frame/page.js';
-import { useAnswer } from '../parts/answer.js';
+import { useQuery } from '../parts/use-query.js';
 import { isDoneHere, noteDone } from '../sales/publish/done-here.js';
 import { useShop } from '../shop/use-shop.js';
 import { useFirstStepTexts } from './first-steps.texts.js';
@@ -16,7 +16,7 @@ const salesMax = 3;
 export function FirstSteps({ me }: { me: Me }): JSX.Element | null {
   const [isHidden, setHidden] = useState(() => isDoneHere(me, 'hide'));
   const query = { brief: true, limit: salesMax + 1, merchantId: me.merchantId };
-  const sales = useAnswer('listAdminSales', !isHidden && { query }).value?.items;
+  const sales = useQuery('listAdminSales', !isHidden && { query }).value?.items;
   if (!sales || sales.length > salesMax || sales.some(({ state }) => state === 'ENDED')) return null;
   const hide = (): void => {
     noteDone(me, 'hide');

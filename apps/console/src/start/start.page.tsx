@@ -2,7 +2,7 @@ import type { JSX } from 'preact';
 import { call } from '../frame/api.js';
 import { may } from '../frame/may.js';
 import type { PageProps } from '../frame/page.js';
-import { useLoaded } from '../parts/answer.js';
+import { useLoaded } from '../parts/use-query.js';
 import { Empty } from '../parts/empty.js';
 import { ErrorMessage } from '../parts/error-message.js';
 import { Loading } from '../parts/loading.js';

@@ -15,7 +15,7 @@ const sale = (id: string, state: string, opensIn = 24): object => ({
 const closedRaffle = (id: string): object => ({ ...sale(id, 'OPEN', -9), entriesCloseAt: at(-1) });
 const page = (...items: object[]): object => ({ items, nextCursor: null });
 
-const answers: Record<string, object> = {
+const responses: Record<string, object> = {
   listAdminSales: page(
     sale('later', 'ARMED', 48),
     sale('next', 'APPROVED'),
@@ -66,7 +66,7 @@ const allowed = {
   operator: { listDeadLetters: 'all', listSagas: 'all', closeSale: 'all', settleRefund: 'all' },
 } satisfies Record<string, Me['operations']>;
 
-async function workOf(roles: (keyof typeof allowed)[], given = answers): Promise<Work & { asked: string[] }> {
+async function workOf(roles: (keyof typeof allowed)[], given = responses): Promise<Work & { asked: string[] }> {
   const asked: string[] = [];
   const call = async (name: string, { path, query }: any): Promise<any> => {
     asked.push(name);
@@ -118,7 +118,7 @@ describe('the work that waits', () => {
       'no round': { ...closed, round: null },
     };
     const given = {
-      ...answers,
+      ...responses,
       listAdminSales: page(...Object.keys(raffles).map(closedRaffle)),
       ...Object.fromEntries(
         Object.entries(raffles).map(([saleId, raffle]) => [`getAdminRaffle ${saleId}`, { saleId, ...raffle }]),
@@ -136,12 +136,12 @@ describe('the work that waits', () => {
     const sales = page(
       ...Array.from({ length: 100 }, (_, id) => (id % 2 ? closedRaffle(`S${id}`) : sale(`S${id}`, 'APPROVED'))),
     );
-    const { asked } = await workOf(['merchant', 'approver', 'operator'], { ...answers, listAdminSales: sales });
+    const { asked } = await workOf(['merchant', 'approver', 'operator'], { ...responses, listAdminSales: sales });
     expect(asked.length).toBeLessThanOrEqual(18);
   });
 
   it('leaves out what cannot be read, and says why', async () => {
-    const { 'listSoldOrders PAID': _, ...others } = answers;
+    const { 'listSoldOrders PAID': _, ...others } = responses;
     const work = await workOf(['merchant'], others);
     expect(kinds(work)).toEqual(kinds(await workOf(['merchant'])).slice(0, -1));
     expect(work.error).toMatchObject({ code: 'UNAVAILABLE' satisfies Schemas['Code'] });

@@ -117,9 +117,9 @@ async function readLists(call: Call, me: Me) {
   const list = async <Row>(
     request: Promise<Result<{ items: Row[]; nextCursor?: string | null }>> | false,
   ): Promise<Page<Row>> => {
-    const answer = await request;
-    if (answer && answer.ok) return { nextCursor: null, ...answer.value };
-    if (answer) errors.push(answer);
+    const response = await request;
+    if (response && response.ok) return { nextCursor: null, ...response.value };
+    if (response) errors.push(response);
     return { items: [], nextCursor: null };
   };
   const isMerchant = may(me, 'updateSale');
@@ -198,13 +198,13 @@ function counted<Row>(
 
 /** The raffles whose draw waits for the beacon. */
 async function lateDraws(call: Call, sales: readonly Sale[], nowMs: number): Promise<Omit<Work, 'next'>> {
-  const answers = await Promise.all(sales.map(({ id }) => call('getAdminRaffle', { path: { id } })));
-  const raffles = answers.flatMap((answer) => (answer.ok ? answer.value : []));
+  const responses = await Promise.all(sales.map(({ id }) => call('getAdminRaffle', { path: { id } })));
+  const raffles = responses.flatMap((response) => (response.ok ? response.value : []));
   for (const { saleId, drawnAt } of raffles) if (drawnAt) drawn.add(saleId);
   const late = sales.filter(({ id }) => raffles.some((raffle) => raffle.saleId === id && isDrawLate(raffle, nowMs)));
   return {
     tasks: late.map((sale) => ({ kind: 'draw-waits', sale })),
-    error: answers.find((answer) => !answer.ok) ?? null,
+    error: responses.find((response) => !response.ok) ?? null,
   };
 }
 
@@ -212,8 +212,8 @@ async function lateDraws(call: Call, sales: readonly Sale[], nowMs: number): Pro
 async function notReady(call: Call, sales: readonly Sale[], short: ReadonlySet<string>): Promise<Task[]> {
   const checked = await Promise.all(
     sales.map(async (sale): Promise<Task | null> => {
-      const answer = await call('getPreflight', { path: { id: sale.id } });
-      const failed = answer.ok ? answer.value.rows.filter(({ ok }) => !ok) : [];
+      const response = await call('getPreflight', { path: { id: sale.id } });
+      const failed = response.ok ? response.value.rows.filter(({ ok }) => !ok) : [];
       const checks = failed.filter(({ check }) => check !== 'codes' || !short.has(sale.id));
       return checks.length > 0 ? { kind: 'not-ready', sale, checks } : null;
     }),

@@ -9,7 +9,7 @@ import '../orders/orders.css';
 import { RefundDialog } from '../orders/refund-dialog.js';
 import { StandingChip } from '../orders/standing.js';
 import { itemsText } from '../orders/timeline.texts.js';
-import { useAnswer } from '../parts/answer.js';
+import { useQuery } from '../parts/use-query.js';
 import { ErrorMessage } from '../parts/error-message.js';
 import { Select } from '../parts/field.js';
 import { useKeys } from '../parts/keys.js';
@@ -29,7 +29,7 @@ export function PersonTimeline({ person, place }: { person: Person; place: Place
   const pageLanguage = useLanguage();
   const { accountId } = person;
   const saleId = place.query['saleId'] || undefined;
-  const { value: timeline, error, reload } = useAnswer('tellPerson', { path: { accountId }, query: { saleId } });
+  const { value: timeline, error, reload } = useQuery('tellPerson', { path: { accountId }, query: { saleId } });
   const orderIds = [...new Set((timeline?.events ?? []).flatMap(({ orderId }) => orderId ?? []))];
   const reader: Reader = { language: timeline?.language ?? pageLanguage, timeZone: timeline?.timeZone };
   return (
@@ -72,7 +72,7 @@ function OrderCard({ id, reader, isFirst }: { id: string; reader: Reader; isFirs
   const language = useLanguage();
   const [isOpen, setOpen] = useState(isFirst);
   const [isRefunding, setRefunding] = useState(false);
-  const { value: order, error, reload } = useAnswer('getStaffOrder', { path: { id } });
+  const { value: order, error, reload } = useQuery('getStaffOrder', { path: { id } });
   const needsRecipient = useNeedsRecipient(order);
   const isPaid = order !== null && order.paidAt !== null && order.state !== 'RELEASED' && !order.refunding;
   return (
@@ -124,7 +124,7 @@ function OrderCard({ id, reader, isFirst }: { id: string; reader: Reader; isFirs
 function useNeedsRecipient(order: Order | null): boolean {
   const mayLack = order?.state === 'PAID' && order.recipient === null;
   const query = mayLack && ({ saleId: order.saleId, recipient: 'missing', search: order.id } as const);
-  const { value } = useAnswer('listSoldOrders', query && { query });
+  const { value } = useQuery('listSoldOrders', query && { query });
   return (value?.items.length ?? 0) > 0;
 }
 
@@ -175,7 +175,7 @@ function SaleChoice({
   isNeeded: boolean;
 }): JSX.Element {
   const t = useSupportTexts();
-  const { value: sales } = useAnswer('listAdminSales', { query: { brief: true, limit: 100 } });
+  const { value: sales } = useQuery('listAdminSales', { query: { brief: true, limit: 100 } });
   const saleId = place.query['saleId'] ?? '';
   const entries = timeline.events.filter(
     ({ orderId, about, raffleEntry }) => orderId === null && (about ?? raffleEntry),

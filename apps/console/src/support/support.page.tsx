@@ -3,7 +3,7 @@ import type { JSX } from 'preact';
 import { useEffect, useRef } from 'preact/hooks';
 import { call } from '../frame/api.js';
 import type { PageProps } from '../frame/page.js';
-import { useLoaded } from '../parts/answer.js';
+import { useLoaded } from '../parts/use-query.js';
 import { Empty } from '../parts/empty.js';
 import { ErrorMessage } from '../parts/error-message.js';
 import { Form } from '../parts/form.js';

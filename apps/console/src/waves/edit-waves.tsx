@@ -29,9 +29,9 @@ export function EditWaves({ sale, isAlone, onClose }: Props): JSX.Element {
     setTried(true);
     if (planErrors(sale, plan).some(({ at, share }) => at ?? share)) return;
     const body = { items: itemsWith(sale, plan) };
-    const answer = await run('updateSale', { path: { id: sale.id }, query: { version: sale.version }, body });
-    if (!answer.ok) return;
-    say(answer.value.proposal ? t.proposed : t.saved);
+    const response = await run('updateSale', { path: { id: sale.id }, query: { version: sale.version }, body });
+    if (!response.ok) return;
+    say(response.value.proposal ? t.proposed : t.saved);
     onClose();
   };
   return (

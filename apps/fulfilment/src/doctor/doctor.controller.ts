@@ -1,4 +1,4 @@
-import type { Answer } from '@floodgate/contracts';
+import type { ResponseOf } from '@floodgate/contracts';
 import { Answers } from '@floodgate/platform';
 import { Controller } from '@nestjs/common';
 import { DoctorStore } from './doctor.store.js';
@@ -9,7 +9,7 @@ export class DoctorController {
   constructor(private readonly store: DoctorStore) {}
 
   @Answers('examine-fulfilment')
-  async examine(): Promise<Answer<'examine-fulfilment'>> {
+  async examine(): Promise<ResponseOf<'examine-fulfilment'>> {
     await this.store.ping();
     return { findings: [] };
   }

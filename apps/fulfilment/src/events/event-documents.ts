@@ -43,10 +43,10 @@ export class EventDocuments {
   }
 
   private async sales(saleIds: readonly string[]): Promise<SaleView[]> {
-    const answers = await Promise.all(
+    const responses = await Promise.all(
       saleIds.map((saleId) => this.client.request('get-sale', { actor: reader, saleId, nowMs: Date.now() })),
     );
-    return answers.flatMap((answer) => (answer.ok ? [answer.value] : []));
+    return responses.flatMap((response) => (response.ok ? [response.value] : []));
   }
 }
 

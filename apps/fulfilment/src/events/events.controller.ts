@@ -1,4 +1,4 @@
-import { accept, because, merchantFor, refuse, type Answer, type RequestOf } from '@floodgate/contracts';
+import { accept, because, merchantFor, refuse, type ResponseOf, type RequestOf } from '@floodgate/contracts';
 import { Answers } from '@floodgate/platform';
 import { Controller } from '@nestjs/common';
 import { EventDocuments } from './event-documents.js';
@@ -13,7 +13,7 @@ export class EventsController {
   ) {}
 
   @Answers('listEvents')
-  async list({ actor, query }: RequestOf<'listEvents'>): Promise<Answer<'listEvents'>> {
+  async list({ actor, query }: RequestOf<'listEvents'>): Promise<ResponseOf<'listEvents'>> {
     const { merchantId = null, after = null, limit } = query;
     const owner = merchantFor(actor, merchantId);
     if (typeof owner !== 'string') return owner;

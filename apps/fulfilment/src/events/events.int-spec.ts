@@ -18,9 +18,9 @@ beforeEach(() => others.left.clear());
 const request = (after: number | null, { actor = merchant, ...more }: { actor?: Actor; merchantId?: string } = {}) =>
   at.client.request('listEvents', callOf({ actor, query: { after, limit: 100, ...more } }));
 async function page(after: number | null): Promise<EventPageView> {
-  const answer = await request(after);
-  if (!answer.ok) throw new Error(answer.detail);
-  return answer.value as EventPageView;
+  const response = await request(after);
+  if (!response.ok) throw new Error(response.detail);
+  return response.value as EventPageView;
 }
 const publish = (name: MessageName, body: object) => at.publisher.publish(name, body as never);
 /** Waits for these events after a number. */

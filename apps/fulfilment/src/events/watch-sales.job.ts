@@ -2,7 +2,7 @@ import {
   isRaffle,
   isRehearsal,
   saleStateAt,
-  type Answer,
+  type ResponseOf,
   type LaneUpdate,
   type EventType,
   type SaleState,
@@ -58,7 +58,7 @@ export class WatchSalesJob {
   private async fill(): Promise<void> {
     const isUpdate = !(await this.sales.isEmpty());
     for (let cursor: string | null = null, isFirst = true; isFirst || cursor !== null; isFirst = false) {
-      const page: Answer<'list-published'> = await this.client.request('list-published', { cursor });
+      const page: ResponseOf<'list-published'> = await this.client.request('list-published', { cursor });
       for (const sale of page.sales)
         if (!isRehearsal(sale.saleId)) await this.sales.note(sale, isUpdate ? '' : saleStateAt(sale, Date.now()));
       cursor = page.next;

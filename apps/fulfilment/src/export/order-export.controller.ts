@@ -8,7 +8,7 @@ import {
   refuseField,
   seesAllSales,
   type Actor,
-  type Answer,
+  type ResponseOf,
   type RequestOf,
   type Refusal,
 } from '@floodgate/contracts';
@@ -21,7 +21,7 @@ import { OrderExportStore, viewOf, type ExportOwners, type StoredExport } from '
 
 /** The most incomplete exports of a person. */
 const unfinishedMax = 5;
-/** The most pieces in one answer: about 150 kB. */
+/** The most pieces in one response: about 150 kB. */
 const piecesMax = 8;
 
 /** A merchant who is also an operator gets both kinds. */
@@ -40,7 +40,7 @@ export class OrderExportController {
   ) {}
 
   @Answers('startOrderExport')
-  async start({ actor, body }: RequestOf<'startOrderExport'>): Promise<Answer<'startOrderExport'>> {
+  async start({ actor, body }: RequestOf<'startOrderExport'>): Promise<ResponseOf<'startOrderExport'>> {
     const { format, since, ...wanted } = body;
     const query = await this.search.queryFor(actor, wanted, '');
     if ('ok' in query) return query;
@@ -60,13 +60,13 @@ export class OrderExportController {
   }
 
   @Answers('getOrderExport')
-  async get({ actor, path: { id } }: RequestOf<'getOrderExport'>): Promise<Answer<'getOrderExport'>> {
+  async get({ actor, path: { id } }: RequestOf<'getOrderExport'>): Promise<ResponseOf<'getOrderExport'>> {
     const found = await this.find(actor, id);
     return 'ok' in found ? found : accept(viewOf(found, Date.now()));
   }
 
   @Answers('listOrderExports')
-  async list({ actor, query }: RequestOf<'listOrderExports'>): Promise<Answer<'listOrderExports'>> {
+  async list({ actor, query }: RequestOf<'listOrderExports'>): Promise<ResponseOf<'listOrderExports'>> {
     const { limit, cursor = null } = query;
     const before = cursor === null ? null : (unpackCursor(cursor, 2) as [number, string] | null);
     if (cursor !== null && typeof before?.[0] !== 'number') return refuseCursor();
@@ -76,7 +76,7 @@ export class OrderExportController {
   }
 
   @Answers('read-order-export')
-  async read({ actor, id, from }: RequestOf<'read-order-export'>): Promise<Answer<'read-order-export'>> {
+  async read({ actor, id, from }: RequestOf<'read-order-export'>): Promise<ResponseOf<'read-order-export'>> {
     const found = await this.find(actor, id);
     if ('ok' in found) return found;
     const { state } = viewOf(found, Date.now());

@@ -2,7 +2,7 @@ import {
   accept,
   maySeeSale,
   saleOfReservation,
-  type Answer,
+  type ResponseOf,
   type RequestOf,
   type MovedParcelView,
 } from '@floodgate/contracts';
@@ -31,12 +31,12 @@ export class ParcelController {
   ) {}
 
   @Answers('get-parcels')
-  async get({ rids }: RequestOf<'get-parcels'>): Promise<Answer<'get-parcels'>> {
+  async get({ rids }: RequestOf<'get-parcels'>): Promise<ResponseOf<'get-parcels'>> {
     return { parcels: Object.fromEntries(await this.parcels.parcelsOf(rids)) };
   }
 
   @Answers('move-parcels')
-  async move(request: RequestOf<'move-parcels'>): Promise<Answer<'move-parcels'>> {
+  async move(request: RequestOf<'move-parcels'>): Promise<ResponseOf<'move-parcels'>> {
     for (let attempt = 1; attempt <= attemptsMax; attempt++) {
       const found = await this.parcels.read([...new Set(request.parcels.map(({ rid }) => rid))]);
       const own = found.filter((order) => maySeeSale(request.actor, order));

@@ -75,7 +75,7 @@ export class ShipmentDoubts {
     return states;
   }
 
-  /** Those of the orders whose buyers have withdrawn, and wait for a refund or an answer. */
+  /** Those of the orders whose buyers have withdrawn, and wait for a refund or a response. */
   async withBuyerWithdrawal(orders: readonly DeliveredOrder[]): Promise<string[]> {
     if (orders.length === 0) return [];
     const request = { merchantId: null, saleId: null, rids: orders.map(({ rid }) => rid) };

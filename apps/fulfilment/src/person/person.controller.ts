@@ -1,4 +1,4 @@
-import type { Answer, RequestOf } from '@floodgate/contracts';
+import type { ResponseOf, RequestOf } from '@floodgate/contracts';
 import { Answers, Database, PersonalData } from '@floodgate/platform';
 import { Controller } from '@nestjs/common';
 import { RecipientStore } from '../recipient/recipient.store.js';
@@ -15,7 +15,7 @@ export class PersonController {
   ) {}
 
   @Answers('find-recipients')
-  async find(person: RequestOf<'find-recipients'>): Promise<Answer<'find-recipients'>> {
+  async find(person: RequestOf<'find-recipients'>): Promise<ResponseOf<'find-recipients'>> {
     const recipients = await this.recipients.recipientOf(person.rids);
     return {
       ...(await personalData.read(this.database, person)),
@@ -24,7 +24,7 @@ export class PersonController {
   }
 
   @Answers('erase-recipients')
-  async erase(person: RequestOf<'erase-recipients'>): Promise<Answer<'erase-recipients'>> {
+  async erase(person: RequestOf<'erase-recipients'>): Promise<ResponseOf<'erase-recipients'>> {
     await personalData.awaitOutbox(this.database, person);
     return this.database.transaction((tx) => personalData.erase(tx, person));
   }

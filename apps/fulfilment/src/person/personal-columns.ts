@@ -60,7 +60,7 @@ export const personalColumns: Declaration = {
   },
   webhook_failure: {
     plain: 'name state',
-    // A merchant's server may repeat the event in its answer.
+    // A merchant's server may repeat the event in its response.
     rules: [
       {
         rows: 'EXISTS (SELECT FROM event e WHERE (e.merchant_no, e.number) = (t.merchant_no, t.number) AND e.subject = ANY (:rids))',

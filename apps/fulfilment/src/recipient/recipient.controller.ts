@@ -1,4 +1,4 @@
-import { accept, refuse, saleOfReservation, type Answer, type RequestOf } from '@floodgate/contracts';
+import { accept, refuse, saleOfReservation, type ResponseOf, type RequestOf } from '@floodgate/contracts';
 import { Answers, Database, RequestClient } from '@floodgate/platform';
 import { Controller } from '@nestjs/common';
 import { RecipientStore } from './recipient.store.js';
@@ -13,7 +13,7 @@ export class RecipientController {
   ) {}
 
   @Answers('get-recipient')
-  async get({ rid }: RequestOf<'get-recipient'>): Promise<Answer<'get-recipient'>> {
+  async get({ rid }: RequestOf<'get-recipient'>): Promise<ResponseOf<'get-recipient'>> {
     const known = await this.recipients.recipientOf([rid]);
     const { isPacked } = await this.database.transaction((tx) => this.recipients.lockOrder(tx, rid));
     const requested = await this.recipients.kindRequestedBy(saleOfReservation(rid) ?? '');
@@ -26,7 +26,7 @@ export class RecipientController {
     recipient,
     isReplaceable,
     isTaxedByCountry,
-  }: RequestOf<'set-recipient'>): Promise<Answer<'set-recipient'>> {
+  }: RequestOf<'set-recipient'>): Promise<ResponseOf<'set-recipient'>> {
     return this.database.transaction(async (tx) => {
       const { isPacked, isErased } = await this.recipients.lockOrder(tx, rid);
       // Released answers cannot get a new `state`, and `packed` is the nearest one.

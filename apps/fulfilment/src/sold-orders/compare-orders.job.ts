@@ -1,4 +1,4 @@
-import { isRehearsal, type Answer, type SoldSum } from '@floodgate/contracts';
+import { isRehearsal, type ResponseOf, type SoldSum } from '@floodgate/contracts';
 import { counter, createLogger, Job, RequestClient } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
 import { ListRepair } from './list.repair.js';
@@ -49,7 +49,7 @@ export class CompareOrdersJob {
     for (let after: string | null = ''; after !== null;) {
       if (stopping.aborted) return;
       const archived = !this.knowsArchived;
-      const page: Answer<'list-sold-sales'> = await this.client.request('list-sold-sales', { archived, after });
+      const page: ResponseOf<'list-sold-sales'> = await this.client.request('list-sold-sales', { archived, after });
       await this.sales.add(page.sales.filter(({ saleId }) => !isRehearsal(saleId)));
       after = page.next;
     }

@@ -1,4 +1,4 @@
-import type { Answer } from '@floodgate/contracts';
+import type { ResponseOf } from '@floodgate/contracts';
 import { RequestClient } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
 import { SoldOrderStore, type Position, type SoldOrderQuery } from './sold-order.store.js';
@@ -34,7 +34,7 @@ export class OrderList {
     return Math.min(paid + total, countMax ?? Infinity);
   }
 
-  private async waiting(query: SoldOrderQuery): Promise<Answer<'list-waiting-orders'>> {
+  private async waiting(query: SoldOrderQuery): Promise<ResponseOf<'list-waiting-orders'>> {
     if (!wantsWaiting(query)) return { orders: [], total: 0 };
     const { merchantId, saleId, itemId, rids, changedSince, after, limit } = query;
     return this.client.request('list-waiting-orders', {

@@ -1,4 +1,4 @@
-import { accept, refuseCursor, type Answer, type RequestOf } from '@floodgate/contracts';
+import { accept, refuseCursor, type ResponseOf, type RequestOf } from '@floodgate/contracts';
 import { Answers, packCursor, pageOf, unpackCursor } from '@floodgate/platform';
 import { Controller } from '@nestjs/common';
 import { OrderDocuments } from '../document/order-documents.js';
@@ -22,7 +22,7 @@ export class SoldOrdersController {
   ) {}
 
   @Answers('listSoldOrders')
-  async list(request: RequestOf<'listSoldOrders'>): Promise<Answer<'listSoldOrders'>> {
+  async list(request: RequestOf<'listSoldOrders'>): Promise<ResponseOf<'listSoldOrders'>> {
     const { limit, cursor = null, total: isCounted, ...filters } = request.query;
     const after = cursor === null ? null : positionIn(cursor);
     if (after === undefined) return refuseCursor();
@@ -38,12 +38,15 @@ export class SoldOrdersController {
   }
 
   @Answers('find-named-orders')
-  async findNamed({ actor, names }: RequestOf<'find-named-orders'>): Promise<Answer<'find-named-orders'>> {
+  async findNamed({ actor, names }: RequestOf<'find-named-orders'>): Promise<ResponseOf<'find-named-orders'>> {
     return { rids: await this.orders.named(names, scopeOf(actor)) };
   }
 
   @Answers('countSoldItems')
-  async countItems({ actor, path: { id: saleId } }: RequestOf<'countSoldItems'>): Promise<Answer<'countSoldItems'>> {
+  async countItems({
+    actor,
+    path: { id: saleId },
+  }: RequestOf<'countSoldItems'>): Promise<ResponseOf<'countSoldItems'>> {
     return (
       (await this.sales.refusalOf(actor, saleId)) ?? accept({ saleId, items: await this.orders.countItems(saleId) })
     );

@@ -2,7 +2,7 @@ import {
   accept,
   refuse,
   saleOfReservation,
-  type Answer,
+  type ResponseOf,
   type RequestOf,
   type OrderDocumentView,
   type SaleView,
@@ -29,23 +29,23 @@ class FakeOthers {
   private readMs = 0;
 
   @Answers('find-sold-sales')
-  findSales({ saleIds }: RequestOf<'find-sold-sales'>): Answer<'find-sold-sales'> {
+  findSales({ saleIds }: RequestOf<'find-sold-sales'>): ResponseOf<'find-sold-sales'> {
     return { sales: saleIds.map((saleId) => ({ saleId, merchantId: 'm', isArchived: false })), purged: [] };
   }
 
   @Answers('describe-orders')
-  describe({ rids }: RequestOf<'describe-orders'>): Answer<'describe-orders'> {
+  describe({ rids }: RequestOf<'describe-orders'>): ResponseOf<'describe-orders'> {
     const known = rids.filter((rid) => !others.purged.has(saleOfReservation(rid)!));
     return { orders: known.map((id) => ({ id }) as OrderDocumentView), purged: [] };
   }
 
   @Answers('list-published')
-  published(): Answer<'list-published'> {
+  published(): ResponseOf<'list-published'> {
     return { sales: [], next: null };
   }
 
   @Answers('get-sale')
-  sale({ saleId }: RequestOf<'get-sale'>): Answer<'get-sale'> {
+  sale({ saleId }: RequestOf<'get-sale'>): ResponseOf<'get-sale'> {
     if (others.purged.has(saleId)) return refuse('NOT_FOUND', 'records-deleted');
     const price = { amount: 250, currency: 'GBP' };
     const items = [...others.left.keys()].map((id) => ({
@@ -68,7 +68,7 @@ class FakeOthers {
   }
 
   @Answers('get-board')
-  stockUpdate({ saleIds }: RequestOf<'get-board'>): Answer<'get-board'> {
+  stockUpdate({ saleIds }: RequestOf<'get-board'>): ResponseOf<'get-board'> {
     const atMs = ++this.readMs;
     const lane = { lane: 0, epoch: 1, version: 1, state: 'ARMED', selling: true, atMs, whole: true } as const;
     const lanes = (saleIds ?? []).map((saleId) => ({

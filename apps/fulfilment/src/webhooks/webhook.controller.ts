@@ -7,7 +7,7 @@ import {
   refuse,
   refuseField,
   scopeOfRight,
-  type Answer,
+  type ResponseOf,
   type RequestOf,
   type Refusal,
 } from '@floodgate/contracts';
@@ -35,7 +35,7 @@ export class WebhookController {
   ) {}
 
   @Answers('listWebhooks')
-  async list({ actor, query }: RequestOf<'listWebhooks'>): Promise<Answer<'listWebhooks'>> {
+  async list({ actor, query }: RequestOf<'listWebhooks'>): Promise<ResponseOf<'listWebhooks'>> {
     const { merchantId = null } = query;
     const isOfAll = merchantId === null && !hasRight(actor, 'sell') && scopeOfRight(actor, 'connect') === 'all';
     const owner = isOfAll ? null : merchantFor(actor, merchantId);
@@ -44,7 +44,7 @@ export class WebhookController {
   }
 
   @Answers('saveWebhook')
-  async save({ actor, path: { name }, query, body }: RequestOf<'saveWebhook'>): Promise<Answer<'saveWebhook'>> {
+  async save({ actor, path: { name }, query, body }: RequestOf<'saveWebhook'>): Promise<ResponseOf<'saveWebhook'>> {
     const { merchantId = null } = query;
     const { url, types = null } = body;
     const owner = merchantFor(actor, merchantId);
@@ -67,7 +67,7 @@ export class WebhookController {
   }
 
   @Answers('removeWebhook')
-  remove(one: RequestOf<'removeWebhook'>): Promise<Answer<'removeWebhook'>> {
+  remove(one: RequestOf<'removeWebhook'>): Promise<ResponseOf<'removeWebhook'>> {
     return this.change(one, async (tx, webhook) => {
       await this.webhooks.remove(tx, webhook);
       await this.note(tx, one, 'remove-webhook', { before: { url: webhook.url } });
@@ -76,7 +76,7 @@ export class WebhookController {
   }
 
   @Answers('changeWebhookSecret')
-  changeSecret(one: RequestOf<'changeWebhookSecret'>): Promise<Answer<'changeWebhookSecret'>> {
+  changeSecret(one: RequestOf<'changeWebhookSecret'>): Promise<ResponseOf<'changeWebhookSecret'>> {
     return this.change(one, async (tx, webhook) => {
       const changed = await this.webhooks.changeSecret(tx, webhook);
       await this.note(tx, one, 'change-webhook-secret');
@@ -84,9 +84,9 @@ export class WebhookController {
     });
   }
 
-  /** Sends a test message to a merchant's server, once, and returns its answer. No transaction waits for the server. */
+  /** Sends a test message to a merchant's server, once, and returns its response. No transaction waits for the server. */
   @Answers('testWebhook')
-  async test({ actor, path: { name }, query }: RequestOf<'testWebhook'>): Promise<Answer<'testWebhook'>> {
+  async test({ actor, path: { name }, query }: RequestOf<'testWebhook'>): Promise<ResponseOf<'testWebhook'>> {
     const { merchantId = null } = query;
     const owner = merchantFor(actor, merchantId);
     if (typeof owner !== 'string') return owner;
@@ -101,12 +101,12 @@ export class WebhookController {
   }
 
   @Answers('listWebhookFailures')
-  failures(one: RequestOf<'listWebhookFailures'>): Promise<Answer<'listWebhookFailures'>> {
+  failures(one: RequestOf<'listWebhookFailures'>): Promise<ResponseOf<'listWebhookFailures'>> {
     return this.change(one, async (_tx, webhook) => accept({ items: await this.webhooks.failures(webhook) }));
   }
 
   @Answers('sendEventsAgain')
-  sendAgain({ body, ...one }: RequestOf<'sendEventsAgain'>): Promise<Answer<'sendEventsAgain'>> {
+  sendAgain({ body, ...one }: RequestOf<'sendEventsAgain'>): Promise<ResponseOf<'sendEventsAgain'>> {
     const after = body.after ?? null;
     const sinceMs = parseTime(body.since);
     return this.change(one, async (tx, webhook) => {

@@ -2,17 +2,17 @@ import { errorText, OutboundClient, OutboundFailedError, OutboundRefusedError } 
 import { Injectable } from '@nestjs/common';
 import { WebhookSecrets, type Sealed } from './webhook.secrets.js';
 
-/** The answer of a server. `status`: null if there was none. */
+/** The response of a server. `status`: null if there was none. */
 export interface Sent {
   isAccepted: boolean;
   status: number | null;
-  /** The beginning of the answer, or what went wrong. */
+  /** The beginning of the response, or what went wrong. */
   answer: string;
   /** The time that the server asks for before the next attempt. */
   waitSeconds: number;
 }
 
-const answerMax = 200;
+const responseMax = 200;
 
 /** Sends one signed message to a merchant's server. Any status from 200 to 299 accepts it, whatever body follows. */
 @Injectable()
@@ -27,7 +27,7 @@ export class WebhookSender {
     const body = JSON.stringify(message);
     const headers = { 'content-type': 'application/json', 'user-agent': 'Floodgate' };
     try {
-      const { status, ...answer } = await this.outbound.request(webhook.url, {
+      const { status, ...response } = await this.outbound.request(webhook.url, {
         method: 'POST',
         headers: { ...headers, ...this.secrets.headers(webhook, id, body, Date.now()) },
         body,
@@ -36,8 +36,8 @@ export class WebhookSender {
       return {
         isAccepted: status >= 200 && status < 300,
         status,
-        answer: shortened(answer.body.toString('utf8')),
-        waitSeconds: Number(answer.headers['retry-after']) || 0,
+        answer: shortened(response.body.toString('utf8')),
+        waitSeconds: Number(response.headers['retry-after']) || 0,
       };
     } catch (error) {
       if (!(error instanceof OutboundRefusedError || error instanceof OutboundFailedError)) throw error;
@@ -50,5 +50,5 @@ export class WebhookSender {
 const shortened = (text: string): string =>
   text
     .replaceAll(/\p{Cc}+/gu, ' ')
-    .slice(0, answerMax)
+    .slice(0, responseMax)
     .toWellFormed();

@@ -1,5 +1,5 @@
 import { afterAll, afterEach, beforeAll, describe, expect, it, jest } from '@jest/globals';
-import type { Answer, RequestOf, EventView } from '@floodgate/contracts';
+import type { ResponseOf, RequestOf, EventView } from '@floodgate/contracts';
 import { Database, Jobs, OutboundClient, SeparateObjects } from '@floodgate/platform';
 import {
   CallbackReceiver,
@@ -33,18 +33,18 @@ afterEach(async () => {
 afterAll(() => at?.stop());
 
 const one = (name: string) => ({ actor: merchant, path: { name } });
-const valueOf = <T>(answer: { ok: true; value: T } | { ok: false; detail: string }): T => {
-  if (!answer.ok) throw new Error(answer.detail);
-  return answer.value;
+const valueOf = <T>(response: { ok: true; value: T } | { ok: false; detail: string }): T => {
+  if (!response.ok) throw new Error(response.detail);
+  return response.value;
 };
 
 /** A server of the merchant, which gets the events of these types from now on. */
 async function receive(
   name: string,
-  answer?: CallbackReceiver['answer'],
+  response?: CallbackReceiver['answer'],
   types: RequestOf<'saveWebhook'>['body']['types'] = null,
 ) {
-  const server = new CallbackReceiver(answer);
+  const server = new CallbackReceiver(response);
   receivers.push(server);
   const url = await server.start();
   const saved = valueOf(await at.client.request('saveWebhook', callOf({ ...one(name), body: { url, types } })));
@@ -89,7 +89,7 @@ describe('events', () => {
       return 200;
     });
     const first = await sell(30);
-    // A call ends after 10 s without an answer.
+    // A call ends after 10 s without a response.
     await eventually(() => expect(good.numbers()).toEqual(first), 9_000);
     expect(slow.numbers().length).toBeLessThan(30);
     open();
@@ -204,7 +204,8 @@ describe('the secret of a webhook', () => {
 
     const changed = valueOf(await at.client.request('changeWebhookSecret', callOf(one('secret'))));
     expect(changed.secret).not.toBe(secret);
-    const test = async (): Promise<Answer<'testWebhook'>> => at.client.request('testWebhook', callOf(one('secret')));
+    const test = async (): Promise<ResponseOf<'testWebhook'>> =>
+      at.client.request('testWebhook', callOf(one('secret')));
     expect(await test()).toEqual({ ok: true, value: { accepted: true, status: 200, answer: '{}' } });
     const { body, headers } = server.received.at(-1)!;
     const verifying = (one: string) => () => new Webhook(one).verify(body, headers as Record<string, string>);

@@ -2,7 +2,7 @@ import { Controller } from '@nestjs/common';
 import type { RequestOf } from '@floodgate/contracts';
 import { PlatformClock } from '../sale-cache/platform-clock.js';
 import { SaleCatalogue } from '../sale-cache/sale-catalogue.js';
-import { Operation, type Answer, type Call } from '../openapi/operation.decorator.js';
+import { Operation, type OperationResult, type Call } from '../openapi/operation.decorator.js';
 import { Services } from '../services.js';
 import { created, keyIn } from './sale-admin.controller.js';
 
@@ -16,33 +16,33 @@ export class ActivityController {
   ) {}
 
   @Operation('createActivity')
-  async createActivity({ actor, headers, body }: Call<'createActivity'>): Promise<Answer> {
+  async createActivity({ actor, headers, body }: Call<'createActivity'>): Promise<OperationResult> {
     const request = { actor, input: body, nowMs: this.clock.nowOrLocalMs(), ...keyIn(headers) };
     return created(await this.services.request('create-activity', request));
   }
 
   @Operation('submitActivity')
-  submitActivity(call: Call<'submitActivity'>): Promise<Answer> {
+  submitActivity(call: Call<'submitActivity'>): Promise<OperationResult> {
     return this.move(call, { action: 'submit', reason: null });
   }
 
   @Operation('recallActivity')
-  recallActivity(call: Call<'recallActivity'>): Promise<Answer> {
+  recallActivity(call: Call<'recallActivity'>): Promise<OperationResult> {
     return this.move(call, { action: 'recall', reason: null });
   }
 
   @Operation('rejectActivity')
-  rejectActivity(call: Call<'rejectActivity'>): Promise<Answer> {
+  rejectActivity(call: Call<'rejectActivity'>): Promise<OperationResult> {
     return this.move(call, { action: 'reject', reason: call.body.reason });
   }
 
   @Operation('approveActivity')
-  approveActivity(call: Call<'approveActivity'>): Promise<Answer> {
+  approveActivity(call: Call<'approveActivity'>): Promise<OperationResult> {
     return this.makePublic('approve', call);
   }
 
   @Operation('publishActivity')
-  publishActivity(call: Call<'publishActivity'>): Promise<Answer> {
+  publishActivity(call: Call<'publishActivity'>): Promise<OperationResult> {
     return this.makePublic('publish', call);
   }
 
@@ -50,7 +50,7 @@ export class ActivityController {
   private async makePublic(
     action: 'approve' | 'publish',
     call: Call<'approveActivity' | 'publishActivity'>,
-  ): Promise<Answer> {
+  ): Promise<OperationResult> {
     const approved = await this.move(call, { action, reason: null, seenRevision: call.query.revision });
     if (approved.ok) await this.catalogue.refresh();
     return approved;
@@ -59,7 +59,7 @@ export class ActivityController {
   private move(
     { actor, path }: Pick<Call<'submitActivity'>, 'actor' | 'path'>,
     change: Pick<RequestOf<'move-activity'>, 'action' | 'reason' | 'seenRevision'>,
-  ): Promise<Answer> {
+  ): Promise<OperationResult> {
     const nowMs = this.clock.nowOrLocalMs();
     return this.services.request('move-activity', { actor, activityId: path.id, nowMs, ...change });
   }

@@ -1,7 +1,7 @@
 import { Controller } from '@nestjs/common';
 import type { BlockView } from '@floodgate/contracts';
 import { BlockListRefresher } from '../entry/block-list-refresher.js';
-import { Operation, type Answer, type Call } from '../openapi/operation.decorator.js';
+import { Operation, type OperationResult, type Call } from '../openapi/operation.decorator.js';
 import { Services } from '../services.js';
 
 @Controller()
@@ -13,7 +13,7 @@ export class BlockListController {
 
   /** Answers after this gateway has applied the block, so that the caller's next request sees it. */
   @Operation('blockAccount')
-  async blockAccount({ actor, path, body }: Call<'blockAccount'>): Promise<Answer<BlockView>> {
+  async blockAccount({ actor, path, body }: Call<'blockAccount'>): Promise<OperationResult<BlockView>> {
     const untilMs = body?.until ? Date.parse(body.until) : null;
     const blocked = await this.services.request('set-block', {
       actor,
@@ -26,7 +26,7 @@ export class BlockListController {
   }
 
   @Operation('unblockAccount')
-  async unblockAccount({ actor, path }: Call<'unblockAccount'>): Promise<Answer> {
+  async unblockAccount({ actor, path }: Call<'unblockAccount'>): Promise<OperationResult> {
     const lifted = await this.services.request('lift-block', { actor, accountId: path.accountId });
     if (lifted.ok) await this.refresher.catchUp();
     return lifted;

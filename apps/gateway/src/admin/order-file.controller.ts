@@ -1,11 +1,11 @@
 import { Readable } from 'node:stream';
 import { createInflateRaw } from 'node:zlib';
-import type { Actor, Answer as AnswerOf, ExportFormat } from '@floodgate/contracts';
+import type { Actor, ResponseOf as OperationResponse, ExportFormat } from '@floodgate/contracts';
 import { Controller, Logger } from '@nestjs/common';
-import { Operation, writtenByHandler, type Answer, type Call } from '../openapi/operation.decorator.js';
+import { Operation, writtenByHandler, type OperationResult, type Call } from '../openapi/operation.decorator.js';
 import { Services } from '../services.js';
 
-type Part = Extract<AnswerOf<'read-order-export'>, { ok: true }>['value'];
+type Part = Extract<OperationResponse<'read-order-export'>, { ok: true }>['value'];
 
 const types: Readonly<Record<ExportFormat, string>> = {
   csv: 'text/csv; charset=utf-8',
@@ -20,7 +20,11 @@ export class OrderFileController {
   constructor(private readonly services: Services) {}
 
   @Operation('downloadOrderExport')
-  async download({ actor, path, reply }: Call<'downloadOrderExport'>): Promise<Answer | typeof writtenByHandler> {
+  async download({
+    actor,
+    path,
+    reply,
+  }: Call<'downloadOrderExport'>): Promise<OperationResult | typeof writtenByHandler> {
     const first = await this.services.request('read-order-export', { actor, id: path.id, from: 0 });
     if (!first.ok) return first;
     const { format, createdAt } = first.value;

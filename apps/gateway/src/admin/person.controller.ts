@@ -1,7 +1,7 @@
 import { accept, joinRecords, joinRemainders, type TimelineView } from '@floodgate/contracts';
 import { Controller } from '@nestjs/common';
 import { BlockListRefresher } from '../entry/block-list-refresher.js';
-import { Operation, type Answer, type Call } from '../openapi/operation.decorator.js';
+import { Operation, type OperationResult, type Call } from '../openapi/operation.decorator.js';
 import { Services } from '../services.js';
 
 /** What the platform knows about a person. On the person's request, it exports or erases all data about the account. */
@@ -13,13 +13,13 @@ export class PersonController {
   ) {}
 
   @Operation('getMessageSettings')
-  getMessageSettings({ actor }: Call<'getMessageSettings'>): Promise<Answer> {
+  getMessageSettings({ actor }: Call<'getMessageSettings'>): Promise<OperationResult> {
     return this.services.request('get-message-settings', { accountId: actor.accountId });
   }
 
   /** Support answers in the buyer's language. */
   @Operation('tellPerson')
-  async tellPerson({ path, query }: Call<'tellPerson'>): Promise<Answer<TimelineView>> {
+  async tellPerson({ path, query }: Call<'tellPerson'>): Promise<OperationResult<TimelineView>> {
     const accountId = path.accountId;
     const saleId = query.saleId ?? null;
     const [timeline, settings] = await Promise.all([
@@ -30,7 +30,7 @@ export class PersonController {
   }
 
   @Operation('exportPerson')
-  async exportPerson({ actor, path, query: { match } }: Call<'exportPerson'>): Promise<Answer> {
+  async exportPerson({ actor, path, query: { match } }: Call<'exportPerson'>): Promise<OperationResult> {
     const accountId = path.accountId;
     const buyer = await this.services.request('find-buyer', { accountId, match });
     if (!buyer.ok) return buyer;
@@ -41,7 +41,7 @@ export class PersonController {
 
   /** The audit log comes last, because its new entry says that everything else is erased. */
   @Operation('erasePerson')
-  async erasePerson({ actor, path, query }: Call<'erasePerson'>): Promise<Answer> {
+  async erasePerson({ actor, path, query }: Call<'erasePerson'>): Promise<OperationResult> {
     const accountId = path.accountId;
     const abandon = query.unfinished === 'abandon' ? ({ unfinished: 'abandon', actor } as const) : {};
     const buyer = await this.services.request('erase-buyer', { accountId, ...abandon });

@@ -1,7 +1,7 @@
 import { accept, may, refuse, saleOfReservation } from '@floodgate/contracts';
 import { Controller } from '@nestjs/common';
 import { PlatformClock } from '../sale-cache/platform-clock.js';
-import { Operation, type Answer, type Call } from '../openapi/operation.decorator.js';
+import { Operation, type OperationResult, type Call } from '../openapi/operation.decorator.js';
 import { pageQuery } from '../openapi/page-query.js';
 import { Parcels } from '../status/parcels.js';
 import { isRefusal, Services } from '../services.js';
@@ -16,7 +16,7 @@ export class RecordsController {
   ) {}
 
   @Operation('getStaffOrder')
-  async getStaffOrder({ actor, path }: Call<'getStaffOrder'>): Promise<Answer> {
+  async getStaffOrder({ actor, path }: Call<'getStaffOrder'>): Promise<OperationResult> {
     const unknown = refuse('NOT_FOUND', 'order-not-found');
     if (saleOfReservation(path.id) === null) return unknown;
     const found = await this.services.request('describe-orders', { actor, rids: [path.id] });
@@ -32,27 +32,27 @@ export class RecordsController {
   }
 
   @Operation('listSaleOrders')
-  listSaleOrders({ actor, path, query }: Call<'listSaleOrders'>): Promise<Answer> {
+  listSaleOrders({ actor, path, query }: Call<'listSaleOrders'>): Promise<OperationResult> {
     return this.services.request('list-sale-orders', { actor, saleId: path.id, ...query, ...pageQuery(query) });
   }
 
   @Operation('getSaleReport')
-  getSaleReport({ actor, path }: Call<'getSaleReport'>): Promise<Answer> {
+  getSaleReport({ actor, path }: Call<'getSaleReport'>): Promise<OperationResult> {
     return this.services.request('get-sale-report', { actor, saleId: path.id });
   }
 
   @Operation('getReconciliation')
-  getReconciliation({ path }: Call<'getReconciliation'>): Promise<Answer> {
+  getReconciliation({ path }: Call<'getReconciliation'>): Promise<OperationResult> {
     return this.services.request('reconcile-sale', { saleId: path.id, fix: null });
   }
 
   @Operation('reconcileSale')
-  reconcileSale({ actor, path, body }: Call<'reconcileSale'>): Promise<Answer> {
+  reconcileSale({ actor, path, body }: Call<'reconcileSale'>): Promise<OperationResult> {
     return this.services.request('reconcile-sale', { saleId: path.id, fix: { actor, reason: body.reason } });
   }
 
   @Operation('getWithdrawal')
-  async getWithdrawal({ actor, path }: Call<'getWithdrawal'>): Promise<Answer> {
+  async getWithdrawal({ actor, path }: Call<'getWithdrawal'>): Promise<OperationResult> {
     const request = { actor, saleId: path.id };
     const progress = await this.services.request('get-withdrawal', request);
     if (!isRefusal(progress) || progress.code !== 'INVALID_TRANSITION') return progress;

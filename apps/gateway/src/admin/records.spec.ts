@@ -214,15 +214,15 @@ describe('a staff operation on records', () => {
       { detail: 'The records of this sale were deleted.' },
     ],
     ['no order number', 'SHOP-1', null, 404, { code: 'NOT_FOUND' }],
-  ])('getStaffOrder finds %s by the number %s', async (_what, id, answer, status, body) => {
+  ])('getStaffOrder finds %s by the number %s', async (_what, id, response, status, body) => {
     client.asked.length = 0;
-    client.on('describe-orders', () => answer as never);
+    client.on('describe-orders', () => response as never);
     const got = await callOperation(gateway().app, 'getStaffOrder', {
       path: { id },
       headers: bearer('me', 'merchant'),
     });
     expect([got.status, got.json]).toEqual([status, expect.objectContaining(body)]);
-    expect(client.bodies('describe-orders')).toEqual(answer ? [{ actor: actor('merchant'), rids: [orderId] }] : []);
+    expect(client.bodies('describe-orders')).toEqual(response ? [{ actor: actor('merchant'), rids: [orderId] }] : []);
   });
 
   it.each([

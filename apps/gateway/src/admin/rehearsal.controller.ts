@@ -1,7 +1,7 @@
 import { Controller } from '@nestjs/common';
 import { PlatformClock } from '../sale-cache/platform-clock.js';
 import { SaleCatalogue } from '../sale-cache/sale-catalogue.js';
-import { Operation, type Answer, type Call } from '../openapi/operation.decorator.js';
+import { Operation, type OperationResult, type Call } from '../openapi/operation.decorator.js';
 import { Services } from '../services.js';
 
 /** Starts and ends rehearsals, and stores the pace that a rehearsal has measured. */
@@ -15,7 +15,7 @@ export class RehearsalController {
 
   /** Answers after this gateway's catalogue has the copied sale. The other gateways have it before it is armed. */
   @Operation('startRehearsal')
-  async startRehearsal({ actor, path, body }: Call<'startRehearsal'>): Promise<Answer> {
+  async startRehearsal({ actor, path, body }: Call<'startRehearsal'>): Promise<OperationResult> {
     const started = await this.services.request('start-rehearsal', {
       actor,
       saleId: path.id,
@@ -29,7 +29,11 @@ export class RehearsalController {
   }
 
   @Operation('endRehearsal')
-  async endRehearsal({ actor, path, body: { reservationsPerSecond = null } }: Call<'endRehearsal'>): Promise<Answer> {
+  async endRehearsal({
+    actor,
+    path,
+    body: { reservationsPerSecond = null },
+  }: Call<'endRehearsal'>): Promise<OperationResult> {
     const ended = await this.services.request('end-rehearsal', { actor, saleId: path.id, reservationsPerSecond });
     if (!ended.ok) return ended;
     return reservationsPerSecond === null ? ended : this.services.request('set-line-pace', { reservationsPerSecond });

@@ -276,7 +276,7 @@ describe('a staff operation on sales', () => {
   it('accepts every field of a returned sale, so that clients can send the sale back', async () => {
     const { schemas } = document.components;
     const fieldsOf = (name: string) => Object.keys(schemas[name]!['properties'] as object);
-    for (const [answer, request] of [
+    for (const [response, request] of [
       ['Sale', 'SaleInput'],
       ['Sale', 'SalePatch'],
       ['SaleSummary', 'SalePatch'],
@@ -285,13 +285,16 @@ describe('a staff operation on sales', () => {
       ['Limits', 'LimitsInput'],
       ['Money', 'MoneyInput'],
     ] as const)
-      expect([request, fieldsOf(answer).filter((field) => !fieldsOf(request).includes(field))]).toEqual([request, []]);
+      expect([request, fieldsOf(response).filter((field) => !fieldsOf(request).includes(field))]).toEqual([
+        request,
+        [],
+      ]);
     const headers = bearer('me', 'merchant');
     for (const name of ['create-sale', 'update-sale'] as const) client.on(name, () => ({ ok: true, value: sale }));
-    const answered = { ...sale, warnings: [], audience: { accounts: [], omitted: 2 } };
-    expect((await callOperation(gateway().app, 'createSale', { headers, body: answered })).status).toBe(201);
+    const responded = { ...sale, warnings: [], audience: { accounts: [], omitted: 2 } };
+    expect((await callOperation(gateway().app, 'createSale', { headers, body: responded })).status).toBe(201);
     expect(
-      (await callOperation(gateway().app, 'updateSale', { headers, path: { id: 'x' }, body: answered })).status,
+      (await callOperation(gateway().app, 'updateSale', { headers, path: { id: 'x' }, body: responded })).status,
     ).toBe(200);
   });
 
@@ -322,7 +325,7 @@ describe('a staff operation on sales', () => {
     expect(gateway().catalogue.get('JustNow')).toBeDefined();
   });
 
-  it('returns the refusal of promotion, which cannot replace the type and the request id of the answer', async () => {
+  it('returns the refusal of promotion, which cannot replace the type and the request id of the response', async () => {
     client.on('move-sale', () => ({
       ok: false,
       code: 'INVALID_TRANSITION',

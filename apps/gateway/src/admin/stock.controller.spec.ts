@@ -42,7 +42,7 @@ const call = (given: Given = {}) =>
   });
 
 describe('a change of stock', () => {
-  it('is sent to the order service, and the answer contains the changed item', async () => {
+  it('is sent to the order service, and the response contains the changed item', async () => {
     client.on('change-stock', () => ({ ok: true, value: { replayed: false, change } }) as never);
     const got = await call();
     expect([got.status, got.json, got.headers['idempotency-replayed']]).toEqual([200, change, undefined]);

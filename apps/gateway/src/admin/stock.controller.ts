@@ -11,7 +11,7 @@ import {
 import { PlatformClock } from '../sale-cache/platform-clock.js';
 import { SaleCatalogue } from '../sale-cache/sale-catalogue.js';
 import type { Fault } from '../http/input-error.js';
-import { Operation, withReplayHeader, type Answer, type Call } from '../openapi/operation.decorator.js';
+import { Operation, withReplayHeader, type OperationResult, type Call } from '../openapi/operation.decorator.js';
 import { Services } from '../services.js';
 
 const unitsMax = 2 ** 31 - 1;
@@ -32,7 +32,7 @@ export class StockController {
   ) {}
 
   @Operation('changeStock', { rule: checkDelta })
-  async changeStock({ actor, path, headers, body }: Call<'changeStock'>): Promise<Answer> {
+  async changeStock({ actor, path, headers, body }: Call<'changeStock'>): Promise<OperationResult> {
     const { id: saleId, itemId } = path;
     const request = { actor, saleId, itemId, key: headers['idempotency-key'] ?? '', nowMs: this.clock.nowOrLocalMs() };
     // The order service of an earlier release trusts every caller, because only operators could call.
@@ -64,7 +64,7 @@ export class StockController {
   }
 }
 
-/** Adds that the outcome is unknown if no answer came. The client learns it by repeating the request with the same key. */
+/** Adds that the outcome is unknown if no response came. The client learns it by repeating the request with the same key. */
 const withUnknownOutcome = (refusal: Refusal): Refusal =>
   refusal.code === 'UNAVAILABLE' && refusal.extra?.['outcome'] === undefined
     ? { ...refusal, extra: { ...refusal.extra, outcome: 'unknown' } }

@@ -3,7 +3,7 @@ import { accept, type WaitingLineStatusView, type WaitingLinesView } from '@floo
 import { Sales } from '../sale-cache/sales.js';
 import { waitingLineStatus } from '../entry/waiting-line/waiting-line.view.js';
 import { WaitingLines } from '../sale-cache/waiting-lines.js';
-import { Operation, type Answer } from '../openapi/operation.decorator.js';
+import { Operation, type OperationResult } from '../openapi/operation.decorator.js';
 import { Switches } from '../switches/switches.js';
 
 /**
@@ -19,7 +19,7 @@ export class WaitingLinesController {
   ) {}
 
   @Operation('listLines')
-  listLines(): Answer<WaitingLinesView> {
+  listLines(): OperationResult<WaitingLinesView> {
     const nowMs = this.sales.clock.nowOrLocalMs();
     const waitingLines = this.waitingLines
       .all()

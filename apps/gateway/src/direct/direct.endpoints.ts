@@ -6,12 +6,12 @@ import { Admission, invalid } from '../entry/admission.js';
 import { waitMembers } from '../http/problem.js';
 import { limitedRoute } from '../limits/request-class.js';
 import { operationOf } from '../openapi/openapi.document.js';
-import type { Answer, TextResponse } from '../openapi/operation.decorator.js';
-import { AnswerWriter } from './answer.writer.js';
+import type { OperationResult, TextResponse } from '../openapi/operation.decorator.js';
+import { ResponseWriter } from './response.writer.js';
 import type { DirectRequest } from './direct.request.js';
 import type { DirectRoute } from './direct.route.js';
 
-type Handle = (call: never, request: DirectRequest) => Promise<Answer | TextResponse>;
+type Handle = (call: never, request: DirectRequest) => Promise<OperationResult | TextResponse>;
 
 /** Makes the function that serves the requests of a route: it admits, reads and validates them as Fastify's hooks do. */
 @Injectable()
@@ -20,14 +20,14 @@ export class DirectEndpoints {
 
   constructor(
     private readonly admission: Admission,
-    readonly answers: AnswerWriter,
+    readonly answers: ResponseWriter,
   ) {}
 
-  /** @param answered called with the answer to each request */
+  /** @param responded called with the response to each request */
   of(
     route: DirectRoute,
     handle: Handle,
-    answered: (request: DirectRequest, answer: Answer) => void = () => undefined,
+    responded: (request: DirectRequest, response: OperationResult) => void = () => undefined,
   ): (request: DirectRequest, response: ServerResponse) => void {
     const { operation } = route;
     const gate = this.admission.gate(operation);
@@ -40,18 +40,18 @@ export class DirectEndpoints {
     const isFirst = limitedRoute(operation).kind === 'payments';
     const timed = (refusal: Refusal): Refusal =>
       isFirst ? { ...refusal, extra: { ...refusal.extra, ...waitMembers(refusal) } } : refusal;
-    const answer = async (request: DirectRequest, response: ServerResponse): Promise<void> => {
+    const respond = async (request: DirectRequest, response: ServerResponse): Promise<void> => {
       const { errors, ...given } = route.validate(request);
       const call = { ...given, actor: request.actor, request };
       const result = errors.length > 0 ? invalid(errors) : await handle(call as never, request);
       const isRefused = 'ok' in result && !result.ok;
-      this.answers.answer(request, response, isRefused ? timed(result) : result, operation.status);
-      if ('ok' in result) answered(request, result);
+      this.answers.respond(request, response, isRefused ? timed(result) : result, operation.status);
+      if ('ok' in result) responded(request, result);
       currentSpan()?.set({ 'http.response.status_code': response.statusCode, 'floodgate.request_id': request.id });
     };
     const read = (request: DirectRequest, response: ServerResponse, refusal: Refusal | null): void => {
       if (refusal) {
-        answered(request, refusal);
+        responded(request, refusal);
         return this.answers.refuse(request.raw, response, timed(refusal), request.id);
       }
       request.readBody(() => {
@@ -59,7 +59,7 @@ export class DirectEndpoints {
           request.id,
           name,
           () => span,
-          () => answer(request, response),
+          () => respond(request, response),
         ).catch((error: unknown) => this.fail(request, response, error));
       });
     };

@@ -3,14 +3,14 @@ import { EntryModule } from '../entry/entry.module.js';
 import { HttpModule } from '../http/http.module.js';
 import { LimitsModule } from '../limits/limits.module.js';
 import { SwitchesModule } from '../switches/switches.module.js';
-import { AnswerWriter } from './answer.writer.js';
+import { ResponseWriter } from './response.writer.js';
 import { DirectEndpoints } from './direct.endpoints.js';
 import { NewcomerRoute } from './newcomer.route.js';
 
 /** Serves the most frequent requests without Fastify. */
 @Module({
   imports: [EntryModule, HttpModule, LimitsModule, SwitchesModule],
-  providers: [AnswerWriter, DirectEndpoints, NewcomerRoute],
-  exports: [AnswerWriter, DirectEndpoints, NewcomerRoute],
+  providers: [ResponseWriter, DirectEndpoints, NewcomerRoute],
+  exports: [ResponseWriter, DirectEndpoints, NewcomerRoute],
 })
 export class DirectModule {}

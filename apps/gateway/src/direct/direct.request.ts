@@ -35,7 +35,7 @@ export class DirectRequest implements IncomingCall {
   }
 
   /**
-   * Calls `then` when the body is complete. Never calls it if the client disconnects before, because no answer is
+   * Calls `then` when the body is complete. Never calls it if the client disconnects before, because no response is
    * needed then.
    */
   readBody(then: () => void): void {

@@ -33,7 +33,7 @@ export const turnLimits = {
     /** Polls and pages, only while reservations wait. They take at most a fifth of the gateway's time, even if they ignore its pace. */
     reads: { perMs: 4, waitingMax: 2_000 },
     /**
-     * Attempts before the buyer's turn. Machines make thousands of them per second, and most wait for the answer before
+     * Attempts before the buyer's turn. Machines make thousands of them per second, and most wait for the response before
      * they try again. So late answers leave more time for sales.
      */
     early: { perMs: 1, waitingMax: 5_000 },

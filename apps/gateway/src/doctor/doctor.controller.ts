@@ -1,7 +1,7 @@
 import { accept, findingsOf, type Finding, type Refusal, type View } from '@floodgate/contracts';
 import { Controller, Inject } from '@nestjs/common';
 import { gatewayConfigToken, type GatewayConfig } from '../config.js';
-import { Operation, type Answer, type Call } from '../openapi/operation.decorator.js';
+import { Operation, type OperationResult, type Call } from '../openapi/operation.decorator.js';
 import { isRefusal, Services } from '../services.js';
 import { examineLogin } from './examine-login.js';
 import { ProbeTickets } from './probe-tickets.js';
@@ -16,7 +16,7 @@ export class DoctorController {
   ) {}
 
   @Operation('examineInstallation')
-  async examineInstallation(): Promise<Answer<View.Schema<'Examination'>>> {
+  async examineInstallation(): Promise<OperationResult<View.Schema<'Examination'>>> {
     const { config, services } = this;
     const logins = { buyersLogIn: config.MAIL_LOGIN_SECRET !== undefined, staffLogIn: config.STAFF_MAIL_LOGIN };
     const [promotion, seckill, order, fulfilment, notification, providers, login] = await Promise.all([
@@ -40,14 +40,14 @@ export class DoctorController {
   }
 
   @Operation('probeUpload', { raw: true })
-  probeUpload({ request }: Call<'probeUpload'>): Answer {
+  probeUpload({ request }: Call<'probeUpload'>): OperationResult {
     return accept({ bytes: Buffer.isBuffer(request.body) ? request.body.length : 0 });
   }
 }
 
-function findingsIn(answers: Record<string, { findings: Finding[] } | Refusal>): Finding[] {
+function findingsIn(responses: Record<string, { findings: Finding[] } | Refusal>): Finding[] {
   const { ok, failed } = findingsOf('services');
-  const silent = Object.keys(answers).filter((name) => isRefusal(answers[name]!));
+  const silent = Object.keys(responses).filter((name) => isRefusal(responses[name]!));
   const services =
     silent.length === 0
       ? ok('All services answer.')
@@ -55,5 +55,5 @@ function findingsIn(answers: Record<string, { findings: Finding[] } | Refusal>):
           `These services do not answer, so their checks are missing: ${silent.join(', ')}.`,
           'Their logs say why; if none answers, look at RabbitMQ first. See docs/runbooks/service-down.md.',
         );
-  return [services, ...Object.values(answers).flatMap((answer) => (isRefusal(answer) ? [] : answer.findings))];
+  return [services, ...Object.values(responses).flatMap((response) => (isRefusal(response) ? [] : response.findings))];
 }

@@ -4,7 +4,7 @@ import { Controller } from '@nestjs/common';
 import type { FastifyReply } from 'fastify';
 import { EventStream } from '../http/event-stream.js';
 import { clientAddress, ClientAddresses } from '../limits/client-address.js';
-import { Operation, writtenByHandler, type Answer, type Call } from '../openapi/operation.decorator.js';
+import { Operation, writtenByHandler, type OperationResult, type Call } from '../openapi/operation.decorator.js';
 import { ProbeTickets } from './probe-tickets.js';
 
 /** Long enough that a busy client still reads the first event before the last one is sent. */
@@ -19,7 +19,7 @@ export class ProbeController {
   ) {}
 
   @Operation('streamProbe')
-  streamProbe({ path, request, reply }: Call<'streamProbe'>): Answer | typeof writtenByHandler {
+  streamProbe({ path, request, reply }: Call<'streamProbe'>): OperationResult | typeof writtenByHandler {
     if (!this.tickets.isValid(path.ticket, Date.now())) return refuse('NOT_FOUND', 'probe-ticket-invalid');
     const address = this.addresses.of(request);
     const forwardedFor = [request.headers['x-forwarded-for'] ?? []].flat().flatMap((header) => header.split(','));

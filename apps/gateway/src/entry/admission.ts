@@ -34,7 +34,7 @@ const refusalLifeMs = 5;
 /**
  * Refuses reservations from the URL alone, before token and body are read, for reasons that hold for all buyers. The
  * cost of a sold-out sale depends on this. An account that was ever admitted in the sale is not refused here, because a
- * repeated request may have to get its first answer again (a replay). The unverified account name in the token is
+ * repeated request may have to get its first response again (a replay). The unverified account name in the token is
  * enough to decide that.
  */
 @Injectable()

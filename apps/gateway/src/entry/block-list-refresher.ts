@@ -34,16 +34,19 @@ export class BlockListRefresher implements OnApplicationBootstrap {
   /** Loads all changes since the last known one. @returns whether promotion answered */
   async catchUp(): Promise<boolean> {
     for (let after = this.list.version ?? 0; ;) {
-      const answer = await this.services.request('list-blocks', { after, endedLoginsAfter: this.endedLogins.version });
-      if (isRefusal(answer)) return false;
-      this.endedLogins.apply(answer.endedLogins ?? []);
-      this.endedLogins.isLoaded ||= !answer.more;
-      this.list.apply(answer.entries);
-      after = answer.entries.at(-1)?.version ?? after;
+      const response = await this.services.request('list-blocks', {
+        after,
+        endedLoginsAfter: this.endedLogins.version,
+      });
+      if (isRefusal(response)) return false;
+      this.endedLogins.apply(response.endedLogins ?? []);
+      this.endedLogins.isLoaded ||= !response.more;
+      this.list.apply(response.entries);
+      after = response.entries.at(-1)?.version ?? after;
       // The version stays null until the first listing is complete, so that a part of the list is not used as if it
       // were complete.
-      if (this.list.version !== null || !answer.more) this.list.version = after;
-      if (!answer.more) return true;
+      if (this.list.version !== null || !response.more) this.list.version = after;
+      if (!response.more) return true;
     }
   }
 

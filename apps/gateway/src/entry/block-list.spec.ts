@@ -81,7 +81,7 @@ describe('a gateway', () => {
       body: { entryToken, items: [{ itemId: 'Sale000001-1', quantity: 1 }] },
     });
 
-  it('sends attempts of blocked accounts to seckill with a mark, so that a replay still gets its answer', async () => {
+  it('sends attempts of blocked accounts to seckill with a mark, so that a replay still gets its response', async () => {
     gateway.app.get(BlockList, { strict: false }).apply([entry('bot', 1)]);
     expect((await reserve('bot')).json).toMatchObject({ status: 403, code: 'BUYER_BLOCKED' });
     expect((await reserve('honest')).status).toBe(202);

@@ -1,5 +1,5 @@
 import { Controller } from '@nestjs/common';
-import { Operation, type Answer, type Call } from '../openapi/operation.decorator.js';
+import { Operation, type OperationResult, type Call } from '../openapi/operation.decorator.js';
 import { IssueEntryToken } from './issue-entry-token.js';
 
 @Controller()
@@ -7,7 +7,7 @@ export class EntryTokenController {
   constructor(private readonly entryTokens: IssueEntryToken) {}
 
   @Operation('createEntryToken')
-  createEntryToken(call: Call<'createEntryToken'>): Promise<Answer> {
+  createEntryToken(call: Call<'createEntryToken'>): Promise<OperationResult> {
     return this.entryTokens.issue(call);
   }
 }

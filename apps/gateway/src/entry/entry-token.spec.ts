@@ -18,7 +18,7 @@ describe('an entry token', () => {
     expect(check(issued)).toBe('valid');
     expect(check(issued, 'Sale000001', 'buyer-1', nowMs + 999)).toBe('valid');
     expect(check(issued, 'Sale000001', 'buyer-1', nowMs + 1_000)).toBe('expired');
-    // Twice at the same gateway: the second answer comes from the cache.
+    // Twice at the same gateway: the second response comes from the cache.
     expect([
       tokens.check(issued, 'Sale000001', 'buyer-1', nowMs),
       tokens.check(issued, 'Sale000001', 'buyer-2', nowMs),

@@ -58,7 +58,7 @@ export interface GateInput {
 
 /**
  * Finds the reason to refuse an attempt, if any. Seckill applies it only after it has checked for a replay and the
- * sale's state, so that a buyer who is blocked after a reservation can still get its lost answer again.
+ * sale's state, so that a buyer who is blocked after a reservation can still get its lost response again.
  */
 @Injectable()
 export class Gates {

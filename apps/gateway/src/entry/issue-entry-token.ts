@@ -4,7 +4,7 @@ import { isoTime } from '@floodgate/platform';
 import { SaleCacheRefresher } from '../sale-cache/sale-cache-refresher.js';
 import { refusalIfClosed, refusalOutsideWindow } from '../sale-cache/sale-window.js';
 import { Sales } from '../sale-cache/sales.js';
-import type { Answer, DirectCall } from '../openapi/operation.decorator.js';
+import type { OperationResult, DirectCall } from '../openapi/operation.decorator.js';
 import { isRefusal } from '../services.js';
 import { SolutionCheck } from './challenge/solution-check.js';
 import { entryTokenLifeMs } from './entry-token.js';
@@ -26,7 +26,7 @@ export class IssueEntryToken {
    * All buyers request an entry token at the same time, so the gateway makes it from data in memory. It asks seckill
    * only for sales with challenges or a waiting line, in batches.
    */
-  async issue(call: DirectCall<'createEntryToken'>): Promise<Answer> {
+  async issue(call: DirectCall<'createEntryToken'>): Promise<OperationResult> {
     const { path, actor, body, request } = call;
     const saleId = path.saleId;
     const document = this.sales.catalogue.get(saleId) ?? (await this.sales.catalogue.find(saleId));
@@ -64,7 +64,7 @@ export class IssueEntryToken {
     document: SaleDocument,
     accountId: string,
     authorization: string | undefined,
-  ): Promise<Answer> {
+  ): Promise<OperationResult> {
     const place = await this.waitingLine.join(document, accountId);
     if (isRefusal(place)) return place;
     const { number, pseudonym } = place;

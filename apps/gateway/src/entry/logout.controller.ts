@@ -1,7 +1,7 @@
 import { refuse } from '@floodgate/contracts';
 import { Controller, Inject } from '@nestjs/common';
 import { BlockListRefresher } from './block-list-refresher.js';
-import { Operation, type Answer, type Call } from '../openapi/operation.decorator.js';
+import { Operation, type OperationResult, type Call } from '../openapi/operation.decorator.js';
 import { Services } from '../services.js';
 import { bearerToken, JwtVerifier, leewayMs } from '../identity/jwt.js';
 
@@ -15,7 +15,7 @@ export class LogoutController {
   ) {}
 
   @Operation('logOutEverywhere')
-  async logOutEverywhere({ actor, request }: Call<'logOutEverywhere'>): Promise<Answer> {
+  async logOutEverywhere({ actor, request }: Call<'logOutEverywhere'>): Promise<OperationResult> {
     const issuedMs = this.tokens.issuedMsOf(bearerToken(request.headers.authorization) ?? '');
     if (issuedMs === null) return refuse('INVALID_REQUEST', 'token-without-iat');
     const ended = await this.services.request('log-out-everywhere', {
@@ -28,7 +28,7 @@ export class LogoutController {
   }
 
   @Operation('endLogins')
-  async endLogins({ actor, path, body }: Call<'endLogins'>): Promise<Answer> {
+  async endLogins({ actor, path, body }: Call<'endLogins'>): Promise<OperationResult> {
     const ended = await this.services.request('end-logins', { actor, accountId: path.accountId, reason: body.reason });
     if (ended.ok) await this.refresher.catchUp();
     return ended;

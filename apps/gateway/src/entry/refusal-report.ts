@@ -28,7 +28,7 @@ const severalAccounts = 'several';
 export class RefusalReport implements OnApplicationBootstrap {
   private readonly forbidden = new Map<string, { attempts: Forbidden | null; reportedMs: number }>();
   private readonly abuses = new Map<string, Abuse>();
-  private unanswered: Report | null = null;
+  private pending: Report | null = null;
 
   constructor(
     private readonly services: Services,
@@ -84,15 +84,15 @@ export class RefusalReport implements OnApplicationBootstrap {
   }
 
   /**
-   * Sends the collected refusals. A report without an answer is sent again with the same id, so that it counts once.
+   * Sends the collected refusals. A report without a response is sent again with the same id, so that it counts once.
    * @param quietMs see {@link coalesceMs}
    */
   async send(quietMs = coalesceMs): Promise<void> {
-    const report = this.unanswered ?? this.nextReport(quietMs);
+    const report = this.pending ?? this.nextReport(quietMs);
     if (!report) return;
-    this.unanswered = report;
-    const answer = await this.services.request('report-refusals', report);
-    if (!isRefusal(answer) && this.unanswered === report) this.unanswered = null;
+    this.pending = report;
+    const response = await this.services.request('report-refusals', report);
+    if (!isRefusal(response) && this.pending === report) this.pending = null;
   }
 
   private nextReport(quietMs: number): Report | null {

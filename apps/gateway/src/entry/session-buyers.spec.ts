@@ -79,7 +79,7 @@ it('nobody can buy until the buyers of the earlier sessions are known', async ()
   expect(await reserve('ann')).toBe('LIMIT_REACHED');
 });
 
-it('does not ask before the opening, when the answer could be incomplete', async () => {
+it('does not ask before the opening, when the response could be incomplete', async () => {
   expect(await reserve('eve', upcoming.saleId)).toBe('SALE_NOT_OPEN');
   expect(client.bodies('list-session-buyers')).toEqual([]);
   expect(client.bodies('reserve').flatMap(({ attempts }) => attempts.map(({ gate }) => gate))).toEqual([

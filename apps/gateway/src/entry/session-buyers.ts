@@ -2,7 +2,7 @@ import {
   audienceHash,
   personKeyInSale,
   unpackHashes,
-  type Answer,
+  type ResponseOf,
   type Refusal,
   type SaleDocument,
 } from '@floodgate/contracts';
@@ -62,7 +62,7 @@ export class SessionBuyers {
   private async load({ saleId, activity, closesAtMs, personRule }: SaleDocument, atMs: number): Promise<null> {
     const hashes = new Set<number>();
     for (let after: string | null = ''; after !== null;) {
-      const page: Answer<'list-session-buyers'> | Refusal = await this.services.request('list-session-buyers', {
+      const page: ResponseOf<'list-session-buyers'> | Refusal = await this.services.request('list-session-buyers', {
         activityId: activity!.id,
         saleId,
         personRule,

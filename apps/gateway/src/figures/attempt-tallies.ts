@@ -78,8 +78,8 @@ export class AttemptTallies {
   private async storeOne(saleId: string, tally: Tally): Promise<void> {
     const { id: tallyId, attempts } = tally;
     const [refused, missed] = [Object.fromEntries(tally.refused), Object.fromEntries(tally.missed)];
-    const answer = await this.services.request('record-attempts', { saleId, tallyId, attempts, refused, missed });
-    if (isRefusal(answer)) {
+    const response = await this.services.request('record-attempts', { saleId, tallyId, attempts, refused, missed });
+    if (isRefusal(response)) {
       this.timer ??= this.storeIn(retryAfterMs);
       return;
     }

@@ -13,7 +13,7 @@ const keptMs = 60_000;
 const countTimeoutMs = 10_000;
 
 interface Totals {
-  /** Null before the first answer. */
+  /** Null before the first response. */
   counts: OrderCounts | null;
   /** By the clock of Postgres. Older changes are in the counts. */
   asOfMs: number;
@@ -96,11 +96,11 @@ export class OrderTotals {
 
   private async request(saleId: string, totals: Totals): Promise<void> {
     const startedMs = this.now();
-    const answer = await this.services.request('count-orders', { saleId }, countTimeoutMs);
+    const response = await this.services.request('count-orders', { saleId }, countTimeoutMs);
     const tookMs = this.now() - startedMs;
     totals.nextMs = this.now() + Math.max(pauseMinMs, tookMs * pausePerCount);
-    if (isRefusal(answer)) return;
-    const { asOfMs, ...counts } = answer.value;
+    if (isRefusal(response)) return;
+    const { asOfMs, ...counts } = response.value;
     for (const order of totals.meanwhile ?? []) apply(counts, order, asOfMs);
     Object.assign(totals, { counts, asOfMs });
   }

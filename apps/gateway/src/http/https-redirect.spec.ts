@@ -10,8 +10,8 @@ afterAll(() => gateway.close());
 
 async function redirectOf(host: string, protocol?: string): Promise<unknown> {
   const headers = { host, ...(protocol && { 'x-forwarded-proto': protocol }) };
-  const answer = await gateway.app.inject({ url: '/sale/S1?lang=de', headers });
-  return answer.statusCode === 308 ? answer.headers['location'] : null;
+  const response = await gateway.app.inject({ url: '/sale/S1?lang=de', headers });
+  return response.statusCode === 308 ? response.headers['location'] : null;
 }
 
 it('sends plain HTTP to the same address with TLS', async () => {

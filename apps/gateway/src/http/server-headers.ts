@@ -1,7 +1,7 @@
 import type { FastifyReply, FastifyRequest } from 'fastify';
 
 /**
- * Sent with every answer: browsers must not guess its type, show it in a frame, run scripts in it or cache it. Does not
+ * Sent with every response: browsers must not guess its type, show it in a frame, run scripts in it or cache it. Does not
  * use helmet, because it would build the headers again for each of a million refusals.
  */
 export const fixedHeaders = {
@@ -91,7 +91,7 @@ export class BrowserHeaders {
   }
 }
 
-/** For answers that are written directly to the socket. */
+/** For responses that are written directly to the socket. */
 export const fixedHeaderLines = Object.entries(fixedHeaders)
   .map(([name, value]) => `${name}: ${value}\r\n`)
   .join('');

@@ -5,7 +5,7 @@ import QuickLRU from 'quick-lru';
 export type Trusts = (address: string) => boolean;
 
 /** Number of remembered addresses, because proxies are checked for each request. quick-lru keeps up to twice as many. */
-const answersMax = 500;
+const responsesMax = 500;
 
 /**
  * Reads the proxies whose `X-Forwarded-For` is trusted.
@@ -22,9 +22,9 @@ export function trustedProxies(list: readonly string[]): Trusts {
       throw new Error(`"${entry}" is neither an address nor a CIDR block`);
     trusted.addSubnet(address, prefix, family);
   }
-  const answers = new QuickLRU<string, boolean>({ maxSize: answersMax });
+  const responses = new QuickLRU<string, boolean>({ maxSize: responsesMax });
   return (address) =>
-    answers.getOrInsertComputed(
+    responses.getOrInsertComputed(
       address,
       () => isIP(address) !== 0 && trusted.check(address, isIPv4(address) ? 'ipv4' : 'ipv6'),
     );

@@ -65,8 +65,8 @@ describe('the console and the operations for staff', () => {
 
   it('tell a caller which claim of the token is wrong', async () => {
     const { authorization } = bearer('Ä', 'merchant');
-    const answer = await gateway.app.inject({ url: '/v1/me', headers: { authorization } });
-    expect(answer.json()).toMatchObject({ status: 401, detail: expect.stringContaining('its claim `sub`') });
+    const response = await gateway.app.inject({ url: '/v1/me', headers: { authorization } });
+    expect(response.json()).toMatchObject({ status: 401, detail: expect.stringContaining('its claim `sub`') });
   });
 
   it('leave everything else where it was', async () => {

@@ -5,7 +5,7 @@ import { issueJwt } from './jwt.js';
 import { EndedLogins } from './logout/ended-logins.js';
 import { tokenRules } from './token-rules.js';
 import { gatewayConfigToken, type GatewayConfig } from '../config.js';
-import { Operation, type Answer, type Call } from '../openapi/operation.decorator.js';
+import { Operation, type OperationResult, type Call } from '../openapi/operation.decorator.js';
 
 /** Long enough for a day of development. */
 const tokenLifeMs = 12 * 3_600_000;
@@ -19,7 +19,7 @@ export class DevLoginController {
   ) {}
 
   @Operation('loginDeveloper')
-  loginDeveloper({ body }: Call<'loginDeveloper'>): Answer {
+  loginDeveloper({ body }: Call<'loginDeveloper'>): OperationResult {
     const nowMs = this.endedLogins.issueTimeFor(body.accountId, Date.now());
     const expiresMs = Math.floor((nowMs + tokenLifeMs) / 1_000) * 1_000;
     const [secret = ''] = this.config.JWT_SECRET;

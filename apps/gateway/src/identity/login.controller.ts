@@ -1,6 +1,6 @@
 import { Controller, Inject } from '@nestjs/common';
 import { gatewayConfigToken, type GatewayConfig } from '../config.js';
-import { sendTagged, tagged, type Tagged } from '../openapi/tagged-answer.js';
+import { sendTagged, tagged, type Tagged } from '../openapi/tagged-response.js';
 import { Operation, type Call, type writtenByHandler } from '../openapi/operation.decorator.js';
 
 /** Tells storefront and console how people log in. */

@@ -62,7 +62,7 @@ export class MailAddresses implements OnApplicationBootstrap {
     return this.sending;
   }
 
-  /** Addresses without an answer are sent again. */
+  /** Addresses without a response are sent again. */
   private async sendWaiting(): Promise<void> {
     while (this.waiting.size > 0) {
       const part = [...this.waiting].slice(0, addressesMax);

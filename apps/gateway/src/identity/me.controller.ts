@@ -1,7 +1,7 @@
 import { Controller } from '@nestjs/common';
 import { accept, merchantOf, scopesOf, selfPublishingOperations, type Actor, type Scope } from '@floodgate/contracts';
 import { operations } from '../openapi/openapi.document.js';
-import { Operation, type Answer, type Call } from '../openapi/operation.decorator.js';
+import { Operation, type OperationResult, type Call } from '../openapi/operation.decorator.js';
 import { Services } from '../services.js';
 import { Callers } from './callers.js';
 
@@ -17,8 +17,8 @@ export class MeController {
   ) {}
 
   @Operation('getMe')
-  async getMe({ actor, request }: Call<'getMe'>): Promise<Answer> {
-    // The actor has only roles that the platform knows. The answer names all roles of the token, which shows a misspelt one.
+  async getMe({ actor, request }: Call<'getMe'>): Promise<OperationResult> {
+    // The actor has only roles that the platform knows. The response names all roles of the token, which shows a misspelt one.
     const caller = await this.callers.of(request);
     const { accountId, roles } = caller && caller !== 'unavailable' ? caller : actor;
     return accept({

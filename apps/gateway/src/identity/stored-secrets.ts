@@ -3,7 +3,7 @@ import { Batcher } from '@floodgate/platform';
 import QuickLRU from 'quick-lru';
 import type { Identity } from './jwt.js';
 
-/** How long an answer about a valid secret is used: half of the two seconds in which a revoked one must stop working. */
+/** How long a response about a valid secret is used: half of the two seconds in which a revoked one must stop working. */
 const trustedMs = 1_000;
 /** A secret that was refused becomes valid again only if a backup is restored. */
 const refusedMs = 60_000;
@@ -27,9 +27,9 @@ export interface ValidSecret {
 interface Source {
   /** For logs and metrics. */
   name: string;
-  /** Those of the secrets that are valid now. Rejects if there is no answer. */
+  /** Those of the secrets that are valid now. Rejects if there is no response. */
   findValid: (hashes: string[]) => Promise<ValidSecret[]>;
-  /** How long after its last confirmation a secret is still accepted while there is no answer. */
+  /** How long after its last confirmation a secret is still accepted while there is no response. */
   outageMs: number;
 }
 
@@ -41,7 +41,7 @@ interface Accepted {
 }
 
 /**
- * Finds out who has a secret whose hash promotion stores. Only Postgres knows which ones are valid, and an answer is used for one second.
+ * Finds out who has a secret whose hash promotion stores. Only Postgres knows which ones are valid, and a response is used for one second.
  * So no message about a revocation can get lost. Without requests with such secrets, this costs nothing.
  */
 export class StoredSecrets {

@@ -274,13 +274,13 @@ describe('attempts in a sale', () => {
 describe('requests in flight', () => {
   it('are limited per class, so that classes do not block each other', async () => {
     setSwitches({ 'in-flight.reads-max': 1 });
-    let answer = (): void => undefined;
+    let respond = (): void => undefined;
     client
       .on(
         'list-orders',
         () =>
           new Promise((resolve) => {
-            answer = () => resolve({ ok: true, value: { items: [], nextCursor: null } });
+            respond = () => resolve({ ok: true, value: { items: [], nextCursor: null } });
           }),
       )
       .on('payment-notice', () => ({ ok: true, value: {} }));
@@ -293,7 +293,7 @@ describe('requests in flight', () => {
     expect(
       codeOf(await callOperation(gateway.app, 'receivePaymentCallback', { path: { provider: 'sandbox' }, body: {} })),
     ).toEqual([200]);
-    answer();
+    respond();
     expect(codeOf(await first)).toEqual([200]);
     client.on('list-orders', () => ({ ok: true, value: { items: [], nextCursor: null } }));
     while (codeOf(await orders('b'))[0] !== 200)

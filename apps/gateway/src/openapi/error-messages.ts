@@ -3,7 +3,7 @@ import type { ErrorObject } from 'ajv';
 import type { Fault } from '../http/input-error.js';
 import { textRules, type TextRule } from './text-rules.js';
 
-/** Keeps the answer to a hostile body small. */
+/** Keeps the response to a hostile body small. */
 const errorsMax = 500;
 
 /** Translates Ajv's errors into the contract's messages, one per place. */

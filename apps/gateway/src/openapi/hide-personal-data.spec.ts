@@ -3,7 +3,7 @@ import { describe, expect, it } from '@jest/globals';
 import { accept, actorFor, because, keyRights, refuse, type Actor } from '@floodgate/contracts';
 import type { OperationName } from '@floodgate/contracts/api';
 import { document, operations, type JsonSchema } from './openapi.document.js';
-import { Operation, type Answer } from './operation.decorator.js';
+import { Operation, type OperationResult } from './operation.decorator.js';
 import { visibleBody } from './hide-personal-data.js';
 
 const mail = 'ann@shop.example';
@@ -39,8 +39,8 @@ function filled(schema: JsonSchema, outer: readonly unknown[] = []): unknown {
 }
 
 /** The text that the operation sends if its controller returns this. */
-async function responseOf(id: string, actor: Actor, answer: Answer): Promise<string> {
-  const method: PropertyDescriptor = { value: () => answer };
+async function responseOf(id: string, actor: Actor, response: OperationResult): Promise<string> {
+  const method: PropertyDescriptor = { value: () => response };
   Operation(id as OperationName)({}, 'method', method);
   let sent = '';
   const reply = {

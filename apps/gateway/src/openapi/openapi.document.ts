@@ -19,7 +19,7 @@ export interface Operation {
   path: string;
   /** For the router: `/v1/sales/:saleId`. */
   url: string;
-  /** The HTTP status of a success. If the document has several, this is the lowest; the answer can set another. */
+  /** The HTTP status of a success. If the document has several, this is the lowest; the response can set another. */
   status: number;
   /** The caller needs one of these roles. Empty unless `authentication` is `required`. */
   roles: readonly string[];
@@ -96,7 +96,7 @@ function readOperation(path: string, method: string, node: OperationNode): Opera
   const roles = node['x-roles'];
   const forward = node['x-forward'];
   const status = Math.min(...Object.keys(node.responses).map(Number));
-  const answers = node.responses[status]?.content;
+  const responses = node.responses[status]?.content;
   return {
     id: node.operationId,
     method: method.toUpperCase() as Operation['method'],
@@ -110,7 +110,7 @@ function readOperation(path: string, method: string, node: OperationNode): Opera
     body: json && node.requestBody ? { required: node.requestBody.required, schema: json.schema } : null,
     bodyTypes: Object.keys(node.requestBody?.content ?? {}),
     bodyBytesMax: node.requestBody?.['x-max-bytes'] ?? bodyBytesDefault,
-    answer: (answers?.['application/json'] ?? answers?.['text/event-stream'])?.schema ?? null,
+    answer: (responses?.['application/json'] ?? responses?.['text/event-stream'])?.schema ?? null,
     forward: forward ? { to: forward.to, timeoutMs: forward.timeoutSeconds && forward.timeoutSeconds * 1_000 } : null,
   };
 }

@@ -27,7 +27,9 @@ export type Call<N extends OperationName, Request extends Incoming = FastifyRequ
 export type DirectCall<N extends OperationName> = Omit<Call<N, Incoming>, 'reply'>;
 
 /** The result of a controller method: a refusal, or a value. Without a `status`, the status is the one in the document. */
-export type Answer<T = unknown> = { ok: true; value: T; status?: number; headers?: Record<string, string> } | Refusal;
+export type OperationResult<T = unknown> =
+  | { ok: true; value: T; status?: number; headers?: Record<string, string> }
+  | Refusal;
 
 /** A response in the words of another system, such as a payment provider. `type` is its content type. */
 export interface TextResponse {
@@ -36,8 +38,8 @@ export interface TextResponse {
   body: string;
 }
 
-/** Says in a header, not in the body, whether this is the answer to an earlier request with the same idempotency key. */
-export const withReplayHeader = <T>(value: T, isReplay: boolean | undefined): Answer<T> & { ok: true } =>
+/** Says in a header, not in the body, whether this is the response to an earlier request with the same idempotency key. */
+export const withReplayHeader = <T>(value: T, isReplay: boolean | undefined): OperationResult<T> & { ok: true } =>
   isReplay ? { ok: true, value, headers: { 'idempotency-replayed': 'true' } } : { ok: true, value };
 
 /** Returned by a method that writes the response itself. Nothing hides personal data in such a response. */
@@ -67,7 +69,9 @@ declare module 'fastify' {
   }
 }
 
-type Handle<C> = (call: C) => Promise<Answer | typeof writtenByHandler> | Answer | typeof writtenByHandler;
+type Handle<C> = (
+  call: C,
+) => Promise<OperationResult | typeof writtenByHandler> | OperationResult | typeof writtenByHandler;
 
 /**
  * Serves an operation of the OpenAPI document, which sets path, method, success status, roles and valid requests. The
@@ -88,8 +92,8 @@ export const Operation = <N extends OperationName>(id: N, options: OperationOpti
       reply: FastifyReply,
     ): Promise<void> {
       await served(request.id, name, start, async () => {
-        const answer = await handle.call(this, request.call);
-        if (answer !== writtenByHandler) sendAnswer(reply, operation, answer, request.call.actor);
+        const response = await handle.call(this, request.call);
+        if (response !== writtenByHandler) sendResponse(reply, operation, response, request.call.actor);
         currentSpan()?.set({ 'http.response.status_code': reply.statusCode, 'floodgate.request_id': request.id });
       });
     };
@@ -100,15 +104,15 @@ export const Operation = <N extends OperationName>(id: N, options: OperationOpti
   };
 };
 
-function sendAnswer(reply: FastifyReply, operation: OperationNode, answer: Answer, actor: Actor): void {
-  if (!answer.ok) {
-    sendProblem(reply, visibleRefusal(actor, answer));
+function sendResponse(reply: FastifyReply, operation: OperationNode, response: OperationResult, actor: Actor): void {
+  if (!response.ok) {
+    sendProblem(reply, visibleRefusal(actor, response));
     return;
   }
-  const body = isAboutStaff(operation.id) ? answer.value : visibleBody(actor, answer.value);
-  const status = answer.status ?? operation.status;
+  const body = isAboutStaff(operation.id) ? response.value : visibleBody(actor, response.value);
+  const status = response.status ?? operation.status;
   reply.code(status);
-  if (answer.headers) reply.headers(answer.headers);
-  if (status === 204 || answer.value === undefined) reply.send();
+  if (response.headers) reply.headers(response.headers);
+  if (status === 204 || response.value === undefined) reply.send();
   else reply.header('content-type', 'application/json; charset=utf-8').send(JSON.stringify(body));
 }

@@ -1,5 +1,5 @@
 import { afterAll, beforeAll, beforeEach, describe, expect, it } from '@jest/globals';
-import type { Answer } from '@floodgate/contracts';
+import type { ResponseOf } from '@floodgate/contracts';
 import { MailAddresses } from '../identity/mail-addresses.js';
 import { callOperation, type Given } from '../testing/contract.js';
 import { aSale, bearer, startGateway, type Gateway } from '../testing/gateway.fixture.js';
@@ -73,7 +73,7 @@ describe('a payment', () => {
     redirectUrl: 'http://127.0.0.1:1/pay/p1',
     expiresAt: '2026-01-01T00:00:00.000Z',
   };
-  const started = (status: 200 | 201, replayed: boolean): Answer<'start-payment'> => ({
+  const started = (status: 200 | 201, replayed: boolean): ResponseOf<'start-payment'> => ({
     ok: true,
     value: { status, replayed, payment },
   });
@@ -139,7 +139,7 @@ describe('a cancellation', () => {
     reservedAtMs: 5,
     lane: 0,
   };
-  const cancelled: Answer<'cancel-order'> = {
+  const cancelled: ResponseOf<'cancel-order'> = {
     ok: true,
     value: { replayed: false, cancelled: { id: rid, state: 'RELEASED' } },
   };
@@ -206,12 +206,17 @@ describe("a payment provider's callback", () => {
         : { ok: true, value: { outcome: provider } },
     );
     const providers = ['first', 'forged', 'second', 'third'];
-    const answers = await Promise.all(
+    const responses = await Promise.all(
       providers.map((provider) =>
         callOperation(gateway.app, 'receivePaymentCallback', { path: { provider }, body: '{}' }),
       ),
     );
-    expect(answers.map(({ json }) => json.code ?? json.outcome)).toEqual(['first', 'BAD_SIGNATURE', 'second', 'third']);
+    expect(responses.map(({ json }) => json.code ?? json.outcome)).toEqual([
+      'first',
+      'BAD_SIGNATURE',
+      'second',
+      'third',
+    ]);
     expect(client.bodies('payment-notices')).not.toEqual([]);
   });
 

@@ -1,7 +1,13 @@
 import { Controller } from '@nestjs/common';
-import { accept, refuse, saleOfReservation, type Answer as AnswerOf, type Refusal } from '@floodgate/contracts';
+import {
+  accept,
+  refuse,
+  saleOfReservation,
+  type ResponseOf as OperationResponse,
+  type Refusal,
+} from '@floodgate/contracts';
 import { SaleCatalogue } from '../sale-cache/sale-catalogue.js';
-import { Operation, withReplayHeader, type Answer, type Call } from '../openapi/operation.decorator.js';
+import { Operation, withReplayHeader, type OperationResult, type Call } from '../openapi/operation.decorator.js';
 import { pageQuery } from '../openapi/page-query.js';
 import { isRefusal, Services } from '../services.js';
 import { Parcels } from '../status/parcels.js';
@@ -20,7 +26,7 @@ export class OrderController {
   ) {}
 
   @Operation('getOrder')
-  async getOrder({ path, actor }: Call<'getOrder'>): Promise<Answer> {
+  async getOrder({ path, actor }: Call<'getOrder'>): Promise<OperationResult> {
     const rid = path.id;
     if (!isOrderId(rid)) return notFound();
     const order = await this.services.request('get-order', { rid, accountId: actor.accountId });
@@ -32,23 +38,23 @@ export class OrderController {
   }
 
   @Operation('startPayment', { rule: returnAddress })
-  startPayment(call: Call<'startPayment'>): Promise<Answer> {
+  startPayment(call: Call<'startPayment'>): Promise<OperationResult> {
     return this.payments.start(call);
   }
 
   @Operation('checkPayment')
-  checkPayment(call: Call<'checkPayment'>): Promise<Answer> {
+  checkPayment(call: Call<'checkPayment'>): Promise<OperationResult> {
     return this.payments.check(call);
   }
 
   @Operation('listMyReservations')
-  listMyReservations({ actor, query }: Call<'listMyReservations'>): Promise<Answer> {
+  listMyReservations({ actor, query }: Call<'listMyReservations'>): Promise<OperationResult> {
     const saleId = query.saleId ?? null;
     return this.services.request('list-reservations', { accountId: actor.accountId, saleId, ...pageQuery(query) });
   }
 
   @Operation('cancelOrder')
-  async cancelOrder({ path, headers, actor }: Call<'cancelOrder'>): Promise<Answer> {
+  async cancelOrder({ path, headers, actor }: Call<'cancelOrder'>): Promise<OperationResult> {
     const rid = path.id;
     if (!isOrderId(rid)) return notFound();
     const cancelled = await this.cancel(rid, actor.accountId, headers['idempotency-key'] ?? '');
@@ -59,7 +65,7 @@ export class OrderController {
    * Asks the order service first. If the order does not exist yet, sends the reservation from Redis too, so that it is
    * cancelled before it becomes an order.
    */
-  private async cancel(rid: string, accountId: string, key: string): Promise<AnswerOf<'cancel-order'>> {
+  private async cancel(rid: string, accountId: string, key: string): Promise<OperationResponse<'cancel-order'>> {
     const known = await this.services.request('cancel-order', { rid, accountId, key, reservation: null });
     if (known.ok) return known;
     if (isPaid(known)) {

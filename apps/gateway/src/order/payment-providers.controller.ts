@@ -1,7 +1,7 @@
 import { Controller } from '@nestjs/common';
-import { accept, type Answer as AnswerOf, type Refusal } from '@floodgate/contracts';
+import { accept, type ResponseOf as OperationResponse, type Refusal } from '@floodgate/contracts';
 import { SaleCatalogue } from '../sale-cache/sale-catalogue.js';
-import { Operation, type Answer, type Call } from '../openapi/operation.decorator.js';
+import { Operation, type OperationResult, type Call } from '../openapi/operation.decorator.js';
 import { isRefusal, Services } from '../services.js';
 
 /** Each visitor of a sale asks, so the order service's response is reused for this long. */
@@ -10,7 +10,7 @@ const reusedMs = 60_000;
 const failureReusedMs = 5_000;
 
 interface Cached {
-  response: Promise<AnswerOf<'list-payment-providers'> | Refusal>;
+  response: Promise<OperationResponse<'list-payment-providers'> | Refusal>;
   untilMs: number;
 }
 
@@ -25,7 +25,7 @@ export class PaymentProvidersController {
   ) {}
 
   @Operation('listPaymentProviders')
-  async listPaymentProviders({ path }: Call<'listPaymentProviders'>): Promise<Answer> {
+  async listPaymentProviders({ path }: Call<'listPaymentProviders'>): Promise<OperationResult> {
     const sale = await this.catalogue.find(path.saleId);
     if (isRefusal(sale)) return sale;
     const response = sale.collectByMs === undefined ? await this.providersFor(sale.currency) : { providers: [] };

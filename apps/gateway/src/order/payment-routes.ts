@@ -1,13 +1,13 @@
 import type { IncomingMessage, ServerResponse } from 'node:http';
 import { Injectable } from '@nestjs/common';
 import type { Actor } from '@floodgate/contracts';
-import type { AnswerWriter } from '../direct/answer.writer.js';
+import type { ResponseWriter } from '../direct/response.writer.js';
 import { DirectEndpoints } from '../direct/direct.endpoints.js';
 import { DirectRequest } from '../direct/direct.request.js';
 import { DirectRoute } from '../direct/direct.route.js';
 import { unreadableStatus } from '../http/readable-request.js';
 import { visibleBody, visibleRefusal } from '../openapi/hide-personal-data.js';
-import type { Answer, DirectCall } from '../openapi/operation.decorator.js';
+import type { OperationResult, DirectCall } from '../openapi/operation.decorator.js';
 import { PaymentCallbacksService } from './payment-callbacks.service.js';
 import { PaymentsService, returnAddress } from './payments.service.js';
 
@@ -17,7 +17,7 @@ const callbacks = new DirectRoute('receivePaymentCallback', { raw: true });
 /** Serves the starts of payments and the callbacks of providers before Fastify sees them. They never wait in a queue. */
 @Injectable()
 export class PaymentRoutes {
-  readonly answers: AnswerWriter;
+  readonly answers: ResponseWriter;
   private readonly endpoints: readonly { route: DirectRoute; serve: ReturnType<DirectEndpoints['of']> }[];
 
   constructor(endpoints: DirectEndpoints, payments: PaymentsService, providers: PaymentCallbacksService) {
@@ -48,5 +48,5 @@ export class PaymentRoutes {
   }
 }
 
-const visible = (actor: Actor, answer: Answer): Answer =>
-  answer.ok ? { ...answer, value: visibleBody(actor, answer.value) } : visibleRefusal(actor, answer);
+const visible = (actor: Actor, response: OperationResult): OperationResult =>
+  response.ok ? { ...response, value: visibleBody(actor, response.value) } : visibleRefusal(actor, response);

@@ -2,7 +2,7 @@ import { Injectable } from '@nestjs/common';
 import { fieldError, refuse, saleOfReservation } from '@floodgate/contracts';
 import type { Fault } from '../http/input-error.js';
 import { MailAddresses } from '../identity/mail-addresses.js';
-import { withReplayHeader, type Answer, type DirectCall } from '../openapi/operation.decorator.js';
+import { withReplayHeader, type OperationResult, type DirectCall } from '../openapi/operation.decorator.js';
 import { Services } from '../services.js';
 import { ReservationReader } from '../status/reservation-reader.js';
 
@@ -24,7 +24,7 @@ export class PaymentsService {
     private readonly addresses: MailAddresses,
   ) {}
 
-  async start({ path, headers, body, actor }: DirectCall<'startPayment'>): Promise<Answer> {
+  async start({ path, headers, body, actor }: DirectCall<'startPayment'>): Promise<OperationResult> {
     const rid = path.id;
     if (saleOfReservation(rid) === null) return refuse('NOT_FOUND', 'order-not-found');
     const started = await this.services.request('start-payment', {
@@ -41,14 +41,14 @@ export class PaymentsService {
     return { ...withReplayHeader(payment, replayed), status };
   }
 
-  async check({ path, actor }: DirectCall<'checkPayment'>): Promise<Answer> {
+  async check({ path, actor }: DirectCall<'checkPayment'>): Promise<OperationResult> {
     const rid = path.id;
     if (saleOfReservation(rid) === null) return refuse('NOT_FOUND', 'order-not-found');
     const progress = await this.services.request('check-payment', { rid, accountId: actor.accountId });
     return progress.ok || progress.code !== 'NOT_FOUND' ? progress : this.notPayableYet(rid, actor.accountId);
   }
 
-  private async notPayableYet(rid: string, accountId: string): Promise<Answer> {
+  private async notPayableYet(rid: string, accountId: string): Promise<OperationResult> {
     const held = await this.reader.findHeld(rid, accountId);
     return held.ok ? refuse('INVALID_TRANSITION', 'order-queued', { state: 'QUEUED' }) : held;
   }

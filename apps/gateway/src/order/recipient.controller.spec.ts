@@ -80,8 +80,8 @@ describe('the recipient of an order', () => {
     ['none', { name: ' ', phone: '1\n2', lines: [], country: 'XX' }, ['/name', '/phone', '/lines', '/country']],
     ['none', { name: '字'.repeat(201), postalCode: 1067, fax: '1' }, ['/name', '/postalCode', '/fax']],
   ])('in a sale that asks for %s, %j has the errors %j', async (requested, body, paths) => {
-    const answer = await put(orderIn(requested), body);
-    const errors: { path: string }[] = answer.json.errors ?? [];
+    const response = await put(orderIn(requested), body);
+    const errors: { path: string }[] = response.json.errors ?? [];
     expect(errors.map(({ path }) => path).toSorted()).toEqual(paths.toSorted());
     expect(client.count('set-recipient')).toBe(paths.length === 0 ? 1 : 0);
   });

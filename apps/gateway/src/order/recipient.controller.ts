@@ -22,7 +22,7 @@ import {
 import { PlatformClock } from '../sale-cache/platform-clock.js';
 import { SaleCatalogue } from '../sale-cache/sale-catalogue.js';
 import type { Fault } from '../http/input-error.js';
-import { Operation, type Answer, type Call } from '../openapi/operation.decorator.js';
+import { Operation, type OperationResult, type Call } from '../openapi/operation.decorator.js';
 import { isRefusal, Services } from '../services.js';
 import { ReservationReader } from '../status/reservation-reader.js';
 
@@ -56,7 +56,7 @@ export class RecipientController {
   ) {}
 
   @Operation('getRecipient')
-  async getRecipient({ path, actor }: Call<'getRecipient'>): Promise<Answer<RecipientView>> {
+  async getRecipient({ path, actor }: Call<'getRecipient'>): Promise<OperationResult<RecipientView>> {
     const order = await this.find(path.id, actor);
     if (!order.ok) return order;
     const stored = await this.services.request('get-recipient', { rid: path.id });
@@ -67,7 +67,7 @@ export class RecipientController {
   }
 
   @Operation('setRecipient')
-  async setRecipient({ path, body, actor }: Call<'setRecipient'>): Promise<Answer<RecipientView>> {
+  async setRecipient({ path, body, actor }: Call<'setRecipient'>): Promise<OperationResult<RecipientView>> {
     const order = await this.find(path.id, actor);
     if (!order.ok) return order;
     const { state, asked, countries, isReplaceable } = order.value;

@@ -70,12 +70,12 @@ describe('the address of a sale', () => {
 
   it('reveals nothing of a sale with an audience or of a rehearsal, and asks no service about an unknown id', async () => {
     const shown = ({ statusCode, body, headers }: Awaited<ReturnType<typeof get>>) => [statusCode, body, headers.etag];
-    const answers = [
+    const responses = [
       await shared(aSale({ saleId: 'staff', audience: { byCode: false } })),
       await shared(aSale({ saleId: rehearsalId('staff') })),
       await get('/sale/unknown'),
     ];
-    for (const answer of answers) expect(shown(answer)).toEqual(shown(await get('/')));
+    for (const response of responses) expect(shown(response)).toEqual(shown(await get('/')));
     expect(client.bodies('get-sale')).toEqual([]);
   });
 });

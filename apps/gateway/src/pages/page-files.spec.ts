@@ -144,8 +144,8 @@ describe('the files of storefront and console', () => {
   it.each(['/secret.txt', '/assets/', '/assets/sale-0000.js', '/index.html', '/..%2fpackage.json'])(
     'do not include %s',
     async (url) => {
-      const answer = await get(url);
-      expect([answer.statusCode, answer.headers['cache-control']]).toEqual([404, 'no-store']);
+      const response = await get(url);
+      expect([response.statusCode, response.headers['cache-control']]).toEqual([404, 'no-store']);
     },
   );
 });

@@ -1,7 +1,7 @@
 import { Controller } from '@nestjs/common';
 import { pictureFormatOf, refuse, type Actor } from '@floodgate/contracts';
 import { Batcher } from '@floodgate/platform';
-import { Operation, type Answer, type Call } from '../openapi/operation.decorator.js';
+import { Operation, type OperationResult, type Call } from '../openapi/operation.decorator.js';
 import { Services } from '../services.js';
 import { Pictures } from './pictures.js';
 import { reading } from './upload-admission.js';
@@ -28,7 +28,7 @@ export class PictureController {
   ) {}
 
   @Operation('uploadPicture', { raw: true })
-  async uploadPicture({ actor, request }: Call<'uploadPicture'>): Promise<Answer> {
+  async uploadPicture({ actor, request }: Call<'uploadPicture'>): Promise<OperationResult> {
     const file = Buffer.isBuffer(request.body) ? request.body : Buffer.alloc(0);
     const format = pictureFormatOf(file);
     if (!format.ok) return format;
@@ -38,13 +38,13 @@ export class PictureController {
   }
 
   @Operation('removePicture')
-  async removePicture({ actor, path: { name } }: Call<'removePicture'>): Promise<Answer> {
-    const answer = await this.services.request('remove-picture', { actor, name });
-    if (answer.ok) this.pictures.forget(name);
-    return answer;
+  async removePicture({ actor, path: { name } }: Call<'removePicture'>): Promise<OperationResult> {
+    const response = await this.services.request('remove-picture', { actor, name });
+    if (response.ok) this.pictures.forget(name);
+    return response;
   }
 
-  private store({ actor, file }: Upload): Promise<Answer> {
+  private store({ actor, file }: Upload): Promise<OperationResult> {
     return this.services.request('store-picture', { actor, content: file.toString('base64') });
   }
 }

@@ -100,8 +100,8 @@ describe('an uploaded picture', () => {
 
   it('is loaded once for many simultaneous requests, and then comes from memory', async () => {
     const file = store(jpeg('crowd'));
-    const answers = [...(await Promise.all(Array.from({ length: 50 }, () => get(file)))), await get(file)];
-    expect(answers.filter(({ statusCode }) => statusCode !== 200)).toEqual([]);
+    const responses = [...(await Promise.all(Array.from({ length: 50 }, () => get(file)))), await get(file)];
+    expect(responses.filter(({ statusCode }) => statusCode !== 200)).toEqual([]);
     expect([client.count('find-pictures'), client.count('read-picture-size')]).toEqual([1, 1]);
   });
 

@@ -117,9 +117,9 @@ export class Pictures {
   }
 
   private async find(names: string[]): Promise<Outcome<Found>[]> {
-    const answer = await this.services.request('find-pictures', { names });
-    if (isRefusal(answer)) return names.map(() => answer);
-    const existing = new Map(answer.pictures.map((one) => [one.name, accept(one)]));
+    const response = await this.services.request('find-pictures', { names });
+    if (isRefusal(response)) return names.map(() => response);
+    const existing = new Map(response.pictures.map((one) => [one.name, accept(one)]));
     return names.map((name) => existing.get(name) ?? noSuchPicture());
   }
 

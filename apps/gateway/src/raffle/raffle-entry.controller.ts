@@ -2,7 +2,7 @@ import { Controller } from '@nestjs/common';
 import { accept, isRaffle, refuse } from '@floodgate/contracts';
 import { SaleCatalogue } from '../sale-cache/sale-catalogue.js';
 import { ClientAddresses } from '../limits/client-address.js';
-import { Operation, type Answer, type Call } from '../openapi/operation.decorator.js';
+import { Operation, type OperationResult, type Call } from '../openapi/operation.decorator.js';
 import { pageQuery } from '../openapi/page-query.js';
 import { isRefusal } from '../services.js';
 import { RaffleEntryChecks } from './raffle-entry-checks.js';
@@ -19,7 +19,7 @@ export class RaffleEntryController {
   ) {}
 
   @Operation('enterRaffle')
-  async enterRaffle({ path, body, actor: { accountId }, request }: Call<'enterRaffle'>): Promise<Answer> {
+  async enterRaffle({ path, body, actor: { accountId }, request }: Call<'enterRaffle'>): Promise<OperationResult> {
     const document = await this.catalogue.find(path.saleId);
     if (isRefusal(document)) return document;
     const refusal = await this.checks.refusal(document, accountId, body);
@@ -31,26 +31,29 @@ export class RaffleEntryController {
   }
 
   @Operation('getRaffleEntry')
-  async getRaffleEntry({ path: { saleId }, actor: { accountId } }: Call<'getRaffleEntry'>): Promise<Answer> {
+  async getRaffleEntry({ path: { saleId }, actor: { accountId } }: Call<'getRaffleEntry'>): Promise<OperationResult> {
     const entry = await this.entrants.find({ saleId, accountId });
     return this.isBeforeArming(saleId, entry) ? refuse('NOT_FOUND', 'account-has-no-entry') : entry;
   }
 
   @Operation('listMyRaffleEntries')
-  listMyRaffleEntries({ query, actor: { accountId } }: Call<'listMyRaffleEntries'>): Promise<Answer> {
+  listMyRaffleEntries({ query, actor: { accountId } }: Call<'listMyRaffleEntries'>): Promise<OperationResult> {
     return this.entrants.list({ accountId, ...pageQuery(query) });
   }
 
   @Operation('withdrawRaffleEntry')
-  async withdrawRaffleEntry({ path: { saleId }, actor: { accountId } }: Call<'withdrawRaffleEntry'>): Promise<Answer> {
-    const answer = await this.entrants.withdraw({ saleId, accountId });
-    return this.isBeforeArming(saleId, answer) ? accept(null) : answer;
+  async withdrawRaffleEntry({
+    path: { saleId },
+    actor: { accountId },
+  }: Call<'withdrawRaffleEntry'>): Promise<OperationResult> {
+    const response = await this.entrants.withdraw({ saleId, accountId });
+    return this.isBeforeArming(saleId, response) ? accept(null) : response;
   }
 
   /** The order service learns of a sale when it is armed. Until then, nobody has entered. */
-  private isBeforeArming(saleId: string, answer: Answer): boolean {
-    return isUnknownSale(answer) && isRaffle(this.catalogue.get(saleId));
+  private isBeforeArming(saleId: string, response: OperationResult): boolean {
+    return isUnknownSale(response) && isRaffle(this.catalogue.get(saleId));
   }
 }
 
-const isUnknownSale = (answer: Answer): boolean => !answer.ok && answer.code === 'SALE_NOT_FOUND';
+const isUnknownSale = (response: OperationResult): boolean => !response.ok && response.code === 'SALE_NOT_FOUND';

@@ -4,8 +4,8 @@ import { Controller } from '@nestjs/common';
 import { hasRight, refuse, type Actor, type Outcome, type Refusal } from '@floodgate/contracts';
 import { PlatformClock } from '../sale-cache/platform-clock.js';
 import { codingsOf } from '../http/codings.js';
-import { Operation, writtenByHandler, type Answer, type Call } from '../openapi/operation.decorator.js';
-import { sendPrepared, sendTagged, type Tagged } from '../openapi/tagged-answer.js';
+import { Operation, writtenByHandler, type OperationResult, type Call } from '../openapi/operation.decorator.js';
+import { sendPrepared, sendTagged, type Tagged } from '../openapi/tagged-response.js';
 import { Services } from '../services.js';
 import { pageKeptMs, Raffles } from './raffles.js';
 
@@ -19,13 +19,17 @@ export class RaffleController {
   ) {}
 
   @Operation('getRaffle')
-  async getRaffle(call: Call<'getRaffle'>): Promise<Answer | typeof writtenByHandler> {
+  async getRaffle(call: Call<'getRaffle'>): Promise<OperationResult | typeof writtenByHandler> {
     const raffle = await this.raffles.prepared(call.path.saleId);
     return raffle.ok ? sendPrepared(call, raffle.value) : raffle;
   }
 
   @Operation('getRaffleList')
-  async getRaffleList({ path, request, reply }: Call<'getRaffleList'>): Promise<Answer | typeof writtenByHandler> {
+  async getRaffleList({
+    path,
+    request,
+    reply,
+  }: Call<'getRaffleList'>): Promise<OperationResult | typeof writtenByHandler> {
     const page = await this.raffles.page(path.saleId, Number(path.page));
     if (!page.ok) return page;
     reply.headers({
@@ -40,29 +44,29 @@ export class RaffleController {
   }
 
   @Operation('getRaffleProof')
-  async getRaffleProof(call: Call<'getRaffleProof'>): Promise<Answer | typeof writtenByHandler> {
+  async getRaffleProof(call: Call<'getRaffleProof'>): Promise<OperationResult | typeof writtenByHandler> {
     return sendShared(call, await this.raffles.proof(call.path.saleId));
   }
 
   @Operation('getRaffleWinners')
-  async getRaffleWinners(call: Call<'getRaffleWinners'>): Promise<Answer | typeof writtenByHandler> {
+  async getRaffleWinners(call: Call<'getRaffleWinners'>): Promise<OperationResult | typeof writtenByHandler> {
     const { saleId, itemId, page } = call.path;
     return sendShared(call, await this.raffles.winners(saleId, itemId, Number(page)));
   }
 
   @Operation('getRaffleEntryPath')
-  getRaffleEntryPath({ path, actor }: Call<'getRaffleEntryPath'>): Promise<Answer> {
+  getRaffleEntryPath({ path, actor }: Call<'getRaffleEntryPath'>): Promise<OperationResult> {
     return this.raffles.path(path.saleId, actor.accountId);
   }
 
   @Operation('getAdminRaffle')
-  async getAdminRaffle({ path, actor }: Call<'getAdminRaffle'>): Promise<Answer> {
+  async getAdminRaffle({ path, actor }: Call<'getAdminRaffle'>): Promise<OperationResult> {
     const sale = await this.services.request('get-sale', { actor, saleId: path.id, nowMs: this.clock.nowOrLocalMs() });
     return sale.ok ? forStaff(await this.raffles.read(path.id)) : sale;
   }
 
   @Operation('drawRaffleWithoutBeacon')
-  async drawRaffleWithoutBeacon({ path, actor, body }: Call<'drawRaffleWithoutBeacon'>): Promise<Answer> {
+  async drawRaffleWithoutBeacon({ path, actor, body }: Call<'drawRaffleWithoutBeacon'>): Promise<OperationResult> {
     const refusal = hasRight(actor, 'operate') ? null : await this.refuseMerchant(actor, path.id);
     return (
       refusal ?? forStaff(await this.services.request('draw-raffle', { actor, saleId: path.id, reason: body.reason }))
@@ -81,10 +85,10 @@ export class RaffleController {
 
 const sendShared = (
   call: Parameters<typeof sendTagged>[0],
-  answer: Outcome<Tagged>,
-): Answer | typeof writtenByHandler =>
-  answer.ok ? sendTagged(call, answer.value, { 'cache-control': 'public, max-age=1' }) : answer;
+  response: Outcome<Tagged>,
+): OperationResult | typeof writtenByHandler =>
+  response.ok ? sendTagged(call, response.value, { 'cache-control': 'public, max-age=1' }) : response;
 
 /** Operations for staff have one code for all that is not found. */
-const forStaff = (answer: Answer): Answer =>
-  !answer.ok && answer.code === 'SALE_NOT_FOUND' ? refuse('NOT_FOUND', 'raffle-not-found') : answer;
+const forStaff = (response: OperationResult): OperationResult =>
+  !response.ok && response.code === 'SALE_NOT_FOUND' ? refuse('NOT_FOUND', 'raffle-not-found') : response;

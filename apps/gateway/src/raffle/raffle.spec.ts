@@ -194,8 +194,8 @@ describe('a raffle', () => {
   });
 
   it('is read once for many pages, also after it has left the catalogue', async () => {
-    const answers = await Promise.all([call('getRaffle', 'old'), call('getRaffle', 'old')]);
-    expect([...answers, await call('getRaffle', 'old')].map(({ json }) => json)).toEqual([raffle, raffle, raffle]);
+    const responses = await Promise.all([call('getRaffle', 'old'), call('getRaffle', 'old')]);
+    expect([...responses, await call('getRaffle', 'old')].map(({ json }) => json)).toEqual([raffle, raffle, raffle]);
     expect(client.count('get-raffle')).toBe(1);
   });
 

@@ -22,10 +22,10 @@ import { Sales } from '../sale-cache/sales.js';
 import { seedHashOf } from '../sale-cache/waiting-lines.js';
 import { cachedForASecond, type Recent } from '../sale-cache/recent-responses.js';
 import type { PreparedResponse } from '../http/prepared-response.js';
-import { preparedJson, tagged, type Tagged } from '../openapi/tagged-answer.js';
+import { preparedJson, tagged, type Tagged } from '../openapi/tagged-response.js';
 import { isRefusal, Services } from '../services.js';
 
-/** An answer of the order service is reused for this long, because all open pages of a raffle ask for it. */
+/** A response of the order service is reused for this long, because all open pages of a raffle ask for it. */
 const reusedMs = 1_000;
 /** The most reads at the same time of sales that the catalogue lacks. Clients can invent ids, and purchases need the same database. */
 const lookupsMax = 4;
@@ -34,11 +34,11 @@ const pagesMax = raffleEntriesMax / rafflePageSize;
 /** A list never changes, but it is deleted with the records of its sale. */
 export const pageKeptMs = 3_600_000;
 
-/** An answer with its JSON. */
+/** A response with its JSON. */
 type Shared<Name extends 'Raffle' | 'RaffleProof' | 'RaffleWinners'> = Outcome<Tagged & { read: Schema<Name> }>;
 
-const shared = <T>(answer: Outcome<T>): Outcome<Tagged & { read: T }> =>
-  answer.ok ? accept({ ...tagged(answer.value), read: answer.value }) : answer;
+const shared = <T>(response: Outcome<T>): Outcome<Tagged & { read: T }> =>
+  response.ok ? accept({ ...tagged(response.value), read: response.value }) : response;
 
 /** Reads the public facts of raffles from the order service, once for all who ask at about the same time. */
 @Injectable()
@@ -133,7 +133,7 @@ export class Raffles {
     });
   }
 
-  /** Another gateway may have shown a step already. So if the step is due and the shared answer lacks it, the next answer decides. */
+  /** Another gateway may have shown a step already. So if the step is due and the shared answer lacks it, the next response decides. */
   private async reaching(saleId: string, step: 'closedAt' | 'drawnAt'): Promise<Shared<'Raffle'>> {
     const raffle = await this.recent(saleId);
     if (!raffle.ok) return raffle;
@@ -157,9 +157,9 @@ class SharedReads<T> {
   private readonly reads = new Map<string, Promise<T>>();
 
   share(key: string, read: () => Promise<T>): Promise<T> {
-    const answer = this.reads.get(key) ?? read().finally(() => this.forgetSoon(key));
-    this.reads.set(key, answer);
-    return answer;
+    const response = this.reads.get(key) ?? read().finally(() => this.forgetSoon(key));
+    this.reads.set(key, response);
+    return response;
   }
 
   private forgetSoon(key: string): void {

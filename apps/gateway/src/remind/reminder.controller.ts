@@ -11,10 +11,10 @@ import { Sales } from '../sale-cache/sales.js';
 import { Eligibility } from '../entry/eligibility.js';
 import { refusalAt } from '../entry/gates.js';
 import { MailAddresses } from '../identity/mail-addresses.js';
-import { Operation, type Answer, type Call } from '../openapi/operation.decorator.js';
+import { Operation, type OperationResult, type Call } from '../openapi/operation.decorator.js';
 import { isRefusal, Services } from '../services.js';
 
-/** Each visitor of an upcoming sale asks for the offer, so the notification service's answer is reused for this long. */
+/** Each visitor of an upcoming sale asks for the offer, so the notification service's response is reused for this long. */
 const offerReusedMs = 60_000;
 
 /** A mail to the buyer before a sale opens. A request never names the address: it comes from the login. */
@@ -30,7 +30,7 @@ export class ReminderController {
   ) {}
 
   @Operation('getReminderOffer')
-  async getReminderOffer({ path }: Call<'getReminderOffer'>): Promise<Answer> {
+  async getReminderOffer({ path }: Call<'getReminderOffer'>): Promise<OperationResult> {
     const document = await this.sales.catalogue.find(path.saleId);
     if (isRefusal(document)) return document;
     const available = this.refusalOf(document) === null && (await this.sendsReminders());
@@ -38,7 +38,7 @@ export class ReminderController {
   }
 
   @Operation('setReminder')
-  async setReminder({ path, actor: { accountId } }: Call<'setReminder'>): Promise<Answer> {
+  async setReminder({ path, actor: { accountId } }: Call<'setReminder'>): Promise<OperationResult> {
     const document = await this.sales.catalogue.find(path.saleId);
     if (isRefusal(document)) return document;
     const refusal = this.refusalOf(document) ?? (await this.eligibility.ready(document, accountId));
@@ -51,7 +51,7 @@ export class ReminderController {
   }
 
   @Operation('getSaleReminders')
-  async getSaleReminders({ path, actor }: Call<'getSaleReminders'>): Promise<Answer> {
+  async getSaleReminders({ path, actor }: Call<'getSaleReminders'>): Promise<OperationResult> {
     const sale = await this.services.request('get-sale', {
       actor,
       saleId: path.id,

@@ -1,5 +1,5 @@
 import { Controller } from '@nestjs/common';
-import { Operation, writtenByHandler, type Answer, type Call } from '../openapi/operation.decorator.js';
+import { Operation, writtenByHandler, type OperationResult, type Call } from '../openapi/operation.decorator.js';
 import { Services } from '../services.js';
 import { stopPageHeaders, stopPageHtml } from './stop-page.js';
 
@@ -9,19 +9,19 @@ export class StopLinkController {
   constructor(private readonly services: Services) {}
 
   @Operation('getStopPage')
-  getStopPage(call: Call<'getStopPage'>): Promise<Answer | typeof writtenByHandler> {
+  getStopPage(call: Call<'getStopPage'>): Promise<OperationResult | typeof writtenByHandler> {
     return this.show(call, { stops: false });
   }
 
   @Operation('stopReminder', { raw: true })
-  stopReminder(call: Call<'stopReminder'>): Promise<Answer | typeof writtenByHandler> {
+  stopReminder(call: Call<'stopReminder'>): Promise<OperationResult | typeof writtenByHandler> {
     return this.show(call, { stops: true });
   }
 
   private async show(
     { path, reply }: Call<'getStopPage' | 'stopReminder'>,
     { stops }: { stops: boolean },
-  ): Promise<Answer | typeof writtenByHandler> {
+  ): Promise<OperationResult | typeof writtenByHandler> {
     const page = await this.services.request('use-stop-link', { token: path.id, stops });
     if (!page.ok) return page;
     reply.code(200).headers(stopPageHeaders).send(stopPageHtml(page.value));

@@ -1,6 +1,6 @@
 import { Controller } from '@nestjs/common';
 import { AttemptCounts } from '../figures/attempt-counts.js';
-import { Operation, type Answer, type Call } from '../openapi/operation.decorator.js';
+import { Operation, type OperationResult, type Call } from '../openapi/operation.decorator.js';
 import { itemsOnce } from './reservation.request.js';
 import { ReserveItems } from './reserve-items.js';
 
@@ -13,9 +13,9 @@ export class ReservationController {
   ) {}
 
   @Operation('createReservation', { rule: itemsOnce })
-  async createReservation(call: Call<'createReservation'>): Promise<Answer> {
-    const answer = await this.reserveItems.reserve(call);
-    this.attempts.count(call.path.saleId, answer.ok ? null : answer);
-    return answer;
+  async createReservation(call: Call<'createReservation'>): Promise<OperationResult> {
+    const response = await this.reserveItems.reserve(call);
+    this.attempts.count(call.path.saleId, response.ok ? null : response);
+    return response;
   }
 }

@@ -30,11 +30,11 @@ export class ReservationRoute implements RushRoute {
     this.reserve = endpoints.of(
       reservations,
       async (call, { arrivedMs }) => {
-        const answer = await reserveItems.reserve(call);
-        if (answer.ok) backlog.decided(performance.now() - arrivedMs);
-        return answer;
+        const response = await reserveItems.reserve(call);
+        if (response.ok) backlog.decided(performance.now() - arrivedMs);
+        return response;
       },
-      ({ params }, answer) => attempts.count(params['saleId']!, answer.ok ? null : answer),
+      ({ params }, response) => attempts.count(params['saleId']!, response.ok ? null : response),
     );
   }
 

@@ -48,7 +48,7 @@ describe('an admitted attempt', () => {
     expect((body?.deadlineAtMs ?? 0) - startedMs).toBeGreaterThan(1_000);
   });
 
-  it('gets the same answer again for the same key, in any order of the items', async () => {
+  it('gets the same response again for the same key, in any order of the items', async () => {
     const sale = test.publish(aSale());
     const items = [
       { itemId: `${sale.saleId}-2`, quantity: 1 },

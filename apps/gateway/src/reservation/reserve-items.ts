@@ -23,7 +23,7 @@ import { Gates, type GateVerdict } from '../entry/gates.js';
 import { sign, signingKey, writePart } from '../identity/signature.js';
 import { nextUnitsOf, soldOut } from '../sale-cache/next-units.js';
 import { Sales } from '../sale-cache/sales.js';
-import { withReplayHeader, type Answer, type DirectCall } from '../openapi/operation.decorator.js';
+import { withReplayHeader, type OperationResult, type DirectCall } from '../openapi/operation.decorator.js';
 import { isRefusal } from '../services.js';
 import { SeckillClient } from './seckill.client.js';
 
@@ -65,12 +65,12 @@ export class Receipts {
   }
 }
 
-/** The order usually exists after this time. A constant, so that a replay gets the same answer, byte for byte. */
+/** The order usually exists after this time. A constant, so that a replay gets the same response, byte for byte. */
 const pollAfterMs = 500;
 /** More buyers than one gateway admits in a second. quick-lru keeps up to twice as many. */
 const admittedHereMax = 10_000;
 
-/** Reserves the items of a validated request: checks the sale and the gates, asks seckill, and makes the answer. */
+/** Reserves the items of a validated request: checks the sale and the gates, asks seckill, and makes the response. */
 @Injectable()
 export class ReserveItems {
   /**
@@ -92,7 +92,7 @@ export class ReserveItems {
     return this.seckill.waitingCount;
   }
 
-  async reserve(call: ReservationCall): Promise<Answer> {
+  async reserve(call: ReservationCall): Promise<OperationResult> {
     // The request timed out before its last byte and was answered 408, or the client has disconnected.
     if (call.request.socket.writable === false) return refuseField('', 'request-timed-out');
     const saleId = call.path.saleId;
@@ -126,7 +126,7 @@ export class ReserveItems {
     if (result.word === 'gated') this.gates.refused(document, attempt.accountId, attempt.gate);
     if (decided.has(result.word))
       this.gates.decided(document, entryToken, result.word === 'reserved' ? unitsOf(call.body.items) : 0);
-    return this.answer(document, attempt, { ...result, verdict });
+    return this.respond(document, attempt, { ...result, verdict });
   }
 
   /**
@@ -167,13 +167,13 @@ export class ReserveItems {
     };
   }
 
-  private answer(document: SaleDocument, attempt: BuyerAttempt, result: CheckedResult): Answer {
+  private respond(document: SaleDocument, attempt: BuyerAttempt, result: CheckedResult): OperationResult {
     if (mayHoldAfter.has(result.word)) this.admittedHere.set(`${document.saleId}|${attempt.accountId}`, true);
     if (result.word === 'reserved' || result.word === 'replayed') return this.accepted(attempt, result);
     return refusalOf(document, attempt, result, this.sales.clock.nowOrLocalMs());
   }
 
-  private accepted(attempt: BuyerAttempt, { word, number = 0, reservedAtMs = 0 }: AttemptResult): Answer {
+  private accepted(attempt: BuyerAttempt, { word, number = 0, reservedAtMs = 0 }: AttemptResult): OperationResult {
     const { rid, accountId, items } = attempt;
     const value = {
       reservationId: rid,

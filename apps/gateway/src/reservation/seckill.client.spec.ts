@@ -1,5 +1,5 @@
 import { describe, expect, it, jest } from '@jest/globals';
-import type { Answer, RequestOf, Attempt, AttemptResult } from '@floodgate/contracts';
+import type { ResponseOf, RequestOf, Attempt, AttemptResult } from '@floodgate/contracts';
 import { currentWork, partOf, workFor, type RequestClient } from '@floodgate/platform';
 import { eventually } from '@floodgate/platform/testing';
 import { PlatformClock } from '../sale-cache/platform-clock.js';
@@ -16,7 +16,7 @@ const attempt = (number: number): Attempt => ({
 
 /** Starts a client with a fake for seckill. The fake answers a batch (batch) only when the test calls `answer`. */
 function startClient() {
-  const batches: { request: RequestOf<'reserve'>; answer: (answer?: Answer<'reserve'>) => void }[] = [];
+  const batches: { request: RequestOf<'reserve'>; answer: (response?: ResponseOf<'reserve'>) => void }[] = [];
   const stand = new FakeClient().on(
     'reserve',
     (request) =>
@@ -24,14 +24,14 @@ function startClient() {
         batches.push({
           request,
           answer: (
-            answer = {
+            response = {
               results: request.attempts.map(({ rid }) => ({
                 word: 'reserved',
                 number: Number(rid.slice(1)),
                 reservedAtMs: 1,
               })),
             },
-          ) => resolve(answer),
+          ) => resolve(response),
         });
       }),
   );
@@ -154,13 +154,13 @@ describe('attempts of one lane', () => {
 
   it('keep their request id only if they are sent alone', async () => {
     const batches: [string[], string | undefined][] = [];
-    const answers: (() => void)[] = [];
+    const responses: (() => void)[] = [];
     const stand = new FakeClient().on(
       'reserve',
       (request) =>
         new Promise((resolve) => {
           batches.push([request.attempts.map(({ rid }) => rid), currentWork()?.requestId]);
-          answers.push(() => resolve({ results: request.attempts.map(() => ({ word: 'sold-out' })) }));
+          responses.push(() => resolve({ results: request.attempts.map(() => ({ word: 'sold-out' })) }));
         }),
     );
     const clock = new PlatformClock();
@@ -171,10 +171,10 @@ describe('attempts of one lane', () => {
     const alone = request(0);
     await settled();
     const together = [request(1), request(2)];
-    answers[0]?.();
+    responses[0]?.();
     await alone;
-    await eventually(() => expect(answers).toHaveLength(2));
-    answers[1]?.();
+    await eventually(() => expect(responses).toHaveLength(2));
+    responses[1]?.();
     await Promise.all(together);
     expect(batches).toEqual([
       [['r0'], 'request-0'],

@@ -32,14 +32,14 @@ export const batching = {
   /** More than a lane decides in 0.1 s. Further attempts would only wait to be refused. */
   attemptsWaitingMax: 4_096,
   /**
-   * Time since the request's arrival. Attempts not sent by then are refused: the contract promises an answer within a
+   * Time since the request's arrival. Attempts not sent by then are refused: the contract promises a response within a
    * second.
    */
   waitingMaxMs: 900,
   /** Redis ignores a batch after this, so that an attempt that was given up is never admitted later. */
   deadlineMs: 2_000,
-  /** A little more than the deadline, so that the answer has time to arrive. */
-  answerTimeoutMs: 2_500,
+  /** A little more than the deadline, so that the response has time to arrive. */
+  responseTimeoutMs: 2_500,
 } as const;
 
 const lanesMax = 1_000;
@@ -79,7 +79,7 @@ export class SeckillClient {
   }
 
   /**
-   * Never rejects. Without an answer the result is `outcome-unknown` if the attempt may have been carried out,
+   * Never rejects. Without a response the result is `outcome-unknown` if the attempt may have been carried out,
    * otherwise `unavailable` or `overloaded`.
    * @param waitedMs time that the request has already waited in this gateway
    * @param fromWaitingLine whether the buyer had to wait for a turn
@@ -145,7 +145,7 @@ export class SeckillClient {
       const { results } = await this.client.request(
         'reserve',
         { saleId, lane, deadlineAtMs: nowMs + batching.deadlineMs, attempts: batch.map(({ attempt }) => attempt) },
-        { timeoutMs: batching.answerTimeoutMs },
+        { timeoutMs: batching.responseTimeoutMs },
       );
       this.tookMs = performance.now() - sentAtMs;
       // Results come in the order of the attempts. If their number differs, none can be assigned.
@@ -166,7 +166,7 @@ function logUnknown(batch: readonly Sent[], results: readonly AttemptResult[]): 
   if (attempts.length > 0) aside(() => logger.warn({ attempts }, 'the outcome is unknown'));
 }
 
-/** The result of all attempts of a batch that got no answer. */
+/** The result of all attempts of a batch that got no response. */
 function wordOf(error: unknown): AttemptResult['word'] {
   if (!(error instanceof RequestError) || error.outcome === 'unknown') return 'outcome-unknown';
   return error.code === 'OVERLOADED' ? 'overloaded' : 'unavailable';

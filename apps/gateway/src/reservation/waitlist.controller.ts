@@ -4,7 +4,7 @@ import { Sales } from '../sale-cache/sales.js';
 import { Eligibility } from '../entry/eligibility.js';
 import { refusalAt } from '../entry/gates.js';
 import { ClientAddresses } from '../limits/client-address.js';
-import { Operation, type Answer, type Call } from '../openapi/operation.decorator.js';
+import { Operation, type OperationResult, type Call } from '../openapi/operation.decorator.js';
 import { Services, isRefusal } from '../services.js';
 import { itemsOnce } from './reservation.request.js';
 import { Receipts } from './reserve-items.js';
@@ -22,7 +22,7 @@ export class WaitlistController {
 
   /** The same people may join the waitlist as may buy. The order service checks the limits. */
   @Operation('createWish', { rule: itemsOnce })
-  async createWish({ path, body, actor, request }: Call<'createWish'>): Promise<Answer> {
+  async createWish({ path, body, actor, request }: Call<'createWish'>): Promise<OperationResult> {
     const document = await this.sales.catalogue.find(path.saleId);
     if (isRefusal(document)) return document;
     const refusal = await this.refusal(document, actor.accountId, body.items);
@@ -34,7 +34,7 @@ export class WaitlistController {
 
   /** A served waitlist entry comes with a receipt, like every other reservation. */
   @Operation('getWish')
-  async getWish({ path, actor: { accountId } }: Call<'getWish'>): Promise<Answer> {
+  async getWish({ path, actor: { accountId } }: Call<'getWish'>): Promise<OperationResult> {
     const found = await this.services.request('get-wish', { saleId: path.saleId, accountId });
     if (!found.ok) return found;
     const { wish, order } = found.value;

@@ -2,7 +2,7 @@ import { accept, refuse, type Outcome, type SaleDocument } from '@floodgate/cont
 import type { LaneSnapshot } from './lane-snapshot.js';
 import type { RecentLanes } from './recent-lanes.js';
 import type { PreparedResponse } from '../http/prepared-response.js';
-import { preparedJson, tagged } from '../openapi/tagged-answer.js';
+import { preparedJson, tagged } from '../openapi/tagged-response.js';
 
 /**
  * A response is reused for this long, because thousands of pages request it at the same moment, and writing it takes

@@ -65,13 +65,13 @@ export class SaleCacheRefresher implements OnApplicationBootstrap {
   }
 
   private async fetchSale(saleId: string): Promise<boolean> {
-    const answer = await this.services.request(
+    const response = await this.services.request(
       'get-board',
       { saleIds: [saleId], known: this.saleCache.known(saleId) },
       800,
     );
-    if (isRefusal(answer) || !hasClock(answer)) return false;
-    this.saleCache.applyWhole(answer, null);
+    if (isRefusal(response) || !hasClock(response)) return false;
+    this.saleCache.applyWhole(response, null);
     return true;
   }
 
@@ -91,12 +91,12 @@ export class SaleCacheRefresher implements OnApplicationBootstrap {
   /** @returns whether seckill answered */
   private async fetchAll(): Promise<boolean> {
     const gaps = this.saleCache.gapCount;
-    const answer = await this.services.request('get-board', { saleIds: null, known: this.saleCache.known() });
-    if (isRefusal(answer) || !hasClock(answer)) return false;
+    const response = await this.services.request('get-board', { saleIds: null, known: this.saleCache.known() });
+    if (isRefusal(response) || !hasClock(response)) return false;
     // The waiting lines come first, because `applyWhole` sets the clock and so makes a new gateway ready. A ready
     // gateway that does not know a line would let new buyers in ahead of it.
-    this.waitingLines.apply(answer.lines ?? []);
-    this.saleCache.applyWhole(answer, gaps);
+    this.waitingLines.apply(response.lines ?? []);
+    this.saleCache.applyWhole(response, gaps);
     return true;
   }
 

@@ -58,19 +58,19 @@ export class SaleCache {
   }
 
   /**
-   * Applies an answer with whole lanes.
+   * Applies a response with whole lanes.
    * @param closes the `gapCount` before the request, or null if not all lanes were requested
    */
-  applyWhole(answer: { atMs: number; lanes: LaneUpdate[] }, closes: number | null): void {
-    for (const lane of answer.lanes) this.applyLane(lane);
+  applyWhole(response: { atMs: number; lanes: LaneUpdate[] }, closes: number | null): void {
+    for (const lane of response.lanes) this.applyLane(lane);
     if (closes !== null) {
-      this.newestMs = Math.max(this.newestMs, answer.atMs);
+      this.newestMs = Math.max(this.newestMs, response.atMs);
       this.gapsClosed = Math.max(this.gapsClosed, closes);
     }
-    this.see(answer.atMs);
+    this.see(response.atMs);
   }
 
-  /** Whether a message was missed, so that only an answer with all lanes completes the sale cache. */
+  /** Whether a message was missed, so that only a response with all lanes completes the sale cache. */
   get hasGap(): boolean {
     return this.gapsClosed < this.gaps;
   }
@@ -93,7 +93,7 @@ export class SaleCache {
   }
 
   /**
-   * The admissions that this gateway has, so that an answer from seckill can leave them out.
+   * The admissions that this gateway has, so that a response from seckill can leave them out.
    * @param saleId absent: those of all sales
    */
   known(saleId?: string): { saleId: string; lane: number; load: string; admitted: number }[] {
@@ -120,7 +120,7 @@ export class SaleCache {
   }
 
   /**
-   * Whether the account was admitted in the sale. If so, a repeated request may have to get its first answer again (a
+   * Whether the account was admitted in the sale. If so, a repeated request may have to get its first response again (a
    * replay).
    */
   isAdmitted(saleId: string, accountHash: number): boolean {

@@ -80,10 +80,10 @@ describe('the catalogue', () => {
   });
 
   it('keeps the last mark if a listing fails', async () => {
-    let answers = 0;
+    let responses = 0;
     client.on('list-published', () => {
-      if (++answers === 3) throw new RequestError('TIMEOUT', 'list-published');
-      return { sales: [], next: answers === 2 ? 'b' : null, mark: String(answers) };
+      if (++responses === 3) throw new RequestError('TIMEOUT', 'list-published');
+      return { sales: [], next: responses === 2 ? 'b' : null, mark: String(responses) };
     });
     expect([await catalogue.refresh(), await catalogue.refresh(), await catalogue.refresh()]).toEqual([
       true,

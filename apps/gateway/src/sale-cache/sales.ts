@@ -15,7 +15,7 @@ const boundaryMs = 50;
 
 /**
  * Answers questions about sales from the catalogue, the sale cache and the clock, without asking seckill. Its methods return
- * null if the answer is not certain.
+ * null if the response is not certain.
  */
 @Injectable()
 export class Sales {
@@ -125,7 +125,7 @@ const isNearBoundary = ({ opensAtMs, closesAtMs }: SaleDocument, nowMs: number):
 
 /**
  * Whether this snapshot was read after the sale closed, so that it has all admitted accounts. With an earlier one, an
- * admitted buyer who missed the answer could be refused instead of getting the replay.
+ * admitted buyer who missed the response could be refused instead of getting the replay.
  */
 function knowsAllAdmitted(document: SaleDocument, lane: LaneSnapshot, { code }: Refusal): boolean {
   if (code === 'SALE_NOT_OPEN') return true;

@@ -2,7 +2,7 @@ import { Controller } from '@nestjs/common';
 import { isRaffle, skuSchema, type Refusal, type SaleDocument, type Schema } from '@floodgate/contracts';
 import { isoTime } from '@floodgate/platform';
 import { Sales } from '../sale-cache/sales.js';
-import { sendTagged, tagged } from '../openapi/tagged-answer.js';
+import { sendTagged, tagged } from '../openapi/tagged-response.js';
 import { Operation, type Call, type writtenByHandler } from '../openapi/operation.decorator.js';
 import { starting } from './sale-list.controller.js';
 

@@ -2,23 +2,23 @@ import { Controller } from '@nestjs/common';
 import { refuse, refuseField, type Refusal, type SaleDocument } from '@floodgate/contracts';
 import { Sales } from '../sale-cache/sales.js';
 import { Audiences } from '../entry/audience/audiences.js';
-import { sendTagged, tagged, type Tagged } from '../openapi/tagged-answer.js';
-import { Operation, type Answer, type Call, type writtenByHandler } from '../openapi/operation.decorator.js';
+import { sendTagged, tagged, type Tagged } from '../openapi/tagged-response.js';
+import { Operation, type OperationResult, type Call, type writtenByHandler } from '../openapi/operation.decorator.js';
 import { pageQuery } from '../openapi/page-query.js';
 import { isRefusal } from '../services.js';
 import { listedSale } from './public-sale.js';
 import { SaleList, type PageRequest } from './sale-list.js';
 import { SaleSearch } from './sale-search.js';
 
-/** Everybody reads the list in the opening minute, so callers share an answer for this long, unless a sale changes. */
+/** Everybody reads the list in the opening minute, so callers share a response for this long, unless a sale changes. */
 const reusedMs = 200;
 /** Callers can invent parameters. With more different answers than this, the older ones are dropped. */
-const answersMax = 1_000;
+const responsesMax = 1_000;
 
 /** The public list of sales. */
 @Controller()
 export class SaleListController {
-  private answers = new Map<string, Tagged & { untilMs: number }>();
+  private responses = new Map<string, Tagged & { untilMs: number }>();
   private revision = -1;
 
   constructor(
@@ -29,7 +29,7 @@ export class SaleListController {
   ) {}
 
   @Operation('listSales')
-  async listSales(call: Call<'listSales'>): Promise<Answer | typeof writtenByHandler> {
+  async listSales(call: Call<'listSales'>): Promise<OperationResult | typeof writtenByHandler> {
     const { query, actor } = call;
     if (this.sales.clock.nowMs() === null || !this.sales.catalogue.isLoaded) return starting();
     const merchantId = query.merchantId ?? null;
@@ -38,10 +38,10 @@ export class SaleListController {
     const activityId = query.activityId ?? null;
     const own = this.ownSales(actor.accountId);
     const request = { merchantId, activityId, found, own, ...pageQuery(query) };
-    const answer = own.size > 0 ? this.answerTo(request) : this.sharedAnswer(request, query.q ?? null);
-    if (isRefusal(answer)) return answer;
+    const response = own.size > 0 ? this.responseTo(request) : this.sharedResponse(request, query.q ?? null);
+    if (isRefusal(response)) return response;
     // Short, because a pause must be visible within a second. Private if the list has sales with an audience.
-    return sendTagged(call, answer, {
+    return sendTagged(call, response, {
       vary: 'authorization, origin',
       'cache-control': own.size > 0 ? 'private, no-store' : 'public, max-age=1',
     });
@@ -52,19 +52,19 @@ export class SaleListController {
     return new Set(this.sales.catalogue.withAudience().filter((sale) => this.audiences.has(sale, accountId)));
   }
 
-  private sharedAnswer(request: PageRequest, words: unknown): Tagged | Refusal {
+  private sharedResponse(request: PageRequest, words: unknown): Tagged | Refusal {
     const { revision } = this.sales.catalogue;
-    if (revision !== this.revision || this.answers.size >= answersMax) this.answers.clear();
+    if (revision !== this.revision || this.responses.size >= responsesMax) this.responses.clear();
     this.revision = revision;
     const key = JSON.stringify([request.merchantId, request.activityId, request.limit, request.cursor, words]);
-    const known = this.answers.get(key);
+    const known = this.responses.get(key);
     if (known && performance.now() < known.untilMs) return known;
-    const answer = this.answerTo(request);
-    if (!isRefusal(answer)) this.answers.set(key, { ...answer, untilMs: performance.now() + reusedMs });
-    return answer;
+    const response = this.responseTo(request);
+    if (!isRefusal(response)) this.responses.set(key, { ...response, untilMs: performance.now() + reusedMs });
+    return response;
   }
 
-  private answerTo(request: PageRequest): Tagged | Refusal {
+  private responseTo(request: PageRequest): Tagged | Refusal {
     const nowMs = this.sales.clock.nowMs()!;
     const page = this.list.page(request, nowMs);
     if (!page) return refuseField('/query/cursor', 'cursor-of-other-list');

@@ -59,7 +59,7 @@ it('the description may be cached, and keeps its ETag while units are sold', asy
   gateway.catalogue.approved({ ...sale, version: 5, title: 'Another title' });
   const changed = await get('getSaleDescription', { headers: { 'if-none-match': String(first.headers['etag']) } });
   expect([changed.status, changed.json.title]).toEqual([200, 'Another title']);
-  // Caches must not keep an old description as an answer to a request for a newer one.
+  // Caches must not keep an old description as a response to a request for a newer one.
   const { revision } = changed.json;
   const cachedFor = async (query: string) => (await get('getSaleDescription', { query })).headers['cache-control'];
   expect([await cachedFor(`?revision=${revision}`), await cachedFor('?revision=newer')]).toEqual([

@@ -1,7 +1,7 @@
 import { Controller } from '@nestjs/common';
 import { SaleCatalogue } from '../sale-cache/sale-catalogue.js';
-import { Operation, type Answer, type Call, type writtenByHandler } from '../openapi/operation.decorator.js';
-import { sendPrepared } from '../openapi/tagged-answer.js';
+import { Operation, type OperationResult, type Call, type writtenByHandler } from '../openapi/operation.decorator.js';
+import { sendPrepared } from '../openapi/tagged-response.js';
 import { isRefusal } from '../services.js';
 import { SaleParts } from './sale-parts.js';
 
@@ -14,13 +14,13 @@ export class SalePartsController {
   ) {}
 
   @Operation('getSaleDescription')
-  async getSaleDescription(call: Call<'getSaleDescription'>): Promise<Answer | typeof writtenByHandler> {
+  async getSaleDescription(call: Call<'getSaleDescription'>): Promise<OperationResult | typeof writtenByHandler> {
     const document = await this.catalogue.find(call.path.saleId);
     return isRefusal(document) ? document : sendPrepared(call, this.parts.description(document, call.query.revision));
   }
 
   @Operation('getSaleStock')
-  async getSaleStock(call: Call<'getSaleStock'>): Promise<Answer | typeof writtenByHandler> {
+  async getSaleStock(call: Call<'getSaleStock'>): Promise<OperationResult | typeof writtenByHandler> {
     const document = await this.catalogue.find(call.path.saleId);
     if (isRefusal(document)) return document;
     const { itemIds } = call.query;

@@ -7,7 +7,7 @@ import { cachedForASecond, RecentResponses, stockAgeMaxMs, type Recent } from '.
 import { Newcomers } from '../entry/waiting-line/newcomers.js';
 import type { PreparedResponse } from '../http/prepared-response.js';
 import { PollPace } from '../limits/poll-pace.js';
-import { preparedJson, tagged } from '../openapi/tagged-answer.js';
+import { preparedJson, tagged } from '../openapi/tagged-response.js';
 import { descriptionOf, saleStockOf } from './public-sale.js';
 
 /** After a failure of the platform, caches may still show what was on offer. */

@@ -10,20 +10,20 @@ const keptMs = 2_000;
 /** Finds sales by the words of buyers. Promotion has the index. */
 @Injectable()
 export class SaleSearch {
-  private readonly answers = new Map<string, Promise<string[] | Refusal>>();
+  private readonly responses = new Map<string, Promise<string[] | Refusal>>();
   private running = 0;
 
   constructor(private readonly services: Services) {}
 
   find(text: string, merchantId: string | null): Promise<string[] | Refusal> {
     const key = JSON.stringify([text, merchantId]);
-    const known = this.answers.get(key);
+    const known = this.responses.get(key);
     if (known) return known;
     if (this.running >= searchesMax) return Promise.resolve(refuse('OVERLOADED', 'too-many-searches'));
-    const answer = this.request(text, merchantId);
-    this.answers.set(key, answer);
-    setTimeout(() => this.answers.delete(key), keptMs).unref();
-    return answer;
+    const response = this.request(text, merchantId);
+    this.responses.set(key, response);
+    setTimeout(() => this.responses.delete(key), keptMs).unref();
+    return response;
   }
 
   private async request(text: string, merchantId: string | null): Promise<string[] | Refusal> {

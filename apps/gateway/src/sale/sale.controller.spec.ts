@@ -66,7 +66,7 @@ describe('one sale', () => {
       expect((await call(operation, { path: { saleId: 'Sale000001' } })).json.acceptsCodes).toBe(acceptsCodes);
   });
 
-  it('is never older than a second: the gateway asks seckill, and without an answer the sale is unavailable', async () => {
+  it('is never older than a second: the gateway asks seckill, and without a response the sale is unavailable', async () => {
     const sale = aSale();
     publish(sale, { atMs: Date.now() - 1_500 });
     expect((await get()).json.code).toBe('UNAVAILABLE');

@@ -4,7 +4,7 @@ import { Readiness, RequestClient } from '@floodgate/platform';
 import { PlatformClock } from '../sale-cache/platform-clock.js';
 import { Sales } from '../sale-cache/sales.js';
 import { EndedLogins } from '../identity/logout/ended-logins.js';
-import { Operation, type Answer } from '../openapi/operation.decorator.js';
+import { Operation, type OperationResult } from '../openapi/operation.decorator.js';
 
 const dependencies = ['rabbitmq', 'promotion', 'seckill'] as const;
 
@@ -33,12 +33,12 @@ export class HealthController implements OnModuleInit {
   }
 
   @Operation('getLiveness')
-  getLiveness(): Answer {
+  getLiveness(): OperationResult {
     return { ok: true, value: { status: 'alive' } };
   }
 
   @Operation('getReadiness')
-  async getReadiness(): Promise<Answer> {
+  async getReadiness(): Promise<OperationResult> {
     const failing = await this.readiness.failing();
     const states: Record<string, string> = Object.fromEntries(
       [...dependencies, ...failing].map((name) => [name, failing.includes(name) ? 'failing' : 'ok']),

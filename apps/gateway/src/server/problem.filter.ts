@@ -29,7 +29,7 @@ export class ProblemFilter implements ExceptionFilter {
     }
     if (request.is404 && this.pages.sendMissing(request, reply)) return;
     // Keeps the connection open while the client still sends a too large body: otherwise it would see a reset instead
-    // of the answer. The rest is read and dropped, until the request's time-out.
+    // of the response. The rest is read and dropped, until the request's time-out.
     if (statusOf(exception) === 413 && request.headers['content-length'] !== undefined)
       reply.removeHeader('connection');
     sendProblem(reply, this.refusalOf(exception, request, reply));

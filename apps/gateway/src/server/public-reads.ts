@@ -1,7 +1,7 @@
 import type { IncomingMessage, ServerResponse } from 'node:http';
 import { Inject, Injectable } from '@nestjs/common';
 import { gatewayConfigToken, type GatewayConfig } from '../config.js';
-import { AnswerWriter } from '../direct/answer.writer.js';
+import { ResponseWriter } from '../direct/response.writer.js';
 import { requestId, unreadableStatus } from '../http/readable-request.js';
 import { PageFiles } from '../pages/page-files.js';
 import { pictureInMemory } from '../pictures/picture.route.js';
@@ -19,7 +19,7 @@ export type Read = (response: ServerResponse) => void;
 export class PublicReads {
   constructor(
     @Inject(gatewayConfigToken) private readonly config: GatewayConfig,
-    private readonly answers: AnswerWriter,
+    private readonly responses: ResponseWriter,
     private readonly files: PageFiles,
     private readonly pictures: Pictures,
     readonly sales: SaleReads,
@@ -38,6 +38,6 @@ export class PublicReads {
     // Links from newsletters and advertisements have a query, which changes nothing.
     const [path = ''] = url.split('?', 1);
     const file = this.files.ofStorefront(path) ?? pictureInMemory(this.pictures, path);
-    return file ? (response) => this.answers.sendPrepared(raw, response, file, requestId(raw)) : null;
+    return file ? (response) => this.responses.sendPrepared(raw, response, file, requestId(raw)) : null;
   }
 }

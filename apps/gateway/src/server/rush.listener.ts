@@ -4,7 +4,7 @@ import { WaitingLines } from '../sale-cache/waiting-lines.js';
 import { NewcomerRoute } from '../direct/newcomer.route.js';
 import { requestsWaiting } from '../metrics.js';
 import { ReservationRoute } from '../reservation/reservation.route.js';
-import type { AnswerWriter } from '../direct/answer.writer.js';
+import type { ResponseWriter } from '../direct/response.writer.js';
 import type { Patient, RushRoute } from '../direct/rush.route.js';
 import { turnLimits } from '../direct/turn-limits.js';
 import { TurnQueue } from '../direct/turn-queue.js';
@@ -30,7 +30,7 @@ type Queue = TurnQueue<Waiting, Patient>;
 @Injectable()
 export class RushListener {
   private readonly routes: readonly RushRoute[];
-  private readonly answers: AnswerWriter;
+  private readonly responses: ResponseWriter;
   private passOn: RequestListener = () => undefined;
 
   constructor(
@@ -41,12 +41,12 @@ export class RushListener {
     private readonly reads: PublicReads,
   ) {
     this.routes = [reservations, newcomers];
-    this.answers = payments.answers;
+    this.responses = payments.answers;
   }
 
   /** Takes the place of the server's present listeners, and passes on to them the requests that it does not serve. */
   listen(server: Server): void {
-    this.answers.server = server;
+    this.responses.server = server;
     const others = server.listeners('request') as RequestListener[];
     server.removeAllListeners('request');
     this.passOn = (raw, response) => {
@@ -59,7 +59,7 @@ export class RushListener {
     );
     server.on('connection', () => queue.connected());
     requestsWaiting.read = () => [[{}, queue.waitingCount]];
-    this.answers.backlog.waitingHere = () => queue.waitingCount + this.reservations.waitingForSeckill;
+    this.responses.backlog.waitingHere = () => queue.waitingCount + this.reservations.waitingForSeckill;
     server.on('request', (raw, response) => {
       const isTaken = this.reads.accepts(raw) ? this.read(queue, raw, response) : this.enter(queue, raw, response);
       if (!isTaken) this.passOn(raw, response);

@@ -62,7 +62,7 @@ export class SaleReads {
     if (nowMs === null) return false;
     const request = new DirectRequest(raw, {}, 0);
     const time = accept({ now: isoTime(nowMs) });
-    this.admitTime(request, response, () => this.endpoints.answers.answer(request, response, time, 200));
+    this.admitTime(request, response, () => this.endpoints.answers.respond(request, response, time, 200));
     return true;
   }
 

@@ -17,15 +17,15 @@ afterAll(() => gateway.close());
 /** Sends only these bytes, and waits until the server closes the connection. */
 async function sendRaw(text: string): Promise<{ status: number; head: string; json: any }> {
   const socket = connect(port, '127.0.0.1');
-  let answer = '';
+  let response = '';
   socket.on('data', (data: Buffer) => {
-    answer += data.toString('latin1');
+    response += data.toString('latin1');
   });
   // If the server answers before it has read everything, the connection may be reset.
   socket.on('error', () => undefined);
   socket.write(text);
   await once(socket, 'close');
-  const [head = '', ...rest] = answer.split('\r\n\r\n');
+  const [head = '', ...rest] = response.split('\r\n\r\n');
   // Invalid bytes after an answered request get their own answer.
   const body = rest.join('\r\n\r\n').slice(0, Number(/content-length: (\d+)/i.exec(head)?.[1] ?? 0));
   return {
@@ -155,7 +155,7 @@ describe('a large body', () => {
 
   it('may take longer than the time-out of requests while its bytes arrive', async () => {
     const socket = connect(port, '127.0.0.1');
-    const answer = once(socket, 'data');
+    const response = once(socket, 'data');
     const until = Date.now() + timeouts.requestTimeout + 2 * checkedEveryMs;
     socket.write(head);
     let sent = 0;
@@ -165,7 +165,7 @@ describe('a large body', () => {
       sent += bytes;
       if (sent === bodyBytes) break;
     }
-    const [data] = (await answer) as [Buffer];
+    const [data] = (await response) as [Buffer];
     expect(data.toString()).toMatch(/^HTTP\/1\.1 400 .*is not valid JSON/s);
     socket.destroy();
   });

@@ -181,7 +181,7 @@ describe('a query', () => {
 });
 
 describe('a failure', () => {
-  it('inside the gateway gets 500, and the answer does not reveal the cause', async () => {
+  it('inside the gateway gets 500, and the response does not reveal the cause', async () => {
     client.on('get-order', () => {
       throw new Error('secret of the inside');
     });
@@ -193,7 +193,7 @@ describe('a failure', () => {
     expect(got.text).not.toMatch(/secret|stack|\.ts/);
   });
 
-  it('that a service finds in the request has a path in the answer, even if the service gives none', async () => {
+  it('that a service finds in the request has a path in the response, even if the service gives none', async () => {
     client.on('list-orders', () => ({ ok: false, code: 'INVALID_REQUEST', detail: 'is no cursor' }));
     const got = await callOperation(gateway.app, 'listMyOrders', { headers: bearer('buyer-1', 'buyer') });
     expect(got.json.errors).toEqual([{ path: '', message: 'is no cursor' }]);

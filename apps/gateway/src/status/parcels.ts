@@ -12,8 +12,8 @@ export class Parcels {
   async addTo(orders: readonly OrderView[]): Promise<OrderView[]> {
     const rids = orders.filter(({ state }) => state === 'PAID' || state === 'FULFILLED').map(({ id }) => id);
     if (rids.length === 0) return [...orders];
-    const answer = await this.services.request('get-parcels', { rids }, timeoutMs);
-    if (isRefusal(answer)) return [...orders];
-    return orders.map((order) => ({ ...order, ...parcelsOfOrder(answer.parcels[order.id]) }));
+    const response = await this.services.request('get-parcels', { rids }, timeoutMs);
+    if (isRefusal(response)) return [...orders];
+    return orders.map((order) => ({ ...order, ...parcelsOfOrder(response.parcels[order.id]) }));
   }
 }

@@ -7,7 +7,7 @@ import {
   chargeFields,
   chargesOf,
   priceOf,
-  type Answer,
+  type ResponseOf,
   type RequestOf,
   type Outcome,
   type Refusal,
@@ -25,7 +25,7 @@ import { OrderProgress } from './order-progress.js';
 const queuedPollAfterMs = 500;
 
 /** A reservation in seckill that Postgres may not have yet. */
-export type Held = NonNullable<Answer<'find-reservation'>['found']>;
+export type Held = NonNullable<ResponseOf<'find-reservation'>['found']>;
 
 /**
  * After the opening, thousands of pages read their reservations every second. One message then reads many of them. A
@@ -65,10 +65,10 @@ export class ReservationReader {
 
   /** The reservation in Redis. NOT_FOUND only if seckill is certain. */
   async findHeld(rid: string, accountId: string): Promise<Outcome<Held>> {
-    const answer = await this.records.request(rid);
-    if (isRefusal(answer)) return answer;
-    if (answer.found) return answer.found.accountId === accountId ? accept(answer.found) : notFound();
-    return answer.sure ? notFound() : refuse('UNAVAILABLE', 'reservation-unknown');
+    const response = await this.records.request(rid);
+    if (isRefusal(response)) return response;
+    if (response.found) return response.found.accountId === accountId ? accept(response.found) : notFound();
+    return response.sure ? notFound() : refuse('UNAVAILABLE', 'reservation-unknown');
   }
 
   private readOrder(rid: string, accountId: string): Promise<Outcome<ReservationView>> {
@@ -77,14 +77,14 @@ export class ReservationReader {
 
   private async readOrders(wanted: RequestOf<'get-reservation'>[]): Promise<Outcome<ReservationView>[]> {
     if (wanted.length === 1) return [await this.services.request('get-reservation', wanted[0]!)];
-    const answer = await this.services.request('get-reservations', { wanted });
-    return isRefusal(answer) ? wanted.map(() => answer) : answer.all;
+    const response = await this.services.request('get-reservations', { wanted });
+    return isRefusal(response) ? wanted.map(() => response) : response.all;
   }
 
-  private async findRecords(rids: string[]): Promise<(Answer<'find-reservation'> | Refusal)[]> {
+  private async findRecords(rids: string[]): Promise<(ResponseOf<'find-reservation'> | Refusal)[]> {
     if (rids.length === 1) return [await this.services.request('find-reservation', { rid: rids[0]! })];
-    const answer = await this.services.request('find-reservations', { rids });
-    return isRefusal(answer) ? rids.map(() => answer) : answer.all;
+    const response = await this.services.request('find-reservations', { rids });
+    return isRefusal(response) ? rids.map(() => response) : response.all;
   }
 
   private async queuedView(held: Reservation): Promise<Outcome<ReservationView>> {

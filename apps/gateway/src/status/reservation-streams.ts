@@ -99,7 +99,7 @@ class ReservationStream extends EventStream {
     }
     const isKnown = lastEventId === eventId(first.value);
     if (isKnown && first.value.terminal) {
-      // Browsers reconnect after every end of a stream, unless the answer is 204.
+      // Browsers reconnect after every end of a stream, unless the response is 204.
       this.end();
       await reply.code(204).send();
       return null;
@@ -143,10 +143,10 @@ class ReservationStream extends EventStream {
       let readVersion: number;
       do {
         readVersion = this.hintedVersion;
-        const answer = await this.read();
-        if (answer.ok) this.show(answer.value);
+        const response = await this.read();
+        if (response.ok) this.show(response.value);
         // Redis and the broker have both lost the reservation, so no event will come. The client's next request gets this refusal.
-        else if (answer.code === 'NOT_FOUND') this.end();
+        else if (response.code === 'NOT_FOUND') this.end();
       } while (!this.ended && this.hintedVersion > readVersion);
     } catch (error) {
       // An outage is returned as a refusal, so an exception is a bug. The stream goes on, and the next heartbeat reads

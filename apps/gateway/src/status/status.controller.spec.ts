@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, describe, expect, it } from '@jest/globals';
-import type { Answer, ReservationView } from '@floodgate/contracts';
+import type { ResponseOf, ReservationView } from '@floodgate/contracts';
 import { callOperation } from '../testing/contract.js';
 import { aLane, aSale, bearer, startBuyersGateway, type Gateway } from '../testing/gateway.fixture.js';
 import { FakeClient } from '../testing/fake.client.js';
@@ -9,7 +9,7 @@ import { ReservationReader } from './reservation-reader.js';
 const sale = aSale();
 const rid = `${sale.saleId}.${'r'.repeat(22)}`;
 const notFound = { ok: false as const, code: 'NOT_FOUND' as const, detail: 'no row' };
-const held: NonNullable<Extract<Answer<'find-reservation'>, { sure: boolean }>['found']> = {
+const held: NonNullable<Extract<ResponseOf<'find-reservation'>, { sure: boolean }>['found']> = {
   rid,
   accountId: 'buyer-1',
   ipHash: '',
@@ -131,8 +131,8 @@ describe('a reservation', () => {
     const reader = gateway.app.get(ReservationReader, { strict: false });
     const seen = await Promise.all(
       buyers.map(async (accountId) => {
-        const answer = await reader.read(`${sale.saleId}.${accountId.padEnd(22, 'r')}`, accountId.padEnd(22, 'r'));
-        return answer.ok ? (answer.value.reference ?? answer.value.id) : answer.code;
+        const response = await reader.read(`${sale.saleId}.${accountId.padEnd(22, 'r')}`, accountId.padEnd(22, 'r'));
+        return response.ok ? (response.value.reference ?? response.value.id) : response.code;
       }),
     );
     expect(seen).toEqual(
@@ -141,7 +141,7 @@ describe('a reservation', () => {
     expect(client.count('get-reservation') + client.count('get-reservations')).toBeLessThan(buyers.length / 2);
     client.fail('get-reservation', 'TIMEOUT').fail('get-reservations', 'TIMEOUT');
     const lost = await Promise.all(buyers.map((accountId) => reader.read(rid, accountId)));
-    expect(new Set(lost.map((answer) => (answer.ok ? '' : answer.code)))).toEqual(new Set(['UNAVAILABLE']));
+    expect(new Set(lost.map((response) => (response.ok ? '' : response.code)))).toEqual(new Set(['UNAVAILABLE']));
   });
 
   it('with an impossible id causes no request', async () => {

@@ -10,7 +10,7 @@ import {
 import { isoTime } from '@floodgate/platform';
 import { PlatformClock } from '../sale-cache/platform-clock.js';
 import { pageQuery } from '../openapi/page-query.js';
-import { Operation, writtenByHandler, type Answer, type Call } from '../openapi/operation.decorator.js';
+import { Operation, writtenByHandler, type OperationResult, type Call } from '../openapi/operation.decorator.js';
 import { Parcels } from './parcels.js';
 import { Services } from '../services.js';
 import { ReservationReader } from './reservation-reader.js';
@@ -32,7 +32,7 @@ export class StatusController {
    * preflight for that URL and caches the result. So it need not send one when the buyer reserves.
    */
   @Operation('listSaleReservations')
-  async listSaleReservations({ path, query, actor }: Call<'listSaleReservations'>): Promise<Answer> {
+  async listSaleReservations({ path, query, actor }: Call<'listSaleReservations'>): Promise<OperationResult> {
     const wanted = { accountId: actor.accountId, saleId: path.saleId, ...pageQuery(query) };
     const page = await this.services.request('list-reservations', wanted);
     const nowMs = this.clock.nowMs();
@@ -40,17 +40,17 @@ export class StatusController {
   }
 
   @Operation('getReservation')
-  getReservation({ path, actor }: Call<'getReservation'>): Promise<Answer> {
+  getReservation({ path, actor }: Call<'getReservation'>): Promise<OperationResult> {
     return this.reader.read(path.id, actor.accountId);
   }
 
   @Operation('streamReservation')
-  async streamReservation(call: Call<'streamReservation'>): Promise<Answer | typeof writtenByHandler> {
+  async streamReservation(call: Call<'streamReservation'>): Promise<OperationResult | typeof writtenByHandler> {
     return (await this.streams.open(call)) ?? writtenByHandler;
   }
 
   @Operation('explainReservation')
-  async explainReservation({ path, actor }: Call<'explainReservation'>): Promise<Answer> {
+  async explainReservation({ path, actor }: Call<'explainReservation'>): Promise<OperationResult> {
     const rid = path.id;
     if (saleOfReservation(rid) === null) return refuse('NOT_FOUND', 'reservation-not-found');
     const explained = await this.services.request('explain-reservation', { rid, accountId: actor.accountId });
@@ -70,7 +70,7 @@ export class StatusController {
   }
 
   /** Staff also read in words what happened to the order. */
-  private async explainToStaff(rid: string, actor: Actor): Promise<Answer> {
+  private async explainToStaff(rid: string, actor: Actor): Promise<OperationResult> {
     const reported = await this.services.request('tell-order', { actor, rid });
     if (!reported.ok) return reported;
     const { accountId, events } = reported.value;
@@ -80,14 +80,14 @@ export class StatusController {
     return { ok: true, value: { ...explained.value, ...line, accountId, events } };
   }
 
-  /** Returns the account's place in the waiting line. If no answer comes, the explanation lacks only this part. */
+  /** Returns the account's place in the waiting line. If no response comes, the explanation lacks only this part. */
   private async waitingLineOf(rid: string, accountId: string): Promise<{ line?: WaitingLineExplanationView }> {
     const found = await this.services.request('explain-line', { saleId: saleOfReservation(rid) ?? '', accountId });
     return 'place' in found && found.place ? { line: found.place } : {};
   }
 
   @Operation('setReservationReference')
-  async setReservationReference({ path, body, actor }: Call<'setReservationReference'>): Promise<Answer> {
+  async setReservationReference({ path, body, actor }: Call<'setReservationReference'>): Promise<OperationResult> {
     const rid = path.id;
     if (saleOfReservation(rid) === null) return refuse('NOT_FOUND', 'reservation-not-found');
     const set = await this.services.request('set-reference', { actor, rid, reference: body.reference });
@@ -97,7 +97,7 @@ export class StatusController {
   }
 
   @Operation('listMyOrders')
-  async listMyOrders({ query, actor }: Call<'listMyOrders'>): Promise<Answer> {
+  async listMyOrders({ query, actor }: Call<'listMyOrders'>): Promise<OperationResult> {
     const page = await this.services.request('list-orders', { accountId: actor.accountId, ...pageQuery(query) });
     return page.ok ? accept({ ...page.value, items: await this.parcels.addTo(page.value.items) }) : page;
   }

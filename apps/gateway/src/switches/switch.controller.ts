@@ -1,5 +1,5 @@
 import { Controller } from '@nestjs/common';
-import { Operation, type Answer, type Call } from '../openapi/operation.decorator.js';
+import { Operation, type OperationResult, type Call } from '../openapi/operation.decorator.js';
 import { Services } from '../services.js';
 import { Switches } from './switches.js';
 
@@ -12,7 +12,7 @@ export class SwitchController {
 
   /** Answers after the change has taken effect in this gateway. */
   @Operation('setSwitch')
-  async setSwitch({ actor, path, body }: Call<'setSwitch'>): Promise<Answer> {
+  async setSwitch({ actor, path, body }: Call<'setSwitch'>): Promise<OperationResult> {
     const set = await this.services.request('set-switch', { actor, name: path.name, value: body.value });
     if (set.ok) await this.switches.refresh();
     return set;

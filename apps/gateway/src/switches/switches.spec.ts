@@ -20,7 +20,7 @@ beforeEach(async () => {
 afterEach(() => gateway.close());
 
 describe('the switches of a gateway', () => {
-  it('have their defaults before the first answer, and keep the last values while promotion is unavailable', async () => {
+  it('have their defaults before the first response, and keep the last values while promotion is unavailable', async () => {
     const alone = await startGateway(new FakeClient());
     expect(alone.app.get(Switches, { strict: false }).values).toEqual(switchValues(false));
     await alone.close();
@@ -51,7 +51,7 @@ describe('the switches of a gateway', () => {
     expect(client.bodies('read-switches').at(-1)).toEqual({ known });
   });
 
-  it('that an operator changes take effect in this gateway before the answer', async () => {
+  it('that an operator changes take effect in this gateway before the response', async () => {
     const view = {
       name,
       value: 7,

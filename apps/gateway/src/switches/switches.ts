@@ -10,7 +10,7 @@ import { Services, isRefusal } from '../services.js';
  * time.
  */
 const pollEveryMs = 1_000;
-const answerTimeoutMs = 800;
+const responseTimeoutMs = 800;
 
 /**
  * The platform's switches. Events report changes at once, and polling finds missed ones. While promotion is
@@ -52,7 +52,7 @@ export class Switches implements OnApplicationBootstrap {
    * it answered
    */
   async refresh(): Promise<boolean> {
-    const state = await this.services.request('read-switches', { known: this.state }, answerTimeoutMs);
+    const state = await this.services.request('read-switches', { known: this.state }, responseTimeoutMs);
     if (isRefusal(state)) return false;
     this.apply(state);
     return true;

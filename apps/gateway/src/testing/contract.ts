@@ -52,7 +52,7 @@ interface ResponseNode {
   'x-codes'?: string[];
 }
 
-/** Fails if the answer does not match the document. */
+/** Fails if the response does not match the document. */
 export function expectContract(id: string, { status, headers, json, text }: Got): void {
   const { path, method } = operationOf(id);
   const responses = (document.paths[path]?.[method.toLowerCase()]?.responses ?? {}) as Record<

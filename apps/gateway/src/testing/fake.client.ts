@@ -1,7 +1,7 @@
-import type { Answer, RequestOf, RequestName } from '@floodgate/contracts';
+import type { ResponseOf, RequestOf, RequestName } from '@floodgate/contracts';
 import { RequestError, type RequestErrorCode } from '@floodgate/platform';
 
-type Responder<N extends RequestName> = (request: RequestOf<N>) => Answer<N> | Promise<Answer<N>>;
+type Responder<N extends RequestName> = (request: RequestOf<N>) => ResponseOf<N> | Promise<ResponseOf<N>>;
 
 /**
  * Answers requests from a table instead of over the broker, and records them. Requests that are not in the table get no
@@ -11,7 +11,7 @@ export class FakeClient {
   state: 'up' | 'down' = 'up';
   readonly fallback = { isOn: false, transport: 'broker', isOutageConfirmed: false };
   readonly asked: { name: RequestName; body: unknown }[] = [];
-  /** The answers of every test: without a block list, a gateway admits no buyers. */
+  /** The responses of every test: without a block list, a gateway admits no buyers. */
   private readonly responders = new Map<RequestName, Responder<any>>([
     ['list-blocks', () => ({ entries: [], more: false })],
     [
@@ -47,7 +47,7 @@ export class FakeClient {
     return this.asked.filter((one) => one.name === name).length;
   }
 
-  async request<N extends RequestName>(name: N, body: RequestOf<N>): Promise<Answer<N>> {
+  async request<N extends RequestName>(name: N, body: RequestOf<N>): Promise<ResponseOf<N>> {
     this.asked.push({ name, body });
     const respond = this.responders.get(name) as Responder<N> | undefined;
     if (!respond) throw new RequestError('UNROUTABLE', name);

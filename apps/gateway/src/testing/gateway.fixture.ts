@@ -82,15 +82,18 @@ function injectAsFromNetwork(app: NestFastifyApplication): void {
   const arrive: DispatchFunc = (request, response) => void server.emit('request', request, response);
   const adapter = app.getHttpAdapter() as unknown as { inject: unknown };
   adapter.inject = async (options: InjectOptions | string) => {
-    const answer = await inject(arrive, options);
+    const response = await inject(arrive, options);
     // Headers passed to `writeHead` are only in the written text.
-    const head = (answer.raw.res as unknown as { ['_header']: string })['_header'];
+    const head = (response.raw.res as unknown as { ['_header']: string })['_header'];
     const lines = head
       .split('\r\n')
       .slice(1, -2)
       .map((line) => line.split(/: (.*)/s, 2) as [string, string]);
-    return Object.assign(answer, {
-      headers: { ...Object.fromEntries(lines.map(([name, value]) => [name.toLowerCase(), value])), ...answer.headers },
+    return Object.assign(response, {
+      headers: {
+        ...Object.fromEntries(lines.map(([name, value]) => [name.toLowerCase(), value])),
+        ...response.headers,
+      },
     });
   };
 }

@@ -13,7 +13,7 @@ export const gateway = (): Gateway => started;
 export const page = { limit: 20, cursor: null };
 export const actor = (role: string) => ({ accountId: 'me', roles: [role] });
 
-/** Operation, role, HTTP request, name and body of the request to the service, the service's answer, HTTP status. */
+/** Operation, role, HTTP request, name and body of the request to the service, the service's response, HTTP status. */
 type StaffOperation = [string, string, Given, RequestName, object, unknown, number];
 /** The same without the request, which is the call itself. */
 type ForwardedOperation = [ForwardedName, string, Given, unknown, number];
@@ -24,7 +24,7 @@ function withRequest(row: StaffOperation | ForwardedOperation): StaffOperation {
   return [id, role, given, id, expect.objectContaining({ actor: actor(role) }), value, status];
 }
 
-/** Starts a gateway, and tests that each operation sends a request to its service and returns the answer as documented. */
+/** Starts a gateway, and tests that each operation sends a request to its service and returns the response as documented. */
 export function testStaffOperations(rows: (StaffOperation | ForwardedOperation)[]): void {
   const operations = rows.map(withRequest);
   beforeAll(async () => {
@@ -44,7 +44,7 @@ export function testStaffOperations(rows: (StaffOperation | ForwardedOperation)[
     });
 
   it.each(operations)(
-    '%s as %s asks its service and returns the answer',
+    '%s as %s asks its service and returns the response',
     async (id, role, given, name, requested, value, status) => {
       client.on(name, () => ({ ok: true, value }) as never);
       const got = await call(id, role, given);

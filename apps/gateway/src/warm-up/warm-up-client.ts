@@ -10,7 +10,7 @@ export interface WarmUpRequest {
   readonly status: number;
 }
 
-/** Sends requests over a few connections, each after the answer to the one before. */
+/** Sends requests over a few connections, each after the response to the one before. */
 export class WarmUpClient {
   private sent = 0;
   private readonly untilMs: number;
@@ -23,7 +23,7 @@ export class WarmUpClient {
     this.untilMs = performance.now() + maxMs;
   }
 
-  /** @throws if an answer has an unexpected status */
+  /** @throws if a response has an unexpected status */
   async run(): Promise<void> {
     await Promise.all(Array.from({ length: connections }, () => this.send()));
   }
@@ -44,11 +44,11 @@ export class WarmUpClient {
       socket.setNoDelay(true);
       socket.on('error', reject);
       socket.on('connect', next);
-      socket.on('data', (answer) => {
-        if (answer.toString('latin1', 0, 12) === expected) next();
+      socket.on('data', (response) => {
+        if (response.toString('latin1', 0, 12) === expected) next();
         else {
           socket.destroy();
-          reject(new Error(`the warm-up was answered: ${answer.toString('latin1', 0, 500)}`));
+          reject(new Error(`the warm-up was answered: ${response.toString('latin1', 0, 500)}`));
         }
       });
     });

@@ -13,7 +13,7 @@ import { EntryTokens } from '../entry/entry-token.js';
 import { issueJwt, JwtVerifier } from '../identity/jwt.js';
 import { EndedLogins } from '../identity/logout/ended-logins.js';
 import { ClientAddresses } from '../limits/client-address.js';
-import { AnswerWriter } from '../direct/answer.writer.js';
+import { ResponseWriter } from '../direct/response.writer.js';
 import { RushListener } from '../server/rush.listener.js';
 import { WarmUpClient, type WarmUpRequest } from './warm-up-client.js';
 
@@ -25,7 +25,7 @@ const secret = 'only the warm-up uses this secret, and no service accepts it';
 
 /**
  * Sends reservations through the service's own HTTP server, over a port that only this machine reaches. A fake
- * answers instead of seckill. So every function from the socket to the answer is compiled before the first buyer comes.
+ * answers instead of seckill. So every function from the socket to the response is compiled before the first buyer comes.
  * Another server would not do: the compiler discards code as soon as it meets objects of another shape.
  */
 export async function warmUpGateway(
@@ -55,8 +55,8 @@ export async function warmUpGateway(
   const restore = keepListeners(http, ['request', 'connection']);
   try {
     objects.get(RushListener).listen(http);
-    // The HTTP server does not listen yet, and would end each connection after its first answer.
-    objects.get(AnswerWriter).server = port;
+    // The HTTP server does not listen yet, and would end each connection after its first response.
+    objects.get(ResponseWriter).server = port;
     await new WarmUpClient((port.address() as AddressInfo).port, maxMs, requestsFor(sale, objects)).run();
   } finally {
     port.close();

@@ -2,7 +2,7 @@ import {
   createLogger,
   hasBearerToken,
   InternalRoutes,
-  type InternalAnswer,
+  type InternalResponse,
   type InternalRequest,
 } from '@floodgate/platform';
 import { Injectable, type OnModuleInit } from '@nestjs/common';
@@ -13,7 +13,7 @@ import { updateOf, notificationSchema, watchdogName, type Alert } from './alertm
 import { WatchdogJob } from './watchdog.job.js';
 
 /**
- * Receives Alertmanager's posts to `/alerts` of the internal listener. It answers 200 when the alerts are in Postgres; after any other answer
+ * Receives Alertmanager's posts to `/alerts` of the internal listener. It answers 200 when the alerts are in Postgres; after any other response
  * Alertmanager sends them again.
  */
 @Injectable()
@@ -32,7 +32,7 @@ export class AlertIntake implements OnModuleInit {
     this.routes.post('/alerts', (request) => this.take(request));
   }
 
-  async take({ authorization, body }: InternalRequest): Promise<InternalAnswer> {
+  async take({ authorization, body }: InternalRequest): Promise<InternalResponse> {
     if (!this.mayPost(authorization)) return { status: 401, body: { error: 'a bearer token is needed' } };
     const { data, error } = notificationSchema.safeParse(jsonOf(body));
     // Alertmanager does not repeat a post after a 400, and repeating it would not help.

@@ -1,4 +1,4 @@
-import type { Answer } from '@floodgate/contracts';
+import type { ResponseOf } from '@floodgate/contracts';
 import { Answers } from '@floodgate/platform';
 import { Controller } from '@nestjs/common';
 import { AlertDeliveryStore } from './alert-delivery.store.js';
@@ -9,7 +9,7 @@ export class DeliveryController {
   constructor(private readonly alertDelivery: AlertDeliveryStore) {}
 
   @Answers('check-alerts')
-  check(): Promise<Answer<'check-alerts'>> {
+  check(): Promise<ResponseOf<'check-alerts'>> {
     return this.alertDelivery.read();
   }
 }

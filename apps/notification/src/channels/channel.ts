@@ -37,7 +37,7 @@ export abstract class Channel {
   /**
    * Delivers one message. It throws if the message may not have been delivered. After an error or a crash, the message is sent again: a
    * buyer may get it twice, but never misses it. Errors contain no personal data.
-   * @param until when it is aborted, the delivery stops waiting for an answer
+   * @param until when it is aborted, the delivery stops waiting for a response
    * @throws DeliveryError
    */
   abstract deliver(message: BuyerMessage, until: AbortSignal): Promise<void>;

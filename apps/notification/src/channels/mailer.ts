@@ -16,7 +16,7 @@ import type { Sent, TeamMessage } from './team-channel.js';
 export interface Mail extends MailMessage {
   /** Default: `usual`. */
   priority?: MailPriority;
-  /** When it is aborted, sending stops waiting for an answer. */
+  /** When it is aborted, sending stops waiting for a response. */
   until: AbortSignal;
 }
 
@@ -25,7 +25,7 @@ export interface Mail extends MailMessage {
  * mail twice. This is shorter than the time for which an instance claims a channel.
  */
 const teamMs = 20_000;
-/** A server that accepts no mail for this long counts as down, although the mail under way still waits for its answer. */
+/** A server that accepts no mail for this long counts as down, although the mail under way still waits for its response. */
 const silenceMs = 60_000;
 
 /** What a failure means for its mail, unless it shows an outage. */

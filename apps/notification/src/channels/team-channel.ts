@@ -1,4 +1,4 @@
-import type { OutboundAnswer } from '@floodgate/platform';
+import type { OutboundResponse } from '@floodgate/platform';
 
 /** One message to the team, as plain text. Each robot escapes the text, so that it contains no markup and mentions no person. */
 export interface TeamMessage {
@@ -45,7 +45,7 @@ export interface Robot {
   /** @param nowMs for signatures, which are valid only for a short time */
   write(message: TeamMessage, target: Target, nowMs: number): RobotRequest;
   /** Many robots answer 200 even after an error. Then the result is in the body. */
-  read(answer: OutboundAnswer): Sent;
+  read(response: OutboundResponse): Sent;
 }
 
 /** Our own limit for mails to the team, because people do not read more. Messages beyond the limit are combined into the next mail. */

@@ -3,7 +3,7 @@ import { RequestClient, unlessSilent } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
 
 const timeoutMs = 2_000;
-/** After a request without an answer, mails do not ask for this long. Otherwise, each would wait for its time-out. */
+/** After a request without a response, mails do not ask for this long. Otherwise, each would wait for its time-out. */
 const pauseMs = 10_000;
 
 /** Asks fulfilment for the delivery address of a mail that is being sent. So only fulfilment stores, encrypts and erases addresses. */
@@ -16,8 +16,8 @@ export class RecipientClient {
   /** Null if the order has none, or if fulfilment does not answer: the platform also sells without that service. */
   async of(orderId: string): Promise<Recipient | null> {
     if (performance.now() < this.pausedUntilMs) return null;
-    const answer = await unlessSilent(this.client.request('get-recipient', { rid: orderId }, { timeoutMs }));
-    if (!answer) this.pausedUntilMs = performance.now() + pauseMs;
-    return answer?.recipient ?? null;
+    const response = await unlessSilent(this.client.request('get-recipient', { rid: orderId }, { timeoutMs }));
+    if (!response) this.pausedUntilMs = performance.now() + pauseMs;
+    return response?.recipient ?? null;
   }
 }

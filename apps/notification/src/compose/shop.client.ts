@@ -20,7 +20,7 @@ type PicturedSale = Pick<SaleView, 'imageUrls'> & { items: Pick<SaleView['items'
 
 const noLook: SaleLook = { shop: null, imageUrl: null, itemImageUrls: new Map() };
 
-/** Asks promotion how shops appear in their mails. All mails of a sale share one answer. */
+/** Asks promotion how shops appear in their mails. All mails of a sale share one response. */
 @Injectable()
 export class ShopClient {
   private readonly looks = new QuickLRU<string | null, { untilMs: number; look: Promise<SaleLook> }>({ maxSize: 200 });

@@ -1,6 +1,6 @@
 import { Controller } from '@nestjs/common';
 import { browserLanguage, buyerLanguages } from '@floodgate/client';
-import { accept, because, refuse, type Answer, type RequestOf, type MessageChoiceView } from '@floodgate/contracts';
+import { accept, because, refuse, type ResponseOf, type RequestOf, type MessageChoiceView } from '@floodgate/contracts';
 import { Answers } from '@floodgate/platform';
 import { Channel } from '../channels/channel.js';
 import { Settings } from '../settings.js';
@@ -17,7 +17,7 @@ export class ContactController {
   ) {}
 
   @Answers('get-message-settings')
-  async get({ accountId }: RequestOf<'get-message-settings'>): Promise<Answer<'get-message-settings'>> {
+  async get({ accountId }: RequestOf<'get-message-settings'>): Promise<ResponseOf<'get-message-settings'>> {
     const chosen = await this.contacts.settingsOf([accountId]);
     const { language: tag, timeZone } = chosen.get(accountId) ?? this.settings.reader;
     const language = browserLanguage([tag]);
@@ -33,7 +33,7 @@ export class ContactController {
   async set({
     actor: { accountId },
     body: settings,
-  }: RequestOf<'setMessageSettings'>): Promise<Answer<'setMessageSettings'>> {
+  }: RequestOf<'setMessageSettings'>): Promise<ResponseOf<'setMessageSettings'>> {
     const { translation = 'en' } = settings;
     if (!buyerLanguages().some((known) => known === translation))
       return refuse('INVALID_REQUEST', because('translation-unknown', { languages: buyerLanguages() }));
@@ -44,7 +44,7 @@ export class ContactController {
   }
 
   @Answers('note-addresses')
-  async noteAddresses({ addresses }: RequestOf<'note-addresses'>): Promise<Answer<'note-addresses'>> {
+  async noteAddresses({ addresses }: RequestOf<'note-addresses'>): Promise<ResponseOf<'note-addresses'>> {
     return { noted: await this.contacts.noteAddresses(addresses) };
   }
 

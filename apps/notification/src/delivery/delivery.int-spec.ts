@@ -157,8 +157,8 @@ describe('a mail', () => {
 
   it('that takes long does not delay other buyers, and later news of its order follow it', async () => {
     const slow = await addMails(1, 'created');
-    const answer = gate();
-    server.confirming = answer.opened;
+    const response = gate();
+    server.confirming = response.opened;
     const sending = sendOrders();
     try {
       await eventually(() => expect(server.mails).toHaveLength(1));
@@ -168,7 +168,7 @@ describe('a mail', () => {
       await eventually(async () => expect(await historyOf(quick!)).toMatchObject([{ state: 'delivered' }]));
       expect(await historyOf(...slow)).toMatchObject([{ kind: 'created' }, { kind: 'paid', attempts: 0 }]);
     } finally {
-      answer.open();
+      response.open();
       await sending;
     }
     await sendOrders();

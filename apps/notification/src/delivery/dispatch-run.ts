@@ -8,7 +8,7 @@ import { nextStep } from './retry-policy.js';
 
 /** How often a run looks for new mails while others are being sent. Sending one can take minutes. */
 const lookMs = 1_000;
-/** How long a stopping service waits for the server's answers. A mail without an answer is sent again. */
+/** How long a stopping service waits for the server's responses. A mail without a response is sent again. */
 const stopMs = 10_000;
 /** Mails about orders are claimed in batches, because one query for each would take longer than the mail. */
 const claimsPerConnection = 10;

@@ -1,6 +1,6 @@
 import { afterAll, afterEach, beforeAll, describe, expect, it } from '@jest/globals';
 import { randomBytes } from 'node:crypto';
-import { accept, refuse, type Answer, type RequestOf, type SaleDocument } from '@floodgate/contracts';
+import { accept, refuse, type ResponseOf, type RequestOf, type SaleDocument } from '@floodgate/contracts';
 import { Answers, Database, Jobs } from '@floodgate/platform';
 import { callOf, eventually, startService, type RunningService } from '@floodgate/platform/testing';
 import { Controller, Module, type DynamicModule } from '@nestjs/common';
@@ -15,7 +15,7 @@ const figures = new Map<string, { reserved: number; remaining: number; isAway?: 
 @Controller()
 class FakeOthers {
   @Answers('get-sale-report')
-  report({ saleId }: RequestOf<'get-sale-report'>): Answer<'get-sale-report'> {
+  report({ saleId }: RequestOf<'get-sale-report'>): ResponseOf<'get-sale-report'> {
     const known = figures.get(saleId);
     if (!known || known.isAway) return refuse('UNAVAILABLE', 'service-unavailable');
     return accept({
@@ -31,7 +31,7 @@ class FakeOthers {
   }
 
   @Answers('get-board')
-  stockUpdate({ saleIds }: RequestOf<'get-board'>): Answer<'get-board'> {
+  stockUpdate({ saleIds }: RequestOf<'get-board'>): ResponseOf<'get-board'> {
     const lanes = (saleIds ?? []).flatMap((saleId) =>
       figures.has(saleId)
         ? [

@@ -1,4 +1,4 @@
-import { findingsOf, type AlertDelivery, type Answer, type RequestOf, type Finding } from '@floodgate/contracts';
+import { findingsOf, type AlertDelivery, type ResponseOf, type RequestOf, type Finding } from '@floodgate/contracts';
 import { Answers, configToken } from '@floodgate/platform';
 import { Controller, Inject } from '@nestjs/common';
 import { AlertDeliveryStore } from '../alerts/alert-delivery.store.js';
@@ -30,7 +30,7 @@ export class DoctorController {
   ) {}
 
   @Answers('examine-notifications')
-  async examine(logins: RequestOf<'examine-notifications'>): Promise<Answer<'examine-notifications'>> {
+  async examine(logins: RequestOf<'examine-notifications'>): Promise<ResponseOf<'examine-notifications'>> {
     const mail = await examineMail(this.config, logins, await this.outages.current());
     return {
       findings: [...mail, alertFindings[await this.alertDelivery.read()]],

@@ -1,4 +1,4 @@
-import { reminderLeavesByMs, type Answer, type RequestOf, type MailCheck } from '@floodgate/contracts';
+import { reminderLeavesByMs, type ResponseOf, type RequestOf, type MailCheck } from '@floodgate/contracts';
 import { Answers } from '@floodgate/platform';
 import { Controller } from '@nestjs/common';
 import { Channel } from '../channels/channel.js';
@@ -20,7 +20,7 @@ export class MailCheckController {
   ) {}
 
   @Answers('check-mail')
-  async check(request: RequestOf<'check-mail'>): Promise<Answer<'check-mail'>> {
+  async check(request: RequestOf<'check-mail'>): Promise<ResponseOf<'check-mail'>> {
     if (this.channel.isInstant) return { sendsMail: false, isDown: false, lists: null };
     const outages = await this.outages.current();
     return { sendsMail: true, isDown: outages.length > 0, lists: await this.listsOf(request) };

@@ -1,4 +1,4 @@
-import { accept, because, refuse, type Answer, type RequestOf } from '@floodgate/contracts';
+import { accept, because, refuse, type ResponseOf, type RequestOf } from '@floodgate/contracts';
 import { Answers } from '@floodgate/platform';
 import { Controller } from '@nestjs/common';
 import { Settings } from '../settings.js';
@@ -16,7 +16,7 @@ export class LoginCodeController {
   ) {}
 
   @Answers('send-login-code')
-  async send(request: RequestOf<'send-login-code'>): Promise<Answer<'send-login-code'>> {
+  async send(request: RequestOf<'send-login-code'>): Promise<ResponseOf<'send-login-code'>> {
     const refusal = await this.mails.refusal(request);
     if (refusal) return refusal;
     const link = loginLinkOf(request, this.settings.gatewayUrl);
@@ -35,7 +35,7 @@ export class LoginCodeController {
   }
 
   @Answers('use-login-code')
-  async useCode(request: RequestOf<'use-login-code'>): Promise<Answer<'use-login-code'>> {
+  async useCode(request: RequestOf<'use-login-code'>): Promise<ResponseOf<'use-login-code'>> {
     const { isRight, triesLeft } = await this.codes.useCode(request);
     if (isRight) return accept(null);
     const cause = triesLeft > 0 ? 'login-code-wrong' : 'login-code-spent';
@@ -43,7 +43,7 @@ export class LoginCodeController {
   }
 
   @Answers('use-login-link')
-  async useLink(request: RequestOf<'use-login-link'>): Promise<Answer<'use-login-link'>> {
+  async useLink(request: RequestOf<'use-login-link'>): Promise<ResponseOf<'use-login-link'>> {
     if (await this.codes.useLink(request)) return accept(null);
     return refuse('UNAUTHENTICATED', 'login-link-spent', { triesLeft: 0 });
   }

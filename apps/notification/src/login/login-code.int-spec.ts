@@ -50,8 +50,8 @@ async function codeOf(login: Login): Promise<string> {
 
 /** `in`, or the tries that are left. */
 async function enter({ mail, area, loginId }: Login, code: string): Promise<unknown> {
-  const answer = await service.client.request('use-login-code', { mail, area, loginId, code });
-  return answer.ok ? 'in' : answer.extra?.['triesLeft'];
+  const response = await service.client.request('use-login-code', { mail, area, loginId, code });
+  return response.ok ? 'in' : response.extra?.['triesLeft'];
 }
 
 /** The links in the mails to this address, in the order of their arrival. */
@@ -81,7 +81,7 @@ describe('a login code', () => {
     const login = newLogin();
     const code = await codeOf(login);
     expect(code).toMatch(/^\d{6}$/);
-    expect((await times(8, () => enter(login, code))).filter((answer) => answer === 'in')).toHaveLength(1);
+    expect((await times(8, () => enter(login, code))).filter((response) => response === 'in')).toHaveLength(1);
     expect(await enter(login, code)).toBe(0);
   });
 
@@ -202,8 +202,8 @@ describe('requests for the codes of one address', () => {
 
   it('are limited for one client, so that the buyer still gets a code', async () => {
     const stranger = newLogin({ client: 'elsewhere', hasSolvedPuzzle: true });
-    const answers = await times(20, () => send({ ...stranger, loginId: newId() }));
-    expect(answers.filter(({ ok }) => ok)).toHaveLength(4);
+    const responses = await times(20, () => send({ ...stranger, loginId: newId() }));
+    expect(responses.filter(({ ok }) => ok)).toHaveLength(4);
     await eventually(() => expect(mailsTo(stranger.mail)).toHaveLength(4));
     const buyer = newLogin({ mail: stranger.mail, hasSolvedPuzzle: true });
     expect(await enter(buyer, await codeOf(buyer))).toBe('in');
@@ -211,8 +211,8 @@ describe('requests for the codes of one address', () => {
 
   it('are limited for all clients together, and then the owner logs in with a link, again and again', async () => {
     const login = newLogin({ hasSolvedPuzzle: true });
-    const answers = await times(20, (at) => send({ ...login, client: `bot ${at}` }));
-    expect(answers.filter(({ ok }) => ok)).toHaveLength(8);
+    const responses = await times(20, (at) => send({ ...login, client: `bot ${at}` }));
+    expect(responses.filter(({ ok }) => ok)).toHaveLength(8);
     await times(5, () => enter(login, wrong));
     await age(login, '29 minutes');
     const refused = await send(login);
@@ -235,8 +235,8 @@ describe('requests for the codes of one address', () => {
       'setMessageSettings',
       callOf({ actor: { accountId: spelling('+shop').mail, roles: ['buyer'] }, body: { language: 'en' } }),
     );
-    const answers = await times(20, (at) => send(spelling(`+${at}`)));
-    expect(answers.filter(({ ok }) => ok)).toHaveLength(8);
+    const responses = await times(20, (at) => send(spelling(`+${at}`)));
+    expect(responses.filter(({ ok }) => ok)).toHaveLength(8);
     expect(await sql("SELECT FROM login_code WHERE person = 'ann@spelled.example'")).toHaveLength(9);
     expect(await codeOf(spelling(''))).toHaveLength(6);
     expect(await send(spelling('+shop'))).toMatchObject({ code: 'RATE_LIMITED' });
@@ -257,7 +257,7 @@ it('addresses that get unclear refusals do not close the login for others', asyn
   expect(await send(newLogin())).toMatchObject({ ok: true });
 });
 
-it('the answer does not say whether a mailbox exists, but it says that the mail server takes no mails', async () => {
+it('the response does not say whether a mailbox exists, but it says that the mail server takes no mails', async () => {
   const [unknown, promised] = [newLogin(), newLogin()];
   server.answers.set(unknown.mail, { code: 550, text: 'no such user' });
   expect(await send(unknown)).toEqual({ ok: true, value: { expiresMs: expect.any(Number), codeLength: 6 } });

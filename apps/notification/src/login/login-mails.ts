@@ -46,7 +46,7 @@ export class LoginMails {
     return this.hasRoomFor(client) ? null : refuse('OVERLOADED', 'too-many-login-mails');
   }
 
-  /** Returns at once: the time and the answer of the mail server would reveal whether the mailbox exists. */
+  /** Returns at once: the time and the response of the mail server would reveal whether the mailbox exists. */
   start(request: Request, methods: LoginMethods): void {
     const sending = this.send(request, methods).finally(() => this.waiting.delete(sending));
     this.waiting.set(sending, request.client);

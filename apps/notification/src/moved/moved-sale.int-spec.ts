@@ -1,6 +1,6 @@
 import { randomBytes } from 'node:crypto';
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
-import { accept, type Answer, type RequestOf, type MessageBody, type SaleView } from '@floodgate/contracts';
+import { accept, type ResponseOf, type RequestOf, type MessageBody, type SaleView } from '@floodgate/contracts';
 import { Answers, Database } from '@floodgate/platform';
 import { callOf, eventually, startService, type RunningService } from '@floodgate/platform/testing';
 import { Controller, Module, type DynamicModule } from '@nestjs/common';
@@ -14,12 +14,12 @@ const waiting = ['ann', 'bob'];
 @Controller()
 class FakePromotion {
   @Answers('get-sale')
-  get({ saleId }: RequestOf<'get-sale'>): Answer<'get-sale'> {
+  get({ saleId }: RequestOf<'get-sale'>): ResponseOf<'get-sale'> {
     return accept({ id: saleId, title: 'Ten phones' } as unknown as SaleView);
   }
 
   @Answers('find-in-line')
-  find({ accountIds }: RequestOf<'find-in-line'>): Answer<'find-in-line'> {
+  find({ accountIds }: RequestOf<'find-in-line'>): ResponseOf<'find-in-line'> {
     return accept({ accountIds: accountIds.filter((accountId) => waiting.includes(accountId)) });
   }
 }

@@ -38,13 +38,13 @@ export class WaitingLineUpdates {
       if (contacts.length === 0) return true;
       after = contacts.at(-1)!.accountId;
       const accountIds = contacts.map(({ accountId }) => accountId);
-      const answer = await this.client.request('find-in-line', { saleId, accountIds });
-      if (!answer.ok)
-        throw new InfrastructureError(`the buyers who wait for the sale ${saleId} are not known: ${answer.detail}`);
-      if (answer.value.accountIds === null) return true; // The sale has no line.
+      const response = await this.client.request('find-in-line', { saleId, accountIds });
+      if (!response.ok)
+        throw new InfrastructureError(`the buyers who wait for the sale ${saleId} are not known: ${response.detail}`);
+      if (response.value.accountIds === null) return true; // The sale has no line.
       // Buyers who have had a reminder get its correction instead.
-      const reminded = await this.reminders.notifiedAmong(saleId, answer.value.accountIds);
-      const waiting = new Set(answer.value.accountIds).difference(reminded);
+      const reminded = await this.reminders.notifiedAmong(saleId, response.value.accountIds);
+      const waiting = new Set(response.value.accountIds).difference(reminded);
       const contents = contacts
         .filter(({ accountId }) => waiting.has(accountId))
         .map((one) => this.write(update, link, one));

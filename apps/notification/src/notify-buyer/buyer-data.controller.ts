@@ -1,4 +1,4 @@
-import type { Answer, RequestOf } from '@floodgate/contracts';
+import type { ResponseOf, RequestOf } from '@floodgate/contracts';
 import { Answers, Database, PersonalData } from '@floodgate/platform';
 import { Controller } from '@nestjs/common';
 import { BuyerMessageStore } from '../delivery/buyer-message.store.js';
@@ -15,23 +15,23 @@ export class BuyerDataController {
   ) {}
 
   @Answers('find-buyer-messages')
-  find({ rids }: RequestOf<'find-buyer-messages'>): Promise<Answer<'find-buyer-messages'>> {
+  find({ rids }: RequestOf<'find-buyer-messages'>): Promise<ResponseOf<'find-buyer-messages'>> {
     return personalData.read(this.database, { rids });
   }
 
   @Answers('erase-buyer-messages')
-  async erase({ rids }: RequestOf<'erase-buyer-messages'>): Promise<Answer<'erase-buyer-messages'>> {
+  async erase({ rids }: RequestOf<'erase-buyer-messages'>): Promise<ResponseOf<'erase-buyer-messages'>> {
     await this.messages.noteErased(rids);
     return this.database.transaction((tx) => personalData.erase(tx, { rids }));
   }
 
   @Answers('find-buyer-contact')
-  findContact({ accountId, match }: RequestOf<'find-buyer-contact'>): Promise<Answer<'find-buyer-contact'>> {
+  findContact({ accountId, match }: RequestOf<'find-buyer-contact'>): Promise<ResponseOf<'find-buyer-contact'>> {
     return personalData.read(this.database, { accountId, match });
   }
 
   @Answers('erase-buyer-contact')
-  eraseContact({ accountId }: RequestOf<'erase-buyer-contact'>): Promise<Answer<'erase-buyer-contact'>> {
+  eraseContact({ accountId }: RequestOf<'erase-buyer-contact'>): Promise<ResponseOf<'erase-buyer-contact'>> {
     return this.database.transaction((tx) => personalData.erase(tx, { accountId }));
   }
 }

@@ -1,5 +1,12 @@
 import { afterAll, beforeAll, beforeEach, describe, expect, it } from '@jest/globals';
-import { accept, rehearsalId, type Answer, type RequestOf, type OrderEvent, type SaleView } from '@floodgate/contracts';
+import {
+  accept,
+  rehearsalId,
+  type ResponseOf,
+  type RequestOf,
+  type OrderEvent,
+  type SaleView,
+} from '@floodgate/contracts';
 import { Answers, Database } from '@floodgate/platform';
 import { callOf, eventually, startService, type RunningService } from '@floodgate/platform/testing';
 import { Controller, Module, type DynamicModule } from '@nestjs/common';
@@ -24,7 +31,7 @@ let deliveryNote = 'Ships on Monday';
 @Controller()
 class FakePromotion {
   @Answers('get-sale')
-  get({ saleId }: RequestOf<'get-sale'>): Answer<'get-sale'> {
+  get({ saleId }: RequestOf<'get-sale'>): ResponseOf<'get-sale'> {
     const item = { id: `${saleId}-1`, title: 'Teapot', quota: 9, deliveryNote };
     return accept({ id: saleId, title: 'Renamed', items: [item] } as unknown as SaleView);
   }

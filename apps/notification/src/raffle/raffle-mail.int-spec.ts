@@ -2,7 +2,7 @@ import { afterAll, afterEach, beforeAll, describe, expect, it } from '@jest/glob
 import {
   accept,
   refuse,
-  type Answer,
+  type ResponseOf,
   type RequestOf,
   type MessageBody,
   type OrderEvent,
@@ -32,7 +32,7 @@ let enteredAt = '';
 @Controller()
 class FakeOrder {
   @Answers('get-raffle-entry')
-  get({ accountId }: RequestOf<'get-raffle-entry'>): Answer<'get-raffle-entry'> {
+  get({ accountId }: RequestOf<'get-raffle-entry'>): ResponseOf<'get-raffle-entry'> {
     const state = states.get(accountId.split('@')[0]!) ?? 'WAITING';
     if (state === 'erased') return refuse('NOT_FOUND', 'entry-not-found');
     if (state === 'unavailable') return refuse('UNAVAILABLE', 'service-unavailable');

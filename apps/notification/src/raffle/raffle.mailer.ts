@@ -49,13 +49,13 @@ export class RaffleMailer {
   /** A mail may have waited for hours. So the order service is asked whether the entry has won meanwhile, is out, or was erased. */
   private async send(result: ClaimedResult, until: AbortSignal): Promise<'sent' | 'skipped'> {
     const { saleId, accountId, kind, entries } = result;
-    const answer = await unlessSilent(this.client.request('get-raffle-entry', { saleId, accountId }));
-    if (answer?.ok === false && (answer.code === 'NOT_FOUND' || answer.code === 'SALE_NOT_FOUND')) {
+    const response = await unlessSilent(this.client.request('get-raffle-entry', { saleId, accountId }));
+    if (response?.ok === false && (response.code === 'NOT_FOUND' || response.code === 'SALE_NOT_FOUND')) {
       await this.queue.remove(result);
       return 'skipped';
     }
-    if (!answer?.ok) throw new Error(`the entries of the raffle ${saleId} are not known`);
-    const { entry } = answer.value;
+    if (!response?.ok) throw new Error(`the entries of the raffle ${saleId} are not known`);
+    const { entry } = response.value;
     const isTrue = trueIn[kind].includes(entry.state);
     if (!isTrue) return 'skipped';
     const sale = (await this.sales.find([saleId])).get(saleId);

@@ -1,4 +1,4 @@
-import { accept, refuseReminder, type Answer, type RequestOf } from '@floodgate/contracts';
+import { accept, refuseReminder, type ResponseOf, type RequestOf } from '@floodgate/contracts';
 import { Answers } from '@floodgate/platform';
 import { Controller } from '@nestjs/common';
 import { ListMailer } from '../delivery/list.mailer.js';
@@ -20,12 +20,12 @@ export class ReminderController {
   ) {}
 
   @Answers('offers-reminders')
-  offers(): Answer<'offers-reminders'> {
+  offers(): ResponseOf<'offers-reminders'> {
     return { available: this.settings.reminders !== null };
   }
 
   @Answers('set-reminder')
-  async set({ mail: given, ...key }: RequestOf<'set-reminder'>): Promise<Answer<'set-reminder'>> {
+  async set({ mail: given, ...key }: RequestOf<'set-reminder'>): Promise<ResponseOf<'set-reminder'>> {
     if (!this.settings.reminders) return refuseReminder('no-mail');
     const { accountId } = key;
     const mail = given ?? (await this.contacts.addressOf(accountId));
@@ -36,7 +36,7 @@ export class ReminderController {
   }
 
   @Answers('getReminder')
-  async get({ actor: { accountId }, path: { saleId } }: RequestOf<'getReminder'>): Promise<Answer<'getReminder'>> {
+  async get({ actor: { accountId }, path: { saleId } }: RequestOf<'getReminder'>): Promise<ResponseOf<'getReminder'>> {
     return accept({ saleId, state: await this.reminders.stateOf({ saleId, accountId }) });
   }
 
@@ -44,13 +44,13 @@ export class ReminderController {
   async remove({
     actor: { accountId },
     path: { saleId },
-  }: RequestOf<'deleteReminder'>): Promise<Answer<'deleteReminder'>> {
+  }: RequestOf<'deleteReminder'>): Promise<ResponseOf<'deleteReminder'>> {
     await this.reminders.stop({ saleId, accountId });
     return accept(null);
   }
 
   @Answers('use-stop-link')
-  async useLink({ token, stops }: RequestOf<'use-stop-link'>): Promise<Answer<'use-stop-link'>> {
+  async useLink({ token, stops }: RequestOf<'use-stop-link'>): Promise<ResponseOf<'use-stop-link'>> {
     if (stops) await this.reminders.stopByToken(token);
     const reminder = await this.reminders.findByToken(token);
     if (reminder) reminder.title ??= await this.sales.fetchTitle(reminder.saleId);
@@ -59,7 +59,7 @@ export class ReminderController {
   }
 
   @Answers('count-reminders')
-  async count({ saleId }: RequestOf<'count-reminders'>): Promise<Answer<'count-reminders'>> {
+  async count({ saleId }: RequestOf<'count-reminders'>): Promise<ResponseOf<'count-reminders'>> {
     return accept({ ...this.offers(), ...(await this.reminders.count(saleId)) });
   }
 }

@@ -1,6 +1,6 @@
 import { randomBytes } from 'node:crypto';
 import { afterAll, afterEach, beforeAll, describe, expect, it } from '@jest/globals';
-import { accept, type Answer, type RequestOf, type SaleView, type StoredSaleState } from '@floodgate/contracts';
+import { accept, type ResponseOf, type RequestOf, type SaleView, type StoredSaleState } from '@floodgate/contracts';
 import { Answers, Database, Jobs } from '@floodgate/platform';
 import {
   callOf,
@@ -23,17 +23,17 @@ import { ReminderQueue } from './reminder.queue.js';
 @Controller()
 class FakePromotion {
   @Answers('get-sale')
-  get(): Answer<'get-sale'> {
+  get(): ResponseOf<'get-sale'> {
     return accept({ title: 'Ten <phones>\r\nBcc: x', merchantId: 'm', items: [] } as unknown as SaleView);
   }
 
   @Answers('find-shop')
-  shop(): Answer<'find-shop'> {
+  shop(): ResponseOf<'find-shop'> {
     return { shop: null };
   }
 
   @Answers('find-in-line')
-  find({ accountIds }: RequestOf<'find-in-line'>): Answer<'find-in-line'> {
+  find({ accountIds }: RequestOf<'find-in-line'>): ResponseOf<'find-in-line'> {
     return accept({ accountIds: accountIds.filter((accountId) => accountId.startsWith('in-line')) });
   }
 }
@@ -79,8 +79,8 @@ async function aSale(opensIn: number) {
   const request = (accountId: string, mail: string | null = `${accountId}@buyers.example`) =>
     service.client.request('set-reminder', { saleId, accountId, mail });
   const counts = async () => {
-    const answer = await service.client.request('count-reminders', { saleId });
-    return answer.ok && answer.value;
+    const response = await service.client.request('count-reminders', { saleId });
+    return response.ok && response.value;
   };
   /** Many buyers, without requests. */
   const fill = async (buyers: number) => {

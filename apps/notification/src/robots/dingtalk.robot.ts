@@ -1,6 +1,6 @@
 import { createHmac } from 'node:crypto';
 import type { Robot } from '../channels/team-channel.js';
-import { jsonOf, jsonRequest, plainText, readCode } from './answers.js';
+import { jsonOf, jsonRequest, plainText, readCode } from './responses.js';
 
 /**
  * DingTalk's custom robot (open.dingtalk.com/document/robots/custom-robot-access). It accepts 20 messages a minute of up to 20,000 bytes.
@@ -18,9 +18,9 @@ export const dingtalk: Robot = {
       at: { atMobiles: [], atUserIds: [], isAtAll: false },
     }),
   // 130101: "send too fast". An earlier attempt would extend the ten minutes.
-  read: (answer) => {
-    const { errcode, errmsg } = jsonOf(answer);
-    return readCode(answer, errcode, errmsg, { 130101: 600_000 });
+  read: (response) => {
+    const { errcode, errmsg } = jsonOf(response);
+    return readCode(response, errcode, errmsg, { 130101: 600_000 });
   },
 };
 

@@ -1,6 +1,6 @@
 import { createHmac } from 'node:crypto';
 import type { Robot } from '../channels/team-channel.js';
-import { jsonOf, jsonRequest, readCode } from './answers.js';
+import { jsonOf, jsonRequest, readCode } from './responses.js';
 
 /**
  * Feishu's custom robot (open.feishu.cn/document/client-docs/bot-v3/add-custom-bot). It accepts 100 requests a minute, 5 a second, and 20
@@ -26,8 +26,8 @@ export const feishu: Robot = {
     return jsonRequest(url, { ...signed, msg_type: 'post', content: { post: { zh_cn: { title, content } } } });
   },
   // 11232: "frequency limited". 9499 is also the code of Feishu's overloaded gateway.
-  read: (answer) => {
-    const { code, StatusCode, msg, StatusMessage } = jsonOf(answer);
-    return readCode(answer, code ?? StatusCode, msg ?? StatusMessage, { 11232: 60_000 });
+  read: (response) => {
+    const { code, StatusCode, msg, StatusMessage } = jsonOf(response);
+    return readCode(response, code ?? StatusCode, msg ?? StatusMessage, { 11232: 60_000 });
   },
 };

@@ -1,8 +1,8 @@
 import { describe, expect, it } from '@jest/globals';
-import type { OutboundAnswer } from '@floodgate/platform';
+import type { OutboundResponse } from '@floodgate/platform';
 import { isRobotKind, robots } from './robots.js';
 
-const answer = (status: number, body: string, headers: OutboundAnswer['headers'] = {}): OutboundAnswer => ({
+const respond = (status: number, body: string, headers: OutboundResponse['headers'] = {}): OutboundResponse => ({
   status,
   headers,
   body: Buffer.from(body),
@@ -71,27 +71,27 @@ it.each([
   expect(JSON.stringify(bodyOf(kind, 'alert <!channel> <@U123> <@all> & more'))).not.toMatch(calls);
 });
 
-describe('the answer of a robot', () => {
-  it.each<[keyof typeof robots, OutboundAnswer, boolean, number | undefined]>([
-    ['wecom', answer(200, '{"errcode":0,"errmsg":"ok"}'), true, undefined],
-    ['wecom', answer(200, '{"errcode":93000,"errmsg":"invalid webhook url"}'), false, undefined],
-    ['wecom', answer(200, '{"errcode":45009,"errmsg":"api freq out of limit"}'), false, 60_000],
-    ['wecom', answer(200, '<html>a proxy</html>'), false, undefined],
-    ['wecom', answer(502, '{"errcode":0}'), false, undefined],
-    ['feishu', answer(200, '{"code":0,"msg":"success"}'), true, undefined],
-    ['feishu', answer(200, '{"StatusCode":0,"StatusMessage":"success"}'), true, undefined],
-    ['feishu', answer(200, '{"code":19021,"msg":"sign match fail"}'), false, undefined],
-    ['feishu', answer(200, '{"code":11232,"msg":"frequency limited"}'), false, 60_000],
-    ['dingtalk', answer(200, '{"errcode":0,"errmsg":"ok"}'), true, undefined],
-    ['dingtalk', answer(200, '{"errcode":310000,"errmsg":"sign not match"}'), false, undefined],
-    ['dingtalk', answer(200, '{"errcode":130101,"errmsg":"send too fast"}'), false, 600_000],
-    ['slack', answer(200, 'ok'), true, undefined],
-    ['slack', answer(404, 'no_service'), false, undefined],
-    ['slack', answer(302, ''), false, undefined],
-    ['slack', answer(429, 'rate_limited', { 'retry-after': '30' }), false, 30_000],
-    ['webhook', answer(204, ''), true, undefined],
-    ['webhook', answer(500, 'broken'), false, undefined],
-    ['webhook', answer(503, '', { 'retry-after': '999999' }), false, 3_600_000],
+describe('the response of a robot', () => {
+  it.each<[keyof typeof robots, OutboundResponse, boolean, number | undefined]>([
+    ['wecom', respond(200, '{"errcode":0,"errmsg":"ok"}'), true, undefined],
+    ['wecom', respond(200, '{"errcode":93000,"errmsg":"invalid webhook url"}'), false, undefined],
+    ['wecom', respond(200, '{"errcode":45009,"errmsg":"api freq out of limit"}'), false, 60_000],
+    ['wecom', respond(200, '<html>a proxy</html>'), false, undefined],
+    ['wecom', respond(502, '{"errcode":0}'), false, undefined],
+    ['feishu', respond(200, '{"code":0,"msg":"success"}'), true, undefined],
+    ['feishu', respond(200, '{"StatusCode":0,"StatusMessage":"success"}'), true, undefined],
+    ['feishu', respond(200, '{"code":19021,"msg":"sign match fail"}'), false, undefined],
+    ['feishu', respond(200, '{"code":11232,"msg":"frequency limited"}'), false, 60_000],
+    ['dingtalk', respond(200, '{"errcode":0,"errmsg":"ok"}'), true, undefined],
+    ['dingtalk', respond(200, '{"errcode":310000,"errmsg":"sign not match"}'), false, undefined],
+    ['dingtalk', respond(200, '{"errcode":130101,"errmsg":"send too fast"}'), false, 600_000],
+    ['slack', respond(200, 'ok'), true, undefined],
+    ['slack', respond(404, 'no_service'), false, undefined],
+    ['slack', respond(302, ''), false, undefined],
+    ['slack', respond(429, 'rate_limited', { 'retry-after': '30' }), false, 30_000],
+    ['webhook', respond(204, ''), true, undefined],
+    ['webhook', respond(500, 'broken'), false, undefined],
+    ['webhook', respond(503, '', { 'retry-after': '999999' }), false, 3_600_000],
   ])('%s: %j', (kind, given, ok, waitMs) => {
     const sent = robots[kind].read(given);
     expect([sent.ok, 'waitMs' in sent ? sent.waitMs : undefined]).toEqual([ok, waitMs]);

@@ -1,5 +1,5 @@
 import type { Robot } from '../channels/team-channel.js';
-import { jsonRequest, plainText, readStatus } from './answers.js';
+import { jsonRequest, plainText, readStatus } from './responses.js';
 
 /**
  * Slack's incoming webhook (docs.slack.dev/messaging/sending-messages-using-incoming-webhooks). It accepts one message a second

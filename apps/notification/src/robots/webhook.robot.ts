@@ -1,6 +1,6 @@
 import { createHmac } from 'node:crypto';
 import type { Robot } from '../channels/team-channel.js';
-import { readStatus } from './answers.js';
+import { readStatus } from './responses.js';
 
 /**
  * A webhook of the operators' own. It receives `{ title, lines, link }`, signed like the callbacks of the sandbox provider: `x-signature:

@@ -1,5 +1,5 @@
 import type { Robot } from '../channels/team-channel.js';
-import { jsonOf, jsonRequest, plainText, readCode } from './answers.js';
+import { jsonOf, jsonRequest, plainText, readCode } from './responses.js';
 
 /**
  * WeCom's group robot (企业微信群机器人, developer.work.weixin.qq.com/document/path/91770). It accepts 20 messages a minute of up to 2,048 bytes of
@@ -16,8 +16,8 @@ export const wecom: Robot = {
       text: { content: plainText(message).replaceAll('<@', '(@'), mentioned_list: [], mentioned_mobile_list: [] },
     }),
   // 45009: "api freq out of limit".
-  read: (answer) => {
-    const { errcode, errmsg } = jsonOf(answer);
-    return readCode(answer, errcode, errmsg, { 45009: 60_000 });
+  read: (response) => {
+    const { errcode, errmsg } = jsonOf(response);
+    return readCode(response, errcode, errmsg, { 45009: 60_000 });
   },
 };

@@ -3,7 +3,7 @@ import {
   because,
   refuse,
   type Actor,
-  type Answer,
+  type ResponseOf,
   type RequestOf,
   type Cause,
   type Outcome,
@@ -33,13 +33,13 @@ export class BuyerMailController {
   ) {}
 
   @Answers('listOrderMails')
-  async listOfOrder({ actor, path: { id: rid } }: RequestOf<'listOrderMails'>): Promise<Answer<'listOrderMails'>> {
+  async listOfOrder({ actor, path: { id: rid } }: RequestOf<'listOrderMails'>): Promise<ResponseOf<'listOrderMails'>> {
     const buyer = await this.buyerOf(rid, actor);
     return buyer.ok ? accept(await this.mails.aboutOrder(rid, buyer.value)) : buyer;
   }
 
   @Answers('listPersonMails')
-  async listOfPerson({ path: { accountId } }: RequestOf<'listPersonMails'>): Promise<Answer<'listPersonMails'>> {
+  async listOfPerson({ path: { accountId } }: RequestOf<'listPersonMails'>): Promise<ResponseOf<'listPersonMails'>> {
     return accept(await this.mails.aboutSales(accountId));
   }
 
@@ -48,7 +48,7 @@ export class BuyerMailController {
     actor,
     path: { id: rid },
     body: { mailId },
-  }: RequestOf<'sendMailAgain'>): Promise<Answer<'sendMailAgain'>> {
+  }: RequestOf<'sendMailAgain'>): Promise<ResponseOf<'sendMailAgain'>> {
     const buyer = await this.buyerOf(rid, actor);
     if (!buyer.ok) return buyer;
     const result = await this.history.sendAgain(rid, mailId, actor);

@@ -9,7 +9,7 @@ import {
   refuse,
   refuseField,
   type Actor,
-  type Answer,
+  type ResponseOf,
   type RequestOf,
   type Outcome,
 } from '@floodgate/contracts';
@@ -41,7 +41,7 @@ export class SampleMailController {
   ) {}
 
   @Answers('previewMail')
-  async preview({ actor, query }: RequestOf<'previewMail'>): Promise<Answer<'previewMail'>> {
+  async preview({ actor, query }: RequestOf<'previewMail'>): Promise<ResponseOf<'previewMail'>> {
     const mail = await this.write({ ...query, actor }, false);
     if (!mail.ok) return mail;
     const { senderName, ...content } = mail.value;
@@ -50,7 +50,7 @@ export class SampleMailController {
   }
 
   @Answers('sendTestMail')
-  async test({ actor, body }: RequestOf<'sendTestMail'>): Promise<Answer<'sendTestMail'>> {
+  async test({ actor, body }: RequestOf<'sendTestMail'>): Promise<ResponseOf<'sendTestMail'>> {
     const { kind } = body;
     const to = parseTypedMailAddress(body.to, anyMailAddress);
     if (to === null) return refuseField('/to', 'test-address-malformed');

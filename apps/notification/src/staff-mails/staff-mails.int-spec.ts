@@ -4,7 +4,7 @@ import {
   maySeeSale,
   refuse,
   type Actor,
-  type Answer,
+  type ResponseOf,
   type RequestOf,
   type OrderDocumentView,
   type Outcome,
@@ -30,18 +30,18 @@ const rid = `${sale.id}.${'a'.repeat(22)}`;
 @Controller()
 class FakeServices {
   @Answers('describe-orders')
-  orders({ rids, actor }: RequestOf<'describe-orders'>): Answer<'describe-orders'> {
+  orders({ rids, actor }: RequestOf<'describe-orders'>): ResponseOf<'describe-orders'> {
     const isFound = rids.includes(rid) && (!actor || maySeeSale(actor, sale));
     return { orders: isFound ? [{ accountId: 'ann' } as OrderDocumentView] : [], purged: [] };
   }
 
   @Answers('get-sale')
-  sale({ actor }: RequestOf<'get-sale'>): Answer<'get-sale'> {
+  sale({ actor }: RequestOf<'get-sale'>): ResponseOf<'get-sale'> {
     return maySeeSale(actor, sale) ? accept(sale as SaleView) : refuse('NOT_FOUND', 'sale-not-found');
   }
 
   @Answers('find-shop')
-  shop({ merchantId }: RequestOf<'find-shop'>): Answer<'find-shop'> {
+  shop({ merchantId }: RequestOf<'find-shop'>): ResponseOf<'find-shop'> {
     return { shop: merchantId === sale.merchantId ? pottery : null };
   }
 }
@@ -142,8 +142,8 @@ describe('the mails about an order', () => {
   it('go again once for requests at the same time, and at most five times', async () => {
     await sent('paid');
     for (let round = 0; round < 5; round++) {
-      const answers = await Promise.all([sendAgain('paid'), sendAgain('paid', potter), sendAgain('paid')]);
-      expect(answers.filter(({ ok }) => !ok)).toMatchObject([
+      const responses = await Promise.all([sendAgain('paid'), sendAgain('paid', potter), sendAgain('paid')]);
+      expect(responses.filter(({ ok }) => !ok)).toMatchObject([
         { extra: { reason: 'waiting' } },
         { extra: { reason: 'waiting' } },
       ]);
@@ -168,9 +168,9 @@ describe('the mails about an order', () => {
       serverDownSince: expect.any(String),
     });
     await query("UPDATE buyer_message SET problem = 'error', last_error = 'connect ECONNREFUSED db.internal'");
-    const answer = valueOf(await list(potter));
-    expect(answer.items[0]).toMatchObject({ problem: 'error' });
-    expect(JSON.stringify(answer)).not.toContain('db.internal');
+    const response = valueOf(await list(potter));
+    expect(response.items[0]).toMatchObject({ problem: 'error' });
+    expect(JSON.stringify(response)).not.toContain('db.internal');
   });
 });
 
@@ -245,9 +245,11 @@ describe('a test mail', () => {
 
   it("goes to five addresses a day for a merchant's whole team, also if all ask at once", async () => {
     const member = (at: number): Actor => ({ ...person(`member-${at}`, 'merchant'), merchantId: 'potter' });
-    const answers = await Promise.all(Array.from({ length: 9 }, (_, at) => send(`${at}@pottery.example`, member(at))));
+    const responses = await Promise.all(
+      Array.from({ length: 9 }, (_, at) => send(`${at}@pottery.example`, member(at))),
+    );
     expect(server.mails).toHaveLength(5);
-    const refusal = answers.find(({ ok }) => !ok);
+    const refusal = responses.find(({ ok }) => !ok);
     expect(refusal).toMatchObject({ code: 'RATE_LIMITED', extra: { retryAfterMs: expect.closeTo(86_400_000, -6) } });
     const accepted = [{ ok: true }, { ok: true }];
     expect([await send(receivers()[0]!), await send('new@rival.example', rival)]).toMatchObject(accepted);

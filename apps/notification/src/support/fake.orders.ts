@@ -1,4 +1,4 @@
-import type { Answer, RequestOf, OrderOffer } from '@floodgate/contracts';
+import type { ResponseOf, RequestOf, OrderOffer } from '@floodgate/contracts';
 import { Answers } from '@floodgate/platform';
 import { Controller } from '@nestjs/common';
 
@@ -19,7 +19,7 @@ export class FakeOrders {
   };
 
   @Answers('describe-offers')
-  describe({ rids }: RequestOf<'describe-offers'>): Answer<'describe-offers'> {
+  describe({ rids }: RequestOf<'describe-offers'>): ResponseOf<'describe-offers'> {
     const { offer } = this;
     return { offers: offer ? rids.map((rid) => ({ rid, ...offer })) : [] };
   }

@@ -40,8 +40,8 @@ export class MailServer {
         done(at === 'CONNECT' || at === 'AUTH' ? smtpError(421, 'closing') : this.refusalAt('MAIL FROM'));
       },
       onRcptTo: ({ address }, _session, done) => {
-        const answer = this.answers.get(address);
-        done(answer ? smtpError(answer.code, answer.text) : this.refusalAt('RCPT TO', address));
+        const response = this.answers.get(address);
+        done(response ? smtpError(response.code, response.text) : this.refusalAt('RCPT TO', address));
       },
       onData: (stream, session, done) => {
         const chunks: Buffer[] = [];

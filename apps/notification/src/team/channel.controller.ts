@@ -1,6 +1,6 @@
 import { randomUUID } from 'node:crypto';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { accept, refuse, type Answer, type RequestOf, type ChannelView, type Refusal } from '@floodgate/contracts';
+import { accept, refuse, type ResponseOf, type RequestOf, type ChannelView, type Refusal } from '@floodgate/contracts';
 import { Answers, Database, isoTime } from '@floodgate/platform';
 import { Controller } from '@nestjs/common';
 import { ChannelCheck } from './channel.check.js';
@@ -29,7 +29,7 @@ export class ChannelController {
 
   /** Sorted by name. The cursor is the last name of the previous page. */
   @Answers('listChannels')
-  async list({ query }: RequestOf<'listChannels'>): Promise<Answer<'listChannels'>> {
+  async list({ query }: RequestOf<'listChannels'>): Promise<ResponseOf<'listChannels'>> {
     const { limit, cursor = null } = query;
     const rest = (await this.channels.list()).filter(({ name }) => cursor === null || name > cursor);
     const page = rest.slice(0, limit);
@@ -38,7 +38,7 @@ export class ChannelController {
 
   /** Creates or replaces a channel. Refuses internal addresses. The address is checked again before each message. */
   @Answers('saveChannel')
-  async save({ actor, path, body }: RequestOf<'saveChannel'>): Promise<Answer<'saveChannel'>> {
+  async save({ actor, path, body }: RequestOf<'saveChannel'>): Promise<ResponseOf<'saveChannel'>> {
     const channel = { ...body, name: path.name, secret: body.secret ?? null };
     const error = await this.check.errorOf(channel);
     if (error) return error;
@@ -58,7 +58,7 @@ export class ChannelController {
   }
 
   @Answers('removeChannel')
-  remove({ actor, path: { name } }: RequestOf<'removeChannel'>): Promise<Answer<'removeChannel'>> {
+  remove({ actor, path: { name } }: RequestOf<'removeChannel'>): Promise<ResponseOf<'removeChannel'>> {
     return this.database.transaction(async (tx) => {
       const before = await this.channels.find(name, tx);
       if (!before || !(await this.channels.remove(tx, name))) return notFound();
@@ -69,7 +69,7 @@ export class ChannelController {
 
   /** Sends a test message now, or later if the channel's rate limit is reached. */
   @Answers('testChannel')
-  async test({ actor, path: { name } }: RequestOf<'testChannel'>): Promise<Answer<'testChannel'>> {
+  async test({ actor, path: { name } }: RequestOf<'testChannel'>): Promise<ResponseOf<'testChannel'>> {
     const occasion = `test:${randomUUID()}`;
     const known = await this.database.transaction(async (tx) => {
       if (!(await this.channels.find(name, tx))) return false;

@@ -1,6 +1,6 @@
 import { describe, expect, it } from '@jest/globals';
 import type { TeamMessage } from '../channels/team-channel.js';
-import { plainText } from '../robots/answers.js';
+import { plainText } from '../robots/responses.js';
 import { combine } from './combine.js';
 
 const message = (title: string, lines: string[] = [], link: string | null = null): TeamMessage => ({

@@ -48,7 +48,7 @@ export class Sender {
   }
 
   /**
-   * Sends one message that combines all waiting messages of one channel. After a crash between the robot's answer and the commit, the
+   * Sends one message that combines all waiting messages of one channel. After a crash between the robot's response and the commit, the
    * message is sent again: the team may get it twice, but never misses it.
    * @param name the channel's name, or null for any channel
    * @returns false if no message is due

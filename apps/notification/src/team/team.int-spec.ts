@@ -1,6 +1,6 @@
 import { afterAll, afterEach, beforeAll, describe, expect, it } from '@jest/globals';
 import { randomUUID } from 'node:crypto';
-import type { Answer, RequestOf } from '@floodgate/contracts';
+import type { ResponseOf, RequestOf } from '@floodgate/contracts';
 import { Database, Jobs, OutboundClient, OutboundRefusedError, SeparateObjects } from '@floodgate/platform';
 import {
   callOf,
@@ -56,7 +56,7 @@ afterEach(async () => {
 const save = ({
   name = 'on-call',
   ...changes
-}: Partial<RequestOf<'saveChannel'>['body']> & { name?: string }): Promise<Answer<'saveChannel'>> =>
+}: Partial<RequestOf<'saveChannel'>['body']> & { name?: string }): Promise<ResponseOf<'saveChannel'>> =>
   service.client.request(
     'saveChannel',
     callOf({

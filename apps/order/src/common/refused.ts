@@ -1,6 +1,6 @@
 import type { Refusal } from '@floodgate/contracts';
 
-/** Thrown to refuse a request after something was written. The transaction rolls back, and the refusal is the answer. */
+/** Thrown to refuse a request after something was written. The transaction rolls back, and the refusal is the response. */
 export class Refused extends Error {
   constructor(readonly refusal: Refusal) {
     super(refusal.detail);

@@ -1,4 +1,4 @@
-import { accept, refuse, refuseField, type Answer, type RequestOf, type Refusal } from '@floodgate/contracts';
+import { accept, refuse, refuseField, type ResponseOf, type RequestOf, type Refusal } from '@floodgate/contracts';
 import { ProviderUnavailableError, type WebhookReading, type PaymentProvider } from '@floodgate/payment-providers';
 import { Answers, createLogger, errorText, metrics } from '@floodgate/platform';
 import { Controller } from '@nestjs/common';
@@ -26,29 +26,29 @@ export class PaymentController {
   ) {}
 
   @Answers('start-payment')
-  start(request: RequestOf<'start-payment'>): Promise<Answer<'start-payment'>> {
+  start(request: RequestOf<'start-payment'>): Promise<ResponseOf<'start-payment'>> {
     return this.startPayment.start(request);
   }
 
   @Answers('list-payment-providers')
-  listProviders({ currency }: RequestOf<'list-payment-providers'>): Answer<'list-payment-providers'> {
+  listProviders({ currency }: RequestOf<'list-payment-providers'>): ResponseOf<'list-payment-providers'> {
     const { choices } = this.providers;
     return { providers: choices.filter((provider) => this.providers.of({ provider }).amounts(currency) !== null) };
   }
 
   /** Answers after the commit, so that the provider repeats a webhook that a crash may have lost. */
   @Answers('payment-notice')
-  async webhook(request: RequestOf<'payment-notice'>): Promise<Answer<'payment-notice'>> {
+  async webhook(request: RequestOf<'payment-notice'>): Promise<ResponseOf<'payment-notice'>> {
     const provider = this.providers.find(request.provider);
     if (!provider) return refuse('NOT_FOUND', 'provider-not-found');
-    const answer = await this.answerTo(provider, request);
-    const reply = provider.webhookReply(answer.ok ? null : answer.detail);
-    return reply ? accept({ reply, outcome: answer.ok ? answer.value['outcome'] : answer.code }) : answer;
+    const response = await this.responseTo(provider, request);
+    const reply = provider.webhookReply(response.ok ? null : response.detail);
+    return reply ? accept({ reply, outcome: response.ok ? response.value['outcome'] : response.code }) : response;
   }
 
   /** A webhook that fails is refused alone, so the provider does not repeat the others. */
   @Answers('payment-notices')
-  async manyWebhooks({ notices }: RequestOf<'payment-notices'>): Promise<Answer<'payment-notices'>> {
+  async manyWebhooks({ notices }: RequestOf<'payment-notices'>): Promise<ResponseOf<'payment-notices'>> {
     const refuseFailed = (error: unknown): Refusal => {
       this.log.error({ problem: errorText(error) }, 'a payment notice could not be handled');
       return refuse('UNAVAILABLE', 'payment-notice-failed');
@@ -56,10 +56,10 @@ export class PaymentController {
     return { all: await Promise.all(notices.map((one) => this.webhook(one).catch(refuseFailed))) };
   }
 
-  private async answerTo(
+  private async responseTo(
     provider: PaymentProvider,
     request: RequestOf<'payment-notice'>,
-  ): Promise<Answer<'payment-notice'>> {
+  ): Promise<ResponseOf<'payment-notice'>> {
     const webhook = await this.read(provider, request);
     if (typeof webhook === 'string') webhooksCounter.inc({ provider: provider.name, outcome: webhook });
     if (webhook === 'unanswered') return refuse('UNAVAILABLE', 'payment-notice-unchecked');

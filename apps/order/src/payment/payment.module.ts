@@ -13,7 +13,7 @@ import { RequestRefund } from './money-records/request-refund.js';
 import { CheckPayment } from './check/check-payment.js';
 import { PaymentPoller } from './check/payment.poller.js';
 import { ReplacedPaymentCloser } from './check/replaced-payment.closer.js';
-import { UnansweredStore } from './check/unanswered.store.js';
+import { PolledPaymentStore } from './check/polled-payment.store.js';
 import { CancelOrder } from './closing/cancel/cancel-order.js';
 import { CancelPaidController } from './closing/cancel/cancel-paid.controller.js';
 import { CancelController } from './closing/cancel/cancel.controller.js';
@@ -111,7 +111,7 @@ const exported = [
     CheckPayment,
     PaymentPoller,
     ReplacedPaymentCloser,
-    UnansweredStore,
+    PolledPaymentStore,
     CancelOrder,
     OrderCloser,
     StartRefund,

@@ -1,7 +1,7 @@
 import type { Outcome } from '@floodgate/contracts';
 
-/** The value of an answer. Throws if the request was refused. */
-export function accepted<T>(answer: Outcome<T>): T {
-  if (!answer.ok) throw new Error(answer.detail);
-  return answer.value;
+/** The value of a response. Throws if the request was refused. */
+export function accepted<T>(response: Outcome<T>): T {
+  if (!response.ok) throw new Error(response.detail);
+  return response.value;
 }

@@ -1,5 +1,5 @@
 import { randomUUID } from 'node:crypto';
-import type { Actor, Answer, DeadLetterView, SaleDocument } from '@floodgate/contracts';
+import type { Actor, ResponseOf, DeadLetterView, SaleDocument } from '@floodgate/contracts';
 import type { DeadLetter } from '@floodgate/platform';
 import { expect } from '@jest/globals';
 import { callOf } from '@floodgate/platform/testing';
@@ -81,15 +81,15 @@ export class DeadLetterHarness {
     return accepted(await this.order.service.client.request('listDeadLetters', callOf({ query: { limit, cursor } })));
   }
 
-  get(id: string): Promise<Answer<'getDeadLetter'>> {
+  get(id: string): Promise<ResponseOf<'getDeadLetter'>> {
     return this.order.service.client.request('getDeadLetter', callOf({ path: { id } }));
   }
 
-  replay(id: string, dryRun = false): Promise<Answer<'replayDeadLetter'>> {
+  replay(id: string, dryRun = false): Promise<ResponseOf<'replayDeadLetter'>> {
     return this.order.service.client.request('replayDeadLetter', callOf({ actor, path: { id }, query: { dryRun } }));
   }
 
-  discard(id: string): Promise<Answer<'discardDeadLetter'>> {
+  discard(id: string): Promise<ResponseOf<'discardDeadLetter'>> {
     return this.order.service.client.request(
       'discardDeadLetter',
       callOf({ actor, path: { id }, body: { reason: 'cannot be repaired' } }),
@@ -98,9 +98,9 @@ export class DeadLetterHarness {
 
   /** The predicted outcome of a replay. */
   async rehearsed(id: string): Promise<string> {
-    const answer = await this.replay(id, true);
-    if (!answer.ok) throw new Error(answer.detail);
-    expect(answer.value).toMatchObject({ id, dryRun: true });
-    return answer.value.outcome;
+    const response = await this.replay(id, true);
+    if (!response.ok) throw new Error(response.detail);
+    expect(response.value).toMatchObject({ id, dryRun: true });
+    return response.value.outcome;
   }
 }

@@ -1,4 +1,4 @@
-import { accept, refuse, type Answer, type RequestOf, type DispensedCodes } from '@floodgate/contracts';
+import { accept, refuse, type ResponseOf, type RequestOf, type DispensedCodes } from '@floodgate/contracts';
 import { Answers } from '@floodgate/platform';
 import { Controller } from '@nestjs/common';
 
@@ -23,7 +23,7 @@ const poolOf = (itemId: string): FakePool => {
 @Controller()
 export class FakePools {
   @Answers('issue-codes')
-  issue({ orders }: RequestOf<'issue-codes'>): Answer<'issue-codes'> {
+  issue({ orders }: RequestOf<'issue-codes'>): ResponseOf<'issue-codes'> {
     if (pools.away) return refuse('UNAVAILABLE', 'codes-unavailable');
     return accept(
       orders.map(({ rid, items }): DispensedCodes => {
@@ -45,7 +45,7 @@ export class FakePools {
   }
 
   @Answers('load-codes')
-  load({ itemId, mode, load, after, upTo, codeIds }: RequestOf<'load-codes'>): Answer<'load-codes'> {
+  load({ itemId, mode, load, after, upTo, codeIds }: RequestOf<'load-codes'>): ResponseOf<'load-codes'> {
     const pool = poolOf(itemId);
     if (mode === 'append' && (pool.load !== load || pool.upTo !== after)) return accept('stale');
     pools.loads++;
@@ -54,7 +54,7 @@ export class FakePools {
   }
 
   @Answers('settle-codes')
-  settle({ orders }: RequestOf<'settle-codes'>): Answer<'settle-codes'> {
+  settle({ orders }: RequestOf<'settle-codes'>): ResponseOf<'settle-codes'> {
     for (const { rid, what } of orders) {
       if (what === 'return')
         for (const { itemId, codeIds } of pools.given.get(rid) ?? []) poolOf(itemId).free.unshift(...codeIds);

@@ -1,4 +1,4 @@
-import { accept, refuse, stockAccount, type Answer, type RequestOf, type RedisRow } from '@floodgate/contracts';
+import { accept, refuse, stockAccount, type ResponseOf, type RequestOf, type RedisRow } from '@floodgate/contracts';
 import { Answers, Consume, type DeliveryOf } from '@floodgate/platform';
 import { Controller } from '@nestjs/common';
 
@@ -9,7 +9,7 @@ interface FakeLane {
   /** Absent: 1. */
   epoch?: number;
   versions?: Map<string, number>;
-  /** The answer to `hold-take-back` is lost: before the units are held, or afterwards. */
+  /** The response to `hold-take-back` is lost: before the units are held, or afterwards. */
   holding?: 'lost-before' | 'lost-after';
 }
 
@@ -38,7 +38,7 @@ export class FakeSeckill {
   }
 
   @Answers('hold-take-back')
-  hold({ saleId, rid, itemId, quantity }: RequestOf<'hold-take-back'>): Answer<'hold-take-back'> {
+  hold({ saleId, rid, itemId, quantity }: RequestOf<'hold-take-back'>): ResponseOf<'hold-take-back'> {
     const lane = fakeLanes.get(saleId);
     if (!lane) return { result: { word: 'unavailable' } };
     if (lane.holding === 'lost-before') return { result: { word: 'outcome-unknown' } };
@@ -67,7 +67,7 @@ export class FakeSeckill {
   }
 
   @Answers('audit-lane')
-  auditLane({ saleId }: RequestOf<'audit-lane'>): Answer<'audit-lane'> {
+  auditLane({ saleId }: RequestOf<'audit-lane'>): ResponseOf<'audit-lane'> {
     const lane = fakeLanes.get(saleId);
     if (!lane) return refuse('NOT_FOUND', 'lane-not-found');
     const stock = [...lane.allotments].map(([itemId, allotment]) => ({
@@ -85,7 +85,7 @@ export class FakeSeckill {
   }
 
   @Answers('count-free-units')
-  countFreeUnits({ saleIds }: RequestOf<'count-free-units'>): Answer<'count-free-units'> {
+  countFreeUnits({ saleIds }: RequestOf<'count-free-units'>): ResponseOf<'count-free-units'> {
     return accept(
       saleIds.flatMap((saleId) => {
         const lane = fakeLanes.get(saleId);
@@ -97,14 +97,14 @@ export class FakeSeckill {
   }
 
   @Answers('remove-sale')
-  remove({ saleId }: RequestOf<'remove-sale'>): Answer<'remove-sale'> {
+  remove({ saleId }: RequestOf<'remove-sale'>): ResponseOf<'remove-sale'> {
     fakeLanes.delete(saleId);
     return accept(null);
   }
 
   /** Returns two pages; the second repeats a row, as a Redis scan can. */
   @Answers('list-holds')
-  listHolds({ saleId, cursor }: RequestOf<'list-holds'>): Answer<'list-holds'> {
+  listHolds({ saleId, cursor }: RequestOf<'list-holds'>): ResponseOf<'list-holds'> {
     const rows = [...(fakeLanes.get(saleId)?.rows.values() ?? [])];
     return accept(cursor === '0' ? { rows: rows.slice(0, 2), cursor: '7' } : { rows: rows.slice(1), cursor: null });
   }

@@ -21,7 +21,7 @@ export class FakeWarehouse extends LocalServer {
   mood: WarehouseMood = 'well';
   readonly stock = new Map<string, number>();
   readonly operations = new Map<string, Operation>();
-  /** Requests per SKU, including those without an answer. */
+  /** Requests per SKU, including those without a response. */
   readonly asked = new Map<string, number>();
 
   constructor(private readonly secret: string) {

@@ -1,7 +1,7 @@
 import {
   reacquiredId,
   unpackItems,
-  type Answer,
+  type ResponseOf,
   type RequestOf,
   type AttemptResult,
   type AuditView,
@@ -18,30 +18,30 @@ import { fakeLanes, FakeSeckill } from './fake.seckill.js';
 import { OrderHarness, type Placed } from './order.harness.js';
 import { paymentWebhook } from './payment-webhook.js';
 
-/** An answer to a reserve request. `reserves`: the units are held and the order is placed, whatever `word` says. */
-interface ReserveAnswer {
+/** A response to a reserve request. `reserves`: the units are held and the order is placed, whatever `word` says. */
+interface ReserveResponse {
   word: AttemptResult['word'];
   reserves?: boolean;
 }
-export const reserved: ReserveAnswer = { word: 'reserved', reserves: true };
+export const reserved: ReserveResponse = { word: 'reserved', reserves: true };
 
 type Attempt = RequestOf<'reserve'>['attempts'][number];
 /** The successive answers for each rid; the last one is repeated. Without an entry: {@link reserved}. */
-export const reserveAnswers = new Map<string, ReserveAnswer[]>();
+export const reserveResponses = new Map<string, ReserveResponse[]>();
 /** Every attempt that was received. */
 export const reserveAttempts: Attempt[] = [];
 let placeOrder: (saleId: string, attempt: Attempt) => Promise<void>;
 
-/** Seckill's reserve endpoint with the answers of the test. */
+/** Seckill's reserve endpoint with the responses of the test. */
 @Controller()
 class FakeReserve {
   @Answers('reserve')
-  async reserve({ saleId, attempts }: RequestOf<'reserve'>): Promise<Answer<'reserve'>> {
+  async reserve({ saleId, attempts }: RequestOf<'reserve'>): Promise<ResponseOf<'reserve'>> {
     const results = await Promise.all(
       attempts.map(async (attempt): Promise<AttemptResult> => {
         reserveAttempts.push(attempt);
-        const answers = reserveAnswers.get(attempt.rid) ?? [reserved];
-        const { word, reserves } = answers.length > 1 ? answers.shift()! : answers[0]!;
+        const responses = reserveResponses.get(attempt.rid) ?? [reserved];
+        const { word, reserves } = responses.length > 1 ? responses.shift()! : responses[0]!;
         if (reserves) await placeOrder(saleId, attempt);
         return { word };
       }),

@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import path from 'node:path';
-import { joinedDigest, type Answer, type PurgeHindrance, type SaleProof } from '@floodgate/contracts';
+import { joinedDigest, type ResponseOf, type PurgeHindrance, type SaleProof } from '@floodgate/contracts';
 import { Jobs } from '@floodgate/platform';
 import { callOf, eventually } from '@floodgate/platform/testing';
 import type { OrderHarness } from './order.harness.js';
@@ -109,7 +109,10 @@ export class PurgeHarness {
     return { dir, proof: JSON.parse(readFileSync(path.join(dir, 'certificate.json'), 'utf8')) as SaleProof };
   }
 
-  request({ saleId, proof }: Pick<EndedSale, 'saleId'> & { proof: SaleProof | null }): Promise<Answer<'purgeSale'>> {
+  request({
+    saleId,
+    proof,
+  }: Pick<EndedSale, 'saleId'> & { proof: SaleProof | null }): Promise<ResponseOf<'purgeSale'>> {
     return this.at.service.client.request(
       'purgeSale',
       callOf({ actor, path: { id: saleId }, body: proof ?? undefined }),
@@ -121,8 +124,10 @@ export class PurgeHarness {
 
   /** The state of the purge, or why it is refused. */
   async outcome(sale: Pick<EndedSale, 'saleId'> & { proof: SaleProof | null }): Promise<string> {
-    const answer = await this.request(sale);
-    return answer.ok ? answer.value.state : ((answer.extra?.['state'] as PurgeHindrance | undefined) ?? answer.code);
+    const response = await this.request(sale);
+    return response.ok
+      ? response.value.state
+      : ((response.extra?.['state'] as PurgeHindrance | undefined) ?? response.code);
   }
 
   /** Purges a sale, and waits until nothing is left of it. */

@@ -3,7 +3,7 @@ import { mkdtemp, rm } from 'node:fs/promises';
 import type { IncomingMessage, ServerResponse } from 'node:http';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
-import type { Answer, Money } from '@floodgate/contracts';
+import type { ResponseOf, Money } from '@floodgate/contracts';
 import {
   AlipayProvider,
   providerConfig,
@@ -54,9 +54,9 @@ export async function sandboxWorld(): Promise<RaceWorld> {
   };
 }
 
-const outcomeOf = (answer: Answer<'payment-notice'>): [number, string] => [
-  statusOf(answer),
-  answer.ok ? String(answer.value['outcome']) : answer.code,
+const outcomeOf = (response: ResponseOf<'payment-notice'>): [number, string] => [
+  statusOf(response),
+  response.ok ? String(response.value['outcome']) : response.code,
 ];
 
 const apiKey = 'the API key of the shop';
@@ -103,9 +103,9 @@ export class WalletWorld extends LocalServer implements RaceWorld {
     if (way?.kind === 'code') return way.text;
     if (way?.kind !== 'address') throw new Error(`the payment ${payment.paymentId} cannot be paid`);
     // Following the redirects scans the code, so Alipay makes the trade.
-    const answer = await fetch(way.url);
-    await answer.arrayBuffer();
-    return answer.ok ? answer.url : `refused with ${answer.status}`;
+    const response = await fetch(way.url);
+    await response.arrayBuffer();
+    return response.ok ? response.url : `refused with ${response.status}`;
   }
 
   async deliver(content: object, { isForged = false, ageSeconds = 0 } = {}): Promise<[number, string]> {
@@ -127,25 +127,25 @@ export class WalletWorld extends LocalServer implements RaceWorld {
       Date.now() - ageSeconds * 1_000,
       isForged || isOld,
     );
-    const answer = await this.request(this.name, sent.headers, sent.body);
-    if (!answer.ok) return outcomeOf(answer);
-    const outcome = String(answer.value['outcome']);
+    const response = await this.request(this.name, sent.headers, sent.body);
+    if (!response.ok) return outcomeOf(response);
+    const outcome = String(response.value['outcome']);
     const isTaken = !/^[A-Z_]+$/.test(outcome);
-    const { status, body } = answer.value['reply'] as { status: number; body: string };
+    const { status, body } = response.value['reply'] as { status: number; body: string };
     if (this.deliveries.isTaken(url, status, body) !== isTaken) throw new Error(`${outcome} was answered with ${body}`);
-    return isTaken ? [200, outcome] : outcomeOf({ ok: false, code: outcome } as Answer<'payment-notice'>);
+    return isTaken ? [200, outcome] : outcomeOf({ ok: false, code: outcome } as ResponseOf<'payment-notice'>);
   }
 
   /** Calls the sandbox's own API, to read its book, to set faults, or to act as the merchant in a dashboard. */
   async control(method: string, where: string, body?: object): Promise<any> {
     const headers = { authorization: `Bearer ${apiKey}`, ...(body && { 'content-type': 'application/json' }) };
-    const answer = await fetch(`${this.sandboxUrl}${where}`, {
+    const response = await fetch(`${this.sandboxUrl}${where}`, {
       method,
       headers,
       body: body ? JSON.stringify(body) : null,
     });
-    const content = await answer.text();
-    if (!answer.ok) throw new Error(`${method} ${where} was answered with ${answer.status} ${content}`);
+    const content = await response.text();
+    if (!response.ok) throw new Error(`${method} ${where} was answered with ${response.status} ${content}`);
     return content === '' ? null : JSON.parse(content);
   }
 
@@ -153,17 +153,21 @@ export class WalletWorld extends LocalServer implements RaceWorld {
   protected async serve({ url, headers }: IncomingMessage, content: Buffer, response: ServerResponse): Promise<void> {
     const body = content.toString();
     this.received.push(body);
-    const answer = this.forwards
+    const result = this.forwards
       ? await this.request(url!.split('/').at(-1)!, headers as Record<string, string>, body).catch(
           () => 'failed' as const,
         )
       : null;
-    if (answer === 'failed') return void response.writeHead(503).end();
-    const reply = answer?.ok ? (answer.value['reply'] as { status: number; body: string }) : null;
+    if (result === 'failed') return void response.writeHead(503).end();
+    const reply = result?.ok ? (result.value['reply'] as { status: number; body: string }) : null;
     response.writeHead(reply?.status ?? 200).end(reply?.body ?? 'success');
   }
 
-  private request(provider: string, headers: Record<string, string>, body: string): Promise<Answer<'payment-notice'>> {
+  private request(
+    provider: string,
+    headers: Record<string, string>,
+    body: string,
+  ): Promise<ResponseOf<'payment-notice'>> {
     const request = { provider, headers, body: Buffer.from(body).toString('base64') };
     return this.order.service.client.request('payment-notice', request);
   }

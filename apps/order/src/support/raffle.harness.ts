@@ -1,7 +1,7 @@
 import { randomBytes } from 'node:crypto';
 import {
   itemId,
-  type Answer,
+  type ResponseOf,
   type RequestOf,
   type BeaconRound,
   type MessageBody,
@@ -43,12 +43,12 @@ export const heard = {
 @Controller()
 class Neighbours {
   @Answers('get-beacon-chain')
-  chain(): Answer<'get-beacon-chain'> {
+  chain(): ResponseOf<'get-beacon-chain'> {
     return { chain };
   }
 
   @Answers('get-beacon-round')
-  round({ round }: RequestOf<'get-beacon-round'>): Answer<'get-beacon-round'> {
+  round({ round }: RequestOf<'get-beacon-round'>): ResponseOf<'get-beacon-round'> {
     return { beacon: round === beacon.round ? beacon : null };
   }
 
@@ -108,7 +108,7 @@ export class TestRaffle {
     return itemId(this.saleId, number);
   }
 
-  enter(accountId: string, item = 1, ipHash = ''): Promise<Answer<'enter-raffle'>> {
+  enter(accountId: string, item = 1, ipHash = ''): Promise<ResponseOf<'enter-raffle'>> {
     const request = { saleId: this.saleId, accountId, ipHash, itemId: this.item(item) };
     return this.at.service.client.request('enter-raffle', request);
   }
@@ -117,11 +117,11 @@ export class TestRaffle {
   async crowd(size: number): Promise<string[]> {
     const accounts = Array.from({ length: size }, (_, at) => `${this.saleId}-${at}@shop.example`);
     const entered = accounts.map((account, at) => this.enter(account, 1 + (at % this.sale.items.length)));
-    for (const answer of await Promise.all(entered)) accepted(answer);
+    for (const response of await Promise.all(entered)) accepted(response);
     return accounts;
   }
 
-  find(accountId: string): Promise<Answer<'get-raffle-entry'>> {
+  find(accountId: string): Promise<ResponseOf<'get-raffle-entry'>> {
     return this.at.service.client.request('get-raffle-entry', { saleId: this.saleId, accountId });
   }
 
@@ -133,11 +133,11 @@ export class TestRaffle {
     return (await Promise.all(accounts.map((account) => this.entry(account)))).map(({ state }) => state);
   }
 
-  withdraw(accountId: string): Promise<Answer<'withdraw-raffle-entry'>> {
+  withdraw(accountId: string): Promise<ResponseOf<'withdraw-raffle-entry'>> {
     return this.at.service.client.request('withdraw-raffle-entry', { saleId: this.saleId, accountId });
   }
 
-  goAhead(): Promise<Answer<'draw-raffle'>> {
+  goAhead(): Promise<ResponseOf<'draw-raffle'>> {
     const request = { actor: operator, saleId: this.saleId, reason: 'the beacon is down' };
     return this.at.service.client.request('draw-raffle', request, { timeoutMs: 10_000 });
   }

@@ -3,7 +3,7 @@ import { createHash, randomBytes } from 'node:crypto';
 import { copyFileSync, cpSync, existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
-import { itemId, type Answer, type SaleDocument, type View } from '@floodgate/contracts';
+import { itemId, type ResponseOf, type SaleDocument, type View } from '@floodgate/contracts';
 import { callOf } from '@floodgate/platform/testing';
 import { genesisHash } from '../records/proof/ledger-entry-hash.js';
 import { accepted } from './accepted.js';
@@ -49,7 +49,7 @@ export class SaleExportHarness {
     rmSync(this.root, { recursive: true });
   }
 
-  page(saleId: string, cursor: string | null): Promise<Answer<'exportSale'>> {
+  page(saleId: string, cursor: string | null): Promise<ResponseOf<'exportSale'>> {
     return this.at.service.client.request('exportSale', callOf({ path: { id: saleId }, query: { cursor } }));
   }
 
@@ -177,12 +177,12 @@ async function exportTo(root: string, at: OrderHarness, saleId: string): Promise
   const files: Record<string, string> = {};
   let certificate: object = {};
   for (let cursor: string | null = null; ;) {
-    const answer: Answer<'exportSale'> = await at.service.client.request(
+    const response: ResponseOf<'exportSale'> = await at.service.client.request(
       'exportSale',
       callOf({ path: { id: saleId }, query: { cursor } }),
     );
-    if (!answer.ok) throw new Error(answer.detail);
-    const view: View.SaleExportView = answer.value;
+    if (!response.ok) throw new Error(response.detail);
+    const view: View.SaleExportView = response.value;
     files[view.file] = (files[view.file] ?? '') + view.text;
     certificate = view.certificate;
     cursor = view.nextCursor;

@@ -1,7 +1,7 @@
 import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
-import type { Answer } from '@floodgate/contracts';
+import type { ResponseOf } from '@floodgate/contracts';
 import { AppProcess, CallbackReceiver, freePort } from '@floodgate/platform/testing';
 import { OrderHarness } from './order.harness.js';
 
@@ -13,7 +13,7 @@ export class SandboxProviderHarness {
   private constructor(
     readonly order: OrderHarness,
     readonly sandbox: AppProcess,
-    /** Receives the provider's callbacks; it answers 200 and drops them unless the test sets `answer`. */
+    /** Receives the provider's callbacks; it answers 200 and drops them unless the test sets `response`. */
     readonly gateway: CallbackReceiver,
     readonly callbackUrl: string,
     private readonly folder: string,
@@ -43,7 +43,7 @@ export class SandboxProviderHarness {
   }
 
   /** Forwards a callback to the order service, as the gateway does. */
-  forward(signature: string, body: Buffer): Promise<Answer<'payment-notice'>> {
+  forward(signature: string, body: Buffer): Promise<ResponseOf<'payment-notice'>> {
     return this.order.service.client.request('payment-notice', {
       provider: 'sandbox',
       headers: { 'x-signature': signature },
@@ -53,15 +53,15 @@ export class SandboxProviderHarness {
 }
 
 /** The HTTP status that the gateway answers to the provider. */
-export const statusOf = (answer: Answer<'payment-notice'>): number =>
-  answer.ok ? 200 : ({ BAD_SIGNATURE: 401, INVALID_REQUEST: 400 }[answer.code as string] ?? 500);
+export const statusOf = (response: ResponseOf<'payment-notice'>): number =>
+  response.ok ? 200 : ({ BAD_SIGNATURE: 401, INVALID_REQUEST: 400 }[response.code as string] ?? 500);
 
 /** Decides a payment on the provider's page. Returns the HTTP status. */
 export async function decide(paymentUrl: string, decision: object): Promise<number> {
-  const answer = await fetch(paymentUrl, {
+  const response = await fetch(paymentUrl, {
     method: 'POST',
     headers: { 'content-type': 'application/json' },
     body: JSON.stringify(decision),
   });
-  return answer.status;
+  return response.status;
 }

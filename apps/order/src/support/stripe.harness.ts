@@ -16,8 +16,8 @@ export interface StartedPayment {
 }
 
 /**
- * The answers that a buyer got. `waits`: each time after which to try again, in milliseconds. `end`: the payment was
- * opened, the time to pay was over, or an answer had no time (`nothing`).
+ * The responses that a buyer got. `waits`: each time after which to try again, in milliseconds. `end`: the payment was
+ * opened, the time to pay was over, or a response had no time (`nothing`).
  */
 export interface PatientBuyer {
   waits: number[];
@@ -64,7 +64,7 @@ export class StripeHarness {
     return { ...payment, session };
   }
 
-  /** Starts a payment, and tries again after the time in each answer. */
+  /** Starts a payment, and tries again after the time in each response. */
   async payOnSignal(placed: Placed): Promise<PatientBuyer> {
     const waits: number[] = [];
     for (;;) {
@@ -91,8 +91,8 @@ export class StripeHarness {
   /** Sends a webhook as the gateway does. Returns the outcome or the code of the refusal. */
   async outcomeOf({ body, headers }: Event): Promise<unknown> {
     const request = { provider: 'stripe', headers, body: body.toString('base64') };
-    const answer = await this.at.service.client.request('payment-notice', request);
-    return answer.ok ? answer.value['outcome'] : answer.code;
+    const response = await this.at.service.client.request('payment-notice', request);
+    return response.ok ? response.value['outcome'] : response.code;
   }
 
   /** The POST requests that have `part` in their path or idempotency key. */

@@ -2,7 +2,7 @@ import { randomBytes, randomUUID } from 'node:crypto';
 import {
   itemId,
   type Actor,
-  type Answer,
+  type ResponseOf,
   type ImportedCode,
   type OrderView,
   type SaleDocument,
@@ -57,7 +57,7 @@ export class VoucherHarness {
     sale: CodeSale,
     codes: readonly ImportedCode[],
     again: { importId?: string; chunk?: number } = {},
-  ): Promise<Answer<'import-codes'>> {
+  ): Promise<ResponseOf<'import-codes'>> {
     return this.at.service.client.request('import-codes', {
       importId: again.importId ?? randomUUID(),
       chunk: again.chunk ?? 0,
@@ -82,7 +82,7 @@ export class VoucherHarness {
       );
   }
 
-  pool(sale: CodeSale): Promise<Answer<'get-code-pool'>> {
+  pool(sale: CodeSale): Promise<ResponseOf<'get-code-pool'>> {
     return this.at.service.client.request('get-code-pool', { saleId: sale.saleId, itemId: itemOf(sale) });
   }
 

@@ -48,13 +48,13 @@ export class WechatPayHarness {
 
   /** Calls the sandbox's own API, which controls the fake. */
   async control(method: 'PUT' | 'POST', path: string, body: object): Promise<void> {
-    const answer = await fetch(new URL(path, this.provider.settings.url), {
+    const response = await fetch(new URL(path, this.provider.settings.url), {
       method,
       headers: { authorization: 'Bearer the API key of the shop', 'content-type': 'application/json' },
       body: JSON.stringify(body),
     });
-    const text = await answer.text();
-    if (!answer.ok) throw new Error(`the sandbox answered ${path} with ${text}`);
+    const text = await response.text();
+    if (!response.ok) throw new Error(`the sandbox answered ${path} with ${text}`);
   }
 
   /** An order with a payment that has no trade yet. */
@@ -68,7 +68,7 @@ export class WechatPayHarness {
     const started = await this.started();
     await decide(await this.world.open(started.payment), { outcome: 'capture' });
     const found = await this.provider.read(started.paymentId);
-    await this.order.service.get(PaymentWebhookHandler).handleAnswer('wechat-pay', found!);
+    await this.order.service.get(PaymentWebhookHandler).handleResponse('wechat-pay', found!);
     expect(await this.order.state(started)).toBe('PAID');
     return started;
   }

@@ -6,7 +6,7 @@ import {
   isRaffle,
   refuseField,
   type Actor,
-  type Answer,
+  type ResponseOf,
   type RequestOf,
   type Outcome,
 } from '@floodgate/contracts';
@@ -44,7 +44,7 @@ export class ActivityController {
 
   /** Refuses with `FORBIDDEN`, `INVALID_REQUEST` and `errors`, or `IDEMPOTENCY_KEY_REUSED`. Then nothing is stored. */
   @Answers('create-activity')
-  async create({ actor, input, key, nowMs }: RequestOf<'create-activity'>): Promise<Answer<'create-activity'>> {
+  async create({ actor, input, key, nowMs }: RequestOf<'create-activity'>): Promise<ResponseOf<'create-activity'>> {
     if (!hasRight(actor, 'sell')) return notAMerchant();
     const read = readActivity(input);
     if (!read.ok) return read;
@@ -74,7 +74,7 @@ export class ActivityController {
 
   /** Refuses with `NOT_FOUND` if the actor may not see the activity. */
   @Answers('getActivity')
-  async get({ actor, nowMs, path: { id: activityId } }: RequestOf<'getActivity'>): Promise<Answer<'getActivity'>> {
+  async get({ actor, nowMs, path: { id: activityId } }: RequestOf<'getActivity'>): Promise<ResponseOf<'getActivity'>> {
     const sales = await this.activities.find(activityId);
     return sales[0] && maySee(sales[0], actor) ? activityView(sales, nowMs) : noSuchActivity();
   }

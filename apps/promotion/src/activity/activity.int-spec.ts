@@ -1,5 +1,5 @@
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
-import type { Answer, RequestOf, SaleDocument } from '@floodgate/contracts';
+import type { ResponseOf, RequestOf, SaleDocument } from '@floodgate/contracts';
 import { Database } from '@floodgate/platform';
 import { callOf } from '@floodgate/platform/testing';
 import { approver, merchant, operator, PromotionFixture } from '../support/promotion.fixture.js';
@@ -25,22 +25,22 @@ const move = (
   actor = merchant,
   reason = 'too dear',
 ) => at.client.request('move-activity', { actor, activityId, action, reason, nowMs: Date.now() });
-const valueOf = (answer: Answer<'getActivity'>) => {
-  if (!answer.ok) throw new Error(JSON.stringify(answer));
-  return answer.value;
+const valueOf = (response: ResponseOf<'getActivity'>) => {
+  if (!response.ok) throw new Error(JSON.stringify(response));
+  return response.value;
 };
 const statesOf = async (activityId: string) => {
-  const answer = await at.client.request(
+  const response = await at.client.request(
     'getActivity',
     callOf({ actor: operator, nowMs: Date.now(), path: { id: activityId } }),
   );
-  return valueOf(answer).sessions.map(({ state }) => state);
+  return valueOf(response).sessions.map(({ state }) => state);
 };
 /** All pages of the public sales. */
 const published = async () => {
   const sales: SaleDocument[] = [];
   for (let cursor: string | null = null; ;) {
-    const page: Answer<'list-published'> = await at.client.request('list-published', { cursor });
+    const page: ResponseOf<'list-published'> = await at.client.request('list-published', { cursor });
     sales.push(...page.sales);
     if (page.next === null) return sales;
     cursor = page.next;
@@ -90,9 +90,9 @@ describe('a new activity', () => {
   it('is not made twice if the request is repeated', async () => {
     const { id: copyOf } = await at.draft();
     const input = { title: 'Once', copyOf, sessions: [hour(1)] };
-    const answers = await Promise.all([1, 2, 3].map(() => create(input, { key: 'a' })));
-    expect(new Set(answers.map((answer) => valueOf(answer).sessions[0]!.saleId)).size).toBe(1);
-    expect(answers.filter((answer) => answer.ok && answer.value.replayed)).toHaveLength(2);
+    const responses = await Promise.all([1, 2, 3].map(() => create(input, { key: 'a' })));
+    expect(new Set(responses.map((response) => valueOf(response).sessions[0]!.saleId)).size).toBe(1);
+    expect(responses.filter((response) => response.ok && response.value.replayed)).toHaveLength(2);
     expect(await create({ ...input, title: 'Other' }, { key: 'a' })).toMatchObject({ code: 'IDEMPOTENCY_KEY_REUSED' });
   });
 
@@ -196,10 +196,10 @@ describe('an approval', () => {
     /** Counts CPU time, because other tests share the machine. The gateway waits 10 s, and Postgres needs a part of them. */
     const quickly = async <T>(request: (options: { timeoutMs: number }) => Promise<T>): Promise<T> => {
       const before = process.cpuUsage();
-      const answer = await request({ timeoutMs: 60_000 });
+      const response = await request({ timeoutMs: 60_000 });
       const { user, system } = process.cpuUsage(before);
       expect((user + system) / 1_000).toBeLessThan(7_000);
-      return answer;
+      return response;
     };
     const request = { actor: merchant, nowMs: Date.now() };
     const input = { title: 'All', copyOf, sessions };

@@ -1,4 +1,4 @@
-import { accept, saleTransitions, type Answer, type RequestOf } from '@floodgate/contracts';
+import { accept, saleTransitions, type ResponseOf, type RequestOf } from '@floodgate/contracts';
 import { Answers, Jobs } from '@floodgate/platform';
 import { Controller, Inject } from '@nestjs/common';
 import { pictureWarnings } from '../sale/pictures.js';
@@ -25,7 +25,7 @@ export class ApprovalController {
 
   /** `validateSessions` lists the refusals. */
   @Answers('move-activity')
-  async move(request: RequestOf<'move-activity'>): Promise<Answer<'move-activity'>> {
+  async move(request: RequestOf<'move-activity'>): Promise<ResponseOf<'move-activity'>> {
     const { activityId, action, reason, nowMs } = request;
     const actor = await this.publishers.check(request.actor);
     const change = { accountId: actor.accountId, action, reason };

@@ -9,7 +9,7 @@ import {
   refuse,
   refuseCursor,
   refuseField,
-  type Answer,
+  type ResponseOf,
   type RequestOf,
   type Refusal,
 } from '@floodgate/contracts';
@@ -28,7 +28,7 @@ export class ApiKeyController {
   constructor(private readonly keys: ApiKeyStore) {}
 
   @Answers('create-api-key')
-  async create({ actor, name, rights, ...key }: RequestOf<'create-api-key'>): Promise<Answer<'create-api-key'>> {
+  async create({ actor, name, rights, ...key }: RequestOf<'create-api-key'>): Promise<ResponseOf<'create-api-key'>> {
     const created = await this.keys.create({
       ...key,
       name: name.trim(),
@@ -40,7 +40,7 @@ export class ApiKeyController {
   }
 
   @Answers('listApiKeys')
-  async list({ actor, query }: RequestOf<'listApiKeys'>): Promise<Answer<'listApiKeys'>> {
+  async list({ actor, query }: RequestOf<'listApiKeys'>): Promise<ResponseOf<'listApiKeys'>> {
     const { merchantId = null, cursor = null, limit } = query;
     const owner = merchantFor(actor, merchantId);
     if (typeof owner !== 'string') return owner;
@@ -49,7 +49,7 @@ export class ApiKeyController {
   }
 
   @Answers('revoke-api-key')
-  async revoke({ actor, merchantId, id }: RequestOf<'revoke-api-key'>): Promise<Answer<'revoke-api-key'>> {
+  async revoke({ actor, merchantId, id }: RequestOf<'revoke-api-key'>): Promise<ResponseOf<'revoke-api-key'>> {
     const owner = merchantFor(actor, merchantId);
     if (typeof owner !== 'string') return owner;
     const revoked = await this.keys.revoke(owner, id, actor.accountId);
@@ -57,7 +57,7 @@ export class ApiKeyController {
   }
 
   @Answers('check-api-keys')
-  async check({ hashes }: RequestOf<'check-api-keys'>): Promise<Answer<'check-api-keys'>> {
+  async check({ hashes }: RequestOf<'check-api-keys'>): Promise<ResponseOf<'check-api-keys'>> {
     return { keys: await this.keys.use(hashes) };
   }
 }

@@ -25,9 +25,9 @@ const create = (changes: Partial<RequestOf<'create-api-key'>> = {}) =>
   });
 async function created(changes: Partial<RequestOf<'create-api-key'>> = {}): Promise<ApiKeyView & { hash: string }> {
   const hash = newHash();
-  const answer = await create({ hash, ...changes });
-  if (!answer.ok) throw new Error(answer.detail);
-  return { ...answer.value, hash };
+  const response = await create({ hash, ...changes });
+  if (!response.ok) throw new Error(response.detail);
+  return { ...response.value, hash };
 }
 const check = async (...hashes: string[]) => (await promotion.client.request('check-api-keys', { hashes })).keys;
 const revoke = (id: string, actor = merchant, merchantId: string | null = null) =>
@@ -88,8 +88,8 @@ it('only its merchant and operators revoke a key, and the audit log names it onc
 });
 
 it('active keys have different names, also if they are made at the same time', async () => {
-  const answers = await Promise.all([create(), create({ name: ' Till 1 ' }), create()]);
-  expect(answers.filter(({ ok }) => !ok)).toMatchObject([errorAt('/name'), errorAt('/name')]);
+  const responses = await Promise.all([create(), create({ name: ' Till 1 ' }), create()]);
+  expect(responses.filter(({ ok }) => !ok)).toMatchObject([errorAt('/name'), errorAt('/name')]);
   await revoke((await list()).items[0]!.id);
   expect(await create()).toMatchObject({ ok: true });
 });

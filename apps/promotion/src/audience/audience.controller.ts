@@ -1,6 +1,14 @@
 import { Controller } from '@nestjs/common';
 import { InjectRepository } from '@nestjs/typeorm';
-import { accept, authorOf, refuse, type Actor, type Answer, type RequestOf, type Outcome } from '@floodgate/contracts';
+import {
+  accept,
+  authorOf,
+  refuse,
+  type Actor,
+  type ResponseOf,
+  type RequestOf,
+  type Outcome,
+} from '@floodgate/contracts';
 import { Answers, Database, type Transaction } from '@floodgate/platform';
 import { AuditLogStore } from '../audit-log/audit-log.store.js';
 import type { Sale } from '../sale/sale.js';
@@ -35,7 +43,7 @@ export class AudienceController {
    * is over, or is approved for everybody. A rejected sale becomes a draft again.
    */
   @Answers('add-audience')
-  addAccounts({ actor, saleId, accounts }: RequestOf<'add-audience'>): Promise<Answer<'add-audience'>> {
+  addAccounts({ actor, saleId, accounts }: RequestOf<'add-audience'>): Promise<ResponseOf<'add-audience'>> {
     return this.change(actor, saleId, 'import-audience', async (tx, sale) => {
       const added = await this.members.grow(tx, sale, accounts);
       return { added, duplicates: accounts.length - added, byCode: sale.audience?.byCode ?? false };
@@ -43,7 +51,7 @@ export class AudienceController {
   }
 
   @Answers('add-audience-codes')
-  addCodes({ actor, saleId, codes }: RequestOf<'add-audience-codes'>): Promise<Answer<'add-audience-codes'>> {
+  addCodes({ actor, saleId, codes }: RequestOf<'add-audience-codes'>): Promise<ResponseOf<'add-audience-codes'>> {
     return this.change(actor, saleId, 'add-audience-codes', async (tx, sale) => {
       const added = await this.members.addCodes(tx, sale, codes);
       return { added, duplicates: codes.length - added, byCode: true };
@@ -55,7 +63,7 @@ export class AudienceController {
    * wrong or used up.
    */
   @Answers('join-audience')
-  async join({ saleId, accountId, code }: RequestOf<'join-audience'>): Promise<Answer<'join-audience'>> {
+  async join({ saleId, accountId, code }: RequestOf<'join-audience'>): Promise<ResponseOf<'join-audience'>> {
     return this.database.transaction(async (tx) => {
       const [sale] = await findSales(tx.with(this.rows), { where: { id: saleId, state: publicState } });
       if (!sale) return refuse('SALE_NOT_FOUND', 'sale-not-found');
@@ -66,7 +74,7 @@ export class AudienceController {
 
   /** Refuses with `NOT_FOUND` if the actor may not see the sale. */
   @Answers('getAudience')
-  async count({ actor, path: { id: saleId } }: RequestOf<'getAudience'>): Promise<Answer<'getAudience'>> {
+  async count({ actor, path: { id: saleId } }: RequestOf<'getAudience'>): Promise<ResponseOf<'getAudience'>> {
     const sale = await this.sales.find(saleId);
     if (!sale || !maySee(sale, actor)) return notFound();
     const { accounts, codes } = await this.members.count(saleId);
@@ -75,13 +83,13 @@ export class AudienceController {
   }
 
   @Answers('list-audience')
-  list({ saleId, after }: RequestOf<'list-audience'>): Promise<Answer<'list-audience'>> {
+  list({ saleId, after }: RequestOf<'list-audience'>): Promise<ResponseOf<'list-audience'>> {
     return this.members.page(saleId, after);
   }
 
   /** The guests with a higher number than `after`, in the order in which they joined. */
   @Answers('list-guests')
-  guests({ saleId, after }: RequestOf<'list-guests'>): Promise<Answer<'list-guests'>> {
+  guests({ saleId, after }: RequestOf<'list-guests'>): Promise<ResponseOf<'list-guests'>> {
     return this.members.pageOfGuests(saleId, after);
   }
 

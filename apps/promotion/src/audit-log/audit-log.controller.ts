@@ -1,5 +1,5 @@
 import { Controller } from '@nestjs/common';
-import { accept, isPersonalAddress, refuseCursor, type Answer, type RequestOf } from '@floodgate/contracts';
+import { accept, isPersonalAddress, refuseCursor, type ResponseOf, type RequestOf } from '@floodgate/contracts';
 import { Answers, Consume, type DeliveryOf } from '@floodgate/platform';
 import { AuditLogStore } from './audit-log.store.js';
 
@@ -13,7 +13,7 @@ export class AuditLogController {
 
   /** The entries, newest first. Refuses an invalid cursor with `INVALID_REQUEST`. */
   @Answers('listAuditLog')
-  async list(request: RequestOf<'listAuditLog'>): Promise<Answer<'listAuditLog'>> {
+  async list(request: RequestOf<'listAuditLog'>): Promise<ResponseOf<'listAuditLog'>> {
     const { limit, cursor = null, accountId = null, subject = null } = request.query;
     if (cursor !== null && !/^[1-9][0-9]{0,17}$/.test(cursor)) return refuseCursor();
     const { items, next } = await this.log.page({ accountId, subject }, cursor, limit);

@@ -1,5 +1,5 @@
 import { Controller } from '@nestjs/common';
-import { accept, refuse, type Answer, type RequestOf } from '@floodgate/contracts';
+import { accept, refuse, type ResponseOf, type RequestOf } from '@floodgate/contracts';
 import { Answers } from '@floodgate/platform';
 import { AbuseStore } from './abuse.store.js';
 import { BlockListStore } from './block-list.store.js';
@@ -18,23 +18,23 @@ export class BlockListController {
   ) {}
 
   @Answers('getBlockedAccount')
-  async get({ path: { accountId } }: RequestOf<'getBlockedAccount'>): Promise<Answer<'getBlockedAccount'>> {
+  async get({ path: { accountId } }: RequestOf<'getBlockedAccount'>): Promise<ResponseOf<'getBlockedAccount'>> {
     const block = await this.blockList.find(accountId);
     return block ? accept(block) : refuse('NOT_FOUND', 'account-not-blocked');
   }
 
   @Answers('set-block')
-  async set({ actor, accountId, reason, untilMs }: RequestOf<'set-block'>): Promise<Answer<'set-block'>> {
+  async set({ actor, accountId, reason, untilMs }: RequestOf<'set-block'>): Promise<ResponseOf<'set-block'>> {
     return accept(await this.blockList.block({ accountId, reason, untilMs, actor: actor.accountId }));
   }
 
   @Answers('lift-block')
-  lift({ actor, accountId }: RequestOf<'lift-block'>): Promise<Answer<'lift-block'>> {
+  lift({ actor, accountId }: RequestOf<'lift-block'>): Promise<ResponseOf<'lift-block'>> {
     return this.blockList.lift(accountId, actor.accountId);
   }
 
   @Answers('list-blocks')
-  async list({ after, endedLoginsAfter }: RequestOf<'list-blocks'>): Promise<Answer<'list-blocks'>> {
+  async list({ after, endedLoginsAfter }: RequestOf<'list-blocks'>): Promise<ResponseOf<'list-blocks'>> {
     const blocks = await this.blockList.changes(after);
     if (endedLoginsAfter === undefined) return blocks;
     const logins = await this.endedLogins.changes(endedLoginsAfter);
@@ -42,7 +42,7 @@ export class BlockListController {
   }
 
   @Answers('report-refusals')
-  async report(report: RequestOf<'report-refusals'>): Promise<Answer<'report-refusals'>> {
+  async report(report: RequestOf<'report-refusals'>): Promise<ResponseOf<'report-refusals'>> {
     return { noted: await this.abuse.take(report) };
   }
 }

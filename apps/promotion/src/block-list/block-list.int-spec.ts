@@ -3,7 +3,7 @@ import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import {
   switchValues,
   type Actor,
-  type Answer,
+  type ResponseOf,
   type RequestOf,
   type AuditLogEntryView,
   type Block,
@@ -261,7 +261,7 @@ describe('the audit log', () => {
     const all: AuditLogEntryView[] = [];
     for (let cursor: string | null = null; ;) {
       const call: RequestOf<'listAuditLog'> = callOf({ query: { limit: 4, cursor } });
-      const outcome: Answer<'listAuditLog'> = await client.request('listAuditLog', call);
+      const outcome: ResponseOf<'listAuditLog'> = await client.request('listAuditLog', call);
       if (!outcome.ok) throw new Error(outcome.detail);
       all.push(...outcome.value.items);
       cursor = outcome.value.nextCursor;

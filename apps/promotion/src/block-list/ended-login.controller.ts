@@ -1,4 +1,4 @@
-import { accept, refuse, type Answer, type RequestOf } from '@floodgate/contracts';
+import { accept, refuse, type ResponseOf, type RequestOf } from '@floodgate/contracts';
 import { Answers, Database } from '@floodgate/platform';
 import { Controller } from '@nestjs/common';
 import { AuditLogStore } from '../audit-log/audit-log.store.js';
@@ -15,13 +15,13 @@ export class EndedLoginController {
 
   /** The audit log gets no entry: it is about staff. */
   @Answers('log-out-everywhere')
-  async logOut({ accountId, issuedMs }: RequestOf<'log-out-everywhere'>): Promise<Answer<'log-out-everywhere'>> {
+  async logOut({ accountId, issuedMs }: RequestOf<'log-out-everywhere'>): Promise<ResponseOf<'log-out-everywhere'>> {
     const result = await this.logins.endOwn(accountId, issuedMs);
     return result === 'ended' ? accept(null) : refuse('UNAVAILABLE', 'too-many-logouts');
   }
 
   @Answers('end-logins')
-  end({ actor, accountId, reason }: RequestOf<'end-logins'>): Promise<Answer<'end-logins'>> {
+  end({ actor, accountId, reason }: RequestOf<'end-logins'>): Promise<ResponseOf<'end-logins'>> {
     return this.database.transaction(async (tx) => {
       await this.logins.endAll(tx, accountId);
       await this.auditLog.add(tx, { accountId: actor.accountId, action: 'end-logins', subject: accountId, reason });

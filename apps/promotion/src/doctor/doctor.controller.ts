@@ -1,4 +1,4 @@
-import { accept, type Answer, type RequestOf } from '@floodgate/contracts';
+import { accept, type ResponseOf, type RequestOf } from '@floodgate/contracts';
 import { Answers, Database, QueueInspector } from '@floodgate/platform';
 import { Controller } from '@nestjs/common';
 import { AuditLogStore } from '../audit-log/audit-log.store.js';
@@ -18,13 +18,13 @@ export class DoctorController {
   ) {}
 
   @Answers('examine-servers')
-  async examine(): Promise<Answer<'examine-servers'>> {
+  async examine(): Promise<ResponseOf<'examine-servers'>> {
     const [facts, postgres] = await Promise.all([this.facts.ofServers('person'), readPostgresVersion(this.database)]);
     return { findings: examineServers(facts, { postgres, broker: this.inspector.brokerVersion }) };
   }
 
   @Answers('saveDoctorReport')
-  save({ actor, body: { findings } }: RequestOf<'saveDoctorReport'>): Promise<Answer<'saveDoctorReport'>> {
+  save({ actor, body: { findings } }: RequestOf<'saveDoctorReport'>): Promise<ResponseOf<'saveDoctorReport'>> {
     return this.database.transaction(async (tx) => {
       const report = await saveDoctorReport(tx, findings);
       const after = { result: report.result };
@@ -34,7 +34,7 @@ export class DoctorController {
   }
 
   @Answers('getDoctorReport')
-  async get(): Promise<Answer<'getDoctorReport'>> {
+  async get(): Promise<ResponseOf<'getDoctorReport'>> {
     return accept({ report: await readDoctorReport(this.database) });
   }
 }

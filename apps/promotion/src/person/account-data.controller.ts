@@ -1,4 +1,4 @@
-import { accept, joinRemainders, type Answer, type RequestOf } from '@floodgate/contracts';
+import { accept, joinRemainders, type ResponseOf, type RequestOf } from '@floodgate/contracts';
 import { Answers, Database, PersonalData } from '@floodgate/platform';
 import { Controller } from '@nestjs/common';
 import { EndedLoginStore } from '../block-list/ended-login.store.js';
@@ -19,7 +19,7 @@ export class AccountDataController {
   ) {}
 
   @Answers('find-account')
-  find({ actor, accountId, match }: RequestOf<'find-account'>): Promise<Answer<'find-account'>> {
+  find({ actor, accountId, match }: RequestOf<'find-account'>): Promise<ResponseOf<'find-account'>> {
     return this.database.transaction(async (tx) => {
       const person = { ...(await withHashes(tx, accountId)), match };
       const found = { ...(await accountData.read(tx, person)), ...(await auditData.read(tx, person)) };
@@ -30,7 +30,7 @@ export class AccountDataController {
 
   /** The audit log comes last, because every transaction takes its lock last. */
   @Answers('erase-account')
-  async erase({ actor, accountId }: RequestOf<'erase-account'>): Promise<Answer<'erase-account'>> {
+  async erase({ actor, accountId }: RequestOf<'erase-account'>): Promise<ResponseOf<'erase-account'>> {
     // In its own transaction: a block takes the lock of the ended logins after that of the rows that are erased below.
     await this.database.transaction((tx) => this.endedLogins.endByMail(tx, accountId));
     await accountData.awaitOutbox(this.database, { accountId });
@@ -42,13 +42,13 @@ export class AccountDataController {
   }
 
   @Answers('find-audit-texts')
-  findTexts({ subjects }: RequestOf<'find-audit-texts'>): Promise<Answer<'find-audit-texts'>> {
+  findTexts({ subjects }: RequestOf<'find-audit-texts'>): Promise<ResponseOf<'find-audit-texts'>> {
     return auditData.read(this.database, { rids: subjects });
   }
 
   /** Entries about these subjects may still be on their way, or be written later. They get no texts. */
   @Answers('erase-audit-texts')
-  eraseTexts({ subjects }: RequestOf<'erase-audit-texts'>): Promise<Answer<'erase-audit-texts'>> {
+  eraseTexts({ subjects }: RequestOf<'erase-audit-texts'>): Promise<ResponseOf<'erase-audit-texts'>> {
     return this.database.transaction(async (tx) => {
       await this.auditLog.markErased(tx, subjects);
       return auditData.erase(tx, { rids: subjects });

@@ -8,7 +8,7 @@ import {
   pictureFormatOf,
   refuse,
   refuseCursor,
-  type Answer,
+  type ResponseOf,
   type RequestOf,
 } from '@floodgate/contracts';
 import { Answers } from '@floodgate/platform';
@@ -28,7 +28,7 @@ export class PictureController {
   ) {}
 
   @Answers('store-picture')
-  async store({ actor, content }: RequestOf<'store-picture'>): Promise<Answer<'store-picture'>> {
+  async store({ actor, content }: RequestOf<'store-picture'>): Promise<ResponseOf<'store-picture'>> {
     if (!hasRight(actor, 'sell')) return notAMerchant();
     const file = Buffer.from(content, 'base64');
     const format = pictureFormatOf(file);
@@ -41,7 +41,7 @@ export class PictureController {
   }
 
   @Answers('remove-picture')
-  async remove({ actor, name }: RequestOf<'remove-picture'>): Promise<Answer<'remove-picture'>> {
+  async remove({ actor, name }: RequestOf<'remove-picture'>): Promise<ResponseOf<'remove-picture'>> {
     const isOperator = hasRight(actor, 'operate');
     if (!isOperator && !hasRight(actor, 'sell')) return notAMerchant();
     const merchantId = isOperator ? null : merchantOf(actor);
@@ -50,7 +50,7 @@ export class PictureController {
   }
 
   @Answers('listPictures')
-  async list({ actor, query }: RequestOf<'listPictures'>): Promise<Answer<'listPictures'>> {
+  async list({ actor, query }: RequestOf<'listPictures'>): Promise<ResponseOf<'listPictures'>> {
     const { cursor = null, limit } = query;
     if (!hasRight(actor, 'sell')) return notAMerchant();
     if (cursor !== null && !/^[1-9][0-9]{0,17}$/.test(cursor)) return refuseCursor();
@@ -58,12 +58,12 @@ export class PictureController {
   }
 
   @Answers('find-pictures')
-  async find({ names }: RequestOf<'find-pictures'>): Promise<Answer<'find-pictures'>> {
+  async find({ names }: RequestOf<'find-pictures'>): Promise<ResponseOf<'find-pictures'>> {
     return { pictures: await this.pictures.find(names) };
   }
 
   @Answers('read-picture-size')
-  async readSize({ name, size, offset }: RequestOf<'read-picture-size'>): Promise<Answer<'read-picture-size'>> {
+  async readSize({ name, size, offset }: RequestOf<'read-picture-size'>): Promise<ResponseOf<'read-picture-size'>> {
     let part = await this.sizes.readPart(name, size, offset);
     if (!part) {
       const refusal = await this.oldPictures.resize(name);
@@ -74,7 +74,7 @@ export class PictureController {
   }
 
   @Answers('read-picture')
-  async read({ name, offset }: RequestOf<'read-picture'>): Promise<Answer<'read-picture'>> {
+  async read({ name, offset }: RequestOf<'read-picture'>): Promise<ResponseOf<'read-picture'>> {
     const part = await this.pictures.readPart(name, offset);
     return part?.length ? accept(part.toString('base64')) : notFound();
   }

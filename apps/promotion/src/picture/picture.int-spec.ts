@@ -94,11 +94,11 @@ describe('an upload', () => {
     await setTotal(1);
     const actor = newMerchant();
     const files = Array.from({ length: 8 }, () => newJpeg(megabyte / 2));
-    const answers = await Promise.all(files.map((file) => store(file, actor)));
+    const responses = await Promise.all(files.map((file) => store(file, actor)));
     const refusal = { code: 'LIMIT_REACHED', detail: expect.stringContaining('use 1 MB of 1 MB') };
-    expect(answers.filter(({ ok }) => !ok)).toMatchObject(Array.from({ length: 6 }, () => refusal));
+    expect(responses.filter(({ ok }) => !ok)).toMatchObject(Array.from({ length: 6 }, () => refusal));
     expect((await list(actor)).usedBytes).toBe(megabyte);
-    expect((await store(files[answers.findIndex(({ ok }) => ok)]!, actor)).ok).toBe(true);
+    expect((await store(files[responses.findIndex(({ ok }) => ok)]!, actor)).ok).toBe(true);
   });
 
   it('is refused above the number of pictures, until one is removed', async () => {

@@ -5,7 +5,7 @@ import {
   isRehearsal,
   rehearsalDrawMs,
   virtualBuyerKey,
-  type Answer,
+  type ResponseOf,
   type RequestOf,
 } from '@floodgate/contracts';
 import { Answers, isoTime, Jobs } from '@floodgate/platform';
@@ -39,7 +39,7 @@ export class RehearsalController {
     saleId,
     besideSales,
     ...size
-  }: RequestOf<'start-rehearsal'>): Promise<Answer<'start-rehearsal'>> {
+  }: RequestOf<'start-rehearsal'>): Promise<ResponseOf<'start-rehearsal'>> {
     const sale = await this.sales.find(saleId);
     if (!sale || isRehearsal(saleId)) return notFound();
     const plan = { ...size, accountId: actor.accountId, lanesMax: this.lanesMax };
@@ -58,7 +58,7 @@ export class RehearsalController {
   }
 
   @Answers('end-rehearsal')
-  end({ actor, saleId, reservationsPerSecond }: RequestOf<'end-rehearsal'>): Promise<Answer<'end-rehearsal'>> {
+  end({ actor, saleId, reservationsPerSecond }: RequestOf<'end-rehearsal'>): Promise<ResponseOf<'end-rehearsal'>> {
     return this.rehearsals.end(saleId, { accountId: actor.accountId, reservationsPerSecond });
   }
 }

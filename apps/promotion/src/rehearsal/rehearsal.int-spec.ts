@@ -1,5 +1,5 @@
 import { afterAll, beforeAll, beforeEach, describe, expect, it } from '@jest/globals';
-import type { Answer, RequestOf, RehearsalView } from '@floodgate/contracts';
+import type { ResponseOf, RequestOf, RehearsalView } from '@floodgate/contracts';
 import { Database, Jobs } from '@floodgate/platform';
 import { callOf, eventually } from '@floodgate/platform/testing';
 import { auditEntriesAbout } from '../support/audit-entries-about.js';
@@ -15,7 +15,7 @@ const sql = (text: string, ...values: unknown[]) => at.service.get(Database).que
 const start = (
   saleId: string,
   changes: Partial<RequestOf<'start-rehearsal'>> = {},
-): Promise<Answer<'start-rehearsal'>> =>
+): Promise<ResponseOf<'start-rehearsal'>> =>
   at.client.request('start-rehearsal', {
     ...{ actor: operator, saleId, buyers: 100, seconds: 10, besideSales: false, nowMs: Date.now() },
     ...changes,
@@ -23,9 +23,9 @@ const start = (
 const end = (saleId: string) =>
   at.client.request('end-rehearsal', { actor: operator, saleId, reservationsPerSecond: 700 });
 async function started(saleId: string): Promise<RehearsalView> {
-  const answer = await start(saleId);
-  if (!answer.ok) throw new Error(answer.detail);
-  return answer.value;
+  const response = await start(saleId);
+  if (!response.ok) throw new Error(response.detail);
+  return response.value;
 }
 const isStored = async (id: string): Promise<boolean> =>
   (await sql('SELECT id FROM sale WHERE id = $1', id)).length > 0;

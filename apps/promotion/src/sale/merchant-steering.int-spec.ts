@@ -10,9 +10,9 @@ beforeAll(async () => {
 });
 afterAll(() => at?.service.stop());
 
-function valueOf<T>(answer: Outcome<T>): T {
-  if (!answer.ok) throw new Error(JSON.stringify(answer));
-  return answer.value;
+function valueOf<T>(response: Outcome<T>): T {
+  if (!response.ok) throw new Error(JSON.stringify(response));
+  return response.value;
 }
 
 describe('a pause', () => {
@@ -33,8 +33,8 @@ describe('a pause', () => {
       [operator, 'pause', 'operator'],
       [merchant, 'resume', 'FORBIDDEN'],
     ] as const) {
-      const answer = await at.move(id, action, actor);
-      const got = answer.ok ? (answer.value.pausedBy ?? answer.value.state) : answer.code;
+      const response = await at.move(id, action, actor);
+      const got = response.ok ? (response.value.pausedBy ?? response.value.state) : response.code;
       expect([actor.accountId, action, got]).toEqual([actor.accountId, action, result]);
     }
   });

@@ -18,8 +18,8 @@ afterAll(() => at?.service.stop());
 const update = (saleId: string, patch: object) =>
   at.client.request('update-sale', { actor: merchant, saleId, patch, nowMs: Date.now() });
 const shown = async (saleId: string): Promise<Record<string, unknown>> => {
-  const answer = await at.get(saleId);
-  return answer.ok ? { ...answer.value } : {};
+  const response = await at.get(saleId);
+  return response.ok ? { ...response.value } : {};
 };
 
 const defaults: Record<string, unknown> = { ...saleInput(), ...termDefaults };

@@ -15,7 +15,7 @@ beforeAll(async () => {
 afterAll(() => at.service.stop());
 
 describe('a sale, from draft to withdrawn', () => {
-  it('is created as a draft: the answer has the fields of the request, the id of the sale, and the ids of its items', async () => {
+  it('is created as a draft: the response has the fields of the request, the id of the sale, and the ids of its items', async () => {
     const input = saleInput({ opensAt: fromNow(minuteMs), closesAt: fromNow(2 * minuteMs) });
     const outcome = await client.request('create-sale', { actor: merchant, input });
     expect(outcome).toMatchObject({
@@ -107,7 +107,7 @@ describe('a sale, from draft to withdrawn', () => {
 });
 
 describe('a draft', () => {
-  it('with errors is refused, and the answer lists all errors', async () => {
+  it('with errors is refused, and the response lists all errors', async () => {
     const outcome = await client.request('create-sale', {
       actor: merchant,
       input: { ...saleInput({ merchantId: 'merchant-2', mode: 'lottery' }), title: '' },
@@ -149,7 +149,7 @@ describe('a draft', () => {
   it('of another merchant is not found, for any request', async () => {
     const sale = await at.draft();
     const other: Actor = { accountId: 'merchant-2', roles: ['merchant'] };
-    const answers = [
+    const responses = [
       await at.get(sale.id, other),
       await client.request('getPreflight', callOf({ actor: other, nowMs: 0, path: { id: sale.id } })),
       await client.request('update-sale', { actor: other, saleId: sale.id, patch: {}, nowMs: 0 }),
@@ -158,7 +158,7 @@ describe('a draft', () => {
       await at.move(sale.id, 'submit', { accountId: 'merchant-2', roles: ['merchant', 'auditor'] }),
       await at.get('nonesuch'),
     ];
-    expect(answers.map((answer) => (answer.ok ? 'ok' : answer.code))).toEqual(answers.map(() => 'NOT_FOUND'));
+    expect(responses.map((response) => (response.ok ? 'ok' : response.code))).toEqual(responses.map(() => 'NOT_FOUND'));
   });
 
   it('is listed newest first, page by page, to its merchant and to other staff', async () => {

@@ -8,7 +8,7 @@ import {
   refuseCursor,
   seesAllSales,
   type Actor,
-  type Answer,
+  type ResponseOf,
   type RequestOf,
   type DrawTerms,
   type Outcome,
@@ -41,13 +41,13 @@ export class SaleController {
 
   /** Returns one sale. Refuses with `NOT_FOUND` if the actor may not see it. */
   @Answers('get-sale')
-  async get({ actor, saleId, nowMs }: RequestOf<'get-sale'>): Promise<Answer<'get-sale'>> {
+  async get({ actor, saleId, nowMs }: RequestOf<'get-sale'>): Promise<ResponseOf<'get-sale'>> {
     return viewed(await this.findFor(actor, saleId), nowMs);
   }
 
   /** Lists sales, newest first. Merchants see their own sales, other staff see all. Refuses an invalid cursor with `INVALID_REQUEST`. */
   @Answers('listAdminSales')
-  async list({ actor, nowMs, query }: RequestOf<'listAdminSales'>): Promise<Answer<'listAdminSales'>> {
+  async list({ actor, nowMs, query }: RequestOf<'listAdminSales'>): Promise<ResponseOf<'listAdminSales'>> {
     const { limit, cursor = null, merchantId = null, ...filter } = query;
     if (cursor !== null && !/^[1-9][0-9]{0,17}$/.test(cursor)) return refuseCursor();
     if (!hasRight(actor, 'see')) return refuse('FORBIDDEN', 'sale-list-needs-staff');
@@ -66,7 +66,7 @@ export class SaleController {
 
   /** Submits, recalls, approves, publishes, rejects, pauses, resumes, closes or withdraws a sale. `checkAction` lists the refusals. */
   @Answers('move-sale')
-  async move(request: RequestOf<'move-sale'>): Promise<Answer<'move-sale'>> {
+  async move(request: RequestOf<'move-sale'>): Promise<ResponseOf<'move-sale'>> {
     const { saleId, action, reason, seenVersion, nowMs } = request;
     const actor = await this.publishers.check(request.actor);
     const drawTerms = approves(action) ? await this.drawTermsFor(saleId) : null;
@@ -89,7 +89,11 @@ export class SaleController {
 
   /** Returns the results of the checklist before arming. */
   @Answers('getPreflight')
-  async preflight({ actor, nowMs, path: { id: saleId } }: RequestOf<'getPreflight'>): Promise<Answer<'getPreflight'>> {
+  async preflight({
+    actor,
+    nowMs,
+    path: { id: saleId },
+  }: RequestOf<'getPreflight'>): Promise<ResponseOf<'getPreflight'>> {
     const found = await this.findFor(actor, saleId);
     if (!found.ok) return found;
     const facts = await this.facts.gather(found.value, 'person');
@@ -97,25 +101,29 @@ export class SaleController {
   }
 
   @Answers('getChangeRules')
-  async rules({ actor, nowMs, path: { id: saleId } }: RequestOf<'getChangeRules'>): Promise<Answer<'getChangeRules'>> {
+  async rules({
+    actor,
+    nowMs,
+    path: { id: saleId },
+  }: RequestOf<'getChangeRules'>): Promise<ResponseOf<'getChangeRules'>> {
     const found = await this.findFor(actor, saleId);
     return found.ok ? accept(changeRules(found.value, nowMs, await this.publishers.check(actor))) : found;
   }
 
   /** Lists all public sales for the gateways, with their secrets. A secret must not leave the platform. */
   @Answers('list-published')
-  async listPublished({ cursor, since }: RequestOf<'list-published'>): Promise<Answer<'list-published'>> {
+  async listPublished({ cursor, since }: RequestOf<'list-published'>): Promise<ResponseOf<'list-published'>> {
     const { sales, next, mark } = await this.sales.published(cursor, since ?? null, Date.now());
     return { sales: sales.map(saleDocument), next, mark };
   }
 
   @Answers('get-published')
-  async getPublished({ saleId }: RequestOf<'get-published'>): Promise<Answer<'get-published'>> {
+  async getPublished({ saleId }: RequestOf<'get-published'>): Promise<ResponseOf<'get-published'>> {
     const sale = await this.sales.find(saleId);
     return { sale: sale && isPublic(sale) ? saleDocument(sale) : null };
   }
 
-  /** Asks before the sale is locked. Null for a race, and if there is no answer. */
+  /** Asks before the sale is locked. Null for a race, and if there is no response. */
   private async drawTermsFor(saleId: string): Promise<DrawTerms | null> {
     const sale = await this.sales.find(saleId);
     return sale ? ((await this.facts.drawOf(sale))?.terms ?? null) : null;

@@ -24,7 +24,7 @@ import {
 } from './sale.rows.js';
 
 /**
- * The most items, and characters of descriptions, in a page of sales, so that the answer is not too large for the broker. One sale alone may
+ * The most items, and characters of descriptions, in a page of sales, so that the response is not too large for the broker. One sale alone may
  * have more characters.
  */
 const itemsPerPageMax = 5_000;

@@ -1,4 +1,4 @@
-import { accept, pseudonymOf, type Answer, type RequestOf } from '@floodgate/contracts';
+import { accept, pseudonymOf, type ResponseOf, type RequestOf } from '@floodgate/contracts';
 import { Answers, RequestClient } from '@floodgate/platform';
 import { Controller } from '@nestjs/common';
 import { notFound } from './draft/edit-sale.js';
@@ -13,7 +13,7 @@ export class WaitingLineController {
   ) {}
 
   @Answers('find-in-line')
-  async find({ saleId, accountIds }: RequestOf<'find-in-line'>): Promise<Answer<'find-in-line'>> {
+  async find({ saleId, accountIds }: RequestOf<'find-in-line'>): Promise<ResponseOf<'find-in-line'>> {
     const sale = await this.sales.find(saleId);
     if (!sale) return notFound();
     const accounts = new Map(accountIds.map((accountId) => [pseudonymOf(sale.ridSecret, accountId), accountId]));

@@ -4,7 +4,7 @@ import {
   merchantOf,
   refuse,
   refuseCursor,
-  type Answer,
+  type ResponseOf,
   type RequestOf,
 } from '@floodgate/contracts';
 import { Answers } from '@floodgate/platform';
@@ -28,7 +28,7 @@ export class SelfPublishingController {
 
   /** The cursor is encoded, because it is an account and goes into a URL. */
   @Answers('listSelfPublishers')
-  async page({ query }: RequestOf<'listSelfPublishers'>): Promise<Answer<'listSelfPublishers'>> {
+  async page({ query }: RequestOf<'listSelfPublishers'>): Promise<ResponseOf<'listSelfPublishers'>> {
     const { cursor = null, limit } = query;
     const after = Buffer.from(cursor ?? '', 'base64url').toString();
     if (cursor !== null && !accountSchema.safeParse(after).success) return refuseCursor();
@@ -42,7 +42,7 @@ export class SelfPublishingController {
   async allow({
     actor,
     path: { merchantId },
-  }: RequestOf<'allowSelfPublishing'>): Promise<Answer<'allowSelfPublishing'>> {
+  }: RequestOf<'allowSelfPublishing'>): Promise<ResponseOf<'allowSelfPublishing'>> {
     return accept(await this.publishers.allow(actor.accountId, merchantId));
   }
 
@@ -50,18 +50,18 @@ export class SelfPublishingController {
   async forbid({
     actor,
     path: { merchantId },
-  }: RequestOf<'forbidSelfPublishing'>): Promise<Answer<'forbidSelfPublishing'>> {
+  }: RequestOf<'forbidSelfPublishing'>): Promise<ResponseOf<'forbidSelfPublishing'>> {
     const wasAllowed = await this.publishers.forbid(actor.accountId, merchantId);
     return wasAllowed ? accept(null) : refuse('NOT_FOUND', 'self-publisher-not-found');
   }
 
   @Answers('check-self-publishing')
-  async check({ actor }: RequestOf<'check-self-publishing'>): Promise<Answer<'check-self-publishing'>> {
+  async check({ actor }: RequestOf<'check-self-publishing'>): Promise<ResponseOf<'check-self-publishing'>> {
     return accept((await this.publishers.check(actor)).publishesAlone === true);
   }
 
   @Answers('get-approvers')
-  async approvers({ actor, hasStaffList }: RequestOf<'get-approvers'>): Promise<Answer<'get-approvers'>> {
+  async approvers({ actor, hasStaffList }: RequestOf<'get-approvers'>): Promise<ResponseOf<'get-approvers'>> {
     const others = (accounts: string[]): string[] =>
       accounts.filter((account) => !isAuthor(actor, account)).slice(0, approversMax);
     return accept({

@@ -16,9 +16,9 @@ beforeAll(async () => {
 beforeEach(() => allow(merchantId));
 afterAll(() => at?.service.stop());
 
-function valueOf<T>(answer: Outcome<T>): T {
-  if (!answer.ok) throw new Error(JSON.stringify(answer));
-  return answer.value;
+function valueOf<T>(response: Outcome<T>): T {
+  if (!response.ok) throw new Error(JSON.stringify(response));
+  return response.value;
 }
 
 const allow = async (id: string): Promise<void> =>

@@ -50,7 +50,7 @@ export class StaffLoginStore {
 const removeExpiredSql = `
 DELETE FROM staff_login WHERE hash IN (SELECT hash FROM staff_login WHERE expires_at <= now() FOR UPDATE SKIP LOCKED)`;
 
-/** A request that arrives twice gets the first answer again. */
+/** A request that arrives twice gets the first response again. */
 const insertSql = `
 INSERT INTO staff_login (hash, email, expires_at) VALUES ($1, $2, now() + make_interval(hours => $3))
 ON CONFLICT (hash) DO UPDATE SET hash = excluded.hash RETURNING expires_at AS "expiresAt"`;

@@ -7,7 +7,7 @@ import {
   refuseField,
   refuseMerchantId,
   accountOfMail,
-  type Answer,
+  type ResponseOf,
   type RequestOf,
   type Refusal,
 } from '@floodgate/contracts';
@@ -26,7 +26,7 @@ export class StaffController {
 
   /** The cursor is encoded, because it is an address and goes into a URL. */
   @Answers('list-staff')
-  async page({ fixedOperators, cursor, limit }: RequestOf<'list-staff'>): Promise<Answer<'list-staff'>> {
+  async page({ fixedOperators, cursor, limit }: RequestOf<'list-staff'>): Promise<ResponseOf<'list-staff'>> {
     const after = cursor === null ? null : accountOfMail(Buffer.from(cursor, 'base64url').toString());
     if (cursor !== null && after === null) return refuseCursor();
     const { items, nextCursor } = await this.list.page(fixedOperators, after, limit);
@@ -34,13 +34,13 @@ export class StaffController {
   }
 
   @Answers('find-staff-member')
-  async find({ fixedOperators, email }: RequestOf<'find-staff-member'>): Promise<Answer<'find-staff-member'>> {
+  async find({ fixedOperators, email }: RequestOf<'find-staff-member'>): Promise<ResponseOf<'find-staff-member'>> {
     const member = await this.list.find(fixedOperators, email);
     return accept({ isListed: member !== null, needsStaffHost: member?.roles.some(isStaffRole) ?? false });
   }
 
   @Answers('save-staff-member')
-  async save(request: RequestOf<'save-staff-member'>): Promise<Answer<'save-staff-member'>> {
+  async save(request: RequestOf<'save-staff-member'>): Promise<ResponseOf<'save-staff-member'>> {
     const { actor, fixedOperators, email, merchantId } = request;
     const roles = listedRoles.filter((role) => request.roles.includes(role));
     const change = { accountId: actor.accountId, fixedOperators };
@@ -52,7 +52,7 @@ export class StaffController {
     actor,
     fixedOperators,
     email,
-  }: RequestOf<'remove-staff-member'>): Promise<Answer<'remove-staff-member'>> {
+  }: RequestOf<'remove-staff-member'>): Promise<ResponseOf<'remove-staff-member'>> {
     const result = await this.list.remove({ accountId: actor.accountId, fixedOperators }, email);
     if (result === 'removed') return accept(null);
     if (result === 'not-listed') return notListed();
@@ -64,26 +64,26 @@ export class StaffController {
     actor,
     fixedOperators,
     email,
-  }: RequestOf<'end-staff-logins'>): Promise<Answer<'end-staff-logins'>> {
+  }: RequestOf<'end-staff-logins'>): Promise<ResponseOf<'end-staff-logins'>> {
     const isListed = await this.list.endLogins({ accountId: actor.accountId, fixedOperators }, email);
     return isListed ? accept(null) : notListed();
   }
 
   @Answers('start-staff-login')
-  async startLogin(request: RequestOf<'start-staff-login'>): Promise<Answer<'start-staff-login'>> {
+  async startLogin(request: RequestOf<'start-staff-login'>): Promise<ResponseOf<'start-staff-login'>> {
     const expiresMs = await this.logins.start(request);
     if (expiresMs !== null) return accept({ expiresMs });
     return refuse('FORBIDDEN', 'not-on-staff-list');
   }
 
   @Answers('log-out-staff')
-  async logOut(request: RequestOf<'log-out-staff'>): Promise<Answer<'log-out-staff'>> {
+  async logOut(request: RequestOf<'log-out-staff'>): Promise<ResponseOf<'log-out-staff'>> {
     await this.logins.end(request);
     return accept(null);
   }
 
   @Answers('check-staff-logins')
-  async check(request: RequestOf<'check-staff-logins'>): Promise<Answer<'check-staff-logins'>> {
+  async check(request: RequestOf<'check-staff-logins'>): Promise<ResponseOf<'check-staff-logins'>> {
     return { logins: await this.logins.check(request) };
   }
 }

@@ -1,6 +1,6 @@
 import { randomBytes, randomUUID } from 'node:crypto';
 import { afterAll, beforeAll, beforeEach, expect, it } from '@jest/globals';
-import type { Answer, ListedRole } from '@floodgate/contracts';
+import type { ResponseOf, ListedRole } from '@floodgate/contracts';
 import { Database } from '@floodgate/platform';
 import { auditEntriesAbout } from '../support/audit-entries-about.js';
 import { operator as actor, PromotionFixture } from '../support/promotion.fixture.js';
@@ -114,7 +114,7 @@ it('the pages of the list have the table and the setting, each address once', as
   const items = [];
   let cursor: string | null = null;
   do {
-    const page: Answer<'list-staff'> = await promotion.client.request('list-staff', {
+    const page: ResponseOf<'list-staff'> = await promotion.client.request('list-staff', {
       fixedOperators,
       cursor,
       limit: 2,

@@ -2,7 +2,7 @@ import { expect } from '@jest/globals';
 import {
   accept,
   type Actor,
-  type Answer,
+  type ResponseOf,
   type RequestOf,
   type MessageBody,
   type MessageName,
@@ -28,7 +28,7 @@ type Changes = Parameters<typeof saleInput>[0];
 
 /**
  * The promotion service with a real Postgres and a real broker. The other services that the checklist asks are replaced, so every sale
- * passes, unless the test sets other answers in `facts`.
+ * passes, unless the test sets other responses in `facts`.
  */
 export class PromotionFixture {
   readonly client: RequestClient;
@@ -93,11 +93,11 @@ export class PromotionFixture {
     action: SaleAction,
     actor: Actor,
     options: Partial<RequestOf<'move-sale'>> = {},
-  ): Promise<Answer<'move-sale'>> {
+  ): Promise<ResponseOf<'move-sale'>> {
     return this.client.request('move-sale', { actor, saleId, action, reason: null, nowMs: Date.now(), ...options });
   }
 
-  get(saleId: string, actor: Actor = operator): Promise<Answer<'get-sale'>> {
+  get(saleId: string, actor: Actor = operator): Promise<ResponseOf<'get-sale'>> {
     return this.client.request('get-sale', { actor, saleId, nowMs: Date.now() });
   }
 
@@ -109,7 +109,7 @@ export class PromotionFixture {
   }
 }
 
-function valueOf(outcome: Answer<'get-sale'>): SaleView {
+function valueOf(outcome: ResponseOf<'get-sale'>): SaleView {
   if (!outcome.ok) throw new Error(JSON.stringify(outcome));
   return outcome.value;
 }

@@ -3,7 +3,7 @@ import { idOfItem, type Sale } from '../sale/sale.js';
 
 export const soundDrawTerms = { delaySeconds: 60, chain: { hash: 'c4'.repeat(32), genesis_time: 0, period: 3 } };
 
-/** The answers of the other services about a sale that passes every check and that Redis has loaded. */
+/** The responses of the other services about a sale that passes every check and that Redis has loaded. */
 export function soundFacts(sale: Sale, changes: Partial<Facts> = {}): Facts {
   const nowMs = Date.now();
   const clock = { sentMs: 0, receivedMs: 10, atMs: nowMs };

@@ -1,5 +1,5 @@
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
-import { switchNames, type Actor, type Answer, type RequestOf, type SwitchView } from '@floodgate/contracts';
+import { switchNames, type Actor, type ResponseOf, type RequestOf, type SwitchView } from '@floodgate/contracts';
 import { Database, type RequestClient } from '@floodgate/platform';
 import { callOf, eventually, startService, type RunningService } from '@floodgate/platform/testing';
 import { AppModule } from '../app.module.js';
@@ -32,7 +32,7 @@ describe('switches', () => {
     const seen: SwitchView[] = [];
     for (let cursor: string | null = null; ;) {
       const call: RequestOf<'listSwitches'> = callOf({ query: { limit: 4, cursor } });
-      const page: Answer<'listSwitches'> = await client.request('listSwitches', call);
+      const page: ResponseOf<'listSwitches'> = await client.request('listSwitches', call);
       if (!page.ok) throw new Error(page.detail);
       seen.push(...page.value.items);
       cursor = page.value.nextCursor;
@@ -83,8 +83,8 @@ describe('switches', () => {
     const database = service.get(Database);
     await database.query("DELETE FROM switch WHERE name = 'reservations.enabled'");
     expect(await client.request('getSwitch', callOf({ path: { name: of } }))).toMatchObject({ value: { value: true } });
-    const answers = await Promise.all([1, 2].map(() => client.request('read-switches', { known })));
-    for (const { version, values } of answers) {
+    const responses = await Promise.all([1, 2].map(() => client.request('read-switches', { known })));
+    for (const { version, values } of responses) {
       expect(values).toEqual(known.values);
       expect(version).toBeGreaterThan(known.version);
     }

@@ -11,7 +11,7 @@ import {
   switches,
   switchError,
   switchNames,
-  type Answer,
+  type ResponseOf,
   type RequestOf,
   type SwitchName,
   type SwitchRow,
@@ -36,7 +36,7 @@ export class SwitchController {
 
   /** Lists the switches by name. The cursor is the last name of the previous page. */
   @Answers('listSwitches')
-  async list({ query }: RequestOf<'listSwitches'>): Promise<Answer<'listSwitches'>> {
+  async list({ query }: RequestOf<'listSwitches'>): Promise<ResponseOf<'listSwitches'>> {
     const { limit, cursor = null } = query;
     if (cursor !== null && !isSwitchName(cursor)) {
       return refuseCursor();
@@ -52,7 +52,7 @@ export class SwitchController {
 
   /** Returns one switch. Refuses an unknown name with `NOT_FOUND`. */
   @Answers('getSwitch')
-  async get({ path: { name } }: RequestOf<'getSwitch'>): Promise<Answer<'getSwitch'>> {
+  async get({ path: { name } }: RequestOf<'getSwitch'>): Promise<ResponseOf<'getSwitch'>> {
     return isSwitchName(name) ? accept(this.view(name, await this.store.all())) : notFound();
   }
 
@@ -60,7 +60,7 @@ export class SwitchController {
    * Sets a switch. Refuses with `NOT_FOUND`, or with `INVALID_REQUEST` and the allowed values. Setting the current value changes nothing.
    */
   @Answers('set-switch')
-  async set({ actor, name, value }: RequestOf<'set-switch'>): Promise<Answer<'set-switch'>> {
+  async set({ actor, name, value }: RequestOf<'set-switch'>): Promise<ResponseOf<'set-switch'>> {
     if (!hasRight(actor, 'operate')) return refuse('FORBIDDEN', 'switches-need-operator');
     if (!isSwitchName(name)) return notFound();
     const error = switchError(name, value);
@@ -75,7 +75,7 @@ export class SwitchController {
    * so that no sale starts again that was stopped for the restore.
    */
   @Answers('read-switches')
-  async read({ known }: RequestOf<'read-switches'>): Promise<Answer<'read-switches'>> {
+  async read({ known }: RequestOf<'read-switches'>): Promise<ResponseOf<'read-switches'>> {
     const stored = stateOf(await this.store.all());
     const isLost = ([name, value]: [string, boolean | number]): boolean => stored.values[name] !== value;
     return known && known.version > stored.version && Object.entries(known.values).some(isLost)

@@ -10,7 +10,7 @@ import { Deliveries } from './deliveries.js';
 import { falseWebhook, type FalseWebhook } from './false-webhooks.js';
 import type { Delivery } from './webhook.js';
 
-/** Real providers send a webhook for each payment without waiting for the answers to others. */
+/** Real providers send a webhook for each payment without waiting for the responses to others. */
 const inFlightMax = 256;
 /** More than `inFlightMax`, because concurrent deliveries of one webhook need their own connections. */
 const connectionsMax = 512;
@@ -27,7 +27,7 @@ const deliveryTimeoutMs = 5_000;
 const earlyMaxMs = 1_000;
 
 /**
- * Delivers webhooks to the shop until each was answered with 200 as often as required. If the process crashes after the shop's answer but
+ * Delivers webhooks to the shop until each was answered with 200 as often as required. If the process crashes after the shop's response but
  * before its own commit, it delivers the webhook again.
  */
 @Injectable()
@@ -97,7 +97,7 @@ export class CallbackRelay implements OnApplicationBootstrap, BeforeApplicationS
 
   private async deliver(webhook: Webhook): Promise<void> {
     const { callbackUrl, body } = webhook;
-    // The answers to false webhooks are ignored.
+    // The responses to false webhooks are ignored.
     for (const kind of webhook.falseNotices.split(',').filter((word) => word !== '')) {
       const { body: untrue, atMs, isForged } = falseWebhook(kind as FalseWebhook, body, Date.now());
       await this.send(callbackUrl, this.deliveries.of(callbackUrl, untrue, this.secret, atMs, isForged));
@@ -126,9 +126,9 @@ export class CallbackRelay implements OnApplicationBootstrap, BeforeApplicationS
   private async send(callbackUrl: string, delivery: Delivery | null): Promise<string | null> {
     if (delivery === null) return null;
     try {
-      const answer = await request(callbackUrl, { method: 'POST', dispatcher: this.agent, ...delivery });
-      const text = await answer.body.text();
-      return this.deliveries.isTaken(callbackUrl, answer.statusCode, text) ? null : `answered ${answer.statusCode}`;
+      const response = await request(callbackUrl, { method: 'POST', dispatcher: this.agent, ...delivery });
+      const text = await response.body.text();
+      return this.deliveries.isTaken(callbackUrl, response.statusCode, text) ? null : `answered ${response.statusCode}`;
     } catch (error) {
       return error instanceof Error ? `${error.name}: ${error.message}` : String(error);
     }

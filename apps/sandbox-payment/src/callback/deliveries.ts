@@ -22,7 +22,7 @@ export class Deliveries {
     return { headers: { 'content-type': 'application/json', 'x-signature': signature(key, body, atMs) }, body };
   }
 
-  /** Alipay repeats a webhook until the answer is the word `success`. The others look only at the status. */
+  /** Alipay repeats a webhook until the response is the word `success`. The others look only at the status. */
   isTaken(callbackUrl: string, status: number, text: string): boolean {
     return status === 200 && (!callbackUrl.endsWith('/alipay') || text === 'success');
   }

@@ -5,12 +5,12 @@ import type { FastifyInstance, FastifyReply, FastifyRequest } from 'fastify';
 import { Misbehaviour } from './misbehaviour.js';
 
 /**
- * Paths whose answers can be lost (`loseReply`): the shop repeats these requests. The switches for faults and the health check always work.
+ * Paths whose responses can be lost (`loseReply`): the shop repeats these requests. The switches for faults and the health check always work.
  */
 const shopApi = /^\/(?:v1\/(?:payments|book)|v3|alipay)\b/;
 const anyApi = /^\/(?:(?:v1\/(?:payments|book)|v3|alipay|sns)\b|checkout\/)/;
 
-/** Simulates connection faults: the provider does not answer at all, or a request takes effect but its answer is lost. */
+/** Simulates connection faults: the provider does not answer at all, or a request takes effect but its response is lost. */
 @Injectable()
 export class ConnectionTrouble implements OnModuleInit, BeforeApplicationShutdown {
   private readonly hanging = new Set<Socket>();
@@ -19,7 +19,7 @@ export class ConnectionTrouble implements OnModuleInit, BeforeApplicationShutdow
     private readonly host: HttpAdapterHost,
     private readonly misbehaviour: Misbehaviour,
   ) {
-    // Closes the connections of requests that got no answer while the provider was down. The clients then send them again.
+    // Closes the connections of requests that got no response while the provider was down. The clients then send them again.
     misbehaviour.onChange(() => this.breakHanging());
   }
 

@@ -70,7 +70,7 @@ describe('callbacks', () => {
       // If the deliveries are concurrent, the shop answers only after it has received all of them.
       await new Promise<void>((resolve) => {
         waiting.push(resolve);
-        if (waiting.length === 20 || concurrentCallback === 0) for (const answer of waiting.splice(0)) answer();
+        if (waiting.length === 20 || concurrentCallback === 0) for (const respond of waiting.splice(0)) respond();
       });
       return 200;
     };
@@ -88,7 +88,7 @@ describe('callbacks', () => {
     await eventually(() => expect(at.typesOf(paymentId)).toEqual(['payment.refunded', 'payment.captured']));
   });
 
-  it('can arrive before the answer to the request that opens the payment', async () => {
+  it('can arrive before the response to the request that opens the payment', async () => {
     await at.misbehave({ earlyCallback: 1 });
     const input = at.payment();
     let opened = false;
@@ -97,14 +97,14 @@ describe('callbacks', () => {
       openedBefore ??= opened;
       return 200;
     };
-    const answer = await at.call('POST', '/v1/payments', input);
+    const response = await at.call('POST', '/v1/payments', input);
     opened = true;
-    expect(answer).toMatchObject({ status: 201, body: { paymentId: input.paymentId } });
+    expect(response).toMatchObject({ status: 201, body: { paymentId: input.paymentId } });
     expect([openedBefore, at.typesOf(input.paymentId)]).toEqual([false, ['payment.captured']]);
     expect(await at.read(input.paymentId)).toMatchObject({ state: 'captured' });
   });
 
-  it('can follow false webhooks, and the answers to those are ignored', async () => {
+  it('can follow false webhooks, and the responses to those are ignored', async () => {
     await at.misbehave({ wrongAmount: 1, unknownType: 1, staleTimestamp: 1, forgedSignature: 1 });
     at.shop.answer = async ({ body }) => (body.includes('dreamt') ? 500 : 200);
     const { paymentId } = await at.captured();
@@ -138,7 +138,7 @@ describe('callbacks', () => {
 });
 
 describe('calls', () => {
-  it('can take effect although their answer is lost', async () => {
+  it('can take effect although their response is lost', async () => {
     const input = at.payment();
     await at.misbehave({ loseReply: 1 });
     await expect(at.call('POST', '/v1/payments', input)).rejects.toEqual(broken);
@@ -185,7 +185,7 @@ describe('calls', () => {
   });
 
   it.each(['refuses', 'hangs'])(
-    'get no answer, and no callbacks are sent, while the provider is down (%s); its switches can still be changed',
+    'get no response, and no callbacks are sent, while the provider is down (%s); its switches can still be changed',
     async (down) => {
       const { paymentId, redirectUrl } = await at.open();
       await at.call('POST', redirectUrl, { outcome: 'capture', delayMs: 1 });

@@ -13,7 +13,7 @@ export const misbehaviourSchema = z.strictObject({
   seed: z.int().min(0).max(0xffff_ffff).default(1),
   /** The whole provider is down: it closes connections at once (`refuses`) or never answers (`hangs`), and sends no callbacks. */
   down: z.enum(['no', 'refuses', 'hangs']).default('no'),
-  /** A request of the shop takes effect, but its connection breaks before the answer. */
+  /** A request of the shop takes effect, but its connection breaks before the response. */
   loseReply: share,
   /** A payment cannot be opened: every request to open it gets a 422 with the reason. */
   refuse: share,
@@ -26,7 +26,7 @@ export const misbehaviourSchema = z.strictObject({
   /** A closed payment is captured anyway, `captureAfterCloseMs` later. */
   captureAfterClose: share,
   captureAfterCloseMs: milliseconds.default(500),
-  /** A payment is captured and reported before the answer to the request that opens it. */
+  /** A payment is captured and reported before the response to the request that opens it. */
   earlyCallback: share,
   /** No webhook is sent. */
   dropCallback: share,

@@ -38,7 +38,7 @@ const statementQuerySchema = z.strictObject({
   orderPrefix: z.string().max(64).default(''),
   cursor: statementCursor.optional(),
   /**
-   * If one of these is set, the answer has only the payments that were captured or refunded from `movedFrom` until before `movedUntil`, for
+   * If one of these is set, the response has only the payments that were captured or refunded from `movedFrom` until before `movedUntil`, for
    * all orders, sorted by payment id.
    */
   movedFrom: z.iso.datetime().optional(),

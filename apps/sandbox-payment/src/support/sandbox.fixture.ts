@@ -40,14 +40,14 @@ export class SandboxFixture {
     return new SandboxFixture(provider, shop, `http://127.0.0.1:${port}`, callbackUrl, folder);
   }
 
-  /** Sends a request to the provider. Throws if the connection breaks, or after `timeoutMs` without an answer. */
+  /** Sends a request to the provider. Throws if the connection breaks, or after `timeoutMs` without a response. */
   async call(
     method: string,
     where: string,
     body?: unknown,
     { key = apiKey, timeoutMs = 20_000 } = {},
   ): Promise<{ status: number; body: any }> {
-    const answer = await fetch(new URL(where, this.url), {
+    const response = await fetch(new URL(where, this.url), {
       method,
       headers: {
         authorization: `Bearer ${key}`,
@@ -56,8 +56,8 @@ export class SandboxFixture {
       signal: AbortSignal.timeout(timeoutMs),
       ...(body === undefined ? {} : { body: JSON.stringify(body) }),
     });
-    const text = await answer.text();
-    return { status: answer.status, body: text.startsWith('{') ? JSON.parse(text) : text };
+    const text = await response.text();
+    return { status: response.status, body: text.startsWith('{') ? JSON.parse(text) : text };
   }
 
   payment(changes: Record<string, unknown> = {}) {
@@ -88,8 +88,8 @@ export class SandboxFixture {
 
   /** Sets the misbehaviour switches. */
   async misbehave(settings: object): Promise<void> {
-    const answer = await this.call('PUT', '/v1/misbehaviour', settings);
-    if (answer.status !== 200) throw new Error(`the switches were refused: ${JSON.stringify(answer.body)}`);
+    const response = await this.call('PUT', '/v1/misbehaviour', settings);
+    if (response.status !== 200) throw new Error(`the switches were refused: ${JSON.stringify(response.body)}`);
   }
 
   webhooksOf(paymentId: string): Webhook[] {

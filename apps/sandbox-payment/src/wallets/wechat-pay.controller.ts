@@ -13,13 +13,13 @@ import { isSignedByMerchant, loadWechatSdk, signatureHeaders, wechatSdk } from '
 import { WechatPayStore } from './wechat-pay.store.js';
 import { h5Path } from './wechat.controller.js';
 
-interface Answer {
+interface WechatResponse {
   status: number;
   content?: object;
   /** A file instead of JSON. WeChat Pay does not sign files. */
   file?: Buffer;
 }
-const refusal = (status: number, code: string): Answer => ({ status, content: { code, message: code } });
+const refusal = (status: number, code: string): WechatResponse => ({ status, content: { code, message: code } });
 
 /** What a test can change in the merchant's account. */
 const accountSchema = z.strictObject({
@@ -64,7 +64,7 @@ export class WechatPayController implements OnModuleInit {
     const { method, url, headers } = request;
     const signed = { method, url, authorization: headers.authorization ?? '', body: JSON.stringify(body) ?? '' };
     const { status, content, file } = isSignedByMerchant(this.wallets, signed)
-      ? await this.answerTo(request, body).catch(() => refusal(500, 'SYSTEM_ERROR'))
+      ? await this.responseTo(request, body).catch(() => refusal(500, 'SYSTEM_ERROR'))
       : refusal(401, 'SIGN_ERROR');
     const text = content ? JSON.stringify(content) : '';
     if (!file && status !== 401) reply.headers(signatureHeaders(this.wallets, text, Date.now()));
@@ -86,7 +86,7 @@ export class WechatPayController implements OnModuleInit {
     return this.store.age(tradeNo, atMs);
   }
 
-  private async answerTo({ method, url }: FastifyRequest, body: any): Promise<Answer> {
+  private async responseTo({ method, url }: FastifyRequest, body: any): Promise<WechatResponse> {
     const { pathname, searchParams } = new URL(url, 'http://wechat');
     const [, , kind, ...rest] = pathname.split('/').map(decodeURIComponent);
     if (kind === 'bill') return this.bill(searchParams.get('bill_date') ?? '');
@@ -104,7 +104,7 @@ export class WechatPayController implements OnModuleInit {
     return closed?.state === 'closed' ? { status: 204 } : refusal(400, 'ORDERPAID');
   }
 
-  private async open(way: string, body: any): Promise<Answer> {
+  private async open(way: string, body: any): Promise<WechatResponse> {
     const { out_trade_no: tradeNo, attach = tradeNo, amount, notify_url: webhookUrl, description } = body;
     if (!this.account.products.includes(way)) return refusal(403, 'NO_AUTH');
     if (body.appid !== this.wallets.known.wechat.appId) return refusal(400, 'APPID_MCHID_NOT_MATCH');
@@ -130,23 +130,23 @@ export class WechatPayController implements OnModuleInit {
     this.descriptions.set(tradeNo, description);
     const prepayId = url.split('/').at(-1);
     // The QR code leads to the page on which this provider's buyers pay, so a phone can scan it.
-    const answers: Record<string, object> = {
+    const responses: Record<string, object> = {
       native: { code_url: url },
       h5: { h5_url: new URL(`${h5Path}?prepay_id=${prepayId}`, url).href },
       jsapi: { prepay_id: prepayId },
     };
-    return answers[way] ? { status: 200, content: answers[way] } : refusal(404, 'NOT_FOUND');
+    return responses[way] ? { status: 200, content: responses[way] } : refusal(404, 'NOT_FOUND');
   }
 
   /** WeChat Pay allows only a few failing requests for refunds in a second. */
-  private async limitedRefund(body: any): Promise<Answer> {
-    const answer = await this.refund(body);
-    if (answer.status === 200) return answer;
+  private async limitedRefund(body: any): Promise<WechatResponse> {
+    const response = await this.refund(body);
+    if (response.status === 200) return response;
     this.refundsFailedAtMs = [...this.refundsFailedAtMs.filter((atMs) => atMs > Date.now() - 1_000), Date.now()];
-    return this.refundsFailedAtMs.length > failedRefundsPerSecondMax ? refusal(429, 'FREQUENCY_LIMITED') : answer;
+    return this.refundsFailedAtMs.length > failedRefundsPerSecondMax ? refusal(429, 'FREQUENCY_LIMITED') : response;
   }
 
-  private async refund({ out_trade_no: tradeNo, out_refund_no: refundNo, amount }: any): Promise<Answer> {
+  private async refund({ out_trade_no: tradeNo, out_refund_no: refundNo, amount }: any): Promise<WechatResponse> {
     const trade = await this.actions.find(tradeNo);
     if (!trade) return refusal(404, 'RESOURCE_NOT_EXISTS');
     const earlier = this.store.refundOfTrade(tradeNo, refundNo);
@@ -160,7 +160,7 @@ export class WechatPayController implements OnModuleInit {
     return this.readRefund(refundNo);
   }
 
-  private async readRefund(refundNo: string): Promise<Answer> {
+  private async readRefund(refundNo: string): Promise<WechatResponse> {
     const made = this.store.refundByNumber(refundNo);
     const trade = made && (await this.actions.find(made.tradeNo));
     if (!made || !trade) return refusal(404, 'RESOURCE_NOT_EXISTS');
@@ -178,7 +178,7 @@ export class WechatPayController implements OnModuleInit {
     return { status: 200, content };
   }
 
-  private bill(day: string): Answer {
+  private bill(day: string): WechatResponse {
     const isReady = Date.now() >= Date.parse(`${day}T00:00:00+08:00`) + billAfterMs && !this.account.hasLateBills;
     if (!isReady) return refusal(400, 'STATEMENT_CREATING');
     const file = this.billOf(day);

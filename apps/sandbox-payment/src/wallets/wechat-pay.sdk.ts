@@ -15,7 +15,7 @@ export function wechatSdk(): WechatSdk {
   return loaded;
 }
 
-/** The headers with which WeChat Pay signs an answer or a webhook. */
+/** The headers with which WeChat Pay signs a response or a webhook. */
 export function signatureHeaders({ known }: Wallets, body: string, atMs: number): Record<string, string> {
   const { Formatter, Rsa } = wechatSdk();
   const [time, nonce] = [String(Math.floor(atMs / 1_000)), Formatter.nonce()];

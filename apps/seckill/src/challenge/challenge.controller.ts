@@ -1,4 +1,4 @@
-import type { Answer, RequestOf } from '@floodgate/contracts';
+import type { ResponseOf, RequestOf } from '@floodgate/contracts';
 import { Answers } from '@floodgate/platform';
 import { Controller } from '@nestjs/common';
 import { unlessAway } from '../unless-away.js';
@@ -7,12 +7,12 @@ import { UsedChallengeStore } from './used-challenge.store.js';
 /** Marks solved challenges as used, so that only one gateway accepts each of them. */
 @Controller()
 export class ChallengeController {
-  private readonly answer = unlessAway('challenges', 'used-challenges-unknown');
+  private readonly respond = unlessAway('challenges', 'used-challenges-unknown');
 
   constructor(private readonly used: UsedChallengeStore) {}
 
   @Answers('use-challenges')
-  useChallenges({ challenges }: RequestOf<'use-challenges'>): Promise<Answer<'use-challenges'>> {
-    return this.answer(async () => ({ fresh: await this.used.use(challenges) }));
+  useChallenges({ challenges }: RequestOf<'use-challenges'>): Promise<ResponseOf<'use-challenges'>> {
+    return this.respond(async () => ({ fresh: await this.used.use(challenges) }));
   }
 }

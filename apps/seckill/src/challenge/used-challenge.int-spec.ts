@@ -28,8 +28,8 @@ const challenge = (changes: object = {}) => ({
 describe('a challenge', () => {
   it('is accepted once, even if parallel requests use it', async () => {
     const one = challenge();
-    const answers = await Promise.all(Array.from({ length: 50 }, () => store.use([one])));
-    expect(answers.flat().filter(Boolean)).toHaveLength(1);
+    const responses = await Promise.all(Array.from({ length: 50 }, () => store.use([one])));
+    expect(responses.flat().filter(Boolean)).toHaveLength(1);
   });
 
   it('does not affect other challenges in the same request, or the same challenge id in another sale', async () => {

@@ -24,12 +24,12 @@ export class CodePoolStore {
     for (const { rid, items } of orders)
       args.push(rid, items.map(({ itemId, quantity }) => `${position.get(itemId)}:${quantity}`).join(','));
     const keys = keysOf(saleId);
-    const answers = await scripts.issueCodes.run<string[]>(
+    const responses = await scripts.issueCodes.run<string[]>(
       this.redis,
       [keys.given, keys.cursors, ...itemIds.map(keys.free)],
       args,
     );
-    return answers.map((answer, index) => readAnswer(orders[index]!.rid, answer));
+    return responses.map((response, index) => readResponse(orders[index]!.rid, response));
   }
 
   /** Adds a page of free ids. @throws InfrastructureError; the page may have been added, and then a repeated call returns `stale` */
@@ -69,8 +69,8 @@ function keysOf(saleId: string): { given: string; cursors: string; free: (itemId
   return { given: `${tag}:given`, cursors: `${tag}:cursors`, free: (itemId) => `${tag}:free:${itemId}` };
 }
 
-function readAnswer(rid: string, answer: string): DispensedCodes {
-  const [word, ...rest] = answer.split('|') as ['issued' | 'short', ...string[]];
+function readResponse(rid: string, response: string): DispensedCodes {
+  const [word, ...rest] = response.split('|') as ['issued' | 'short', ...string[]];
   if (word === 'short') return { rid, word, itemId: rest[0] ?? '', pool: readCursor(rest[1] ?? '', rest[2]) };
   return {
     rid,

@@ -1,4 +1,4 @@
-import type { Answer, RequestOf } from '@floodgate/contracts';
+import type { ResponseOf, RequestOf } from '@floodgate/contracts';
 import { Answers } from '@floodgate/platform';
 import { Controller } from '@nestjs/common';
 import { unlessAway } from '../unless-away.js';
@@ -10,22 +10,22 @@ import { CodePoolStore } from './code-pool.store.js';
  */
 @Controller()
 export class CodeController {
-  private readonly answer = unlessAway('codes', 'codes-unavailable');
+  private readonly respond = unlessAway('codes', 'codes-unavailable');
 
   constructor(private readonly pools: CodePoolStore) {}
 
   @Answers('issue-codes')
-  issue({ saleId, orders }: RequestOf<'issue-codes'>): Promise<Answer<'issue-codes'>> {
-    return this.answer(() => this.pools.issue(saleId, orders));
+  issue({ saleId, orders }: RequestOf<'issue-codes'>): Promise<ResponseOf<'issue-codes'>> {
+    return this.respond(() => this.pools.issue(saleId, orders));
   }
 
   @Answers('load-codes')
-  load(request: RequestOf<'load-codes'>): Promise<Answer<'load-codes'>> {
-    return this.answer(() => this.pools.load(request));
+  load(request: RequestOf<'load-codes'>): Promise<ResponseOf<'load-codes'>> {
+    return this.respond(() => this.pools.load(request));
   }
 
   @Answers('settle-codes')
-  settle(request: RequestOf<'settle-codes'>): Promise<Answer<'settle-codes'>> {
-    return this.answer(() => this.pools.settle(request));
+  settle(request: RequestOf<'settle-codes'>): Promise<ResponseOf<'settle-codes'>> {
+    return this.respond(() => this.pools.settle(request));
   }
 }

@@ -1,10 +1,10 @@
-import type { Answer } from '@floodgate/contracts';
+import type { ResponseOf } from '@floodgate/contracts';
 import { createLogger, errorText, RequestClient } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
 import { StockStore } from '../stock/stock.store.js';
 import { LaneRegistry } from './lane.registry.js';
 
-export type OrderedLane = Answer<'list-lanes'>['lanes'][number];
+export type OrderedLane = ResponseOf<'list-lanes'>['lanes'][number];
 
 const listTimeoutMs = 2_000;
 
@@ -14,7 +14,7 @@ const listTimeoutMs = 2_000;
 @Injectable()
 export class LaneList {
   /**
-   * Whether the order service has answered since the start. Before the first answer, there may be lanes that this process does not know.
+   * Whether the order service has answered since the start. Before the first response, there may be lanes that this process does not know.
    */
   known = false;
   private readonly logger = createLogger('lane-list');

@@ -1,4 +1,4 @@
-import { queues, type Allotment, type Answer, type LaneLoad, type MessageBody } from '@floodgate/contracts';
+import { queues, type Allotment, type ResponseOf, type LaneLoad, type MessageBody } from '@floodgate/contracts';
 import {
   deadLinkMs,
   crashPoint,
@@ -152,8 +152,8 @@ export class LaneLoader {
   private async fill({ lane, load }: LaneToLoad, token: string): Promise<void> {
     // If a later load has begun, this one can stop: the later load repeats all steps, and this token cannot open the lane.
     if ((await this.loads.recount(lane.keys, token)) === 'superseded') return;
-    for (let page: Promise<Answer<'read-rows'>> | null = this.rows(load, null); page;) {
-      const { rows, next }: Answer<'read-rows'> = await page;
+    for (let page: Promise<ResponseOf<'read-rows'>> | null = this.rows(load, null); page;) {
+      const { rows, next }: ResponseOf<'read-rows'> = await page;
       // Requests the next page while this page is applied.
       page = next === null ? null : this.rows(load, next);
       page?.catch(() => undefined); // the next round reports an error of this request
@@ -161,7 +161,7 @@ export class LaneLoader {
     }
   }
 
-  private rows({ saleId, lane }: LaneLoad, after: string | null): Promise<Answer<'read-rows'>> {
+  private rows({ saleId, lane }: LaneLoad, after: string | null): Promise<ResponseOf<'read-rows'>> {
     return this.client.request('read-rows', { saleId, lane, after, limit: rowsPage }, { timeoutMs: readTimeoutMs });
   }
 
@@ -200,7 +200,7 @@ export class LaneLoader {
 }
 
 /** Whether all instances that consume the queue have answered. If there are none, the queue has no leader, and its length is unknown. */
-function isComplete(all: readonly Answer<'count-unjudged'>[]): boolean {
+function isComplete(all: readonly ResponseOf<'count-unjudged'>[]): boolean {
   const instances = Math.max(...all.map((one) => one.instances));
   return instances > 0 && all.filter(({ consumes }) => consumes).length >= instances;
 }

@@ -47,7 +47,7 @@ export class LoadLanesConsumer {
     let ordered = await this.list.request();
     let listed = new Set(ordered.map(nameOf));
     if (!lanes.every((load) => listed.has(nameOf(load)))) {
-      // The list may be the answer to an earlier request, from before the message was sent. So it is requested again.
+      // The list may be the response to an earlier request, from before the message was sent. So it is requested again.
       ordered = await this.list.request();
       listed = new Set(ordered.map(nameOf));
     }

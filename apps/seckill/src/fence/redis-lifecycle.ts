@@ -20,9 +20,9 @@ export class RedisLifecycle implements OnApplicationShutdown {
     readiness.register('redis', () => link.up);
     // The process is ready when the order service has sent its list of lanes, even if the list is empty.
     readiness.register('lanes', () => list.known);
-    const answers = async () => (await redis.ping()) === 'PONG';
+    const responds = async () => (await redis.ping()) === 'PONG';
     for (const queue of ['seckill.sync-stock', 'seckill.change-sale', 'seckill.load-lanes'] as const)
-      probes.register(queue, answers);
+      probes.register(queue, responds);
   }
 
   onApplicationShutdown(): void {

@@ -1,4 +1,4 @@
-import { accept, refuse, type Answer, type RedisCheck } from '@floodgate/contracts';
+import { accept, refuse, type ResponseOf, type RedisCheck } from '@floodgate/contracts';
 import { Answers, createLogger, errorText } from '@floodgate/platform';
 import { Controller } from '@nestjs/common';
 import type { Redis } from 'ioredis';
@@ -21,7 +21,7 @@ export class CheckRedisController {
   ) {}
 
   @Answers('check-redis')
-  async check(): Promise<Answer<'check-redis'>> {
+  async check(): Promise<ResponseOf<'check-redis'>> {
     try {
       const all = await Promise.all(this.servers.all().map(checked));
       const [first] = all;

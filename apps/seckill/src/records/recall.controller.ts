@@ -1,4 +1,4 @@
-import { accept, refuse, type Answer, type RequestOf } from '@floodgate/contracts';
+import { accept, refuse, type ResponseOf, type RequestOf } from '@floodgate/contracts';
 import { Answers, createLogger, errorText, Publisher, PublishError } from '@floodgate/platform';
 import { Controller } from '@nestjs/common';
 import { RedisClock } from '../fence/redis.clock.js';
@@ -29,7 +29,7 @@ export class RecallController {
     saleId,
     lane: number,
     rids,
-  }: RequestOf<'recall-reservations'>): Promise<Answer<'recall-reservations'>> {
+  }: RequestOf<'recall-reservations'>): Promise<ResponseOf<'recall-reservations'>> {
     return this.reader.withLane(saleId, number, async ({ keys }) => {
       const [rows, allotments] = [await this.records.findMany(keys, rids), await this.records.allotments(keys)];
       const nowMs = this.clock.now();
@@ -42,7 +42,7 @@ export class RecallController {
    * decided since.
    */
   @Answers('republish-reservations')
-  async republish(request: RequestOf<'republish-reservations'>): Promise<Answer<'republish-reservations'>> {
+  async republish(request: RequestOf<'republish-reservations'>): Promise<ResponseOf<'republish-reservations'>> {
     return this.reader.withLane(request.saleId, request.lane, async (lane) => {
       const { epoch } = lane;
       const nowMs = this.clock.now();

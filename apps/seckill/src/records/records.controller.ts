@@ -1,4 +1,4 @@
-import { accept, saleOfReservation, type Answer, type RequestOf } from '@floodgate/contracts';
+import { accept, saleOfReservation, type ResponseOf, type RequestOf } from '@floodgate/contracts';
 import { Answers, createLogger, errorText } from '@floodgate/platform';
 import { Controller } from '@nestjs/common';
 import { Fence } from '../fence/fence.js';
@@ -26,7 +26,7 @@ export class RecordsController {
    * there is none.
    */
   @Answers('find-reservation')
-  async findReservation({ rid }: RequestOf<'find-reservation'>): Promise<Answer<'find-reservation'>> {
+  async findReservation({ rid }: RequestOf<'find-reservation'>): Promise<ResponseOf<'find-reservation'>> {
     const saleId = saleOfReservation(rid);
     if (saleId === null) return { found: null, sure: true };
     try {
@@ -49,12 +49,12 @@ export class RecordsController {
   }
 
   @Answers('find-reservations')
-  async findReservations({ rids }: RequestOf<'find-reservations'>): Promise<Answer<'find-reservations'>> {
+  async findReservations({ rids }: RequestOf<'find-reservations'>): Promise<ResponseOf<'find-reservations'>> {
     return { all: await Promise.all(rids.map((rid) => this.findReservation({ rid }))) };
   }
 
   @Answers('audit-lane')
-  async auditLane({ saleId, lane: number }: RequestOf<'audit-lane'>): Promise<Answer<'audit-lane'>> {
+  async auditLane({ saleId, lane: number }: RequestOf<'audit-lane'>): Promise<ResponseOf<'audit-lane'>> {
     return this.reader.withLane(saleId, number, async (lane) => {
       await this.fence.check([lane], { whole: true });
       const counts = await this.records.count(lane.keys);
@@ -68,7 +68,7 @@ export class RecordsController {
   }
 
   @Answers('count-free-units')
-  async countFreeUnits({ saleIds }: RequestOf<'count-free-units'>): Promise<Answer<'count-free-units'>> {
+  async countFreeUnits({ saleIds }: RequestOf<'count-free-units'>): Promise<ResponseOf<'count-free-units'>> {
     try {
       const sales = await Promise.all(
         saleIds.map(async (saleId) => ({ saleId, lanes: await this.fence.findLanes(saleId) })),
@@ -93,7 +93,7 @@ export class RecordsController {
    * A page of all reservations of a lane, unsorted. A reservation may be on two pages, but none is left out. The first cursor is '' or '0'.
    */
   @Answers('list-holds')
-  async listHolds({ saleId, lane: number, cursor }: RequestOf<'list-holds'>): Promise<Answer<'list-holds'>> {
+  async listHolds({ saleId, lane: number, cursor }: RequestOf<'list-holds'>): Promise<ResponseOf<'list-holds'>> {
     return this.reader.withLane(saleId, number, async (lane) => {
       return accept(await this.records.list(lane.keys, cursor || null, holdsPage));
     });

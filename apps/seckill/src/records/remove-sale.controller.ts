@@ -1,4 +1,4 @@
-import type { Answer, RequestOf } from '@floodgate/contracts';
+import type { ResponseOf, RequestOf } from '@floodgate/contracts';
 import { Answers } from '@floodgate/platform';
 import { Controller } from '@nestjs/common';
 import { CodePoolStore } from '../codes/code-pool.store.js';
@@ -12,7 +12,7 @@ import { unlessAway } from '../unless-away.js';
  */
 @Controller()
 export class RemoveSaleController {
-  private readonly answer = unlessAway('remove-sale', 'sale-removal-unavailable');
+  private readonly respond = unlessAway('remove-sale', 'sale-removal-unavailable');
 
   constructor(
     private readonly loads: LoadStore,
@@ -20,8 +20,8 @@ export class RemoveSaleController {
   ) {}
 
   @Answers('remove-sale')
-  remove({ saleId, lanes, voucherIds }: RequestOf<'remove-sale'>): Promise<Answer<'remove-sale'>> {
-    return this.answer(async () => {
+  remove({ saleId, lanes, voucherIds }: RequestOf<'remove-sale'>): Promise<ResponseOf<'remove-sale'>> {
+    return this.respond(async () => {
       for (let lane = 0; lane < lanes; lane++) await this.loads.remove(keysOf(saleId, lane));
       if (voucherIds.length > 0) await this.codes.remove(saleId, voucherIds);
       return null;

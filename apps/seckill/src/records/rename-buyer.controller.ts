@@ -1,4 +1,4 @@
-import type { Answer, RequestOf } from '@floodgate/contracts';
+import type { ResponseOf, RequestOf } from '@floodgate/contracts';
 import { Answers } from '@floodgate/platform';
 import { Controller } from '@nestjs/common';
 import { keysOf } from '../stock/lane.keys.js';
@@ -11,13 +11,13 @@ import { unlessAway } from '../unless-away.js';
  */
 @Controller()
 export class RenameBuyerController {
-  private readonly answer = unlessAway('rename-buyer', 'buyer-renaming-unavailable');
+  private readonly respond = unlessAway('rename-buyer', 'buyer-renaming-unavailable');
 
   constructor(private readonly stock: StockStore) {}
 
   @Answers('rename-buyer')
-  rename({ saleId, lane, rids, name }: RequestOf<'rename-buyer'>): Promise<Answer<'rename-buyer'>> {
-    return this.answer(async () => {
+  rename({ saleId, lane, rids, name }: RequestOf<'rename-buyer'>): Promise<ResponseOf<'rename-buyer'>> {
+    return this.respond(async () => {
       await this.stock.renameBuyer(keysOf(saleId, lane), rids, name);
       return null;
     });

@@ -94,21 +94,21 @@ describe('a request with several attempts', () => {
 describe('before the broker has confirmed', () => {
   it('answers neither reserved nor replayed', async () => {
     const attempt = lane.attempt('ada', 'k');
-    const answered: string[] = [];
+    const responded: string[] = [];
     proxy.hold();
     const all = [reserve(attempt, attempt), reserve(attempt)].map(async (results) =>
-      answered.push(...(await results).map(({ word }) => word)),
+      responded.push(...(await results).map(({ word }) => word)),
     );
     // The broker has both messages, but the proxy delays its confirmations.
     await eventually(() => expect(placed(attempt)).toBe(2));
-    expect(answered).toEqual([]);
+    expect(responded).toEqual([]);
     proxy.release();
     await Promise.all(all);
-    expect([...answered].sort((a, b) => (a < b ? -1 : 1))).toEqual(['replayed', 'replayed', 'reserved']);
+    expect([...responded].sort((a, b) => (a < b ? -1 : 1))).toEqual(['replayed', 'replayed', 'reserved']);
     expect(await lane.counts()).toMatchObject({ 1: [4, 1] });
   });
 
-  it('refused attempts get their answer at once', async () => {
+  it('refused attempts get their response at once', async () => {
     proxy.hold();
     expect(await words(lane.attempt('ada', 'k', [[1, 6]]))).toEqual(['sold-out']);
   });
@@ -129,10 +129,10 @@ describe('if the confirmation of the broker does not arrive', () => {
   it('because the connection broke, the same holds', async () => {
     const attempt = lane.attempt('ada', 'k');
     proxy.hold();
-    const answer = words(attempt);
+    const response = words(attempt);
     await eventually(() => expect(placed(attempt)).toBe(1));
     proxy.refuse();
-    expect(await answer).toEqual(['outcome-unknown']);
+    expect(await response).toEqual(['outcome-unknown']);
     proxy.accept();
     proxy.release();
     await eventually(async () => expect(await words(attempt)).toEqual(['replayed']));
@@ -143,12 +143,12 @@ describe('if the confirmation of the broker does not arrive', () => {
 it('the outcome is unknown if the lane was loaded between the reservation and its confirm', async () => {
   const attempt = lane.attempt('ada', 'k');
   proxy.hold();
-  const answer = words(attempt);
+  const response = words(attempt);
   await eventually(() => expect(placed(attempt)).toBe(1));
   await lane.load();
   await eventually(() => expect(harness.get(LaneRegistry).get(lane.saleId, 0)?.epoch).toBe(2));
   proxy.release();
-  expect(await answer).toEqual(['outcome-unknown']);
+  expect(await response).toEqual(['outcome-unknown']);
   await eventually(async () => expect(await words(attempt)).toEqual(['replayed']));
   expect(await lane.counts()).toMatchObject({ 1: [4, 1] });
 });

@@ -1,4 +1,4 @@
-import { holderOf, stockAccount, type Answer, type RequestOf, type Attempt } from '@floodgate/contracts';
+import { holderOf, stockAccount, type ResponseOf, type RequestOf, type Attempt } from '@floodgate/contracts';
 import { Answers } from '@floodgate/platform';
 import { Controller } from '@nestjs/common';
 import { SaleReserver } from './sale.reserver.js';
@@ -10,7 +10,7 @@ export class ReserveController {
 
   /** Handles buyers' attempts. A gateway sends several of them in one request. Most load of a sale is here, so this code must be fast. */
   @Answers('reserve')
-  async reserve(request: RequestOf<'reserve'>): Promise<Answer<'reserve'>> {
+  async reserve(request: RequestOf<'reserve'>): Promise<ResponseOf<'reserve'>> {
     return { results: await this.sale.reserve({ ...request, attempts: request.attempts.map(ofHolder) }) };
   }
 
@@ -25,7 +25,7 @@ export class ReserveController {
     itemId,
     quantity,
     ...batch
-  }: RequestOf<'hold-take-back'>): Promise<Answer<'hold-take-back'>> {
+  }: RequestOf<'hold-take-back'>): Promise<ResponseOf<'hold-take-back'>> {
     const attempt = {
       rid,
       accountId: stockAccount,

@@ -10,7 +10,7 @@ import { LaneTransfer, type SaleUnits } from './lane.transfer.js';
 
 /**
  * The time for all transfers of one request. It is short, because the other attempts of the request are already decided and wait for the
- * same answer.
+ * same response.
  */
 const transfersMaxMs = 400;
 /**

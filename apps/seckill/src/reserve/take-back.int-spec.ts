@@ -53,7 +53,7 @@ const available = () =>
     .at(-1)?.[1];
 
 describe('units that an operator takes back', () => {
-  it('are reserved, and confirmed by the broker, before the answer', async () => {
+  it('are reserved, and confirmed by the broker, before the response', async () => {
     expect(await hold('a', 2)).toEqual({ word: 'reserved', number: 1, reservedAtMs: expect.any(Number) });
     await eventually(() =>
       expect(takenBack()).toEqual([

@@ -53,7 +53,7 @@ async function reserve(attempt: Attempt): Promise<string> {
 const placed = ({ rid }: Attempt): number => harness.book.placedRids.filter((one) => one === rid).length;
 
 describe('while the broker is away', () => {
-  it('a buyer gets a unit only after the commit, and a lost answer undoes nothing', async () => {
+  it('a buyer gets a unit only after the commit, and a lost response undoes nothing', async () => {
     await loseBroker();
     const [ada, bob] = [lane.attempt('ada', 'k'), lane.attempt('bob', 'k')];
     expect([await reserve(ada), placed(ada)]).toEqual(['reserved', 1]);

@@ -1,4 +1,4 @@
-import type { Answer, RequestOf, LaneUpdate } from '@floodgate/contracts';
+import type { ResponseOf, RequestOf, LaneUpdate } from '@floodgate/contracts';
 import { Answers, createLogger, errorText } from '@floodgate/platform';
 import { Controller } from '@nestjs/common';
 import { Fence } from '../fence/fence.js';
@@ -20,11 +20,11 @@ export class StockUpdateController {
   ) {}
 
   /**
-   * `saleIds: null` requests every lane. If Redis is down, the answer has the lanes as they were last read, but not selling, and the
+   * `saleIds: null` requests every lane. If Redis is down, the response has the lanes as they were last read, but not selling, and the
    * estimated time of Redis's clock.
    */
   @Answers('get-board')
-  async getStockUpdate({ saleIds, known }: RequestOf<'get-board'>): Promise<Answer<'get-board'>> {
+  async getStockUpdate({ saleIds, known }: RequestOf<'get-board'>): Promise<ResponseOf<'get-board'>> {
     const lanes = saleIds === null ? this.lanes.all() : await this.lanesOf(saleIds);
     await this.fence.check(lanes).catch((error: unknown) => this.logger.debug(errorText(error)));
     const atMs = this.clock.now();

@@ -111,7 +111,7 @@ describe('the stock update of a lane', () => {
     await eventually(() => expect(sent().at(-1)).toMatchObject({ state: 'PAUSED', version: 7 }));
   });
 
-  it('is complete in an answer to get-board', async () => {
+  it('is complete in a response to get-board', async () => {
     await request(lane.attempt('ada', 'k', [[1, 2]]));
     const { atMs, lanes } = await harness.client.request('get-board', { saleIds: [lane.saleId] });
     expect(lanes).toEqual([
@@ -122,7 +122,7 @@ describe('the stock update of a lane', () => {
         version: 1,
         state: 'ARMED',
         selling: true,
-        // When Redis was read, which may be a moment before the answer.
+        // When Redis was read, which may be a moment before the response.
         atMs: expect.closeTo(atMs, -5),
         whole: true,
         items: [
@@ -142,7 +142,7 @@ describe('the stock update of a lane', () => {
     expect((await harness.client.request('get-board', { saleIds: ['nosuchsale'] })).lanes).toEqual([]);
   });
 
-  it('leaves out of an answer the admissions that the asker has', async () => {
+  it('leaves out of a response the admissions that the asker has', async () => {
     await request(lane.attempt('ada', 'k'), lane.attempt('bob', 'k'));
     const { saleId } = lane;
     const get = async (known?: RequestOf<'get-board'>['known']) =>

@@ -213,23 +213,23 @@ const plainResults = new Map<string, StockResult>(
   ]),
 );
 
-/** Reads the script's answers to the attempts: `word|detail|...`. @throws Error on an unknown word */
+/** Reads the script's responses to the attempts: `word|detail|...`. @throws Error on an unknown word */
 function readDecided(
   attempts: readonly ReserveAttempt[],
-  answers: readonly string[],
+  responses: readonly string[],
 ): Pick<DecidedBatch, 'results' | 'unconfirmed' | 'waiting'> {
   const results: StockResult[] = [];
   const unconfirmed: Reservation[] = [];
   const waiting: number[] = [];
   const named = new Set<string>();
   for (let at = 0; at < attempts.length; at++) {
-    const answer = answers[at] as string;
-    const plain = plainResults.get(answer);
+    const response = responses[at] as string;
+    const plain = plainResults.get(response);
     if (plain) {
       results.push(plain);
       continue;
     }
-    const details = answer.split('|');
+    const details = response.split('|');
     const result = readResult(details);
     results.push(result);
     // For a repeated attempt, the fourth field tells whether the broker's confirmation is missing, and the fifth has the hash of the

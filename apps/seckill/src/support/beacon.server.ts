@@ -31,7 +31,7 @@ export function signedRound(round: number): { round: number; randomness: string;
 export class BeaconServer extends LocalServer {
   /** The rounds that were requested. */
   readonly asked: number[] = [];
-  /** Returns the answer for a round. Undefined means 404, as for a round that is not published yet. */
+  /** Returns the response for a round. Undefined means 404, as for a round that is not published yet. */
   answer: (round: number) => object | 'silent' | 'hung-up' | undefined = signedRound;
 
   static start(): Promise<BeaconServer> {
@@ -45,9 +45,9 @@ export class BeaconServer extends LocalServer {
   protected serve(request: IncomingMessage, _body: Buffer, response: ServerResponse): void {
     const [, chain, round] = /^\/([0-9a-f]+)\/public\/(\d+)$/.exec(request.url ?? '') ?? [];
     if (round) this.asked.push(Number(round));
-    const answer = chain === testChain.hash ? this.answer(Number(round)) : undefined;
-    if (answer === 'hung-up') request.socket.destroy();
-    if (typeof answer === 'string') return;
-    response.writeHead(answer ? 200 : 404, { 'content-type': 'application/json' }).end(JSON.stringify(answer ?? {}));
+    const result = chain === testChain.hash ? this.answer(Number(round)) : undefined;
+    if (result === 'hung-up') request.socket.destroy();
+    if (typeof result === 'string') return;
+    response.writeHead(result ? 200 : 404, { 'content-type': 'application/json' }).end(JSON.stringify(result ?? {}));
   }
 }

@@ -1,6 +1,6 @@
 import {
   stockAccount,
-  type Answer,
+  type ResponseOf,
   type RequestOf,
   type LaneLoad,
   type MessageBody,
@@ -12,7 +12,7 @@ import { Controller, Inject, type Type } from '@nestjs/common';
 
 /** The data of the simulated order service in tests of seckill: its lanes and rows, and the messages that it received. */
 export class FakeOrderRecords {
-  lanes: Answer<'list-lanes'>['lanes'] = [];
+  lanes: ResponseOf<'list-lanes'>['lanes'] = [];
   rows: SyncRow[] = [];
   undecided = 0;
   /** The number of order processes that consume reservations. Each counts only its own undecided reservations. */
@@ -45,12 +45,12 @@ export function orderFake(
     constructor(@Inject(Publisher) private readonly publisher: Publisher) {}
 
     @Answers('list-lanes')
-    listLanes(): Answer<'list-lanes'> {
+    listLanes(): ResponseOf<'list-lanes'> {
       return { lanes: records.lanes };
     }
 
     @Answers('read-rows')
-    readRows({ saleId, after, limit }: RequestOf<'read-rows'>): Answer<'read-rows'> {
+    readRows({ saleId, after, limit }: RequestOf<'read-rows'>): ResponseOf<'read-rows'> {
       const all = records.rows
         .filter(({ rid }) => rid.startsWith(`${saleId}.`) && (after === null || rid > after))
         .sort((a, b) => (a.rid < b.rid ? -1 : 1));
@@ -60,7 +60,7 @@ export function orderFake(
     }
 
     @Answers('count-unjudged')
-    async countUndecided(): Promise<Answer<'count-unjudged'>> {
+    async countUndecided(): Promise<ResponseOf<'count-unjudged'>> {
       records.counts++;
       return { placeOrderMessages: await undecided(), instances: records.instances, consumes: true };
     }

@@ -106,7 +106,7 @@ export function nextPace(now: Pace, load: Load, byHand: number, nowMs: number): 
   return { ...next, measured: next.pace };
 }
 
-/** How long buyers wait for an answer, and reservations for Postgres, compared with the limits. */
+/** How long buyers wait for a response, and reservations for Postgres, compared with the limits. */
 function crowdingOf({ judged, waitedMs, waiting, soon, behindMs }: Load, pace: number) {
   // Estimates how long the waiting buyers will have waited (Little's law). At the opening few reservations are decided, so the rate is at
   // least half of the measured pace.

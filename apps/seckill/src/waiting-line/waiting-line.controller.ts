@@ -1,4 +1,4 @@
-import { busyFrom, type Answer, type RequestOf } from '@floodgate/contracts';
+import { busyFrom, type ResponseOf, type RequestOf } from '@floodgate/contracts';
 import { Answers } from '@floodgate/platform';
 import { Controller } from '@nestjs/common';
 import { RedisClock } from '../fence/redis.clock.js';
@@ -13,7 +13,7 @@ import { WaitingLineStore } from './waiting-line.store.js';
  */
 @Controller()
 export class WaitingLineController {
-  private readonly answer = unlessAway('line', 'waiting-line-unavailable');
+  private readonly respond = unlessAway('line', 'waiting-line-unavailable');
 
   constructor(
     private readonly store: WaitingLineStore,
@@ -22,8 +22,8 @@ export class WaitingLineController {
   ) {}
 
   @Answers('join-line')
-  join(request: RequestOf<'join-line'>): Promise<Answer<'join-line'>> {
-    return this.answer(async () => {
+  join(request: RequestOf<'join-line'>): Promise<ResponseOf<'join-line'>> {
+    return this.respond(async () => {
       const numbers = await this.store.join(request);
       this.service.note(request.saleId);
       return { numbers };
@@ -31,13 +31,13 @@ export class WaitingLineController {
   }
 
   @Answers('find-line-places')
-  find({ saleId, pseudonyms }: RequestOf<'find-line-places'>): Promise<Answer<'find-line-places'>> {
-    return this.answer(async () => ({ pseudonyms: await this.store.find(saleId, pseudonyms) }));
+  find({ saleId, pseudonyms }: RequestOf<'find-line-places'>): Promise<ResponseOf<'find-line-places'>> {
+    return this.respond(async () => ({ pseudonyms: await this.store.find(saleId, pseudonyms) }));
   }
 
   @Answers('report-line')
-  report(request: RequestOf<'report-line'>): Promise<Answer<'report-line'>> {
-    return this.answer(async () => {
+  report(request: RequestOf<'report-line'>): Promise<ResponseOf<'report-line'>> {
+    return this.respond(async () => {
       await this.store.report(request, this.clock.now());
       if (request.lines.length > 0 || request.judged >= busyFrom) this.service.reported();
       for (const { known } of request.lines) this.service.remember(known);
@@ -47,8 +47,8 @@ export class WaitingLineController {
   }
 
   @Answers('set-line-pace')
-  setPace({ reservationsPerSecond }: RequestOf<'set-line-pace'>): Promise<Answer<'set-line-pace'>> {
-    return this.answer(async () => {
+  setPace({ reservationsPerSecond }: RequestOf<'set-line-pace'>): Promise<ResponseOf<'set-line-pace'>> {
+    return this.respond(async () => {
       await this.service.beginWith(reservationsPerSecond);
       return null;
     });

@@ -208,8 +208,8 @@ describe('a line of a running seckill', () => {
     await join(-1, -1, 'p', 'q');
     await waitingLineWhen(({ last }) => last === 2);
     saleId = selling;
-    const answer = await seckill.client.request('set-line-pace', { reservationsPerSecond: 321 });
-    expect(answer).toEqual({ ok: true, value: null });
+    const response = await seckill.client.request('set-line-pace', { reservationsPerSecond: 321 });
+    expect(response).toEqual({ ok: true, value: null });
     await join(hour, hour, 'a');
     const { perSecond, pace } = await waitingLineWhen((one) => one.pace?.perSecond === 321 && one.perSecond < 1_000);
     expect([pace!.limitedBy, perSecond]).toEqual(['demand', 321]);

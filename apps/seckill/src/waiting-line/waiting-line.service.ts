@@ -27,7 +27,7 @@ interface Shared {
   pace: Pace;
   /** See `queuedOf`. */
   queued: number;
-  /** How many called buyers came but have no answer yet. */
+  /** How many called buyers came but have no response yet. */
   unserved: number;
   calling: boolean;
 }

@@ -52,11 +52,12 @@ export async function warmUpSeckill(maxMs: number = warmUpMaxMs('production')): 
   const controller = objects.get(ReserveController);
   const untilMs = performance.now() + maxMs;
   for (let nth = 0; nth < batches && performance.now() < untilMs; nth++) {
-    // Parses and checks the request and the answer, as the messaging code does.
+    // Parses and checks the request and the response, as the messaging code does.
     const request = parseBy(requests.reserve.request, JSON.parse(JSON.stringify(batch(nth))));
-    const answer = await controller.reserve(request.data!);
-    JSON.stringify(parseBy(requests.reserve.answer, answer).data);
-    if (answer.results[0]?.word !== 'reserved') throw new Error(`the warm-up got ${JSON.stringify(answer.results[0])}`);
+    const response = await controller.reserve(request.data!);
+    JSON.stringify(parseBy(requests.reserve.response, response).data);
+    if (response.results[0]?.word !== 'reserved')
+      throw new Error(`the warm-up got ${JSON.stringify(response.results[0])}`);
   }
 }
 

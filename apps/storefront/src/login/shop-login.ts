@@ -6,7 +6,7 @@ export type TokenSource = () => string | null | Promise<string | null>;
 export class ShopLogin {
   readonly client: Client;
   isLoggedIn = false;
-  /** Whether the buyer wants to log in, and the shop's page has no answer to that. */
+  /** Whether the buyer wants to log in, and the shop's page has no response to that. */
   hasNoWay = false;
   /** Whether a login that appears now may come from another tab. */
   isForeign = false;

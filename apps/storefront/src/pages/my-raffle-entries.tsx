@@ -23,8 +23,8 @@ export function MyRaffleEntries({ client, page, sales, onMore }: Props): JSX.Ele
   const t = useRaffleTexts();
   const { t: usual, time } = useWords();
   const loadMore = async (): Promise<void> => {
-    const answer = await listMyRaffleEntries(client, page.nextCursor);
-    if (answer.ok) onMore({ ...answer.value, items: [...page.items, ...answer.value.items] });
+    const response = await listMyRaffleEntries(client, page.nextCursor);
+    if (response.ok) onMore({ ...response.value, items: [...page.items, ...response.value.items] });
   };
   return (
     <section class="my-entries">

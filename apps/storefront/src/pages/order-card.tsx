@@ -155,7 +155,7 @@ function Items({ order }: { order: Order }): JSX.Element {
 const confirmAgainMs = 4_000;
 
 /**
- * How far the payment of an unpaid order is. Undefined until the first answer, because a buyer who has paid must not be asked to pay. Null:
+ * How far the payment of an unpaid order is. Undefined until the first response, because a buyer who has paid must not be asked to pay. Null:
  * the order needs no payment here, or nothing is known.
  */
 function usePaymentOf(
@@ -169,8 +169,8 @@ function usePaymentOf(
   useEffect(() => {
     if (!isOpen) return;
     const look = async (): Promise<void> => {
-      const answer = await checkPayment(client, id);
-      setProgress((known) => (answer.ok ? answer.value : (known ?? null)));
+      const response = await checkPayment(client, id);
+      setProgress((known) => (response.ok ? response.value : (known ?? null)));
       if (isConfirming) onChanged();
     };
     void look();

@@ -40,11 +40,11 @@ export function Orders({ client, orderId, embeddedBy, onSales }: OrdersProps): J
   const [refusal, setRefusal] = useState<Refusal | null>(null);
   const load = useCallback(
     async (from: string | null): Promise<void> => {
-      const answer = await loadOrders(client, orderId, from);
-      setRefusal(answer.ok ? null : answer);
-      if (!answer.ok) return;
-      setOrders((known) => [...(from === null ? [] : (known ?? [])), ...answer.value.items]);
-      setCursor(answer.value.nextCursor);
+      const response = await loadOrders(client, orderId, from);
+      setRefusal(response.ok ? null : response);
+      if (!response.ok) return;
+      setOrders((known) => [...(from === null ? [] : (known ?? [])), ...response.value.items]);
+      setCursor(response.value.nextCursor);
     },
     [client, orderId],
   );
@@ -133,8 +133,8 @@ function useEntries(client: Client, isNeeded: boolean) {
   const state = useState<Schemas['RaffleEntryPage']>();
   useEffect(() => {
     if (isNeeded)
-      void listMyRaffleEntries(client).then((answer) =>
-        state[1](answer.ok ? answer.value : { items: [], nextCursor: null }),
+      void listMyRaffleEntries(client).then((response) =>
+        state[1](response.ok ? response.value : { items: [], nextCursor: null }),
       );
   }, [client, isNeeded]);
   return state;
@@ -157,9 +157,9 @@ async function renew(
   orderId: string | undefined,
   setOrders: Dispatch<StateUpdater<Order[] | null>>,
 ): Promise<void> {
-  const answer = await loadOrders(client, orderId, null);
-  if (!answer.ok) return;
-  const { items } = answer.value;
+  const response = await loadOrders(client, orderId, null);
+  if (!response.ok) return;
+  const { items } = response.value;
   const isNew = new Set(items.map(({ id }) => id));
   setOrders((known) => [...items, ...(known ?? []).filter(({ id }) => !isNew.has(id))]);
 }

@@ -14,9 +14,9 @@ export function useSalesOf(
   useEffect(() => {
     const load = async (saleId: string): Promise<void> => {
       asked.current.add(saleId);
-      const answer = await client.request<SaleDescription>(`/v1/sales/${saleId}/description`, { anonymous: true });
-      if (answer.ok) setSales((known) => new Map(known).set(saleId, answer.value));
-      else if (answer.code !== 'SALE_NOT_FOUND') asked.current.delete(saleId);
+      const response = await client.request<SaleDescription>(`/v1/sales/${saleId}/description`, { anonymous: true });
+      if (response.ok) setSales((known) => new Map(known).set(saleId, response.value));
+      else if (response.code !== 'SALE_NOT_FOUND') asked.current.delete(saleId);
     };
     for (const { saleId } of orders ?? []) if (!asked.current.has(saleId)) void load(saleId);
   }, [client, orders]);
@@ -28,7 +28,9 @@ export function useListedShop(client: Client, merchantId: string | undefined, is
   const [shop, setShop] = useState<Shop>();
   useEffect(() => {
     if (isNeeded)
-      void listSales(client, null, { merchantId }).then((answer) => answer.ok && setShop(shopOf(answer.value.items)));
+      void listSales(client, null, { merchantId }).then(
+        (response) => response.ok && setShop(shopOf(response.value.items)),
+      );
   }, [client, merchantId, isNeeded]);
   return shop;
 }

@@ -115,19 +115,19 @@ function useSales(client: Client, merchantId: string | undefined): Sales {
   const [rest, setRest] = useState<SalePage | null>(null);
   const [refusal, setRefusal] = useState<Refusal | null>(null);
   const look = async (signal: AbortSignal): Promise<number> => {
-    const answer = await currentSales(client, merchantId);
+    const response = await currentSales(client, merchantId);
     if (signal.aborted) return 0;
-    setRefusal(answer.ok ? null : answer);
-    if (answer.ok) setFirst(answer.value);
-    return answer.ok ? lookAgainMs : lookAgainMs / 5;
+    setRefusal(response.ok ? null : response);
+    if (response.ok) setFirst(response.value);
+    return response.ok ? lookAgainMs : lookAgainMs / 5;
   };
   useEffect(() => pollList(look), [client, merchantId]);
   const cursor = rest ? rest.nextCursor : (first?.nextCursor ?? null);
   const more = async (): Promise<void> => {
-    const answer = await listSales(client, cursor, { merchantId, limit: pageOfSales });
-    setRefusal(answer.ok ? null : answer);
-    if (answer.ok)
-      setRest({ items: [...(rest?.items ?? []), ...answer.value.items], nextCursor: answer.value.nextCursor });
+    const response = await listSales(client, cursor, { merchantId, limit: pageOfSales });
+    setRefusal(response.ok ? null : response);
+    if (response.ok)
+      setRest({ items: [...(rest?.items ?? []), ...response.value.items], nextCursor: response.value.nextCursor });
   };
   // A sale can move to another page between two requests, so duplicates are removed.
   const sales = first && [...new Map([...(rest?.items ?? []), ...first.items].map((sale) => [sale.id, sale])).values()];

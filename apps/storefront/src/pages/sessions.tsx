@@ -92,13 +92,13 @@ function useSessions(client: Client, activityId: string): { sessions: SaleSummar
   const [listed, setListed] = useState<SaleSummary[] | null>(null);
   const [refusal, setRefusal] = useState<Refusal | null>(null);
   const look = async (signal: AbortSignal): Promise<number> => {
-    const answer = await listSales(client, null, { activityId, limit: sessionsMax });
+    const response = await listSales(client, null, { activityId, limit: sessionsMax });
     if (signal.aborted) return 0;
-    setRefusal(answer.ok ? null : answer);
-    if (answer.ok) setListed(answer.value.items);
+    setRefusal(response.ok ? null : response);
+    if (response.ok) setListed(response.value.items);
     // The page of a session polls this list too, so the gateway's pace for its crowd applies.
-    const pacesMs = answer.ok ? answer.value.items.map(({ id }) => lookAgainMsOf(client, id)) : [];
-    return Math.max(answer.ok ? lookAgainMs : lookAgainMs / 5, ...pacesMs);
+    const pacesMs = response.ok ? response.value.items.map(({ id }) => lookAgainMsOf(client, id)) : [];
+    return Math.max(response.ok ? lookAgainMs : lookAgainMs / 5, ...pacesMs);
   };
   useEffect(() => pollList(look), [client, activityId]);
   return { sessions: useClocked(client.clock, listed), refusal };

@@ -1,10 +1,10 @@
 import type { SaleSummary, ServerClock } from '@floodgate/client';
 import { useEffect, useState } from 'preact/hooks';
 
-/** The sales in their states of this moment. Between two answers, they open and end by the platform's clock, without a request. */
+/** The sales in their states of this moment. Between two responses, they open and end by the platform's clock, without a request. */
 export function useClocked(clock: ServerClock, sales: SaleSummary[] | null): SaleSummary[] | null {
   const [, setTurn] = useState(0);
-  // The device's clock may be wrong. Until the platform's time is known, the states of the answer count.
+  // The device's clock may be wrong. Until the platform's time is known, the states of the response count.
   const nowMs = clock.isKnown ? clock.now() : 0;
   const times =
     sales?.flatMap(({ opensAt, closesAt, entriesCloseAt = closesAt }) =>

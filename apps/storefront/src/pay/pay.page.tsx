@@ -74,7 +74,7 @@ function useShop(client: Client, saleId: string | undefined): Shop | undefined {
     if (saleId === undefined) return;
     void client
       .request<Schemas['SaleDescription']>(`/v1/sales/${saleId}/description`, { anonymous: true })
-      .then((answer) => answer.ok && setShop(answer.value.shop));
+      .then((response) => response.ok && setShop(response.value.shop));
   }, [client, saleId]);
   useShopPage(shop, client.url);
   return shop;

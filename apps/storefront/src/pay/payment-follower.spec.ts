@@ -25,23 +25,23 @@ const withCode = pageOf('wechat-pay', { way: code });
 
 /** A page that shows an open payment at Alipay. The test answers each further request, in any order. */
 async function opened() {
-  const requests: { paymentId: string; answer: (answer: Result<Page>) => void }[] = [];
+  const requests: { paymentId: string; answer: (response: Result<Page>) => void }[] = [];
   const states = new Set<string | undefined>();
   const follower = new PaymentFollower(
     'alipay',
-    (paymentId) => new Promise((answer) => requests.push({ paymentId, answer })),
+    (paymentId) => new Promise((response) => requests.push({ paymentId, answer: response })),
     ({ page }) => states.add(page?.state),
   );
   /** Answers the request at this place among those that still wait. Returns the payment that it was about. */
-  const answer = async (at: number, page: Page | Refusal): Promise<string> => {
+  const respond = async (at: number, page: Page | Refusal): Promise<string> => {
     const [request] = requests.splice(at, 1);
     request!.answer('ok' in page ? page : { ok: true, value: page });
     await new Promise(setImmediate);
     return request!.paymentId;
   };
   void follower.look();
-  await answer(0, open);
-  return { follower, answer, requests, states };
+  await respond(0, open);
+  return { follower, answer: respond, requests, states };
 }
 
 describe('the payment page', () => {
@@ -70,7 +70,7 @@ describe('the payment page', () => {
     ['over', over],
     ['replaced', { ...over, replacedBy: 'wechat-pay' }],
     ['lost', lost],
-  ])('keeps the QR code, whenever the answer about the earlier payment arrives: %s', async (_, late) => {
+  ])('keeps the QR code, whenever the response about the earlier payment arrives: %s', async (_, late) => {
     for (const isLookFirst of [true, false]) {
       const { follower, answer, states } = await opened();
       void follower.look();
@@ -97,7 +97,7 @@ describe('the payment page', () => {
     },
   );
 
-  it('does not look while it waits for the answer to a choice', async () => {
+  it('does not look while it waits for the response to a choice', async () => {
     const { follower, requests } = await opened();
     void follower.choose('wechat-pay');
     void follower.look();

@@ -15,13 +15,13 @@ export interface Shown {
 }
 
 /**
- * Follows the payment of an order, also when another payment replaces it. Answers can arrive in any order, so only the answer to the newest
- * request counts. The exception is `paid`: it counts whenever it arrives, and no answer replaces it.
+ * Follows the payment of an order, also when another payment replaces it. Answers can arrive in any order, so only the response to the newest
+ * request counts. The exception is `paid`: it counts whenever it arrives, and no response replaces it.
  */
 export class PaymentFollower {
   shown: Shown = { page: null, refusal: null, busy: null };
   private newest = 0;
-  /** The request whose answer is awaited. */
+  /** The request whose response is awaited. */
   private awaited: 'look' | 'choice' | null = null;
   /** Why the last choice has failed. The buyer can read it until the next choice. */
   private refusedChoice: Refusal | null = null;
@@ -34,7 +34,7 @@ export class PaymentFollower {
     private readonly show: (shown: Shown) => void,
   ) {}
 
-  /** Reads the state of the payment, unless an answer is awaited: a look must not overtake a choice. */
+  /** Reads the state of the payment, unless a response is awaited: a look must not overtake a choice. */
   async look(): Promise<void> {
     if (this.awaited !== null || this.isPaid) return;
     const { page } = this.shown;
@@ -43,7 +43,7 @@ export class PaymentFollower {
     await (hasOldCode ? this.choose(page.provider) : this.request('look', {}));
   }
 
-  /** Returns how the buyer pays at this provider. Null: not at all, or the answer came too late. */
+  /** Returns how the buyer pays at this provider. Null: not at all, or the response came too late. */
   async choose(provider: string, code?: string): Promise<Page['way']> {
     if (this.isPaid) return null;
     const { page } = this.shown;
@@ -60,23 +60,23 @@ export class PaymentFollower {
   private async request(kind: 'look' | 'choice', request: PageRequest): Promise<Page | null> {
     const number = ++this.newest;
     this.awaited = kind;
-    let answer = await this.send(this.paymentId, request);
-    // Another device, or a choice whose answer was lost, has started another payment.
-    while (answer.ok && answer.value.replacedBy && number === this.newest)
-      answer = await this.send(answer.value.replacedBy, {});
-    const saysPaid = answer.ok && answer.value.state === 'paid';
+    let response = await this.send(this.paymentId, request);
+    // Another device, or a choice whose response was lost, has started another payment.
+    while (response.ok && response.value.replacedBy && number === this.newest)
+      response = await this.send(response.value.replacedBy, {});
+    const saysPaid = response.ok && response.value.state === 'paid';
     if (this.isPaid || (number !== this.newest && !saysPaid)) return null;
     this.awaited = null;
-    if (!answer.ok && kind === 'choice') this.refusedChoice = answer;
-    if (answer.ok) this.accept(answer.value);
-    else this.set({ page: this.shown.page, refusal: answer, busy: null });
-    return answer.ok ? answer.value : null;
+    if (!response.ok && kind === 'choice') this.refusedChoice = response;
+    if (response.ok) this.accept(response.value);
+    else this.set({ page: this.shown.page, refusal: response, busy: null });
+    return response.ok ? response.value : null;
   }
 
   private accept(page: Page): void {
     const { page: before, busy } = this.shown;
     const isOpen = page.state === 'open';
-    // Only the answer to a choice has a way. It is kept for as long as its payment is open.
+    // Only the response to a choice has a way. It is kept for as long as its payment is open.
     const kept = isOpen && before?.paymentId === page.paymentId ? before.way : null;
     this.paymentId = page.paymentId;
     if (page.way) this.wayAtMs = Date.now();

@@ -1,5 +1,5 @@
 interface WechatBridge {
-  invoke: (name: string, parameters: object, done: (answer: { err_msg: string }) => void) => void;
+  invoke: (name: string, parameters: object, done: (response: { err_msg: string }) => void) => void;
 }
 
 /** Opens the payment in the browser inside WeChat: https://pay.weixin.qq.com/doc/v3/merchant/4012365342 */

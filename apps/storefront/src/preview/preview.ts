@@ -20,7 +20,7 @@ const refusal = (status: number, code: string): Response =>
 
 let refusedAtMs = -Infinity;
 
-async function answer(url: string, method: string): Promise<Response> {
+async function respond(url: string, method: string): Promise<Response> {
   const { description, stock, login, nowMs, sinceMs } = await given;
   if (method !== 'GET' && method !== 'HEAD') {
     // One press can cause several requests.
@@ -28,13 +28,13 @@ async function answer(url: string, method: string): Promise<Response> {
     refusedAtMs = performance.now();
     return refusal(403, 'FORBIDDEN');
   }
-  const answers: Record<string, object> = {
+  const responses: Record<string, object> = {
     time: { now: new Date(nowMs + performance.now() - sinceMs).toISOString() },
     login,
     description,
     stock,
   };
-  const found = answers[new URL(url, location.href).pathname.split('/').at(-1) ?? ''];
+  const found = responses[new URL(url, location.href).pathname.split('/').at(-1) ?? ''];
   return found ? Response.json(found) : refusal(404, 'NOT_FOUND');
 }
 
@@ -60,7 +60,7 @@ function follow(event: MouseEvent): void {
   else link.target = '_blank';
 }
 
-globalThis.fetch = (url, init) => answer(url instanceof Request ? url.url : String(url), init?.method ?? 'GET');
+globalThis.fetch = (url, init) => respond(url instanceof Request ? url.url : String(url), init?.method ?? 'GET');
 for (const name of ['localStorage', 'sessionStorage']) Object.defineProperty(globalThis, name, { value: memory() });
 addEventListener('click', follow, { capture: true });
 emit('ready');

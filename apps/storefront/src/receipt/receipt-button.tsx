@@ -23,9 +23,9 @@ export function ReceiptButton({ orderId, order, client }: Props): JSX.Element | 
     [receipt, dialog, language],
   );
   const open = async (): Promise<void> => {
-    const answer = await getReceipt(client, orderId);
-    setReceipt(answer.ok ? answer.value : null);
-    setRefusal(answer.ok ? null : answer);
+    const response = await getReceipt(client, orderId);
+    setReceipt(response.ok ? response.value : null);
+    setRefusal(response.ok ? null : response);
   };
   if (!wasPaid(order)) return null;
   return (

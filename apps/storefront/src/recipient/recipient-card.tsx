@@ -45,9 +45,9 @@ export function RecipientCard(props: Props): JSX.Element | null {
   const load = async (mayKnow = false): Promise<void> => {
     const account = await client.account();
     const known = mayKnow ? knownRecipient(props, keptRecipient(account, sale?.id)) : null;
-    const answer = known ? { ok: true as const, value: known } : await getRecipient(client, orderId);
-    // Without an answer, the buyer can type already. The form says if it cannot be saved.
-    setStored(answer.ok ? answer.value : null);
+    const response = known ? { ok: true as const, value: known } : await getRecipient(client, orderId);
+    // Without a response, the buyer can type already. The form says if it cannot be saved.
+    setStored(response.ok ? response.value : null);
     setLast({ account, kept: keptRecipient(account, sale?.id) });
   };
   useEffect(() => void load(true), [client, orderId]);

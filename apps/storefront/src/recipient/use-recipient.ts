@@ -70,20 +70,20 @@ export function useRecipient(options: RecipientOptions, focus: (field: Field | u
     const recipient = recipientOf(rows, typed, regions ?? []);
     // The next order of this sale needs it too, for example after a declined card.
     keepRecipient(account, sale, recipient, isKept);
-    const answer = orderId === null ? null : await setRecipient(client, orderId, recipient);
+    const response = orderId === null ? null : await setRecipient(client, orderId, recipient);
     // After a logout during the request, the device must not keep the recipient again.
-    if (answer?.ok && (await client.account()) === account)
-      keepRecipient(account, sale, recipient, isKept, answer.value);
+    if (response?.ok && (await client.account()) === account)
+      keepRecipient(account, sale, recipient, isKept, response.value);
     // If the buyer has continued to type, that text is sent next time.
     const isNewest = newest.current === draft;
-    setState(isNewest ? (answer?.ok === false ? 'failed' : 'saved') : 'typing');
+    setState(isNewest ? (response?.ok === false ? 'failed' : 'saved') : 'typing');
     if (!isNewest) return false;
-    if (!answer || answer.ok) {
+    if (!response || response.ok) {
       setDraft(null);
-      onSaved(answer?.value ?? null, occasion);
-    } else if (answer.code === 'INVALID_TRANSITION') onSaved(null, occasion);
-    else if (answer.code === 'INVALID_REQUEST')
-      return show(Object.fromEntries(answer.errors.map(({ path }) => [path.split('/')[1], 'refused'])));
+      onSaved(response?.value ?? null, occasion);
+    } else if (response.code === 'INVALID_TRANSITION') onSaved(null, occasion);
+    else if (response.code === 'INVALID_REQUEST')
+      return show(Object.fromEntries(response.errors.map(({ path }) => [path.split('/')[1], 'refused'])));
     return true;
   };
   /** Returns false if the buyer has to correct something. */

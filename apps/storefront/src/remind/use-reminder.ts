@@ -23,17 +23,17 @@ export function useReminder(logins: Logins, saleId: string, account: string | nu
   const [state, setState] = useState<Reminder['state']>('none');
   const [refusal, setRefusal] = useState<Refusal | null>(null);
   const [pressedAtMs, setPressedAtMs] = useStoredState<number | null>(`floodgate remind ${saleId}`, null);
-  /** Rises with each request, so that an answer to an earlier one, or for another account, is ignored. */
+  /** Rises with each request, so that a response to an earlier one, or for another account, is ignored. */
   const turn = useRef(0);
   const isOn = state === 'waiting' || state === 'sent';
 
   const run = async (action: 'read' | 'set' | 'remove'): Promise<void> => {
     const mine = ++turn.current;
-    const answer = await { read: getReminder, set: setReminder, remove }[action](client, saleId);
+    const response = await { read: getReminder, set: setReminder, remove }[action](client, saleId);
     if (mine !== turn.current) return;
-    setRefusal(answer.ok || action === 'read' ? null : answer);
-    if (!answer.ok) return;
-    setState(answer.value.state);
+    setRefusal(response.ok || action === 'read' ? null : response);
+    if (!response.ok) return;
+    setState(response.value.state);
     // After a shop's own login, the platform may not know the buyer's time zone.
     if (action === 'set') await sendLanguage(client);
   };
@@ -58,6 +58,6 @@ export function useReminder(logins: Logins, saleId: string, account: string | nu
 }
 
 const remove: typeof getReminder = async (client, saleId) => {
-  const answer = await removeReminder(client, saleId);
-  return answer.ok ? { ...answer, value: { saleId, state: 'none' } } : answer;
+  const response = await removeReminder(client, saleId);
+  return response.ok ? { ...response, value: { saleId, state: 'none' } } : response;
 };

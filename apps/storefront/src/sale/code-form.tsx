@@ -27,9 +27,9 @@ export function CodeForm({ session, client, saleId, account, isRefused, onAdmitt
     const input = (event.currentTarget as HTMLFormElement).elements.namedItem('code') as HTMLInputElement;
     const code = input.value.trim();
     if (!code) return;
-    const answer = await session.enterCode(code);
-    setRefusal(answer.ok ? null : answer);
-    if (!answer.ok) return;
+    const response = await session.enterCode(code);
+    setRefusal(response.ok ? null : response);
+    if (!response.ok) return;
     client.storage.setItem(name, 'accepted');
     setAccepted(true);
     if (isRefused) onAdmitted();

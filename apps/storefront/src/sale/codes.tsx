@@ -13,9 +13,9 @@ export function Codes({ orderId, client }: { orderId: string; client: Client }):
   const [order, setOrder] = useState<Schemas['Order'] | null>(null);
   const [refusal, setRefusal] = useState<Refusal | null>(null);
   const load = async (): Promise<void> => {
-    const answer = await getOrder(client, orderId);
-    setRefusal(answer.ok ? null : answer);
-    if (answer.ok) setOrder(answer.value);
+    const response = await getOrder(client, orderId);
+    setRefusal(response.ok ? null : response);
+    if (response.ok) setOrder(response.value);
   };
   // The button that had the focus is gone.
   useEffect(() => heading.current?.focus(), [order]);

@@ -39,7 +39,7 @@ export function useOrderFacts(
   const [order, setOrder] = useState<Order | null>(null);
   useEffect(() => {
     if (!awaitsGoods && !hasCause && !lacksTitles) return;
-    const load = (): void => void getOrder(client, id).then((answer) => answer.ok && setOrder(answer.value));
+    const load = (): void => void getOrder(client, id).then((response) => response.ok && setOrder(response.value));
     if (!isKnown) load();
     return awaitsGoods ? whileVisible(load, lookAtOrdersMs) : undefined;
   }, [client, id, version, awaitsGoods, hasCause, lacksTitles, isKnown]);

@@ -8,7 +8,7 @@ interface Options {
   saleId: string;
   account: string | null | undefined;
   reserve: (items: readonly ReservationItem[]) => Promise<void>;
-  /** Called if a page has reserved the items, and was closed before it got the answer. */
+  /** Called if a page has reserved the items, and was closed before it got the response. */
   onFound: (reservationId: string, items: readonly ReservationItem[]) => void;
 }
 

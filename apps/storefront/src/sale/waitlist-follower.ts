@@ -45,11 +45,11 @@ function useWaitlist({ client, saleId, isLoggedIn, onServed }: Props): WaitlistS
 
   const look = async (): Promise<void> => {
     if (document.visibilityState === 'hidden') return;
-    const answer = await getWish(client, saleId);
-    if (!answer.ok) return;
-    setFound(answer.value);
-    if (waiting && !answer.value) setWasRemoved(true);
-    if (waiting && answer.value?.reservationId) onServed(answer.value.reservationId);
+    const response = await getWish(client, saleId);
+    if (!response.ok) return;
+    setFound(response.value);
+    if (waiting && !response.value) setWasRemoved(true);
+    if (waiting && response.value?.reservationId) onServed(response.value.reservationId);
   };
   useEffect(() => {
     setFound(null);
@@ -71,14 +71,14 @@ function useWaitlist({ client, saleId, isLoggedIn, onServed }: Props): WaitlistS
     setBusyWith(itemId);
     setRefusal(null);
     setWasRemoved(false);
-    const answer = await makeWish(client, saleId, [{ itemId, quantity: 1 }]);
+    const response = await makeWish(client, saleId, [{ itemId, quantity: 1 }]);
     setBusyWith(null);
-    if (answer.ok) setFound(answer.value);
-    else setRefusal({ itemId, why: answer });
+    if (response.ok) setFound(response.value);
+    else setRefusal({ itemId, why: response });
   };
   const remove = async (): Promise<void> => {
-    const answer = await removeWish(client, saleId);
-    if (answer.ok) setFound(null);
+    const response = await removeWish(client, saleId);
+    if (response.ok) setFound(null);
   };
   return {
     waiting,

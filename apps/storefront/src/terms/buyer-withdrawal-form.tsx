@@ -16,7 +16,7 @@ interface Props {
   order: Order;
   client: Client;
   withdrawable: readonly ReservationItem[];
-  onSent: (answer: Schemas['BuyerWithdrawals']) => void;
+  onSent: (response: Schemas['BuyerWithdrawals']) => void;
   onKeep: () => void;
 }
 
@@ -40,12 +40,12 @@ export function BuyerWithdrawalForm({ order, client, withdrawable, onSent, onKee
     const line = reason.replaceAll(/\p{Cc}/gu, ' ').trim();
     setSending(true);
     const isAll = withdrawable.every((item) => unitsOf(item) === item.quantity);
-    const answer = await declareBuyerWithdrawal(client, order.id, {
+    const response = await declareBuyerWithdrawal(client, order.id, {
       ...(!isAll && { items }),
       ...(line && { reason: line }),
     });
     setSending(false);
-    return answer.ok ? onSent(answer.value) : setError(refusalText(answer, language));
+    return response.ok ? onSent(response.value) : setError(refusalText(response, language));
   };
   const onSubmit = (event: Event): void => {
     event.preventDefault();

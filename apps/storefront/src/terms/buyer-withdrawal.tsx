@@ -24,16 +24,16 @@ export function BuyerWithdrawals({ order, client, onChanged }: Props): JSX.Eleme
   const t = useBuyerWithdrawalTexts();
   const root = useRef<HTMLDivElement>(null);
   const [step, setStep] = useState<'first' | 'form' | 'kept' | 'sent'>('first');
-  const [answered, setAnswered] = useState<Known | null>(null);
+  const [submitted, setSubmitted] = useState<Known | null>(null);
   // The page loads its orders again only from time to time.
-  const known = answered && countIn(answered) > countIn(order) ? answered : order;
+  const known = submitted && countIn(submitted) > countIn(order) ? submitted : order;
   const { buyerWithdrawals = [], withdrawable = [] } = known;
   useLayoutEffect(() => {
     const next = { first: null, form: 'form h3', kept: 'button', sent: '.notice:last-of-type' }[step];
     if (next) root.current?.querySelector<HTMLElement>(next)?.focus();
   }, [step]);
-  const onSent = (answer: Known): void => {
-    setAnswered(answer);
+  const onSent = (response: Known): void => {
+    setSubmitted(response);
     setStep('sent');
     onChanged();
   };

@@ -47,8 +47,8 @@ function useCounts({ client, saleId, limit, view }: Props): Counts | null {
     if (!isNear) return undefined;
     let isCurrent = true;
     const load = async (): Promise<void> => {
-      const answer = await getUnpaidReservations(client, saleId);
-      if (isCurrent) setCounts(answer.ok ? answer.value : null);
+      const response = await getUnpaidReservations(client, saleId);
+      if (isCurrent) setCounts(response.ok ? response.value : null);
     };
     // The buyer may come back from asking the shop for a reset.
     const onReturn = (): void => void (document.hidden || load());

@@ -53,11 +53,11 @@ describe('an entry token', () => {
   });
 
   it('is requested with a solved puzzle if the sale has one, and with another puzzle if the first was already used', async () => {
-    const answers: Record<string, unknown[]> = {
+    const responses: Record<string, unknown[]> = {
       'entry-token': [problem(403, 'CHALLENGE_FAILED'), problem(403, 'CHALLENGE_FAILED'), { token: 't' }],
       challenge: [{ puzzle: 1 }, { puzzle: 2 }],
     };
-    const { client, sent } = scriptedClient(({ path }) => answers[path.slice(path.lastIndexOf('/') + 1)]!.shift(), {
+    const { client, sent } = scriptedClient(({ path }) => responses[path.slice(path.lastIndexOf('/') + 1)]!.shift(), {
       solve: async (puzzle) => `solved ${String(puzzle)}`,
     });
     expect(await entryToken(client, 'S1')).toEqual({ ok: true, value: 't' });

@@ -11,7 +11,7 @@ const tokenLifeMs = 110_000;
 const solutionLifeMs = 170_000;
 /** Each buyer prepares at a random time in this range before the opening, so that the gateway is not asked at once. */
 const prepareMs = { earliest: 120_000, latest: 20_000 };
-/** Each solution is valid for one request. If its answer is lost, another puzzle is needed. */
+/** Each solution is valid for one request. If its response is lost, another puzzle is needed. */
 const puzzlesMax = 3;
 /** A token is renewed if it expires sooner than this. */
 const renewMs = 10_000;
@@ -60,8 +60,8 @@ export interface HeldEntryToken {
  * @param refused a token that the gateway did not accept, so that another one is needed
  */
 export async function entryToken(client: Client, saleId: string, refused?: string): Promise<Result<string>> {
-  const answer = await entry(client, saleId, refused);
-  return answer.ok ? { ok: true, value: answer.value.token } : answer;
+  const response = await entry(client, saleId, refused);
+  return response.ok ? { ok: true, value: response.value.token } : response;
 }
 
 /**
@@ -82,9 +82,9 @@ export async function entry(client: Client, saleId: string, refused?: string): P
     if (stored && stored.token !== refused) return { ok: true, value: stored };
     // Who had a token before is no newcomer: the buyer has missed the turn, or needs the number from the draw.
     if (refused === undefined) await untilWanted(client, saleId);
-    const answer = await fetchToken(client, saleId, account);
-    if (answer.ok && answer.value.line) client.storage.setItem(`floodgate ${name}`, JSON.stringify(answer.value));
-    return answer;
+    const response = await fetchToken(client, saleId, account);
+    if (response.ok && response.value.line) client.storage.setItem(`floodgate ${name}`, JSON.stringify(response.value));
+    return response;
   });
 }
 
@@ -113,7 +113,7 @@ async function fetchToken(client: Client, saleId: string, account: string): Prom
       puzzles > 0 || values.has(solutionName(account, saleId)) ? await solutionFor(client, saleId, account) : null;
     if (solution && !solution.ok) return solution;
     values.delete(solutionName(account, saleId)); // A solution is valid once.
-    const answer = await retry(
+    const response = await retry(
       client,
       () =>
         client.request<Schemas['EntryToken']>(`/v1/sales/${saleId}/entry-token`, {
@@ -128,11 +128,11 @@ async function fetchToken(client: Client, saleId: string, account: string): Prom
         },
       },
     );
-    if (answer.ok) {
-      const { token, expiresAt, line = null } = answer.value;
+    if (response.ok) {
+      const { token, expiresAt, line = null } = response.value;
       return { ok: true, value: { token, expiresAtMs: Date.parse(expiresAt), line } };
     }
-    if (answer.code !== 'CHALLENGE_FAILED' || puzzles === puzzlesMax) return answer;
+    if (response.code !== 'CHALLENGE_FAILED' || puzzles === puzzlesMax) return response;
   }
 }
 
@@ -144,12 +144,12 @@ const solutionName = (account: string, saleId: string): string => `solution ${ac
 
 function solutionFor(client: Client, saleId: string, account: string): Promise<Result<string>> {
   return keep(keptOf(client), solutionName(account, saleId), solutionLifeMs, async () => {
-    const answer = await retry(client, () =>
+    const response = await retry(client, () =>
       client.request<Schemas['Challenge']>(`/v1/sales/${saleId}/challenge`, { method: 'POST' }),
     );
-    if (!answer.ok) return answer;
+    if (!response.ok) return response;
     try {
-      return { ok: true, value: await (client.solve ?? solvePuzzle)(answer.value.puzzle) };
+      return { ok: true, value: await (client.solve ?? solvePuzzle)(response.value.puzzle) };
     } catch (error) {
       return { ok: false, code: 'CHALLENGE_FAILED', detail: `The puzzle was not solved: ${String(error)}`, status: 0 };
     }
@@ -157,7 +157,7 @@ function solutionFor(client: Client, saleId: string, account: string): Promise<R
 }
 
 /**
- * For a page of another host, browsers ask the gateway for permission for each address (a CORS preflight), and remember the answer. Asking
+ * For a page of another host, browsers ask the gateway for permission for each address (a CORS preflight), and remember the response. Asking
  * early saves the buyer a second round trip after the click.
  */
 function warmUp(client: Client, saleId: string): void {

@@ -104,8 +104,8 @@ describe('a followed reservation', () => {
   });
 
   it('reports when the state cannot be read, and when it can be read again', async () => {
-    const answers = [blocked(), view(1)];
-    const tab = start(blocked, () => answers.shift() ?? view(1, { terminal: true }));
+    const responses = [blocked(), view(1)];
+    const tab = start(blocked, () => responses.shift() ?? view(1, { terminal: true }));
     await after(10_000);
     expect(tab.refusals).toEqual(['UNEXPECTED_ANSWER', null]);
   });

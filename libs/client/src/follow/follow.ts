@@ -30,7 +30,7 @@ interface Update {
 
 /**
  * Calls back with the reservation, and again with each change, until it is terminal. All tabs of a browser share one event
- * stream. Without a stream, it polls, and the tabs share the answers.
+ * stream. Without a stream, it polls, and the tabs share the responses.
  * @param onRefusal called when the state cannot be read, and with null when it can again
  * @returns stop
  */
@@ -79,14 +79,14 @@ export function follow(
   async function look(): Promise<void> {
     // A hidden page polls only until the order exists, so that its title can ask the buyer to pay.
     if (!isShown() && shown && shown.state !== 'QUEUED') return;
-    const answer = await getReservation(client, reservationId, signal);
+    const response = await getReservation(client, reservationId, signal);
     if (signal.aborted) return;
     pauseMs = Math.min(pauseMs * pollMs.factor, pollMs.most);
-    if (answer.ok) return notify({ reservation: answer.value, streaming: false });
+    if (response.ok) return notify({ reservation: response.value, streaming: false });
     refused = true;
-    if (answer.code === 'NOT_FOUND') stop();
-    else lookIn(Math.max(pauseMs, answer.retryAfterMs ?? 0));
-    onRefusal(answer);
+    if (response.code === 'NOT_FOUND') stop();
+    else lookIn(Math.max(pauseMs, response.retryAfterMs ?? 0));
+    onRefusal(response);
   }
 
   const forgetWake = onWake(() => lookIn(0));

@@ -5,7 +5,7 @@ export type ProblemCode = Schemas['Code'];
 
 /**
  * Why a request has failed. Two codes come from the client itself. `NO_ANSWER`: the network failed or the request timed out, so the server
- * may still have acted. `UNEXPECTED_ANSWER`: the answer does not come from the gateway but, for example, from a proxy with an HTML page.
+ * may still have acted. `UNEXPECTED_ANSWER`: the response does not come from the gateway but, for example, from a proxy with an HTML page.
  */
 export type RefusalCode = ProblemCode | 'NO_ANSWER' | 'UNEXPECTED_ANSWER';
 
@@ -26,7 +26,7 @@ interface Members {
   RATE_LIMITED: Pick<Schemas['RateLimitedProblem'], 'scope' | 'number' | 'counter'> &
     Pick<Schemas['LoginLimitProblem'], 'hasLink'>;
   OUTCOME_UNKNOWN: Pick<Schemas['OutcomeUnknownProblem'], 'reservationId'>;
-  /** The page's origin, if the browser hides the gateway's answers from it (CORS). */
+  /** The page's origin, if the browser hides the gateway's responses from it (CORS). */
   NO_ANSWER: { blockedOrigin?: string };
 }
 
@@ -41,7 +41,7 @@ export type Refusal = {
     reason?: string;
     /** The values in `detail`. */
     params?: Record<string, unknown>;
-    /** The HTTP status; 0 if there was no answer. */
+    /** The HTTP status; 0 if there was no response. */
     status: number;
     /** How long to wait before the same request, if the server said so. */
     retryAfterMs?: number;

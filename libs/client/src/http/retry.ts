@@ -31,12 +31,12 @@ export async function retry<T>(
 ): Promise<Result<T>> {
   const untilMs = performance.now() + client.patienceMs;
   for (let tries = 0; ; tries++) {
-    const answer = await send();
-    if (answer.ok) return answer;
-    const own = waitFor?.(answer);
-    const pauseMs = own === undefined ? usualPause(answer, tries) : own;
-    if (pauseMs === null || signal?.aborted) return answer;
-    if (pauseMs > 0 && performance.now() + pauseMs > untilMs) return answer;
+    const response = await send();
+    if (response.ok) return response;
+    const own = waitFor?.(response);
+    const pauseMs = own === undefined ? usualPause(response, tries) : own;
+    if (pauseMs === null || signal?.aborted) return response;
+    if (pauseMs > 0 && performance.now() + pauseMs > untilMs) return response;
     await pause(pauseMs, signal);
   }
 }

@@ -4,7 +4,7 @@ import type { Client } from '../client.js';
 import { fakeAuthority } from '../testing/fake-authority.js';
 import { randomnessOf } from '../testing/raffle.sample.js';
 import { problem, scriptedClient, tokenOf } from '../testing/scripted-client.js';
-import { recordedRound, sampleAnswer, sampleRoot, sampleTimes } from '../testing/stamped-raffle.sample.js';
+import { recordedRound, sampleResponse, sampleRoot, sampleTimes } from '../testing/stamped-raffle.sample.js';
 import { stampAgain, stampedRaffle, type StampedRaffle } from '../testing/stamped-raffle.sample.js';
 import { checkRaffleDraw } from './check-draw.js';
 import { checkRaffleResult } from './check.js';
@@ -27,7 +27,7 @@ const platformOf = (made: StampedRaffle, onRequest?: (part: string) => void) =>
     ({ path }) => {
       const part = path.replace('/v1/sales/S1/raffle', '');
       onRequest?.(part);
-      return sampleAnswer(made, part) ?? problem(404, 'NOT_FOUND');
+      return sampleResponse(made, part) ?? problem(404, 'NOT_FOUND');
     },
     { token: () => tokenOf(made.account) },
   );
@@ -385,7 +385,7 @@ describe('a dishonest platform', () => {
     ['NOT_FOUND', (made) => Object.assign(made, { line: undefined })],
     ['NOT_FOUND', ({ raffle }) => (raffle.drawnAt = null)],
     ['UNEXPECTED_ANSWER', (made) => Object.assign(made, { line: { index: 0 } })],
-  ])('gets no verdict for an answer that is missing or malformed: %s %#', async (code, change) => {
+  ])('gets no verdict for a response that is missing or malformed: %s %#', async (code, change) => {
     const made = await stampedRaffle();
     change(made);
     expect(await verdictOf(platformOf(made).client)).toBe(code);

@@ -21,9 +21,9 @@ const tokensMax = 2;
  * `checkRaffleResult` notices a later change.
  */
 export async function getRaffle(client: Client, saleId: string): Promise<Result<Raffle>> {
-  const answer = await client.request<Raffle>(rafflePath(saleId), { anonymous: true });
-  if (answer.ok) noteCommitments(client, answer.value);
-  return answer;
+  const response = await client.request<Raffle>(rafflePath(saleId), { anonymous: true });
+  if (response.ok) noteCommitments(client, response.value);
+  return response;
 }
 
 /** The time stamp of the closed list, what it covers, and the counts of what staff and buyers did after the closing. */
@@ -36,13 +36,13 @@ export async function enterRaffle(client: Client, saleId: string, itemId: string
   let token: string | undefined;
   for (let tokens = 0; ; tokens++) {
     const body = { itemId, entryToken: token };
-    const answer = await retry(
+    const response = await retry(
       client,
       () => client.request<RaffleEntry>(`${rafflePath(saleId)}/entry`, { method: 'PUT', body }),
       { waitFor: (refusal) => untilOpening(client, refusal) },
     );
-    if (answer.ok) noteEntry(client, { saleId, account }, answer.value, 'made');
-    if (answer.ok || answer.code !== 'ENTRY_TOKEN_INVALID' || tokens === tokensMax) return answer;
+    if (response.ok) noteEntry(client, { saleId, account }, response.value, 'made');
+    if (response.ok || response.code !== 'ENTRY_TOKEN_INVALID' || tokens === tokensMax) return response;
     const next = await entryToken(client, saleId, token);
     if (!next.ok) return next;
     token = next.value;
@@ -55,9 +55,9 @@ export async function enterRaffle(client: Client, saleId: string, itemId: string
  */
 export async function getRaffleEntry(client: Client, saleId: string): Promise<Result<RaffleEntry | null>> {
   const account = await client.account();
-  const answer = await client.request<RaffleEntry>(`${rafflePath(saleId)}/entry`);
-  if (answer.ok) noteEntry(client, { saleId, account }, answer.value, 'seen');
-  return !answer.ok && answer.code === 'NOT_FOUND' ? { ok: true, value: null } : answer;
+  const response = await client.request<RaffleEntry>(`${rafflePath(saleId)}/entry`);
+  if (response.ok) noteEntry(client, { saleId, account }, response.value, 'seen');
+  return !response.ok && response.code === 'NOT_FOUND' ? { ok: true, value: null } : response;
 }
 
 /** Takes the buyer's entry back. After the entries have closed, this is final. */

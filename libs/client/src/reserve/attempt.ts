@@ -10,7 +10,7 @@ export interface Attempt {
   key: string;
   /** Everything that was requested with the key, the latest first. The buyer may change the quantity between two clicks. */
   requested: ReservationItem[][];
-  /** The gateway's answer with status 202, once it has arrived. */
+  /** The gateway's response with status 202, once it has arrived. */
   accepted?: Accepted;
 }
 

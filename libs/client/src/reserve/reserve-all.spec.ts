@@ -8,22 +8,22 @@ const basket = ['S3', 'S1', 'S2'].map((saleId) => ({ saleId, items }));
 const soldOut = () => problem(409, 'SOLD_OUT', { itemId: 'I1', remaining: 0, mayReturn: false });
 
 /** A buyer with a basket. `answers`: what each sale and each cancellation answers, if it is not a success. */
-function buyer(answers: Record<string, () => unknown> = {}) {
+function buyer(responses: Record<string, () => unknown> = {}) {
   const stored = new Map<string, string>();
   const storage = {
     getItem: (name: string) => stored.get(name) ?? null,
     setItem: (name: string, value: string) => void stored.set(name, value),
     removeItem: (name: string) => void stored.delete(name),
   };
-  const answer = ({ path }: Sent): unknown => {
+  const respond = ({ path }: Sent): unknown => {
     if (path.endsWith('/entry-token')) return { token: 't' };
     const [, saleId = ''] = /^\/v1\/sales\/(\w+)\/reservations$/.exec(path) ?? [];
     const [, orderId = ''] = /^\/v1\/orders\/(\w+)\/cancel$/.exec(path) ?? [];
     if (path.startsWith('/v1/reservations/')) return { terminal: false };
-    return answers[saleId || orderId]?.() ?? (saleId ? { reservationId: `R${saleId}` } : { id: orderId });
+    return responses[saleId || orderId]?.() ?? (saleId ? { reservationId: `R${saleId}` } : { id: orderId });
   };
-  const page = () => scriptedClient(answer, { storage, patienceMs: 0 });
-  return { page, answers, stored };
+  const page = () => scriptedClient(respond, { storage, patienceMs: 0 });
+  return { page, answers: responses, stored };
 }
 const said = (sent: readonly Sent[]) =>
   sent.flatMap(({ path, method }) => (method === 'POST' && /reservations$|cancel$/.test(path) ? [path.slice(4)] : []));
@@ -53,7 +53,7 @@ describe('a basket from several sales', () => {
     expect(said(sent).filter((path) => path.endsWith('cancel'))).toEqual([]);
   });
 
-  it('goes on after a lost answer and a reload, and still gives back what it had reserved before', async () => {
+  it('goes on after a lost response and a reload, and still gives back what it had reserved before', async () => {
     const ann = buyer({
       S2: () => {
         throw new TypeError('fetch failed');

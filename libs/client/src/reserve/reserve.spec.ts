@@ -11,19 +11,19 @@ const lost = (): never => {
 };
 
 /** A buyer whose reservations are answered in this order. Reservations are open unless `over` names them. */
-function buyer(answers: (() => unknown)[], options: ClientOptions & { over?: string[] } = {}) {
+function buyer(responses: (() => unknown)[], options: ClientOptions & { over?: string[] } = {}) {
   const stored = new Map<string, string>();
   const storage = {
     getItem: (name: string) => stored.get(name) ?? null,
     setItem: (name: string, value: string) => void stored.set(name, value),
     removeItem: (name: string) => void stored.delete(name),
   };
-  const answer = ({ path }: Sent): unknown => {
+  const respond = ({ path }: Sent): unknown => {
     if (path.endsWith('/entry-token')) return { token: 't' };
     if (path.startsWith('/v1/reservations/')) return { terminal: options.over?.includes(path.slice(17)) ?? false };
-    return answers.shift()!();
+    return responses.shift()!();
   };
-  const { client, sent } = scriptedClient(answer, { storage, patienceMs: 0, ...options });
+  const { client, sent } = scriptedClient(respond, { storage, patienceMs: 0, ...options });
   return {
     press: (items = one) => reserve(client, 'S1', items),
     stored,
@@ -74,7 +74,7 @@ describe('a press', () => {
     expect(ann.posts()[0]!.body.items).toEqual(basket);
   });
 
-  it('after a lost answer uses the same key', async () => {
+  it('after a lost response uses the same key', async () => {
     const ann = buyer([lost, accepted('R1')]);
     expect(await ann.press()).toMatchObject({ ok: false, code: 'NO_ANSWER' });
     expect(await ann.press()).toMatchObject({ ok: true });
@@ -89,7 +89,7 @@ describe('a press', () => {
     expect(new Set(ann.keys()).size).toBe(2);
   });
 
-  it('keeps the key of a lost answer until a refusal proves that it holds nothing', async () => {
+  it('keeps the key of a lost response until a refusal proves that it holds nothing', async () => {
     const ann = buyer([lost, () => problem(429, 'RATE_LIMITED', { scope: 'ip' }), soldOut, accepted('R1')]);
     for (let presses = 0; presses < 4; presses++) await ann.press();
     const [first, second, third, fourth] = ann.keys();
@@ -97,7 +97,7 @@ describe('a press', () => {
     expect(fourth).not.toBe(first);
   });
 
-  it('makes a new reservation after the order is over, even if the answer to the earlier attempt was lost', async () => {
+  it('makes a new reservation after the order is over, even if the response to the earlier attempt was lost', async () => {
     const ann = buyer([accepted('R1'), accepted('R2')], { over: ['R1'] });
     await ann.press();
     expect(await ann.press()).toMatchObject({ value: { reservationId: 'R2' } });
@@ -106,7 +106,7 @@ describe('a press', () => {
     expect(await bob.press()).toMatchObject({ value: { reservationId: 'R2' } });
   });
 
-  it('after a lost answer and with another quantity, returns the reservation of the first attempt', async () => {
+  it('after a lost response and with another quantity, returns the reservation of the first attempt', async () => {
     const { press, posts } = buyer([lost, () => problem(422, 'IDEMPOTENCY_KEY_REUSED'), accepted('R1')]);
     await press(two);
     expect(await press(one)).toMatchObject({ value: { reservationId: 'R1' } });

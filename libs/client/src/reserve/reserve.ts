@@ -55,7 +55,7 @@ interface Press {
 }
 
 /**
- * Reserves the items: all or none. However often and in however many tabs the buyer clicks, even after a reload or a lost answer, there is
+ * Reserves the items: all or none. However often and in however many tabs the buyer clicks, even after a reload or a lost response, there is
  * one reservation of these items. A new one is possible after a refusal, when the order is over, or with other quantities. In a sale with a waiting line, it waits
  * for the buyer's turn, however long that takes.
  */
@@ -100,17 +100,17 @@ async function reserveOnce(
     // With other quantities, the buyer wants more. With the same ones, it may be an impatient second press.
     if (!over.value && isSame(stored.requested[0], items)) return { ok: true, value: stored.accepted };
   }
-  // An earlier attempt without an answer may hold units. A request with the same key returns them, and never reserves twice.
-  const unanswered = stored?.accepted ? null : stored;
-  const attempt = attemptFor(unanswered, items);
+  // An earlier attempt without a response may hold units. A request with the same key returns them, and never reserves twice.
+  const pending = stored?.accepted ? null : stored;
+  const attempt = attemptFor(pending, items);
   writeAttempt(client, name, attempt);
-  const { result, mayHold } = await sendInTurn(client, target, attempt, unanswered !== null, options);
+  const { result, mayHold } = await sendInTurn(client, target, attempt, pending !== null, options);
   if (!result.ok) {
     if (!mayHold) client.storage.removeItem(name);
     return result;
   }
   writeAttempt(client, name, { ...attempt, accepted: result.value });
-  if (!unanswered) return result;
+  if (!pending) return result;
   const over = await isOver(client, result.value);
   // The earlier attempt had succeeded, and its order is over. So this click asks for a new order.
   return over.ok && over.value ? reserveOnce(client, target, items, options) : result;
@@ -171,10 +171,10 @@ async function send(
     if ((await client.account()) !== account) return noLogin;
     used = token.value;
     const body = { entryToken: used, items: requested[next] };
-    const answer = await client.request<Accepted>(`/v1/sales/${saleId}/reservations`, { method: 'POST', key, body });
-    if (!answer.ok && isUncertain(answer)) mayHold = true;
-    if (!answer.ok && proofs.has(answer.code)) mayHold = false;
-    return answer;
+    const response = await client.request<Accepted>(`/v1/sales/${saleId}/reservations`, { method: 'POST', key, body });
+    if (!response.ok && isUncertain(response)) mayHold = true;
+    if (!response.ok && proofs.has(response.code)) mayHold = false;
+    return response;
   };
   const result = await retry(client, request, {
     waitFor: (refusal) => {
@@ -191,7 +191,7 @@ async function send(
 }
 
 async function isOver(client: Client, { reservationId }: Accepted): Promise<Result<boolean>> {
-  const answer = await retry(client, () => getReservation(client, reservationId));
-  if (answer.ok) return { ok: true, value: answer.value.terminal };
-  return answer.code === 'NOT_FOUND' ? { ok: true, value: true } : answer;
+  const response = await retry(client, () => getReservation(client, reservationId));
+  if (response.ok) return { ok: true, value: response.value.terminal };
+  return response.code === 'NOT_FOUND' ? { ok: true, value: true } : response;
 }

@@ -1,7 +1,7 @@
 import type { Client } from '../client.js';
 import type { Refusal } from '../http/refusal.js';
 
-/** The refusal for a page whose origin the gateway does not allow. Null: the gateway gave no answer for another reason. */
+/** The refusal for a page whose origin the gateway does not allow. Null: the gateway gave no response for another reason. */
 export async function blockedOrigin(client: Client, refusal: Refusal & { code: 'NO_ANSWER' }): Promise<Refusal | null> {
   if (!(await isBlocked(client))) return null;
   const { origin } = location;

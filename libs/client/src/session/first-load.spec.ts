@@ -20,8 +20,8 @@ describe('a sale that does not load', () => {
   });
 
   /** What a page shows after ten seconds, and how many requests it sends in the next ten minutes. */
-  async function pageWith(answer: (sent: Sent) => unknown) {
-    const { client, sent } = scriptedClient(answer, { token: () => null });
+  async function pageWith(respond: (sent: Sent) => unknown) {
+    const { client, sent } = scriptedClient(respond, { token: () => null });
     const session = openSale(client, 'S1');
     session.subscribe(() => {});
     await jest.advanceTimersByTimeAsync(10_000);
@@ -51,8 +51,8 @@ describe('a sale that does not load', () => {
       'only its own requests fail',
       ({ path }) => (path.startsWith('/v1/sales/') ? lost() : new Response(path === '/v1/time' ? '{}' : '')),
     ],
-  ])('because %s is asked for again, with longer pauses', async (_, answer) => {
-    const { text, more } = await pageWith(answer);
+  ])('because %s is asked for again, with longer pauses', async (_, response) => {
+    const { text, more } = await pageWith(response);
     expect([text, more > 40, more < 170]).toEqual([expect.stringContaining('No connection'), true, true]);
   });
 });

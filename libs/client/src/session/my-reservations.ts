@@ -70,13 +70,13 @@ export function myReservations(
     account = now;
     if (now === null) return;
     const { signal } = stopped;
-    const answer = await listMyReservations(client, saleId);
-    onRefusal('reservations', answer.ok ? null : answer);
+    const response = await listMyReservations(client, saleId);
+    onRefusal('reservations', response.ok ? null : response);
     if (signal.aborted) return;
-    reloads.after(answer);
-    if (!answer.ok) return;
-    await lookAtPayments(payments, answer.value.items);
-    if (!signal.aborted) answer.value.items.forEach(show);
+    reloads.after(response);
+    if (!response.ok) return;
+    await lookAtPayments(payments, response.value.items);
+    if (!signal.aborted) response.value.items.forEach(show);
   }
   return {
     load,

@@ -10,7 +10,7 @@ const confirmAgainMs = 4_000;
 export interface PaymentWatch {
   /** Null if nothing is known about a payment of the order. */
   of(orderId: string): PaymentProgress | null;
-  /** Asks about the payment of an order, and again as long as it is being confirmed. Resolves after the first answer. */
+  /** Asks about the payment of an order, and again as long as it is being confirmed. Resolves after the first response. */
   look(orderId: string): Promise<void>;
   stop(): void;
 }
@@ -24,14 +24,14 @@ export function watchPayments(client: Client, onChange: () => void): PaymentWatc
     looks.get(orderId)?.abort();
     const mine = new AbortController();
     looks.set(orderId, mine);
-    const answer = await checkPayment(client, orderId);
+    const response = await checkPayment(client, orderId);
     if (mine.signal.aborted) return;
-    if (answer.ok && known.get(orderId) !== answer.value) {
-      known.set(orderId, answer.value);
+    if (response.ok && known.get(orderId) !== response.value) {
+      known.set(orderId, response.value);
       onChange();
     }
     // `INVALID_TRANSITION` and the like mean that the order has ended; its reservation says so.
-    if (known.get(orderId) !== 'confirming' || (!answer.ok && answer.status < 429 && answer.status > 0)) return;
+    if (known.get(orderId) !== 'confirming' || (!response.ok && response.status < 429 && response.status > 0)) return;
     void pause(confirmAgainMs, mine.signal).then(() => {
       // A hidden page asks when it is shown again.
       if (!mine.signal.aborted && isShown()) void look(orderId);

@@ -11,7 +11,7 @@ export interface Reloads {
   /** Loads from time to time from now on. */
   regularly(): void;
   /** Loads once more soon, if the request has failed for a reason that passes. */
-  after(answer: Result<unknown>): void;
+  after(response: Result<unknown>): void;
   stop(): void;
 }
 
@@ -24,10 +24,10 @@ export function reloadsOf(load: () => void): Reloads {
     regularly: () => {
       regular ??= setInterval(loadIfShown, paidLookMs * (1 + Math.random() / 2));
     },
-    after: (answer) => {
+    after: (response) => {
       clearTimeout(again);
-      if (answer.ok || !isTemporary(answer)) return;
-      again = setTimeout(loadIfShown, Math.max(loadAgainMs, answer.retryAfterMs ?? 0) * (1 + Math.random()));
+      if (response.ok || !isTemporary(response)) return;
+      again = setTimeout(loadIfShown, Math.max(loadAgainMs, response.retryAfterMs ?? 0) * (1 + Math.random()));
     },
     stop: () => {
       clearTimeout(again);

@@ -21,10 +21,10 @@ describe("a sale's session", () => {
   let mode: 'race' | 'lottery';
   /** By how much the device's clock is ahead of the platform's. */
   let aheadMs: number;
-  /** The title and the price of the sale, as the merchant has set them, and the answer that a cache keeps. */
+  /** The title and the price of the sale, as the merchant has set them, and the response that a cache keeps. */
   let description: { title: string; revision?: string };
   let cached: { title: string; revision?: string } | null;
-  /** Replaces the first answer for the path with this end. */
+  /** Replaces the first response for the path with this end. */
   let once: { end: string; answer: (usual: any) => unknown } | null;
   const tabs = connectedTabs();
 
@@ -56,12 +56,12 @@ describe("a sale's session", () => {
   });
   /** Answers like the gateway, for sale S1. */
   function gateway(sent: Sent): unknown {
-    if (!once || !sent.path.endsWith(once.end)) return usualAnswer(sent);
+    if (!once || !sent.path.endsWith(once.end)) return usualResponse(sent);
     const { answer } = once;
     once = null;
-    return answer(usualAnswer(sent));
+    return answer(usualResponse(sent));
   }
-  function usualAnswer({ path, method, account: requester, body }: Sent): unknown {
+  function usualResponse({ path, method, account: requester, body }: Sent): unknown {
     if (offline) throw new TypeError('fetch failed');
     const mine = (reservations[requester ?? ''] ??= []);
     if (path === '/v1/time') return { now: new Date(Date.now() - aheadMs).toISOString() };
@@ -221,9 +221,9 @@ describe("a sale's session", () => {
     ['the first request for the sale fails', '/stock', () => problem(503, 'OVERLOADED')],
     ['the first request for them fails', '/reservations', () => problem(503, 'OVERLOADED')],
     ['a cache says that the sale has not opened', '/stock', (usual: object) => ({ ...usual, state: 'ARMED' })],
-  ])('shows the reservations after a page load if %s', async (_, end, answer) => {
+  ])('shows the reservations after a page load if %s', async (_, end, response) => {
     reservations['ann'] = [{ ...queued('R1'), state: 'PAID', terminal: true }];
-    once = { end, answer };
+    once = { end, answer: response };
     const session = open();
     await after(7_000);
     expect([once, states(session), session.view.outdated]).toEqual([null, ['PAID'], null]);

@@ -213,13 +213,13 @@ class Session implements SaleSession {
 
   /** Loads the sale now, and regularly from then on. */
   private async look(): Promise<void> {
-    const answer = await getSale(this.client, this.saleId);
+    const response = await getSale(this.client, this.saleId);
     if (this.subscribers.size === 0) return;
-    if (!answer.ok && !this.view.sale) return this.notLoaded(answer);
-    this.report('sale', answer.ok ? null : answer);
-    if (answer.ok) {
-      this.set({ sale: answer.value, ...mineIn(answer.value, this.view.reservations) });
-      await this.prepare(answer.value);
+    if (!response.ok && !this.view.sale) return this.notLoaded(response);
+    this.report('sale', response.ok ? null : response);
+    if (response.ok) {
+      this.set({ sale: response.value, ...mineIn(response.value, this.view.reservations) });
+      await this.prepare(response.value);
       this.setPhase();
     }
     const { sale, place } = this.view;
@@ -228,8 +228,8 @@ class Session implements SaleSession {
     if (pauseMs !== null) this.lookIn(pauseMs);
   }
 
-  private async notLoaded(answer: Refusal): Promise<void> {
-    const { refusal, againMs } = await failedLoad(this.client, answer, ++this.failedLoads);
+  private async notLoaded(response: Refusal): Promise<void> {
+    const { refusal, againMs } = await failedLoad(this.client, response, ++this.failedLoads);
     if (this.subscribers.size === 0 || this.view.sale) return;
     this.report('sale', refusal);
     if (againMs === null) clearTimeout(this.timer);

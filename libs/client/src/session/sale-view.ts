@@ -4,7 +4,7 @@ import type { MyReservation, ReservationItem, Sale } from '../types.js';
 
 /** Everything that a sale's page shows. Each change makes a new object. */
 export interface SaleView {
-  /** Null until the first answer. While the gateway is calm, its units are about 2 s old, or 7 s for buyers who wait in line. */
+  /** Null until the first response. While the gateway is calm, its units are about 2 s old, or 7 s for buyers who wait in line. */
   readonly sale: Sale | null;
   /** It changes at the opening without a request. */
   readonly phase: SalePhase;
@@ -50,8 +50,8 @@ export const nextUnitsAt = ({ items }: Pick<Sale, 'items'>): string | null =>
   items.flatMap((item) => item.nextUnitsAt ?? []).sort()[0] ?? null;
 
 /**
- * @param nowMs the platform's time, so that the sale opens on time and not only with the next answer. Null while it is unknown: then the
- * state in the answer decides, because the device's clock may be wrong
+ * @param nowMs the platform's time, so that the sale opens on time and not only with the next response. Null while it is unknown: then the
+ * state in the response decides, because the device's clock may be wrong
  */
 export function phaseOf({ state, mode, opensAt, closesAt, items }: Sale, nowMs: number | null): SalePhase {
   if (state === 'ENDED' || state === 'WITHDRAWN' || (nowMs !== null && nowMs >= Date.parse(closesAt))) return 'ended';

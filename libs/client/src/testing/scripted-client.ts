@@ -19,7 +19,7 @@ export const problem = (status: number, code: string, members: object = {}): Res
  * network failed.
  */
 export function scriptedClient(
-  answer: (sent: Sent) => unknown,
+  respond: (sent: Sent) => unknown,
   options: ClientOptions = {},
 ): { client: Client; sent: Sent[] } {
   const sent: Sent[] = [];
@@ -38,8 +38,8 @@ export function scriptedClient(
         body: typeof body === 'string' ? JSON.parse(body) : null,
       };
       sent.push(request);
-      const answered = await answer(request);
-      return answered instanceof Response ? answered : Response.json(answered);
+      const responded = await respond(request);
+      return responded instanceof Response ? responded : Response.json(responded);
     },
   });
   return { client, sent };

@@ -139,7 +139,7 @@ export async function stampAgain({ raffle, proof }: StampedRaffle, options: Part
 }
 
 /** @param part the path after `/raffle` */
-export function sampleAnswer(made: StampedRaffle, part: string): object | undefined {
+export function sampleResponse(made: StampedRaffle, part: string): object | undefined {
   const page = Number(part.split('/').at(-1));
   const pageOf = <T>(rows: T[], size: number): T[] => rows.slice((page - 1) * size, page * size);
   if (part.startsWith('/list/')) return { page, pages: made.raffle.pages, entries: pageOf(made.list, pageSize) };

@@ -1,5 +1,5 @@
 // The operations of the HTTP API by name. Browsers import this file, so it imports neither zod nor modules of Node.
-import type { ExactAnswers } from './exact-answers.js';
+import type { ExactResponses } from './exact-responses.js';
 import { operationRoles, operationRoutes } from './operations.generated.js';
 import type { Operations } from './types.generated.js';
 
@@ -22,9 +22,9 @@ export type ValidatedQueryOf<N extends OperationName> = Operations[N] extends {
   : QueryOf<N>;
 export type BodyOf<N extends OperationName> = PartOf<Operations[N]['input'], 'body'>;
 /** The JSON of a success, or of each event of a stream. Undefined for files, and if there is no content. */
-export type AnswerOf<N extends OperationName> = N extends unknown
-  ? Operations[N] extends { answerName: infer Name extends keyof ExactAnswers }
-    ? ExactAnswers[Name]
+export type OperationResponse<N extends OperationName> = N extends unknown
+  ? Operations[N] extends { answerName: infer Name extends keyof ExactResponses }
+    ? ExactResponses[Name]
     : PartOf<Operations[N], 'answer'>
   : never;
 

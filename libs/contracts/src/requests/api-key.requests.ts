@@ -35,5 +35,5 @@ export const apiKeyRequests = {
   /** A repetition changes nothing. */
   'revoke-api-key': toPromotion({ ...ofMerchant, id: idSchema }).outcome<View.ApiKeyView>(),
   /** For the gateways: those of these keys that are valid now. They count as used. */
-  'check-api-keys': toPromotion({ hashes: listOf(hash, keyChecksMax) }).checkedAnswer({ keys: z.array(activeKey) }),
+  'check-api-keys': toPromotion({ hashes: listOf(hash, keyChecksMax) }).checkedResponse({ keys: z.array(activeKey) }),
 };

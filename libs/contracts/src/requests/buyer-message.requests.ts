@@ -32,5 +32,5 @@ export const buyerMessageRequests = {
   /** The mail addresses in the tokens of buyers who have an order. */
   'note-addresses': toNotification({
     addresses: listOf(z.object({ accountId: accountSchema, mail: mailAddressSchema }), addressesMax),
-  }).checkedAnswer({ noted: z.boolean() }),
+  }).checkedResponse({ noted: z.boolean() }),
 };

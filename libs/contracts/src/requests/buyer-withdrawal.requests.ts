@@ -20,7 +20,7 @@ export const buyerWithdrawalRequests = {
     merchantId: z.string().nullable(),
     saleId: saleId.nullable(),
     rids: listOf(rid, parcelsMax).optional(),
-  }).checkedAnswer({
+  }).checkedResponse({
     rids: z.array(rid),
   }),
 };

@@ -3,5 +3,5 @@ import { toNotification } from './row.js';
 
 /** The team's channels for alerts and digests. */
 export const channelRequests = {
-  'check-alerts': toNotification({}).answer<View.AlertDelivery>(),
+  'check-alerts': toNotification({}).response<View.AlertDelivery>(),
 };

@@ -24,7 +24,7 @@ export const importChunkMax = 1_000;
 /** Redemption codes. Their text is only in `import-codes`, and in answers to accounts that may see it. */
 export const codeRequests = {
   /**
-   * The same chunk sent again gets the same answer, so a lost answer does not change the counts. Duplicates are codes that the
+   * The same chunk sent again gets the same response, so a lost response does not change the counts. Duplicates are codes that the
    * merchant has already, for any item of any sale. `merchantId`: the order service does not know the merchant of a draft.
    */
   'import-codes': toOrder({
@@ -35,12 +35,12 @@ export const codeRequests = {
     itemId,
     merchantId: accountId.optional(),
     codes: listOf(importedCode, importChunkMax),
-  }).answer<{ added: number; duplicates: number; places?: CodePlace[] }>(),
+  }).response<{ added: number; duplicates: number; places?: CodePlace[] }>(),
   /**
    * Deletes the item's codes that no buyer has and that no reservation can still need. If `isDone` is false, there may be more such codes:
    * send the same request with the next `part`.
    */
-  'remove-codes': toOrder({ actor, saleId, itemId, part: z.int().min(0) }).answer<{
+  'remove-codes': toOrder({ actor, saleId, itemId, part: z.int().min(0) }).response<{
     removed: number;
     isDone: boolean;
   }>(),
@@ -50,18 +50,18 @@ export const codeRequests = {
     from: z.object({ saleId, itemId }),
     to: z.object({ saleId, itemId }),
     part: z.int().min(0),
-  }).answer<{ moved: number; isDone: boolean }>(),
+  }).response<{ moved: number; isDone: boolean }>(),
   /** Those of the vouchers that have fewer free codes than units without a code. `quota` counts until the sale is copied. */
   'find-short-vouchers': toOrder({
     vouchers: z.array(z.object({ saleId, itemId, quota: z.int().min(0) })).max(vouchersComparedMax),
-  }).answer<Pick<View.Schema<'CodeShortage'>, 'items'>>(),
-  'get-code-pool': toOrder({ saleId, itemId }).answer<View.CodePoolView>(),
+  }).response<Pick<View.Schema<'CodeShortage'>, 'items'>>(),
+  'get-code-pool': toOrder({ saleId, itemId }).response<View.CodePoolView>(),
   'set-code-policy': toOrder({
     actor,
     saleId,
     itemId,
     onRefund: z.enum(['burn', 'return']),
-  }).answer<View.CodePoolView>(),
+  }).response<View.CodePoolView>(),
   'reissue-codes': toOrder({
     actor,
     rid,

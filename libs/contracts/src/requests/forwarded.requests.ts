@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import type { AnswerOf, BodyOf, PathOf, ValidatedQueryOf } from '../api/api.js';
+import type { OperationResponse, BodyOf, PathOf, ValidatedQueryOf } from '../api/api.js';
 import { forwardedOperations } from '../api/operations.generated.js';
 import type { Outcome } from '../errors.js';
 import type { RequestQueueName } from '../topology.js';
@@ -22,13 +22,13 @@ export interface ForwardedCall<N extends ForwardedName> {
 }
 
 /** Null if the operation's success has no content. */
-type ValueOf<N extends ForwardedName> = undefined extends AnswerOf<N> ? null : AnswerOf<N>;
+type ValueOf<N extends ForwardedName> = undefined extends OperationResponse<N> ? null : OperationResponse<N>;
 
 export type ForwardedRequests = {
   readonly [N in ForwardedName]: {
     to: RequestQueueName;
     request: z.ZodType<ForwardedCall<N>>;
-    answer: z.ZodType<Outcome<ValueOf<N>>>;
+    response: z.ZodType<Outcome<ValueOf<N>>>;
   };
 };
 
@@ -45,12 +45,12 @@ const callSchema = z.object({
 });
 export type UntypedCall = z.infer<typeof callSchema>;
 
-const answer = typed<Outcome<unknown>>();
+const response = typed<Outcome<unknown>>();
 
 /** Each forwarded operation is a request with the operation's name. */
 export const forwardedRequests = Object.fromEntries(
   Object.entries(forwardedOperations).map(([name, service]) => {
     const to: RequestQueueName = `${service}.requests`;
-    return [name, { to, request: callSchema, answer }];
+    return [name, { to, request: callSchema, response }];
   }),
 ) as unknown as ForwardedRequests;

@@ -28,27 +28,27 @@ export const laneRequests = {
     merchantId: accountSchema.optional(),
     skuIds: z.array(skuSchema).max(5_000),
     currency: z.string().optional(),
-  }).answer<StockCheck>(),
-  'list-lanes': toOrder({}).checkedAnswer({ lanes: z.array(laneLoadSchema.extend({ loadedEpoch: z.int().min(0) })) }),
+  }).response<StockCheck>(),
+  'list-lanes': toOrder({}).checkedResponse({ lanes: z.array(laneLoadSchema.extend({ loadedEpoch: z.int().min(0) })) }),
   'read-rows': toOrder({
     saleId,
     lane: z.int(),
     after: z.string().nullable(),
     limit: z.int().max(2000),
-  }).checkedAnswer({ rows: z.array(syncRowSchema), next: z.string().nullable() }),
+  }).checkedResponse({ rows: z.array(syncRowSchema), next: z.string().nullable() }),
   /**
    * `place-order` messages in the queue and in this instance. Each instance counts only its own messages: the count is complete when as
    * many instances with `consumes: true` have answered as `instances` says. If `instances` is 0, nothing is known. With
    * `saleId`, an instance leaves out its own messages about other sales; instances of older versions count them.
    */
-  'count-unjudged': toOrder({ saleId: saleId.optional() }).checkedAnswer({
+  'count-unjudged': toOrder({ saleId: saleId.optional() }).checkedResponse({
     placeOrderMessages: z.int(),
     instances: z.int(),
     consumes: z.boolean(),
   }),
-  'find-reservation': toSeckill({ rid }).answer<FoundReservation>(),
-  /** The same for many reservations. The answers are in the order of the ids. */
-  'find-reservations': toSeckill({ rids: listOf(rid, readsMax) }).answer<{ all: FoundReservation[] }>(),
+  'find-reservation': toSeckill({ rid }).response<FoundReservation>(),
+  /** The same for many reservations. The responses are in the order of the ids. */
+  'find-reservations': toSeckill({ rids: listOf(rid, readsMax) }).response<{ all: FoundReservation[] }>(),
   'audit-lane': toSeckill({ saleId, lane: z.int() }).outcome<LaneRecord>(),
   /** The free units in Redis. Sales without all of their lanes in Redis are left out. Refused while Redis is away. */
   'count-free-units': toSeckill({ saleIds: z.array(saleId).max(1_000) }).outcome<{ saleId: string; units: number }[]>(),
@@ -93,7 +93,7 @@ export interface StockCheck {
   codes: { itemId: string; codes: number }[];
   /** The amounts that each payment provider accepts in the currency of the request. */
   amounts?: ProviderAmounts[];
-  /** The last checks of those of these providers that need one. Absent in the answers of older services. */
+  /** The last checks of those of these providers that need one. Absent in the responses of older services. */
   providerChecks?: LastProviderCheck[];
 }
 
@@ -120,11 +120,11 @@ export interface RedisCheck {
   loading: boolean;
   maxmemoryPolicy: string;
   aofEnabled: boolean;
-  /** False if the operator accepts a Redis without an append-only file. Absent in the answers of older services, which require one. */
+  /** False if the operator accepts a Redis without an append-only file. Absent in the responses of older services, which require one. */
   aofRequired?: boolean;
-  /** Whether seckill can get the rounds of a beacon. Absent in the answers of older services. */
+  /** Whether seckill can get the rounds of a beacon. Absent in the responses of older services. */
   hasBeacon?: boolean;
-  /** Such as `Redis 7.0.15` or `Valkey 8.1.1`. The servers of a cluster may differ. Absent in the answers of older services. */
+  /** Such as `Redis 7.0.15` or `Valkey 8.1.1`. The servers of a cluster may differ. Absent in the responses of older services. */
   versions?: string[];
 }
 

@@ -20,5 +20,5 @@ export interface MailCheck {
 
 export const mailCheckRequests = {
   /** `resultsMs`: the time from the end of a raffle's entries to the closing of its sale. */
-  'check-mail': toNotification({ saleId, opensAtMs: z.int(), resultsMs: z.int().nullable() }).answer<MailCheck>(),
+  'check-mail': toNotification({ saleId, opensAtMs: z.int(), resultsMs: z.int().nullable() }).response<MailCheck>(),
 };

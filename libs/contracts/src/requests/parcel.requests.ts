@@ -20,7 +20,7 @@ export const parcelRequests = {
     rids: listOf(rid, parcelsMax),
     isShipped: z.boolean(),
     parcels: z.record(z.string(), z.int().min(1)).optional(),
-  }).answer<{
+  }).response<{
     refused: { rid: string; state: string | null }[];
     /** The orders whose parcels leave although their buyers have withdrawn. Absent: none. */
     withBuyerWithdrawal?: string[];
@@ -50,11 +50,11 @@ export const parcelRequests = {
     ),
   }).outcome<{ results: View.MovedParcelView[] }>(),
   /** The paid orders that each text names, as a shop's reference or as the order's number: at most two for each, among those of the actor. */
-  'find-named-orders': toFulfilment({ actor, names: listOf(z.string().min(1).max(400), parcelsMax) }).answer<{
+  'find-named-orders': toFulfilment({ actor, names: listOf(z.string().min(1).max(400), parcelsMax) }).response<{
     rids: string[][];
   }>(),
   /** For the buyers of these orders. The gateway has checked who asks. */
-  'get-parcels': toFulfilment({ rids: listOf(rid, parcelsMax) }).answer<{
+  'get-parcels': toFulfilment({ rids: listOf(rid, parcelsMax) }).response<{
     parcels: Record<string, View.ParcelView[]>;
   }>(),
 };

@@ -4,7 +4,7 @@ import { toOrder } from './row.js';
 
 /** Sales platforms that sell a merchant's vouchers, and take the money themselves. */
 export const partnerRequests = {
-  /** A partner's HTTP request, unchanged, because it is signed. The answer is the body that the partner expects. */
+  /** A partner's HTTP request, unchanged, because it is signed. The response is the body that the partner expects. */
   'partner-call': toOrder({
     name,
     /** What the route says: the name of the call, and the partner's order. */

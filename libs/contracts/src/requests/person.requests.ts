@@ -20,16 +20,16 @@ export const personRequests = {
   /** INVALID_TRANSITION with the reason in `state` while the law or the sale still needs the data. */
   'erase-buyer': toOrder({ accountId, unfinished, actor: actor.optional() }).outcome<Erased | null>(),
   'rename-buyer': toSeckill({ saleId, lane, rids, name: accountId }).outcome<null>(),
-  'find-buyer-messages': toNotification({ rids }).answer<PersonalRecords>(),
-  'erase-buyer-messages': toNotification({ rids }).answer<Erased>(),
+  'find-buyer-messages': toNotification({ rids }).response<PersonalRecords>(),
+  'erase-buyer-messages': toNotification({ rids }).response<Erased>(),
   /** Who gets these orders, and all else that fulfilment has about them. */
-  'find-recipients': toFulfilment({ rids, accountId: accountId.optional() }).answer<PersonalRecords>(),
-  'erase-recipients': toFulfilment({ rids, accountId: accountId.optional() }).answer<Erased>(),
-  'find-buyer-contact': toNotification({ accountId, match }).answer<PersonalRecords>(),
-  'erase-buyer-contact': toNotification({ accountId }).answer<Erased>(),
+  'find-recipients': toFulfilment({ rids, accountId: accountId.optional() }).response<PersonalRecords>(),
+  'erase-recipients': toFulfilment({ rids, accountId: accountId.optional() }).response<Erased>(),
+  'find-buyer-contact': toNotification({ accountId, match }).response<PersonalRecords>(),
+  'erase-buyer-contact': toNotification({ accountId }).response<Erased>(),
   /** The reasons and references in the audit log's entries about these subjects. */
-  'find-audit-texts': toPromotion({ subjects }).answer<PersonalRecords>(),
-  'erase-audit-texts': toPromotion({ subjects }).answer<Erased>(),
+  'find-audit-texts': toPromotion({ subjects }).response<PersonalRecords>(),
+  'erase-audit-texts': toPromotion({ subjects }).response<Erased>(),
   /** Blocks, audiences and the audit log. Both write who asked into the audit log. */
   'find-account': toPromotion({ actor, accountId, match }).outcome<PersonalRecords>(),
   'erase-account': toPromotion({ actor, accountId }).outcome<Erased>(),

@@ -28,7 +28,7 @@ export const pictureRequests = {
   /** A merchant removes the own picture, and an operator that of every merchant. Refuses with `NOT_FOUND`. */
   'remove-picture': toPromotion({ actor, name: z.string() }).outcome<null>(),
   /** For the gateways: those of these pictures that exist. `hasSizes` false: the first read must wait until they are made. */
-  'find-pictures': toPromotion({ names: listOf(name, pictureFindsMax) }).checkedAnswer({
+  'find-pictures': toPromotion({ names: listOf(name, pictureFindsMax) }).checkedResponse({
     pictures: z.array(z.object({ name, bytes: z.int(), hasSizes: z.boolean().optional() })),
   }),
   /** For the gateways: a part of one size of a picture, from `offset` on. Refuses with `NOT_FOUND` or `OVERLOADED`. */

@@ -24,7 +24,7 @@ export const platformRequests = {
    * The changes of the block list and of the ended logins after these versions, oldest first; 0 returns all. Instances of an earlier
    * release know no ended logins.
    */
-  'list-blocks': toPromotion({ after: z.int().min(0), endedLoginsAfter: z.int().min(0).optional() }).checkedAnswer({
+  'list-blocks': toPromotion({ after: z.int().min(0), endedLoginsAfter: z.int().min(0).optional() }).checkedResponse({
     entries: z.array(blockSchema),
     endedLogins: z.array(endedLoginsSchema).optional(),
     more: z.boolean(),
@@ -47,11 +47,11 @@ export const platformRequests = {
       .max(200),
     /** Forged attempts, which no honest client sends. */
     abuses: z.array(z.object({ accountId: accountSchema, saleId, count: z.int().min(1) })).max(500),
-  }).checkedAnswer({ noted: z.boolean() }),
+  }).checkedResponse({ noted: z.boolean() }),
   'set-switch': toPromotion({ actor, name: z.string(), value: z.unknown() }).outcome<View.SwitchView>(),
   /**
    * For the gateways: all values that operators have set. `known`: the state that the gateway has. If it is newer than the stored one, a
    * backup of the database was restored.
    */
-  'read-switches': toPromotion({ known: switchStateSchema.optional() }).checkedAnswer(switchStateSchema.shape),
+  'read-switches': toPromotion({ known: switchStateSchema.optional() }).checkedResponse(switchStateSchema.shape),
 };

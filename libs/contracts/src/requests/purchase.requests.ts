@@ -12,8 +12,8 @@ const paymentWebhook = z.object({ provider: z.string(), headers: z.record(z.stri
 /** A buyer's reservations, orders and payments. */
 export const purchaseRequests = {
   'get-reservation': toOrder({ rid, accountId }).outcome<View.ReservationView>(),
-  /** The same for many buyers at once. The answers are in the order of the questions. */
-  'get-reservations': toOrder({ wanted: listOf(z.object({ rid, accountId }), readsMax) }).answer<{
+  /** The same for many buyers at once. The responses are in the order of the questions. */
+  'get-reservations': toOrder({ wanted: listOf(z.object({ rid, accountId }), readsMax) }).response<{
     all: Outcome<View.ReservationView>[];
   }>(),
   'list-reservations': toOrder({ accountId, saleId: saleId.nullable() }).page<View.ReservationView>(),
@@ -24,7 +24,7 @@ export const purchaseRequests = {
    * The place of an account in the waiting line of a sale, and how it follows from the draw. Null: the account had no place, or the place
    * is not recorded yet.
    */
-  'explain-line': toOrder({ saleId, accountId }).answer<{ place: View.WaitingLineExplanationView | null }>(),
+  'explain-line': toOrder({ saleId, accountId }).response<{ place: View.WaitingLineExplanationView | null }>(),
   /**
    * The people who have bought in the other sessions of an activity, and whose orders are not closed: hashes of their keys by `personRule`
    * (`audienceHash` with the activity's id), packed by `packHashes`. `isSettled` is false, and the list empty, while another session can still get buyers.
@@ -34,7 +34,7 @@ export const purchaseRequests = {
     saleId,
     personRule: z.enum(personRules).optional(),
     after: z.string(),
-  }).checkedAnswer({
+  }).checkedResponse({
     isSettled: z.boolean(),
     hashes: z.string(),
     next: z.string().nullable(),
@@ -65,11 +65,11 @@ export const purchaseRequests = {
     mail: z.string().optional(),
   }).outcome<{ status: 200 | 201; replayed: boolean; payment: View.PaymentView }>(),
   /** The payment providers that buyers can choose for this currency. */
-  'list-payment-providers': toOrder({ currency: z.string() }).checkedAnswer({ providers: z.array(z.string()) }),
+  'list-payment-providers': toOrder({ currency: z.string() }).checkedResponse({ providers: z.array(z.string()) }),
   /** Asks the payment provider, for a buyer who returns before the provider's webhook. */
   'check-payment': toOrder({ rid, accountId }).outcome<{ state: View.PaymentProgress }>(),
   /**
-   * What the payment page shows. With a `provider`, the buyer pays there from now on, and the answer says how. The id of the payment is
+   * What the payment page shows. With a `provider`, the buyer pays there from now on, and the response says how. The id of the payment is
    * secret, so it needs no account.
    */
   'use-payment-page': toOrder({
@@ -88,8 +88,8 @@ export const purchaseRequests = {
   }).outcome<{ replayed: boolean; cancelled: { id: string; state: string } }>(),
   /** A callback of a payment provider: the raw body in base64, header names in lower case. */
   'payment-notice': toOrder(paymentWebhook.shape).outcome<Record<string, unknown>>(),
-  /** The same for many callbacks at once. The answers are in the order of the callbacks. */
-  'payment-notices': toOrder({ notices: listOf(paymentWebhook, webhooksMax) }).answer<{
+  /** The same for many callbacks at once. The responses are in the order of the callbacks. */
+  'payment-notices': toOrder({ notices: listOf(paymentWebhook, webhooksMax) }).response<{
     all: Outcome<Record<string, unknown>>[];
   }>(),
 };

@@ -37,11 +37,13 @@ export const raffleRequests = {
   'get-raffle-winners': toOrder({ saleId, itemId, page: z.int().min(1) }).outcome<Schema<'RaffleWinners'>>(),
   'get-raffle-entry-path': toOrder({ saleId, accountId }).outcome<Schema<'RaffleLine'>>(),
   /** The terms that a raffle gets if it is approved now. */
-  'get-draw-terms': toOrder({}).answer<{ terms: DrawTerms; hasWitness: boolean }>(),
+  'get-draw-terms': toOrder({}).response<{ terms: DrawTerms; hasWitness: boolean }>(),
   /** An operator lets the draw go ahead, with the beacon's round only if it can be fetched now. */
   'draw-raffle': toOrder({ actor, saleId, reason }).outcome<Schema<'Raffle'>>(),
   /** The configured chain of the beacon, also if no server is configured. `isOn` says whether one is; older services leave it out. */
-  'get-beacon-chain': toSeckill({}).answer<{ chain: BeaconTimes & { hash: string }; isOn?: boolean }>(),
+  'get-beacon-chain': toSeckill({}).response<{ chain: BeaconTimes & { hash: string }; isOn?: boolean }>(),
   /** Null: no server has the round with the right signature. */
-  'get-beacon-round': toSeckill({ chain: z.string(), round: z.int().min(1) }).answer<{ beacon: BeaconRound | null }>(),
+  'get-beacon-round': toSeckill({ chain: z.string(), round: z.int().min(1) }).response<{
+    beacon: BeaconRound | null;
+  }>(),
 };

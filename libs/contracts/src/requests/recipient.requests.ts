@@ -6,7 +6,7 @@ import { toFulfilment, toOrder } from './row.js';
 /** Who gets an order. The gateway has asked the order service whether the caller may know or change this. */
 export const recipientRequests = {
   /** `asked`: what the order's sale asks for. Absent if the sale is unknown, or an earlier release responds. */
-  'get-recipient': toFulfilment({ rid }).answer<{
+  'get-recipient': toFulfilment({ rid }).response<{
     recipient: Recipient | null;
     isPacked: boolean;
     asked?: RecipientKind;
@@ -22,7 +22,7 @@ export const recipientRequests = {
     isTaxedByCountry: z.boolean().optional(),
   }).outcome<null>(),
   /** Sets the country from which the tax of an order follows. The order may still be queued. Null: its recipient has no country. */
-  'set-order-country': toOrder({ rid, country: z.string().nullable() }).answer<Record<string, never>>(),
+  'set-order-country': toOrder({ rid, country: z.string().nullable() }).response<Record<string, never>>(),
   /** Refunds a paid order for its buyer. The gateway has checked that it lacks the address that its sale asks for. */
   'cancel-paid-order': toOrder({ rid, accountId, key: z.string() }).outcome<{
     replayed: boolean;

@@ -24,7 +24,7 @@ export const refuseReminder = (reason: 'no-mail' | 'no-address' | 'too-late' | '
 
 /** Buyers get a mail before a sale opens. */
 export const reminderRequests = {
-  'offers-reminders': toNotification({}).checkedAnswer({ available: z.boolean() }),
+  'offers-reminders': toNotification({}).checkedResponse({ available: z.boolean() }),
   /** The gateway has checked that the account may buy in the sale. `mail`: the address in the buyer's token. */
   'set-reminder': toNotification({ saleId, accountId, mail: mailAddressSchema.nullable() }).outcome<
     Schema<'Reminder'>

@@ -96,7 +96,7 @@ export const reserveRequests = {
     challenges: listOf(z.object({ saleId, id: z.string().regex(/^[0-9a-f]{16,64}$/), expiresMs: z.int().min(1) }), 256),
   }).outcome<{ fresh: boolean[] }>(),
   /**
-   * Adds accounts to the waiting line of a sale. The answer has a number for each, in the same order; 0 takes part in the draw. `drawn` is
+   * Adds accounts to the waiting line of a sale. The response has a number for each, in the same order; 0 takes part in the draw. `drawn` is
    * the account's number in the draw as the gateway has computed it; 0 before the draw. `joined` and `last` are the values that the gateway
    * knows. They are used if Redis has lost the line.
    */
@@ -115,7 +115,7 @@ export const reserveRequests = {
     pseudonyms: listOf(pseudonym, 1_000),
   }).outcome<{ pseudonyms: string[] | null }>(),
   /**
-   * What a gateway has measured since its last report. The pace of the waiting lines depends on it. The answer has the attempts at all
+   * What a gateway has measured since its last report. The pace of the waiting lines depends on it. The response has the attempts at all
    * gateways in the sales of `watched`.
    */
   'report-line': toSeckill({
@@ -151,18 +151,18 @@ export const reserveRequests = {
   /** The complete stock update of these sales, or with null of all sales. Only the stock update of all sales has the waiting lines. */
   'get-board': toSeckill({
     saleIds: z.array(saleId).nullable(),
-    /** Admissions that the answer leaves out, because the asker has this many of a load, or needs none. */
+    /** Admissions that the response leaves out, because the asker has this many of a load, or needs none. */
     known: z
       .union([z.literal('all'), z.array(z.object({ saleId, lane, load: z.string(), admitted: z.int().min(0) }))])
       .optional(),
-  }).checkedAnswer({ atMs: nowMs, lanes: z.array(laneUpdateSchema), lines: z.array(waitingLineSchema).optional() }),
+  }).checkedResponse({ atMs: nowMs, lanes: z.array(laneUpdateSchema), lines: z.array(waitingLineSchema).optional() }),
   /** The hot path: a batch of attempts of one lane, with the results in the same order. Not executed after `deadlineAtMs` by Redis's clock. */
   reserve: toReserver({
     saleId,
     lane,
     deadlineAtMs: nowMs,
     attempts: listOf(attemptSchema, 256),
-  }).checkedAnswer({ results: z.array(attemptResultSchema) }),
+  }).checkedResponse({ results: z.array(attemptResultSchema) }),
   /** An operator takes free units out of sale, all or none. `rid` makes a repetition harmless. */
   'hold-take-back': toSeckill({
     saleId,
@@ -171,5 +171,5 @@ export const reserveRequests = {
     itemId: idSchema,
     quantity: z.int().min(1),
     deadlineAtMs: nowMs,
-  }).checkedAnswer({ result: attemptResultSchema }),
+  }).checkedResponse({ result: attemptResultSchema }),
 };

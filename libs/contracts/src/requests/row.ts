@@ -4,19 +4,19 @@ import type { RequestQueueName } from '../topology.js';
 import type { Page } from '../views.js';
 import { page } from './fields.js';
 
-/** A row of the table of requests names the queue, the fields of the request, and the answer: `toOrder({ rid }).outcome<OrderView>()`. */
+/** A row of the table of requests names the queue, the fields of the request, and the response: `toOrder({ rid }).outcome<OrderView>()`. */
 function requestTo(to: RequestQueueName) {
   return <Fields extends z.ZodRawShape>(fields: Fields) => {
-    const row = <Answer extends z.ZodType>(answer: Answer) => ({ to, request: z.object(fields), answer });
+    const row = <ResponseOf extends z.ZodType>(response: ResponseOf) => ({ to, request: z.object(fields), response });
     return {
-      /** The answer is a value or a refusal. */
+      /** The response is a value or a refusal. */
       outcome: <T>() => row(typed<Outcome<T>>()),
-      /** The request also has a `limit` and a `cursor`. The answer is a page of these items, or a refusal. */
-      page: <Item>() => ({ to, request: z.object({ ...fields, ...page }), answer: typed<Outcome<Page<Item>>>() }),
-      /** The answer is always a value. */
-      answer: <T>() => row(typed<T>()),
+      /** The request also has a `limit` and a `cursor`. The response is a page of these items, or a refusal. */
+      page: <Item>() => ({ to, request: z.object({ ...fields, ...page }), response: typed<Outcome<Page<Item>>>() }),
+      /** The response is always a value. */
+      response: <T>() => row(typed<T>()),
       /** The same, and the answering service checks it against these fields before it sends it. */
-      checkedAnswer: <Answer extends z.ZodRawShape>(answer: Answer) => row(z.object(answer)),
+      checkedResponse: <ResponseOf extends z.ZodRawShape>(response: ResponseOf) => row(z.object(response)),
     };
   };
 }

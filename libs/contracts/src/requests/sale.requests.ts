@@ -22,9 +22,9 @@ export type CreatedSale = View.SaleView & { replayed?: true };
 /** Sales and their audiences, from the draft to the published sale. */
 export const saleRequests = {
   /** For mails: a merchant's profile, or null. Without a merchant: the platform's only shop, or null if it has several. */
-  'find-shop': toPromotion({ merchantId: z.string().nullable() }).answer<{ shop: ShopProfile | null }>(),
+  'find-shop': toPromotion({ merchantId: z.string().nullable() }).response<{ shop: ShopProfile | null }>(),
   /** A present or earlier `termsText`, by the `textId` in the terms of an order. */
-  'find-terms-text': toPromotion({ textId: z.string() }).answer<{ text: string | null }>(),
+  'find-terms-text': toPromotion({ textId: z.string() }).response<{ text: string | null }>(),
   'create-sale': toPromotion({ actor, input: z.unknown(), key: idempotencyKey }).outcome<CreatedSale>(),
   /** Makes a draft that differs from a sale only in its times. */
   'copy-sale': toPromotion({
@@ -76,11 +76,11 @@ export const saleRequests = {
       .string()
       .regex(/^\d{1,20}$/)
       .optional(),
-  }).checkedAnswer({ sales: z.array(saleDocumentSchema), next: z.string().nullable(), mark: z.string().optional() }),
+  }).checkedResponse({ sales: z.array(saleDocumentSchema), next: z.string().nullable(), mark: z.string().optional() }),
   /** One sale that the public may see, however long ago it has ended. */
-  'get-published': toPromotion({ saleId }).checkedAnswer({ sale: saleDocumentSchema.nullable() }),
+  'get-published': toPromotion({ saleId }).checkedResponse({ sale: saleDocumentSchema.nullable() }),
   /** Ids of at most {@link foundMax} public sales that have all these words in their texts or SKUs, by opening time. */
-  'search-sales': toPromotion({ text: z.string().max(200), merchantId: accountId.nullable() }).checkedAnswer({
+  'search-sales': toPromotion({ text: z.string().max(200), merchantId: accountId.nullable() }).checkedResponse({
     saleIds: z.array(z.string()),
   }),
   /** Adds accounts to the audience of a draft. Those already in it count as duplicates, so a repetition is harmless. */
@@ -95,12 +95,12 @@ export const saleRequests = {
   }).outcome<{ added: number; duplicates: number }>(),
   'join-audience': toPromotion({ accountId, saleId, code: z.string().max(100) }).outcome<{ saleId: string }>(),
   /** The audience as submitted: hashes (`audienceHash`) in rising order, packed by `packHashes`. */
-  'list-audience': toPromotion({ saleId, after: z.int().min(-1) }).checkedAnswer({
+  'list-audience': toPromotion({ saleId, after: z.int().min(-1) }).checkedResponse({
     hashes: z.string(),
     next: z.int().nullable(),
   }),
   /** Accounts that joined the audience with a code after `after`, oldest first. */
-  'list-guests': toPromotion({ saleId, after: z.int().min(0) }).checkedAnswer({
+  'list-guests': toPromotion({ saleId, after: z.int().min(0) }).checkedResponse({
     hashes: z.array(z.int().min(0)),
     last: z.int().min(0),
     more: z.boolean(),

@@ -47,21 +47,21 @@ export const soldOrderRequests = {
     rids: listOf(rid, 200),
     actor: actor.nullable(),
     isExport: z.boolean().optional(),
-  }).answer<{
+  }).response<{
     orders: View.OrderDocumentView[];
     purged: string[];
   }>(),
   /** The offers of these orders, for mails. Orders that do not exist are left out. Two statements answer it, so it fits into a rush. */
-  'describe-offers': toOrder({ rids: listOf(rid, 200) }).answer<{ offers: (OrderOffer & { rid: string })[] }>(),
+  'describe-offers': toOrder({ rids: listOf(rid, 200) }).response<{ offers: (OrderOffer & { rid: string })[] }>(),
   /**
    * Paid orders by the id of a payment or a voucher's code, or the newest thousand of an account; orders that wait for their pickup by
-   * account, reference or short number. Merchant and sale apply before the limits. The caller must still filter the answer by them.
+   * account, reference or short number. Merchant and sale apply before the limits. The caller must still filter the response by them.
    */
   'find-paid-orders': toOrder({
     text: z.string(),
     merchantId: z.string().nullish(),
     saleId: saleId.nullish(),
-  }).checkedAnswer({ rids: z.array(rid) }),
+  }).checkedResponse({ rids: z.array(rid) }),
   /**
    * Unpaid orders of sales that are paid at pickup, the newest first. `atMs`: when the order was created. `total`: all that fit the
    * filters, on all pages.
@@ -74,20 +74,20 @@ export const soldOrderRequests = {
     changedSinceMs: timeMs.nullish(),
     after: z.object({ atMs: z.number(), rid: z.string() }).nullish(),
     limit: z.int().min(1).max(1_000),
-  }).answer<{ orders: { rid: string; atMs: number }[]; total: number }>(),
+  }).response<{ orders: { rid: string; atMs: number }[]; total: number }>(),
   /** The orders with a refund that waits for staff: at most 10,000, those that have waited longest. */
-  'find-failed-refunds': toOrder({ merchantId: z.string().nullable() }).checkedAnswer({ rids: z.array(rid) }),
+  'find-failed-refunds': toOrder({ merchantId: z.string().nullable() }).checkedResponse({ rids: z.array(rid) }),
   /** Sales that have opened, by id. `archived`: also those that have left Redis. */
-  'list-sold-sales': toOrder({ archived: z.boolean(), after: z.string() }).answer<{
+  'list-sold-sales': toOrder({ archived: z.boolean(), after: z.string() }).response<{
     sales: SoldSale[];
     next: string | null;
   }>(),
   /** These sales, if the order service has them. `purged`: those whose records were deleted. */
-  'find-sold-sales': toOrder({ saleIds: listOf(saleId, 1_000) }).answer<{ sales: SoldSale[]; purged: string[] }>(),
+  'find-sold-sales': toOrder({ saleIds: listOf(saleId, 1_000) }).response<{ sales: SoldSale[]; purged: string[] }>(),
   /** A summary of the sale's orders that were paid before this time. */
-  'sum-sold-orders': toOrder({ saleId, paidBeforeMs: timeMs }).answer<{ sums: SoldSum[] }>(),
+  'sum-sold-orders': toOrder({ saleId, paidBeforeMs: timeMs }).response<{ sums: SoldSum[] }>(),
   /** The paid orders of one part of a sale, by id. */
-  'read-sold-orders': toOrder({ saleId, part: z.string().length(1), after: z.string() }).checkedAnswer({
+  'read-sold-orders': toOrder({ saleId, part: z.string().length(1), after: z.string() }).checkedResponse({
     orders: z.array(soldOrderSchema),
     next: z.string().nullable(),
   }),

@@ -47,7 +47,7 @@ export const staffRequests = {
   /** `everywhere`: also all other logins of the same address. A repetition changes nothing. */
   'log-out-staff': toPromotion({ hash, everywhere: z.boolean() }).outcome<null>(),
   /** For the gateways: those of these logins that are valid now, with the roles that their addresses have now. */
-  'check-staff-logins': toPromotion({ fixedOperators, hashes: listOf(hash, keyChecksMax) }).checkedAnswer({
+  'check-staff-logins': toPromotion({ fixedOperators, hashes: listOf(hash, keyChecksMax) }).checkedResponse({
     logins: z.array(activeLogin),
   }),
 };

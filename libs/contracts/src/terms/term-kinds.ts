@@ -8,7 +8,7 @@ import type { Shipping } from '../shipping.js';
 import { waveFields, type Wave } from '../waves.js';
 import type { Opening } from './term.js';
 
-/** A kind whose answers and messages have the stored value. */
+/** A kind whose responses and messages have the stored value. */
 export const readAs = <Input extends z.ZodType, Message extends z.ZodType, Value>(
   input: Input,
   message: Message,

@@ -5,13 +5,13 @@ export interface Opening {
   opensAtMs: number;
 }
 
-/** The forms of a term's value: in a request, stored, in an answer and in a message. */
+/** The forms of a term's value: in a request, stored, in a response and in a message. */
 export interface TermKind {
   /** What a request may contain. A term has a default if this accepts `undefined`. */
   input: z.ZodType;
   /** The stored value, or the default. */
   read(given: unknown, sale: Opening): unknown;
-  /** The value in an answer. `input` accepts it, so that clients can send a sale back. */
+  /** The value in a response. `input` accepts it, so that clients can send a sale back. */
   show(value: unknown, sale: Opening): unknown;
   /** It has no limits, because consumers must accept what any release has stored. */
   message: z.ZodType;

@@ -5,7 +5,7 @@ declare global {
 
 /** Uses the early answer once; later requests need a new one. */
 export function fetchEarly(url: string | URL | Request, init?: RequestInit): Promise<Response> {
-  const answer = typeof url === 'string' ? globalThis.early?.get(url) : undefined;
-  if (answer) globalThis.early?.delete(url as string);
-  return answer ?? fetch(url, init);
+  const response = typeof url === 'string' ? globalThis.early?.get(url) : undefined;
+  if (response) globalThis.early?.delete(url as string);
+  return response ?? fetch(url, init);
 }

@@ -25,9 +25,9 @@ export function LoginForm({ logins, reason, hasFocus = false, onRedirect, childr
   const [offer, setOffer] = useState<LoginOffer | null>(null);
   const [failed, setFailed] = useState(false);
   const load = async (): Promise<void> => {
-    const answer = await logins.howToLogIn();
-    setFailed(!answer.ok);
-    if (answer.ok) setOffer(answer.value);
+    const response = await logins.howToLogIn();
+    setFailed(!response.ok);
+    if (response.ok) setOffer(response.value);
   };
   useEffect(() => void load(), [logins]);
 
@@ -103,11 +103,12 @@ function NameForm({
       return;
     }
     const roles = typed.getAll('role');
-    const answer = await logins.client.request<{ token: string; expiresAt: string }>('/v1/dev/login', {
+    const response = await logins.client.request<{ token: string; expiresAt: string }>('/v1/dev/login', {
       method: 'POST',
       body: { accountId: name, roles: roles[0] ? roles : ['buyer'] },
     });
-    if (answer.ok) logins.set({ token: answer.value.token, name, expiresAtMs: Date.parse(answer.value.expiresAt) });
+    if (response.ok)
+      logins.set({ token: response.value.token, name, expiresAtMs: Date.parse(response.value.expiresAt) });
     else onFailure();
   };
   return (

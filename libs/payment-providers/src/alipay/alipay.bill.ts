@@ -4,7 +4,7 @@ import { ProviderUnavailableError, type ProviderPayment, type Span } from '../pa
 import type { WalletPayment, WalletTrades } from '../wallet/wallet-trades.js';
 import { WalletRefusal } from '../wallet/wallet.http.js';
 import { chinaTime, fromChinaTime } from '../wallet/yuan.js';
-import { yuan } from './alipay.answers.js';
+import { yuan } from './alipay.responses.js';
 import type { AlipayClient } from './alipay.client.js';
 import { paymentOfTrade } from './alipay.ids.js';
 import type { AlipayTrades } from './alipay.trades.js';

@@ -1,7 +1,7 @@
 import { createPublicKey, randomBytes } from 'node:crypto';
 import { ProviderUnavailableError, type ProviderFinding } from '../payment-provider.js';
 import { chinaDay, fromChinaTime } from '../wallet/yuan.js';
-import type { AlipayAnswer } from './alipay.answers.js';
+import type { AlipayResponse } from './alipay.responses.js';
 import { billProduct, lacksProduct, type AlipayBill } from './alipay.bill.js';
 import type { AlipayClient, AlipayKeys } from './alipay.client.js';
 
@@ -46,11 +46,11 @@ export async function checkAlipay(
   };
   let check = 'query';
   try {
-    const answer = await client.request('later', 'alipay.trade.query', {
+    const response = await client.request('later', 'alipay.trade.query', {
       out_trade_no: `check_${randomBytes(12).toString('hex')}`,
     });
     // After a failure, the later checks would fail for the same reason.
-    if (!note(check, checkQuery(answer)) || !note('signature', checkSignature(answer, keys))) return findings;
+    if (!note(check, checkQuery(response)) || !note('signature', checkSignature(response, keys))) return findings;
     check = 'bill';
     note(check, await checkBill(bill));
   } catch (error) {
@@ -74,7 +74,7 @@ function checkCertificate({ certificates, privateKey }: AlipayKeys): Result {
 }
 
 /** The query names a trade that does not exist. Alipay says so only after it has accepted app, signature and product. */
-function checkQuery({ content }: AlipayAnswer): Result {
+function checkQuery({ content }: AlipayResponse): Result {
   const code = content.sub_code ?? content.code;
   if (code === 'ACQ.TRADE_NOT_EXIST') return ok('Alipay accepts the app and our signature.');
   return failed(
@@ -82,7 +82,7 @@ function checkQuery({ content }: AlipayAnswer): Result {
   );
 }
 
-function checkSignature({ isSigned, certificate }: AlipayAnswer, { privateKey, publicKeys }: AlipayKeys): Result {
+function checkSignature({ isSigned, certificate }: AlipayResponse, { privateKey, publicKeys }: AlipayKeys): Result {
   if (isSigned) return ok("Alipay's answer has the right signature.");
   const wanted =
     certificate === null

@@ -29,8 +29,8 @@ const validator = new AlipaySdk({
 const success = { code: '10000', msg: 'Success' };
 const anything = z.looseObject({});
 
-/** A client whose calls all get this content. `wrap` writes the answer around it, with `$` in its place. */
-function answering(content: object | Buffer, wrap = (name: string, sign: string) => `{"${name}":$,"sign":"${sign}"}`) {
+/** A client whose calls all get this content. `wrap` writes the response around it, with `$` in its place. */
+function responding(content: object | Buffer, wrap = (name: string, sign: string) => `{"${name}":$,"sign":"${sign}"}`) {
   const bytes = Buffer.isBuffer(content) ? content : Buffer.from(JSON.stringify(content));
   const calls: HttpCall[] = [];
   const call = async (one: HttpCall) => {
@@ -49,7 +49,7 @@ const fieldsOf = (text: string): Record<string, string> => Object.fromEntries(ne
 
 describe('a request to Alipay', () => {
   it("has the same fields in its URL as one of Alipay's package, which verifies its signature", async () => {
-    const alipays = answering(success);
+    const alipays = responding(success);
     await query(alipays);
     const [inUrl, inBody] = [fieldsOf(alipays.calls[0]!.path.split('?')[1] ?? ''), fieldsOf(alipays.calls[0]!.body!)];
     const form = validator.pageExecute('alipay.trade.query', 'POST', { bizContent: { subject: '台灯' } });
@@ -60,12 +60,12 @@ describe('a request to Alipay', () => {
   });
 });
 
-describe('an answer of Alipay', () => {
+describe('a response of Alipay', () => {
   it('is verified as bytes and then decoded, also in GBK', async () => {
     const content = Buffer.concat([Buffer.from('{"code":"10000","msg":"'), gbkText, Buffer.from('"}')]);
     const inGbk = { code: '10000', msg: expect.stringMatching(/^系统繁忙.$/) };
-    await expect(query(answering(content))).resolves.toEqual(inGbk);
-    expect(await query(answering({ ...success, msg: '成功' }))).toEqual({ code: '10000', msg: '成功' });
+    await expect(query(responding(content))).resolves.toEqual(inGbk);
+    expect(await query(responding({ ...success, msg: '成功' }))).toEqual({ code: '10000', msg: '成功' });
   });
 
   it.each([
@@ -73,23 +73,23 @@ describe('an answer of Alipay', () => {
     ['after', (name: string, sign: string) => `{"${name}":$,"sign":"${sign}","alipay_cert_sn":"e658"}`],
     ['with', (name: string, sign: string) => `{"alipay_cert_sn":"e658","sign":"${sign}","${name}":$}`],
   ])("may name Alipay's certificate %s its signature", async (_where, wrap) => {
-    expect(await query(answering(success, wrap))).toEqual(success);
+    expect(await query(responding(success, wrap))).toEqual(success);
   });
 
   it('counts neither as a success nor as a refusal without the right signature', async () => {
     const missing = { code: '40004', sub_code: 'ACQ.TRADE_NOT_EXIST' };
     const forged = signedByAlipay(Buffer.from(JSON.stringify(success)), merchant!.privateKey);
-    await expect(query(answering(success, (name) => `{"${name}":$,"sign":"${forged}"}`))).rejects.toThrow(
+    await expect(query(responding(success, (name) => `{"${name}":$,"sign":"${forged}"}`))).rejects.toThrow(
       'is not signed',
     );
-    await expect(query(answering(missing, (name) => `{"${name}":$}`))).rejects.toThrow(
+    await expect(query(responding(missing, (name) => `{"${name}":$}`))).rejects.toThrow(
       'is not signed by alipay (it says ACQ.TRADE_NOT_EXIST)',
     );
-    await expect(query(answering(success, () => '<html>$</html>'))).rejects.toThrow('in an unknown form');
+    await expect(query(responding(success, () => '<html>$</html>'))).rejects.toThrow('in an unknown form');
   });
 
   it.each(['1,000.00', '', '-1.00'])('is an error if an amount is %j', async (amount) => {
-    const { client } = answering({
+    const { client } = responding({
       ...success,
       trade_status: 'TRADE_SUCCESS',
       total_amount: amount,
@@ -113,7 +113,7 @@ describe('an answer of Alipay', () => {
 
 describe('a refund that Alipay refuses', () => {
   const refused = (code: string) =>
-    new AlipayRefunds(answering({ code: '40004', sub_code: `ACQ.${code}` }).client).make('pay_0a', 'r', 1);
+    new AlipayRefunds(responding({ code: '40004', sub_code: `ACQ.${code}` }).client).make('pay_0a', 'r', 1);
 
   it.each([
     'TRADE_HAS_FINISHED',

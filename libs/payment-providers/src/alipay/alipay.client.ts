@@ -5,7 +5,7 @@ import { ProviderBusyError, ProviderUnavailableError } from '../payment-provider
 import { isSignedBy, signed } from '../wallet/rsa-keys.js';
 import { WalletRefusal, type WalletHttp } from '../wallet/wallet.http.js';
 import { chinaTime } from '../wallet/yuan.js';
-import { readAnswer, type AlipayAnswer } from './alipay.answers.js';
+import { readResponse, type AlipayResponse } from './alipay.responses.js';
 import { certificateFields, type AlipayCertificates } from './alipay.certificates.js';
 
 export interface AlipayKeys {
@@ -62,11 +62,11 @@ export class AlipayClient {
     throw new ProviderUnavailableError(`alipay answered ${method} with an unreadable ${field}`);
   }
 
-  /** Alipay's answer, also if it is a refusal or is not signed. Throws {@link ProviderUnavailableError}. */
-  async request(purpose: CallPurpose, method: string, content: object): Promise<AlipayAnswer> {
+  /** Alipay's response, also if it is a refusal or is not signed. Throws {@link ProviderUnavailableError}. */
+  async request(purpose: CallPurpose, method: string, content: object): Promise<AlipayResponse> {
     // Like Alipay's own packages, this puts the common fields into the URL. The gateway looks for the charset only there.
     const { biz_content: business, ...common } = this.form(method, content);
-    const answer = await this.http.call({
+    const response = await this.http.call({
       method: 'POST',
       path: `${this.url.pathname}?${formText(common)}`,
       headers: { 'content-type': 'application/x-www-form-urlencoded;charset=utf-8' },
@@ -74,7 +74,7 @@ export class AlipayClient {
       purpose,
       endpoint: method,
     });
-    return readAnswer(method, answer.bytes, this.isSigned);
+    return readResponse(method, response.bytes, this.isSigned);
   }
 
   isSigned = (bytes: Buffer, signature: string): boolean => isSignedBy(this.keys.publicKeys, bytes, signature);

@@ -3,7 +3,7 @@ import { RefundFailedError } from '../payment-provider.js';
 import { unlessMissing, WalletRefusal } from '../wallet/wallet.http.js';
 import type { MadeRefund } from '../wallet/wallet.provider.js';
 import { yuanOf } from '../wallet/yuan.js';
-import { yuan } from './alipay.answers.js';
+import { yuan } from './alipay.responses.js';
 import type { AlipayClient } from './alipay.client.js';
 import { toAlipayId } from './alipay.ids.js';
 
@@ -42,7 +42,7 @@ export class AlipayRefunds {
       .catch(unlessMissing);
     if (found?.refund_status !== 'REFUND_SUCCESS') return null;
     const amount = found.refund_amount!;
-    // Only the answer to the request says what was returned in all. A repeated request returns no more money.
+    // Only the response to the request says what was returned in all. A repeated request returns no more money.
     const repeated = await this.request(tradeNo, refundId, amount).catch((error: unknown) => {
       if (error instanceof WalletRefusal) return null;
       throw error;

@@ -3,7 +3,7 @@ import { z } from 'zod';
 import type { WalletPayment, WalletTrade, WalletTrades } from '../wallet/wallet-trades.js';
 import { unlessMissing } from '../wallet/wallet.http.js';
 import type { FoundTrade, OwnTrade } from '../wallet/wallet.provider.js';
-import { yuan } from './alipay.answers.js';
+import { yuan } from './alipay.responses.js';
 import type { AlipayClient } from './alipay.client.js';
 import { tradeNoOf } from './alipay.ids.js';
 
@@ -37,7 +37,7 @@ export class AlipayTrades {
     private readonly store: WalletTrades,
   ) {}
 
-  /** Null: Alipay has no such trade. The answer does not say whether a part of the money was returned. */
+  /** Null: Alipay has no such trade. The response does not say whether a part of the money was returned. */
   async find(tradeNo: string): Promise<FoundTrade | null> {
     const found = await this.client
       .call('later', 'alipay.trade.query', { out_trade_no: tradeNo }, tradeSchema)

@@ -31,7 +31,7 @@ export interface SandboxSettings {
 }
 
 /** Time limit of a call. It is shorter than the gateway's own limit, so that the waiting buyer gets a clear refusal. */
-const answerTimeoutMs = 2_000;
+const responseTimeoutMs = 2_000;
 
 /** The latest time that RFC 3339 can express. */
 const timeMaxMs = Date.UTC(9999, 11, 31);
@@ -71,8 +71,8 @@ export class SandboxProvider extends PaymentProvider {
     this.pool = new Pool(new URL(settings.url).origin, {
       connections: 32,
       connect: { timeout: 1_000 },
-      headersTimeout: answerTimeoutMs,
-      bodyTimeout: answerTimeoutMs,
+      headersTimeout: responseTimeoutMs,
+      bodyTimeout: responseTimeoutMs,
       keepAliveTimeout: 10_000,
     });
   }
@@ -86,21 +86,21 @@ export class SandboxProvider extends PaymentProvider {
     const { paymentId, orderId, amount, returnUrl, expiresAtMs } = payment;
     const { callbackUrl } = this.settings;
     const body = { paymentId, orderId, amount, returnUrl, callbackUrl, expiresAt: new Date(expiresAtMs).toISOString() };
-    const answer = await this.call('POST', '/v1/payments', body);
-    const refusal = answer.status === 422 ? refusalSchema.safeParse(answer.body) : null;
+    const response = await this.call('POST', '/v1/payments', body);
+    const refusal = response.status === 422 ? refusalSchema.safeParse(response.body) : null;
     if (refusal?.success) throw new PaymentRefusedError(refusal.data.message);
-    return checked(paymentSchema, answer);
+    return checked(paymentSchema, response);
   }
 
   override async read(paymentId: string): Promise<ProviderPayment | null> {
-    const answer = await this.call('GET', `/v1/payments/${paymentId}`);
-    return answer.status === 404 ? null : checked(paymentSchema, answer);
+    const response = await this.call('GET', `/v1/payments/${paymentId}`);
+    return response.status === 404 ? null : checked(paymentSchema, response);
   }
 
   override async close(payment: PaymentOrder): Promise<ProviderPayment> {
     const path = `/v1/payments/${payment.paymentId}/close`;
-    const answer = await this.call('POST', path);
-    if (answer.status !== 404) return checked(paymentSchema, answer);
+    const response = await this.call('POST', path);
+    if (response.status !== 404) return checked(paymentSchema, response);
     // No buyer returns from a payment that is opened only to be closed, so it needs no return address.
     try {
       await this.open({ ...payment, returnUrl: null });
@@ -114,10 +114,10 @@ export class SandboxProvider extends PaymentProvider {
 
   override async refund(paymentId: string, refundId: string, amount?: Money): Promise<ProviderPayment> {
     const body = { refundId, ...(amount ? { amount: amount.amount } : {}) };
-    const answer = await this.call('POST', `/v1/payments/${paymentId}/refund`, body);
+    const response = await this.call('POST', `/v1/payments/${paymentId}/refund`, body);
     // Nothing is left, so other refunds have returned everything.
-    const found = answer.status === 409 ? await this.read(paymentId) : null;
-    return found?.state === 'refunded' ? found : checked(paymentSchema, answer);
+    const found = response.status === 409 ? await this.read(paymentId) : null;
+    return found?.state === 'refunded' ? found : checked(paymentSchema, response);
   }
 
   override async *statement(orderPrefix: string): AsyncIterable<ProviderPayment> {
@@ -142,9 +142,9 @@ export class SandboxProvider extends PaymentProvider {
     const untilMs = Date.now() - (Date.now() % dayMs);
     const [movedFrom, movedUntil] = [new Date(untilMs - dayMs).toISOString(), new Date(untilMs).toISOString()];
     try {
-      const answer = await this.call('GET', `/v1/book?${new URLSearchParams({ movedFrom, movedUntil }).toString()}`);
-      if (answer.status === 401) return [{ check, result: 'failed', text: 'The sandbox refuses SANDBOX_API_KEY.' }];
-      checked(pageSchema, answer);
+      const response = await this.call('GET', `/v1/book?${new URLSearchParams({ movedFrom, movedUntil }).toString()}`);
+      if (response.status === 401) return [{ check, result: 'failed', text: 'The sandbox refuses SANDBOX_API_KEY.' }];
+      checked(pageSchema, response);
       return [{ check, result: 'ok', text: "The sandbox accepts the API key, and returns yesterday's book." }];
     } catch (error) {
       if (!(error instanceof ProviderUnavailableError)) throw error;
@@ -159,24 +159,29 @@ export class SandboxProvider extends PaymentProvider {
   private async *pages(filter: Record<string, string>): AsyncIterable<ProviderPayment> {
     for (let cursor: string | null = ''; cursor !== null;) {
       const query = new URLSearchParams({ ...filter, ...(cursor === '' ? {} : { cursor }) });
-      const answer = await this.call('GET', `/v1/book?${query.toString()}`);
-      const page: z.infer<typeof pageSchema> = checked(pageSchema, answer);
+      const response = await this.call('GET', `/v1/book?${query.toString()}`);
+      const page: z.infer<typeof pageSchema> = checked(pageSchema, response);
       yield* page.items;
       cursor = page.nextCursor;
     }
   }
 
   /** Retries once, at once, if the connection broke. */
-  private async call(method: 'GET' | 'POST', path: string, content?: object, isRetry = false): Promise<Answer> {
+  private async call(
+    method: 'GET' | 'POST',
+    path: string,
+    content?: object,
+    isRetry = false,
+  ): Promise<SandboxResponse> {
     const body = content ? JSON.stringify(content) : null;
     const headers = {
       authorization: `Bearer ${this.settings.apiKey}`,
       ...(content ? { 'content-type': 'application/json' } : {}),
     };
     try {
-      return await withTimeLimit(answerTimeoutMs, async (signal) => {
-        const answer = await this.pool.request({ method, path, headers, body, signal });
-        return { status: answer.statusCode, body: parseJson(await answer.body.bytes()) };
+      return await withTimeLimit(responseTimeoutMs, async (signal) => {
+        const response = await this.pool.request({ method, path, headers, body, signal });
+        return { status: response.statusCode, body: parseJson(await response.body.bytes()) };
       });
     } catch (error) {
       if (isBrokenConnection(error) && !isRetry) return this.call(method, path, content, true);
@@ -186,16 +191,16 @@ export class SandboxProvider extends PaymentProvider {
   }
 }
 
-interface Answer {
+interface SandboxResponse {
   status: number;
   body: unknown;
 }
 
-function checked<T>(schema: z.ZodType<T>, answer: Answer): T {
-  const parsed = schema.safeParse(answer.body);
-  const good = answer.status === 200 || answer.status === 201;
+function checked<T>(schema: z.ZodType<T>, response: SandboxResponse): T {
+  const parsed = schema.safeParse(response.body);
+  const good = response.status === 200 || response.status === 201;
   if (good && parsed.success) return parsed.data;
   throw new ProviderUnavailableError(
-    `the sandbox provider answered ${answer.status}${good ? " with a body that is not its contract's" : ''}`,
+    `the sandbox provider answered ${response.status}${good ? " with a body that is not its contract's" : ''}`,
   );
 }

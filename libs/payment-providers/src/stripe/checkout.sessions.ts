@@ -10,7 +10,7 @@ import type { OpeningQueue } from './opening-queue.js';
 import type { SessionRecord, StripeSessions } from './stripe-sessions.js';
 import { toStripe } from './stripe.amounts.js';
 import {
-  answerTimeoutMs,
+  responseTimeoutMs,
   called,
   listed,
   StripeUnavailableError,
@@ -111,7 +111,7 @@ export class CheckoutSessions {
   private async findUnconfirmed(payment: PaymentOrder, record: SessionRecord): Promise<string | null> {
     if (record.failures > 0) {
       const found = await this.lookFor(payment.paymentId, record, 'close');
-      if (!found && Date.now() < record.askedAtMs + 2 * answerTimeoutMs)
+      if (!found && Date.now() < record.askedAtMs + 2 * responseTimeoutMs)
         throw new ProviderUnavailableError(`stripe may still be creating the session of ${payment.paymentId}`);
       return found?.id ?? null;
     }
@@ -172,7 +172,7 @@ export class CheckoutSessions {
   ): Promise<Session | null> {
     const within = {
       gte: Math.floor((askedAtMs - skewMaxMs) / 1_000),
-      lte: Math.ceil((askedAtMs + answerTimeoutMs + skewMaxMs) / 1_000),
+      lte: Math.ceil((askedAtMs + responseTimeoutMs + skewMaxMs) / 1_000),
     };
     for await (const session of this.created(within, purpose)) {
       if (idsIn(session.metadata)?.paymentId !== paymentId) continue;

@@ -3,11 +3,11 @@ import type { OurIds } from './stripe.events.js';
 /** What is known about the checkout session of a payment. Times in epoch milliseconds. */
 export interface SessionRecord {
   paymentId: string;
-  /** Null: Stripe has created no session, or its answer was lost. */
+  /** Null: Stripe has created no session, or its response was lost. */
   sessionId: string | null;
   /** From when on the buyer may open the session. Null: all turns within the time to pay are taken. */
   turnAtMs: number | null;
-  /** How often Stripe was asked to create the session, and when last. If the answer was lost, the session may exist. */
+  /** How often Stripe was asked to create the session, and when last. If the response was lost, the session may exist. */
   asks: number;
   askedAtMs: number;
   /** How often Stripe failed to create the session. */

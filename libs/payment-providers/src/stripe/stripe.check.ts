@@ -59,10 +59,10 @@ async function checkPermissions(stripe: Stripe): Promise<Verdict> {
   const missing: string[] = [];
   for (const [name, call] of Object.entries(permissions)) {
     // Stripe says that an object does not exist only to a key that has the permission.
-    const answer = await ifPermitted(call(stripe)).catch((error: unknown) => {
+    const response = await ifPermitted(call(stripe)).catch((error: unknown) => {
       if (!(error instanceof StripeRefusal)) throw error;
     });
-    if (answer === null) missing.push(name);
+    if (response === null) missing.push(name);
   }
   return missing.length === 0
     ? { result: 'ok', text: 'The restricted key has all permissions that are needed.' }

@@ -3,7 +3,7 @@ import { callPurposes, type CallBudget, type CallPurpose } from '../call.budget.
 import { ProviderBusyError, ProviderUnavailableError } from '../payment-provider.js';
 
 /** Time limit of a call. A buyer waits for it, and the gateway times out after ten seconds. */
-export const answerTimeoutMs = 5_000;
+export const responseTimeoutMs = 5_000;
 
 /**
  * One client of Stripe's library for each purpose. They share one budget, which also counts calls that the library
@@ -19,7 +19,7 @@ export function stripeClients(secretKey: string, apiUrl: string, budget: CallBud
       protocol: protocol === 'http:' ? 'http' : 'https',
       host: hostname,
       ...(port === '' ? {} : { port: Number(port) }),
-      timeout: answerTimeoutMs,
+      timeout: responseTimeoutMs,
       maxNetworkRetries: 0,
       telemetry: false,
       httpClient: within(budget, purpose),
@@ -34,9 +34,9 @@ function within(budget: CallBudget, purpose: CallPurpose): Stripe.HttpClient {
     getClientName: () => http.getClientName(),
     makeRequest: async (host, port, path, method, ...rest) => {
       await budget.take(purpose, endpointOf(method, path));
-      const answer = await http.makeRequest(host, port, path, method, ...rest);
-      if (answer.getStatusCode() === 429) budget.refused(purpose);
-      return answer;
+      const response = await http.makeRequest(host, port, path, method, ...rest);
+      if (response.getStatusCode() === 429) budget.refused(purpose);
+      return response;
     },
   };
 }
@@ -61,7 +61,7 @@ export class StripeRefusal extends ProviderUnavailableError {
 
 /**
  * Stripe failed, or has seen the idempotency key with other data. A request with this key may have had an effect, and Stripe gives the
- * same answer to the key for a day.
+ * same response to the key for a day.
  * https://docs.stripe.com/api/idempotent_requests (2026)
  */
 export class StripeUnavailableError extends ProviderUnavailableError {}

@@ -41,7 +41,7 @@ export class FakeProvider extends PaymentProvider {
   }
 
   override async open(payment: PaymentOrder): Promise<{ redirectUrl: string }> {
-    this.answer();
+    this.respond();
     if (this.refusal !== null) throw new PaymentRefusedError(this.refusal);
     const { paymentId, orderId, amount } = payment;
     if (!this.payments.has(paymentId)) this.payments.set(paymentId, { paymentId, orderId, amount, state: 'open' });
@@ -49,12 +49,12 @@ export class FakeProvider extends PaymentProvider {
   }
 
   override async read(paymentId: string): Promise<ProviderPayment | null> {
-    this.answer();
+    this.respond();
     return this.payments.get(paymentId) ?? null;
   }
 
   override async close(payment: PaymentOrder): Promise<ProviderPayment> {
-    this.answer();
+    this.respond();
     const { paymentId, orderId, amount } = payment;
     if (this.refusal !== null && !this.payments.has(paymentId)) return { paymentId, orderId, amount, state: 'closed' };
     await this.open(payment);
@@ -65,7 +65,7 @@ export class FakeProvider extends PaymentProvider {
   }
 
   override async refund(paymentId: string, refundId: string, amount?: Money): Promise<ProviderPayment> {
-    this.answer();
+    this.respond();
     const found = this.known(paymentId);
     if (found.state !== 'captured' && found.state !== 'refunded')
       throw new ProviderUnavailableError('nothing to give back');
@@ -79,7 +79,7 @@ export class FakeProvider extends PaymentProvider {
   }
 
   override async *statement(orderPrefix: string): AsyncIterable<ProviderPayment> {
-    this.answer();
+    this.respond();
     for (const payment of this.payments.values()) if (payment.orderId.startsWith(orderPrefix)) yield payment;
   }
 
@@ -89,7 +89,7 @@ export class FakeProvider extends PaymentProvider {
 
   /** Ignores the time span: the map has no times. */
   override async *moved(): AsyncIterable<MovedMoney> {
-    this.answer();
+    this.respond();
     for (const payment of this.payments.values()) {
       const money = this.moneyInStatement(payment.paymentId);
       if (money && money.captured + money.refunded > 0) yield money;
@@ -97,7 +97,7 @@ export class FakeProvider extends PaymentProvider {
   }
 
   override async money(paymentId: string): Promise<MovedMoney | null> {
-    this.answer();
+    this.respond();
     return this.moneyInStatement(paymentId);
   }
 
@@ -114,7 +114,7 @@ export class FakeProvider extends PaymentProvider {
     return found;
   }
 
-  private answer(): void {
+  private respond(): void {
     if (this.away) throw new ProviderUnavailableError('away');
   }
 }

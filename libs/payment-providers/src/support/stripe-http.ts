@@ -8,7 +8,7 @@ export interface Reply {
   status: number;
   body: object;
 }
-interface Answered {
+interface SeenResponse {
   request: string;
   reply: Reply;
   atMs: number;
@@ -30,7 +30,7 @@ export abstract class StripeHttp extends LocalServer {
   keys = [stripeKey];
   /** What restricted keys may not do, such as `POST /v1/refunds`. Each entry is the beginning of a request. */
   forbidden: string[] = [];
-  private readonly answered = new Map<string, Answered>();
+  private readonly responded = new Map<string, SeenResponse>();
   /** `METHOD path idempotency-key` of each request, oldest first. */
   readonly requests: string[] = [];
   /**
@@ -92,19 +92,19 @@ export abstract class StripeHttp extends LocalServer {
     return false;
   }
 
-  /** For a day, a repeated idempotency key gets its first answer again. If the request is a different one, it gets an error. */
+  /** For a day, a repeated idempotency key gets its first response again. If the request is a different one, it gets an error. */
   private once(request: IncomingMessage, url: URL, body: string): Reply {
     const failure = errorReply(500, 'api_error');
     if (request.method === 'GET') return this.get(url.pathname, decode(url.searchParams));
     const key = request.headers['idempotency-key'];
     const sent = `${url.pathname} ${body}`;
-    const known = key === undefined ? undefined : this.answered.get(String(key));
+    const known = key === undefined ? undefined : this.responded.get(String(key));
     if (known && known.atMs > this.nowMs() - dayMs)
       return known.request === sent ? known.reply : errorReply(400, 'idempotency_error');
     const done = this.trouble === 'fail' ? failure : this.post(url.pathname, decode(new URLSearchParams(body)));
-    // A copy, because the first answer stays the same when its object changes.
+    // A copy, because the first response stays the same when its object changes.
     const reply = this.trouble === 'fail-late' ? failure : structuredClone(done);
-    if (key !== undefined) this.answered.set(String(key), { request: sent, reply, atMs: this.nowMs() });
+    if (key !== undefined) this.responded.set(String(key), { request: sent, reply, atMs: this.nowMs() });
     return reply;
   }
 }

@@ -5,7 +5,7 @@ import { CallBudget, type CallLimits, type CallPurpose } from '../call.budget.js
 import { ProviderUnavailableError } from '../payment-provider.js';
 
 /** Time limit of a call. A buyer waits for it, and the gateway times out after ten seconds. */
-const answerTimeoutMs = 5_000;
+const responseTimeoutMs = 5_000;
 
 /** An audit asks WeChat Pay about each payment, so one broken connection among thousands must not end it. */
 const triesMax = 3;
@@ -21,7 +21,7 @@ export interface HttpCall {
   endpoint: string;
 }
 
-export interface HttpAnswer {
+export interface HttpResponse {
   status: number;
   headers: Record<string, string | string[] | undefined>;
   /** The body as it was sent. Signatures and hashes cover these bytes. */
@@ -64,14 +64,14 @@ export class WalletHttp {
    * Repeats the call if the connection broke. This is safe, because we choose the ids of trades and refunds. Throws
    * {@link ProviderUnavailableError}.
    */
-  async call(call: HttpCall, tries = 1): Promise<HttpAnswer> {
+  async call(call: HttpCall, tries = 1): Promise<HttpResponse> {
     const { method, path, headers = {}, body, purpose, endpoint } = call;
     await this.budget.take(purpose, endpoint);
     try {
-      return await withTimeLimit(answerTimeoutMs, async (signal) => {
-        const answer = await this.pool.request({ method, path, headers, body: body ?? null, signal });
-        const bytes = Buffer.from(await answer.body.arrayBuffer());
-        return { status: answer.statusCode, headers: answer.headers, bytes, text: new TextDecoder().decode(bytes) };
+      return await withTimeLimit(responseTimeoutMs, async (signal) => {
+        const response = await this.pool.request({ method, path, headers, body: body ?? null, signal });
+        const bytes = Buffer.from(await response.body.arrayBuffer());
+        return { status: response.statusCode, headers: response.headers, bytes, text: new TextDecoder().decode(bytes) };
       });
     } catch (error) {
       if (isBrokenConnection(error) && tries < triesMax) return this.call(call, tries + 1);

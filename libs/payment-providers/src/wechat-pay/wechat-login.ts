@@ -6,7 +6,7 @@ import { WalletHttp, type HttpCall } from '../wallet/wallet.http.js';
 import QuickLRU from 'quick-lru';
 
 /** WeChat answers errors with the status 200 and an `errcode`. */
-const answerSchema = z.object({
+const responseSchema = z.object({
   errcode: z.int().default(0),
   openid: z.string().min(1).optional(),
   access_token: z.string().optional(),
@@ -87,10 +87,10 @@ export class WechatLogin {
     return this.http.close();
   }
 
-  private async request(call: Omit<HttpCall, 'purpose' | 'endpoint'>): Promise<z.infer<typeof answerSchema>> {
+  private async request(call: Omit<HttpCall, 'purpose' | 'endpoint'>): Promise<z.infer<typeof responseSchema>> {
     const { status, text } = await this.http.call({ ...call, purpose: 'open', endpoint: 'login' });
-    const answer = status === 200 ? answerSchema.safeParse(parseJson(text)).data : undefined;
-    if (!answer) throw new ProviderUnavailableError(`wechat answered a login with ${status} in an unknown form`);
-    return answer;
+    const response = status === 200 ? responseSchema.safeParse(parseJson(text)).data : undefined;
+    if (!response) throw new ProviderUnavailableError(`wechat answered a login with ${status} in an unknown form`);
+    return response;
   }
 }

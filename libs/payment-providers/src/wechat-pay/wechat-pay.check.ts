@@ -65,7 +65,7 @@ async function checkSignature({ client, settings }: CheckedParts): Promise<Resul
     );
   if (!isMissing)
     return failed(`WeChat Pay answers a query with ${code}. Check WECHAT_PAY_MERCHANT_ID and the account's state.`);
-  // WeChat Pay promises signatures only for answers that are no errors, such as those of the trades below.
+  // WeChat Pay promises signatures only for responses that are no errors, such as those of the trades below.
   if (!hasSignature) return ok('WeChat Pay accepts our signature.');
   if (signatureError !== null) return failed(`WeChat Pay accepts our signature, but its answer ${signatureError}.`);
   return ok('WeChat Pay accepts our signature, and its answer has the right one.');

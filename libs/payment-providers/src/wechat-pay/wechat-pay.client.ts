@@ -25,7 +25,7 @@ const missing = new Set(['ORDER_NOT_EXIST', 'RESOURCE_NOT_EXISTS', 'ORDERNOTEXIS
 
 type Headers = Readonly<Record<string, string | string[] | undefined>>;
 
-export interface WechatAnswer {
+export interface WechatResponse {
   status: number;
   text: string;
   /** The error code, or the status if there is none. */
@@ -33,7 +33,7 @@ export interface WechatAnswer {
   /** WeChat Pay has no such trade or refund. */
   isMissing: boolean;
   hasSignature: boolean;
-  /** What is wrong with the signature, as the end of a sentence about the answer. Null: it is right. */
+  /** What is wrong with the signature, as the end of a sentence about the response. Null: it is right. */
   signatureError: string | null;
 }
 
@@ -81,7 +81,7 @@ export class WechatPayClient {
   }
 
   /** Returns any answer, also a refusal. Throws {@link ProviderUnavailableError} if none comes. */
-  async request(purpose: CallPurpose, path: string, content?: object): Promise<WechatAnswer> {
+  async request(purpose: CallPurpose, path: string, content?: object): Promise<WechatResponse> {
     const { status, headers, text } = await this.send(purpose, path, content);
     const code = problemSchema.safeParse(parseJson(text)).data?.code ?? String(status);
     const [hasSignature, signatureError] = ['wechatpay-signature' in headers, this.signatureError(headers, text)];
@@ -157,7 +157,7 @@ export class WechatPayClient {
         'user-agent': 'floodgate',
         ...(content ? { 'content-type': 'application/json' } : {}),
         authorization: `WECHATPAY2-SHA256-RSA2048 ${sender},signature="${signature}"`,
-        // WeChat Pay signs its answer with this key.
+        // WeChat Pay signs its response with this key.
         'wechatpay-serial': publicKeys[0]!.id,
       },
       purpose,

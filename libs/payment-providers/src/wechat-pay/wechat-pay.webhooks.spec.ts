@@ -143,7 +143,7 @@ describe("webhooks of the merchant's dashboard", () => {
     return webhooks.read({}, Buffer.from(xml));
   }
 
-  it("report the amount of WeChat Pay's answer, not their own", async () => {
+  it("report the amount of WeChat Pay's response, not their own", async () => {
     await expect(readXml('7001', webhookKeys[1]!)).resolves.toMatchObject({
       type: 'payment.partly-refunded',
       paymentId: 'pay-1',

@@ -26,16 +26,16 @@ function heldBatcher(run: (request: number) => string = String, sizeMax = 3) {
 afterEach(() => void jest.useRealTimers());
 
 describe('Batcher', () => {
-  it('sends the first question alone and at once, batches the rest, and returns each answer to its caller', async () => {
+  it('sends the first question alone and at once, batches the rest, and returns each response to its caller', async () => {
     const { batcher, batches, letGo } = heldBatcher();
-    const answers = Promise.all([1, 2, 3, 4, 5].map((request) => batcher.request(request)));
+    const responses = Promise.all([1, 2, 3, 4, 5].map((request) => batcher.request(request)));
     expect(batches).toEqual([[1]]);
     await letGo();
     expect(batches).toEqual([[1], [2, 3, 4]]);
     await letGo();
     await letGo();
     expect(batches).toEqual([[1], [2, 3, 4], [5]]);
-    expect(await answers).toEqual(['1', '2', '3', '4', '5']);
+    expect(await responses).toEqual(['1', '2', '3', '4', '5']);
   });
 
   it('with a pace, begins a batch only after a while, or when it is full', async () => {
@@ -132,7 +132,7 @@ describe('Batcher', () => {
     expect(runs).toBe(2);
   });
 
-  it('fails if the number of answers is wrong', async () => {
+  it('fails if the number of responses is wrong', async () => {
     const batcher = new Batcher<number, string>(() => Promise.resolve(['one', 'too many']), {
       sizeMax: 10,
       batchesInFlightMax: 1,
@@ -146,11 +146,11 @@ it('Batchers joins only questions with the same key', async () => {
     async ([saleId, lane], requests) => requests.map(() => `${saleId} ${lane} ${requests.join('')}`),
     { sizeMax: 10, batchesInFlightMax: 1, gathers: true },
   );
-  const answers = await Promise.all([
+  const responses = await Promise.all([
     batchers.request(['s', 1], 'a'),
     batchers.request(['s', 11], 'b'),
     batchers.request(['s1', 1], 'c'),
     batchers.request(['s', 1], 'd'),
   ]);
-  expect(answers).toEqual(['s 1 ad', 's 11 b', 's1 1 c', 's 1 ad']);
+  expect(responses).toEqual(['s 1 ad', 's 11 b', 's1 1 c', 's 1 ad']);
 });

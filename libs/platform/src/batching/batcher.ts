@@ -29,7 +29,7 @@ interface Waiting<A, R> {
   request: A;
   work: Work | undefined;
   sinceMs: number;
-  resolve: (answer: R) => void;
+  resolve: (response: R) => void;
   reject: (error: unknown) => void;
 }
 
@@ -49,7 +49,7 @@ export class Batcher<A, R> {
   /** Rejects the questions that wait too long. */
   private limit: NodeJS.Timeout | null = null;
 
-  /** @param run returns the answers in the order of the questions */
+  /** @param run returns the responses in the order of the questions */
   constructor(
     private readonly run: (requests: A[]) => Promise<readonly R[]>,
     private readonly options: BatcherOptions,
@@ -61,7 +61,7 @@ export class Batcher<A, R> {
   }
 
   /**
-   * Resolves with this question's answer. Rejects with the error that the question caused alone.
+   * Resolves with this question's response. Rejects with the error that the question caused alone.
    * @param waitedMs time that counts as waited already
    */
   request(request: A, waitedMs = 0): Promise<R> {
@@ -90,7 +90,7 @@ export class Batcher<A, R> {
     const batch = this.waiting.splice(0, this.options.sizeMax);
     this.inFlight++;
     const begunAtMs = performance.now();
-    void this.answer(batch).finally(() => {
+    void this.respond(batch).finally(() => {
       this.tookMs = performance.now() - begunAtMs;
       this.inFlight--;
       this.next();
@@ -118,8 +118,8 @@ export class Batcher<A, R> {
     if (next) this.limit = setTimeout(() => this.rejectLate(waitMaxMs), next.sinceMs - oldestMs);
   }
 
-  /** Never rejects: each caller gets the answer or the error of its own question. */
-  private async answer(batch: Waiting<A, R>[]): Promise<void> {
+  /** Never rejects: each caller gets the response or the error of its own question. */
+  private async respond(batch: Waiting<A, R>[]): Promise<void> {
     try {
       await isolateFailures(
         batch,
@@ -127,18 +127,18 @@ export class Batcher<A, R> {
         ({ reject }, error) => reject(error),
       );
     } catch (error) {
-      for (const { reject } of batch) reject(error); // an outage: rejects the questions that have no answer yet
+      for (const { reject } of batch) reject(error); // an outage: rejects the questions that have no response yet
     }
   }
 
   private async runPart(part: readonly Waiting<A, R>[]): Promise<void> {
-    const answers = await together(
+    const responses = await together(
       part.map(({ work }) => work),
       this.options.name ?? 'batch',
       () => ({ kind: 'internal', attributes: { 'floodgate.batch.size': part.length } }),
       () => this.run(part.map(({ request }) => request)),
     );
-    if (answers.length !== part.length) throw new Error(`${answers.length} answers to ${part.length} questions`);
-    part.forEach(({ resolve }, index) => resolve(answers[index] as R));
+    if (responses.length !== part.length) throw new Error(`${responses.length} answers to ${part.length} questions`);
+    part.forEach(({ resolve }, index) => resolve(responses[index] as R));
   }
 }

@@ -1,6 +1,6 @@
 import Denque from 'denque';
 
-import { LoadConnection, type OnAnswer } from './load-connection.js';
+import { LoadConnection, type OnResponse } from './load-connection.js';
 
 /** Connections are opened a few at a time, because the queue of a listening socket is short. */
 const openedAtOnce = 100;
@@ -10,7 +10,7 @@ export class ConnectionPool {
   private readonly all: LoadConnection[] = [];
   private readonly free: LoadConnection[] = [];
   private isClosed = false;
-  private readonly waiting = new Denque<{ request: () => string; onAnswer: OnAnswer }>();
+  private readonly waiting = new Denque<{ request: () => string; onResponse: OnResponse }>();
 
   constructor(
     private readonly origin: URL,
@@ -21,10 +21,10 @@ export class ConnectionPool {
    * Sends at once if a connection is free or may be opened, otherwise when one becomes free. @param request returns the text of the
    * request; it is sent as latin1
    */
-  send(request: () => string, onAnswer: OnAnswer): void {
+  send(request: () => string, onResponse: OnResponse): void {
     const connection = this.free.pop() ?? this.open();
-    if (connection) this.sendOn(connection, request, onAnswer);
-    else this.waiting.push({ request, onAnswer });
+    if (connection) this.sendOn(connection, request, onResponse);
+    else this.waiting.push({ request, onResponse });
   }
 
   /**
@@ -33,12 +33,12 @@ export class ConnectionPool {
    */
   async prepare(count: number, request: (nth: number) => string): Promise<void> {
     while (this.all.length < count) {
-      const answered: Promise<void>[] = [];
-      while (answered.length < openedAtOnce && this.all.length < count) {
+      const responded: Promise<void>[] = [];
+      while (responded.length < openedAtOnce && this.all.length < count) {
         const nth = this.all.length;
         const connection = this.open();
         if (!connection) return;
-        answered.push(
+        responded.push(
           new Promise((done) => {
             this.sendOn(
               connection,
@@ -48,7 +48,7 @@ export class ConnectionPool {
           }),
         );
       }
-      await Promise.all(answered);
+      await Promise.all(responded);
     }
   }
 
@@ -65,12 +65,12 @@ export class ConnectionPool {
     return connection;
   }
 
-  private sendOn(connection: LoadConnection, request: () => string, onAnswer: OnAnswer): void {
-    connection.send(request(), (status, answer) => {
+  private sendOn(connection: LoadConnection, request: () => string, onResponse: OnResponse): void {
+    connection.send(request(), (status, response) => {
       const next = this.waiting.shift();
-      if (next) this.sendOn(connection, next.request, next.onAnswer);
+      if (next) this.sendOn(connection, next.request, next.onResponse);
       else this.free.push(connection);
-      onAnswer(status, answer);
+      onResponse(status, response);
     });
   }
 }

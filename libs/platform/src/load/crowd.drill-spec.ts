@@ -16,7 +16,7 @@ class FakeLine {
   readonly joined = new Map<string, number | null>();
   readonly sold = new Set<string>();
   readonly early = new Set<string>();
-  private readonly server: Server = createServer((request, response) => void this.answer(request, response));
+  private readonly server: Server = createServer((request, response) => void this.respond(request, response));
   /** Connections that clients opened before the sale. */
   connectedBefore = 0;
   newcomersWaitMs = 0;
@@ -44,7 +44,7 @@ class FakeLine {
     this.server.close();
   }
 
-  private async answer(request: IncomingMessage, response: ServerResponse): Promise<void> {
+  private async respond(request: IncomingMessage, response: ServerResponse): Promise<void> {
     let body = '';
     for await (const part of request) body += String(part);
     const account = request.headers.authorization?.slice('Bearer '.length) ?? '';

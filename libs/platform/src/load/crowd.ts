@@ -41,11 +41,11 @@ export interface CrowdProgress {
 }
 
 export interface CrowdResult {
-  /** Answers to reservation requests by status; 0: no answer. */
+  /** Answers to reservation requests by status; 0: no response. */
   readonly answers: ReadonlyMap<number, number>;
   /** Reservation requests that failed, by problem code. */
   readonly errors: ReadonlyMap<string, number>;
-  /** How long reservation requests took, from sending to the answer. Without those of machines, whose answers may wait. */
+  /** How long reservation requests took, from sending to the response. Without those of machines, whose responses may wait. */
   readonly answerMs: Latency;
   /** After the opening. */
   readonly joinsPerSecond: number;
@@ -71,7 +71,7 @@ interface Joined {
 }
 
 const joinersAtOnce = 256;
-/** More than the buyers and machines who wait for an answer at the same time. */
+/** More than the buyers and machines who wait for a response at the same time. */
 const connectionsMax = 12_000;
 /** The connections of the pages that wait for the opening. More are opened when they are needed. */
 const connectionsAtOpening = 4_000;
@@ -104,14 +104,14 @@ export class Crowd {
   private readonly places: Places;
   private readonly presses = new Agenda();
   private readonly joins = new Agenda();
-  private readonly answers = new Map<number, number>();
+  private readonly responses = new Map<number, number>();
   private readonly errors = new Map<string, number>();
-  private readonly answerMs = new LatencyRecorder();
+  private readonly responseMs = new LatencyRecorder();
   private readonly counts = { joined: 0, served: 0, joins: 0, early: 0, unanswered: 0 };
   private startedAtMs = 0;
   private hasLine = true;
   private isSoldOut = false;
-  /** How long late buyers should wait on average before they ask for a number. Null until the first answer: pages read the stock first. */
+  /** How long late buyers should wait on average before they ask for a number. Null until the first response: pages read the stock first. */
   private newcomersWaitMs: number | null = null;
 
   constructor(private readonly plan: CrowdPlan) {
@@ -122,7 +122,7 @@ export class Crowd {
   }
 
   get progress(): CrowdProgress {
-    return { joined: this.counts.joined, reserved: this.answers.get(202) ?? 0 };
+    return { joined: this.counts.joined, reserved: this.responses.get(202) ?? 0 };
   }
 
   /**
@@ -137,15 +137,15 @@ export class Crowd {
     const work = async (): Promise<void> => {
       while (this.hasLine && next < buyers - late && Date.now() < sale.drawAtMs && !signal.aborted) {
         const buyer = next++;
-        const answer = await this.request(this.joinRequest(buyer));
-        if (answer.status === 0 || answer.status === 429 || answer.status === 503) continue; // This buyer stays away.
-        if (answer.status === 425) {
+        const response = await this.request(this.joinRequest(buyer));
+        if (response.status === 0 || response.status === 429 || response.status === 503) continue; // This buyer stays away.
+        if (response.status === 425) {
           this.hasLine = false;
           return;
         }
-        if (answer.status !== 200)
-          throw new Error(`a buyer could not join: ${answer.text.toString('latin1').slice(0, 500)}`);
-        const { token, line } = bodyOf(answer.text) as Joined;
+        if (response.status !== 200)
+          throw new Error(`a buyer could not join: ${response.text.toString('latin1').slice(0, 500)}`);
+        const { token, line } = bodyOf(response.text) as Joined;
         this.entryTokens.set(buyer, token);
         if (line?.pseudonym) this.pseudonyms?.set(buyer, line.pseudonym);
         else if (buyer >= this.plan.machines) this.presses.add(spread(buyer) * second, buyer); // May reserve at once.
@@ -187,9 +187,9 @@ export class Crowd {
       this.noteError('no answer', this.counts.unanswered);
     }
     return {
-      answers: this.answers,
+      answers: this.responses,
       errors: this.errors,
-      answerMs: this.answerMs.latency,
+      answerMs: this.responseMs.latency,
       joinsPerSecond: joins / seconds,
       earlyPerSecond: early / seconds,
     };
@@ -290,7 +290,7 @@ export class Crowd {
         this.count(status, 1);
         const isEarly = status === 429 && text.includes('"counter"');
         if (isEarly) this.counts.early++;
-        else if (buyer >= this.plan.machines) this.answerMs.add(nowMs - sentAtMs);
+        else if (buyer >= this.plan.machines) this.responseMs.add(nowMs - sentAtMs);
         if (served.has(status)) {
           this.counts.served++;
           return;
@@ -308,7 +308,7 @@ export class Crowd {
   }
 
   private count(status: number, more: number): void {
-    this.answers.set(status, (this.answers.get(status) ?? 0) + more);
+    this.responses.set(status, (this.responses.get(status) ?? 0) + more);
   }
 
   private nowMs(): number {
@@ -360,11 +360,12 @@ export class Crowd {
   }
 }
 
-const bodyOf = (answer: Buffer): unknown => JSON.parse(answer.toString('utf8', answer.indexOf('\r\n\r\n') + 4) || '{}');
+const bodyOf = (response: Buffer): unknown =>
+  JSON.parse(response.toString('utf8', response.indexOf('\r\n\r\n') + 4) || '{}');
 
 const codeOf = (status: number, text: Buffer): string =>
   status === 0 ? 'no answer' : (/"code":"(\w+)"/.exec(text.toString('latin1'))?.[1] ?? `HTTP ${status}`);
 
-/** The wait that the answer asks for; one second if it has no `Retry-After`. */
+/** The wait that the response asks for; one second if it has no `Retry-After`. */
 const retryAfterMs = (text: Buffer): number =>
   Number(/\r\nretry-after: *(\d+)/i.exec(text.toString('latin1'))?.[1] ?? 1) * second;

@@ -5,7 +5,7 @@ import { connect as connectTls } from 'node:tls';
  * Called with the HTTP status and the whole answer, its body in one piece, or with 0 and nothing if the connection broke before the
  * answer.
  */
-export type OnAnswer = (status: number, answer: Buffer) => void;
+export type OnResponse = (status: number, response: Buffer) => void;
 
 const nothing = Buffer.alloc(0);
 const headEnd = '\r\n\r\n';
@@ -17,7 +17,7 @@ const headEnd = '\r\n\r\n';
 export class LoadConnection {
   private socket: Socket | null = null;
   private received: Buffer | null = null;
-  private waiting: OnAnswer | null = null;
+  private waiting: OnResponse | null = null;
 
   /**
    * @param origin `http:` or `https:`
@@ -29,9 +29,9 @@ export class LoadConnection {
   ) {}
 
   /** @param request the bytes, latin1 */
-  send(request: string, onAnswer: OnAnswer): void {
+  send(request: string, onResponse: OnResponse): void {
     this.socket ??= this.open();
-    this.waiting = onAnswer;
+    this.waiting = onResponse;
     this.socket.write(request, 'latin1');
   }
 
@@ -69,20 +69,20 @@ export class LoadConnection {
 
   private read(data: Buffer): void {
     const text = this.received ? Buffer.concat([this.received, data]) : data;
-    const answer = wholeAnswer(text);
-    this.received = answer ? null : text;
-    if (answer) this.settle(Number(answer.toString('latin1', 9, 12)), answer);
+    const response = wholeResponse(text);
+    this.received = response ? null : text;
+    if (response) this.settle(Number(response.toString('latin1', 9, 12)), response);
   }
 
-  private settle(status: number, answer: Buffer): void {
+  private settle(status: number, response: Buffer): void {
     const { waiting } = this;
     this.waiting = null;
-    waiting?.(status, answer);
+    waiting?.(status, response);
   }
 }
 
 /** Returns the complete answer, or null while a part is missing. */
-function wholeAnswer(text: Buffer): Buffer | null {
+function wholeResponse(text: Buffer): Buffer | null {
   const end = text.indexOf(headEnd);
   if (end < 0) return null;
   const head = text.toString('latin1', 0, end);

@@ -16,7 +16,7 @@ describe('a call', () => {
   });
 
   async function serve(
-    answer: (response: ServerResponse) => void,
+    respond: (response: ServerResponse) => void,
     host = '127.0.0.1',
     port = 0,
   ): Promise<{ port: number; calls: string[] }> {
@@ -24,7 +24,7 @@ describe('a call', () => {
     const server = createServer((request, response) => {
       calls.push(`${request.method} ${request.url} ${request.headers.host}`);
       request.resume();
-      answer(response);
+      respond(response);
     });
     servers.push(server);
     await new Promise<void>((resolve) => {
@@ -38,21 +38,21 @@ describe('a call', () => {
   it('goes to the address that was checked, even if the name changes its address', async () => {
     const good = await serve((response) => response.end('good'));
     const evil = await serve((response) => response.end('evil'), '127.0.0.2', good.port);
-    const answers = ['127.0.0.1', '127.0.0.2', '127.0.0.2'];
+    const responses = ['127.0.0.1', '127.0.0.2', '127.0.0.2'];
     const lookups: string[] = [];
-    // Any address but the second is "public" here, so that the check passes for the first answer only.
+    // Any address but the second is "public" here, so that the check passes for the first response only.
     const client = to({
       resolve: async (host) => {
         lookups.push(host);
-        return [answers[lookups.length - 1]!];
+        return [responses[lookups.length - 1]!];
       },
       isAllowed: (address) => address !== '127.0.0.2',
     });
-    const answer = await client.request(`http://rebinding.example:${good.port}/hook?a=b`, {
+    const response = await client.request(`http://rebinding.example:${good.port}/hook?a=b`, {
       method: 'POST',
       body: '{}',
     });
-    expect([answer.status, answer.body.toString(), lookups]).toEqual([200, 'good', ['rebinding.example']]);
+    expect([response.status, response.body.toString(), lookups]).toEqual([200, 'good', ['rebinding.example']]);
     expect([good.calls, evil.calls]).toEqual([[`POST /hook?a=b rebinding.example:${good.port}`], []]);
     await expect(client.request(`http://rebinding.example:${good.port}/`)).rejects.toThrow(OutboundRefusedError);
     expect(evil.calls).toEqual([]);
@@ -67,7 +67,7 @@ describe('a call', () => {
     expect(target.calls).toEqual([]);
   });
 
-  it('reads an answer only up to its limit', async () => {
+  it('reads a response only up to its limit', async () => {
     const { port } = await serve((response) => response.end('x'.repeat(1_000)));
     expect((await to({ bytesMax: 1_000 }).request(`http://shop.example:${port}/`)).body).toHaveLength(1_000);
     await expect(to({ bytesMax: 999 }).request(`http://shop.example:${port}/`)).rejects.toThrow(/more than 999 bytes/);
@@ -87,8 +87,8 @@ describe('a call', () => {
         response.destroy();
       },
     ],
-  ])('that is %s fails', async (_, answer) => {
-    const { port } = await serve(answer);
+  ])('that is %s fails', async (_, response) => {
+    const { port } = await serve(response);
     await expect(to({ timeoutMs: 300 }).request(`http://shop.example:${port}/`)).rejects.toThrow(OutboundFailedError);
   });
 
@@ -97,11 +97,11 @@ describe('a call', () => {
     ['never sent', (response) => response.flushHeaders()],
     ['without end', (response) => void response.write('x')],
     ['broken off', (response) => void response.write('x', () => response.destroy())],
-  ])('that needs only the status gets it with a body that is %s, and closes its connection', async (_, answer) => {
+  ])('that needs only the status gets it with a body that is %s, and closes its connection', async (_, respond) => {
     let isClosed = false;
     const { port } = await serve((response) => {
       response.on('close', () => (isClosed = true));
-      answer(response.writeHead(202));
+      respond(response.writeHead(202));
     });
     // Longer than the test may take, so the call must not wait for its time-out.
     const client = to({ timeoutMs: 600_000 });

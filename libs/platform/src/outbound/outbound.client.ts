@@ -12,7 +12,7 @@ export interface OutboundOptions {
   reach: 'public' | 'any';
   /** For the whole request, including the lookup of the name. */
   timeoutMs?: number;
-  /** The longest body of an answer. */
+  /** The longest body of a response. */
   bytesMax?: number;
   /** Replaces the system's resolver. @returns every address of the name */
   resolve?: (host: string) => Promise<readonly string[]>;
@@ -27,13 +27,13 @@ export interface OutboundRequest {
   headers?: Record<string, string>;
   body?: string | Buffer;
   /**
-   * The status decides, so no body can fail the request, however long, slow or broken it is. The answer then has only the beginning of
+   * The status decides, so no body can fail the request, however long, slow or broken it is. The response then has only the beginning of
    * the body, to show it to people.
    */
   isStatusEnough?: boolean;
 }
 
-export interface OutboundAnswer {
+export interface OutboundResponse {
   status: number;
   headers: Record<string, string | string[] | undefined>;
   body: Buffer;
@@ -89,7 +89,7 @@ export class OutboundClient {
     }
   }
 
-  /** The warnings for the answer to a person who has saved this URL. It is not refused, because operators can open its port later. */
+  /** The warnings for the response to a person who has saved this URL. It is not refused, because operators can open its port later. */
   warningsAbout(url: string): { warnings?: string[] } {
     const { openPorts } = this.options;
     const { protocol, port } = new URL(url);
@@ -104,7 +104,7 @@ export class OutboundClient {
   }
 
   /** @throws OutboundRefusedError, OutboundFailedError */
-  async request(url: string, request: OutboundRequest = {}): Promise<OutboundAnswer> {
+  async request(url: string, request: OutboundRequest = {}): Promise<OutboundResponse> {
     const { method = 'GET', headers = {}, body, isStatusEnough = false } = request;
     const target = this.read(url);
     const signal = AbortSignal.timeout(this.options.timeoutMs);
@@ -117,15 +117,15 @@ export class OutboundClient {
       maxHeaderSize: 16_384,
     });
     try {
-      const answer = await client.request({
+      const response = await client.request({
         method,
         path: `${target.pathname}${target.search}`,
         headers,
         body: body ?? null,
         signal,
       });
-      const read = await (isStatusEnough ? beginningOf(answer.body) : this.readBody(answer.body));
-      return { status: answer.statusCode, headers: answer.headers, body: read };
+      const read = await (isStatusEnough ? beginningOf(response.body) : this.readBody(response.body));
+      return { status: response.statusCode, headers: response.headers, body: read };
     } catch (error) {
       throw error instanceof OutboundFailedError
         ? error
@@ -133,7 +133,7 @@ export class OutboundClient {
             cause: error,
           });
     } finally {
-      // Not awaited: the rest of the answer is not needed.
+      // Not awaited: the rest of the response is not needed.
       void client.destroy();
     }
   }

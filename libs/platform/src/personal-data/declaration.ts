@@ -17,7 +17,7 @@ export type Rule = { rows: string; isExported?: false } & (
     { set: Record<string, string>; stays?: string }
   /** Deletes the rows, because of these columns. */
   | { deletes: Columns }
-  /** These columns may still name the person. The answer says so, with the reason. */
+  /** These columns may still name the person. The response says so, with the reason. */
   | { keeps: Columns; because: string }
   /** These columns have only pseudonyms, and do not change. */
   | { pseudonyms: Columns; stays: string }

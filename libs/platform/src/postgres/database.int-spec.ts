@@ -263,7 +263,7 @@ describe('Postgres', () => {
     expect(await units('a')).toBe(before);
   });
 
-  it('the outcome of a COMMIT without an answer is unknown', async () => {
+  it('the outcome of a COMMIT without a response is unknown', async () => {
     const before = await units('a');
     const commit = outage(
       database.transaction(async (tx) => {

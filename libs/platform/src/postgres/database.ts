@@ -38,7 +38,7 @@ export interface TransactionOptions {
 }
 
 /** The server limits statements by itself. If it has not answered this much later, it no longer answers at all. */
-const answerMs = 3_000;
+const responseMs = 3_000;
 
 // All our bigints (ids, milliseconds, units) are safe integers. As strings they would compare and add wrongly.
 const int8TypeId = 20;
@@ -77,7 +77,7 @@ export class Database {
       connectionString: options.url,
       application_name: options.applicationName,
       connectionTimeoutMillis: timeouts.connectMs,
-      query_timeout: timeouts.statementMs + answerMs,
+      query_timeout: timeouts.statementMs + responseMs,
       idleTimeoutMillis: 30_000,
       keepAlive: true,
       max: options.connectionsMax ?? 10,
@@ -279,7 +279,7 @@ export class Transaction {
   /** Like {@link query}, for a statement that may take longer than the usual limit. The new limit holds until the transaction ends. */
   async queryLong<T>(text: string, values: unknown[], timeoutMs: number): Promise<T[]> {
     await this.query(`SET LOCAL statement_timeout = ${timeoutMs}`);
-    return this.query<T>({ text, values, query_timeout: timeoutMs + answerMs });
+    return this.query<T>({ text, values, query_timeout: timeoutMs + responseMs });
   }
 
   /** The same repository, inside this transaction. An injected repository runs each statement alone, on another connection. */

@@ -18,7 +18,7 @@ const awayCodes = new Set([
 /** Client errors without a code. */
 const awayText =
   /Connection terminated|timeout expired|timeout exceeded when trying to connect|Client has encountered a connection error|not queryable|Query read timeout|Cannot use a pool after calling end|Query runner already released/;
-/** The time-outs of the client. They also expire if the answer is there, but this process gets no CPU time to read it. */
+/** The time-outs of the client. They also expire if the response is there, but this process gets no CPU time to read it. */
 const ownTimeoutText = /timeout expired|timeout exceeded when trying to connect|connection timeout|Query read timeout/;
 /**
  * PgBouncer uses this code, a protocol violation, for nearly all of its errors: for an outage, but also for a wrong password, database or

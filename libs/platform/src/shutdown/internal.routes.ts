@@ -6,15 +6,15 @@ export interface InternalRequest {
   body: Buffer;
 }
 
-export interface InternalAnswer {
+export interface InternalResponse {
   status: number;
   /** Sent as JSON, unless it is a Buffer. */
   body: object;
-  /** Ends the connection after this answer. */
+  /** Ends the connection after this response. */
   closes?: boolean;
 }
 
-export type InternalHandler = (request: InternalRequest) => Promise<InternalAnswer>;
+export type InternalHandler = (request: InternalRequest) => Promise<InternalResponse>;
 
 /** Routes for POST requests to a service's internal listener. */
 @Injectable()

@@ -46,10 +46,10 @@ export class InternalServer {
       const body = await readBody(request, this.routes!.bodyBytesMax(pathname));
       // The rest of a body that is too long is not read, so the connection has to close.
       if (body === null) return send(response.setHeader('connection', 'close'), 413, 'text/plain', 'too long\n');
-      const answer = await handler({ authorization: request.headers.authorization, body });
-      if (answer.closes) response.setHeader('connection', 'close');
-      if (Buffer.isBuffer(answer.body)) return send(response, answer.status, 'application/octet-stream', answer.body);
-      return send(response, answer.status, 'application/json', JSON.stringify(answer.body));
+      const result = await handler({ authorization: request.headers.authorization, body });
+      if (result.closes) response.setHeader('connection', 'close');
+      if (Buffer.isBuffer(result.body)) return send(response, result.status, 'application/octet-stream', result.body);
+      return send(response, result.status, 'application/json', JSON.stringify(result.body));
     }
     switch (pathname) {
       case '/livez':

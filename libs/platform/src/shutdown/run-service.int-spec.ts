@@ -157,7 +157,7 @@ describe('a service', () => {
 
   it('stops in the order that loses nothing', async () => {
     await boot();
-    const answer = fetch(`${await base()}/slow`);
+    const response = fetch(`${await base()}/slow`);
     await service.app.get(Publisher).publish('lane.loaded', laneLoaded(1));
     await eventually(() => expect([...trace].sort()).toEqual(['message in', 'request in']));
     const stopped = service.stop();
@@ -166,8 +166,8 @@ describe('a service', () => {
     );
     expect((await request('/livez')).status).toBe(200);
     http.open();
-    expect((await answer).headers.get('connection')).toBe('close');
-    expect(await (await answer).text()).toBe('ok');
+    expect((await response).headers.get('connection')).toBe('close');
+    expect(await (await response).text()).toBe('ok');
     handler.open();
     await stopped;
     expect(trace.slice(2)).toEqual(['intake', 'request done', 'message done', 'drain, publisher up']);

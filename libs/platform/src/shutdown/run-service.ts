@@ -156,7 +156,7 @@ async function stop(
   await internal.close();
 }
 
-/** Once `closed`, new connections are refused and every answer ends its connection. */
+/** Once `closed`, new connections are refused and every response ends its connection. */
 interface PublicHttp {
   closed: boolean;
   readonly listeners: HttpListeners;

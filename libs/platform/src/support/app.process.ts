@@ -62,8 +62,8 @@ export class AppProcess {
       });
     await eventually(async () => {
       if (child.exitCode !== null) throw new Error(`it ended with ${child.exitCode}: ${this.output}`);
-      const answer = await fetch(`${this.internalUrl}/readyz`);
-      if (!answer.ok) throw new Error(`not ready: ${await answer.text()}`);
+      const response = await fetch(`${this.internalUrl}/readyz`);
+      if (!response.ok) throw new Error(`not ready: ${await response.text()}`);
     }, 90_000);
   }
 

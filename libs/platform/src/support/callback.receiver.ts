@@ -9,7 +9,7 @@ export interface Callback {
 /** A local HTTP server that receives callbacks. `answer` returns the HTTP status for a callback, or `'nothing'` to drop the connection. */
 export class CallbackReceiver extends LocalServer {
   readonly received: Callback[] = [];
-  /** The body of each answer. */
+  /** The body of each response. */
   text = '{}';
 
   constructor(public answer: (callback: Callback) => Promise<number | 'nothing'> = async () => 200) {

@@ -124,7 +124,7 @@ export class FakeRobot extends LocalServer {
   readonly heard: HeardByRobot[] = [];
   /** Requests beyond a limit. */
   tooMany = 0;
-  /** If set, the answer to every request; the robot then accepts nothing. */
+  /** If set, the response to every request; the robot then accepts nothing. */
   broken: { status: number; body: string } | null = null;
   /** The robot answers only when this has resolved. The message is in `heard` before. */
   answering: Promise<void> = Promise.resolve();
@@ -153,12 +153,12 @@ export class FakeRobot extends LocalServer {
 
   protected async serve(request: IncomingMessage, sent: Buffer, response: ServerResponse): Promise<void> {
     const url = new URL(request.url ?? '/', 'http://robot');
-    const [status, body, headers = {}] = this.answer(url, request.headers, sent.toString('utf8'));
+    const [status, body, headers = {}] = this.respond(url, request.headers, sent.toString('utf8'));
     await this.answering;
     response.writeHead(status, headers).end(body);
   }
 
-  private answer(
+  private respond(
     url: URL,
     headers: IncomingHttpHeaders,
     text: string,

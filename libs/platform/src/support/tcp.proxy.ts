@@ -1,6 +1,6 @@
 import net from 'node:net';
 
-/** A TCP proxy for tests. It can cut, delay and refuse connections, hold back the server's answers, and send bytes in the server's name. */
+/** A TCP proxy for tests. It can cut, delay and refuse connections, hold back the server's responses, and send bytes in the server's name. */
 export class TcpProxy {
   private readonly pairs = new Set<{ client: net.Socket; server: net.Socket }>();
   private readonly listener: net.Server;

@@ -117,7 +117,7 @@ export const requestsSent = counter(
   'request',
   'outcome',
 );
-export const answered = counter(
+export const requestsHandled = counter(
   'floodgate_requests_answered_total',
   'Requests answered by outcome.',
   'request',

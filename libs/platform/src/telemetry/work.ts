@@ -5,7 +5,7 @@ import type { Span } from './span.js';
  * The work for one request. It is over when the request is served: timers and loops that it has started continue, but no longer belong to it.
  */
 export interface Work {
-  /** The id of the client's request, as in its answer; absent for a batch of several requests, and for work without a request. */
+  /** The id of the client's request, as in its response; absent for a batch of several requests, and for work without a request. */
   readonly requestId: string | undefined;
   /** The current step of the trace; absent if the trace is not recorded. */
   readonly span?: Span | undefined;

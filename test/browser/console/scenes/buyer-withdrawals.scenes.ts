@@ -19,7 +19,7 @@ const settlement: Schemas['BuyerWithdrawalSettlement'] = {
   shipping: money(490),
   left: money(0),
 };
-const answers = {
+const responses = {
   'GET /v1/admin/orders': pageOf([withdrawn, orderOf(2)]),
   'GET /v1/admin/sales': sales,
   'GET /v1/admin/shop': { name: 'Ann’s Kitchen' },
@@ -31,26 +31,26 @@ export const scenes: Scenes = {
   order: {
     roles,
     at: `#/orders/${withdrawn.id}`,
-    answers,
+    answers: responses,
     shows: '.order .buyer-withdrawal button',
   },
   settle: {
     roles,
     at: `#/orders/${withdrawn.id}`,
-    answers: { ...answers, [`POST /v1/admin/orders/${withdrawn.id}/buyer-withdrawals/settle`]: settlement },
+    answers: { ...responses, [`POST /v1/admin/orders/${withdrawn.id}/buyer-withdrawals/settle`]: settlement },
     act: (page) => page.locator('.buyer-withdrawal button.primary').click(),
     shows: 'dialog .settlement',
   },
   slips: {
     roles,
     at: '#/orders/slips',
-    answers: { ...answers, 'GET /v1/admin/shop': { name: 'Ann’s Kitchen' } },
+    answers: { ...responses, 'GET /v1/admin/shop': { name: 'Ann’s Kitchen' } },
     shows: '.slip .withdrawal-warning',
   },
   'held-back': {
     roles,
     at: '#/orders',
-    answers,
+    answers: responses,
     act: async (page) => {
       await page.locator('.list td.select input').first().click();
       await page.locator('.bulk .row button').nth(1).click();

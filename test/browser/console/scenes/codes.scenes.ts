@@ -1,13 +1,13 @@
 import { readFileSync } from 'node:fs';
 import { expect } from '@jest/globals';
 import type { Page } from 'playwright-core';
-import { noAnswer, type GivenAnswer, type Scene, type Scenes } from '../scene.js';
+import { noResponse, type GivenResponse, type Scene, type Scenes } from '../scene.js';
 import { scenes as sales } from './sales.scenes.js';
 
 const shortage = { saleId: 'autumn', title: 'Autumn sale', merchantId: 'ann', missing: 45 };
 const imported = { received: 45, added: 45, duplicates: 0, invalid: 0, errors: [] };
 
-const draftWith = (importCodes: GivenAnswer): Scene => ({
+const draftWith = (importCodes: GivenResponse): Scene => ({
   ...sales['draft']!,
   answers: {
     ...sales['draft']!.answers,
@@ -22,7 +22,7 @@ const uploads: string[] = [];
 
 export const scenes: Scenes = {
   generated: {
-    ...draftWith(({ body }) => (uploads.push(body) === 1 ? noAnswer : imported)),
+    ...draftWith(({ body }) => (uploads.push(body) === 1 ? noResponse : imported)),
     act: async (page) => {
       await open(page);
       await page.locator('dialog .primary:has-text("45")').click();

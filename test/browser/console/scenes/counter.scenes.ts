@@ -1,5 +1,5 @@
 import type { Page } from 'playwright-core';
-import { inMinutes, noAnswer, refused, type GivenAnswer, type Scenes } from '../scene.js';
+import { inMinutes, noResponse, refused, type GivenResponse, type Scenes } from '../scene.js';
 import { orderOf, pageOf, sales } from './orders.scenes.js';
 import { ofSale } from './sales.scenes.js';
 
@@ -17,14 +17,14 @@ async function scan(page: Page, code: string): Promise<void> {
   await page.keyboard.type(`${code}\n`);
 }
 
-/** Loses the first answer, and refuses a repetition with another reference. */
-function losingOnce(): GivenAnswer {
+/** Loses the first response, and refuses a repetition with another reference. */
+function losingOnce(): GivenResponse {
   let first: string | undefined;
   return ({ body: { reference, codes } }) => {
     if (codes.join() !== 'KINO-7Q2K') return refused(404, 'NOT_FOUND');
     if (first) return reference === first ? { codes: [] } : refused(409, 'INVALID_TRANSITION');
     first = reference;
-    return noAnswer;
+    return noResponse;
   };
 }
 

@@ -31,7 +31,7 @@ const earlier = [shoe, [item(2)]].map((variants, at) => ({
   saleTitle: 'Summer drop',
   variants,
 }));
-const answers = {
+const responses = {
   ...ofSale({ items: shoe, shipping }),
   'GET /v1/admin/shop/defaults': { currency: 'EUR', taxRate: 19, shipping, recipient: 'address' },
   'GET /v1/admin/products': ({ query }: { query: URLSearchParams }) => ({
@@ -39,7 +39,7 @@ const answers = {
   }),
   'POST /v1/admin/sales': sale,
 };
-const newSale = { roles: ['merchant'], at: '#/sales/new', answers };
+const newSale = { roles: ['merchant'], at: '#/sales/new', answers: responses };
 
 const next = (page: Page): Promise<void> => page.locator('.next .primary').click();
 const addShoe = (page: Page): Promise<void> => page.locator('.earlier-products button').first().click();
@@ -115,7 +115,7 @@ export const scenes: Scenes = {
   colours: {
     ...newSale,
     at: '#/sales/autumn/edit',
-    answers: { ...answers, 'PATCH /v1/admin/sales/autumn': sale },
+    answers: { ...responses, 'PATCH /v1/admin/sales/autumn': sale },
     act: async (page) => {
       await page.locator('.picture-tile button').last().click();
       const { items } = await sent(page);

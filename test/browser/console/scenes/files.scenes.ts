@@ -12,7 +12,7 @@ const type = (page: Page, text: string): Promise<void> =>
   page
     .locator('input[type=file]:not([multiple])')
     .setInputFiles({ name: 'list.csv', mimeType: 'text/csv', buffer: Buffer.from(text) });
-const answer = (page: Page, about: string, value: string): Promise<void> =>
+const respond = (page: Page, about: string, value: string): Promise<void> =>
   page.locator(`[data-about=${about}] [value="${value}"][type=radio]`).check();
 const next = (page: Page): Promise<void> => page.locator('.next .primary').click();
 const newSale = { ...sales['new-kind']!, at: '#/sales/new/file' };
@@ -31,8 +31,8 @@ export const scenes: Scenes = {
     ...newSale,
     act: async (page) => {
       await choose(page, 'chinese-qty.csv');
-      await answer(page, 'price', '3');
-      await answer(page, 'currency', 'CNY');
+      await respond(page, 'price', '3');
+      await respond(page, 'currency', 'CNY');
       // The link to a later step does not lead past the open question.
       await page.locator('.steps a').last().click();
       await page.locator('.next .primary:disabled').waitFor();
@@ -54,7 +54,7 @@ export const scenes: Scenes = {
     ...newSale,
     act: async (page) => {
       await choose(page, 'shopify-export.csv');
-      await answer(page, 'currency', 'EUR');
+      await respond(page, 'currency', 'EUR');
       await next(page);
     },
     shows: '.sum >> text=/^2 .*69 .*9\\.50 .*21\\.00/',
@@ -66,7 +66,7 @@ export const scenes: Scenes = {
     act: async (page) => {
       await choose(page, 'pricelist-merged.xlsx');
       await page.locator('[data-about=sheets] [value=all]').check();
-      await answer(page, 'price', '5');
+      await respond(page, 'price', '5');
       await page.locator('.next .primary:disabled').waitFor();
     },
     shows: '[data-about=unused].is-open >> text=Info',
@@ -75,7 +75,7 @@ export const scenes: Scenes = {
     ...newSale,
     act: async (page) => {
       await type(page, 'Name;Size;Price (net);Qty;Status;Pack\nTee;S, M;€10;4;active;6\nCap;;€5;2;draft;1\n');
-      await answer(page, 'variants', 'each');
+      await respond(page, 'variants', 'each');
       await page.locator('[data-about=rows] [value=draft]').check();
     },
     shows: '[data-about=net].is-open',
@@ -119,7 +119,7 @@ export const scenes: Scenes = {
       await page.locator('[name=hasAudience]').check();
       await page.locator('.audience button').click();
       await type(page, 'Customer ID,Email\n17,ann@shop.example\n18,bob@shop.example\n');
-      await answer(page, 'account', '1');
+      await respond(page, 'account', '1');
       await page.locator('dialog .end .primary').click();
       expect(await page.locator('[name=audience]').inputValue()).toBe('ann@shop.example\nbob@shop.example');
     },

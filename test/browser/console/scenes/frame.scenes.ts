@@ -1,5 +1,5 @@
 import { expect } from '@jest/globals';
-import { inMinutes, noAnswer, refused, type Scenes } from '../scene.js';
+import { inMinutes, noResponse, refused, type Scenes } from '../scene.js';
 
 const everybody = ['merchant', 'approver', 'operator', 'support', 'auditor'];
 const sale = (id: string, title: string, state: string, opensIn: number, more: object = {}): object => ({
@@ -24,7 +24,7 @@ const sales = {
   nextCursor: null,
 };
 /** A day with much to do. */
-const answers = {
+const responses = {
   'GET /v1/admin/sales': ({ query }: { query: URLSearchParams }) =>
     query.get('state') === 'OPEN' ? { items: [open], nextCursor: null } : sales,
   'GET /v1/sales/S1/stock': { items: [{ remaining: 3_412 }] },
@@ -63,7 +63,7 @@ export const scenes: Scenes = {
     },
     shows: '#login-hint.fault',
   },
-  start: { roles: everybody, at: '#/start', answers, shows: '.tasks li:nth-child(5)' },
+  start: { roles: everybody, at: '#/start', answers: responses, shows: '.tasks li:nth-child(5)' },
   'nothing-to-do': {
     roles: ['merchant'],
     at: '#/start',
@@ -74,14 +74,14 @@ export const scenes: Scenes = {
   'part-unknown': {
     roles: ['merchant'],
     at: '#/start',
-    answers: { ...answers, 'GET /v1/admin/orders': refused(503, 'UNAVAILABLE') },
+    answers: { ...responses, 'GET /v1/admin/orders': refused(503, 'UNAVAILABLE') },
     shows: '.notice.fault',
     expectedErrors: /status of 503/,
   },
   search: {
     roles: everybody,
     at: '#/start',
-    answers,
+    answers: responses,
     act: async (page) => {
       await page.keyboard.press('/');
       await page.keyboard.type('autumn');
@@ -101,7 +101,7 @@ export const scenes: Scenes = {
   'no-connection': {
     roles: ['merchant'],
     at: '',
-    answers: { 'GET /v1/me': noAnswer },
+    answers: { 'GET /v1/me': noResponse },
     shows: '.notice.fault button',
     expectedErrors: /ERR_INTERNET_DISCONNECTED/,
   },
@@ -114,7 +114,7 @@ export const scenes: Scenes = {
   printed: {
     roles: everybody,
     at: '#/start',
-    answers,
+    answers: responses,
     act: async (page) => {
       await page.emulateMedia({ media: 'print' });
       await page.locator('.side').waitFor({ state: 'hidden' });

@@ -1,5 +1,5 @@
 import type { LiveItemView, LiveSaleView, SaleSecond } from '@floodgate/contracts';
-import { events, noAnswer, type Scene, type Scenes } from '../scene.js';
+import { events, noResponse, type Scene, type Scenes } from '../scene.js';
 
 const iso = (inSeconds: number): string => new Date(Date.now() + inSeconds * 1_000).toISOString();
 const titles = ['Headphones', 'Electric kettle', '保温杯 500ml', 'Desk lamp with a very long name, brass, dimmable'];
@@ -168,5 +168,5 @@ export const scenes: Scenes = {
     },
     shows: '.live-preflight .warned',
   },
-  none: { ...follow(noAnswer, { state: 'none' }), shows: 'main .empty' },
+  none: { ...follow(noResponse, { state: 'none' }), shows: 'main .empty' },
 };

@@ -2,7 +2,7 @@ import type { Schemas } from '@floodgate/client';
 import type { SampleKind } from '../../../../apps/notification/src/samples/sample-mails.js';
 import { sampleMail } from '../../../../apps/notification/src/samples/sample-mail.js';
 import { pottery, shopSettings } from '../../../../apps/notification/src/support/sample-shops.js';
-import { inMinutes, refused, type GivenAnswer, type Scene, type Scenes } from '../scene.js';
+import { inMinutes, refused, type GivenResponse, type Scene, type Scenes } from '../scene.js';
 import { orderOf, pageOf, sales } from './orders.scenes.js';
 
 const { logoUrl: _, ...shop } = pottery;
@@ -17,10 +17,14 @@ function preview({ query }: { query: URLSearchParams }): Schemas['MailPreview'] 
   return { from: { name: senderName!, address: 'shop@sales.example' }, ...mail };
 }
 
-const testing = (answer: GivenAnswer, view: string): Omit<Scene, 'shows'> => ({
+const testing = (response: GivenResponse, view: string): Omit<Scene, 'shows'> => ({
   roles: ['merchant'],
   at: `#/mails?kind=shipped&view=${view}`,
-  answers: { 'GET /v1/admin/sales': sales, 'GET /v1/admin/mail-preview': preview, 'POST /v1/admin/test-mails': answer },
+  answers: {
+    'GET /v1/admin/sales': sales,
+    'GET /v1/admin/mail-preview': preview,
+    'POST /v1/admin/test-mails': response,
+  },
   // The test's own tools try to run in the frame, whose sandbox stops them.
   expectedErrors: /Blocked script execution in '\S+mail-frame'/,
   act: async (page) => {
@@ -47,7 +51,7 @@ const aboutOrder: Schemas['BuyerMails'] = {
   ...{ byMail: true, address: 'li.wei@buyers.example', serverDownSince: inMinutes(-3) },
 };
 const ofSale = { saleId: 'S1', saleTitle: 'Autumn sale', canSendAgain: false };
-const answers = {
+const responses = {
   'GET /v1/admin/sales': sales,
   'GET /v1/admin/orders': pageOf([order]),
   [`GET /v1/admin/orders/${order.id}`]: order,
@@ -84,11 +88,11 @@ export const scenes: Scenes = {
     shows: '.test-mail [role=alert] p:has-text("24")',
     expectedErrors: /429/,
   },
-  'of-a-buyer': { roles: ['support'], at: '#/support/liwei', answers, shows: '.buyer-mails li button' },
+  'of-a-buyer': { roles: ['support'], at: '#/support/liwei', answers: responses, shows: '.buyer-mails li button' },
   'send-again': {
     roles: ['merchant'],
     at: `#/orders/${order.id}`,
-    answers,
+    answers: responses,
     act: (page) => page.locator('.buyer-mails li button').click(),
     shows: 'dialog .consequence',
   },

@@ -93,7 +93,7 @@ export const sales = ({ query }: { query: URLSearchParams }): object =>
   pageOf(query.has('state') ? [] : [{ id: 'S1', title: 'Autumn sale', state: 'ENDED', opensAt: inMinutes(-60) }]);
 const foreign = orderOf(40, { sale: { id: 'S2', title: 'Kitchen week', merchantId: 'ben' } });
 const merchant: Pick<Scene, 'roles'> = { roles: ['merchant'] };
-const answers = {
+const responses = {
   'GET /v1/admin/orders': pageOf(some),
   'GET /v1/admin/sales': sales,
   ...Object.fromEntries(some.map((order) => [`GET /v1/admin/orders/${order.id}`, order])),
@@ -142,26 +142,26 @@ async function selectsOneRow(page: Page): Promise<void> {
 }
 
 export const scenes: Scenes = {
-  list: { ...merchant, at: '#/orders', answers, shows: '.list .opener' },
+  list: { ...merchant, at: '#/orders', answers: responses, shows: '.list .opener' },
   'of-another-merchant': {
     roles: ['merchant', 'support'],
     at: `#/orders/${foreign.id}`,
-    answers: { ...answers, [`GET /v1/admin/orders/${foreign.id}`]: foreign },
+    answers: { ...responses, [`GET /v1/admin/orders/${foreign.id}`]: foreign },
     // The support may refund it. Only its own merchant may ship it, which would be the main button.
     shows: '.order:has(.row button):not(:has(.row button.primary))',
   },
-  'one-order': { ...merchant, at: `#/orders/${shipped.id}`, answers, shows: '.order .story li' },
+  'one-order': { ...merchant, at: `#/orders/${shipped.id}`, answers: responses, shows: '.order .story li' },
   selected: {
     ...merchant,
     at: '#/orders?state=PAID&delivery=open&saleId=S1',
-    answers: { ...answers, 'GET /v1/admin/orders': pageOf(many) },
+    answers: { ...responses, 'GET /v1/admin/orders': pageOf(many) },
     act: selectsOneRow,
     shows: '.bulk .primary',
   },
   'all-matching': {
     ...merchant,
     at: '#/orders',
-    answers: { ...answers, 'GET /v1/admin/orders': { items: some, nextCursor: 'next', total: 1204 } },
+    answers: { ...responses, 'GET /v1/admin/orders': { items: some, nextCursor: 'next', total: 1204 } },
     act: async (page) => {
       await page.locator('.list .opener').first().waitFor();
       // On a phone, the box that selects all is not shown.
@@ -172,14 +172,14 @@ export const scenes: Scenes = {
   shipping: {
     ...merchant,
     at: '#/orders',
-    answers: { ...answers, 'POST /v1/admin/parcels': moved },
+    answers: { ...responses, 'POST /v1/admin/parcels': moved },
     act: (page) => press(page, 'j', 'x', 'j', 'x', 's'),
     shows: 'dialog input[name=carrier]',
   },
   'can-be-undone': {
     ...merchant,
     at: '#/orders',
-    answers: { ...answers, 'POST /v1/admin/parcels': moved },
+    answers: { ...responses, 'POST /v1/admin/parcels': moved },
     act: async (page) => {
       await press(page, 'j', 'x', 'j', 'x', 's');
       await page.locator('dialog input[name=carrier]').fill('DHL');
@@ -190,7 +190,7 @@ export const scenes: Scenes = {
   refund: {
     ...merchant,
     at: `#/orders/${shipped.id}`,
-    answers: { ...answers, [`POST /v1/admin/orders/${shipped.id}/refund`]: refused(409, 'INVALID_TRANSITION') },
+    answers: { ...responses, [`POST /v1/admin/orders/${shipped.id}/refund`]: refused(409, 'INVALID_TRANSITION') },
     act: async (page) => {
       await page.locator('.order .story li').first().waitFor();
       await page.keyboard.press('r');
@@ -204,7 +204,7 @@ export const scenes: Scenes = {
   courier: {
     ...merchant,
     at: '#/orders/file',
-    answers: { ...answers, 'POST /v1/admin/parcels': moved },
+    answers: { ...responses, 'POST /v1/admin/parcels': moved },
     act: (page) =>
       page.locator('input[type=file]').setInputFiles({
         ...{ name: 'courier.csv', mimeType: 'text/csv' },
@@ -215,14 +215,17 @@ export const scenes: Scenes = {
   slips: {
     ...merchant,
     at: `#/orders/slips?ids=${mixed.id},${shipped.id},${some[4]!.id}`,
-    answers: { ...answers, 'GET /v1/admin/shop': { name: 'Ann’s Kitchen', address: ['Hafenweg 3', '20457 Hamburg'] } },
+    answers: {
+      ...responses,
+      'GET /v1/admin/shop': { name: 'Ann’s Kitchen', address: ['Hafenweg 3', '20457 Hamburg'] },
+    },
     shows: '.slip .sender >> text=Hafenweg 3',
   },
   exports: {
     ...merchant,
     at: '#/orders/exports?state=PAID&delivery=open',
     answers: {
-      ...answers,
+      ...responses,
       'GET /v1/admin/order-exports': pageOf([
         {
           ...{ id: 'e1', format: 'xlsx', state: 'WAITING', filters: { state: 'PAID' }, since: null, orders: 420 },
@@ -260,14 +263,14 @@ export const scenes: Scenes = {
   none: {
     ...merchant,
     at: '#/orders?state=PAID&delivery=open',
-    answers: { ...answers, 'GET /v1/admin/orders': pageOf([]) },
+    answers: { ...responses, 'GET /v1/admin/orders': pageOf([]) },
     shows: '.empty a',
   },
-  collected: { ...merchant, at: `#/orders/${collected.id}`, answers, shows: '.order .handed-over time' },
+  collected: { ...merchant, at: `#/orders/${collected.id}`, answers: responses, shows: '.order .handed-over time' },
   'used-voucher': {
     ...merchant,
     at: `#/orders/${mixed.id}`,
-    answers,
+    answers: responses,
     act: async (page) => {
       await page.getByRole('button', { name: /^(Refund|退款)$/ }).click();
       await page.locator('dialog input[value=items]').click();
@@ -279,7 +282,7 @@ export const scenes: Scenes = {
     ...merchant,
     at: `#/orders/${some[2]!.id}`,
     answers: {
-      ...answers,
+      ...responses,
       [`GET /v1/orders/${some[2]!.id}/recipient`]: { recipient: null, asked: 'address', mayChange: true },
     },
     // Ship would be a second main button.
@@ -289,7 +292,7 @@ export const scenes: Scenes = {
     ...merchant,
     at: '#/orders',
     answers: {
-      ...answers,
+      ...responses,
       'POST /v1/admin/parcels': ({ query }) => {
         const result = query.has('needsAddress')
           ? { result: 'refused', message: 'has no address yet', reason: 'parcel-has-no-address' }

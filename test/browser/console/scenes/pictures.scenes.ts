@@ -9,7 +9,7 @@ const items = [1, 2, 3].map((digit) => ({
   uploadedAt: inMinutes(-900 * digit),
 }));
 const total = { usedBytes: 1_500_000, bytesMax: 5_000 * 2 ** 20, count: 3, countMax: 10_000 };
-const answers = {
+const responses = {
   'GET /v1/admin/sales': { items: [], nextCursor: null },
   'GET /v1/admin/pictures': { items, nextCursor: null, ...total },
   [`DELETE /v1/admin${pathOf(2)}`]: {},
@@ -20,7 +20,7 @@ export const scenes: Scenes = {
   library: {
     roles: ['merchant'],
     at: '#/shop',
-    answers,
+    answers: responses,
     act: async (page) => {
       await page.locator('[href="#/shop/pictures"]').click();
       await page.locator('.picture-library .danger').nth(1).click();
@@ -31,7 +31,7 @@ export const scenes: Scenes = {
   'by-link': {
     roles: ['operator'],
     at: '#/settings/pictures',
-    answers,
+    answers: responses,
     act: async (page) => {
       await page.locator('.picture-removal input').fill(`https://shop.example${pathOf(2)}/800.webp`);
       await page.locator('.picture-removal .danger').click();

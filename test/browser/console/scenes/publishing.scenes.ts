@@ -55,11 +55,11 @@ export const scenes: Scenes = {
     at: '#/sales',
     answers: { 'GET /v1/admin/sales': nothing, 'GET /v1/admin/sale-totals': { items: [] } },
     act: async (page) => {
-      const { promise: held, resolve: answerList } = Promise.withResolvers<void>();
+      const { promise: held, resolve: responseList } = Promise.withResolvers<void>();
       await page.route('**/v1/admin/sales?*', (route) => held.then(() => route.fallback()));
       await page.evaluate("location.hash = '#/start'");
       await page.locator('h1 + .is-loading').waitFor();
-      answerList();
+      responseList();
       await page.locator('h1 ~ .empty').waitFor();
       expect(await page.locator('.is-loading').count()).toBe(0);
     },

@@ -64,7 +64,7 @@ const run = (changes: object) => ({
 const page = (...items: object[]) => ({ items, nextCursor: null });
 /** No sale is open. */
 const quiet = { 'GET /v1/admin/sales': page() };
-const answers = {
+const responses = {
   ...quiet,
   'GET /v1/admin/dead-letter-groups': page(person, place),
   'GET /v1/admin/sagas': page(
@@ -89,7 +89,7 @@ const answers = {
 const group = `#/queues/group?${new URLSearchParams({ queue: place.queue, error: place.error }).toString()}`;
 
 export const scenes: Scenes = {
-  overview: { roles, at: '#/queues', answers, shows: '.list >> nth=2' },
+  overview: { roles, at: '#/queues', answers: responses, shows: '.list >> nth=2' },
   calm: {
     roles,
     at: '#/queues',
@@ -105,7 +105,7 @@ export const scenes: Scenes = {
   replay: {
     roles,
     at: '#/queues',
-    answers: { ...answers, 'GET /v1/admin/dead-letter-runs/run-1': run({ state: 'done', done: 1_000 }) },
+    answers: { ...responses, 'GET /v1/admin/dead-letter-runs/run-1': run({ state: 'done', done: 1_000 }) },
     act: async (page) => {
       await page.locator('.opener', { hasText: 'lane_item' }).click();
       await page.locator('main button.primary').click();
@@ -116,14 +116,14 @@ export const scenes: Scenes = {
   question: {
     roles,
     at: group,
-    answers,
+    answers: responses,
     act: (page) => page.locator('main button.primary').click(),
     shows: 'dialog[open] button.primary',
   },
   'fails-again': {
     roles,
     at: group,
-    answers: { ...answers, 'GET /v1/admin/dead-letter-groups': page(broken) },
+    answers: { ...responses, 'GET /v1/admin/dead-letter-groups': page(broken) },
     shows: '.notice.warn',
   },
   stopped: {
@@ -135,5 +135,5 @@ export const scenes: Scenes = {
     },
     shows: '.run .failed',
   },
-  message: { roles, at: '#/queues/letter/dl-1', answers, shows: 'pre.quoted' },
+  message: { roles, at: '#/queues/letter/dl-1', answers: responses, shows: 'pre.quoted' },
 };

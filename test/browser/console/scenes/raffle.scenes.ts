@@ -1,5 +1,5 @@
 import { expect } from '@jest/globals';
-import { sampleAnswer, sampleRoot, sampleTimes } from '../../../../libs/client/src/testing/stamped-raffle.sample.js';
+import { sampleResponse, sampleRoot, sampleTimes } from '../../../../libs/client/src/testing/stamped-raffle.sample.js';
 import { stampedRaffle } from '../../../../libs/client/src/testing/stamped-raffle.sample.js';
 import { trustRoot } from '../../own-root.js';
 import { events, inMinutes, type Scenes } from '../scene.js';
@@ -35,7 +35,7 @@ const drawn = {
   ...{ ...closed, state: 'DRAWN', drawnAt: inMinutes(0), seed: '07ad'.repeat(16) },
   items: closed.items.map((item, at) => ({ ...item, unpaid: 38, paid: 162, lastNumber: [1_012, 371, 804][at] })),
 };
-const answers = {
+const responses = {
   'GET /v1/admin/sales': { items: [], nextCursor: null },
   'GET /v1/admin/sales/drop': sale,
   'GET /v1/admin/sales/drop/reminders': { available: true, waiting: 0, sent: 0, dropped: 0, failed: 0, stopped: 0 },
@@ -50,7 +50,7 @@ export const scenes: Scenes = {
   form: {
     roles: ['merchant'],
     at: '#/sales/new/details',
-    answers,
+    answers: responses,
     act: async (page) => {
       await page.locator('[name=opensAt]').fill('2031-03-03T10:00');
       await page.locator('[data-step=kind]').click();
@@ -68,7 +68,7 @@ export const scenes: Scenes = {
     roles: ['operator', 'merchant'],
     at: '#/sales/drop',
     answers: {
-      ...answers,
+      ...responses,
       'GET /v1/admin/sales/drop/raffle': () => (reason ? drawn : closed),
       'GET /v1/sales/drop/raffle/proof': stamped.proof,
       'POST /v1/admin/sales/drop/raffle/draw': ({ body }) => {
@@ -90,17 +90,17 @@ export const scenes: Scenes = {
     roles: ['merchant'],
     at: '#/sales/S1',
     answers: {
-      ...answers,
+      ...responses,
       'GET /v1/admin/sales/S1': {
         ...sale,
         id: 'S1',
         entriesCloseAt: sampleTimes.closing,
         items: [sale.items[0], other],
       },
-      'GET /v1/admin/sales/S1/reminders': answers['GET /v1/admin/sales/drop/reminders'],
+      'GET /v1/admin/sales/S1/reminders': responses['GET /v1/admin/sales/drop/reminders'],
       'GET /v1/admin/sales/S1/raffle': stamped.raffle,
       ...Object.fromEntries(
-        publicParts.map((part) => [`GET /v1/sales/S1/raffle${part}`, () => sampleAnswer(stamped, part)!]),
+        publicParts.map((part) => [`GET /v1/sales/S1/raffle${part}`, () => sampleResponse(stamped, part)!]),
       ),
     },
     act: async (page) => {
@@ -117,7 +117,7 @@ export const scenes: Scenes = {
     roles: ['merchant'],
     at: '#/live/drop',
     answers: {
-      ...answers,
+      ...responses,
       'GET /v1/admin/sales/drop/raffle': closed,
       'GET /v1/admin/live': events({
         ...{ ...selling, saleId: 'drop', title: sale.title, condition: { is: 'selling', why: 'quiet' }, line: null },

@@ -22,7 +22,7 @@ const broken = audit('Kettles', {
   unexplained: 3,
   findings: ['Kettles-1: held is 4, the ledger adds up to 1'],
 });
-const answers = {
+const responses = {
   'GET /v1/admin/sales': ({ query }: { query: URLSearchParams }) =>
     query.get('state') === 'ENDED'
       ? page(sale('Autumn2026', 'Autumn sale', 2), sale('Kettles', 'Kettles', 26), sale('Tea', 'Tea', 50))
@@ -41,11 +41,11 @@ const answers = {
 
 export const scenes: Scenes = {
   // Auditors begin their work here.
-  verdicts: { roles, at: '', answers, shows: '.chip.warn' },
+  verdicts: { roles, at: '', answers: responses, shows: '.chip.warn' },
   verdict: {
     roles,
     at: '#/records/verdicts/Kettles',
-    answers,
+    answers: responses,
     act: (page) => page.locator('section.card button').click(),
     shows: '.files a',
   },

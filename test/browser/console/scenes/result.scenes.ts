@@ -50,7 +50,7 @@ const result = {
     { kind: 'unsold', itemId: 'drop-3', count: 5_201 },
   ],
 };
-const answers = (count: number, change: object = {}) => ({
+const responds = (count: number, change: object = {}) => ({
   'GET /v1/admin/sales': { items: [], nextCursor: null },
   'GET /v1/admin/sales/drop': { ...sale, items: items.slice(0, count) },
   'GET /v1/admin/sales/drop/reminders': { available: true, waiting: 0, sent: 0, dropped: 0, failed: 0, stopped: 0 },
@@ -61,7 +61,7 @@ export const scenes: Scenes = {
   ended: {
     roles: ['merchant'],
     at: '#/sales/drop',
-    answers: answers(5_000),
+    answers: responds(5_000),
     act: (page) => page.locator('.result-filters input').fill('trail'),
     shows:
       '.sale-result:has(.result-advice li:has-text("Trail runner (42)")) .result-items tbody tr:nth-child(4):last-child',
@@ -69,7 +69,7 @@ export const scenes: Scenes = {
   'units-that-were-not-sold': {
     roles: ['merchant'],
     at: '#/sales/drop',
-    answers: answers(2, {
+    answers: responds(2, {
       attempts: { ...result.attempts, limits: [{ limit: 'unpaid', count: 820 }] },
       items: [
         { ...result.items[0], sold: 150, held: 3, left: 0, writtenOff: 7, passedOn: 40, soldOutAfterMs: null },
@@ -83,7 +83,7 @@ export const scenes: Scenes = {
   'before-attempts-were-stored': {
     roles: ['merchant'],
     at: '#/sales/drop',
-    answers: answers(3, { attempts: null, waited: 0, advice: [{ ...result.advice[0], count: 0 }] }),
+    answers: responds(3, { attempts: null, waited: 0, advice: [{ ...result.advice[0], count: 0 }] }),
     shows: '.result-demand dl > div:nth-child(2):last-child',
   },
 };

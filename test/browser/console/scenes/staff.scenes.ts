@@ -14,7 +14,7 @@ const items = [
   member('bo@lantern.example', ['merchant'], { merchantId: 'lantern-shop', logins: 1 }),
 ];
 const list = { roles: ['operator'], at: '#/settings/staff' };
-const answers = {
+const responses = {
   'GET /v1/login': { kind: 'none', staffMail: true },
   'GET /v1/admin/sales': { items: [], nextCursor: null },
   'GET /v1/admin/staff': { items, nextCursor: null },
@@ -32,7 +32,7 @@ export const scenes: Scenes = {
   added: {
     ...list,
     answers: {
-      ...answers,
+      ...responses,
       'PUT /v1/admin/staff/cy%40lantern.example': ({ body }) =>
         body.roles.join() === 'merchant' && body.merchantId === 'lantern-shop'
           ? member('cy@lantern.example', body.roles)
@@ -44,7 +44,7 @@ export const scenes: Scenes = {
   'no-address': {
     ...list,
     answers: {
-      ...answers,
+      ...responses,
       'PUT /v1/admin/staff/cy%40lantern': refused(400, 'INVALID_REQUEST', {
         errors: [{ path: '/path/email', message: 'no', reason: 'operator-in-settings' }],
       }),

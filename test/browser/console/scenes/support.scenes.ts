@@ -13,7 +13,7 @@ const event = (orderId: string | null, more: object = {}) => ({
   ...more,
 });
 const support: Pick<Scene, 'roles'> = { roles: ['support'] };
-const answers = {
+const responses = {
   'GET /v1/admin/sales': sales,
   'GET /v1/admin/orders': pageOf([paid]),
   [`GET /v1/admin/orders/${late.id}`]: late,
@@ -25,13 +25,13 @@ const answers = {
 };
 
 export const scenes: Scenes = {
-  start: { ...support, at: '', answers, shows: '.find-person input' },
-  'won-but-nothing': { ...support, at: '#/support?q=Li+Wei', answers, shows: '.answer .letter' },
+  start: { ...support, at: '', answers: responses, shows: '.find-person input' },
+  'won-but-nothing': { ...support, at: '#/support?q=Li+Wei', answers: responses, shows: '.answer .letter' },
   'too-many-unpaid': {
     ...support,
     at: '#/support/liwei',
     answers: {
-      ...answers,
+      ...responses,
       'GET /v1/admin/persons/liwei/story': {
         ...{ accountId: 'liwei', events: [event(late.id)] },
         otherAccounts: ['li.wei+shoes@gmail.com', 'LiWei@googlemail.com'],
@@ -43,14 +43,14 @@ export const scenes: Scenes = {
   several: {
     ...support,
     at: '#/support?q=Li',
-    answers: { ...answers, 'GET /v1/admin/orders': pageOf([orderOf(1), orderOf(2)]) },
+    answers: { ...responses, 'GET /v1/admin/orders': pageOf([orderOf(1), orderOf(2)]) },
     shows: '.persons a',
   },
   'got-nothing': {
     ...support,
     at: '#/support/late?saleId=S1',
     answers: {
-      ...answers,
+      ...responses,
       'GET /v1/admin/persons/late/story': {
         accountId: 'late',
         events: [
@@ -65,7 +65,7 @@ export const scenes: Scenes = {
   nobody: {
     ...support,
     at: '#/support?q=nobody',
-    answers: { ...answers, 'GET /v1/admin/orders': pageOf([]) },
+    answers: { ...responses, 'GET /v1/admin/orders': pageOf([]) },
     shows: '.empty',
     expectedErrors: /404/,
   },

@@ -8,7 +8,7 @@ const path = `/v1/admin/orders/${order.id}`;
 const refuse = (status: number, code: string) => (route: Route) =>
   route.fulfill({ status, json: { code, type: `urn:floodgate:problem:${code}`, detail: code } });
 
-/** What happens to one request after the other: the answer is lost, the gateway restarts, the login has expired. */
+/** What happens to one request after the other: the response is lost, the gateway restarts, the login has expired. */
 const fates = [
   (route: Route) => route.abort('connectionreset'),
   refuse(503, 'UNAVAILABLE'),

@@ -67,7 +67,7 @@ async function openSections(stage: Stage, page: Page, area: string): Promise<voi
   await links.first().waitFor(patience);
   for (const link of await links.all()) {
     await link.click();
-    await stage.untilAnswered(page);
+    await stage.untilResponse(page);
     expect([await link.textContent(), await page.locator('main .notice.fault').allTextContents()]).toEqual([
       await link.textContent(),
       [],

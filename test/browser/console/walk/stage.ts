@@ -14,7 +14,7 @@ export class Stage {
   /** Paid orders of this sale, each with the account of its buyer. */
   readonly paid: { orderId: string; accountId: string }[] = [];
   private readonly pages = new Map<Role, Page>();
-  private readonly unanswered = new Map<Page, Set<Request>>();
+  private readonly pending = new Map<Page, Set<Request>>();
 
   constructor(
     readonly platform: Platform,
@@ -54,23 +54,23 @@ export class Stage {
 
   private noteRequests(page: Page): void {
     const requests = new Set<Request>();
-    this.unanswered.set(page, requests);
+    this.pending.set(page, requests);
     page.on('request', (request) => requests.add(request));
     page.on('response', (response) => requests.delete(response.request()));
     page.on('requestfailed', (request) => requests.delete(request));
   }
 
   /**
-   * Waits until the page has drawn itself and has an answer to each request. Playwright's `networkidle` cannot do that: it comes only once
+   * Waits until the page has drawn itself and has a response to each request. Playwright's `networkidle` cannot do that: it comes only once
    * for a document, and never while an event stream is open.
    */
-  async untilAnswered(page: Page): Promise<void> {
+  async untilResponse(page: Page): Promise<void> {
     await eventually(async () => {
       // Pages send their requests after the frame in which they appear.
       await page.evaluate(
         () => new Promise((resolve) => (globalThis as any).requestAnimationFrame(() => setTimeout(resolve))),
       );
-      expect([...this.unanswered.get(page)!].map((request) => request.url())).toEqual([]);
+      expect([...this.pending.get(page)!].map((request) => request.url())).toEqual([]);
     });
   }
 

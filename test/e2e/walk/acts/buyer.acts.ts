@@ -104,9 +104,9 @@ export const buyerActs = [
     on: orders((order) => hasAccount(order) && order.reference === null),
     async play({ caller, cast }, order) {
       const body = { reference: `shop's ${order.name}` };
-      const answer = await caller.send(cast.merchant, 'setReservationReference', { at: [order.id], body });
-      if (answer.isAccepted) order.reference = body.reference;
-      return outcomeOf(answer);
+      const response = await caller.send(cast.merchant, 'setReservationReference', { at: [order.id], body });
+      if (response.isAccepted) order.reference = body.reference;
+      return outcomeOf(response);
     },
     isAlone: true,
   }),
@@ -119,11 +119,11 @@ export const buyerActs = [
       const [buyer, product] = [newBuyer(scene), pick(soldOut(scene), die)];
       const body = { items: [{ itemId: session.itemIds.get(product), quantity: 1 }] };
       const offer = await readOffer(scene, session);
-      const answer = await scene.caller.send(asBuyer(buyer), 'createWish', { at: [session.id], body });
+      const response = await scene.caller.send(asBuyer(buyer), 'createWish', { at: [session.id], body });
       const name = `wish ${scene.records.waitlist.length + 1}`;
-      if (answer.isAccepted || answer.isRepeated)
+      if (response.isAccepted || response.isRepeated)
         scene.records.waitlist.push({ name, buyer, session, product, offer, isWaiting: true });
-      return answer.isAccepted ? `${name}, for 1 ${product.name}` : outcomeOf(answer);
+      return response.isAccepted ? `${name}, for 1 ${product.name}` : outcomeOf(response);
     },
   }),
   act({ does: 'the buyer looks at %', weight: 4, sends: [], on: waitingOnWaitlist, play: lookAtWaitlistEntry }),
@@ -133,17 +133,17 @@ export const buyerActs = [
 export async function cancel(scene: Scene, order: Order, who: 'buyer' | 'support'): Promise<string> {
   const { caller, cast } = scene;
   const at = [order.id];
-  const answer = await (who === 'buyer'
+  const response = await (who === 'buyer'
     ? caller.send(asBuyer(order.buyer), 'cancelOrder', { at })
     : caller.send(cast.support, 'cancelBuyersOrder', { at, body: { reason: 'The buyer asked' } }));
-  return `${outcomeOf(answer)}, ${await learnOutcome(scene, order)}`;
+  return `${outcomeOf(response)}, ${await learnOutcome(scene, order)}`;
 }
 
 export async function giveRecipient({ caller }: Scene, order: Order, country = 'DE'): Promise<string> {
   const body = { name: `Buyer of ${order.name}`, phone: '+49 30 1234567', lines: ['Weg 1'], city: 'Neustadt', country };
-  const answer = await caller.send(asBuyer(order.buyer), 'setRecipient', { at: [order.id], body });
-  if (answer.isAccepted) Object.assign(order, { recipient: body.name, country });
-  return outcomeOf(answer);
+  const response = await caller.send(asBuyer(order.buyer), 'setRecipient', { at: [order.id], body });
+  if (response.isAccepted) Object.assign(order, { recipient: body.name, country });
+  return outcomeOf(response);
 }
 
 export async function lookAtWaitlistEntry(scene: Scene, waitlistEntry: ExpectedWaitlistEntry): Promise<string> {

@@ -18,9 +18,9 @@ export const counterActs = [
       if (product.kind === 'voucher' && scene.features.codes === 'all')
         await uploadCodes(scene.caller, scene, at, newCodes(product, 1));
       const body = { delta: 1, reason: 'Walk' };
-      const answer = await scene.caller.send(scene.cast.merchant, 'changeStock', { at, body });
-      if (answer.isAccepted) product.units++;
-      return `${product.name}, ${outcomeOf(answer)}`;
+      const response = await scene.caller.send(scene.cast.merchant, 'changeStock', { at, body });
+      if (response.isAccepted) product.units++;
+      return `${product.name}, ${outcomeOf(response)}`;
     },
   }),
   act({
@@ -48,9 +48,9 @@ export const counterActs = [
       demand(!isValid || (code.state === 'issued' && order.end === null), rule, `${code.text} of ${order.name}`);
       if (!isValid) return 'not valid';
       const body = { codes: [code.text], reference: randomUUID() };
-      const answer = await caller.send(cast.merchant, 'redeemAtTill', { body });
-      if (answer.isAccepted) code.state = 'redeemed';
-      return outcomeOf(answer);
+      const response = await caller.send(cast.merchant, 'redeemAtTill', { body });
+      if (response.isAccepted) code.state = 'redeemed';
+      return outcomeOf(response);
     },
     isAlone: true,
   }),

@@ -100,11 +100,11 @@ export const deliveryActs = [
     async play(scene, order, die) {
       const [item, code] = pick(codesOf(order), die);
       const body = { codes: [code.text], reason: 'It was lost' };
-      const answer = await scene.caller.send(scene.cast.operator, 'reissueCodes', { at: [order.id], body });
-      if (!answer.isAccepted) return outcomeOf(answer);
+      const response = await scene.caller.send(scene.cast.operator, 'reissueCodes', { at: [order.id], body });
+      if (!response.isAccepted) return outcomeOf(response);
       demand(code.state === 'issued', 'only an unused code is replaced', `${code.text} is ${code.state}`);
       code.state = 'replaced';
-      const ofItem = answer.body.codes.filter((text: string) => item.product.codes.includes(withoutPin(text)));
+      const ofItem = response.body.codes.filter((text: string) => item.product.codes.includes(withoutPin(text)));
       receiveCodes(scene, item, ofItem);
       return 'done';
     },
@@ -133,9 +133,9 @@ export async function ship(scene: Scene, order: Order, step: 'shipped' | 'delive
 }
 
 export async function collectAgain({ caller, cast }: Scene, order: Order): Promise<string> {
-  const answer = await caller.send(cast.merchant, 'handOverOrder', { at: [order.id], body: { reference: 'till-2' } });
-  demand(!answer.isAccepted, 'a second till learns that the goods are gone', order.name);
-  return outcomeOf(answer);
+  const response = await caller.send(cast.merchant, 'handOverOrder', { at: [order.id], body: { reference: 'till-2' } });
+  demand(!response.isAccepted, 'a second till learns that the goods are gone', order.name);
+  return outcomeOf(response);
 }
 
 export const hasGoodsToShip = (order: Order): boolean => order.items.some((item) => toShip(order, item) > 0);
@@ -155,17 +155,18 @@ export async function redeem(
     codes: [die % 3 === 0 ? withoutPin(code.text) : code.text],
     ...(despiteWithdrawal && { despiteWithdrawal }),
   };
-  const answer = await (die % 3 === 2
+  const response = await (die % 3 === 2
     ? caller.send(cast.merchant, 'redeemCodes', { at: [order.id], body })
     : caller.send(cast.merchant, 'redeemAtTill', { body }));
   const rule = 'the till accepts a code once, and only if its buyer still has it and wants it';
-  demand(answer.acceptances <= Number(mayWork), rule, `${code.text} of ${order.name}`);
-  // After a lost answer, this refusal says that the till's own request has succeeded.
-  if (answer.isAccepted || (mayWork && answer.isRepeated && answer.body.state === 'REDEEMED')) code.state = 'redeemed';
-  return `${item.product.name}, ${outcomeOf(answer)}`;
+  demand(response.acceptances <= Number(mayWork), rule, `${code.text} of ${order.name}`);
+  // After a lost response, this refusal says that the till's own request has succeeded.
+  if (response.isAccepted || (mayWork && response.isRepeated && response.body.state === 'REDEEMED'))
+    code.state = 'redeemed';
+  return `${item.product.name}, ${outcomeOf(response)}`;
 }
 
-/** Waits until the merchant's list has the order, and returns the order's row of the answer. */
+/** Waits until the merchant's list has the order, and returns the order's row of the response. */
 async function moveParcel(
   { caller, cast }: Scene,
   order: Order,

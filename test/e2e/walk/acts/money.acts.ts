@@ -163,7 +163,7 @@ async function refundAtProvider(scene: Scene, order: Order, isWhole: boolean): P
   const { caller, cast, dashboards, reached } = scene;
   const { takenBy, reference, taken } = payerOf(order)!;
   const amount = isWhole ? taken : 100;
-  // Written first, because the provider's webhook may end the order before its answer is here.
+  // Written first, because the provider's webhook may end the order before its response is here.
   order.refundedAtProvider += amount;
   const isMade = await dashboards.refund(takenBy as ProviderName, reference, amount);
   if (isMade) reached.push([`${isWhole ? 'the rest' : 'a part'} is refunded in the dashboard`, takenBy]);

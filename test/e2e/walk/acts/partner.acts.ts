@@ -58,8 +58,8 @@ export const partnerActs = [
     async play(scene, order, die) {
       const checksFirst = die % 3 > 0;
       const wasRedeemed = order.items[0]!.codes[0]!.state === 'redeemed';
-      const answer = checksFirst ? await refund(scene, order, false) : null;
-      if (answer?.isAccepted === false) return outcomeOf(answer);
+      const response = checksFirst ? await refund(scene, order, false) : null;
+      if (response?.isAccepted === false) return outcomeOf(response);
       demand(!(checksFirst && wasRedeemed), 'a partner learns that a voucher was redeemed', order.name);
       await returnAll(scene, order);
       return checksFirst ? 'done' : 'done, without asking';
@@ -75,8 +75,8 @@ export async function cancelPreOrder({ caller, cast, name }: Scene, preOrder: Pr
 /** The partner returns what is left of a voucher's price, and reports it. */
 export async function returnAll(scene: Scene, order: Order): Promise<void> {
   order.payments[0]!.isReturned = true;
-  const answer = await refund(scene, order, true);
-  demand(answer.isAccepted, "a partner's report of a refund is accepted", outcomeOf(answer));
+  const response = await refund(scene, order, true);
+  demand(response.isAccepted, "a partner's report of a refund is accepted", outcomeOf(response));
   order.end ??= 'sell';
 }
 

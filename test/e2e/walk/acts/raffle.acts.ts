@@ -167,13 +167,13 @@ async function bypass(scene: Scene, product: Product): Promise<string> {
   const [buyer, { at, body }] = [asBuyer(newBuyer(scene)), requestFor(scene, product)];
   const { token: entryToken } = await caller.must(buyer, 'createEntryToken', { at, body: { join: true } });
   const items = [{ ...body, quantity: 1 }];
-  const answers = [
+  const responses = [
     await caller.send(buyer, 'createReservation', { at, body: { entryToken, items }, isInvalid: true }),
     await caller.send(buyer, 'createWish', { at, body: { items } }),
     ...(records.raffle === 'open' ? [] : [await caller.send(buyer, 'enterRaffle', { at, body })]),
   ];
-  const outcomes = answers.map(outcomeOf).join(', ');
-  demand(!answers.some(({ isAccepted }) => isAccepted), 'only the draw gives out the units of a raffle', outcomes);
+  const outcomes = responses.map(outcomeOf).join(', ');
+  demand(!responses.some(({ isAccepted }) => isAccepted), 'only the draw gives out the units of a raffle', outcomes);
   return outcomes;
 }
 

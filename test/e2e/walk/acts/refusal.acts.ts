@@ -175,7 +175,7 @@ async function waitingRefunds({ caller, cast }: Scene, order: Order): Promise<Wa
   return refunds.filter(({ paymentId, madeAt }: any) => paymentId === paying && madeAt === null);
 }
 
-/** The refunds that wait for staff. The answer is "not yet" while the platform still tries another one. */
+/** The refunds that wait for staff. The response is "not yet" while the platform still tries another one. */
 async function refusedRefunds(scene: Scene, order: Order): Promise<WaitingRefund[]> {
   const waiting = await waitingRefunds(scene, order);
   const sagas = waiting.length === 0 ? [] : await sagasOf(scene, order);

@@ -27,12 +27,12 @@ export const saleActs = [
       const at = placeOf(session, product);
       if (product.kind === 'voucher' && scene.features.codes === 'all' && delta > 0)
         await uploadCodes(scene.caller, scene, at, newCodes(product, delta));
-      const answer = await scene.caller.send(scene.cast.operator, 'changeStock', {
+      const response = await scene.caller.send(scene.cast.operator, 'changeStock', {
         at,
         body: { delta, reason: 'Walk' },
       });
-      if (answer.isAccepted) product.units += delta;
-      return `${delta} ${product.name}, ${outcomeOf(answer)}`;
+      if (response.isAccepted) product.units += delta;
+      return `${delta} ${product.name}, ${outcomeOf(response)}`;
     },
   }),
   act({

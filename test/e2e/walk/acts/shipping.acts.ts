@@ -28,9 +28,13 @@ export const shippingActs = [
     on: orders((order, { features }) => features.shipping !== 'none' && hasAccount(order) && hasGoods(order)),
     async play({ caller }, order) {
       const body = { name: 'Abroad', phone: '+41 44 1234567', lines: ['Weg 1'], city: 'Bern', country: 'CH' };
-      const answer = await caller.send(asBuyer(order.buyer), 'setRecipient', { at: [order.id], body, isInvalid: true });
-      demand(!answer.isAccepted, 'goods go only to the countries of their sale', order.name);
-      return outcomeOf(answer);
+      const response = await caller.send(asBuyer(order.buyer), 'setRecipient', {
+        at: [order.id],
+        body,
+        isInvalid: true,
+      });
+      demand(!response.isAccepted, 'goods go only to the countries of their sale', order.name);
+      return outcomeOf(response);
     },
   }),
   act({
@@ -55,12 +59,12 @@ export const shippingActs = [
     sends: ['updateSale'],
     on: (world) => (world.features.shipping === 'none' ? [] : openSessions(world)),
     async play({ caller, cast }, { id, name }) {
-      const answer = await caller.send(cast.merchant, 'updateSale', {
+      const response = await caller.send(cast.merchant, 'updateSale', {
         at: [id],
         body: { shipping: { fee: yuan(990) } },
       });
-      demand(!answer.isAccepted, 'the fee of an open sale does not change', name);
-      return outcomeOf(answer);
+      demand(!response.isAccepted, 'the fee of an open sale does not change', name);
+      return outcomeOf(response);
     },
   }),
 ];

@@ -16,24 +16,24 @@ const accepted = {
   pollAfterMs: 500,
 };
 
-/** Measures the cost of HTTP alone: one answer without reading the body, and one that needs the body. It has no other logic. */
+/** Measures the cost of HTTP alone: one response without reading the body, and one that needs the body. It has no other logic. */
 const server = createServer((request, response) => {
   if (request.url === '/early') {
     request.resume();
-    answer(response, 409, refused);
+    respond(response, 409, refused);
     return;
   }
   const chunks: Buffer[] = [];
   request.on('data', (chunk: Buffer) => chunks.push(chunk));
   request.on('end', () => {
     const { items } = JSON.parse(Buffer.concat(chunks).toString('utf8')) as { items: unknown[] };
-    answer(response, 202, JSON.stringify({ ...accepted, number: items.length }));
+    respond(response, 202, JSON.stringify({ ...accepted, number: items.length }));
   });
 });
 server.keepAliveTimeout = 65_000;
 server.listen(settings.port, '127.0.0.1');
 
-function answer(response: ServerResponse, status: number, body: string): void {
+function respond(response: ServerResponse, status: number, body: string): void {
   response.writeHead(status, { 'content-type': 'application/json', 'content-length': Buffer.byteLength(body) });
   response.end(body);
 }

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import path from 'node:path';
 import { Redis } from 'ioredis';
-import { perUserMax, settings, type GrabAnswer, type GrabRequest } from './grab.js';
+import { perUserMax, settings, type GrabResponse, type GrabRequest } from './grab.js';
 
 /** A Redis client with the peer's script as a command. It uses EVALSHA, and sends the script only if Redis does not have it. */
 export class GrabScript {
@@ -15,8 +15,8 @@ export class GrabScript {
     });
   }
 
-  async grab({ userId, itemId }: GrabRequest): Promise<GrabAnswer['word']> {
-    const redis = this.redis as Redis & { grab(...args: (string | number)[]): Promise<GrabAnswer['word']> };
+  async grab({ userId, itemId }: GrabRequest): Promise<GrabResponse['word']> {
+    const redis = this.redis as Redis & { grab(...args: (string | number)[]): Promise<GrabResponse['word']> };
     return await redis.grab(
       `${settings.name}:stock:${itemId}`,
       `${settings.name}:buyers:${itemId}`,

@@ -5,7 +5,7 @@ export interface GrabRequest {
   itemId: string;
 }
 
-export interface GrabAnswer {
+export interface GrabResponse {
   word: 'reserved' | 'sold-out' | 'limit-reached';
 }
 

@@ -9,7 +9,7 @@ export interface RoundOptions {
   readonly seconds: number;
   readonly connections: number;
   /** The load continues until this many requests are answered, up to a time limit. */
-  readonly answersMin: number;
+  readonly responsesMin: number;
   /** Number of orders that each round of `growth` adds. */
   readonly orders: number;
   /** For the comparison `crowd`: the number of accounts that send an attempt every second. */

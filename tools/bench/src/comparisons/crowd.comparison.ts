@@ -8,7 +8,7 @@ import { readCpu, readMemory, usedBetween } from '../process-cpu.js';
 import type { FloodgateSubject } from '../subjects/floodgate.subject.js';
 import { addressOf, type AnnouncedSale, type Subject } from '../subjects/subject.js';
 import { atLeast, atMost, extraOf, type Comparison, type RoundOptions } from './comparison.js';
-import { mostAnswered, measureSales, pollsOf, warmUp } from './sales.js';
+import { mostGotResponses, measureSales, pollsOf, warmUp } from './sales.js';
 
 /** Buyers need 15 s to join for each multiple, so a larger crowd would take too long. */
 const timesOf = { '3 times': 3, '10 times': 10 } as const;
@@ -125,7 +125,7 @@ async function measureCrowd(
         ...rest.extra,
         // The share of the core that joins and early attempts leave for orders.
         'limit ÷ best': 1 - (joins * cpuUs.join + early * cpuUs.early) / 1_000_000,
-        'answer p99 ms': mostAnswered(result.answers) ? result.answerMs.p99 : Infinity,
+        'answer p99 ms': mostGotResponses(result.answers) ? result.answerMs.p99 : Infinity,
         'joined ÷ sellable': joined / sellable,
         'joins per second': joins,
         'early presses per second': early,

@@ -11,7 +11,7 @@ import { atMost, extraOf, type Comparison } from './comparison.js';
 import { warmUp } from './sales.js';
 
 const pollMs = 1_000;
-const answerWithinMs = 300_000;
+const respondWithinMs = 300_000;
 /** The services that work for an export. */
 const services = ['gateway', 'order', 'fulfilment'] as const;
 const mostMemory = 'most additional memory';
@@ -56,7 +56,7 @@ export const exported: Comparison = {
 
 async function exportAll(subject: FloodgateSubject, signal: AbortSignal): Promise<{ orders: number; bytes: number }> {
   const token = subject.staffToken('operator', 'exporter');
-  const gateway = new Gateway({ url: subject.origin, token }, answerWithinMs, signal);
+  const gateway = new Gateway({ url: subject.origin, token }, respondWithinMs, signal);
   let view = await gateway.call('startOrderExport', { body: { format: 'csv' } });
   const place = { path: { id: view.id } };
   while (view.state === 'WAITING') {

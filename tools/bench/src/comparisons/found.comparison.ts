@@ -35,10 +35,10 @@ export const found: Comparison = {
         const account = role === 'merchant' ? `paid-m${requested % people}` : `staff-${requested % people}`;
         const headers = { authorization: `Bearer ${floodgate.staffToken(role, account)}` };
         const sentMs = performance.now();
-        const answer = await fetch(new URL(path, origin), { headers });
-        const { items } = (await answer.json()) as { items?: unknown[] };
-        if (answer.status !== 200 || !items?.length)
-          throw new Error(`${question} (${path}) got ${answer.status} with no orders`);
+        const response = await fetch(new URL(path, origin), { headers });
+        const { items } = (await response.json()) as { items?: unknown[] };
+        if (response.status !== 200 || !items?.length)
+          throw new Error(`${question} (${path}) got ${response.status} with no orders`);
         if (!latencies.has(question)) latencies.set(question, new LatencyRecorder());
         const tookMs = performance.now() - sentMs;
         latencies.get(question)!.add(tookMs);

@@ -9,7 +9,7 @@ const timesOf: Readonly<Record<string, number>> = { [three]: 3, [ten]: 10 };
 const connections = 9_000;
 /**
  * About as many buyers as there are attempts in a round. Otherwise many buyers would send another attempt after a success. The gateway
- * reads such attempts even under overload, because they may be repeated requests, which must get their first answer again.
+ * reads such attempts even under overload, because they may be repeated requests, which must get their first response again.
  */
 const buyers = 40_000;
 

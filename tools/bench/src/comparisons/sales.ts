@@ -13,15 +13,15 @@ const persistWithinMs = 120_000;
 
 /** Additional conditions of a measurement. */
 export interface SaleConditions extends SaleShape {
-  /** Requests per second, whether or not earlier ones were answered. Absent: each connection waits for its answer. */
+  /** Requests per second, whether or not earlier ones were answered. Absent: each connection waits for its response. */
   readonly perSecond?: number;
   /** Other buyers poll the status of their orders meanwhile. */
   readonly polls?: boolean;
 }
 
 const pollsPerSecond = 40;
-/** If more than 1% of requests have no answer, the p99 is infinite. */
-const unansweredMax = 0.01;
+/** If more than 1% of requests have no response, the p99 is infinite. */
+const timedOutMax = 0.01;
 
 /** Measures sales from the first request until the last row is committed. */
 export async function measureSales(
@@ -39,8 +39,8 @@ export async function measureSales(
     play(),
     poll && pollsOf({ ...options, origin, request: poll }),
   ]);
-  const answered = answers.get(202) ?? 0;
-  const persisted = await settled(offering, answered, options);
+  const responded = answers.get(202) ?? 0;
+  const persisted = await settled(offering, responded, options);
   const wholeSeconds = offering.persisted === null ? seconds : (persisted.atMs - startedAtMs) / 1_000;
   await options.duet?.settle();
   const { cpuUs, memoryBytes } = used();
@@ -55,7 +55,7 @@ export async function measureSales(
     audit: await offering.audit?.(),
     extra: {
       'answer p50 ms': answerMs.p50,
-      'answer p99 ms': mostAnswered(answers) ? answerMs.p99 : Infinity,
+      'answer p99 ms': mostGotResponses(answers) ? answerMs.p99 : Infinity,
       ...polls,
       ...(delays ? { 'reserved → row p50 ms': delays.p50, 'reserved → row p99 ms': delays.p99 } : {}),
     },
@@ -75,8 +75,8 @@ export async function pollsOf(plan: Omit<LoadPlan, 'connections' | 'perSecond'>)
   return { 'status p50 ms': all ? latencyMs.p50 : Infinity, 'status p99 ms': all ? latencyMs.p99 : Infinity };
 }
 
-export function mostAnswered(answers: ReadonlyMap<number, number>): boolean {
-  return (answers.get(0) ?? 0) <= unansweredMax * [...answers.values()].reduce((sum, count) => sum + count, 0);
+export function mostGotResponses(responses: ReadonlyMap<number, number>): boolean {
+  return (responses.get(0) ?? 0) <= timedOutMax * [...responses.values()].reduce((sum, count) => sum + count, 0);
 }
 
 /** Warms the processes up, because they are slower at first. Returns when no work is pending. */

@@ -22,12 +22,12 @@ describe('a duet', () => {
   });
 
   it('agrees only if both sides say yes', async () => {
-    const answers = await play(async (name, duet) => [
+    const responses = await play(async (name, duet) => [
       await duet.agree(true),
       await duet.agree(name === 'a'),
       await duet.agree(name === 'b'),
     ]);
-    expect(answers).toEqual([
+    expect(responses).toEqual([
       [true, false, false],
       [true, false, false],
     ]);

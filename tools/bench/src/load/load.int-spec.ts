@@ -37,11 +37,11 @@ describe('load', () => {
         (request, response) => {
           const [, side, nth] = request.url!.split('/') as [string, keyof typeof urls, string];
           urls[side].push(nth);
-          const answer = (): void => void response.writeHead(202, { 'content-length': 0 }).end();
-          if (side === 'slow') setTimeout(answer, 10);
-          else answer();
+          const respond = (): void => void response.writeHead(202, { 'content-length': 0 }).end();
+          if (side === 'slow') setTimeout(respond, 10);
+          else respond();
         },
-        { perSecond, seconds: 0.1, answersMin: 8 },
+        { perSecond, seconds: 0.1, responsesMin: 8 },
       );
       const [fast, slow] = await playDuet(
         ['fast', 'slow'],
@@ -74,7 +74,7 @@ describe('load', () => {
         (_, response) => {
           setTimeout(() => response.writeHead(202, { 'content-length': 2 }).end('{}'), 150);
         },
-        { connections: 1, seconds: 1, answersMin: 8 },
+        { connections: 1, seconds: 1, responsesMin: 8 },
       ),
     );
     expect(answers.get(202)).toBeGreaterThanOrEqual(8);
@@ -98,7 +98,7 @@ describe('load', () => {
     expect(answerMs.p99).toBeLessThan(latencyMs.p99 - 300);
   });
 
-  it('counts a broken connection as no answer, and opens another', async () => {
+  it('counts a broken connection as no response, and opens another', async () => {
     let requested = 0;
     const { answers } = await load(
       await plan(
@@ -113,7 +113,7 @@ describe('load', () => {
     expect(answers.get(202)).toBe(requested - 1);
   });
 
-  it('reads an answer that arrives in pieces', async () => {
+  it('reads a response that arrives in pieces', async () => {
     const { answers } = await load(
       await plan(
         (_, response) => {

@@ -11,7 +11,7 @@ export interface LoadPlan {
    * The load continues until this many requests are answered, up to five times `seconds`, because few answers give imprecise
    * results.
    */
-  readonly answersMin?: number;
+  readonly responsesMin?: number;
   /**
    * Open loop: requests per second, whether or not earlier ones were answered. Null: each connection sends as soon as it has an
    * answer.
@@ -31,11 +31,11 @@ export interface LoadPlan {
 }
 
 export interface LoadResult {
-  /** Number of answers by status; 0: no answer. Requests that got no connection were not sent, and do not count. */
+  /** Number of responses by status; 0: no response. Requests that got no connection were not sent, and do not count. */
   readonly answers: ReadonlyMap<number, number>;
   /** `performance.now()` at the first request. */
   readonly startedAtMs: number;
-  /** From the first request to the last answer. */
+  /** From the first request to the last response. */
   readonly seconds: number;
   /** Measured from the time at which a request was due. */
   readonly latencyMs: Latency;
@@ -43,14 +43,14 @@ export interface LoadResult {
   readonly answerMs: Latency;
 }
 
-/** How long to wait for answers after the last request. */
+/** How long to wait for responses after the last request. */
 const lingerMs = 20_000;
 const pollMs = 5;
 const timesLongerMax = 5;
 /** Connections are opened a few at a time, because the queue of a listening socket is short. */
 const connectedAtOnce = 200;
 
-/** Sends requests for `seconds`, and waits for the answers. */
+/** Sends requests for `seconds`, and waits for the responses. */
 export async function load(plan: LoadPlan): Promise<LoadResult> {
   return (await connectedLoad(plan))();
 }
@@ -69,14 +69,14 @@ export async function connectedLoad(plan: LoadPlan): Promise<() => Promise<LoadR
 }
 
 class LoadRun {
-  private readonly answers = new Map<number, number>();
+  private readonly responses = new Map<number, number>();
   private readonly sinceDue = new LatencyRecorder();
   private readonly sinceSent = new LatencyRecorder();
   private readonly free: LoadConnection[];
   private readonly all: readonly LoadConnection[];
   private sent = 0;
-  private answered = 0;
-  private lastAnswerMs = 0;
+  private responded = 0;
+  private lastResponseMs = 0;
   private untilMs = 0;
   private latestMs = 0;
 
@@ -102,14 +102,14 @@ class LoadRun {
     else for (const connection of this.free.splice(0)) this.sendAgain(connection);
     while (!plan.duet && this.isActive()) await pause(pollMs);
     const giveUpMs = performance.now() + lingerMs;
-    while (this.answered < this.sent && performance.now() < giveUpMs && !plan.signal.aborted) await pause(pollMs);
-    const lost = this.sent - this.answered;
-    if (lost > 0) this.answers.set(0, (this.answers.get(0) ?? 0) + lost);
+    while (this.responded < this.sent && performance.now() < giveUpMs && !plan.signal.aborted) await pause(pollMs);
+    const lost = this.sent - this.responded;
+    if (lost > 0) this.responses.set(0, (this.responses.get(0) ?? 0) + lost);
     await plan.duet?.meet();
     return {
-      answers: this.answers,
+      answers: this.responses,
       startedAtMs,
-      seconds: (this.lastAnswerMs - startedAtMs) / 1_000,
+      seconds: (this.lastResponseMs - startedAtMs) / 1_000,
       latencyMs: this.sinceDue.latency,
       answerMs: this.sinceSent.latency,
     };
@@ -121,7 +121,7 @@ class LoadRun {
 
   private isActive(): boolean {
     const nowMs = performance.now();
-    const enough = this.plan.perSecond !== null || this.answered >= (this.plan.answersMin ?? 0);
+    const enough = this.plan.perSecond !== null || this.responded >= (this.plan.responsesMin ?? 0);
     return !this.plan.signal.aborted && (nowMs < this.untilMs || (!enough && nowMs < this.latestMs));
   }
 
@@ -130,12 +130,12 @@ class LoadRun {
   }
 
   private async sendBursts(duet: Duet): Promise<void> {
-    while (await duet.agree(this.isActive() && this.answered === this.sent)) {
+    while (await duet.agree(this.isActive() && this.responded === this.sent)) {
       await new Promise<void>((resolve) => {
         const giveUp = setTimeout(resolve, lingerMs);
         for (const connection of this.all)
           this.send(connection, performance.now(), () => {
-            if (this.answered < this.sent) return;
+            if (this.responded < this.sent) return;
             clearTimeout(giveUp);
             resolve();
           });
@@ -170,11 +170,11 @@ class LoadRun {
   private send(connection: LoadConnection, dueAtMs: number, then: () => void): void {
     const sentAtMs = performance.now();
     connection.send(this.plan.request(this.sent++), (status) => {
-      this.answered++;
-      this.lastAnswerMs = performance.now();
-      this.answers.set(status, (this.answers.get(status) ?? 0) + 1);
-      this.sinceDue.add(this.lastAnswerMs - dueAtMs);
-      this.sinceSent.add(this.lastAnswerMs - sentAtMs);
+      this.responded++;
+      this.lastResponseMs = performance.now();
+      this.responses.set(status, (this.responses.get(status) ?? 0) + 1);
+      this.sinceDue.add(this.lastResponseMs - dueAtMs);
+      this.sinceSent.add(this.lastResponseMs - sentAtMs);
       then();
     });
   }

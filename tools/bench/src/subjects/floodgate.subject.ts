@@ -7,7 +7,7 @@ import type { Stage, StagedSale } from '@floodgate/scenario/stage.js';
 import type { Platform } from '@floodgate/local-platform/supervisor/platform.js';
 import type { RunFile } from '@floodgate/local-platform/supervisor/run-file.js';
 import { mapAtOnce } from '@floodgate/scenario/buyers/at-once.js';
-import { codeOf, type Answer } from '@floodgate/scenario/buyers/http-client.js';
+import { codeOf, type HttpResult } from '@floodgate/scenario/buyers/http-client.js';
 import { signedIn } from '@floodgate/scenario/caller.js';
 import type { Roots } from '../process-cpu.js';
 import { makeBenchSale, setDraw, type BenchSale } from './bench-sale.js';
@@ -180,7 +180,7 @@ export class FloodgateSubject implements Subject {
       await inRedis(this.run.redis.url, (redis) => redis.script('FLUSH'));
       const sold = async (): Promise<boolean> => {
         const body = { entryToken, items: [{ itemId: sale.items[0]!.id, quantity: 1 }] };
-        const answer = await stage.calm.call({
+        const response = await stage.calm.call({
           method: 'POST',
           path: `/v1/sales/${sale.id}/reservations`,
           ...stage.as('bench-1'),
@@ -188,8 +188,9 @@ export class FloodgateSubject implements Subject {
           body,
         });
         // Entry tokens expire soon, and loading many orders may take longer.
-        if ('status' in answer && answer.status === 403) entryToken = await entry.renew('bench-1', entryToken ?? '');
-        return 'status' in answer && answer.status === 202;
+        if ('status' in response && response.status === 403)
+          entryToken = await entry.renew('bench-1', entryToken ?? '');
+        return 'status' in response && response.status === 202;
       };
       while (!signal.aborted && !(await sold())) await stage.pauses.sleep(pollMs);
       await stage.close();
@@ -262,7 +263,8 @@ export class FloodgateSubject implements Subject {
     await grab(stage, sale, 'bench-first');
     // A request without a token gets SOLD_OUT only from the early refusal, which comes before authentication.
     const call = { method: 'POST', path: `/v1/sales/${sale.id}/reservations`, body: {} } as const;
-    const isSoldOut = (answer: Answer): boolean => answer.kind === 'answered' && codeOf(answer) === 'SOLD_OUT';
+    const isSoldOut = (response: HttpResult): boolean =>
+      response.kind === 'answered' && codeOf(response) === 'SOLD_OUT';
     const last = await stage.pauses.poll(() => stage.calm.call(call), isSoldOut, {
       everyMs: 50,
       withinMs: sellOutWithinMs,

@@ -1,4 +1,4 @@
-import { codeOf, HttpClient, type Answered, type Call } from '@floodgate/scenario/buyers/http-client.js';
+import { codeOf, HttpClient, type Responded, type Call } from '@floodgate/scenario/buyers/http-client.js';
 import { Pauses } from '@floodgate/scenario/buyers/pauses.js';
 import { persist } from '@floodgate/scenario/buyers/persist.js';
 
@@ -37,15 +37,15 @@ export class Browsers {
 
   constructor(private readonly origin: string) {}
 
-  /** Repeats the call after a temporary failure, as pages do. @throws if the answer has another status */
-  async demand(status: number, call: Call, origin = this.origin): Promise<Answered['body']> {
+  /** Repeats the call after a temporary failure, as pages do. @throws if the response has another status */
+  async demand(status: number, call: Call, origin = this.origin): Promise<Responded['body']> {
     const client = this.clients.get(origin) ?? new HttpClient(origin, connectionsMax);
     this.clients.set(origin, client);
-    const answer = await persist(() => client.call(call), { pauses: this.pauses, untilMs: Date.now() + patienceMs });
-    if (!answer) throw new Error(`${call.method} ${call.path} failed for ${patienceMs / 1_000} s`);
-    if (answer.status !== status)
-      throw new Error(`${call.method} ${call.path} was answered ${answer.status} ${codeOf(answer)}`);
-    return answer.body;
+    const response = await persist(() => client.call(call), { pauses: this.pauses, untilMs: Date.now() + patienceMs });
+    if (!response) throw new Error(`${call.method} ${call.path} failed for ${patienceMs / 1_000} s`);
+    if (response.status !== status)
+      throw new Error(`${call.method} ${call.path} was answered ${response.status} ${codeOf(response)}`);
+    return response.body;
   }
 
   /** Asks for the state of a reservation until it is an order. */

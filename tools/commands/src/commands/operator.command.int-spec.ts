@@ -13,14 +13,14 @@ import { codesCommand } from './codes.command.js';
 import { paymentsCommand } from './payments.command.js';
 import { reconcileCommand } from './reconcile.command.js';
 
-/** The answers of the gateway, by the last part of the path. */
-const answers: Record<string, [status: number, body: object]> = {};
+/** The responses of the gateway, by the last part of the path. */
+const responses: Record<string, [status: number, body: object]> = {};
 /** The authorization header of the last request. */
 let authorization: string | undefined;
 const gateway = createServer((request, response) => {
   ({ authorization } = request.headers);
   request.resume();
-  const [status, body] = answers[request.url!.split('/').at(-1)!] ?? [500, {}];
+  const [status, body] = responses[request.url!.split('/').at(-1)!] ?? [500, {}];
   response.writeHead(status, { 'content-type': 'application/json' }).end(JSON.stringify(body));
 });
 const folder = mkdtempSync(path.join(tmpdir(), 'floodgate-operator-'));
@@ -72,7 +72,7 @@ describe('the exit codes of npm scripts, on which other programs rely', () => {
     [404, '', 1],
     [503, '', 1],
   ])('npm run audit, if the gateway answers %d %s: exit code %d', async (status, verdict, exit) => {
-    answers['audit'] = [status, { ...audit, verdict }];
+    responses['audit'] = [status, { ...audit, verdict }];
     const ended = await run(auditCommand, 'S1');
     expect(ended.exit).toBe(exit);
     if (status === 200) expect(ended.notes.at(-1)).toBe(`verdict: ${verdict}`);
@@ -84,7 +84,7 @@ describe('the exit codes of npm scripts, on which other programs rely', () => {
     [404, 0, 2],
     [503, 0, 2],
   ])('npm run reconcile, if the gateway answers %d with %d differences: exit code %d', async (status, more, exit) => {
-    answers['reconciliation'] = [status, { ...reconciliation, more }];
+    responses['reconciliation'] = [status, { ...reconciliation, more }];
     const ended = await run(reconcileCommand, 'S1', '--json');
     expect(ended.exit).toBe(exit);
     if (status === 200) expect(JSON.parse(ended.notes.at(-1)!)).toEqual({ ...reconciliation, more });
@@ -96,7 +96,7 @@ describe('the exit codes of npm scripts, on which other programs rely', () => {
     [200, 'unknown', 2],
     [404, '', 2],
   ])('npm run payments -- reconcile, if the gateway answers %d %s: exit code %d', async (status, state, exit) => {
-    answers['sandbox'] = [status, { ...settlement, state }];
+    responses['sandbox'] = [status, { ...settlement, state }];
     expect((await run(paymentsCommand, 'reconcile')).exit).toBe(exit);
   });
 
@@ -107,8 +107,8 @@ describe('the exit codes of npm scripts, on which other programs rely', () => {
   ])(
     'npm run codes -- import, if the gateway answers %d with %d invalid lines: exit code %d',
     async (status, invalid, exit) => {
-      answers['S1'] = [200, { merchantId: 'm-1' }];
-      answers['codes'] = [status, { received: 3, added: 3 - invalid, duplicates: 0, invalid, errors: [] }];
+      responses['S1'] = [200, { merchantId: 'm-1' }];
+      responses['codes'] = [status, { received: 3, added: 3 - invalid, duplicates: 0, invalid, errors: [] }];
       const ended = await run(codesCommand, 'import', 'S1', 'S1-1', codesFile);
       expect(ended.exit).toBe(exit);
       if (status === 200) expect(ended.notes.at(-1)).toMatch(`3 received: ${3 - invalid} added, 0 duplicates`);
@@ -120,7 +120,7 @@ describe('the exit codes of npm scripts, on which other programs rely', () => {
   it('npm run codes -- import uses the address and the token that its options name', async () => {
     const tokenFile = path.join(folder, 'token');
     writeFileSync(tokenFile, 'of.another.platform\n');
-    answers['codes'] = [200, { received: 1, added: 1, duplicates: 0, invalid: 0, errors: [] }];
+    responses['codes'] = [200, { received: 1, added: 1, duplicates: 0, invalid: 0, errors: [] }];
     const options = [`--url=${url}`, '--token-file', tokenFile];
     expect((await run(codesCommand, 'import', 'S1', 'S1-1', codesFile, ...options)).exit).toBe(0);
     expect(authorization).toBe('Bearer of.another.platform');

@@ -3,7 +3,7 @@ import { runOperatorCommand } from './operator.command.js';
 
 const usage = 'npm run reconcile -- SALE_ID [--list | --fix [--reason TEXT]] [--json]';
 /** Long, because a comparison reads every order of a sale, and a repair compares again until its effect is visible. */
-const answerWithinSeconds = 70;
+const respondWithinSeconds = 70;
 
 /** The arguments of `npm run reconcile`. `reason` null: change nothing. */
 export interface ReconcileArguments {
@@ -21,7 +21,7 @@ export async function reconcileCommand({ args, ...context }: CommandContext): Pr
     const { saleId, reason, json } = readArguments(args);
     const { ending, failed } = await runOperatorCommand(
       [
-        ...['reconcile', saleId, '--timeout', String(answerWithinSeconds)],
+        ...['reconcile', saleId, '--timeout', String(respondWithinSeconds)],
         ...(reason === null ? [] : ['--fix', '--reason', reason]),
         ...(json ? ['--json'] : []),
       ],

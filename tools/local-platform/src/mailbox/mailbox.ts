@@ -24,7 +24,7 @@ export class Mailbox {
   smtpUrl = '';
   /** The newest first. */
   private readonly mails: ReceivedMail[] = [];
-  private readonly pages = createServer((request, response) => this.answer(request, response));
+  private readonly pages = createServer((request, response) => this.respond(request, response));
   private readonly smtp: SMTPServer;
 
   private constructor(Smtp: typeof SMTPServer) {
@@ -69,12 +69,12 @@ export class Mailbox {
     this.mails.splice(mailsMax);
   }
 
-  private answer({ url = '/', headers }: IncomingMessage, response: ServerResponse): void {
+  private respond({ url = '/', headers }: IncomingMessage, response: ServerResponse): void {
     const send = (status: number, type: string, body: string): void => {
       const own = { 'content-security-policy': policy, 'cache-control': 'no-store' };
       response.writeHead(status, { 'content-type': `${type}; charset=utf-8`, ...own }).end(body);
     };
-    // A foreign page could point its own host name at this machine, and then read the answers.
+    // A foreign page could point its own host name at this machine, and then read the responses.
     if (!/^(?:127\.0\.0\.1|localhost):\d+$/.test(headers.host ?? ''))
       return send(403, 'text/plain', `Open the mailbox at ${host} or localhost.`);
     const requested = URL.parse(url, `http://${host}`);

@@ -1,4 +1,4 @@
-// What Linux tells about a server and its child processes. Other systems have no /proc, and get the answers for "unknown".
+// What Linux tells about a server and its child processes. Other systems have no /proc, and get the responses for "unknown".
 import { readdirSync, readFileSync, readlinkSync } from 'node:fs';
 
 const msPerTick = 10;

@@ -20,7 +20,7 @@ export interface ServerSpec {
   readonly readyWithinMs: number;
   /** The ports that it listens on. If another program has one of them, the first start fails with a {@link PortTakenError}. */
   readonly ports?: readonly number[];
-  /** What is missing while it is not ready, for the error; default: an answer on its first port. */
+  /** What is missing while it is not ready, for the error; default: a response on its first port. */
   readonly waitsFor?: () => string;
   /** Other processes whose work counts as its progress, such as the database that runs its migration. */
   readonly helpers?: () => readonly number[];
@@ -86,7 +86,7 @@ export class SupervisedProcess {
     let sampledAtMs = startedAtMs;
     let stuck: string | null = null;
     let progress: StartProgress | undefined;
-    while (!(await this.answers())) {
+    while (!(await this.responds())) {
       if (this.failure) throw this.failure;
       if (this.stopping) throw new Error(`${this.spec.name} was stopped while it started`);
       if (stuck !== null)
@@ -127,15 +127,15 @@ export class SupervisedProcess {
     if (pid !== null) killGroup(pid);
   }
 
-  /** Whether the server is ready. Before its first success, an answer may also come from another program that took the port. */
-  private async answers(): Promise<boolean> {
+  /** Whether the server is ready. Before its first success, a response may also come from another program that took the port. */
+  private async responds(): Promise<boolean> {
     const { name, isReady, ports = [] } = this.spec;
     if (this.everReady || ports.length === 0) return await isReady();
-    const answer = isReady();
-    const hasAnswered = await answer.catch(() => true); // A refusal, for example of the password, is an answer too.
-    if (!hasAnswered && this.failedStarts === 0) return false;
+    const response = isReady();
+    const hasResponded = await response.catch(() => true); // A refusal, for example of the password, is a response too.
+    if (!hasResponded && this.failedStarts === 0) return false;
     for (const port of ports) if (await this.isTaken(port)) throw new PortTakenError(name, port);
-    return (await answer) && this.pid !== null;
+    return (await response) && this.pid !== null;
   }
 
   private async isTaken(port: number): Promise<boolean> {

@@ -12,7 +12,7 @@ const schema = z.object({
   secrets: z.record(z.string(), z.array(z.string())),
 });
 const redisKey = 'floodgate:instance';
-const answerWithinMs = 10_000;
+const respondWithinMs = 10_000;
 /** The merchant of the demo's sales. The first release ran demos without a record. */
 const demoMerchant = 'shop-merchant';
 
@@ -24,7 +24,7 @@ export interface RecordStore {
 }
 
 export async function postgresRecord(url: string): Promise<RecordStore & { holdsSales: () => Promise<boolean> }> {
-  const client = new Client({ connectionString: url, connectionTimeoutMillis: answerWithinMs });
+  const client = new Client({ connectionString: url, connectionTimeoutMillis: respondWithinMs });
   await client.connect();
   return {
     read: () => readInstance(client),
@@ -45,7 +45,7 @@ export async function postgresRecord(url: string): Promise<RecordStore & { holds
 }
 
 export async function redisRecord(url: string): Promise<RecordStore> {
-  const redis = new Redis(url, { lazyConnect: true, retryStrategy: () => null, commandTimeout: answerWithinMs });
+  const redis = new Redis(url, { lazyConnect: true, retryStrategy: () => null, commandTimeout: respondWithinMs });
   redis.on('error', () => undefined); // The calls below throw.
   await redis.connect();
   return {
@@ -57,7 +57,7 @@ export async function redisRecord(url: string): Promise<RecordStore> {
 
 /** The record is the only message of a queue, which is returned after reading. */
 export async function rabbitmqRecord(url: string, namespace: string): Promise<RecordStore> {
-  const model = await amqp.connect(url, { timeout: answerWithinMs });
+  const model = await amqp.connect(url, { timeout: respondWithinMs });
   model.on('error', () => undefined); // The calls below throw.
   const queue = `${namespace}.instance`;
   return {

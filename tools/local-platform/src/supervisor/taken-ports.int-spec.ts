@@ -41,8 +41,8 @@ describe('a platform starts on another port if one is taken between its choice a
     ['redis', 'answers like Redis', '+PONG\r\n'],
     ['gateway', 'stays silent', ''],
     ['gateway internal', 'answers like a ready service', 'HTTP/1.1 200 OK\r\ncontent-length: 0\r\n\r\n'],
-  ])('the port of %s, by a program that %s', async (server, _, answer) => {
-    taken = takeAfterChoice([server], answer);
+  ])('the port of %s, by a program that %s', async (server, _, response) => {
+    taken = takeAfterChoice([server], response);
     await platform.start();
     const { redis, gatewayUrl, services } = platform.run;
     const url = { redis: redis.url, gateway: gatewayUrl, 'gateway internal': services[0]!.internalUrl }[server]!;

@@ -9,8 +9,8 @@ export interface TakenPorts {
   readonly release: () => void;
 }
 
-/** Lets another program take the first port of each of these servers, right after it was chosen. The program sends `answer` to every caller. */
-export function takeAfterChoice(servers: readonly string[], answer = ''): TakenPorts {
+/** Lets another program take the first port of each of these servers, right after it was chosen. The program sends `response` to every caller. */
+export function takeAfterChoice(servers: readonly string[], response = ''): TakenPorts {
   const ports: Record<string, number> = {};
   const others: Server[] = [];
   // oxlint-disable-next-line typescript/unbound-method
@@ -23,7 +23,7 @@ export function takeAfterChoice(servers: readonly string[], answer = ''): TakenP
       socket
         .on('error', () => undefined)
         .resume()
-        .end(answer),
+        .end(response),
     );
     others.push(other);
     await once(other.listen(port, '127.0.0.1'), 'listening');

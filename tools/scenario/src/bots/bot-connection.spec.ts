@@ -8,11 +8,11 @@ import { BotConnection } from './bot-connection.js';
 describe('a connection of bots', () => {
   let server: Server;
   let connection: BotConnection;
-  let answer: (socket: Socket, received: string) => void;
+  let respond: (socket: Socket, received: string) => void;
   beforeEach(async () => {
     server = createServer((socket) => {
       socket.on('error', () => undefined);
-      socket.on('data', (bytes) => answer(socket, bytes.toString()));
+      socket.on('data', (bytes) => respond(socket, bytes.toString()));
     }).listen(0, '127.0.0.1');
     await once(server, 'listening');
     connection = new BotConnection('127.0.0.1', (server.address() as AddressInfo).port);
@@ -29,9 +29,9 @@ describe('a connection of bots', () => {
   const reply = (status: number, body: string): string =>
     `HTTP/1.1 ${status} X\r\nContent-Length: ${Buffer.byteLength(body)}\r\n\r\n${body}`;
 
-  it('pipelines requests, and returns the answers in order, also if they arrive in pieces', async () => {
+  it('pipelines requests, and returns the responses in order, also if they arrive in pieces', async () => {
     let received = '';
-    answer = (socket, text) => {
+    respond = (socket, text) => {
       received += text;
       if (received.split('POST ').length < 4) return;
       for (const part of [reply(202, '{"n":1}'), reply(429, ''), reply(401, '{"n":3}')].join('').match(/.{1,7}/gs)!)
@@ -49,12 +49,12 @@ describe('a connection of bots', () => {
   });
 
   it('reports unanswered requests as lost when the server closes the connection, and opens another connection', async () => {
-    answer = (socket) => void socket.end(`HTTP/1.1 408 X\r\nconnection: close\r\ncontent-length: 0\r\n\r\n`);
+    respond = (socket) => void socket.end(`HTTP/1.1 408 X\r\nconnection: close\r\ncontent-length: 0\r\n\r\n`);
     expect(await Promise.all([send('/a'), send('/b')])).toEqual([
       ['408', ''],
       ['LOST', ''],
     ]);
-    answer = (socket) => void socket.write(reply(200, 'x'));
+    respond = (socket) => void socket.write(reply(200, 'x'));
     expect(await send('/c')).toEqual(['200', 'x']);
   });
 });

@@ -1,7 +1,7 @@
 import { connect, type Socket } from 'node:net';
 
 /** The status line's number (or `LOST`) and the body. */
-export type BotAnswer = (word: string, text: string) => void;
+export type OnBotResponse = (word: string, text: string) => void;
 
 const headEnd = '\r\n\r\n';
 
@@ -11,7 +11,7 @@ const headEnd = '\r\n\r\n';
  */
 export class BotConnection {
   private socket: Socket | null = null;
-  private waiting: BotAnswer[] = [];
+  private waiting: OnBotResponse[] = [];
   private received = '';
   private corked = false;
 
@@ -24,8 +24,8 @@ export class BotConnection {
     return this.waiting.length;
   }
 
-  /** @param done called once, with the answer or `LOST` */
-  send(path: string, headers: Record<string, string>, body: string, done: BotAnswer): void {
+  /** @param done called once, with the response or `LOST` */
+  send(path: string, headers: Record<string, string>, body: string, done: OnBotResponse): void {
     const socket = (this.socket ??= this.open());
     this.waiting.push(done);
     if (!this.corked) {

@@ -1,5 +1,5 @@
 import type { BotScene } from './bot-requests.js';
-import { BotSender, type BotCounts, type BotPace, type HoarderAnswer } from './bot-sender.js';
+import { BotSender, type BotCounts, type BotPace, type HoarderResponse } from './bot-sender.js';
 
 /**
  * Messages from the player to the bot process: `begin` once, then any number of `loot` (stolen entry tokens) and `honest`
@@ -12,7 +12,7 @@ export type ToBots =
   | { end: true };
 
 /** Messages from the bot process; `counts` is the last. */
-export type FromBots = { hoarder: HoarderAnswer } | { counts: BotCounts };
+export type FromBots = { hoarder: HoarderResponse } | { counts: BotCounts };
 
 /** Runs the bot process until the player sends `end`, or the player itself ends. */
 export async function runBots(stop: AbortSignal): Promise<void> {

@@ -5,13 +5,13 @@ const tickMs = 5;
 const connectionCount = 8;
 /** Maximum number of unanswered requests per connection. */
 const pipelining = 4;
-/** How long to wait for answers after the last request. */
+/** How long to wait for responses after the last request. */
 const lingerMs = 5_000;
 const pollMs = 20;
 /** Send 4% more than required, because requests still due at the end count as not sent. */
 const ahead = 1.04;
 
-/** Requests sent, and the answers by kind of bot and word (a problem code, or the status). */
+/** Requests sent, and the responses by kind of bot and word (a problem code, or the status). */
 export interface BotCounts {
   answers: Record<BotKind, Record<string, number>>;
   sent: number;
@@ -28,8 +28,8 @@ export interface BotPace {
   buyers: { requests: number; ms: number };
 }
 
-/** An answer to a hoarder that made a reservation, or may have made one. */
-export interface HoarderAnswer {
+/** A response to a hoarder that made a reservation, or may have made one. */
+export interface HoarderResponse {
   account: string;
   key: string;
   word: string;
@@ -58,7 +58,7 @@ export class BotSender {
   constructor(
     scene: BotScene,
     private readonly pace: BotPace,
-    private readonly onHoarder: (answer: HoarderAnswer) => void,
+    private readonly onHoarder: (response: HoarderResponse) => void,
   ) {
     this.requests = new BotRequests(scene, this.entryTokens);
     const { hostname, port } = new URL(scene.gatewayUrl);
@@ -93,11 +93,11 @@ export class BotSender {
     };
     if (request.key !== undefined) headers['idempotency-key'] = request.key;
     connection.send(request.path, headers, JSON.stringify(request.body), (status, text) =>
-      this.answered(request, /"code":"(\w+)"/.exec(text)?.[1] ?? status, text, sentAtMs),
+      this.responded(request, /"code":"(\w+)"/.exec(text)?.[1] ?? status, text, sentAtMs),
     );
   }
 
-  private answered({ kind, account, key = '' }: BotRequest, word: string, text: string, sentAtMs: number): void {
+  private responded({ kind, account, key = '' }: BotRequest, word: string, text: string, sentAtMs: number): void {
     const counts = this.counts.answers[kind];
     counts[word] = (counts[word] ?? 0) + 1;
     if (kind !== 'hoarder') {

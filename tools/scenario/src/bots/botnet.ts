@@ -6,7 +6,7 @@ import path from 'node:path';
 import { repositoryRoot } from '@floodgate/local-platform/config.js';
 import type { FromBots, ToBots } from './bot-process.js';
 import { botName, hoarderName, sharesNetwork, type BotScene } from './bot-requests.js';
-import type { BotCounts, BotPace, HoarderAnswer } from './bot-sender.js';
+import type { BotCounts, BotPace, HoarderResponse } from './bot-sender.js';
 import type { Scene } from '../hold-sale.js';
 import { press } from '../buyers/press.js';
 import { purchase } from '../buyers/purchase.js';
@@ -130,8 +130,8 @@ export class Botnet {
     if (this.bots.connected) this.bots.send(message, () => undefined);
   }
 
-  /** Follows a hoarder's reservation like a buyer's. Requests without an answer are repeated, so that every order is known. */
-  private follow({ account, key, word, text, sentAtMs, answeredAtMs }: HoarderAnswer): void {
+  /** Follows a hoarder's reservation like a buyer's. Requests without a response are repeated, so that every order is known. */
+  private follow({ account, key, word, text, sentAtMs, answeredAtMs }: HoarderResponse): void {
     const { stage, sale } = this.scene;
     const what = { atMs: 0, key, buyer: account, items: [{ item: 0, quantity: 1 }] };
     const attempt = stage.attemptOf(what, sale);

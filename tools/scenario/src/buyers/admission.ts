@@ -1,6 +1,6 @@
 import type { Challenge } from 'altcha-lib';
 
-import { codeOf, type Answered } from './http-client.js';
+import { codeOf, type Responded } from './http-client.js';
 import { persist } from './persist.js';
 import { solveChallenge } from './solve-challenge.js';
 import type { StagedSale, Stage } from '../stage.js';
@@ -8,7 +8,7 @@ import { mapAtOnce } from './at-once.js';
 
 /** How long to ask for a token; longer than a crash and a restart take. */
 const patienceMs = 30_000;
-/** A request uses its solution up, even if the answer is lost; then another puzzle is needed. */
+/** A request uses its solution up, even if the response is lost; then another puzzle is needed. */
 const puzzlesMax = 3;
 /** Concurrent requests for puzzles. */
 const workers = 8;
@@ -64,24 +64,24 @@ export class Admission {
       const solution = this.solutions.get(buyer) ?? (await this.solve(buyer));
       this.solutions.delete(buyer);
       if (solution === null) return null;
-      const answer = await this.request(buyer, 'entry-token', { solution });
-      if (!answer || codeOf(answer) !== 'CHALLENGE_FAILED') return tokenIn(answer);
+      const response = await this.request(buyer, 'entry-token', { solution });
+      if (!response || codeOf(response) !== 'CHALLENGE_FAILED') return tokenIn(response);
     }
     return null;
   }
 
   private async solve(buyer: string): Promise<string | null> {
-    const answer = await this.request(buyer, 'challenge', {});
-    if (answer?.status !== 200) return null;
+    const response = await this.request(buyer, 'challenge', {});
+    if (response?.status !== 200) return null;
     // Solve one puzzle at a time; if all were solved together, all would finish late.
     const mine = this.working.then(() =>
-      this.stage.pauses.stopped ? null : solveChallenge(answer.body.puzzle as Challenge),
+      this.stage.pauses.stopped ? null : solveChallenge(response.body.puzzle as Challenge),
     );
     this.working = mine.catch(() => undefined);
     return mine.catch(() => null); // The puzzle expired first. Without a solution there is no token.
   }
 
-  private request(buyer: string, what: 'entry-token' | 'challenge', body: object): Promise<Answered | null> {
+  private request(buyer: string, what: 'entry-token' | 'challenge', body: object): Promise<Responded | null> {
     const call = {
       method: 'POST',
       path: `/v1/sales/${this.sale.id}/${what}`,
@@ -92,5 +92,5 @@ export class Admission {
   }
 }
 
-const tokenIn = (answer: Answered | null): string | null =>
-  answer?.status === 200 && typeof answer.body.token === 'string' ? answer.body.token : null;
+const tokenIn = (response: Responded | null): string | null =>
+  response?.status === 200 && typeof response.body.token === 'string' ? response.body.token : null;

@@ -2,7 +2,7 @@ import { ReadableStream } from 'node:stream/web';
 
 import { createClient, type Client, type Tabs } from '@floodgate/client';
 
-import type { Answer, Call, HttpClient } from './http-client.js';
+import type { HttpResult, Call, HttpClient } from './http-client.js';
 import { streamsMax, type Stage } from '../stage.js';
 
 /** How long payments and cancellations are tried again; longer than a crash and a restart take. */
@@ -32,7 +32,7 @@ export function buyerClient(
   stage: Stage,
   buyer: string,
   byEvents: boolean,
-  send = (call: Call): Promise<Answer> => (call.method === 'GET' ? stage.calm : stage.till).call(call),
+  send = (call: Call): Promise<HttpResult> => (call.method === 'GET' ? stage.calm : stage.till).call(call),
 ): Client {
   const { token = '', from } = stage.as(buyer);
   return createClient({
@@ -66,9 +66,9 @@ async function stream(http: HttpClient, path: string, headers: Record<string, st
 }
 
 /** Only the members that the client reads: a real `Response` would cost as much as the request. */
-function responseOf(answer: Answer): Response {
-  if (answer.kind === 'lost') throw new Error(answer.why);
-  const { status, body } = answer;
+function responseOf(response: HttpResult): Response {
+  if (response.kind === 'lost') throw new Error(response.why);
+  const { status, body } = response;
   const headers = { get: () => null };
   return { ok: status < 300, status, headers, text: async () => JSON.stringify(body) } as unknown as Response;
 }

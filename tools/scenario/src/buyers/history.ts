@@ -3,11 +3,11 @@ import { finished } from 'node:stream/promises';
 
 import type { View } from '@floodgate/contracts';
 
-/** One request of an attempt and its answer. Times are epoch milliseconds of this machine. */
+/** One request of an attempt and its response. Times are epoch milliseconds of this machine. */
 export interface Exchange {
   sentAtMs: number;
   answeredAtMs: number;
-  /** A problem code, `ACCEPTED`, or `LOST` (no answer). */
+  /** A problem code, `ACCEPTED`, or `LOST` (no response). */
   word: string;
   /** Whether the server may have acted on a lost request. */
   reached?: 'no' | 'maybe';
@@ -43,7 +43,7 @@ export interface Purchase {
   /** Each version that the buyer saw, in that order. */
   shown: Pick<View.ReservationView, 'version' | 'state' | 'reason' | 'terminal'>[];
   /**
-   * `unanswered`: the request to open a payment had no answer. `clicked`: sent to the provider, answer unknown. `captured`: the
+   * `unanswered`: the request to open a payment had no response. `clicked`: sent to the provider, answer unknown. `captured`: the
    * provider accepted the capture.
    */
   payment: 'none' | 'unanswered' | 'opened' | 'clicked' | 'captured' | 'declined' | 'turned-away';
@@ -55,7 +55,7 @@ export interface Purchase {
   missing: number;
 }
 
-/** The final result of a key. A 202 is final; otherwise the last refusal counts, unless a later request had no answer. */
+/** The final result of a key. A 202 is final; otherwise the last refusal counts, unless a later request had no response. */
 export type Outcome =
   | { word: 'accepted'; rid: string }
   | { word: 'refused'; code: string }
@@ -71,13 +71,13 @@ export const isUncertain = (exchange: Exchange): boolean =>
 export const isRefusal = (exchange: Exchange): boolean =>
   exchange.word !== 'ACCEPTED' && exchange.word !== 'LOST' && !passing.has(exchange.word) && !isUncertain(exchange);
 
-/** Derives the outcome from the answers to the key. */
+/** Derives the outcome from the responses to the key. */
 export function outcomeOf(attempt: Attempt): Outcome {
   const accepted = attempt.exchanges.find((exchange) => exchange.word === 'ACCEPTED');
   if (accepted?.rid !== undefined) return { word: 'accepted', rid: accepted.rid };
   const uncertain = lastWhere(attempt, isUncertain);
   const refusal = lastWhere(attempt, isRefusal);
-  // A refusal proves that earlier requests of this key hold no units. Otherwise the answer would have been their success again.
+  // A refusal proves that earlier requests of this key hold no units. Otherwise the response would have been their success again.
   if (uncertain && (!refusal || refusal.sentAtMs < uncertain.answeredAtMs)) {
     return { word: 'unknown', rid: attempt.exchanges.findLast((exchange) => exchange.rid !== undefined)?.rid ?? null };
   }

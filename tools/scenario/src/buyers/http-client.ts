@@ -1,9 +1,9 @@
 import type { Method } from '@floodgate/contracts/api';
 import { Pool, type Dispatcher } from 'undici';
 
-/** The answer to a request. `lost`: there was none; `reached`: whether the server may have carried it out. */
-export type Answer = Answered | Lost;
-export interface Answered {
+/** The response to a request. `lost`: there was none; `reached`: whether the server may have carried it out. */
+export type HttpResult = Responded | Lost;
+export interface Responded {
   kind: 'answered';
   /** Epoch milliseconds when the request was sent, after waiting for a free connection. */
   sentAtMs: number;
@@ -31,8 +31,8 @@ export interface Call {
   notAfterMs?: number;
 }
 
-/** Called with every answer. */
-export type Listener = (call: Call, answer: Answer) => void;
+/** Called with every response. */
+export type Listener = (call: Call, response: HttpResult) => void;
 
 /** Longer than the platform's own time-outs, so that the server can answer OUTCOME_UNKNOWN first. */
 const timeoutMs = 8_000;
@@ -48,7 +48,7 @@ export class HttpClient {
   constructor(
     origin: string,
     connections: number,
-    private readonly onAnswer?: Listener,
+    private readonly onResponse?: Listener,
   ) {
     this.free = connections;
     this.pool = new Pool(origin, {
@@ -61,16 +61,16 @@ export class HttpClient {
     });
   }
 
-  async call(call: Call): Promise<Answer> {
+  async call(call: Call): Promise<HttpResult> {
     if (this.free === 0) await new Promise<void>((resolve) => this.queue.push(resolve));
     else this.free--;
     const sentAtMs = Date.now();
     try {
       if (call.notAfterMs !== undefined && sentAtMs > call.notAfterMs)
         return { kind: 'lost', sentAtMs, reached: 'no', why: 'too late to be sent' };
-      const answer = await this.send(call, sentAtMs);
-      this.onAnswer?.(call, answer);
-      return answer;
+      const response = await this.send(call, sentAtMs);
+      this.onResponse?.(call, response);
+      return response;
     } finally {
       const next = this.queue.shift();
       if (next) next();
@@ -90,7 +90,7 @@ export class HttpClient {
     await this.pool.destroy();
   }
 
-  private async send({ method, path, token, key, from, body }: Call, sentAtMs: number): Promise<Answer> {
+  private async send({ method, path, token, key, from, body }: Call, sentAtMs: number): Promise<HttpResult> {
     const headers: Record<string, string> = {};
     if (token !== undefined) headers.authorization = `Bearer ${token}`;
     if (key !== undefined) headers['idempotency-key'] = key;
@@ -119,8 +119,8 @@ export class HttpClient {
 }
 
 /** The problem code of a refusal, or the bare status where there is no problem document. */
-export function codeOf(answer: Answered): string {
-  return typeof answer.body.code === 'string' ? answer.body.code : `HTTP_${answer.status}`;
+export function codeOf(response: Responded): string {
+  return typeof response.body.code === 'string' ? response.body.code : `HTTP_${response.status}`;
 }
 
 function parse(text: string): Record<string, unknown> {

@@ -1,4 +1,4 @@
-import { codeOf, type Answer } from './http-client.js';
+import { codeOf, type HttpResult } from './http-client.js';
 import { isRefusal, isUncertain, outcomeOf, type Attempt, type Exchange } from './history.js';
 import type { Admission } from './admission.js';
 import { pauseBefore } from './persist.js';
@@ -12,7 +12,7 @@ const uncertainPatienceMs = 75_000;
 const renewalsMax = 3;
 
 /**
- * Sends one attempt, retries it with the same key until it is accepted or refused, and records every answer in the history.
+ * Sends one attempt, retries it with the same key until it is accepted or refused, and records every response in the history.
  * @param meantAtMs when the attempt was due, epoch; latency counts from here, so that delays before sending are included
  * @param onAccepted called for each 202 of the key
  */
@@ -30,14 +30,14 @@ export async function press(
     // Another attempt of the same buyer may have fetched a token meanwhile.
     entryToken ??= await entry.tokenOf(what.buyer);
     stage.tally.attempts++;
-    const answer = await stage.rush.call({
+    const response = await stage.rush.call({
       method: 'POST',
       path: `/v1/sales/${sale.id}/reservations`,
       ...stage.as(what.buyer),
       key: what.key,
       body: { entryToken: entryToken ?? 'none', items: attempt.items },
     });
-    const exchange = toExchange(answer);
+    const exchange = toExchange(response);
     if (entryToken === null) exchange.tokenless = true;
     attempt.exchanges.push(exchange);
     if (exchange.word === 'ACCEPTED') {
@@ -55,21 +55,21 @@ export async function press(
       return;
     }
     if (isUncertain(exchange)) stage.tally.unknown++;
-    const pauseMs = pauseBefore(answer, tries);
+    const pauseMs = pauseBefore(response, tries);
     const untilMs = meantAtMs + (outcomeOf(attempt).word === 'unknown' ? uncertainPatienceMs : patienceMs);
     if (Date.now() + pauseMs > untilMs) return;
     await stage.pauses.sleep(pauseMs);
   }
 }
 
-export function toExchange(answer: Answer): Exchange {
-  const at = { sentAtMs: answer.sentAtMs, answeredAtMs: Date.now() };
-  if (answer.kind === 'lost') return { ...at, word: 'LOST', reached: answer.reached };
-  const { body } = answer;
-  const exchange: Exchange = { ...at, word: answer.status === 202 ? 'ACCEPTED' : codeOf(answer) };
+export function toExchange(response: HttpResult): Exchange {
+  const at = { sentAtMs: response.sentAtMs, answeredAtMs: Date.now() };
+  if (response.kind === 'lost') return { ...at, word: 'LOST', reached: response.reached };
+  const { body } = response;
+  const exchange: Exchange = { ...at, word: response.status === 202 ? 'ACCEPTED' : codeOf(response) };
   if (typeof body.reservationId === 'string') exchange.rid = body.reservationId;
   if (exchange.word === 'ACCEPTED' && typeof body.number === 'number') exchange.number = body.number;
-  if (answer.replayed) exchange.replayed = true;
+  if (response.replayed) exchange.replayed = true;
   if (exchange.word === 'SOLD_OUT' && typeof body.itemId === 'string') exchange.itemId = body.itemId;
   if (exchange.word === 'SOLD_OUT' && typeof body.remaining === 'number') exchange.remaining = body.remaining;
   if (body.unpaidReservations === true) exchange.unpaid = true;

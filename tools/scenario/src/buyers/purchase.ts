@@ -3,7 +3,7 @@ import { requestOf } from '@floodgate/contracts/api';
 import type { Caller } from '../caller.js';
 
 import { isPassing, persist } from './persist.js';
-import type { Answer } from './http-client.js';
+import type { HttpResult } from './http-client.js';
 import type { Attempt, Purchase } from './history.js';
 import { buyerClient } from './buyer-client.js';
 import type { Fate } from '../plan/plan.js';
@@ -96,11 +96,11 @@ async function collect({ stage, record, fate }: Scene, { sender }: Caller, until
   const { method, url } = requestOf('handOverOrder', { path: { id: record.rid } });
   const call = { method, path: url, ...sender, body };
   record.payment = 'clicked';
-  const answer = await persist(() => stage.till.call(call), { pauses: stage.pauses, untilMs });
-  if (answer?.status === 200) {
+  const response = await persist(() => stage.till.call(call), { pauses: stage.pauses, untilMs });
+  if (response?.status === 200) {
     record.payment = 'captured';
-    if (isShort) record.collected = String(answer.body['orderId']);
-  } else if (answer) record.payment = 'turned-away';
+    if (isShort) record.collected = String(response.body['orderId']);
+  } else if (response) record.payment = 'turned-away';
 }
 
 async function cancel(client: shop.Client, record: Purchase): Promise<void> {
@@ -109,7 +109,7 @@ async function cancel(client: shop.Client, record: Purchase): Promise<void> {
   else if (result.code === 'NOT_FOUND') record.missing++;
 }
 
-/** The address of the provider's page; null if it is too late, or if there was no answer in time. */
+/** The address of the provider's page; null if it is too late, or if there was no response in time. */
 async function openPayment(client: shop.Client, record: Purchase): Promise<URL | null> {
   const payment = await shop.pay(client, record.rid, { provider: 'sandbox' });
   if (payment.ok) record.payment = 'opened';
@@ -127,17 +127,17 @@ async function click({ stage, record, fate }: Scene, page: URL, untilMs: number)
   };
   record.payment = 'clicked';
   let uncertain = false;
-  const send = async (): Promise<Answer> => {
-    const answer = await provider.call({
+  const send = async (): Promise<HttpResult> => {
+    const response = await provider.call({
       method: 'POST',
       path: page.pathname + page.search,
       body,
       notAfterMs: untilMs,
     });
-    if (isPassing(answer) && !(answer.kind === 'lost' && answer.reached === 'no')) uncertain = true;
-    return answer;
+    if (isPassing(response) && !(response.kind === 'lost' && response.reached === 'no')) uncertain = true;
+    return response;
   };
-  const answer = await persist(send, { pauses: stage.pauses, untilMs });
-  if (answer?.status === 202) record.payment = outcome === 'capture' ? 'captured' : 'declined';
-  else if (answer && !uncertain) record.payment = 'turned-away';
+  const response = await persist(send, { pauses: stage.pauses, untilMs });
+  if (response?.status === 202) record.payment = outcome === 'capture' ? 'captured' : 'declined';
+  else if (response && !uncertain) record.payment = 'turned-away';
 }

@@ -13,8 +13,8 @@ function findingsOf(seen: readonly Seen[]): string[] {
   const [attempts, purchases] = [new Map<string, Attempt>(), new Map<string, Purchase>()];
   for (const [at, [buyer, state]] of seen.entries()) {
     const attempt = { key: `k${at}`, buyer, items: [{ itemId: 'S-1', quantity: 1 }] };
-    const answer = state === 'refused' ? { word: 'LIMIT_REACHED', unpaid: true } : { word: 'ACCEPTED' };
-    attempts.set(attempt.key, { ...attempt, exchanges: [{ sentAtMs: 0, answeredAtMs: 0, ...answer }] });
+    const response = state === 'refused' ? { word: 'LIMIT_REACHED', unpaid: true } : { word: 'ACCEPTED' };
+    attempts.set(attempt.key, { ...attempt, exchanges: [{ sentAtMs: 0, answeredAtMs: 0, ...response }] });
     if (state === 'refused') continue;
     const shown = [{ version: 2, state, reason: null, terminal: true }];
     purchases.set(attempt.key, { ...attempt, rid: attempt.key, shown, payment: 'none', cancelled: false, missing: 0 });

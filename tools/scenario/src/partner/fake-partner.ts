@@ -38,7 +38,7 @@ export interface PartnerRecord extends Wanted {
 
 const againMs = 300;
 
-/** A sales platform that skips, repeats, swaps and loses calls. Like Douyin, it sells whatever the answer to its pre-order is. */
+/** A sales platform that skips, repeats, swaps and loses calls. Like Douyin, it sells whatever the response to its pre-order is. */
 export class FakePartner {
   readonly book = new Map<string, PartnerRecord>();
   /** How often each kind of trouble has happened. */
@@ -73,7 +73,7 @@ export class FakePartner {
     this.book.set(id, { ...wanted, codes, refunded, failure: result.reason });
   }
 
-  /** Takes a callback. Returns the HTTP status of the answer, or that there is none. */
+  /** Takes a callback. Returns the HTTP status of the response, or that there is none. */
   hear(callback: SignedCall): number | 'nothing' {
     if (!isSignedBy(this.client.secret, callback)) return 401;
     if (this.happens('loses', `call ${this.calls++}`)) return 'nothing';
@@ -101,14 +101,16 @@ export class FakePartner {
     }
   }
 
-  /** Null: no answer has arrived, or the platform is unavailable. */
+  /** Null: no response has arrived, or the platform is unavailable. */
   private async send(method: SignedCall['method'], path: string, body: object): Promise<View.PartnerOrderView | null> {
     const label = `call ${this.calls++}`;
     const times = this.happens('repeats', label) ? 2 : 1;
-    const answers = await Promise.all(Array.from({ length: times }, () => this.client.call(method, path, body)));
-    const refused = answers.find(({ status }) => ![0, 200, 503].includes(status));
+    const responses = await Promise.all(Array.from({ length: times }, () => this.client.call(method, path, body)));
+    const refused = responses.find(({ status }) => ![0, 200, 503].includes(status));
     if (refused) throw new Error(`${method} ${path} was answered ${refused.status}: ${JSON.stringify(refused.body)}`);
-    const orders = answers.flatMap((answer) => (answer.status === 200 ? [answer.body as View.PartnerOrderView] : []));
+    const orders = responses.flatMap((response) =>
+      response.status === 200 ? [response.body as View.PartnerOrderView] : [],
+    );
     const codes = orders
       .filter(({ state }) => state === 'ISSUED')
       .map((one) => one.vouchers.map(({ code }) => code).join());

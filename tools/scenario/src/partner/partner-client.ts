@@ -1,8 +1,8 @@
 import { createHmac, randomUUID } from 'node:crypto';
 import { Pool } from 'undici';
 
-/** Status 0: there was no answer. */
-export interface PartnerAnswer {
+/** Status 0: there was no response. */
+export interface PartnerResponse {
   status: number;
   body: any;
 }
@@ -46,7 +46,7 @@ export class PartnerClient {
   }
 
   /** @param path below the partner's orders */
-  call(method: SignedCall['method'], path: string, body: object): Promise<PartnerAnswer> {
+  call(method: SignedCall['method'], path: string, body: object): Promise<PartnerResponse> {
     return this.send(this.signed(method, path, body));
   }
 
@@ -55,7 +55,7 @@ export class PartnerClient {
     return { ...call, signature: signatureOf(this.secret, call) };
   }
 
-  async send({ signature, ...call }: SignedCall): Promise<PartnerAnswer> {
+  async send({ signature, ...call }: SignedCall): Promise<PartnerResponse> {
     try {
       const headers = { 'content-type': 'application/json', 'x-signature': signature };
       const { statusCode, body } = await this.pool.request({ ...call, headers });

@@ -81,5 +81,5 @@ export class VoucherShop {
   }
 }
 
-const until = <T>(read: () => Promise<T>, isReached: (answer: T) => boolean): Promise<T> =>
+const until = <T>(read: () => Promise<T>, isReached: (response: T) => boolean): Promise<T> =>
   new Pauses().poll(read, isReached, { everyMs: pollMs, withinMs: patienceMs });

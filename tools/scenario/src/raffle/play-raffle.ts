@@ -1,5 +1,5 @@
 import { drawKey, raffleTicket, type ListedRaffleEntry } from '@floodgate/contracts';
-import type { AnswerOf } from '@floodgate/contracts/api';
+import type { OperationResponse } from '@floodgate/contracts/api';
 
 import { mapAtOnce } from '../buyers/at-once.js';
 import { codeOf } from '../buyers/http-client.js';
@@ -12,7 +12,7 @@ import type { Progress } from '../report/progress.js';
 import type { StagedSale, Stage } from '../stage.js';
 import type { SeenDraw } from '../verdict/evidence.js';
 
-type Raffle = AnswerOf<'getRaffle'>;
+type Raffle = OperationResponse<'getRaffle'>;
 
 interface Scene {
   stage: Stage;
@@ -79,12 +79,13 @@ async function enter({ stage, sale, entrants }: Scene, press: Press): Promise<vo
   if (dueAtMs > Date.now()) await stage.pauses.sleep(dueAtMs - Date.now());
   const itemId = sale.items[press.items[0]!.item]!.id;
   const buyer = new Caller(stage, stage.as(press.buyer));
-  const answer = await buyer.request('enterRaffle', { path: { saleId: sale.id }, body: { itemId } });
+  const response = await buyer.request('enterRaffle', { path: { saleId: sale.id }, body: { itemId } });
   stage.tally.attempts++;
   stage.tally.recordLatency(Date.now() - dueAtMs);
-  if (answer.status === 200) return void entrants.set(String(answer.body.pseudonym), { press, itemId, number: null });
-  stage.tally.refuse(codeOf(answer));
-  const refusal = { word: codeOf(answer), sentAtMs: answer.sentAtMs, answeredAtMs: Date.now() };
+  if (response.status === 200)
+    return void entrants.set(String(response.body.pseudonym), { press, itemId, number: null });
+  stage.tally.refuse(codeOf(response));
+  const refusal = { word: codeOf(response), sentAtMs: response.sentAtMs, answeredAtMs: Date.now() };
   stage.attemptOf(press, sale).exchanges.push(refusal);
 }
 

@@ -24,7 +24,7 @@ export interface Report extends Record<ViolationKind, number> {
   accepted: number;
   /** Refused keys by refusal code. */
   refused: Record<string, number>;
-  /** Keys for which an answer was uncertain or missing, and those of them whose outcome became known later. */
+  /** Keys for which a response was uncertain or missing, and those of them whose outcome became known later. */
   unknown: { seen: number; resolved: number };
   orders: { paid: number; released: number; open: number };
   units: { quota: number; sold: number; available: number };
@@ -33,7 +33,7 @@ export interface Report extends Record<ViolationKind, number> {
   versions: Record<string, string>;
   details: {
     keys: number;
-    /** Every answer to an attempt, by word, retries included. */
+    /** Every response to an attempt, by word, retries included. */
     answers: Record<string, number>;
     /** Released reservations and their units, by reason. */
     released: Record<string, { reservations: number; units: number }>;

@@ -113,13 +113,13 @@ function siegeOf(held: readonly Held[], rules: SiegeRules): SiegeReport {
   const p99Of = (besieged: boolean): number =>
     median(sales.filter((one) => one.besieged === besieged).map((one) => one.p99));
   const [quiet, besieged] = [p99Of(false), p99Of(true)];
-  const answers: SiegeReport['answers'] = {};
+  const responses: SiegeReport['answers'] = {};
   for (const { bots } of held)
     for (const [kind, counts] of Object.entries(bots?.answers ?? {}))
-      answers[kind as BotKind] = add([answers[kind as BotKind] ?? {}, counts]);
+      responses[kind as BotKind] = add([responses[kind as BotKind] ?? {}, counts]);
   return {
     sales,
-    answers,
+    answers: responses,
     p99: { quiet, besieged, times: round(besieged / Math.max(0.1, quiet)), timesMax: rules.p99TimesMax },
     timesTraffic: {
       wanted: rules.timesTraffic,

@@ -17,16 +17,16 @@ export const itemA = { itemId: 'S-1', quota: 3, perAccount: 2, price: 425 };
 export const itemB = { itemId: 'S-2', quota: 5, perAccount: null, price: 100 };
 let clock = 0;
 /** An exchange; each is later than the one before. */
-export const answer = (word: string, more: Partial<Exchange> = {}): Exchange => ({
+export const responseOf = (word: string, more: Partial<Exchange> = {}): Exchange => ({
   sentAtMs: ++clock,
   answeredAtMs: ++clock,
   word,
   ...more,
 });
-export const accepted = (rid: string, number: number): Exchange => answer('ACCEPTED', { rid, number });
+export const accepted = (rid: string, number: number): Exchange => responseOf('ACCEPTED', { rid, number });
 
 /**
- * A sale without violations: one order was paid (its buyer sent the key twice), one was not paid in time (an answer was lost), and one
+ * A sale without violations: one order was paid (its buyer sent the key twice), one was not paid in time (a response was lost), and one
  * attempt was refused.
  */
 export function cleanSale(): SaleRecords {
@@ -49,10 +49,16 @@ export function cleanSale(): SaleRecords {
       ['S-1', 1],
       ['S-2', 2],
     ],
-    [answer('LOST', { reached: 'maybe' }), answer('OUTCOME_UNKNOWN', { rid: 'S.r2' }), accepted('S.r2', 2)],
+    [responseOf('LOST', { reached: 'maybe' }), responseOf('OUTCOME_UNKNOWN', { rid: 'S.r2' }), accepted('S.r2', 2)],
   );
   bought(sale, 'k2', 'S.r2', { state: 'RELEASED', reason: 'payment-timeout' });
-  attempt(sale, 'k3', 'cid', [['S-1', 2]], [answer('OVERLOADED'), answer('SOLD_OUT', { itemId: 'S-1', remaining: 1 })]);
+  attempt(
+    sale,
+    'k3',
+    'cid',
+    [['S-1', 2]],
+    [responseOf('OVERLOADED'), responseOf('SOLD_OUT', { itemId: 'S-1', remaining: 1 })],
+  );
   return sale;
 }
 
@@ -184,7 +190,7 @@ export function order(
 export const lineNumberOf = ({ line }: SaleRecords, buyer: string): number => numberOf(line, line.places.get(buyer)!)!;
 export const orderOf = (sale: SaleRecords, rid: string): View.OrderView =>
   sale.orders.find((one) => one.reservationId === rid)!;
-export const addAnswers = (sale: SaleRecords, key: string, ...exchanges: Exchange[]): unknown =>
+export const addResponses = (sale: SaleRecords, key: string, ...exchanges: Exchange[]): unknown =>
   sale.attempts.get(key)!.exchanges.push(...exchanges);
 export const setOrder = (sale: SaleRecords, rid: string, change: Partial<View.OrderView>): void => {
   Object.assign(orderOf(sale, rid), change);

@@ -3,8 +3,8 @@ import { raffleDigest, seedHash } from '@floodgate/contracts';
 import type { ViolationKind, SeenRaffle } from '../verdict/evidence.js';
 import {
   accepted,
-  addAnswers,
-  answer,
+  addResponses,
+  responseOf,
   attempt,
   bought,
   itemA,
@@ -39,13 +39,13 @@ export const violations: {
 }[] = [
   {
     name: 'a key with two reservations',
-    apply: (w) => addAnswers(w, 'k1', accepted('S.r9', 1)),
+    apply: (w) => addResponses(w, 'k1', accepted('S.r9', 1)),
     found: { duplicated: 1 },
   },
-  { name: 'a key admitted twice', apply: (w) => addAnswers(w, 'k1', accepted('S.r1', 7)), found: { duplicated: 1 } },
+  { name: 'a key admitted twice', apply: (w) => addResponses(w, 'k1', accepted('S.r1', 7)), found: { duplicated: 1 } },
   {
     name: 'a refusal after a 202',
-    apply: (w) => addAnswers(w, 'k1', answer('SOLD_OUT', { itemId: 'S-1', remaining: 0 })),
+    apply: (w) => addResponses(w, 'k1', responseOf('SOLD_OUT', { itemId: 'S-1', remaining: 0 })),
     found: { lost: 1 },
   },
   {
@@ -63,12 +63,12 @@ export const violations: {
   },
   {
     name: 'sold out while enough were left',
-    apply: (w) => addAnswers(w, 'k3', answer('SOLD_OUT', { itemId: 'S-1', remaining: 2 })),
+    apply: (w) => addResponses(w, 'k3', responseOf('SOLD_OUT', { itemId: 'S-1', remaining: 2 })),
     found: { unexplained: 1 },
   },
   {
     name: 'sold out for an item that was not asked for, with some left',
-    apply: (w) => addAnswers(w, 'k3', answer('SOLD_OUT', { itemId: 'S-2', remaining: 1 })),
+    apply: (w) => addResponses(w, 'k3', responseOf('SOLD_OUT', { itemId: 'S-2', remaining: 1 })),
     found: { unexplained: 1 },
   },
   {
@@ -113,7 +113,13 @@ export const violations: {
   {
     name: 'an order of a refused buyer',
     apply: (w) => {
-      attempt(w, 'k4', 'dan', [['S-2', 1]], [answer('OUTCOME_UNKNOWN', { rid: 'S.r4' }), answer('LIMIT_REACHED')]);
+      attempt(
+        w,
+        'k4',
+        'dan',
+        [['S-2', 1]],
+        [responseOf('OUTCOME_UNKNOWN', { rid: 'S.r4' }), responseOf('LIMIT_REACHED')],
+      );
       w.orders.push(order('S.r4', [{ itemId: 'S-2', quantity: 1 }], 'ORDERED'));
     },
     found: { unexplained: 1 },
@@ -216,7 +222,7 @@ export const violations: {
     apply: (w) => {
       attempt(w, 'k5', 'eve', [['S-2', 1]], [accepted('S.r5', 5)]);
       bought(w, 'k5', 'S.r5', { state: 'RELEASED', reason: 'payment-timeout' });
-      addAnswers(w, 'k3', answer('RATE_LIMITED', { early: { number: lineNumberOf(w, 'cid'), counter: 0 } }));
+      addResponses(w, 'k3', responseOf('RATE_LIMITED', { early: { number: lineNumberOf(w, 'cid'), counter: 0 } }));
     },
     found: { unexplained: 1 },
   },

@@ -43,7 +43,7 @@ export function* acceptedKeyIsNotRefused({ attempts }: Evidence): Iterable<Viola
     const yesAtMs = Math.min(
       ...exchanges.filter((exchange) => exchange.word === 'ACCEPTED').map((exchange) => exchange.answeredAtMs),
     );
-    // Without a token the answer is 401, even if the key has a reservation.
+    // Without a token the response is 401, even if the key has a reservation.
     const no = exchanges.find(
       (exchange) =>
         isRefusal(exchange) &&
@@ -140,7 +140,7 @@ export function* orderMatchesRequest({ items, purchases, orders }: Evidence): It
   }
 }
 
-/** A refused attempt must hold no units. An order without a known buyer is allowed only if an answer was lost. */
+/** A refused attempt must hold no units. An order without a known buyer is allowed only if a response was lost. */
 export function* eachOrderHasABuyer({
   attempts,
   purchases,
@@ -236,7 +236,7 @@ export function* limitsHold({ items, perAccount, purchases, orders }: Evidence):
   }
 }
 
-/** The buyer's payment states that explain a paid order. A payment may exist although the request to open it had no answer. */
+/** The buyer's payment states that explain a paid order. A payment may exist although the request to open it had no response. */
 const mayBePaid: ReadonlySet<Purchase['payment']> = new Set(['captured', 'clicked', 'unanswered']);
 const mayBePaidByWaywardProvider: ReadonlySet<Purchase['payment']> = new Set([
   ...mayBePaid,

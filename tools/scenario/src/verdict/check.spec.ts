@@ -6,8 +6,8 @@ import {
   cleanSale,
   lineNumberOf,
   order,
-  answer,
-  addAnswers,
+  responseOf,
+  addResponses,
   setItem,
   setOrder,
   accepted,
@@ -64,10 +64,10 @@ describe('the checker accepts', () => {
     expect(findViolations(sale)).toMatchObject([{ kind: 'unexplained', subject: 'S.r4' }]);
   });
 
-  it('an order of an attempt without an answer, with the verdict unknown', () => {
+  it('an order of an attempt without a response, with the verdict unknown', () => {
     const sale = cleanSale();
-    attempt(sale, 'k4', 'dan', [['S-2', 1]], [answer('OUTCOME_UNKNOWN', { rid: 'S.r4' })]);
-    attempt(sale, 'k5', 'eve', [['S-2', 1]], [answer('LOST', { reached: 'maybe' })]);
+    attempt(sale, 'k4', 'dan', [['S-2', 1]], [responseOf('OUTCOME_UNKNOWN', { rid: 'S.r4' })]);
+    attempt(sale, 'k5', 'eve', [['S-2', 1]], [responseOf('LOST', { reached: 'maybe' })]);
     sale.orders.push(
       order('S.r4', [{ itemId: 'S-2', quantity: 1 }], 'RELEASED', 'payment-timeout'),
       order('S.r5', [{ itemId: 'S-2', quantity: 1 }], 'RELEASED', 'payment-timeout'),
@@ -81,15 +81,15 @@ describe('the checker accepts', () => {
 
   it('a repeated request after a 202 that the platform could not answer', () => {
     const sale = cleanSale();
-    addAnswers(sale, 'k1', answer('UNAVAILABLE'), answer('LOST', { reached: 'maybe' }), accepted('S.r1', 1));
+    addResponses(sale, 'k1', responseOf('UNAVAILABLE'), responseOf('LOST', { reached: 'maybe' }), accepted('S.r1', 1));
     expect(evaluate(sale, sale).verdict).toBe('clean');
   });
 
   it('a refusal after a 202 if the request had no entry token, and only then', () => {
     const sale = cleanSale();
-    addAnswers(sale, 'k1', answer('ENTRY_TOKEN_INVALID', { tokenless: true }));
+    addResponses(sale, 'k1', responseOf('ENTRY_TOKEN_INVALID', { tokenless: true }));
     expect(findViolations(sale)).toEqual([]);
-    addAnswers(sale, 'k1', answer('ENTRY_TOKEN_INVALID'));
+    addResponses(sale, 'k1', responseOf('ENTRY_TOKEN_INVALID'));
     expect(countViolations(findViolations(sale), sale.audit)).toMatchObject({ lost: 1 });
   });
 
@@ -97,7 +97,7 @@ describe('the checker accepts', () => {
     const sale = cleanSale();
     const first = accepted('S.r1', 1);
     sale.attempts.get('k1')!.exchanges = [
-      { ...answer('SOLD_OUT', { itemId: 'S-1', remaining: 0 }), sentAtMs: first.sentAtMs },
+      { ...responseOf('SOLD_OUT', { itemId: 'S-1', remaining: 0 }), sentAtMs: first.sentAtMs },
       first,
     ];
     expect(findViolations(sale)).toEqual([]);
@@ -116,7 +116,7 @@ describe('the checker accepts in a waiting line', () => {
     const sale = cleanSale();
     attempt(sale, 'k5', 'eve', [['S-2', 1]], [accepted('S.r5', 5)]);
     bought(sale, 'k5', 'S.r5', { state: 'RELEASED', reason: 'payment-timeout' });
-    addAnswers(sale, 'k3', answer('RATE_LIMITED', { early: { number: lineNumberOf(sale, 'cid'), counter: 4 } }));
+    addResponses(sale, 'k3', responseOf('RATE_LIMITED', { early: { number: lineNumberOf(sale, 'cid'), counter: 4 } }));
     expect(findViolations(sale)).toEqual([]);
     const late = { pseudonym: 'p fay', joinedAtMs: 0, inDraw: false, numbers: new Set([4, 9]) };
     sale.line.places.set('fay', late);
@@ -129,12 +129,12 @@ describe('the checker accepts in a waiting line', () => {
 describe('the checker accepts for a sale without any units left', () => {
   it('SOLD_OUT for an item that was not requested', () => {
     const sale = cleanSale();
-    addAnswers(sale, 'k3', answer('SOLD_OUT', { itemId: 'S-2', remaining: 0 }));
+    addResponses(sale, 'k3', responseOf('SOLD_OUT', { itemId: 'S-2', remaining: 0 }));
     expect(findViolations(sale)).toEqual([]);
   });
 });
 
-describe('the checker accepts, because of an operator, a late payment or a lost answer', () => {
+describe('the checker accepts, because of an operator, a late payment or a lost response', () => {
   it('a refunded order, if its sale was withdrawn, and only then', () => {
     const sale = cleanSale();
     setOrder(sale, 'S.r1', { state: 'RELEASED', reason: 'sale-withdrawn' });
@@ -176,7 +176,7 @@ describe('the checker accepts, because of an operator, a late payment or a lost 
     });
   });
 
-  it('a capture of a payment that was opened by a request without an answer', () => {
+  it('a capture of a payment that was opened by a request without a response', () => {
     const sale = cleanSale();
     sale.purchases.get('S.r1')!.payment = 'unanswered';
     expect(findViolations(sale)).toEqual([]);
@@ -228,27 +228,30 @@ describe('the verdict', () => {
 describe('the outcome of a key', () => {
   const outcome = (...exchanges: Exchange[]): unknown => outcomeOf({ key: 'k', buyer: 'b', items: [], exchanges });
 
-  it('is accepted if it has a 202, whatever other answers it has', () =>
-    expect(outcome(answer('SOLD_OUT'), accepted('S.r', 1), answer('UNAVAILABLE'))).toEqual({
+  it('is accepted if it has a 202, whatever other responses it has', () =>
+    expect(outcome(responseOf('SOLD_OUT'), accepted('S.r', 1), responseOf('UNAVAILABLE'))).toEqual({
       word: 'accepted',
       rid: 'S.r',
     }));
   it('is the last refusal if it has no 202', () =>
-    expect(outcome(answer('OVERLOADED'), answer('SOLD_OUT'), answer('LIMIT_REACHED'))).toEqual({
+    expect(outcome(responseOf('OVERLOADED'), responseOf('SOLD_OUT'), responseOf('LIMIT_REACHED'))).toEqual({
       word: 'refused',
       code: 'LIMIT_REACHED',
     }));
   it('is unknown after a lost request, until a later request is refused', () => {
-    expect(outcome(answer('LOST', { reached: 'maybe' }), answer('UNAVAILABLE'))).toEqual({
+    expect(outcome(responseOf('LOST', { reached: 'maybe' }), responseOf('UNAVAILABLE'))).toEqual({
       word: 'unknown',
       rid: null,
     });
-    expect(outcome(answer('OUTCOME_UNKNOWN', { rid: 'S.r' }), answer('SOLD_OUT'))).toEqual({
+    expect(outcome(responseOf('OUTCOME_UNKNOWN', { rid: 'S.r' }), responseOf('SOLD_OUT'))).toEqual({
       word: 'refused',
       code: 'SOLD_OUT',
     });
-    expect(outcome(answer('SOLD_OUT'), answer('LOST', { reached: 'maybe' }))).toEqual({ word: 'unknown', rid: null });
+    expect(outcome(responseOf('SOLD_OUT'), responseOf('LOST', { reached: 'maybe' }))).toEqual({
+      word: 'unknown',
+      rid: null,
+    });
   });
   it('is a refusal if no request reached the server', () =>
-    expect(outcome(answer('LOST', { reached: 'no' }))).toEqual({ word: 'refused', code: 'UNREACHABLE' }));
+    expect(outcome(responseOf('LOST', { reached: 'no' }))).toEqual({ word: 'refused', code: 'UNREACHABLE' }));
 });

@@ -31,7 +31,7 @@ export interface CheckedItem {
   price: number;
 }
 
-/** An account's place in the waiting line, from the answers that the buyer got. */
+/** An account's place in the waiting line, from the responses that the buyer got. */
 export interface SeenPlace {
   pseudonym: string;
   joinedAtMs: number;

@@ -1,7 +1,7 @@
 import { raffleDigest, seedHash } from '@floodgate/contracts';
 import { violation, type Evidence, type Violation, type Rule, type SeenRaffle } from './evidence.js';
 
-/** The guarantees of a raffle, checked with the public list, the answers that buyers got, and the export. */
+/** The guarantees of a raffle, checked with the public list, the responses that buyers got, and the export. */
 export const raffleRules: readonly Rule[] = [
   raffleIsThePromisedOne,
   eachEntryIsListed,

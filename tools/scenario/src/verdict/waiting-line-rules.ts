@@ -11,7 +11,7 @@ import {
 
 type Draw = NonNullable<SaleLine['draw']>;
 
-/** The guarantees of the waiting line, checked with the answers that buyers got. */
+/** The guarantees of the waiting line, checked with the responses that buyers got. */
 export const waitingLineRules: readonly Rule[] = [
   eachAccountHasOneNumber,
   drawIsThePromisedOne,
@@ -22,11 +22,11 @@ export const waitingLineRules: readonly Rule[] = [
 /** The draw as it was published; null before that. */
 export const drawIn = ({ looks }: SeenWaitingLine): Draw | null => looks.at(-1)?.line.draw ?? null;
 
-/** Whether the account took part in the draw. If the first answer was lost, a later one contained the account's number. */
+/** Whether the account took part in the draw. If the first response was lost, a later one contained the account's number. */
 export const isDrawn = ({ inDraw, numbers }: SeenPlace, draw: Draw): boolean =>
   inDraw || [...numbers].some((number) => number <= draw.joined);
 
-/** The account's number: from the public key if it took part in the draw, otherwise the last one that an answer contained. */
+/** The account's number: from the public key if it took part in the draw, otherwise the last one that a response contained. */
 export function numberOf(line: SeenWaitingLine, place: SeenPlace): number | null {
   const draw = drawIn(line);
   const last = Math.max(0, ...place.numbers);
@@ -85,10 +85,12 @@ function* drawnNumbersFollowFromTheKey(evidence: Evidence): Iterable<Violation> 
 /** No buyer is served while a buyer with an earlier number is still refused as too early. */
 function* laterNumbersWait({ line, attempts }: Evidence): Iterable<Violation> {
   if (!line) return;
-  const answers = [...attempts.values()].flatMap(({ buyer, exchanges }) => exchanges.map((one) => ({ buyer, ...one })));
-  const refused = answers.flatMap(({ early, sentAtMs }) => (early ? { ...early, sentAtMs } : []));
+  const responses = [...attempts.values()].flatMap(({ buyer, exchanges }) =>
+    exchanges.map((one) => ({ buyer, ...one })),
+  );
+  const refused = responses.flatMap(({ early, sentAtMs }) => (early ? { ...early, sentAtMs } : []));
   const reach = reachOf(line);
-  for (const { word, buyer, answeredAtMs } of answers) {
+  for (const { word, buyer, answeredAtMs } of responses) {
     const place = word === 'ACCEPTED' ? line.places.get(buyer) : undefined;
     const number = place ? numberOf(line, place) : null;
     if (number === null) continue;

@@ -11,7 +11,7 @@ import {
 
 import { buyerClient } from '../buyers/buyer-client.js';
 import { isRefusal, type Attempt } from '../buyers/history.js';
-import type { Answer, Call } from '../buyers/http-client.js';
+import type { HttpResult, Call } from '../buyers/http-client.js';
 import { toExchange } from '../buyers/press.js';
 import type { Press, Stay } from '../plan/attempt-rules.js';
 import type { StagedSale, Stage } from '../stage.js';
@@ -61,7 +61,7 @@ export async function waitInLine(scene: WaitingLineScene, what: Press, stay: Sta
   }
 }
 
-/** Sends attempts until the answer is definite, like a program that ignores the waiting line. */
+/** Sends attempts until the response is definite, like a program that ignores the waiting line. */
 async function pressAgainAndAgain(
   { stage, sale }: WaitingLineScene,
   client: Client,
@@ -71,13 +71,13 @@ async function pressAgainAndAgain(
   for (;;) {
     const token = await entryToken(client, sale.id);
     if (!token.ok) return token;
-    const answer = await client.request<Accepted>(`/v1/sales/${sale.id}/reservations`, {
+    const response = await client.request<Accepted>(`/v1/sales/${sale.id}/reservations`, {
       method: 'POST',
       key: 'impatient',
       body: { entryToken: token.value, items },
     });
-    const isDefinite = answer.ok || (answer.status >= 400 && answer.status < 500 && answer.status !== 429);
-    if (isDefinite || signal.aborted) return answer;
+    const isDefinite = response.ok || (response.status >= 400 && response.status < 500 && response.status !== 429);
+    if (isDefinite || signal.aborted) return response;
     await stage.pauses.sleep(impatientMs);
   }
 }
@@ -118,16 +118,16 @@ function clientOf(scene: WaitingLineScene, what: Press): Client {
   });
 }
 
-async function attempt({ stage, sale, onAccepted }: WaitingLineScene, what: Press, call: Call): Promise<Answer> {
+async function attempt({ stage, sale, onAccepted }: WaitingLineScene, what: Press, call: Call): Promise<HttpResult> {
   const { tally } = stage;
   const record = stage.attemptOf(what, sale);
   tally.attempts++;
-  const answer = await stage.rush.call(call);
-  const exchange = toExchange(answer);
+  const response = await stage.rush.call(call);
+  const exchange = toExchange(response);
   record.exchanges.push(exchange);
   const isAccepted = exchange.word === 'ACCEPTED';
   if (isAccepted || isRefusal(exchange)) tally.recordLatency(Date.now() - exchange.sentAtMs);
   if (isAccepted) onAccepted(record, exchange.rid ?? '');
   else if (isRefusal(exchange)) tally.refuse(exchange.word);
-  return answer;
+  return response;
 }

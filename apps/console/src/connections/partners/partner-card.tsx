@@ -76,9 +76,9 @@ function ChangeSecret({
     const isValid = !isGiven || isGivenSecret(given);
     setWrong(!isValid);
     if (!isValid) return;
-    const answer = await run('changePartnerSecret', { ...targetOf(row), body: isGiven ? { secret: given } : {} });
-    if (!answer.ok) return;
-    const { secret, untilAt } = answer.value;
+    const response = await run('changePartnerSecret', { ...targetOf(row), body: isGiven ? { secret: given } : {} });
+    if (!response.ok) return;
+    const { secret, untilAt } = response.value;
     onClose();
     if (secret) onSecret({ name: row.name, secret, untilAt });
     else say(common.oldUntil(timeText(untilAt, language)));

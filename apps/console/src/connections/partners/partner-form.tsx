@@ -33,14 +33,14 @@ export function PartnerForm({
     forget();
     setErrors(found);
     if (Object.values(found).some(Boolean)) return;
-    const answer = await run('savePartner', { ...targetOf({ name, merchantId }), body: read.body });
-    if (!answer.ok)
+    const response = await run('savePartner', { ...targetOf({ name, merchantId }), body: read.body });
+    if (!response.ok)
       return setErrors({
-        name: isRefused(answer, 'name') ? 'taken' : null,
-        callbackUrl: isRefused(answer, 'callbackUrl') ? 'unreachable' : null,
+        name: isRefused(response, 'name') ? 'taken' : null,
+        callbackUrl: isRefused(response, 'callbackUrl') ? 'unreachable' : null,
       });
     onClose();
-    if (answer.value.secret) onSecret({ name, secret: answer.value.secret });
+    if (response.value.secret) onSecret({ name, secret: response.value.secret });
     else say(saved || isDouyin ? common.saved(name) : common.savedEarlier(name));
   };
   const errorOf = (field: PartnerField) => errors[field] && common.errors[errors[field]];

@@ -2,7 +2,7 @@ import type { Schemas } from '@floodgate/client';
 import type { JSX } from 'preact';
 import { useState } from 'preact/hooks';
 import { useAction } from '../../parts/action.js';
-import { useAnswer } from '../../parts/answer.js';
+import { useQuery } from '../../parts/use-query.js';
 import { Dialog } from '../../parts/confirm.js';
 import { DialogForm } from '../../parts/dialog-form.js';
 import { ErrorMessage } from '../../parts/error-message.js';
@@ -27,7 +27,7 @@ const hourMs = 3_600_000;
 export function Failures({ webhook, onClose }: Props): JSX.Element {
   const t = useWebhookTexts();
   const language = useLanguage();
-  const { value, error, reload } = useAnswer('listWebhookFailures', targetOf(webhook));
+  const { value, error, reload } = useQuery('listWebhookFailures', targetOf(webhook));
   const action = useAction();
   const missing = value?.items.filter(({ state }) => state !== 'ACCEPTED').map(({ number }) => number) ?? [];
   const first = Math.min(...missing);

@@ -28,13 +28,13 @@ export function WebhookCard({ row, isOwn, onEdit, onSecret }: CardProps<Webhook>
   const test = async (): Promise<void> => {
     if (action.isBusy) return;
     setTested(null);
-    const answer = await action.run('testWebhook', target);
-    if (answer.ok) setTested({ ...answer.value, url });
+    const response = await action.run('testWebhook', target);
+    if (response.ok) setTested({ ...response.value, url });
   };
   const changeSecret = async (run: Action['run']) => {
-    const answer = await run('changeWebhookSecret', target);
-    if (answer.ok) onSecret({ name, ...answer.value });
-    return answer;
+    const response = await run('changeWebhookSecret', target);
+    if (response.ok) onSecret({ name, ...response.value });
+    return response;
   };
   return (
     <article class="card connection">

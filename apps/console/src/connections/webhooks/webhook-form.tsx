@@ -34,9 +34,9 @@ export function WebhookForm({
     forget();
     setErrors(found);
     if (url === null || Object.values(found).some(Boolean)) return;
-    const answer = await run('saveWebhook', { ...targetOf({ name, merchantId }), body: { url, types } });
-    if (!answer.ok) return setErrors({ url: isRefused(answer, 'url') ? 'unreachable' : null });
-    const { secret, warnings } = answer.value;
+    const response = await run('saveWebhook', { ...targetOf({ name, merchantId }), body: { url, types } });
+    if (!response.ok) return setErrors({ url: isRefused(response, 'url') ? 'unreachable' : null });
+    const { secret, warnings } = response.value;
     onClose();
     if (secret) onSecret({ name, secret });
     else say(saved ? common.saved(name) : common.savedEarlier(name));

@@ -19,7 +19,7 @@ import { regionLoaders } from 'virtual:regions';
 import { may } from '../../frame/may.js';
 import type { Me } from '../../frame/page.js';
 import { useAction } from '../../parts/action.js';
-import { useAnswer } from '../../parts/answer.js';
+import { useQuery } from '../../parts/use-query.js';
 import { Dialog } from '../../parts/confirm.js';
 import { ErrorMessage } from '../../parts/error-message.js';
 import { Field, Input, Select } from '../../parts/field.js';
@@ -57,7 +57,7 @@ export function EditAddress({ order, me }: { order: Order; me: Me }): JSX.Elemen
  */
 export function useLacksAddress(order: Order, isToShip: boolean): boolean | null {
   const isWanted = isToShip && order.recipient === null;
-  const { value, error } = useAnswer('getRecipient', isWanted && { path: { id: order.id } });
+  const { value, error } = useQuery('getRecipient', isWanted && { path: { id: order.id } });
   if (!isWanted) return false;
   if (value) return value.asked === 'address';
   return error ? false : null;
@@ -65,7 +65,7 @@ export function useLacksAddress(order: Order, isToShip: boolean): boolean | null
 
 export function AddressDialog({ order, onClose }: { order: Order; onClose: () => void }): JSX.Element {
   const t = useAddressTexts();
-  const { value, error, reload } = useAnswer('getRecipient', { path: { id: order.id } });
+  const { value, error, reload } = useQuery('getRecipient', { path: { id: order.id } });
   return (
     <Dialog title={order.recipient ? t.title : t.addRecipient} onClose={onClose}>
       <ErrorMessage error={error} onRetry={reload} />
@@ -95,8 +95,8 @@ function AddressForm({ order: { id, recipient }, asked, onClose }: FormProps): J
     const found = errorsOf(rows, typed);
     setErrors(found);
     if (isBusy || Object.keys(found).length > 0) return;
-    const answer = await run('setRecipient', { path: { id }, body: recipientOf(rows, typed, regions) });
-    if (!answer.ok) return setErrors(refusedFields(answer, rows));
+    const response = await run('setRecipient', { path: { id }, body: recipientOf(rows, typed, regions) });
+    if (!response.ok) return setErrors(refusedFields(response, rows));
     say(t.saved);
     onClose();
   };

@@ -25,10 +25,17 @@ export function useCodeImport({ saleId, item }: Voucher): CodeImport {
   const send: CodeImport['send'] = async (table, hasPins = false) => {
     if (isBusy) return null;
     const path = { id: saleId, itemId: item.id };
-    const answer = await run('importCodes', { path, query: { pin: hasPins ? 'pin' : undefined }, body: bodyOf(table) });
-    if (!answer.ok) return null;
-    setResult({ ...answer.value, errors: answer.value.errors.map((one) => ({ ...one, line: table.rowOf(one.line) })) });
-    return answer.value;
+    const response = await run('importCodes', {
+      path,
+      query: { pin: hasPins ? 'pin' : undefined },
+      body: bodyOf(table),
+    });
+    if (!response.ok) return null;
+    setResult({
+      ...response.value,
+      errors: response.value.errors.map((one) => ({ ...one, line: table.rowOf(one.line) })),
+    });
+    return response.value;
   };
   return { isBusy, error, result, send };
 }

@@ -1,7 +1,7 @@
 import type { JSX } from 'preact';
 import { useMemo } from 'preact/hooks';
 import type { Me } from '../../frame/page.js';
-import { useAnswer } from '../../parts/answer.js';
+import { useQuery } from '../../parts/use-query.js';
 import { ErrorMessage } from '../../parts/error-message.js';
 import { useLanguage } from '../../parts/values.js';
 import { useShop } from '../../shop/use-shop.js';
@@ -17,7 +17,7 @@ export function BuyersView({ me, checked }: { me: Me; checked: Checked }): JSX.E
   const t = useEditorTexts();
   const language = useLanguage();
   const shop = useShop(me);
-  const login = useAnswer('getLogin', {});
+  const login = useQuery('getLogin', {});
   const items = useMemo(() => firstProducts([...checked.products.values()]), [checked.products]);
   if (items.length === 0) return null;
   return (

@@ -3,7 +3,7 @@ import { useStoredState } from '@floodgate/pages';
 import type { JSX } from 'preact';
 import { useState } from 'preact/hooks';
 import type { PageProps } from '../../frame/page.js';
-import { useAnswer } from '../../parts/answer.js';
+import { useQuery } from '../../parts/use-query.js';
 import { Dialog } from '../../parts/confirm.js';
 import { ErrorMessage } from '../../parts/error-message.js';
 import { useFirstError } from '../../parts/first-error.js';
@@ -50,7 +50,7 @@ const unchanged = (sale: Sale): SaleEdit => ({
 
 /** Changes a sale. What was typed survives a reload, and also a change of the same sale by somebody else. */
 export function EditSalePage({ id, ...props }: PageProps & { id: string }): JSX.Element {
-  const { value, error, reload, isLoading } = useAnswer('getAdminSale', { path: { id } });
+  const { value, error, reload, isLoading } = useQuery('getAdminSale', { path: { id } });
   const [edit, setEdit] = useStoredState<SaleEdit | null>(`console sale edit ${props.me.accountId} ${id}`, null);
   if (!edit && (!value || isLoading)) return <ErrorMessage error={error} onRetry={reload} />;
   // A form that an earlier release has kept lacks the newer fields.

@@ -6,10 +6,10 @@ import { readFile } from '../../spreadsheet/read-file.js';
 import { sampleWorkbook } from '../../spreadsheet/samples/read.sample.js';
 import type { Workbook } from '../../spreadsheet/sheet.js';
 import { isMapped, opened, rowsOf, withEdit, withFile } from './assortment.js';
-import { importWorkbook, type Answers } from './import.harness.js';
+import { importWorkbook, type ImportAnswers } from './import.harness.js';
 
 /** Expects exactly these questions, and that the merchant cannot continue without the answers. */
-function imported(source: string | Workbook, answers: Answers = {}, rules: Partial<Rules> = {}) {
+function imported(source: string | Workbook, answers: ImportAnswers = {}, rules: Partial<Rules> = {}) {
   const workbook = typeof source === 'string' ? sampleWorkbook(source) : source;
   const result = importWorkbook(workbook, answers, rules);
   expect([result.asked, result.open, result.mayContinue]).toEqual([Object.keys(answers), [], true]);
@@ -225,8 +225,8 @@ describe('rows', () => {
   it('that are hidden are asked about', () => {
     const workbook = sampleWorkbook('Name,Price,Qty\nMug,€5,1\nCap,€5,1');
     const assortment = opened('list', { ...workbook, sheets: [{ ...workbook.sheets[0]!, hidden: [3] }] });
-    const answered = { ...assortment, file: { ...assortment.file!, withoutHidden: true } };
-    expect([isMapped(assortment), isMapped(answered)]).toEqual([false, true]);
+    const responded = { ...assortment, file: { ...assortment.file!, withoutHidden: true } };
+    expect([isMapped(assortment), isMapped(responded)]).toEqual([false, true]);
   });
 });
 

@@ -15,7 +15,7 @@ import type { Workbook } from '../../spreadsheet/sheet.js';
 import { isMapped, opened, resultOf, rowsOf, withFile, type ProductFile } from './assortment.js';
 
 /** By question: the heading of a column, the names of sheets or values with `+` between them, or the reply. */
-export type Answers = Readonly<Record<string, string>>;
+export type ImportAnswers = Readonly<Record<string, string>>;
 type OpenQuestion = [name: string, answer: (text: string) => ProductFile];
 
 /** The open questions of the step "Columns", in the order of the page. */
@@ -45,7 +45,7 @@ function openQuestions(file: ProductFile): OpenQuestion[] {
 }
 
 /** Imports a workbook as a merchant who gives these answers. The currency is euro, unless the file or `rules` names one. */
-export function importWorkbook(workbook: Workbook, answers: Answers = {}, rules: Partial<Rules> = {}) {
+export function importWorkbook(workbook: Workbook, answers: ImportAnswers = {}, rules: Partial<Rules> = {}) {
   let assortment = opened('list', workbook);
   const asked: string[] = [];
   for (;;) {

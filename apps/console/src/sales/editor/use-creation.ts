@@ -40,16 +40,16 @@ export function useCreation(
   const create: Creation['create'] = async () => {
     const items = itemsFrom([...products.values()], itemTermsOf(form));
     const body = { ...fieldsOf(form), merchantId: me.merchantId, items };
-    const answer = keepWarnings(await run('createSale', { body }));
-    if (!answer.ok) {
-      const cells = refusedCells(answer, list, language);
+    const response = keepWarnings(await run('createSale', { body }));
+    if (!response.ok) {
+      const cells = refusedCells(response, list, language);
       setRefused(cells);
       return cells.length > 0 ? 'products' : 'refused';
     }
     localStorage.setItem(currencyKey, items[0]!.price.currency);
     onDone();
     say(t.created);
-    place.go([answer.value.id]);
+    place.go([response.value.id]);
     return null;
   };
   return { list, isBusy, error, areProductsReady, formErrors: formErrors(form, Date.now()), create };

@@ -35,9 +35,9 @@ export function useSaving(edit: SaleEdit, products: readonly Product[]): Saving 
     const lost = tried?.ok ? (tried.value.warnings ?? []).filter(({ check }) => check === 'lost-data') : [];
     if (lost.length > 0) setLosses(lost);
     if (lost.length > 0) return null;
-    const answer = tried && !tried.ok ? tried : keepWarnings(await send());
-    if (answer.ok) return answer.value;
-    if (answer.status !== 409) return null;
+    const response = tried && !tried.ok ? tried : keepWarnings(await send());
+    if (response.ok) return response.value;
+    if (response.status !== 409) return null;
     const theirs = await call('getAdminSale', { path });
     if (!theirs.ok || theirs.value.version === newest.version) return null;
     const found = conflictOf(edit, patch, theirs.value);

@@ -1,7 +1,7 @@
 import { formatMoney, type Schemas } from '@floodgate/client';
 import type { JSX } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
-import { useAnswer } from '../../parts/answer.js';
+import { useQuery } from '../../parts/use-query.js';
 import { ErrorMessage } from '../../parts/error-message.js';
 import { Input } from '../../parts/field.js';
 import { useLanguage } from '../../parts/values.js';
@@ -30,7 +30,7 @@ export function EarlierProducts({ kind, assortment, onChange }: Props): JSX.Elem
     const timer = setTimeout(() => setSearch(typed?.trim() ?? ''), pauseMs);
     return () => clearTimeout(timer);
   }, [typed]);
-  const { value, error, reload, isLoading } = useAnswer('listEarlierProducts', {
+  const { value, error, reload, isLoading } = useQuery('listEarlierProducts', {
     query: { kind, ...(search && { search }) },
   });
   const found = value?.items.slice(0, search ? undefined : offeredAtFirst) ?? [];

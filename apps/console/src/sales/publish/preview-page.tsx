@@ -4,7 +4,7 @@ import type { JSX } from 'preact';
 import { useEffect, useLayoutEffect, useRef } from 'preact/hooks';
 import type { PageProps } from '../../frame/page.js';
 import { addressOf } from '../../frame/place.js';
-import { useAnswer } from '../../parts/answer.js';
+import { useQuery } from '../../parts/use-query.js';
 import { ErrorMessage } from '../../parts/error-message.js';
 import { say } from '../../parts/toast.js';
 import { useLanguage } from '../../parts/values.js';
@@ -17,9 +17,9 @@ import { usePublishTexts } from './publish.texts.js';
 export function PreviewPage({ me, place, id }: PageProps & { id: string }): JSX.Element {
   const t = usePublishTexts();
   const language = useLanguage();
-  const { value: sale, error, reload } = useAnswer('getAdminSale', { path: { id } });
+  const { value: sale, error, reload } = useQuery('getAdminSale', { path: { id } });
   const shop = useShop(me, sale?.merchantId);
-  const login = useAnswer('getLogin', {});
+  const login = useQuery('getLogin', {});
   useEffect(() => {
     if (sale) noteDone(me, 'preview');
   }, [sale?.id]);

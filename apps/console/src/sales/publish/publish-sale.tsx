@@ -31,8 +31,8 @@ export function PublishSale({ sale }: { sale: Schemas['Sale'] }): JSX.Element {
   const path = { id: sale.id };
   const publish = async (): Promise<void> => {
     if (isBusy) return;
-    const answer = keepWarnings(await run('publishSale', { path, query: { version: sale.version } }));
-    if (answer.ok) say(t.published);
+    const response = keepWarnings(await run('publishSale', { path, query: { version: sale.version } }));
+    if (response.ok) say(t.published);
     setFailed(null);
   };
   const press = async (): Promise<void> => {

@@ -3,7 +3,7 @@ import { useEffect } from 'preact/hooks';
 import { call } from '../../frame/api.js';
 import { may } from '../../frame/may.js';
 import type { Me } from '../../frame/page.js';
-import { actionsDone } from '../../parts/answer.js';
+import { actionsDone } from '../../parts/use-query.js';
 
 type Sale = Schemas['Sale'];
 
@@ -22,9 +22,9 @@ export function useFollowing(sale: Sale | null, me: Me): void {
     const stop = new AbortController();
     const look = async (): Promise<void> => {
       const isVisible = document.visibilityState === 'visible';
-      const answer = isVisible && (await call('getAdminSale', { path: { id: sale.id } }, { signal: stop.signal }));
+      const response = isVisible && (await call('getAdminSale', { path: { id: sale.id } }, { signal: stop.signal }));
       if (stop.signal.aborted) return;
-      if (answer && answer.ok && statusOf(answer.value) !== statusOf(sale)) actionsDone.value++;
+      if (response && response.ok && statusOf(response.value) !== statusOf(sale)) actionsDone.value++;
       timer = setTimeout(() => void look(), waitMsOf(sale));
     };
     let timer = setTimeout(() => void look(), waitMsOf(sale));

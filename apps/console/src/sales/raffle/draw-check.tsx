@@ -2,7 +2,7 @@ import { checkRaffleDraw, formatCount, type RaffleDrawCheck, type RaffleSteering
 import type { JSX } from 'preact';
 import { useEffect, useMemo, useState } from 'preact/hooks';
 import { client } from '../../frame/login.js';
-import { useAnswer } from '../../parts/answer.js';
+import { useQuery } from '../../parts/use-query.js';
 import { Facts } from '../../parts/facts.js';
 import { timeText, useLanguage } from '../../parts/values.js';
 import { useDrawCheckTexts } from './draw-check.texts.js';
@@ -18,14 +18,14 @@ export function DrawCheck({ raffle: { saleId, entriesCloseAt, state: stage } }: 
   const [state, setState] = useState<State>({ is: 'idle' });
   const left = useMemo(() => new AbortController(), []);
   useEffect(() => () => left.abort(), []);
-  const proof = useAnswer('getRaffleProof', { path: { saleId } }, stage === 'OVER' ? {} : { everyMs: steeringEveryMs });
+  const proof = useQuery('getRaffleProof', { path: { saleId } }, stage === 'OVER' ? {} : { everyMs: steeringEveryMs });
   const run = async (): Promise<void> => {
     const onProgress = (share: number): void => setState({ is: 'running', share });
     onProgress(0);
     const tools = await import('./cryptography.js').catch(() => null);
     const options = { entriesCloseAt, onProgress, signal: left.signal };
-    const answer = tools && (await checkRaffleDraw(client, saleId, { ...tools, ...options }));
-    setState(answer?.ok ? { is: 'done', result: answer.value } : { is: 'not-loaded' });
+    const response = tools && (await checkRaffleDraw(client, saleId, { ...tools, ...options }));
+    setState(response?.ok ? { is: 'done', result: response.value } : { is: 'not-loaded' });
     proof.reload();
   };
   const isRunning = state.is === 'running';

@@ -85,9 +85,9 @@ function GoAhead({ sale: { id, title } }: { sale: Sale }): JSX.Element {
         action={t.goAhead}
         isDangerous
         onConfirm={async (run) => {
-          const answer = await run('drawRaffleWithoutBeacon', { path: { id }, body: { reason: reason.trim() } });
-          if (answer.ok) say(t.wentAhead);
-          return answer;
+          const response = await run('drawRaffleWithoutBeacon', { path: { id }, body: { reason: reason.trim() } });
+          if (response.ok) say(t.wentAhead);
+          return response;
         }}
       >
         <p>

@@ -2,7 +2,7 @@ import { formatMoney, isRaffle, type Schemas } from '@floodgate/client';
 import type { JSX } from 'preact';
 import { useState } from 'preact/hooks';
 import { useAction } from '../../parts/action.js';
-import { useAnswer } from '../../parts/answer.js';
+import { useQuery } from '../../parts/use-query.js';
 import { Dialog } from '../../parts/confirm.js';
 import { ErrorMessage } from '../../parts/error-message.js';
 import { Input, Select } from '../../parts/field.js';
@@ -20,7 +20,7 @@ const unitsMax = 1_000_000;
 export function AddUnits({ saleId }: { saleId: string }): JSX.Element {
   const t = useSteeringTexts();
   const [isOpen, setOpen] = useState(false);
-  const { value: sale, error, reload } = useAnswer('getAdminSale', isOpen && { path: { id: saleId } });
+  const { value: sale, error, reload } = useQuery('getAdminSale', isOpen && { path: { id: saleId } });
   const close = (): void => setOpen(false);
   return (
     <>
@@ -57,9 +57,9 @@ function UnitsForm({
   const add = async (): Promise<void> => {
     setSent(true);
     if (isBusy || !isNumber || !reason.trim()) return;
-    const answer = await run('changeStock', { path: { id, itemId: item.id }, body: { delta, reason } });
-    if (!answer.ok) return;
-    const { quota, codesMissing = 0 } = answer.value;
+    const response = await run('changeStock', { path: { id, itemId: item.id }, body: { delta, reason } });
+    if (!response.ok) return;
+    const { quota, codesMissing = 0 } = response.value;
     say(`${t.added(item.title, quota)} ${codesMissing > 0 ? t.codesMissing(codesMissing) : ''}`);
     onClose();
   };

@@ -1,6 +1,6 @@
 import type { Schemas } from '@floodgate/client';
 import type { ComponentChildren, JSX } from 'preact';
-import { useAnswer } from '../../parts/answer.js';
+import { useQuery } from '../../parts/use-query.js';
 import { useOutlookTexts } from '../outlook.texts.js';
 import { fixedBy, FixedContext, nothingFixed, useFixed } from './fixed-fields.js';
 import { useTermTexts, wordFor } from './terms.texts.js';
@@ -10,7 +10,7 @@ type Sale = Schemas['Sale'];
 /** Locks the fields of an approved sale that cannot change any more. */
 export function WithChangeRules({ sale, children }: { sale: Sale; children: ComponentChildren }): JSX.Element {
   const isApproved = sale.state !== 'DRAFT' && sale.state !== 'REJECTED';
-  const { value: rules } = useAnswer('getChangeRules', isApproved && { path: { id: sale.id } }, { everyMs: 30_000 });
+  const { value: rules } = useQuery('getChangeRules', isApproved && { path: { id: sale.id } }, { everyMs: 30_000 });
   return <FixedContext.Provider value={rules ? fixedBy(rules, sale) : nothingFixed}>{children}</FixedContext.Provider>;
 }
 

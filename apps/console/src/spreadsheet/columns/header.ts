@@ -4,7 +4,7 @@ import { hasWord, headingOf, headingsIn, isNamed, type FieldRule, type Layout } 
 /** Which column has which field, counted from 0. */
 export type Columns<Field extends string> = Partial<Record<Field, number>>;
 /** What the merchant has chosen. Null: no column. */
-export type Answers<Field extends string> = Partial<Record<Field, number | null>>;
+export type ColumnAnswers<Field extends string> = Partial<Record<Field, number | null>>;
 
 export interface ColumnQuestion<Field extends string> {
   field: Field;
@@ -19,7 +19,7 @@ export interface Header<Field extends string> {
   at: number;
   /** Whether the page asks if the first row has headings or values. */
   firstRow?: 'open' | 'answered' | undefined;
-  answers: Answers<Field>;
+  answers: ColumnAnswers<Field>;
   /** Without the fields whose question is open. */
   columns: Columns<Field>;
   /** Answered ones stay, so that the merchant can change the answer. */
@@ -101,7 +101,7 @@ export function headerAt<Field extends string>(
   layout: Layout<Field>,
   sheet: Sheet,
   at: number,
-  answers: Answers<Field> = {},
+  answers: ColumnAnswers<Field> = {},
 ): Header<Field> {
   const { found, asked } = sheet.known
     ? documented(layout, sheet.known.columns)

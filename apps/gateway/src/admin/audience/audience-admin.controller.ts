@@ -2,7 +2,7 @@ import { Controller } from '@nestjs/common';
 import { accept, type Outcome, type UploadView } from '@floodgate/contracts';
 import { PlatformClock } from '../../sale-cache/platform-clock.js';
 import { streamedBody, type StreamedBody } from '../../http/streamed-body.js';
-import { Operation, type Answer, type Call } from '../../openapi/operation.decorator.js';
+import { Operation, type OperationResult, type Call } from '../../openapi/operation.decorator.js';
 import { isRefusal, Services } from '../../services.js';
 import { storeAll, type UploadedList } from '../uploads/upload.js';
 import { Uploads } from '../uploads/uploads.js';
@@ -20,7 +20,7 @@ export class AudienceAdminController {
   ) {}
 
   @Operation('importAudience')
-  async importAudience(call: Call<'importAudience'>): Promise<Answer<Added & { received: number }>> {
+  async importAudience(call: Call<'importAudience'>): Promise<OperationResult<Added & { received: number }>> {
     const list = new AccountList(this.services, targetOf(call), call.query.column);
     const file = streamedBody(call.request);
     if (file) return this.upload(call, list, file);
@@ -31,7 +31,7 @@ export class AudienceAdminController {
   }
 
   @Operation('addAudienceCodes')
-  async addAudienceCodes(call: Call<'addAudienceCodes'>): Promise<Answer<Added>> {
+  async addAudienceCodes(call: Call<'addAudienceCodes'>): Promise<OperationResult<Added>> {
     const list = new EntryCodeList(this.services, targetOf(call), call.query.column);
     const file = streamedBody(call.request);
     if (file) return this.upload(call, list, file);

@@ -9,7 +9,7 @@ import {
   type SaleItemView,
 } from '@floodgate/contracts';
 import { PlatformClock } from '../../sale-cache/platform-clock.js';
-import { Operation, type Answer, type Call } from '../../openapi/operation.decorator.js';
+import { Operation, type OperationResult, type Call } from '../../openapi/operation.decorator.js';
 import { streamedBody } from '../../http/streamed-body.js';
 import { Services } from '../../services.js';
 import { Uploads } from '../uploads/uploads.js';
@@ -28,7 +28,7 @@ export class CodeImportController {
   ) {}
 
   @Operation('importCodes', { raw: true })
-  async importCodes(call: Call<'importCodes'>): Promise<Answer> {
+  async importCodes(call: Call<'importCodes'>): Promise<OperationResult> {
     const body = streamedBody(call.request);
     if (!body) return refuse('UNSUPPORTED_MEDIA_TYPE', 'upload-type-unsupported');
     const item = await this.voucherItem(call);
@@ -43,7 +43,7 @@ export class CodeImportController {
   }
 
   @Operation('getCodePool')
-  async getCodePool(call: Call<'getCodePool'>): Promise<Answer> {
+  async getCodePool(call: Call<'getCodePool'>): Promise<OperationResult> {
     const item = await this.voucherItem(call);
     if (!item.ok) return item;
     const pool = await this.services.request('get-code-pool', { saleId: call.path.id, itemId: item.value.id });
@@ -51,7 +51,7 @@ export class CodeImportController {
   }
 
   @Operation('setCodePolicy')
-  async setCodePolicy(call: Call<'setCodePolicy'>): Promise<Answer> {
+  async setCodePolicy(call: Call<'setCodePolicy'>): Promise<OperationResult> {
     const item = await this.voucherItem(call);
     if (!item.ok) return item;
     const pool = await this.services.request('set-code-policy', {

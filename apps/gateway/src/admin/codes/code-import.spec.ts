@@ -225,7 +225,7 @@ describe('a long import', () => {
     expect(most).toBe(2);
   });
 
-  it('sends a chunk without an answer again, with the same number', async () => {
+  it('sends a chunk without a response again, with the same number', async () => {
     client.fail('import-codes', 'TIMEOUT');
     expect(await importing().run(Readable.from([Buffer.from('code\na')]))).toMatchObject({
       ok: false,

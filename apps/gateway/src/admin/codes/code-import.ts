@@ -17,7 +17,7 @@ import type { Chunk, Read, UploadedList } from '../uploads/upload.js';
 
 export type ImportTarget = Omit<RequestOf<'import-codes'>, 'importId' | 'chunk' | 'codes'>;
 
-/** A chunk without an answer is sent again with the same number, for about as long as a service needs to restart. */
+/** A chunk without a response is sent again with the same number, for about as long as a service needs to restart. */
 const retryDelaysMs = [250, 500, 1_000, 2_000, 4_000, 4_000, 4_000, 4_000, 4_000, 4_000];
 /** Matches most codes, and is much faster than the schema, which accepts them too. */
 const plainCode = /^[\w-]{1,200}$/;
@@ -63,18 +63,18 @@ export class CodeImport implements UploadedList<ImportedCode> {
 
   async store({ number, items, lines }: Chunk<ImportedCode>): Promise<{ added: number; duplicates: number } | Refusal> {
     for (let attempt = 0; ; attempt++) {
-      const answer = await this.services.request('import-codes', {
+      const response = await this.services.request('import-codes', {
         ...this.target,
         importId: this.importId,
         chunk: number,
         codes: [...items],
       });
-      if (!isRefusal(answer)) {
-        for (const { first, ...place } of answer.places ?? []) this.addPlace({ ...place, line: lines[first] ?? 0 });
-        return answer;
+      if (!isRefusal(response)) {
+        for (const { first, ...place } of response.places ?? []) this.addPlace({ ...place, line: lines[first] ?? 0 });
+        return response;
       }
       const delayMs = this.delaysMs[attempt];
-      if (delayMs === undefined) return answer;
+      if (delayMs === undefined) return response;
       await wait(delayMs);
     }
   }

@@ -1,7 +1,7 @@
 import { Controller } from '@nestjs/common';
 import { codeSchema, codeText, fieldError, refuse, saleOfReservation } from '@floodgate/contracts';
 import type { Fault } from '../../http/input-error.js';
-import { Operation, withReplayHeader, type Answer, type Call } from '../../openapi/operation.decorator.js';
+import { Operation, withReplayHeader, type OperationResult, type Call } from '../../openapi/operation.decorator.js';
 import { Services } from '../../services.js';
 
 /** Buyers' codes are typed or copied at a till, so blanks around them are ignored: see {@link codeText}. */
@@ -19,7 +19,7 @@ export class OrderCodesController {
   constructor(private readonly services: Services) {}
 
   @Operation('redeemCodes', { rule: checkCodes })
-  async redeemCodes({ actor, path, body }: Call<'redeemCodes'>): Promise<Answer> {
+  async redeemCodes({ actor, path, body }: Call<'redeemCodes'>): Promise<OperationResult> {
     const rid = path.id;
     return saleOfReservation(rid) === null
       ? notFound()
@@ -27,27 +27,27 @@ export class OrderCodesController {
   }
 
   @Operation('redeemAtTill', { rule: checkCodes })
-  redeemAtTill({ actor, body }: Call<'redeemAtTill'>): Promise<Answer> {
+  redeemAtTill({ actor, body }: Call<'redeemAtTill'>): Promise<OperationResult> {
     return this.services.request('redeem-at-till', { ...body, actor, codes: body.codes.map(codeText) });
   }
 
   @Operation('lookUpCode', { rule: (body: { code?: unknown } | null) => checkCode(body?.code, '/code') })
-  lookUpCode({ actor, body }: Call<'lookUpCode'>): Promise<Answer> {
+  lookUpCode({ actor, body }: Call<'lookUpCode'>): Promise<OperationResult> {
     return this.services.request('look-up-code', { actor, code: codeText(body.code), fuzzy: body.fuzzy });
   }
 
   @Operation('reissueCodes', { rule: checkCodes })
-  async reissueCodes({ actor, path, headers, body }: Call<'reissueCodes'>): Promise<Answer> {
+  async reissueCodes({ actor, path, headers, body }: Call<'reissueCodes'>): Promise<OperationResult> {
     const rid = path.id;
     if (saleOfReservation(rid) === null) return notFound();
-    const answer = await this.services.request('reissue-codes', {
+    const response = await this.services.request('reissue-codes', {
       actor,
       rid,
       key: headers['idempotency-key'] ?? '',
       codes: body.codes.map(codeText),
       reason: body.reason,
     });
-    return answer.ok ? withReplayHeader(answer.value.reissued, answer.value.replayed) : answer;
+    return response.ok ? withReplayHeader(response.value.reissued, response.value.replayed) : response;
   }
 }
 

@@ -10,7 +10,7 @@ import {
   type SaleView,
 } from '@floodgate/contracts';
 import { PlatformClock } from '../../sale-cache/platform-clock.js';
-import { Operation, type Answer, type Call } from '../../openapi/operation.decorator.js';
+import { Operation, type OperationResult, type Call } from '../../openapi/operation.decorator.js';
 import { isRefusal, Services } from '../../services.js';
 
 /** After this time a request is answered, even if codes are left. The caller repeats it until everything is done. */
@@ -28,7 +28,7 @@ export class UnsoldCodesController {
   ) {}
 
   @Operation('removeCodes')
-  async removeCodes(call: Call<'removeCodes'>): Promise<Answer> {
+  async removeCodes(call: Call<'removeCodes'>): Promise<OperationResult> {
     const from = itemOf(call);
     const sale = await this.ownSale(call, from.saleId);
     if (!sale.ok) return sale;
@@ -37,7 +37,7 @@ export class UnsoldCodesController {
 
   /** Also moves codes of an item that was removed from its draft, so it does not check that the sale has the old item. */
   @Operation('moveCodes')
-  async moveCodes(call: Call<'moveCodes'>): Promise<Answer> {
+  async moveCodes(call: Call<'moveCodes'>): Promise<OperationResult> {
     const [from, { to }] = [itemOf(call), call.body];
     const sale = await this.ownSale(call, from.saleId);
     if (!sale.ok) return sale;
@@ -72,14 +72,14 @@ const itemOf = ({ path }: Call<'removeCodes' | 'moveCodes'>) => ({ saleId: path.
 async function repeat<Name extends 'removed' | 'moved'>(
   name: Name,
   request: (part: number) => Promise<({ isDone: boolean } & Record<Name, number>) | Refusal>,
-): Promise<Answer> {
+): Promise<OperationResult> {
   const endMs = performance.now() + workMs;
   let count = 0;
   for (let part = 0; ; part++) {
-    const answer = await request(part);
-    if (isRefusal(answer)) return answer;
-    count += answer[name];
-    if (answer.isDone || performance.now() > endMs)
-      return { ok: true, value: { [name]: count, isDone: answer.isDone } };
+    const response = await request(part);
+    if (isRefusal(response)) return response;
+    count += response[name];
+    if (response.isDone || performance.now() > endMs)
+      return { ok: true, value: { [name]: count, isDone: response.isDone } };
   }
 }

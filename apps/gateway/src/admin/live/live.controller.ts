@@ -1,5 +1,5 @@
 import { Controller } from '@nestjs/common';
-import { Operation, writtenByHandler, type Answer, type Call } from '../../openapi/operation.decorator.js';
+import { Operation, writtenByHandler, type OperationResult, type Call } from '../../openapi/operation.decorator.js';
 import { LiveStreams } from './live-streams.js';
 
 @Controller()
@@ -7,7 +7,7 @@ export class LiveController {
   constructor(private readonly streams: LiveStreams) {}
 
   @Operation('streamLiveSale')
-  async streamLiveSale(call: Call<'streamLiveSale'>): Promise<Answer | typeof writtenByHandler> {
+  async streamLiveSale(call: Call<'streamLiveSale'>): Promise<OperationResult | typeof writtenByHandler> {
     return (await this.streams.follow(call)) ?? writtenByHandler;
   }
 }

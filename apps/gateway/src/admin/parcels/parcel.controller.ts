@@ -1,7 +1,7 @@
 import { accept, type UploadView } from '@floodgate/contracts';
 import { Controller } from '@nestjs/common';
 import { streamedBody } from '../../http/streamed-body.js';
-import { Operation, type Answer, type Call } from '../../openapi/operation.decorator.js';
+import { Operation, type OperationResult, type Call } from '../../openapi/operation.decorator.js';
 import { Services } from '../../services.js';
 import { storeAll } from '../uploads/upload.js';
 import { Uploads } from '../uploads/uploads.js';
@@ -19,7 +19,12 @@ export class ParcelController {
   ) {}
 
   @Operation('moveParcels')
-  async moveParcels({ actor, query: options, body, request }: Call<'moveParcels'>): Promise<Answer<ParcelsView>> {
+  async moveParcels({
+    actor,
+    query: options,
+    body,
+    request,
+  }: Call<'moveParcels'>): Promise<OperationResult<ParcelsView>> {
     const file = streamedBody(request);
     // Staff do not look at each order of a file, so a warning would come too late.
     const holdsWithdrawn = Boolean(file) && !options.despiteWithdrawal;

@@ -18,8 +18,10 @@ async function upload(
     read: ([code = '']: readonly string[]) => ({ value: code }),
     store: async ({ items }: Chunk<string>) => ({ added: stored.push(...items), duplicates: 0 }),
   } as const;
-  const answer = await new Upload(list, { type, encoding: 'utf-8' }).run(Readable.from([Buffer.from(file as string)]));
-  return { stored, ...(answer.ok && { view: answer.value }) };
+  const response = await new Upload(list, { type, encoding: 'utf-8' }).run(
+    Readable.from([Buffer.from(file as string)]),
+  );
+  return { stored, ...(response.ok && { view: response.value }) };
 }
 
 const char = (characters: string) => fc.constantFrom(...characters.split(''));

@@ -53,7 +53,7 @@ export interface UploadedList<Item> {
   store(chunk: Chunk<Item>): Promise<Stored | Refusal>;
 }
 
-/** The most errors that an answer lists. */
+/** The most errors that a response lists. */
 const errorsMax = 100;
 /** The most ignored columns that are named, and the most characters of each name. */
 const ignoredMax = 100;

@@ -15,7 +15,7 @@ export class Uploads {
     if (this.running >= uploadsMax) return refuse('OVERLOADED', 'too-many-uploads');
     this.running++;
     try {
-      // Node discards the unread rest after the answer. Destroying the stream would close the connection before the
+      // Node discards the unread rest after the response. Destroying the stream would close the connection before the
       // answer.
       return await new Upload(list, body).run(
         body.stream.iterator({ destroyOnReturn: false }) as AsyncIterable<Buffer>,

@@ -2,7 +2,7 @@ import { Controller } from '@nestjs/common';
 import { refuse } from '@floodgate/contracts';
 import { RefusalReport } from '../refusal-report.js';
 import { SaleCatalogue } from '../../sale-cache/sale-catalogue.js';
-import { Operation, type Answer, type Call } from '../../openapi/operation.decorator.js';
+import { Operation, type OperationResult, type Call } from '../../openapi/operation.decorator.js';
 import { Services, isRefusal } from '../../services.js';
 import { Audiences } from './audiences.js';
 import { WrongCodes } from './wrong-codes.js';
@@ -22,7 +22,7 @@ export class AudienceController {
    * for abuse.
    */
   @Operation('joinAudience')
-  async joinAudience({ actor: { accountId }, path, body }: Call<'joinAudience'>): Promise<Answer> {
+  async joinAudience({ actor: { accountId }, path, body }: Call<'joinAudience'>): Promise<OperationResult> {
     const document = await this.catalogue.find(path.saleId);
     if (isRefusal(document)) return document;
     if (!document.audience?.byCode) return refuse('NOT_ELIGIBLE', 'sale-has-no-invitations');

@@ -1,5 +1,12 @@
 import { Injectable, type OnApplicationBootstrap } from '@nestjs/common';
-import { memberHashes, refuse, unpackHashes, type Answer, type Refusal, type SaleDocument } from '@floodgate/contracts';
+import {
+  memberHashes,
+  refuse,
+  unpackHashes,
+  type ResponseOf,
+  type Refusal,
+  type SaleDocument,
+} from '@floodgate/contracts';
 import { Shutdown } from '@floodgate/platform';
 import { PlatformClock } from '../../sale-cache/platform-clock.js';
 import { SaleCatalogue } from '../../sale-cache/sale-catalogue.js';
@@ -78,7 +85,10 @@ export class Audiences implements OnApplicationBootstrap {
   private async readMembers(saleId: string): Promise<boolean> {
     const pages: Float64Array[] = [];
     for (let after: number | null = -1; after !== null;) {
-      const page: Answer<'list-audience'> | Refusal = await this.services.request('list-audience', { saleId, after });
+      const page: ResponseOf<'list-audience'> | Refusal = await this.services.request('list-audience', {
+        saleId,
+        after,
+      });
       if (isRefusal(page)) return false;
       pages.push(unpackHashes(page.hashes));
       after = page.next;

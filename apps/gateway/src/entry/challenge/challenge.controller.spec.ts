@@ -86,10 +86,10 @@ describe('a sale with proof of work', () => {
     const solutions = await Promise.all(
       accounts.map(async (account) => solve((await challenge(gateway, account)).json.puzzle)),
     );
-    const answers = await Promise.all(
+    const responses = await Promise.all(
       accounts.map((account, n) => enter(gateway, { solution: solutions[n] }, account)),
     );
-    expect(answers.map(({ status }) => status)).toEqual(accounts.map(() => 200));
+    expect(responses.map(({ status }) => status)).toEqual(accounts.map(() => 200));
     expect(client.count('use-challenges')).toBeLessThanOrEqual(20);
   });
 

@@ -2,7 +2,7 @@ import { Controller } from '@nestjs/common';
 import { refuse } from '@floodgate/contracts';
 import { isoTime } from '@floodgate/platform';
 import { Sales } from '../../sale-cache/sales.js';
-import { Operation, type Answer, type Call } from '../../openapi/operation.decorator.js';
+import { Operation, type OperationResult, type Call } from '../../openapi/operation.decorator.js';
 import { isRefusal } from '../../services.js';
 import { SolutionCheck } from './solution-check.js';
 
@@ -15,7 +15,7 @@ export class ChallengeController {
 
   /** Also issues puzzles before the opening, so that buyers can solve them in time. */
   @Operation('createChallenge')
-  async createChallenge({ path, actor }: Call<'createChallenge'>): Promise<Answer> {
+  async createChallenge({ path, actor }: Call<'createChallenge'>): Promise<OperationResult> {
     const document = await this.sales.catalogue.find(path.saleId);
     if (isRefusal(document)) return document;
     const nowMs = this.sales.clock.nowMs();

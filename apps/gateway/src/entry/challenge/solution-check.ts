@@ -1,7 +1,7 @@
 import { Injectable } from '@nestjs/common';
 import { refuse, type Refusal } from '@floodgate/contracts';
 import { Batcher } from '@floodgate/platform';
-import { isRefusal, Services, UnansweredError } from '../../services.js';
+import { isRefusal, Services, NoResponseError } from '../../services.js';
 import { ChallengeDifficulty } from './challenge-difficulty.js';
 import { Challenges, type Solved } from './challenge.js';
 
@@ -41,7 +41,7 @@ export class SolutionCheck {
     try {
       if (!(await this.uses.request({ saleId, ...solved }))) return refuse('CHALLENGE_FAILED', 'solution-used');
     } catch (error) {
-      if (!(error instanceof UnansweredError)) throw error;
+      if (!(error instanceof NoResponseError)) throw error;
       return error.refusal;
     } finally {
       this.inFlight--;
@@ -51,8 +51,8 @@ export class SolutionCheck {
   }
 
   private async markUsed(challenges: Use[]): Promise<boolean[]> {
-    const answer = await this.services.request('use-challenges', { challenges }, 1_000);
-    if (isRefusal(answer)) throw new UnansweredError(answer);
-    return answer.value.fresh;
+    const response = await this.services.request('use-challenges', { challenges }, 1_000);
+    if (isRefusal(response)) throw new NoResponseError(response);
+    return response.value.fresh;
   }
 }

@@ -2,7 +2,7 @@ import { accept, refuse, type Outcome, type Refusal } from '@floodgate/contracts
 import { isoTime } from '@floodgate/platform';
 import { Controller, Inject } from '@nestjs/common';
 import { MailLoginTokens } from '../../identity/mail-login.tokens.js';
-import { Operation, type Answer, type Call } from '../../openapi/operation.decorator.js';
+import { Operation, type OperationResult, type Call } from '../../openapi/operation.decorator.js';
 import { LoginFlow } from './login-flow.js';
 
 /** Buyers log in with the code or the link in a mail. */
@@ -15,22 +15,22 @@ export class MailLoginController {
   ) {}
 
   @Operation('requestLoginCode')
-  async requestLoginCode({ body, request }: Call<'requestLoginCode'>): Promise<Answer> {
+  async requestLoginCode({ body, request }: Call<'requestLoginCode'>): Promise<OperationResult> {
     return this.tokens ? await this.flow.sendCode(request, body) : switchedOff();
   }
 
   @Operation('logInWithCode')
-  async logInWithCode({ body, request }: Call<'logInWithCode'>): Promise<Answer> {
+  async logInWithCode({ body, request }: Call<'logInWithCode'>): Promise<OperationResult> {
     return this.tokens ? tokenFor(await this.flow.useCode(request, body), this.tokens) : switchedOff();
   }
 
   @Operation('logInWithLink')
-  async logInWithLink({ body, request }: Call<'logInWithLink'>): Promise<Answer> {
+  async logInWithLink({ body, request }: Call<'logInWithLink'>): Promise<OperationResult> {
     return this.tokens ? tokenFor(await this.flow.useLink(request, body), this.tokens) : switchedOff();
   }
 }
 
-function tokenFor(proof: Outcome<{ mail: string }>, tokens: MailLoginTokens): Answer {
+function tokenFor(proof: Outcome<{ mail: string }>, tokens: MailLoginTokens): OperationResult {
   if (!proof.ok) return proof;
   const { mail } = proof.value;
   const { token, expiresMs } = tokens.issue(mail, Date.now());

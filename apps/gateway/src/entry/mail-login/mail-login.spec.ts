@@ -141,8 +141,8 @@ describe('the login by mail', () => {
         headers: { 'x-forwarded-for': `2001:db8:${at}::1` },
         body: { email: `b${at}@shop.example` },
       });
-    const answers = await Promise.all(Array.from({ length: 360 }, (_, at) => send(at)));
-    expect(new Set(answers.map(({ status }) => status))).toEqual(new Set([202, 403]));
+    const responses = await Promise.all(Array.from({ length: 360 }, (_, at) => send(at)));
+    expect(new Set(responses.map(({ status }) => status))).toEqual(new Set([202, 403]));
   });
 
   it('is off without its secret', async () => {

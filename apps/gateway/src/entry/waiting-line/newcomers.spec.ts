@@ -21,7 +21,7 @@ function waitingLineOf(seconds: number): WaitingLines {
 }
 
 /**
- * Plays pages that decide every three seconds whether they ask, and use an answer of the previous second.
+ * Plays pages that decide every three seconds whether they ask, and use a response of the previous second.
  * @returns for each second how many ask, and the wait that they were told
  */
 function play(

@@ -9,13 +9,13 @@ const expected = 0.01;
 const waitMinMs = 3_000;
 const waitMaxMs = 3_600_000;
 const stepMs = 1_000;
-/** Pages may use an answer that is this many steps old. */
+/** Pages may use a response that is this many steps old. */
 const stepsRead = 3;
 /** A larger share follows the number of pages faster, but makes it oscillate. */
 const learnt = 0.4;
 
 /**
- * Buyers who come after the opening. If each of them asked for a number at once, the answers would take the time of the
+ * Buyers who come after the opening. If each of them asked for a number at once, the responses would take the time of the
  * called buyers. So their pages read in a cached answer how long they should wait on average, and ask at a random time.
  * The gateway counts who asks, and concludes how many others wait.
  */

@@ -3,7 +3,7 @@ import { drawnNumber, pseudonymOf, type Refusal, type SaleDocument } from '@floo
 import { Batchers } from '@floodgate/platform';
 import { Backlog } from '../../limits/backlog.js';
 import { TokenBuckets } from '../../limits/token-buckets.js';
-import { isRefusal, Services, UnansweredError } from '../../services.js';
+import { isRefusal, Services, NoResponseError } from '../../services.js';
 import { Switches } from '../../switches/switches.js';
 import { WaitingLines } from '../../sale-cache/waiting-lines.js';
 
@@ -62,7 +62,7 @@ export class WaitingLineClient {
       const number = await this.batchers.request([document.saleId], { document, pseudonym, drawn });
       return { number: number || drawn, pseudonym };
     } catch (error) {
-      if (!(error instanceof UnansweredError)) throw error;
+      if (!(error instanceof NoResponseError)) throw error;
       return error.refusal;
     }
   }
@@ -75,7 +75,7 @@ export class WaitingLineClient {
     const { document } = all[0]!;
     const { saleId, opensAtMs, closesAtMs } = document;
     const { joined = 0, last = 0 } = this.waitingLines.of(saleId) ?? {};
-    const answer = await this.services.request(
+    const response = await this.services.request(
       'join-line',
       {
         saleId,
@@ -88,7 +88,7 @@ export class WaitingLineClient {
       },
       timeoutMs,
     );
-    if (isRefusal(answer)) throw new UnansweredError(answer);
-    return answer.value.numbers;
+    if (isRefusal(response)) throw new NoResponseError(response);
+    return response.value.numbers;
   }
 }

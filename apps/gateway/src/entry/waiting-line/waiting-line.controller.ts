@@ -1,7 +1,12 @@
 import { Controller } from '@nestjs/common';
 import { SaleCatalogue } from '../../sale-cache/sale-catalogue.js';
-import { Operation, type Answer, type Call, type writtenByHandler } from '../../openapi/operation.decorator.js';
-import { sendPrepared } from '../../openapi/tagged-answer.js';
+import {
+  Operation,
+  type OperationResult,
+  type Call,
+  type writtenByHandler,
+} from '../../openapi/operation.decorator.js';
+import { sendPrepared } from '../../openapi/tagged-response.js';
 import { isRefusal } from '../../services.js';
 import { PublicWaitingLines } from './public-waiting-lines.js';
 
@@ -14,7 +19,7 @@ export class WaitingLineController {
   ) {}
 
   @Operation('getSaleLine')
-  async getSaleLine(call: Call<'getSaleLine'>): Promise<Answer | typeof writtenByHandler> {
+  async getSaleLine(call: Call<'getSaleLine'>): Promise<OperationResult | typeof writtenByHandler> {
     const document = await this.catalogue.find(call.path.saleId);
     if (isRefusal(document)) return document;
     const waitingLine = await this.waitingLines.of(document);

@@ -58,7 +58,7 @@ export class WaitingLineReporter implements OnApplicationBootstrap {
     const load = this.load.read();
     const attempts = this.load.attempts.nextReport(waitingLines.length > 0 || load.judged >= busyFrom);
     if (!attempts) return;
-    const answer = await this.services.request(
+    const response = await this.services.request(
       'report-line',
       {
         gateway: this.gateway,
@@ -68,6 +68,6 @@ export class WaitingLineReporter implements OnApplicationBootstrap {
       },
       timeoutMs,
     );
-    if (!isRefusal(answer)) this.load.attempts.hear(answer.value);
+    if (!isRefusal(response)) this.load.attempts.hear(response.value);
   }
 }

@@ -74,7 +74,7 @@ const look = async () =>
 
 describe('a sale without a line', () => {
   it('shows that it has none, and issues entry tokens without a number', async () => {
-    // The check of the first answer compiles its schema. On a busy machine, the sale cache is too old afterwards.
+    // The check of the first response compiles its schema. On a busy machine, the sale cache is too old afterwards.
     await look();
     fixture.publish(sale);
     expect(await look()).toMatchObject({ state: 'none', counter: 0, last: 0, unitsLeft: 15, unitsUnpaid: 0 });
@@ -186,13 +186,13 @@ describe('a number', () => {
     const limit = jest.replaceProperty(limits, 'waitingMax', 2);
     const enterAll = () =>
       Promise.all(['buyer-4', 'buyer-5', 'buyer-6'].map((account) => enter({ join: true }, account)));
-    const answers = await enterAll();
+    const responses = await enterAll();
     fixture.gateway.app.get(WaitingLines, { strict: false }).forgetOld(Infinity);
     const withoutWaitingLine = await enterAll();
     limit.restore();
-    expect(answers.map(({ status }) => status)).toEqual([200, 200, 503]);
-    expect(answers[2]!.json).toMatchObject({ code: 'OVERLOADED' });
-    expect(Number(answers[2]!.headers['retry-after'])).toBeGreaterThanOrEqual(5);
+    expect(responses.map(({ status }) => status)).toEqual([200, 200, 503]);
+    expect(responses[2]!.json).toMatchObject({ code: 'OVERLOADED' });
+    expect(Number(responses[2]!.headers['retry-after'])).toBeGreaterThanOrEqual(5);
     expect(withoutWaitingLine.map(({ status }) => status)).toEqual([200, 200, 200]);
   });
 

@@ -1,6 +1,6 @@
 import { Controller } from '@nestjs/common';
 import type { ApiKeyView, NewApiKeyView } from '@floodgate/contracts';
-import { Operation, type Answer, type Call } from '../../openapi/operation.decorator.js';
+import { Operation, type OperationResult, type Call } from '../../openapi/operation.decorator.js';
 import { Services } from '../../services.js';
 import { hashOf, newSecret } from './api-key-secret.js';
 import { ApiKeyVerifier } from './api-key.verifier.js';
@@ -13,12 +13,12 @@ export class ApiKeyController {
     private readonly verifier: ApiKeyVerifier,
   ) {}
 
-  /** The secret leaves the gateway only in this answer, so no message, table or log of another service can have it. */
+  /** The secret leaves the gateway only in this response, so no message, table or log of another service can have it. */
   @Operation('createApiKey')
   async createApiKey({
     actor,
     body: { name, rights, expiresAt },
-  }: Call<'createApiKey'>): Promise<Answer<NewApiKeyView>> {
+  }: Call<'createApiKey'>): Promise<OperationResult<NewApiKeyView>> {
     const secret = newSecret();
     const created = await this.services.request('create-api-key', {
       actor,
@@ -33,7 +33,7 @@ export class ApiKeyController {
   }
 
   @Operation('revokeApiKey')
-  async revokeApiKey({ actor, path, query }: Call<'revokeApiKey'>): Promise<Answer<ApiKeyView>> {
+  async revokeApiKey({ actor, path, query }: Call<'revokeApiKey'>): Promise<OperationResult<ApiKeyView>> {
     const merchantId = query.merchantId ?? null;
     const revoked = await this.services.request('revoke-api-key', { actor, merchantId, id: path.id });
     if (revoked.ok) this.verifier.forget(path.id);

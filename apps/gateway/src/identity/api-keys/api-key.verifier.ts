@@ -1,11 +1,11 @@
 import { Injectable } from '@nestjs/common';
 import type { ActiveKey, Actor } from '@floodgate/contracts';
-import { isRefusal, Services, UnansweredError } from '../../services.js';
+import { isRefusal, Services, NoResponseError } from '../../services.js';
 import type { Identity } from '../jwt.js';
 import { StoredSecrets, type ValidSecret } from '../stored-secrets.js';
 import { hashOf, isWellFormed } from './api-key-secret.js';
 
-/** Finds out for whom a key acts. A gateway that gets no answer from promotion accepts no key. */
+/** Finds out for whom a key acts. A gateway that gets no response from promotion accepts no key. */
 @Injectable()
 export class ApiKeyVerifier {
   private readonly keys = new StoredSecrets({
@@ -27,9 +27,9 @@ export class ApiKeyVerifier {
   }
 
   private async findValid(hashes: string[]): Promise<ValidSecret[]> {
-    const answer = await this.services.request('check-api-keys', { hashes });
-    if (isRefusal(answer)) throw new UnansweredError(answer);
-    return answer.keys.map((key) => ({ hash: key.hash, actor: actorOf(key), expiresInMs: key.expiresInMs }));
+    const response = await this.services.request('check-api-keys', { hashes });
+    if (isRefusal(response)) throw new NoResponseError(response);
+    return response.keys.map((key) => ({ hash: key.hash, actor: actorOf(key), expiresInMs: key.expiresInMs }));
   }
 }
 

@@ -1,7 +1,7 @@
 import { refuseField, accountOfMail, type Outcome } from '@floodgate/contracts';
 import { Controller, Inject } from '@nestjs/common';
 import { gatewayConfigToken, type GatewayConfig } from '../../config.js';
-import { Operation, type Answer, type Call } from '../../openapi/operation.decorator.js';
+import { Operation, type OperationResult, type Call } from '../../openapi/operation.decorator.js';
 import { pageQuery } from '../../openapi/page-query.js';
 import { Services } from '../../services.js';
 import { StaffLogins } from './staff-logins.js';
@@ -20,17 +20,21 @@ export class StaffListController {
   }
 
   @Operation('listStaff')
-  listStaff({ query }: Call<'listStaff'>): Promise<Answer> {
+  listStaff({ query }: Call<'listStaff'>): Promise<OperationResult> {
     return this.services.request('list-staff', { fixedOperators: this.fixedOperators, ...pageQuery(query) });
   }
 
   @Operation('getApprovers')
-  getApprovers({ actor }: Call<'getApprovers'>): Promise<Answer> {
+  getApprovers({ actor }: Call<'getApprovers'>): Promise<OperationResult> {
     return this.services.request('get-approvers', { actor, hasStaffList: this.logins.isOn });
   }
 
   @Operation('saveStaffMember')
-  saveStaffMember({ actor, path, body: { roles, merchantId = null } }: Call<'saveStaffMember'>): Promise<Answer> {
+  saveStaffMember({
+    actor,
+    path,
+    body: { roles, merchantId = null },
+  }: Call<'saveStaffMember'>): Promise<OperationResult> {
     const { fixedOperators } = this;
     return this.change(path.email, (email) =>
       this.services.request('save-staff-member', { actor, fixedOperators, email, roles, merchantId }),
@@ -38,7 +42,7 @@ export class StaffListController {
   }
 
   @Operation('removeStaffMember')
-  removeStaffMember({ actor, path }: Call<'removeStaffMember'>): Promise<Answer> {
+  removeStaffMember({ actor, path }: Call<'removeStaffMember'>): Promise<OperationResult> {
     const { fixedOperators } = this;
     return this.change(path.email, (email) =>
       this.services.request('remove-staff-member', { actor, fixedOperators, email }),
@@ -46,7 +50,7 @@ export class StaffListController {
   }
 
   @Operation('endStaffLogins')
-  endStaffLogins({ actor, path }: Call<'endStaffLogins'>): Promise<Answer> {
+  endStaffLogins({ actor, path }: Call<'endStaffLogins'>): Promise<OperationResult> {
     const { fixedOperators } = this;
     return this.change(path.email, (email) =>
       this.services.request('end-staff-logins', { actor, fixedOperators, email }),

@@ -10,7 +10,7 @@ import {
 import { isoTime } from '@floodgate/platform';
 import { Inject, Injectable } from '@nestjs/common';
 import { gatewayConfigToken, type GatewayConfig } from '../../config.js';
-import { isRefusal, Services, UnansweredError } from '../../services.js';
+import { isRefusal, Services, NoResponseError } from '../../services.js';
 import { hashOf } from '../api-keys/api-key-secret.js';
 import type { Identity } from '../jwt.js';
 import { StoredSecrets, type ValidSecret } from '../stored-secrets.js';
@@ -21,7 +21,7 @@ export type LoginPlace = Pick<RequestOf<'send-login-code'>, 'area' | 'pageUrl' |
 
 const tokenBytes = 24;
 const wholeToken = new RegExp(`^${staffTokenPrefix}[0-9a-f]{${tokenBytes * 2}}$`);
-/** Operators need the console most while Postgres is away. The list cannot change then, so the last answer is almost always right. */
+/** Operators need the console most while Postgres is away. The list cannot change then, so the last response is almost always right. */
 const outageMs = 15 * 60_000;
 
 /** The logins of the staff list. A token is random and has no claims, so its roles are always those that the list has now. */
@@ -83,8 +83,8 @@ export class StaffLogins {
 
   private async findValid(hashes: string[]): Promise<ValidSecret[]> {
     const fixedOperators = this.config.STAFF_OPERATORS;
-    const answer = await this.services.request('check-staff-logins', { fixedOperators, hashes });
-    if (isRefusal(answer)) throw new UnansweredError(answer);
-    return answer.logins;
+    const response = await this.services.request('check-staff-logins', { fixedOperators, hashes });
+    if (isRefusal(response)) throw new NoResponseError(response);
+    return response.logins;
   }
 }

@@ -20,7 +20,7 @@ export interface MailOptions extends SmtpOptions {
 const dnsMs = 10_000;
 /** RFC 5321, 4.5.3.2: a server may take 5 minutes for its greeting, and 10 to accept a complete mail. */
 const greetingMs = 300_000;
-const answerMs = 600_000;
+const responseMs = 600_000;
 
 /** A person waits for the result of a check. */
 const verifyMs = 10_000;
@@ -55,7 +55,7 @@ export class SmtpClient {
       connectionTimeout: greetingMs,
       dnsTimeout: dnsMs,
       greetingTimeout: greetingMs,
-      socketTimeout: answerMs,
+      socketTimeout: responseMs,
       // The content of a message must never read a file or request a URL.
       disableFileAccess: true,
       disableUrlAccess: true,

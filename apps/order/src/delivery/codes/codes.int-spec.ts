@@ -34,7 +34,7 @@ describe('importing codes', () => {
     });
   });
 
-  it('returns the first answer again for a repeated chunk', async () => {
+  it('returns the first response again for a repeated chunk', async () => {
     const sale = await vouchers.sale([]);
     const importId = randomUUID();
     const once = await vouchers.import(sale, ['a', 'b'], { importId });
@@ -283,7 +283,7 @@ describe('changes to issued codes', () => {
       redeem([codes[1]!, codes[0]!]),
     ]);
     expect(together.filter(({ ok }) => ok)).toHaveLength(1);
-    expect(together.filter((answer) => !answer.ok && answer.code === 'INVALID_TRANSITION')).toHaveLength(2);
+    expect(together.filter((response) => !response.ok && response.code === 'INVALID_TRANSITION')).toHaveLength(2);
     expect(await vouchers.pool(sale)).toMatchObject({
       redeemed: 2,
       issued: 1,

@@ -4,7 +4,7 @@ import {
   codeText,
   merchantOf,
   refuse,
-  type Answer,
+  type ResponseOf,
   type RequestOf,
   type Outcome,
   type Refusal,
@@ -81,7 +81,12 @@ export class ManageCodes {
    * longer valid.
    */
   @Answers('redeem-codes')
-  async redeem({ actor, rid, codes, despiteWithdrawal }: RequestOf<'redeem-codes'>): Promise<Answer<'redeem-codes'>> {
+  async redeem({
+    actor,
+    rid,
+    codes,
+    despiteWithdrawal,
+  }: RequestOf<'redeem-codes'>): Promise<ResponseOf<'redeem-codes'>> {
     return this.withOrder(rid, async (tx, order) => {
       const sale = await this.codes.sales.read(tx, order.saleId);
       if (sale?.merchantId !== merchantOf(actor)) return noSuchOrder();
@@ -104,7 +109,7 @@ export class ManageCodes {
    * too few.
    */
   @Answers('reissue-codes')
-  async reissue({ actor, rid, key, codes, reason }: RequestOf<'reissue-codes'>): Promise<Answer<'reissue-codes'>> {
+  async reissue({ actor, rid, key, codes, reason }: RequestOf<'reissue-codes'>): Promise<ResponseOf<'reissue-codes'>> {
     const scope: KeyScope = { accountId: actor.accountId, route: 'reissue-codes', subject: rid, key };
     // Store only a digest of the request: the idempotency record must not show the codes.
     const fingerprint = createHash('sha256')

@@ -4,7 +4,7 @@ import {
   merchantOf,
   refuse,
   saleOfReservation,
-  type Answer,
+  type ResponseOf,
   type RequestOf,
   type Refusal,
   type View,
@@ -35,7 +35,7 @@ export class RedeemAtTillController {
    * Refusals: NOT_FOUND, INVALID_TRANSITION.
    */
   @Answers('redeem-at-till')
-  async redeem(request: RequestOf<'redeem-at-till'>): Promise<Answer<'redeem-at-till'>> {
+  async redeem(request: RequestOf<'redeem-at-till'>): Promise<ResponseOf<'redeem-at-till'>> {
     const { actor, codes } = request;
     return this.database.transaction(async (tx) => {
       const owners = await this.finder.owners(tx, merchantOf(actor), codes);
@@ -55,7 +55,7 @@ export class RedeemAtTillController {
 
   /** Says what `redeem` would do with a code. Refusals: NOT_FOUND, and INVALID_TRANSITION if the records of its sale are deleted. */
   @Answers('look-up-code')
-  async lookUp({ actor, code: typed, fuzzy }: RequestOf<'look-up-code'>): Promise<Answer<'look-up-code'>> {
+  async lookUp({ actor, code: typed, fuzzy }: RequestOf<'look-up-code'>): Promise<ResponseOf<'look-up-code'>> {
     const { owners, reader, redeemer } = this.codes;
     return this.database.transaction(async (tx) => {
       const [exact] = await this.finder.owners(tx, merchantOf(actor), [typed]);
@@ -124,7 +124,7 @@ export class RedeemAtTillController {
 }
 
 /**
- * Where the answer to a request with a `reference` is stored: with the buyer's keys of the first order, so that it is deleted with
+ * Where the response to a request with a `reference` is stored: with the buyer's keys of the first order, so that it is deleted with
  * them. The key is a digest, because the record must not show the codes.
  */
 function scopeOf(

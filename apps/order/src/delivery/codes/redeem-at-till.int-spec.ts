@@ -88,7 +88,7 @@ describe('a till that has only codes', () => {
     expect(await lookUp(sale, 'back-1')).toMatchObject({ value: { state: 'invalid' } });
   });
 
-  it('gets the same answer for the same reference, and a refusal for another', async () => {
+  it('gets the same response for the same reference, and a refusal for another', async () => {
     const sale = await vouchers.sale(['once-1']);
     await vouchers.fulfilled(await vouchers.paid(sale));
     const [first, second] = await Promise.all([redeem(sale, ['once-1'], 'a'), redeem(sale, ['once-1'], 'a')]);

@@ -4,7 +4,7 @@ import {
   refuse,
   refuseField,
   type Actor,
-  type Answer,
+  type ResponseOf,
   type RequestOf,
   type Refusal,
 } from '@floodgate/contracts';
@@ -44,14 +44,14 @@ export class HandOverController {
     actor,
     path: { id: rid },
     body: request,
-  }: RequestOf<'handOverOrder'>): Promise<Answer<'handOverOrder'>> {
+  }: RequestOf<'handOverOrder'>): Promise<ResponseOf<'handOverOrder'>> {
     const begun = await orRefusal(() => this.database.transaction((tx) => this.begin(tx, actor, rid, request)));
     if ('ok' in begun) return begun;
-    if (begun.payment) await this.webhooks.handleAnswer(outsideName, begun.payment);
+    if (begun.payment) await this.webhooks.handleResponse(outsideName, begun.payment);
     return this.database.transaction(async (tx) => {
       const found = await this.find(tx, actor, begun.order.rid);
       if ('ok' in found) return found;
-      // The goods count as gone by now, so a refund that came meanwhile does not change the answer.
+      // The goods count as gone by now, so a refund that came meanwhile does not change the response.
       const order = isRefunded(found.order)
         ? found.order
         : await this.handOver.fulfil(tx, actor.accountId, found.order);
@@ -77,7 +77,7 @@ export class HandOverController {
   ): Promise<{ order: OrderRow; payment?: ProviderPayment } | Refusal> {
     const found = await this.find(tx, actor, rid);
     if ('ok' in found) return found;
-    // An earlier request has replaced the order, but its answer may be lost.
+    // An earlier request has replaced the order, but its response may be lost.
     const replacement = found.order.state === 'CLOSED' ? await this.handOver.replacementOf(tx, found.order) : null;
     const order = replacement ?? found.order;
     const at = await this.handOver.handedOverAt(tx, order, reference ?? null);

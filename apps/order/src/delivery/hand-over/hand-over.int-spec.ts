@@ -68,14 +68,14 @@ describe('goods that are handed over', () => {
 
   it('fulfil their order once, and its units are not sold again', async () => {
     const placed = await at.orderIn('PAID');
-    const answers = await Promise.all([handedOver(placed), handedOver(placed)]);
-    const answer = {
+    const responses = await Promise.all([handedOver(placed), handedOver(placed)]);
+    const response = {
       orderId: placed.rid,
       state: 'FULFILLED',
       amount: { amount: price, currency },
-      handedOverAt: answers[0].handedOverAt,
+      handedOverAt: responses[0].handedOverAt,
     };
-    expect([...answers, await handedOver(placed)]).toEqual([answer, answer, answer]);
+    expect([...responses, await handedOver(placed)]).toEqual([response, response, response]);
     expect(await seen(placed)).toMatchObject({ state: 'FULFILLED' });
     const reported = () =>
       at.service.heard.filter(
@@ -86,15 +86,15 @@ describe('goods that are handed over', () => {
     expect(await at.service.client.request('refund-order', refund)).toMatchObject({ code: 'INVALID_TRANSITION' });
   });
 
-  it('keep their answer if a refund follows, but only for a till with a receipt', async () => {
+  it('keep their response if a refund follows, but only for a till with a receipt', async () => {
     const [placed, withoutReceipt] = [await at.orderIn('PAID'), await at.orderIn('PAID')];
-    const answer = await handedOver(placed, { reference: 'till-1' });
+    const response = await handedOver(placed, { reference: 'till-1' });
     await handedOver(withoutReceipt);
     for (const { rid } of [placed, withoutReceipt]) {
       const refund = { actor: merchant, rid, key: randomUUID(), reason: 'r', units: 'missing' } as const;
       expect(await at.service.client.request('refund-order', refund)).toMatchObject({ ok: true });
     }
-    expect(await handOver(placed, { reference: 'till-1' })).toEqual({ ok: true, value: answer });
+    expect(await handOver(placed, { reference: 'till-1' })).toEqual({ ok: true, value: response });
     expect(await handOver(withoutReceipt)).toMatchObject({ code: 'INVALID_TRANSITION' });
   });
 
@@ -147,11 +147,11 @@ describe('an order that is paid at pickup', () => {
     expect(await at.startPayment(placed)).toMatchObject({ code: 'INVALID_TRANSITION', extra: { state: 'ORDERED' } });
   });
 
-  it('is paid and fulfilled in one step, also if the answer is lost', async () => {
+  it('is paid and fulfilled in one step, also if the response is lost', async () => {
     const sale = await pickupSale();
     const placed = await at.order(sale);
-    const answers = await Promise.all([handedOver(placed), handedOver(placed)]);
-    expect(answers[0]).toEqual(answers[1]);
+    const responses = await Promise.all([handedOver(placed), handedOver(placed)]);
+    expect(responses[0]).toEqual(responses[1]);
     expect(await at.entries(placed)).toEqual(['HOLD', 'SELL']);
     const { orders } = await at.service.client.request('describe-orders', { rids: [placed.rid], actor: null });
     expect(orders[0]).toMatchObject({
@@ -164,10 +164,10 @@ describe('an order that is paid at pickup', () => {
   it('is given to one of two tills. The other learns when, and its receipt is not recorded', async () => {
     const placed = await at.order(await pickupSale());
     const tills = () => Promise.all(['till-1', 'till-2'].map((reference) => handOver(placed, { reference })));
-    const answers = await tills();
-    const handedOverAt = answers.find((answer) => answer.ok)?.value.handedOverAt;
-    expect(answers.filter(({ ok }) => !ok)).toMatchObject([{ extra: { state: 'FULFILLED', handedOverAt } }]);
-    expect(await tills()).toEqual(answers);
+    const responses = await tills();
+    const handedOverAt = responses.find((response) => response.ok)?.value.handedOverAt;
+    expect(responses.filter(({ ok }) => !ok)).toMatchObject([{ extra: { state: 'FULFILLED', handedOverAt } }]);
+    expect(await tills()).toEqual(responses);
     expect(await at.database.query('SELECT FROM payment WHERE rid = $1', [placed.rid])).toHaveLength(1);
   });
 
@@ -198,15 +198,15 @@ describe('an order that is paid at pickup', () => {
     expect(await errorsOf(sale)).toEqual([]);
   });
 
-  it('keeps its reference and its answer if only free units are left', async () => {
+  it('keeps its reference and its response if only free units are left', async () => {
     const sale = await saleOf([price, 0]);
     const placed = await orderOf(sale, oneOfEach(sale));
     await at.service.client.request('set-reference', { actor: merchant, rid: placed.rid, reference: 'shop-17' });
     const missing = oneOfEach(sale).slice(0, 1);
-    const answer = await handedOver(placed, { missing });
-    expect(await handedOver(placed, { missing })).toEqual(answer);
-    expect([await seen(placed), await seen({ ...placed, rid: answer.orderId })]).toMatchObject([
-      { cause: 'units-missing', replacedBy: answer.orderId, lines: [{ dropped: 1 }, { dropped: 0 }] },
+    const response = await handedOver(placed, { missing });
+    expect(await handedOver(placed, { missing })).toEqual(response);
+    expect([await seen(placed), await seen({ ...placed, rid: response.orderId })]).toMatchObject([
+      { cause: 'units-missing', replacedBy: response.orderId, lines: [{ dropped: 1 }, { dropped: 0 }] },
       { reference: 'shop-17', replaces: placed.rid, lines: [{ out: 1, owed: 0 }] },
     ]);
   });
@@ -246,10 +246,10 @@ describe('an order that is paid at pickup', () => {
     const item = sale.items[0]!.itemId;
     const placed = await orderOf(sale, [{ itemId: item, quantity: 3 }]);
     const missing = [{ itemId: item, quantity: 1 }];
-    const answer = await handedOver(placed, { missing });
-    expect(answer).toMatchObject({ state: 'FULFILLED', amount: { amount: 2 * price }, replaces: placed.rid });
-    expect(await handedOver(placed, { missing })).toEqual(answer);
-    const shorter = { rid: answer.orderId, accountId: placed.accountId };
+    const response = await handedOver(placed, { missing });
+    expect(response).toMatchObject({ state: 'FULFILLED', amount: { amount: 2 * price }, replaces: placed.rid });
+    expect(await handedOver(placed, { missing })).toEqual(response);
+    const shorter = { rid: response.orderId, accountId: placed.accountId };
     expect([await seen(placed), await seen(shorter)]).toMatchObject([
       { state: 'RELEASED', reason: 'out-of-inventory', replacedBy: shorter.rid },
       { state: 'FULFILLED', items: [{ quantity: 2 }], replaces: placed.rid },

@@ -121,7 +121,7 @@ it('writes off the units whose codes are lost after a refund at the provider, an
   ]);
   at.provider.settle(payment!.id, 'refunded');
   const found = await at.provider.read(payment!.id);
-  expect(await at.service.get(PaymentWebhookHandler).handleAnswer('sandbox', found!)).toBe('end-refunded');
+  expect(await at.service.get(PaymentWebhookHandler).handleResponse('sandbox', found!)).toBe('end-refunded');
   // The buyer has seen three codes, and one is left.
   expect(await units(sale)).toEqual({
     goods: { free: 3, sold: 0, burned: 0 },

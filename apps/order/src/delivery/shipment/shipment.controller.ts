@@ -1,4 +1,4 @@
-import { owedGoods, saleOfReservation, type Answer, type RequestOf } from '@floodgate/contracts';
+import { owedGoods, saleOfReservation, type ResponseOf, type RequestOf } from '@floodgate/contracts';
 import { Answers, Database, type Transaction } from '@floodgate/platform';
 import { Controller } from '@nestjs/common';
 import { SaleWithdrawalStore } from '../../payment/closing/sale-withdrawal/sale-withdrawal.store.js';
@@ -18,7 +18,7 @@ import { publicState } from '../../purchase/order/order.transitions.js';
 import { lockStock } from '../../stock/ledger/lane-stock.js';
 import { SaleStore } from '../../stock/sale/sale.store.js';
 
-type Noted = Required<Answer<'note-shipments'>>;
+type Noted = Required<ResponseOf<'note-shipments'>>;
 
 /** Turns the parcels of fulfilment into moves, and refuses parcels that must not leave. */
 @Controller()
@@ -32,7 +32,7 @@ export class ShipmentController {
   ) {}
 
   @Answers('note-shipments')
-  async note(request: RequestOf<'note-shipments'>): Promise<Answer<'note-shipments'>> {
+  async note(request: RequestOf<'note-shipments'>): Promise<ResponseOf<'note-shipments'>> {
     const noted: Noted[] = [];
     for (const [saleId, rids] of Map.groupBy(new Set(request.rids), (rid) => saleOfReservation(rid) ?? ''))
       noted.push(await this.database.transaction((tx) => this.move(tx, saleId, { ...request, rids })));

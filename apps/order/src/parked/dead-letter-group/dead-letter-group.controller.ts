@@ -4,7 +4,7 @@ import {
   refuse,
   refuseCursor,
   type Actor,
-  type Answer,
+  type ResponseOf,
   type RequestOf,
   type Outcome,
   type View,
@@ -39,7 +39,7 @@ export class DeadLetterGroupController {
   ) {}
 
   @Answers('listDeadLetterGroups')
-  async list({ query }: RequestOf<'listDeadLetterGroups'>): Promise<Answer<'listDeadLetterGroups'>> {
+  async list({ query }: RequestOf<'listDeadLetterGroups'>): Promise<ResponseOf<'listDeadLetterGroups'>> {
     const { limit, cursor = null } = query;
     if (cursor !== null && !/^\d{1,15}$/.test(cursor)) return refuseCursor();
     const rows = await this.groups.page(limit + 1, Number(cursor ?? 0));
@@ -51,7 +51,7 @@ export class DeadLetterGroupController {
   }
 
   @Answers('replayDeadLetterGroup')
-  replay({ actor, body: group }: RequestOf<'replayDeadLetterGroup'>): Promise<Answer<'replayDeadLetterGroup'>> {
+  replay({ actor, body: group }: RequestOf<'replayDeadLetterGroup'>): Promise<ResponseOf<'replayDeadLetterGroup'>> {
     return this.start(actor, 'replay', group, null);
   }
 
@@ -59,18 +59,18 @@ export class DeadLetterGroupController {
   discard({
     actor,
     body: { reason, ...group },
-  }: RequestOf<'discardDeadLetterGroup'>): Promise<Answer<'discardDeadLetterGroup'>> {
+  }: RequestOf<'discardDeadLetterGroup'>): Promise<ResponseOf<'discardDeadLetterGroup'>> {
     return this.start(actor, 'discard', group, reason);
   }
 
   @Answers('getDeadLetterRun')
-  async get({ path: { id } }: RequestOf<'getDeadLetterRun'>): Promise<Answer<'getDeadLetterRun'>> {
+  async get({ path: { id } }: RequestOf<'getDeadLetterRun'>): Promise<ResponseOf<'getDeadLetterRun'>> {
     const run = await this.runs.find(id);
     return run ? accept(run) : refuse('NOT_FOUND', 'letter-run-not-found');
   }
 
   @Answers('prolongDeadLetterGroup')
-  prolong(request: RequestOf<'prolongDeadLetterGroup'>): Promise<Answer<'prolongDeadLetterGroup'>> {
+  prolong(request: RequestOf<'prolongDeadLetterGroup'>): Promise<ResponseOf<'prolongDeadLetterGroup'>> {
     const { accountId } = request.actor;
     return this.withGroup(request.body, async (tx, group) => {
       const { letters, closesAt } = await this.groups.prolong(tx, group, request.body.minutes);

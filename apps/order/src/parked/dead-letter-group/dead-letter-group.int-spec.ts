@@ -22,8 +22,8 @@ const request = <N extends Parameters<OrderHarness['service']['client']['request
 ) => harness.service.client.request(name, body);
 
 async function groups(): Promise<DeadLetterGroupView[]> {
-  const answer = await request('listDeadLetterGroups', callOf({ query: { limit: 100 } }));
-  return answer.ok ? answer.value.items : [];
+  const response = await request('listDeadLetterGroups', callOf({ query: { limit: 100 } }));
+  return response.ok ? response.value.items : [];
 }
 
 /** Dead letters with the same cause, whose errors name different accounts. The oldest comes first. */
@@ -47,9 +47,9 @@ async function replayed(error: string): Promise<DeadLetterRunView> {
 
 const ended = ({ id }: DeadLetterRunView): Promise<DeadLetterRunView> =>
   eventually(async () => {
-    const answer = await request('getDeadLetterRun', callOf({ path: { id } }));
-    if (!answer.ok || answer.value.state === 'running') throw new Error('it is not over');
-    return answer.value;
+    const response = await request('getDeadLetterRun', callOf({ path: { id } }));
+    if (!response.ok || response.value.state === 'running') throw new Error('it is not over');
+    return response.value;
   });
 
 const states = (orders: readonly Placed[]) => Promise.all(orders.map((placed) => harness.state(placed)));
@@ -186,8 +186,8 @@ describe('the time until the orders of dead letters are closed', () => {
     await letters('is prolonged', dlq.poisoned(await harness.sale()));
     const group = { queue, error: causeOf('is prolonged') };
     for (const minutes of [120, 5]) {
-      const answer = await request('prolongDeadLetterGroup', callOf({ actor, body: { ...group, minutes } }));
-      expect(answer.ok && [answer.value.letters, minutesLeft(answer.value.closesAt)]).toEqual([1, 120]);
+      const response = await request('prolongDeadLetterGroup', callOf({ actor, body: { ...group, minutes } }));
+      expect(response.ok && [response.value.letters, minutesLeft(response.value.closesAt)]).toEqual([1, 120]);
     }
     await dlq.deliver(deadLetter({}, { lastError: 'no order waits' }));
     expect(
@@ -227,11 +227,11 @@ describe('the list of queues', () => {
       expect(look).toMatchObject({ waiting: before + 1, consumers: 0, retrying: 0, drainSeconds: null });
       expect(Date.now() - look!.oldestAtMs!).toBeGreaterThan(80_000);
     });
-    const answer = await request('listQueues', callOf({}));
-    expect(answer.ok && answer.value.items).toContainEqual(
+    const response = await request('listQueues', callOf({}));
+    expect(response.ok && response.value.items).toContainEqual(
       expect.objectContaining({ name: 'promotion.note-archived', waiting: before + 1, deadLetters: 0 }),
     );
-    expect(answer.ok && answer.value.items.find(({ name }) => name === queue)).toMatchObject({
+    expect(response.ok && response.value.items.find(({ name }) => name === queue)).toMatchObject({
       consumers: 1,
       deadLetters: expect.any(Number),
     });

@@ -9,7 +9,7 @@ const replaysMax = 100;
 /** Each discard is a transaction, because it closes orders. */
 const discardsMax = 20;
 /** How long a consumer has for these letters. Both times together are shorter than the lease of a run. */
-const answerMs = 10_000;
+const responseMs = 10_000;
 /** After this time, another run gets its turn. */
 const turnMs = 10_000;
 
@@ -51,7 +51,7 @@ export class DeadLetterRunsJob {
   /** Stops the run if a letter fails, or if no consumer takes it. Such letters still wait. */
   private async replay(run: WaitingRun, limit: number): Promise<Step> {
     const letters = await this.groups.next(run, limit);
-    const results = await this.replayer.replay(letters.map(replayable), answerMs);
+    const results = await this.replayer.replay(letters.map(replayable), responseMs);
     const processed = letters.filter((_, index) => results[index] === 'processed').map(({ id }) => id);
     await this.groups.settleReplayed(processed, run.accountId);
     const done = processed.length;

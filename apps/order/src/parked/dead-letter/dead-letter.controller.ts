@@ -1,4 +1,4 @@
-import type { Answer, RequestOf } from '@floodgate/contracts';
+import type { ResponseOf, RequestOf } from '@floodgate/contracts';
 import { Answers } from '@floodgate/platform';
 import { Controller } from '@nestjs/common';
 import { DeadLetterService } from './dead-letter.service.js';
@@ -13,13 +13,13 @@ export class DeadLetterController {
   ) {}
 
   @Answers('listDeadLetters')
-  list({ query }: RequestOf<'listDeadLetters'>): Promise<Answer<'listDeadLetters'>> {
+  list({ query }: RequestOf<'listDeadLetters'>): Promise<ResponseOf<'listDeadLetters'>> {
     const { limit, cursor = null, state = null, queue = null, error = null } = query;
     return state === 'retrying' ? this.retries.list(limit) : this.service.list(limit, cursor, { state, queue, error });
   }
 
   @Answers('getDeadLetter')
-  get({ path: { id } }: RequestOf<'getDeadLetter'>): Promise<Answer<'getDeadLetter'>> {
+  get({ path: { id } }: RequestOf<'getDeadLetter'>): Promise<ResponseOf<'getDeadLetter'>> {
     return this.retries.owns(id) ? this.retries.get(id) : this.service.get(id);
   }
 
@@ -28,7 +28,7 @@ export class DeadLetterController {
     actor,
     path: { id },
     query: { dryRun },
-  }: RequestOf<'replayDeadLetter'>): Promise<Answer<'replayDeadLetter'>> {
+  }: RequestOf<'replayDeadLetter'>): Promise<ResponseOf<'replayDeadLetter'>> {
     const service = this.retries.owns(id) ? this.retries : this.service;
     return dryRun ? service.rehearse(id) : service.replay(id, actor.accountId);
   }
@@ -38,7 +38,7 @@ export class DeadLetterController {
     actor,
     path: { id },
     body: { reason },
-  }: RequestOf<'discardDeadLetter'>): Promise<Answer<'discardDeadLetter'>> {
+  }: RequestOf<'discardDeadLetter'>): Promise<ResponseOf<'discardDeadLetter'>> {
     return this.service.discard(id, actor.accountId, reason);
   }
 }

@@ -353,11 +353,11 @@ describe('a message that waits for its next attempt', () => {
     const letter = deadLetter(placeOrderBody(placed), { attempts: 5 });
     // The retry queues of this harness keep a message for some milliseconds only. retry.queues.int-spec.ts tests real ones.
     const read = jest.spyOn(harness.service.get(RetryQueues), 'list').mockResolvedValue([letter]);
-    const answer = await harness.service.client.request(
+    const response = await harness.service.client.request(
       'listDeadLetters',
       callOf({ query: { limit: 5, state: 'retrying' } }),
     );
-    const [shown] = answer.ok ? answer.value.items : [];
+    const [shown] = response.ok ? response.value.items : [];
     expect(shown).toMatchObject({
       queue: 'order.place-order',
       state: 'retrying',
@@ -379,8 +379,11 @@ describe('a message that waits for its next attempt', () => {
   it('is not among the dead letters of a state', async () => {
     const { id } = await dlq.stored({ n: 1 });
     const ids = async (state: 'waiting' | 'discarded') => {
-      const answer = await harness.service.client.request('listDeadLetters', callOf({ query: { limit: 100, state } }));
-      return answer.ok ? answer.value.items.map((one) => one.id) : [];
+      const response = await harness.service.client.request(
+        'listDeadLetters',
+        callOf({ query: { limit: 100, state } }),
+      );
+      return response.ok ? response.value.items.map((one) => one.id) : [];
     };
     expect([(await ids('waiting')).includes(id), (await ids('discarded')).includes(id)]).toEqual([true, false]);
     await dlq.discard(id);

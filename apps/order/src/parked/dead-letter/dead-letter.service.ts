@@ -1,4 +1,4 @@
-import { accept, refuse, refuseCursor, type Answer, type Outcome, type View } from '@floodgate/contracts';
+import { accept, refuse, refuseCursor, type ResponseOf, type Outcome, type View } from '@floodgate/contracts';
 import { createLogger, Database, hashForLog, isoTime, PublishError, type Transaction } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
 import { AdminActs } from '../../common/admin-acts.js';
@@ -24,7 +24,7 @@ export class DeadLetterService {
   ) {}
 
   /** Newest first. Lists leave out the bodies (null). */
-  async list(limit: number, cursor: string | null, filter: DeadLetterFilter): Promise<Answer<'listDeadLetters'>> {
+  async list(limit: number, cursor: string | null, filter: DeadLetterFilter): Promise<ResponseOf<'listDeadLetters'>> {
     if (cursor !== null && !/^\d{1,15}$/.test(cursor)) return refuseCursor();
     const rows = await this.letters.page(limit + 1, cursor === null ? null : Number(cursor), filter);
     const items = rows.slice(0, limit).map((row) => ({ ...viewOf(row), body: null }));
@@ -40,7 +40,7 @@ export class DeadLetterService {
    * Sends the unchanged message to its queue again, under its own id, with a new attempt count. The letter's row stays
    * locked until the broker confirms, so that two operators cannot send it at the same time.
    */
-  async replay(id: string, actor: string): Promise<Answer<'replayDeadLetter'>> {
+  async replay(id: string, actor: string): Promise<ResponseOf<'replayDeadLetter'>> {
     return this.decide(id, async (tx, letter) => {
       if (letter.state !== 'waiting') return accept({ id, dryRun: false, outcome: `already-${letter.state}` });
       try {
@@ -60,7 +60,7 @@ export class DeadLetterService {
   }
 
   /** Predicts what {@link replay} would do now. Changes nothing and does not lock the letter. */
-  async rehearse(id: string): Promise<Answer<'replayDeadLetter'>> {
+  async rehearse(id: string): Promise<ResponseOf<'replayDeadLetter'>> {
     const letter = await this.letters.find(id);
     if (!letter) return refuse('NOT_FOUND', 'dead-letter-not-found');
     if (letter.state !== 'waiting') return accept({ id, dryRun: true, outcome: `already-${letter.state}` });

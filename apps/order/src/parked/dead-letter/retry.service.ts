@@ -1,5 +1,5 @@
 import { createHash } from 'node:crypto';
-import { accept, refuse, type Answer, type Outcome, type View } from '@floodgate/contracts';
+import { accept, refuse, type ResponseOf, type Outcome, type View } from '@floodgate/contracts';
 import {
   createLogger,
   Database,
@@ -58,7 +58,7 @@ export class RetryService {
   }
 
   /** Sends one message, or all with {@link allRetrying}, to its queue now. */
-  async replay(id: string, actor: string): Promise<Answer<'replayDeadLetter'>> {
+  async replay(id: string, actor: string): Promise<ResponseOf<'replayDeadLetter'>> {
     return reachable(async () => {
       const { sent, all } = await this.waiting.retryNow(
         (letter) => id === allRetrying || idOf(letter) === id,
@@ -81,7 +81,7 @@ export class RetryService {
     });
   }
 
-  async rehearse(id: string): Promise<Answer<'replayDeadLetter'>> {
+  async rehearse(id: string): Promise<ResponseOf<'replayDeadLetter'>> {
     return reachable(async () => {
       const letter = id === allRetrying ? (await this.waiting.list(1))[0] : await this.find(id);
       if (letter) return accept({ id, dryRun: true, outcome: await this.replays.rehearse(letter) });

@@ -1,4 +1,4 @@
-import { accept, refuse, type Answer } from '@floodgate/contracts';
+import { accept, refuse, type ResponseOf } from '@floodgate/contracts';
 import { Answers, InfrastructureError, QueueInspector } from '@floodgate/platform';
 import { Controller } from '@nestjs/common';
 import { DeadLetterStore } from '../dead-letter/dead-letter.store.js';
@@ -9,7 +9,7 @@ const keptMs = 2_000;
 /** Shows operators what waits in the queues of all services. */
 @Controller()
 export class QueuesController {
-  private look: { atMs: number; answer: Promise<Answer<'listQueues'>> } | undefined;
+  private look: { atMs: number; answer: Promise<ResponseOf<'listQueues'>> } | undefined;
 
   constructor(
     private readonly inspector: QueueInspector,
@@ -17,13 +17,13 @@ export class QueuesController {
   ) {}
 
   @Answers('listQueues')
-  list(): Promise<Answer<'listQueues'>> {
+  list(): Promise<ResponseOf<'listQueues'>> {
     const now = performance.now();
     if (!this.look || now - this.look.atMs > keptMs) this.look = { atMs: now, answer: this.read() };
     return this.look.answer;
   }
 
-  private async read(): Promise<Answer<'listQueues'>> {
+  private async read(): Promise<ResponseOf<'listQueues'>> {
     const waitingLetters = await this.letters.waitingByQueue();
     try {
       const looks = await this.inspector.lookAtAll();

@@ -1,4 +1,4 @@
-import { accept, refuseCursor, type Answer, type RequestOf } from '@floodgate/contracts';
+import { accept, refuseCursor, type ResponseOf, type RequestOf } from '@floodgate/contracts';
 import { Answers } from '@floodgate/platform';
 import { Controller } from '@nestjs/common';
 import { StuckSagaStore } from './stuck-saga.store.js';
@@ -9,7 +9,7 @@ export class StuckSagaController {
   constructor(private readonly sagas: StuckSagaStore) {}
 
   @Answers('listSagas')
-  async list({ query }: RequestOf<'listSagas'>): Promise<Answer<'listSagas'>> {
+  async list({ query }: RequestOf<'listSagas'>): Promise<ResponseOf<'listSagas'>> {
     const { limit, cursor = null } = query;
     const page = await this.sagas.page(limit, cursor);
     return page ? accept(page) : refuseCursor();

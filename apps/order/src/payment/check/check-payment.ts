@@ -1,4 +1,4 @@
-import { accept, refuse, type Answer, type RequestOf, type PaymentProgress } from '@floodgate/contracts';
+import { accept, refuse, type ResponseOf, type RequestOf, type PaymentProgress } from '@floodgate/contracts';
 import { ProviderUnavailableError } from '@floodgate/payment-providers';
 import { Answers, Database } from '@floodgate/platform';
 import { Controller } from '@nestjs/common';
@@ -8,8 +8,8 @@ import { PaymentProviders } from '../provider/payment-providers.js';
 import { PaymentWebhookHandler } from '../race/payment-webhook-handler.js';
 import QuickLRU from 'quick-lru';
 
-/** For this time, repeated questions of a buyer get the same answer, so that reloading a page does not cost calls to the provider. */
-const answerReusedMs = 1_000;
+/** For this time, repeated questions of a buyer get the same response, so that reloading a page does not cost calls to the provider. */
+const responseReusedMs = 1_000;
 
 /**
  * Finds out how far the payment of an order is, for buyers who return before the provider's webhook. If the payment is settled, the order
@@ -17,7 +17,10 @@ const answerReusedMs = 1_000;
  */
 @Controller()
 export class CheckPayment {
-  private readonly recent = new QuickLRU<string, Promise<PaymentProgress>>({ maxSize: 1_000, maxAge: answerReusedMs });
+  private readonly recent = new QuickLRU<string, Promise<PaymentProgress>>({
+    maxSize: 1_000,
+    maxAge: responseReusedMs,
+  });
 
   constructor(
     private readonly database: Database,
@@ -28,7 +31,7 @@ export class CheckPayment {
   ) {}
 
   @Answers('check-payment')
-  async check({ rid, accountId }: RequestOf<'check-payment'>): Promise<Answer<'check-payment'>> {
+  async check({ rid, accountId }: RequestOf<'check-payment'>): Promise<ResponseOf<'check-payment'>> {
     const order = await this.orders.find(rid, accountId);
     if (!order) return refuse('NOT_FOUND', 'own-order-not-found');
     const requested = this.recent.get(rid) ?? this.progressOf(order);
@@ -54,7 +57,7 @@ export class CheckPayment {
     const found = payment.state === 'STARTING' ? null : await this.providers.of(payment).read(payment.paymentId);
     if (!found || found.state === 'closed') return 'none';
     if (found.state === 'open') return found.isConfirming ? 'confirming' : 'open';
-    await this.webhooks.handleAnswer(payment.provider, found);
+    await this.webhooks.handleResponse(payment.provider, found);
     return found.state === 'captured' || found.state === 'declined' ? found.state : 'none';
   }
 }

@@ -4,13 +4,13 @@ import { Injectable } from '@nestjs/common';
 import { Counter, Gauge } from 'prom-client';
 import { PaymentProviders } from '../provider/payment-providers.js';
 import { PaymentWebhookHandler } from '../race/payment-webhook-handler.js';
-import { UnansweredStore, type Unanswered } from './unanswered.store.js';
+import { PolledPaymentStore, type PolledPayment } from './polled-payment.store.js';
 
 /** Requests in flight at once, and batches per run: a backlog after an outage must not overload the provider. */
 const batchMax = 32;
 const batchesMax = 4;
 
-const unansweredGauge = new Gauge({
+const overdueGauge = new Gauge({
   name: 'floodgate_payments_unanswered',
   help: 'Open payments whose provider is overdue to be asked.',
   labelNames: ['provider'],
@@ -31,7 +31,7 @@ export class PaymentPoller {
   private readonly silent = new Set<string>();
 
   constructor(
-    private readonly unanswered: UnansweredStore,
+    private readonly polled: PolledPaymentStore,
     private readonly providers: PaymentProviders,
     private readonly webhooks: PaymentWebhookHandler,
   ) {}
@@ -40,26 +40,26 @@ export class PaymentPoller {
   @Job({ name: 'payment-poller', everyMs: 2_000, watches: ['payment'] })
   async run(stopping: AbortSignal): Promise<void> {
     await Promise.all(this.providers.all.map((provider) => this.runFor(provider, stopping)));
-    const waiting = await this.unanswered.waiting();
+    const waiting = await this.polled.waiting();
     for (const name of new Set([...this.providers.names, ...waiting.keys()]))
-      unansweredGauge.set({ provider: name }, waiting.get(name) ?? 0);
+      overdueGauge.set({ provider: name }, waiting.get(name) ?? 0);
   }
 
   private async runFor(provider: PaymentProvider, stopping: AbortSignal): Promise<void> {
     for (let batch = 0; batch < batchesMax && !stopping.aborted; batch++) {
       const limit = this.silent.has(provider.name) ? 1 : batchMax;
-      const open = await this.unanswered.takeOpen(provider.name, limit);
-      const ended = open.length < limit ? await this.unanswered.takeEnded(provider.name, limit - open.length) : [];
+      const open = await this.polled.takeOpen(provider.name, limit);
+      const ended = open.length < limit ? await this.polled.takeEnded(provider.name, limit - open.length) : [];
       const taken = [...open, ...ended];
-      const answered = await Promise.all(taken.map((payment) => this.pollProvider(provider, payment)));
-      await this.unanswered.putBack(taken.filter((_, index) => !answered[index]).map(({ paymentId }) => paymentId));
-      if (taken.length > 0) this.silent[answered.includes(true) ? 'delete' : 'add'](provider.name);
+      const responded = await Promise.all(taken.map((payment) => this.pollProvider(provider, payment)));
+      await this.polled.putBack(taken.filter((_, index) => !responded[index]).map(({ paymentId }) => paymentId));
+      if (taken.length > 0) this.silent[responded.includes(true) ? 'delete' : 'add'](provider.name);
       if (taken.length < limit || this.silent.has(provider.name)) return;
     }
   }
 
   /** False: the provider did not answer. */
-  private async pollProvider(provider: PaymentProvider, { paymentId, state }: Unanswered): Promise<boolean> {
+  private async pollProvider(provider: PaymentProvider, { paymentId, state }: PolledPayment): Promise<boolean> {
     const count = (outcome: string) => pollsCounter.inc({ provider: provider.name, outcome });
     try {
       const found = await provider.read(paymentId);
@@ -74,7 +74,7 @@ export class PaymentPoller {
         // order.
         count(found.state);
       } else {
-        count(await this.webhooks.handleAnswer(provider.name, found));
+        count(await this.webhooks.handleResponse(provider.name, found));
       }
       return true;
     } catch (error) {

@@ -26,7 +26,7 @@ export class ReplacedPaymentCloser {
     const found = await this.providers.of(payment).close(paymentOrderOf(payment));
     if (found.state === 'open') throw new Error('the provider leaves the payment open');
     if (found.state === 'captured' || found.state === 'refunded')
-      await this.webhooks.handleAnswer(payment.provider, found);
+      await this.webhooks.handleResponse(payment.provider, found);
     await this.replaced.done(payment.paymentId);
   }
 }

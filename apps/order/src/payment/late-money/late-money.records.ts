@@ -7,7 +7,7 @@ import { PaymentStore, type PaymentStanding } from '../money-records/payment.sto
 import { ReacquisitionStore, type Reacquisition } from '../money-records/reacquisition.store.js';
 import { ReplacedPaymentStore } from '../money-records/replaced-payment.store.js';
 import { RequestRefund } from '../money-records/request-refund.js';
-import { startAnswer } from '../start/start-answer.js';
+import { startResponse } from '../start/start-response.js';
 
 /**
  * Records what happens to late money (money captured after its order was closed): it pays the new order, or it is
@@ -40,13 +40,13 @@ export class LateMoneyRecords {
     const payments = await this.payments.ofOrders(tx, [late]);
     if (!(await this.payments.takeOver(tx, late.paymentId, order))) return false;
     await this.refunds.requestSurplus(tx, order);
-    // The answer to the request that opened the payment was derived from the payment's row. That row names another
-    // order from here on, so the answer is stored for repeated requests.
+    // The response to the request that opened the payment was derived from the payment's row. That row names another
+    // order from here on, so the response is stored for repeated requests.
     const payment = payments.find(({ paymentId }) => paymentId === late.paymentId);
     if (payment?.startKey) {
       const { accountId, rid: subject } = late;
       const scope = { accountId, route: 'start-payment', subject, key: payment.startKey } as const;
-      await this.keys.bind(tx, scope, startAnswer(payment));
+      await this.keys.bind(tx, scope, startResponse(payment));
     }
     // The buyer may have started another payment for the new order. Replace it.
     await this.replaced.replaceLive(tx, [order]);

@@ -47,7 +47,7 @@ export class LateMoney {
   }
 
   /**
-   * Refunds the money, because there will be no new order. `unsure`: the answer to an earlier reserve request was lost,
+   * Refunds the money, because there will be no new order. `unsure`: the response to an earlier reserve request was lost,
    * so units may be reserved. Then a closed order is written in the new order's place first. If the new order exists
    * already, nothing is refunded, and the result is `waiting`.
    */

@@ -5,7 +5,7 @@ import { OrderStore } from '../../purchase/order/order.store.js';
 import { SaleStore } from '../../stock/sale/sale.store.js';
 import {
   LatePaymentHarness,
-  reserveAnswers,
+  reserveResponses,
   reserveAttempts,
   reserved,
   type LatePayment,
@@ -138,7 +138,7 @@ describe('late money (captured after its order was closed) in a sale that reserv
     'is refunded once if the reservation is refused with %s, and the buyer is notified',
     async (word) => {
       const all = await harness.late();
-      reserveAnswers.set(all.renewed.rid, [{ word }]);
+      reserveResponses.set(all.renewed.rid, [{ word }]);
       await harness.notify(all, 'captured');
       await eventually(() => harness.expectRefunded(all, word));
       await eventually(() => expect(harness.announced('payment.returned', all.old.rid)).toHaveLength(1));
@@ -155,16 +155,16 @@ describe('late money (captured after its order was closed) in a sale that reserv
 
   it.each(['unavailable', 'paused'] as const)('retries the reservation under the same id after %s', async (word) => {
     const all = await harness.late();
-    reserveAnswers.set(all.renewed.rid, [{ word }, reserved]);
+    reserveResponses.set(all.renewed.rid, [{ word }, reserved]);
     await harness.notify(all, 'captured');
     await eventually(() => harness.expectReacquired(all));
     expect(reserveAttempts.filter(({ rid }) => rid === all.renewed.rid).length).toBeGreaterThanOrEqual(2);
     expect(await at.units(all.sale)).toEqual({ held: 0, sold: 1, free: 2 });
   });
 
-  it('takes one unit if the answer is lost after the units were held', async () => {
+  it('takes one unit if the response is lost after the units were held', async () => {
     const all = await harness.late();
-    reserveAnswers.set(all.renewed.rid, [{ word: 'outcome-unknown', reserves: true }, { word: 'sold-out' }]);
+    reserveResponses.set(all.renewed.rid, [{ word: 'outcome-unknown', reserves: true }, { word: 'sold-out' }]);
     await harness.notify(all, 'captured');
     await eventually(() => harness.expectReacquired(all));
     expect(await at.units(all.sale)).toEqual({ held: 0, sold: 1, free: 2 });
@@ -172,7 +172,7 @@ describe('late money (captured after its order was closed) in a sale that reserv
 
   it('closes the new order before the refund if an earlier reserve request may have arrived', async () => {
     const all = await harness.late();
-    reserveAnswers.set(all.renewed.rid, [{ word: 'outcome-unknown' }, { word: 'sold-out' }]);
+    reserveResponses.set(all.renewed.rid, [{ word: 'outcome-unknown' }, { word: 'sold-out' }]);
     await harness.notify(all, 'captured');
     await eventually(() => harness.expectRefunded(all, 'sold-out'));
     await expect(at.state(all.renewed)).resolves.toBe('CLOSED order-rejected');
@@ -232,7 +232,7 @@ describe('late money (captured after its order was closed) in a sale that reserv
 
   it('has one effect when several jobs work on it at once, and after a crash at any step', async () => {
     const all = await harness.late({}, 2);
-    reserveAnswers.set(all.renewed.rid, [reserved]);
+    reserveResponses.set(all.renewed.rid, [reserved]);
     await harness.notify(all, 'captured');
     const jobs = Array.from(
       { length: 4 },
@@ -282,7 +282,7 @@ describe('late money (captured after its order was closed) in a sale that reserv
 
   it('is refunded if the reserve service does not answer for too long', async () => {
     const all = await harness.late();
-    reserveAnswers.set(all.renewed.rid, [{ word: 'unavailable' }]);
+    reserveResponses.set(all.renewed.rid, [{ word: 'unavailable' }]);
     await harness.notify(all, 'captured');
     await eventually(async () =>
       expect(
@@ -302,7 +302,7 @@ describe('late money (captured after its order was closed) in a sale that reserv
 
   it('is not refunded again if the provider refunds it meanwhile', async () => {
     const all = await harness.late();
-    reserveAnswers.set(all.renewed.rid, [{ word: 'unavailable' }]);
+    reserveResponses.set(all.renewed.rid, [{ word: 'unavailable' }]);
     await harness.notify(all, 'captured');
     at.provider.settle(all.paymentId, 'refunded');
     expect(await harness.notify(all, 'refunded')).toBe('keep');
@@ -319,7 +319,7 @@ describe('late money (captured after its order was closed) in a sale that reserv
 
   it('pays the new order and is refunded if the sale is withdrawn meanwhile', async () => {
     const all = await harness.late();
-    reserveAnswers.set(all.renewed.rid, [{ word: 'unavailable' }]);
+    reserveResponses.set(all.renewed.rid, [{ word: 'unavailable' }]);
     await harness.notify(all, 'captured');
     const { rid, accountId, reservation } = all.renewed;
     await at.database.transaction((tx) =>

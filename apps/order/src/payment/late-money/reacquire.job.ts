@@ -56,7 +56,7 @@ export class ReacquireJob {
     const { answer, word } = await this.reserveClient.reserve(late);
     crashPoint('reacquire.after-reserve');
     if (answer === 'held') return 'waiting';
-    // An earlier request may have succeeded although its answer was lost.
+    // An earlier request may have succeeded although its response was lost.
     if (answer === 'refused') return this.money.giveUp(late, word, late.attempts > 1);
     throw new Error(`the reservation was answered with ${word}`);
   }

@@ -11,7 +11,7 @@ export type ReserveOutcome = { answer: 'held' | 'refused' | 'unknown'; word: str
 
 const timeoutMs = 3_000;
 /**
- * After this time, seckill ignores the request. This only prevents units from being reserved hours later: a late answer
+ * After this time, seckill ignores the request. This only prevents units from being reserved hours later: a late response
  * does no harm, because a retry has the same id.
  */
 const goodForMs = 60_000;

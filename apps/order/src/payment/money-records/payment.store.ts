@@ -27,7 +27,7 @@ export interface PaymentRow {
   /** The order id that the provider has for this payment, if its money pays another order now. Null: `rid` itself. */
   openedFor: string | null;
   /**
-   * The idempotency key of the request that opened the payment. Its answer follows from this row. Null if the answer is stored
+   * The idempotency key of the request that opened the payment. Its response follows from this row. Null if the response is stored
    * with the key (idempotency-key.store.ts).
    */
   startKey: string | null;

@@ -201,7 +201,7 @@ export class RefundStore {
 
   /**
    * Stops the requests to the provider after many refusals. The refund keeps its id there: the provider may have accepted an early request
-   * whose answer was lost, and a new id would return the money twice.
+   * whose response was lost, and a new id would return the money twice.
    */
   async leaveRefusedToStaff({ paymentId, number }: RefundKey, problem: string): Promise<void> {
     await this.database.query({

@@ -146,9 +146,9 @@ describe('a payment that the shop reports', () => {
   it('pays the order once, however often it is reported, and keeps what the buyer really paid', async () => {
     const placed = await at.order(sale);
     const paid = { amount: 200, currency };
-    const answers = await Promise.all([1, 2, 3].map(() => reported(placed, { paid })));
-    expect(new Set(answers.map((one) => JSON.stringify(one))).size).toBe(1);
-    expect(answers[0]).toMatchObject({ orderId: placed.rid, state: 'PAID', money: 'CAPTURED', refunds: [] });
+    const responses = await Promise.all([1, 2, 3].map(() => reported(placed, { paid })));
+    expect(new Set(responses.map((one) => JSON.stringify(one))).size).toBe(1);
+    expect(responses[0]).toMatchObject({ orderId: placed.rid, state: 'PAID', money: 'CAPTURED', refunds: [] });
     expect(await at.entries(placed)).toEqual(['HOLD', 'SELL']);
     const { orders } = await at.service.client.request('describe-orders', { rids: [placed.rid], actor: null });
     expect(orders[0]!.payments).toEqual([
@@ -349,10 +349,10 @@ describe('a refund that only the shop can make', () => {
 
   it('leaves the statement and our records equal', async () => {
     const request = { path: { provider: 'outside' } };
-    const answer = await at.service.client.request('compareSettlement', callOf(request), { timeoutMs: 20_000 });
-    if (!answer.ok) throw new Error(answer.detail);
-    expect(answer.value.payments.there).toBeGreaterThanOrEqual(returned.length);
-    const differing = new Set(answer.value.differences.map(({ orderId }) => orderId));
+    const response = await at.service.client.request('compareSettlement', callOf(request), { timeoutMs: 20_000 });
+    if (!response.ok) throw new Error(response.detail);
+    expect(response.value.payments.there).toBeGreaterThanOrEqual(returned.length);
+    const differing = new Set(response.value.differences.map(({ orderId }) => orderId));
     expect(returned.filter(({ rid }) => differing.has(rid))).toEqual([]);
   });
 });

@@ -1,4 +1,4 @@
-import { accept, because, merchantOf, refuseField, type Answer, type RequestOf } from '@floodgate/contracts';
+import { accept, because, merchantOf, refuseField, type ResponseOf, type RequestOf } from '@floodgate/contracts';
 import { Answers, Database } from '@floodgate/platform';
 import { Controller } from '@nestjs/common';
 import { noSuchOrder } from '../../purchase/order/order.row.js';
@@ -19,7 +19,11 @@ export class ReportMoneyController {
 
   /** Answers after the order has changed. After a crash or an error, the shop repeats its report, and the result is the same. */
   @Answers('reportMoney')
-  async report({ actor, path: { id: rid }, body: report }: RequestOf<'reportMoney'>): Promise<Answer<'reportMoney'>> {
+  async report({
+    actor,
+    path: { id: rid },
+    body: report,
+  }: RequestOf<'reportMoney'>): Promise<ResponseOf<'reportMoney'>> {
     // The API has no maximum, but a larger amount could not be stored exactly.
     if (report.paid && !Number.isSafeInteger(report.paid.amount))
       return refuseField(
@@ -36,7 +40,7 @@ export class ReportMoneyController {
     if ('ok' in recorded) return recorded;
     const { payment, refundId, order } = recorded;
     if (refundId) await this.webhooks.handleRefund(outsideName, payment, refundId);
-    else await this.webhooks.handleAnswer(outsideName, payment);
+    else await this.webhooks.handleResponse(outsideName, payment);
     return accept(await this.money.view(order, payment.paymentId));
   }
 }

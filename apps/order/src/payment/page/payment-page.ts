@@ -6,7 +6,7 @@ import {
   chargesOf,
   orderNumber,
   refuse,
-  type Answer,
+  type ResponseOf,
   type RequestOf,
   type Outcome,
   type Refusal,
@@ -53,7 +53,7 @@ export class PaymentPage {
 
   /** Refusals: NOT_FOUND, INVALID_REQUEST (the provider), INVALID_TRANSITION, UNAVAILABLE. */
   @Answers('use-payment-page')
-  async use(request: RequestOf<'use-payment-page'>): Promise<Answer<'use-payment-page'>> {
+  async use(request: RequestOf<'use-payment-page'>): Promise<ResponseOf<'use-payment-page'>> {
     const payment = await this.payments.find(request.paymentId);
     if (!payment) return noSuchPayment();
     if (!isOpen(payment)) return accept(this.view(payment, null));
@@ -104,10 +104,10 @@ export class PaymentPage {
   /** The payment after a question to its provider, if none was asked lately. */
   private async lookedAt(payment: PagePayment): Promise<PagePayment> {
     if (this.requested.has(payment.paymentId)) return payment;
-    const answer = { isConfirming: false };
-    this.requested.set(payment.paymentId, answer);
+    const response = { isConfirming: false };
+    this.requested.set(payment.paymentId, response);
     try {
-      answer.isConfirming = (await this.checks.progressOf(payment)) === 'confirming';
+      response.isConfirming = (await this.checks.progressOf(payment)) === 'confirming';
     } catch (error) {
       if (!(error instanceof ProviderUnavailableError)) throw error;
     }

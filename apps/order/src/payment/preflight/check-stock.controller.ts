@@ -1,4 +1,4 @@
-import type { Answer, RequestOf } from '@floodgate/contracts';
+import type { ResponseOf, RequestOf } from '@floodgate/contracts';
 import { Answers } from '@floodgate/platform';
 import { Controller } from '@nestjs/common';
 import { CodePoolStore } from '../../stock/codes/pool/code-pool.store.js';
@@ -18,7 +18,7 @@ export class CheckStockController {
   ) {}
 
   @Answers('check-stock')
-  async check({ saleId, merchantId, skuIds, currency }: RequestOf<'check-stock'>): Promise<Answer<'check-stock'>> {
+  async check({ saleId, merchantId, skuIds, currency }: RequestOf<'check-stock'>): Promise<ResponseOf<'check-stock'>> {
     const [copy, inventory, codes, payments] = await Promise.all([
       this.stock.copyOf(saleId),
       merchantId === undefined ? [] : this.stock.inventoryFor(saleId, merchantId, skuIds),

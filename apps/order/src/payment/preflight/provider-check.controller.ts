@@ -1,4 +1,4 @@
-import { accept, because, refuse, worstResult, type Answer, type RequestOf, type View } from '@floodgate/contracts';
+import { accept, because, refuse, worstResult, type ResponseOf, type RequestOf, type View } from '@floodgate/contracts';
 import { Answers, Database, isoTime } from '@floodgate/platform';
 import { Controller } from '@nestjs/common';
 import { AdminActs } from '../../common/admin-acts.js';
@@ -16,7 +16,7 @@ export class ProviderCheckController {
   ) {}
 
   @Answers('name-providers')
-  names(): Answer<'name-providers'> {
+  names(): ResponseOf<'name-providers'> {
     return { providers: this.providers.choices };
   }
 
@@ -24,7 +24,7 @@ export class ProviderCheckController {
   async check({
     actor,
     path: { provider: name },
-  }: RequestOf<'checkPaymentProvider'>): Promise<Answer<'checkPaymentProvider'>> {
+  }: RequestOf<'checkPaymentProvider'>): Promise<ResponseOf<'checkPaymentProvider'>> {
     const { choices } = this.providers;
     if (!choices.includes(name))
       return refuse('NOT_FOUND', because('provider-not-set-up', { providers: choices.join(', ') || 'none' }));

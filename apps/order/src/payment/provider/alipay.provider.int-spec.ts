@@ -103,14 +103,14 @@ async function audited({ placed }: Started): Promise<Record<string, number[]>> {
 /** The kinds of differences that a comparison with Alipay finds for an order. */
 async function compared({ placed }: Started): Promise<string[]> {
   const { client } = at.service;
-  const answer = await client.request('compareSettlement', callOf({ path: { provider: 'alipay' } }), {
+  const response = await client.request('compareSettlement', callOf({ path: { provider: 'alipay' } }), {
     timeoutMs: 20_000,
   });
-  if (!answer.ok) throw new Error(answer.detail);
+  if (!response.ok) throw new Error(response.detail);
   const view = await eventually(async () => {
     const read = await client.request(
       'getSettlement',
-      callOf({ path: { provider: 'alipay', id: answer.value.id }, query: { limit: 100 } }),
+      callOf({ path: { provider: 'alipay', id: response.value.id }, query: { limit: 100 } }),
     );
     if (!read.ok || read.value.state === 'running') throw new Error('it still runs');
     return read.value;
@@ -223,7 +223,7 @@ describe('the list of trades', () => {
     expect(await world.provider.close(order)).toMatchObject({ state: 'captured' });
     expect(await compared(payment)).toEqual([]);
     await world.provider.refund(paymentId, 'first', yuan(100));
-    // Alipay has made the second refund, but its answer was lost.
+    // Alipay has made the second refund, but its response was lost.
     await world.control('POST', `/v1/payments/${tradeNoOf(paymentId, 0)}/refund`, { refundId: 'second', amount: 40 });
     expect(await world.provider.refund(paymentId, 'second', yuan(40))).toMatchObject({ returned: 140 });
     expect(await audited(payment)).toEqual({ [paymentId]: [price, 140] });

@@ -255,7 +255,7 @@ describe('money', () => {
     await eventually(async () => expect(await harness.at.state(placed)).toBe('PAID'));
   });
 
-  it('is refunded once, also if the answer was lost and Stripe has forgotten the idempotency key', async () => {
+  it('is refunded once, also if the response was lost and Stripe has forgotten the idempotency key', async () => {
     const payment = paymentOrder();
     await harness.provider.open(payment);
     stripe.pay(stripe.sessionOf(payment.paymentId));
@@ -330,12 +330,12 @@ describe('money', () => {
     const { placed, paymentId } = await harness.started();
     stripe.pay(stripe.sessionOf(paymentId));
     const kinds = async () => {
-      const answer = await harness.at.service.client.request(
+      const response = await harness.at.service.client.request(
         'compareSettlement',
         callOf({ path: { provider: 'stripe' } }),
         { timeoutMs: 20_000 },
       );
-      const id = answer.ok ? answer.value.id : '';
+      const id = response.ok ? response.value.id : '';
       await eventually(async () =>
         expect(
           await harness.at.database.query(`SELECT FROM settlement WHERE id = $1 AND state = 'different'`, [id]),

@@ -127,7 +127,7 @@ describe('a checkout session', () => {
     expect([harness.sessionsOf(paymentId), redirectUrl]).toEqual([1, stripe.sessionOf(paymentId)['url']]);
   });
 
-  it('is created once, although the answer of its creation was lost', async () => {
+  it('is created once, although the response of its creation was lost', async () => {
     const placed = await harness.at.order();
     stripe.trouble = 'lose';
     const key = randomUUID();

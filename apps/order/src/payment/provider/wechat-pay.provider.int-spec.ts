@@ -64,7 +64,7 @@ describe('the fake WeChat Pay', () => {
     return new sdk.Wechatpay(settings).client.v3;
   };
 
-  it('takes the calls of the package, which accepts its answers and reads its bill', async () => {
+  it('takes the calls of the package, which accepts its responses and reads its bill', async () => {
     const client = clientWith();
     const paid = await at.paid();
     const trade = `/v3/pay/transactions/out-trade-no/${paid.paymentId}`;
@@ -217,7 +217,7 @@ describe('a refused refund', () => {
     const started = await at.started('sandbox');
     const { provider, service } = at.order;
     provider.settle(started.paymentId, 'captured');
-    await service.get(PaymentWebhookHandler).handleAnswer('sandbox', provider.payments.get(started.paymentId)!);
+    await service.get(PaymentWebhookHandler).handleResponse('sandbox', provider.payments.get(started.paymentId)!);
     const requests = jest.spyOn(provider, 'refund').mockRejectedValue(new ProviderUnavailableError('away'));
     await at.refund(started);
     await at.tryRefund(started);

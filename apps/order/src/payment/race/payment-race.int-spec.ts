@@ -247,7 +247,7 @@ describe.each(worlds)('the payment race at $name', ({ name, currency, start, eve
     });
   });
 
-  /** Sends webhooks whose result is found before looking at the order, some kinds in several variants. Returns the answers. */
+  /** Sends webhooks whose result is found before looking at the order, some kinds in several variants. Returns the responses. */
   const early: Record<
     Exclude<EarlyOutcome, 'refund-failed' | 'part-refunded'>,
     (placed: Placed, paymentId: string, first: ProviderWebhook) => Promise<[number, string]>[]
@@ -296,8 +296,8 @@ describe.each(worlds)('the payment race at $name', ({ name, currency, start, eve
       const first = paymentWebhook(placed, paymentId, neutral[0]);
       expect(await deliver(first)).toEqual([200, neutral[1]]);
       const before = await picture(placed);
-      const answers = await Promise.all(early[kind](placed, paymentId, first));
-      expect(answers).toEqual(answers.map(() => [earlyOutcomes[kind].status, words[kind] ?? kind]));
+      const responses = await Promise.all(early[kind](placed, paymentId, first));
+      expect(responses).toEqual(responses.map(() => [earlyOutcomes[kind].status, words[kind] ?? kind]));
       expect(await picture(placed)).toEqual(before);
       const events = await harness.database.query<{ outcome: string; altered: number }>(
         "SELECT outcome, altered FROM payment_event WHERE body->>'orderId' = $1 OR payment_id = $2",

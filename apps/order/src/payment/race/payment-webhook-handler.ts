@@ -69,19 +69,19 @@ export class PaymentWebhookHandler {
    * Like {@link handle}, for a payment that we read at the provider. Reading the payment again yields the same event
    * id, unless `occasion` differs.
    */
-  async handleAnswer(provider: string, payment: ProviderPayment, occasion = ''): Promise<WebhookOutcome> {
+  async handleResponse(provider: string, payment: ProviderPayment, occasion = ''): Promise<WebhookOutcome> {
     const outcome = await this.handle(provider, webhookOf(payment, payment.state, `${payment.paymentId}${occasion}`));
     if (payment.state === 'captured' && (payment.returned ?? 0) > 0)
       await this.handleRefund(provider, payment, `${payment.paymentId}${occasion}`);
     return outcome;
   }
 
-  /** As {@link handleAnswer}, for a payment of which the provider has made the refund `refundId`. */
+  /** As {@link handleResponse}, for a payment of which the provider has made the refund `refundId`. */
   async handleRefund(provider: string, payment: ProviderPayment, refundId: string): Promise<WebhookOutcome> {
     const { returned = 0, amount } = payment;
     if (payment.state !== 'captured' || returned === 0)
       return this.handle(provider, webhookOf(payment, payment.state, refundId));
-    // Another refund may have been made since the last answer, so the total belongs to the event's id.
+    // Another refund may have been made since the last response, so the total belongs to the event's id.
     const webhook = webhookOf(payment, 'partly-refunded', `${refundId}.${returned}`);
     return this.handle(provider, { ...webhook, amount: { ...amount, amount: returned }, refundId });
   }

@@ -1,4 +1,4 @@
-import { accept, refuse, type Answer, type RequestOf } from '@floodgate/contracts';
+import { accept, refuse, type ResponseOf, type RequestOf } from '@floodgate/contracts';
 import { refundKeyOf } from '@floodgate/payment-providers';
 import { Answers, Database } from '@floodgate/platform';
 import { Controller } from '@nestjs/common';
@@ -25,7 +25,7 @@ export class SettleRefundController {
     actor,
     path: { id: paymentId },
     body: { by, reason },
-  }: RequestOf<'settleRefund'>): Promise<Answer<'settleRefund'>> {
+  }: RequestOf<'settleRefund'>): Promise<ResponseOf<'settleRefund'>> {
     const settled = await this.database.transaction(async (tx) => {
       const key = refundKeyOf(paymentId);
       const refund = await this.refunds.takeFromStaff(tx, key);

@@ -65,7 +65,7 @@ export class SettlementComparison {
   private async applyUpdates(id: string, provider: PaymentProvider, paymentId: string): Promise<void> {
     const found = await provider.read(paymentId);
     if (found && found.state !== 'open' && found.state !== 'closed')
-      await this.webhooks.handleAnswer(provider.name, found, `.${id}`);
+      await this.webhooks.handleResponse(provider.name, found, `.${id}`);
   }
 }
 

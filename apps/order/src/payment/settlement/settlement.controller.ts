@@ -1,4 +1,4 @@
-import { accept, refuse, refuseField, type Answer, type RequestOf } from '@floodgate/contracts';
+import { accept, refuse, refuseField, type ResponseOf, type RequestOf } from '@floodgate/contracts';
 import { parseJson } from '@floodgate/payment-providers';
 import { Answers, packCursor } from '@floodgate/platform';
 import { Controller } from '@nestjs/common';
@@ -28,7 +28,7 @@ export class SettlementController {
   async compare({
     path: { provider: name },
     query,
-  }: RequestOf<'compareSettlement'>): Promise<Answer<'compareSettlement'>> {
+  }: RequestOf<'compareSettlement'>): Promise<ResponseOf<'compareSettlement'>> {
     const { day = null } = query;
     const provider = this.providers.find(name);
     if (!provider) return refuse('NOT_FOUND', 'provider-not-found');
@@ -40,7 +40,7 @@ export class SettlementController {
   async read({
     path: { provider, id },
     query,
-  }: Pick<RequestOf<'getSettlement'>, 'path' | 'query'>): Promise<Answer<'getSettlement'>> {
+  }: Pick<RequestOf<'getSettlement'>, 'path' | 'query'>): Promise<ResponseOf<'getSettlement'>> {
     const { cursor = null, limit } = query;
     const after = placeOf(cursor);
     if (!after) return refuseField('/cursor', 'settlement-cursor-invalid');

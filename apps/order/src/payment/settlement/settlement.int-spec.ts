@@ -49,12 +49,12 @@ async function webhook(placed: Placed, paymentId: string, state: 'captured' | 'r
     amount: { amount: price, currency },
     occurredAt: new Date().toISOString(),
   };
-  const answer = await at.service.client.request('payment-notice', {
+  const response = await at.service.client.request('payment-notice', {
     provider: 'sandbox',
     headers: {},
     body: Buffer.from(JSON.stringify(body)).toString('base64'),
   });
-  if (!answer.ok) throw new Error(answer.detail);
+  if (!response.ok) throw new Error(response.detail);
 }
 
 const sql = (text: string, ...values: unknown[]) => at.database.query(text, values);

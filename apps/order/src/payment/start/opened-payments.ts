@@ -3,12 +3,12 @@ import { Injectable } from '@nestjs/common';
 import {
   IdempotencyKeyStore,
   type Binding,
-  type BoundAnswer,
+  type StoredResponse,
   type KeyScope,
 } from '../../purchase/idempotency/idempotency-key.store.js';
 import { PaymentStore, type PaymentRow } from '../money-records/payment.store.js';
 import { together } from './payment.claims.js';
-import { fingerprintOf, startAnswer } from './start-answer.js';
+import { fingerprintOf, startResponse } from './start-response.js';
 
 /** A request whose payment the provider has opened. Several requests can have the same payment. */
 export interface OpenedStart {
@@ -20,8 +20,8 @@ export interface OpenedStart {
 }
 
 /**
- * Stores that payments are open, and the answers for repeated requests. Most answers follow from the payment's row, so the row gets the
- * idempotency key of its request. Only the answers of further requests need the table of keys.
+ * Stores that payments are open, and the responses for repeated requests. Most answers follow from the payment's row, so the row gets the
+ * idempotency key of its request. Only the responses of further requests need the table of keys.
  */
 @Injectable()
 export class OpenedPayments {
@@ -36,7 +36,7 @@ export class OpenedPayments {
     private readonly keys: IdempotencyKeyStore,
   ) {}
 
-  /** Returns the answer that belongs to the request's key. Null: the payment was closed meanwhile, and nothing was stored. */
+  /** Returns the response that belongs to the request's key. Null: the payment was closed meanwhile, and nothing was stored. */
   store(start: OpenedStart): Promise<Binding | null> {
     return this.batcher.request(start);
   }
@@ -44,13 +44,13 @@ export class OpenedPayments {
   private async storeAll(tx: Transaction, starts: OpenedStart[]): Promise<(Binding | null)[]> {
     const { openedNow, keysOfOpenedBefore } = await this.markOpen(tx, starts.filter(isStarting));
     const bindings = new Map<OpenedStart, Binding>();
-    const further: { start: OpenedStart; scope: KeyScope; answer: BoundAnswer }[] = [];
+    const further: { start: OpenedStart; scope: KeyScope; answer: StoredResponse }[] = [];
     for (const start of starts) {
       const { payment, scope, redirectUrl, fingerprint } = start;
       const { paymentId } = payment;
       if (isStarting(start) && !openedNow.has(paymentId) && !keysOfOpenedBefore.has(paymentId)) continue;
       const opener = openedNow.get(paymentId);
-      const bound = startAnswer({ ...payment, redirectUrl });
+      const bound = startResponse({ ...payment, redirectUrl });
       if (scope.key === (opener?.key ?? keysOfOpenedBefore.get(paymentId))) {
         bindings.set(start, { first: start === opener?.start, bound });
       } else {
@@ -83,7 +83,7 @@ export class OpenedPayments {
   }
 }
 
-/** The request that counts as the first one of its payment. `key`: null if its answer does not follow from the payment's row. */
+/** The request that counts as the first one of its payment. `key`: null if its response does not follow from the payment's row. */
 interface Opener {
   start: OpenedStart;
   key: string | null;

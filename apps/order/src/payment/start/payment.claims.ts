@@ -5,7 +5,7 @@ import { Batcher, Database, pauseBetweenBatchesMs, type BatcherOptions, type Tra
 import { Injectable } from '@nestjs/common';
 import {
   IdempotencyKeyStore,
-  type BoundAnswer,
+  type StoredResponse,
   type KeyScope,
 } from '../../purchase/idempotency/idempotency-key.store.js';
 import type { OrderToPay } from '../../purchase/order/order.row.js';
@@ -15,7 +15,7 @@ import { lockStock } from '../../stock/ledger/lane-stock.js';
 import { isLive, moneyOf, PaymentStore, type NewPayment, type PaymentRow } from '../money-records/payment.store.js';
 import { ReplacedPaymentStore } from '../money-records/replaced-payment.store.js';
 import { amountError } from './amount-error.js';
-import { startAnswer } from './start-answer.js';
+import { startResponse } from './start-response.js';
 
 /** A request to start a payment, with the provider that it names. */
 export interface PaymentStart {
@@ -27,10 +27,10 @@ export interface PaymentStart {
 
 /**
  * What a start finds before the provider is asked: an earlier answer, a refusal, or the order's live payment. `opened`: this start has
- * made a payment that needs no call to the provider, so its answer is final.
+ * made a payment that needs no call to the provider, so its response is final.
  */
 export type Claim =
-  | { kind: 'bound' | 'opened'; bound: BoundAnswer }
+  | { kind: 'bound' | 'opened'; bound: StoredResponse }
   | { kind: 'refused'; refusal: Refusal }
   | { kind: 'payment'; payment: PaymentRow };
 /** `elsewhere`: the order's live payment is at another provider. */
@@ -89,11 +89,11 @@ export class PaymentClaims {
       starts.map(({ request }) => request.rid),
     );
     const payments = Map.groupBy(await this.payments.ofOrders(tx, [...orders.values()]), ({ rid }) => rid);
-    // An answer is stored only for a payment, and payments leave only orders that have ended. So the first start of an
+    // A response is stored only for a payment, and payments leave only orders that have ended. So the first start of an
     // order has no stored answer.
     const isFirst = ({ request: { rid } }: PaymentStart): boolean =>
       orders.get(rid)?.state === 'PENDING' && !payments.has(rid);
-    const bound = await this.storedAnswers(
+    const bound = await this.storedResponses(
       tx,
       starts.filter((start) => !isFirst(start)),
     );
@@ -125,23 +125,23 @@ export class PaymentClaims {
     return starts.map((start) => {
       const order = orders.get(start.request.rid);
       const started = isOwn(start, order) ? startedBy(start) : undefined;
-      if (started && makers.has(start)) return { kind: 'opened', bound: startAnswer(started) };
+      if (started && makers.has(start)) return { kind: 'opened', bound: startResponse(started) };
       return foundOf(
         start,
-        bound.get(start) ?? (started ? startAnswer(started) : null),
+        bound.get(start) ?? (started ? startResponse(started) : null),
         order,
         live.get(start.request.rid),
       );
     });
   }
 
-  private async storedAnswers(
+  private async storedResponses(
     tx: Transaction,
     starts: readonly PaymentStart[],
-  ): Promise<Map<PaymentStart, BoundAnswer | null>> {
+  ): Promise<Map<PaymentStart, StoredResponse | null>> {
     const scopes = starts.map(({ request }) => scopeOf(request));
-    const answers = scopes.length === 0 ? [] : await this.keys.findAll(tx, scopes);
-    return new Map(starts.map((start, index) => [start, answers[index] ?? null]));
+    const responses = scopes.length === 0 ? [] : await this.keys.findAll(tx, scopes);
+    return new Map(starts.map((start, index) => [start, responses[index] ?? null]));
   }
 
   private async lock(tx: Transaction, rids: readonly string[]): Promise<Map<string, OrderToPay>> {
@@ -165,7 +165,7 @@ const isPayable = (order: OrderToPay): boolean => order.state === 'PENDING' && o
 
 function foundOf(
   start: PaymentStart,
-  bound: BoundAnswer | null,
+  bound: StoredResponse | null,
   order: OrderToPay | undefined,
   payment: PaymentRow | undefined,
 ): Found {

@@ -23,7 +23,7 @@ afterEach(() => {
 });
 afterAll(() => at.stop());
 
-/** Starts a payment, and returns its id with the status of the answer. */
+/** Starts a payment, and returns its id with the status of the response. */
 async function start(placed: Placed, provider: string, key: string = randomUUID(), expected = provider) {
   const { status, replayed, payment } = accepted(await at.startPayment(placed, { provider, key }));
   expect(payment.provider).toBe(expected);
@@ -59,7 +59,7 @@ describe('choosing another provider', () => {
     expect(await rowsOf(placed)).toEqual(['sandbox CLOSED', 'second OPEN']);
     // A request that names no provider gets the live payment.
     expect(await start(placed, '', randomUUID(), 'second')).toMatchObject({ status: 200, paymentId: now.paymentId });
-    // Each key keeps its first answer, and the buyer can go back to the first provider.
+    // Each key keeps its first response, and the buyer can go back to the first provider.
     expect(await start(placed, 'sandbox', key)).toEqual({ ...old, replayed: true });
     expect(await start(placed, 'second', other)).toEqual({ ...now, replayed: true });
     expect(await at.startPayment(placed, { provider: 'sandbox', key: other })).toMatchObject({

@@ -52,7 +52,7 @@ describe('start-payment', () => {
       expect(await paymentsOf(placed)).toMatchObject([{ state: address === null ? 'STARTING' : 'OPEN' }]);
     });
 
-    it('returns the live payment for another key, and the first answer for the same key', async () => {
+    it('returns the live payment for another key, and the first response for the same key', async () => {
       const placed = await harness.order();
       const key = randomUUID();
       const first = await harness.startPayment(placed, { key });
@@ -111,7 +111,7 @@ describe('start-payment', () => {
     expect(outcomes.filter((outcome) => outcome.ok && outcome.value.status === 201)).toHaveLength(30);
   });
 
-  it('stores no answer while the provider is down, so the same key gets a payment afterwards', async () => {
+  it('stores no response while the provider is down, so the same key gets a payment afterwards', async () => {
     const placed = await harness.order();
     const key = randomUUID();
     harness.provider.away = true;

@@ -11,14 +11,14 @@ import {
 import { PaymentRefusedError, ProviderBusyError, ProviderUnavailableError } from '@floodgate/payment-providers';
 import { crashPoint, createLogger, errorText } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
-import type { BoundAnswer } from '../../purchase/idempotency/idempotency-key.store.js';
+import type { StoredResponse } from '../../purchase/idempotency/idempotency-key.store.js';
 import { OrderStore } from '../../purchase/order/order.store.js';
 import { publicState } from '../../purchase/order/order.transitions.js';
 import { paymentOrderOf, type PaymentRow } from '../money-records/payment.store.js';
 import { PaymentProviders } from '../provider/payment-providers.js';
 import { OpenedPayments } from './opened-payments.js';
 import { PaymentClaims, scopeOf } from './payment.claims.js';
-import { fingerprintOf } from './start-answer.js';
+import { fingerprintOf } from './start-response.js';
 import { StartChecks } from './start-checks.js';
 
 export type StartedPayment = { status: 200 | 201; replayed: boolean; payment: View.PaymentView };
@@ -48,14 +48,14 @@ export class StartPayment {
     const claim = await this.claims.claim(start);
     if (claim.kind === 'refused') return claim.refusal;
     if (claim.kind === 'opened') crashPoint('payment.after-commit');
-    if (claim.kind !== 'payment') return answerOf(claim.bound, fingerprint, claim.kind === 'bound');
+    if (claim.kind !== 'payment') return responseOf(claim.bound, fingerprint, claim.kind === 'bound');
     const { payment } = claim;
     const redirectUrl = payment.redirectUrl ?? (await this.openAtProvider(payment));
     if (typeof redirectUrl !== 'string') return redirectUrl;
     const binding = await this.opened.store({ scope: scopeOf(request), payment, redirectUrl, fingerprint });
     crashPoint('payment.after-commit');
     if (!binding) return this.closedMeanwhile(request);
-    return answerOf(binding.bound, fingerprint, !binding.first);
+    return responseOf(binding.bound, fingerprint, !binding.first);
   }
 
   /**
@@ -95,7 +95,7 @@ export class StartPayment {
   }
 }
 
-function answerOf(bound: BoundAnswer, fingerprint: string, replayed: boolean): Outcome<StartedPayment> {
+function responseOf(bound: StoredResponse, fingerprint: string, replayed: boolean): Outcome<StartedPayment> {
   if (bound.fingerprint !== fingerprint) return refuse('IDEMPOTENCY_KEY_REUSED', 'payment-key-reused');
   return accept({ status: bound.status === 201 ? 201 : 200, replayed, payment: bound.body as View.PaymentView });
 }

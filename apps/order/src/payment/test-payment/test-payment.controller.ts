@@ -4,7 +4,7 @@ import {
   because,
   refuse,
   refuseField,
-  type Answer,
+  type ResponseOf,
   type RequestOf,
   type Money,
   type PaymentWay,
@@ -41,7 +41,7 @@ export class TestPaymentController {
   async start({
     actor,
     body: { provider: name, currency },
-  }: RequestOf<'startTestPayment'>): Promise<Answer<'startTestPayment'>> {
+  }: RequestOf<'startTestPayment'>): Promise<ResponseOf<'startTestPayment'>> {
     const { choices } = this.providers;
     if (!choices.includes(name))
       return refuse('NOT_FOUND', because('provider-not-set-up', { providers: choices.join(', ') || 'none' }));
@@ -68,7 +68,7 @@ export class TestPaymentController {
   }
 
   @Answers('settleTestPayment')
-  async settle({ path: { id } }: RequestOf<'settleTestPayment'>): Promise<Answer<'settleTestPayment'>> {
+  async settle({ path: { id } }: RequestOf<'settleTestPayment'>): Promise<ResponseOf<'settleTestPayment'>> {
     const payment = await this.store.find(id);
     if (!payment) return refuse('NOT_FOUND', 'payment-not-found');
     return accept({ ...(await this.payments.settle(payment)), hasNotice: payment.hasNotice });

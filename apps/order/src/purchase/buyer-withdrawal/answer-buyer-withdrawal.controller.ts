@@ -1,4 +1,4 @@
-import { accept, because, refuse, type Answer, type RequestOf } from '@floodgate/contracts';
+import { accept, because, refuse, type ResponseOf, type RequestOf } from '@floodgate/contracts';
 import { Answers, Database } from '@floodgate/platform';
 import { Controller } from '@nestjs/common';
 import { AdminActs } from '../../common/admin-acts.js';
@@ -6,7 +6,7 @@ import { buyerWithdrawalsOf, stateOfDeclared } from '../order/buyer-withdrawal.j
 import { readOrderLinesOf } from '../order/order-lines.store.js';
 import { OrderAnnouncer } from '../order/order.announcer.js';
 import { StaffOrders } from '../staff/staff-orders.js';
-import { findOpenWithdrawals, markAnswered } from './buyer-withdrawal.store.js';
+import { findOpenWithdrawals, markResponded } from './buyer-withdrawal.store.js';
 
 /** Staff find the open withdrawals of buyers, and mark those as answered that they do not refund. */
 @Controller()
@@ -23,7 +23,7 @@ export class AnswerBuyerWithdrawalController {
     merchantId,
     saleId,
     rids,
-  }: RequestOf<'find-buyer-withdrawals'>): Promise<Answer<'find-buyer-withdrawals'>> {
+  }: RequestOf<'find-buyer-withdrawals'>): Promise<ResponseOf<'find-buyer-withdrawals'>> {
     return { rids: await findOpenWithdrawals(this.database, { merchantId, saleId, rids }) };
   }
 
@@ -33,7 +33,7 @@ export class AnswerBuyerWithdrawalController {
     actor,
     path: { id: rid },
     body: { number },
-  }: RequestOf<'answerBuyerWithdrawal'>): Promise<Answer<'answerBuyerWithdrawal'>> {
+  }: RequestOf<'answerBuyerWithdrawal'>): Promise<ResponseOf<'answerBuyerWithdrawal'>> {
     return this.database.transaction(async (tx) => {
       const found = await this.staffOrders.lock(tx, actor, rid);
       if ('ok' in found) return found;
@@ -41,7 +41,7 @@ export class AnswerBuyerWithdrawalController {
       const declared = (await readOrderLinesOf(tx, order)).declared.find((one) => one.number === number);
       if (!declared) return refuse('NOT_FOUND', because('withdrawal-not-found', { number }));
       if (stateOfDeclared(order, declared) === 'open') {
-        await markAnswered(tx, order, number);
+        await markResponded(tx, order, number);
         await this.announcer.changed(tx, [order]);
         const { accountId } = actor;
         await this.acts.note(tx, { accountId, action: 'answer-buyer-withdrawal', subject: rid, after: { number } });

@@ -31,7 +31,7 @@ export async function addWithdrawal(
   return row!.at.getTime();
 }
 
-export async function markAnswered(tx: Transaction, { saleId, rid }: OrderRow, number: number): Promise<void> {
+export async function markResponded(tx: Transaction, { saleId, rid }: OrderRow, number: number): Promise<void> {
   await tx.query(
     'UPDATE buyer_withdrawal SET answered_at = clock_ms() WHERE sale_id = $1 AND rid = $2 AND number = $3',
     [saleId, rid, number],

@@ -4,7 +4,7 @@ import {
   because,
   refuse,
   refuseField,
-  type Answer,
+  type ResponseOf,
   type RequestOf,
   type Cause,
   type ItemQuantity,
@@ -50,7 +50,7 @@ export class DeclareBuyerWithdrawalController {
     path,
     headers,
     body,
-  }: RequestOf<'declareBuyerWithdrawal'>): Promise<Answer<'declareBuyerWithdrawal'>> {
+  }: RequestOf<'declareBuyerWithdrawal'>): Promise<ResponseOf<'declareBuyerWithdrawal'>> {
     const request: Declaration = {
       rid: path.id,
       accountId: actor.accountId,

@@ -1,4 +1,4 @@
-import { saleOfReservation, type Answer, type RequestOf } from '@floodgate/contracts';
+import { saleOfReservation, type ResponseOf, type RequestOf } from '@floodgate/contracts';
 import { Answers, Database } from '@floodgate/platform';
 import { Controller } from '@nestjs/common';
 import { setCountry } from './order-country.js';
@@ -9,7 +9,7 @@ export class OrderCountryController {
   constructor(private readonly database: Database) {}
 
   @Answers('set-order-country')
-  async set({ rid, country }: RequestOf<'set-order-country'>): Promise<Answer<'set-order-country'>> {
+  async set({ rid, country }: RequestOf<'set-order-country'>): Promise<ResponseOf<'set-order-country'>> {
     await setCountry(this.database, saleOfReservation(rid)!, rid, country);
     return {};
   }

@@ -16,31 +16,31 @@ export interface KeyScope {
   key: string;
 }
 
-export interface BoundAnswer {
+export interface StoredResponse {
   /** Fingerprint of the request body. Another body with the same key is refused. */
   fingerprint: string;
   status: number;
   body: unknown;
 }
 
-/** The answer that is stored for a key. `first`: this call stored it, not an earlier request. */
+/** The response that is stored for a key. `first`: this call stored it, not an earlier request. */
 export interface Binding {
   first: boolean;
-  bound: BoundAnswer;
+  bound: StoredResponse;
 }
 
-/** Stores the answers of idempotency keys. Only successes are stored: after a refusal the key can be used again. */
+/** Stores the responses of idempotency keys. Only successes are stored: after a refusal the key can be used again. */
 @Injectable()
 export class IdempotencyKeyStore {
   constructor(private readonly database: Database) {}
 
-  async find(scope: KeyScope): Promise<BoundAnswer | null> {
+  async find(scope: KeyScope): Promise<StoredResponse | null> {
     return (await this.findAll(this.database, [scope]))[0] ?? null;
   }
 
-  /** Returns the answers in the order of the keys. */
-  async findAll(from: Database | Transaction, scopes: readonly KeyScope[]): Promise<(BoundAnswer | null)[]> {
-    const rows = await from.query<BoundAnswer & KeyScope>({
+  /** Returns the responses in the order of the keys. */
+  async findAll(from: Database | Transaction, scopes: readonly KeyScope[]): Promise<(StoredResponse | null)[]> {
+    const rows = await from.query<StoredResponse & KeyScope>({
       name: 'idempotency-find',
       text: `SELECT account_id AS "accountId", route, subject, key, fingerprint, status, body FROM idempotency_key
         JOIN unnest($1::text[], $2::text[], $3::text[], $4::text[]) AS w (account_id, route, subject, key) USING (account_id, route, subject, key)`,
@@ -52,20 +52,20 @@ export class IdempotencyKeyStore {
     return scopes.map((scope) => found.get(nameOf(scope)) ?? null);
   }
 
-  async bind(tx: Transaction, scope: KeyScope, answer: BoundAnswer): Promise<Binding> {
-    return (await this.bindAll(tx, [{ scope, answer }]))[0]!;
+  async bind(tx: Transaction, scope: KeyScope, response: StoredResponse): Promise<Binding> {
+    return (await this.bindAll(tx, [{ scope, answer: response }]))[0]!;
   }
 
   /**
-   * Stores each answer unless its key already has one. Of several answers for one key, the first is stored. Returns the
+   * Stores each response unless its key already has one. Of several responses for one key, the first is stored. Returns the
    * stored answers in the order of `wanted`. Waits for transactions that store answers for the same keys.
    */
-  async bindAll(tx: Transaction, wanted: readonly { scope: KeyScope; answer: BoundAnswer }[]): Promise<Binding[]> {
-    const firsts = new Map<string, { scope: KeyScope; answer: BoundAnswer }>();
+  async bindAll(tx: Transaction, wanted: readonly { scope: KeyScope; answer: StoredResponse }[]): Promise<Binding[]> {
+    const firsts = new Map<string, { scope: KeyScope; answer: StoredResponse }>();
     for (const one of wanted) if (!firsts.has(nameOf(one.scope))) firsts.set(nameOf(one.scope), one);
     // Sorted, so that two transactions with the same keys wait for each other instead of deadlocking.
     const unique = [...firsts.entries()].sort(([a], [b]) => (a < b ? -1 : 1)).map(([, one]) => one);
-    const rows = await tx.query<BoundAnswer & KeyScope & { first: boolean }>({
+    const rows = await tx.query<StoredResponse & KeyScope & { first: boolean }>({
       name: 'idempotency-bind',
       // The update changes nothing, but makes the statement return an existing row. xmax is 0 only for a new row.
       text: `INSERT INTO idempotency_key AS k (account_id, route, subject, key, fingerprint, status, body)

@@ -52,7 +52,7 @@ export const moneyWaitsSql = `(o.state = 'REFUNDING' OR EXISTS (SELECT FROM paym
 export const buyerWithdrawalsSql =
   '(SELECT * FROM buyer_withdrawal WHERE sale_id = o.sale_id AND rid = o.rid OFFSET 0)';
 
-/** Whether the buyer has withdrawn, and waits for a refund or an answer. */
+/** Whether the buyer has withdrawn, and waits for a refund or a response. */
 export const hasOpenBuyerWithdrawalSql = `(${isLiveSql}
   AND EXISTS (SELECT FROM ${buyerWithdrawalsSql} AS w WHERE w.answered_at IS NULL AND w.refunded_at IS NULL))`;
 

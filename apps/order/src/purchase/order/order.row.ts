@@ -79,5 +79,5 @@ export type PaidFields = Pick<
 export const paidColumns = `o.rid, o.state, o.reason, o.cause, o.version, o.updated_at AS "updatedAt",
   o.paid_at AS "paidAt", o.closing_since AS "closingSince", o.reference`;
 
-/** Also the answer for an order of another account or merchant. */
+/** Also the response for an order of another account or merchant. */
 export const noSuchOrder = (): Refusal => refuse('NOT_FOUND', 'order-not-found');

@@ -84,7 +84,7 @@ describe('the order service', () => {
     expect(await direct.query('SELECT FROM dead_letter WHERE sale_id = $1', [sale.saleId])).toEqual([]);
   });
 
-  it('creates no second order when the answer to COMMIT was lost', async () => {
+  it('creates no second order when the response to COMMIT was lost', async () => {
     const sale = await at.sale();
     const placed = at.reserved(sale);
     const decided = beforeCommit(() => proxy.hold());

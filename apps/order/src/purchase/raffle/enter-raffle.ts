@@ -7,7 +7,7 @@ import {
   raffleEntryKey,
   refuse,
   refuseInRaffle,
-  type Answer,
+  type ResponseOf,
   type RequestOf,
   type Refusal,
 } from '@floodgate/contracts';
@@ -18,7 +18,7 @@ import { lockRaffle, readRaffle, refuseMissing, takesNoEntries, type Raffle } fr
 import { raffleEntryView } from './raffle.views.js';
 
 type Request = RequestOf<'enter-raffle'>;
-type Result = Answer<'enter-raffle'>;
+type Result = ResponseOf<'enter-raffle'>;
 
 /**
  * Takes entries. They are written under the raffle's lock, as the closing is, so each is either in the list or refused. Many entries

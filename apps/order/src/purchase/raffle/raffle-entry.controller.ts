@@ -1,4 +1,4 @@
-import { accept, refuse, refuseCursor, type Answer, type RequestOf, type Block } from '@floodgate/contracts';
+import { accept, refuse, refuseCursor, type ResponseOf, type RequestOf, type Block } from '@floodgate/contracts';
 import { Answers, Batcher, Consume, Database, type DeliveryOf } from '@floodgate/platform';
 import { Controller } from '@nestjs/common';
 import { EnterRaffle } from './enter-raffle.js';
@@ -29,12 +29,12 @@ export class RaffleEntryController {
   ) {}
 
   @Answers('enter-raffle')
-  enter(request: RequestOf<'enter-raffle'>): Promise<Answer<'enter-raffle'>> {
+  enter(request: RequestOf<'enter-raffle'>): Promise<ResponseOf<'enter-raffle'>> {
     return this.entering.enter(request);
   }
 
   @Answers('get-raffle-entry')
-  async get({ saleId, accountId }: RequestOf<'get-raffle-entry'>): Promise<Answer<'get-raffle-entry'>> {
+  async get({ saleId, accountId }: RequestOf<'get-raffle-entry'>): Promise<ResponseOf<'get-raffle-entry'>> {
     const entry = await this.finder.request({ saleId, accountId });
     if (!entry) return refuse('NOT_FOUND', 'entry-not-found');
     return accept({ entry: raffleEntryView(entry), order: entry.accountId === accountId ? entry.order : null });
@@ -42,7 +42,11 @@ export class RaffleEntryController {
 
   /** A person has few entries, so all are read for each page. The cursor is the time and the sale of a page's last entry. */
   @Answers('list-raffle-entries')
-  async list({ accountId, limit, cursor }: RequestOf<'list-raffle-entries'>): Promise<Answer<'list-raffle-entries'>> {
+  async list({
+    accountId,
+    limit,
+    cursor,
+  }: RequestOf<'list-raffle-entries'>): Promise<ResponseOf<'list-raffle-entries'>> {
     if (cursor !== null && !/^\d{15}\.[\w-]+$/.test(cursor)) return refuseCursor();
     const saleIds = new Set((await raffleEntriesOfPerson(this.database, accountId)).map(({ saleId }) => saleId));
     const found = await Promise.all([...saleIds].map((saleId) => this.finder.request({ saleId, accountId })));
@@ -55,7 +59,7 @@ export class RaffleEntryController {
   }
 
   @Answers('withdraw-raffle-entry')
-  async withdraw(request: RequestOf<'withdraw-raffle-entry'>): Promise<Answer<'withdraw-raffle-entry'>> {
+  async withdraw(request: RequestOf<'withdraw-raffle-entry'>): Promise<ResponseOf<'withdraw-raffle-entry'>> {
     return this.withdrawing.withdraw(request, await this.finder.request(request));
   }
 

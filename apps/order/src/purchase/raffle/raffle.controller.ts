@@ -5,7 +5,7 @@ import {
   refuse,
   refuseInRaffle,
   type Actor,
-  type Answer,
+  type ResponseOf,
   type RequestOf,
   type Refusal,
 } from '@floodgate/contracts';
@@ -16,7 +16,7 @@ import { noSuchSale } from '../../stock/sale/sale.store.js';
 import { allowDraw, readRaffle, refuseMissing, type Raffle } from './raffle.row.js';
 import { listView, raffleView } from './raffle.views.js';
 
-/** An operator's answer waits this long for the draw. A long list takes more time. */
+/** An operator's response waits this long for the draw. A long list takes more time. */
 const drawnWithinMs = 1_500;
 
 /** Shows raffles and their lists, and lets a draw go ahead without the beacon. */
@@ -29,13 +29,13 @@ export class RaffleController {
   ) {}
 
   @Answers('get-raffle')
-  async get({ saleId }: RequestOf<'get-raffle'>): Promise<Answer<'get-raffle'>> {
+  async get({ saleId }: RequestOf<'get-raffle'>): Promise<ResponseOf<'get-raffle'>> {
     const raffle = await readRaffle(this.database, saleId);
     return raffle ? accept(await raffleView(this.database, raffle)) : refuseMissing(this.database, saleId);
   }
 
   @Answers('get-raffle-list')
-  async list({ saleId, page }: RequestOf<'get-raffle-list'>): Promise<Answer<'get-raffle-list'>> {
+  async list({ saleId, page }: RequestOf<'get-raffle-list'>): Promise<ResponseOf<'get-raffle-list'>> {
     const raffle = await readRaffle(this.database, saleId);
     if (!raffle) return refuseMissing(this.database, saleId);
     const list = await listView(this.database, raffle, page);
@@ -45,7 +45,7 @@ export class RaffleController {
 
   /** Only stores the permission, so that the job makes the draw also after a crash. The gateway has checked the actor's right. */
   @Answers('draw-raffle')
-  async goAhead({ actor, saleId, reason }: RequestOf<'draw-raffle'>): Promise<Answer<'draw-raffle'>> {
+  async goAhead({ actor, saleId, reason }: RequestOf<'draw-raffle'>): Promise<ResponseOf<'draw-raffle'>> {
     const raffle = await readRaffle(this.database, saleId);
     if (!raffle) {
       const missing = await refuseMissing(this.database, saleId);

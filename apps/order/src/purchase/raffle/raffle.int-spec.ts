@@ -83,9 +83,9 @@ describe('an entry', () => {
   it('counts for the limits of its address and of the list, also within one batch, but can be changed at them', async () => {
     const raffle = await TestRaffle.open(at, [1, 1], { limits: { perAccount: null, perIp: 2 } });
     accepted(await raffle.enter('ada', 1, 'home'));
-    const answers = await Promise.all(['bo', 'cy', 'di', 'ed'].map((account) => raffle.enter(account, 1, 'home')));
-    expect(answers.filter(({ ok }) => ok)).toHaveLength(1);
-    expect(answers.find(({ ok }) => !ok)).toMatchObject({ code: 'LIMIT_REACHED', extra: { scope: 'ip', limit: 2 } });
+    const responses = await Promise.all(['bo', 'cy', 'di', 'ed'].map((account) => raffle.enter(account, 1, 'home')));
+    expect(responses.filter(({ ok }) => ok)).toHaveLength(1);
+    expect(responses.find(({ ok }) => !ok)).toMatchObject({ code: 'LIMIT_REACHED', extra: { scope: 'ip', limit: 2 } });
     await at.database.query('UPDATE raffle_item SET entries = $2 WHERE sale_id = $1', [
       raffle.saleId,
       raffleEntriesMax,

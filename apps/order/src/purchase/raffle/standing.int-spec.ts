@@ -205,10 +205,10 @@ describe('an entry', () => {
     });
     await locked.opened;
     const withdraw = (accountId: string) => controller.withdraw({ saleId: raffle.saleId, accountId });
-    const answers = [];
+    const responses = [];
     try {
       for (const account of accounts) {
-        answers.push(withdraw(account));
+        responses.push(withdraw(account));
         accepted(await withdraw('stranger'));
       }
       const waiters = `SELECT FROM pg_stat_activity WHERE datname = current_database() AND wait_event_type = 'Lock'`;
@@ -217,7 +217,7 @@ describe('an entry', () => {
       released.open();
       await holding;
     }
-    for (const answer of await Promise.all(answers)) accepted(answer);
+    for (const response of await Promise.all(responses)) accepted(response);
     expect((await raffle.view()).entries).toBe(0);
   });
 });

@@ -1,11 +1,11 @@
-import { accept, refuseInRaffle, type Answer, type RequestOf } from '@floodgate/contracts';
+import { accept, refuseInRaffle, type ResponseOf, type RequestOf } from '@floodgate/contracts';
 import { Batcher, Database } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
 import { findRaffleEntries, takeOut, type RaffleEntryRow } from './raffle-entries.sql.js';
 import { lockRaffle, readRaffle, refuseMissing } from './raffle.row.js';
 
 type Request = RequestOf<'withdraw-raffle-entry'>;
-type Result = Answer<'withdraw-raffle-entry'>;
+type Result = ResponseOf<'withdraw-raffle-entry'>;
 
 /**
  * Takes entries back. The closing and the draw hold the raffle's lock for seconds. So only requests that change an entry wait for it,

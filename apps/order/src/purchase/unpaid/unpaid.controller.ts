@@ -1,4 +1,4 @@
-import { accept, refuse, saleStateAt, type Answer, type RequestOf, type Outcome } from '@floodgate/contracts';
+import { accept, refuse, saleStateAt, type ResponseOf, type RequestOf, type Outcome } from '@floodgate/contracts';
 import { Answers, Database } from '@floodgate/platform';
 import { Controller } from '@nestjs/common';
 import { AdminActs } from '../../common/admin-acts.js';
@@ -21,8 +21,8 @@ export class UnpaidController {
   async count({
     actor: { accountId },
     path: { saleId },
-  }: RequestOf<'getUnpaidReservations'>): Promise<Answer<'getUnpaidReservations'>> {
-    return answerOf(await this.unpaid.inSale(this.database, saleId, accountId));
+  }: RequestOf<'getUnpaidReservations'>): Promise<ResponseOf<'getUnpaidReservations'>> {
+    return responseOf(await this.unpaid.inSale(this.database, saleId, accountId));
   }
 
   /** A sale that is not over is neither purged, nor are its buyers erased. So this needs no lock. */
@@ -31,7 +31,7 @@ export class UnpaidController {
     actor,
     path: { accountId },
     body: { saleId, reason },
-  }: RequestOf<'resetUnpaidReservations'>): Promise<Answer<'resetUnpaidReservations'>> {
+  }: RequestOf<'resetUnpaidReservations'>): Promise<ResponseOf<'resetUnpaidReservations'>> {
     const sale = await this.sales.find(saleId, actor);
     if (!sale) return noSuchSale();
     const state = saleStateAt(sale, sale.readAtMs);
@@ -42,10 +42,10 @@ export class UnpaidController {
       // The subject is the order, so that an erasure of the buyer finds the reason.
       for (const { rid } of forgiven)
         await this.acts.note(tx, { accountId: actor.accountId, action: 'forgive-unpaid', subject: rid, reason });
-      return answerOf(await this.unpaid.inSale(tx, saleId, accountId));
+      return responseOf(await this.unpaid.inSale(tx, saleId, accountId));
     });
   }
 }
 
-const answerOf = (view: UnpaidView | null): Outcome<UnpaidView> =>
+const responseOf = (view: UnpaidView | null): Outcome<UnpaidView> =>
   view ? accept(view) : refuse('NOT_FOUND', 'unpaid-limit-not-found');

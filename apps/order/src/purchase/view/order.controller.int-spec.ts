@@ -1,4 +1,4 @@
-import type { Actor, Answer, RequestOf, OrderView, Outcome, Page, SaleDocument } from '@floodgate/contracts';
+import type { Actor, ResponseOf, RequestOf, OrderView, Outcome, Page, SaleDocument } from '@floodgate/contracts';
 import { callOf, eventually } from '@floodgate/platform/testing';
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import { OrderHarness, type Placed } from '../../support/order.harness.js';
@@ -81,13 +81,13 @@ describe('a buyer', () => {
     });
   });
 
-  it('gets the same answer if many buyers are answered together', async () => {
+  it('gets the same response if many buyers are answered together', async () => {
     const sale = await at.sale();
     const [ann, ben] = [await orderOf(sale, 'ann'), await orderOf(sale, 'ben')];
     const wanted = [ben, { ...ann, accountId: 'ben' }, ann].map(({ rid, accountId }) => ({ rid, accountId }));
     const { all } = await at.service.client.request('get-reservations', { wanted });
     expect(all).toEqual(await Promise.all(wanted.map((one) => at.service.client.request('get-reservation', one))));
-    expect(all.map((answer) => answer.ok)).toEqual([true, false, true]);
+    expect(all.map((response) => response.ok)).toEqual([true, false, true]);
   });
 
   it.each([
@@ -129,14 +129,14 @@ describe('a buyer', () => {
   it('gets NOT_FOUND for the order of another account and for an unknown one', async () => {
     const placed = await at.order();
     const another = { ...placed, accountId: 'mallory' };
-    for (const answer of [
+    for (const response of [
       await reservation(another),
       await order(another),
       await explain(another),
       await order({ ...placed, rid: `${placed.saleId}.${'x'.repeat(22)}` }),
       await order({ ...placed, rid: 'no-reservation' }),
     ]) {
-      expect(answer).toMatchObject({ ok: false, code: 'NOT_FOUND' });
+      expect(response).toMatchObject({ ok: false, code: 'NOT_FOUND' });
     }
   });
 
@@ -151,12 +151,12 @@ describe('a buyer', () => {
     await orderOf(one, 'ann');
     const seen: string[] = [];
     for (let cursor: string | null = null, first = true; first || cursor !== null; first = false) {
-      const answer: Answer<'list-orders'> = await at.service.client.request('list-orders', {
+      const response: ResponseOf<'list-orders'> = await at.service.client.request('list-orders', {
         accountId: 'lou',
         limit: 3,
         cursor,
       });
-      const page: Page<OrderView> = value(answer);
+      const page: Page<OrderView> = value(response);
       seen.push(...page.items.map((item) => item.id));
       cursor = page.nextCursor;
     }

@@ -2,7 +2,7 @@ import {
   accept,
   refuse,
   refuseCursor,
-  type Answer,
+  type ResponseOf,
   type RequestOf,
   type ExplanationView,
   type ReservationView,
@@ -30,26 +30,26 @@ export class OrderController {
   ) {}
 
   @Answers('get-reservation')
-  async getReservation(wanted: RequestOf<'get-reservation'>): Promise<Answer<'get-reservation'>> {
+  async getReservation(wanted: RequestOf<'get-reservation'>): Promise<ResponseOf<'get-reservation'>> {
     return (await this.getReservations({ wanted: [wanted] })).all[0]!;
   }
 
   @Answers('get-reservations')
-  async getReservations({ wanted }: RequestOf<'get-reservations'>): Promise<Answer<'get-reservations'>> {
+  async getReservations({ wanted }: RequestOf<'get-reservations'>): Promise<ResponseOf<'get-reservations'>> {
     const orders = await Promise.all(wanted.map(({ rid, accountId }) => this.orders.find(rid, accountId)));
     const views = await this.reservationViews(orders.filter((order) => order !== null));
     return { all: orders.map((order) => (order ? accept(views.shift()!) : noSuchOrder())) };
   }
 
   @Answers('list-reservations')
-  async listReservations(request: RequestOf<'list-reservations'>): Promise<Answer<'list-reservations'>> {
+  async listReservations(request: RequestOf<'list-reservations'>): Promise<ResponseOf<'list-reservations'>> {
     const page = await this.lists.ofAccount(request.accountId, request.saleId, request);
     if (page === 'invalid-cursor') return refuseCursor();
     return accept({ items: await this.reservationViews(page.orders), nextCursor: page.nextCursor });
   }
 
   @Answers('get-order')
-  async getOrder({ rid, accountId }: RequestOf<'get-order'>): Promise<Answer<'get-order'>> {
+  async getOrder({ rid, accountId }: RequestOf<'get-order'>): Promise<ResponseOf<'get-order'>> {
     const order = await this.orders.find(rid, accountId);
     if (!order) return noSuchOrder();
     const view = (await this.lists.views([order]))[0]!;
@@ -57,7 +57,7 @@ export class OrderController {
   }
 
   @Answers('list-orders')
-  async listOrders({ accountId, limit, cursor }: RequestOf<'list-orders'>): Promise<Answer<'list-orders'>> {
+  async listOrders({ accountId, limit, cursor }: RequestOf<'list-orders'>): Promise<ResponseOf<'list-orders'>> {
     const page = await this.lists.ofAccount(accountId, null, { limit, cursor });
     if (page === 'invalid-cursor') return refuseCursor();
     return accept({ items: await this.lists.views(page.orders), nextCursor: page.nextCursor });
@@ -68,7 +68,7 @@ export class OrderController {
     actor,
     saleId,
     ...query
-  }: RequestOf<'list-sale-orders'>): Promise<Answer<'list-sale-orders'>> {
+  }: RequestOf<'list-sale-orders'>): Promise<ResponseOf<'list-sale-orders'>> {
     const sale = await this.sales.find(saleId, actor);
     if (!sale) return refuse('NOT_FOUND', 'sale-not-found');
     const page = await this.lists.ofSale(saleId, query);
@@ -79,7 +79,7 @@ export class OrderController {
   }
 
   @Answers('explain-reservation')
-  async explain({ rid, accountId }: RequestOf<'explain-reservation'>): Promise<Answer<'explain-reservation'>> {
+  async explain({ rid, accountId }: RequestOf<'explain-reservation'>): Promise<ResponseOf<'explain-reservation'>> {
     const order = await this.orders.find(rid, accountId);
     if (!order) return noSuchOrder();
     const entries = (await this.lists.entriesOf(order)).map(explained);

@@ -1,4 +1,4 @@
-import { accept, hasRight, may, refuse, type Actor, type Answer, type RequestOf } from '@floodgate/contracts';
+import { accept, hasRight, may, refuse, type Actor, type ResponseOf, type RequestOf } from '@floodgate/contracts';
 import { Answers, Database } from '@floodgate/platform';
 import { Controller } from '@nestjs/common';
 import { VoucherItems } from '../../stock/codes/pool/voucher-items.js';
@@ -21,7 +21,7 @@ export class SetReference {
   ) {}
 
   @Answers('set-reference')
-  async set({ actor, rid, reference }: RequestOf<'set-reference'>): Promise<Answer<'set-reference'>> {
+  async set({ actor, rid, reference }: RequestOf<'set-reference'>): Promise<ResponseOf<'set-reference'>> {
     const order = await this.orders.find(rid);
     if (!order || !(await this.mayRefer(actor, order))) return refuse('NOT_FOUND', 'reservation-not-found');
     const [changed] = await this.database.transaction(async (tx) => {

@@ -3,7 +3,7 @@ import {
   refuse,
   refuseProductLimit,
   refuseUnpaid,
-  type Answer,
+  type ResponseOf,
   type RequestOf,
   type Refusal,
   type WaitlistEntryView,
@@ -31,7 +31,7 @@ export class WaitlistController {
 
   /** Refuses a waitlist entry that would break a limit, because it would never get units. */
   @Answers('make-wish')
-  async make({ saleId, ...waitlistEntry }: RequestOf<'make-wish'>): Promise<Answer<'make-wish'>> {
+  async make({ saleId, ...waitlistEntry }: RequestOf<'make-wish'>): Promise<ResponseOf<'make-wish'>> {
     const refusal = await this.database.transaction(async (tx) => {
       const sale = await this.sales.read(tx, saleId);
       return sale ? this.refusal(tx, sale, waitlistEntry) : refuse('SALE_NOT_FOUND', 'sale-not-found');
@@ -43,7 +43,7 @@ export class WaitlistController {
   }
 
   @Answers('get-wish')
-  async get({ saleId, accountId }: RequestOf<'get-wish'>): Promise<Answer<'get-wish'>> {
+  async get({ saleId, accountId }: RequestOf<'get-wish'>): Promise<ResponseOf<'get-wish'>> {
     const waitlistEntry = await this.waitlist.find(this.database, saleId, accountId);
     if (!waitlistEntry) return refuse('NOT_FOUND', 'waitlist-entry-not-found');
     const order =
@@ -52,7 +52,7 @@ export class WaitlistController {
   }
 
   @Answers('deleteWish')
-  async remove({ actor: { accountId }, path: { saleId } }: RequestOf<'deleteWish'>): Promise<Answer<'deleteWish'>> {
+  async remove({ actor: { accountId }, path: { saleId } }: RequestOf<'deleteWish'>): Promise<ResponseOf<'deleteWish'>> {
     await this.waitlist.withdraw(this.database, saleId, accountId);
     return accept(null);
   }

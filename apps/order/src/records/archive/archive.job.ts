@@ -103,8 +103,8 @@ export class ArchiveJob {
   private async removeKeys(): Promise<void> {
     for (const sale of await this.archives.leaving()) {
       try {
-        const answer = await this.client.request('remove-sale', sale, { timeoutMs });
-        if (!answer.ok) throw new InfrastructureError(answer.detail);
+        const response = await this.client.request('remove-sale', sale, { timeoutMs });
+        if (!response.ok) throw new InfrastructureError(response.detail);
       } catch (error) {
         if (!(error instanceof RequestError || error instanceof InfrastructureError)) throw error;
         this.log.warn({ saleId: sale.saleId }, `the keys of an archived sale are still in Redis: ${errorText(error)}`);

@@ -3,7 +3,7 @@ import {
   maySeeSale,
   refuse,
   saleOfReservation,
-  type Answer,
+  type ResponseOf,
   type RequestOf,
   type OrderDocumentView,
 } from '@floodgate/contracts';
@@ -36,7 +36,7 @@ export class DescribeOrdersController {
   ) {}
 
   @Answers('describe-orders')
-  describe(request: RequestOf<'describe-orders'>): Promise<Answer<'describe-orders'>> {
+  describe(request: RequestOf<'describe-orders'>): Promise<ResponseOf<'describe-orders'>> {
     if (!request.isExport)
       return describe(request, { orders: this.orders, lists: this.lists, documents: this.documents });
     return this.standby.read((from) =>
@@ -49,12 +49,15 @@ export class DescribeOrdersController {
   }
 
   @Answers('describe-offers')
-  async offers({ rids }: RequestOf<'describe-offers'>): Promise<Answer<'describe-offers'>> {
+  async offers({ rids }: RequestOf<'describe-offers'>): Promise<ResponseOf<'describe-offers'>> {
     return { offers: await this.documents.offers(rids) };
   }
 
   @Answers('getReceipt')
-  async receipt({ actor: { accountId }, path: { id: rid } }: RequestOf<'getReceipt'>): Promise<Answer<'getReceipt'>> {
+  async receipt({
+    actor: { accountId },
+    path: { id: rid },
+  }: RequestOf<'getReceipt'>): Promise<ResponseOf<'getReceipt'>> {
     const [order] = (await this.describe({ rids: [rid], actor: null })).orders;
     if (order?.accountId !== accountId) return noSuchOrder();
     const receipt = receiptOf(order, await this.documents.seller(order));
@@ -67,7 +70,7 @@ export class DescribeOrdersController {
 async function describe(
   { rids, actor }: RequestOf<'describe-orders'>,
   stores: Stores,
-): Promise<Answer<'describe-orders'>> {
+): Promise<ResponseOf<'describe-orders'>> {
   const saleOf = (rid: string): string => saleOfReservation(rid) ?? '';
   const gone = await stores.documents.purgedOf([...new Set(rids.map(saleOf))]);
   const [purged, kept] = [rids.filter((rid) => gone.has(saleOf(rid))), rids.filter((rid) => !gone.has(saleOf(rid)))];

@@ -5,7 +5,7 @@ import {
   soldPartSql,
   soldSumSql,
   withoutBlanks,
-  type Answer,
+  type ResponseOf,
   type RequestOf,
   type SoldOrder,
   type SoldSale,
@@ -45,7 +45,7 @@ export class SoldOrdersStore {
     text,
     merchantId = null,
     saleId = null,
-  }: RequestOf<'find-paid-orders'>): Promise<Answer<'find-paid-orders'>> {
+  }: RequestOf<'find-paid-orders'>): Promise<ResponseOf<'find-paid-orders'>> {
     const spellings = [text, withoutBlanks(text)];
     const inScope = `($4::text IS NULL OR s.merchant_id = $4) AND ($5::text IS NULL OR s.sale_id = $5)`;
     const rows = await this.database.query<{ rid: string }>(
@@ -68,9 +68,9 @@ export class SoldOrdersStore {
     return rows.map(({ account }) => account);
   }
 
-  async waiting(request: RequestOf<'list-waiting-orders'>): Promise<Answer<'list-waiting-orders'>> {
+  async waiting(request: RequestOf<'list-waiting-orders'>): Promise<ResponseOf<'list-waiting-orders'>> {
     const { merchantId, saleId, itemId, rids, changedSinceMs, after, limit } = request;
-    const [page] = await this.database.query<Answer<'list-waiting-orders'>>(
+    const [page] = await this.database.query<ResponseOf<'list-waiting-orders'>>(
       `WITH found AS (
          SELECT o.rid COLLATE "C" AS rid, floor(extract(epoch FROM o.created_at) * 1000)::float8 AS "atMs" FROM ${waitingSql}
            AND ($1::text IS NULL OR s.merchant_id = $1) AND ($2::text IS NULL OR s.sale_id = $2)
@@ -83,7 +83,7 @@ export class SoldOrdersStore {
     return page!;
   }
 
-  async failedRefunds({ merchantId }: RequestOf<'find-failed-refunds'>): Promise<Answer<'find-failed-refunds'>> {
+  async failedRefunds({ merchantId }: RequestOf<'find-failed-refunds'>): Promise<ResponseOf<'find-failed-refunds'>> {
     const rows = await this.database.query<{ rid: string }>(
       `SELECT r.rid FROM refund r JOIN sale s USING (sale_id)
        WHERE ${hasFailedSql} AND (s.merchant_id = $1::text OR $1 IS NULL) GROUP BY r.rid ORDER BY min(r.failed_at) LIMIT ${failedMax}`,
@@ -93,7 +93,7 @@ export class SoldOrdersStore {
   }
 
   /** Sales that have opened. Without `archived`, an index finds the few that are still in Redis. */
-  async sales({ archived, after }: RequestOf<'list-sold-sales'>): Promise<Answer<'list-sold-sales'>> {
+  async sales({ archived, after }: RequestOf<'list-sold-sales'>): Promise<ResponseOf<'list-sold-sales'>> {
     const sales = await this.database.query<SoldSale>(
       `${salesSql} WHERE sale_id > $1 AND opens_at_ms <= extract(epoch FROM clock_timestamp()) * 1000
        ${archived ? '' : 'AND archived_at IS NULL'}
@@ -103,13 +103,13 @@ export class SoldOrdersStore {
     return { sales, next: sales.length < salesMax ? null : sales.at(-1)!.saleId };
   }
 
-  async findSales({ saleIds }: RequestOf<'find-sold-sales'>): Promise<Answer<'find-sold-sales'>> {
+  async findSales({ saleIds }: RequestOf<'find-sold-sales'>): Promise<ResponseOf<'find-sold-sales'>> {
     const purged = await this.documents.purgedOf(saleIds);
     const sales = await this.database.query<SoldSale>(`${salesSql} WHERE sale_id = ANY ($1::text[])`, [saleIds]);
     return { sales: sales.filter(({ saleId }) => !purged.has(saleId)), purged: [...purged] };
   }
 
-  async sums({ saleId, paidBeforeMs }: RequestOf<'sum-sold-orders'>): Promise<Answer<'sum-sold-orders'>> {
+  async sums({ saleId, paidBeforeMs }: RequestOf<'sum-sold-orders'>): Promise<ResponseOf<'sum-sold-orders'>> {
     const sums = await this.database.query<SoldSum>(
       `SELECT ${soldPartSql} AS part, ${soldSumSql(soldStateSql, 'coalesce(m.moves, 0)')} FROM orders o
        LEFT JOIN (SELECT rid, count(*)::int AS moves FROM order_move WHERE sale_id = $1 GROUP BY 1) AS m ON m.rid = o.rid
@@ -120,7 +120,7 @@ export class SoldOrdersStore {
   }
 
   /** The paid orders of a part whose ids come after `after`. */
-  async read({ saleId, part, after }: RequestOf<'read-sold-orders'>): Promise<Answer<'read-sold-orders'>> {
+  async read({ saleId, part, after }: RequestOf<'read-sold-orders'>): Promise<ResponseOf<'read-sold-orders'>> {
     const rows = await this.database.page<OrderRow & { soldState: SoldOrder['state'] }>(
       `SELECT ${orderColumns}, ${soldStateSql} AS "soldState" FROM orders o
        WHERE o.sale_id = $1 AND o.rid > $2 AND o.rid < $3 AND o.paid_at IS NOT NULL ORDER BY o.rid LIMIT ${ordersMax}`,

@@ -4,7 +4,7 @@ import {
   joinRemainders,
   refuse,
   type Actor,
-  type Answer,
+  type ResponseOf,
   type RequestOf,
   type PlainReason,
   type Refusal,
@@ -46,7 +46,7 @@ export class PersonController {
   ) {}
 
   @Answers('find-buyer')
-  find({ accountId, match }: RequestOf<'find-buyer'>): Promise<Answer<'find-buyer'>> {
+  find({ accountId, match }: RequestOf<'find-buyer'>): Promise<ResponseOf<'find-buyer'>> {
     return orUnavailable(async () => {
       const buyer = await this.persons.find(accountId, match);
       const found = [
@@ -64,7 +64,7 @@ export class PersonController {
   }
 
   @Answers('erase-buyer')
-  erase({ accountId, unfinished, actor }: RequestOf<'erase-buyer'>): Promise<Answer<'erase-buyer'>> {
+  erase({ accountId, unfinished, actor }: RequestOf<'erase-buyer'>): Promise<ResponseOf<'erase-buyer'>> {
     return orUnavailable(async () => {
       const buyer = await this.persons.find(accountId);
       const before = await this.persons.hindranceOf(buyer);

@@ -145,7 +145,7 @@ describe('the export of a sale', () => {
       harness.page(orders.open.saleId, 'exp-AAAAAAAAAAAAAAAA.1'),
       harness.page(orders.open.saleId, 'what'),
     ]);
-    expect(requested.map((answer) => !answer.ok && answer.code)).toEqual(['NOT_FOUND', 'NOT_FOUND', 'NOT_FOUND']);
+    expect(requested.map((response) => !response.ok && response.code)).toEqual(['NOT_FOUND', 'NOT_FOUND', 'NOT_FOUND']);
   });
 });
 

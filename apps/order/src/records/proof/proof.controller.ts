@@ -1,4 +1,4 @@
-import { accept, refuse, type Answer, type RequestOf } from '@floodgate/contracts';
+import { accept, refuse, type ResponseOf, type RequestOf } from '@floodgate/contracts';
 import { Answers } from '@floodgate/platform';
 import { Controller } from '@nestjs/common';
 import { noSuchSale } from '../../stock/sale/sale.store.js';
@@ -10,7 +10,7 @@ export class ProofController {
   constructor(private readonly exporter: SaleExporter) {}
 
   @Answers('exportSale')
-  async exportSale({ path: { id: saleId }, query }: RequestOf<'exportSale'>): Promise<Answer<'exportSale'>> {
+  async exportSale({ path: { id: saleId }, query }: RequestOf<'exportSale'>): Promise<ResponseOf<'exportSale'>> {
     const { cursor = null } = query;
     if (cursor === null) {
       const first = await this.exporter.make(saleId);

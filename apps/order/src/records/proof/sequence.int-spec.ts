@@ -7,7 +7,7 @@ import {
   pseudonymOf,
   raffleDigest,
   raffleNumbers,
-  type Answer,
+  type ResponseOf,
   type RequestOf,
   type ItemQuantity,
   type SaleDocument,
@@ -38,12 +38,12 @@ const randomness = hash('sha256', Buffer.from(signature, 'hex'), 'hex');
 @Controller()
 class FakeSeckill {
   @Answers('get-beacon-chain')
-  chain(): Answer<'get-beacon-chain'> {
+  chain(): ResponseOf<'get-beacon-chain'> {
     return { chain: { hash: 'cd'.repeat(32), genesis_time: 0, period: 3 } };
   }
 
   @Answers('get-beacon-round')
-  round({ chain, round }: RequestOf<'get-beacon-round'>): Answer<'get-beacon-round'> {
+  round({ chain, round }: RequestOf<'get-beacon-round'>): ResponseOf<'get-beacon-round'> {
     return { beacon: { chain, round, randomness, signature } };
   }
 }

@@ -2,7 +2,7 @@ import {
   accept,
   because,
   refuse,
-  type Answer,
+  type ResponseOf,
   type RequestOf,
   type PlainReason,
   type PurgeHindrance,
@@ -47,7 +47,7 @@ export class PurgeSale {
     body: proof,
     path: { id: saleId },
     query: { unfinished },
-  }: RequestOf<'purgeSale'>): Promise<Answer<'purgeSale'>> {
+  }: RequestOf<'purgeSale'>): Promise<ResponseOf<'purgeSale'>> {
     return this.database.transaction(async (tx) => {
       const sale = await this.sales.read(tx, saleId);
       // Every decision about an order or a payment holds its lane's lock, so the records stay as they are checked here.

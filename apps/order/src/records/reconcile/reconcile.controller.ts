@@ -1,4 +1,4 @@
-import { accept, type Answer, type RequestOf } from '@floodgate/contracts';
+import { accept, type ResponseOf, type RequestOf } from '@floodgate/contracts';
 import { Answers } from '@floodgate/platform';
 import { Controller } from '@nestjs/common';
 import { noSuchSale } from '../../stock/sale/sale.store.js';
@@ -18,20 +18,20 @@ export class ReconcileController {
   ) {}
 
   @Answers('auditSale')
-  async audit({ path: { id: saleId } }: RequestOf<'auditSale'>): Promise<Answer<'auditSale'>> {
+  async audit({ path: { id: saleId } }: RequestOf<'auditSale'>): Promise<ResponseOf<'auditSale'>> {
     const audit = await this.auditSale.audit(saleId);
     return audit ? accept(audit) : noSuchSale();
   }
 
   @Answers('reconcile-sale')
-  reconcile({ saleId, fix }: RequestOf<'reconcile-sale'>): Promise<Answer<'reconcile-sale'>> {
+  reconcile({ saleId, fix }: RequestOf<'reconcile-sale'>): Promise<ResponseOf<'reconcile-sale'>> {
     return fix
       ? this.reconcileSale.fix(saleId, { accountId: fix.actor.accountId, reason: fix.reason })
       : this.reconcileSale.list(saleId);
   }
 
   @Answers('read-rows')
-  readRows({ saleId, lane, after, limit }: RequestOf<'read-rows'>): Promise<Answer<'read-rows'>> {
+  readRows({ saleId, lane, after, limit }: RequestOf<'read-rows'>): Promise<ResponseOf<'read-rows'>> {
     return this.rows.page(saleId, lane, after, limit);
   }
 
@@ -40,7 +40,7 @@ export class ReconcileController {
    * sold before their decision, their units would be promised twice.
    */
   @Answers('count-unjudged')
-  countUndecided({ saleId }: RequestOf<'count-unjudged'>): Promise<Answer<'count-unjudged'>> {
+  countUndecided({ saleId }: RequestOf<'count-unjudged'>): Promise<ResponseOf<'count-unjudged'>> {
     return this.messages.undecided(saleId);
   }
 }

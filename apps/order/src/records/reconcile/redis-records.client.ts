@@ -1,4 +1,4 @@
-import { recallMax, type Allotment, type Answer, type LaneRecord, type RecalledRow } from '@floodgate/contracts';
+import { recallMax, type Allotment, type ResponseOf, type LaneRecord, type RecalledRow } from '@floodgate/contracts';
 import { InfrastructureError, RequestClient, RequestError } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
 import { chunks } from '../../common/chunks.js';
@@ -22,8 +22,8 @@ export class RedisRecordsClient {
   /** Only the counters; `unreachable` if seckill does not answer or does not have the lane. */
   async lane(saleId: string, lane: number): Promise<LaneRecord | 'unreachable'> {
     return this.orUnreachable(async () => {
-      const answer = await this.client.request('audit-lane', { saleId, lane }, { timeoutMs });
-      return answer.ok ? answer.value : 'unreachable';
+      const response = await this.client.request('audit-lane', { saleId, lane }, { timeoutMs });
+      return response.ok ? response.value : 'unreachable';
     });
   }
 
@@ -33,17 +33,17 @@ export class RedisRecordsClient {
       const holds = new Map<string, boolean>();
       const unsettled = new Set<string>();
       for (let cursor: string | null = '0'; cursor !== null;) {
-        const answer: Answer<'list-holds'> = await this.client.request(
+        const response: ResponseOf<'list-holds'> = await this.client.request(
           'list-holds',
           { saleId, lane, cursor },
           { timeoutMs },
         );
-        if (!answer.ok) return 'unreachable';
-        for (const row of answer.value.rows) {
+        if (!response.ok) return 'unreachable';
+        for (const row of response.value.rows) {
           holds.set(row.rid, row.holds);
           if (!row.settled) unsettled.add(row.rid);
         }
-        cursor = answer.value.cursor;
+        cursor = response.value.cursor;
       }
       const record = await this.lane(saleId, lane);
       return record === 'unreachable' ? record : { lane, record, holds, unsettled: unsettled.size };
@@ -60,10 +60,10 @@ export class RedisRecordsClient {
       const rows: RecalledRow[] = [];
       for (let from = 0; ; from += recallMax) {
         const some = rids.slice(from, from + recallMax);
-        const answer = await this.client.request('recall-reservations', { saleId, lane, rids: some }, { timeoutMs });
-        if (!answer.ok) return 'unreachable';
-        rows.push(...answer.value.rows);
-        if (from + recallMax >= rids.length) return { rows, allotments: answer.value.allotments };
+        const response = await this.client.request('recall-reservations', { saleId, lane, rids: some }, { timeoutMs });
+        if (!response.ok) return 'unreachable';
+        rows.push(...response.value.rows);
+        if (from + recallMax >= rids.length) return { rows, allotments: response.value.allotments };
       }
     });
   }
@@ -72,11 +72,11 @@ export class RedisRecordsClient {
   async republish(saleId: string, lane: number, rids: readonly string[]): Promise<string[]> {
     const republished: string[] = [];
     for (const some of chunks(rids, recallMax)) {
-      const answer = await this.orUnreachable(() =>
+      const response = await this.orUnreachable(() =>
         this.client.request('republish-reservations', { saleId, lane, rids: some }, { timeoutMs }),
       );
       // The others are still listed as differences.
-      if (answer !== 'unreachable' && answer.ok) republished.push(...answer.value.republished);
+      if (response !== 'unreachable' && response.ok) republished.push(...response.value.republished);
     }
     return republished;
   }

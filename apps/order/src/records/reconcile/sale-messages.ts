@@ -1,4 +1,4 @@
-import type { Answer, QueueName } from '@floodgate/contracts';
+import type { ResponseOf, QueueName } from '@floodgate/contracts';
 import { InfrastructureError, QueueInspector, RequestClient, unlessSilent } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
 
@@ -24,17 +24,17 @@ export class SaleMessages {
   async toPostgres(saleId: string, checksOthers: boolean): Promise<MessageCount | 'unreachable'> {
     const count = await this.count(saleId, toPostgres);
     if (count === 'unreachable' || !checksOthers || count.own + count.ofAnySale > 0) return count;
-    const answers = await unlessSilent(this.client.requestAll('count-unjudged', { saleId }, isComplete));
+    const responses = await unlessSilent(this.client.requestAll('count-unjudged', { saleId }, isComplete));
     // An instance that does not answer may have a message.
-    return { own: 0, ofAnySale: answers?.reduce((sum, one) => sum + one.placeOrderMessages, 0) ?? 1 };
+    return { own: 0, ofAnySale: responses?.reduce((sum, one) => sum + one.placeOrderMessages, 0) ?? 1 };
   }
 
   toRedis(saleId: string): Promise<MessageCount | 'unreachable'> {
     return this.count(saleId, ['seckill.sync-stock']);
   }
 
-  /** The answer of this instance to `count-unjudged`. @throws InfrastructureError */
-  async undecided(saleId?: string): Promise<Answer<'count-unjudged'>> {
+  /** The response of this instance to `count-unjudged`. @throws InfrastructureError */
+  async undecided(saleId?: string): Promise<ResponseOf<'count-unjudged'>> {
     const instances = await this.queues.instances('order.place-order');
     const depths = Object.values(await this.queues.queueDepths(toPostgres, saleId));
     return {
@@ -59,5 +59,5 @@ export class SaleMessages {
 }
 
 /** Whether all instances that consume the queue have answered. */
-const isComplete = (all: readonly Answer<'count-unjudged'>[]): boolean =>
+const isComplete = (all: readonly ResponseOf<'count-unjudged'>[]): boolean =>
   all.filter(({ consumes }) => consumes).length >= Math.max(...all.map(({ instances }) => instances));

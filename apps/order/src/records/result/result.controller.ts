@@ -1,4 +1,4 @@
-import { accept, type Answer, type RequestOf } from '@floodgate/contracts';
+import { accept, type ResponseOf, type RequestOf } from '@floodgate/contracts';
 import { Answers } from '@floodgate/platform';
 import { Controller } from '@nestjs/common';
 import { noSuchSale, SaleStore } from '../../stock/sale/sale.store.js';
@@ -15,14 +15,14 @@ export class ResultController {
   ) {}
 
   @Answers('record-attempts')
-  async record(tally: RequestOf<'record-attempts'>): Promise<Answer<'record-attempts'>> {
+  async record(tally: RequestOf<'record-attempts'>): Promise<ResponseOf<'record-attempts'>> {
     await this.tallies.record(tally);
     return accept(null);
   }
 
   /** Also stores the kept money, so that the list of sales never shows an older sum than this result. */
   @Answers('getSaleResult')
-  async result({ actor, path: { id: saleId } }: RequestOf<'getSaleResult'>): Promise<Answer<'getSaleResult'>> {
+  async result({ actor, path: { id: saleId } }: RequestOf<'getSaleResult'>): Promise<ResponseOf<'getSaleResult'>> {
     const sale = await this.sales.find(saleId, actor);
     if (!sale) return noSuchSale();
     return accept(
@@ -35,7 +35,7 @@ export class ResultController {
   }
 
   @Answers('listSaleTotals')
-  async list({ actor, query: { saleIds } }: RequestOf<'listSaleTotals'>): Promise<Answer<'listSaleTotals'>> {
+  async list({ actor, query: { saleIds } }: RequestOf<'listSaleTotals'>): Promise<ResponseOf<'listSaleTotals'>> {
     return accept({ items: await this.totals.of(actor, saleIds) });
   }
 }

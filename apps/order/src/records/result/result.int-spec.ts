@@ -22,20 +22,20 @@ const operator: Actor = { accountId: 'o-1', roles: ['operator'] };
 const stranger: Actor = { accountId: 'another-merchant', roles: ['merchant'] };
 
 async function resultOf({ saleId }: SaleDocument) {
-  const answer = await harness.at.service.client.request(
+  const response = await harness.at.service.client.request(
     'getSaleResult',
     callOf({ actor: operator, path: { id: saleId } }),
   );
-  if (!answer.ok) throw new Error(answer.detail);
-  return answer.value;
+  if (!response.ok) throw new Error(response.detail);
+  return response.value;
 }
 
 async function totalsOf({ saleId }: SaleDocument, actor = operator) {
-  const answer = await harness.at.service.client.request(
+  const response = await harness.at.service.client.request(
     'listSaleTotals',
     callOf({ actor, query: { saleIds: [saleId, 'unknown'] } }),
   );
-  return answer.ok ? answer.value.items : answer;
+  return response.ok ? response.value.items : response;
 }
 
 const record = (saleId: string, tally: Partial<RequestOf<'record-attempts'>>) =>
@@ -138,11 +138,11 @@ describe('the result of a sale', () => {
 
   it('is hidden from other merchants', async () => {
     const sale = await harness.at.sale();
-    const answer = await harness.at.service.client.request(
+    const response = await harness.at.service.client.request(
       'getSaleResult',
       callOf({ actor: stranger, path: { id: sale.saleId } }),
     );
-    expect([answer.ok, await totalsOf(sale, stranger)]).toEqual([false, []]);
+    expect([response.ok, await totalsOf(sale, stranger)]).toEqual([false, []]);
   });
 });
 

@@ -8,7 +8,7 @@ import { saleUnitsSql, type Units } from './item-units.js';
 
 /** A count reads all paid orders of the sale, so the next one waits this many times as long as the last one took. */
 const pausePerCount = 100;
-const answerWithinMs = 500;
+const respondWithinMs = 500;
 /** Sales with more sold units are counted in their own queue, so that small ones do not wait for them. */
 const smallSaleMax = 10_000;
 
@@ -38,7 +38,7 @@ export class SaleTotals {
     let rows = await this.read(actor, saleIds);
     const counts = rows.filter(({ isDue }) => isDue).map((row) => this.countSoon(row));
     if (counts.length > 0) {
-      await Promise.race([Promise.all(counts), wait(answerWithinMs, undefined, { ref: false })]);
+      await Promise.race([Promise.all(counts), wait(respondWithinMs, undefined, { ref: false })]);
     }
     const unfinished = new Set(this.counting.keys());
     if (counts.length > 0) rows = await this.read(actor, saleIds);

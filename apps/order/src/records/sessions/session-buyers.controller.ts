@@ -1,4 +1,4 @@
-import { audienceHash, packHashes, personKeyInSale, type Answer, type RequestOf } from '@floodgate/contracts';
+import { audienceHash, packHashes, personKeyInSale, type ResponseOf, type RequestOf } from '@floodgate/contracts';
 import { Answers } from '@floodgate/platform';
 import { Controller } from '@nestjs/common';
 import { SessionBuyersStore } from './session-buyers.store.js';
@@ -17,7 +17,7 @@ export class SessionBuyersController {
     saleId,
     after,
     personRule,
-  }: RequestOf<'list-session-buyers'>): Promise<Answer<'list-session-buyers'>> {
+  }: RequestOf<'list-session-buyers'>): Promise<ResponseOf<'list-session-buyers'>> {
     if (!(await this.buyers.isSettled(activityId, saleId))) return { isSettled: false, hashes: '', next: null };
     const accountIds = await this.buyers.page(activityId, saleId, after, pageMax);
     const hashes = accountIds.map((accountId) => audienceHash(activityId, personKeyInSale({ personRule }, accountId)));

@@ -1,4 +1,4 @@
-import { accept, saleOfReservation, type Answer, type RequestOf } from '@floodgate/contracts';
+import { accept, saleOfReservation, type ResponseOf, type RequestOf } from '@floodgate/contracts';
 import { Answers } from '@floodgate/platform';
 import { Controller } from '@nestjs/common';
 import { noSuchOrder } from '../../purchase/order/order.row.js';
@@ -23,7 +23,7 @@ export class TimelineController {
   ) {}
 
   @Answers('tell-order')
-  async ofOrder({ actor, rid }: RequestOf<'tell-order'>): Promise<Answer<'tell-order'>> {
+  async ofOrder({ actor, rid }: RequestOf<'tell-order'>): Promise<ResponseOf<'tell-order'>> {
     const saleId = saleOfReservation(rid) ?? '';
     const [sale, order] = await Promise.all([this.sales.find(saleId, actor), this.orders.find(rid)]);
     if (!sale || !order) return noSuchOrder();
@@ -34,7 +34,7 @@ export class TimelineController {
 
   /** Covers all spellings of the account. With `saleId`, also tells why the person may have got nothing in this sale. */
   @Answers('tell-person')
-  async ofPerson({ accountId, saleId }: RequestOf<'tell-person'>): Promise<Answer<'tell-person'>> {
+  async ofPerson({ accountId, saleId }: RequestOf<'tell-person'>): Promise<ResponseOf<'tell-person'>> {
     if (saleId !== null && !(await this.sales.find(saleId))) return noSuchSale();
     const orders = await this.lists.ofPerson(accountId, saleId, ordersMax);
     const events = await this.timelines.ofOrders(orders);

@@ -1,6 +1,6 @@
 import { randomUUID } from 'node:crypto';
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
-import type { Actor, Answer, TimelineView } from '@floodgate/contracts';
+import type { Actor, ResponseOf, TimelineView } from '@floodgate/contracts';
 import { eventually } from '@floodgate/platform/testing';
 import { PaymentWebhookHandler } from '../../payment/race/payment-webhook-handler.js';
 import { OrderHarness, type Placed } from '../../support/order.harness.js';
@@ -28,9 +28,9 @@ const refund = (placed: Placed, changes: object = {}) =>
     ...changes,
   });
 
-function textsOf(answer: Answer<'tell-order'>): string[] {
-  if (!answer.ok) throw new Error(answer.detail);
-  const { events }: TimelineView = answer.value;
+function textsOf(response: ResponseOf<'tell-order'>): string[] {
+  if (!response.ok) throw new Error(response.detail);
+  const { events }: TimelineView = response.value;
   const times = events.flatMap(({ at: time }) => time ?? []);
   expect(times).toEqual(times.toSorted());
   return events.map(({ text }) => text);
@@ -116,10 +116,10 @@ describe('a person of the support', () => {
     });
     expect(await cancel(cancelled, actor)).toMatchObject({ ok: true });
     const others = await Promise.all(Array.from({ length: 3 }, () => at.order()));
-    for (const answer of await Promise.all(others.map((placed) => cancel(placed, actor))))
-      expect(answer).toMatchObject({ code: 'RATE_LIMITED', extra: { scope: 'account' } });
+    for (const response of await Promise.all(others.map((placed) => cancel(placed, actor))))
+      expect(response).toMatchObject({ code: 'RATE_LIMITED', extra: { scope: 'account' } });
     expect(await at.state(others[0]!)).toBe('PENDING');
-    // Repeated requests get their answers. Operators have no limit, and the next day begins with a new one.
+    // Repeated requests get their responses. Operators have no limit, and the next day begins with a new one.
     expect(await refund(refunded, { actor, key, dayMax: 2 })).toMatchObject({ value: { replayed: true } });
     expect(await cancel(cancelled, actor)).toMatchObject({ ok: true });
     expect(await cancel(others[0]!, { accountId: 'o', roles: ['operator'] }, 0)).toMatchObject({ ok: true });

@@ -1,4 +1,4 @@
-import type { Answer, RequestOf } from '@floodgate/contracts';
+import type { ResponseOf, RequestOf } from '@floodgate/contracts';
 import { Answers, Consume, Database, type DeliveryOf } from '@floodgate/platform';
 import { Controller } from '@nestjs/common';
 import { WaitingLineStore } from './waiting-line.store.js';
@@ -12,7 +12,7 @@ export class WaitingLineConsumer {
   ) {}
 
   @Answers('explain-line')
-  async explain({ saleId, accountId }: RequestOf<'explain-line'>): Promise<Answer<'explain-line'>> {
+  async explain({ saleId, accountId }: RequestOf<'explain-line'>): Promise<ResponseOf<'explain-line'>> {
     return { place: await this.waitingLines.explain(this.database, saleId, accountId) };
   }
 

@@ -1,4 +1,4 @@
-import type { Answer, MessageBody, SaleDocument, StoredSaleState, SyncRow } from '@floodgate/contracts';
+import type { ResponseOf, MessageBody, SaleDocument, StoredSaleState, SyncRow } from '@floodgate/contracts';
 import { Broker, QueueInspector } from '@floodgate/platform';
 import { callOf, eventually, type Heard } from '@floodgate/platform/testing';
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
@@ -198,7 +198,7 @@ describe('a rebuild', () => {
     await at.database.transaction((tx) => at.purchaseService.markPaid(tx, sale.saleId, [placed[1]!.rid]));
     const rows: SyncRow[] = [];
     for (let after: string | null = null, pages = 0; pages === 0 || after !== null; pages++) {
-      const page: Answer<'read-rows'> = await at.service.client.request('read-rows', {
+      const page: ResponseOf<'read-rows'> = await at.service.client.request('read-rows', {
         saleId: sale.saleId,
         lane: 0,
         after,

@@ -1,4 +1,4 @@
-import type { Answer } from '@floodgate/contracts';
+import type { ResponseOf } from '@floodgate/contracts';
 import { Answers, Consume, crashPoint, Database, type DeliveryOf } from '@floodgate/platform';
 import { Controller } from '@nestjs/common';
 import { SaleStore } from '../sale/sale.store.js';
@@ -24,7 +24,7 @@ export class LanesConsumer {
     });
   }
 
-  /** The message is repeated until seckill gets an answer. Lanes whose epoch was raised already stay unchanged. */
+  /** The message is repeated until seckill gets a response. Lanes whose epoch was raised already stay unchanged. */
   @Consume('order.rebuild-lanes')
   async rebuild([message]: DeliveryOf<'order.rebuild-lanes'>[]): Promise<void> {
     const { seen } = message!.body;
@@ -36,7 +36,7 @@ export class LanesConsumer {
   }
 
   @Answers('list-lanes')
-  async list(): Promise<Answer<'list-lanes'>> {
+  async list(): Promise<ResponseOf<'list-lanes'>> {
     return { lanes: await this.sales.laneLoads(this.database) };
   }
 }

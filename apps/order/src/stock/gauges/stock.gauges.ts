@@ -3,7 +3,7 @@ import { Injectable } from '@nestjs/common';
 import { StockGaugeStore, type SaleUnits, type ServerSigns } from './stock-gauge.store.js';
 
 const everyMs = 5_000;
-/** After three rounds without an answer, the old values are no longer shown. */
+/** After three rounds without a response, the old values are no longer shown. */
 const staleMs = 3 * everyMs;
 const redisWithinMs = 2_000;
 
@@ -51,7 +51,7 @@ export class StockGauges {
   private sales: SaleUnits[] = [];
   private differences: (readonly [{ sale: string }, number])[] = [];
   private signs: (ServerSigns & { skewSeconds: number }) | null = null;
-  private answeredAtMs = Number.NEGATIVE_INFINITY;
+  private respondedAtMs = Number.NEGATIVE_INFINITY;
 
   constructor(
     private readonly store: StockGaugeStore,
@@ -61,7 +61,7 @@ export class StockGauges {
   }
 
   private get fresh(): boolean {
-    return performance.now() - this.answeredAtMs < staleMs;
+    return performance.now() - this.respondedAtMs < staleMs;
   }
 
   private show(): void {
@@ -86,7 +86,7 @@ export class StockGauges {
     const signs = await this.store.signs();
     // The server read its clock between our two readings; the middle is the best estimate.
     this.signs = { ...signs, skewSeconds: (signs.nowMs - (beforeMs + Date.now()) / 2) / 1_000 };
-    this.answeredAtMs = performance.now();
+    this.respondedAtMs = performance.now();
     this.differences = await this.compare();
   }
 
@@ -110,8 +110,8 @@ export class StockGauges {
   /** Empty if seckill or Redis does not answer: then the difference has no value. */
   private async unitsInRedis(saleIds: string[]): Promise<{ saleId: string; units: number }[]> {
     try {
-      const answer = await this.client.request('count-free-units', { saleIds }, { timeoutMs: redisWithinMs });
-      return answer.ok ? answer.value : [];
+      const response = await this.client.request('count-free-units', { saleIds }, { timeoutMs: redisWithinMs });
+      return response.ok ? response.value : [];
     } catch (error) {
       if (error instanceof RequestError || error instanceof InfrastructureError) return [];
       throw error;

@@ -1,4 +1,4 @@
-import { because, refuseField, skuSchema, type Answer, type RequestOf } from '@floodgate/contracts';
+import { because, refuseField, skuSchema, type ResponseOf, type RequestOf } from '@floodgate/contracts';
 import { Answers } from '@floodgate/platform';
 import { Controller } from '@nestjs/common';
 import { unitsMax } from '../warehouse/warehouse.js';
@@ -10,7 +10,7 @@ export class InventoryController {
   constructor(private readonly inventory: InventoryStore) {}
 
   @Answers('getInventory')
-  get({ path: { skuId }, query }: RequestOf<'getInventory'>): Promise<Answer<'getInventory'>> {
+  get({ path: { skuId }, query }: RequestOf<'getInventory'>): Promise<ResponseOf<'getInventory'>> {
     const { merchantId = null } = query;
     return this.inventory.find(skuSchema.parse(skuId), merchantId);
   }
@@ -21,7 +21,7 @@ export class InventoryController {
     path: { skuId },
     query,
     body: { units },
-  }: RequestOf<'setInventory'>): Promise<Answer<'setInventory'>> {
+  }: RequestOf<'setInventory'>): Promise<ResponseOf<'setInventory'>> {
     const { merchantId = null } = query;
     if (units > unitsMax) return refuseField('/units', because('inventory-too-large', { max: unitsMax }));
     return this.inventory.count(skuSchema.parse(skuId), merchantId, units, actor.accountId);

@@ -22,7 +22,7 @@ import { CodesShortError, StockRecorder } from './stock-recorder.js';
 export type StockChanged = { replayed: boolean; change: StockChangeView };
 
 /**
- * Time limit for holding units in Redis. After this time, Redis ignores the request, and we do not wait for the answer
+ * Time limit for holding units in Redis. After this time, Redis ignores the request, and we do not wait for the response
  * any longer.
  */
 const holdTimeoutMs = 3_000;
@@ -57,7 +57,7 @@ export class ChangeStock {
     if (!item) return refuse('NOT_FOUND', 'item-not-in-sale');
     const rid = changeId(saleId, itemId, item.ridSecret, accountId, request.key);
     const known = await this.changes.find(this.database, saleId, rid);
-    const bound = known && known.state !== 'REFUSED' ? boundAnswer(known, request) : null;
+    const bound = known && known.state !== 'REFUSED' ? storedResponse(known, request) : null;
     if (bound) return bound;
     const lane = known?.lane ?? item.fullestLane;
     const wanted: NewStockChange = { saleId, rid, lane, itemId, delta, accountId, reason };
@@ -77,7 +77,7 @@ export class ChangeStock {
     if (item!.quota + wanted.delta > unitsMax) return tooMany();
     try {
       const recorded = await this.database.transaction((tx) => this.recorder.add(tx, wanted, lanes));
-      return boundAnswer(recorded, wanted, false) ?? unknown();
+      return storedResponse(recorded, wanted, false) ?? unknown();
     } catch (error) {
       if (!(error instanceof StockShortError || error instanceof CodesShortError)) throw error;
       const { missing } = error instanceof StockShortError ? error.short[0]! : error;
@@ -90,7 +90,7 @@ export class ChangeStock {
     const requested = await this.changes.request(wanted);
     // A parallel request with this key was faster, and either had another body or is finished.
     if (requested.delta !== wanted.delta || requested.state !== 'ASKED')
-      return boundAnswer(requested, wanted) ?? unknown();
+      return storedResponse(requested, wanted) ?? unknown();
     const result = await this.hold(wanted, nowMs);
     if (result.word === 'reserved' || result.word === 'replayed') {
       const takeBack = {
@@ -101,7 +101,7 @@ export class ChangeStock {
         reservedAtMs: result.reservedAtMs ?? nowMs,
       };
       const recorded = await this.database.transaction((tx) => this.recorder.takeBack(tx, saleId, lane, takeBack));
-      return boundAnswer(recorded, wanted, false) ?? unknown();
+      return storedResponse(recorded, wanted, false) ?? unknown();
     }
     if (result.word === 'key-reused') return reused();
     // Redis was down or slow, and an earlier request may have held the units.
@@ -121,8 +121,8 @@ export class ChangeStock {
   }
 }
 
-/** The answer that is stored for the idempotency key; null while the outcome is unknown. */
-function boundAnswer(
+/** The response that is stored for the idempotency key; null while the outcome is unknown. */
+function storedResponse(
   row: StockChange,
   wanted: { delta: number; reason: string },
   replayed = true,

@@ -1,4 +1,4 @@
-import { accept, type Answer, type RequestOf } from '@floodgate/contracts';
+import { accept, type ResponseOf, type RequestOf } from '@floodgate/contracts';
 import { Answers, Consume, Database, type DeliveryOf } from '@floodgate/platform';
 import { Controller } from '@nestjs/common';
 import { CodePoolStore } from '../codes/pool/code-pool.store.js';
@@ -19,7 +19,7 @@ export class StockChangeController {
 
   /** For a voucher, also says how many codes are missing now. */
   @Answers('change-stock')
-  async change(request: RequestOf<'change-stock'>): Promise<Answer<'change-stock'>> {
+  async change(request: RequestOf<'change-stock'>): Promise<ResponseOf<'change-stock'>> {
     const changed = await this.changeStock.change(request);
     if (!changed.ok || changed.value.change.kind !== 'voucher') return changed;
     const { total, burned } = await this.codes.view(request.saleId, request.itemId);

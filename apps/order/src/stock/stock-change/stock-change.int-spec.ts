@@ -109,11 +109,11 @@ describe('adding units', () => {
     );
   });
 
-  it('happens once per key; the key returns the same answer later, and refuses another body', async () => {
+  it('happens once per key; the key returns the same response later, and refuses another body', async () => {
     const sale = await armed();
     const key = randomUUID();
-    const answers = await Promise.all(Array.from({ length: 5 }, () => change(sale, 2, { key })));
-    expect(answers.map((answer) => answer.ok && answer.value.change.quota)).toEqual([12, 12, 12, 12, 12]);
+    const responses = await Promise.all(Array.from({ length: 5 }, () => change(sale, 2, { key })));
+    expect(responses.map((response) => response.ok && response.value.change.quota)).toEqual([12, 12, 12, 12, 12]);
     await at.database.query(`UPDATE sale SET state = 'WITHDRAWN' WHERE sale_id = $1`, [sale.saleId]);
     expect(await change(sale, 2, { key })).toMatchObject({
       ok: true,
@@ -182,7 +182,7 @@ describe('removing units', () => {
   });
 
   it.each(['lost-before', 'lost-after'] as const)(
-    'returns an unknown outcome when the answer is %s; the same key then finishes the change once',
+    'returns an unknown outcome when the response is %s; the same key then finishes the change once',
     async (holding) => {
       const sale = await armed();
       lane(sale).holding = holding;
@@ -196,8 +196,8 @@ describe('removing units', () => {
       delete lane(sale).holding;
       // The change is finished even if the sale is over.
       await at.database.query(`UPDATE sale SET closes_at_ms = 1 WHERE sale_id = $1`, [sale.saleId]);
-      const answers = await Promise.all(Array.from({ length: 3 }, () => change(sale, -4, { key })));
-      expect(answers.map((answer) => answer.ok && answer.value.change.quota)).toEqual([6, 6, 6]);
+      const responses = await Promise.all(Array.from({ length: 3 }, () => change(sale, -4, { key })));
+      expect(responses.map((response) => response.ok && response.value.change.quota)).toEqual([6, 6, 6]);
       expect(await entries(sale)).toEqual(['STOCK_IN 10 10', 'STOCK_OUT 4 6']);
       await settles(sale, 6);
     },

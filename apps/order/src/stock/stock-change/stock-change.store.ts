@@ -154,7 +154,7 @@ export class StockChangeStore {
     );
   }
 
-  /** Stores units that move to another lane. The result is final at once, because no operator waits for an answer. */
+  /** Stores units that move to another lane. The result is final at once, because no operator waits for a response. */
   async addTransfer(
     tx: Transaction,
     { saleId, lane }: Pick<StockChange, 'saleId' | 'lane'>,

@@ -52,17 +52,17 @@ export class StockRecorder {
       entry: 'STOCK_IN',
       quantity: allotmentOf(delta, lane, lanes),
     })).filter(({ quantity }) => quantity > 0);
-    const answer = await this.quota.record(tx, stock, change, entries);
+    const response = await this.quota.record(tx, stock, change, entries);
     // A wave has had its codes since the arming, and units of an earlier session bring theirs.
-    if (answer.kind === 'voucher' && !change.isWave && !change.otherSaleId) {
+    if (response.kind === 'voucher' && !change.isWave && !change.otherSaleId) {
       const missing = await this.codes.shortage(tx, saleId, itemId);
       if (missing > 0) throw new CodesShortError(missing);
     }
     // A sale with a list has one lane.
     if (lanes === 1) await keepForWaitlist(tx, saleId, new Map([[itemId, delta]]));
     await this.syncAllotments(tx, saleId, entries);
-    await this.changes.decide(tx, row, { state: 'BOOKED', answer, taken: null });
-    return { ...row, state: 'BOOKED', answer };
+    await this.changes.decide(tx, row, { state: 'BOOKED', answer: response, taken: null });
+    return { ...row, state: 'BOOKED', answer: response };
   }
 
   /**
@@ -84,9 +84,9 @@ export class StockRecorder {
     if (entries.length === 0) return;
     const taken = { ...change, delta };
     await this.changes.write(tx, taken);
-    const answer = await this.quota.record(tx, stock, taken, entries);
+    const response = await this.quota.record(tx, stock, taken, entries);
     if (!sale.isArchived) await this.syncAllotments(tx, saleId, entries);
-    await this.changes.decide(tx, taken, { state: 'BOOKED', answer, taken: null });
+    await this.changes.decide(tx, taken, { state: 'BOOKED', answer: response, taken: null });
   }
 
   /**
@@ -105,13 +105,13 @@ export class StockRecorder {
       return row;
     }
     const isFree = freeUnits(item) >= quantity;
-    const answer = isFree
+    const response = isFree
       ? await this.quota.record(tx, stock, row, [{ lane, operationId: rid, itemId, entry: 'STOCK_OUT', quantity }])
       : null;
     const state = isFree ? 'BOOKED' : 'REJECTED';
-    await this.changes.decide(tx, row, { state, answer, taken: takeBack });
+    await this.changes.decide(tx, row, { state, answer: response, taken: takeBack });
     await this.settle(tx, row, takeBack);
-    return { ...row, state, answer };
+    return { ...row, state, answer: response };
   }
 
   /**

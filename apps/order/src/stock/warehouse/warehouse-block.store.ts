@@ -19,7 +19,7 @@ export interface WarehouseBlock extends OwnedSku {
   attempts: number;
 }
 
-/** Retries never stop: without an answer we cannot know whether the units were granted. */
+/** Retries never stop: without a response we cannot know whether the units were granted. */
 const backOffSql = `least(interval '250 milliseconds' * power(2, least(attempts, 10)), interval '30 seconds')`;
 
 /** Requests to the outside warehouse. Each is repeated until it is answered. */
@@ -51,7 +51,7 @@ export class WarehouseBlockStore {
     );
   }
 
-  /** Stores the answer once, and adds the granted units to the count in the same transaction. */
+  /** Stores the response once, and adds the granted units to the count in the same transaction. */
   async settle({ operationId, kind, merchantId, skuId }: WarehouseBlock, granted: number): Promise<void> {
     await this.database.transaction(async (tx) => {
       await tx.query('SELECT FROM stock_count WHERE merchant_id = $1 AND sku_id = $2 FOR UPDATE', [merchantId, skuId]);

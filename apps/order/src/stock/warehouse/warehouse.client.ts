@@ -10,7 +10,7 @@ export interface WarehouseSettings {
   timeoutMs: number;
 }
 
-const answerSchema = z.object({ operationId: z.string(), units: z.int().min(0) });
+const responseSchema = z.object({ operationId: z.string(), units: z.int().min(0) });
 
 /**
  * Sends requests to the outside warehouse: `PUT {url}/operations/{operationId}` `{ kind, merchantId, skuId, units }` →
@@ -32,7 +32,7 @@ export class WarehouseClient {
     const signature = createHmac('sha256', this.settings.secret)
       .update(`${seconds}.${operationId}.${body}`)
       .digest('hex');
-    let answer: unknown;
+    let result: unknown;
     try {
       const response = await fetch(`${this.settings.url.replace(/\/$/, '')}/operations/${operationId}`, {
         method: 'PUT',
@@ -45,14 +45,14 @@ export class WarehouseClient {
         await response.body?.cancel();
         throw new Error(`status ${response.status}`);
       }
-      answer = await response.json();
+      result = await response.json();
     } catch (error) {
       throw new InfrastructureError(`the warehouse does not answer about ${operationId}: ${(error as Error).message}`, {
         cause: error,
         outcome: 'unknown',
       });
     }
-    const { data } = answerSchema.safeParse(answer);
+    const { data } = responseSchema.safeParse(result);
     if (data?.operationId !== operationId || data.units > units) {
       throw new InfrastructureError(`the warehouse sent an invalid answer about ${operationId}`, {
         outcome: 'unknown',

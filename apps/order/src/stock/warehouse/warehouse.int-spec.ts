@@ -52,9 +52,9 @@ async function sale(quota: number, has = quota, changes: Partial<SaleDocument> =
 
 const sku = (of: SaleDocument) => of.items[0]!.skuId;
 const ours = async (of: SaleDocument) => {
-  const answer = await at.service.client.request('getInventory', callOf({ path: { skuId: sku(of) } }));
-  if (!answer.ok) throw new Error(answer.detail);
-  return { units: answer.value.units, taken: answer.value.taken };
+  const response = await at.service.client.request('getInventory', callOf({ path: { skuId: sku(of) } }));
+  if (!response.ok) throw new Error(response.detail);
+  return { units: response.value.units, taken: response.value.taken };
 };
 const hasUnits = (of: SaleDocument, units: number) =>
   eventually(async () => expect(await ours(of)).toMatchObject({ units }));

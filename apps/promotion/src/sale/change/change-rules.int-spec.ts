@@ -10,11 +10,11 @@ afterAll(() => at.service.stop());
 
 const inDays = (days: number): string => new Date(Date.now() + days * 86_400_000).toISOString();
 const rulesOf = async (saleId: string) => {
-  const answer = await at.client.request(
+  const response = await at.client.request(
     'getChangeRules',
     callOf({ actor: merchant, nowMs: Date.now(), path: { id: saleId } }),
   );
-  return answer.ok ? answer.value : null;
+  return response.ok ? response.value : null;
 };
 
 describe('what a form may offer', () => {
@@ -34,8 +34,8 @@ describe('the list of sales', () => {
     const { id } = await at.approved({ opensAt: inDays(1), closesAt: inDays(3) });
     const waiting = async (nowMs = Date.now()) => {
       const query = { proposal: 'waiting', brief: true, limit: 100 } as const;
-      const answer = await at.client.request('listAdminSales', callOf({ actor: approver, nowMs, query }));
-      return answer.ok && answer.value.items;
+      const response = await at.client.request('listAdminSales', callOf({ actor: approver, nowMs, query }));
+      return response.ok && response.value.items;
     };
     expect(await waiting()).toEqual([]);
     const opensAt = inDays(2);

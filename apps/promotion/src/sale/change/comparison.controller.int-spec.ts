@@ -1,5 +1,5 @@
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
-import type { Answer, SaleView } from '@floodgate/contracts';
+import type { ResponseOf, SaleView } from '@floodgate/contracts';
 import { callOf } from '@floodgate/platform/testing';
 import { approver, merchant, PromotionFixture } from '../../support/promotion.fixture.js';
 
@@ -14,9 +14,9 @@ const patch = (saleId: string, change: object, seenVersion?: number) =>
 const compare = (saleId: string, actor = approver) =>
   at.client.request('getSaleChanges', callOf({ actor, path: { id: saleId } }));
 
-function valueOf(answer: Answer<'get-sale'>): SaleView {
-  if (!answer.ok) throw new Error(JSON.stringify(answer));
-  return answer.value;
+function valueOf(response: ResponseOf<'get-sale'>): SaleView {
+  if (!response.ok) throw new Error(JSON.stringify(response));
+  return response.value;
 }
 
 describe('what an approver has not seen yet', () => {
@@ -28,11 +28,11 @@ describe('what an approver has not seen yet', () => {
     valueOf(await patch(id, { title: 'Draft', items: [cheaper, ...others] }));
     valueOf(await patch(id, { title, description: null, audience: { accounts: ['ann', 'bob'] } }));
     valueOf(await at.move(id, 'submit', merchant));
-    const answer = await compare(id);
-    expect(answer).toMatchObject({
+    const response = await compare(id);
+    expect(response).toMatchObject({
       value: { since: { kind: 'rejected', saleId: id, reason: 'too dear' }, more: 0 },
     });
-    expect(answer.ok && answer.value.changes).toEqual([
+    expect(response.ok && response.value.changes).toEqual([
       { field: 'description', from: 'Old', to: null },
       { field: 'audience', from: { accounts: 1 }, to: { accounts: 2 } },
       { field: 'price', skuId: first!.skuId, from: first!.price, to: cheaper.price },

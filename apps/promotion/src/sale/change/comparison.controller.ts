@@ -1,4 +1,4 @@
-import { accept, type Answer, type RequestOf, type SaleChangesView } from '@floodgate/contracts';
+import { accept, type ResponseOf, type RequestOf, type SaleChangesView } from '@floodgate/contracts';
 import { Answers, isoTime } from '@floodgate/platform';
 import { Controller } from '@nestjs/common';
 import { AuditLogStore } from '../../audit-log/audit-log.store.js';
@@ -8,7 +8,7 @@ import { SaleStore } from '../sale.store.js';
 import { maySee } from '../sale.transitions.js';
 import { differences } from './proposal.view.js';
 
-/** An approver reads no more of them, and the answer must fit into a message. */
+/** An approver reads no more of them, and the response must fit into a message. */
 const changesMax = 1_000;
 const charactersMax = 300;
 
@@ -22,7 +22,7 @@ export class ComparisonController {
 
   /** Refuses with `NOT_FOUND` if the actor may not see the sale. */
   @Answers('getSaleChanges')
-  async compare({ actor, path: { id: saleId } }: RequestOf<'getSaleChanges'>): Promise<Answer<'getSaleChanges'>> {
+  async compare({ actor, path: { id: saleId } }: RequestOf<'getSaleChanges'>): Promise<ResponseOf<'getSaleChanges'>> {
     const sale = await this.sales.find(saleId);
     if (!sale || !maySee(sale, actor)) return notFound();
     const rejected = await this.auditLog.since(saleId, 'reject');

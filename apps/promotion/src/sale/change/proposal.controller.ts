@@ -1,4 +1,4 @@
-import { accept, may, refuse, type Actor, type Answer, type RequestOf, type Outcome } from '@floodgate/contracts';
+import { accept, may, refuse, type Actor, type ResponseOf, type RequestOf, type Outcome } from '@floodgate/contracts';
 import { Answers } from '@floodgate/platform';
 import { Controller, Inject } from '@nestjs/common';
 import { SelfPublisherStore } from '../self-publisher.store.js';
@@ -26,7 +26,7 @@ export class ProposalController {
     approves,
     nowMs,
     ...request
-  }: RequestOf<'judge-proposal'>): Promise<Answer<'judge-proposal'>> {
+  }: RequestOf<'judge-proposal'>): Promise<ResponseOf<'judge-proposal'>> {
     const actor = await this.publishers.check(request.actor);
     const change = { accountId: actor.accountId, action: approves ? 'approve-change' : 'reject-change' };
     const outcome = await this.sales.change(saleId, change, (sale) => {

@@ -2,7 +2,7 @@ import {
   accept,
   hasRight,
   refuseField,
-  type Answer,
+  type ResponseOf,
   type RequestOf,
   type Outcome,
   type Refusal,
@@ -51,7 +51,7 @@ export class UpdateController {
    * codes.
    */
   @Answers('update-sale')
-  async update(given: RequestOf<'update-sale'>): Promise<Answer<'update-sale'>> {
+  async update(given: RequestOf<'update-sale'>): Promise<ResponseOf<'update-sale'>> {
     const request = { ...given, actor: await this.publishers.check(given.actor) };
     const { actor, saleId, nowMs } = request;
     const preview = await this.preview(request);
@@ -69,11 +69,11 @@ export class UpdateController {
 
   /** Returns what `update` would return, but changes nothing. */
   @Answers('preview-sale-update')
-  async previewUpdate(request: RequestOf<'preview-sale-update'>): Promise<Answer<'preview-sale-update'>> {
+  async previewUpdate(request: RequestOf<'preview-sale-update'>): Promise<ResponseOf<'preview-sale-update'>> {
     return this.preview({ ...request, actor: await this.publishers.check(request.actor) });
   }
 
-  private async preview(request: Request): Promise<Answer<'preview-sale-update'>> {
+  private async preview(request: Request): Promise<ResponseOf<'preview-sale-update'>> {
     if (!hasRight(request.actor, 'sell')) return notAMerchant();
     const sale = await this.sales.find(request.saleId);
     if (!sale) return notFound();

@@ -1,4 +1,4 @@
-import { accept, hasRight, type Answer, type RequestOf } from '@floodgate/contracts';
+import { accept, hasRight, type ResponseOf, type RequestOf } from '@floodgate/contracts';
 import { Answers } from '@floodgate/platform';
 import { Controller } from '@nestjs/common';
 import { keyedRequest } from '../keyed-request.js';
@@ -30,7 +30,7 @@ export class CopyController {
     collectBy,
     entriesCloseAt,
     key,
-  }: RequestOf<'copy-sale'>): Promise<Answer<'copy-sale'>> {
+  }: RequestOf<'copy-sale'>): Promise<ResponseOf<'copy-sale'>> {
     if (!hasRight(actor, 'sell')) return notAMerchant();
     const original = await this.sales.find(saleId);
     if (!original || !isOwner(original, actor)) return notFound();

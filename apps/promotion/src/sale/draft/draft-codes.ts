@@ -5,7 +5,7 @@ import type { Sale } from '../sale.js';
 
 /**
  * The longest time for one request to remove codes. It is enough for half a million codes, and a little shorter than the gateway waits for
- * the answer.
+ * the response.
  */
 const removalMaxMs = 8_000;
 

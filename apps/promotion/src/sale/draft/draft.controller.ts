@@ -1,5 +1,5 @@
 import { Controller } from '@nestjs/common';
-import { accept, hasRight, merchantOf, refuse, type Answer, type RequestOf } from '@floodgate/contracts';
+import { accept, hasRight, merchantOf, refuse, type ResponseOf, type RequestOf } from '@floodgate/contracts';
 import { Answers } from '@floodgate/platform';
 import { keyedRequest } from '../keyed-request.js';
 import { SaleStore } from '../sale.store.js';
@@ -18,7 +18,7 @@ export class DraftController {
 
   /** Creates a draft for the merchant who sends the request. Refuses with `INVALID_REQUEST` and `errors`, `FORBIDDEN`, or `IDEMPOTENCY_KEY_REUSED`. */
   @Answers('create-sale')
-  async create({ actor, input, key }: RequestOf<'create-sale'>): Promise<Answer<'create-sale'>> {
+  async create({ actor, input, key }: RequestOf<'create-sale'>): Promise<ResponseOf<'create-sale'>> {
     if (!hasRight(actor, 'sell')) return notAMerchant();
     const content = readSaleInput(input, merchantOf(actor));
     if (!content.ok) return content;
@@ -32,7 +32,7 @@ export class DraftController {
    * `INVALID_TRANSITION` and `state`.
    */
   @Answers('deleteSale')
-  async delete({ actor, nowMs, path: { id: saleId } }: RequestOf<'deleteSale'>): Promise<Answer<'deleteSale'>> {
+  async delete({ actor, nowMs, path: { id: saleId } }: RequestOf<'deleteSale'>): Promise<ResponseOf<'deleteSale'>> {
     if (!hasRight(actor, 'sell')) return notAMerchant();
     const sale = await this.sales.find(saleId);
     if (!sale) return notFound();

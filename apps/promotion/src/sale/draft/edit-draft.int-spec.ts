@@ -1,5 +1,5 @@
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
-import type { Answer, SaleAction, SaleView } from '@floodgate/contracts';
+import type { ResponseOf, SaleAction, SaleView } from '@floodgate/contracts';
 import { Database } from '@floodgate/platform';
 import { callOf, eventually } from '@floodgate/platform/testing';
 import { approver, fromNow, merchant, minuteMs, operator, PromotionFixture } from '../../support/promotion.fixture.js';
@@ -33,9 +33,9 @@ const importCodes = (saleId: string, codes: Record<string, number>) =>
     return soundFacts(sale, { stock: { ...soundFacts(sale).stock!, codes: pools } });
   });
 
-function valueOf(answer: Answer<'get-sale'>): SaleView {
-  if (!answer.ok) throw new Error(JSON.stringify(answer));
-  return answer.value;
+function valueOf(response: ResponseOf<'get-sale'>): SaleView {
+  if (!response.ok) throw new Error(JSON.stringify(response));
+  return response.value;
 }
 
 describe('an item of a draft', () => {
@@ -148,14 +148,14 @@ describe('a sale that a client sends back exactly as it was returned', () => {
    * Sends a returned sale back in two requests: a new draft gets the same content, and a change is accepted if the sale's state allows
    * changes.
    */
-  async function expectAccepted(answer: SaleView, state: string): Promise<void> {
-    expect(answer.state).toBe(state);
-    const { title, opensAt, limits, audience, items, latePayment } = answer;
-    const copied = valueOf(await create(answer));
+  async function expectAccepted(response: SaleView, state: string): Promise<void> {
+    expect(response.state).toBe(state);
+    const { title, opensAt, limits, audience, items, latePayment } = response;
+    const copied = valueOf(await create(response));
     const sameItems = items.map(({ id: _id, stockVersion: _version, ...item }) => item);
     expect(copied).toMatchObject({ title, opensAt, limits, audience, latePayment, state: 'DRAFT', items: sameItems });
-    expect(copied.id).not.toBe(answer.id);
-    const changed = await at.client.request('preview-sale-update', { ...ofSale(answer.id), patch: answer });
+    expect(copied.id).not.toBe(response.id);
+    const changed = await at.client.request('preview-sale-update', { ...ofSale(response.id), patch: response });
     expect(changed).toMatchObject(
       state !== 'SUBMITTED' && state !== 'ENDED' && state !== 'WITHDRAWN'
         ? { ok: true, value: { title, opensAt, limits, audience, latePayment, items } }

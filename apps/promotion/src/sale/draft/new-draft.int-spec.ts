@@ -1,5 +1,5 @@
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
-import type { Answer } from '@floodgate/contracts';
+import type { ResponseOf } from '@floodgate/contracts';
 import { Database, Jobs } from '@floodgate/platform';
 import { fromNow, merchant, minuteMs, PromotionFixture } from '../../support/promotion.fixture.js';
 import { saleInput } from '../../support/sale.samples.js';
@@ -14,16 +14,16 @@ const colleague = { ...merchant, accountId: 'colleague', merchantId: merchant.ac
 const stranger = { accountId: 'merchant-2', roles: ['merchant'] };
 const create = (key: string, input: unknown = saleInput(), actor = merchant) =>
   at.client.request('create-sale', { actor, input, key });
-const idOf = (answer: Answer<'create-sale'>): string => {
-  if (!answer.ok) throw new Error(JSON.stringify(answer));
-  return answer.value.id;
+const idOf = (response: ResponseOf<'create-sale'>): string => {
+  if (!response.ok) throw new Error(JSON.stringify(response));
+  return response.value.id;
 };
 
 describe('a request with an idempotency key', () => {
   it('makes one sale, also if it is sent several times at once', async () => {
-    const answers = await Promise.all([create('a'), create('a'), create('a')]);
-    expect(new Set(answers.map(idOf)).size).toBe(1);
-    expect(answers.filter((answer) => answer.ok && answer.value.replayed)).toHaveLength(2);
+    const responses = await Promise.all([create('a'), create('a'), create('a')]);
+    expect(new Set(responses.map(idOf)).size).toBe(1);
+    expect(responses.filter((response) => response.ok && response.value.replayed)).toHaveLength(2);
   });
 
   it('makes another sale with another key, or for another account', async () => {

@@ -58,7 +58,7 @@ export function copiedContent(
   return readSalePatch({ ...input, items }, { ...notCopied(saleTerms), ...times }, original.merchantId);
 }
 
-/** The answer to a request that makes a sale. */
+/** The response to a request that makes a sale. */
 export function createdView({ sale, isNew }: { sale: Sale; isNew: boolean }): CreatedSale {
   const warnings = pictureWarnings(sale);
   return {

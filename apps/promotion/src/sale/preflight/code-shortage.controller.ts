@@ -6,7 +6,7 @@ import {
   saleStateAt,
   seesAllSales,
   vouchersComparedMax,
-  type Answer,
+  type ResponseOf,
   type RequestOf,
   type View,
 } from '@floodgate/contracts';
@@ -29,7 +29,7 @@ export class CodeShortageController {
 
   /** Refuses with `NOT_FOUND` if the actor may not see the sale that the request names. */
   @Answers('listCodeShortages')
-  async list({ actor, nowMs, query }: RequestOf<'listCodeShortages'>): Promise<Answer<'listCodeShortages'>> {
+  async list({ actor, nowMs, query }: RequestOf<'listCodeShortages'>): Promise<ResponseOf<'listCodeShortages'>> {
     const { saleId = null } = query;
     if (!hasRight(actor, 'see')) return refuse('FORBIDDEN', 'sale-list-needs-staff');
     if (saleId === null) {

@@ -12,7 +12,7 @@ import type { Sale, SaleItem } from '../sale.js';
 import { named } from './item-names.js';
 
 /**
- * The amounts that each payment provider accepts in the sale's currency. Null if the answer of the order service does not contain them,
+ * The amounts that each payment provider accepts in the sale's currency. Null if the response of the order service does not contain them,
  * which is true for older versions.
  */
 type Amounts = readonly ProviderAmounts[] | null;

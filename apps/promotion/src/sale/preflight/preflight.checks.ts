@@ -32,7 +32,7 @@ export interface Check {
   fine: (sale: Sale, facts: Facts, nowMs: number) => string;
   /** A problem that the merchant should know about, although the sale can be armed. Null if there is none. */
   warning?: (sale: Sale, facts: Facts, nowMs: number) => Cause | null;
-  /** The warning is about a choice that many merchants make on purpose, so the answer to a submission does not have it. */
+  /** The warning is about a choice that many merchants make on purpose, so the response to a submission does not have it. */
   isAdvice?: true;
 }
 

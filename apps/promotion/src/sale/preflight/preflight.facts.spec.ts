@@ -5,12 +5,12 @@ describe('the check of the broker', () => {
   let facts: PreflightFacts;
   let checks: number;
   let nowMs: number;
-  let answer: () => Promise<string[]>;
+  let respond: () => Promise<string[]>;
   beforeEach(() => {
-    [checks, nowMs, answer] = [0, 0, () => Promise.resolve([])];
+    [checks, nowMs, respond] = [0, 0, () => Promise.resolve([])];
     const topologyErrors = (): Promise<string[]> => {
       checks++;
-      return answer();
+      return respond();
     };
     facts = new PreflightFacts(null as never, { topologyErrors } as never, null as never, null as never);
     facts.now = () => nowMs;
@@ -29,9 +29,9 @@ describe('the check of the broker', () => {
 
   it('is always made for a person, and for each arming after an error', async () => {
     await facts.brokerErrors('before');
-    answer = () => Promise.resolve(['a classic queue']);
+    respond = () => Promise.resolve(['a classic queue']);
     for (const use of ['person', 'before'] as const) expect(await facts.brokerErrors(use)).toEqual(['a classic queue']);
-    answer = () => Promise.reject(new Error('no link'));
+    respond = () => Promise.reject(new Error('no link'));
     expect([await facts.brokerErrors('before'), checks]).toEqual([null, 4]);
   });
 });

@@ -2,7 +2,7 @@ import { Injectable, Logger } from '@nestjs/common';
 import {
   isRaffle,
   type AlertDelivery,
-  type Answer,
+  type ResponseOf,
   type LaneRecord,
   type RedisCheck,
   type StockCheck,
@@ -13,7 +13,7 @@ import { readDoctorReport, type DoctorReport } from './doctor-report.store.js';
 import type { Sale } from '../sale.js';
 import type { MailFacts } from './mail-rows.js';
 
-/** The time `atMs` that another server's clock showed, and when we sent the request and received the answer, by our own monotonic clock. */
+/** The time `atMs` that another server's clock showed, and when we sent the request and received the response, by our own monotonic clock. */
 export interface ClockReading {
   sentMs: number;
   receivedMs: number;
@@ -46,7 +46,7 @@ export interface Facts extends SaleFacts, ServerFacts {
   /** Absent unless it is for a person. Null if the doctor has never run. */
   doctor?: DoctorReport | null;
   /** Only for a person, and for a raffle. */
-  draw?: Answer<'get-draw-terms'> | null;
+  draw?: ResponseOf<'get-draw-terms'> | null;
 }
 
 /**
@@ -154,7 +154,7 @@ export class PreflightFacts {
   }
 
   /** How the raffle would be drawn if it were approved now. Null for a race. */
-  async drawOf({ mode }: Sale): Promise<Answer<'get-draw-terms'> | null> {
+  async drawOf({ mode }: Sale): Promise<ResponseOf<'get-draw-terms'> | null> {
     return isRaffle({ mode }) ? unlessSilent(this.client.request('get-draw-terms', {})) : null;
   }
 

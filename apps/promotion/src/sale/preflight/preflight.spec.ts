@@ -85,7 +85,7 @@ describe('the checklist before arming', () => {
     expect(codesRow(null, 501)).toMatchObject({ row: { ok: true }, warning: null });
   });
 
-  it('warns of a race without any purchase limit, but not in the answer to its submission', () => {
+  it('warns of a race without any purchase limit, but not in the response to its submission', () => {
     const item = { ...draftSale().items[0]!, perAccount: null };
     const open = draftSale({ limits: {}, items: [item] });
     const reasonOf = (changes: Partial<Sale>) => {

@@ -1,4 +1,12 @@
-import { accept, hasRight, merchantOf, refuse, type Answer, type RequestOf, type Schema } from '@floodgate/contracts';
+import {
+  accept,
+  hasRight,
+  merchantOf,
+  refuse,
+  type ResponseOf,
+  type RequestOf,
+  type Schema,
+} from '@floodgate/contracts';
 import { Answers } from '@floodgate/platform';
 import { Controller } from '@nestjs/common';
 import type { Sale } from '../sale.js';
@@ -19,7 +27,7 @@ export class EarlierProductsController {
   constructor(private readonly sales: SaleStore) {}
 
   @Answers('listEarlierProducts')
-  async list({ actor, nowMs, query }: RequestOf<'listEarlierProducts'>): Promise<Answer<'listEarlierProducts'>> {
+  async list({ actor, nowMs, query }: RequestOf<'listEarlierProducts'>): Promise<ResponseOf<'listEarlierProducts'>> {
     const { search = '', kind = null } = query;
     if (!hasRight(actor, 'sell')) return refuse('FORBIDDEN', 'shop-needs-merchant');
     const words = folded(search).split(/\s+/);

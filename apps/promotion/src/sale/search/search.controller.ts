@@ -1,4 +1,4 @@
-import type { Answer, RequestOf } from '@floodgate/contracts';
+import type { ResponseOf, RequestOf } from '@floodgate/contracts';
 import { Answers } from '@floodgate/platform';
 import { Controller } from '@nestjs/common';
 import { SaleWords } from './sale-words.store.js';
@@ -9,7 +9,7 @@ export class SearchController {
   constructor(private readonly words: SaleWords) {}
 
   @Answers('search-sales')
-  async search({ text, merchantId }: RequestOf<'search-sales'>): Promise<Answer<'search-sales'>> {
+  async search({ text, merchantId }: RequestOf<'search-sales'>): Promise<ResponseOf<'search-sales'>> {
     return { saleIds: await this.words.find(text, merchantId) };
   }
 }

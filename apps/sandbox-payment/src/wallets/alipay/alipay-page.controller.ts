@@ -25,7 +25,7 @@ export class AlipayPageController {
     private readonly urls: CheckoutUrls,
   ) {}
 
-  /** Makes no trade. The address in the answer stands for the QR code that Alipay shows. */
+  /** Makes no trade. The address in the response stands for the QR code that Alipay shows. */
   @Get('alipay/gateway.do')
   @Redirect()
   open(@Query() form: Form): { url: string } {

@@ -1,12 +1,12 @@
 import { Body, Controller, HttpCode, Post, Query, Res } from '@nestjs/common';
 import type { FastifyReply } from 'fastify';
 import { AlipayAccount } from './alipay.account.js';
-import { AlipayMethods, type Answer } from './alipay.methods.js';
+import { AlipayMethods, type MethodResponse } from './alipay.methods.js';
 import { AlipaySigner } from './alipay.signer.js';
 import { inGbk } from './gbk.js';
 
 type Form = Record<string, string>;
-const outage: Answer = {
+const outage: MethodResponse = {
   code: '20000',
   msg: 'Service Currently Unavailable',
   sub_code: 'aop.unknow-error',
@@ -31,18 +31,18 @@ export class AlipayController {
   async call(@Query() query: Form, @Body() body: Form | undefined, @Res() reply: FastifyReply): Promise<void> {
     const form = { ...body, ...query };
     const isUtf8 = query['charset']?.toLowerCase() === 'utf-8';
-    const answer = await this.answerTo(form, isUtf8);
-    const charset = isUtf8 && answer !== outage ? 'utf-8' : 'GBK';
-    const content = charset === 'GBK' ? inGbk(JSON.stringify(answer)) : Buffer.from(JSON.stringify(answer));
+    const response = await this.responseTo(form, isUtf8);
+    const charset = isUtf8 && response !== outage ? 'utf-8' : 'GBK';
+    const content = charset === 'GBK' ? inGbk(JSON.stringify(response)) : Buffer.from(JSON.stringify(response));
     const serial = this.account.serialNumbers?.alipayCertSn;
     const signature = `${serial ? `,"alipay_cert_sn":"${serial}"` : ''},"sign":"${this.signer.signed(content)}"`;
     const head = `{"${(form['method'] ?? 'error').replaceAll('.', '_')}_response":`;
     // Alipay has a key for each app, so it cannot sign for an app that it does not know.
-    const tail = `${answer.sub_code === 'isv.invalid-app-id' ? '' : signature}}`;
+    const tail = `${response.sub_code === 'isv.invalid-app-id' ? '' : signature}}`;
     reply.type(`text/html;charset=${charset}`).send(Buffer.concat([Buffer.from(head), content, Buffer.from(tail)]));
   }
 
-  private async answerTo(form: Form, isUtf8: boolean): Promise<Answer> {
+  private async responseTo(form: Form, isUtf8: boolean): Promise<MethodResponse> {
     const isMisread = !isUtf8 && /[^ -~]/.test(Object.values(form).join(''));
     const code = this.account.refusalOf(form) ?? (isMisread ? 'isv.invalid-signature' : null);
     if (code !== null) return { code: '40002', msg: 'Invalid Arguments', sub_code: code, sub_msg: '无效的参数' };
@@ -54,6 +54,6 @@ export class AlipayController {
         sub_code: 'isv.insufficient-isv-permissions',
         sub_msg: 'ISV权限不足',
       };
-    return this.methods.answerTo(method, JSON.parse(form['biz_content'] ?? '{}') as Form).catch(() => outage);
+    return this.methods.responseTo(method, JSON.parse(form['biz_content'] ?? '{}') as Form).catch(() => outage);
   }
 }

@@ -5,10 +5,10 @@ import { RefundRefusals } from '../refund-refusals.js';
 import { chinaTime, fenOf, fromChinaTime, yuanOf } from '../wallets.js';
 import { AlipayTrades } from './alipay.trades.js';
 
-export type Answer = { code: string; sub_code?: string } & Record<string, unknown>;
+export type MethodResponse = { code: string; sub_code?: string } & Record<string, unknown>;
 type Content = Record<string, string>;
 const success = { code: '10000', msg: 'Success' };
-const refusal = (code: string): Answer => ({
+const refusal = (code: string): MethodResponse => ({
   code: '40004',
   msg: 'Business Failed',
   sub_code: code,
@@ -25,7 +25,7 @@ export class AlipayMethods {
     private readonly refusals: RefundRefusals,
   ) {}
 
-  async answerTo(method: string, content: Content): Promise<Answer> {
+  async responseTo(method: string, content: Content): Promise<MethodResponse> {
     if (method === 'alipay.data.bill.sell.query') return this.list(content);
     const tradeNo = content['out_trade_no'] ?? '';
     const refundNo = content['out_request_no'] ?? '';
@@ -49,7 +49,7 @@ export class AlipayMethods {
     }
   }
 
-  private async refund(trade: Payment, refundNo: string, fen: number): Promise<Answer> {
+  private async refund(trade: Payment, refundNo: string, fen: number): Promise<MethodResponse> {
     const earlier = this.payments.refundOf(trade.paymentId, refundNo);
     if (earlier && earlier.amount !== fen) return refusal('ACQ.DISCORDANT_REPEAT_REQUEST');
     if (!earlier && trade.state !== 'captured') return refusal('ACQ.TRADE_STATUS_ERROR');
@@ -60,7 +60,7 @@ export class AlipayMethods {
     return { ...success, fund_change: earlier ? 'N' : 'Y', refund_fee: yuanOf(now?.returned ?? 0) };
   }
 
-  private list(content: Content): Answer {
+  private list(content: Content): MethodResponse {
     const { merchant_order_no: tradeNo, page_no: page = '1', page_size: size = '2000' } = content;
     const [fromMs, untilMs] = [content['start_time'], content['end_time']].map((time) => fromChinaTime(time ?? ''));
     if (!(untilMs! - fromMs! <= 31 * 86_400_000)) return refusal('INVAILID_ARGUMENTS');

@@ -37,6 +37,6 @@ export const quicknet: BeaconChain = {
 export async function isSigned(chain: BeaconChain, round: number, signature: string): Promise<boolean> {
   const file = new URL(`./beacon.worker.${path.extname(import.meta.url).slice(1)}`, import.meta.url);
   const worker = new Worker(file, { workerData: { publicKey: chain.public_key, round, signature } });
-  const [answer] = (await once(worker, 'message')) as [boolean];
-  return answer;
+  const [response] = (await once(worker, 'message')) as [boolean];
+  return response;
 }

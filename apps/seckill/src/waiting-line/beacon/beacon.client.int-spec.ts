@@ -28,8 +28,8 @@ describe('a round of the beacon', () => {
     ['is not published yet', () => undefined],
     ['cannot be fetched', () => 'hung-up'],
     ['is no round', () => ({ message: 'hello' })],
-  ])('is refused if it %s, and the second server takes over', async (_, answer) => {
-    first!.answer = answer;
+  ])('is refused if it %s, and the second server takes over', async (_, response) => {
+    first!.answer = response;
     expect(await request(first!.url)).toBeNull();
     expect(await request(first!.url, second!.url)).toEqual(expected);
   });

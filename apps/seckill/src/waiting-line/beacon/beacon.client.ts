@@ -12,7 +12,7 @@ const roundAfterMs = 30_000;
 /** A draw must end this long before the opening, if necessary without the beacon. So buyers' pages have time to get their numbers. */
 export const drawnBeforeMs = 5_000;
 
-const answerSchema = z.object({ round: z.int(), signature: z.string().regex(/^[0-9a-f]{96}$/) });
+const responseSchema = z.object({ round: z.int(), signature: z.string().regex(/^[0-9a-f]{96}$/) });
 
 export interface BeaconOptions {
   /** Servers that publish the rounds. Without any, no beacon takes part in draws. */
@@ -80,8 +80,8 @@ export class BeaconClient {
     const { chain } = this.options;
     const { status, body } = await this.outbound.request(`${url.replace(/\/+$/, '')}/${chain.hash}/public/${round}`);
     if (status !== 200) throw new Error(`status ${status}`);
-    const { signature, ...answered } = answerSchema.parse(JSON.parse(body.toString()));
-    if (answered.round !== round) throw new Error(`this is round ${answered.round}`);
+    const { signature, ...responded } = responseSchema.parse(JSON.parse(body.toString()));
+    if (responded.round !== round) throw new Error(`this is round ${responded.round}`);
     if (!(await isSigned(chain, round, signature))) throw new Error('the signature is not that of the chain');
     const randomness = createHash('sha256').update(signature, 'hex').digest('hex');
     return { chain: chain.hash, round, randomness, signature };

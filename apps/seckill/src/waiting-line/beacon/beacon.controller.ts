@@ -1,4 +1,4 @@
-import type { Answer, RequestOf } from '@floodgate/contracts';
+import type { ResponseOf, RequestOf } from '@floodgate/contracts';
 import { Answers } from '@floodgate/platform';
 import { Controller } from '@nestjs/common';
 import { BeaconClient } from './beacon.client.js';
@@ -10,18 +10,18 @@ export class BeaconController {
   constructor(private readonly beacon: BeaconClient) {}
 
   @Answers('get-beacon-chain')
-  chain(): Answer<'get-beacon-chain'> {
+  chain(): ResponseOf<'get-beacon-chain'> {
     const { hash, genesis_time, period } = this.beacon.chain;
     return { chain: { hash, genesis_time, period }, isOn: this.beacon.isOn };
   }
 
   @Answers('get-beacon-round')
-  async round(named: RequestOf<'get-beacon-round'>): Promise<Answer<'get-beacon-round'>> {
+  async round(named: RequestOf<'get-beacon-round'>): Promise<ResponseOf<'get-beacon-round'>> {
     return { beacon: await this.beacon.get(named) };
   }
 
   @Answers('examine-beacon')
-  async examine(): Promise<Answer<'examine-beacon'>> {
+  async examine(): Promise<ResponseOf<'examine-beacon'>> {
     return { findings: [await examineBeacon(this.beacon, Date.now())] };
   }
 }

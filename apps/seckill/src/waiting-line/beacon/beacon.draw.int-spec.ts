@@ -19,7 +19,7 @@ describe('a draw with the public beacon', () => {
    * Three sales that are drawn at the same time: one without faults, one whose round no server has, and one whose list of buyers is closed
    * too late.
    */
-  let [proven, unanswered, late]: string[] = [];
+  let [proven, pending, late]: string[] = [];
 
   beforeAll(async () => {
     [server, beacon] = [await PrivateRedis.start(), await BeaconServer.start()];
@@ -30,12 +30,11 @@ describe('a draw with the public beacon', () => {
     };
     seckill = await SeckillHarness.start(urls);
     await seckill.run(urls);
-    [proven, unanswered, late] = [await seckill.arm(), await seckill.arm(), await seckill.arm()];
+    [proven, pending, late] = [await seckill.arm(), await seckill.arm(), await seckill.arm()];
     drawAtMs = Date.now() + 6_000;
-    await Promise.all([open(proven, 17_000), open(unanswered, 19_000), open(late, 17_000)]);
-    await Promise.all([join(proven, 17_000), join(unanswered, 19_000), join(late, 17_000)]);
-    const missing = (await waitingLineWhen(unanswered, (waitingLine) => waitingLine.beacon !== undefined)).beacon!
-      .round;
+    await Promise.all([open(proven, 17_000), open(pending, 19_000), open(late, 17_000)]);
+    await Promise.all([join(proven, 17_000), join(pending, 19_000), join(late, 17_000)]);
+    const missing = (await waitingLineWhen(pending, (waitingLine) => waitingLine.beacon !== undefined)).beacon!.round;
     beacon.answer = (round) => (round === missing ? undefined : signedRound(round));
     await waitingLineWhen(proven, (waitingLine) => waitingLine.beacon !== undefined);
     await open(proven, 3_600_000); // The opening is postponed, so that a slow machine has enough time for the round.
@@ -121,7 +120,7 @@ describe('a draw with the public beacon', () => {
   }, 30_000);
 
   it('uses no beacon if no server answers, so that it ends before the opening', async () => {
-    const { draw, atMs, opensAtMs } = await waitingLineWhen(unanswered!, isDrawn);
+    const { draw, atMs, opensAtMs } = await waitingLineWhen(pending!, isDrawn);
     expect(draw).toEqual({ joined: 3, digest, beacon: null });
     expect(atMs).toBeLessThan(opensAtMs);
   });

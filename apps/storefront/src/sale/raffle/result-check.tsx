@@ -23,8 +23,8 @@ export function useCheck(client: Client, { id, entriesCloseAt }: Sale): Check {
     onProgress(0);
     const tools = await import('./cryptography.js').catch(() => null);
     const options = { entriesCloseAt, onProgress, signal: left.signal };
-    const answer = tools && (await tools.checkRaffleResult(client, id, { ...tools, ...options }));
-    setState(answer?.ok ? { is: 'done', result: answer.value } : { is: 'not-loaded' });
+    const response = tools && (await tools.checkRaffleResult(client, id, { ...tools, ...options }));
+    setState(response?.ok ? { is: 'done', result: response.value } : { is: 'not-loaded' });
   };
   return { state, start: () => void (state.is === 'running' || run()) };
 }

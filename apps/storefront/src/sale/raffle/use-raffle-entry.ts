@@ -52,12 +52,12 @@ export function useRaffleEntry({ saleId, logins, account, emit }: Options, watch
     if (!account || own?.isBusy) return;
     setPress({ account, itemId, isBusy: true, refusal: null });
     const entered = itemId === null ? null : await enterRaffle(client, saleId, itemId);
-    const answer = entered ?? (await withdrawRaffleEntry(client, saleId));
+    const response = entered ?? (await withdrawRaffleEntry(client, saleId));
     if (entered?.ok) show(entered.value);
-    // A refusal may mean that the page is behind, or that an answer was lost.
+    // A refusal may mean that the page is behind, or that a response was lost.
     else await read();
-    if (!answer.ok) emit('refused', answer);
-    setPress({ account, itemId, isBusy: false, refusal: answer.ok ? null : answer });
+    if (!response.ok) emit('refused', response);
+    setPress({ account, itemId, isBusy: false, refusal: response.ok ? null : response });
     watched.look();
     // The result comes by mail. After a shop's own login, the platform may not know the buyer's time zone.
     if (entered?.ok) await sendLanguage(client);
@@ -107,10 +107,10 @@ function useOwnEntry(
   const read = async (): Promise<void> => {
     if (account !== current.current) return;
     const mine = ++turn.current;
-    const answer = await getRaffleEntry(client, saleId);
+    const response = await getRaffleEntry(client, saleId);
     if (mine !== turn.current) return;
-    if (answer.ok) show(answer.value);
-    else setOutdated(answer);
+    if (response.ok) show(response.value);
+    else setOutdated(response);
   };
   const readIfShown = (): void => void (document.hidden || read());
   // Nobody has an entry before the opening, so the pages that wait for it do not all ask at that moment.

@@ -11,7 +11,7 @@ import { useEffect, useRef, useState } from 'preact/hooks';
 import { pauseOf, stageOf, type Stage } from './stage.js';
 
 export interface WatchedRaffle {
-  /** Undefined until the first answer, null if that was a refusal. */
+  /** Undefined until the first response, null if that was a refusal. */
   raffle: Raffle | null | undefined;
   stage: Stage;
   /** Why the raffle may be out of date. */
@@ -32,11 +32,11 @@ export function useRaffle(client: Client, sale: Sale, phase: SalePhase): Watched
   const asked = useRef(0);
   const read = async (): Promise<void> => {
     const mine = ++asked.current;
-    const answer = await getRaffle(client, sale.id);
+    const response = await getRaffle(client, sale.id);
     if (mine !== asked.current) return;
-    setRaffle((before) => (answer.ok ? answer.value : (before ?? null)));
+    setRaffle((before) => (response.ok ? response.value : (before ?? null)));
     // The preview of a draft has no raffle.
-    setOutdated(answer.ok || answer.code === 'NOT_FOUND' ? null : answer);
+    setOutdated(response.ok || response.code === 'NOT_FOUND' ? null : response);
     setLooks(mine);
   };
   const look = (): void => void (document.hidden || read());

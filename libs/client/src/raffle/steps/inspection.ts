@@ -45,9 +45,9 @@ export class Inspection {
     const { client, raffle, options } = this;
     const { signal } = options;
     const send = () => client.request<T>(rafflePath(raffle.saleId) + path, { anonymous, timeoutMs, signal });
-    const answer = await retry(client, send, { signal });
-    if (!answer.ok) throw new Stop(answer);
-    return answer.value;
+    const response = await retry(client, send, { signal });
+    if (!response.ok) throw new Stop(response);
+    return response.value;
   }
 
   /** @param saleId the sale that the caller has asked for */

@@ -37,15 +37,15 @@ export async function winningTickets(
 ): Promise<string[]> {
   const tickets: string[] = [];
   for (let page = 1, pages = 1; page <= pages; page++) {
-    const answer = await check.load<Schemas['RaffleWinners']>(`/items/${encodeURIComponent(itemId)}/winners/${page}`);
-    for (const winner of answer.winners) {
+    const response = await check.load<Schemas['RaffleWinners']>(`/items/${encodeURIComponent(itemId)}/winners/${page}`);
+    for (const winner of response.winners) {
       const line = lineOf(winner.pseudonym, itemId);
       check.require(await isListed(check, line, winner), 'winners');
       const ticket = await ticketOf(winner.pseudonym);
       check.require(ticket > (tickets.at(-1) ?? ''), 'winners');
       tickets.push(ticket);
     }
-    pages = answer.winners.length > 0 ? answer.pages : page;
+    pages = response.winners.length > 0 ? response.pages : page;
     onProgress?.(page / pages);
   }
   return tickets;

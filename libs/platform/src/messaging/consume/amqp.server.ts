@@ -25,7 +25,7 @@ import { Publisher } from '../publish/publisher.js';
 import { QueueConsumer, type ConsumerSpec } from './queue.consumer.js';
 import { QueueGauge } from './queue.gauge.js';
 import { QueueInspector } from './queue.inspector.js';
-import { encode, RequestResponder, sendReply, type AnswerHandler } from '../request/request.responder.js';
+import { encode, RequestResponder, sendReply, type RequestHandler } from '../request/request.responder.js';
 import { declareExchanges, declareOwnQueue, declareQueue } from '../connection/topology.declaration.js';
 
 // Leaves time for the rest of the shutdown, which may take ten seconds in all.
@@ -51,7 +51,7 @@ export class AmqpServer extends Server implements CustomTransportStrategy {
   private readonly promises: QueueConsumer[] = [];
   private readonly runners: PromiseRunner[] = [];
   private readonly responders: RequestResponder[] = [];
-  /** Sends the answers to requests and replays. */
+  /** Sends the responses to requests and replays. */
   private keptReplies: KeptChannel | undefined;
   private watchdog: ConsumerWatchdog | undefined;
   private gauge: QueueGauge | undefined;
@@ -75,19 +75,19 @@ export class AmqpServer extends Server implements CustomTransportStrategy {
   /** Starts to consume and returns at once. The broker may still be down; readiness shows when the consumers are ready. */
   listen(callback: (error?: unknown) => void): void {
     try {
-      const answers = new Map<RequestQueueName, Map<RequestName, AnswerHandler>>();
+      const responses = new Map<RequestQueueName, Map<RequestName, RequestHandler>>();
       for (const handler of this.messageHandlers.values()) {
         const extras = handler.extras as HandlerKind;
         if (extras.kind === 'answer') {
           const queue = requests[extras.request].to;
-          this.parts.http.answer(extras.request, caller(handler));
-          const handlers = answers.get(queue) ?? new Map<RequestName, AnswerHandler>();
-          answers.set(queue, handlers.set(extras.request, caller(handler)));
+          this.parts.http.respond(extras.request, caller(handler));
+          const handlers = responses.get(queue) ?? new Map<RequestName, RequestHandler>();
+          responses.set(queue, handlers.set(extras.request, caller(handler)));
         } else {
           this.consumeAs(extras, caller(handler));
         }
       }
-      for (const [queue, handlers] of answers)
+      for (const [queue, handlers] of responses)
         this.responders.push(new RequestResponder(this.parts.broker, queue, handlers, this.replies));
       this.watch();
       callback();
@@ -131,7 +131,7 @@ export class AmqpServer extends Server implements CustomTransportStrategy {
     return (this.keptReplies ??= new KeptChannel(this.parts.broker.request, 'plain', { name: 'answers' }));
   }
 
-  private consumeAs(kind: Exclude<HandlerKind, { kind: 'answer' }>, handler: AnswerHandler): void {
+  private consumeAs(kind: Exclude<HandlerKind, { kind: 'answer' }>, handler: RequestHandler): void {
     const { broker, publisher, probes } = this.parts;
     const { names } = broker;
     if (kind.kind === 'consume') {
@@ -179,7 +179,7 @@ export class AmqpServer extends Server implements CustomTransportStrategy {
     }
   }
 
-  private addDeadLetters(queue: QueueName, handler: AnswerHandler): void {
+  private addDeadLetters(queue: QueueName, handler: RequestHandler): void {
     const { broker, publisher, probes } = this.parts;
     const { names } = broker;
     this.add({
@@ -251,7 +251,7 @@ export class AmqpServer extends Server implements CustomTransportStrategy {
 }
 
 /** Nest wraps a handler's result in an observable. */
-function caller(handler: MessageHandler): AnswerHandler {
+function caller(handler: MessageHandler): RequestHandler {
   return async (argument) => {
     const result: unknown = await handler(argument);
     return isObservable(result) ? lastValueFrom(result, { defaultValue: undefined }) : result;

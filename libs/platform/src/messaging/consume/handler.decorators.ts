@@ -2,7 +2,7 @@ import { Catch, UseFilters, applyDecorators, type RpcExceptionFilter } from '@ne
 import { EventPattern, MessagePattern } from '@nestjs/microservices';
 import {
   queues,
-  type Answer,
+  type ResponseOf,
   type RequestOf,
   type StockUpdate,
   type instanceQueues,
@@ -116,5 +116,5 @@ export const ConsumeDeadLetters = () =>
 export const Answers = <N extends RequestName>(request: N) =>
   handler(MessagePattern(`answer:${request}`, { kind: 'answer', request } satisfies HandlerKind)) as Handler<
     RequestOf<N>,
-    Promise<Answer<N>> | Answer<N>
+    Promise<ResponseOf<N>> | ResponseOf<N>
   >;

@@ -44,7 +44,7 @@ export class PromiseRunner {
     private readonly names: BrokerNames,
     private readonly publisher: ConfirmedPublisher,
     private readonly handler: (deliveries: Delivery[]) => Promise<unknown>,
-    /** Tells the sender of a replayed dead letter what became of it. Other messages have no address for an answer. */
+    /** Tells the sender of a replayed dead letter what became of it. Other messages have no address for a response. */
     private readonly reply: (to: ConsumeMessage['properties'], body: ReplyBody) => void = () => undefined,
   ) {
     this.logger = new Logger(`consumer ${queue}`);
@@ -152,7 +152,7 @@ export class PromiseRunner {
     ack();
   }
 
-  /** Sends messages to a retry queue without counting an attempt. The sender of a replay gets no answer, because the outcome is open. */
+  /** Sends messages to a retry queue without counting an attempt. The sender of a replay gets no response, because the outcome is open. */
   private async postpone(items: readonly Item[], why: unknown): Promise<void> {
     const messages = items.map(({ received, delivery }) => ({ message: received.message, delivery }));
     const { lanes } = this;

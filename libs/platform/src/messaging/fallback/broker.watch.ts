@@ -2,7 +2,7 @@ import type { Broker } from '../connection/broker.js';
 import { KeptChannel } from '../connection/kept.channel.js';
 
 const pollEveryMs = 1_000;
-/** The broker is silent if a question has no answer after this many beats. Beats are counted, so a pause of this process is no silence. */
+/** The broker is silent if a question has no response after this many beats. Beats are counted, so a pause of this process is no silence. */
 const silentBeats = 2;
 /** A process that starts has this time to connect. */
 const connectMs = 2_000;
@@ -16,7 +16,7 @@ export class BrokerWatch {
   private awayAtMs: number | null = null;
   private kept: KeptChannel | undefined;
   private timer: NodeJS.Timeout | undefined;
-  /** The question without an answer. */
+  /** The question without a response. */
   private open: { beats: number } | null = null;
 
   constructor(private readonly broker: Broker) {}

@@ -88,12 +88,12 @@ export class FallbackClient {
       const posted = request(
         `${this.urls[service]}${fallbackPath}`,
         { method: 'POST', agent: this.agent },
-        (answer) => {
+        (response) => {
           const chunks: Buffer[] = [];
-          answer.on('data', (chunk: Buffer) => chunks.push(chunk)).on('error', broke);
-          answer.on('end', () => {
+          response.on('data', (chunk: Buffer) => chunks.push(chunk)).on('error', broke);
+          response.on('end', () => {
             clearTimeout(timer);
-            resolve({ status: answer.statusCode ?? 0, body: Buffer.concat(chunks) });
+            resolve({ status: response.statusCode ?? 0, body: Buffer.concat(chunks) });
           });
         },
       );

@@ -1,5 +1,5 @@
 import { afterAll, afterEach, beforeAll, describe, expect, it, jest } from '@jest/globals';
-import type { Answer, SwitchState } from '@floodgate/contracts';
+import type { ResponseOf, SwitchState } from '@floodgate/contracts';
 import { Controller, type Type } from '@nestjs/common';
 import { InfrastructureError } from '../../errors.js';
 import { Readiness } from '../../shutdown/readiness.js';
@@ -24,14 +24,14 @@ let work = (): Promise<void> => Promise.resolve();
 @Controller()
 class Order {
   @Answers('list-lanes')
-  async list(): Promise<Answer<'list-lanes'>> {
+  async list(): Promise<ResponseOf<'list-lanes'>> {
     requestIds.push(currentWork()?.requestId);
     await work();
     return { lanes: [] };
   }
 
   @Answers('read-rows')
-  rows(): Answer<'read-rows'> {
+  rows(): ResponseOf<'read-rows'> {
     return { rows: [], next: null };
   }
 
@@ -158,11 +158,11 @@ describe('without the broker', () => {
     await eventually(() => expect(sender.publisher.hasTransport('place-order')).toBe(true));
   });
 
-  it('a request without an answer has an unknown outcome', async () => {
-    const answer = gate();
-    work = () => answer.opened;
+  it('a request without a response has an unknown outcome', async () => {
+    const response = gate();
+    work = () => response.opened;
     const requested = sender.client.request('list-lanes', {}, { timeoutMs: 500 });
-    await expect(requested.finally(answer.open)).rejects.toMatchObject({ code: 'TIMEOUT', outcome: 'unknown' });
+    await expect(requested.finally(response.open)).rejects.toMatchObject({ code: 'TIMEOUT', outcome: 'unknown' });
   });
 
   it('a request is checked against its schema, and fails with the error of its handler', async () => {
@@ -223,14 +223,14 @@ describe('without the broker', () => {
   });
 
   it('a service that stops answers the calls that it has, and refuses new ones', async () => {
-    const answer = gate();
-    work = () => answer.opened;
+    const response = gate();
+    work = () => response.opened;
     const before = requestIds.length;
     const requested = sender.client.request('list-lanes', {}, { timeoutMs: 30_000 });
     await eventually(() => expect(requestIds).toHaveLength(before + 1));
     const stopped = order.server.close();
     await expect(sender.client.request('list-lanes', {})).rejects.toMatchObject({ outcome: 'not-executed' });
-    answer.open();
+    response.open();
     expect(await requested).toEqual({ lanes: [] });
     await stopped;
   });

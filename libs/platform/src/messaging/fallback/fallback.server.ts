@@ -10,13 +10,13 @@ import {
 import { Injectable, Logger } from '@nestjs/common';
 import { Batchers } from '../../batching/batchers.js';
 import { classifyFailure, errorText, InfrastructureError, PermanentError } from '../../errors.js';
-import { InternalRoutes, type InternalAnswer } from '../../shutdown/internal.routes.js';
-import { answered, handled } from '../../telemetry/metrics.js';
+import { InternalRoutes, type InternalResponse } from '../../shutdown/internal.routes.js';
+import { requestsHandled, handled } from '../../telemetry/metrics.js';
 import { currentSpan, resumed } from '../../telemetry/trace.js';
 import type { ConsumeOptions, OfLane, Verdict } from '../consume/handler.decorators.js';
 import { QueueInspector } from '../consume/queue.inspector.js';
 import { issuesOf, originOf, parseJson, type Delivery } from '../message.codec.js';
-import { execute, requestNameOf, type AnswerHandler } from '../request/request.responder.js';
+import { execute, requestNameOf, type RequestHandler } from '../request/request.responder.js';
 import { parseBy } from '../schema.check.js';
 import { callBytesMax, fallbackPath, unknownRequest, type Call, type CallCipher, type Reply } from './fallback.call.js';
 import { Fallback } from './fallback.js';
@@ -35,7 +35,7 @@ interface Consumer {
 @Injectable()
 export class FallbackServer {
   private readonly logger = new Logger('fallback');
-  private readonly answers = new Map<RequestName, AnswerHandler>();
+  private readonly responses = new Map<RequestName, RequestHandler>();
   private readonly consumers = new Map<QueueName, Consumer>();
   private readonly running = new Set<Promise<Reply>>();
   private stopped = false;
@@ -49,11 +49,11 @@ export class FallbackServer {
     if (cipher) routes.post(fallbackPath, ({ body }) => this.receive(cipher, body), callBytesMax);
   }
 
-  answer(name: RequestName, handler: AnswerHandler): void {
-    this.answers.set(name, handler);
+  respond(name: RequestName, handler: RequestHandler): void {
+    this.responses.set(name, handler);
   }
 
-  consume(queue: QueueName, { batch, concurrency, byLane }: ConsumeOptions, handler: AnswerHandler): void {
+  consume(queue: QueueName, { batch, concurrency, byLane }: ConsumeOptions, handler: RequestHandler): void {
     if (!fallbackQueues.includes(queue)) return;
     const run = async (_key: [string], deliveries: Delivery[]): Promise<Verdict[]> => {
       const verdicts = await handler(deliveries);
@@ -75,7 +75,7 @@ export class FallbackServer {
     await Promise.race([Promise.all(this.running), delay(deadlineMs, undefined, { ref: false })]);
   }
 
-  private async receive(cipher: CallCipher, sealed: Buffer): Promise<InternalAnswer> {
+  private async receive(cipher: CallCipher, sealed: Buffer): Promise<InternalResponse> {
     const call = cipher.openCall(sealed);
     if (!call) return { status: 401, body: { error: 'the call has another secret, or is too old' } };
     if (this.stopped) return { status: 503, body: { error: 'this instance stops' }, closes: true };
@@ -108,14 +108,14 @@ export class FallbackServer {
 
   private async execute({ name: sentName, json }: Call & { kind: 'request' }): Promise<unknown> {
     const name = requestNameOf(sentName);
-    const handler = this.answers.get(name);
+    const handler = this.responses.get(name);
     if (!handler) throw new Error(unknownRequest);
     try {
       const value = await execute(sentName, handler, Buffer.from(json));
-      answered.inc({ request: name, outcome: 'answered' });
+      requestsHandled.inc({ request: name, outcome: 'answered' });
       return value;
     } catch (error) {
-      answered.inc({ request: name, outcome: 'failed' });
+      requestsHandled.inc({ request: name, outcome: 'failed' });
       throw error;
     }
   }

@@ -7,7 +7,7 @@ import { Fallback } from './fallback.js';
 const everyMs = 1_000;
 /** With the broker, the switch has no effect yet. It is read only to know it when promotion and the broker fail together. */
 const everyWithBrokerMs = 10_000;
-const answerTimeoutMs = 800;
+const responseTimeoutMs = 800;
 
 /** Follows the switch `fallback.enabled`. While promotion does not answer, the last known value stays in force. */
 @Injectable()
@@ -41,8 +41,8 @@ export class FallbackSwitch implements OnApplicationBootstrap, OnModuleDestroy {
   private async read(): Promise<void> {
     // A process that starts during an outage must know the switch before it gives up waiting for the broker.
     const { version, values } = this.fallback.watch.wasThere
-      ? await this.client.request('read-switches', {}, { timeoutMs: answerTimeoutMs })
-      : ((await this.fallback.request('read-switches', '{}', answerTimeoutMs)) as SwitchState);
+      ? await this.client.request('read-switches', {}, { timeoutMs: responseTimeoutMs })
+      : ((await this.fallback.request('read-switches', '{}', responseTimeoutMs)) as SwitchState);
     this.readAtMs = performance.now();
     if (version < this.version) return;
     this.version = version;

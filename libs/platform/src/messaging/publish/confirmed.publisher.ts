@@ -91,7 +91,7 @@ export class ConfirmedPublisher {
         (error: Error | null) => {
           crashPoint('confirm.before');
           const failure = error === null ? null : error.message === 'message nacked' ? 'NACKED' : 'CLOSED';
-          if (failure !== 'CLOSED') this.silent.answered(place);
+          if (failure !== 'CLOSED') this.silent.responded(place);
           // A return arrives before its confirm, so messages still pending here were routed.
           this.settle(sequence, failure);
         },

@@ -12,13 +12,13 @@ describe('a target without confirms', () => {
     expect([0, 1, 2, 3, 4].map((sentAt) => targets.timedOut('orders', sentAt, sentAt + 5))).not.toContain(true);
   });
 
-  it('has its own count, which starts again after an answer or with a new channel', () => {
+  it('has its own count, which starts again after a response or with a new channel', () => {
     const targets = new SilentTargets();
     const lose = (target: string, sentAt: number) => targets.timedOut(target, sentAt, sentAt + 5);
     expect([lose('orders', 0), lose('orders', 5), lose('news', 10)]).toEqual([false, false, false]);
-    targets.answered('news');
+    targets.responded('news');
     expect(lose('orders', 10)).toBe(true);
-    targets.answered('orders');
+    targets.responded('orders');
     expect([lose('orders', 15), lose('orders', 20)]).toEqual([false, false]);
     targets.clear();
     expect(lose('orders', 25)).toBe(false);

@@ -21,7 +21,7 @@ export class SilentTargets {
   }
 
   /** The broker has confirmed or refused a message, maybe after the publisher had stopped waiting. */
-  answered(target: string): void {
+  responded(target: string): void {
     this.silent.delete(target);
   }
 

@@ -1,8 +1,8 @@
 import type { ReplyBody } from './reply.js';
 
 /**
- * The content type of a message with several requests of one name, or with several answers. The broker and both clients spend more on
- * a message than on what a small request asks for. Each answer is sent when it is ready, so a slow request delays no other.
+ * The content type of a message with several requests of one name, or with several responses. The broker and both clients spend more on
+ * a message than on what a small request asks for. Each response is sent when it is ready, so a slow request delays no other.
  */
 export const bundleType = 'application/vnd.floodgate.bundle+json';
 

@@ -1,4 +1,4 @@
-import { accept, type Answer, type RequestOf } from '@floodgate/contracts';
+import { accept, type ResponseOf, type RequestOf } from '@floodgate/contracts';
 import { Controller } from '@nestjs/common';
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import { connect, type Channel, type ChannelModel } from 'amqplib';
@@ -21,7 +21,7 @@ const received: unknown[] = [];
 @Controller()
 class NewService {
   @Answers('removeChannel')
-  remove(request: RequestOf<'removeChannel'>): Answer<'removeChannel'> {
+  remove(request: RequestOf<'removeChannel'>): ResponseOf<'removeChannel'> {
     received.push(request);
     return accept(null);
   }

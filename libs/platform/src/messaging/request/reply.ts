@@ -1,5 +1,5 @@
 /**
- * The types of answers. `gone`: the instance is stopping, and its queue will be deleted. `takesBundles` is in the reply to a call for
+ * The types of responses. `gone`: the instance is stopping, and its queue will be deleted. `takesBundles` is in the reply to a call for
  * instances; an instance of an earlier release does not say it, and gets each request alone. Without
  * `takesCalls`, it gets forwarded operations as released requests.
  */

@@ -2,7 +2,7 @@ import {
   requestQueues,
   requests,
   toReleasedRequest,
-  type Answer,
+  type ResponseOf,
   type RequestOf,
   type RequestName,
   type RequestQueueName,
@@ -13,7 +13,7 @@ import { RequestError, type RequestErrorCode } from '../../errors.js';
 import { requestsSent } from '../../telemetry/metrics.js';
 import { traced } from '../../telemetry/trace.js';
 import { workHeaders } from '../../telemetry/work.js';
-import { Answerers } from './answerers.js';
+import { Responders } from './responders.js';
 import { Bundles, bundleType, partsOf, type BundledReply, type BundledRequest } from './bundles.js';
 import { readReply, type ReplyBody } from './reply.js';
 import { Broker } from '../connection/broker.js';
@@ -28,7 +28,7 @@ const leftMinMs = 100;
 /** The broker's pseudo-queue: answers come directly to the channel that sent the request, without a queue. */
 export const replyTo = 'amq.rabbitmq.reply-to';
 
-/** The type of the call that looks for instances. The answer is the name of a queue. */
+/** The type of the call that looks for instances. The response is the name of a queue. */
 export const presence = 'presence';
 
 const clientSpan = { kind: 'client', attributes: { 'messaging.system': 'rabbitmq' } } as const;
@@ -46,7 +46,7 @@ interface Pending {
   isBundled: boolean;
   options: Options.Publish & { correlationId: string; expiration: number; headers: Record<string, string> };
   /** False while more answers are expected. */
-  answered: (value: unknown) => boolean;
+  responded: (value: unknown) => boolean;
   /** Whether it was sent, so that an instance may have it. */
   sent: boolean;
   reject: (error: RequestError) => void;
@@ -58,15 +58,15 @@ interface Addressed {
   pending: Pending;
 }
 
-/** Sends requests to other services. Requests are not stored: one that gets no answer in time has failed. */
+/** Sends requests to other services. Requests are not stored: one that gets no response in time has failed. */
 @Injectable()
 export class RequestClient {
   private readonly kept: KeptChannel;
   private readonly pending = new Map<string, Pending>();
-  private readonly answerers = new Map(
+  private readonly responders = new Map(
     requestQueues.map((kind) => [
       kind,
-      new Answerers<Pending>(
+      new Responders<Pending>(
         () => this.call(kind),
         ({ options }) => this.pending.has(options.correlationId),
       ),
@@ -89,7 +89,7 @@ export class RequestClient {
       },
       lost: () => {
         for (const id of [...this.pending.keys()]) this.fail(id, 'CLOSED', 'the link broke');
-        for (const called of this.answerers.values()) called.unreached(); // replies to the last call will not arrive
+        for (const called of this.responders.values()) called.unreached(); // replies to the last call will not arrive
       },
     });
   }
@@ -103,7 +103,7 @@ export class RequestClient {
    * It goes by HTTP if this process or all instances of that service have no broker.
    * @throws RequestError with code and outcome
    */
-  request<N extends RequestName>(name: N, body: RequestOf<N>, options: RequestOptions = {}): Promise<Answer<N>> {
+  request<N extends RequestName>(name: N, body: RequestOf<N>, options: RequestOptions = {}): Promise<ResponseOf<N>> {
     const { timeoutMs = requestTimeoutMs, isBundled = false } = options;
     return traced(`ask ${name}`, clientSpan, () => {
       if (this.fallback.watch.isAway && this.fallback.takes(name)) return this.requestByHttp(name, body, timeoutMs);
@@ -122,20 +122,20 @@ export class RequestClient {
         });
         if (pending) this.post(pending);
       });
-    }) as Promise<Answer<N>>;
+    }) as Promise<ResponseOf<N>>;
   }
 
   /**
    * Sends a request to all instances of a service, for facts that each instance knows only about itself.
-   * @param complete whether these are the answers of all instances
+   * @param complete whether these are the responses of all instances
    * @throws RequestError as {@link request}, also if some instances do not answer
    */
   requestAll<N extends RequestName>(
     name: N,
     body: RequestOf<N>,
-    complete: (answers: readonly Answer<N>[]) => boolean,
-  ): Promise<Answer<N>[]> {
-    const answers: Answer<N>[] = [];
+    complete: (responses: readonly ResponseOf<N>[]) => boolean,
+  ): Promise<ResponseOf<N>[]> {
+    const responses: ResponseOf<N>[] = [];
     return traced(
       `ask all ${name}`,
       clientSpan,
@@ -147,9 +147,9 @@ export class RequestClient {
             { timeoutMs: requestTimeoutMs, isBundled: false },
             reject,
             (value) => {
-              answers.push(value as Answer<N>);
-              const done = complete(answers);
-              if (done) resolve(answers);
+              responses.push(value as ResponseOf<N>);
+              const done = complete(responses);
+              if (done) resolve(responses);
               return done;
             },
           );
@@ -181,7 +181,7 @@ export class RequestClient {
     body: unknown,
     { timeoutMs, isBundled }: Required<RequestOptions>,
     reject: Pending['reject'],
-    answered: Pending['answered'],
+    responded: Pending['responded'],
   ): Pending | undefined {
     const refuse = (code: RequestErrorCode, detail: string): undefined => {
       requestsSent.inc({ request: name, outcome: code });
@@ -209,7 +209,7 @@ export class RequestClient {
       json: JSON.stringify(body),
       isBundled,
       options,
-      answered,
+      responded,
       reject,
       timer,
       sent: false,
@@ -221,7 +221,7 @@ export class RequestClient {
   /** Sends the request to the next instance. If none is known, it is sent when one is found. */
   private post(pending: Pending): void {
     const { name, json, options } = pending;
-    const instance = this.answerers.get(requests[name].to)!.next(pending);
+    const instance = this.responders.get(requests[name].to)!.next(pending);
     pending.sent = instance !== undefined;
     if (!instance) return;
     const { queue, takesBundles, takesCalls } = instance;
@@ -275,13 +275,13 @@ export class RequestClient {
   private onReturn({ fields, properties, content }: Message): void {
     if (fields.exchange === '') {
       const open = idsOf(content, properties).flatMap((id) => this.pending.get(id) ?? []);
-      if (open[0]) this.answerers.get(requests[open[0].name].to)!.gone(fields.routingKey);
+      if (open[0]) this.responders.get(requests[open[0].name].to)!.gone(fields.routingKey);
       for (const pending of open) this.post(pending);
       return;
     }
     const id = String(properties.correlationId);
     const pending = this.pending.get(id);
-    const waiting = this.answerers.get(id as RequestQueueName)?.unreached() ?? [];
+    const waiting = this.responders.get(id as RequestQueueName)?.unreached() ?? [];
     for (const { options } of pending ? [pending] : waiting)
       this.fail(options.correlationId, 'UNROUTABLE', 'no instance answers');
   }
@@ -295,18 +295,18 @@ export class RequestClient {
   }
 
   private settle(id: string, reply: ReplyBody): void {
-    const called = this.answerers.get(id as RequestQueueName);
+    const called = this.responders.get(id as RequestQueueName);
     if (called) return this.onPresence(called, reply);
     const pending = this.pending.get(id);
     if (!pending) return; // answered after its time-out
     if (!('value' in reply))
       return this.fail(id, 'FAILED', 'error' in reply ? reply.error : 'its instance has stopped');
-    if (!pending.answered(reply.value)) return;
+    if (!pending.responded(reply.value)) return;
     this.take(id);
     requestsSent.inc({ request: pending.name, outcome: 'answered' });
   }
 
-  private onPresence(called: Answerers<Pending>, reply: ReplyBody): void {
+  private onPresence(called: Responders<Pending>, reply: ReplyBody): void {
     if ('gone' in reply) called.gone(reply.gone);
     if (!('value' in reply)) return;
     const instance = {

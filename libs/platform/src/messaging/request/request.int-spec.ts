@@ -1,4 +1,4 @@
-import { requests, type Answer, type RequestOf } from '@floodgate/contracts';
+import { requests, type ResponseOf, type RequestOf } from '@floodgate/contracts';
 import { Controller } from '@nestjs/common';
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it } from '@jest/globals';
 import { connect } from 'amqplib';
@@ -17,14 +17,14 @@ import { encode, sendReply } from './request.responder.js';
 let onCount: () => Promise<unknown>;
 
 @Controller()
-class TestAnswers {
+class TestResponses {
   @Answers('count-unjudged')
-  async countUndecided(_request: RequestOf<'count-unjudged'>): Promise<Answer<'count-unjudged'>> {
-    return (await onCount()) as Answer<'count-unjudged'>;
+  async countUndecided(_request: RequestOf<'count-unjudged'>): Promise<ResponseOf<'count-unjudged'>> {
+    return (await onCount()) as ResponseOf<'count-unjudged'>;
   }
 
   @Answers('read-rows')
-  async readRows(request: RequestOf<'read-rows'>): Promise<Answer<'read-rows'>> {
+  async readRows(request: RequestOf<'read-rows'>): Promise<ResponseOf<'read-rows'>> {
     return { rows: [], next: request.after };
   }
 }
@@ -39,15 +39,15 @@ describe.each([
   let spare: BorrowedNamespace;
   let url: string;
   let requester: MessagingHarness;
-  let answerer: MessagingHarness;
+  let responder: MessagingHarness;
 
   beforeAll(async () => {
     url = await proxy.start();
     [borrowed, spare] = await Promise.all([borrowNamespace(), borrowNamespace()]);
     const namespace = borrowed.name;
     requester = await (await MessagingHarness.start({ namespace, url, service: 'asker' })).ready();
-    answerer = await (
-      await MessagingHarness.start({ namespace, controllers: [TestAnswers], service: 'answerer' })
+    responder = await (
+      await MessagingHarness.start({ namespace, controllers: [TestResponses], service: 'answerer' })
     ).ready();
   });
 
@@ -61,7 +61,7 @@ describe.each([
 
   afterAll(async () => {
     await requester.close();
-    await answerer.close();
+    await responder.close();
     await proxy.stop();
     await borrowed.giveBack();
     await spare.giveBack();
@@ -84,12 +84,12 @@ describe.each([
 
   it('many requests at once each get their own answer', async () => {
     const afters = Array.from({ length: 500 }, (_, index) => String(index));
-    const answers = await Promise.all(
+    const responses = await Promise.all(
       afters.map((after) =>
         requester.client.request('read-rows', { saleId: 's', lane: 0, after, limit: 1 }, { isBundled }),
       ),
     );
-    expect(answers.map(({ next }) => next)).toEqual(afters);
+    expect(responses.map(({ next }) => next)).toEqual(afters);
   });
 
   it('a slow or failing request does not affect those that were sent with it', async () => {
@@ -127,7 +127,7 @@ describe.each([
     await expect(count()).rejects.toThrow('FAILED: count-unjudged: TypeError: no such thing');
   });
 
-  it('fails if the answer does not fit its schema', async () => {
+  it('fails if the response does not fit its schema', async () => {
     onCount = () => Promise.resolve({ placeOrderMessages: 'many' });
     await expect(count()).rejects.toThrow(/the answer does not fit its schema: placeOrderMessages/);
   });
@@ -138,7 +138,7 @@ describe.each([
     ).rejects.toThrow(/the ask does not fit its schema: saleId/);
   });
 
-  it('times out without an answer, and ignores a late one', async () => {
+  it('times out without a response, and ignores a late one', async () => {
     const { opened, open } = gate();
     onCount = async () => {
       await opened;
@@ -170,7 +170,7 @@ describe.each([
       @Controller()
       class Named {
         @Answers('read-rows')
-        readRows(): Answer<'read-rows'> {
+        readRows(): ResponseOf<'read-rows'> {
           here.push(service);
           return { rows: [], next: null };
         }
@@ -192,7 +192,7 @@ describe.each([
     });
     await first.close();
     left.abort();
-    await Promise.all(busy); // all of them get an answer
+    await Promise.all(busy); // all of them get a response
     here.length = 0;
     await request();
     expect(here).toEqual(['second']);
@@ -205,13 +205,13 @@ describe.each([
     await requesting.close();
   });
 
-  it('to all instances gets an answer from each, and fails if one instance does not answer', async () => {
+  it('to all instances gets a response from each, and fails if one instance does not answer', async () => {
     const namespace = spare.name;
     const start = async (placeOrderMessages: number) => {
       @Controller()
       class Counts {
         @Answers('count-unjudged')
-        count(): Answer<'count-unjudged'> {
+        count(): ResponseOf<'count-unjudged'> {
           return { placeOrderMessages, instances: 2, consumes: true };
         }
       }
@@ -230,7 +230,7 @@ describe.each([
 
   it('a stopping instance answers the requests that it has, and its queue is deleted', async () => {
     const other = await (
-      await MessagingHarness.start({ namespace: spare.name, controllers: [TestAnswers], service: 'other' })
+      await MessagingHarness.start({ namespace: spare.name, controllers: [TestResponses], service: 'other' })
     ).ready();
     const { opened, open } = gate();
     let started = 0;
@@ -239,7 +239,7 @@ describe.each([
       await opened;
       return { placeOrderMessages: 9, instances: 1, consumes: true };
     };
-    const answer = other.client.request('count-unjudged', {}, { timeoutMs: 30_000, isBundled });
+    const response = other.client.request('count-unjudged', {}, { timeoutMs: 30_000, isBundled });
     await eventually(() => expect(started).toBe(1));
     const closing = other.server.close();
     await eventually(async () =>
@@ -248,7 +248,7 @@ describe.each([
       ),
     );
     open();
-    expect(await answer).toEqual({ placeOrderMessages: 9, instances: 1, consumes: true });
+    expect(await response).toEqual({ placeOrderMessages: 9, instances: 1, consumes: true });
     await closing;
     await other.close();
   });

@@ -10,7 +10,7 @@ import { Logger } from '@nestjs/common';
 import type { Channel, ConsumeMessage, MessagePropertyHeaders } from 'amqplib';
 import type { z } from 'zod';
 import { errorText } from '../../errors.js';
-import { answered } from '../../telemetry/metrics.js';
+import { requestsHandled } from '../../telemetry/metrics.js';
 import { currentSpan, resumed } from '../../telemetry/trace.js';
 import type { Broker } from '../connection/broker.js';
 import { KeptChannel } from '../connection/kept.channel.js';
@@ -26,13 +26,13 @@ const leavingMs = 100;
 /** A stopping instance informs the callers that have called within this time. A caller calls every second. */
 const requestersKeptMs = 5_000;
 
-const answering = { kind: 'server', attributes: { 'messaging.system': 'rabbitmq' } } as const;
+const responding = { kind: 'server', attributes: { 'messaging.system': 'rabbitmq' } } as const;
 
-export type AnswerHandler = (request: unknown) => Promise<unknown>;
+export type RequestHandler = (request: unknown) => Promise<unknown>;
 
 /**
  * Answers requests of one kind, and replies to calls for instances. Requests are not acknowledged: if this instance dies, the caller repeats
- * its request if it still needs the answer. There is no limit of parallel requests here; the caller limits them.
+ * its request if it still needs the response. There is no limit of parallel requests here; the caller limits them.
  */
 export class RequestResponder {
   private readonly logger: Logger;
@@ -53,9 +53,9 @@ export class RequestResponder {
   constructor(
     private readonly broker: Broker,
     private readonly queue: RequestQueueName,
-    private readonly handlers: ReadonlyMap<RequestName, AnswerHandler>,
+    private readonly handlers: ReadonlyMap<RequestName, RequestHandler>,
     /**
-     * Sends the answers on another connection than that of the requests: when the broker is short of memory, it blocks connections that
+     * Sends the responses on another connection than that of the requests: when the broker is short of memory, it blocks connections that
      * publish.
      */
     private readonly replies: KeptChannel,
@@ -120,7 +120,7 @@ export class RequestResponder {
     const { properties, content } = message;
     const sentName = String(properties.type);
     const begin = (headers: MessagePropertyHeaders | undefined, body: Buffer, send: (reply: ReplyBody) => void): void =>
-      void resumed(originOf(headers), `answer ${sentName}`, answering, () => this.answer(sentName, body, send));
+      void resumed(originOf(headers), `answer ${sentName}`, responding, () => this.respond(sentName, body, send));
     if (properties.contentType !== bundleType)
       return begin(properties.headers, content, (reply) => this.send(requesterOf(message), encode(reply)));
     const replyTo = String(properties.replyTo);
@@ -130,17 +130,17 @@ export class RequestResponder {
       );
   }
 
-  private async answer(sentName: string, content: Buffer, send: (reply: ReplyBody) => void): Promise<void> {
+  private async respond(sentName: string, content: Buffer, send: (reply: ReplyBody) => void): Promise<void> {
     const name = requestNameOf(sentName);
     this.running++;
     try {
       send({ value: await this.execute(sentName, content) });
-      answered.inc({ request: name, outcome: 'answered' });
+      requestsHandled.inc({ request: name, outcome: 'answered' });
     } catch (error) {
       currentSpan()?.fail(error);
       this.logger.error(`${name}: ${errorText(error)}`);
       send({ error: errorText(error) });
-      answered.inc({ request: Object.hasOwn(requests, name) ? name : 'unknown', outcome: 'failed' });
+      requestsHandled.inc({ request: Object.hasOwn(requests, name) ? name : 'unknown', outcome: 'failed' });
     }
     if (--this.running === 0) this.idle?.();
   }
@@ -160,15 +160,15 @@ export class RequestResponder {
 export const requestNameOf = (sentName: string): RequestName =>
   operationOfReleased(sentName) ?? (sentName as RequestName);
 
-/** Calls the handler of a request, and checks the request and the answer against their schemas. */
-export async function execute(sentName: string, handler: AnswerHandler, content: Buffer): Promise<unknown> {
+/** Calls the handler of a request, and checks the request and the response against their schemas. */
+export async function execute(sentName: string, handler: RequestHandler, content: Buffer): Promise<unknown> {
   const name = requestNameOf(sentName);
   const sent = parseJson(content);
   const request = parseBy<z.ZodType>(requests[name].request, name === sentName ? sent : callOfReleased(sentName, sent));
   if (!request.success) throw new Error(`the ask does not fit its schema: ${issuesOf(request.error)}`);
-  const answer = parseBy<z.ZodType>(requests[name].answer, await handler(request.data));
-  if (!answer.success) throw new Error(`the answer does not fit its schema: ${issuesOf(answer.error)}`);
-  return answer.data;
+  const response = parseBy<z.ZodType>(requests[name].response, await handler(request.data));
+  if (!response.success) throw new Error(`the answer does not fit its schema: ${issuesOf(response.error)}`);
+  return response.data;
 }
 
 interface Requester {
@@ -181,7 +181,7 @@ const requesterOf = ({ properties: { replyTo, correlationId } }: ConsumeMessage)
   correlationId,
 });
 
-/** Answers a message whose sender waits for an answer. Without a channel, the sender waits until its time-out. */
+/** Answers a message whose sender waits for a response. Without a channel, the sender waits until its time-out. */
 export function sendReply(
   channel: Channel | undefined,
   { replyTo, correlationId }: Requester,

@@ -5,7 +5,7 @@ import { NestFactory } from '@nestjs/core';
 import { ClientProxy, ClientsModule, Transport } from '@nestjs/microservices';
 import { SignJWT } from 'jose';
 import { firstValueFrom } from 'rxjs';
-import { settings, type GrabAnswer, type GrabRequest } from '../grab.js';
+import { settings, type GrabResponse, type GrabRequest } from '../grab.js';
 
 /** Sends one request to the seckill service per HTTP request, as in the documentation of Nest. */
 @Controller()
@@ -14,10 +14,10 @@ class GrabController {
 
   @Post('grab')
   @HttpCode(202)
-  async grab(@Body() request: GrabRequest): Promise<GrabAnswer & { requestId: string }> {
-    const answer = await firstValueFrom(this.seckill.send<GrabAnswer, GrabRequest>('grab', request));
-    if (answer.word !== 'reserved') throw new ConflictException(answer.word);
-    return { ...answer, requestId: request.requestId };
+  async grab(@Body() request: GrabRequest): Promise<GrabResponse & { requestId: string }> {
+    const response = await firstValueFrom(this.seckill.send<GrabResponse, GrabRequest>('grab', request));
+    if (response.word !== 'reserved') throw new ConflictException(response.word);
+    return { ...response, requestId: request.requestId };
   }
 }
 

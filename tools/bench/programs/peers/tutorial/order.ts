@@ -56,7 +56,7 @@ class PaymentController {
     const payment = await database.manager.save(
       database.manager.create(PeerPayment, { id: randomUUID(), orderId, state: 'STARTING' }),
     );
-    const answer = await fetch(`${settings.sandboxUrl}/v1/payments`, {
+    const response = await fetch(`${settings.sandboxUrl}/v1/payments`, {
       method: 'POST',
       headers: { authorization: `Bearer ${settings.sandboxApiKey}`, 'content-type': 'application/json' },
       body: JSON.stringify({
@@ -67,7 +67,7 @@ class PaymentController {
         expiresAt: new Date(Date.now() + paymentWindowMs).toISOString(),
       }),
     });
-    payment.redirectUrl = ((await answer.json()) as { redirectUrl: string }).redirectUrl;
+    payment.redirectUrl = ((await response.json()) as { redirectUrl: string }).redirectUrl;
     payment.state = 'OPEN';
     return database.manager.save(payment);
   }

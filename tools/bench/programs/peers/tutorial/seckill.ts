@@ -9,7 +9,7 @@ import {
   Transport,
   type MicroserviceOptions,
 } from '@nestjs/microservices';
-import { settings, type GrabAnswer, type GrabRequest, type OrderCreate } from '../grab.js';
+import { settings, type GrabResponse, type GrabRequest, type OrderCreate } from '../grab.js';
 import { GrabScript } from '../grab-script.js';
 
 const script = new GrabScript({ enableAutoPipelining: false });
@@ -20,7 +20,7 @@ class SeckillController {
   constructor(@Inject('ORDERS') private readonly orders: ClientProxy) {}
 
   @MessagePattern('grab')
-  async grab(@Payload() request: GrabRequest): Promise<GrabAnswer> {
+  async grab(@Payload() request: GrabRequest): Promise<GrabResponse> {
     const word = await script.grab(request);
     if (word === 'reserved')
       this.orders.emit<void, OrderCreate>('order.create', { ...request, createdAt: new Date().toISOString() });

@@ -5,7 +5,7 @@ import {
   refuse,
   refuseField,
   skuSchema,
-  type Answer,
+  type ResponseOf,
   type RequestOf,
   type Refusal,
 } from '@floodgate/contracts';
@@ -37,13 +37,13 @@ export class PartnerController {
   ) {}
 
   @Answers('listPartners')
-  async list(request: RequestOf<'listPartners'>): Promise<Answer<'listPartners'>> {
+  async list(request: RequestOf<'listPartners'>): Promise<ResponseOf<'listPartners'>> {
     const owner = merchantFor(request.actor, request.query.merchantId ?? null);
     return typeof owner === 'string' ? accept({ items: await this.partners.list(owner) }) : owner;
   }
 
   @Answers('savePartner')
-  async save(request: RequestOf<'savePartner'>): Promise<Answer<'savePartner'>> {
+  async save(request: RequestOf<'savePartner'>): Promise<ResponseOf<'savePartner'>> {
     const { actor } = request;
     const { name } = request.path;
     const wanted: Wanted = { dialect: 'floodgate', callbackUrl: null, clientKey: null, secret: null, ...request.body };
@@ -71,7 +71,7 @@ export class PartnerController {
   }
 
   @Answers('removePartner')
-  remove(one: One): Promise<Answer<'removePartner'>> {
+  remove(one: One): Promise<ResponseOf<'removePartner'>> {
     return this.change(one, async (tx, partner) => {
       await this.partners.remove(tx, partner.name);
       await this.note(tx, one, 'remove-partner', partner, null);
@@ -80,9 +80,9 @@ export class PartnerController {
   }
 
   @Answers('changePartnerSecret')
-  changeSecret({ body, ...one }: RequestOf<'changePartnerSecret'>): Promise<Answer<'changePartnerSecret'>> {
+  changeSecret({ body, ...one }: RequestOf<'changePartnerSecret'>): Promise<ResponseOf<'changePartnerSecret'>> {
     const secret = body?.secret ?? null;
-    return this.change(one, async (tx, partner): Promise<Answer<'changePartnerSecret'>> => {
+    return this.change(one, async (tx, partner): Promise<ResponseOf<'changePartnerSecret'>> => {
       const refusal = givenError(partner.dialect, '/secret', secret);
       if (refusal) return refusal;
       const old = partner.secrets;

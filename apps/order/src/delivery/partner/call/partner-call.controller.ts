@@ -1,4 +1,4 @@
-import { refuse, type Answer, type RequestOf, type Outcome, type View } from '@floodgate/contracts';
+import { refuse, type ResponseOf, type RequestOf, type Outcome, type View } from '@floodgate/contracts';
 import { Answers } from '@floodgate/platform';
 import { Controller } from '@nestjs/common';
 import { validSecrets } from '../account/partner.secrets.js';
@@ -9,11 +9,11 @@ import { NonceStore } from './nonce.store.js';
 import { PartnerService } from './partner.service.js';
 
 /** Douyin waits five seconds for a pre-order, and the way to it takes time too. */
-const answerWithinMs = 3_000;
+const respondWithinMs = 3_000;
 
 const badSignature = refuse('BAD_SIGNATURE', 'partner-signature-invalid');
 
-/** Checks the signature of a partner's request, and translates the request and its answer. */
+/** Checks the signature of a partner's request, and translates the request and its response. */
 @Controller()
 export class PartnerCallController {
   constructor(
@@ -23,8 +23,8 @@ export class PartnerCallController {
   ) {}
 
   @Answers('partner-call')
-  async answer({ name, body, ...sent }: RequestOf<'partner-call'>): Promise<Answer<'partner-call'>> {
-    const untilMs = performance.now() + answerWithinMs;
+  async respond({ name, body, ...sent }: RequestOf<'partner-call'>): Promise<ResponseOf<'partner-call'>> {
+    const untilMs = performance.now() + respondWithinMs;
     const partner = await this.partners.find(name);
     if (!partner) return badSignature;
     const dialect = dialects.get(partner.dialect)!;

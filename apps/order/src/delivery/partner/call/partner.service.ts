@@ -10,9 +10,9 @@ import { viewOf, type PartnerOrder } from '../order/partner-order.js';
 import { PartnerOrderStore, type NewOrder } from '../order/partner-order.store.js';
 import { PartnerTaskStore } from '../order/partner-task.store.js';
 
-type Answer = Outcome<View.PartnerOrderView[]>;
+type PartnerResult = Outcome<View.PartnerOrderView[]>;
 
-/** Serves the calls of partners: first stores what the partner wants, then works on the order until the answer is due. */
+/** Serves the calls of partners: first stores what the partner wants, then works on the order until the response is due. */
 @Injectable()
 export class PartnerService {
   constructor(
@@ -24,7 +24,7 @@ export class PartnerService {
   ) {}
 
   /** @param untilMs by `performance.now()` */
-  async serve(partner: Partner, call: PartnerCall, untilMs: number): Promise<Answer> {
+  async serve(partner: Partner, call: PartnerCall, untilMs: number): Promise<PartnerResult> {
     if (call.kind === 'refund') return this.refund(partner, call, untilMs);
     if (call.kind !== 'query') return this.order(partner, call, untilMs);
     const keys = [...new Set(call.orderIds)].map((orderId) => ({ partner: partner.name, orderId }));
@@ -32,12 +32,12 @@ export class PartnerService {
     return accept(found.filter((order) => order !== null).map(viewOf));
   }
 
-  private async order(partner: Partner, call: OrderCall, untilMs: number): Promise<Answer> {
+  private async order(partner: Partner, call: OrderCall, untilMs: number): Promise<PartnerResult> {
     const { kind, orderId, skuId, quantity, paid } = call;
     const wanted = { partner: partner.name, orderId, skuId, quantity, paid };
     const placed = await this.offers.placeOf(partner, call);
     if (placed) await this.note({ ...wanted, state: kind === 'issue' ? 'ISSUING' : 'PRE_ORDERED' }, placed);
-    // The partner refunds the buyer after this answer, so no later attempt may succeed.
+    // The partner refunds the buyer after this response, so no later attempt may succeed.
     else if (kind === 'issue')
       await this.orders.note({ ...wanted, rids: [], state: 'FAILED', reason: 'ITEM_NOT_FOUND' });
     const order = await this.orders.find(wanted);
@@ -58,7 +58,7 @@ export class PartnerService {
     return accounts.length > 0 ? this.orders.noteInOneSession(order, accounts) : this.orders.note(order);
   }
 
-  private async refund({ name }: Partner, call: RefundCall, untilMs: number): Promise<Answer> {
+  private async refund({ name }: Partner, call: RefundCall, untilMs: number): Promise<PartnerResult> {
     const key = { partner: name, orderId: call.orderId };
     // If the issue comes later, it must find the order cancelled.
     if (call.codes === null || call.codes.length === 0)
@@ -70,11 +70,11 @@ export class PartnerService {
     return order ? this.finish(order, call.kind, untilMs) : noSuchOrder();
   }
 
-  private async finish(found: PartnerOrder, kind: PartnerCall['kind'], untilMs: number): Promise<Answer> {
+  private async finish(found: PartnerOrder, kind: PartnerCall['kind'], untilMs: number): Promise<PartnerResult> {
     const { order, isDone } = await this.driver.drive(found, Math.max(1, untilMs - performance.now()));
     if (order.state === 'ISSUING') await this.tasks.promiseCallback(order);
-    // The answer to a late pre-order may not have the codes, so it does not replace the callback.
-    else if (isDone && kind !== 'pre-order') await this.tasks.answered(order);
+    // The response to a late pre-order may not have the codes, so it does not replace the callback.
+    else if (isDone && kind !== 'pre-order') await this.tasks.responded(order);
     return accept([viewOf(order)]);
   }
 }

@@ -94,7 +94,7 @@ export interface Dialect {
   /** Checks the signature and its age. Returns a signed text that no other request has, or null if the signature is bad. */
   nonceOf(request: PartnerRequest, secrets: readonly string[], nowMs: number): string | null;
   read(request: PartnerRequest): PartnerCall | Refusal;
-  /** The body of an answer with status 200, or a refusal, which becomes a problem document. */
+  /** The body of a response with status 200, or a refusal, which becomes a problem document. */
   write(request: PartnerRequest, orders: Outcome<View.PartnerOrderView[]>): Outcome<object>;
   /** @throws unless the partner has accepted the callback, or does not want it */
   callBack(callback: Callback, outbound: OutboundClient, tokens: Tokens): Promise<void>;

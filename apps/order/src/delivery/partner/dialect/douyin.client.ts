@@ -6,7 +6,7 @@ import type { PartnerApi, Token, Tokens } from './dialect.js';
 /** Douyin's errors for an invalid and for an expired token, and the same two in its newer list. */
 const tokenErrors: ReadonlySet<number> = new Set([2_190_002, 2_190_008, 28_001_003, 28_001_008]);
 
-const answerSchema = z.object({ data: z.looseObject({ error_code: z.int() }) });
+const responseSchema = z.object({ data: z.looseObject({ error_code: z.int() }) });
 const tokenSchema = z.object({ access_token: z.string().min(1), expires_in: z.int().positive() });
 
 /** Douyin has answered with an error. The message has only its number, because Douyin's text could quote a code. */
@@ -29,7 +29,7 @@ export class DouyinClient {
     private readonly tokens: Tokens,
   ) {}
 
-  /** Returns `data` of the answer. Renews the token only if Douyin refuses it, and then repeats the call once. */
+  /** Returns `data` of the response. Renews the token only if Douyin refuses it, and then repeats the call once. */
   async call(path: string, body: object): Promise<unknown> {
     const tokenAfter = (refused?: string) => this.tokens.get(this.api, () => this.fetchToken(), refused);
     const token = await tokenAfter();
@@ -50,13 +50,13 @@ export class DouyinClient {
   }
 
   private async post(path: string, body: object, headers: Record<string, string> = {}): Promise<unknown> {
-    const answer = await this.outbound.request(new URL(path, this.api.url).href, {
+    const response = await this.outbound.request(new URL(path, this.api.url).href, {
       method: 'POST',
       headers: { 'content-type': 'application/json', ...headers },
       body: JSON.stringify(body),
     });
-    const data = answerSchema.safeParse(parseJson(answer.body.toString('utf8'))).data?.data;
-    if (!data) throw new Error(`Douyin has answered ${path} with status ${answer.status}`);
+    const data = responseSchema.safeParse(parseJson(response.body.toString('utf8'))).data?.data;
+    if (!data) throw new Error(`Douyin has answered ${path} with status ${response.status}`);
     if (data.error_code !== 0) throw new DouyinError(path, data.error_code);
     return data;
   }

@@ -4,8 +4,8 @@ import type { Settlement } from './dialect.js';
 import { DouyinError, type DouyinClient } from './douyin.client.js';
 
 const path = '/goodlife/v1/fulfilment/certificate/verify/';
-const answerSchema = z.object({ verify_results: z.tuple([z.object({ result: z.int() })]) });
-/** 0: settled now. 1208 and 2: settled before, by a call whose answer was lost or by the merchant's own till. */
+const responseSchema = z.object({ verify_results: z.tuple([z.object({ result: z.int() })]) });
+/** 0: settled now. 1208 and 2: settled before, by a call whose response was lost or by the merchant's own till. */
 const settledResults: ReadonlySet<number> = new Set([0, 1_208, 2]);
 
 /**
@@ -28,8 +28,8 @@ export async function settleAtDouyin(client: DouyinClient, settlement: Settlemen
 async function verify(client: DouyinClient, { orderId, storeId }: Settlement, code: string): Promise<void> {
   // Douyin's idempotency key: each retry of this request must have the same one.
   const key = createHash('sha256').update(`${orderId} ${storeId} ${code}`).digest('hex').slice(0, 32);
-  const answer = await client.call(path, { verify_token: key, poi_id: storeId, order_id: orderId, codes: [code] });
-  const result = answerSchema.safeParse(answer).data?.verify_results[0].result;
+  const response = await client.call(path, { verify_token: key, poi_id: storeId, order_id: orderId, codes: [code] });
+  const result = responseSchema.safeParse(response).data?.verify_results[0].result;
   if (result === undefined) throw new Error(`Douyin has answered ${path} without a result`);
   if (!settledResults.has(result)) throw new DouyinError(path, result);
 }

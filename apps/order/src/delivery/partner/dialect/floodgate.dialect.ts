@@ -74,7 +74,7 @@ export class FloodgateDialect implements Dialect {
       body,
       isStatusEnough: true,
     });
-    // The body of the answer is not quoted, because it could repeat the codes.
+    // The body of the response is not quoted, because it could repeat the codes.
     if (status < 200 || status >= 300) throw new Error(`the partner has answered the callback with status ${status}`);
   }
 }

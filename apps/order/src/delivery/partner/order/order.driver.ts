@@ -62,15 +62,16 @@ export class OrderDriver {
     if (step.next === 'change') await this.writer.write(order, null);
     else if (step.next === 'reserve') await this.reserve(order, step.vouchers, held);
     else if (step.next === 'report-money')
-      await Promise.all(step.vouchers.map(({ money }) => this.webhooks.handleAnswer(outsideName, paymentOf(money!))));
+      await Promise.all(step.vouchers.map(({ money }) => this.webhooks.handleResponse(outsideName, paymentOf(money!))));
   }
 
   private async reserve(order: PartnerOrder, vouchers: readonly Voucher[], held: Set<string>): Promise<void> {
     const { place, state } = order;
     const rids = vouchers.map(({ rid }) => rid).filter((rid) => !held.has(rid));
-    const answers = await Promise.all(rids.map((rid) => this.reserver.reserve(place!, rid, state === 'ISSUING')));
-    for (const [index, answer] of answers.entries()) if (answer === 'held') held.add(rids[index]!);
-    const reason = answers.find((answer) => answer !== 'held' && answer !== 'unknown');
-    if (reason) await this.writer.write(order, { kind: 'refused', state, reason, rid: rids[answers.indexOf(reason)]! });
+    const responses = await Promise.all(rids.map((rid) => this.reserver.reserve(place!, rid, state === 'ISSUING')));
+    for (const [index, response] of responses.entries()) if (response === 'held') held.add(rids[index]!);
+    const reason = responses.find((response) => response !== 'held' && response !== 'unknown');
+    if (reason)
+      await this.writer.write(order, { kind: 'refused', state, reason, rid: rids[responses.indexOf(reason)]! });
   }
 }

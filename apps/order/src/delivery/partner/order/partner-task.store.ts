@@ -58,8 +58,8 @@ export class PartnerTaskStore {
     return this.promiser.request(key);
   }
 
-  /** A request has finished the order, and its answer tells the partner. */
-  async answered({ partner, orderId, taskVersion: version }: PartnerOrder): Promise<void> {
+  /** A request has finished the order, and its response tells the partner. */
+  async responded({ partner, orderId, taskVersion: version }: PartnerOrder): Promise<void> {
     if (version) await this.finisher.request({ partner, orderId, version, isCalledBack: false });
   }
 

@@ -1,4 +1,4 @@
-import { accept, because, moneyText, refuse, type Answer, type RequestOf, type View } from '@floodgate/contracts';
+import { accept, because, moneyText, refuse, type ResponseOf, type RequestOf, type View } from '@floodgate/contracts';
 import { Answers, Database, type Transaction } from '@floodgate/platform';
 import { Controller } from '@nestjs/common';
 import { AdminActs } from '../../../common/admin-acts.js';
@@ -13,7 +13,7 @@ import { StaffOrders, type FoundOrder } from '../../../purchase/staff/staff-orde
 import { moneyLeftOf, BuyerWithdrawalRefunds, type Due } from './buyer-withdrawal-refunds.js';
 
 type Request = RequestOf<'settle-buyer-withdrawal'>;
-type Response = Answer<'settle-buyer-withdrawal'>;
+type Response = ResponseOf<'settle-buyer-withdrawal'>;
 type Settlement = View.Schema<'BuyerWithdrawalSettlement'>;
 
 /** Staff settle one withdrawal of a buyer. Its number makes the request idempotent. */

@@ -69,7 +69,7 @@ describe('cancel-order', () => {
     expect([await harness.state(placed), harness.provider.payments.get(paymentId)!.state]).toEqual(['PENDING', 'open']);
   });
 
-  it('keeps the unit held while the provider is down, stores no answer, and is finished by the sweeper', async () => {
+  it('keeps the unit held while the provider is down, stores no response, and is finished by the sweeper', async () => {
     const placed = await harness.order();
     await harness.payment(placed);
     const key = randomUUID();

@@ -1,4 +1,4 @@
-import { accept, refuse, type Answer, type RequestOf, type Outcome, type Refusal } from '@floodgate/contracts';
+import { accept, refuse, type ResponseOf, type RequestOf, type Outcome, type Refusal } from '@floodgate/contracts';
 import { ProviderUnavailableError } from '@floodgate/payment-providers';
 import { Answers } from '@floodgate/platform';
 import { Controller } from '@nestjs/common';
@@ -31,12 +31,12 @@ export class CancelController {
 
   /** Staff cancel an order for a buyer, or a shop's server because the payment in its own checkout has failed. */
   @Answers('cancel-buyers-order')
-  async cancelForBuyer(request: RequestOf<'cancel-buyers-order'>): Promise<Answer<'cancel-buyers-order'>> {
+  async cancelForBuyer(request: RequestOf<'cancel-buyers-order'>): Promise<ResponseOf<'cancel-buyers-order'>> {
     const { actor, rid, reason, dayMax, paymentFailed = actor.key !== undefined } = request;
     const found = await this.staffOrders.find(actor, rid);
     if ('ok' in found) return found;
     const { accountId, state } = found.order;
-    // A repeated request gets its answer also when the limit is reached.
+    // A repeated request gets its response also when the limit is reached.
     const isNew = state === 'PENDING' || state === 'STUCK';
     const tooMany = isNew ? await this.staffOrders.limit.take(actor, found.sale, dayMax) : null;
     if (tooMany) return tooMany;

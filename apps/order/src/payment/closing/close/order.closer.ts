@@ -67,12 +67,12 @@ export class OrderCloser {
     const untilMs = performance.now() + requestsMaxMs;
     for (let at = 0; at < live.length; at += requestsMax) {
       const requested = live.slice(at, at + requestsMax);
-      const answers = await Promise.all(requested.map((payment) => this.closePayment(payment)));
-      requested.forEach(({ rid }, index) => results.set(rid, answers[index]!));
-      const isAnswered = answers.some(({ word }) => word !== 'unknown');
-      if (isAnswered && performance.now() < untilMs) continue;
+      const responses = await Promise.all(requested.map((payment) => this.closePayment(payment)));
+      requested.forEach(({ rid }, index) => results.set(rid, responses[index]!));
+      const hasResponse = responses.some(({ word }) => word !== 'unknown');
+      if (hasResponse && performance.now() < untilMs) continue;
       // If the provider does not answer, further groups would only wait for the same time-out, one after the other.
-      for (const { rid } of live.slice(at + requestsMax)) results.set(rid, isAnswered ? notRequested : answers[0]!);
+      for (const { rid } of live.slice(at + requestsMax)) results.set(rid, hasResponse ? notRequested : responses[0]!);
       break;
     }
     const closable = orders.filter((order) => results.get(order.rid)?.word === 'closed');
@@ -87,7 +87,7 @@ export class OrderCloser {
       crashPoint('close.after-provider');
       if (found.state === 'open') return unknown('the provider leaves the payment open');
       if (found.state === 'closed' || found.state === 'expired') return closed;
-      const outcome = await this.webhooks.handleAnswer(payment.provider, found);
+      const outcome = await this.webhooks.handleResponse(payment.provider, found);
       // Such a capture (for example of a wrong amount) needs people to look at it. Until then the units stay held.
       if (found.state === 'captured')
         return outcome === 'mark-paid' ? { word: 'paid', problem: null } : unknown(`captured, and judged ${outcome}`);

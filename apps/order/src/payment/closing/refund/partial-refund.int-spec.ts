@@ -113,10 +113,10 @@ describe('a partial refund', () => {
 
   it('never returns more than is left, whatever the number of requests at the same time', async () => {
     const placed = await paid();
-    const answers = await Promise.all(Array.from({ length: 8 }, () => refund(placed, { amount: money(170) })));
-    expect(answers.filter(({ ok }) => ok)).toHaveLength(3);
-    for (const answer of answers)
-      if (!answer.ok) expect(answer).toMatchObject({ code: 'INVALID_TRANSITION', extra: { rest: money(90) } });
+    const responses = await Promise.all(Array.from({ length: 8 }, () => refund(placed, { amount: money(170) })));
+    expect(responses.filter(({ ok }) => ok)).toHaveLength(3);
+    for (const response of responses)
+      if (!response.ok) expect(response).toMatchObject({ code: 'INVALID_TRANSITION', extra: { rest: money(90) } });
     await eventually(() => expect(returned(placed.paymentId)).toBe(510));
     expect(await vouchers.at.state(placed)).toBe('PAID');
   });
@@ -234,8 +234,8 @@ describe('a partial refund', () => {
       expect(await webhook('refund-failed', 40, { refundId })).toBe('old-news');
     expect(await webhook('refund-failed', 40, { refundId: `refund.${placed.paymentId}~1` })).toBe('refund-failed');
     const waiting = async () => {
-      const answer = await at.service.client.request('listSagas', callOf({ query: { limit: 100 } }));
-      return answer.ok ? answer.value.items.filter(({ orderId }) => orderId === placed.rid) : [];
+      const response = await at.service.client.request('listSagas', callOf({ query: { limit: 100 } }));
+      return response.ok ? response.value.items.filter(({ orderId }) => orderId === placed.rid) : [];
     };
     const [stuck] = await waiting();
     expect(stuck).toMatchObject({ kind: 'refunding', refundId: `${placed.paymentId}~1`, nextAttemptAt: null });

@@ -1,5 +1,5 @@
 import { createHash } from 'node:crypto';
-import { accept, refuse, type Answer, type RequestOf, type View } from '@floodgate/contracts';
+import { accept, refuse, type ResponseOf, type RequestOf, type View } from '@floodgate/contracts';
 import { Answers, Database } from '@floodgate/platform';
 import { Controller } from '@nestjs/common';
 import { AdminActs } from '../../../common/admin-acts.js';
@@ -20,7 +20,13 @@ export class RefundOrderController {
 
   /** Refusals: NOT_FOUND, IDEMPOTENCY_KEY_REUSED, and those of `StartRefund`. */
   @Answers('refund-order')
-  async refund({ actor, rid, key, dayMax, ...request }: RequestOf<'refund-order'>): Promise<Answer<'refund-order'>> {
+  async refund({
+    actor,
+    rid,
+    key,
+    dayMax,
+    ...request
+  }: RequestOf<'refund-order'>): Promise<ResponseOf<'refund-order'>> {
     const scope: KeyScope = { accountId: actor.accountId, route: 'refund-order', subject: rid, key };
     const { units, reason, amount, items, itemUnits, shipping } = request;
     const options = [shipping && 'shipping', itemUnits].filter(Boolean);

@@ -52,17 +52,17 @@ describe('refunding one order', () => {
     const sale = await at.sale();
     const [refunded, kept] = [await vouchers.paid(sale), await vouchers.paid(sale)];
     const key = randomUUID();
-    // Of many requests at once, one starts the refund. The others with its key get its answer.
-    const answers = await Promise.all([
+    // Of many requests at once, one starts the refund. The others with its key get its response.
+    const responses = await Promise.all([
       ...Array.from({ length: 5 }, () => refund(refunded, { key })),
       ...Array.from({ length: 5 }, () => refund(refunded)),
     ]);
     const [amount, left] = [250, 0].map((minor) => ({ amount: minor, currency: 'GBP' }));
     const value = { orderId: refunded.rid, amount, left, units: 'sell' };
-    const done = answers.flatMap((answer) => (answer.ok ? [answer.value] : []));
+    const done = responses.flatMap((response) => (response.ok ? [response.value] : []));
     expect(done.filter(({ replayed }) => !replayed)).toEqual([{ replayed: false, refund: value }]);
     for (const { refund: seen } of done) expect(seen).toEqual(value);
-    for (const answer of answers) if (!answer.ok) expect(answer.code).toBe('INVALID_TRANSITION');
+    for (const response of responses) if (!response.ok) expect(response.code).toBe('INVALID_TRANSITION');
     await closed(refunded);
 
     expect(await refundsOf(refunded)).toEqual([{ state: 'DONE', amount: 250 }]);
@@ -138,13 +138,13 @@ describe('refunding one order', () => {
     const { at } = vouchers;
     const placed = await vouchers.paid(await at.sale());
     const stranger = { accountId: 'm-2', roles: ['merchant'] };
-    for (const answer of [
+    for (const response of [
       await refund(placed, { actor: stranger }),
       await cancel(placed, stranger),
       await refund({ rid: `${placed.saleId}.${'x'.repeat(22)}` }),
       await refund({ rid: 'x' }),
     ])
-      expect(answer).toMatchObject({ ok: false, code: 'NOT_FOUND', detail: 'There is no such order.' });
+      expect(response).toMatchObject({ ok: false, code: 'NOT_FOUND', detail: 'There is no such order.' });
     await at.database.query(
       `INSERT INTO sale_purge (sale_id, entries, head, done_at) VALUES ($1, 0, '', clock_timestamp())`,
       [placed.saleId],
@@ -166,8 +166,8 @@ describe('refunding one order', () => {
 describe('cancelling an order for its buyer', () => {
   it.each(['PENDING', 'STUCK'] as const)('releases the units of a %s order, and records it once', async (state) => {
     const placed = await vouchers.at.orderIn(state);
-    const answer = { ok: true, value: { id: placed.rid, state: 'RELEASED' } };
-    expect([await cancel(placed), await cancel(placed)]).toEqual([answer, answer]);
+    const response = { ok: true, value: { id: placed.rid, state: 'RELEASED' } };
+    expect([await cancel(placed), await cancel(placed)]).toEqual([response, response]);
     expect(await vouchers.at.state(placed)).toBe('CLOSED cancelled-by-buyer');
     expect(await vouchers.at.units(placed)).toEqual({ held: 0, sold: 0, free: 10 });
     await eventually(async () =>

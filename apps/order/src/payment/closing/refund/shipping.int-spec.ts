@@ -105,8 +105,8 @@ describe('the shipping fee', () => {
     const [key, items] = [randomUUID(), itemsOf(placed, { cup: 1 })];
     expect(accepted(await refund(placed, { items }, key)).refund.amount).toEqual(money(250));
     expect(await refund(placed, { items, shipping: true }, key)).toMatchObject({ code: 'IDEMPOTENCY_KEY_REUSED' });
-    const answers = await Promise.all([1, 2].map(() => refund(placed, { shipping: true })));
-    expect(answers.map((one) => (one.ok ? String(one.value.refund.amount.amount) : one.detail)).toSorted()).toEqual([
+    const responses = await Promise.all([1, 2].map(() => refund(placed, { shipping: true })));
+    expect(responses.map((one) => (one.ok ? String(one.value.refund.amount.amount) : one.detail)).toSorted()).toEqual([
       '390',
       'The shipping fee of this order was refunded already.',
     ]);

@@ -1,4 +1,4 @@
-import { accept, refuse, type Answer, type RequestOf } from '@floodgate/contracts';
+import { accept, refuse, type ResponseOf, type RequestOf } from '@floodgate/contracts';
 import { Answers } from '@floodgate/platform';
 import { Controller } from '@nestjs/common';
 import { noSuchSale, SaleStore } from '../../../stock/sale/sale.store.js';
@@ -12,7 +12,11 @@ export class SaleWithdrawalController {
   ) {}
 
   @Answers('get-withdrawal')
-  async progress({ actor, saleId, withdrawn = false }: RequestOf<'get-withdrawal'>): Promise<Answer<'get-withdrawal'>> {
+  async progress({
+    actor,
+    saleId,
+    withdrawn = false,
+  }: RequestOf<'get-withdrawal'>): Promise<ResponseOf<'get-withdrawal'>> {
     const sale = await this.sales.find(saleId, actor);
     if (!sale) return noSuchSale();
     const isKnown = sale.state === 'WITHDRAWN';

@@ -1,5 +1,5 @@
 import { randomUUID } from 'node:crypto';
-import { findingsOf, type Answer, type Finding } from '@floodgate/contracts';
+import { findingsOf, type ResponseOf, type Finding } from '@floodgate/contracts';
 import { Answers, errorText } from '@floodgate/platform';
 import { Controller } from '@nestjs/common';
 import { DrawSettings } from './draw-settings.js';
@@ -10,7 +10,7 @@ export class ExamineWitnessController {
   constructor(private readonly settings: DrawSettings) {}
 
   @Answers('examine-witness')
-  async examine(): Promise<Answer<'examine-witness'>> {
+  async examine(): Promise<ResponseOf<'examine-witness'>> {
     return { findings: [await examineWitnesses(this.settings.witnessUrls)] };
   }
 }

@@ -1,4 +1,4 @@
-import { accept, refuse, type Answer, type RequestOf } from '@floodgate/contracts';
+import { accept, refuse, type ResponseOf, type RequestOf } from '@floodgate/contracts';
 import { Answers, Database, RequestClient } from '@floodgate/platform';
 import { Controller } from '@nestjs/common';
 import { findRaffleEntries } from '../raffle-entries.sql.js';
@@ -17,20 +17,20 @@ export class RaffleProofController {
   ) {}
 
   @Answers('get-draw-terms')
-  async terms(): Promise<Answer<'get-draw-terms'>> {
+  async terms(): Promise<ResponseOf<'get-draw-terms'>> {
     const { chain, isOn = true } = await this.client.request('get-beacon-chain', {});
     const { delaySeconds, witnessUrls } = this.settings;
     return { terms: { delaySeconds: isOn ? delaySeconds : 0, chain }, hasWitness: witnessUrls.length > 0 };
   }
 
   @Answers('get-raffle-proof')
-  async proof({ saleId }: RequestOf<'get-raffle-proof'>): Promise<Answer<'get-raffle-proof'>> {
+  async proof({ saleId }: RequestOf<'get-raffle-proof'>): Promise<ResponseOf<'get-raffle-proof'>> {
     const raffle = await readRaffle(this.database, saleId);
     return raffle ? accept(await proofView(this.database, raffle)) : refuseMissing(this.database, saleId);
   }
 
   @Answers('get-raffle-winners')
-  async winners(request: RequestOf<'get-raffle-winners'>): Promise<Answer<'get-raffle-winners'>> {
+  async winners(request: RequestOf<'get-raffle-winners'>): Promise<ResponseOf<'get-raffle-winners'>> {
     const raffle = await readRaffle(this.database, request.saleId);
     if (!raffle) return refuseMissing(this.database, request.saleId);
     const winners = await winnersView(this.database, raffle, request);
@@ -38,7 +38,7 @@ export class RaffleProofController {
   }
 
   @Answers('get-raffle-entry-path')
-  async path({ saleId, accountId }: RequestOf<'get-raffle-entry-path'>): Promise<Answer<'get-raffle-entry-path'>> {
+  async path({ saleId, accountId }: RequestOf<'get-raffle-entry-path'>): Promise<ResponseOf<'get-raffle-entry-path'>> {
     const [entry] = await findRaffleEntries(this.database, [{ saleId, accountId }]);
     if (!entry) return refuse('NOT_FOUND', 'entry-not-found');
     const [line] = await linesOf(this.database, saleId, [entry.pseudonym]);

@@ -6,7 +6,7 @@ const outbound = new OutboundClient({ reach: 'any', timeoutMs: 4_000, bytesMax: 
 /** @throws if the authority does not answer with a signed stamp of this text */
 export async function requestStamp(url: string, text: string): Promise<TimeStamp> {
   const headers = { 'content-type': 'application/timestamp-query' };
-  const answer = await outbound.request(url, { method: 'POST', headers, body: stampRequest(text) });
-  if (answer.status !== 200) throw new Error(`status ${answer.status}`);
-  return readStamp(answer.body, text);
+  const response = await outbound.request(url, { method: 'POST', headers, body: stampRequest(text) });
+  if (response.status !== 200) throw new Error(`status ${response.status}`);
+  return readStamp(response.body, text);
 }

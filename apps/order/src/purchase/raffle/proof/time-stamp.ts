@@ -30,10 +30,10 @@ export function stampRequest(text: string): Buffer {
 
 /**
  * Reads a `TimeStampResp`. A damaged stamp must not be published, because a check would call the raffle wrong.
- * @throws if the answer is no signed stamp of this text
+ * @throws if the response is no signed stamp of this text
  */
-export function readStamp(answer: Buffer, text: string): TimeStamp {
-  const response = asn1.fromBER(answer).result;
+export function readStamp(result: Buffer, text: string): TimeStamp {
+  const response = asn1.fromBER(result).result;
   const status = (part(response, 0, 0) as asn1.Integer).valueBlock.valueDec;
   if (status > 1) throw new Error(`the authority refuses with status ${status}`);
   const token = part(response, 1);

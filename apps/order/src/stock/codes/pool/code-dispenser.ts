@@ -40,18 +40,18 @@ export class CodeDispenser {
     const result: Dispensed = { issued: new Map(), short: new Map() };
     let open = claims.map(({ rid, items }) => ({ rid, items }));
     for (let round = 0; open.length > 0 && round < roundsMax; round++) {
-      const answers: DispensedCodes[] = [];
+      const responses: DispensedCodes[] = [];
       for (const orders of chunks(open, togetherMax))
-        answers.push(...value(await this.client.request('issue-codes', { saleId, orders })));
+        responses.push(...value(await this.client.request('issue-codes', { saleId, orders })));
       const dry = new Map<string, PoolCursor>();
-      for (const answer of answers) {
-        if (answer.word === 'issued') result.issued.set(answer.rid, answer.items);
-        else dry.set(answer.itemId, answer.pool);
+      for (const response of responses) {
+        if (response.word === 'issued') result.issued.set(response.rid, response.items);
+        else dry.set(response.itemId, response.pool);
       }
       const filled = new Set<string>();
       for (const [itemId, cursor] of dry) if (await this.fill(saleId, itemId, cursor)) filled.add(itemId);
-      for (const answer of answers)
-        if (answer.word === 'short' && !filled.has(answer.itemId)) result.short.set(answer.rid, answer.itemId);
+      for (const response of responses)
+        if (response.word === 'short' && !filled.has(response.itemId)) result.short.set(response.rid, response.itemId);
       open = open.filter(({ rid }) => !result.issued.has(rid) && !result.short.has(rid));
     }
     return result;

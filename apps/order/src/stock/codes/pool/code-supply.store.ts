@@ -1,9 +1,9 @@
-import type { Answer, RequestOf } from '@floodgate/contracts';
+import type { ResponseOf, RequestOf } from '@floodgate/contracts';
 import { Database, numbers, texts } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
 import { joinItemLanesSql } from '../../sale/item-lanes.sql.js';
 
-type ShortVoucher = Answer<'find-short-vouchers'>['items'][number];
+type ShortVoucher = ResponseOf<'find-short-vouchers'>['items'][number];
 
 /** The units of voucher `v` that are not sold, and the paid ones that wait for their codes. Before the arming, its quota. */
 const unitsSql = `coalesce((SELECT sum(l.allotment - l.sold - l.burned + CASE WHEN l.lane = 0 THEN i.later_units ELSE 0 END)

@@ -1,4 +1,4 @@
-import { codesWithPin, merchantOf, type Answer, type RequestOf, type ImportedCode } from '@floodgate/contracts';
+import { codesWithPin, merchantOf, type ResponseOf, type RequestOf, type ImportedCode } from '@floodgate/contracts';
 import { Answers, createLogger, Database, errorText, type Transaction } from '@floodgate/platform';
 import { Controller, Injectable } from '@nestjs/common';
 import { AdminActs } from '../../../common/admin-acts.js';
@@ -57,7 +57,7 @@ export class UnsoldCodes {
   ) {}
 
   @Answers('remove-codes')
-  async remove(request: RequestOf<'remove-codes'>): Promise<Answer<'remove-codes'>> {
+  async remove(request: RequestOf<'remove-codes'>): Promise<ResponseOf<'remove-codes'>> {
     const removed = await this.database.transaction(async (tx) => {
       const codes = await this.unsold.take(tx, { ...request, limit: removedMax });
       await this.note(tx, request, 'remove-codes', request.itemId, { saleId: request.saleId, firstPart: codes.length });
@@ -67,7 +67,7 @@ export class UnsoldCodes {
   }
 
   @Answers('move-codes')
-  async move(request: RequestOf<'move-codes'>): Promise<Answer<'move-codes'>> {
+  async move(request: RequestOf<'move-codes'>): Promise<ResponseOf<'move-codes'>> {
     const { actor, from, to } = request;
     const { taken, moved } = await this.database.transaction(async (tx) => {
       const codes = await this.unsold.take(tx, { ...from, limit: movedMax });

@@ -1,14 +1,14 @@
 import { gunzipSync } from 'node:zlib';
 import { expect, it } from '@jest/globals';
 import { fastify } from 'fastify';
-import { sendTagged, tagged } from './tagged-answer.js';
+import { sendTagged, tagged } from './tagged-response.js';
 
 const long = tagged({ titles: Array.from({ length: 100 }, (_, at) => `Winter lights ${at}`) });
 const forAll = { 'cache-control': 'public, max-age=1' };
 
-async function get(answer: typeof long, cached: Record<string, string>, headers: Record<string, string>) {
+async function get(response: typeof long, cached: Record<string, string>, headers: Record<string, string>) {
   const server = fastify();
-  server.get('/', (_request, reply) => void sendTagged({ reply }, answer, cached));
+  server.get('/', (_request, reply) => void sendTagged({ reply }, response, cached));
   const got = await server.inject({ url: '/', headers });
   await server.close();
   return got;
@@ -27,7 +27,7 @@ it.each([
   ['if the client does not accept gzip', long, forAll, 'gzip;q=0, br'],
   ['if it is short', tagged({ a: 1 }), forAll, 'gzip'],
   ['if it is for one buyer', long, { 'cache-control': 'private, no-store' }, 'gzip'],
-])('an answer is not compressed %s', async (_, answer, cached, accepted) => {
-  const got = await get(answer, cached, { 'accept-encoding': accepted });
-  expect([got.headers['content-encoding'], got.body]).toEqual([undefined, answer.text]);
+])('a response is not compressed %s', async (_, response, cached, accepted) => {
+  const got = await get(response, cached, { 'accept-encoding': accepted });
+  expect([got.headers['content-encoding'], got.body]).toEqual([undefined, response.text]);
 });

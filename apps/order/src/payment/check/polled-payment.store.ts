@@ -3,7 +3,7 @@ import { Injectable } from '@nestjs/common';
 import type { PaymentState } from '../../purchase/money/payment-states.js';
 
 /** A payment to ask its provider about. */
-export interface Unanswered {
+export interface PolledPayment {
   paymentId: string;
   state: PaymentState;
 }
@@ -16,12 +16,12 @@ const putBackSeconds = 10;
 
 /** Payments that the poller asks about. Each one is leased, so that two instances do not ask about the same one. */
 @Injectable()
-export class UnansweredStore {
+export class PolledPaymentStore {
   constructor(private readonly database: Database) {}
 
   /** Open payments of a provider whose webhook is overdue, the longest overdue first. */
-  async takeOpen(provider: string, limit: number): Promise<Unanswered[]> {
-    return this.database.query<Unanswered>({
+  async takeOpen(provider: string, limit: number): Promise<PolledPayment[]> {
+    return this.database.query<PolledPayment>({
       name: 'unanswered-take-open',
       text: `UPDATE payment p SET asks = p.asks + 1, next_ask_at = clock_timestamp() + make_interval(secs => least(${pollMaxSeconds}, ${firstPollSeconds} * 2 ^ least(p.asks, 10))) FROM (
           SELECT payment_id FROM payment WHERE provider = $1 AND state = 'OPEN' AND next_ask_at <= statement_timestamp() ORDER BY next_ask_at LIMIT $2 FOR UPDATE SKIP LOCKED
@@ -35,8 +35,8 @@ export class UnansweredStore {
    * poller asks three more times: soon, after ten minutes and after an hour. The daily settlement comparison finds
    * later captures.
    */
-  async takeEnded(provider: string, limit: number): Promise<Unanswered[]> {
-    return this.database.query<Unanswered>({
+  async takeEnded(provider: string, limit: number): Promise<PolledPayment[]> {
+    return this.database.query<PolledPayment>({
       name: 'unanswered-take-ended',
       text: `UPDATE payment p SET next_ask_at = CASE WHEN p.updated_at > clock_timestamp() - interval '5 minutes' THEN clock_timestamp() + interval '10 minutes'
             WHEN p.updated_at > clock_timestamp() - interval '30 minutes' THEN clock_timestamp() + interval '1 hour' ELSE 'infinity' END FROM (

@@ -7,7 +7,7 @@ import { Backlog } from '../limits/backlog.js';
 import { rawHeader } from '../http/readable-request.js';
 import { BrowserHeaders } from '../http/server-headers.js';
 import { countRefusal } from '../metrics.js';
-import type { Answer, TextResponse } from '../openapi/operation.decorator.js';
+import type { OperationResult, TextResponse } from '../openapi/operation.decorator.js';
 import type { DirectRequest } from './direct.request.js';
 import { PreparedHeads } from './prepared-heads.js';
 
@@ -18,7 +18,7 @@ interface Content {
   readonly headers: readonly string[];
 }
 
-interface PendingAnswer {
+interface PendingResponse {
   readonly response: ServerResponse;
   readonly status: number;
   readonly headers: string[];
@@ -26,14 +26,14 @@ interface PendingAnswer {
 }
 
 /**
- * Writes the answers of one event-loop turn together, each in one piece. This costs less CPU than writing them one by
+ * Writes the responses of one event-loop turn together, each in one piece. This costs less CPU than writing them one by
  * one.
  */
 @Injectable()
-export class AnswerWriter {
-  /** After the server has stopped listening, each answer also closes its connection. */
+export class ResponseWriter {
+  /** After the server has stopped listening, each response also closes its connection. */
   server: Pick<Server, 'listening'> | undefined;
-  private pending: PendingAnswer[] = [];
+  private pending: PendingResponse[] = [];
   private readonly heads = new PreparedHeads();
   /** Refusals from memory are the same object for all requests of a turn, so their text is made once. */
   private readonly problems = new WeakMap<Refusal, Omit<Content, 'id'>>();
@@ -44,18 +44,23 @@ export class AnswerWriter {
   ) {}
 
   /** @param status of a successful answer that names none */
-  answer({ raw, id }: DirectRequest, response: ServerResponse, answer: Answer | TextResponse, status: number): void {
-    if (!('ok' in answer)) {
-      const headers = ['content-type', answer.type];
-      return this.write(raw, response, { id, status: answer.status, text: answer.body, headers });
+  respond(
+    { raw, id }: DirectRequest,
+    response: ServerResponse,
+    result: OperationResult | TextResponse,
+    status: number,
+  ): void {
+    if (!('ok' in result)) {
+      const headers = ['content-type', result.type];
+      return this.write(raw, response, { id, status: result.status, text: result.body, headers });
     }
-    if (!answer.ok) return this.refuse(raw, response, answer, id);
-    const text = JSON.stringify(answer.value);
+    if (!result.ok) return this.refuse(raw, response, result, id);
+    const text = JSON.stringify(result.value);
     this.write(raw, response, {
       id,
-      status: answer.status ?? status,
+      status: result.status ?? status,
       text,
-      headers: ['content-type', 'application/json; charset=utf-8', ...Object.entries(answer.headers ?? {}).flat()],
+      headers: ['content-type', 'application/json; charset=utf-8', ...Object.entries(result.headers ?? {}).flat()],
     });
   }
 
@@ -74,7 +79,7 @@ export class AnswerWriter {
     if (!problem) {
       const isTimed = refusal.code !== 'OVERLOADED' || refusal.extra?.['retryAfterMs'] !== undefined;
       problem = problemContent(isTimed ? refusal : this.withRetryTime(refusal, raw));
-      // An answer with `Retry-After` is not kept, because each client gets a different random wait.
+      // A response with `Retry-After` is not kept, because each client gets a different random wait.
       if (!problem.headers.includes('retry-after')) this.problems.set(refusal, problem);
     }
     this.write(raw, response, { id, status: problem.status, text: `${problem.text}${id}"}`, headers: problem.headers });
@@ -104,7 +109,7 @@ export class AnswerWriter {
 
   private send(response: ServerResponse, status: number, headers: string[], body: string | Buffer): void {
     if (!this.server?.listening) headers.push('connection', 'close');
-    response.statusCode = status; // The request's span reads it before the answer is sent.
+    response.statusCode = status; // The request's span reads it before the response is sent.
     this.pending.push({ response, status, headers, body });
     if (this.pending.length === 1) setImmediate(() => this.flush());
   }

@@ -12,7 +12,7 @@ export interface Instance {
  * node of the broker, and no request could be answered while that node is down. A broadcast call finds them, and each instance replies with
  * the name of its queue.
  */
-export class Answerers<Waiting> {
+export class Responders<Waiting> {
   private known: Instance[] = [];
   /** Instances that have replied to the latest call. */
   private present = new Map<string, Instance>();
@@ -23,7 +23,7 @@ export class Answerers<Waiting> {
 
   /**
    * @param call broadcasts the call; its results are reported by {@link replied} or {@link unreached}
-   * @param isOpen whether a waiting request still needs an answer
+   * @param isOpen whether a waiting request still needs a response
    */
   constructor(
     private readonly call: () => void,

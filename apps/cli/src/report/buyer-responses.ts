@@ -5,7 +5,7 @@ import { usageFailure } from '../failure.js';
  * The final answers to a scenario's buyers, counted by idempotency key. The platform counts a repeated request
  * again, so only the client has these numbers.
  */
-export interface BuyerAnswers {
+export interface BuyerResponses {
   readonly sale: string;
   readonly accepted: number;
   /** By problem code. */
@@ -16,14 +16,14 @@ export interface BuyerAnswers {
  * Reads a file written by `npm start -- --report FILE`.
  * @throws Failure usage if it is another file, or for another sale
  */
-export function readBuyerAnswers(file: string, saleId: string): BuyerAnswers {
-  const answers = parsed(readFile(file));
-  if (answers === null) throw usageFailure(`${file} is no report of a scenario's run`);
-  if (answers.sale !== saleId) throw usageFailure(`${file} is of the sale ${answers.sale}`);
-  return answers;
+export function readBuyerResponses(file: string, saleId: string): BuyerResponses {
+  const responses = parsed(readFile(file));
+  if (responses === null) throw usageFailure(`${file} is no report of a scenario's run`);
+  if (responses.sale !== saleId) throw usageFailure(`${file} is of the sale ${responses.sale}`);
+  return responses;
 }
 
-function parsed(text: string): BuyerAnswers | null {
+function parsed(text: string): BuyerResponses | null {
   let value: unknown;
   try {
     value = JSON.parse(text);

@@ -1,6 +1,6 @@
 import type { Refusal, Result } from './refusal.js';
 
-/** Reads an answer. It may not come from the gateway: proxies and hotel networks send HTML pages, even with status 200. */
+/** Reads a response. It may not come from the gateway: proxies and hotel networks send HTML pages, even with status 200. */
 export function answerOf<T>(response: Response, text: string): Result<T> {
   const { status, headers } = response;
   if (status === 204) return { ok: true, value: null as T };

@@ -1,14 +1,14 @@
 import type { View } from '@floodgate/contracts';
 import { isoTime } from '@floodgate/platform';
-import type { BoundAnswer } from '../../purchase/idempotency/idempotency-key.store.js';
+import type { StoredResponse } from '../../purchase/idempotency/idempotency-key.store.js';
 import { moneyOf, type PaymentRow } from '../money-records/payment.store.js';
 
 /** Identifies what a request asks for. Requests with the same idempotency key must have the same fingerprint. */
 export const fingerprintOf = ({ provider, returnUrl }: Pick<PaymentRow, 'provider' | 'returnUrl'>): string =>
   JSON.stringify([provider, returnUrl]);
 
-/** The answer to the request that opened the payment. */
-export const startAnswer = (payment: PaymentRow): BoundAnswer => ({
+/** The response to the request that opened the payment. */
+export const startResponse = (payment: PaymentRow): StoredResponse => ({
   fingerprint: fingerprintOf(payment),
   status: 201,
   body: paymentView(payment),

@@ -1,7 +1,7 @@
 import type * as View from '../views.js';
 
 /** Schemas that leave fields open for later releases, with the views that this release sends. Its own programs may rely on them. */
-export interface ExactAnswers {
+export interface ExactResponses {
   Audit: View.AuditView;
   AuditLogPage: View.Page<View.AuditLogEntryView>;
   DeadLetter: View.DeadLetterView;

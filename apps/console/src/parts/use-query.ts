@@ -5,7 +5,7 @@ import { call, type ListName, type Output, type RowOf } from '../frame/api.js';
 import { client, logins } from '../frame/login.js';
 import { Shared } from './shared.js';
 
-export interface Answer<T> {
+export interface QueryResult<T> {
   /** The newest value. It stays while a newer one loads, and if that fails. */
   value: T | null;
   error: Refusal | null;
@@ -28,7 +28,7 @@ const againMs = 5_000;
 
 const withoutQuery = (key: string | null): string => key?.split('?')[0] ?? '';
 
-type State<T> = Omit<Answer<T>, 'reload'> & { key: string | null };
+type State<T> = Omit<QueryResult<T>, 'reload'> & { key: string | null };
 
 /** The input of an operation, or nothing while its answer is not needed. */
 type Wanted<N extends OperationName> = UrlInputOf<N> | false | null | undefined;
@@ -39,11 +39,11 @@ export interface LoadOptions {
 }
 
 /** Loads the answer of an operation. If only its query changes, the old value stays until the new one is there. */
-export function useAnswer<N extends OperationName>(
+export function useQuery<N extends OperationName>(
   name: N,
   input: Wanted<N>,
   options?: LoadOptions,
-): Answer<Output<N>> {
+): QueryResult<Output<N>> {
   const url = input ? requestOf(name, input).url : null;
   return useLoaded(url, (signal) => client.request<Output<N>>(url ?? '', { signal }), options);
 }
@@ -53,7 +53,7 @@ export function useLoaded<T>(
   key: string | null,
   read: (signal: AbortSignal) => Promise<Result<T>>,
   { everyMs = 0 }: LoadOptions = {},
-): Answer<T> {
+): QueryResult<T> {
   const [state, setState] = useState<State<T>>({ key: null, value: null, error: null, isLoading: false });
   const [turn, setTurn] = useState(0);
   const reload = useCallback(() => setTurn((last) => last + 1), []);
@@ -64,16 +64,16 @@ export function useLoaded<T>(
     let timer: ReturnType<typeof setTimeout> | undefined;
     const load = async (): Promise<void> => {
       setState((last) => ({ ...last, isLoading: true }));
-      const answer = await read(stop.signal);
+      const response = await read(stop.signal);
       if (stop.signal.aborted) return;
-      if (answer.ok) remember(key, answer.value);
+      if (response.ok) remember(key, response.value);
       setState((last) => ({
         key,
-        value: answer.ok ? answer.value : last.key === key ? last.value : ((known.get(key) as T) ?? null),
-        error: answer.ok ? null : answer,
+        value: response.ok ? response.value : last.key === key ? last.value : ((known.get(key) as T) ?? null),
+        error: response.ok ? null : response,
         isLoading: false,
       }));
-      const mayRecover = !answer.ok && (answer.status === 0 || answer.status >= 500);
+      const mayRecover = !response.ok && (response.status === 0 || response.status >= 500);
       const waitMs = mayRecover ? againMs : everyMs;
       if (waitMs > 0) timer = setTimeout(() => void whenVisible(load, stop.signal), waitMs);
     };
@@ -105,7 +105,7 @@ async function whenVisible(load: () => Promise<void>, signal: AbortSignal): Prom
   document.addEventListener('visibilitychange', () => void load(), { once: true, signal });
 }
 
-export interface Pages<T> extends Omit<Answer<Page<T>>, 'value'> {
+export interface Pages<T> extends Omit<QueryResult<Page<T>>, 'value'> {
   /** All rows that were loaded so far; null before the first answer. */
   items: T[] | null;
   /** Loads the next page; null if there is none. */
@@ -115,7 +115,7 @@ export interface Pages<T> extends Omit<Answer<Page<T>>, 'value'> {
 /** Loads a list of the API page by page. */
 export function usePages<N extends ListName>(name: N, query: QueryOf<N>, options?: LoadOptions): Pages<RowOf<N>>;
 export function usePages(name: ListName, query: object, options?: LoadOptions): Pages<unknown> {
-  const { value: first, error, ...answer } = useAnswer(name, { query }, options);
+  const { value: first, error, ...response } = useQuery(name, { query }, options);
   const [rest, setRest] = useState<Page<unknown> & { after: unknown }>({ items: [], nextCursor: null, after: null });
   const [moreError, setMoreError] = useState<Refusal | null>(null);
   const newest = useRef(first);
@@ -133,7 +133,7 @@ export function usePages(name: ListName, query: object, options?: LoadOptions): 
     });
   };
   return {
-    ...answer,
+    ...response,
     error: error ?? moreError,
     items: first && [...first.items, ...(isCurrent ? rest.items : [])],
     more: cursor === null ? null : () => void more(),

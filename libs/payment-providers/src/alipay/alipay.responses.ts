@@ -6,7 +6,7 @@ import { fenOf } from '../wallet/yuan.js';
 
 const headSchema = z.looseObject({ code: z.string(), sub_code: z.string().optional() });
 
-export interface AlipayAnswer {
+export interface AlipayResponse {
   /** Trust it only if `isSigned`. */
   content: z.infer<typeof headSchema>;
   isSigned: boolean;
@@ -14,14 +14,14 @@ export interface AlipayAnswer {
   certificate: string | null;
 }
 
-/** An amount in fen. An answer with an unreadable amount is refused as a whole, because any guess would falsify the books. */
+/** An amount in fen. A response with an unreadable amount is refused as a whole, because any guess would falsify the books. */
 export const yuan = z
   .union([z.string(), z.number()])
   .transform((amount) => fenOf(String(amount)))
   .pipe(z.number());
 
 const field = String.raw`\s*"\w+"\s*:\s*"[^"]*"\s*`;
-/** The content is the only object in an answer. The signature and the certificate's name may stand before or after it. */
+/** The content is the only object in a response. The signature and the certificate's name may stand before or after it. */
 const shape = new RegExp(
   String.raw`^\s*\{((?:${field},)*)\s*"(\w+)_response"\s*:\s*(\{.*\})\s*((?:,${field})*)\}\s*$`,
   's',
@@ -30,13 +30,13 @@ const shape = new RegExp(
 /**
  * The signature covers the bytes of the content, so they are verified before they are decoded. Alipay sends some answers in GBK, whatever
  * the request has asked for (https://github.com/smartwalle/alipay/pull/257).
- * @throws {@link ProviderUnavailableError} if this is no answer of Alipay to the method
+ * @throws {@link ProviderUnavailableError} if this is no response of Alipay to the method
  */
-export function readAnswer(
+export function readResponse(
   method: string,
   body: Buffer,
   isSigned: (bytes: Buffer, signature: string) => boolean,
-): AlipayAnswer {
+): AlipayResponse {
   // Latin-1 has one character for each byte.
   const [, before, name, raw = '', after] = shape.exec(body.toString('latin1')) ?? [];
   const bytes = Buffer.from(raw, 'latin1');
