@@ -38,9 +38,9 @@ describe('promise: no sale holds up another', () => {
     const buyer = api.buyer();
     const response = await buyer.reserve(sale.id, [{ itemId: sale.items[0]!.id, quantity: 1 }]);
     const acceptedAtMs = performance.now();
-    const rid = expectStatus(202, response).reservationId as string;
-    await buyer.until(rid, ['ORDERED'], patience.timeoutMs);
-    return { buyer, rid, tookMs: performance.now() - acceptedAtMs };
+    const reservationId = expectStatus(202, response).reservationId as string;
+    await buyer.until(reservationId, ['ORDERED'], patience.timeoutMs);
+    return { buyer, rid: reservationId, tookMs: performance.now() - acceptedAtMs };
   }
 
   /** Sends batches of attempts as gateways do. By HTTP, a slow machine could not reserve so many before backpressure refuses buyers. */
@@ -74,8 +74,8 @@ describe('promise: no sale holds up another', () => {
       api.armedSale([{ quota: 10_000 }]),
       api.armedSale([{ quota: 2 }]),
     ]);
-    const { buyer, rid } = await buy(ended);
-    await buyer.pay(rid);
+    const { buyer, rid: reservationId } = await buy(ended);
+    await buyer.pay(reservationId);
     await buy(selling);
 
     await holder.query('SELECT pg_advisory_lock(hashtextextended($1, 0))', [locked.id]);

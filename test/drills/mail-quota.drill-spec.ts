@@ -102,7 +102,7 @@ describe('promise: a used-up quota pages within three minutes, and loses no mail
       } finally {
         await stop();
       }
-      const confirmations = paid.map((rid) => `${rid}.paid`);
+      const confirmations = paid.map((reservationId) => `${reservationId}.paid`);
       const missing = (): string[] => [...new Set(confirmations).difference(new Set(messageIds()))];
       const waiting = missing().length;
       console.log(`${paidBefore} buyers paid before the outage. ${waiting} confirmations wait.`);

@@ -41,9 +41,9 @@ describe('promise: exports and reports read from a standby, and say what the pri
   async function order() {
     const buyer = api.buyer();
     const response = await buyer.reserve(sale.id, [{ itemId: sale.items[0]!.id, quantity: 1 }]);
-    const rid = expectStatus(202, response).reservationId as string;
-    await buyer.until(rid, ['ORDERED']);
-    return { pay: () => buyer.pay(rid) };
+    const reservationId = expectStatus(202, response).reservationId as string;
+    await buyer.until(reservationId, ['ORDERED']);
+    return { pay: () => buyer.pay(reservationId) };
   }
 
   async function expectRuns(...args: string[]): Promise<void> {

@@ -46,13 +46,13 @@ export function saleKey(secretHex: string): KeyObject {
  * The id of the reservation that replaces `rid` after a late payment. It is the same in every attempt, so a retry takes no second unit. No
  * buyer can make this id, because an idempotency key has no line break.
  */
-export function reacquiredId(saleId: string, secretHex: string, accountId: string, rid: string): string {
-  return reservationId(saleId, secretHex, accountId, `\nreacquire\n${rid}`);
+export function reacquiredId(saleId: string, secretHex: string, accountId: string, orderId: string): string {
+  return reservationId(saleId, secretHex, accountId, `\nreacquire\n${orderId}`);
 }
 
 /** The sale in the id of a reservation or order, or null if the id is malformed. */
-export function saleOfReservation(rid: string): string | null {
-  return /^([A-Za-z0-9]{1,16})\.[A-Za-z0-9_-]{22}$/.exec(rid)?.[1] ?? null;
+export function saleOfReservation(reservationId: string): string | null {
+  return /^([A-Za-z0-9]{1,16})\.[A-Za-z0-9_-]{22}$/.exec(reservationId)?.[1] ?? null;
 }
 
 /** The holder of units that an operator takes back. */

@@ -27,8 +27,8 @@ export function idEndIn(text: string): string | null {
   return /^(?:order\b|订单)?[ #.:]*((?:[\w-] ?){6})$/i.exec(quoted)?.[1]?.replaceAll(' ', '').toLowerCase() ?? null;
 }
 
-/** The end of an id, as {@link idEndIn} returns it. An index of the list of paid orders has this expression. @param rid an SQL expression */
-export const idEndSql = (rid: string): string => `lower(right(${rid}, ${endLength}) COLLATE "C")`;
+/** The end of an id, as {@link idEndIn} returns it. An index of the list of paid orders has this expression. @param reservationId an SQL expression */
+export const idEndSql = (reservationId: string): string => `lower(right(${reservationId}, ${endLength}) COLLATE "C")`;
 
 function endOf(value: number): string | null {
   const base = characters.length;

@@ -14,9 +14,9 @@ const [secret, other] = ['ab'.repeat(32), 'cd'.repeat(32)];
 const id = rehearsalId('aB3dE6g');
 
 it('a rehearsal is known by its id, and by those of its reservations', () => {
-  const rid = reservationId(id, secret, 'a buyer', 'key');
-  expect(saleOfReservation(rid)).toBe(id);
-  expect([id, rid, 'aB3dE6gH1j'].map(isRehearsal)).toEqual([true, true, false]);
+  const orderId = reservationId(id, secret, 'a buyer', 'key');
+  expect(saleOfReservation(orderId)).toBe(id);
+  expect([id, orderId, 'aB3dE6gH1j'].map(isRehearsal)).toEqual([true, true, false]);
 });
 
 describe('the token of a virtual buyer', () => {

@@ -57,13 +57,13 @@ describe('promise: the platform sells with a Redis that forgets everything at a 
     const sale = await api.armedSale([{ quota: 1 }]);
     const [first, second] = [api.buyer(), api.buyer()];
     const [attempt, laterAttempt] = [await attemptOf(first, sale), await attemptOf(second, sale)];
-    const { rid, later } = await withoutOrders(async () => {
+    const { rid: reservationId, later } = await withoutOrders(async () => {
       const { reservationId } = expectStatus(202, await attempt());
       await redis.restart();
       expect((await first.reservation(reservationId)).body.code).toBe('UNAVAILABLE');
       return { rid: reservationId, later: laterAttempt() };
     });
-    await reach(first, rid, 'ORDERED');
+    await reach(first, reservationId, 'ORDERED');
     expect((await later).body.code).toBe('SOLD_OUT');
     await expectClean(api, sale, { held: 1, available: 0, redisAvailable: 0 });
   });
@@ -72,7 +72,7 @@ describe('promise: the platform sells with a Redis that forgets everything at a 
     const sale = await api.armedSale([{ quota: 1 }]);
     const buyer = api.buyer();
     const attempt = await attemptOf(buyer, sale);
-    const { rid, stream } = await withoutOrders(async () => {
+    const { rid: reservationId, stream } = await withoutOrders(async () => {
       const { reservationId } = expectStatus(202, await attempt());
       const response = await fetch(new URL(`/v1/reservations/${reservationId}/events`, platform.run.gatewayUrl), {
         headers: { authorization: `Bearer ${buyer.token}` },
@@ -85,7 +85,7 @@ describe('promise: the platform sells with a Redis that forgets everything at a 
     });
     // The text is complete only when the gateway has ended the stream.
     expect((await stream.text()).match(/"state":"\w+"/g)).toEqual(['"state":"QUEUED"']);
-    expect((await untilResponse(() => buyer.reservation(rid))).body.code).toBe('NOT_FOUND');
+    expect((await untilResponse(() => buyer.reservation(reservationId))).body.code).toBe('NOT_FOUND');
     await expectClean(api, sale, { held: 0, available: 1, redisAvailable: 1 });
     await reach(buyer, expectStatus(202, await attempt()).reservationId, 'ORDERED');
   });

@@ -101,8 +101,8 @@ const withdraw = (order: Ordered, { accountId = order.accountId, key = randomUUI
   );
 const refund = ({ rid, actor }: Ordered, more: Partial<RequestOf<'refund-order'>>) =>
   client().request('refund-order', { actor, rid, key: randomUUID(), reason: 'withdrawn', ...more });
-const documentOf = async ({ rid }: Ordered): Promise<OrderDocumentView> =>
-  (await client().request('describe-orders', { rids: [rid], actor: null })).orders[0]!;
+const documentOf = async ({ rid: reservationId }: Ordered): Promise<OrderDocumentView> =>
+  (await client().request('describe-orders', { rids: [reservationId], actor: null })).orders[0]!;
 const statesOf = async (order: Ordered) => (await documentOf(order)).buyerWithdrawals?.map(({ state }) => state);
 async function listed(
   { actor }: Ordered,
@@ -134,7 +134,7 @@ describe("a buyer's withdrawal", () => {
   it('is declared once, moves nothing, and reaches the merchant', async () => {
     const sale = await saleWith();
     const [order, other] = [await bought(sale), await bought(sale)];
-    const { rid, mug, plate, actor } = order;
+    const { rid: reservationId, mug, plate, actor } = order;
     await Promise.all([inList(order), inList(other)]);
     const [row, entries] = [await orders.row(order), await orders.entries(order)];
     const request = { key: 'k', items: [{ itemId: mug, quantity: 1 }], reason: 'Too small' };
@@ -150,7 +150,7 @@ describe("a buyer's withdrawal", () => {
     expect([await orders.row(order), await orders.entries(order)]).toEqual([row, entries]);
     expect(await documentOf(order)).toMatchObject({ refunds: [], lines: [{ owed: 2 }, { owed: 1 }] });
 
-    expect(await listed(order)).toEqual([rid]);
+    expect(await listed(order)).toEqual([reservationId]);
     expect(await listed(order, { buyerWithdrawal: 'open', search: other.rid })).toEqual([]);
     expect((await cellsOf(order, 'buyer withdrawal', 'units withdrawn'))[0]).toEqual([
       'open',
@@ -159,13 +159,13 @@ describe("a buyer's withdrawal", () => {
     const events = `SELECT FROM (SELECT type, subject FROM event UNION ALL SELECT type, subject FROM new_event) AS e
       WHERE subject = $1 AND type = 'order.buyer-withdrew'`;
     await eventually(
-      async () => expect(await fulfilment.get(Database).query(events, [rid])).toHaveLength(2),
+      async () => expect(await fulfilment.get(Database).query(events, [reservationId])).toHaveLength(2),
       patienceMs,
     );
-    expect(JSON.stringify(await client().request('tell-order', { actor, rid }))).toContain(
+    expect(JSON.stringify(await client().request('tell-order', { actor, rid: reservationId }))).toContain(
       'purchase of 1 x Mug: Too small',
     );
-    const parcels = [{ rid }, { rid: other.rid }];
+    const parcels = [{ rid: reservationId }, { rid: other.rid }];
     expect(await client().request('move-parcels', { actor, step: 'shipped', parcels })).toEqual({
       ok: true,
       value: {
@@ -248,12 +248,12 @@ describe("a buyer's withdrawal", () => {
 
   it('keeps its order from being erased or purged until it is answered, and then loses its reason', async () => {
     const order = await bought(await saleWith());
-    const { rid, actor, saleId } = order;
-    await client().request('handOverOrder', callOf({ actor, path: { id: rid }, body: {} }));
+    const { rid: reservationId, actor, saleId } = order;
+    await client().request('handOverOrder', callOf({ actor, path: { id: reservationId }, body: {} }));
     await withdraw(order, { reason: 'My husband has one' });
-    expect(await unfinishedOrders(orders.database, 'sale_id', saleId)).toEqual([rid]);
+    expect(await unfinishedOrders(orders.database, 'sale_id', saleId)).toEqual([reservationId]);
     const respond = (number: number, by = actor) =>
-      client().request('answerBuyerWithdrawal', callOf({ actor: by, path: { id: rid }, body: { number } }));
+      client().request('answerBuyerWithdrawal', callOf({ actor: by, path: { id: reservationId }, body: { number } }));
     expect(await respond(1, { ...actor, accountId: 'stranger' })).toMatchObject({ code: 'NOT_FOUND' });
     expect(await respond(2)).toMatchObject({ code: 'NOT_FOUND' });
     const responded = await respond(1);
@@ -263,7 +263,7 @@ describe("a buyer's withdrawal", () => {
 
     await orders.database.query(`UPDATE sale SET state = 'ENDED' WHERE sale_id = $1`, [saleId]);
     await orders.database.query(`UPDATE orders SET updated_at = updated_at - interval '2 minutes' WHERE rid = $1`, [
-      rid,
+      reservationId,
     ]);
     const persons = orders.service.get(PersonStore);
     const buyer = await persons.find(order.accountId);

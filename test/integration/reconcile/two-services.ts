@@ -64,9 +64,9 @@ export class TwoServices {
   /** Reserves units like a gateway does. Resolves when the order exists. */
   async buy(sale: SaleDocument, lane = 0, quantity = 1): Promise<string> {
     const accountId = `buyer-${randomUUID()}`;
-    const rid = reservationId(sale.saleId, sale.ridSecret, accountId, randomUUID());
+    const orderId = reservationId(sale.saleId, sale.ridSecret, accountId, randomUUID());
     const attempt = {
-      rid,
+      rid: orderId,
       accountId,
       ipHash: '',
       gate: 'clear' as const,
@@ -82,18 +82,20 @@ export class TwoServices {
       });
       expect(results[0]!.word).toMatch(/^(?:reserved|replayed)$/);
     }, patience.timeoutMs);
-    await eventually(async () => expect(await this.order.orders.find(rid)).not.toBeNull(), patience.timeoutMs);
-    return rid;
+    await eventually(async () => expect(await this.order.orders.find(orderId)).not.toBeNull(), patience.timeoutMs);
+    return orderId;
   }
 
-  close(sale: SaleDocument, ...rids: string[]): Promise<unknown> {
+  close(sale: SaleDocument, ...reservationIds: string[]): Promise<unknown> {
     return this.order.database.transaction((tx) =>
-      this.order.purchaseService.closeOrders(tx, sale.saleId, rids, 'payment-timeout'),
+      this.order.purchaseService.closeOrders(tx, sale.saleId, reservationIds, 'payment-timeout'),
     );
   }
 
-  pay(sale: SaleDocument, rid: string): Promise<unknown> {
-    return this.order.database.transaction((tx) => this.order.purchaseService.markPaid(tx, sale.saleId, [rid]));
+  pay(sale: SaleDocument, reservationId: string): Promise<unknown> {
+    return this.order.database.transaction((tx) =>
+      this.order.purchaseService.markPaid(tx, sale.saleId, [reservationId]),
+    );
   }
 
   async list({ saleId }: SaleDocument): Promise<ReconciliationView> {
@@ -155,7 +157,7 @@ export class TwoServices {
   async loseMessage(sale: SaleDocument, ageMs: number, lane = 0): Promise<string> {
     const { keys, itemId } = { keys: this.keys(sale, lane), itemId: sale.items[0]!.itemId };
     const accountId = `buyer-${randomUUID()}`;
-    const rid = reservationId(sale.saleId, sale.ridSecret, accountId, randomUUID());
+    const orderId = reservationId(sale.saleId, sale.ridSecret, accountId, randomUUID());
     const [load, seconds] = await Promise.all([this.redis.hget(keys.sale, 'load'), this.redis.time()]);
     const number = await this.redis.hincrby(keys.sale, 'seq', 1);
     await this.redis
@@ -164,7 +166,7 @@ export class TwoServices {
       .hincrby(keys.stock, `${itemId}|unsettled`, 1)
       .hset(
         keys.resv,
-        rid,
+        orderId,
         [
           '0',
           '1',
@@ -179,25 +181,25 @@ export class TwoServices {
         ].join('|'),
       )
       .exec();
-    return rid;
+    return orderId;
   }
 
   /** Changes a reservation's record and its counters, like a faulty script would. */
   async rewrite(
     sale: SaleDocument,
-    rid: string,
+    reservationId: string,
     change: { version?: number; holds?: boolean },
     lane = 0,
   ): Promise<void> {
     const { keys, itemId } = { keys: this.keys(sale, lane), itemId: sale.items[0]!.itemId };
-    const record = (await this.redis.hget(keys.resv, rid))!.split('|');
+    const record = (await this.redis.hget(keys.resv, reservationId))!.split('|');
     const [before, after] = [record[1], change.holds === undefined ? record[1] : change.holds ? '1' : '0'];
     record[0] = String(change.version ?? record[0]);
     record[1] = after!;
     const released = Number(before) - Number(after);
     await this.redis
       .multi()
-      .hset(keys.resv, rid, record.join('|'))
+      .hset(keys.resv, reservationId, record.join('|'))
       .hincrby(keys.stock, itemId, released)
       .hincrby(keys.stock, `${itemId}|unsettled`, record[2] === '0' ? -released : 0)
       .exec();

@@ -70,10 +70,10 @@ class TestSale {
   }
 
   async hold(lane: number, key: number, quantity: number): Promise<void> {
-    const rid = changeId(this.saleId, this.item, 'ab'.repeat(16), actor, `k${key}-${lane}`);
+    const reservationId = changeId(this.saleId, this.item, 'ab'.repeat(16), actor, `k${key}-${lane}`);
     const row = await changes.request({
       saleId: this.saleId,
-      rid,
+      rid: reservationId,
       lane,
       itemId: this.item,
       delta: -quantity,
@@ -81,7 +81,8 @@ class TestSale {
       reason: 'test',
     });
     if (row.delta !== -quantity || row.state === 'BOOKED' || row.state === 'REJECTED') return;
-    if ((await this.take(lane, rid, stockAccount, quantity)) === 'sold-out') await changes.refuse(this.saleId, rid);
+    if ((await this.take(lane, reservationId, stockAccount, quantity)) === 'sold-out')
+      await changes.refuse(this.saleId, reservationId);
   }
 
   /** Moves units from a lane to the next one. */
@@ -98,13 +99,13 @@ class TestSale {
 
   private async take(
     lane: number,
-    rid: string,
+    reservationId: string,
     accountId: string,
     quantity: number,
     to: { toLane?: number } = {},
   ): Promise<string> {
     const attempt: ReserveAttempt = {
-      rid,
+      rid: reservationId,
       accountId,
       ipHash: '',
       gate: to.toLane === undefined ? 'operator' : 'transfer',
@@ -114,7 +115,15 @@ class TestSale {
     const { word } = results[0]!;
     if (word === 'reserved') {
       const { number, reservedAtMs } = unconfirmed[0]!;
-      this.takeBacks.set(rid, { lane, rid, itemId: this.item, quantity, number, reservedAtMs, ...to });
+      this.takeBacks.set(reservationId, {
+        lane,
+        rid: reservationId,
+        itemId: this.item,
+        quantity,
+        number,
+        reservedAtMs,
+        ...to,
+      });
     }
     return word;
   }
@@ -137,11 +146,19 @@ class TestSale {
   }
 
   async add(key: number, units: number): Promise<void> {
-    const rid = changeId(this.saleId, this.item, 'ab'.repeat(16), actor, `add-${key}`);
+    const reservationId = changeId(this.saleId, this.item, 'ab'.repeat(16), actor, `add-${key}`);
     await at.tx((tx) =>
       recorder.add(
         tx,
-        { saleId: this.saleId, rid, lane: 0, itemId: this.item, delta: units, accountId: actor, reason: 'test' },
+        {
+          saleId: this.saleId,
+          rid: reservationId,
+          lane: 0,
+          itemId: this.item,
+          delta: units,
+          accountId: actor,
+          reason: 'test',
+        },
         lanes,
       ),
     );
@@ -248,13 +265,13 @@ it('never promises a unit twice, keeps every promise, and ends with equal stock 
         else if (step.do === 'place') await sale.place(step.of);
         else if (step.do === 'book') await sale.record(step.of);
         else {
-          const rid = sale.rid(step.of);
-          if (rid === undefined) continue;
-          if (step.do === 'pay') await at.pay(sale.saleId, rid);
-          if (step.do === 'cancel') await at.close(sale.saleId, [rid], 'cancelled-by-buyer');
+          const reservationId = sale.rid(step.of);
+          if (reservationId === undefined) continue;
+          if (step.do === 'pay') await at.pay(sale.saleId, reservationId);
+          if (step.do === 'cancel') await at.close(sale.saleId, [reservationId], 'cancelled-by-buyer');
           if (step.do === 'refund') {
-            await at.tx((tx) => at.orders.startRefunding(tx, sale.saleId, [rid], 'sale-withdrawn'));
-            await at.close(sale.saleId, [rid], 'sale-withdrawn');
+            await at.tx((tx) => at.orders.startRefunding(tx, sale.saleId, [reservationId], 'sale-withdrawn'));
+            await at.close(sale.saleId, [reservationId], 'sale-withdrawn');
           }
         }
         await sale.check();
@@ -263,8 +280,8 @@ it('never promises a unit twice, keeps every promise, and ends with equal stock 
       await sale.check();
       await sale.checkEqual();
       // Redis lost no data in this test, so no acknowledged reservation may be rejected.
-      for (const rid of sale.acknowledged.keys())
-        expect((await at.orders.find(rid))?.reason).not.toBe('order-rejected');
+      for (const reservationId of sale.acknowledged.keys())
+        expect((await at.orders.find(reservationId))?.reason).not.toBe('order-rejected');
       for (const lane of sale.lanes) await lane.drop();
     }),
     { numRuns: 20, seed },

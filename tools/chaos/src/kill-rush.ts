@@ -74,9 +74,9 @@ export class KillRush {
       .filter((attempt) => outcomeOf(attempt).word === 'unknown')
       .map(({ key }) => key);
     await this.send([...before.keys(), ...uncertain].map((key) => this.presses.get(key)!));
-    const same = [...before].filter(([key, rid]) => {
+    const same = [...before].filter(([key, reservationId]) => {
       const last = this.stage.attempts.get(key)!.exchanges.at(-1);
-      return last?.word === 'ACCEPTED' && last.rid === rid;
+      return last?.word === 'ACCEPTED' && last.rid === reservationId;
     });
     return { asked: before.size, same: same.length };
   }
@@ -109,10 +109,21 @@ export class KillRush {
 
   private purchases(): Map<string, Purchase> {
     const winners = [...this.stage.attempts.values()].flatMap(({ key, buyer, items, exchanges }) => {
-      const rid = exchanges.find(({ word }) => word === 'ACCEPTED')?.rid;
-      return rid === undefined
+      const reservationId = exchanges.find(({ word }) => word === 'ACCEPTED')?.rid;
+      return reservationId === undefined
         ? []
-        : [{ rid, key, buyer, items, shown: [], payment: 'none' as const, cancelled: false, missing: 0 }];
+        : [
+            {
+              rid: reservationId,
+              key,
+              buyer,
+              items,
+              shown: [],
+              payment: 'none' as const,
+              cancelled: false,
+              missing: 0,
+            },
+          ];
     });
     return new Map(winners.map((purchase) => [purchase.rid, purchase]));
   }

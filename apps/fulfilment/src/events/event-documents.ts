@@ -25,9 +25,13 @@ export class EventDocuments {
     const about = (kind: string): string[] => [
       ...new Set(events.filter(({ type }) => type.startsWith(kind)).map(({ subject }) => subject)),
     ];
-    const [rids, saleIds, itemIds] = [[...about('order.'), ...about('refund.')], about('sale.'), about('item.')];
+    const [reservationIds, saleIds, itemIds] = [
+      [...about('order.'), ...about('refund.')],
+      about('sale.'),
+      about('item.'),
+    ];
     const [orders, sales] = await Promise.all([
-      this.orders.of([...new Set(rids)]),
+      this.orders.of([...new Set(reservationIds)]),
       this.sales([...new Set([...saleIds, ...itemIds.map(saleOfItem)])]),
     ]);
     const documents = new Map<string, OrderDocumentView | EventSaleView | EventItemView>([

@@ -19,7 +19,10 @@ export class PersonController {
     const recipients = await this.recipients.recipientOf(person.rids);
     return {
       ...(await personalData.read(this.database, person)),
-      'fulfilment.recipient': [...recipients].map(([rid, recipient]) => ({ rid, ...recipient })),
+      'fulfilment.recipient': [...recipients].map(([reservationId, recipient]) => ({
+        rid: reservationId,
+        ...recipient,
+      })),
     };
   }
 

@@ -34,8 +34,8 @@ class FakeOthers {
   }
 
   @Answers('describe-orders')
-  describe({ rids }: RequestOf<'describe-orders'>): ResponseOf<'describe-orders'> {
-    const known = rids.filter((rid) => !others.purged.has(saleOfReservation(rid)!));
+  describe({ rids: reservationIds }: RequestOf<'describe-orders'>): ResponseOf<'describe-orders'> {
+    const known = reservationIds.filter((reservationId) => !others.purged.has(saleOfReservation(reservationId)!));
     return { orders: known.map((id) => ({ id }) as OrderDocumentView), purged: [] };
   }
 
@@ -96,11 +96,19 @@ export const startBesideOthers = (beside?: RunningService['place']): Promise<Run
   );
 
 /** What the order service says of a paid order. */
-export const orderEventOf = (rid: string, more: object = {}) => ({
-  saleId: saleOfReservation(rid)!,
+export const orderEventOf = (reservationId: string, more: object = {}) => ({
+  saleId: saleOfReservation(reservationId)!,
   orders: [
     {
-      ...{ rid, accountId: 'ann', version: 2, state: 'PAID' as const, reason: null, amount: 250, currency: 'GBP' },
+      ...{
+        rid: reservationId,
+        accountId: 'ann',
+        version: 2,
+        state: 'PAID' as const,
+        reason: null,
+        amount: 250,
+        currency: 'GBP',
+      },
       ...{ payByMs: null, updatedAtMs: 1, items: [{ itemId: 'S-1', quantity: 1 }], number: 1, paidAtMs: Date.now() },
       ...more,
     },

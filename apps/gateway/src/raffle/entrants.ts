@@ -33,10 +33,13 @@ export class Entrants {
     if (!found.ok) return found;
     const { order } = found.value;
     const entry = this.handOut(found.value.entry, accountId);
-    const { reservationId: rid, itemId } = entry;
-    if (rid === null || order === null) return accept(entry);
+    const { reservationId, itemId } = entry;
+    if (reservationId === null || order === null) return accept(entry);
     const items = packItems([{ itemId, quantity: 1 }]);
-    return accept({ ...entry, reservationReceipt: this.receipts.write({ rid, accountId, items, ...order }) });
+    return accept({
+      ...entry,
+      reservationReceipt: this.receipts.write({ rid: reservationId, accountId, items, ...order }),
+    });
   }
 
   async list(request: RequestOf<'list-raffle-entries'>): Promise<Outcome<Schema<'RaffleEntryPage'>>> {

@@ -34,17 +34,19 @@ describe('an admitted attempt', () => {
     const got = await test.reserve(sale);
     expect(got.status).toBe(202);
     expect(got.headers['idempotency-replayed']).toBeUndefined();
-    const rid = reservationId(sale.saleId, sale.ridSecret, buyer, 'key-1');
+    const orderId = reservationId(sale.saleId, sale.ridSecret, buyer, 'key-1');
     expect(got.json).toMatchObject({
-      reservationId: rid,
+      reservationId: orderId,
       state: 'QUEUED',
       number: 317,
-      statusUrl: `/v1/reservations/${rid}`,
+      statusUrl: `/v1/reservations/${orderId}`,
       judgedAt: '2026-11-27T10:00:00.412Z',
     });
     expect(got.json.receipt).toMatch(/^rc1\.[\w-]+\.[\w-]{43}$/);
     const [body] = test.client.bodies('reserve');
-    expect(body?.attempts).toEqual([{ rid, accountId: buyer, ipHash: '', gate: 'clear', items: `${sale.saleId}-1:1` }]);
+    expect(body?.attempts).toEqual([
+      { rid: orderId, accountId: buyer, ipHash: '', gate: 'clear', items: `${sale.saleId}-1:1` },
+    ]);
     expect((body?.deadlineAtMs ?? 0) - startedMs).toBeGreaterThan(1_000);
   });
 

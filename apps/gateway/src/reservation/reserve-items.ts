@@ -50,8 +50,10 @@ export class Receipts {
     this.key = signingKey(secret);
   }
 
-  write({ rid, accountId, items, number, reservedAtMs }: ReceiptContent): string {
-    return this.signed(`rc1.${writePart([rid, accountId, items.split(',').sort().join(), number, reservedAtMs])}`);
+  write({ rid: reservationId, accountId, items, number, reservedAtMs }: ReceiptContent): string {
+    return this.signed(
+      `rc1.${writePart([reservationId, accountId, items.split(',').sort().join(), number, reservedAtMs])}`,
+    );
   }
 
   /** The receipt of an entry in a raffle begins with `re1`. */
@@ -174,14 +176,14 @@ export class ReserveItems {
   }
 
   private accepted(attempt: BuyerAttempt, { word, number = 0, reservedAtMs = 0 }: AttemptResult): OperationResult {
-    const { rid, accountId, items } = attempt;
+    const { rid: reservationId, accountId, items } = attempt;
     const value = {
-      reservationId: rid,
+      reservationId,
       state: 'QUEUED',
       number,
-      statusUrl: statusUrl(rid),
+      statusUrl: statusUrl(reservationId),
       pollAfterMs,
-      receipt: this.receipts.write({ rid, accountId, items, number, reservedAtMs }),
+      receipt: this.receipts.write({ rid: reservationId, accountId, items, number, reservedAtMs }),
       judgedAt: isoTime(reservedAtMs),
     };
     return withReplayHeader(value, word === 'replayed');
@@ -200,7 +202,7 @@ const decided: ReadonlySet<AttemptResult['word']> = new Set(['reserved', 'replay
 
 const unitsOf = (items: readonly ItemQuantity[]): number => items.reduce((sum, { quantity }) => sum + quantity, 0);
 
-const statusUrl = (rid: string): string => `/v1/reservations/${rid}`;
+const statusUrl = (reservationId: string): string => `/v1/reservations/${reservationId}`;
 
 const itemNotFound = (itemId: string): Refusal => refuse('ITEM_NOT_FOUND', 'item-not-in-sale', { itemId });
 

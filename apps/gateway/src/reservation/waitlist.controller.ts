@@ -38,9 +38,11 @@ export class WaitlistController {
     const found = await this.services.request('get-wish', { saleId: path.saleId, accountId });
     if (!found.ok) return found;
     const { wish, order } = found.value;
-    const rid = wish.reservationId;
+    const reservationId = wish.reservationId;
     const receipt =
-      rid && order ? this.receipts.write({ rid, accountId, items: packItems(wish.items), ...order }) : undefined;
+      reservationId && order
+        ? this.receipts.write({ rid: reservationId, accountId, items: packItems(wish.items), ...order })
+        : undefined;
     return { ok: true, value: { ...wish, ...(receipt ? { receipt } : {}) } };
   }
 

@@ -7,10 +7,10 @@ import { OrderEvents } from './order-events.js';
 import { ReservationReader } from './reservation-reader.js';
 
 const sale = aSale();
-const rid = `${sale.saleId}.${'r'.repeat(22)}`;
+const reservationId = `${sale.saleId}.${'r'.repeat(22)}`;
 const notFound = { ok: false as const, code: 'NOT_FOUND' as const, detail: 'no row' };
 const held: NonNullable<Extract<ResponseOf<'find-reservation'>, { sure: boolean }>['found']> = {
-  rid,
+  rid: reservationId,
   accountId: 'buyer-1',
   ipHash: '',
   items: [
@@ -36,13 +36,13 @@ beforeEach(async () => {
 afterEach(() => gateway.close());
 
 const ordered: ReservationView = {
-  id: rid,
+  id: reservationId,
   saleId: sale.saleId,
   items: held.items,
   state: 'ORDERED',
   terminal: false,
   reason: null,
-  orderId: rid,
+  orderId: reservationId,
   amount: { amount: 400, currency: 'GBP' },
   payBy: '2026-01-01T00:10:00.000Z',
   number: 7,
@@ -52,7 +52,7 @@ const ordered: ReservationView = {
   pollAfterMs: 5_000,
 };
 
-const get = (id = rid, account = 'buyer-1') =>
+const get = (id = reservationId, account = 'buyer-1') =>
   callOperation(gateway.app, 'getReservation', { path: { id }, headers: bearer(account, 'buyer') });
 
 describe('a reservation', () => {
@@ -89,7 +89,9 @@ describe('a reservation', () => {
     const { amount: _, shipping: _fee, charges: _charges, ...event } = { ...ordered, number: 4 };
     gateway.app.get(OrderEvents, { strict: false }).receive({
       saleId: sale.saleId,
-      orders: [{ ...event, rid, accountId: 'a', amount: 1, currency: 'GBP', payByMs: null, updatedAtMs: 0 }],
+      orders: [
+        { ...event, rid: reservationId, accountId: 'a', amount: 1, currency: 'GBP', payByMs: null, updatedAtMs: 0 },
+      ],
     });
     expect((await get()).json.ahead).toBe(2);
   });
@@ -106,7 +108,7 @@ describe('a reservation', () => {
     client.on('get-reservation', () => notFound).on('find-reservation', () => ({ found: null, sure: true }));
     expect((await get()).json.code).toBe('NOT_FOUND');
     client.on('find-reservation', () => ({ found: held, sure: true }));
-    expect((await get(rid, 'buyer-2')).json.code).toBe('NOT_FOUND');
+    expect((await get(reservationId, 'buyer-2')).json.code).toBe('NOT_FOUND');
   });
 
   it('is unavailable while its state is uncertain', async () => {
@@ -140,7 +142,7 @@ describe('a reservation', () => {
     );
     expect(client.count('get-reservation') + client.count('get-reservations')).toBeLessThan(buyers.length / 2);
     client.fail('get-reservation', 'TIMEOUT').fail('get-reservations', 'TIMEOUT');
-    const lost = await Promise.all(buyers.map((accountId) => reader.read(rid, accountId)));
+    const lost = await Promise.all(buyers.map((accountId) => reader.read(reservationId, accountId)));
     expect(new Set(lost.map((response) => (response.ok ? '' : response.code)))).toEqual(new Set(['UNAVAILABLE']));
   });
 
@@ -153,7 +155,7 @@ describe('a reservation', () => {
   it("gets the shop's reference from its buyer or merchant, once it is an order", async () => {
     const put = (reference: unknown, ...roles: string[]) =>
       callOperation(gateway.app, 'setReservationReference', {
-        path: { id: rid },
+        path: { id: reservationId },
         headers: bearer('buyer-1', ...roles),
         body: { reference },
       });
@@ -162,7 +164,7 @@ describe('a reservation', () => {
     for (const role of ['buyer', 'merchant']) expect((await put(reference, role)).json.reference).toBe(reference);
     expect(client.bodies('set-reference')[1]).toEqual({
       actor: { accountId: 'buyer-1', roles: ['merchant'] },
-      rid,
+      rid: reservationId,
       reference,
     });
     for (const wrong of ['', 'x'.repeat(501), 'a\u0000b', '\ud800', 7, undefined])
@@ -183,17 +185,26 @@ describe('a reservation', () => {
 
   it('is explained with its ledger entries, or as queued', async () => {
     const explain = () =>
-      callOperation(gateway.app, 'explainReservation', { path: { id: rid }, headers: bearer('buyer-1', 'buyer') });
+      callOperation(gateway.app, 'explainReservation', {
+        path: { id: reservationId },
+        headers: bearer('buyer-1', 'buyer'),
+      });
     client.on('explain-reservation', () => ({
       ok: true,
-      value: { id: rid, state: 'ORDERED', reason: null, number: 7, entries: [] },
+      value: { id: reservationId, state: 'ORDERED', reason: null, number: 7, entries: [] },
     }));
     expect((await explain()).json.state).toBe('ORDERED');
     client.on('explain-reservation', () => notFound).on('find-reservation', () => ({ found: held, sure: true }));
-    expect((await explain()).json).toEqual({ id: rid, state: 'QUEUED', reason: null, number: 7, entries: [] });
+    expect((await explain()).json).toEqual({
+      id: reservationId,
+      state: 'QUEUED',
+      reason: null,
+      number: 7,
+      entries: [],
+    });
     // Another role takes nothing away from a buyer.
     client.on('tell-order', () => notFound);
-    const asMerchantToo = { path: { id: rid }, headers: bearer('buyer-1', 'buyer', 'merchant') };
+    const asMerchantToo = { path: { id: reservationId }, headers: bearer('buyer-1', 'buyer', 'merchant') };
     expect((await callOperation(gateway.app, 'explainReservation', asMerchantToo)).json.state).toBe('QUEUED');
     client.on('find-reservation', () => ({ found: null, sure: true }));
     expect((await explain()).json.code).toBe('NOT_FOUND');

@@ -27,15 +27,24 @@ export class ConfirmBuyerWithdrawalConsumer {
   async confirm([message]: DeliveryOf<'notification.confirm-withdrawal'>[]): Promise<void> {
     const { saleId, order, withdrawal } = message!.body;
     if (isRehearsal(saleId)) return;
-    const { rid, accountId } = order;
+    const { rid: reservationId, accountId } = order;
     const channel = this.channel.of(accountId);
-    const sale = (await this.offers.salesOf([{ saleId, rid }], { isForLog: channel.isInstant })).get(rid);
+    const sale = (await this.offers.salesOf([{ saleId, rid: reservationId }], { isForLog: channel.isInstant })).get(
+      reservationId,
+    );
     const reader = (await this.contacts.settingsOf([accountId])).get(accountId) ?? this.settings.reader;
     // An instant channel is a log, and the reason is personal.
     const notified = channel.isInstant ? { ...withdrawal, reason: null } : withdrawal;
     const content = confirmationOf({ saleId, order, withdrawal: notified }, sale, reader, this.settings.orderLink);
     const update: BuyerUpdate = {
-      ...{ rid, accountId, language: reader.language, mail: null, letter: content, body: plainText(content) },
+      ...{
+        rid: reservationId,
+        accountId,
+        language: reader.language,
+        mail: null,
+        letter: content,
+        body: plainText(content),
+      },
       kind: `buyer-withdrew ${withdrawal.number}`,
       // It is older than any version of the order, so it makes no other message outdated.
       version: 0,

@@ -42,7 +42,8 @@ export class BuyerMessageStore {
     });
     const kinds = new Set(known.map(({ rid, kind }) => `${rid} ${kind}`));
     const newest = new Map<string, number>();
-    for (const { rid, version } of known) newest.set(rid, Math.max(version, newest.get(rid) ?? 0));
+    for (const { rid: reservationId, version } of known)
+      newest.set(reservationId, Math.max(version, newest.get(reservationId) ?? 0));
     return updates.flatMap((one) => {
       const key = `${one.rid} ${one.kind}`;
       if (kinds.has(key) || kinds.has(`${one.rid} ${erasedKind}`)) return [];
@@ -71,11 +72,11 @@ export class BuyerMessageStore {
   }
 
   /** Events about these orders may still be on their way, with the account in them. From now on they make no message. */
-  async noteErased(rids: readonly string[]): Promise<void> {
+  async noteErased(reservationIds: readonly string[]): Promise<void> {
     await this.database.query(
       `INSERT INTO buyer_message (rid, kind, account_id, version, state, claimed_until)
        SELECT unnest($1::text[]), '${erasedKind}', '', 0, 'superseded', clock_timestamp() ON CONFLICT DO NOTHING`,
-      [texts(rids)],
+      [texts(reservationIds)],
     );
   }
 
@@ -91,8 +92,8 @@ export class BuyerMessageStore {
     return rows.length > 0;
   }
 
-  async noteDelivered({ rid, kind }: BuyerMessage): Promise<void> {
-    await this.database.query({ name: 'buyer-message-delivered', text: deliveredSql, values: [rid, kind] });
+  async noteDelivered({ rid: reservationId, kind }: BuyerMessage): Promise<void> {
+    await this.database.query({ name: 'buyer-message-delivered', text: deliveredSql, values: [reservationId, kind] });
   }
 
   /**

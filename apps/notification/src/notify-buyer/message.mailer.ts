@@ -25,12 +25,12 @@ export class MessageMailer {
   }
 
   private mailOf(message: ClaimedMessage): ClaimedMail {
-    const { rid, kind, attempts } = message;
+    const { rid: reservationId, kind, attempts } = message;
     return {
-      key: [rid, kind],
+      key: [reservationId, kind],
       kind,
       attempts,
-      about: { rid },
+      about: { rid: reservationId },
       send: async (until) => {
         await this.channel.deliver(message, until);
         return 'sent';

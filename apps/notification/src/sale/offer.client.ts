@@ -33,20 +33,26 @@ export class OfferClient {
     const wanted = orders.filter(({ saleId }) => !purpose.isForLog || sales.get(saleId)?.isReworded);
     const offers = await this.describe([...new Set(wanted.map(({ rid }) => rid))]);
     const found = new Map<string, OfferedSale>();
-    for (const { saleId, rid } of orders) {
+    for (const { saleId, rid: reservationId } of orders) {
       const sale = sales.get(saleId);
-      const offer = offers.get(rid);
+      const offer = offers.get(reservationId);
       if (offer)
-        found.set(rid, { saleId, title: offer.saleTitle, goods: sale?.goods ?? null, isPickup: offer.isPickup, offer });
-      else if (sale) found.set(rid, sale);
+        found.set(reservationId, {
+          saleId,
+          title: offer.saleTitle,
+          goods: sale?.goods ?? null,
+          isPickup: offer.isPickup,
+          offer,
+        });
+      else if (sale) found.set(reservationId, sale);
     }
     return found;
   }
 
-  private async describe(rids: readonly string[]): Promise<Map<string, OrderOffer>> {
+  private async describe(reservationIds: readonly string[]): Promise<Map<string, OrderOffer>> {
     const found = new Map<string, OrderOffer>();
-    for (let from = 0; from < rids.length; from += ordersPerRequest) {
-      const request = { rids: rids.slice(from, from + ordersPerRequest) };
+    for (let from = 0; from < reservationIds.length; from += ordersPerRequest) {
+      const request = { rids: reservationIds.slice(from, from + ordersPerRequest) };
       const { offers } = await this.client.request('describe-offers', request, { timeoutMs });
       for (const offer of offers) found.set(offer.rid, offer);
     }

@@ -24,14 +24,14 @@ const person = (accountId: string, role: string): Actor => ({ accountId, roles: 
 const [potter, rival] = [person('potter', 'merchant'), person('rival', 'merchant')];
 const [support, operator] = [person('sue', 'support'), person('otto', 'operator')];
 const sale = { ...potterySale, id: 'Pottery001', title: 'Kiln opening', merchantId: 'potter' };
-const rid = `${sale.id}.${'a'.repeat(22)}`;
+const reservationId = `${sale.id}.${'a'.repeat(22)}`;
 
 /** Promotion and order, with one shop, one sale and one order. */
 @Controller()
 class FakeServices {
   @Answers('describe-orders')
-  orders({ rids, actor }: RequestOf<'describe-orders'>): ResponseOf<'describe-orders'> {
-    const isFound = rids.includes(rid) && (!actor || maySeeSale(actor, sale));
+  orders({ rids: reservationIds, actor }: RequestOf<'describe-orders'>): ResponseOf<'describe-orders'> {
+    const isFound = reservationIds.includes(reservationId) && (!actor || maySeeSale(actor, sale));
     return { orders: isFound ? [{ accountId: 'ann' } as OrderDocumentView] : [], purged: [] };
   }
 
@@ -94,7 +94,7 @@ describe('the mails about an order', () => {
     query(
       `INSERT INTO buyer_message (rid, kind, account_id, version, body, letter, state, claimed_until)
        VALUES ($1, $2, 'ann', $3, 'Hi', $4, 'pending', now())`,
-      ...[rid, kind, version, JSON.stringify(content)],
+      ...[reservationId, kind, version, JSON.stringify(content)],
     );
   const setAddress = (mail: string) =>
     query(
@@ -108,9 +108,10 @@ describe('the mails about an order', () => {
       await deliver();
     }
   }
-  const list = (actor = support) => service.client.request('listOrderMails', callOf({ actor, path: { id: rid } }));
+  const list = (actor = support) =>
+    service.client.request('listOrderMails', callOf({ actor, path: { id: reservationId } }));
   const sendAgain = (mailId: string, actor = support) =>
-    service.client.request('sendMailAgain', callOf({ actor, path: { id: rid }, body: { mailId } }));
+    service.client.request('sendMailAgain', callOf({ actor, path: { id: reservationId }, body: { mailId } }));
 
   it("show a refused address, and go again to the buyer's new one, with an audit entry", async () => {
     server.answers.set('ann@buyers.example', { code: 550, text: '5.1.1 <ann@buyers.example> user unknown' });
@@ -127,7 +128,9 @@ describe('the mails about an order', () => {
     const times = { createdAt: expect.any(String), sentAt: expect.any(String) };
     expect(valueOf(await list()).items).toEqual([{ ...mail, ...times, state: 'sent', timesSentAgain: 1 }]);
     await eventually(() =>
-      expect(actsOf('send-mail-again')).toMatchObject([{ accountId: 'sue', subject: rid, after: { kind: 'shipped' } }]),
+      expect(actsOf('send-mail-again')).toMatchObject([
+        { accountId: 'sue', subject: reservationId, after: { kind: 'shipped' } },
+      ]),
     );
   });
 

@@ -26,7 +26,7 @@ interface ReserveResponse {
 export const reserved: ReserveResponse = { word: 'reserved', reserves: true };
 
 type Attempt = RequestOf<'reserve'>['attempts'][number];
-/** The successive answers for each rid; the last one is repeated. Without an entry: {@link reserved}. */
+/** The successive answers for each reservation id; the last one is repeated. Without an entry: {@link reserved}. */
 export const reserveResponses = new Map<string, ReserveResponse[]>();
 /** Every attempt that was received. */
 export const reserveAttempts: Attempt[] = [];
@@ -145,10 +145,10 @@ export class LatePaymentHarness {
   }
 
   /** The order's entries in the messages of this name. */
-  announced(name: string, rid: string): { rid: string }[] {
+  announced(name: string, reservationId: string): { rid: string }[] {
     return this.at.service.heard
       .flatMap((message) => (message.name === name ? (message.body as { orders: { rid: string }[] }).orders : []))
-      .filter((order) => order.rid === rid);
+      .filter((order) => order.rid === reservationId);
   }
 
   async audit(saleId: string): Promise<AuditView> {

@@ -160,16 +160,16 @@ export class OrderHarness {
 
   /** A reservation as Redis would make it. Nothing is written yet. */
   reserved(sale: SaleDocument, accountId: string = randomUUID()): Placed {
-    const rid = reservationId(sale.saleId, sale.ridSecret, accountId, randomUUID());
+    const orderId = reservationId(sale.saleId, sale.ridSecret, accountId, randomUUID());
     const reservation: Reservation = {
-      rid,
+      rid: orderId,
       accountId,
       ipHash: '',
       items: [{ itemId: sale.items[0]!.itemId, quantity: 1 }],
       number: 1,
       reservedAtMs: Date.now(),
     };
-    return { saleId: sale.saleId, rid, accountId, reservation };
+    return { saleId: sale.saleId, rid: orderId, accountId, reservation };
   }
 
   /** An order that waits for payment. Creates a new sale unless `sale` is given. */
@@ -194,25 +194,25 @@ export class OrderHarness {
       return placed;
     }
     const placed = await this.order(sale);
-    const { saleId, rid } = placed;
+    const { saleId, rid: reservationId } = placed;
     await this.database.transaction(async (tx) => {
-      if (isSold(state)) await this.purchaseService.markPaid(tx, saleId, [rid]);
-      if (state === 'FULFILLED') await this.orders.fulfil(tx, saleId, [rid]);
-      if (state === 'REFUNDING') await this.orders.startRefunding(tx, saleId, [rid], 'sale-withdrawn');
-      if (state === 'CLOSED') await this.purchaseService.closeOrders(tx, saleId, [rid], reason);
+      if (isSold(state)) await this.purchaseService.markPaid(tx, saleId, [reservationId]);
+      if (state === 'FULFILLED') await this.orders.fulfil(tx, saleId, [reservationId]);
+      if (state === 'REFUNDING') await this.orders.startRefunding(tx, saleId, [reservationId], 'sale-withdrawn');
+      if (state === 'CLOSED') await this.purchaseService.closeOrders(tx, saleId, [reservationId], reason);
       if (state !== 'CLOSING') return;
-      await this.orders.startClosing(tx, saleId, [rid], 'payment-timeout');
+      await this.orders.startClosing(tx, saleId, [reservationId], 'payment-timeout');
       await tx.query(`UPDATE orders SET next_attempt_at = clock_timestamp() + interval '1 minute' WHERE rid = $1`, [
-        rid,
+        reservationId,
       ]);
     });
     expect((await this.row(placed)).state).toBe(state);
     return placed;
   }
 
-  async row({ rid }: Pick<Placed, 'rid'>): Promise<OrderRow> {
-    const row = await this.orders.find(rid);
-    if (!row) throw new Error(`there is no order ${rid}`);
+  async row({ rid: reservationId }: Pick<Placed, 'rid'>): Promise<OrderRow> {
+    const row = await this.orders.find(reservationId);
+    if (!row) throw new Error(`there is no order ${reservationId}`);
     return row;
   }
 
@@ -231,10 +231,10 @@ export class OrderHarness {
   }
 
   /** The ledger entries of an order, oldest first. */
-  async entries({ rid }: Pick<Placed, 'rid'>): Promise<string[]> {
+  async entries({ rid: reservationId }: Pick<Placed, 'rid'>): Promise<string[]> {
     const rows = await this.database.query<{ entry: string }>(
       'SELECT entry FROM ledger WHERE operation_id = $1 ORDER BY seq',
-      [rid],
+      [reservationId],
     );
     return rows.map((row) => row.entry);
   }

@@ -26,13 +26,15 @@ export class RecordsController {
    * there is none.
    */
   @Answers('find-reservation')
-  async findReservation({ rid }: RequestOf<'find-reservation'>): Promise<ResponseOf<'find-reservation'>> {
-    const saleId = saleOfReservation(rid);
+  async findReservation({
+    rid: reservationId,
+  }: RequestOf<'find-reservation'>): Promise<ResponseOf<'find-reservation'>> {
+    const saleId = saleOfReservation(reservationId);
     if (saleId === null) return { found: null, sure: true };
     try {
       const lanes = await this.fence.findLanes(saleId);
       for (const lane of lanes) {
-        const row = await this.records.find(lane.keys, rid);
+        const row = await this.records.find(lane.keys, reservationId);
         if (!row) continue;
         const { settled: _settled, ...found } = row;
         return { found: { ...ofAccount(found), lane: lane.lane }, sure: true };
@@ -49,8 +51,12 @@ export class RecordsController {
   }
 
   @Answers('find-reservations')
-  async findReservations({ rids }: RequestOf<'find-reservations'>): Promise<ResponseOf<'find-reservations'>> {
-    return { all: await Promise.all(rids.map((rid) => this.findReservation({ rid }))) };
+  async findReservations({
+    rids: reservationIds,
+  }: RequestOf<'find-reservations'>): Promise<ResponseOf<'find-reservations'>> {
+    return {
+      all: await Promise.all(reservationIds.map((reservationId) => this.findReservation({ rid: reservationId }))),
+    };
   }
 
   @Answers('audit-lane')

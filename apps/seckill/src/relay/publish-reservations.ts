@@ -15,7 +15,7 @@ export async function publishReservations(
 ): Promise<void> {
   const reservations = taken.filter(({ accountId }) => !isStockAccount(accountId)).map(ofAccount);
   const [first, ...others] = reservations;
-  // The id of a message with one reservation is the rid. So if it is published again, it has the same id, and there is at most one dead
+  // The id of a message with one reservation is the reservation id. So if it is published again, it has the same id, and there is at most one dead
   // letter.
   if (first)
     await publisher.publish(
@@ -50,9 +50,9 @@ export function ofAccount<R extends Reservation>(reservation: R): R {
   return accountId === reservation.accountId ? reservation : { ...reservation, accountId };
 }
 
-function takeBackOf({ rid, accountId, items: [item], number, reservedAtMs }: Reservation): TakeBack {
-  if (!item) throw new Error(`${rid} takes nothing back`);
+function takeBackOf({ rid: reservationId, accountId, items: [item], number, reservedAtMs }: Reservation): TakeBack {
+  if (!item) throw new Error(`${reservationId} takes nothing back`);
   const toLane = laneOfAccount(accountId);
   const { itemId, quantity } = item;
-  return { rid, itemId, quantity, number, reservedAtMs, ...(toLane === undefined ? {} : { toLane }) };
+  return { rid: reservationId, itemId, quantity, number, reservedAtMs, ...(toLane === undefined ? {} : { toLane }) };
 }

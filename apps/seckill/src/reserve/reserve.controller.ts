@@ -21,20 +21,20 @@ export class ReserveController {
    */
   @Answers('hold-take-back')
   async holdTakeBack({
-    rid,
+    rid: reservationId,
     itemId,
     quantity,
     ...batch
   }: RequestOf<'hold-take-back'>): Promise<ResponseOf<'hold-take-back'>> {
     const attempt = {
-      rid,
+      rid: reservationId,
       accountId: stockAccount,
       ipHash: '',
       gate: 'operator' as const,
       items: `${itemId}:${quantity}`,
     };
     const [result] = await this.sale.reserve({ ...batch, attempts: [attempt] });
-    if (!result) throw new Error(`no result for ${rid}`);
+    if (!result) throw new Error(`no result for ${reservationId}`);
     return { result };
   }
 }

@@ -20,7 +20,7 @@ export interface LaneKeys {
   /** Hash: hashed address → units held or paid. */
   readonly ip: string;
   /**
-   * Stream: one entry with the rids of each request, until the broker has confirmed their message. Never trimmed, because every entry must
+   * Stream: one entry with the reservation ids of each request, until the broker has confirmed their message. Never trimmed, because every entry must
    * be published.
    */
   readonly relay: string;

@@ -20,7 +20,7 @@ export class FakeOrderRecords {
   /** Whether the order service books transfers to another lane. */
   recordsTransfers = true;
   /** Runs before reservations count as placed. It may wait, or fail. */
-  beforePlacing: (rids: string[]) => Promise<void> = () => Promise.resolve();
+  beforePlacing: (reservationIds: string[]) => Promise<void> = () => Promise.resolve();
   /** How often a load has asked for the undecided reservations. */
   counts = 0;
   readonly placed: MessageBody<'place-order'>[] = [];
@@ -29,8 +29,8 @@ export class FakeOrderRecords {
   readonly rebuilds: MessageBody<'rebuild-lanes'>[] = [];
   readonly failures: MessageBody<'sale.arm-failed'>[] = [];
 
-  /** The rids of all published reservations. A rid is repeated if its reservation was published several times. */
-  get placedRids(): string[] {
+  /** The reservation ids of all published reservations. A reservation id is repeated if its reservation was published several times. */
+  get placedReservationIds(): string[] {
     return this.placed.flatMap(({ reservations }) => reservations.map(({ rid }) => rid));
   }
 }

@@ -40,14 +40,21 @@ const queues = {
     queue('notification.tell-buyer', { deadLetters: 12 }),
   ],
 };
-const rid = (end: string): string => `Autumn2026.x8cdefghijklmnopqr${end}`;
+const reservationId = (end: string): string => `Autumn2026.x8cdefghijklmnopqr${end}`;
 const letter = {
   ...{ id: 'dl-1', queue: place.queue, message: 'place-order', reason: 'attempts-exhausted', attempts: 8 },
   ...{ firstError: 'error: canceling statement due to lock timeout', lastError: place.error, state: 'waiting' },
-  ...{ reservationIds: [rid('7Q2K')], occurredAt: inMinutes(-10), body: null },
+  ...{ reservationIds: [reservationId('7Q2K')], occurredAt: inMinutes(-10), body: null },
 };
 const stuck = (kind: string, changes: object = {}) => ({
-  ...{ kind, orderId: rid('aaaa'), saleId: 'Autumn2026', paymentId: 'pay-1', orderState: 'REFUNDING', reason: null },
+  ...{
+    kind,
+    orderId: reservationId('aaaa'),
+    saleId: 'Autumn2026',
+    paymentId: 'pay-1',
+    orderState: 'REFUNDING',
+    reason: null,
+  },
   ...{
     attempts: 6,
     nextAttemptAt: inMinutes(1),
@@ -70,7 +77,7 @@ const responses = {
   'GET /v1/admin/sagas': page(
     stuck('refunding'),
     stuck('refunding', {
-      orderId: rid('bbbb'),
+      orderId: reservationId('bbbb'),
       refundId: 'pay-2',
       nextAttemptAt: null,
       lastError: 'the account is closed',

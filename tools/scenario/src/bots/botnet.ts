@@ -135,18 +135,18 @@ export class Botnet {
     const { stage, sale } = this.scene;
     const what = { atMs: 0, key, buyer: account, items: [{ item: 0, quantity: 1 }] };
     const attempt = stage.attemptOf(what, sale);
-    const won = (rid: string): void => {
-      if (stage.purchases.has(rid)) return;
+    const won = (reservationId: string): void => {
+      if (stage.purchases.has(reservationId)) return;
       this.hoarded++;
-      this.followed.push(purchase(stage, attempt, rid, sale.paymentWindowMs));
+      this.followed.push(purchase(stage, attempt, reservationId, sale.paymentWindowMs));
     };
     if (word === '202') {
-      const { reservationId: rid, number } = JSON.parse(text) as { reservationId: string; number: number };
-      attempt.exchanges.push({ sentAtMs, answeredAtMs, word: 'ACCEPTED', rid, number });
-      won(rid);
+      const { reservationId, number } = JSON.parse(text) as { reservationId: string; number: number };
+      attempt.exchanges.push({ sentAtMs, answeredAtMs, word: 'ACCEPTED', rid: reservationId, number });
+      won(reservationId);
     } else {
       attempt.exchanges.push({ sentAtMs, answeredAtMs, word, ...(word === 'LOST' && { reached: 'maybe' as const }) });
-      this.followed.push(press(this.scene, what, Date.now(), (_, rid) => won(rid)));
+      this.followed.push(press(this.scene, what, Date.now(), (_, reservationId) => won(reservationId)));
     }
   }
 }

@@ -23,7 +23,8 @@ export const responseOf = (word: string, more: Partial<Exchange> = {}): Exchange
   word,
   ...more,
 });
-export const accepted = (rid: string, number: number): Exchange => responseOf('ACCEPTED', { rid, number });
+export const accepted = (reservationId: string, number: number): Exchange =>
+  responseOf('ACCEPTED', { rid: reservationId, number });
 
 /**
  * A sale without violations: one order was paid (its buyer sent the key twice), one was not paid in time (a response was lost), and one
@@ -137,7 +138,7 @@ export function attempt(
 export function bought(
   sale: SaleRecords,
   key: string,
-  rid: string,
+  reservationId: string,
   end: { state: View.OrderView['state']; reason?: View.OrderView['reason']; payment?: Purchase['payment'] },
 ): void {
   const { buyer, items } = sale.attempts.get(key)!;
@@ -145,8 +146,8 @@ export function bought(
     { version: 1, state: 'ORDERED', reason: null, terminal: false },
     { version: 2, state: end.state, reason: end.reason ?? null, terminal: true },
   ] as Purchase['shown'];
-  sale.purchases.set(rid, {
-    rid,
+  sale.purchases.set(reservationId, {
+    rid: reservationId,
     key,
     buyer,
     items,
@@ -155,11 +156,11 @@ export function bought(
     cancelled: false,
     missing: 0,
   });
-  sale.orders.push(order(rid, items, end.state, end.reason ?? null));
+  sale.orders.push(order(reservationId, items, end.state, end.reason ?? null));
 }
 
 export function order(
-  rid: string,
+  reservationId: string,
   items: { itemId: string; quantity: number }[],
   state: View.OrderView['state'],
   reason: View.OrderView['reason'] = null,
@@ -167,8 +168,8 @@ export function order(
   const price = (itemId: string): number => (itemId === 'S-1' ? itemA.price : itemB.price);
   const amount = { amount: items.reduce((sum, item) => sum + item.quantity * price(item.itemId), 0), currency: 'GBP' };
   return {
-    id: rid,
-    reservationId: rid,
+    id: reservationId,
+    reservationId,
     saleId: 'S',
     amount,
     state,
@@ -188,12 +189,12 @@ export function order(
 
 /** The number of an account in the line. */
 export const lineNumberOf = ({ line }: SaleRecords, buyer: string): number => numberOf(line, line.places.get(buyer)!)!;
-export const orderOf = (sale: SaleRecords, rid: string): View.OrderView =>
-  sale.orders.find((one) => one.reservationId === rid)!;
+export const orderOf = (sale: SaleRecords, reservationId: string): View.OrderView =>
+  sale.orders.find((one) => one.reservationId === reservationId)!;
 export const addResponses = (sale: SaleRecords, key: string, ...exchanges: Exchange[]): unknown =>
   sale.attempts.get(key)!.exchanges.push(...exchanges);
-export const setOrder = (sale: SaleRecords, rid: string, change: Partial<View.OrderView>): void => {
-  Object.assign(orderOf(sale, rid), change);
+export const setOrder = (sale: SaleRecords, reservationId: string, change: Partial<View.OrderView>): void => {
+  Object.assign(orderOf(sale, reservationId), change);
 };
 export const setItem = (sale: SaleRecords, index: number, change: Partial<View.AuditView['items'][number]>): void => {
   Object.assign(sale.audit.items[index]!, change);

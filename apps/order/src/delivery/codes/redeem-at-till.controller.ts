@@ -60,15 +60,21 @@ export class RedeemAtTillController {
     return this.database.transaction(async (tx) => {
       const [exact] = await this.finder.owners(tx, merchantOf(actor), [typed]);
       const similar = !exact && fuzzy ? await this.finder.onlySimilar(tx, merchantOf(actor), typed) : null;
-      const rid = exact ?? similar?.owner;
-      if (!rid) return unknown;
+      const reservationId = exact ?? similar?.owner;
+      if (!reservationId) return unknown;
       const text = similar?.code ?? typed;
-      const order = await this.orders.lock(tx, rid);
+      const order = await this.orders.lock(tx, reservationId);
       if (!order) return spent;
-      const code = reader.match(await owners.ofOwners(tx, [rid], true), text);
+      const code = reader.match(await owners.ofOwners(tx, [reservationId], true), text);
       if (!code) return unknown;
       const { skuId, title } = itemOf(await readOffer(tx, order), code.itemId);
-      const facts = { orderId: rid, itemId: code.itemId, skuId, title, ...(similar && { code: similar.code }) };
+      const facts = {
+        orderId: reservationId,
+        itemId: code.itemId,
+        skuId,
+        title,
+        ...(similar && { code: similar.code }),
+      };
       if (code.state === 'REDEEMED') {
         const redeemedAt = (await owners.redeemedAt(tx, code.codeId))?.toISOString();
         return accept({ ...facts, state: 'redeemed', redeemedAt });
@@ -101,9 +107,9 @@ export class RedeemAtTillController {
 
   /** Locks the orders in the same sequence as every other transaction. */
   private async lock(tx: Transaction, owners: readonly (string | null)[]): Promise<Map<string, OrderRow>> {
-    const rids = [...new Set(owners.filter((owner) => owner !== null))].sort();
+    const reservationIds = [...new Set(owners.filter((owner) => owner !== null))].sort();
     const locked = new Map<string, OrderRow>();
-    for (const [saleId, ofSale] of Map.groupBy(rids, saleOfReservation))
+    for (const [saleId, ofSale] of Map.groupBy(reservationIds, saleOfReservation))
       if (saleId !== null)
         for (const order of await this.orders.lockAll(tx, saleId, ofSale)) locked.set(order.rid, order);
     return locked;

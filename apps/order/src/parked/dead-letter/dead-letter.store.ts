@@ -78,7 +78,7 @@ export class DeadLetterStore {
         letter.attempts,
         new Date(letter.occurredAtMs),
         reservationIds,
-        [...new Set(reservationIds.map((rid) => rid.split('.')[0]))],
+        [...new Set(reservationIds.map((reservationId) => reservationId.split('.')[0]))],
         waitMinutes,
         saleId,
         causeOf(clean(letter.lastError)),

@@ -38,11 +38,11 @@ export class ParkedOrders {
     for (const [saleId, group] of Map.groupBy(seen, (order) => order.saleId)) {
       await lockStock(tx, saleId, new Map(group.map((order) => [order.lane, []])));
       // Read again: an order can leave STUCK until its lane is locked.
-      const parked = await this.letters.parked(tx, ridsOf(group));
-      closed += (await this.purchaseService.closeOrders(tx, saleId, ridsOf(parked), 'order-rejected')).length;
+      const parked = await this.letters.parked(tx, reservationIdsOf(group));
+      closed += (await this.purchaseService.closeOrders(tx, saleId, reservationIdsOf(parked), 'order-rejected')).length;
     }
     return closed;
   }
 }
 
-const ridsOf = (orders: readonly { rid: string }[]): string[] => orders.map(({ rid }) => rid);
+const reservationIdsOf = (orders: readonly { rid: string }[]): string[] => orders.map(({ rid }) => rid);

@@ -73,10 +73,10 @@ export class StuckSagaStore {
   }
 }
 
-const viewOf = ({ rid, refundId, nextAttemptAt, since, ...row }: Row): View.StuckSagaView => ({
+const viewOf = ({ rid: reservationId, refundId, nextAttemptAt, since, ...row }: Row): View.StuckSagaView => ({
   ...row,
   ...(refundId === null ? {} : { refundId }),
-  orderId: rid,
+  orderId: reservationId,
   nextAttemptAt: nextAttemptAt && isoTime(nextAttemptAt.getTime()),
   since: isoTime(since.getTime()),
 });

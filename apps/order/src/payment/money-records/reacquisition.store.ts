@@ -61,10 +61,10 @@ export class ReacquisitionStore {
       `SELECT o.rid, o.account_id AS "accountId", s.rid_secret AS secret FROM orders o JOIN sale s USING (sale_id) WHERE o.sale_id = $1 AND o.rid = ANY($2)`,
       [saleId, ...columnsOf(payments, 'rid')],
     );
-    const newRids = new Map(
+    const newReservationIds = new Map(
       rows.map(({ rid, accountId, secret }) => [rid, reacquiredId(saleId, secret, accountId, rid)]),
     );
-    const late = payments.map(({ paymentId, rid }) => ({ paymentId, rid, newRid: newRids.get(rid)! }));
+    const late = payments.map(({ paymentId, rid }) => ({ paymentId, rid, newRid: newReservationIds.get(rid)! }));
     await tx.query(
       `INSERT INTO reacquisition (payment_id, sale_id, rid, new_rid, state)
        SELECT n.payment_id, $1, n.rid, n.new_rid, 'WAITING' FROM unnest($2::text[], $3::text[], $4::text[]) AS n (payment_id, rid, new_rid) ON CONFLICT DO NOTHING`,

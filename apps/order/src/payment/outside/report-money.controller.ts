@@ -21,7 +21,7 @@ export class ReportMoneyController {
   @Answers('reportMoney')
   async report({
     actor,
-    path: { id: rid },
+    path: { id: reservationId },
     body: report,
   }: RequestOf<'reportMoney'>): Promise<ResponseOf<'reportMoney'>> {
     // The API has no maximum, but a larger amount could not be stored exactly.
@@ -31,7 +31,7 @@ export class ReportMoneyController {
         because('integer-needed', { min: 0, max: Number.MAX_SAFE_INTEGER, orNull: false }),
       );
     const recorded = await this.database.transaction(async (tx) => {
-      const found = await this.staffOrders.lock(tx, actor, rid);
+      const found = await this.staffOrders.lock(tx, actor, reservationId);
       if ('ok' in found) return found;
       if (found.sale.merchantId !== merchantOf(actor)) return noSuchOrder();
       const written = await this.money.record(tx, actor, found.order, report);

@@ -66,7 +66,7 @@ export class ShopMoney {
   }
 
   /** The money after a report was handled, and its order. This is the new order, if late money has bought the units again. */
-  async view({ rid }: OrderRow, paymentId: string): Promise<View.ReportedMoneyView> {
+  async view({ rid: reservationId }: OrderRow, paymentId: string): Promise<View.ReportedMoneyView> {
     const [row] = await this.database.query<
       Pick<OrderRow, 'rid' | 'state' | 'payBy'> & {
         money: 'CAPTURED' | 'REFUNDED';
@@ -80,7 +80,7 @@ export class ShopMoney {
       [paymentId],
     );
     const { rid: orderId, state, payBy, money, refunds } = row!;
-    const replaces = orderId === rid ? {} : { replaces: rid };
+    const replaces = orderId === reservationId ? {} : { replaces: reservationId };
     return { orderId, paymentId, state: publicState(state, payBy), money, refunds, ...replaces };
   }
 
@@ -90,17 +90,22 @@ export class ShopMoney {
     order: OrderRow,
     { paymentId, reference, paid }: Report & { paymentId: string },
   ): Promise<Refusal | null> {
-    const { saleId, rid, state, amount, currency } = order;
+    const { saleId, rid: reservationId, state, amount, currency } = order;
     if (amount === 0) return refuse('INVALID_TRANSITION', 'order-is-free', { state: 'PAID' });
     const known = await this.records.find(paymentId, tx);
     if (!known) {
-      const money = { paymentId, saleId, orderId: rid, amount, currency, reference, reportedBy: accountId };
+      const money = { paymentId, saleId, orderId: reservationId, amount, currency, reference, reportedBy: accountId };
       // Without an open payment, the order could end before the capture is handled.
       const isOpen = state === 'PENDING';
       if (isOpen) await this.replaced.replaceLive(tx, [order]);
       await this.records.addAll(tx, [{ ...money, paid: paid ?? null }], isOpen ? 'OPEN' : 'CLOSED');
       const after = { payment: paymentId, reference, ...(paid ? { paid: moneyText(paid) } : {}) };
-      await this.acts.note(tx, { ...actOf(accountId, rid), action: 'report-payment', before: { state }, after });
+      await this.acts.note(tx, {
+        ...actOf(accountId, reservationId),
+        action: 'report-payment',
+        before: { state },
+        after,
+      });
       return null;
     }
     const before = known.paid;
@@ -112,7 +117,7 @@ export class ShopMoney {
   private async returned(
     tx: Transaction,
     { accountId }: Actor,
-    { rid, state, currency }: OrderRow,
+    { rid: reservationId, state, currency }: OrderRow,
     { paymentId, reference, refundId }: Report & { paymentId: string },
   ): Promise<Refusal | null> {
     if (!(await this.records.find(paymentId, tx)))
@@ -122,7 +127,7 @@ export class ShopMoney {
     const part = refund && { id: atProvider(refundId!), amount: refund.amount };
     if (!(await this.records.noteReturned(tx, paymentId, part))) return null;
     const after = { payment: paymentId, returned: part ? moneyText({ amount: part.amount, currency }) : 'all' };
-    await this.acts.note(tx, { ...actOf(accountId, rid), action: 'report-refund', before: { state }, after });
+    await this.acts.note(tx, { ...actOf(accountId, reservationId), action: 'report-refund', before: { state }, after });
     return null;
   }
 }

@@ -79,9 +79,9 @@ describe('a refund that is pending', () => {
         [paymentId],
       )
     )[0];
-  const closings = (rid: string) =>
+  const closings = (reservationId: string) =>
     harness.at.service.heard.flatMap(({ name, body }) =>
-      name === 'order.closed' ? body.orders.filter((order) => order.rid === rid) : [],
+      name === 'order.closed' ? body.orders.filter((order) => order.rid === reservationId) : [],
     );
 
   it('ends the order and tells the buyer only when it has succeeded', async () => {

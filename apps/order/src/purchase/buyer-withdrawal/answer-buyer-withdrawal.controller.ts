@@ -31,11 +31,11 @@ export class AnswerBuyerWithdrawalController {
   @Answers('answerBuyerWithdrawal')
   answer({
     actor,
-    path: { id: rid },
+    path: { id: reservationId },
     body: { number },
   }: RequestOf<'answerBuyerWithdrawal'>): Promise<ResponseOf<'answerBuyerWithdrawal'>> {
     return this.database.transaction(async (tx) => {
-      const found = await this.staffOrders.lock(tx, actor, rid);
+      const found = await this.staffOrders.lock(tx, actor, reservationId);
       if ('ok' in found) return found;
       const { order } = found;
       const declared = (await readOrderLinesOf(tx, order)).declared.find((one) => one.number === number);
@@ -44,7 +44,12 @@ export class AnswerBuyerWithdrawalController {
         await markResponded(tx, order, number);
         await this.announcer.changed(tx, [order]);
         const { accountId } = actor;
-        await this.acts.note(tx, { accountId, action: 'answer-buyer-withdrawal', subject: rid, after: { number } });
+        await this.acts.note(tx, {
+          accountId,
+          action: 'answer-buyer-withdrawal',
+          subject: reservationId,
+          after: { number },
+        });
       }
       return accept(buyerWithdrawalsOf(order, await readOrderLinesOf(tx, order)));
     });

@@ -62,8 +62,19 @@ async function addToOrder(tx: Transaction, order: OrderRow, units: RefundedUnits
   return { ...order, refundedUnits };
 }
 
-const entriesOf = ({ lane, rid }: OrderRow, entry: 'RELEASE' | 'BURN', units: readonly ItemQuantity[]): LedgerEntry[] =>
-  units.map(({ itemId, quantity }) => ({ lane, operationId: rid, itemId, entry, quantity, soldBefore: true }));
+const entriesOf = (
+  { lane, rid: reservationId }: OrderRow,
+  entry: 'RELEASE' | 'BURN',
+  units: readonly ItemQuantity[],
+): LedgerEntry[] =>
+  units.map(({ itemId, quantity }) => ({
+    lane,
+    operationId: reservationId,
+    itemId,
+    entry,
+    quantity,
+    soldBefore: true,
+  }));
 
 /**
  * In Redis, the reservation holds all of its units until the order ends, so freed units return as a larger allotment. If the

@@ -218,12 +218,14 @@ describe('the units', () => {
     expect(ofItem(1).map(({ state, ahead }) => ahead ?? state)).toEqual([won, won, 0, 1]);
     expect(ofItem(2).map(({ state, ahead }) => ahead ?? state)).toEqual([won, 0, 1, 2]);
     expect((await raffle.view()).items[0]).toMatchObject({ units: 2, unpaid: 2, lastNumber: ofItem(1)[1]!.number });
-    const { reservationId: rid } = ofItem(2)[0]!;
+    const { reservationId } = ofItem(2)[0]!;
     const winner = accounts[entries.indexOf(ofItem(2)[0]!)]!;
     await eventually(() =>
-      expect(heard.created).toContainEqual(expect.objectContaining({ rid, accountId: winner, won: true })),
+      expect(heard.created).toContainEqual(
+        expect.objectContaining({ rid: reservationId, accountId: winner, won: true }),
+      ),
     );
-    const reservedAtMs = (await at.row({ rid: rid! })).reservedAt.getTime();
+    const reservedAtMs = (await at.row({ rid: reservationId! })).reservedAt.getTime();
     expect(accepted(await raffle.find(winner)).order).toEqual({ number: 1, reservedAtMs });
     expect(accepted(await raffle.find(winner.toUpperCase())).order).toBeNull();
     const { saleId } = raffle;
@@ -270,10 +272,12 @@ describe('the units', () => {
     const raffle = await TestRaffle.open(at, [1]);
     await raffle.crowd(3);
     const drawn = await raffle.draw();
-    const rid = (await raffle.entry(drawn[0]!)).reservationId!;
-    await at.database.transaction((tx) => at.purchaseService.markPaid(tx, raffle.saleId, [rid]));
+    const reservationId = (await raffle.entry(drawn[0]!)).reservationId!;
+    await at.database.transaction((tx) => at.purchaseService.markPaid(tx, raffle.saleId, [reservationId]));
     const items = [{ itemId: raffle.item(1), quantity: 1 }];
-    await at.database.transaction((tx) => at.service.get(DropUnits).refund(tx, rid, { items, cause: 'refund' }));
+    await at.database.transaction((tx) =>
+      at.service.get(DropUnits).refund(tx, reservationId, { items, cause: 'refund' }),
+    );
     await raffle.run();
     expect(await raffle.states(drawn)).toEqual([won, won, waiting]);
   });

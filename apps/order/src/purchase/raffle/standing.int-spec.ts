@@ -19,8 +19,8 @@ const [won, waiting] = ['WON', 'WAITING'];
 const entriesOf = (raffle: TestRaffle, accounts: readonly string[]) =>
   Promise.all(accounts.map((account) => raffle.entry(account)));
 const orderOf = async (raffle: TestRaffle, accountId: string) => {
-  const rid = (await raffle.entry(accountId)).reservationId!;
-  return { saleId: raffle.saleId, rid, accountId };
+  const reservationId = (await raffle.entry(accountId)).reservationId!;
+  return { saleId: raffle.saleId, rid: reservationId, accountId };
 };
 
 describe('a winner', () => {
@@ -39,8 +39,8 @@ describe('a winner', () => {
     const drawn = await raffle.draw();
     await raffle.run();
     expect(await raffle.states(drawn)).toEqual([won, waiting, waiting, waiting]);
-    const { rid } = await orderOf(raffle, drawn[0]!);
-    await at.database.transaction((tx) => at.purchaseService.markPaid(tx, saleId, [rid]));
+    const { rid: reservationId } = await orderOf(raffle, drawn[0]!);
+    await at.database.transaction((tx) => at.purchaseService.markPaid(tx, saleId, [reservationId]));
     await raffle.run();
     expect(await raffle.states(drawn)).toEqual([won, waiting, waiting, waiting]);
     await upload(2);

@@ -23,18 +23,18 @@ export class StaffOrders {
     readonly limit: SupportLimit,
   ) {}
 
-  find(actor: Actor, rid: string): Promise<FoundOrder | Refusal> {
-    return this.database.transaction((tx) => this.lock(tx, actor, rid));
+  find(actor: Actor, reservationId: string): Promise<FoundOrder | Refusal> {
+    return this.database.transaction((tx) => this.lock(tx, actor, reservationId));
   }
 
   /** Locks the order's lane, so that its sale is not purged meanwhile. Another merchant's order is NOT_FOUND. */
-  async lock(tx: Transaction, actor: Actor, rid: string): Promise<FoundOrder | Refusal> {
-    const saleId = saleOfReservation(rid);
+  async lock(tx: Transaction, actor: Actor, reservationId: string): Promise<FoundOrder | Refusal> {
+    const saleId = saleOfReservation(reservationId);
     if (saleId === null) return noSuchOrder();
-    const [found] = await this.orders.read(tx, saleId, [rid]);
+    const [found] = await this.orders.read(tx, saleId, [reservationId]);
     if (found) await lockStock(tx, saleId, new Map([[found.lane, []]]));
     if (await findPurge(tx, saleId)) return refuse('NOT_FOUND', 'records-deleted');
-    const [order, sale] = [await this.orders.lock(tx, rid), await this.sales.read(tx, saleId)];
+    const [order, sale] = [await this.orders.lock(tx, reservationId), await this.sales.read(tx, saleId)];
     return order && sale && maySeeSale(actor, sale) ? { order, sale } : noSuchOrder();
   }
 }

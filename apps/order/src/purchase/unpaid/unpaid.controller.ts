@@ -40,8 +40,13 @@ export class UnpaidController {
       const forgiven = await this.unpaid.forgive(tx, saleId, accountId);
       await this.announcer.sync(tx, forgiven);
       // The subject is the order, so that an erasure of the buyer finds the reason.
-      for (const { rid } of forgiven)
-        await this.acts.note(tx, { accountId: actor.accountId, action: 'forgive-unpaid', subject: rid, reason });
+      for (const { rid: reservationId } of forgiven)
+        await this.acts.note(tx, {
+          accountId: actor.accountId,
+          action: 'forgive-unpaid',
+          subject: reservationId,
+          reason,
+        });
       return responseOf(await this.unpaid.inSale(tx, saleId, accountId));
     });
   }

@@ -32,16 +32,16 @@ const forgive = (saleId: string, accountId: string) =>
   at.get(UnpaidController).forgive(callOf({ actor, path: { accountId }, body: { saleId, reason: 'asked' } }));
 
 /** Whether the order counts for Redis: by the last message about it, and by the rows of a rebuild and of a repair. */
-async function sentToRedis(saleId: string, rid: string): Promise<boolean[]> {
+async function sentToRedis(saleId: string, reservationId: string): Promise<boolean[]> {
   const store = new SyncRowStore(at.database);
   const sent = (await at.messages('sync-stock', saleId)).flatMap(({ rows }) => rows);
   const ways = [
     sent,
     (await store.page(saleId, 0, null, 100)).rows,
-    await store.ofReservations(at.database, saleId, [rid]),
+    await store.ofReservations(at.database, saleId, [reservationId]),
   ];
   return ways
-    .map((rows) => rows.findLast((row) => row.rid === rid)!)
+    .map((rows) => rows.findLast((row) => row.rid === reservationId)!)
     .map((row) => row.countsAsUnpaid ?? (!row.settled || row.abandoned === true));
 }
 
@@ -144,9 +144,9 @@ describe('unpaid reservations', () => {
 
   it('add nothing to the messages of a sale without the limit', async () => {
     const [saleId, limited] = [await at.sale(), await limitedSale(3)];
-    const rid = await order(saleId, 'ann');
-    await at.close(saleId, [rid]);
-    expect(await sentToRedis(saleId, rid)).toEqual([false, false, false]);
+    const reservationId = await order(saleId, 'ann');
+    await at.close(saleId, [reservationId]);
+    expect(await sentToRedis(saleId, reservationId)).toEqual([false, false, false]);
     expect(await count(saleId, 'ann')).toMatchObject({ code: 'NOT_FOUND' });
     const loads = await at.sales.laneLoads(
       at.database,
@@ -157,8 +157,8 @@ describe('unpaid reservations', () => {
 
   it('of all spellings are forgiven once, in one sale, without the open ones', async () => {
     const [saleId, other] = [await limitedSale(3), await limitedSale(1)];
-    const rids = [await order(saleId, 'Eve@shop.example'), await order(saleId, 'eve@Shop.example')];
-    await at.close(saleId, rids);
+    const reservationIds = [await order(saleId, 'Eve@shop.example'), await order(saleId, 'eve@Shop.example')];
+    await at.close(saleId, reservationIds);
     await order(saleId, 'eve@shop.example');
     await at.close(other, [await order(other, 'eve@shop.example')]);
     expect(await count(saleId, 'EVE@shop.example')).toMatchObject({ value: { open: 1, abandoned: 2, left: 0 } });
@@ -167,10 +167,12 @@ describe('unpaid reservations', () => {
       { saleId, open: 1, abandoned: 0, left: 2 },
       { saleId: other, open: 0, abandoned: 1, left: 0 },
     ]);
-    expect(await sentToRedis(saleId, rids[0]!)).toEqual([false, false, false]);
+    expect(await sentToRedis(saleId, reservationIds[0]!)).toEqual([false, false, false]);
     const acts = await at.database.query<{ body: string }>(`SELECT body FROM outbox WHERE name = 'admin.acted'`);
     const subjects = acts.map(({ body }) => String(JSON.parse(body).subject));
-    expect(subjects.filter((rid) => rid.startsWith(saleId) || rid.startsWith(other)).sort()).toEqual(rids);
+    expect(
+      subjects.filter((reservationId) => reservationId.startsWith(saleId) || reservationId.startsWith(other)).sort(),
+    ).toEqual(reservationIds);
   });
 
   it('are not forgiven when the sale is over', async () => {

@@ -71,12 +71,12 @@ export class WaitlistStore {
   async orderOf(
     from: Transaction | Database,
     saleId: string,
-    rid: string,
+    reservationId: string,
   ): Promise<{ number: number; reservedAtMs: number } | null> {
     const [order] = await from.query<{ number: number; reservedAt: Date }>({
       name: 'wish-order',
       text: 'SELECT number::float8 AS number, reserved_at AS "reservedAt" FROM orders WHERE sale_id = $1 AND rid = $2',
-      values: [saleId, rid],
+      values: [saleId, reservationId],
     });
     return order ? { number: order.number, reservedAtMs: order.reservedAt.getTime() } : null;
   }

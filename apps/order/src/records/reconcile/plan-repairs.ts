@@ -46,14 +46,14 @@ export function planRepairs(drifts: readonly Drift[], evidence: Evidence): Diffe
 
 /** Reservations have versions: Redis accepts Postgres's state only if it is newer. */
 const plans: Record<DriftKind, (drift: Drift, evidence: Evidence, all: readonly Drift[]) => Plan | null> = {
-  'in-two-lanes': ({ subject: rid, lane }, evidence) => {
+  'in-two-lanes': ({ subject: reservationId, lane }, evidence) => {
     const held = [...evidence.redis].flatMap(([lane, { rows }]) =>
-      rows.has(rid) ? [`lane ${lane}: ${rowText(rows.get(rid))}`] : [],
+      rows.has(reservationId) ? [`lane ${lane}: ${rowText(rows.get(reservationId))}`] : [],
     );
-    const order = evidence.postgres.get(rid);
+    const order = evidence.postgres.get(reservationId);
     // The wrong lane is the one in which Postgres does not have the order.
     const wrong = order
-      ? [...evidence.redis].find(([lane, { rows }]) => lane !== order.lane && rows.has(rid))?.[0]
+      ? [...evidence.redis].find(([lane, { rows }]) => lane !== order.lane && rows.has(reservationId))?.[0]
       : lane;
     return held.length > 1
       ? {
@@ -64,16 +64,16 @@ const plans: Record<DriftKind, (drift: Drift, evidence: Evidence, all: readonly 
         }
       : null;
   },
-  'no-order': ({ subject: rid, lane }, evidence) => {
-    const [row, order] = [redisRow(evidence, lane, rid), evidence.postgres.get(rid)];
+  'no-order': ({ subject: reservationId, lane }, evidence) => {
+    const [row, order] = [redisRow(evidence, lane, reservationId), evidence.postgres.get(reservationId)];
     if (!row?.holds || order) return null;
     const repair = row.version > 0 ? 'operator' : row.overdue ? 'republish' : 'wait';
     return { mend: repair, lane, redis: rowText(row), postgres: rowText(order) };
   },
   'held-in-redis': byVersion,
   'held-in-postgres': byVersion,
-  'not-in-redis': ({ subject: rid }, evidence) => {
-    const order = evidence.postgres.get(rid);
+  'not-in-redis': ({ subject: reservationId }, evidence) => {
+    const order = evidence.postgres.get(reservationId);
     return order?.holds ? { mend: 'resend', lane: order.lane, redis: 'nothing', postgres: rowText(order) } : null;
   },
   available: ({ subject: itemId, lane }, evidence, all) => {
@@ -88,8 +88,8 @@ const plans: Record<DriftKind, (drift: Drift, evidence: Evidence, all: readonly 
   },
 };
 
-function byVersion({ subject: rid, lane }: Drift, evidence: Evidence): Plan | null {
-  const [row, order] = [redisRow(evidence, lane, rid), evidence.postgres.get(rid)];
+function byVersion({ subject: reservationId, lane }: Drift, evidence: Evidence): Plan | null {
+  const [row, order] = [redisRow(evidence, lane, reservationId), evidence.postgres.get(reservationId)];
   if (!row || !order || row.holds === order.holds) return null;
   const repair = order.version > row.version && order.lane === lane ? 'resend' : 'reload';
   return { mend: repair, lane, redis: rowText(row), postgres: rowText(order) };
@@ -113,15 +113,15 @@ function counterRepair(
 function heldMore(itemId: string, lane: number, evidence: Evidence, all: readonly Drift[]): number {
   const units = (items: readonly ItemQuantity[]): number =>
     items.reduce((sum, item) => sum + (item.itemId === itemId ? item.quantity : 0), 0);
-  const rids = new Set(all.filter(({ kind }) => kind !== 'available').map(({ subject }) => subject));
-  return [...rids].reduce((sum, rid) => {
-    const [row, order] = [redisRow(evidence, lane, rid), evidence.postgres.get(rid)];
+  const reservationIds = new Set(all.filter(({ kind }) => kind !== 'available').map(({ subject }) => subject));
+  return [...reservationIds].reduce((sum, reservationId) => {
+    const [row, order] = [redisRow(evidence, lane, reservationId), evidence.postgres.get(reservationId)];
     return sum + (row?.holds ? units(row.items) : 0) - (order?.holds && order.lane === lane ? units(order.items) : 0);
   }, 0);
 }
 
-const redisRow = (evidence: Evidence, lane: number | null, rid: string): RecalledRow | undefined =>
-  lane === null ? undefined : evidence.redis.get(lane)?.rows.get(rid);
+const redisRow = (evidence: Evidence, lane: number | null, reservationId: string): RecalledRow | undefined =>
+  lane === null ? undefined : evidence.redis.get(lane)?.rows.get(reservationId);
 
 function rowText(row: RecalledRow | LaneRow | undefined): string {
   if (!row) return 'nothing';

@@ -82,10 +82,12 @@ export class ReconcileSale {
     drifts: readonly Drift[],
     { records }: Reading,
   ): Promise<Evidence | 'unreachable'> {
-    const rids = [...new Set(drifts.filter(({ kind }) => kind !== 'available').map(({ subject }) => subject))];
+    const reservationIds = [
+      ...new Set(drifts.filter(({ kind }) => kind !== 'available').map(({ subject }) => subject)),
+    ];
     const redis = new Map<number, LaneEvidence>();
     for (const { lane, record } of records.redis as RedisLane[]) {
-      const recalled = await this.redis.recall(saleId, lane, rids);
+      const recalled = await this.redis.recall(saleId, lane, reservationIds);
       if (recalled === 'unreachable') return recalled;
       redis.set(lane, {
         rows: new Map(recalled.rows.map((row) => [row.rid, row])),
@@ -96,7 +98,9 @@ export class ReconcileSale {
     const free = new Map(records.postgres.free.map((one) => [`${one.lane}/${one.itemId}`, one.free]));
     return {
       redis,
-      postgres: new Map((await this.rows.ofReservations(this.database, saleId, rids)).map((row) => [row.rid, row])),
+      postgres: new Map(
+        (await this.rows.ofReservations(this.database, saleId, reservationIds)).map((row) => [row.rid, row]),
+      ),
       allotments: (await this.rows.allotments(this.database, saleId)).map((one) => ({
         ...one,
         free: free.get(`${one.lane}/${one.itemId}`) ?? 0,

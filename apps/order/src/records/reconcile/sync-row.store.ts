@@ -52,14 +52,18 @@ export class SyncRowStore {
   }
 
   /** The reservations that Postgres has decided. */
-  async ofReservations(from: Database | Transaction, saleId: string, rids: readonly string[]): Promise<LaneRow[]> {
+  async ofReservations(
+    from: Database | Transaction,
+    saleId: string,
+    reservationIds: readonly string[],
+  ): Promise<LaneRow[]> {
     const orders = await from.query<CountedOrder>(
       `SELECT ${orderColumns}, ${countedColumns} FROM orders o WHERE o.sale_id = $1 AND o.rid = ANY($2)`,
-      [saleId, rids],
+      [saleId, reservationIds],
     );
     const takeBacks = await from.query<TakenBack>(
       `SELECT ${takenBackColumns} FROM ${decidedTakeBacks} AND rid = ANY($2)`,
-      [saleId, rids],
+      [saleId, reservationIds],
     );
     return [
       ...orders.map((order) => ({ ...syncRow(order), lane: order.lane })),
