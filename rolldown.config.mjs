@@ -20,10 +20,10 @@ const copyAssets = {
     mkdirSync(dir, { recursive: true });
     for (const file of globSync(`${root}/src/**/*.{lua,sql,html}`)) cpSync(file, path.join(dir, path.basename(file)));
     if (app === 'gateway') {
-      const { joinDocument } = await import(pathToFileURL(`${root}/src/openapi/openapi.files.ts`).href);
+      const { joinDocument } = await import(pathToFileURL(`${root}/src/openapi/openapi-files.ts`).href);
       writeFileSync(path.join(dir, 'openapi.json'), JSON.stringify(joinDocument()));
     }
-    for (const file of globSync(`${root}/src/**/*.worker.ts`)) {
+    for (const file of globSync(`${root}/src/**/*-worker.ts`)) {
       const source = readFileSync(file, 'utf8');
       if (/ from '(?:node:worker_threads|sharp)'/.test(source))
         writeFileSync(

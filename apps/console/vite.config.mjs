@@ -1,6 +1,6 @@
 import { defineConfig, mergeConfig } from 'vite';
-import { pagesConfig } from '../../libs/pages/vite.pages.mjs';
-import { regions } from '../../libs/pages/vite.regions.mjs';
+import { pagesConfig } from '../../libs/pages/vite-pages.mjs';
+import { regions } from '../../libs/pages/vite-regions.mjs';
 
 export default defineConfig(({ mode }) =>
   mergeConfig(pagesConfig('console', mode), {

@@ -1,8 +1,8 @@
 import { defineConfig, mergeConfig } from 'vite';
-import { pagesConfig } from '../../libs/pages/vite.pages.mjs';
-import { regions } from '../../libs/pages/vite.regions.mjs';
-import { languages } from './vite.languages.mjs';
-import { preview } from './vite.preview.mjs';
+import { pagesConfig } from '../../libs/pages/vite-pages.mjs';
+import { regions } from '../../libs/pages/vite-regions.mjs';
+import { languages } from './vite-languages.mjs';
+import { preview } from './vite-preview.mjs';
 
 /** Vite's code for loading a script later also loads its styles. Ours have none, and each page would load this code first. */
 const plainImports = {

@@ -1,4 +1,4 @@
-# As tools/local-platform/src/observe/prometheus.server.ts writes it for a platform without containers.
+# As tools/local-platform/src/observe/prometheus-server.ts writes it for a platform without containers.
 global: { scrape_interval: 5s, scrape_timeout: 4s, evaluation_interval: 5s }
 rule_files: [rules/*.yaml]
 alerting:

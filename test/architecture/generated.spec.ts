@@ -1,7 +1,7 @@
 import { writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { describe, expect, it } from '@jest/globals';
-import { document } from '../../apps/gateway/src/openapi/openapi.document.js';
+import { document } from '../../apps/gateway/src/openapi/openapi-document.js';
 import { chartFiles } from '../deploy/chart-schema.js';
 import { addressCode } from '../support/address-code.js';
 import { codeOf } from '../support/api-code.js';

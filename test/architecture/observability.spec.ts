@@ -1,7 +1,7 @@
 import { describe, expect, it } from '@jest/globals';
 import path from 'node:path';
 import { parse } from 'yaml';
-import { document } from '../../apps/gateway/src/openapi/openapi.document.js';
+import { document } from '../../apps/gateway/src/openapi/openapi-document.js';
 import { metricsOf, syntaxError, withoutVariables, type Rule, type RuleFile } from '../support/promql.js';
 import { files } from './source.js';
 

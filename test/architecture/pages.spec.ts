@@ -3,7 +3,7 @@ import path from 'node:path';
 import { describe, expect, it } from '@jest/globals';
 import { allTerms, switches } from '@floodgate/contracts';
 import { retention } from '@floodgate/platform';
-import { joinDocument } from '../../apps/gateway/src/openapi/openapi.files.js';
+import { joinDocument } from '../../apps/gateway/src/openapi/openapi-files.js';
 import { commands } from '../../apps/cli/src/commands.js';
 import { evidencePages } from '../../tools/bench/src/evidence/evidence-pages.js';
 import { commandGroups } from '../../tools/commands/src/command-help.js';
@@ -24,7 +24,7 @@ import { files, root } from './source.js';
 const load = (name: string): Promise<any> => import(name);
 const race: RaceTables = await load('../../apps/order/src/payment/race/payment-race.ts');
 const contract = joinDocument() as ApiDocument;
-const { neededEvents } = await load('../../libs/payment-providers/src/stripe/stripe.events.ts');
+const { neededEvents } = await load('../../libs/payment-providers/src/stripe/stripe-events.ts');
 
 /** Pages that are generated from tables in the code. `npm run docs` runs this test with WRITE_PAGES to write them. */
 const pages: Record<string, () => string> = {

@@ -4,7 +4,7 @@ import { files, type SourceFile } from './source.js';
 
 // These habits make a file look shorter than it is. A file that passes its limit is split by its jobs instead.
 const code = files('{apps,libs,tools,test}/**/*.{ts,tsx,mjs}').filter(
-  (file) => !/\.(d|generated|mutants)\.ts$/.test(file.path),
+  (file) => !/(\.d|\.generated|-mutants)\.ts$/.test(file.path),
 );
 
 /** Each rule returns the lines that break it. It must find `broken`, and must not find `allowed`. */

@@ -14,7 +14,7 @@ interface Transitions {
 // Imported by a variable name, so that the compiler does not include the apps in this project.
 const load = (path: string): Promise<any> => import(path);
 const { PurchaseSaga } = await load('../../apps/order/src/purchase/place-order/purchase.saga.ts');
-const order: Transitions = await load('../../apps/order/src/purchase/order/order.transitions.ts');
+const order: Transitions = await load('../../apps/order/src/purchase/order/order-transitions.ts');
 // Only the table is checked, so its dependencies can be empty.
 const steps: SagaStep[] = new PurchaseSaga({}, {}, {}, {}, {}).steps;
 

@@ -1,7 +1,7 @@
 import { gzipSync } from 'node:zlib';
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import type { Browser, Page, Request } from 'playwright-core';
-import { operationOf } from '../../apps/gateway/src/openapi/openapi.document.js';
+import { operationOf } from '../../apps/gateway/src/openapi/openapi-document.js';
 import { Api } from '../support/api.js';
 import { startBrowser } from '../support/browser.js';
 import { sharedPlatform, type Platform } from '../support/platform.js';

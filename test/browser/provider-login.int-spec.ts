@@ -3,7 +3,7 @@ import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it } from
 import { accept } from '@floodgate/contracts';
 import type { Browser, BrowserContext, Page } from 'playwright-core';
 import { FakeClient } from '../../apps/gateway/src/testing/fake.client.js';
-import { aSale, hour, startGateway, testConfig, type Gateway } from '../../apps/gateway/src/testing/gateway.fixture.js';
+import { aSale, hour, startGateway, testConfig, type Gateway } from '../../apps/gateway/src/testing/gateway-fixture.js';
 import { repositoryRoot } from '../../tools/local-platform/src/config.js';
 import { startBrowser } from '../support/browser.js';
 import { IdentityProvider } from '../support/identity-provider.js';

@@ -5,7 +5,7 @@ import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { loadToolsConfig, repositoryRoot } from '../../tools/local-platform/src/config.js';
 import { rulesDir } from '../../tools/local-platform/src/observe/observer.js';
-import { providePrometheus } from '../../tools/local-platform/src/observe/prometheus.programs.js';
+import { providePrometheus } from '../../tools/local-platform/src/observe/prometheus-programs.js';
 import { floodgateDir } from '../../tools/local-platform/src/supervisor/clone-platform.js';
 
 const testsDir = path.join(repositoryRoot(), 'deploy', 'prometheus', 'tests');

@@ -15,9 +15,9 @@ import {
   type Manifest,
   type Rendering,
 } from './manifests.js';
-import { monitoringPolicies } from './monitoring.policies.js';
+import { monitoringPolicies } from './monitoring-policies.js';
 import { admits, mayReach } from './network.js';
-import { scrapingPolicies } from './scraping.policies.js';
+import { scrapingPolicies } from './scraping-policies.js';
 
 function run(program: string, ...args: string[]): { status: number | null; output: string } {
   const { status, stdout, stderr } = spawnSync(provideProgram(program), args, { cwd: root, encoding: 'utf8' });

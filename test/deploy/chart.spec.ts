@@ -13,7 +13,7 @@ import {
   type Manifest,
   type Rendering,
 } from './manifests.js';
-import { commandsOf, scriptsOf } from './page.commands.js';
+import { commandsOf, scriptsOf } from './page-commands.js';
 
 const deploymentOf = (rendering: Rendering, service: string): Manifest =>
   named(readManifests(rendering), `Deployment/${service}`);

@@ -1,6 +1,6 @@
 import { describe, expect, it } from '@jest/globals';
-import { commandsOf, scriptsOf, type Command } from './page.commands.js';
-import { FakeCluster } from './fake.cluster.js';
+import { commandsOf, scriptsOf, type Command } from './page-commands.js';
+import { FakeCluster } from './fake-cluster.js';
 import { envOf, named, readManifests } from './manifests.js';
 
 const scripts = scriptsOf('docs/operate/deploy.md');

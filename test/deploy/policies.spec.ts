@@ -11,14 +11,14 @@ import {
   type Rendering,
 } from './manifests.js';
 import { mistakes } from './mistakes.js';
-import { monitoringPolicies } from './monitoring.policies.js';
+import { monitoringPolicies } from './monitoring-policies.js';
 import { policies, type Policy } from './policies.js';
-import { productionPolicies } from './production.policies.js';
+import { productionPolicies } from './production-policies.js';
 import { removals } from './removals.js';
-import { scrapingMistakes } from './scraping.mistakes.js';
-import { scrapingPolicies } from './scraping.policies.js';
-import { upkeepMistakes } from './upkeep.mistakes.js';
-import { upkeepPolicies } from './upkeep.policies.js';
+import { scrapingMistakes } from './scraping-mistakes.js';
+import { scrapingPolicies } from './scraping-policies.js';
+import { upkeepMistakes } from './upkeep-mistakes.js';
+import { upkeepPolicies } from './upkeep-policies.js';
 
 const everywhere: Record<string, Policy> = { ...policies, ...upkeepPolicies };
 const inProduction: Record<string, Policy> = {

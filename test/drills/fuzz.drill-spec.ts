@@ -2,7 +2,7 @@ import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import { Ajv2020 } from 'ajv/dist/2020.js';
 import formats from 'ajv-formats';
 import fc from 'fast-check';
-import { joinDocument } from '../../apps/gateway/src/openapi/openapi.files.js';
+import { joinDocument } from '../../apps/gateway/src/openapi/openapi-files.js';
 import { fromSchema, hostile, spoil, type Schema } from './fuzz/from-schema.js';
 import { Api } from '../support/api.js';
 import { sharedPlatform, type Platform } from '../support/platform.js';

@@ -1,6 +1,6 @@
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import { fakeGateway } from '../browser/console/fake-gateway.js';
-import { workbook } from '../browser/console/walk/sales.walk.js';
+import { workbook } from '../browser/console/walk/sales-walk.js';
 import { looks, SceneTabs } from '../browser/scene-tabs.js';
 
 const products = 5_000;

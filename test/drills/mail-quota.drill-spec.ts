@@ -1,7 +1,7 @@
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import { FakeRobot } from '@floodgate/platform/testing';
 import pg from 'pg';
-import { MailServer } from '../../apps/notification/src/support/mail.server.js';
+import { MailServer } from '../../apps/notification/src/support/mail-server.js';
 import { Observer } from '../../tools/local-platform/src/observe/observer.js';
 import { Api, expectStatus } from '../support/api.js';
 import { eventually } from '../support/eventually.js';

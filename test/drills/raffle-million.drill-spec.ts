@@ -4,12 +4,12 @@ import { drawKey, raffleEntriesMax, raffleStatement, raffleTicket } from '@flood
 import { armFileOf } from '@floodgate/platform';
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import pg from 'pg';
-import { BeaconServer, testChain } from '../../apps/seckill/src/support/beacon.server.js';
+import { BeaconServer, testChain } from '../../apps/seckill/src/support/beacon-server.js';
 import { crashDirOf } from '../../tools/local-platform/src/supervisor/test-platform.js';
 import { Api, expectStatus, type Buyer } from '../support/api.js';
 import { eventually } from '../support/eventually.js';
 import { startPlatform, type Platform } from '../support/platform.js';
-import { WitnessServer } from '../support/witness.server.js';
+import { WitnessServer } from '../support/witness-server.js';
 
 const units = 200;
 /** The list is closed twice, and order starts twice, before the stamp is stored. */

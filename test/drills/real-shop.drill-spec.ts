@@ -3,7 +3,7 @@ import { mkdirSync } from 'node:fs';
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import { parse } from 'csv-parse/sync';
 import type { Browser, Page } from 'playwright-core';
-import { MailServer } from '../../apps/notification/src/support/mail.server.js';
+import { MailServer } from '../../apps/notification/src/support/mail-server.js';
 import { readMail, type MailContent } from '../../tools/local-platform/src/mailbox/read-mail.js';
 import { serviceNames } from '../../tools/local-platform/src/supervisor/services.js';
 import type { AppEnv } from '../../tools/local-platform/src/supervisor/test-platform.js';

@@ -4,7 +4,7 @@ import { accept } from '@floodgate/contracts';
 import { Database } from '@floodgate/platform';
 import { callOf, eventually, startService, type RunningService } from '@floodgate/platform/testing';
 import { BlockListRefresher } from '../../apps/gateway/src/entry/block-list-refresher.js';
-import { MailLoginTokens } from '../../apps/gateway/src/identity/mail-login.tokens.js';
+import { MailLoginTokens } from '../../apps/gateway/src/identity/mail-login-tokens.js';
 import { writePart } from '../../apps/gateway/src/identity/signature.js';
 import { callOperation, type Given } from '../../apps/gateway/src/testing/contract.js';
 import { FakeClient } from '../../apps/gateway/src/testing/fake.client.js';
@@ -15,7 +15,7 @@ import {
   startGateway,
   testConfig,
   type Gateway,
-} from '../../apps/gateway/src/testing/gateway.fixture.js';
+} from '../../apps/gateway/src/testing/gateway-fixture.js';
 import { AppModule } from '../../apps/promotion/src/app.module.js';
 import { entriesMax } from '../../apps/promotion/src/block-list/ended-login.store.js';
 

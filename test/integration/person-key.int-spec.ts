@@ -22,9 +22,9 @@ import { ReminderStore } from '../../apps/notification/src/remind/reminder.store
 import { UnpaidStore } from '../../apps/order/src/purchase/unpaid/unpaid.store.js';
 import { OrderListStore } from '../../apps/order/src/purchase/view/order-list.store.js';
 import { WaitlistStore } from '../../apps/order/src/purchase/waitlist/waitlist.store.js';
-import { PurchaseFixture } from '../../apps/order/src/support/purchase.fixture.js';
-import { LaneFixture } from '../../apps/seckill/src/support/lane.fixture.js';
-import { lane, redis } from '../../apps/seckill/src/support/test.lane.js';
+import { PurchaseFixture } from '../../apps/order/src/support/purchase-fixture.js';
+import { LaneFixture } from '../../apps/seckill/src/support/lane-fixture.js';
+import { lane, redis } from '../../apps/seckill/src/support/test-lane.js';
 
 let at: PurchaseFixture;
 let notification: RunningService;

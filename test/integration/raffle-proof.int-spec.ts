@@ -14,14 +14,14 @@ import {
 import { Answers } from '@floodgate/platform';
 import { afterAll, afterEach, beforeAll, describe, expect, it } from '@jest/globals';
 import { Controller } from '@nestjs/common';
-import { RaffleWitness } from '../../apps/order/src/purchase/raffle/proof/raffle.witness.js';
-import { RaffleDraw } from '../../apps/order/src/purchase/raffle/raffle.draw.js';
-import { readRaffle } from '../../apps/order/src/purchase/raffle/raffle.row.js';
+import { RaffleWitness } from '../../apps/order/src/purchase/raffle/proof/raffle-witness.js';
+import { RaffleDraw } from '../../apps/order/src/purchase/raffle/raffle-draw.js';
+import { readRaffle } from '../../apps/order/src/purchase/raffle/raffle-row.js';
 import { accepted } from '../../apps/order/src/support/accepted.js';
-import type { OrderHarness } from '../../apps/order/src/support/order.harness.js';
-import { TestRaffle } from '../../apps/order/src/support/raffle.harness.js';
-import { linesOf, SaleExportHarness, type Export, type Row } from '../../apps/order/src/support/sale-export.harness.js';
-import { signedRound, testChain } from '../../apps/seckill/src/support/beacon.server.js';
+import type { OrderHarness } from '../../apps/order/src/support/order-harness.js';
+import { TestRaffle } from '../../apps/order/src/support/raffle-harness.js';
+import { linesOf, SaleExportHarness, type Export, type Row } from '../../apps/order/src/support/sale-export-harness.js';
+import { signedRound, testChain } from '../../apps/seckill/src/support/beacon-server.js';
 import { eventually } from '../support/eventually.js';
 import {
   addFriend,
@@ -37,7 +37,7 @@ import {
   useRound,
   useTerms,
 } from '../support/forged-raffle.js';
-import { WitnessServer } from '../support/witness.server.js';
+import { WitnessServer } from '../support/witness-server.js';
 
 const verifier = path.resolve(import.meta.dirname, '../../tools/verify.mjs');
 const drawTerms = { delaySeconds: 600, chain };

@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 
 import { describe, expect, it } from '@jest/globals';
 
-import { startGateway } from '../../apps/gateway/src/testing/gateway.fixture.js';
+import { startGateway } from '../../apps/gateway/src/testing/gateway-fixture.js';
 import { openapiBreaks } from './openapi-breaks.js';
 import { releases } from './released-data.js';
 import type { Node } from './schema-shapes.js';

@@ -5,7 +5,7 @@ import {
   type OpenApiDocument,
   type Operation,
   type Parameter,
-} from '../../apps/gateway/src/openapi/openapi.document.js';
+} from '../../apps/gateway/src/openapi/openapi-document.js';
 
 const heading = '// Generated from the OpenAPI document by `npm run docs`.\n';
 

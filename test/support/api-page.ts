@@ -1,5 +1,5 @@
 import { problems } from '@floodgate/contracts';
-import { code, nameOf, SchemaWriter, sentences, type Schema } from './api-page.schemas.js';
+import { code, nameOf, SchemaWriter, sentences, type Schema } from './api-page-schemas.js';
 
 type Content = Record<string, { schema: Schema }>;
 interface HttpResponse {

@@ -11,7 +11,7 @@ import {
   rabbitmqServer,
   rabbitmqUrl,
   type RabbitmqOptions,
-} from '../../tools/local-platform/src/infra/rabbitmq.server.js';
+} from '../../tools/local-platform/src/infra/rabbitmq-server.js';
 import { searchPath } from '../../tools/local-platform/src/process/find-binary.js';
 import { freePort } from '../../tools/local-platform/src/process/free-port.js';
 import { SupervisedProcess, type ServerSpec } from '../../tools/local-platform/src/process/supervised-process.js';

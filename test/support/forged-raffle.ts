@@ -11,8 +11,8 @@ import {
   shownRound,
   type ListedRaffleEntry,
 } from '@floodgate/contracts';
-import type { Export, Row } from '../../apps/order/src/support/sale-export.harness.js';
-import { signedRound, testChain } from '../../apps/seckill/src/support/beacon.server.js';
+import type { Export, Row } from '../../apps/order/src/support/sale-export-harness.js';
+import { signedRound, testChain } from '../../apps/seckill/src/support/beacon-server.js';
 
 export const chain = { hash: testChain.hash, genesis_time: testChain.genesis_time, period: testChain.period };
 

@@ -2,7 +2,7 @@ import { randomUUID } from 'node:crypto';
 import { expect } from '@jest/globals';
 import { expectStatus, type Api } from './api.js';
 import { some, type AdminOperation } from './draft-operations.js';
-import type { RecordsStage } from './records.cases.js';
+import type { RecordsStage } from './records-cases.js';
 
 /** Its own merchant, because other tests on the same platform expect that theirs needs a second person. */
 const merchantId = `alone-${randomUUID().slice(0, 8)}`;

@@ -4,7 +4,7 @@ import { promisify } from 'node:util';
 
 import { loadToolsConfig } from '../../tools/local-platform/src/config.js';
 import { postgresAccount } from '../../tools/local-platform/src/infra/postgres-data-dir.js';
-import { postgresServer } from '../../tools/local-platform/src/infra/postgres.server.js';
+import { postgresServer } from '../../tools/local-platform/src/infra/postgres-server.js';
 import { findPostgresDir } from '../../tools/local-platform/src/process/find-binary.js';
 import { SupervisedProcess } from '../../tools/local-platform/src/process/supervised-process.js';
 import type { Platform } from './platform.js';

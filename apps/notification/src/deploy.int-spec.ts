@@ -9,7 +9,7 @@ import {
   testUrl,
 } from '@floodgate/platform/testing';
 import { Client } from 'pg';
-import { MailServer } from './support/mail.server.js';
+import { MailServer } from './support/mail-server.js';
 
 describe('a deploy while a message is being sent', () => {
   let database: Awaited<ReturnType<typeof createDatabase>>;

@@ -4,7 +4,7 @@ import { Jobs } from '@floodgate/platform';
 import { rowsRead } from '@floodgate/platform/testing';
 import { SchedulerRegistry } from '@nestjs/schedule';
 import { PaymentWebhookHandler } from './payment/race/payment-webhook-handler.js';
-import { OrderHarness, type Placed } from './support/order.harness.js';
+import { OrderHarness, type Placed } from './support/order-harness.js';
 import { paymentWebhook } from './support/payment-webhook.js';
 
 const openOrders = 2_000;

@@ -1,7 +1,7 @@
 import { createHmac } from 'node:crypto';
 import { afterAll, beforeAll, beforeEach, describe, expect, it } from '@jest/globals';
 import { eventually } from '@floodgate/platform/testing';
-import { SandboxFixture, secret, type Webhook } from './support/sandbox.fixture.js';
+import { SandboxFixture, secret, type Webhook } from './support/sandbox-fixture.js';
 
 const minuteMs = 60_000;
 

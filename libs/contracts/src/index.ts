@@ -15,7 +15,7 @@ export * from './waiting-line.js';
 export { idSchema, itemQuantitySchema } from './message-fields.js';
 export * from './messages.js';
 export type { OrderEvent } from './order-events.js';
-export { orderCreatedSample } from './order-created.sample.js';
+export { orderCreatedSample } from './order-created-sample.js';
 export * from './money.js';
 export * from './offer.js';
 export * from './order-lines.js';
@@ -25,7 +25,7 @@ export * from './person.js';
 export * from './personal-data.js';
 export * from './picture-file.js';
 export * from './pictures.js';
-export { pictureFindsMax, type PicturePart } from './requests/picture.requests.js';
+export { pictureFindsMax, type PicturePart } from './requests/picture-requests.js';
 export * from './merkle-tree.js';
 export * from './raffle.js';
 export * from './raffle-proof.js';
@@ -50,28 +50,28 @@ export * from './terms/sale-mode.js';
 export * from './terms/sale-terms.js';
 export * from './terms/term-forms.js';
 export { pageSchema, pictureSchema, textSchema } from './terms/term-kinds.js';
-export { sampleInputs } from './terms/term.sample.js';
+export { sampleInputs } from './terms/term-sample.js';
 export * from './topology.js';
 export * as View from './views.js';
 export * from './views.js';
 
-export type { ActiveKey } from './requests/api-key.requests.js';
-export type { ActiveStaffLogin } from './requests/staff.requests.js';
-export * from './requests/buyer-message.requests.js';
-export * from './requests/channel.requests.js';
-export { refuseInRaffle, refuseNoRaffle, type RaffleEntryView } from './requests/raffle.requests.js';
-export * from './requests/reminder.requests.js';
-export type { MailCheck } from './requests/mail-check.requests.js';
-export * from './requests/code.requests.js';
+export type { ActiveKey } from './requests/api-key-requests.js';
+export type { ActiveStaffLogin } from './requests/staff-requests.js';
+export * from './requests/buyer-message-requests.js';
+export * from './requests/channel-requests.js';
+export { refuseInRaffle, refuseNoRaffle, type RaffleEntryView } from './requests/raffle-requests.js';
+export * from './requests/reminder-requests.js';
+export type { MailCheck } from './requests/mail-check-requests.js';
+export * from './requests/code-requests.js';
 export { authorOf, merchantOf, webhooksMax, readsMax } from './requests/fields.js';
-export type { ForwardedName, UntypedCall } from './requests/forwarded.requests.js';
+export type { ForwardedName, UntypedCall } from './requests/forwarded-requests.js';
 export * from './requests/released-requests.js';
 export * from './requests/rights.js';
 export { merchantFor } from './requests/merchant-scope.js';
 export type { Actor } from './requests/fields.js';
-export { exportFormats, type ExportFormat } from './requests/order-export.requests.js';
-export { parcelsMax, parcelSteps, type ParcelStep } from './requests/parcel.requests.js';
-export { recallMax } from './requests/lane.requests.js';
+export { exportFormats, type ExportFormat } from './requests/order-export-requests.js';
+export { parcelsMax, parcelSteps, type ParcelStep } from './requests/parcel-requests.js';
+export { recallMax } from './requests/lane-requests.js';
 export type {
   LaneRecord,
   ProviderAmounts,
@@ -80,13 +80,13 @@ export type {
   RedisCheck,
   RedisRow,
   StockCheck,
-} from './requests/lane.requests.js';
-export type { SaleProof } from './requests/operator.requests.js';
-export { busyFrom, reserveWords } from './requests/reserve.requests.js';
-export type { Attempt, AttemptResult, BuyerAttempt, Gate, SaleAttempts } from './requests/reserve.requests.js';
-export type { SoldOrder, SoldSale, SoldSum } from './requests/sold-order.requests.js';
-export type { CreatedSale } from './requests/sale.requests.js';
-export { audienceChunkMax, foundMax, saleActions } from './requests/sale.requests.js';
+} from './requests/lane-requests.js';
+export type { SaleProof } from './requests/operator-requests.js';
+export { busyFrom, reserveWords } from './requests/reserve-requests.js';
+export type { Attempt, AttemptResult, BuyerAttempt, Gate, SaleAttempts } from './requests/reserve-requests.js';
+export type { SoldOrder, SoldSale, SoldSum } from './requests/sold-order-requests.js';
+export type { CreatedSale } from './requests/sale-requests.js';
+export { audienceChunkMax, foundMax, saleActions } from './requests/sale-requests.js';
 export * from './waves.js';
 export * from './without-blanks.js';
 export * from './doctor.js';

@@ -1,12 +1,12 @@
-import { AlipayProvider } from './alipay/alipay.provider.js';
+import { AlipayProvider } from './alipay/alipay-provider.js';
 import { credentialsHashOf } from './credentials-hash.js';
 import type { PaymentProvider } from './payment-provider.js';
 import { secondSandboxName, type ProviderSettings } from './providers.config.js';
-import { SandboxProvider } from './sandbox/sandbox.provider.js';
+import { SandboxProvider } from './sandbox/sandbox-provider.js';
 import type { StripeSessions } from './stripe/stripe-sessions.js';
-import { StripeProvider } from './stripe/stripe.provider.js';
+import { StripeProvider } from './stripe/stripe-provider.js';
 import type { WalletTrades } from './wallet/wallet-trades.js';
-import { WechatPayProvider } from './wechat-pay/wechat-pay.provider.js';
+import { WechatPayProvider } from './wechat-pay/wechat-pay-provider.js';
 
 export function configuredProviders(
   { sandbox, secondSandbox, stripe, alipay, wechatPay }: ProviderSettings,

@@ -1,9 +1,9 @@
 import { secret, secretPair } from '@floodgate/platform';
 import { z } from 'zod';
 import { alipayConfig, alipayGroup, alipaySettings } from './alipay/alipay.config.js';
-import type { AlipaySettings } from './alipay/alipay.provider.js';
-import type { SandboxSettings } from './sandbox/sandbox.provider.js';
-import type { StripeSettings } from './stripe/stripe.provider.js';
+import type { AlipaySettings } from './alipay/alipay-provider.js';
+import type { SandboxSettings } from './sandbox/sandbox-provider.js';
+import type { StripeSettings } from './stripe/stripe-provider.js';
 import {
   wechatPayConfig,
   wechatPayGroup,

@@ -1,6 +1,6 @@
 import { createHmac } from 'node:crypto';
 import { describe, expect, it } from '@jest/globals';
-import { SandboxProvider } from './sandbox/sandbox.provider.js';
+import { SandboxProvider } from './sandbox/sandbox-provider.js';
 
 const secret = 'the secret of the callbacks';
 const webhook = {

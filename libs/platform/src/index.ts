@@ -22,20 +22,20 @@ export {
   type InstanceRecord,
   type InstanceSecrets,
 } from './instance/instance.js';
-export { readInstance, writeInstance } from './instance/instance.table.js';
-export { BacklogGauges } from './jobs/backlog.gauges.js';
+export { readInstance, writeInstance } from './instance/instance-table.js';
+export { BacklogGauges } from './jobs/backlog-gauges.js';
 export { cronOptions, Job } from './jobs/job.decorator.js';
 export { Jobs } from './jobs/jobs.js';
 export { JobsModule } from './jobs/jobs.module.js';
 export { LeasedRows, neverSql } from './jobs/leased-rows.js';
-export { AmqpServerParts } from './messaging/consume/amqp.server.js';
-export { deadLinkMs } from './messaging/connection/amqp.connection.js';
+export { AmqpServerParts } from './messaging/consume/amqp-server.js';
+export { deadLinkMs } from './messaging/connection/amqp-connection.js';
 export { Broker } from './messaging/connection/broker.js';
-export { ConsumerProbes } from './messaging/consume/consumer.probes.js';
+export { ConsumerProbes } from './messaging/consume/consumer-probes.js';
 export { readReplay, type DeadLetter } from './messaging/failed/dead-letters.js';
 export { Fallback, type Transport } from './messaging/fallback/fallback.js';
 export { causeOf } from './messaging/failed/error-cause.js';
-export { DeadLetterReplayer } from './messaging/failed/dead-letter.replayer.js';
+export { DeadLetterReplayer } from './messaging/failed/dead-letter-replayer.js';
 export {
   Answers,
   Consume,
@@ -45,12 +45,12 @@ export {
   type DeliveryOf,
   type InstanceDeliveryOf,
   type Verdict,
-} from './messaging/consume/handler.decorators.js';
-export { encodeBody, type Delivery } from './messaging/message.codec.js';
-export { parseBy } from './messaging/schema.check.js';
+} from './messaging/consume/handler-decorators.js';
+export { encodeBody, type Delivery } from './messaging/message-codec.js';
+export { parseBy } from './messaging/schema-check.js';
 export { Publisher } from './messaging/publish/publisher.js';
-export { QueueInspector } from './messaging/consume/queue.inspector.js';
-export { RetryQueues } from './messaging/failed/retry.queues.js';
+export { QueueInspector } from './messaging/consume/queue-inspector.js';
+export { RetryQueues } from './messaging/failed/retry-queues.js';
 export { RequestClient } from './messaging/request/request.client.js';
 export {
   OutboundClient,
@@ -61,7 +61,7 @@ export {
 export { outboundConfig } from './outbound/outbound.config.js';
 export { isPublicAddress } from './outbound/public-address.js';
 export { OutboxModule } from './outbox/outbox.module.js';
-export { outboxOriginSql, outboxTableSql } from './outbox/outbox.sql.js';
+export { outboxOriginSql, outboxTableSql } from './outbox/outbox-sql.js';
 export { Outbox } from './outbox/outbox.js';
 export { Database, Transaction, type Statement, type TransactionOptions } from './postgres/database.js';
 export {
@@ -79,7 +79,7 @@ export { serverTime } from './postgres/entity-source.js';
 export { isMigration, migrateOnly, migrationConfigSchema, postgresConfig } from './postgres/migrate-only.js';
 export type { Migration } from './postgres/migration.js';
 export { migrate } from './postgres/migrations.js';
-export { isRetryable, sqlState } from './postgres/postgres.errors.js';
+export { isRetryable, sqlState } from './postgres/postgres-errors.js';
 export { PostgresModule, type PostgresOptions } from './postgres/postgres.module.js';
 export { numbers, texts } from './postgres/sql-array.js';
 export { stateIs, stateIsAny } from './postgres/state-is.js';
@@ -88,7 +88,7 @@ export { deleteOldRows } from './retention/retention.job.js';
 export { retention, type RetentionRule } from './retention/retention.js';
 export { searchQuery, searchWords } from './search-words.js';
 export { createRedis, createRedisCluster } from './redis/redis.client.js';
-export { InternalRoutes, type InternalResponse, type InternalRequest } from './shutdown/internal.routes.js';
+export { InternalRoutes, type InternalResponse, type InternalRequest } from './shutdown/internal-routes.js';
 export { Readiness } from './shutdown/readiness.js';
 export { runService } from './shutdown/run-service.js';
 export { ServiceModule } from './shutdown/service.module.js';

@@ -49,7 +49,7 @@ describe('the help of the commands of this repository', () => {
   it.each(['start', 'up', 'down', 'infra', 'walk', 'chaos', 'bench', 'audit', 'reconcile', 'payments', 'codes'])(
     'has the flags that the code of %s reads',
     (name) => {
-      const { text } = files(`tools/commands/src/commands/${name}.command.ts`)[0]!;
+      const { text } = files(`tools/commands/src/commands/${name}-command.ts`)[0]!;
       const parsed = [...text.matchAll(/([\w-]+)'?: (?:text\b|\{ type: '(?:string|boolean)')/g)];
       const inUsage = flagsIn(/const usage =\s+'(.*)'/.exec(text)?.[1] ?? '');
       const read = parsed.length > 0 ? parsed.map((match) => `--${match[1]!}`) : inUsage;

@@ -1,5 +1,5 @@
 import { describe, expect, it } from '@jest/globals';
-import { firstStates, orderTransitions } from '../../../apps/order/src/purchase/order/order.transitions.js';
+import { firstStates, orderTransitions } from '../../../apps/order/src/purchase/order/order-transitions.js';
 import { files } from '../source.js';
 
 const { text: page } = files('docs/understand/architecture.md')[0]!;

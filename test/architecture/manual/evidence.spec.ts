@@ -7,7 +7,7 @@ import { evidencePages, storeEvidence } from '../../../tools/bench/src/evidence/
 import { evidenceOf } from '../../../tools/bench/src/evidence/evidence.js';
 import { openingEvidenceOf } from '../../../tools/bench/src/evidence/opening-evidence.js';
 import type { Measurement } from '../../../tools/bench/src/measurement.js';
-import { readArguments } from '../../../tools/commands/src/commands/bench.command.js';
+import { readArguments } from '../../../tools/commands/src/commands/bench-command.js';
 import { root } from '../source.js';
 
 const measurement = (audit: Measurement['audit']): Measurement => ({

@@ -1,7 +1,7 @@
-import type { BrokenPaymentPromise, PaymentBounds, PaymentGuard } from './payment.model.js';
-import type { BrokenPromise } from './reservation.model.js';
-import type { Bounds, Guard } from './reservation.state.js';
-import type { BrokenTimesPromise, TimesGuard } from './times.model.js';
+import type { BrokenPaymentPromise, PaymentBounds, PaymentGuard } from './payment-model.js';
+import type { BrokenPromise } from './reservation-model.js';
+import type { Bounds, Guard } from './reservation-state.js';
+import type { BrokenTimesPromise, TimesGuard } from './times-model.js';
 
 interface World<B> {
   /** The faults, for docs/reference/model.md. */

@@ -12,10 +12,10 @@ import {
   timesGuards,
   timesWorld,
 } from './guards.js';
-import { paymentModel, type PaymentGuard } from './payment.model.js';
-import { reservationModel } from './reservation.model.js';
-import type { Guard } from './reservation.state.js';
-import { timesModel, type TimesGuard } from './times.model.js';
+import { paymentModel, type PaymentGuard } from './payment-model.js';
+import { reservationModel } from './reservation-model.js';
+import type { Guard } from './reservation-state.js';
+import { timesModel, type TimesGuard } from './times-model.js';
 
 /** `npm run model` uses the large bounds. */
 const size = process.env['MODEL_BOUNDS'] === 'large' ? 'large' : 'small';

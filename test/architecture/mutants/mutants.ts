@@ -4,7 +4,7 @@ import type { Mutant } from '../../../tools/commands/src/mutants/mutant.js';
 
 // Dynamic imports, because Node also loads this table directly, without compiling it.
 const tables = await Promise.all(
-  globSync('*.mutants.ts', { cwd: fileURLToPath(new URL('.', import.meta.url)) })
+  globSync('*-mutants.ts', { cwd: fileURLToPath(new URL('.', import.meta.url)) })
     .sort()
     .map(async (file) => Object.values((await import(`./${file}`)) as Record<string, readonly Mutant[]>).flat()),
 );

@@ -2,7 +2,7 @@ import { existsSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import type { Route } from 'playwright-core';
 import { scopesOf, selfPublishingOperations } from '@floodgate/contracts';
-import { operations } from '../../../apps/gateway/src/openapi/openapi.document.js';
+import { operations } from '../../../apps/gateway/src/openapi/openapi-document.js';
 import { consolePolicy, mailFramePolicy, previewPolicy } from '../../../apps/gateway/src/pages/page-files.js';
 import { repositoryRoot } from '../../../tools/local-platform/src/config.js';
 import type { FakeGateway } from '../scene-tabs.js';

@@ -1,5 +1,5 @@
 import { describe, expect, it } from '@jest/globals';
-import { operations } from '../../../apps/gateway/src/openapi/openapi.document.js';
+import { operations } from '../../../apps/gateway/src/openapi/openapi-document.js';
 import { files, findAll, type SourceFile } from '../../architecture/source.js';
 
 const byProgram = 'for programs of shops, not for people (docs/build/shops.md)';

@@ -9,11 +9,11 @@ import type { Scenes } from './scene.js';
 
 /** The area whose scenes to open; absent: all. */
 const only = process.env['CONSOLE'];
-const names = readdirSync(path.join(import.meta.dirname, 'scenes')).map((file) => file.replace('.scenes.ts', ''));
+const names = readdirSync(path.join(import.meta.dirname, 'scenes')).map((file) => file.replace('-scenes.ts', ''));
 const areas = await Promise.all(
   names
     .filter((name) => !only || name === only)
-    .map(async (name) => [name, ((await import(`./scenes/${name}.scenes.ts`)) as { scenes: Scenes }).scenes] as const),
+    .map(async (name) => [name, ((await import(`./scenes/${name}-scenes.ts`)) as { scenes: Scenes }).scenes] as const),
 );
 const all = areas.flatMap(([area, scenes]) =>
   Object.entries(scenes).map(

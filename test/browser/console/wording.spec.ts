@@ -5,7 +5,7 @@ import { englishSentences, technicalWords } from './wording.js';
 
 const root = path.join(import.meta.dirname, '../../../apps/console/src');
 const sourceOf = (file: string): string => readFileSync(path.join(root, file), 'utf8');
-const files = globSync('**/*.texts.ts', { cwd: root });
+const files = globSync('**/*-texts.ts', { cwd: root });
 /** Only operators and auditors open these. */
 const isForEngineers = (file: string): boolean => /^(?:queues|settings|records)\//.test(file);
 

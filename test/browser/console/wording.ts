@@ -1,4 +1,4 @@
-import { document } from '../../../apps/gateway/src/openapi/openapi.document.js';
+import { document } from '../../../apps/gateway/src/openapi/openapi-document.js';
 
 /** The values of the API's enumerations that are no words, such as `out-of-inventory`. */
 const codes = new Set(

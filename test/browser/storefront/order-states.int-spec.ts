@@ -3,7 +3,7 @@ import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import type { Locator, Page, Route } from 'playwright-core';
 import { renderSVG } from 'uqr';
 import { mailOf } from '../../../apps/notification/src/templates/mail-content.js';
-import { plainText } from '../../../apps/notification/src/compose/mail.layout.js';
+import { plainText } from '../../../apps/notification/src/compose/mail-layout.js';
 import { eventually } from '../../support/eventually.js';
 import { withPicturesOnFailure } from '../../support/picture.js';
 import { gatewayUrl, layoutErrors, looks, SceneTabs, type Look } from '../scene-tabs.js';

@@ -1,7 +1,7 @@
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import type { Page } from 'playwright-core';
-import { sampleResponse, sampleRoot, sampleTimes } from '../../../libs/client/src/testing/stamped-raffle.sample.js';
-import { stampedRaffle, type StampedRaffle } from '../../../libs/client/src/testing/stamped-raffle.sample.js';
+import { sampleResponse, sampleRoot, sampleTimes } from '../../../libs/client/src/testing/stamped-raffle-sample.js';
+import { stampedRaffle, type StampedRaffle } from '../../../libs/client/src/testing/stamped-raffle-sample.js';
 import { eventually } from '../../support/eventually.js';
 import { trustRoot } from '../own-root.js';
 import { gatewayUrl, german, layoutErrors, looks, SceneTabs, type Look } from '../scene-tabs.js';

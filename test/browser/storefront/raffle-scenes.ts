@@ -1,6 +1,6 @@
 import type { Raffle, RaffleEntry } from '@floodgate/client';
 import type { Route } from 'playwright-core';
-import { drawnRaffle, type DrawnRaffle } from '../../../libs/client/src/testing/raffle.sample.js';
+import { drawnRaffle, type DrawnRaffle } from '../../../libs/client/src/testing/raffle-sample.js';
 import type { FakeGateway } from '../scene-tabs.js';
 import { fake } from './fake.js';
 import { shoeSale } from './product-scenes.js';

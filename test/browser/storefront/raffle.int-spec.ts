@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import type { Page } from 'playwright-core';
-import { drawnRaffle, randomnessOf } from '../../../libs/client/src/testing/raffle.sample.js';
+import { drawnRaffle, randomnessOf } from '../../../libs/client/src/testing/raffle-sample.js';
 import { eventually } from '../../support/eventually.js';
 import { gatewayUrl, layoutErrors, looks, SceneTabs, type Look } from '../scene-tabs.js';
 import { fakeRaffle, inMinutes, ownItem, raffleScene, type RaffleScene } from './raffle-scenes.js';

@@ -15,9 +15,9 @@ const at = (path: string, ...names: string[]): NamedTest[] => names.map((name) =
 const messaging = (file: string, ...names: string[]): NamedTest[] =>
   at(`libs/platform/src/messaging/${file}.int-spec.ts`, ...names);
 const orderFaults = (...names: string[]): NamedTest[] =>
-  at('apps/order/src/purchase/place-order/place-order.faults.int-spec.ts', ...names);
+  at('apps/order/src/purchase/place-order/place-order-faults.int-spec.ts', ...names);
 const reservations = (...names: string[]): NamedTest[] =>
-  at('apps/seckill/src/reserve/lane.reserver.int-spec.ts', ...names);
+  at('apps/seckill/src/reserve/lane-reserver.int-spec.ts', ...names);
 const withoutBroker = (...names: string[]): NamedTest[] =>
   at('apps/seckill/src/reserve/without-broker.int-spec.ts', ...names);
 const brokers = (name: string): NamedTest[] => at('test/drills/broker-cluster.drill-spec.ts', name);
@@ -320,7 +320,7 @@ export const faultMatrix: Readonly<Record<string, readonly FaultRow[]>> = {
       fault: 'Postgres decides reservations more slowly than they arrive',
       holds: 'the sluice refuses new reservations until it has caught up; replays pass',
       tests: at(
-        'apps/seckill/src/stock/reserve.limits.int-spec.ts',
+        'apps/seckill/src/stock/reserve-limits.int-spec.ts',
         'lets replays pass, and opens as soon as Postgres decides',
       ),
     },

@@ -1,7 +1,7 @@
 import { execFile } from 'node:child_process';
 import { promisify } from 'node:util';
 import { root } from '../../deploy/manifests.js';
-import { commandsOf, scriptsOf } from '../../deploy/page.commands.js';
+import { commandsOf, scriptsOf } from '../../deploy/page-commands.js';
 import type { Api } from '../../support/api.js';
 
 const scripts = scriptsOf('docs/operate/deploy.md');

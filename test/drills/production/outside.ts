@@ -7,7 +7,7 @@ import type { Secret } from './rendered-secrets.js';
 // Imported by a variable name, so that the compiler does not include this file in this project.
 const load = (file: string): Promise<any> => import(file);
 const { FakeStripe, stripeKey, stripeWebhookSecret } = await load(
-  '../../../libs/payment-providers/src/support/fake.stripe.ts',
+  '../../../libs/payment-providers/src/support/fake-stripe.ts',
 );
 
 interface LoginKey {

@@ -4,7 +4,7 @@ import path from 'node:path';
 import { Client } from 'pg';
 import { loadToolsConfig } from '../../../tools/local-platform/src/config.js';
 import { postgresAccount, postgresDataDir } from '../../../tools/local-platform/src/infra/postgres-data-dir.js';
-import { postgresServer } from '../../../tools/local-platform/src/infra/postgres.server.js';
+import { postgresServer } from '../../../tools/local-platform/src/infra/postgres-server.js';
 import { providePrograms } from '../../../tools/local-platform/src/infra/server-programs.js';
 import { searchPath } from '../../../tools/local-platform/src/process/find-binary.js';
 import { SupervisedProcess } from '../../../tools/local-platform/src/process/supervised-process.js';

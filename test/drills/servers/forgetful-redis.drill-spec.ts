@@ -1,7 +1,7 @@
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import { connect } from 'amqplib';
 import pg from 'pg';
-import { PrivateRedis } from '../../../apps/seckill/src/support/private.redis.js';
+import { PrivateRedis } from '../../../apps/seckill/src/support/private-redis.js';
 import { Api, expectStatus } from '../../support/api.js';
 import { eventually } from '../../support/eventually.js';
 import { startPlatform, type Platform } from '../../support/platform.js';

@@ -1,7 +1,7 @@
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
-import { MailServer } from '../../../apps/notification/src/support/mail.server.js';
+import { MailServer } from '../../../apps/notification/src/support/mail-server.js';
 import type { AppEnv } from '../../../tools/local-platform/src/supervisor/test-platform.js';
 import { Api } from '../../support/api.js';
 import type { TestInfra } from '../../support/infra.js';

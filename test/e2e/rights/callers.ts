@@ -1,5 +1,5 @@
 import { keyRights } from '@floodgate/contracts';
-import type { Operation } from '../../../apps/gateway/src/openapi/openapi.document.js';
+import type { Operation } from '../../../apps/gateway/src/openapi/openapi-document.js';
 import { expectStatus, type Api } from '../../support/api.js';
 
 /** A kind of caller, with whom the tests try every operation. */

@@ -4,7 +4,7 @@ import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import pg from 'pg';
-import { operationOf, type Operation } from '../../../apps/gateway/src/openapi/openapi.document.js';
+import { operationOf, type Operation } from '../../../apps/gateway/src/openapi/openapi-document.js';
 import { Api, expectStatus } from '../../support/api.js';
 import { storeSentMail } from '../../support/mail-operations.js';
 import { sharedPlatform, type Platform } from '../../support/platform.js';

@@ -1,4 +1,4 @@
-import { operations } from '../../../apps/gateway/src/openapi/openapi.document.js';
+import { operations } from '../../../apps/gateway/src/openapi/openapi-document.js';
 import { inHours, type Belongings } from './belongings.js';
 
 /** A request, without what the OpenAPI document says. A body that is a text is sent as CSV. */

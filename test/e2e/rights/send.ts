@@ -1,5 +1,5 @@
 import { randomUUID } from 'node:crypto';
-import type { Operation } from '../../../apps/gateway/src/openapi/openapi.document.js';
+import type { Operation } from '../../../apps/gateway/src/openapi/openapi-document.js';
 import type { Request } from './rows.js';
 
 export interface Sent {

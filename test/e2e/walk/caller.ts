@@ -1,6 +1,6 @@
 import { randomUUID } from 'node:crypto';
-import { operationOf } from '../../../apps/gateway/src/openapi/openapi.document.js';
-import type { MailServer } from '../../../apps/notification/src/support/mail.server.js';
+import { operationOf } from '../../../apps/gateway/src/openapi/openapi-document.js';
+import type { MailServer } from '../../../apps/notification/src/support/mail-server.js';
 import { signatureOf } from '../../../tools/scenario/src/partner/partner-client.js';
 import { signToken } from '../../support/api.js';
 import type { StripeAccount } from '../../support/payments/stripe-account.js';

@@ -1,6 +1,6 @@
 import { parse } from 'csv-parse/sync';
-import { hasGoodsToShip } from './acts/delivery.acts.js';
-import { returnedOf } from './acts/money.acts.js';
+import { hasGoodsToShip } from './acts/delivery-acts.js';
+import { returnedOf } from './acts/money-acts.js';
 
 import { hasAccount, isVoucher, priceOf, sum, takesOwnMoney } from './records.js';
 import type { Item, Order, Session } from './records.js';

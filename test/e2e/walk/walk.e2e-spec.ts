@@ -1,6 +1,6 @@
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
-import { MailServer } from '../../../apps/notification/src/support/mail.server.js';
-import type { WalkArguments } from '../../../tools/commands/src/commands/walk.command.js';
+import { MailServer } from '../../../apps/notification/src/support/mail-server.js';
+import type { WalkArguments } from '../../../tools/commands/src/commands/walk-command.js';
 import { quickDraws } from '../../../tools/local-platform/src/supervisor/services.js';
 import { StripeAccount } from '../../support/payments/stripe-account.js';
 import { startPlatform, type Platform } from '../../support/platform.js';

@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import type { Act, Subject } from './acts/act.js';
 import { acts } from './acts/acts.js';
-import { raffleActs } from './acts/raffle.acts.js';
+import { raffleActs } from './acts/raffle-acts.js';
 import { Caller, type Repetition, type Stage } from './caller.js';
 import { closingPhases, provingPhases, runPhases } from './ending.js';
 import { anyFeatures, describeFeatures, plainFeatures, type Features } from './features.js';

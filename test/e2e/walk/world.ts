@@ -1,5 +1,5 @@
 import { randomBytes } from 'node:crypto';
-import type { MailServer } from '../../../apps/notification/src/support/mail.server.js';
+import type { MailServer } from '../../../apps/notification/src/support/mail-server.js';
 import { Dashboards } from '../../support/payments/dashboards.js';
 import type { StripeAccount } from '../../support/payments/stripe-account.js';
 import type { Records, Product, Session } from './records.js';

@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import type { DoctorCheck, Finding } from '@floodgate/contracts';
 import { afterAll, beforeAll, beforeEach, describe, expect, it } from '@jest/globals';
 import { ProbeTickets } from '../../../apps/gateway/src/doctor/probe-tickets.js';
-import { secrets } from '../../../apps/gateway/src/testing/gateway.fixture.js';
+import { secrets } from '../../../apps/gateway/src/testing/gateway-fixture.js';
 import { oldestVersions } from '../../../apps/promotion/src/doctor/examine-servers.js';
 import { domain, FakeInstallation } from './fake-installation.js';
 

@@ -6,21 +6,21 @@ import { accept, worstResult, type AlertDelivery, type Finding, type View } from
 import { StripeProvider, type StripeSessions } from '@floodgate/payment-providers';
 import { FakeStripe, stripeKey } from '@floodgate/payment-providers/testing';
 import { FakeClient } from '../../../apps/gateway/src/testing/fake.client.js';
-import { secrets, startGateway, testConfig, type Gateway } from '../../../apps/gateway/src/testing/gateway.fixture.js';
+import { secrets, startGateway, testConfig, type Gateway } from '../../../apps/gateway/src/testing/gateway-fixture.js';
 import type { Config as MailConfig } from '../../../apps/notification/src/config.js';
 import { alertFindings } from '../../../apps/notification/src/doctor/doctor.controller.js';
 import { examineMail } from '../../../apps/notification/src/doctor/examine-mail.js';
-import { MailServer } from '../../../apps/notification/src/support/mail.server.js';
+import { MailServer } from '../../../apps/notification/src/support/mail-server.js';
 import { examineWitnesses } from '../../../apps/order/src/purchase/raffle/proof/examine-witness.controller.js';
 import { examineServers } from '../../../apps/promotion/src/doctor/examine-servers.js';
-import { BeaconServer, testChain } from '../../../apps/seckill/src/support/beacon.server.js';
+import { BeaconServer, testChain } from '../../../apps/seckill/src/support/beacon-server.js';
 import { BeaconClient } from '../../../apps/seckill/src/waiting-line/beacon/beacon.client.js';
 import { examineBeacon } from '../../../apps/seckill/src/waiting-line/beacon/examine-beacon.js';
 import { floodgate, type CliRun } from '../../support/cli.js';
-import { FakeDnsServer } from '../../support/dns.server.js';
+import { FakeDnsServer } from '../../support/dns-server.js';
 import { IdentityProvider } from '../../support/identity-provider.js';
 import { makeCertificate } from '../../support/tls-front.js';
-import { WitnessServer } from '../../support/witness.server.js';
+import { WitnessServer } from '../../support/witness-server.js';
 import { FakeProxy, trustedAddress } from './fake-proxy.js';
 
 export const domain = 'mail.shop.example';

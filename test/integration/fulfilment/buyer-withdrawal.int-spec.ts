@@ -15,7 +15,7 @@ import { recipientKeys } from '../../../apps/fulfilment/src/support/start-fulfil
 import { PersonStore } from '../../../apps/order/src/records/person/person.store.js';
 import { unfinishedOrders } from '../../../apps/order/src/records/unfinished-orders.js';
 import { ShopTermsConsumer } from '../../../apps/order/src/stock/sale/shop-terms.consumer.js';
-import { OrderHarness } from '../../../apps/order/src/support/order.harness.js';
+import { OrderHarness } from '../../../apps/order/src/support/order-harness.js';
 
 jest.setTimeout(60_000);
 const patienceMs = 10_000;

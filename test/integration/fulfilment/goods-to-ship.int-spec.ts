@@ -5,10 +5,10 @@ import { Database } from '@floodgate/platform';
 import { callOf, eventually, startService, type RunningService } from '@floodgate/platform/testing';
 import { AppModule } from '../../../apps/fulfilment/src/app.module.js';
 import { ShipmentDoubts } from '../../../apps/fulfilment/src/parcel/shipment-doubts.js';
-import { ListRepair } from '../../../apps/fulfilment/src/sold-orders/list.repair.js';
+import { ListRepair } from '../../../apps/fulfilment/src/sold-orders/list-repair.js';
 import { SoldOrderStore } from '../../../apps/fulfilment/src/sold-orders/sold-order.store.js';
 import { recipientKeys } from '../../../apps/fulfilment/src/support/start-fulfilment.js';
-import { OrderHarness } from '../../../apps/order/src/support/order.harness.js';
+import { OrderHarness } from '../../../apps/order/src/support/order-harness.js';
 
 jest.setTimeout(60_000);
 const patienceMs = 20_000;

@@ -5,8 +5,8 @@ import { callOf, eventually, startService, type RunningService } from '@floodgat
 import { AppModule } from '../../../apps/fulfilment/src/app.module.js';
 import { foundMax } from '../../../apps/fulfilment/src/common/search-scope.js';
 import { recipientKeys } from '../../../apps/fulfilment/src/support/start-fulfilment.js';
-import type { Placed } from '../../../apps/order/src/support/order.harness.js';
-import { merchantOf, VoucherHarness } from '../../../apps/order/src/support/voucher.harness.js';
+import type { Placed } from '../../../apps/order/src/support/order-harness.js';
+import { merchantOf, VoucherHarness } from '../../../apps/order/src/support/voucher-harness.js';
 
 jest.setTimeout(60_000);
 

@@ -7,7 +7,7 @@ import { AppModule } from '../../../apps/fulfilment/src/app.module.js';
 import { CompareOrdersJob } from '../../../apps/fulfilment/src/sold-orders/compare-orders.job.js';
 import { recipientKeys } from '../../../apps/fulfilment/src/support/start-fulfilment.js';
 import { RefundStore } from '../../../apps/order/src/payment/money-records/refund.store.js';
-import { OrderHarness, type Placed } from '../../../apps/order/src/support/order.harness.js';
+import { OrderHarness, type Placed } from '../../../apps/order/src/support/order-harness.js';
 
 jest.setTimeout(60_000);
 

@@ -3,7 +3,7 @@ import { randomUUID } from 'node:crypto';
 import { Jobs } from '@floodgate/platform';
 import { callOf, eventually } from '@floodgate/platform/testing';
 import { PartnerTaskJob } from '../../../apps/order/src/delivery/partner/task/partner-task.job.js';
-import { OrderHarness } from '../../../apps/order/src/support/order.harness.js';
+import { OrderHarness } from '../../../apps/order/src/support/order-harness.js';
 import { FakeDouyin, type Certificate } from './fake-douyin.js';
 import { merchant, PartnerStage, providers, type PartnerChanges } from './partner-stage.js';
 

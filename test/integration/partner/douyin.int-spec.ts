@@ -1,6 +1,6 @@
 import { signatureAgeMaxSeconds } from '@floodgate/payment-providers';
 import { retention } from '@floodgate/platform';
-import { retryAgeMaxSeconds } from '../../../apps/order/src/delivery/partner/dialect/douyin.dialect.js';
+import { retryAgeMaxSeconds } from '../../../apps/order/src/delivery/partner/dialect/douyin-dialect.js';
 import { afterAll, beforeAll, beforeEach, describe, expect, it, jest } from '@jest/globals';
 import { metrics } from '@floodgate/platform';
 import { eventually } from '@floodgate/platform/testing';

@@ -11,7 +11,7 @@ import {
 import type { Database } from '@floodgate/platform';
 import { CallbackReceiver, callOf, eventually } from '@floodgate/platform/testing';
 import { OutsideMoneyStore } from '../../../apps/order/src/payment/money-records/outside-money.store.js';
-import { OutsideProvider } from '../../../apps/order/src/payment/provider/outside.provider.js';
+import { OutsideProvider } from '../../../apps/order/src/payment/provider/outside-provider.js';
 import { signatureOf, type SignedCall } from '../../../tools/scenario/src/partner/partner-client.js';
 import { TwoServices } from '../reconcile/two-services.js';
 

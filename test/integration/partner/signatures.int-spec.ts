@@ -1,6 +1,6 @@
 import { afterAll, beforeAll, describe, expect, it, jest } from '@jest/globals';
 import { callOf } from '@floodgate/platform/testing';
-import { validSecrets } from '../../../apps/order/src/delivery/partner/account/partner.secrets.js';
+import { validSecrets } from '../../../apps/order/src/delivery/partner/account/partner-secrets.js';
 import { signatureOf, type SignedCall } from '../../../tools/scenario/src/partner/partner-client.js';
 import { merchant, PartnerStage, type Caller } from './partner-stage.js';
 import { NonceStore } from '../../../apps/order/src/delivery/partner/call/nonce.store.js';

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { expect, it } from '@jest/globals';
 import { repairs } from '@floodgate/contracts';
-import { document } from '../../../apps/gateway/src/openapi/openapi.document.js';
+import { document } from '../../../apps/gateway/src/openapi/openapi-document.js';
 import { driftKinds } from '../../../apps/order/src/records/reconcile/compare.js';
 
 const page = readFileSync(new URL('../../../docs/runbooks/procedures/repair-differences.md', import.meta.url), 'utf8');

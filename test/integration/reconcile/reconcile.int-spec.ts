@@ -3,7 +3,7 @@ import { afterAll, beforeAll, describe, expect, it, jest } from '@jest/globals';
 import { repairs, type RequestOf, type Repair, type SaleDocument } from '@floodgate/contracts';
 import { eventually } from '@floodgate/platform/testing';
 import { driftKinds, type DriftKind } from '../../../apps/order/src/records/reconcile/compare.js';
-import { payOrder } from '../../../apps/order/src/support/sale-export.harness.js';
+import { payOrder } from '../../../apps/order/src/support/sale-export-harness.js';
 import { TwoServices, type LanePicture } from './two-services.js';
 
 jest.setTimeout(240_000);

@@ -4,9 +4,9 @@ import { packItems, reservationId, type ReconciliationView, type SaleDocument } 
 import { metrics } from '@floodgate/platform';
 import { eventually, startService, type RunningService } from '@floodgate/platform/testing';
 import type { Redis } from 'ioredis';
-import { OrderHarness } from '../../../apps/order/src/support/order.harness.js';
-import { keysOf, type LaneKeys } from '../../../apps/seckill/src/stock/lane.keys.js';
-import { PrivateRedis } from '../../../apps/seckill/src/support/private.redis.js';
+import { OrderHarness } from '../../../apps/order/src/support/order-harness.js';
+import { keysOf, type LaneKeys } from '../../../apps/seckill/src/stock/lane-keys.js';
+import { PrivateRedis } from '../../../apps/seckill/src/support/private-redis.js';
 
 const patience = { timeoutMs: 60_000 };
 const actor = { accountId: 'o-reconcile', roles: ['operator'] };

@@ -3,7 +3,7 @@ import { Database, migrate, type DeliveryOf } from '@floodgate/platform';
 import { createDatabase } from '@floodgate/platform/testing';
 import { postgres as fulfilment } from '../../../apps/fulfilment/src/app.module.js';
 import { SaleUpdateStore } from '../../../apps/fulfilment/src/events/sale-update.store.js';
-import type { RecipientCipher } from '../../../apps/fulfilment/src/recipient/recipient.cipher.js';
+import type { RecipientCipher } from '../../../apps/fulfilment/src/recipient/recipient-cipher.js';
 import { RecipientService } from '../../../apps/fulfilment/src/recipient/recipient.service.js';
 import { RecipientStore } from '../../../apps/fulfilment/src/recipient/recipient.store.js';
 import { SoldSaleStore } from '../../../apps/fulfilment/src/sold-orders/sold-sale.store.js';

@@ -4,7 +4,7 @@ import path from 'node:path';
 
 import { Client } from 'pg';
 
-import { MailServer } from '../../../apps/notification/src/support/mail.server.js';
+import { MailServer } from '../../../apps/notification/src/support/mail-server.js';
 import { Platform } from '../../../tools/local-platform/src/supervisor/platform.js';
 import { quickDraws } from '../../../tools/local-platform/src/supervisor/services.js';
 import { Api } from '../../support/api.js';

@@ -1,7 +1,7 @@
 // Imported by a variable name, so that the compiler does not include the app in this project.
 const load = (file: string): Promise<any> => import(file);
 const { FakeStripe, stripeKey, stripeWebhookSecret } = await load(
-  '../../../libs/payment-providers/src/support/fake.stripe.ts',
+  '../../../libs/payment-providers/src/support/fake-stripe.ts',
 );
 
 export { FakeStripe };

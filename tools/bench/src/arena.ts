@@ -15,9 +15,9 @@ import { localUrl, serviceNames, type ServiceName } from '@floodgate/local-platf
 import { otherFloodgate } from './comparisons/between-versions.js';
 import type { Arena } from './comparisons/comparison.js';
 import { duetNodeFlags, OtherVersion } from './other-version.js';
-import { FloodgateSubject } from './subjects/floodgate.subject.js';
-import { FloorSubject } from './subjects/floor.subject.js';
-import { PeerSubject } from './subjects/peer.subject.js';
+import { FloodgateSubject } from './subjects/floodgate-subject.js';
+import { FloorSubject } from './subjects/floor-subject.js';
+import { PeerSubject } from './subjects/peer-subject.js';
 import type { Subject } from './subjects/subject.js';
 
 const peerNames = ['tutorial', 'tuned'] as const;

@@ -6,7 +6,7 @@ import { Client } from 'pg';
 import { Platform, type PlatformOptions } from '@floodgate/local-platform/supervisor/platform.js';
 import { serviceNames } from '@floodgate/local-platform/supervisor/services.js';
 import type { Arena } from './comparisons/comparison.js';
-import { FloodgateSubject } from './subjects/floodgate.subject.js';
+import { FloodgateSubject } from './subjects/floodgate-subject.js';
 import type { Subject } from './subjects/subject.js';
 
 /** The other version's folder and namespace. The name is as long as this version's, because every message contains it. */

@@ -7,8 +7,8 @@ import { Input, Select } from '../parts/field.js';
 import { Form, Submit, type Entered } from '../parts/form.js';
 import { keysOf } from '../parts/keys-of.js';
 import { copy } from '../parts/toast.js';
-import { usePartsTexts } from '../parts/parts.texts.js';
-import { useApiKeyTexts } from './api-keys.texts.js';
+import { usePartsTexts } from '../parts/parts-texts.js';
+import { useApiKeyTexts } from './api-keys-texts.js';
 
 type Created = Schemas['NewApiKey'];
 

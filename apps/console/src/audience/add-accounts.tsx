@@ -9,7 +9,7 @@ import { rowList } from '../spreadsheet/columns/question.js';
 import { ListFile, ListSubmit, useList } from '../spreadsheet/lists/list-file.js';
 import { accountLayout } from '../spreadsheet/lists/list-layouts.js';
 import { fileAccounts, isDomain, typedAccounts } from './members.js';
-import { useMemberTexts } from './members.texts.js';
+import { useMemberTexts } from './members-texts.js';
 import { useAdding } from './use-adding.js';
 
 /** The browser holds the whole list. The API takes files of any length. */

@@ -11,7 +11,7 @@ import { ListFile, ListSubmit, useList } from '../spreadsheet/lists/list-file.js
 import { invitationLayout } from '../spreadsheet/lists/list-layouts.js';
 import type { AddProps } from './add-accounts.js';
 import { fileCodes, newCodes, typedCodes, usesMax, type Invitation } from './members.js';
-import { useMemberTexts } from './members.texts.js';
+import { useMemberTexts } from './members-texts.js';
 import { useAdding } from './use-adding.js';
 
 /** The browser sends a thousand codes with each request. The API takes files of any length. */

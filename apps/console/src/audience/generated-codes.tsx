@@ -3,7 +3,7 @@ import { useEffect, useRef, useState } from 'preact/hooks';
 import { copy } from '../parts/toast.js';
 import { saveFile } from '../parts/save-file.js';
 import { codesCsv, type Invitation } from './members.js';
-import { useMemberTexts } from './members.texts.js';
+import { useMemberTexts } from './members-texts.js';
 
 const shownMax = 3;
 

@@ -10,7 +10,7 @@ import { AddAccounts } from './add-accounts.js';
 import { AddInvitations } from './add-invitations.js';
 import { GeneratedCodes } from './generated-codes.js';
 import type { Invitation } from './members.js';
-import { useMemberTexts } from './members.texts.js';
+import { useMemberTexts } from './members-texts.js';
 import './audience.css';
 
 /** Who can buy. A draft can get an audience; that of an approved sale can only grow. */

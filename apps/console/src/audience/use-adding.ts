@@ -2,7 +2,7 @@ import type { Refusal, Result } from '@floodgate/client';
 import { useState } from 'preact/hooks';
 import { useAction } from '../parts/action.js';
 import { say } from '../parts/toast.js';
-import { useMemberTexts } from './members.texts.js';
+import { useMemberTexts } from './members-texts.js';
 import type { Invitation } from './members.js';
 
 /** So many fit into one request, whatever their length. */

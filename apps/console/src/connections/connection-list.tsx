@@ -7,7 +7,7 @@ import { copy } from '../parts/toast.js';
 import { timeText, useLanguage } from '../parts/values.js';
 import { Filters } from '../sections/filters.js';
 import { connectionsMax, type NewSecret } from './connection.js';
-import { useConnectionTexts } from './connections.texts.js';
+import { useConnectionTexts } from './connections-texts.js';
 
 /** Whose connections the page shows. An operator names the merchant. */
 export const merchantIn = ({ me, place }: PageProps): string | undefined =>

@@ -3,7 +3,7 @@ import type { ComponentChildren, JSX } from 'preact';
 import { addressOf } from '../frame/place.js';
 import { openWithdrawals, toPack, type Order } from '../orders/order.js';
 import { timeText, useLanguage } from '../parts/values.js';
-import { useCounterTexts } from './counter.texts.js';
+import { useCounterTexts } from './counter-texts.js';
 import { verdictOf, type Found } from './find.js';
 import type { Counter } from './use-counter.js';
 

@@ -4,7 +4,7 @@ import type { JSX } from 'preact';
 import { ErrorMessage } from '../parts/error-message.js';
 import { Toasts } from '../parts/toast.js';
 import { Frame } from './frame.js';
-import { useFrameTexts } from './frame.texts.js';
+import { useFrameTexts } from './frame-texts.js';
 import { LoginBeside } from './login-beside.js';
 import { LoginPage, NoRole } from './login-page.js';
 import { LoginWindow, loginWindow } from './login-window.js';

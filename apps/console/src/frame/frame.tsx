@@ -5,7 +5,7 @@ import { useBrowserValue } from '../parts/browser-value.js';
 import { Empty } from '../parts/empty.js';
 import { useKeys, type Key } from '../parts/keys.js';
 import { useLanguage } from '../parts/values.js';
-import { useFrameTexts } from './frame.texts.js';
+import { useFrameTexts } from './frame-texts.js';
 import { KeyList } from './key-list.js';
 import { LoadedArea } from './loaded-area.js';
 import { may } from './may.js';

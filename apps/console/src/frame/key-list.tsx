@@ -2,7 +2,7 @@ import type { JSX } from 'preact';
 import { useState } from 'preact/hooks';
 import { Dialog } from '../parts/confirm.js';
 import { keysOfPage } from '../parts/keys.js';
-import { useFrameTexts } from './frame.texts.js';
+import { useFrameTexts } from './frame-texts.js';
 
 /** All keys that work on this page. */
 export function KeyList({ onClose }: { onClose: () => void }): JSX.Element {

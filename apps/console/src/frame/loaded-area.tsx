@@ -2,7 +2,7 @@ import type { JSX } from 'preact';
 import { useEffect, useErrorBoundary, useState } from 'preact/hooks';
 import { Empty } from '../parts/empty.js';
 import { useLanguage } from '../parts/values.js';
-import { useFrameTexts } from './frame.texts.js';
+import { useFrameTexts } from './frame-texts.js';
 import type { Area, PageProps } from './page.js';
 
 /** Loads the code of an area, and shows its page. An error in it does not stop the navigation. */

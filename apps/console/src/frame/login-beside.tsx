@@ -2,7 +2,7 @@ import { LoginSheet } from '@floodgate/pages';
 import type { JSX } from 'preact';
 import { useEffect } from 'preact/hooks';
 import { useShared } from '../parts/shared.js';
-import { useFrameTexts } from './frame.texts.js';
+import { useFrameTexts } from './frame-texts.js';
 import { StaffFields } from './login-page.js';
 import { client, isMailLogin, logins, waiting } from './login.js';
 import { openLoginWindow } from './login-window.js';

@@ -1,6 +1,6 @@
 import { LoginForm } from '@floodgate/pages';
 import type { JSX } from 'preact';
-import { useFrameTexts } from './frame.texts.js';
+import { useFrameTexts } from './frame-texts.js';
 import { isMailLogin, logins, logOut, useLoginOffer } from './login.js';
 import { roles, type Me, type Role } from './page.js';
 import { TokenForm } from './token-form.js';

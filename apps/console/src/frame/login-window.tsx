@@ -1,6 +1,6 @@
 import type { JSX } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
-import { useFrameTexts } from './frame.texts.js';
+import { useFrameTexts } from './frame-texts.js';
 import { logins } from './login.js';
 
 /** The address of the window in which people log in again at the identity provider, while their page stays open. */

@@ -1,7 +1,7 @@
 import type { JSX } from 'preact';
 import { useLanguage } from '../parts/values.js';
 import { say } from '../parts/toast.js';
-import { useFrameTexts } from './frame.texts.js';
+import { useFrameTexts } from './frame-texts.js';
 import { Icon } from './icon.js';
 import { isMailLogin, logins, logOut, logOutEverywhere } from './login.js';
 import type { Area, Me } from './page.js';

@@ -1,7 +1,7 @@
 import { formatCount } from '@floodgate/client';
 import type { JSX } from 'preact';
 import { useQuery } from '../parts/use-query.js';
-import { useFrameTexts } from './frame.texts.js';
+import { useFrameTexts } from './frame-texts.js';
 import { may } from './may.js';
 import type { Me } from './page.js';
 import { addressOf } from './place.js';

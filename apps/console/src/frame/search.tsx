@@ -4,7 +4,7 @@ import { useEffect, useState } from 'preact/hooks';
 import { useQuery } from '../parts/use-query.js';
 import { Dialog } from '../parts/confirm.js';
 import { timeText, useLanguage } from '../parts/values.js';
-import { useFrameTexts } from './frame.texts.js';
+import { useFrameTexts } from './frame-texts.js';
 import { Icon } from './icon.js';
 import type { Area } from './page.js';
 import { addressOf } from './place.js';

@@ -2,7 +2,7 @@ import { createClient, type Schemas } from '@floodgate/client';
 import { requestOf } from '@floodgate/contracts/api';
 import type { JSX } from 'preact';
 import { useRef, useState } from 'preact/hooks';
-import { useFrameTexts } from './frame.texts.js';
+import { useFrameTexts } from './frame-texts.js';
 import { logins } from './login.js';
 
 /** Without an identity provider, staff paste a token that `floodgate token` has signed. */

@@ -2,7 +2,7 @@ import { formatDuration } from '@floodgate/client';
 import type { JSX } from 'preact';
 import { useLanguage } from '../parts/values.js';
 import type { LiveSale } from './live-sale.js';
-import { useLiveTexts } from './live.texts.js';
+import { useLiveTexts } from './live-texts.js';
 
 /** How long the sale has been open, by the platform's clock. */
 export function Clock({ sale: { atMs, opensAt, condition } }: { sale: LiveSale }): JSX.Element | null {

@@ -4,9 +4,9 @@ import { useAction } from '../parts/action.js';
 import { Confirm } from '../parts/confirm.js';
 import { ErrorMessage } from '../parts/error-message.js';
 import { say } from '../parts/toast.js';
-import { useRaffleTexts } from '../sales/raffle/raffle.texts.js';
+import { useRaffleTexts } from '../sales/raffle/raffle-texts.js';
 import type { LiveSale } from './live-sale.js';
-import { useLiveTexts } from './live.texts.js';
+import { useLiveTexts } from './live-texts.js';
 
 /** Pause, resume and end. Those that harm somebody first say whom, in present numbers. */
 export function Controls({ sale }: { sale: LiveSale }): JSX.Element | null {

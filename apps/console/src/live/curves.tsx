@@ -2,7 +2,7 @@ import { formatCount } from '@floodgate/client';
 import type { JSX } from 'preact';
 import { height, pointsOf, scaleFor, width } from './curve.js';
 import type { LiveSale, Second } from './live-sale.js';
-import { useLiveTexts } from './live.texts.js';
+import { useLiveTexts } from './live-texts.js';
 
 type Kind = keyof Second;
 const kinds: readonly Kind[] = ['reservations', 'orders', 'payments', 'releases'];

@@ -2,10 +2,10 @@ import { formatCount, formatMoney, isRaffle } from '@floodgate/client';
 import type { ComponentChildren, JSX } from 'preact';
 import { useLanguage } from '../parts/values.js';
 import { sumOf, type Raffle } from '../sales/raffle/raffle-stage.js';
-import { useRaffleTexts } from '../sales/raffle/raffle.texts.js';
+import { useRaffleTexts } from '../sales/raffle/raffle-texts.js';
 import { useMoney } from './live-money.js';
 import type { LiveSale } from './live-sale.js';
-import { useLiveTexts } from './live.texts.js';
+import { useLiveTexts } from './live-texts.js';
 
 /** The four figures that say how a sale goes. The wall view shows the same ones. */
 export function Figures({ sale, raffle }: { sale: LiveSale; raffle: Raffle | null }): JSX.Element {

@@ -7,7 +7,7 @@ import { Input } from '../parts/field.js';
 import { List, type Column } from '../parts/list.js';
 import { say } from '../parts/toast.js';
 import { byUrgency, soldOutIn, type LiveItem, type LiveSale } from './live-sale.js';
-import { useLiveTexts } from './live.texts.js';
+import { useLiveTexts } from './live-texts.js';
 
 const pageSize = 12;
 /** The rows change their places only this often, so that people can read them. */

@@ -1,7 +1,7 @@
 import { describe, expect, it } from '@jest/globals';
 import { pointsOf, scaleFor } from './curve.js';
 import { byUrgency, joined, soldOutIn, type LiveEvent, type LiveItem, type LiveSale } from './live-sale.js';
-import { sentences } from './sentence.texts.js';
+import { sentences } from './sentence-texts.js';
 
 const startMs = Date.parse('2026-11-27T10:00:00.000Z');
 const item = (id: string, left: number, quota = 100) => ({ id, title: id, left, unpaid: 0, quota });

@@ -2,7 +2,7 @@ import type { JSX } from 'preact';
 import { addressOf } from '../frame/place.js';
 import { useQuery } from '../parts/use-query.js';
 import { CheckList } from '../sales/check-list.js';
-import { useLiveTexts } from './live.texts.js';
+import { useLiveTexts } from './live-texts.js';
 
 /** The checks of a sale that has not opened: what would prevent the opening, and warnings, otherwise one line. */
 export function Preflight({ saleId }: { saleId: string }): JSX.Element | null {

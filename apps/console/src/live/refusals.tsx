@@ -1,7 +1,7 @@
 import { formatCount } from '@floodgate/client';
 import type { JSX } from 'preact';
 import type { LiveSale } from './live-sale.js';
-import { useLiveTexts } from './live.texts.js';
+import { useLiveTexts } from './live-texts.js';
 
 const shownMax = 6;
 

@@ -4,13 +4,13 @@ import { useEffect, useState } from 'preact/hooks';
 import { addressOf } from '../frame/place.js';
 import { useLanguage } from '../parts/values.js';
 import { useShortage } from '../sales/code-shortage.js';
-import { useOutlookTexts } from '../sales/outlook.texts.js';
+import { useOutlookTexts } from '../sales/outlook-texts.js';
 import { stageOf, type Raffle, type Stage } from '../sales/raffle/raffle-stage.js';
-import { useRaffleTexts } from '../sales/raffle/raffle.texts.js';
+import { useRaffleTexts } from '../sales/raffle/raffle-texts.js';
 import { useStageText } from '../sales/raffle/use-raffle.js';
 import type { LiveSale } from './live-sale.js';
-import { useLiveTexts } from './live.texts.js';
-import { sentences, type ConditionName } from './sentence.texts.js';
+import { useLiveTexts } from './live-texts.js';
+import { sentences, type ConditionName } from './sentence-texts.js';
 
 type Tone = 'good' | 'warn' | 'bad' | 'calm';
 

@@ -8,7 +8,7 @@ import { Input } from '../parts/field.js';
 import { say } from '../parts/toast.js';
 import { setSwitch } from '../parts/set-switch.js';
 import type { LiveSale } from './live-sale.js';
-import { useLiveTexts } from './live.texts.js';
+import { useLiveTexts } from './live-texts.js';
 
 const rounded = (perSecond: number): string =>
   perSecond >= 10 ? formatCount(Math.round(perSecond)) : String(Math.round(perSecond * 10) / 10);

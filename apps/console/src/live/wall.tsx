@@ -6,7 +6,7 @@ import type { Raffle } from '../sales/raffle/raffle-stage.js';
 import { Clock } from './clock.js';
 import { SoldOutIn, useUrgentItems } from './items.js';
 import type { LiveSale } from './live-sale.js';
-import { useLiveTexts } from './live.texts.js';
+import { useLiveTexts } from './live-texts.js';
 import { Figures } from './figures.js';
 import { Sentence } from './sentence.js';
 

@@ -1,6 +1,6 @@
 import type { JSX } from 'preact';
 import { useEffect, useRef, useState } from 'preact/hooks';
-import { useMailTexts } from './mails.texts.js';
+import { useMailTexts } from './mails-texts.js';
 
 /** Without `allow-scripts`, nothing in a mail can run. The same origin lets this page fill the frame. */
 const sandbox = 'allow-same-origin allow-popups allow-popups-to-escape-sandbox';

@@ -6,7 +6,7 @@ import { Confirm } from '../parts/confirm.js';
 import { ErrorMessage } from '../parts/error-message.js';
 import { Technical } from '../parts/technical.js';
 import { Time, useLanguage } from '../parts/values.js';
-import { mailKindName, mailProblemText, useMailTexts } from './mails.texts.js';
+import { mailKindName, mailProblemText, useMailTexts } from './mails-texts.js';
 
 type Mail = Schemas['BuyerMail'];
 

@@ -7,7 +7,7 @@ import { ErrorMessage } from '../parts/error-message.js';
 import { useKeys } from '../parts/keys.js';
 import { collect } from './collect.js';
 import { openWithdrawals, type Filters, type Order } from './order.js';
-import { useOrdersTexts } from './orders.texts.js';
+import { useOrdersTexts } from './orders-texts.js';
 import { moveParcels, type ParcelRow, type ParcelStep } from './parcels.js';
 import { Results } from './results.js';
 import { ShipDialog } from './ship-dialog.js';

@@ -6,8 +6,8 @@ import { Confirm } from '../parts/confirm.js';
 import { Time, useLanguage } from '../parts/values.js';
 import { openWithdrawals, type Order } from './order.js';
 import { SettleDialog } from './settle-dialog.js';
-import { unitsText } from './timeline.texts.js';
-import { useBuyerWithdrawalTexts } from './buyer-withdrawal.texts.js';
+import { unitsText } from './timeline-texts.js';
+import { useBuyerWithdrawalTexts } from './buyer-withdrawal-texts.js';
 
 /** The buyer's withdrawals from an order, and what staff can do about the open ones. */
 export function BuyerWithdrawals({ order, me }: { order: Order; me: Me }): JSX.Element {

@@ -11,7 +11,7 @@ import { courierRows, type CourierRows } from '../spreadsheet/lists/courier-rows
 import { ListFile, useList } from '../spreadsheet/lists/list-file.js';
 import { courierLayout } from '../spreadsheet/lists/list-layouts.js';
 import { bodyOf, listTable, type ListTable } from '../spreadsheet/lists/list-table.js';
-import { useCourierTexts } from './courier.texts.js';
+import { useCourierTexts } from './courier-texts.js';
 import { noteDone, type ParcelRow } from './parcels.js';
 import { ResultTable } from './results.js';
 import { UndoBar } from './undo-bar.js';

@@ -10,7 +10,7 @@ import { Empty } from '../parts/empty.js';
 import { ErrorMessage } from '../parts/error-message.js';
 import { More } from '../parts/more.js';
 import { Time } from '../parts/values.js';
-import { useExportTexts } from './export.texts.js';
+import { useExportTexts } from './export-texts.js';
 import { filtersIn } from './order.js';
 import { useFilterText } from './filter-bar.js';
 

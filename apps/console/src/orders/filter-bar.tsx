@@ -8,9 +8,9 @@ import { Form, Submit, type Entered } from '../parts/form.js';
 import { isoOf, localTime } from '../parts/local-time.js';
 import { timeText, useLanguage } from '../parts/values.js';
 import { filterNames, filtersIn, type Filters } from './order.js';
-import { useOrdersTexts } from './orders.texts.js';
-import { useRefundTexts } from './refunds.texts.js';
-import { useBuyerWithdrawalTexts } from './buyer-withdrawal.texts.js';
+import { useOrdersTexts } from './orders-texts.js';
+import { useRefundTexts } from './refunds-texts.js';
+import { useBuyerWithdrawalTexts } from './buyer-withdrawal-texts.js';
 
 const latestSales = { query: { brief: true, limit: 100 } };
 

@@ -2,7 +2,7 @@ import { chargeRows, paymentRows, type MoneyRow } from '@floodgate/client';
 import type { ComponentChildren, JSX } from 'preact';
 import { useLanguage } from '../parts/values.js';
 import type { Order } from './order.js';
-import { useOrdersTexts } from './orders.texts.js';
+import { useOrdersTexts } from './orders-texts.js';
 
 /** The rows between the items of an order and its total. */
 export function ChargeRows({ order }: { order: Order }): JSX.Element[] {

@@ -16,11 +16,11 @@ import { collectedMax } from './collect.js';
 import { emptied, FilterBar } from './filter-bar.js';
 import { OrderAmount } from './order-refunds.js';
 import { filtersIn, isShippable, remaining, type Filters, type Order } from './order.js';
-import { useOrdersTexts } from './orders.texts.js';
+import { useOrdersTexts } from './orders-texts.js';
 import { StandingChips } from './standing.js';
-import { itemsText } from './timeline.texts.js';
+import { itemsText } from './timeline-texts.js';
 import { UndoBar } from './undo-bar.js';
-import { useBuyerWithdrawalTexts } from './buyer-withdrawal.texts.js';
+import { useBuyerWithdrawalTexts } from './buyer-withdrawal-texts.js';
 
 /** The rows that are loaded at once. */
 const rowsMax = 100;

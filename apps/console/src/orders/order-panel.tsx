@@ -13,21 +13,21 @@ import { ErrorMessage } from '../parts/error-message.js';
 import { useKeys } from '../parts/keys.js';
 import { copy } from '../parts/toast.js';
 import { Amount, Time, useLanguage } from '../parts/values.js';
-import { useAddressTexts } from './address/address.texts.js';
+import { useAddressTexts } from './address/address-texts.js';
 import { AddressDialog, EditAddress, useLacksAddress } from './address/edit-address.js';
 import { BuyerWithdrawals, BuyerWithdrawalWarning } from './buyer-withdrawals.js';
 import { TaxTable } from '../sales/tax-table.js';
 import { itemsOf, standingOf, toPack, type Item, type Order, type Parcel, type Recipient } from './order.js';
 import { ChargeRows, PaymentRows } from './money-rows.js';
 import { FailedRefunds, RefundRows } from './order-refunds.js';
-import { useOrdersTexts } from './orders.texts.js';
+import { useOrdersTexts } from './orders-texts.js';
 import { moveParcels, type ParcelInput, type ParcelRow, type ParcelStep } from './parcels.js';
 import { RefundDialog } from './refund-dialog.js';
 import { Results } from './results.js';
 import { ShipDialog } from './ship-dialog.js';
 import { StandingChip } from './standing.js';
-import { timelineOf } from './timeline.texts.js';
-import { useBuyerWithdrawalTexts } from './buyer-withdrawal.texts.js';
+import { timelineOf } from './timeline-texts.js';
+import { useBuyerWithdrawalTexts } from './buyer-withdrawal-texts.js';
 
 interface Props {
   id: string;

@@ -5,7 +5,7 @@ import type { Me } from '../frame/page.js';
 import { addressOf } from '../frame/place.js';
 import { Amount, useLanguage } from '../parts/values.js';
 import { failedRefunds, type Order } from './order.js';
-import { useRefundTexts } from './refunds.texts.js';
+import { useRefundTexts } from './refunds-texts.js';
 
 /** For lists: the price of an order, and what was refunded of it. */
 export function OrderAmount({ order: { amount, money } }: { order: Order }): JSX.Element {

@@ -8,7 +8,7 @@ import { Form, Submit, type Entered } from '../parts/form.js';
 import { say } from '../parts/toast.js';
 import { useLanguage } from '../parts/values.js';
 import { itemsOf, notRefunded, refundableFee, type Order } from './order.js';
-import { useOrdersTexts } from './orders.texts.js';
+import { useOrdersTexts } from './orders-texts.js';
 import { goneUnits, includesFee, paidFee, planOf, type RefundChoice } from './refund-plan.js';
 
 interface ChoiceProps {

@@ -3,7 +3,7 @@ import type { JSX } from 'preact';
 import { Dialog } from '../parts/confirm.js';
 import { Submit } from '../parts/form.js';
 import { ReasonText } from '../reasons/reason.js';
-import { useOrdersTexts } from './orders.texts.js';
+import { useOrdersTexts } from './orders-texts.js';
 import type { ParcelRow } from './parcels.js';
 
 /** More rows would only make the page slow. Refused ones come first. */

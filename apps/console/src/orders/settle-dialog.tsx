@@ -7,11 +7,11 @@ import { Dialog } from '../parts/confirm.js';
 import { ErrorMessage } from '../parts/error-message.js';
 import { Form, Submit, type Entered } from '../parts/form.js';
 import { say } from '../parts/toast.js';
-import { usePartsTexts } from '../parts/parts.texts.js';
+import { usePartsTexts } from '../parts/parts-texts.js';
 import { useLanguage } from '../parts/values.js';
 import { itemsOf, type Order } from './order.js';
-import { unitsText } from './timeline.texts.js';
-import { useBuyerWithdrawalTexts } from './buyer-withdrawal.texts.js';
+import { unitsText } from './timeline-texts.js';
+import { useBuyerWithdrawalTexts } from './buyer-withdrawal-texts.js';
 
 type Settlement = Schemas['BuyerWithdrawalSettlement'];
 

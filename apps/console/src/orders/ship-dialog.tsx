@@ -3,7 +3,7 @@ import type { JSX } from 'preact';
 import { Dialog } from '../parts/confirm.js';
 import { Input } from '../parts/field.js';
 import { Form, Submit, type Entered } from '../parts/form.js';
-import { useOrdersTexts } from './orders.texts.js';
+import { useOrdersTexts } from './orders-texts.js';
 
 interface Props {
   title: string;

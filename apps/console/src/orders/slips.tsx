@@ -10,9 +10,9 @@ import { Time, useLanguage } from '../parts/values.js';
 import { BuyerWithdrawalWarning } from './buyer-withdrawals.js';
 import { collect, ordersOf } from './collect.js';
 import { filtersIn, openWithdrawals, toPack, type Order } from './order.js';
-import { useOrdersTexts } from './orders.texts.js';
+import { useOrdersTexts } from './orders-texts.js';
 import { sendersOf, type Senders } from './senders.js';
-import { useBuyerWithdrawalTexts } from './buyer-withdrawal.texts.js';
+import { useBuyerWithdrawalTexts } from './buyer-withdrawal-texts.js';
 
 /** More pages would keep the browser busy for minutes. */
 const slipsMax = 1_000;

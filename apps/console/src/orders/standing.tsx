@@ -1,8 +1,8 @@
 import type { JSX } from 'preact';
 import { failedRefunds, openWithdrawals, standingOf, type Order } from './order.js';
-import { useOrdersTexts } from './orders.texts.js';
-import { useRefundTexts } from './refunds.texts.js';
-import { useBuyerWithdrawalTexts } from './buyer-withdrawal.texts.js';
+import { useOrdersTexts } from './orders-texts.js';
+import { useRefundTexts } from './refunds-texts.js';
+import { useBuyerWithdrawalTexts } from './buyer-withdrawal-texts.js';
 
 /** The state of an order as a coloured word. */
 export function StandingChip({ order }: { order: Order }): JSX.Element {

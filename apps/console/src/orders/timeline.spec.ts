@@ -1,6 +1,6 @@
 import { expect, it } from '@jest/globals';
 import type { Order } from './order.js';
-import { timelineOf } from './timeline.texts.js';
+import { timelineOf } from './timeline-texts.js';
 
 const at = (minute: number): string => `2026-11-27T10:${String(minute).padStart(2, '0')}:00.000Z`;
 const money = (amount: number) => ({ amount, currency: 'EUR' });

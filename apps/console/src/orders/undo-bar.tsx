@@ -5,7 +5,7 @@ import { useAction } from '../parts/action.js';
 import { ErrorMessage } from '../parts/error-message.js';
 import { say } from '../parts/toast.js';
 import { useShared } from '../parts/shared.js';
-import { useOrdersTexts } from './orders.texts.js';
+import { useOrdersTexts } from './orders-texts.js';
 import { lastDone, moveParcels, undoMs, type ParcelRow } from './parcels.js';
 import { Results } from './results.js';
 

@@ -4,7 +4,7 @@ import { useLayoutEffect, useRef, useState } from 'preact/hooks';
 import { useAction, type Action } from './action.js';
 import { Submit } from './form.js';
 import { say } from './toast.js';
-import { usePartsTexts } from './parts.texts.js';
+import { usePartsTexts } from './parts-texts.js';
 
 interface DialogProps {
   title: ComponentChildren;

@@ -2,7 +2,7 @@ import type { Refusal } from '@floodgate/client';
 import type { ComponentChildren, JSX } from 'preact';
 import { Dialog } from './confirm.js';
 import { Form, Submit, type Entered } from './form.js';
-import { usePartsTexts } from './parts.texts.js';
+import { usePartsTexts } from './parts-texts.js';
 import './dialog-form.css';
 
 interface Props {

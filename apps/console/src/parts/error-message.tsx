@@ -2,7 +2,7 @@ import type { Refusal, Schemas } from '@floodgate/client';
 import type { JSX } from 'preact';
 import { logInAgain } from '../frame/login.js';
 import { useReasonTexts, type ReasonTexts } from '../reasons/use-reason-texts.js';
-import { errorTexts, usePartsTexts } from './parts.texts.js';
+import { errorTexts, usePartsTexts } from './parts-texts.js';
 import { Technical } from './technical.js';
 import { useLanguage } from './values.js';
 

@@ -1,7 +1,7 @@
 import type { ComponentChildren, JSX, TargetedMouseEvent } from 'preact';
 import { useRef } from 'preact/hooks';
 import { useKeys } from './keys.js';
-import { usePartsTexts } from './parts.texts.js';
+import { usePartsTexts } from './parts-texts.js';
 
 export interface Column<Row> {
   title: string;

@@ -1,5 +1,5 @@
 import type { JSX } from 'preact';
-import { usePartsTexts } from './parts.texts.js';
+import { usePartsTexts } from './parts-texts.js';
 
 /** The button below a list that shows further rows. */
 export function More({ onClick }: { onClick: () => void }): JSX.Element {

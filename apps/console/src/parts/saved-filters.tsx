@@ -4,7 +4,7 @@ import type { Place, QueryChange } from '../frame/place.js';
 import { Dialog } from './confirm.js';
 import { Input } from './field.js';
 import { Form, Submit, type Entered } from './form.js';
-import { usePartsTexts } from './parts.texts.js';
+import { usePartsTexts } from './parts-texts.js';
 
 interface Filter {
   name: string;

@@ -1,5 +1,5 @@
 import type { JSX } from 'preact';
-import { usePartsTexts } from './parts.texts.js';
+import { usePartsTexts } from './parts-texts.js';
 
 /** What the API says in English, folded up. Merchants can pass it on to the people who run the platform. */
 export function Technical({ text }: { text: string }): JSX.Element {

@@ -3,7 +3,7 @@ import type { JSX } from 'preact';
 import { useRef, useState } from 'preact/hooks';
 import { ErrorMessage } from '../parts/error-message.js';
 import { Field } from '../parts/field.js';
-import { usePictureTexts } from './pictures.texts.js';
+import { usePictureTexts } from './pictures-texts.js';
 import { Thumbnail } from './thumbnail.js';
 import { useUpload, type PictureList, type UploadError } from './use-upload.js';
 

@@ -8,7 +8,7 @@ import { Empty } from '../parts/empty.js';
 import { ErrorMessage } from '../parts/error-message.js';
 import { More } from '../parts/more.js';
 import { Time } from '../parts/values.js';
-import { usePictureTexts } from './pictures.texts.js';
+import { usePictureTexts } from './pictures-texts.js';
 import { RemovePicture } from './remove-picture.js';
 import { Thumbnail } from './thumbnail.js';
 

@@ -4,7 +4,7 @@ import type { JSX } from 'preact';
 import { useState } from 'preact/hooks';
 import { Confirm } from '../parts/confirm.js';
 import { Input } from '../parts/field.js';
-import { usePictureTexts } from './pictures.texts.js';
+import { usePictureTexts } from './pictures-texts.js';
 import { Thumbnail } from './thumbnail.js';
 
 /** A button that shows the picture, and removes it after a confirmation. */

@@ -9,7 +9,7 @@ import { Time } from '../parts/values.js';
 import { Facts } from '../parts/facts.js';
 import { Discard } from './discard.js';
 import { QueueName } from './overview.js';
-import { useQueueTexts } from './queues.texts.js';
+import { useQueueTexts } from './queues-texts.js';
 
 /** One message with its errors and its content. */
 export function DeadLetterPage({ place }: PageProps): JSX.Element {

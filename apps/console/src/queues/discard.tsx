@@ -3,8 +3,8 @@ import type { JSX } from 'preact';
 import { useState } from 'preact/hooks';
 import { Confirm } from '../parts/confirm.js';
 import { Input } from '../parts/field.js';
-import { useSectionTexts } from '../sections/sections.texts.js';
-import { useQueueTexts } from './queues.texts.js';
+import { useSectionTexts } from '../sections/sections-texts.js';
+import { useQueueTexts } from './queues-texts.js';
 
 interface Props {
   letters: number;

@@ -11,11 +11,11 @@ import { Select } from '../parts/field.js';
 import { Time } from '../parts/values.js';
 import { Facts } from '../parts/facts.js';
 import { ListSection } from '../sections/list-section.js';
-import { useSectionTexts } from '../sections/sections.texts.js';
+import { useSectionTexts } from '../sections/sections-texts.js';
 import { Discard } from './discard.js';
 import { forecastOf } from './forecast.js';
 import { GroupForecast, QueueName, TimeLeft } from './overview.js';
-import { useQueueTexts } from './queues.texts.js';
+import { useQueueTexts } from './queues-texts.js';
 
 type Group = Schemas['DeadLetterGroup'];
 type Run = Schemas['DeadLetterRun'];

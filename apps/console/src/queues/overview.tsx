@@ -7,10 +7,10 @@ import { Empty } from '../parts/empty.js';
 import { ErrorMessage } from '../parts/error-message.js';
 import { List, type Column } from '../parts/list.js';
 import { Time, useLanguage } from '../parts/values.js';
-import { useSectionTexts } from '../sections/sections.texts.js';
+import { useSectionTexts } from '../sections/sections-texts.js';
 import { forecastOf } from './forecast.js';
 import { purposes } from './purposes.js';
-import { useQueueTexts } from './queues.texts.js';
+import { useQueueTexts } from './queues-texts.js';
 import { StuckOrders } from './stuck-orders.js';
 
 type Group = Schemas['DeadLetterGroup'];

@@ -6,7 +6,7 @@ import { say } from '../parts/toast.js';
 import { Time } from '../parts/values.js';
 import { ListSection } from '../sections/list-section.js';
 import { QueueName } from './overview.js';
-import { useQueueTexts } from './queues.texts.js';
+import { useQueueTexts } from './queues-texts.js';
 
 /** Messages that have failed and wait for their next attempt. */
 export function RetryingPage({ place }: PageProps): JSX.Element {

@@ -3,7 +3,7 @@ import type { JSX } from 'preact';
 import type { PageProps } from '../frame/page.js';
 import { ErrorMessage } from '../parts/error-message.js';
 import { useProgress } from '../sections/progress.js';
-import { useQueueTexts } from './queues.texts.js';
+import { useQueueTexts } from './queues-texts.js';
 
 type Run = Schemas['DeadLetterRun'];
 

@@ -6,8 +6,8 @@ import { Confirm } from '../parts/confirm.js';
 import { Input, Select } from '../parts/field.js';
 import { Time } from '../parts/values.js';
 import { ListSection } from '../sections/list-section.js';
-import { useSectionTexts } from '../sections/sections.texts.js';
-import { useQueueTexts } from './queues.texts.js';
+import { useSectionTexts } from '../sections/sections-texts.js';
+import { useQueueTexts } from './queues-texts.js';
 
 type Stuck = Schemas['StuckSaga'];
 

@@ -1,14 +1,14 @@
 import { formatCount, formatMoney, type Language } from '@floodgate/client';
 import { generalReasons, type SpecificReason } from '@floodgate/contracts/reasons';
 import { timeText } from '../parts/time-text.js';
-import { checkTexts } from './checks.texts.js';
-import { fieldName } from './field-names.texts.js';
-import { fieldTexts } from './fields.texts.js';
-import { orderTexts } from './orders.texts.js';
+import { checkTexts } from './checks-texts.js';
+import { fieldName } from './field-names-texts.js';
+import { fieldTexts } from './fields-texts.js';
+import { orderTexts } from './orders-texts.js';
 import type { Formats, Pair } from './reason-table.js';
-import { rowTexts } from './rows.texts.js';
-import { saleTexts } from './sales.texts.js';
-import { settingTexts } from './settings.texts.js';
+import { rowTexts } from './rows-texts.js';
+import { saleTexts } from './sales-texts.js';
+import { settingTexts } from './settings-texts.js';
 
 export { fieldName };
 

@@ -1,6 +1,6 @@
 import type { Schemas } from '@floodgate/client';
 import type { JSX } from 'preact';
-import { usePartsTexts } from '../parts/parts.texts.js';
+import { usePartsTexts } from '../parts/parts-texts.js';
 import { Technical } from '../parts/technical.js';
 import { useLanguage } from '../parts/values.js';
 import { isGeneral, problemIn, reasonText, type Keyed } from './reason-text.js';

@@ -2,8 +2,8 @@ import type { JSX } from 'preact';
 import type { PageProps } from '../frame/page.js';
 import { Time, useLanguage } from '../parts/values.js';
 import { ListSection } from '../sections/list-section.js';
-import { actionText } from './actions.texts.js';
-import { useRecordsTexts } from './records.texts.js';
+import { actionText } from './actions-texts.js';
+import { useRecordsTexts } from './records-texts.js';
 
 type Values = Record<string, unknown> | null;
 

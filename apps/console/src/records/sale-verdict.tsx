@@ -9,7 +9,7 @@ import { List } from '../parts/list.js';
 import { Time } from '../parts/values.js';
 import { Facts } from '../parts/facts.js';
 import { readExport, type ExportResult } from './export-files.js';
-import { useRecordsTexts } from './records.texts.js';
+import { useRecordsTexts } from './records-texts.js';
 
 /** Making the first page of an export of a large sale takes time. */
 const patienceMs = 90_000;

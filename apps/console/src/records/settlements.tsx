@@ -6,7 +6,7 @@ import { List } from '../parts/list.js';
 import { Facts } from '../parts/facts.js';
 import { useProgress } from '../sections/progress.js';
 import { Filters } from '../sections/filters.js';
-import { useRecordsTexts } from './records.texts.js';
+import { useRecordsTexts } from './records-texts.js';
 
 /** Compares a provider's payments with ours. A long comparison continues in the background, and is then read by its id. */
 export function Settlements({ place }: PageProps): JSX.Element {

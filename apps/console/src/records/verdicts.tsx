@@ -8,7 +8,7 @@ import { Empty } from '../parts/empty.js';
 import { ErrorMessage } from '../parts/error-message.js';
 import { List } from '../parts/list.js';
 import { Time } from '../parts/values.js';
-import { useRecordsTexts } from './records.texts.js';
+import { useRecordsTexts } from './records-texts.js';
 import { SaleVerdict } from './sale-verdict.js';
 
 type Sale = Schemas['SaleSummary'];

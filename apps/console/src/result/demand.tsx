@@ -1,6 +1,6 @@
 import { formatCount, type Schemas } from '@floodgate/client';
 import type { JSX } from 'preact';
-import { useResultTexts } from './result.texts.js';
+import { useResultTexts } from './result-texts.js';
 
 /** How many came, waited, reserved, paid and were turned away. Only the waiting line counts people. */
 export function Demand({ result: { attempts, waited, orders } }: { result: Schemas['SaleResult'] }): JSX.Element {

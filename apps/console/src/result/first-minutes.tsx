@@ -1,7 +1,7 @@
 import { formatCount, type Schemas } from '@floodgate/client';
 import type { JSX } from 'preact';
 import { height, pointsOf, scaleFor, width } from '../live/curve.js';
-import { useResultTexts } from './result.texts.js';
+import { useResultTexts } from './result-texts.js';
 
 type Curve = Schemas['SaleResult']['curve'];
 const kinds = ['reserved', 'paid'] as const;

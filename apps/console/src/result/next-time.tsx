@@ -1,8 +1,8 @@
 import type { Schemas } from '@floodgate/client';
 import type { JSX } from 'preact';
-import { useRaffleTexts } from '../sales/raffle/raffle.texts.js';
+import { useRaffleTexts } from '../sales/raffle/raffle-texts.js';
 import type { Names } from './item-names.js';
-import { useResultTexts } from './result.texts.js';
+import { useResultTexts } from './result-texts.js';
 
 interface Props {
   result: Schemas['SaleResult'];

@@ -6,7 +6,7 @@ import { List, type Column } from '../parts/list.js';
 import { More } from '../parts/more.js';
 import type { Names } from './item-names.js';
 import { otherFates, type Fate } from './other-fates.js';
-import { useResultTexts } from './result.texts.js';
+import { useResultTexts } from './result-texts.js';
 
 type Item = Schemas['ResultItem'];
 

@@ -13,7 +13,7 @@ import { namesOf } from './item-names.js';
 import { NextTime } from './next-time.js';
 import { otherFates, type Fate } from './other-fates.js';
 import { ResultItems } from './result-items.js';
-import { useResultTexts } from './result.texts.js';
+import { useResultTexts } from './result-texts.js';
 
 type Sale = Schemas['Sale'];
 type Result = Schemas['SaleResult'];

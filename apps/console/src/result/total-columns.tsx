@@ -6,7 +6,7 @@ import type { PageProps } from '../frame/page.js';
 import { useLoaded } from '../parts/use-query.js';
 import type { Column } from '../parts/list.js';
 import { Amount } from '../parts/values.js';
-import { useResultTexts } from './result.texts.js';
+import { useResultTexts } from './result-texts.js';
 
 type Total = Schemas['SaleTotals']['items'][number];
 type Listed = { id: string; state: string };

@@ -6,11 +6,11 @@ import { keysOf } from '../parts/keys-of.js';
 import { CodeDownload } from './codes/code-download.js';
 import { CodeFile } from './codes/code-file.js';
 import './codes/codes.css';
-import { useCodeTexts } from './codes/codes.texts.js';
+import { useCodeTexts } from './codes/codes-texts.js';
 import { GenerateCodes, type Generated } from './codes/generate-codes.js';
 import { TypedCodes } from './codes/typed-codes.js';
 import type { Voucher } from './codes/use-code-import.js';
-import { useSalesTexts } from './sales.texts.js';
+import { useSalesTexts } from './sales-texts.js';
 
 /** Gives a voucher codes that are generated, typed, or come from a file. */
 export function AddCodes(props: Voucher & { onClose: () => void }): JSX.Element {

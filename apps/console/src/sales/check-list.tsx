@@ -3,7 +3,7 @@ import type { JSX } from 'preact';
 import { Technical } from '../parts/technical.js';
 import { ReasonText } from '../reasons/reason.js';
 import './check-list.css';
-import { useCheckTexts } from './checks.texts.js';
+import { useCheckTexts } from './checks-texts.js';
 
 /** A row of the preflight. A warning of a sale is one with `ok` and `warning`. */
 export type CheckRow = Schemas['Preflight']['rows'][number];

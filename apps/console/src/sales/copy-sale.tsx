@@ -7,7 +7,7 @@ import { Dialog } from '../parts/confirm.js';
 import { Submit } from '../parts/form.js';
 import { say } from '../parts/toast.js';
 import { keepWarnings } from './sale-warnings.js';
-import { useSalesTexts } from './sales.texts.js';
+import { useSalesTexts } from './sales-texts.js';
 import { Times } from './terms/sale-fields.js';
 import { emptyForm, fieldsOf, formErrors } from './terms/sale-form.js';
 import { paymentHoursOf } from './terms/terms.js';

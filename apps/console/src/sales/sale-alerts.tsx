@@ -5,9 +5,9 @@ import { ErrorMessage } from '../parts/error-message.js';
 import { AddCodes } from './add-codes.js';
 import { isOver, type ShortageResponse } from './code-shortage.js';
 import './outlook.css';
-import { useOutlookTexts } from './outlook.texts.js';
-import { useRaffleTexts } from './raffle/raffle.texts.js';
-import { useSalesTexts } from './sales.texts.js';
+import { useOutlookTexts } from './outlook-texts.js';
+import { useRaffleTexts } from './raffle/raffle-texts.js';
+import { useSalesTexts } from './sales-texts.js';
 import { StateChip } from './state-chip.js';
 
 const shownMax = 5;

@@ -7,7 +7,7 @@ import { ErrorMessage } from '../parts/error-message.js';
 import { useKeys } from '../parts/keys.js';
 import { useLanguage } from '../parts/values.js';
 import { daysOf, isMonth, monthOf } from './month.js';
-import { useSalesTexts } from './sales.texts.js';
+import { useSalesTexts } from './sales-texts.js';
 
 export type ListedSale = Schemas['SaleSummary'];
 

@@ -5,7 +5,7 @@ import { ErrorMessage } from '../parts/error-message.js';
 import { timeText, useLanguage } from '../parts/values.js';
 import { CheckList, stateOf, type CheckRow } from './check-list.js';
 import { useWarnings } from './sale-warnings.js';
-import { useSalesTexts } from './sales.texts.js';
+import { useSalesTexts } from './sales-texts.js';
 import { ChangeTable } from './terms/change-table.js';
 
 /**

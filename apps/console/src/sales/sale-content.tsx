@@ -4,11 +4,11 @@ import { Facts, type FactRow } from '../parts/facts.js';
 import { useLanguage } from '../parts/values.js';
 import { smallSizeOf } from '../pictures/thumbnail.js';
 import './outlook.css';
-import { useOutlookTexts } from './outlook.texts.js';
+import { useOutlookTexts } from './outlook-texts.js';
 import { fieldNames, hasField } from './terms/sale-form.js';
 import { shippingText } from './terms/shipping-field.js';
 import { formFields, kindOf } from './terms/terms.js';
-import { useTermTexts } from './terms/terms.texts.js';
+import { useTermTexts } from './terms/terms-texts.js';
 
 type Sale = Schemas['Sale'];
 

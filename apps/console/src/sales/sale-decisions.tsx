@@ -8,9 +8,9 @@ import { Confirm } from '../parts/confirm.js';
 import { Field } from '../parts/field.js';
 import { timeText, useLanguage } from '../parts/values.js';
 import { Approvers } from './publish/approvers.js';
-import { useRaffleTexts } from './raffle/raffle.texts.js';
+import { useRaffleTexts } from './raffle/raffle-texts.js';
 import { CheckWarnings } from './sale-checks.js';
-import { useSalesTexts } from './sales.texts.js';
+import { useSalesTexts } from './sales-texts.js';
 import { ChangeTable } from './terms/change-table.js';
 
 type Sale = Schemas['Sale'];

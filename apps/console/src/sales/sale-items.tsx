@@ -10,11 +10,11 @@ import { productLimitOf } from '../spreadsheet/products/check.js';
 import { taxRateText } from '../spreadsheet/tax-rate.js';
 import { AddCodes } from './add-codes.js';
 import type { Shortage } from './code-shortage.js';
-import { useOutlookTexts } from './outlook.texts.js';
-import { useProductTexts } from './products/products.texts.js';
+import { useOutlookTexts } from './outlook-texts.js';
+import { useProductTexts } from './products/products-texts.js';
 import { ItemContent } from './sale-content.js';
-import { useSalesTexts } from './sales.texts.js';
-import { useTaxTexts } from './tax.texts.js';
+import { useSalesTexts } from './sales-texts.js';
+import { useTaxTexts } from './tax-texts.js';
 
 /** More rows appear when somebody asks for them, so that a sale with thousands of products opens quickly. */
 const rowsAtFirst = 50;

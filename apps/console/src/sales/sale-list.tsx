@@ -16,7 +16,7 @@ import { useTotalColumns } from '../result/total-columns.js';
 import { useMissingCodes } from './code-shortage.js';
 import { SaleAlerts } from './sale-alerts.js';
 import { SaleCalendar } from './sale-calendar.js';
-import { useSalesTexts } from './sales.texts.js';
+import { useSalesTexts } from './sales-texts.js';
 
 /** All sales that somebody may see, as a list or by month. */
 export function SaleListPage(props: PageProps): JSX.Element {

@@ -1,6 +1,6 @@
 import type { Schemas } from '@floodgate/client';
 import type { JSX } from 'preact';
-import { useSalesTexts } from './sales.texts.js';
+import { useSalesTexts } from './sales-texts.js';
 
 export type SaleState = Schemas['SaleState'];
 

@@ -4,7 +4,7 @@ import type { JSX } from 'preact';
 import { Amount, useLanguage } from '../parts/values.js';
 import { taxRateText } from '../spreadsheet/tax-rate.js';
 import './tax-table.css';
-import { useTaxTexts } from './tax.texts.js';
+import { useTaxTexts } from './tax-texts.js';
 
 const figures = ['net', 'tax', 'gross'] as const;
 

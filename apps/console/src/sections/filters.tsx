@@ -2,7 +2,7 @@ import type { JSX } from 'preact';
 import type { Place } from '../frame/place.js';
 import { Input } from '../parts/field.js';
 import { Form } from '../parts/form.js';
-import { useSectionTexts } from './sections.texts.js';
+import { useSectionTexts } from './sections-texts.js';
 
 /** A field whose value is in the address. */
 export interface FilterRow {

@@ -6,7 +6,7 @@ import { usePages } from '../parts/use-query.js';
 import { Empty } from '../parts/empty.js';
 import { ErrorMessage } from '../parts/error-message.js';
 import { List, type Column } from '../parts/list.js';
-import { usePartsTexts } from '../parts/parts.texts.js';
+import { usePartsTexts } from '../parts/parts-texts.js';
 import { Filters, type FilterRow } from './filters.js';
 
 interface Props<N extends ListName, Row = RowOf<N>> {

@@ -9,7 +9,7 @@ import { keysOf } from '../parts/keys-of.js';
 import { say } from '../parts/toast.js';
 import { timeText, useLanguage } from '../parts/values.js';
 import { copiesMax, joins, membersOf, openingErrors, openingsOf, type Rhythm } from './series.js';
-import { useSessionTexts } from './sessions.texts.js';
+import { useSessionTexts } from './sessions-texts.js';
 
 type Sale = Schemas['Sale'];
 

@@ -12,7 +12,7 @@ import { StateChip } from '../sales/state-chip.js';
 import { NewSessions } from './new-sessions.js';
 import { copiesMax } from './series.js';
 import { SessionDecisions } from './session-decisions.js';
-import { useSessionTexts } from './sessions.texts.js';
+import { useSessionTexts } from './sessions-texts.js';
 
 interface Props {
   sale: Schemas['Sale'];

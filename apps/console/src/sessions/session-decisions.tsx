@@ -9,8 +9,8 @@ import { DialogForm } from '../parts/dialog-form.js';
 import { Field } from '../parts/field.js';
 import type { Entered } from '../parts/form.js';
 import { say } from '../parts/toast.js';
-import { useApprovalTexts } from '../sales/publish/approval.texts.js';
-import { useSessionTexts } from './sessions.texts.js';
+import { useApprovalTexts } from '../sales/publish/approval-texts.js';
+import { useSessionTexts } from './sessions-texts.js';
 
 interface Props {
   activity: Schemas['Activity'];

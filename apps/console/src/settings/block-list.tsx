@@ -12,8 +12,8 @@ import { say } from '../parts/toast.js';
 import { Time } from '../parts/values.js';
 import { Facts } from '../parts/facts.js';
 import { Filters } from '../sections/filters.js';
-import { useSectionTexts } from '../sections/sections.texts.js';
-import { useSettingsTexts } from './settings.texts.js';
+import { useSectionTexts } from '../sections/sections-texts.js';
+import { useSettingsTexts } from './settings-texts.js';
 
 /** Whether an account is blocked, and the way to change it. */
 export function BlockList({ place }: PageProps): JSX.Element {

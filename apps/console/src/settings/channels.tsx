@@ -10,7 +10,7 @@ import { Form, Submit, type Entered } from '../parts/form.js';
 import { say } from '../parts/toast.js';
 import { Time } from '../parts/values.js';
 import { ListSection } from '../sections/list-section.js';
-import { useSettingsTexts } from './settings.texts.js';
+import { useSettingsTexts } from './settings-texts.js';
 
 type Channel = Schemas['Channel'];
 

@@ -5,7 +5,7 @@ import { Empty } from '../parts/empty.js';
 import { Facts } from '../parts/facts.js';
 import { ErrorMessage } from '../parts/error-message.js';
 import { Time } from '../parts/values.js';
-import { useInstallationTexts } from './installation.texts.js';
+import { useInstallationTexts } from './installation-texts.js';
 
 type Finding = Schemas['Finding'];
 

@@ -9,7 +9,7 @@ import { ErrorMessage } from '../parts/error-message.js';
 import { Facts } from '../parts/facts.js';
 import { Input } from '../parts/field.js';
 import { Filters } from '../sections/filters.js';
-import { useSettingsTexts } from './settings.texts.js';
+import { useSettingsTexts } from './settings-texts.js';
 
 /** The real stock of one SKU. */
 export function Inventory({ place }: PageProps): JSX.Element {

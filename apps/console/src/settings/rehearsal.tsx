@@ -7,7 +7,7 @@ import { Input, Select } from '../parts/field.js';
 import { Submit } from '../parts/form.js';
 import { copy } from '../parts/toast.js';
 import { timeText, useLanguage } from '../parts/values.js';
-import { useSettingsTexts } from './settings.texts.js';
+import { useSettingsTexts } from './settings-texts.js';
 
 /** Writes the command that plays a sale with virtual buyers. A browser cannot play thousands of them. */
 export function Rehearsal(): JSX.Element {

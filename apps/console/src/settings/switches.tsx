@@ -7,7 +7,7 @@ import { Form } from '../parts/form.js';
 import { say } from '../parts/toast.js';
 import { ErrorMessage } from '../parts/error-message.js';
 import { ListSection } from '../sections/list-section.js';
-import { useSettingsTexts } from './settings.texts.js';
+import { useSettingsTexts } from './settings-texts.js';
 
 type Switch = RowOf<'listSwitches'>;
 

@@ -11,7 +11,7 @@ import { List } from '../parts/list.js';
 import { setSwitch } from '../parts/set-switch.js';
 import { Time } from '../parts/values.js';
 import { Facts } from '../parts/facts.js';
-import { useSettingsTexts } from './settings.texts.js';
+import { useSettingsTexts } from './settings-texts.js';
 
 /** The waiting lines of all sales, and the pace that they share. */
 export function WaitingLineSettings(): JSX.Element {

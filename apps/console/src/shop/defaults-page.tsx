@@ -13,16 +13,16 @@ import { keysOf } from '../parts/keys-of.js';
 import { say } from '../parts/toast.js';
 import { CurrencySelect } from '../sales/editor/columns-step.js';
 import '../sales/editor/editor.css';
-import { useErrorTexts } from '../sales/editor/error.texts.js';
-import { useTaxTexts } from '../sales/tax.texts.js';
+import { useErrorTexts } from '../sales/editor/error-texts.js';
+import { useTaxTexts } from '../sales/tax-texts.js';
 import { FieldRows } from '../sales/terms/sale-fields.js';
 import type { FieldName } from '../sales/terms/terms.js';
-import { useTermTexts } from '../sales/terms/terms.texts.js';
+import { useTermTexts } from '../sales/terms/terms-texts.js';
 import { defaultFields, defaultsOf, errorsOf, formIn, typedOf } from './defaults-form.js';
 import type { DefaultsErrors, TypedDefaults } from './defaults-form.js';
 import { withSettingsOf } from './defaults-of-sale.js';
-import { useDefaultsTexts } from './defaults.texts.js';
-import { useShopTexts } from './shop.texts.js';
+import { useDefaultsTexts } from './defaults-texts.js';
+import { useShopTexts } from './shop-texts.js';
 import { useSaleDefaults } from './use-sale-defaults.js';
 
 /** What new sales start with. With `?from=SALE`, the form has the settings of that sale. */

@@ -1,6 +1,6 @@
 import type { JSX } from 'preact';
 import { useState } from 'preact/hooks';
-import { useFrameTexts } from '../frame/frame.texts.js';
+import { useFrameTexts } from '../frame/frame-texts.js';
 import { roles as allRoles, type Role } from '../frame/page.js';
 import { rightsChanged } from '../frame/use-me.js';
 import { useAction } from '../parts/action.js';
@@ -8,7 +8,7 @@ import { DialogForm, isRefused } from '../parts/dialog-form.js';
 import { Input } from '../parts/field.js';
 import type { Entered } from '../parts/form.js';
 import { say } from '../parts/toast.js';
-import { useStaffTexts } from './staff.texts.js';
+import { useStaffTexts } from './staff-texts.js';
 
 /** What the dialog shows at first. */
 export interface MemberDraft {

@@ -12,7 +12,7 @@ import { ErrorMessage } from '../parts/error-message.js';
 import { Input } from '../parts/field.js';
 import { Form, type Entered } from '../parts/form.js';
 import { say } from '../parts/toast.js';
-import { usePublishingTexts } from './publishing.texts.js';
+import { usePublishingTexts } from './publishing-texts.js';
 import './staff.css';
 
 /** Offers the operator of a platform without merchants to become its merchant. Only the staff list can give that role. */

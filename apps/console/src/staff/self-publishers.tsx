@@ -11,7 +11,7 @@ import type { Entered } from '../parts/form.js';
 import { say } from '../parts/toast.js';
 import { Time } from '../parts/values.js';
 import { ListSection } from '../sections/list-section.js';
-import { usePublishingTexts } from './publishing.texts.js';
+import { usePublishingTexts } from './publishing-texts.js';
 import './staff.css';
 
 /** The merchants who need no second person. */

@@ -1,13 +1,13 @@
 import type { Schemas } from '@floodgate/client';
 import type { JSX } from 'preact';
 import { useState } from 'preact/hooks';
-import { useFrameTexts } from '../frame/frame.texts.js';
+import { useFrameTexts } from '../frame/frame-texts.js';
 import { useLoginOffer } from '../frame/login.js';
 import type { PageProps } from '../frame/page.js';
 import { Confirm } from '../parts/confirm.js';
 import { ListSection } from '../sections/list-section.js';
 import { MemberDialog, type MemberDraft } from './member-dialog.js';
-import { useStaffTexts } from './staff.texts.js';
+import { useStaffTexts } from './staff-texts.js';
 import './staff.css';
 
 type Member = Schemas['StaffMember'];

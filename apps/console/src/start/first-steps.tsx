@@ -6,7 +6,7 @@ import type { Me } from '../frame/page.js';
 import { useQuery } from '../parts/use-query.js';
 import { isDoneHere, noteDone } from '../sales/publish/done-here.js';
 import { useShop } from '../shop/use-shop.js';
-import { useFirstStepTexts } from './first-steps.texts.js';
+import { useFirstStepTexts } from './first-steps-texts.js';
 import { stepsOf } from './steps-of.js';
 
 /** A merchant with more sales needs no guide. */

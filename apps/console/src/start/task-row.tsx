@@ -4,10 +4,10 @@ import type { Me } from '../frame/page.js';
 import { addressOf } from '../frame/place.js';
 import { timeText, useLanguage } from '../parts/values.js';
 import { useReasonTexts } from '../reasons/use-reason-texts.js';
-import { useOutlookTexts } from '../sales/outlook.texts.js';
-import { useStartTexts } from './start.texts.js';
+import { useOutlookTexts } from '../sales/outlook-texts.js';
+import { useStartTexts } from './start-texts.js';
 import type { Task } from './tasks.js';
-import { useTaskTexts } from './tasks.texts.js';
+import { useTaskTexts } from './tasks-texts.js';
 
 const calm: readonly Task['kind'][] = ['to-approve', 'to-ship', 'ended'];
 

@@ -1,6 +1,6 @@
 import { describe, expect, it } from '@jest/globals';
 import type { Order } from '../orders/order.js';
-import { answerFor, answerWithoutOrder } from './answer.texts.js';
+import { answerFor, answerWithoutOrder } from './answer-texts.js';
 
 const at = '2026-11-27T10:10:00.000Z';
 const eur = (amount: number) => ({ amount, currency: 'EUR' });

@@ -1,7 +1,7 @@
 import type { Schemas } from '@floodgate/client';
 import type { JSX } from 'preact';
 import { Confirm } from '../parts/confirm.js';
-import { useSupportTexts } from './support.texts.js';
+import { useSupportTexts } from './support-texts.js';
 
 interface Props {
   accountId: string;

@@ -6,7 +6,7 @@ import { DialogForm } from '../parts/dialog-form.js';
 import { Input, Select } from '../parts/field.js';
 import { say } from '../parts/toast.js';
 import { itemsWith, planErrors, planOf, restOf, wavesMax, withWave, type WavePlan, type WaveRow } from './wave-plan.js';
-import { useWaveTexts } from './waves.texts.js';
+import { useWaveTexts } from './waves-texts.js';
 
 type Sale = Schemas['Sale'];
 

@@ -7,7 +7,7 @@ import { List } from '../parts/list.js';
 import { Time } from '../parts/values.js';
 import { EditWaves } from './edit-waves.js';
 import { releasesOf } from './wave-plan.js';
-import { useWaveTexts } from './waves.texts.js';
+import { useWaveTexts } from './waves-texts.js';
 
 const titlesMax = 3;
 

@@ -6,7 +6,7 @@ export const parcel: Migration = {
   sql: `
 CREATE TABLE parcel (
   rid              text COLLATE "C" PRIMARY KEY,
-  -- The type \`Parcel\` in parcel.steps.ts.
+  -- The type \`Parcel\` in parcel-steps.ts.
   parcel           jsonb NOT NULL,
   tracking_number  text GENERATED ALWAYS AS (parcel->>'trackingNumber') STORED,
   -- When the buyer is told of the last step. Null: never, or already done.

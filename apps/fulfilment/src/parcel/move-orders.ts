@@ -1,6 +1,6 @@
 import { keyOf, whyOf, type RequestOf, type Cause, type MovedParcelView, type PlainReason } from '@floodgate/contracts';
 import type { Parcels } from './parcel.js';
-import { advanced, firstLeaving, isShipped, moveAll } from './parcel.steps.js';
+import { advanced, firstLeaving, isShipped, moveAll } from './parcel-steps.js';
 import type { DeliveredOrder } from './parcel.store.js';
 
 export interface MovedOrders {

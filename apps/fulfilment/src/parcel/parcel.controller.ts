@@ -12,7 +12,7 @@ import { adminAct } from '../audit-log/admin-act.js';
 import { RecipientStore } from '../recipient/recipient.store.js';
 import { moveOrders, type MovedOrders } from './move-orders.js';
 import type { Parcels } from './parcel.js';
-import { isDelivered, isShipped } from './parcel.steps.js';
+import { isDelivered, isShipped } from './parcel-steps.js';
 import { ParcelStore, type DeliveredOrder } from './parcel.store.js';
 import { ShipmentDoubts } from './shipment-doubts.js';
 

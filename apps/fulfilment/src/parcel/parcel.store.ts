@@ -4,7 +4,7 @@ import { Injectable } from '@nestjs/common';
 import { awaitsAddressSql } from '../recipient/recipient.store.js';
 import { foundMax, inScopeSql, scopeValues, type SearchScope } from '../common/search-scope.js';
 import type { Parcel, Parcels } from './parcel.js';
-import { eventsOf } from './parcel.steps.js';
+import { eventsOf } from './parcel-steps.js';
 
 /** A paid order that a merchant delivers. */
 export interface DeliveredOrder {

@@ -1,7 +1,7 @@
 import type { Recipient, RecipientKind } from '@floodgate/contracts';
 import { Database, texts, type SealedText, type Transaction } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
-import { RecipientCipher } from './recipient.cipher.js';
+import { RecipientCipher } from './recipient-cipher.js';
 
 interface SealedRow extends SealedText {
   rid: string;

@@ -2,7 +2,7 @@ import { setTimeout as pause } from 'node:timers/promises';
 import { createLogger, Database, errorText, Job, texts, type SealedText, type Transaction } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
 import { Openings } from './openings.js';
-import { hashForm, RecipientCipher } from './recipient.cipher.js';
+import { hashForm, RecipientCipher } from './recipient-cipher.js';
 
 type Row = SealedText & { rid: string };
 

@@ -1,7 +1,7 @@
 import { isRehearsal, type ResponseOf, type SoldSum } from '@floodgate/contracts';
 import { counter, createLogger, Job, RequestClient } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
-import { ListRepair } from './list.repair.js';
+import { ListRepair } from './list-repair.js';
 import { SoldOrderStore } from './sold-order.store.js';
 import { SoldSaleStore, type Due } from './sold-sale.store.js';
 

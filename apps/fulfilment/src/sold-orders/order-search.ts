@@ -12,7 +12,7 @@ import {
 import { parseTime, RequestClient } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
 import { ParcelStore } from '../parcel/parcel.store.js';
-import { RecipientFinder } from '../recipient/recipient.finder.js';
+import { RecipientFinder } from '../recipient/recipient-finder.js';
 import { SaleFinder } from './sale-finder.js';
 import { foundMax, type SearchScope } from '../common/search-scope.js';
 import { isToShip, SoldOrderStore, type SoldOrderQuery } from './sold-order.store.js';

@@ -5,7 +5,7 @@ import { ParcelModule } from '../parcel/parcel.module.js';
 import { RecipientModule } from '../recipient/recipient.module.js';
 import { CompareOrdersJob } from './compare-orders.job.js';
 import { FollowOrdersConsumer } from './follow-orders.consumer.js';
-import { ListRepair } from './list.repair.js';
+import { ListRepair } from './list-repair.js';
 import { OrderList } from './order-list.js';
 import { OrderSearch } from './order-search.js';
 import { SaleFinder } from './sale-finder.js';

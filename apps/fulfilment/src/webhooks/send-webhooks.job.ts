@@ -2,8 +2,8 @@ import { setTimeout as pause } from 'node:timers/promises';
 import { createLogger, errorText, Job, Jobs, Shutdown } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
 import { EventDocuments } from '../events/event-documents.js';
-import { WebhookQueue, type DueEvent, type DueWebhook } from './webhook.queue.js';
-import { WebhookSender, type Sent } from './webhook.sender.js';
+import { WebhookQueue, type DueEvent, type DueWebhook } from './webhook-queue.js';
+import { WebhookSender, type Sent } from './webhook-sender.js';
 
 /** The most servers that one instance sends to at the same time. Each is served for itself, so a slow one delays no other. */
 const webhooksMax = 50;

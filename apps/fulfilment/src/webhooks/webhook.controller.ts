@@ -15,7 +15,7 @@ import { Answers, Database, isoTime, OutboundClient, Outbox, parseTime, type Tra
 import { Controller } from '@nestjs/common';
 import { adminAct, type Change } from '../audit-log/admin-act.js';
 import type { WebhookEntity } from './webhook.entity.js';
-import { WebhookSender } from './webhook.sender.js';
+import { WebhookSender } from './webhook-sender.js';
 import { WebhookStore, viewOf } from './webhook.store.js';
 
 /** The most webhooks of a merchant. */

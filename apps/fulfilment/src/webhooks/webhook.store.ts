@@ -3,7 +3,7 @@ import { Database, isoTime, Job, serverTime, type SealedText, type Transaction }
 import { Injectable } from '@nestjs/common';
 import { InjectRepository } from '@nestjs/typeorm';
 import { MoreThan, Not, Raw, type Repository } from 'typeorm';
-import { WebhookSecrets, type Sealed } from './webhook.secrets.js';
+import { WebhookSecrets, type Sealed } from './webhook-secrets.js';
 import { merchantSql, WebhookEntity } from './webhook.entity.js';
 
 type Wanted = Pick<WebhookEntity, 'name' | 'url' | 'types' | 'savedBy'>;

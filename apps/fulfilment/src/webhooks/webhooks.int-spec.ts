@@ -14,7 +14,7 @@ import { AppModule } from '../app.module.js';
 import { merchant, orderEventOf, startBesideOthers } from '../support/fake-others.js';
 import { recipientKeys } from '../support/start-fulfilment.js';
 import { WebhookEntity } from './webhook.entity.js';
-import { WebhookSecrets } from './webhook.secrets.js';
+import { WebhookSecrets } from './webhook-secrets.js';
 import { WebhookStore } from './webhook.store.js';
 
 jest.setTimeout(60_000);

@@ -6,9 +6,9 @@ import { EventsModule } from '../events/events.module.js';
 import { SendWebhooksJob } from './send-webhooks.job.js';
 import { WebhookController } from './webhook.controller.js';
 import { WebhookEntity } from './webhook.entity.js';
-import { WebhookQueue } from './webhook.queue.js';
-import { WebhookSecrets } from './webhook.secrets.js';
-import { WebhookSender } from './webhook.sender.js';
+import { WebhookQueue } from './webhook-queue.js';
+import { WebhookSecrets } from './webhook-secrets.js';
+import { WebhookSender } from './webhook-sender.js';
 import { WebhookStore } from './webhook.store.js';
 
 /** The merchants' servers that get events, and what they have refused. */

@@ -1,7 +1,7 @@
 import { Controller } from '@nestjs/common';
 import type { ForwardedName } from '@floodgate/contracts';
 import { PlatformClock } from '../sale-cache/platform-clock.js';
-import { operations } from '../openapi/openapi.document.js';
+import { operations } from '../openapi/openapi-document.js';
 import { Operation, type OperationResult, type AnyCall } from '../openapi/operation.decorator.js';
 import { Services } from '../services.js';
 

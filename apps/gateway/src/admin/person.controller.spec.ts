@@ -1,6 +1,6 @@
 import { afterAll, beforeAll, expect, it } from '@jest/globals';
 import { callOperation } from '../testing/contract.js';
-import { bearer, startGateway, type Gateway } from '../testing/gateway.fixture.js';
+import { bearer, startGateway, type Gateway } from '../testing/gateway-fixture.js';
 import { FakeClient } from '../testing/fake.client.js';
 
 const client = new FakeClient().on('tell-person', ({ accountId }) => ({

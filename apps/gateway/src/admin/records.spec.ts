@@ -8,7 +8,7 @@ import {
   type StuckSagaView,
 } from '@floodgate/contracts';
 import { callOperation } from '../testing/contract.js';
-import { bearer } from '../testing/gateway.fixture.js';
+import { bearer } from '../testing/gateway-fixture.js';
 import { actor, client, gateway, page, testStaffOperations } from '../testing/staff-operations.js';
 
 const stuck: StuckSagaView = {

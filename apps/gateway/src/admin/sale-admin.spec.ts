@@ -1,8 +1,8 @@
 import { describe, expect, it } from '@jest/globals';
 import type { ActivityView } from '@floodgate/contracts';
-import { document } from '../openapi/openapi.document.js';
+import { document } from '../openapi/openapi-document.js';
 import { callOperation } from '../testing/contract.js';
-import { aSale, bearer } from '../testing/gateway.fixture.js';
+import { aSale, bearer } from '../testing/gateway-fixture.js';
 import { actor, client, gateway, platformMs, testStaffOperations } from '../testing/staff-operations.js';
 import { staffSale as sale } from '../testing/staff-sale.js';
 

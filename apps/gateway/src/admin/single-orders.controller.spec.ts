@@ -1,7 +1,7 @@
 import { afterAll, beforeAll, expect, it } from '@jest/globals';
 import { callOperation } from '../testing/contract.js';
 import { FakeClient } from '../testing/fake.client.js';
-import { bearer, startGateway, type Gateway } from '../testing/gateway.fixture.js';
+import { bearer, startGateway, type Gateway } from '../testing/gateway-fixture.js';
 
 const amount = { amount: 100, currency: 'GBP' };
 const items = [{ itemId: 'S-1', quantity: 1 }];

@@ -1,6 +1,6 @@
 import { afterAll, beforeAll, beforeEach, describe, expect, it } from '@jest/globals';
 import { callOperation, type Given } from '../testing/contract.js';
-import { aSale, bearer, startGateway, type Gateway } from '../testing/gateway.fixture.js';
+import { aSale, bearer, startGateway, type Gateway } from '../testing/gateway-fixture.js';
 import { FakeClient } from '../testing/fake.client.js';
 
 const client = new FakeClient();

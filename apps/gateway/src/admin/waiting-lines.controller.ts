@@ -1,7 +1,7 @@
 import { Controller } from '@nestjs/common';
 import { accept, type WaitingLineStatusView, type WaitingLinesView } from '@floodgate/contracts';
 import { Sales } from '../sale-cache/sales.js';
-import { waitingLineStatus } from '../entry/waiting-line/waiting-line.view.js';
+import { waitingLineStatus } from '../entry/waiting-line/waiting-line-view.js';
 import { WaitingLines } from '../sale-cache/waiting-lines.js';
 import { Operation, type OperationResult } from '../openapi/operation.decorator.js';
 import { Switches } from '../switches/switches.js';

@@ -3,9 +3,9 @@ import { EntryModule } from '../entry/entry.module.js';
 import { HttpModule } from '../http/http.module.js';
 import { LimitsModule } from '../limits/limits.module.js';
 import { SwitchesModule } from '../switches/switches.module.js';
-import { ResponseWriter } from './response.writer.js';
-import { DirectEndpoints } from './direct.endpoints.js';
-import { NewcomerRoute } from './newcomer.route.js';
+import { ResponseWriter } from './response-writer.js';
+import { DirectEndpoints } from './direct-endpoints.js';
+import { NewcomerRoute } from './newcomer-route.js';
 
 /** Serves the most frequent requests without Fastify. */
 @Module({

@@ -1,7 +1,7 @@
 import { describe, expect, it } from '@jest/globals';
 import type { RouteOptions } from 'fastify';
-import { operationOf, operations } from '../openapi/openapi.document.js';
-import { startGateway } from '../testing/gateway.fixture.js';
+import { operationOf, operations } from '../openapi/openapi-document.js';
+import { startGateway } from '../testing/gateway-fixture.js';
 import { Admission } from './admission.js';
 
 const untouched = {} as never;

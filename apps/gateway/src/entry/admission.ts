@@ -15,7 +15,7 @@ import { RequestLimits } from '../limits/request-limits.js';
 import { Turns } from './waiting-line/turns.js';
 import type { Fault } from '../http/input-error.js';
 import type { OperationRoute } from '../openapi/operation.decorator.js';
-import { document, type Operation } from '../openapi/openapi.document.js';
+import { document, type Operation } from '../openapi/openapi-document.js';
 import { compileRequest } from '../openapi/request-validator.js';
 import { isRefusal } from '../services.js';
 import { Switches } from '../switches/switches.js';

@@ -1,8 +1,8 @@
 import { afterEach, beforeEach, describe, expect, it } from '@jest/globals';
 import type { LaneUpdate, SaleDocument } from '@floodgate/contracts';
 import type { Given } from '../testing/contract.js';
-import { aLane, aSale, bearer, hour, startBuyersGateway } from '../testing/gateway.fixture.js';
-import { buyerHash, codeOf, ReservationFixture } from '../testing/reservation.fixture.js';
+import { aLane, aSale, bearer, hour, startBuyersGateway } from '../testing/gateway-fixture.js';
+import { buyerHash, codeOf, ReservationFixture } from '../testing/reservation-fixture.js';
 
 let test: ReservationFixture;
 beforeEach(async () => {

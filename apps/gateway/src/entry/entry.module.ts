@@ -35,7 +35,7 @@ import { PublicWaitingLines } from './waiting-line/public-waiting-lines.js';
 import { Turns } from './waiting-line/turns.js';
 import { WaitingLineClient } from './waiting-line/waiting-line.client.js';
 import { WaitingLineController } from './waiting-line/waiting-line.controller.js';
-import { WaitingLineLoad, WaitingLineReporter } from './waiting-line/waiting-line.reporter.js';
+import { WaitingLineLoad, WaitingLineReporter } from './waiting-line/waiting-line-reporter.js';
 
 /** What a buyer passes before a reservation: login, challenge, audience, block list and waiting line. */
 @Module({

@@ -1,7 +1,7 @@
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
-import { operations } from '../openapi/openapi.document.js';
+import { operations } from '../openapi/openapi-document.js';
 import { callOperation } from '../testing/contract.js';
-import { bearer, startGateway, type Gateway } from '../testing/gateway.fixture.js';
+import { bearer, startGateway, type Gateway } from '../testing/gateway-fixture.js';
 import { FakeClient } from '../testing/fake.client.js';
 import { RefusalReport } from './refusal-report.js';
 

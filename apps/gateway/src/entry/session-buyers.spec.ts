@@ -2,7 +2,7 @@ import { afterEach, beforeEach, expect, it } from '@jest/globals';
 import { audienceHash, packHashes, type RequestOf, type AttemptResult } from '@floodgate/contracts';
 import { eventually } from '@floodgate/platform/testing';
 import { callOperation } from '../testing/contract.js';
-import { aLane, aSale, bearer, hour, startBuyersGateway, type Gateway } from '../testing/gateway.fixture.js';
+import { aLane, aSale, bearer, hour, startBuyersGateway, type Gateway } from '../testing/gateway-fixture.js';
 import { FakeClient } from '../testing/fake.client.js';
 
 const activity = { id: 'Hours', title: 'Hours', oneSessionPerBuyer: true };

@@ -1,6 +1,6 @@
 import { afterAll, beforeAll, expect, it } from '@jest/globals';
 import { accept } from '@floodgate/contracts';
-import { startBuyersGateway, type Gateway } from '../testing/gateway.fixture.js';
+import { startBuyersGateway, type Gateway } from '../testing/gateway-fixture.js';
 
 let gateway: Gateway;
 beforeAll(async () => {

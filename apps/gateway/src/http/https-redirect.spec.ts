@@ -1,5 +1,5 @@
 import { afterAll, beforeAll, expect, it } from '@jest/globals';
-import { startBuyersGateway, testConfig, type Gateway } from '../testing/gateway.fixture.js';
+import { startBuyersGateway, testConfig, type Gateway } from '../testing/gateway-fixture.js';
 
 const config = testConfig({ REDIRECT_HTTP: 'true', PUBLIC_URL: 'https://shop.example', CONSOLE_HOST: 'staff.example' });
 let gateway: Gateway;

@@ -1,5 +1,5 @@
 import { afterEach, describe, expect, it } from '@jest/globals';
-import { startGateway, testConfig, type Gateway } from '../testing/gateway.fixture.js';
+import { startGateway, testConfig, type Gateway } from '../testing/gateway-fixture.js';
 import { FakeClient } from '../testing/fake.client.js';
 
 let gateway: Gateway | undefined;

@@ -1,10 +1,10 @@
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import { virtualBuyerKey, virtualBuyerToken, type SaleDocument } from '@floodgate/contracts';
-import { operations } from '../openapi/openapi.document.js';
+import { operations } from '../openapi/openapi-document.js';
 import { Switches } from '../switches/switches.js';
 import { callOperation, type Got } from '../testing/contract.js';
-import { aSale, bearer } from '../testing/gateway.fixture.js';
-import { codeOf, ReservationFixture } from '../testing/reservation.fixture.js';
+import { aSale, bearer } from '../testing/gateway-fixture.js';
+import { codeOf, ReservationFixture } from '../testing/reservation-fixture.js';
 
 let fixture: ReservationFixture;
 let rehearsal: SaleDocument;

@@ -10,8 +10,8 @@ import {
 } from '@floodgate/contracts';
 import { StaffHosts } from './console-host.js';
 import type { Incoming } from '../http/incoming.js';
-import type { Operation } from '../openapi/openapi.document.js';
-import { ApiKeyVerifier } from './api-keys/api-key.verifier.js';
+import type { Operation } from '../openapi/openapi-document.js';
+import { ApiKeyVerifier } from './api-keys/api-key-verifier.js';
 import { bearerToken, JwtVerifier, type Identity } from './jwt.js';
 import { StaffLogins } from './staff/staff-logins.js';
 import { VirtualBuyers } from './virtual-buyers.js';

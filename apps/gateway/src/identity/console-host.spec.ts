@@ -2,7 +2,7 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
-import { bearer, startGateway, testConfig, type Gateway } from '../testing/gateway.fixture.js';
+import { bearer, startGateway, testConfig, type Gateway } from '../testing/gateway-fixture.js';
 
 const folder = mkdtempSync(path.join(tmpdir(), 'console-'));
 writeFileSync(path.join(folder, 'index.html'), '<!doctype html>');

@@ -5,7 +5,7 @@ import QuickLRU from 'quick-lru';
 import { accountOfSubject, claimsReader, isRecord, mismatch, type TokenRules, type Verified } from './jwt-claims.js';
 import type { KeySet } from './key-set.js';
 import type { EndedLogins, Login } from './logout/ended-logins.js';
-import { mailLoginType, type MailLoginTokens } from './mail-login.tokens.js';
+import { mailLoginType, type MailLoginTokens } from './mail-login-tokens.js';
 import { isSignedBy, readPart, sign, signingKey, writePart } from './signature.js';
 
 /** Clocks of issuer and gateway may differ by this much. */

@@ -1,6 +1,6 @@
 import { expect, it } from '@jest/globals';
 import { callOperation } from '../testing/contract.js';
-import { startGateway, testConfig } from '../testing/gateway.fixture.js';
+import { startGateway, testConfig } from '../testing/gateway-fixture.js';
 
 const provider = {
   LOGIN_ISSUER: 'https://id.shop.example',

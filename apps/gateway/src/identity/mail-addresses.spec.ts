@@ -2,7 +2,7 @@ import { afterEach, beforeEach, describe, expect, it } from '@jest/globals';
 import type { OrderEvent } from '@floodgate/contracts';
 import { Shutdown } from '@floodgate/platform';
 import { callOperation } from '../testing/contract.js';
-import { aSale, secrets, startGateway, testConfig, type Gateway } from '../testing/gateway.fixture.js';
+import { aSale, secrets, startGateway, testConfig, type Gateway } from '../testing/gateway-fixture.js';
 import { FakeClient } from '../testing/fake.client.js';
 import { OrderEvents } from '../status/order-events.js';
 import { sign, signingKey, writePart } from './signature.js';

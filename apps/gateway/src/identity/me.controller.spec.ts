@@ -3,7 +3,7 @@ import { accept } from '@floodgate/contracts';
 import { issueJwt } from './jwt.js';
 import { callOperation } from '../testing/contract.js';
 import { FakeClient } from '../testing/fake.client.js';
-import { bearer, secrets, startGateway, testConfig } from '../testing/gateway.fixture.js';
+import { bearer, secrets, startGateway, testConfig } from '../testing/gateway-fixture.js';
 
 it('an account learns its id, its roles, for which merchant it acts, and what it may do', async () => {
   const client = new FakeClient();

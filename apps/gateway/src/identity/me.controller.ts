@@ -1,6 +1,6 @@
 import { Controller } from '@nestjs/common';
 import { accept, merchantOf, scopesOf, selfPublishingOperations, type Actor, type Scope } from '@floodgate/contracts';
-import { operations } from '../openapi/openapi.document.js';
+import { operations } from '../openapi/openapi-document.js';
 import { Operation, type OperationResult, type Call } from '../openapi/operation.decorator.js';
 import { Services } from '../services.js';
 import { Callers } from './callers.js';

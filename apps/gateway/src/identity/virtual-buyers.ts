@@ -9,7 +9,7 @@ import {
 import { PlatformClock } from '../sale-cache/platform-clock.js';
 import { SaleCatalogue } from '../sale-cache/sale-catalogue.js';
 import type { Incoming } from '../http/incoming.js';
-import type { Operation } from '../openapi/openapi.document.js';
+import type { Operation } from '../openapi/openapi-document.js';
 import { bearerToken } from './jwt.js';
 
 /** The only operations that a virtual buyer may call. */

@@ -2,7 +2,7 @@ import { afterEach, beforeEach, describe, expect, it } from '@jest/globals';
 import { hash32, type AttemptResult, type SaleDocument } from '@floodgate/contracts';
 import { metrics } from '@floodgate/platform';
 import { callOperation, type Given, type Got } from '../testing/contract.js';
-import { aLane, aSale, bearer, startGateway, type Gateway } from '../testing/gateway.fixture.js';
+import { aLane, aSale, bearer, startGateway, type Gateway } from '../testing/gateway-fixture.js';
 import { FakeClient } from '../testing/fake.client.js';
 import { Switches } from '../switches/switches.js';
 import { AttemptLimits } from './attempt-limits.js';

@@ -1,5 +1,5 @@
 import type { OperationName } from '@floodgate/contracts/api';
-import type { Operation } from '../openapi/openapi.document.js';
+import type { Operation } from '../openapi/openapi-document.js';
 
 /** Each class has its own limit of requests in flight, so that a flood of one does not block the others. */
 export type RequestClass = 'reservations' | 'payments' | 'reads' | 'logins' | 'streams' | 'staff' | 'probes';

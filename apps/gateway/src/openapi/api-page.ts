@@ -16,7 +16,7 @@ export interface ApiPage {
  * memory is free again afterwards.
  */
 export async function renderApiPage(): Promise<ApiPage> {
-  const worker = new Worker(new URL(`./api-page.worker.${path.extname(import.meta.url).slice(1)}`, import.meta.url));
+  const worker = new Worker(new URL(`./api-page-worker.${path.extname(import.meta.url).slice(1)}`, import.meta.url));
   const [{ html, script }] = (await once(worker, 'message')) as [Omit<ApiPage, 'policy'>];
   const inline = /<script type="text\/javascript">(.*?)<\/script>/s.exec(html)?.[1] ?? '';
   const hash = createHash('sha256').update(inline).digest('base64');

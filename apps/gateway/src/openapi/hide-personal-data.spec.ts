@@ -2,7 +2,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { describe, expect, it } from '@jest/globals';
 import { accept, actorFor, because, keyRights, refuse, type Actor } from '@floodgate/contracts';
 import type { OperationName } from '@floodgate/contracts/api';
-import { document, operations, type JsonSchema } from './openapi.document.js';
+import { document, operations, type JsonSchema } from './openapi-document.js';
 import { Operation, type OperationResult } from './operation.decorator.js';
 import { visibleBody } from './hide-personal-data.js';
 

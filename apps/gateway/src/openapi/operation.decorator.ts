@@ -7,7 +7,7 @@ import type { FastifyReply, FastifyRequest } from 'fastify';
 import type { Incoming } from '../http/incoming.js';
 import { sendProblem } from '../http/problem.js';
 import { isAboutStaff, visibleBody, visibleRefusal } from './hide-personal-data.js';
-import { operationOf, type Operation as OperationNode } from './openapi.document.js';
+import { operationOf, type Operation as OperationNode } from './openapi-document.js';
 import type { BodyRule, RequestParameters } from './request-validator.js';
 
 /** A validated request. `actor` is empty on public routes. */

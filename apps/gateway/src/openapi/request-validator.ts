@@ -8,7 +8,7 @@ import { toErrors } from './error-messages.js';
 import { isStorable, type JsonBody } from '../http/json-body.js';
 import { StreamedBody } from '../http/streamed-body.js';
 import { textRules, type TextRule } from './text-rules.js';
-import { document, type JsonSchema, type Operation, type Parameter } from './openapi.document.js';
+import { document, type JsonSchema, type Operation, type Parameter } from './openapi-document.js';
 
 /** Parameters, converted to the document's types. Header names are in lower case. */
 export interface RequestParameters {

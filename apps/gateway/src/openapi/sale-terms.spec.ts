@@ -1,7 +1,7 @@
 import { describe, expect, it } from '@jest/globals';
 import { z } from 'zod';
 import { apiName, itemTerms, saleTerms, type Term, type Terms } from '@floodgate/contracts';
-import { document } from './openapi.document.js';
+import { document } from './openapi-document.js';
 
 const fieldSchema = z.object({
   $ref: z.string().optional(),

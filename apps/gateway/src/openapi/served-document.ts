@@ -1,4 +1,4 @@
-import { document, type OpenApiDocument } from './openapi.document.js';
+import { document, type OpenApiDocument } from './openapi-document.js';
 
 /**
  * The OpenAPI document without operations that are not served, and without components that only they use. It lacks

@@ -2,7 +2,7 @@ import { afterAll, beforeAll, beforeEach, describe, expect, it } from '@jest/glo
 import type { ResponseOf } from '@floodgate/contracts';
 import { MailAddresses } from '../identity/mail-addresses.js';
 import { callOperation, type Given } from '../testing/contract.js';
-import { aSale, bearer, startGateway, type Gateway } from '../testing/gateway.fixture.js';
+import { aSale, bearer, startGateway, type Gateway } from '../testing/gateway-fixture.js';
 import { FakeClient } from '../testing/fake.client.js';
 
 const reservationId = `${aSale().saleId}.${'r'.repeat(22)}`;

@@ -1,7 +1,7 @@
 import { afterAll, beforeAll, expect, it } from '@jest/globals';
 import { callOperation } from '../testing/contract.js';
 import { FakeClient } from '../testing/fake.client.js';
-import { aSale, startBuyersGateway, type Gateway } from '../testing/gateway.fixture.js';
+import { aSale, startBuyersGateway, type Gateway } from '../testing/gateway-fixture.js';
 
 const client = new FakeClient().on('list-payment-providers', ({ currency }) => ({
   providers: currency === 'CNY' ? ['alipay', 'stripe'] : ['stripe'],

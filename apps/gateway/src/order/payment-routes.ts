@@ -1,10 +1,10 @@
 import type { IncomingMessage, ServerResponse } from 'node:http';
 import { Injectable } from '@nestjs/common';
 import type { Actor } from '@floodgate/contracts';
-import type { ResponseWriter } from '../direct/response.writer.js';
-import { DirectEndpoints } from '../direct/direct.endpoints.js';
-import { DirectRequest } from '../direct/direct.request.js';
-import { DirectRoute } from '../direct/direct.route.js';
+import type { ResponseWriter } from '../direct/response-writer.js';
+import { DirectEndpoints } from '../direct/direct-endpoints.js';
+import { DirectRequest } from '../direct/direct-request.js';
+import { DirectRoute } from '../direct/direct-route.js';
 import { unreadableStatus } from '../http/readable-request.js';
 import { visibleBody, visibleRefusal } from '../openapi/hide-personal-data.js';
 import type { OperationResult, DirectCall } from '../openapi/operation.decorator.js';

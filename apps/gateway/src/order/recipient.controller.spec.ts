@@ -9,7 +9,7 @@ import {
   type SaleView,
 } from '@floodgate/contracts';
 import { callOperation } from '../testing/contract.js';
-import { aSale, bearer, startGateway, type Gateway } from '../testing/gateway.fixture.js';
+import { aSale, bearer, startGateway, type Gateway } from '../testing/gateway-fixture.js';
 import { FakeClient } from '../testing/fake.client.js';
 
 const notFound = { ok: false as const, code: 'NOT_FOUND' as const, detail: 'no row' };

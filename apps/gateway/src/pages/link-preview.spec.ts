@@ -5,7 +5,7 @@ import { brotliDecompressSync } from 'node:zlib';
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import { rehearsalId, type SaleDocument } from '@floodgate/contracts';
 import { FakeClient } from '../testing/fake.client.js';
-import { aSale, startBuyersGateway, testConfig, type Gateway } from '../testing/gateway.fixture.js';
+import { aSale, startBuyersGateway, testConfig, type Gateway } from '../testing/gateway-fixture.js';
 import { withPreview } from './link-preview.js';
 
 const html = '<!doctype html><title>Sales</title><script src="./assets/main.js"></script>';

@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { brotliCompressSync, brotliDecompressSync, gunzipSync } from 'node:zlib';
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
-import { startGateway, testConfig, type Gateway } from '../testing/gateway.fixture.js';
+import { startGateway, testConfig, type Gateway } from '../testing/gateway-fixture.js';
 
 const script = 'export const word = "flood";';
 const files = {

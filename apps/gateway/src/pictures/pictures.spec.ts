@@ -5,7 +5,7 @@ import { accept, megabyte, pictureBytesMax, picturePath, type PicturePart } from
 import { eventually } from '@floodgate/platform/testing';
 import { callOperation } from '../testing/contract.js';
 import { FakeClient } from '../testing/fake.client.js';
-import { bearer, startGateway, testConfig, type Gateway } from '../testing/gateway.fixture.js';
+import { bearer, startGateway, testConfig, type Gateway } from '../testing/gateway-fixture.js';
 
 const client = new FakeClient();
 const stored = new Map<string, Buffer>();

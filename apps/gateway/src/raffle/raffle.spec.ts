@@ -20,7 +20,7 @@ import { readPart } from '../identity/signature.js';
 import { Receipts } from '../reservation/reserve-items.js';
 import { callOperation } from '../testing/contract.js';
 import { FakeClient } from '../testing/fake.client.js';
-import { aLane, aSale, bearer, hour, startBuyersGateway, type Gateway } from '../testing/gateway.fixture.js';
+import { aLane, aSale, bearer, hour, startBuyersGateway, type Gateway } from '../testing/gateway-fixture.js';
 import { staffSale } from '../testing/staff-sale.js';
 import { Raffles } from './raffles.js';
 

@@ -3,7 +3,7 @@ import { accept, audienceHash, packHashes, refuse } from '@floodgate/contracts';
 import { MailAddresses } from '../identity/mail-addresses.js';
 import { callOperation } from '../testing/contract.js';
 import { FakeClient } from '../testing/fake.client.js';
-import { aSale, bearer, hour, startBuyersGateway, type Gateway } from '../testing/gateway.fixture.js';
+import { aSale, bearer, hour, startBuyersGateway, type Gateway } from '../testing/gateway-fixture.js';
 
 const upcoming = { opensAtMs: Date.now() + hour, closesAtMs: Date.now() + 2 * hour };
 const sales = [

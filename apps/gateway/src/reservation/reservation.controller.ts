@@ -1,7 +1,7 @@
 import { Controller } from '@nestjs/common';
 import { AttemptCounts } from '../figures/attempt-counts.js';
 import { Operation, type OperationResult, type Call } from '../openapi/operation.decorator.js';
-import { itemsOnce } from './reservation.request.js';
+import { itemsOnce } from './reservation-request.js';
 import { ReserveItems } from './reserve-items.js';
 
 /** Receives only the unusual reservations that the rush listener passes on to Fastify. */

@@ -8,7 +8,7 @@ import { LimitsModule } from '../limits/limits.module.js';
 import { ServicesModule } from '../services.module.js';
 import { SwitchesModule } from '../switches/switches.module.js';
 import { ReservationController } from './reservation.controller.js';
-import { ReservationRoute } from './reservation.route.js';
+import { ReservationRoute } from './reservation-route.js';
 import { Receipts, ReserveItems } from './reserve-items.js';
 import { SeckillClient } from './seckill.client.js';
 import { WaitlistController } from './waitlist.controller.js';

@@ -2,8 +2,8 @@ import type { IncomingMessage } from 'node:http';
 import { afterEach, beforeEach, describe, expect, it } from '@jest/globals';
 import { reservationId, type AttemptResult, type SaleDocument } from '@floodgate/contracts';
 import type { Given } from '../testing/contract.js';
-import { aLane, aSale, bearer, hour, startBuyersGateway } from '../testing/gateway.fixture.js';
-import { buyer, buyerHash, codeOf, ReservationFixture } from '../testing/reservation.fixture.js';
+import { aLane, aSale, bearer, hour, startBuyersGateway } from '../testing/gateway-fixture.js';
+import { buyer, buyerHash, codeOf, ReservationFixture } from '../testing/reservation-fixture.js';
 
 let test: ReservationFixture;
 beforeEach(async () => {

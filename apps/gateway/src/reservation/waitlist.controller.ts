@@ -6,7 +6,7 @@ import { refusalAt } from '../entry/gates.js';
 import { ClientAddresses } from '../limits/client-address.js';
 import { Operation, type OperationResult, type Call } from '../openapi/operation.decorator.js';
 import { Services, isRefusal } from '../services.js';
-import { itemsOnce } from './reservation.request.js';
+import { itemsOnce } from './reservation-request.js';
 import { Receipts } from './reserve-items.js';
 
 /** A buyer's waitlist entry for units that come back, in sales that give these units to a list. */

@@ -2,8 +2,8 @@ import { afterAll, beforeAll, beforeEach, describe, expect, it } from '@jest/glo
 import type { LaneUpdate, SaleDocument } from '@floodgate/contracts';
 import { WaitingLines } from './waiting-lines.js';
 import { callOperation } from '../testing/contract.js';
-import { aSale, hour } from '../testing/gateway.fixture.js';
-import { codeOf, ReservationFixture } from '../testing/reservation.fixture.js';
+import { aSale, hour } from '../testing/gateway-fixture.js';
+import { codeOf, ReservationFixture } from '../testing/reservation-fixture.js';
 
 let test: ReservationFixture;
 beforeAll(async () => {

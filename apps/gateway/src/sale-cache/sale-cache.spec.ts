@@ -1,6 +1,6 @@
 import { beforeEach, describe, expect, it } from '@jest/globals';
 import type { LaneUpdate, SaleDocument } from '@floodgate/contracts';
-import { aLane, aSale } from '../testing/gateway.fixture.js';
+import { aLane, aSale } from '../testing/gateway-fixture.js';
 import { SaleCache } from './sale-cache.js';
 import { PlatformClock } from './platform-clock.js';
 

@@ -3,7 +3,7 @@ import type { SaleDocument } from '@floodgate/contracts';
 import { RequestError, type RequestClient } from '@floodgate/platform';
 import { nextSaleSeconds } from '../metrics.js';
 import { Services } from '../services.js';
-import { aSale } from '../testing/gateway.fixture.js';
+import { aSale } from '../testing/gateway-fixture.js';
 import { FakeClient } from '../testing/fake.client.js';
 import { PlatformClock } from './platform-clock.js';
 import { SaleCatalogue } from './sale-catalogue.js';

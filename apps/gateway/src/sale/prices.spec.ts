@@ -1,6 +1,6 @@
 import { afterEach, beforeEach, expect, it } from '@jest/globals';
 import type { SaleDocument } from '@floodgate/contracts';
-import { aLane, aSale, hour, startBuyersGateway, type Gateway } from '../testing/gateway.fixture.js';
+import { aLane, aSale, hour, startBuyersGateway, type Gateway } from '../testing/gateway-fixture.js';
 import { callOperation } from '../testing/contract.js';
 import { FakeClient } from '../testing/fake.client.js';
 

@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, expect, it } from '@jest/globals';
-import { aLane, aSale, startBuyersGateway, type Gateway } from '../testing/gateway.fixture.js';
+import { aLane, aSale, startBuyersGateway, type Gateway } from '../testing/gateway-fixture.js';
 import { callOperation, type Given } from '../testing/contract.js';
 import { FakeClient } from '../testing/fake.client.js';
 

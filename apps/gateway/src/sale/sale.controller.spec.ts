@@ -2,7 +2,7 @@ import { afterEach, beforeEach, describe, expect, it } from '@jest/globals';
 import type { LaneUpdate, SaleDocument } from '@floodgate/contracts';
 import { eventually } from '@floodgate/platform/testing';
 import { callOperation, type Given } from '../testing/contract.js';
-import { aLane, aSale, bearer, hour, startBuyersGateway, type Gateway } from '../testing/gateway.fixture.js';
+import { aLane, aSale, bearer, hour, startBuyersGateway, type Gateway } from '../testing/gateway-fixture.js';
 import { FakeClient } from '../testing/fake.client.js';
 
 let gateway: Gateway;

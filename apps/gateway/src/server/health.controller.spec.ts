@@ -1,6 +1,6 @@
 import { expect, it } from '@jest/globals';
 import { callOperation } from '../testing/contract.js';
-import { startGateway } from '../testing/gateway.fixture.js';
+import { startGateway } from '../testing/gateway-fixture.js';
 import { FakeClient } from '../testing/fake.client.js';
 
 it('readiness shows the state of each dependency, and does not end when the broker restarts', async () => {

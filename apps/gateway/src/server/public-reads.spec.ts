@@ -2,7 +2,7 @@ import { afterAll, afterEach, beforeAll, expect, it, jest } from '@jest/globals'
 import { PreparedResponse } from '../http/prepared-response.js';
 import { Switches } from '../switches/switches.js';
 import { FakeClient } from '../testing/fake.client.js';
-import { aLane, aSale, startBuyersGateway, testConfig, type Gateway } from '../testing/gateway.fixture.js';
+import { aLane, aSale, startBuyersGateway, testConfig, type Gateway } from '../testing/gateway-fixture.js';
 
 const shop = 'https://shop.example';
 const [first] = aSale().items;

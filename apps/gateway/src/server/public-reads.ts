@@ -1,10 +1,10 @@
 import type { IncomingMessage, ServerResponse } from 'node:http';
 import { Inject, Injectable } from '@nestjs/common';
 import { gatewayConfigToken, type GatewayConfig } from '../config.js';
-import { ResponseWriter } from '../direct/response.writer.js';
+import { ResponseWriter } from '../direct/response-writer.js';
 import { requestId, unreadableStatus } from '../http/readable-request.js';
 import { PageFiles } from '../pages/page-files.js';
-import { pictureInMemory } from '../pictures/picture.route.js';
+import { pictureInMemory } from '../pictures/picture-route.js';
 import { Pictures } from '../pictures/pictures.js';
 import { SaleReads } from './sale-reads.js';
 

@@ -1,6 +1,6 @@
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import { callOperation, errorsOf, type Given, type Got } from '../testing/contract.js';
-import { aLane, aSale, bearer, startGateway, type Gateway } from '../testing/gateway.fixture.js';
+import { aLane, aSale, bearer, startGateway, type Gateway } from '../testing/gateway-fixture.js';
 import { FakeClient } from '../testing/fake.client.js';
 
 let gateway: Gateway;

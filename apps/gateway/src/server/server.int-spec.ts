@@ -2,7 +2,7 @@ import { once } from 'node:events';
 import { connect, type AddressInfo } from 'node:net';
 import { setInterval } from 'node:timers/promises';
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
-import { bearer, startGateway, type Gateway } from '../testing/gateway.fixture.js';
+import { bearer, startGateway, type Gateway } from '../testing/gateway-fixture.js';
 import { serverOptions } from './server.js';
 
 let gateway: Gateway;

@@ -14,7 +14,7 @@ import { SwitchesModule } from '../switches/switches.module.js';
 import { SaleCacheConsumer } from './sale-cache.consumer.js';
 import { HealthController } from './health.controller.js';
 import { PublicReads } from './public-reads.js';
-import { RushListener } from './rush.listener.js';
+import { RushListener } from './rush-listener.js';
 import { SaleReads } from './sale-reads.js';
 
 /** What reaches the gateway first: the HTTP listener, health checks and the broker's messages. */

@@ -2,7 +2,7 @@ import { afterEach, beforeEach, describe, expect, it, jest } from '@jest/globals
 import { personHashOf, refuse, switchValues, type OrderEvent, type ReservationView } from '@floodgate/contracts';
 import { Shutdown } from '@floodgate/platform';
 import { callOperation } from '../testing/contract.js';
-import { aSale, bearer, startBuyersGateway, type Gateway } from '../testing/gateway.fixture.js';
+import { aSale, bearer, startBuyersGateway, type Gateway } from '../testing/gateway-fixture.js';
 import { FakeClient } from '../testing/fake.client.js';
 import { streaming } from '../http/event-stream.js';
 import { EndedLogins } from '../identity/logout/ended-logins.js';

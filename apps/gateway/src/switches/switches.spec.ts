@@ -1,7 +1,7 @@
 import { afterEach, beforeEach, describe, expect, it } from '@jest/globals';
 import { switchValues, type SwitchState } from '@floodgate/contracts';
 import { callOperation } from '../testing/contract.js';
-import { bearer, startGateway, type Gateway } from '../testing/gateway.fixture.js';
+import { bearer, startGateway, type Gateway } from '../testing/gateway-fixture.js';
 import { FakeClient } from '../testing/fake.client.js';
 import { Switches } from './switches.js';
 

@@ -1,6 +1,6 @@
 import { expect } from '@jest/globals';
 import type { NestFastifyApplication } from '@nestjs/platform-fastify';
-import { document, operationOf, type JsonSchema } from '../openapi/openapi.document.js';
+import { document, operationOf, type JsonSchema } from '../openapi/openapi-document.js';
 import { compileSchema } from '../openapi/request-validator.js';
 
 export interface Given {

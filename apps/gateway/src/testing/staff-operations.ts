@@ -1,7 +1,7 @@
 import { afterAll, beforeAll, beforeEach, expect, it } from '@jest/globals';
 import type { ForwardedName, RequestName } from '@floodgate/contracts';
 import { callOperation, type Given } from './contract.js';
-import { bearer, startGateway, type Gateway } from './gateway.fixture.js';
+import { bearer, startGateway, type Gateway } from './gateway-fixture.js';
 import { FakeClient } from './fake.client.js';
 
 export const platformMs = Date.UTC(2030, 0, 1);

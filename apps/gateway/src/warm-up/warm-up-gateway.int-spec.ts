@@ -1,7 +1,7 @@
 import { afterEach, expect, it, jest } from '@jest/globals';
 import { metrics, Shutdown, withoutMetrics } from '@floodgate/platform';
 import { Services } from '../services.js';
-import { startGateway, testConfig } from '../testing/gateway.fixture.js';
+import { startGateway, testConfig } from '../testing/gateway-fixture.js';
 import { warmUpGateway } from './warm-up-gateway.js';
 
 afterEach(() => void jest.restoreAllMocks());

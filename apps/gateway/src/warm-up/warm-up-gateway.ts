@@ -13,8 +13,8 @@ import { EntryTokens } from '../entry/entry-token.js';
 import { issueJwt, JwtVerifier } from '../identity/jwt.js';
 import { EndedLogins } from '../identity/logout/ended-logins.js';
 import { ClientAddresses } from '../limits/client-address.js';
-import { ResponseWriter } from '../direct/response.writer.js';
-import { RushListener } from '../server/rush.listener.js';
+import { ResponseWriter } from '../direct/response-writer.js';
+import { RushListener } from '../server/rush-listener.js';
 import { WarmUpClient, type WarmUpRequest } from './warm-up-client.js';
 
 /** Enough buyers to keep each account and address below its rate limit. */

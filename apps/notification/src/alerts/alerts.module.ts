@@ -3,7 +3,7 @@ import { Module } from '@nestjs/common';
 import type { Config } from '../config.js';
 import { TeamModule } from '../team/team.module.js';
 import { AlertDeliveryStore } from './alert-delivery.store.js';
-import { AlertIntake } from './alert.intake.js';
+import { AlertIntake } from './alert-intake.js';
 import { DeliveryController } from './delivery.controller.js';
 import { Runbooks } from './runbooks.js';
 import { WatchdogJob } from './watchdog.job.js';

@@ -1,11 +1,11 @@
 import { Job } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
-import { RaffleMailer } from '../raffle/raffle.mailer.js';
-import { ReminderMailer } from '../remind/reminder.mailer.js';
-import { ReminderQueue } from '../remind/reminder.queue.js';
-import { MessageMailer } from '../notify-buyer/message.mailer.js';
+import { RaffleMailer } from '../raffle/raffle-mailer.js';
+import { ReminderMailer } from '../remind/reminder-mailer.js';
+import { ReminderQueue } from '../remind/reminder-queue.js';
+import { MessageMailer } from '../notify-buyer/message-mailer.js';
 import type { MailQueue } from '../delivery/mail-queue.js';
-import { MailDispatcher } from '../delivery/mail.dispatcher.js';
+import { MailDispatcher } from '../delivery/mail-dispatcher.js';
 
 /** After this many mails of a list the job plans again, so that a long list does not hold up a more urgent one. */
 const mailsPerPlan = 500;

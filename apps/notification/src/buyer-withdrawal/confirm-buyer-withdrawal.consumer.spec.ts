@@ -1,9 +1,9 @@
 import type { DeliveryOf } from '@floodgate/platform';
 import { expect, it, jest } from '@jest/globals';
-import { LogChannel } from '../channels/log.channel.js';
-import { MailChannel } from '../channels/mail.channel.js';
+import { LogChannel } from '../channels/log-channel.js';
+import { MailChannel } from '../channels/mail-channel.js';
 import type { Mailer } from '../channels/mailer.js';
-import type { MailComposer } from '../compose/mail.composer.js';
+import type { MailComposer } from '../compose/mail-composer.js';
 import type { OfferClient } from '../sale/offer.client.js';
 import { Settings } from '../settings.js';
 import type { BuyerMessageStore } from '../delivery/buyer-message.store.js';

@@ -6,7 +6,7 @@ import { OfferClient } from '../sale/offer.client.js';
 import { Settings } from '../settings.js';
 import { BuyerMessageStore, type BuyerUpdate } from '../delivery/buyer-message.store.js';
 import { ContactStore } from '../contact/contact.store.js';
-import { plainText } from '../compose/mail.layout.js';
+import { plainText } from '../compose/mail-layout.js';
 import { confirmationOf } from './confirmation.js';
 
 /** An instant channel never waits, so nothing has to stop it. */

@@ -1,8 +1,8 @@
 import { orderNumber } from '@floodgate/client';
 import type { MessageBody, MessageSettingsView } from '@floodgate/contracts';
 import type { OfferedSale } from '../sale/offer.client.js';
-import { describeUnits, listOf } from '../templates/mail.bill.js';
-import { oneLine } from '../templates/mail.formats.js';
+import { describeUnits, listOf } from '../templates/mail-bill.js';
+import { oneLine } from '../templates/mail-formats.js';
 import { mailTexts, orderDetails, orderPageOf, senderOf, type MailContent } from '../templates/mail-content.js';
 import { confirmationTexts } from './confirmation-texts.js';
 

@@ -1,11 +1,11 @@
 import { configToken } from '@floodgate/platform';
 import { Module } from '@nestjs/common';
 import { ComposeModule } from '../compose/compose.module.js';
-import { MailComposer } from '../compose/mail.composer.js';
+import { MailComposer } from '../compose/mail-composer.js';
 import { mailOptions, type Config } from '../config.js';
 import { Channel } from './channel.js';
-import { LogChannel } from './log.channel.js';
-import { MailChannel } from './mail.channel.js';
+import { LogChannel } from './log-channel.js';
+import { MailChannel } from './mail-channel.js';
 import { Mailer } from './mailer.js';
 import { BulkCeiling } from './smtp/bulk-ceiling.js';
 import { OutageStore } from './smtp/outage.store.js';

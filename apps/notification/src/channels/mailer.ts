@@ -4,7 +4,7 @@ import type { OnApplicationShutdown } from '@nestjs/common';
 import { headerText } from '../compose/compose-mail.js';
 import { DeliveryError, type MailProblem } from './delivery-error.js';
 import type { MailPriority } from './mail-turns.js';
-import { countMail } from './mail.metrics.js';
+import { countMail } from './mail-metrics.js';
 import type { BulkCeiling } from './smtp/bulk-ceiling.js';
 import { OutageDetector } from './smtp/outage-detector.js';
 import type { MailStream, OutageStore } from './smtp/outage.store.js';

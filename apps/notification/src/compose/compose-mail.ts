@@ -1,6 +1,6 @@
-import { oneLine } from '../templates/mail.formats.js';
+import { oneLine } from '../templates/mail-formats.js';
 import type { MailContent } from '../templates/mail-content.js';
-import { plainText } from './mail.layout.js';
+import { plainText } from './mail-layout.js';
 import { frameOf, type MailFacts } from './frame.js';
 import { htmlMail } from './html-mail.js';
 

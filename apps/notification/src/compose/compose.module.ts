@@ -1,5 +1,5 @@
 import { Module } from '@nestjs/common';
-import { MailComposer } from './mail.composer.js';
+import { MailComposer } from './mail-composer.js';
 import { RecipientClient } from './recipient.client.js';
 import { ShopClient } from './shop.client.js';
 

@@ -1,5 +1,5 @@
 import { addressLines, sellerOf, type Recipient, type Seller, type ShopProfile } from '@floodgate/contracts';
-import { oneLine } from '../templates/mail.formats.js';
+import { oneLine } from '../templates/mail-formats.js';
 import type { MailContent } from '../templates/mail-content.js';
 import { frameTexts } from './frame-texts.js';
 

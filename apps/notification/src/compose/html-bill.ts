@@ -1,4 +1,4 @@
-import type { Bill } from '../templates/mail.bill.js';
+import type { Bill } from '../templates/mail-bill.js';
 import { layoutTable, lineAbove, muted } from './html-styles.js';
 import { markup, type Markup } from './markup.js';
 

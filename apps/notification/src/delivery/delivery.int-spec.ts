@@ -6,7 +6,7 @@ import { Mailer } from '../channels/mailer.js';
 import { BulkCeiling } from '../channels/smtp/bulk-ceiling.js';
 import { OutageStore } from '../channels/smtp/outage.store.js';
 import { mailOptions } from '../config.js';
-import { MailServer } from '../support/mail.server.js';
+import { MailServer } from '../support/mail-server.js';
 import { outageReplies, recipientReplies } from '../support/smtp-refusals.js';
 import { BuyerMessageStore } from './buyer-message.store.js';
 import { DeliverJob } from '../notify-buyer/deliver.job.js';
@@ -14,7 +14,7 @@ import type { MailContent } from '../templates/mail-content.js';
 import { MailHistoryStore } from '../staff-mails/mail-history.store.js';
 import { BulkJob } from '../bulk/bulk.job.js';
 import { MailBacklogJob } from './mail-backlog.job.js';
-import { MailDispatcher } from './mail.dispatcher.js';
+import { MailDispatcher } from './mail-dispatcher.js';
 
 const settings = {
   MAIL_FROM: { name: '', address: 'shop@shop.example' },

@@ -1,7 +1,7 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { createLogger, errorText } from '@floodgate/platform';
 import { DeliveryError } from '../channels/delivery-error.js';
-import { countMail, kindName } from '../channels/mail.metrics.js';
+import { countMail, kindName } from '../channels/mail-metrics.js';
 import type { ClaimedMail, MailQueue } from './mail-queue.js';
 import { claimMs } from './mail-rows.js';
 import { nextStep } from './retry-policy.js';

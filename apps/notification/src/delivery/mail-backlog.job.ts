@@ -7,7 +7,7 @@ import {
   mailsWaiting,
   mailsWithoutAddress,
   remindersDropped,
-} from '../channels/mail.metrics.js';
+} from '../channels/mail-metrics.js';
 import { Mailer } from '../channels/mailer.js';
 import { mailStreams, OutageStore } from '../channels/smtp/outage.store.js';
 import { isPendingIn } from './buyer-message.store.js';

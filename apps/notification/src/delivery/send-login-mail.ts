@@ -1,10 +1,10 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { backOffDelay, createLogger, errorText } from '@floodgate/platform';
 import { DeliveryError, type MailProblem } from '../channels/delivery-error.js';
-import { countMail } from '../channels/mail.metrics.js';
+import { countMail } from '../channels/mail-metrics.js';
 import type { Mail, Mailer } from '../channels/mailer.js';
 import type { OutageStore } from '../channels/smtp/outage.store.js';
-import type { ComposedMail } from '../compose/mail.composer.js';
+import type { ComposedMail } from '../compose/mail-composer.js';
 
 interface LoginMail extends Pick<Mail, 'to' | 'priority' | 'until'> {
   /** Runs before each attempt. */

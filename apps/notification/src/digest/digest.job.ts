@@ -2,7 +2,7 @@ import { Job } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
 import { Settings } from '../settings.js';
 import { DigestStore, type DueSale } from './digest.store.js';
-import { digestOf, type Figures, type Occasion } from './digest.text.js';
+import { digestOf, type Figures, type Occasion } from './digest-text.js';
 import { FiguresClient } from './figures.client.js';
 
 /**

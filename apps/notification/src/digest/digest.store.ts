@@ -1,7 +1,7 @@
 import { Database } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
 import { TeamMessageStore, type TeamUpdate } from '../team/team-message.store.js';
-import type { DigestSale } from './digest.text.js';
+import type { DigestSale } from './digest-text.js';
 
 /** A sale that is open, or that has ended but whose last digest was not sent yet. Times are by Postgres's clock. */
 export interface DueSale extends DigestSale {

@@ -1,7 +1,7 @@
 import { serviceActor } from '@floodgate/contracts';
 import { RequestClient, unlessSilent } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
-import type { Figures } from './digest.text.js';
+import type { Figures } from './digest-text.js';
 
 const reader = serviceActor('notification');
 const reportMs = 15_000;

@@ -8,7 +8,7 @@ import { AppModule } from '../app.module.js';
 import { Mailer } from '../channels/mailer.js';
 import { OutageStore } from '../channels/smtp/outage.store.js';
 import { lookOfSale, ShopClient } from '../compose/shop.client.js';
-import { MailServer } from '../support/mail.server.js';
+import { MailServer } from '../support/mail-server.js';
 
 let server: MailServer;
 let service: RunningService;

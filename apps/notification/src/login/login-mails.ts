@@ -5,7 +5,7 @@ import { Injectable } from '@nestjs/common';
 import type { MailPriority } from '../channels/mail-turns.js';
 import { Mailer } from '../channels/mailer.js';
 import { OutageStore } from '../channels/smtp/outage.store.js';
-import { MailComposer, type ComposedMail } from '../compose/mail.composer.js';
+import { MailComposer, type ComposedMail } from '../compose/mail-composer.js';
 import { sendLoginMail } from '../delivery/send-login-mail.js';
 import { Settings } from '../settings.js';
 import { codeLifeMs } from './code-rules.js';

@@ -7,7 +7,7 @@ import { BuyerMessageStore, type BuyerUpdate } from '../delivery/buyer-message.s
 import { ContactStore, type Contact } from '../contact/contact.store.js';
 import type { SaleUpdate } from '../templates/mail-texts.js';
 import { saleMailOf } from '../templates/mail-content.js';
-import { plainText } from '../compose/mail.layout.js';
+import { plainText } from '../compose/mail-layout.js';
 
 /** As many accounts as one request may ask about. */
 const contactsAtOnce = 1_000;

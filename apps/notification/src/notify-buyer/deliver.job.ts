@@ -1,10 +1,10 @@
 import { createLogger, Job } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
-import { countMail } from '../channels/mail.metrics.js';
-import { MailDispatcher } from '../delivery/mail.dispatcher.js';
+import { countMail } from '../channels/mail-metrics.js';
+import { MailDispatcher } from '../delivery/mail-dispatcher.js';
 import { BuyerMessageStore } from '../delivery/buyer-message.store.js';
 import { ContactStore } from '../contact/contact.store.js';
-import { MessageMailer } from './message.mailer.js';
+import { MessageMailer } from './message-mailer.js';
 
 /** Sends the pending messages about orders and withdrawals. */
 @Injectable()

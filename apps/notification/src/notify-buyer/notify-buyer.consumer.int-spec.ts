@@ -13,7 +13,7 @@ import { Controller, Module, type DynamicModule } from '@nestjs/common';
 import { AppModule } from '../app.module.js';
 import { SaleStore } from '../sale/sale.store.js';
 import { Channel, type BuyerMessage } from '../channels/channel.js';
-import { FakeOrders } from '../support/fake.orders.js';
+import { FakeOrders } from '../support/fake-orders.js';
 import { DeliverJob } from './deliver.job.js';
 
 /** Records the messages that it delivers. */

@@ -4,7 +4,7 @@ import { Controller } from '@nestjs/common';
 import { Channel } from '../channels/channel.js';
 import { BuyerMessageStore } from '../delivery/buyer-message.store.js';
 import { kinds } from '../templates/mail-texts.js';
-import { MailWriter, type OrderChange } from './mail.writer.js';
+import { MailWriter, type OrderChange } from './mail-writer.js';
 
 /**
  * Stores a message to the buyer for each event of an order. A job delivers the messages. An instant channel gets them here, and nothing is

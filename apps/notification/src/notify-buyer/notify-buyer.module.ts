@@ -5,8 +5,8 @@ import { DeliveryModule } from '../delivery/delivery.module.js';
 import { SaleModule } from '../sale/sale.module.js';
 import { BuyerDataController } from './buyer-data.controller.js';
 import { DeliverJob } from './deliver.job.js';
-import { MailWriter } from './mail.writer.js';
-import { MessageMailer } from './message.mailer.js';
+import { MailWriter } from './mail-writer.js';
+import { MessageMailer } from './message-mailer.js';
 import { NotifyBuyerConsumer } from './notify-buyer.consumer.js';
 
 /** Mails about orders, and the export and erasure of a buyer's data. */

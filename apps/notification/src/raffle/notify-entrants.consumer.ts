@@ -2,12 +2,12 @@ import type { MessageBody } from '@floodgate/contracts';
 import { Consume, type DeliveryOf } from '@floodgate/platform';
 import { Controller } from '@nestjs/common';
 import { Channel } from '../channels/channel.js';
-import { LogChannel } from '../channels/log.channel.js';
+import { LogChannel } from '../channels/log-channel.js';
 import { SaleStore } from '../sale/sale.store.js';
 import { Settings } from '../settings.js';
-import { plainText } from '../compose/mail.layout.js';
-import { RaffleMailQueue } from './raffle-mail.queue.js';
-import { raffleMailOf, type RaffleUpdate } from './raffle.mail.js';
+import { plainText } from '../compose/mail-layout.js';
+import { RaffleMailQueue } from './raffle-mail-queue.js';
+import { raffleMailOf, type RaffleUpdate } from './raffle-mail.js';
 
 type Results = MessageBody<'raffle.results'>;
 type Loser = RaffleUpdate & { accountId: string };

@@ -13,14 +13,14 @@ import { eventually, neverStopping, rowsRead, startService, type RunningService 
 import { Controller, Module } from '@nestjs/common';
 import { AppModule } from '../app.module.js';
 import { BulkJob } from '../bulk/bulk.job.js';
-import { LogChannel } from '../channels/log.channel.js';
-import { ReminderQueue } from '../remind/reminder.queue.js';
+import { LogChannel } from '../channels/log-channel.js';
+import { ReminderQueue } from '../remind/reminder-queue.js';
 import { SaleStore } from '../sale/sale.store.js';
 import { Settings } from '../settings.js';
-import { FakeOrders } from '../support/fake.orders.js';
-import { MailServer } from '../support/mail.server.js';
+import { FakeOrders } from '../support/fake-orders.js';
+import { MailServer } from '../support/mail-server.js';
 import { DeliverJob } from '../notify-buyer/deliver.job.js';
-import { RaffleMailQueue } from './raffle-mail.queue.js';
+import { RaffleMailQueue } from './raffle-mail-queue.js';
 import { NotifyEntrantsConsumer } from './notify-entrants.consumer.js';
 
 const saleId = 'Raffle1';

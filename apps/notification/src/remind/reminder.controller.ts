@@ -1,11 +1,11 @@
 import { accept, refuseReminder, type ResponseOf, type RequestOf } from '@floodgate/contracts';
 import { Answers } from '@floodgate/platform';
 import { Controller } from '@nestjs/common';
-import { ListMailer } from '../delivery/list.mailer.js';
+import { ListMailer } from '../delivery/list-mailer.js';
 import { SaleStore } from '../sale/sale.store.js';
 import { Settings } from '../settings.js';
 import { ContactStore } from '../contact/contact.store.js';
-import { stopPageOf } from './reminder.mail.js';
+import { stopPageOf } from './reminder-mail.js';
 import { ReminderStore } from './reminder.store.js';
 
 /** Buyers ask for reminders and stop them, and merchants count them. */

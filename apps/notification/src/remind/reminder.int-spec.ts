@@ -15,10 +15,10 @@ import { AppModule } from '../app.module.js';
 import { BulkJob } from '../bulk/bulk.job.js';
 import { MovedSaleJob } from '../moved/moved-sale.job.js';
 import { SaleStore } from '../sale/sale.store.js';
-import { MailServer } from '../support/mail.server.js';
+import { MailServer } from '../support/mail-server.js';
 import { ContactStore } from '../contact/contact.store.js';
 import { DeliverJob } from '../notify-buyer/deliver.job.js';
-import { ReminderQueue } from './reminder.queue.js';
+import { ReminderQueue } from './reminder-queue.js';
 
 @Controller()
 class FakePromotion {

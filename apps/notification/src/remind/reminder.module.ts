@@ -3,8 +3,8 @@ import { ContactModule } from '../contact/contact.module.js';
 import { DeliveryModule } from '../delivery/delivery.module.js';
 import { SaleModule } from '../sale/sale.module.js';
 import { ReminderController } from './reminder.controller.js';
-import { ReminderMailer } from './reminder.mailer.js';
-import { ReminderQueue } from './reminder.queue.js';
+import { ReminderMailer } from './reminder-mailer.js';
+import { ReminderQueue } from './reminder-queue.js';
 import { ReminderStore } from './reminder.store.js';
 
 /** Reminders that a sale opens soon. */

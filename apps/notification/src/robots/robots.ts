@@ -1,9 +1,9 @@
 import type { Robot } from '../channels/team-channel.js';
-import { dingtalk } from './dingtalk.robot.js';
-import { feishu } from './feishu.robot.js';
-import { slack } from './slack.robot.js';
-import { webhook } from './webhook.robot.js';
-import { wecom } from './wecom.robot.js';
+import { dingtalk } from './dingtalk-robot.js';
+import { feishu } from './feishu-robot.js';
+import { slack } from './slack-robot.js';
+import { webhook } from './webhook-robot.js';
+import { wecom } from './wecom-robot.js';
 
 /** The kinds of channels that use HTTP. */
 export const robots = { wecom, feishu, dingtalk, slack, webhook } as const satisfies Record<string, Robot>;

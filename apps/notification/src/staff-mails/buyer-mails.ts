@@ -1,7 +1,7 @@
 import { saleOfReservation, type View } from '@floodgate/contracts';
 import { isoTime } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
-import { kindName } from '../channels/mail.metrics.js';
+import { kindName } from '../channels/mail-metrics.js';
 import { OutageStore, type MailStream } from '../channels/smtp/outage.store.js';
 import { MailHistoryStore, type MailRecord } from './mail-history.store.js';
 import { BuyerMailbox } from './buyer-mailbox.js';

@@ -2,11 +2,11 @@ import type { Actor } from '@floodgate/contracts';
 import { Database, Outbox, texts } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
 import type { MailProblem } from '../channels/delivery-error.js';
-import { kindName } from '../channels/mail.metrics.js';
+import { kindName } from '../channels/mail-metrics.js';
 import { actOf } from './mail-act.js';
 import { erasedKind } from '../delivery/buyer-message.store.js';
 import type { MailContent } from '../templates/mail-content.js';
-import { plainText } from '../compose/mail.layout.js';
+import { plainText } from '../compose/mail-layout.js';
 
 /** Enough for a buyer who cannot find a mail, and too few to flood a mailbox. */
 export const resendsMax = 5;

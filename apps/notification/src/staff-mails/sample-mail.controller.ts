@@ -16,7 +16,7 @@ import {
 import { Answers, errorText, RequestClient, unlessSilent } from '@floodgate/platform';
 import { Controller } from '@nestjs/common';
 import { DeliveryError } from '../channels/delivery-error.js';
-import { countMail } from '../channels/mail.metrics.js';
+import { countMail } from '../channels/mail-metrics.js';
 import { Mailer } from '../channels/mailer.js';
 import type { ComposedMail } from '../compose/compose-mail.js';
 import { bulkKinds, sampleKinds } from '../samples/sample-mails.js';

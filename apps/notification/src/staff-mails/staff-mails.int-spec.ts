@@ -15,7 +15,7 @@ import { callOf, eventually, neverStopping, startService, type RunningService } 
 import { Controller, Module, type DynamicModule } from '@nestjs/common';
 import { AppModule } from '../app.module.js';
 import { OutageStore } from '../channels/smtp/outage.store.js';
-import { MailServer } from '../support/mail.server.js';
+import { MailServer } from '../support/mail-server.js';
 import { pottery, potterySale } from '../support/sample-shops.js';
 import { DeliverJob } from '../notify-buyer/deliver.job.js';
 import type { MailContent } from '../templates/mail-content.js';

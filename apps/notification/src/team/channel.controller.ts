@@ -3,7 +3,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { accept, refuse, type ResponseOf, type RequestOf, type ChannelView, type Refusal } from '@floodgate/contracts';
 import { Answers, Database, isoTime } from '@floodgate/platform';
 import { Controller } from '@nestjs/common';
-import { ChannelCheck } from './channel.check.js';
+import { ChannelCheck } from './channel-check.js';
 import type { ChannelEntity } from './channel.entity.js';
 import { ChannelStore } from './channel.store.js';
 import { Sender } from './sender.js';

@@ -15,7 +15,7 @@ import { AppModule } from '../app.module.js';
 import { Channel } from '../channels/channel.js';
 import { Mailer } from '../channels/mailer.js';
 import { robots, type RobotKind } from '../robots/robots.js';
-import { MailServer } from '../support/mail.server.js';
+import { MailServer } from '../support/mail-server.js';
 import { TeamMessageStore, type TeamUpdate } from './team-message.store.js';
 
 const kinds = Object.keys(robots) as RobotKind[];

@@ -3,7 +3,7 @@ import { Module } from '@nestjs/common';
 import { TypeOrmModule } from '@nestjs/typeorm';
 import { ChannelsModule } from '../channels/channels.module.js';
 import type { Config } from '../config.js';
-import { ChannelCheck } from './channel.check.js';
+import { ChannelCheck } from './channel-check.js';
 import { ChannelController } from './channel.controller.js';
 import { ChannelEntity } from './channel.entity.js';
 import { ChannelStore } from './channel.store.js';

@@ -4,7 +4,7 @@ import { beforeAll, describe, expect, it } from '@jest/globals';
 import type { OfferedSale } from '../sale/offer.client.js';
 import type { MailKind, OrderUpdate } from './mail-texts.js';
 import { isTimeZone, mailOf, mailTexts } from './mail-content.js';
-import { plainText } from '../compose/mail.layout.js';
+import { plainText } from '../compose/mail-layout.js';
 
 const order: OrderEvent = {
   rid: 'S1.abc',

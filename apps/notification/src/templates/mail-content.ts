@@ -5,8 +5,8 @@ import type { OfferedSale } from '../sale/offer.client.js';
 import { chinese } from './chinese.js';
 import { english } from './english.js';
 import type { MailKind, MailTexts, OrderUpdate, SaleUpdate, Wording } from './mail-texts.js';
-import { billOf, itemsOf, type Bill } from './mail.bill.js';
-import { dayFor, moneyFor, oneLine, timeFor } from './mail.formats.js';
+import { billOf, itemsOf, type Bill } from './mail-bill.js';
+import { dayFor, moneyFor, oneLine, timeFor } from './mail-formats.js';
 import { factsOf } from './order-facts.js';
 
 /**

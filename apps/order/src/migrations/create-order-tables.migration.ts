@@ -1,7 +1,7 @@
 import { outboxTableSql, type Migration } from '@floodgate/platform';
 
 /**
- * One row per reservation. The state of the order is also the position of its saga (order.transitions.ts). The trigger
+ * One row per reservation. The state of the order is also the position of its saga (order-transitions.ts). The trigger
  * refuses forbidden transitions, even if the code has a bug.
  */
 export const createOrderTables: Migration = {

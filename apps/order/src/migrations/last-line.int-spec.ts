@@ -3,7 +3,7 @@ import { sqlState } from '@floodgate/platform';
 import { eventually } from '@floodgate/platform/testing';
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import { RefundStore } from '../payment/money-records/refund.store.js';
-import { PurchaseFixture } from '../support/purchase.fixture.js';
+import { PurchaseFixture } from '../support/purchase-fixture.js';
 
 let at: PurchaseFixture;
 let sale: string;

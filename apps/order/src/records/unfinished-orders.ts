@@ -1,6 +1,6 @@
 import { because, refuse, type Refusal } from '@floodgate/contracts';
 import type { Database, Transaction } from '@floodgate/platform';
-import { isFinishedSql } from '../purchase/order/order-lines.sql.js';
+import { isFinishedSql } from '../purchase/order/order-lines-sql.js';
 
 /** The most orders that a refusal names. */
 const namedMax = 100;

@@ -1,7 +1,7 @@
 import { Module, type DynamicModule, type Provider } from '@nestjs/common';
 import { AdminActs } from '../common/admin-acts.js';
 import type { Config, WarehouseConfig } from '../config.js';
-import { ArmingMessages } from './arming/arming.messages.js';
+import { ArmingMessages } from './arming/arming-messages.js';
 import { CopySaleConsumer } from './arming/copy-sale.consumer.js';
 import { LanesConsumer } from './arming/lanes.consumer.js';
 import { AddCodes } from './codes/import/add-codes.js';
@@ -19,7 +19,7 @@ import { VoucherItems } from './codes/pool/voucher-items.js';
 import { UnsoldCodeStore } from './codes/unsold/unsold-code.store.js';
 import { CodeTarget, UnsoldCodes } from './codes/unsold/unsold-codes.js';
 import { StockGaugeStore } from './gauges/stock-gauge.store.js';
-import { StockGauges } from './gauges/stock.gauges.js';
+import { StockGauges } from './gauges/stock-gauges.js';
 import { InventoryController } from './inventory/inventory.controller.js';
 import { InventoryStore } from './inventory/inventory.store.js';
 import { PreviousRelease } from './inventory/previous-release.js';
@@ -38,8 +38,8 @@ import { StockChangeController } from './stock-change/stock-change.controller.js
 import { StockChangeStore } from './stock-change/stock-change.store.js';
 import { StockRecorder } from './stock-change/stock-recorder.js';
 import { TransferRecorder } from './stock-change/transfer-recorder.js';
-import { HttpWarehouse } from './warehouse/http.warehouse.js';
-import { PostgresWarehouse } from './warehouse/postgres.warehouse.js';
+import { HttpWarehouse } from './warehouse/http-warehouse.js';
+import { PostgresWarehouse } from './warehouse/postgres-warehouse.js';
 import { WarehouseBlockStore } from './warehouse/warehouse-block.store.js';
 import { WarehouseClient } from './warehouse/warehouse.client.js';
 import { WarehouseJob } from './warehouse/warehouse.job.js';

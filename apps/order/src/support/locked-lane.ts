@@ -1,6 +1,6 @@
 import { jest } from '@jest/globals';
 import { Database, metrics } from '@floodgate/platform';
-import type { OrderHarness } from './order.harness.js';
+import type { OrderHarness } from './order-harness.js';
 
 export interface HeldLock {
   /** Can be called twice. */

@@ -1,6 +1,6 @@
 import { createHmac, randomUUID } from 'node:crypto';
 import type { ProviderWebhook } from '@floodgate/payment-providers';
-import { currency, price, type Placed } from './order.harness.js';
+import { currency, price, type Placed } from './order-harness.js';
 
 /** The webhook that a provider would send about a payment of this order. `type` without `payment.`. */
 export function paymentWebhook(

@@ -2,7 +2,7 @@ import { accept, because, fieldError, idSchema, textSchema, type Outcome } from 
 import { z } from 'zod';
 import { invalid } from '../sale/draft/sale-input.js';
 import { errorsOf } from '../sale/draft/schema-errors.js';
-import type { InputError } from '../sale/draft/sale-input.schema.js';
+import type { InputError } from '../sale/draft/sale-input-schema.js';
 
 /** Enough for a day with a session every quarter of an hour. */
 const sessionsMax = 100;

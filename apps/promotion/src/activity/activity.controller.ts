@@ -16,16 +16,16 @@ import { notAMerchant } from '../sale/draft/draft.controller.js';
 import { LostData } from '../sale/draft/lost-data.js';
 import { copiedContent, newDraft } from '../sale/draft/new-draft.js';
 import { invalid } from '../sale/draft/sale-input.js';
-import type { InputError } from '../sale/draft/sale-input.schema.js';
+import type { InputError } from '../sale/draft/sale-input-schema.js';
 import { pictureWarnings } from '../sale/pictures.js';
 import type { Sale } from '../sale/sale.js';
 import { newSaleId } from '../sale/sale-id.js';
 import { keyedRequest } from '../sale/keyed-request.js';
 import { SaleStore } from '../sale/sale.store.js';
-import { isOwner, maySee } from '../sale/sale.transitions.js';
+import { isOwner, maySee } from '../sale/sale-transitions.js';
 import { errorOfSession, readActivity, type ActivityInput } from './activity-input.js';
 import { ActivityStore } from './activity.store.js';
-import { activityView, noSuchActivity } from './activity.view.js';
+import { activityView, noSuchActivity } from './activity-view.js';
 import { validateMembers } from './validate-sessions.js';
 
 interface Copies {

@@ -2,8 +2,8 @@ import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import type { ResponseOf, RequestOf, SaleDocument } from '@floodgate/contracts';
 import { Database } from '@floodgate/platform';
 import { callOf } from '@floodgate/platform/testing';
-import { approver, merchant, operator, PromotionFixture } from '../support/promotion.fixture.js';
-import { saleInput } from '../support/sale.samples.js';
+import { approver, merchant, operator, PromotionFixture } from '../support/promotion-fixture.js';
+import { saleInput } from '../support/sale-samples.js';
 
 let at: PromotionFixture;
 beforeAll(async () => {

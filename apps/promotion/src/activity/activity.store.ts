@@ -6,7 +6,7 @@ import { In, type Repository } from 'typeorm';
 import { madeEarlier, type KeyedRequest } from '../sale/keyed-request.js';
 import { SaleEntity } from '../sale/sale.entity.js';
 import type { Sale } from '../sale/sale.js';
-import { findSales, lockSales, type SaleRepository } from '../sale/sale.rows.js';
+import { findSales, lockSales, type SaleRepository } from '../sale/sale-rows.js';
 import { SaleStore, type Change } from '../sale/sale.store.js';
 import { ActivityEntity } from './activity.entity.js';
 

@@ -2,14 +2,14 @@ import { accept, saleTransitions, type ResponseOf, type RequestOf } from '@flood
 import { Answers, Jobs } from '@floodgate/platform';
 import { Controller, Inject } from '@nestjs/common';
 import { pictureWarnings } from '../sale/pictures.js';
-import { PreflightFacts } from '../sale/preflight/preflight.facts.js';
+import { PreflightFacts } from '../sale/preflight/preflight-facts.js';
 import { warnings } from '../sale/preflight/preflight.js';
 import type { Sale } from '../sale/sale.js';
-import { lanesFor, lanesMaxToken } from '../sale/sale.lanes.js';
-import { approves } from '../sale/sale.transitions.js';
+import { lanesFor, lanesMaxToken } from '../sale/sale-lanes.js';
+import { approves } from '../sale/sale-transitions.js';
 import { SelfPublisherStore } from '../sale/self-publisher.store.js';
 import { ActivityStore } from './activity.store.js';
-import { activityView } from './activity.view.js';
+import { activityView } from './activity-view.js';
 import { validateSessions } from './validate-sessions.js';
 
 /** Submits, recalls, approves, publishes and rejects all sessions of an activity together. */

@@ -17,9 +17,9 @@ import { isoTime } from '@floodgate/platform';
 import { invalid } from '../sale/draft/sale-input.js';
 import { errorsOfSale, validateSale, textOf } from '../sale/validation/validate-sale.js';
 import type { Sale } from '../sale/sale.js';
-import { isInReach, isOwner, checkAction, type Changes } from '../sale/sale.transitions.js';
+import { isInReach, isOwner, checkAction, type Changes } from '../sale/sale-transitions.js';
 import type { ActivityInput } from './activity-input.js';
-import { noSuchActivity, revisionOf } from './activity.view.js';
+import { noSuchActivity, revisionOf } from './activity-view.js';
 
 /** The most items and accounts of audiences in an activity, because all of its sales are changed in one transaction. */
 const sizeMax = 20_000;

@@ -3,7 +3,7 @@ import { afterAll, beforeAll, beforeEach, expect, it } from '@jest/globals';
 import { apiKeysMax, type Actor, type ApiKeyView, type RequestOf } from '@floodgate/contracts';
 import { Database } from '@floodgate/platform';
 import { callOf } from '@floodgate/platform/testing';
-import { approver, fromNow, minuteMs, operator, PromotionFixture } from '../support/promotion.fixture.js';
+import { approver, fromNow, minuteMs, operator, PromotionFixture } from '../support/promotion-fixture.js';
 
 let promotion: PromotionFixture;
 let database: Database;

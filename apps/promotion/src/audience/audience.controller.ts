@@ -13,11 +13,11 @@ import { Answers, Database, type Transaction } from '@floodgate/platform';
 import { AuditLogStore } from '../audit-log/audit-log.store.js';
 import type { Sale } from '../sale/sale.js';
 import { SaleEntity } from '../sale/sale.entity.js';
-import { findSales, lockSale, publicState, saveAudience, type SaleRepository } from '../sale/sale.rows.js';
+import { findSales, lockSale, publicState, saveAudience, type SaleRepository } from '../sale/sale-rows.js';
 import { isRunningFor, checkEditor, notFound } from '../sale/draft/edit-sale.js';
 import { SaleStore } from '../sale/sale.store.js';
-import { maySee } from '../sale/sale.transitions.js';
-import { AudienceMembers } from '../sale/audience.members.js';
+import { maySee } from '../sale/sale-transitions.js';
+import { AudienceMembers } from '../sale/audience-members.js';
 
 interface Added {
   added: number;

@@ -4,8 +4,8 @@ import { Database, type RequestClient } from '@floodgate/platform';
 import { beforeMigration, callOf, type RunningService } from '@floodgate/platform/testing';
 import { personRule } from '../migrations/1777000077101-person-rule.migration.js';
 import { migrations } from '../migrations/migrations.js';
-import { saleInput } from '../support/sale.samples.js';
-import { PromotionFixture } from '../support/promotion.fixture.js';
+import { saleInput } from '../support/sale-samples.js';
+import { PromotionFixture } from '../support/promotion-fixture.js';
 
 const merchant: Actor = { accountId: 'merchant-1', roles: ['merchant'] };
 let service: RunningService;

@@ -2,7 +2,7 @@ import { accept, type ResponseOf, type RequestOf } from '@floodgate/contracts';
 import { Answers, Database, QueueInspector } from '@floodgate/platform';
 import { Controller } from '@nestjs/common';
 import { AuditLogStore } from '../audit-log/audit-log.store.js';
-import { PreflightFacts } from '../sale/preflight/preflight.facts.js';
+import { PreflightFacts } from '../sale/preflight/preflight-facts.js';
 import { readDoctorReport, saveDoctorReport } from '../sale/preflight/doctor-report.store.js';
 import { examineServers } from './examine-servers.js';
 import { readPostgresVersion } from './postgres-version.store.js';

@@ -1,6 +1,6 @@
 import { findingsOf, type DoctorCheck, type Finding } from '@floodgate/contracts';
-import type { ServerFacts } from '../sale/preflight/preflight.facts.js';
-import { serverErrors } from '../sale/preflight/preflight.checks.js';
+import type { ServerFacts } from '../sale/preflight/preflight-facts.js';
+import { serverErrors } from '../sale/preflight/preflight-checks.js';
 
 /** The oldest supported version of each server. A test compares them with the manual. */
 export const oldestVersions: Readonly<Record<string, string>> = {

@@ -4,7 +4,7 @@ import { MoreThan } from 'typeorm';
 import { unusedPictureDays } from '@floodgate/contracts';
 import { Database, Job } from '@floodgate/platform';
 import { SaleEntity } from '../sale/sale.entity.js';
-import { saleOf, type SaleRepository } from '../sale/sale.rows.js';
+import { saleOf, type SaleRepository } from '../sale/sale-rows.js';
 import { ShopStore } from '../shop/shop.store.js';
 import { markUsed, namesOf, usesOfSale, usesOfShop } from '../sale/picture-use.js';
 

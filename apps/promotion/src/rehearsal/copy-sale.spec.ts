@@ -1,6 +1,6 @@
 import { describe, expect, it } from '@jest/globals';
 import type { Sale } from '../sale/sale.js';
-import { draftSale } from '../support/sale.samples.js';
+import { draftSale } from '../support/sale-samples.js';
 import { copySale } from './copy-sale.js';
 
 const plan = { accountId: 'operator-1', buyers: 3_000, seconds: 30, nowMs: Date.UTC(2026, 10, 27), lanesMax: 4 };

@@ -1,6 +1,6 @@
 import { itemTerms, rehearsalDrawMs, rehearsalId, rehearsedTerms, saleTerms } from '@floodgate/contracts';
 import { idOfItem, type Sale } from '../sale/sale.js';
-import { lanesFor } from '../sale/sale.lanes.js';
+import { lanesFor } from '../sale/sale-lanes.js';
 
 /** The time that is planned for arming the copy. Usually it takes less than two seconds. */
 const armMs = 8_000;

@@ -11,7 +11,7 @@ import {
 import { Answers, isoTime, Jobs } from '@floodgate/platform';
 import { notFound } from '../sale/draft/edit-sale.js';
 import { idOfItem } from '../sale/sale.js';
-import { lanesMaxToken } from '../sale/sale.lanes.js';
+import { lanesMaxToken } from '../sale/sale-lanes.js';
 import { randomName } from '../sale/sale-id.js';
 import { SaleStore } from '../sale/sale.store.js';
 import { copySale } from './copy-sale.js';

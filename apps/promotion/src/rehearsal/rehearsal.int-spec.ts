@@ -3,7 +3,7 @@ import type { ResponseOf, RequestOf, RehearsalView } from '@floodgate/contracts'
 import { Database, Jobs } from '@floodgate/platform';
 import { callOf, eventually } from '@floodgate/platform/testing';
 import { auditEntriesAbout } from '../support/audit-entries-about.js';
-import { fromNow, merchant, minuteMs, operator, PromotionFixture } from '../support/promotion.fixture.js';
+import { fromNow, merchant, minuteMs, operator, PromotionFixture } from '../support/promotion-fixture.js';
 
 let at: PromotionFixture;
 beforeAll(async () => {

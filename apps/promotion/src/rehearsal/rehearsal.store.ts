@@ -6,7 +6,7 @@ import { Database, Outbox, type Transaction } from '@floodgate/platform';
 import { AuditLogStore } from '../audit-log/audit-log.store.js';
 import { SaleEntity } from '../sale/sale.entity.js';
 import type { Sale } from '../sale/sale.js';
-import { findSales, insertSale, lockSale, type SaleRepository } from '../sale/sale.rows.js';
+import { findSales, insertSale, lockSale, type SaleRepository } from '../sale/sale-rows.js';
 
 /** Who ended a rehearsal, and the measured reservations per second, or null if they are unknown. */
 export interface End {

@@ -2,7 +2,7 @@ import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import type { Actor, RequestOf, Outcome } from '@floodgate/contracts';
 import { Database } from '@floodgate/platform';
 import { auditEntriesAbout } from '../support/audit-entries-about.js';
-import { approver, merchant, operator, PromotionFixture } from '../support/promotion.fixture.js';
+import { approver, merchant, operator, PromotionFixture } from '../support/promotion-fixture.js';
 
 let at: PromotionFixture;
 beforeAll(async () => {

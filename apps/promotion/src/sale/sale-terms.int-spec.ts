@@ -4,8 +4,8 @@ import { Database } from '@floodgate/platform';
 import { beforeMigration, eventually } from '@floodgate/platform/testing';
 import { moreTerms } from '../migrations/1773000063001-more-terms.migration.js';
 import { migrations } from '../migrations/migrations.js';
-import { approver, fromNow, merchant, minuteMs, PromotionFixture } from '../support/promotion.fixture.js';
-import { saleInput } from '../support/sale.samples.js';
+import { approver, fromNow, merchant, minuteMs, PromotionFixture } from '../support/promotion-fixture.js';
+import { saleInput } from '../support/sale-samples.js';
 import { soundDrawTerms, soundFacts } from '../support/sound-facts.js';
 import { SaleStore } from './sale.store.js';
 

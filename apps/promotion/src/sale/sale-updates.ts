@@ -3,7 +3,7 @@ import { isRaffle, namesOf, saleTerms, type ChangedPrice, type MessageBody } fro
 import { Outbox, type Transaction } from '@floodgate/platform';
 import { rewordingOf } from './change/rewording.js';
 import { idOfItem, type Sale } from './sale.js';
-import { unpublished } from './sale.rows.js';
+import { unpublished } from './sale-rows.js';
 import { hasSameWords, SaleWords } from './search/sale-words.store.js';
 
 export const isPublic = ({ state }: Sale): boolean => !unpublished.includes(state);

@@ -2,9 +2,9 @@ import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import { saleActions, type Actor, type SaleView, type SaleState } from '@floodgate/contracts';
 import { Database, isoTime, type RequestClient } from '@floodgate/platform';
 import { callOf, eventually } from '@floodgate/platform/testing';
-import { approver, fromNow, merchant, minuteMs, operator, PromotionFixture } from '../support/promotion.fixture.js';
+import { approver, fromNow, merchant, minuteMs, operator, PromotionFixture } from '../support/promotion-fixture.js';
 import { auditEntriesAbout } from '../support/audit-entries-about.js';
-import { saleInput } from '../support/sale.samples.js';
+import { saleInput } from '../support/sale-samples.js';
 
 let at: PromotionFixture;
 let client: RequestClient;

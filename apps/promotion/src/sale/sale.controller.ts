@@ -17,16 +17,16 @@ import {
 import { Answers, Jobs } from '@floodgate/platform';
 import { SelfPublisherStore } from './self-publisher.store.js';
 import { changeRules } from './change/change-sale.js';
-import { PreflightFacts } from './preflight/preflight.facts.js';
+import { PreflightFacts } from './preflight/preflight-facts.js';
 import { preflight, visibleChecks, warnings } from './preflight/preflight.js';
 import { ifSeen, notFound } from './draft/edit-sale.js';
 import { pictureWarnings } from './pictures.js';
 import { isPublic } from './sale-updates.js';
 import type { Sale } from './sale.js';
-import { lanesMaxToken, lanesFor } from './sale.lanes.js';
+import { lanesMaxToken, lanesFor } from './sale-lanes.js';
 import { SaleStore } from './sale.store.js';
-import { approves, isInReach, checkAction, loggedAction, maySee } from './sale.transitions.js';
-import { briefView, saleDocument, saleView } from './sale.view.js';
+import { approves, isInReach, checkAction, loggedAction, maySee } from './sale-transitions.js';
+import { briefView, saleDocument, saleView } from './sale-view.js';
 
 /** Lists sales, changes their state, and checks them before arming. Refusals are return values; exceptions mean that a server is down. */
 @Controller()

@@ -3,7 +3,7 @@ import { InjectRepository } from '@nestjs/typeorm';
 import { LessThan, MoreThan, MoreThanOrEqual } from 'typeorm';
 import { accept, isRehearsalSql, type RequestOf, type Outcome, type Refusal } from '@floodgate/contracts';
 import { Database, type Transaction } from '@floodgate/platform';
-import { AudienceMembers } from './audience.members.js';
+import { AudienceMembers } from './audience-members.js';
 import { AuditLogStore } from '../audit-log/audit-log.store.js';
 import { notePictureUses, refuseMissingPictures, saleUseChange, withFormerPictures } from './picture-use.js';
 import { notFound } from './draft/edit-sale.js';
@@ -21,7 +21,7 @@ import {
   saleOf,
   updateSale,
   type SaleRepository,
-} from './sale.rows.js';
+} from './sale-rows.js';
 
 /**
  * The most items, and characters of descriptions, in a page of sales, so that the response is not too large for the broker. One sale alone may

@@ -4,7 +4,7 @@ import type { Actor, MessageBody, SaleView } from '@floodgate/contracts';
 import { eventually, startService, type RunningService } from '@floodgate/platform/testing';
 import { AppModule } from '../app.module.js';
 import { auditEntriesAbout } from '../support/audit-entries-about.js';
-import { saleInput } from '../support/sale.samples.js';
+import { saleInput } from '../support/sale-samples.js';
 
 const merchant: Actor = { accountId: 'merchant-1', roles: ['merchant'] };
 const approver: Actor = { accountId: 'approver-1', roles: ['approver'] };

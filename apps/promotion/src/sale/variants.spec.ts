@@ -1,13 +1,13 @@
 import { describe, expect, it } from '@jest/globals';
-import { draftSale, saleInput } from '../support/sale.samples.js';
+import { draftSale, saleInput } from '../support/sale-samples.js';
 import { editSale } from './draft/edit-sale.js';
 import { numberItems } from './draft/item-numbers.js';
 import { copiedContent } from './draft/new-draft.js';
 import { readSaleInput } from './draft/sale-input.js';
 import { approveProposal } from './change/change-sale.js';
-import { differences } from './change/proposal.view.js';
+import { differences } from './change/proposal-view.js';
 import type { Sale } from './sale.js';
-import { saleDocument, saleView } from './sale.view.js';
+import { saleDocument, saleView } from './sale-view.js';
 import { variantsMax } from './variants.js';
 
 const { title: _title, ...plain } = saleInput().items[0]!;

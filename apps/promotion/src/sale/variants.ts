@@ -1,5 +1,5 @@
 import { because, fieldError, type Cause } from '@floodgate/contracts';
-import type { InputError, SaleInput } from './draft/sale-input.schema.js';
+import type { InputError, SaleInput } from './draft/sale-input-schema.js';
 import type { SaleItem } from './sale.js';
 
 type Item = Pick<SaleInput['items'][number], 'title' | 'product' | 'options' | 'productLimit'>;

@@ -1,11 +1,11 @@
 import { describe, expect, it } from '@jest/globals';
 import * as fc from 'fast-check';
-import { draftSale, saleInput } from '../support/sale.samples.js';
+import { draftSale, saleInput } from '../support/sale-samples.js';
 import { inputOf, readSaleInput, readSalePatch } from './draft/sale-input.js';
-import type { SaleInput } from './draft/sale-input.schema.js';
+import type { SaleInput } from './draft/sale-input-schema.js';
 import { validateSale } from './validation/validate-sale.js';
 import type { SaleContent } from './sale.js';
-import { lanesFor } from './sale.lanes.js';
+import { lanesFor } from './sale-lanes.js';
 
 const { merchantId, opensAt, closesAt, items } = saleInput();
 const { quota: _, ...item } = items[0]!;

@@ -1,5 +1,5 @@
 import { because, fieldError, unitsOfWaves, type Cause, type SaleItemView } from '@floodgate/contracts';
-import type { InputError, SaleInput } from './draft/sale-input.schema.js';
+import type { InputError, SaleInput } from './draft/sale-input-schema.js';
 
 type WaveView = NonNullable<SaleItemView['waves']>[number];
 

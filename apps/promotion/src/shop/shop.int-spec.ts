@@ -4,8 +4,8 @@ import { afterAll, beforeAll, expect, it } from '@jest/globals';
 import type { Actor } from '@floodgate/contracts';
 import { SaleStore } from '../sale/sale.store.js';
 import { auditEntriesAbout } from '../support/audit-entries-about.js';
-import { merchant, operator, PromotionFixture } from '../support/promotion.fixture.js';
-import { saleInput } from '../support/sale.samples.js';
+import { merchant, operator, PromotionFixture } from '../support/promotion-fixture.js';
+import { saleInput } from '../support/sale-samples.js';
 
 let promotion: PromotionFixture;
 beforeAll(async () => {

@@ -2,7 +2,7 @@ import { afterAll, beforeAll, beforeEach, describe, expect, it } from '@jest/glo
 import type { Actor, RequestOf, Outcome, SaleView } from '@floodgate/contracts';
 import { callOf } from '@floodgate/platform/testing';
 import { auditEntriesAbout } from '../support/audit-entries-about.js';
-import { approver, fromNow, merchant, minuteMs, operator, PromotionFixture } from '../support/promotion.fixture.js';
+import { approver, fromNow, merchant, minuteMs, operator, PromotionFixture } from '../support/promotion-fixture.js';
 
 const merchantId = merchant.accountId;
 const colleague: Actor = { accountId: 'auth0|bo', roles: ['merchant'], merchantId };

@@ -3,7 +3,7 @@ import { afterAll, beforeAll, beforeEach, expect, it } from '@jest/globals';
 import type { ResponseOf, ListedRole } from '@floodgate/contracts';
 import { Database } from '@floodgate/platform';
 import { auditEntriesAbout } from '../support/audit-entries-about.js';
-import { operator as actor, PromotionFixture } from '../support/promotion.fixture.js';
+import { operator as actor, PromotionFixture } from '../support/promotion-fixture.js';
 
 const hourMs = 3_600_000;
 let promotion: PromotionFixture;

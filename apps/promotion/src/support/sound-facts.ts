@@ -1,4 +1,4 @@
-import type { Facts } from '../sale/preflight/preflight.facts.js';
+import type { Facts } from '../sale/preflight/preflight-facts.js';
 import { idOfItem, type Sale } from '../sale/sale.js';
 
 export const soundDrawTerms = { delaySeconds: 60, chain: { hash: 'c4'.repeat(32), genesis_time: 0, period: 3 } };

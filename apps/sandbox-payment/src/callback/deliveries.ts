@@ -1,7 +1,7 @@
 import { Injectable } from '@nestjs/common';
-import { AlipayWebhooks } from '../wallets/alipay/alipay.webhooks.js';
+import { AlipayWebhooks } from '../wallets/alipay/alipay-webhooks.js';
 import { Wallets } from '../wallets/wallets.js';
-import { wechatPayWebhook } from '../wallets/wechat-pay.webhooks.js';
+import { wechatPayWebhook } from '../wallets/wechat-pay-webhooks.js';
 import type { Delivery, StoredWebhook } from './webhook.js';
 import { signature } from './signature.js';
 

@@ -15,7 +15,7 @@ import {
 } from '@nestjs/common';
 import { z } from 'zod';
 import type { Payment } from '../database/payment.store.js';
-import { PaymentActions } from '../settlement/payment.actions.js';
+import { PaymentActions } from '../settlement/payment-actions.js';
 import { checkoutPage } from './checkout-page.js';
 import { ProblemPageFilter, wantsPage } from './problem-page.filter.js';
 

@@ -12,7 +12,7 @@ import {
   type Decision,
   type PaymentAction,
   type PaymentState,
-} from './payment.transitions.js';
+} from './payment-transitions.js';
 
 export interface Payment {
   paymentId: string;

@@ -1,7 +1,7 @@
 import { createHmac } from 'node:crypto';
 import { afterAll, afterEach, beforeAll, describe, expect, it } from '@jest/globals';
 import { eventually } from '@floodgate/platform/testing';
-import { SandboxFixture, secret } from '../support/sandbox.fixture.js';
+import { SandboxFixture, secret } from '../support/sandbox-fixture.js';
 
 let at: SandboxFixture;
 beforeAll(async () => {

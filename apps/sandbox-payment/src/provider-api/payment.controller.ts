@@ -17,7 +17,7 @@ import { idSchema, type Page } from '@floodgate/contracts';
 import { z } from 'zod';
 import { isFake, PaymentStore, type Payment } from '../database/payment.store.js';
 import { CheckoutUrls } from '../checkout/checkout-urls.js';
-import { PaymentActions } from '../settlement/payment.actions.js';
+import { PaymentActions } from '../settlement/payment-actions.js';
 import { ApiKeyGuard } from './api-key.guard.js';
 import { statementCursor, decodeCursor, encodeCursor } from './statement-cursor.js';
 

@@ -2,7 +2,7 @@ import { randomBytes } from 'node:crypto';
 import { HttpException, Injectable } from '@nestjs/common';
 import { PaymentStore, type Payment } from '../database/payment.store.js';
 import { CheckoutUrls } from '../checkout/checkout-urls.js';
-import { PaymentActions } from '../settlement/payment.actions.js';
+import { PaymentActions } from '../settlement/payment-actions.js';
 
 export interface NewTrade {
   tradeNo: string;

@@ -3,13 +3,13 @@ import type { FastifyReply, FastifyRequest } from 'fastify';
 import { z } from 'zod';
 import type { Payment } from '../database/payment.store.js';
 import { ApiKeyGuard } from '../provider-api/api-key.guard.js';
-import { PaymentActions } from '../settlement/payment.actions.js';
+import { PaymentActions } from '../settlement/payment-actions.js';
 import { RefundRefusals } from './refund-refusals.js';
 import { chinaTime, Wallets } from './wallets.js';
 import { WalletTrades } from './wallet-trades.js';
-import { billOf } from './wechat-pay.bill.js';
-import { isOfDashboard } from './wechat-pay.refund-numbers.js';
-import { isSignedByMerchant, loadWechatSdk, signatureHeaders, wechatSdk } from './wechat-pay.sdk.js';
+import { billOf } from './wechat-pay-bill.js';
+import { isOfDashboard } from './wechat-pay-refund-numbers.js';
+import { isSignedByMerchant, loadWechatSdk, signatureHeaders, wechatSdk } from './wechat-pay-sdk.js';
 import { WechatPayStore } from './wechat-pay.store.js';
 import { h5Path } from './wechat.controller.js';
 

@@ -1,6 +1,6 @@
 import { Injectable } from '@nestjs/common';
 import { SandboxDatabase } from '../database/sandbox-database.js';
-import type { MadeRefund } from './wechat-pay.bill.js';
+import type { MadeRefund } from './wechat-pay-bill.js';
 
 /** Reads the refunds as the fake of WeChat Pay shows them, and changes the times of its trades. */
 @Injectable()

@@ -1,6 +1,6 @@
 import { randomBytes } from 'node:crypto';
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
-import { PrivateRedis } from '../support/private.redis.js';
+import { PrivateRedis } from '../support/private-redis.js';
 import type { Redis } from 'ioredis';
 import { ChallengeController } from './challenge.controller.js';
 import { UsedChallengeStore } from './used-challenge.store.js';

@@ -1,8 +1,8 @@
 import { afterAll, beforeAll, beforeEach, describe, expect, it } from '@jest/globals';
 import { testUrl } from '@floodgate/platform/testing';
 import type { Redis } from 'ioredis';
-import { newSaleId } from '../support/lane.fixture.js';
-import { connectRedis } from '../support/private.redis.js';
+import { newSaleId } from '../support/lane-fixture.js';
+import { connectRedis } from '../support/private-redis.js';
 import { CodePoolStore } from './code-pool.store.js';
 
 let redis: Redis;

@@ -1,7 +1,7 @@
 import type { RequestOf, DispensedCodes, ItemQuantity, PoolCursor } from '@floodgate/contracts';
 import { Injectable } from '@nestjs/common';
 import { Redis } from 'ioredis';
-import { outage } from '../stock/redis.script.js';
+import { outage } from '../stock/redis-script.js';
 import { scripts } from './scripts.js';
 
 /**

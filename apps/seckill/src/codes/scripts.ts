@@ -1,4 +1,4 @@
-import { RedisScript } from '../stock/redis.script.js';
+import { RedisScript } from '../stock/redis-script.js';
 
 /**
  * These scripts may be sent again to a Redis that has lost data. No code is given to two buyers, because Postgres decides who owns a code.

@@ -3,11 +3,11 @@ import { accept, pseudonymOf, queues, type Attempt, type SyncRow } from '@floodg
 import { createRedisCluster } from '@floodgate/platform';
 import { AppProcess, eventually, retryDelaysMs, testUrl } from '@floodgate/platform/testing';
 import type { Cluster, Redis } from 'ioredis';
-import { RedisServers } from '../stock/redis.servers.js';
-import { LaneFixture } from '../support/lane.fixture.js';
-import { PrivateCluster } from '../support/private.cluster.js';
-import type { PrivateRedis } from '../support/private.redis.js';
-import { SeckillHarness } from '../support/seckill.harness.js';
+import { RedisServers } from '../stock/redis-servers.js';
+import { LaneFixture } from '../support/lane-fixture.js';
+import { PrivateCluster } from '../support/private-cluster.js';
+import type { PrivateRedis } from '../support/private-redis.js';
+import { SeckillHarness } from '../support/seckill-harness.js';
 
 jest.setTimeout(120_000);
 

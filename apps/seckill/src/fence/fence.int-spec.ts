@@ -2,11 +2,11 @@ import { afterAll, beforeAll, beforeEach, describe, expect, it, jest } from '@je
 import type { Attempt, LaneUpdate } from '@floodgate/contracts';
 import { eventually } from '@floodgate/platform/testing';
 import type { Redis } from 'ioredis';
-import { LaneFixture } from '../support/lane.fixture.js';
-import { PrivateRedis } from '../support/private.redis.js';
-import { SeckillHarness } from '../support/seckill.harness.js';
+import { LaneFixture } from '../support/lane-fixture.js';
+import { PrivateRedis } from '../support/private-redis.js';
+import { SeckillHarness } from '../support/seckill-harness.js';
 import { Fence } from './fence.js';
-import { LaneRegistry } from './lane.registry.js';
+import { LaneRegistry } from './lane-registry.js';
 
 jest.setTimeout(60_000);
 

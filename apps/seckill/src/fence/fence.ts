@@ -2,9 +2,9 @@ import { createLogger, InfrastructureError } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
 import { StockUpdateStore } from '../stock/stock-update.store.js';
 import { LoadStore } from '../stock/load.store.js';
-import { RedisClock } from './redis.clock.js';
-import { LaneRegistry, type Lane } from './lane.registry.js';
-import { RedisLink } from './redis.link.js';
+import { RedisClock } from './redis-clock.js';
+import { LaneRegistry, type Lane } from './lane-registry.js';
+import { RedisLink } from './redis-link.js';
 import { suspicions } from '../metrics.js';
 
 // The most admitted accounts to read in one step, about 100 kB. A lane with more accounts is read in several steps.

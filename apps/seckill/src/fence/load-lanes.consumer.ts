@@ -1,9 +1,9 @@
 import { Consume, createLogger, errorText, Publisher, type DeliveryOf } from '@floodgate/platform';
 import { Controller } from '@nestjs/common';
-import { LaneList, type OrderedLane } from './lane.list.js';
-import { LaneLoader, type LaneToLoad } from './lane.loader.js';
-import { LaneRegistry } from './lane.registry.js';
-import { LaneWatch } from './lane.watch.js';
+import { LaneList, type OrderedLane } from './lane-list.js';
+import { LaneLoader, type LaneToLoad } from './lane-loader.js';
+import { LaneRegistry } from './lane-registry.js';
+import { LaneWatch } from './lane-watch.js';
 
 /** Loads lanes into Redis, when a sale is armed and when Redis has lost data. */
 @Controller()

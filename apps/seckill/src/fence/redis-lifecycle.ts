@@ -1,8 +1,8 @@
 import { ConsumerProbes, Readiness } from '@floodgate/platform';
 import { Injectable, type OnApplicationShutdown } from '@nestjs/common';
 import { Redis } from 'ioredis';
-import { LaneList } from './lane.list.js';
-import { RedisLink } from './redis.link.js';
+import { LaneList } from './lane-list.js';
+import { RedisLink } from './redis-link.js';
 
 /**
  * Reports whether this process is ready, tells paused consumers when Redis answers again, and closes the connection to

@@ -2,8 +2,8 @@ import { accept, refuse, type ResponseOf, type RedisCheck } from '@floodgate/con
 import { Answers, createLogger, errorText } from '@floodgate/platform';
 import { Controller } from '@nestjs/common';
 import type { Redis } from 'ioredis';
-import { RedisPersistence } from '../stock/redis.persistence.js';
-import { RedisServers } from '../stock/redis.servers.js';
+import { RedisPersistence } from '../stock/redis-persistence.js';
+import { RedisServers } from '../stock/redis-servers.js';
 import { BeaconClient } from '../waiting-line/beacon/beacon.client.js';
 
 /**

@@ -1,11 +1,11 @@
 import { afterAll, beforeAll, expect, it } from '@jest/globals';
 import type { Redis } from 'ioredis';
 import { configSchema } from '../config.js';
-import { hasLogFailed } from '../gauges/redis.gauges.js';
-import { RedisPersistence } from '../stock/redis.persistence.js';
-import { RedisServers } from '../stock/redis.servers.js';
-import { PrivateRedis } from '../support/private.redis.js';
-import { quicknet } from '../waiting-line/beacon/beacon.chain.js';
+import { hasLogFailed } from '../gauges/redis-gauges.js';
+import { RedisPersistence } from '../stock/redis-persistence.js';
+import { RedisServers } from '../stock/redis-servers.js';
+import { PrivateRedis } from '../support/private-redis.js';
+import { quicknet } from '../waiting-line/beacon/beacon-chain.js';
 import { BeaconClient } from '../waiting-line/beacon/beacon.client.js';
 import { CheckRedisController } from './check-redis.controller.js';
 

@@ -1,13 +1,13 @@
 import { accept, refuse, type ResponseOf, type RequestOf } from '@floodgate/contracts';
 import { Answers, createLogger, errorText, Publisher, PublishError } from '@floodgate/platform';
 import { Controller } from '@nestjs/common';
-import { RedisClock } from '../fence/redis.clock.js';
+import { RedisClock } from '../fence/redis-clock.js';
 import { republished } from '../metrics.js';
 import { isOverdue } from '../relay/overdue.js';
 import { publishReservations } from '../relay/publish-reservations.js';
-import { reservationOf } from '../stock/lane.record.js';
+import { reservationOf } from '../stock/lane-record.js';
 import { RecordStore } from '../stock/record.store.js';
-import { LaneReader } from './lane.reader.js';
+import { LaneReader } from './lane-reader.js';
 
 /**
  * Requests of `floodgate reconcile`, which compares Redis with Postgres: reads single reservations, and publishes overdue reservations

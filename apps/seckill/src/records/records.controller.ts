@@ -2,10 +2,10 @@ import { accept, saleOfReservation, type ResponseOf, type RequestOf } from '@flo
 import { Answers, createLogger, errorText } from '@floodgate/platform';
 import { Controller } from '@nestjs/common';
 import { Fence } from '../fence/fence.js';
-import { LaneList } from '../fence/lane.list.js';
+import { LaneList } from '../fence/lane-list.js';
 import { RecordStore } from '../stock/record.store.js';
 import { ofAccount } from '../relay/publish-reservations.js';
-import { LaneReader, redisAway } from './lane.reader.js';
+import { LaneReader, redisAway } from './lane-reader.js';
 
 const holdsPage = 500;
 

@@ -4,7 +4,7 @@ import { FenceModule } from '../fence/fence.module.js';
 import { StockModule } from '../stock/stock.module.js';
 import { WaitingLineModule } from '../waiting-line/waiting-line.module.js';
 import { CheckRedisController } from './check-redis.controller.js';
-import { LaneReader } from './lane.reader.js';
+import { LaneReader } from './lane-reader.js';
 import { RecallController } from './recall.controller.js';
 import { RecordsController } from './records.controller.js';
 import { RemoveSaleController } from './remove-sale.controller.js';

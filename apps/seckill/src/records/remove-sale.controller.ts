@@ -2,7 +2,7 @@ import type { ResponseOf, RequestOf } from '@floodgate/contracts';
 import { Answers } from '@floodgate/platform';
 import { Controller } from '@nestjs/common';
 import { CodePoolStore } from '../codes/code-pool.store.js';
-import { keysOf } from '../stock/lane.keys.js';
+import { keysOf } from '../stock/lane-keys.js';
 import { LoadStore } from '../stock/load.store.js';
 import { unlessAway } from '../unless-away.js';
 

@@ -1,10 +1,10 @@
 import { afterAll, beforeAll, expect, it, jest } from '@jest/globals';
 import type { Redis } from 'ioredis';
 import { eventually, testUrl } from '@floodgate/platform/testing';
-import { LaneRegistry } from '../fence/lane.registry.js';
-import { LaneFixture } from '../support/lane.fixture.js';
-import { connectRedis } from '../support/private.redis.js';
-import { SeckillHarness } from '../support/seckill.harness.js';
+import { LaneRegistry } from '../fence/lane-registry.js';
+import { LaneFixture } from '../support/lane-fixture.js';
+import { connectRedis } from '../support/private-redis.js';
+import { SeckillHarness } from '../support/seckill-harness.js';
 
 jest.setTimeout(60_000);
 

@@ -1,7 +1,7 @@
 import type { ResponseOf, RequestOf } from '@floodgate/contracts';
 import { Answers } from '@floodgate/platform';
 import { Controller } from '@nestjs/common';
-import { keysOf } from '../stock/lane.keys.js';
+import { keysOf } from '../stock/lane-keys.js';
 import { StockStore } from '../stock/stock.store.js';
 import { unlessAway } from '../unless-away.js';
 

@@ -1,6 +1,6 @@
 import { createLogger, errorText, Shutdown } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
-import type { LaneKeys } from '../stock/lane.keys.js';
+import type { LaneKeys } from '../stock/lane-keys.js';
 import { RelayStore } from '../stock/relay.store.js';
 
 const everyMs = 100;

@@ -1,10 +1,10 @@
 import type { Reservation } from '@floodgate/contracts';
 import { crashPoint, Publisher } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
-import type { Lane } from '../fence/lane.registry.js';
-import { RedisClock } from '../fence/redis.clock.js';
+import type { Lane } from '../fence/lane-registry.js';
+import { RedisClock } from '../fence/redis-clock.js';
 import { republished } from '../metrics.js';
-import { reservationOf } from '../stock/lane.record.js';
+import { reservationOf } from '../stock/lane-record.js';
 import { RecordStore } from '../stock/record.store.js';
 import { isOverdue, overdueMs } from './overdue.js';
 import { publishUnlessRefused } from './publish-reservations.js';

@@ -1,7 +1,7 @@
 import { holderOf, stockAccount, type ResponseOf, type RequestOf, type Attempt } from '@floodgate/contracts';
 import { Answers } from '@floodgate/platform';
 import { Controller } from '@nestjs/common';
-import { SaleReserver } from './sale.reserver.js';
+import { SaleReserver } from './sale-reserver.js';
 
 /** Receives all requests that take units out of a sale: from buyers, and from operators. */
 @Controller()

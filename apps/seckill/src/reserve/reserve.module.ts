@@ -3,10 +3,10 @@ import { StockUpdateModule } from '../stock-updates/stock-update.module.js';
 import { FenceModule } from '../fence/fence.module.js';
 import { RelayModule } from '../relay/relay.module.js';
 import { StockModule } from '../stock/stock.module.js';
-import { LaneReserver } from './lane.reserver.js';
-import { LaneTransfer } from './lane.transfer.js';
+import { LaneReserver } from './lane-reserver.js';
+import { LaneTransfer } from './lane-transfer.js';
 import { ReserveController } from './reserve.controller.js';
-import { SaleReserver } from './sale.reserver.js';
+import { SaleReserver } from './sale-reserver.js';
 
 /** Decides the buyers' attempts to reserve. */
 @Module({

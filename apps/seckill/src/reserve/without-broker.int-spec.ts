@@ -3,12 +3,12 @@ import type { Attempt } from '@floodgate/contracts';
 import { Fallback, InfrastructureError, Publisher, type Transport } from '@floodgate/platform';
 import { eventually, FallbackListeners, gate, TcpProxy, testUrl } from '@floodgate/platform/testing';
 import type { Redis } from 'ioredis';
-import { LaneLoader } from '../fence/lane.loader.js';
-import { LaneRegistry } from '../fence/lane.registry.js';
-import { LaneFixture } from '../support/lane.fixture.js';
-import { PrivateRedis } from '../support/private.redis.js';
-import { SeckillHarness } from '../support/seckill.harness.js';
-import { LaneReserver } from './lane.reserver.js';
+import { LaneLoader } from '../fence/lane-loader.js';
+import { LaneRegistry } from '../fence/lane-registry.js';
+import { LaneFixture } from '../support/lane-fixture.js';
+import { PrivateRedis } from '../support/private-redis.js';
+import { SeckillHarness } from '../support/seckill-harness.js';
+import { LaneReserver } from './lane-reserver.js';
 
 jest.setTimeout(60_000);
 

@@ -3,11 +3,11 @@ import type { LaneUpdate } from '@floodgate/contracts';
 import { createLogger, errorText } from '@floodgate/platform';
 import { Injectable, type OnApplicationBootstrap } from '@nestjs/common';
 import { Fence } from '../fence/fence.js';
-import { LaneRegistry, type Lane } from '../fence/lane.registry.js';
-import { LaneWatch } from '../fence/lane.watch.js';
-import { RedisClock } from '../fence/redis.clock.js';
+import { LaneRegistry, type Lane } from '../fence/lane-registry.js';
+import { LaneWatch } from '../fence/lane-watch.js';
+import { RedisClock } from '../fence/redis-clock.js';
 import { StockUpdatePublisher } from './stock-update-publisher.js';
-import { LaneChanges } from './lane.changes.js';
+import { LaneChanges } from './lane-changes.js';
 
 const beatMs = 1_000;
 // Changes within this time are sent in one message. So at most forty messages a second are sent, even if a lane sells very fast.

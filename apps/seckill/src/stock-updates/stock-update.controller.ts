@@ -2,10 +2,10 @@ import type { ResponseOf, RequestOf, LaneUpdate } from '@floodgate/contracts';
 import { Answers, createLogger, errorText } from '@floodgate/platform';
 import { Controller } from '@nestjs/common';
 import { Fence } from '../fence/fence.js';
-import { LaneRegistry, type Lane } from '../fence/lane.registry.js';
-import { RedisClock } from '../fence/redis.clock.js';
+import { LaneRegistry, type Lane } from '../fence/lane-registry.js';
+import { RedisClock } from '../fence/redis-clock.js';
 import { WaitingLineService } from '../waiting-line/waiting-line.service.js';
-import { admissionsIn, wholeLane } from './lane.changes.js';
+import { admissionsIn, wholeLane } from './lane-changes.js';
 
 /** Returns the whole stock update to a gateway that has just started or has missed a message. */
 @Controller()

@@ -2,9 +2,9 @@ import { afterAll, beforeAll, beforeEach, describe, expect, it, jest } from '@je
 import { hash32, type RequestOf, type Attempt, type LaneUpdate } from '@floodgate/contracts';
 import { eventually, testUrl } from '@floodgate/platform/testing';
 import type { Redis } from 'ioredis';
-import { LaneFixture } from '../support/lane.fixture.js';
-import { connectRedis } from '../support/private.redis.js';
-import { SeckillHarness } from '../support/seckill.harness.js';
+import { LaneFixture } from '../support/lane-fixture.js';
+import { connectRedis } from '../support/private-redis.js';
+import { SeckillHarness } from '../support/seckill-harness.js';
 
 jest.setTimeout(60_000);
 

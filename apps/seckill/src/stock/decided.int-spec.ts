@@ -1,7 +1,7 @@
 import { beforeEach, describe, expect, it } from '@jest/globals';
 import { laneAccount } from '@floodgate/contracts';
-import { LaneFixture } from '../support/lane.fixture.js';
-import { lane, redis } from '../support/test.lane.js';
+import { LaneFixture } from '../support/lane-fixture.js';
+import { lane, redis } from '../support/test-lane.js';
 
 const reserved = async (at: LaneFixture, ...accounts: string[]) => {
   const attempts = accounts.map((account) => at.attempt(account, 'k'));

@@ -1,8 +1,8 @@
 import { afterAll, beforeAll, beforeEach, describe, expect, it, jest } from '@jest/globals';
 import { eventually } from '@floodgate/platform/testing';
 import type { Redis } from 'ioredis';
-import { LaneFixture, laneLoad } from '../support/lane.fixture.js';
-import { PrivateRedis } from '../support/private.redis.js';
+import { LaneFixture, laneLoad } from '../support/lane-fixture.js';
+import { PrivateRedis } from '../support/private-redis.js';
 
 jest.setTimeout(60_000);
 

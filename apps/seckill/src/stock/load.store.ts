@@ -2,9 +2,9 @@ import type { LaneLoad } from '@floodgate/contracts';
 import { InfrastructureError } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
 import { Redis } from 'ioredis';
-import type { LaneKeys } from './lane.keys.js';
-import { outage } from './redis.script.js';
-import { RedisServers } from './redis.servers.js';
+import type { LaneKeys } from './lane-keys.js';
+import { outage } from './redis-script.js';
+import { RedisServers } from './redis-servers.js';
 import { scripts } from './scripts.js';
 import type { SaleChange } from './stock.store.js';
 

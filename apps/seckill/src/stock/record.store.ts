@@ -1,9 +1,9 @@
 import type { Allotment, RedisRow } from '@floodgate/contracts';
 import { Injectable } from '@nestjs/common';
 import { Redis } from 'ioredis';
-import type { LaneKeys } from './lane.keys.js';
-import { readDecided, readRecord } from './lane.record.js';
-import { outage } from './redis.script.js';
+import type { LaneKeys } from './lane-keys.js';
+import { readDecided, readRecord } from './lane-record.js';
+import { outage } from './redis-script.js';
 
 /** The units of one item in a lane. */
 export interface ItemUnits {

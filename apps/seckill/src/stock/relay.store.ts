@@ -1,9 +1,9 @@
 import type { Reservation } from '@floodgate/contracts';
 import { Injectable } from '@nestjs/common';
 import { Redis } from 'ioredis';
-import type { LaneKeys } from './lane.keys.js';
-import { readRecord, reservationOf } from './lane.record.js';
-import { outage } from './redis.script.js';
+import type { LaneKeys } from './lane-keys.js';
+import { readRecord, reservationOf } from './lane-record.js';
+import { outage } from './redis-script.js';
 import { scripts } from './scripts.js';
 
 /** The reservations of one request whose message the broker has not confirmed, without those with a version of Postgres. */

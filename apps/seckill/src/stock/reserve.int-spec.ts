@@ -1,7 +1,7 @@
 import { describe, expect, it } from '@jest/globals';
 import { reserveWords, type Attempt } from '@floodgate/contracts';
-import { LaneFixture } from '../support/lane.fixture.js';
-import { lane, redis } from '../support/test.lane.js';
+import { LaneFixture } from '../support/lane-fixture.js';
+import { lane, redis } from '../support/test-lane.js';
 import { scripts } from './scripts.js';
 import { attemptWords, type AttemptWord } from './stock.store.js';
 

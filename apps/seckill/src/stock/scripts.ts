@@ -1,4 +1,4 @@
-import { RedisScript } from './redis.script.js';
+import { RedisScript } from './redis-script.js';
 
 /**
  * All scripts that read or change a lane. `reserve` is the selling script: only LoadStore sends it to Redis. The other scripts are sent

@@ -1,8 +1,8 @@
 import type { LaneLoad } from '@floodgate/contracts';
 import { Injectable } from '@nestjs/common';
 import { Redis } from 'ioredis';
-import type { LaneKeys } from './lane.keys.js';
-import { outage } from './redis.script.js';
+import type { LaneKeys } from './lane-keys.js';
+import { outage } from './redis-script.js';
 import { scripts } from './scripts.js';
 import type { ItemUnits } from './record.store.js';
 

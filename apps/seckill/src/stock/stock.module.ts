@@ -5,8 +5,8 @@ import { RedisModule } from '../redis/redis.module.js';
 import { StockUpdateStore } from './stock-update.store.js';
 import { LoadStore } from './load.store.js';
 import { RecordStore } from './record.store.js';
-import { RedisPersistence } from './redis.persistence.js';
-import { RedisServers } from './redis.servers.js';
+import { RedisPersistence } from './redis-persistence.js';
+import { RedisServers } from './redis-servers.js';
 import { RelayStore } from './relay.store.js';
 import { StockStore } from './stock.store.js';
 

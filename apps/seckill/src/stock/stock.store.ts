@@ -2,8 +2,8 @@ import { packItems, unpackItems } from '@floodgate/contracts';
 import type { Allotment, Attempt, AttemptResult, Decided, Reservation, SyncRow } from '@floodgate/contracts';
 import { Injectable } from '@nestjs/common';
 import { Redis } from 'ioredis';
-import type { LaneKeys } from './lane.keys.js';
-import { refusalOf } from './redis.script.js';
+import type { LaneKeys } from './lane-keys.js';
+import { refusalOf } from './redis-script.js';
 import { scripts } from './scripts.js';
 import { syncSteps } from './sync-steps.js';
 

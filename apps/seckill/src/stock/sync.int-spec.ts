@@ -1,6 +1,6 @@
 import { beforeEach, describe, expect, it } from '@jest/globals';
-import { LaneFixture } from '../support/lane.fixture.js';
-import { lane, redis } from '../support/test.lane.js';
+import { LaneFixture } from '../support/lane-fixture.js';
+import { lane, redis } from '../support/test-lane.js';
 
 beforeEach(() => lane.load({ perAccount: 10, perIp: 10 }));
 

@@ -1,6 +1,6 @@
 import { describe, expect, it } from '@jest/globals';
 import { stockAccount, type SyncRow } from '@floodgate/contracts';
-import { lane, redis } from '../support/test.lane.js';
+import { lane, redis } from '../support/test-lane.js';
 import type { ReserveAttempt } from './stock.store.js';
 
 const operator = (key: string, quantity: number, item = 1): ReserveAttempt => ({

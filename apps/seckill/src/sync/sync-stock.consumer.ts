@@ -3,10 +3,10 @@ import { Consume, crashPoint, type DeliveryOf, type Verdict } from '@floodgate/p
 import { Controller } from '@nestjs/common';
 import { StockBroadcaster } from '../stock-updates/stock-broadcaster.js';
 import { Fence } from '../fence/fence.js';
-import { LaneRegistry } from '../fence/lane.registry.js';
+import { LaneRegistry } from '../fence/lane-registry.js';
 import { rowsSynced } from '../metrics.js';
-import { keysOf } from '../stock/lane.keys.js';
-import { RedisServers } from '../stock/redis.servers.js';
+import { keysOf } from '../stock/lane-keys.js';
+import { RedisServers } from '../stock/redis-servers.js';
 import { StockStore } from '../stock/stock.store.js';
 
 type Change = MessageBody<'sync-stock'>;

@@ -1,4 +1,4 @@
-import { RedisScript } from '../stock/redis.script.js';
+import { RedisScript } from '../stock/redis-script.js';
 
 /** These scripts may be sent again to a Redis that has lost data, because a waiting line does not sell units. */
 export const scripts = {

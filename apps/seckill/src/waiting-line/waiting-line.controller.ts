@@ -1,7 +1,7 @@
 import { busyFrom, type ResponseOf, type RequestOf } from '@floodgate/contracts';
 import { Answers } from '@floodgate/platform';
 import { Controller } from '@nestjs/common';
-import { RedisClock } from '../fence/redis.clock.js';
+import { RedisClock } from '../fence/redis-clock.js';
 import { unlessAway } from '../unless-away.js';
 import { attemptsAt } from './gateway-reports.js';
 import { WaitingLineService } from './waiting-line.service.js';

@@ -12,9 +12,9 @@ import {
 } from '@floodgate/contracts';
 import { eventually } from '@floodgate/platform/testing';
 import type { Redis } from 'ioredis';
-import { RedisClock } from '../fence/redis.clock.js';
-import { SeckillHarness } from '../support/seckill.harness.js';
-import { PrivateRedis } from '../support/private.redis.js';
+import { RedisClock } from '../fence/redis-clock.js';
+import { SeckillHarness } from '../support/seckill-harness.js';
+import { PrivateRedis } from '../support/private-redis.js';
 import { WaitingLineService } from './waiting-line.service.js';
 import { WaitingLineStore } from './waiting-line.store.js';
 

@@ -3,14 +3,14 @@ import { Module } from '@nestjs/common';
 import type { Config } from '../config.js';
 import { FenceModule } from '../fence/fence.module.js';
 import { RedisModule } from '../redis/redis.module.js';
-import { quicknet } from './beacon/beacon.chain.js';
+import { quicknet } from './beacon/beacon-chain.js';
 import { BeaconClient } from './beacon/beacon.client.js';
 import { BeaconController } from './beacon/beacon.controller.js';
 import { WaitingLineController } from './waiting-line.controller.js';
-import { WaitingLineDraw } from './waiting-line.draw.js';
-import { WaitingLineGauges } from './waiting-line.gauges.js';
+import { WaitingLineDraw } from './waiting-line-draw.js';
+import { WaitingLineGauges } from './waiting-line-gauges.js';
 import { WaitingLineService } from './waiting-line.service.js';
-import { WaitingLineRecorder } from './waiting-line.recorder.js';
+import { WaitingLineRecorder } from './waiting-line-recorder.js';
 import { WaitingLineStore } from './waiting-line.store.js';
 
 /** The waiting line of a sale: its draw, its places and its pace. */

@@ -1,8 +1,8 @@
 import { expect, it } from '@jest/globals';
 import type { WaitingLine } from '@floodgate/contracts';
-import { quicknet } from './beacon/beacon.chain.js';
+import { quicknet } from './beacon/beacon-chain.js';
 import { BeaconClient } from './beacon/beacon.client.js';
-import { WaitingLineDraw } from './waiting-line.draw.js';
+import { WaitingLineDraw } from './waiting-line-draw.js';
 import { WaitingLineService, partOf } from './waiting-line.service.js';
 
 const opensAtMs = 1_000_000;

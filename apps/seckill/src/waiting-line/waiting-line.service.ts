@@ -2,12 +2,12 @@ import { randomUUID } from 'node:crypto';
 import type { WaitingLine, Draw } from '@floodgate/contracts';
 import { createLogger, errorText, InfrastructureError, Job, Publisher } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
-import { LaneRegistry } from '../fence/lane.registry.js';
-import { isAtRest } from '../fence/lane.rounds.js';
+import { LaneRegistry } from '../fence/lane-registry.js';
+import { isAtRest } from '../fence/lane-rounds.js';
 import { moveCounter, newCounter, restoredCounter, type Counter } from './counter.js';
 import { reportsIn, settingsIn, type Report } from './gateway-reports.js';
-import { WaitingLineDraw, roundIn } from './waiting-line.draw.js';
-import { isRecorded, WaitingLineRecorder } from './waiting-line.recorder.js';
+import { WaitingLineDraw, roundIn } from './waiting-line-draw.js';
+import { isRecorded, WaitingLineRecorder } from './waiting-line-recorder.js';
 import { WaitingLineStore, nextVersion, type Looked } from './waiting-line.store.js';
 import { firstPace, nextPace, queuedOf, rehearsedPace, type Load, type Pace } from './pace.js';
 

@@ -12,9 +12,9 @@ import { Redis } from 'ioredis';
 import { AppModule } from '../app.module.js';
 import { StockBroadcaster } from '../stock-updates/stock-broadcaster.js';
 import { Fence } from '../fence/fence.js';
-import { LaneRegistry } from '../fence/lane.registry.js';
+import { LaneRegistry } from '../fence/lane-registry.js';
 import { ConfirmedRelayEntries } from '../relay/confirmed-relay-entries.js';
-import { LaneTransfer } from '../reserve/lane.transfer.js';
+import { LaneTransfer } from '../reserve/lane-transfer.js';
 import { ReserveController } from '../reserve/reserve.controller.js';
 
 /** The number of simulated requests. It is enough for the JavaScript engine to optimize the code. More would delay the start. */

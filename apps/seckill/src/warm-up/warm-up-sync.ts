@@ -2,7 +2,7 @@ import type { SyncRow } from '@floodgate/contracts';
 import { exchangeMessages } from '@floodgate/platform';
 import type { INestApplicationContext } from '@nestjs/common';
 import { Redis } from 'ioredis';
-import { keysOf } from '../stock/lane.keys.js';
+import { keysOf } from '../stock/lane-keys.js';
 import { StockStore } from '../stock/stock.store.js';
 
 const calls = 150;

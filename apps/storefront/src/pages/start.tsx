@@ -20,11 +20,11 @@ export async function startStorefront(): Promise<void> {
   pageStyles.replaceSync(pageCss);
   document.adoptedStyleSheets = [pageStyles, styles];
   // The list loads beside the texts, so that it costs no round trip of its own. index.html does the same for a sale.
-  if (routeOf(location).page === 'sales') void import('./sale-list.page.js');
+  if (routeOf(location).page === 'sales') void import('./sale-list-page.js');
   await startLanguage();
   const payment = new URLSearchParams(location.search).get('pay');
   if (payment) {
-    const [{ showPaymentPage }] = await Promise.all([import('../pay/pay.page.js'), loadLaterTexts()]);
+    const [{ showPaymentPage }] = await Promise.all([import('../pay/pay-page.js'), loadLaterTexts()]);
     showPaymentPage(logins.client, payment, Footer);
   } else {
     await finishReturnedLogin(logins);

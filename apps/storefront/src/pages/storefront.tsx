@@ -60,9 +60,9 @@ function Page({ gateway, logins, merchantId }: StorefrontProps): JSX.Element {
   const setShop = useCallback((known: Shop | undefined) => setOwner({ shop: known }), []);
   const [activity, setActivity] = useState<ShownActivity | null>(null);
   const sessions = useLater(route.page === 'activity' || activity !== null, () => import('./sessions.js'));
-  const list = useLater(route.page === 'sales', () => import('./sale-list.page.js'));
-  const orders = useLater(route.page === 'orders', () => import('./orders.page.js'));
-  const missing = useLater(route.page === 'missing', () => import('./missing.page.js'));
+  const list = useLater(route.page === 'sales', () => import('./sale-list-page.js'));
+  const orders = useLater(route.page === 'orders', () => import('./orders-page.js'));
+  const missing = useLater(route.page === 'missing', () => import('./missing-page.js'));
   useSaleElement(route.page === 'sale', gateway);
   const isLoading = !owner && route.page === 'sale';
   useShopPage(shop, logins.client.url, isLoading);

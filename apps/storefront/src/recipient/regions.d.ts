@@ -1,4 +1,4 @@
-/** Made by `libs/pages/vite.regions.mjs`. */
+/** Made by `libs/pages/vite-regions.mjs`. */
 declare module 'virtual:regions' {
   import type { Region } from '@floodgate/contracts/address';
 

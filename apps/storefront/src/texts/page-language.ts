@@ -6,7 +6,7 @@ import { loadTexts } from './load-texts.js';
 let shown: BuyerLanguage = 'en';
 let onShown: ((language: BuyerLanguage) => void) | undefined;
 
-/** Loads the language that `?lang=` names, or that was chosen here before, or the browser's. vite.languages.mjs preloads the same. */
+/** Loads the language that `?lang=` names, or that was chosen here before, or the browser's. vite-languages.mjs preloads the same. */
 export function startLanguage(): Promise<void> {
   const url = new URL(location.href);
   const asked = url.searchParams.get('lang');

@@ -1,7 +1,7 @@
 import { drawKey, raffleDigest, raffleNumbers, seedHash } from '@floodgate/contracts';
 import { describe, expect, it } from '@jest/globals';
 import type { Client } from '../client.js';
-import { drawnRaffle, randomnessOf, type DrawnRaffle } from '../testing/raffle.sample.js';
+import { drawnRaffle, randomnessOf, type DrawnRaffle } from '../testing/raffle-sample.js';
 import { problem, scriptedClient } from '../testing/scripted-client.js';
 import { checkRaffleDraw } from './check-draw.js';
 import { checkRaffleResult } from './check.js';

@@ -1,6 +1,6 @@
 import { describe, expect, it } from '@jest/globals';
 import { nextStockLookMs, type StockPace } from '../session/stock-pace.js';
-import { key, lineAt } from '../testing/waiting-line.sample.js';
+import { key, lineAt } from '../testing/waiting-line-sample.js';
 import type { SaleLine } from '../types.js';
 import { nextLineLookMs } from './pace.js';
 import { placeOf } from './place.js';

@@ -1,7 +1,7 @@
 import { expect, it } from '@jest/globals';
 import { drawnNumber } from '@floodgate/contracts';
 import { placeText } from '../index.js';
-import { draw, key, lineAt } from '../testing/waiting-line.sample.js';
+import { draw, key, lineAt } from '../testing/waiting-line-sample.js';
 import type { SaleLine } from '../types.js';
 import { numberOf, placeOf, placeOfNewcomer, type PlaceState } from './place.js';
 

@@ -3,7 +3,7 @@ import { drawnNumber } from '@floodgate/contracts';
 import { reserve } from '../reserve/reserve.js';
 import { openSale, type SaleSession } from '../session/sale-session.js';
 import { connectedTabs } from '../testing/connected-tabs.js';
-import { draw, key, lineAt } from '../testing/waiting-line.sample.js';
+import { draw, key, lineAt } from '../testing/waiting-line-sample.js';
 import { problem, scriptedClient, tokenOf, type Sent } from '../testing/scripted-client.js';
 import { saleText } from '../index.js';
 import type { SaleLine } from '../types.js';

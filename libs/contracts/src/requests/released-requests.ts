@@ -1,6 +1,6 @@
 // Only for a rolling update from release 986c9e1 or earlier, in which a forwarded operation was a request with another
 // name and flat fields. Never add a row. Delete this file, and what imports it, when such updates end.
-import type { ForwardedName, UntypedCall } from './forwarded.requests.js';
+import type { ForwardedName, UntypedCall } from './forwarded-requests.js';
 
 /** Where a field of a released request is in the call. */
 interface Field {

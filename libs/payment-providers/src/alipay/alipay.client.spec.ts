@@ -2,15 +2,15 @@ import { generateKeyPairSync } from 'node:crypto';
 import { describe, expect, it } from '@jest/globals';
 import { AlipaySdk } from 'alipay-sdk';
 import { z } from 'zod';
-import { CallBudget } from '../call.budget.js';
+import { CallBudget } from '../call-budget.js';
 import { RefundFailedError } from '../payment-provider.js';
-import { gbkText, pemOf, signedByAlipay } from '../support/alipay.fixture.js';
-import { WalletRefusal, type HttpCall } from '../wallet/wallet.http.js';
-import { AlipayBill } from './alipay.bill.js';
+import { gbkText, pemOf, signedByAlipay } from '../support/alipay-fixture.js';
+import { WalletRefusal, type HttpCall } from '../wallet/wallet-http.js';
+import { AlipayBill } from './alipay-bill.js';
 import { AlipayClient } from './alipay.client.js';
-import { AlipayRefunds } from './alipay.refunds.js';
-import { subjectOf } from './alipay.subject.js';
-import { AlipayTrades } from './alipay.trades.js';
+import { AlipayRefunds } from './alipay-refunds.js';
+import { subjectOf } from './alipay-subject.js';
+import { AlipayTrades } from './alipay-trades.js';
 
 const [merchant, alipay] = [1, 2].map(() => generateKeyPairSync('rsa', { modulusLength: 2_048 }));
 const keys = {

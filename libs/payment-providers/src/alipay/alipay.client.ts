@@ -1,12 +1,12 @@
 import type { KeyObject } from 'node:crypto';
 import type { z } from 'zod';
-import type { CallPurpose } from '../call.budget.js';
+import type { CallPurpose } from '../call-budget.js';
 import { ProviderBusyError, ProviderUnavailableError } from '../payment-provider.js';
 import { isSignedBy, signed } from '../wallet/rsa-keys.js';
-import { WalletRefusal, type WalletHttp } from '../wallet/wallet.http.js';
+import { WalletRefusal, type WalletHttp } from '../wallet/wallet-http.js';
 import { chinaTime } from '../wallet/yuan.js';
-import { readResponse, type AlipayResponse } from './alipay.responses.js';
-import { certificateFields, type AlipayCertificates } from './alipay.certificates.js';
+import { readResponse, type AlipayResponse } from './alipay-responses.js';
+import { certificateFields, type AlipayCertificates } from './alipay-certificates.js';
 
 export interface AlipayKeys {
   appId: string;

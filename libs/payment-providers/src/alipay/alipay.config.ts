@@ -1,7 +1,7 @@
 import { z } from 'zod';
 import { isWhole, matching, rsaKeys } from '../wallet/key-settings.js';
-import { certificatesIn } from './alipay.certificates.js';
-import type { AlipaySettings } from './alipay.provider.js';
+import { certificatesIn } from './alipay-certificates.js';
+import type { AlipaySettings } from './alipay-provider.js';
 
 const certificates = z.string().transform((pem, context) => {
   const found = certificatesIn(pem);

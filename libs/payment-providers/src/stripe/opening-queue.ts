@@ -1,5 +1,5 @@
 import { Batcher } from '@floodgate/platform';
-import type { CallBudget } from '../call.budget.js';
+import type { CallBudget } from '../call-budget.js';
 import { ProviderBusyError, type PaymentOrder } from '../payment-provider.js';
 import type { NewSession, SessionRecord, StripeSessions } from './stripe-sessions.js';
 

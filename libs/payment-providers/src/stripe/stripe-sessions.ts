@@ -1,4 +1,4 @@
-import type { OurIds } from './stripe.events.js';
+import type { OurIds } from './stripe-events.js';
 
 /** What is known about the checkout session of a payment. Times in epoch milliseconds. */
 export interface SessionRecord {

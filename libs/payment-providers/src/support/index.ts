@@ -1,3 +1,3 @@
-export * from './alipay.fixture.js';
-export * from './fake.provider.js';
-export * from './fake.stripe.js';
+export * from './alipay-fixture.js';
+export * from './fake-provider.js';
+export * from './fake-stripe.js';

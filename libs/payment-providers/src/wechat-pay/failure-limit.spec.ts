@@ -1,6 +1,6 @@
 import { afterEach, beforeEach, expect, it, jest } from '@jest/globals';
 import { ProviderBusyError } from '../payment-provider.js';
-import { WalletRefusal } from '../wallet/wallet.http.js';
+import { WalletRefusal } from '../wallet/wallet-http.js';
 import { FailureLimit } from './failure-limit.js';
 
 beforeEach(() => void jest.useFakeTimers());

@@ -1,5 +1,5 @@
 import { ProviderBusyError } from '../payment-provider.js';
-import { WalletRefusal } from '../wallet/wallet.http.js';
+import { WalletRefusal } from '../wallet/wallet-http.js';
 
 /** A call waits for a slot as long as it waits for the provider's other limits. */
 const waitMaxMs = 2_000;

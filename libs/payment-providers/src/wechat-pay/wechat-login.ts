@@ -2,7 +2,7 @@ import { createLogger } from '@floodgate/platform';
 import { z } from 'zod';
 import { parseJson } from '../parse-json.js';
 import { PaymentRefusedError, ProviderUnavailableError } from '../payment-provider.js';
-import { WalletHttp, type HttpCall } from '../wallet/wallet.http.js';
+import { WalletHttp, type HttpCall } from '../wallet/wallet-http.js';
 import QuickLRU from 'quick-lru';
 
 /** WeChat answers errors with the status 200 and an `errcode`. */

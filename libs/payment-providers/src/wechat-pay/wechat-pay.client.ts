@@ -1,10 +1,10 @@
 import { createDecipheriv, hash, randomBytes, type KeyObject } from 'node:crypto';
 import { z } from 'zod';
-import type { CallPurpose } from '../call.budget.js';
+import type { CallPurpose } from '../call-budget.js';
 import { parseJson } from '../parse-json.js';
 import { ProviderBusyError, ProviderUnavailableError } from '../payment-provider.js';
 import { isSignedBy, signed } from '../wallet/rsa-keys.js';
-import { unlessMissing, WalletRefusal, type WalletHttp } from '../wallet/wallet.http.js';
+import { unlessMissing, WalletRefusal, type WalletHttp } from '../wallet/wallet-http.js';
 
 export interface WechatPayKeys {
   merchantId: string;

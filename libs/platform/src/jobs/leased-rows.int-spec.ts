@@ -1,6 +1,6 @@
 import { afterAll, beforeAll, beforeEach, expect, it } from '@jest/globals';
 import { Database } from '../postgres/database.js';
-import { createDatabase } from '../support/test.database.js';
+import { createDatabase } from '../support/test-database.js';
 import { setLogLevel } from '../telemetry/logger.js';
 import { metrics } from '../telemetry/metrics.js';
 import { LeasedRows, neverSql } from './leased-rows.js';

@@ -3,7 +3,7 @@ import { errorText } from '../errors.js';
 import type { Database, Transaction } from '../postgres/database.js';
 import { stateIs } from '../postgres/state-is.js';
 import { createLogger } from '../telemetry/logger.js';
-import { BacklogGauges, type BacklogNames } from './backlog.gauges.js';
+import { BacklogGauges, type BacklogNames } from './backlog-gauges.js';
 
 /** How long one instance works on a row before another may take it. The work takes less time, so this happens only after a crash. */
 const leaseSeconds = 30;

@@ -7,15 +7,15 @@ import {
   type OnModuleInit,
 } from '@nestjs/common';
 import { ServiceModule } from '../shutdown/service.module.js';
-import { AmqpServerParts } from './consume/amqp.server.js';
+import { AmqpServerParts } from './consume/amqp-server.js';
 import { Broker, type MessagingOptions } from './connection/broker.js';
-import { ConsumerProbes } from './consume/consumer.probes.js';
+import { ConsumerProbes } from './consume/consumer-probes.js';
 import { Publisher } from './publish/publisher.js';
-import { QueueInspector } from './consume/queue.inspector.js';
-import { RetryQueues } from './failed/retry.queues.js';
+import { QueueInspector } from './consume/queue-inspector.js';
+import { RetryQueues } from './failed/retry-queues.js';
 import { Fallback } from './fallback/fallback.js';
-import { FallbackServer } from './fallback/fallback.server.js';
-import { FallbackSwitch } from './fallback/fallback.switch.js';
+import { FallbackServer } from './fallback/fallback-server.js';
+import { FallbackSwitch } from './fallback/fallback-switch.js';
 import { RequestClient } from './request/request.client.js';
 
 /** The connections open with the application and close last, after everything that publishes has finished. */

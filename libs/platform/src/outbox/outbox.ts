@@ -1,6 +1,6 @@
 import type { MessageBody, MessageName } from '@floodgate/contracts';
 import { Injectable } from '@nestjs/common';
-import { encodeBody } from '../messaging/message.codec.js';
+import { encodeBody } from '../messaging/message-codec.js';
 import type { Transaction } from '../postgres/database.js';
 import { workHeaders } from '../telemetry/work.js';
 

@@ -6,7 +6,7 @@ import { errorText } from '../errors.js';
 import { traced } from '../telemetry/trace.js';
 import { aside } from '../telemetry/work.js';
 import { EntitySource, type EntityClass } from './entity-source.js';
-import { isAway, isLockTimeout, isRetryable, translate } from './postgres.errors.js';
+import { isAway, isLockTimeout, isRetryable, translate } from './postgres-errors.js';
 import {
   localSettings,
   readSettingsSql,

@@ -1,7 +1,7 @@
 import { afterAll, beforeAll, beforeEach, describe, expect, it } from '@jest/globals';
 import { Column, Entity, PrimaryColumn, type Repository } from 'typeorm';
 import { InfrastructureError } from '../errors.js';
-import { createDatabase, type TestDatabase } from '../support/test.database.js';
+import { createDatabase, type TestDatabase } from '../support/test-database.js';
 import { Database } from './database.js';
 import { lastChangeMs } from './table-changes.js';
 

@@ -8,10 +8,10 @@ import {
   type QueryRunner,
 } from 'typeorm';
 import type { InstanceSecrets } from '../instance/instance.js';
-import { instanceLockName, joinInstance } from '../instance/instance.table.js';
+import { instanceLockName, joinInstance } from '../instance/instance-table.js';
 import { reportLockWaits } from './lock-waits.js';
 import { runStatements, type Migration } from './migration.js';
-import { isAway } from './postgres.errors.js';
+import { isAway } from './postgres-errors.js';
 import { waitForPostgres } from './wait-for-postgres.js';
 
 export interface MigrationOptions {

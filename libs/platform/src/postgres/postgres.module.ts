@@ -8,7 +8,7 @@ import {
   type OnModuleInit,
 } from '@nestjs/common';
 import { DataSource } from 'typeorm';
-import { ConsumerProbes } from '../messaging/consume/consumer.probes.js';
+import { ConsumerProbes } from '../messaging/consume/consumer-probes.js';
 import { Readiness } from '../shutdown/readiness.js';
 import { ServiceModule } from '../shutdown/service.module.js';
 import { Database, type DatabaseOptions } from './database.js';

@@ -1,7 +1,7 @@
 import { setTimeout as delay } from 'node:timers/promises';
 import { Logger } from '@nestjs/common';
 import { errorText, InfrastructureError } from '../errors.js';
-import { isAway } from './postgres.errors.js';
+import { isAway } from './postgres-errors.js';
 
 const retryMs = 1_000;
 

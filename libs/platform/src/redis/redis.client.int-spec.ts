@@ -2,8 +2,8 @@ import { randomUUID } from 'node:crypto';
 import { afterAll, afterEach, beforeAll, describe, expect, it } from '@jest/globals';
 import type { Redis } from 'ioredis';
 import { eventually } from '../support/eventually.js';
-import { testUrl } from '../support/messaging.harness.js';
-import { TcpProxy } from '../support/tcp.proxy.js';
+import { testUrl } from '../support/messaging-harness.js';
+import { TcpProxy } from '../support/tcp-proxy.js';
 import { createRedis } from './redis.client.js';
 
 describe('createRedis', () => {

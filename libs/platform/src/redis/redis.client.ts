@@ -4,7 +4,7 @@ import { Cluster, Redis } from 'ioredis';
 import { backOffDelay } from '../back-off.js';
 import { errorText } from '../errors.js';
 import { createLogger, type Logger } from '../telemetry/logger.js';
-import { RedisConnector } from './redis.connector.js';
+import { RedisConnector } from './redis-connector.js';
 
 const reconnectDelayMs = (attempt: number): number => backOffDelay(attempt, 100, 2_000);
 

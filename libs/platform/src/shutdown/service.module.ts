@@ -1,5 +1,5 @@
 import { Global, Module } from '@nestjs/common';
-import { InternalRoutes } from './internal.routes.js';
+import { InternalRoutes } from './internal-routes.js';
 import { Readiness } from './readiness.js';
 import { Shutdown } from './shutdown.js';
 

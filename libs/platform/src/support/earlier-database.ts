@@ -1,7 +1,7 @@
 import { Database } from '../postgres/database.js';
 import type { Migration } from '../postgres/migration.js';
 import { migrate } from '../postgres/migrations.js';
-import { createDatabase } from './test.database.js';
+import { createDatabase } from './test-database.js';
 
 /** A database as it was before a migration. */
 export interface EarlierDatabase {

@@ -1,3 +1,3 @@
 /** The helpers that cause faults from outside a process, without those for tests inside it. */
 export * from './passages.js';
-export * from './tcp.proxy.js';
+export * from './tcp-proxy.js';

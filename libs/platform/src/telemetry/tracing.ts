@@ -15,7 +15,7 @@ export async function startTracing(
 ): Promise<() => Promise<void>> {
   if (config.OTEL_TRACES_EXPORTER === 'none') return () => Promise.resolve();
   // Imported only here, so that a process without tracing does not load it.
-  const { OtlpTracer } = await import('./otlp.tracer.js');
+  const { OtlpTracer } = await import('./otlp-tracer.js');
   const logger = createLogger('traces');
   const tracer = new OtlpTracer(
     { service, endpoint: config.OTEL_EXPORTER_OTLP_ENDPOINT, share: config.OTEL_TRACES_SAMPLER_ARG },

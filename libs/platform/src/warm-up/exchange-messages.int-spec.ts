@@ -1,10 +1,10 @@
 import { afterAll, beforeAll, expect, it } from '@jest/globals';
 import { Controller } from '@nestjs/common';
 import { orderCreatedSample } from '@floodgate/contracts';
-import { Consume } from '../messaging/consume/handler.decorators.js';
-import { borrowNamespace, type BorrowedNamespace } from '../support/borrowed.namespace.js';
-import { MessagingHarness, testUrl } from '../support/messaging.harness.js';
-import { TcpProxy } from '../support/tcp.proxy.js';
+import { Consume } from '../messaging/consume/handler-decorators.js';
+import { borrowNamespace, type BorrowedNamespace } from '../support/borrowed-namespace.js';
+import { MessagingHarness, testUrl } from '../support/messaging-harness.js';
+import { TcpProxy } from '../support/tcp-proxy.js';
 import { handled } from '../telemetry/metrics.js';
 import { exchangeMessages } from './exchange-messages.js';
 

@@ -2,10 +2,10 @@ import { randomUUID } from 'node:crypto';
 import { setTimeout as delay } from 'node:timers/promises';
 import { queues, type MessageBody, type MessageName, type QueueName } from '@floodgate/contracts';
 import type { INestApplicationContext } from '@nestjs/common';
-import { AmqpServerParts } from '../messaging/consume/amqp.server.js';
-import { PromiseRunner } from '../messaging/consume/promise.runner.js';
+import { AmqpServerParts } from '../messaging/consume/amqp-server.js';
+import { PromiseRunner } from '../messaging/consume/promise-runner.js';
 import { QueueConsumer } from '../messaging/consume/queue.consumer.js';
-import { encodeBody, messageProperties } from '../messaging/message.codec.js';
+import { encodeBody, messageProperties } from '../messaging/message-codec.js';
 
 const count = 600;
 const atOnce = 16;

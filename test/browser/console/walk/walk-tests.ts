@@ -1,12 +1,12 @@
 import { expect, it } from '@jest/globals';
 import { withPicturesOnFailure } from '../../../support/picture.js';
-import { buyersWalk } from './buyers.walk.js';
-import { steerSale } from './live.walk.js';
-import { ordersWalk } from './orders.walk.js';
-import { queuesWalk } from './queues.walk.js';
-import { salesWalk } from './sales.walk.js';
+import { buyersWalk } from './buyers-walk.js';
+import { steerSale } from './live-walk.js';
+import { ordersWalk } from './orders-walk.js';
+import { queuesWalk } from './queues-walk.js';
+import { salesWalk } from './sales-walk.js';
 import type { Stage } from './stage.js';
-import { supportWalk } from './support.walk.js';
+import { supportWalk } from './support-walk.js';
 
 /** Declares the walk through a whole sale. Each part continues where the last one ended. */
 export function walkTests(stageOf: () => Stage, { products, letters }: { products: number; letters: number }): void {

@@ -1,5 +1,5 @@
 import { expect, it } from '@jest/globals';
-import { operations } from '../../../../apps/gateway/src/openapi/openapi.document.js';
+import { operations } from '../../../../apps/gateway/src/openapi/openapi-document.js';
 import { acts, noActs } from './acts.js';
 
 it('each operation that changes something is sent by an act of the walk, or is listed with a reason', () => {

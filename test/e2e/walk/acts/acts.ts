@@ -1,19 +1,19 @@
 import type { Act } from './act.js';
-import { buyerActs } from './buyer.acts.js';
-import { collectorActs } from './collector.acts.js';
-import { counterActs } from './counter.acts.js';
-import { deliveryActs } from './delivery.acts.js';
-import { deviceActs } from './device.acts.js';
-import { erasureActs } from './erasure.acts.js';
-import { hoarderActs } from './hoarder.acts.js';
-import { moneyActs } from './money.acts.js';
-import { offerActs } from './offer.acts.js';
-import { partnerActs } from './partner.acts.js';
-import { raffleActs } from './raffle.acts.js';
-import { refusalActs } from './refusal.acts.js';
-import { saleActs } from './sale.acts.js';
-import { shippingActs } from './shipping.acts.js';
-import { buyerWithdrawalActs } from './buyer-withdrawal.acts.js';
+import { buyerActs } from './buyer-acts.js';
+import { collectorActs } from './collector-acts.js';
+import { counterActs } from './counter-acts.js';
+import { deliveryActs } from './delivery-acts.js';
+import { deviceActs } from './device-acts.js';
+import { erasureActs } from './erasure-acts.js';
+import { hoarderActs } from './hoarder-acts.js';
+import { moneyActs } from './money-acts.js';
+import { offerActs } from './offer-acts.js';
+import { partnerActs } from './partner-acts.js';
+import { raffleActs } from './raffle-acts.js';
+import { refusalActs } from './refusal-acts.js';
+import { saleActs } from './sale-acts.js';
+import { shippingActs } from './shipping-acts.js';
+import { buyerWithdrawalActs } from './buyer-withdrawal-acts.js';
 
 export const acts: readonly Act[] = [
   ...buyerActs,

@@ -1,5 +1,5 @@
 import { SealStore } from '../../../../apps/order/src/records/proof/seal.store.js';
-import { PurchaseFixture } from '../../../../apps/order/src/support/purchase.fixture.js';
+import { PurchaseFixture } from '../../../../apps/order/src/support/purchase-fixture.js';
 import { serveMeasurements, settings } from './program.js';
 
 /** Stores reservations like the order service: limits, stock, ledger and messages in one transaction. */

@@ -1,6 +1,6 @@
 import type { Duet } from '../duet/duet.js';
 import type { Measurement } from '../measurement.js';
-import type { FloodgateSubject } from '../subjects/floodgate.subject.js';
+import type { FloodgateSubject } from '../subjects/floodgate-subject.js';
 import type { Servers, Subject } from '../subjects/subject.js';
 
 /** How a round is measured. */

@@ -1,22 +1,22 @@
-import { accepted } from './accepted.comparison.js';
+import { accepted } from './accepted-comparison.js';
 import type { Comparison } from './comparison.js';
-import { crowd } from './crowd.comparison.js';
-import { exported } from './export.comparison.js';
-import { found } from './found.comparison.js';
-import { growth } from './growth.comparison.js';
-import { idle } from './idle.comparison.js';
-import { lanes } from './lanes.comparison.js';
-import { opening } from './opening.comparison.js';
-import { overload } from './overload.comparison.js';
-import { paced } from './paced.comparison.js';
-import { poll } from './poll.comparison.js';
-import { purchase } from './purchase.comparison.js';
-import { queue } from './queue.comparison.js';
-import { rebuild } from './rebuild.comparison.js';
-import { refused } from './refused.comparison.js';
-import { status } from './status.comparison.js';
-import { storage } from './storage.comparison.js';
-import { writer } from './writer.comparison.js';
+import { crowd } from './crowd-comparison.js';
+import { exported } from './export-comparison.js';
+import { found } from './found-comparison.js';
+import { growth } from './growth-comparison.js';
+import { idle } from './idle-comparison.js';
+import { lanes } from './lanes-comparison.js';
+import { opening } from './opening-comparison.js';
+import { overload } from './overload-comparison.js';
+import { paced } from './paced-comparison.js';
+import { poll } from './poll-comparison.js';
+import { purchase } from './purchase-comparison.js';
+import { queue } from './queue-comparison.js';
+import { rebuild } from './rebuild-comparison.js';
+import { refused } from './refused-comparison.js';
+import { status } from './status-comparison.js';
+import { storage } from './storage-comparison.js';
+import { writer } from './writer-comparison.js';
 
 /** Every comparison of the bench, in the order in which they are measured and reported. */
 export const comparisons: readonly Comparison[] = [

@@ -2,7 +2,7 @@ import { availableParallelism } from 'node:os';
 import { inPostgres } from '@floodgate/local-platform/infra/in-servers.js';
 
 import { pinned } from '../pinned.js';
-import type { FloodgateSubject } from '../subjects/floodgate.subject.js';
+import type { FloodgateSubject } from '../subjects/floodgate-subject.js';
 
 /** The tables that a round has changed much. The others keep their statistics, as they would with autovacuum. */
 const changedTables = 'SELECT relid::regclass::text AS name FROM pg_stat_user_tables WHERE n_mod_since_analyze >= 1000';

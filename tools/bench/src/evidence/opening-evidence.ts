@@ -1,5 +1,5 @@
 import { isClean, type BenchReport } from '../bench-report.js';
-import { openingShape } from '../comparisons/opening.comparison.js';
+import { openingShape } from '../comparisons/opening-comparison.js';
 import { rounded, type Evidence } from './evidence.js';
 
 /** The result of the comparison `opening` that the manual shows. docs/understand/opening.json stores it. */

@@ -4,7 +4,7 @@ import type { Latency } from '@floodgate/platform/load';
 import { signToken } from '@floodgate/scenario/buyers/sign-token.js';
 import { startMeter, totalUs, type Measurement } from '../measurement.js';
 import { readCpu, type Roots } from '../process-cpu.js';
-import type { FloodgateSubject } from '../subjects/floodgate.subject.js';
+import type { FloodgateSubject } from '../subjects/floodgate-subject.js';
 import { Browsers } from '../subjects/shop.js';
 import { Browser } from './browser.js';
 import { makeOpeningSale } from './opening-sale.js';

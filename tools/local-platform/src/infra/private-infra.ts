@@ -8,7 +8,7 @@ import { retryTakenPorts } from '../process/free-port.js';
 import { KeptPorts } from '../process/kept-ports.js';
 import { SupervisedProcess, type ProcessEvent, type ServerSpec } from '../process/supervised-process.js';
 import { dataVersion, postgresAccount, postgresDataDir } from './postgres-data-dir.js';
-import { postgresServer, postgresUrl } from './postgres.server.js';
+import { postgresServer, postgresUrl } from './postgres-server.js';
 import {
   afterRabbitmq,
   controlRabbitmq,
@@ -16,8 +16,8 @@ import {
   rabbitmqServer,
   rabbitmqUrl,
   type RabbitmqOptions,
-} from './rabbitmq.server.js';
-import { redisServer, redisUrl } from './redis.server.js';
+} from './rabbitmq-server.js';
+import { redisServer, redisUrl } from './redis-server.js';
 import { bringReleasedData } from './released-data.js';
 import { providePrograms, serverNames, type ServerName, type ServerPrograms } from './server-programs.js';
 

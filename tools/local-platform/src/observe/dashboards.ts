@@ -1,6 +1,6 @@
 import type { Dashboard } from './dashboard.js';
-import { outsideDashboard } from './outside.dashboard.js';
-import { serviceDashboard } from './service.dashboard.js';
+import { outsideDashboard } from './outside-dashboard.js';
+import { serviceDashboard } from './service-dashboard.js';
 
 const perSecond = (what: string, range = '1m'): string => `sum(rate(${what}[${range}]))`;
 const quantile = (q: number, name: string, by: string, range = '2m'): string =>

@@ -6,9 +6,9 @@ import { freePort, retryTakenPorts } from '../process/free-port.js';
 import { noteTrouble, SupervisedProcess } from '../process/supervised-process.js';
 import type { RunFile } from '../supervisor/run-file.js';
 import { loadSecrets } from '../infra/secrets.js';
-import { alertmanagerServer } from './alertmanager.server.js';
-import { prometheusServer } from './prometheus.server.js';
-import { providePrometheus } from './prometheus.programs.js';
+import { alertmanagerServer } from './alertmanager-server.js';
+import { prometheusServer } from './prometheus-server.js';
+import { providePrometheus } from './prometheus-programs.js';
 
 /** Short enough to show the first minute of a sale. */
 const intervalSeconds = 5;

@@ -11,9 +11,9 @@ import { say } from '../../parts/toast.js';
 import { timeText, useLanguage } from '../../parts/values.js';
 import type { CardProps } from '../connection-list.js';
 import { isGivenSecret, targetOf } from '../connection.js';
-import { useConnectionTexts } from '../connections.texts.js';
+import { useConnectionTexts } from '../connections-texts.js';
 import { Technical } from '../../parts/technical.js';
-import { usePartnerTexts } from './partners.texts.js';
+import { usePartnerTexts } from './partners-texts.js';
 
 type Props = CardProps<Schemas['Partner']>;
 

@@ -8,8 +8,8 @@ import type { Entered } from '../../parts/form.js';
 import { say } from '../../parts/toast.js';
 import type { FormProps } from '../connection-list.js';
 import { nameError, readPartner, targetOf, type FieldErrors, type PartnerField } from '../connection.js';
-import { useConnectionTexts } from '../connections.texts.js';
-import { usePartnerTexts } from './partners.texts.js';
+import { useConnectionTexts } from '../connections-texts.js';
+import { usePartnerTexts } from './partners-texts.js';
 
 const douyinUrl = 'https://open.douyin.com';
 

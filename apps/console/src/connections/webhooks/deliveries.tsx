@@ -13,7 +13,7 @@ import { say } from '../../parts/toast.js';
 import { timeText, useLanguage } from '../../parts/values.js';
 import { targetOf } from '../connection.js';
 import { Technical } from '../../parts/technical.js';
-import { useWebhookTexts } from './webhooks.texts.js';
+import { useWebhookTexts } from './webhooks-texts.js';
 
 interface Props {
   webhook: Schemas['Webhook'];

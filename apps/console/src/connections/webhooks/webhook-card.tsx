@@ -10,10 +10,10 @@ import { keysOf } from '../../parts/keys-of.js';
 import { Time } from '../../parts/values.js';
 import type { CardProps } from '../connection-list.js';
 import { targetOf } from '../connection.js';
-import { useConnectionTexts } from '../connections.texts.js';
+import { useConnectionTexts } from '../connections-texts.js';
 import { Technical } from '../../parts/technical.js';
 import { Failures, SendAgain } from './deliveries.js';
-import { useWebhookTexts } from './webhooks.texts.js';
+import { useWebhookTexts } from './webhooks-texts.js';
 
 type Webhook = Schemas['Webhook'];
 

@@ -9,8 +9,8 @@ import { keysOf } from '../../parts/keys-of.js';
 import { say } from '../../parts/toast.js';
 import type { FormProps } from '../connection-list.js';
 import { nameError, targetOf, urlIn, type FieldErrors } from '../connection.js';
-import { useConnectionTexts } from '../connections.texts.js';
-import { useWebhookTexts } from './webhooks.texts.js';
+import { useConnectionTexts } from '../connections-texts.js';
+import { useWebhookTexts } from './webhooks-texts.js';
 
 /** Adds or edits a webhook. */
 export function WebhookForm({

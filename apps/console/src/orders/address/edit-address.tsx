@@ -28,7 +28,7 @@ import { say } from '../../parts/toast.js';
 import { useLanguage } from '../../parts/values.js';
 import { standingOf, type Order, type Standing } from '../order.js';
 import './address.css';
-import { useAddressTexts } from './address.texts.js';
+import { useAddressTexts } from './address-texts.js';
 
 const beforePacking: readonly Standing[] = ['unpaid', 'waiting', 'open'];
 

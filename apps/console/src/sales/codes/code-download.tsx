@@ -2,7 +2,7 @@ import type { JSX } from 'preact';
 import { useState } from 'preact/hooks';
 import { Dialog } from '../../parts/confirm.js';
 import { saveFile } from '../../parts/save-file.js';
-import { useCodeTexts } from './codes.texts.js';
+import { useCodeTexts } from './codes-texts.js';
 import type { Generated } from './generate-codes.js';
 
 interface Props {

@@ -3,7 +3,7 @@ import { ErrorMessage } from '../../parts/error-message.js';
 import { ListFile, ListSubmit, useList } from '../../spreadsheet/lists/list-file.js';
 import { codeLayout } from '../../spreadsheet/lists/list-layouts.js';
 import { listTable } from '../../spreadsheet/lists/list-table.js';
-import { useSalesTexts } from '../sales.texts.js';
+import { useSalesTexts } from '../sales-texts.js';
 import { ImportResult } from './import-result.js';
 import { useCodeImport, type Voucher } from './use-code-import.js';
 

@@ -5,7 +5,7 @@ import { Input } from '../../parts/field.js';
 import { Form, Submit } from '../../parts/form.js';
 import { countIn } from '../../parts/typed.js';
 import { useShortage } from '../code-shortage.js';
-import { useCodeTexts } from './codes.texts.js';
+import { useCodeTexts } from './codes-texts.js';
 import { useCodeImport, type Voucher } from './use-code-import.js';
 
 /** Codes that the platform has stored, and never shows again. */

@@ -2,8 +2,8 @@ import type { Schemas } from '@floodgate/client';
 import type { JSX } from 'preact';
 import { addressOf } from '../../frame/place.js';
 import { ReasonText, uploadWarnings } from '../../reasons/reason.js';
-import { useOutlookTexts } from '../outlook.texts.js';
-import { useSalesTexts } from '../sales.texts.js';
+import { useOutlookTexts } from '../outlook-texts.js';
+import { useSalesTexts } from '../sales-texts.js';
 
 const shownMax = 8;
 

@@ -5,8 +5,8 @@ import { Form, Submit } from '../../parts/form.js';
 import { say } from '../../parts/toast.js';
 import { linesIn } from '../../parts/typed.js';
 import { listTable } from '../../spreadsheet/lists/list-table.js';
-import { useSalesTexts } from '../sales.texts.js';
-import { useCodeTexts } from './codes.texts.js';
+import { useSalesTexts } from '../sales-texts.js';
+import { useCodeTexts } from './codes-texts.js';
 import { ImportResult } from './import-result.js';
 import { useCodeImport, type Voucher } from './use-code-import.js';
 

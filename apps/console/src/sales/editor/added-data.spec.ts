@@ -1,8 +1,8 @@
 import { expect, it } from '@jest/globals';
 import fc from 'fast-check';
-import { sampleWorkbook } from '../../spreadsheet/samples/read.sample.js';
+import { sampleWorkbook } from '../../spreadsheet/samples/read-sample.js';
 import type { Cell, Sheet, Workbook } from '../../spreadsheet/sheet.js';
-import { importWorkbook } from './import.harness.js';
+import { importWorkbook } from './import-harness.js';
 
 const cleanFiles = [
   'SKU,Name,Price,Qty\nA-1,Mug,14,40\nA-2,Tee,29,10\nA-3,Cap,19,5',

@@ -8,7 +8,7 @@ import { useShop } from '../../shop/use-shop.js';
 import type { Checked, Product } from '../../spreadsheet/products/check.js';
 import { previewOfProducts } from '../publish/preview-of.js';
 import { Storefront } from '../publish/preview-page.js';
-import { useEditorTexts } from './editor.texts.js';
+import { useEditorTexts } from './editor-texts.js';
 
 const productsShown = 3;
 

@@ -14,7 +14,7 @@ import {
   type Rules,
 } from '../../spreadsheet/products/read-numbers.js';
 import { shownText } from '../../spreadsheet/sheet.js';
-import { useQuestionTexts } from './question.texts.js';
+import { useQuestionTexts } from './question-texts.js';
 
 const examplesShown = 2;
 /** More kinds of words than this appear when the first ones are answered. */

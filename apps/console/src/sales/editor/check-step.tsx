@@ -6,13 +6,13 @@ import { reviewOf } from '../../spreadsheet/columns/opened-file.js';
 import { rowList } from '../../spreadsheet/columns/question.js';
 import { blocks, type CellError, type Checked } from '../../spreadsheet/products/check.js';
 import { productLayout } from '../../spreadsheet/products/product-columns.js';
-import { useReviewTexts } from '../../spreadsheet/review/review.texts.js';
+import { useReviewTexts } from '../../spreadsheet/review/review-texts.js';
 import { resultOf, type Assortment, type AssortmentChange } from './assortment.js';
 import { CellQuestions } from './cell-questions.js';
-import { useEditorTexts } from './editor.texts.js';
+import { useEditorTexts } from './editor-texts.js';
 import { LimitField } from './limit-field.js';
 import { ProductTable } from './product-table.js';
-import { useQuestionTexts } from './question.texts.js';
+import { useQuestionTexts } from './question-texts.js';
 import { TaxField } from './tax-field.js';
 import type { CheckedRows } from './use-checked.js';
 

@@ -9,9 +9,9 @@ import { Question } from '../../spreadsheet/columns/question.js';
 import { productLayout } from '../../spreadsheet/products/product-columns.js';
 import { shownText, type Encoding } from '../../spreadsheet/sheet.js';
 import { currenciesOf, pricesOf, withFile, type Assortment, type ProductFile } from './assortment.js';
-import { useEditorTexts } from './editor.texts.js';
+import { useEditorTexts } from './editor-texts.js';
 import { FileQuestions } from './file-questions.js';
-import { useQuestionTexts } from './question.texts.js';
+import { useQuestionTexts } from './question-texts.js';
 import { lastCurrency } from './use-creation.js';
 
 /** The currencies of most shops come first. */

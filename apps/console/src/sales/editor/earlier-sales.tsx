@@ -3,7 +3,7 @@ import type { PageProps } from '../../frame/page.js';
 import { useQuery } from '../../parts/use-query.js';
 import { Time } from '../../parts/values.js';
 import { CopySale } from '../copy-sale.js';
-import { useEditorTexts } from './editor.texts.js';
+import { useEditorTexts } from './editor-texts.js';
 
 /** The latest sales, for merchants who want to repeat one. */
 export function EarlierSales({ me, place }: PageProps): JSX.Element | null {

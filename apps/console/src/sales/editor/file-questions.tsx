@@ -5,7 +5,7 @@ import { termsOf } from '../../spreadsheet/products/file-rows.js';
 import type { ListReply } from '../../spreadsheet/products/option-lists.js';
 import { replyTo } from '../../spreadsheet/products/price-terms.js';
 import type { ProductFile } from './assortment.js';
-import { useFileQuestionTexts } from './file-question.texts.js';
+import { useFileQuestionTexts } from './file-question-texts.js';
 
 interface Props {
   file: ProductFile;

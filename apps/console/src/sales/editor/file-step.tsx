@@ -1,10 +1,10 @@
 import type { JSX } from 'preact';
 import { useEffect, useRef, useState } from 'preact/hooks';
-import { useColumnTexts } from '../../spreadsheet/columns/columns.texts.js';
+import { useColumnTexts } from '../../spreadsheet/columns/columns-texts.js';
 import { openFile } from '../../spreadsheet/open-file.js';
 import { fileTypes, type FileError, type Workbook } from '../../spreadsheet/sheet.js';
 import { readTable } from '../../spreadsheet/text-file.js';
-import { useEditorTexts } from './editor.texts.js';
+import { useEditorTexts } from './editor-texts.js';
 
 interface Props {
   /** @param file null for pasted rows */

@@ -3,10 +3,10 @@ import { describe, expect, it } from '@jest/globals';
 import { check } from '../../spreadsheet/products/check.js';
 import type { Rules } from '../../spreadsheet/products/read-numbers.js';
 import { readFile } from '../../spreadsheet/read-file.js';
-import { sampleWorkbook } from '../../spreadsheet/samples/read.sample.js';
+import { sampleWorkbook } from '../../spreadsheet/samples/read-sample.js';
 import type { Workbook } from '../../spreadsheet/sheet.js';
 import { isMapped, opened, rowsOf, withEdit, withFile } from './assortment.js';
-import { importWorkbook, type ImportAnswers } from './import.harness.js';
+import { importWorkbook, type ImportAnswers } from './import-harness.js';
 
 /** Expects exactly these questions, and that the merchant cannot continue without the answers. */
 function imported(source: string | Workbook, answers: ImportAnswers = {}, rules: Partial<Rules> = {}) {

@@ -1,9 +1,9 @@
 import type { JSX } from 'preact';
 import { Field } from '../../parts/field.js';
 import { readLimit } from '../../spreadsheet/products/check.js';
-import { useProductTexts } from '../products/products.texts.js';
+import { useProductTexts } from '../products/products-texts.js';
 import type { Assortment } from './assortment.js';
-import { useErrorTexts } from './error.texts.js';
+import { useErrorTexts } from './error-texts.js';
 
 /** The limit of a file's products that have none of their own. It counts when somebody leaves the field, like the tax rate. */
 export function LimitField(props: { assortment: Assortment; onChange: (next: Assortment) => void }): JSX.Element {

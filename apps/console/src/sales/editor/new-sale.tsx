@@ -11,7 +11,7 @@ import { SaleFields } from '../terms/sale-fields.js';
 import { errorsIn } from '../terms/sale-form.js';
 import { isMapped, type Assortment } from './assortment.js';
 import { EarlierSales } from './earlier-sales.js';
-import { useEditorTexts } from './editor.texts.js';
+import { useEditorTexts } from './editor-texts.js';
 import { ProductsStep, type ProductsPage } from './products-step.js';
 import { Steps, steps, type Step } from './steps.js';
 import { useCreation, type Creation } from './use-creation.js';

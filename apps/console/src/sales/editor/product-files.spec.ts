@@ -3,7 +3,7 @@ import { isSettled, sheetOf, withColumn } from '../../spreadsheet/columns/opened
 import { check } from '../../spreadsheet/products/check.js';
 import { productLayout, type Field } from '../../spreadsheet/products/product-columns.js';
 import type { Rules } from '../../spreadsheet/products/read-numbers.js';
-import { sampleWorkbook } from '../../spreadsheet/samples/read.sample.js';
+import { sampleWorkbook } from '../../spreadsheet/samples/read-sample.js';
 import { currenciesOf, opened, resultOf, rowsOf, withFile } from './assortment.js';
 
 /** Imports a file as a merchant who gives these answers. `open` has the questions that are left. */

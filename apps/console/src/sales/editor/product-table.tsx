@@ -4,7 +4,7 @@ import { useLayoutEffect, useMemo, useRef, useState } from 'preact/hooks';
 import { useKeys } from '../../parts/keys.js';
 import { say } from '../../parts/toast.js';
 import { useLanguage } from '../../parts/values.js';
-import { useColumnTexts } from '../../spreadsheet/columns/columns.texts.js';
+import { useColumnTexts } from '../../spreadsheet/columns/columns-texts.js';
 import {
   blocks,
   productLimitOf,
@@ -18,8 +18,8 @@ import { shownText } from '../../spreadsheet/sheet.js';
 import { taxRateText } from '../../spreadsheet/tax-rate.js';
 import { useFixed } from '../terms/fixed-fields.js';
 import { withEdit, withNewRow, type Assortment, type AssortmentChange } from './assortment.js';
-import { useEditorTexts } from './editor.texts.js';
-import { useErrorTexts } from './error.texts.js';
+import { useEditorTexts } from './editor-texts.js';
+import { useErrorTexts } from './error-texts.js';
 
 /** So many rows are on the page at once, so that it answers quickly with thousands. */
 const rowsPerPage = 50;

@@ -1,10 +1,10 @@
 import type { JSX } from 'preact';
 import { Field } from '../../parts/field.js';
 import { readTaxRate } from '../../spreadsheet/tax-rate.js';
-import { useTaxTexts } from '../tax.texts.js';
+import { useTaxTexts } from '../tax-texts.js';
 import { useFixed } from '../terms/fixed-fields.js';
 import type { Assortment } from './assortment.js';
-import { useErrorTexts } from './error.texts.js';
+import { useErrorTexts } from './error-texts.js';
 
 /** The tax rate of the products without their own. It counts when somebody leaves the field, because each change checks the whole list. */
 export function TaxField(props: { assortment: Assortment; onChange: (next: Assortment) => void }): JSX.Element {

@@ -6,7 +6,7 @@ import { say } from '../../parts/toast.js';
 import { blocks, readLimit } from '../../spreadsheet/products/check.js';
 import { keepWarnings } from '../sale-warnings.js';
 import { itemsFrom, type Assortment } from './assortment.js';
-import { useEditorTexts } from './editor.texts.js';
+import { useEditorTexts } from './editor-texts.js';
 import { fieldsOf, formErrors, itemTermsOf, type FormErrors } from '../terms/sale-form.js';
 import type { FormValues } from '../terms/terms.js';
 import { refusedCells, useChecked, type CheckedRows } from './use-checked.js';

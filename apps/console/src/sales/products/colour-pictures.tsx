@@ -2,7 +2,7 @@ import type { JSX } from 'preact';
 import { PictureField } from '../../pictures/picture-field.js';
 import { picturesIn, picturesMax } from '../../spreadsheet/products/check.js';
 import { optionFields } from '../../spreadsheet/products/product-columns.js';
-import { useProductTexts } from './products.texts.js';
+import { useProductTexts } from './products-texts.js';
 import type { ProductProps } from './variant-list.js';
 import { typedIn, valuesOf, withText } from './variant-rows.js';
 

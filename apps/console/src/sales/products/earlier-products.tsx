@@ -7,7 +7,7 @@ import { Input } from '../../parts/field.js';
 import { useLanguage } from '../../parts/values.js';
 import { Thumbnail } from '../../pictures/thumbnail.js';
 import type { Assortment } from '../editor/assortment.js';
-import { useProductTexts } from './products.texts.js';
+import { useProductTexts } from './products-texts.js';
 import { hasProduct, withEarlierProduct } from './used-again.js';
 
 interface Props {

@@ -3,7 +3,7 @@ import { useState } from 'preact/hooks';
 import { Field, Input } from '../../parts/field.js';
 import { optionFields } from '../../spreadsheet/products/product-columns.js';
 import { variantsMax } from '../../spreadsheet/products/variants.js';
-import { useProductTexts } from './products.texts.js';
+import { useProductTexts } from './products-texts.js';
 import { optionNamesOf, splitValues, valuesOf, withOptionNames, withValues } from './variant-rows.js';
 import { withoutOption, withoutValue, type Variants } from './variant-rows.js';
 

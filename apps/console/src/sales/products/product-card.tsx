@@ -6,7 +6,7 @@ import { optionFields, type Field as Column } from '../../spreadsheet/products/p
 import { ColourPictures } from './colour-pictures.js';
 import { OptionFields } from './option-fields.js';
 import { useFixed } from '../terms/fixed-fields.js';
-import { useProductTexts } from './products.texts.js';
+import { useProductTexts } from './products-texts.js';
 import { isCommonError, VariantList, type ProductProps } from './variant-list.js';
 import { colourOptionOf, optionNamesOf, typedIn, valuesOf, withText } from './variant-rows.js';
 

@@ -7,12 +7,12 @@ import type { ProductRow } from '../../spreadsheet/products/product-rows.js';
 import { typedRows, type Assortment, type AssortmentChange } from '../editor/assortment.js';
 import { CellQuestions } from '../editor/cell-questions.js';
 import { Result } from '../editor/check-step.js';
-import { useErrorTexts } from '../editor/error.texts.js';
+import { useErrorTexts } from '../editor/error-texts.js';
 import { TaxField } from '../editor/tax-field.js';
 import type { CheckedRows } from '../editor/use-checked.js';
 import { ProductCard } from './product-card.js';
 import { useFixed } from '../terms/fixed-fields.js';
-import { useProductTexts } from './products.texts.js';
+import { useProductTexts } from './products-texts.js';
 import type { ErrorOf } from './variant-list.js';
 import { newCardOf, productsOf, withProduct, type Variants } from './variant-rows.js';
 

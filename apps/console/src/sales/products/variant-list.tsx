@@ -7,7 +7,7 @@ import { optionFields, type Field } from '../../spreadsheet/products/product-col
 import type { ProductRow } from '../../spreadsheet/products/product-rows.js';
 import { optionsOf } from '../../spreadsheet/products/variants.js';
 import { useFixed } from '../terms/fixed-fields.js';
-import { useProductTexts } from './products.texts.js';
+import { useProductTexts } from './products-texts.js';
 import { colourOptionOf, typedIn, withText, type Variants } from './variant-rows.js';
 
 /** What is wrong in one of these fields of these rows. */

@@ -1,6 +1,6 @@
 import type { JSX } from 'preact';
 import { useQuery } from '../../parts/use-query.js';
-import { useApprovalTexts } from './approval.texts.js';
+import { useApprovalTexts } from './approval-texts.js';
 
 /** Tells a merchant whom to ask. The platform does not know the roles at an identity provider, so it then names earlier approvers. */
 export function Approvers(): JSX.Element | null {

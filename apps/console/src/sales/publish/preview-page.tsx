@@ -11,7 +11,7 @@ import { useLanguage } from '../../parts/values.js';
 import { useShop } from '../../shop/use-shop.js';
 import { noteDone } from './done-here.js';
 import { previewId, previewOf } from './preview-of.js';
-import { usePublishTexts } from './publish.texts.js';
+import { usePublishTexts } from './publish-texts.js';
 
 /** A sale as buyers will see it. */
 export function PreviewPage({ me, place, id }: PageProps & { id: string }): JSX.Element {

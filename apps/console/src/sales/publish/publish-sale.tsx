@@ -7,11 +7,11 @@ import { Dialog } from '../../parts/confirm.js';
 import { ErrorMessage } from '../../parts/error-message.js';
 import { Submit } from '../../parts/form.js';
 import { say } from '../../parts/toast.js';
-import { usePartsTexts } from '../../parts/parts.texts.js';
+import { usePartsTexts } from '../../parts/parts-texts.js';
 import { CheckList, type CheckRow } from '../check-list.js';
 import { Consequence } from '../sale-decisions.js';
 import { keepWarnings } from '../sale-warnings.js';
-import { useApprovalTexts } from './approval.texts.js';
+import { useApprovalTexts } from './approval-texts.js';
 import './publish.css';
 
 /** Promotion asks other services for the checks. */

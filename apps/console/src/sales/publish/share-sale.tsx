@@ -6,7 +6,7 @@ import { encode } from 'uqr';
 import type { Me } from '../../frame/page.js';
 import { say } from '../../parts/toast.js';
 import { noteDone } from './done-here.js';
-import { usePublishTexts } from './publish.texts.js';
+import { usePublishTexts } from './publish-texts.js';
 
 export const isShareable = ({ state }: Pick<Schemas['Sale'], 'state'>): boolean =>
   ['APPROVED', 'ARMED', 'OPEN', 'PAUSED'].includes(state);

@@ -5,7 +5,7 @@ import { client } from '../../frame/login.js';
 import { useQuery } from '../../parts/use-query.js';
 import { Facts } from '../../parts/facts.js';
 import { timeText, useLanguage } from '../../parts/values.js';
-import { useDrawCheckTexts } from './draw-check.texts.js';
+import { useDrawCheckTexts } from './draw-check-texts.js';
 import type { Raffle } from './raffle-stage.js';
 
 type State = { is: 'idle' | 'not-loaded' } | { is: 'running'; share: number } | { is: 'done'; result: RaffleDrawCheck };

@@ -16,7 +16,7 @@ import { isOver } from '../code-shortage.js';
 import { DrawCheck } from './draw-check.js';
 import { stageOf, sumOf, type Raffle } from './raffle-stage.js';
 import './raffle.css';
-import { useRaffleTexts } from './raffle.texts.js';
+import { useRaffleTexts } from './raffle-texts.js';
 import { useRaffle, useStageText } from './use-raffle.js';
 
 type Sale = Schemas['Sale'];

@@ -1,7 +1,7 @@
 import { useQuery, type QueryResult } from '../../parts/use-query.js';
 import { timeText, useLanguage } from '../../parts/values.js';
 import type { Raffle, Stage } from './raffle-stage.js';
-import { useRaffleTexts } from './raffle.texts.js';
+import { useRaffleTexts } from './raffle-texts.js';
 
 const everyMs = 3_000;
 

@@ -9,9 +9,9 @@ import { Input, Select } from '../../parts/field.js';
 import { Form, Submit } from '../../parts/form.js';
 import { say } from '../../parts/toast.js';
 import { useLanguage } from '../../parts/values.js';
-import { useRaffleTexts } from '../raffle/raffle.texts.js';
+import { useRaffleTexts } from '../raffle/raffle-texts.js';
 import './steering.css';
-import { useSteeringTexts } from './steering.texts.js';
+import { useSteeringTexts } from './steering-texts.js';
 
 /** A larger number is probably a scanned bar code or a typing error, and merchants cannot take units back. */
 const unitsMax = 1_000_000;

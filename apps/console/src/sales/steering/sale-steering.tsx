@@ -6,9 +6,9 @@ import { useAction } from '../../parts/action.js';
 import { Confirm } from '../../parts/confirm.js';
 import { ErrorMessage } from '../../parts/error-message.js';
 import { say } from '../../parts/toast.js';
-import { useRaffleTexts } from '../raffle/raffle.texts.js';
+import { useRaffleTexts } from '../raffle/raffle-texts.js';
 import { AddUnits } from './add-units.js';
-import { useSteeringTexts } from './steering.texts.js';
+import { useSteeringTexts } from './steering-texts.js';
 
 interface Props {
   sale: Schemas['SaleSummary'];

@@ -6,7 +6,7 @@ import { rowList } from '../../spreadsheet/columns/question.js';
 import { accountsIn } from '../../spreadsheet/lists/accounts.js';
 import { ListFile, ListSubmit, useList } from '../../spreadsheet/lists/list-file.js';
 import { accountLayout } from '../../spreadsheet/lists/list-layouts.js';
-import { useAudienceTexts } from './audience.texts.js';
+import { useAudienceTexts } from './audience-texts.js';
 import { useFixed } from './fixed-fields.js';
 import { accountLines } from './form-field.js';
 

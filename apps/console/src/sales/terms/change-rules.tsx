@@ -1,9 +1,9 @@
 import type { Schemas } from '@floodgate/client';
 import type { ComponentChildren, JSX } from 'preact';
 import { useQuery } from '../../parts/use-query.js';
-import { useOutlookTexts } from '../outlook.texts.js';
+import { useOutlookTexts } from '../outlook-texts.js';
 import { fixedBy, FixedContext, nothingFixed, useFixed } from './fixed-fields.js';
-import { useTermTexts, wordFor } from './terms.texts.js';
+import { useTermTexts, wordFor } from './terms-texts.js';
 
 type Sale = Schemas['Sale'];
 

@@ -2,13 +2,13 @@ import { formatMoney, type Language, type Money, type Schemas } from '@floodgate
 import type { JSX } from 'preact';
 import { List } from '../../parts/list.js';
 import { timeText, useLanguage } from '../../parts/values.js';
-import { useOutlookTexts } from '../outlook.texts.js';
+import { useOutlookTexts } from '../outlook-texts.js';
 import { Pictures } from '../sale-content.js';
-import { useSalesTexts } from '../sales.texts.js';
+import { useSalesTexts } from '../sales-texts.js';
 import { lengthText } from './length-text.js';
 import { shippingText } from './shipping-field.js';
 import { shownAs } from './terms.js';
-import { useTermTexts, wordFor, type TermTexts } from './terms.texts.js';
+import { useTermTexts, wordFor, type TermTexts } from './terms-texts.js';
 
 type Change = Schemas['SaleChanges']['changes'][number];
 

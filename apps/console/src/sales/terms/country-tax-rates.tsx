@@ -4,7 +4,7 @@ import { Input, Select } from '../../parts/field.js';
 import { useLanguage } from '../../parts/values.js';
 import './country-tax-rates.css';
 import { wrongCountryRates, type TypedCountryRate, type TypedShipping } from './shipping-field.js';
-import { shippingTexts } from './shipping.texts.js';
+import { shippingTexts } from './shipping-texts.js';
 
 interface Props {
   value: TypedShipping;

@@ -1,6 +1,6 @@
 import type { Language, Schemas } from '@floodgate/client';
 import { isoOf, localTime } from '../../parts/local-time.js';
-import type { TermTexts } from './terms.texts.js';
+import type { TermTexts } from './terms-texts.js';
 
 export type Sale = Schemas['Sale'];
 /** What the form sends to the API. */

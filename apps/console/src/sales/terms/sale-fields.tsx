@@ -3,8 +3,8 @@ import type { JSX } from 'preact';
 import { Field, Input } from '../../parts/field.js';
 import { useLanguage } from '../../parts/values.js';
 import { PictureField } from '../../pictures/picture-field.js';
-import { useErrorTexts } from '../editor/error.texts.js';
-import { useRaffleTexts } from '../raffle/raffle.texts.js';
+import { useErrorTexts } from '../editor/error-texts.js';
+import { useRaffleTexts } from '../raffle/raffle-texts.js';
 import { AudienceField } from './audience-field.js';
 import { useFixed } from './fixed-fields.js';
 import type { FormStep, TimeName } from './form-field.js';
@@ -12,7 +12,7 @@ import { lengthText } from './length-text.js';
 import { fieldNames, hasField, stepOf, type FormErrors } from './sale-form.js';
 import { ShippingFields } from './shipping-fields.js';
 import { formFields, type FieldName, type FormValues } from './terms.js';
-import { useTermTexts, type FieldTexts } from './terms.texts.js';
+import { useTermTexts, type FieldTexts } from './terms-texts.js';
 import { roundsOf, withUsualTimes } from './usual-times.js';
 
 interface Props {

@@ -2,7 +2,7 @@ import { currencyDecimals, formatMoney, type Language, type Money, type Schemas 
 import { countryName } from '@floodgate/contracts/address';
 import { minorUnits } from '../../orders/order.js';
 import type { FormField } from './form-field.js';
-import { shippingTexts } from './shipping.texts.js';
+import { shippingTexts } from './shipping-texts.js';
 
 export type TypedCountryRate = Record<keyof Schemas['CountryTaxRate'], string>;
 

@@ -5,7 +5,7 @@ import { Input } from '../../parts/field.js';
 import { useLanguage } from '../../parts/values.js';
 import { CountryTaxRates } from './country-tax-rates.js';
 import { europeanUnion, wrongParts, type TypedShipping } from './shipping-field.js';
-import { shippingTexts } from './shipping.texts.js';
+import { shippingTexts } from './shipping-texts.js';
 
 interface Props {
   label: string;

@@ -31,7 +31,7 @@ const noteFor = (kind: SaleKind): FormField<string> => ({
   send: () => ({}),
 });
 
-/** The fields of a sale, in the sequence of the form. A new one needs a row here, and its texts in terms.texts.ts. */
+/** The fields of a sale, in the sequence of the form. A new one needs a row here, and its texts in terms-texts.ts. */
 const rows = {
   // Each item gets the kind `goods` or `voucher` from it.
   kind: field<SaleKind>({

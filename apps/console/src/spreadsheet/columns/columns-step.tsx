@@ -2,9 +2,9 @@ import type { ComponentChildren, JSX } from 'preact';
 import { useMemo } from 'preact/hooks';
 import { Options, Select } from '../../parts/field.js';
 import { ReviewQuestions, SheetQuestion } from '../review/review-questions.js';
-import { useReviewTexts } from '../review/review.texts.js';
+import { useReviewTexts } from '../review/review-texts.js';
 import { encodings, shownText, type Encoding } from '../sheet.js';
-import { useColumnTexts, type ColumnName } from './columns.texts.js';
+import { useColumnTexts, type ColumnName } from './columns-texts.js';
 import { filledColumns, rowsAboveMax, type FilledColumn } from './header.js';
 import type { Layout } from './layout.js';
 import {

@@ -1,7 +1,7 @@
 import type { ComponentChildren, JSX } from 'preact';
 import { useMemo, useRef, useState } from 'preact/hooks';
 import { ColumnsStep } from '../columns/columns-step.js';
-import { useColumnTexts, type ColumnName } from '../columns/columns.texts.js';
+import { useColumnTexts, type ColumnName } from '../columns/columns-texts.js';
 import type { Layout } from '../columns/layout.js';
 import { fieldRows, isSettled, openWorkbook, type FieldRow, type OpenedFile } from '../columns/opened-file.js';
 import { rowList } from '../columns/question.js';

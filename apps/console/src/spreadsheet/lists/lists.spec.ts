@@ -8,7 +8,7 @@ import {
   withHeaderAt,
   type OpenedFile,
 } from '../columns/opened-file.js';
-import { sampleWorkbook } from '../samples/read.sample.js';
+import { sampleWorkbook } from '../samples/read-sample.js';
 import { accountsIn } from './accounts.js';
 import { courierRows } from './courier-rows.js';
 import { accountLayout, codeLayout, courierLayout } from './list-layouts.js';

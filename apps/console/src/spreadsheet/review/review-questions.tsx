@@ -1,11 +1,11 @@
 import type { JSX } from 'preact';
 import type { Layout } from '../columns/layout.js';
 import { isIgnoring, reviewOf, sheetOf, withSheets, type OpenedFile } from '../columns/opened-file.js';
-import { useColumnTexts } from '../columns/columns.texts.js';
+import { useColumnTexts } from '../columns/columns-texts.js';
 import { PickQuestion, Question, rowList } from '../columns/question.js';
 import { placeOf, shownText } from '../sheet.js';
 import type { RowFilter } from './other-columns.js';
-import { useReviewTexts } from './review.texts.js';
+import { useReviewTexts } from './review-texts.js';
 import type { RowGroup } from './row-groups.js';
 
 const examplesShown = 3;

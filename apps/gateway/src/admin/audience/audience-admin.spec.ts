@@ -1,5 +1,5 @@
 import { afterAll, beforeEach, describe, expect, it } from '@jest/globals';
-import { bearer, startGateway } from '../../testing/gateway.fixture.js';
+import { bearer, startGateway } from '../../testing/gateway-fixture.js';
 import { callOperation, type Got } from '../../testing/contract.js';
 import { FakeClient } from '../../testing/fake.client.js';
 

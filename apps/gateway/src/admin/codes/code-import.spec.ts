@@ -3,7 +3,7 @@ import { Readable } from 'node:stream';
 import type { ImportedCode, SaleView } from '@floodgate/contracts';
 import type { RequestClient } from '@floodgate/platform';
 import { Services } from '../../services.js';
-import { bearer, startGateway } from '../../testing/gateway.fixture.js';
+import { bearer, startGateway } from '../../testing/gateway-fixture.js';
 import { callOperation, type Given } from '../../testing/contract.js';
 import { FakeClient } from '../../testing/fake.client.js';
 import { Upload } from '../uploads/upload.js';

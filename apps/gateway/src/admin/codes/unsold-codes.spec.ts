@@ -1,7 +1,7 @@
 import { afterAll, beforeEach, describe, expect, it } from '@jest/globals';
 import { reservationId, type SaleState, type SaleView } from '@floodgate/contracts';
 import { callOperation } from '../../testing/contract.js';
-import { bearer, startGateway } from '../../testing/gateway.fixture.js';
+import { bearer, startGateway } from '../../testing/gateway-fixture.js';
 import { FakeClient } from '../../testing/fake.client.js';
 
 const client = new FakeClient();

@@ -3,9 +3,9 @@ import type { LiveSaleView, OrderEvent, SaleDocument } from '@floodgate/contract
 import { Shutdown } from '@floodgate/platform';
 import { OrderEvents } from '../../status/order-events.js';
 import { callOperation, expectContract } from '../../testing/contract.js';
-import { bearer } from '../../testing/gateway.fixture.js';
-import { aSale } from '../../testing/gateway.fixture.js';
-import { ReservationFixture } from '../../testing/reservation.fixture.js';
+import { bearer } from '../../testing/gateway-fixture.js';
+import { aSale } from '../../testing/gateway-fixture.js';
+import { ReservationFixture } from '../../testing/reservation-fixture.js';
 import { LiveStreams } from './live-streams.js';
 
 let test: ReservationFixture;

@@ -15,7 +15,7 @@ import { SaleCatalogue } from '../../sale-cache/sale-catalogue.js';
 import { EventStream } from '../../http/event-stream.js';
 import { Callers } from '../../identity/callers.js';
 import { bearerToken } from '../../identity/jwt.js';
-import { operationOf } from '../../openapi/openapi.document.js';
+import { operationOf } from '../../openapi/openapi-document.js';
 import type { Call } from '../../openapi/operation.decorator.js';
 import { isRefusal } from '../../services.js';
 import { LiveSales } from './live-sales.js';

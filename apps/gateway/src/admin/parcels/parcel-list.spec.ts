@@ -2,7 +2,7 @@ import { afterAll, beforeEach, describe, expect, it } from '@jest/globals';
 import type { RequestOf } from '@floodgate/contracts';
 import { callOperation } from '../../testing/contract.js';
 import { FakeClient } from '../../testing/fake.client.js';
-import { bearer, startGateway } from '../../testing/gateway.fixture.js';
+import { bearer, startGateway } from '../../testing/gateway-fixture.js';
 
 const client = new FakeClient();
 const gateway = await startGateway(client);

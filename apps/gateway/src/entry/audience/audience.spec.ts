@@ -1,7 +1,7 @@
 import { afterEach, beforeEach, describe, expect, it } from '@jest/globals';
 import { audienceHash, packHashes, unpackHashes, type RequestOf, type AttemptResult } from '@floodgate/contracts';
 import { callOperation } from '../../testing/contract.js';
-import { aLane, aSale, bearer, startBuyersGateway, type Gateway } from '../../testing/gateway.fixture.js';
+import { aLane, aSale, bearer, startBuyersGateway, type Gateway } from '../../testing/gateway-fixture.js';
 import { FakeClient } from '../../testing/fake.client.js';
 import { Audience } from './audience.js';
 import { Audiences } from './audiences.js';

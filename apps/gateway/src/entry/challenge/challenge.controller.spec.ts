@@ -1,6 +1,6 @@
 import { afterEach, beforeEach, describe, expect, it } from '@jest/globals';
 import { callOperation, type Got } from '../../testing/contract.js';
-import { aLane, aSale, bearer, hour, startBuyersGateway, type Gateway } from '../../testing/gateway.fixture.js';
+import { aLane, aSale, bearer, hour, startBuyersGateway, type Gateway } from '../../testing/gateway-fixture.js';
 import { solve } from '../../testing/solve.js';
 import { FakeClient } from '../../testing/fake.client.js';
 

@@ -1,7 +1,7 @@
 import { accept, refuse, type Outcome, type Refusal } from '@floodgate/contracts';
 import { isoTime } from '@floodgate/platform';
 import { Controller, Inject } from '@nestjs/common';
-import { MailLoginTokens } from '../../identity/mail-login.tokens.js';
+import { MailLoginTokens } from '../../identity/mail-login-tokens.js';
 import { Operation, type OperationResult, type Call } from '../../openapi/operation.decorator.js';
 import { LoginFlow } from './login-flow.js';
 

@@ -4,11 +4,11 @@ import { compileSchema } from '../../openapi/request-validator.js';
 import { Switches } from '../../switches/switches.js';
 import { callOperation, errorsOf } from '../../testing/contract.js';
 import { FakeClient } from '../../testing/fake.client.js';
-import { startBuyersGateway, testConfig, type Gateway } from '../../testing/gateway.fixture.js';
+import { startBuyersGateway, testConfig, type Gateway } from '../../testing/gateway-fixture.js';
 import { solve } from '../../testing/solve.js';
 import { issueJwt, JwtVerifier } from '../../identity/jwt.js';
 import { writePart } from '../../identity/signature.js';
-import { MailLoginTokens } from '../../identity/mail-login.tokens.js';
+import { MailLoginTokens } from '../../identity/mail-login-tokens.js';
 import { LoginLimits } from './login-limits.js';
 
 const secret = 'mail-login-secret-of-the-tests';

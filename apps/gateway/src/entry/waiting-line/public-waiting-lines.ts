@@ -7,7 +7,7 @@ import { RecentResponses, type Recent } from '../../sale-cache/recent-responses.
 import { WaitingLines } from '../../sale-cache/waiting-lines.js';
 import { PollPace } from '../../limits/poll-pace.js';
 import { Switches } from '../../switches/switches.js';
-import { waitingLineView } from './waiting-line.view.js';
+import { waitingLineView } from './waiting-line-view.js';
 
 /** Has the waiting line of each sale as buyers see it, as a finished response: counter, speed and remaining units. */
 @Injectable()

@@ -1,8 +1,8 @@
 import { afterAll, beforeAll, expect, it } from '@jest/globals';
 import { accept, keyRights, type ActiveKey, type ApiKeyView } from '@floodgate/contracts';
-import { document, operations } from '../../openapi/openapi.document.js';
+import { document, operations } from '../../openapi/openapi-document.js';
 import { callOperation, errorsOf } from '../../testing/contract.js';
-import { bearer, startGateway, type Gateway } from '../../testing/gateway.fixture.js';
+import { bearer, startGateway, type Gateway } from '../../testing/gateway-fixture.js';
 import { hashOf, newSecret } from './api-key-secret.js';
 
 const view: ApiKeyView = {

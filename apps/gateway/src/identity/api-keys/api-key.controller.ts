@@ -3,7 +3,7 @@ import type { ApiKeyView, NewApiKeyView } from '@floodgate/contracts';
 import { Operation, type OperationResult, type Call } from '../../openapi/operation.decorator.js';
 import { Services } from '../../services.js';
 import { hashOf, newSecret } from './api-key-secret.js';
-import { ApiKeyVerifier } from './api-key.verifier.js';
+import { ApiKeyVerifier } from './api-key-verifier.js';
 
 /** Makes and revokes keys for machines. */
 @Controller()

@@ -4,7 +4,7 @@ import type { RequestClient } from '@floodgate/platform';
 import { configSchema } from '../../config.js';
 import { Services } from '../../services.js';
 import { FakeClient } from '../../testing/fake.client.js';
-import { secrets, testConfig } from '../../testing/gateway.fixture.js';
+import { secrets, testConfig } from '../../testing/gateway-fixture.js';
 import { StaffLogins } from './staff-logins.js';
 
 const token = `fgs_${'5d'.repeat(24)}`;

@@ -5,8 +5,8 @@ import { AdminActs } from '../../common/admin-acts.js';
 import { CodeOwnerStore, type OwnedCode } from '../../purchase/codes/code-owner.store.js';
 import { openOf, unrefundedOf } from '../../purchase/order/buyer-withdrawal.js';
 import { readOrderLines } from '../../purchase/order/order-lines.store.js';
-import { OrderAnnouncer } from '../../purchase/order/order.announcer.js';
-import type { OrderRow } from '../../purchase/order/order.row.js';
+import { OrderAnnouncer } from '../../purchase/order/order-announcer.js';
+import type { OrderRow } from '../../purchase/order/order-row.js';
 import { quantityOf } from '../../purchase/order/refunded-units.js';
 
 /** An unused code of a locked order. */

@@ -3,9 +3,9 @@ import { itemId } from '@floodgate/contracts';
 import { eventually } from '@floodgate/platform/testing';
 import { afterAll, afterEach, beforeAll, describe, expect, it } from '@jest/globals';
 import { CodeOwnerStore } from '../../purchase/codes/code-owner.store.js';
-import { pools } from '../../support/fake.pools.js';
-import type { OrderHarness, Placed } from '../../support/order.harness.js';
-import { itemOf, merchantOf, named, VoucherHarness } from '../../support/voucher.harness.js';
+import { pools } from '../../support/fake-pools.js';
+import type { OrderHarness, Placed } from '../../support/order-harness.js';
+import { itemOf, merchantOf, named, VoucherHarness } from '../../support/voucher-harness.js';
 
 let vouchers: VoucherHarness;
 let at: OrderHarness;

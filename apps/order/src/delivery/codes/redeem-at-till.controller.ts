@@ -12,7 +12,7 @@ import {
 import { Answers, Database, isoTime, type Transaction } from '@floodgate/platform';
 import { Controller } from '@nestjs/common';
 import { IdempotencyKeyStore, type KeyScope } from '../../purchase/idempotency/idempotency-key.store.js';
-import type { OrderRow } from '../../purchase/order/order.row.js';
+import type { OrderRow } from '../../purchase/order/order-row.js';
 import { OrderStore } from '../../purchase/order/order.store.js';
 import { itemOf, readOffer, readOffers } from '../../stock/offer/read-offers.js';
 import { CodeFinder } from './code-finder.js';

@@ -1,6 +1,6 @@
 import type { SaleDocument } from '@floodgate/contracts';
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
-import { merchantOf, named, VoucherHarness } from '../../support/voucher.harness.js';
+import { merchantOf, named, VoucherHarness } from '../../support/voucher-harness.js';
 
 let vouchers: VoucherHarness;
 beforeAll(async () => {

@@ -1,8 +1,8 @@
 import { eventually } from '@floodgate/platform/testing';
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
-import { pools } from '../../support/fake.pools.js';
-import type { Placed } from '../../support/order.harness.js';
-import { merchantOf, named, VoucherHarness, type CodeSale } from '../../support/voucher.harness.js';
+import { pools } from '../../support/fake-pools.js';
+import type { Placed } from '../../support/order-harness.js';
+import { merchantOf, named, VoucherHarness, type CodeSale } from '../../support/voucher-harness.js';
 
 let vouchers: VoucherHarness;
 beforeAll(async () => {

@@ -7,10 +7,10 @@ import { Refused } from '../../common/refused.js';
 import { shopPaymentId } from '../../payment/money-records/outside-money.store.js';
 import { standingOuts } from '../../purchase/order/order-lines.js';
 import { addMoves, readOrderLinesOf, undoParcels } from '../../purchase/order/order-lines.store.js';
-import { OrderAnnouncer } from '../../purchase/order/order.announcer.js';
-import type { OrderRow } from '../../purchase/order/order.row.js';
+import { OrderAnnouncer } from '../../purchase/order/order-announcer.js';
+import type { OrderRow } from '../../purchase/order/order-row.js';
 import { OrderStore } from '../../purchase/order/order.store.js';
-import { publicState } from '../../purchase/order/order.transitions.js';
+import { publicState } from '../../purchase/order/order-transitions.js';
 import { PurchaseService } from '../../purchase/place-order/purchase.service.js';
 
 /** The steps of handing goods over. Call each under the lane's lock. */

@@ -13,12 +13,12 @@ import { Answers, Database, type Transaction } from '@floodgate/platform';
 import { Controller } from '@nestjs/common';
 import { orRefusal, Refused } from '../../common/refused.js';
 import { ShopMoney } from '../../payment/outside/shop-money.js';
-import { outsideName } from '../../payment/provider/outside.provider.js';
+import { outsideName } from '../../payment/provider/outside-provider.js';
 import { PaymentWebhookHandler } from '../../payment/race/payment-webhook-handler.js';
 import { openOf } from '../../purchase/order/buyer-withdrawal.js';
 import { isLive } from '../../purchase/order/order-lines.js';
 import { readOrderLinesOf } from '../../purchase/order/order-lines.store.js';
-import { noSuchOrder, type OrderRow } from '../../purchase/order/order.row.js';
+import { noSuchOrder, type OrderRow } from '../../purchase/order/order-row.js';
 import { StaffOrders, type FoundOrder } from '../../purchase/staff/staff-orders.js';
 import { HandOverOrder, notPaid } from './hand-over-order.js';
 

@@ -10,12 +10,12 @@ import {
 import { callOf, eventually } from '@floodgate/platform/testing';
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import { OutsideMoneyStore } from '../../payment/money-records/outside-money.store.js';
-import { OutsideProvider } from '../../payment/provider/outside.provider.js';
+import { OutsideProvider } from '../../payment/provider/outside-provider.js';
 import { addMoves } from '../../purchase/order/order-lines.store.js';
 import { itemErrors } from '../../records/reconcile/compare.js';
 import { PostgresRecordsStore } from '../../records/reconcile/postgres-records.store.js';
 import { accepted } from '../../support/accepted.js';
-import { currency, OrderHarness, price, type Placed } from '../../support/order.harness.js';
+import { currency, OrderHarness, price, type Placed } from '../../support/order-harness.js';
 
 const merchant = { accountId: 'm-1', roles: ['merchant'] };
 const hourMs = 3_600_000;

@@ -1,7 +1,7 @@
 import { Database, Job, type Transaction } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
 import { OrderEnding } from '../../purchase/ending/order-ending.js';
-import { hasOrderLineSql } from '../../purchase/order/order-lines.sql.js';
+import { hasOrderLineSql } from '../../purchase/order/order-lines-sql.js';
 import { OrderStore } from '../../purchase/order/order.store.js';
 
 const ordersMax = 500;

@@ -3,9 +3,9 @@ import type { ItemQuantity, SaleDocument } from '@floodgate/contracts';
 import { eventually } from '@floodgate/platform/testing';
 import { afterAll, beforeAll, expect, it } from '@jest/globals';
 import { PaymentWebhookHandler } from '../../payment/race/payment-webhook-handler.js';
-import { FakePools } from '../../support/fake.pools.js';
-import { OrderHarness, type Placed } from '../../support/order.harness.js';
-import { payOrder, SaleExportHarness } from '../../support/sale-export.harness.js';
+import { FakePools } from '../../support/fake-pools.js';
+import { OrderHarness, type Placed } from '../../support/order-harness.js';
+import { payOrder, SaleExportHarness } from '../../support/sale-export-harness.js';
 
 let harness: SaleExportHarness;
 let at: OrderHarness;

@@ -11,10 +11,10 @@ import {
   type NewMove,
   type OrderLines,
 } from '../../purchase/order/order-lines.store.js';
-import { OrderAnnouncer } from '../../purchase/order/order.announcer.js';
-import type { OrderRow } from '../../purchase/order/order.row.js';
+import { OrderAnnouncer } from '../../purchase/order/order-announcer.js';
+import type { OrderRow } from '../../purchase/order/order-row.js';
 import { OrderStore } from '../../purchase/order/order.store.js';
-import { publicState } from '../../purchase/order/order.transitions.js';
+import { publicState } from '../../purchase/order/order-transitions.js';
 import { lockStock } from '../../stock/ledger/lane-stock.js';
 import { SaleStore } from '../../stock/sale/sale.store.js';
 

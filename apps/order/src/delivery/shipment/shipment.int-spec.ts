@@ -3,7 +3,7 @@ import type { SaleDocument } from '@floodgate/contracts';
 import { eventually } from '@floodgate/platform/testing';
 import { afterAll, beforeAll, expect, it } from '@jest/globals';
 import { addMoves } from '../../purchase/order/order-lines.store.js';
-import { OrderHarness, type Placed } from '../../support/order.harness.js';
+import { OrderHarness, type Placed } from '../../support/order-harness.js';
 
 let at: OrderHarness;
 beforeAll(async () => {

@@ -13,7 +13,7 @@ import { Answers, causeOf, Database, isoTime, type Transaction } from '@floodgat
 import { Controller } from '@nestjs/common';
 import { AdminActs } from '../../common/admin-acts.js';
 import { replayable } from '../dead-letter/dead-letter.service.js';
-import { parkedMaxMinutes } from '../dead-letter/dead-letter.timer.js';
+import { parkedMaxMinutes } from '../dead-letter/dead-letter-timer.js';
 import { ReplayRehearsal } from '../dead-letter/replay-rehearsal.js';
 import { DeadLetterGroupStore, type GroupRow, type DeadLetterGroup } from './dead-letter-group.store.js';
 import { DeadLetterRunStore, type WaitingRun } from './dead-letter-run.store.js';

@@ -3,8 +3,8 @@ import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import type { Actor, DeadLetterGroupView, DeadLetterRunView, SaleDocument } from '@floodgate/contracts';
 import { Broker, Jobs, DeadLetterReplayer, QueueInspector } from '@floodgate/platform';
 import { callOf, eventually } from '@floodgate/platform/testing';
-import { deadLetter, DeadLetterHarness, placeOrderBody } from '../../support/dead-letter.harness.js';
-import type { OrderHarness, Placed } from '../../support/order.harness.js';
+import { deadLetter, DeadLetterHarness, placeOrderBody } from '../../support/dead-letter-harness.js';
+import type { OrderHarness, Placed } from '../../support/order-harness.js';
 
 const actor: Actor = { accountId: 'operator-1', roles: ['operator'] };
 const queue = 'order.place-order';

@@ -2,7 +2,7 @@ import { ConsumeDeadLetters, createLogger, type DeadLetter } from '@floodgate/pl
 import { Controller } from '@nestjs/common';
 import { affectedOrders } from './affected-orders.js';
 import { DeadLetterStore } from './dead-letter.store.js';
-import { parkedMaxMinutes } from './dead-letter.timer.js';
+import { parkedMaxMinutes } from './dead-letter-timer.js';
 import { ParkedOrders } from './parked-orders.js';
 
 /** Stores the dead letters of every queue in the table. */

@@ -4,8 +4,8 @@ import { Broker, Jobs, Publisher, RetryQueues, type DeadLetter } from '@floodgat
 import { callOf, eventually, withChannel } from '@floodgate/platform/testing';
 import { afterAll, beforeAll, describe, expect, it, jest } from '@jest/globals';
 import { ArchiveStore } from '../../records/reconcile/archive.store.js';
-import { deadLetter, DeadLetterHarness, placeOrderBody } from '../../support/dead-letter.harness.js';
-import type { OrderHarness } from '../../support/order.harness.js';
+import { deadLetter, DeadLetterHarness, placeOrderBody } from '../../support/dead-letter-harness.js';
+import type { OrderHarness } from '../../support/order-harness.js';
 
 let dlq: DeadLetterHarness;
 let harness: OrderHarness;
@@ -351,7 +351,7 @@ describe('a message that waits for its next attempt', () => {
   it('is shown like a dead letter, and can be rehearsed, but not discarded', async () => {
     const placed = harness.reserved(await harness.sale());
     const letter = deadLetter(placeOrderBody(placed), { attempts: 5 });
-    // The retry queues of this harness keep a message for some milliseconds only. retry.queues.int-spec.ts tests real ones.
+    // The retry queues of this harness keep a message for some milliseconds only. retry-queues.int-spec.ts tests real ones.
     const read = jest.spyOn(harness.service.get(RetryQueues), 'list').mockResolvedValue([letter]);
     const response = await harness.service.client.request(
       'listDeadLetters',

@@ -4,7 +4,7 @@ import { callOf, eventually } from '@floodgate/platform/testing';
 import { afterAll, beforeAll, beforeEach, describe, expect, it } from '@jest/globals';
 import { ReacquisitionStore } from '../../payment/money-records/reacquisition.store.js';
 import { accepted } from '../../support/accepted.js';
-import { OrderHarness, type Placed } from '../../support/order.harness.js';
+import { OrderHarness, type Placed } from '../../support/order-harness.js';
 import { stuckKinds } from './stuck-saga.store.js';
 
 let at: OrderHarness;

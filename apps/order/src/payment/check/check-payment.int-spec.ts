@@ -1,7 +1,7 @@
 import type { PaymentProgress } from '@floodgate/contracts';
 import type { ProviderPayment } from '@floodgate/payment-providers';
 import { afterAll, beforeAll, expect, it, jest } from '@jest/globals';
-import { OrderHarness, type Placed } from '../../support/order.harness.js';
+import { OrderHarness, type Placed } from '../../support/order-harness.js';
 
 let at: OrderHarness;
 beforeAll(async () => {

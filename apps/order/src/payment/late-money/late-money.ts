@@ -1,13 +1,13 @@
 import { crashPoint, Database, type Transaction } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
 import { inheritCountry } from '../../purchase/country/order-country.js';
-import { OrderAnnouncer } from '../../purchase/order/order.announcer.js';
+import { OrderAnnouncer } from '../../purchase/order/order-announcer.js';
 import { OrderStore } from '../../purchase/order/order.store.js';
 import { PurchaseService } from '../../purchase/place-order/purchase.service.js';
 import { lockStock } from '../../stock/ledger/lane-stock.js';
 import type { PaymentStanding } from '../money-records/payment.store.js';
 import type { Reacquisition } from '../money-records/reacquisition.store.js';
-import { LateMoneyRecords } from './late-money.records.js';
+import { LateMoneyRecords } from './late-money-records.js';
 
 /** `waiting`: the new order is stuck or was created just now; try again later. `ended`: another instance has finished it. */
 export type Settled = 'reacquired' | 'refunded' | 'waiting' | 'ended';

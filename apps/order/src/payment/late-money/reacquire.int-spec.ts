@@ -9,8 +9,8 @@ import {
   reserveAttempts,
   reserved,
   type LatePayment,
-} from '../../support/late-payment.harness.js';
-import { currency, price, type OrderHarness } from '../../support/order.harness.js';
+} from '../../support/late-payment-harness.js';
+import { currency, price, type OrderHarness } from '../../support/order-harness.js';
 import { paymentWebhook } from '../../support/payment-webhook.js';
 import { ReacquisitionStore } from '../money-records/reacquisition.store.js';
 import { PaymentWebhookHandler } from '../race/payment-webhook-handler.js';

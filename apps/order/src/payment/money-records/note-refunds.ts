@@ -5,7 +5,7 @@ import { Injectable } from '@nestjs/common';
 import { readPayingPayments } from '../../purchase/money/paying-payment.js';
 import { moneySql } from '../../purchase/money/payment-money.js';
 import { refundedByItem } from '../../purchase/order/order-lines.store.js';
-import { OrderAnnouncer } from '../../purchase/order/order.announcer.js';
+import { OrderAnnouncer } from '../../purchase/order/order-announcer.js';
 import { OrderStore } from '../../purchase/order/order.store.js';
 import { refundRestSql } from './refund.store.js';
 

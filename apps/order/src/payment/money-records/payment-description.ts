@@ -1,4 +1,4 @@
-import { sellerSql, wordingSql } from '../../stock/offer/offer.sql.js';
+import { sellerSql, wordingSql } from '../../stock/offer/offer-sql.js';
 
 /** No provider shows more, and an order can have 20 items with long titles. */
 const descriptionLengthMax = 200;

@@ -3,9 +3,9 @@ import type { PaymentOrder } from '@floodgate/payment-providers';
 import { Database, stateIs, texts, type Transaction } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
 import { columnsOf } from '../../common/columns-of.js';
-import { hiddenLengthSql } from '../../common/hidden-length.sql.js';
+import { hiddenLengthSql } from '../../common/hidden-length-sql.js';
 import { livePaymentStates, liveSql, type PaymentState } from '../../purchase/money/payment-states.js';
-import type { OrderState } from '../../purchase/order/order.transitions.js';
+import type { OrderState } from '../../purchase/order/order-transitions.js';
 import { descriptionSql } from './payment-description.js';
 
 /** One row of `payment`. `amount` in minor units of `currency`. */

@@ -1,9 +1,9 @@
 import { accept, because, merchantOf, refuseField, type ResponseOf, type RequestOf } from '@floodgate/contracts';
 import { Answers, Database } from '@floodgate/platform';
 import { Controller } from '@nestjs/common';
-import { noSuchOrder } from '../../purchase/order/order.row.js';
+import { noSuchOrder } from '../../purchase/order/order-row.js';
 import { StaffOrders } from '../../purchase/staff/staff-orders.js';
-import { outsideName } from '../provider/outside.provider.js';
+import { outsideName } from '../provider/outside-provider.js';
 import { PaymentWebhookHandler } from '../race/payment-webhook-handler.js';
 import { ShopMoney } from './shop-money.js';
 

@@ -14,12 +14,12 @@ import { Database, type Transaction } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
 import { AdminActs } from '../../common/admin-acts.js';
 import { refundIdSql } from '../../purchase/money/payment-money.js';
-import type { OrderRow } from '../../purchase/order/order.row.js';
-import { publicState } from '../../purchase/order/order.transitions.js';
+import type { OrderRow } from '../../purchase/order/order-row.js';
+import { publicState } from '../../purchase/order/order-transitions.js';
 import { OutsideMoneyStore, shopPaymentId } from '../money-records/outside-money.store.js';
 import { RefundStore, type RefundRow } from '../money-records/refund.store.js';
 import { ReplacedPaymentStore } from '../money-records/replaced-payment.store.js';
-import { outsideName, paymentOf } from '../provider/outside.provider.js';
+import { outsideName, paymentOf } from '../provider/outside-provider.js';
 
 type Report = RequestOf<'reportMoney'>['body'];
 

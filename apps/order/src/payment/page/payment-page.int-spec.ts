@@ -2,7 +2,7 @@ import { itemId, orderNumber, type SaleDocument, type View } from '@floodgate/co
 import { FakeProvider } from '@floodgate/payment-providers/testing';
 import { afterAll, afterEach, beforeAll, describe, expect, it, jest } from '@jest/globals';
 import { accepted } from '../../support/accepted.js';
-import { OrderHarness, type Placed } from '../../support/order.harness.js';
+import { OrderHarness, type Placed } from '../../support/order-harness.js';
 import { paymentWebhook } from '../../support/payment-webhook.js';
 import { PaymentWebhookHandler } from '../race/payment-webhook-handler.js';
 

@@ -1,9 +1,9 @@
 import type { ChargeAmounts, View } from '@floodgate/contracts';
 import { Database } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
-import { chargeColumnsSql } from '../../common/charges.sql.js';
+import { chargeColumnsSql } from '../../common/charges-sql.js';
 import { liveSql } from '../../purchase/money/payment-states.js';
-import type { OrderState } from '../../purchase/order/order.transitions.js';
+import type { OrderState } from '../../purchase/order/order-transitions.js';
 import { goodsSql, shopNameSql } from '../money-records/payment-description.js';
 import { paymentColumns, type PaymentRow } from '../money-records/payment.store.js';
 

@@ -20,7 +20,7 @@ import {
 } from '@floodgate/payment-providers';
 import { Answers, isoTime } from '@floodgate/platform';
 import { Controller } from '@nestjs/common';
-import { isSold } from '../../purchase/order/order.transitions.js';
+import { isSold } from '../../purchase/order/order-transitions.js';
 import { moneyOf, paymentOrderOf } from '../money-records/payment.store.js';
 import { CheckPayment } from '../check/check-payment.js';
 import { PaymentProviders } from '../provider/payment-providers.js';

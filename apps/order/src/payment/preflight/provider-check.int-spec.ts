@@ -2,7 +2,7 @@ import type { ProviderFinding } from '@floodgate/payment-providers';
 import { FakeProvider } from '@floodgate/payment-providers/testing';
 import { afterAll, beforeAll, beforeEach, describe, expect, it, jest } from '@jest/globals';
 import { callOf } from '@floodgate/platform/testing';
-import { OrderHarness } from '../../support/order.harness.js';
+import { OrderHarness } from '../../support/order-harness.js';
 
 const real = new FakeProvider('real');
 let at: OrderHarness;

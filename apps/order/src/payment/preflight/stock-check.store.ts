@@ -2,8 +2,8 @@ import type { ProductLimit, StockCheck } from '@floodgate/contracts';
 import { Database } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
 import { StockPositionStore } from '../../stock/inventory/stock-position.store.js';
-import { joinItemLanesSql } from '../../stock/sale/item-lanes.sql.js';
-import { productLimitsSql } from '../../stock/sale/product-limits.sql.js';
+import { joinItemLanesSql } from '../../stock/sale/item-lanes-sql.js';
+import { productLimitsSql } from '../../stock/sale/product-limits-sql.js';
 import { SaleStore } from '../../stock/sale/sale.store.js';
 
 /** Reads the copy of a sale and its inventory for the checklist. It takes no lock. */

@@ -1,7 +1,7 @@
 import { metrics } from '@floodgate/platform';
 import { eventually } from '@floodgate/platform/testing';
 import { afterAll, beforeAll, expect, it } from '@jest/globals';
-import { StripeHarness } from '../../support/stripe.harness.js';
+import { StripeHarness } from '../../support/stripe-harness.js';
 
 const buyers = 500;
 const callsPerSecond = 25;

@@ -1,6 +1,6 @@
 import { ProviderUnavailableError, type PaymentProvider } from '@floodgate/payment-providers';
 import type { BeforeApplicationShutdown } from '@nestjs/common';
-import { outsideName } from './outside.provider.js';
+import { outsideName } from './outside-provider.js';
 
 /**
  * The configured providers by name. A payment keeps its provider for life, so every call about a payment gets its

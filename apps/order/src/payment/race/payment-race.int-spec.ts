@@ -5,14 +5,14 @@ import { Jobs } from '@floodgate/platform';
 import { eventually } from '@floodgate/platform/testing';
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import type { PaymentState } from '../../purchase/money/payment-states.js';
-import { isSold, type OrderState } from '../../purchase/order/order.transitions.js';
-import { price, type OrderHarness, type Placed } from '../../support/order.harness.js';
+import { isSold, type OrderState } from '../../purchase/order/order-transitions.js';
+import { price, type OrderHarness, type Placed } from '../../support/order-harness.js';
 import { paymentWebhook as webhookIn } from '../../support/payment-webhook.js';
-import { about, pictureOf, type Picture } from '../../support/race.picture.js';
-import { newPaymentId, type RaceWorld } from '../../support/race.world.js';
-import { worlds } from '../../support/race.worlds.js';
-import { decide } from '../../support/sandbox-provider.harness.js';
-import { RefundWorker } from '../refund/refund.worker.js';
+import { about, pictureOf, type Picture } from '../../support/race-picture.js';
+import { newPaymentId, type RaceWorld } from '../../support/race-world.js';
+import { worlds } from '../../support/race-worlds.js';
+import { decide } from '../../support/sandbox-provider-harness.js';
+import { RefundWorker } from '../refund/refund-worker.js';
 import {
   earlyOutcomes,
   paymentSteps,

@@ -1,6 +1,6 @@
 import { describe, expect, it } from '@jest/globals';
 import { livePaymentStates, paymentStates } from '../../purchase/money/payment-states.js';
-import { orderStates } from '../../purchase/order/order.transitions.js';
+import { orderStates } from '../../purchase/order/order-transitions.js';
 import {
   earlyOutcomes,
   eventOfType,

@@ -1,6 +1,6 @@
 import { releaseReasons, type ReleaseReason } from '@floodgate/contracts';
 import type { PaymentState } from '../../purchase/money/payment-states.js';
-import { orderStates, type OrderState } from '../../purchase/order/order.transitions.js';
+import { orderStates, type OrderState } from '../../purchase/order/order-transitions.js';
 
 /** What a provider reports of a payment. `authorised`: the money is reserved for us but not yet ours. */
 export const paymentEvents = ['captured', 'authorised', 'declined', 'expired', 'refunded'] as const;

@@ -3,7 +3,7 @@ import type { ProviderWebhook } from '@floodgate/payment-providers';
 import { eventually } from '@floodgate/platform/testing';
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import type { PaymentState } from '../../purchase/money/payment-states.js';
-import { currency, OrderHarness, price, type Placed } from '../../support/order.harness.js';
+import { currency, OrderHarness, price, type Placed } from '../../support/order-harness.js';
 import { paymentWebhook } from '../../support/payment-webhook.js';
 import { PaymentWebhookHandler } from './payment-webhook-handler.js';
 

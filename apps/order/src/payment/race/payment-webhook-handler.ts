@@ -10,7 +10,7 @@ import {
 } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
 import { PaymentStore } from '../money-records/payment.store.js';
-import { LaneWebhookHandler, type WebhookOutcome, type PaymentWebhook } from './lane-webhook.handler.js';
+import { LaneWebhookHandler, type WebhookOutcome, type PaymentWebhook } from './lane-webhook-handler.js';
 import { OrderlessPayments } from './orderless-payments.js';
 import { PaymentEventStore } from './payment-event.store.js';
 import { earlyOutcomes, type EarlyOutcome } from './payment-race.js';

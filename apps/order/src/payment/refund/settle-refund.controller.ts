@@ -6,7 +6,7 @@ import { AdminActs } from '../../common/admin-acts.js';
 import { moneyOf } from '../money-records/payment.store.js';
 import { RefundStore } from '../money-records/refund.store.js';
 import { ShopMoney } from '../outside/shop-money.js';
-import { outsideName } from '../provider/outside.provider.js';
+import { outsideName } from '../provider/outside-provider.js';
 import { PaymentWebhookHandler } from '../race/payment-webhook-handler.js';
 
 /** Staff settle refunds that the provider refused, that the buyer's bank sent back, or that a shop has made but cannot report. */

@@ -2,9 +2,9 @@ import type { MovedMoney, Span } from '@floodgate/payment-providers';
 import { Database } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
 import { capturedInStatementSql, moneySql, returnedInStatementSql } from '../../purchase/money/payment-money.js';
-import { isRefundedByItemSql } from '../../purchase/order/order-lines.sql.js';
-import { soldStatesSql, type OrderState } from '../../purchase/order/order.transitions.js';
-import type { OurPayment } from './settlement.differences.js';
+import { isRefundedByItemSql } from '../../purchase/order/order-lines-sql.js';
+import { soldStatesSql, type OrderState } from '../../purchase/order/order-transitions.js';
+import type { OurPayment } from './settlement-differences.js';
 
 /** A payment in our rows and in the provider's records; null where one side has none. */
 export interface Pair {

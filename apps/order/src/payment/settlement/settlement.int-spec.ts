@@ -3,7 +3,7 @@ import { Jobs } from '@floodgate/platform';
 import { callOf, eventually } from '@floodgate/platform/testing';
 import { afterAll, afterEach, beforeAll, describe, expect, it } from '@jest/globals';
 import { accepted } from '../../support/accepted.js';
-import { currency, OrderHarness, price, type Placed } from '../../support/order.harness.js';
+import { currency, OrderHarness, price, type Placed } from '../../support/order-harness.js';
 
 let at: OrderHarness;
 beforeAll(async () => {

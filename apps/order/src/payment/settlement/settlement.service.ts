@@ -7,8 +7,8 @@ import { Injectable } from '@nestjs/common';
 import { Cron } from '@nestjs/schedule';
 import { Counter, Gauge } from 'prom-client';
 import { PaymentProviders } from '../provider/payment-providers.js';
-import { SettlementComparison } from './settlement.comparison.js';
-import { comparedFromHour, daysToCompare } from './settlement.days.js';
+import { SettlementComparison } from './settlement-comparison.js';
+import { comparedFromHour, daysToCompare } from './settlement-days.js';
 import { SettlementStore } from './settlement.store.js';
 
 const differencesGauge = new Gauge({

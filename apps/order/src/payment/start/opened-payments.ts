@@ -7,7 +7,7 @@ import {
   type KeyScope,
 } from '../../purchase/idempotency/idempotency-key.store.js';
 import { PaymentStore, type PaymentRow } from '../money-records/payment.store.js';
-import { together } from './payment.claims.js';
+import { together } from './payment-claims.js';
 import { fingerprintOf, startResponse } from './start-response.js';
 
 /** A request whose payment the provider has opened. Several requests can have the same payment. */

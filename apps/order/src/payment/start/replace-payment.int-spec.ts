@@ -3,7 +3,7 @@ import { FakeProvider } from '@floodgate/payment-providers/testing';
 import { eventually } from '@floodgate/platform/testing';
 import { afterAll, afterEach, beforeAll, describe, expect, it } from '@jest/globals';
 import { accepted } from '../../support/accepted.js';
-import { OrderHarness, type Placed } from '../../support/order.harness.js';
+import { OrderHarness, type Placed } from '../../support/order-harness.js';
 import { paymentWebhook } from '../../support/payment-webhook.js';
 import { PaymentWebhookHandler } from '../race/payment-webhook-handler.js';
 

@@ -6,7 +6,7 @@ import { PickupSales } from '../../stock/sale/pickup-sales.js';
 import { moneyOf } from '../money-records/payment.store.js';
 import { PaymentProviders } from '../provider/payment-providers.js';
 import { takersOf } from './amount-error.js';
-import type { PaymentStart } from './payment.claims.js';
+import type { PaymentStart } from './payment-claims.js';
 import { ReturnAddresses } from './return-addresses.js';
 
 /** Checks a request to start a payment before anything is written: a payment that no provider can open could not be closed either. */

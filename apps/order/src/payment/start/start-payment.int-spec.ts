@@ -1,7 +1,7 @@
 import { randomUUID } from 'node:crypto';
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it, jest } from '@jest/globals';
-import type { Placed } from '../../support/order.harness.js';
-import { OrderHarness } from '../../support/order.harness.js';
+import type { Placed } from '../../support/order-harness.js';
+import { OrderHarness } from '../../support/order-harness.js';
 
 let harness: OrderHarness;
 beforeAll(async () => {

@@ -13,11 +13,11 @@ import { crashPoint, createLogger, errorText } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
 import type { StoredResponse } from '../../purchase/idempotency/idempotency-key.store.js';
 import { OrderStore } from '../../purchase/order/order.store.js';
-import { publicState } from '../../purchase/order/order.transitions.js';
+import { publicState } from '../../purchase/order/order-transitions.js';
 import { paymentOrderOf, type PaymentRow } from '../money-records/payment.store.js';
 import { PaymentProviders } from '../provider/payment-providers.js';
 import { OpenedPayments } from './opened-payments.js';
-import { PaymentClaims, scopeOf } from './payment.claims.js';
+import { PaymentClaims, scopeOf } from './payment-claims.js';
 import { fingerprintOf } from './start-response.js';
 import { StartChecks } from './start-checks.js';
 

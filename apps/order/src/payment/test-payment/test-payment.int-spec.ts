@@ -2,10 +2,10 @@ import { ProviderUnavailableError } from '@floodgate/payment-providers';
 import { callOf, eventually } from '@floodgate/platform/testing';
 import { afterAll, beforeAll, describe, expect, it, jest } from '@jest/globals';
 import { accepted } from '../../support/accepted.js';
-import type { OrderHarness } from '../../support/order.harness.js';
-import { WalletWorld } from '../../support/race.world.js';
-import { decide } from '../../support/sandbox-provider.harness.js';
-import { StripeHarness } from '../../support/stripe.harness.js';
+import type { OrderHarness } from '../../support/order-harness.js';
+import { WalletWorld } from '../../support/race-world.js';
+import { decide } from '../../support/sandbox-provider-harness.js';
+import { StripeHarness } from '../../support/stripe-harness.js';
 
 const actor = { accountId: 'o-1', roles: ['operator'] };
 const start = (order: OrderHarness, provider: string, currency?: string) =>

@@ -4,7 +4,7 @@ import { Controller } from '@nestjs/common';
 import { AdminActs } from '../../common/admin-acts.js';
 import { buyerWithdrawalsOf, stateOfDeclared } from '../order/buyer-withdrawal.js';
 import { readOrderLinesOf } from '../order/order-lines.store.js';
-import { OrderAnnouncer } from '../order/order.announcer.js';
+import { OrderAnnouncer } from '../order/order-announcer.js';
 import { StaffOrders } from '../staff/staff-orders.js';
 import { findOpenWithdrawals, markResponded } from './buyer-withdrawal.store.js';
 

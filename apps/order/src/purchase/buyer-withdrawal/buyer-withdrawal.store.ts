@@ -1,7 +1,7 @@
 import { saleOfReservation, type ItemQuantity } from '@floodgate/contracts';
 import { texts, type Database, type Transaction } from '@floodgate/platform';
-import { hasOpenBuyerWithdrawalSql } from '../order/order-lines.sql.js';
-import type { OrderRow } from '../order/order.row.js';
+import { hasOpenBuyerWithdrawalSql } from '../order/order-lines-sql.js';
+import type { OrderRow } from '../order/order-row.js';
 
 const foundMax = 10_000;
 

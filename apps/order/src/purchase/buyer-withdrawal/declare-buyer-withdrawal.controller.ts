@@ -18,10 +18,10 @@ import { IdempotencyKeyStore, type KeyScope } from '../idempotency/idempotency-k
 import { buyerWithdrawalsOf, unitsGone, withdrawableOf } from '../order/buyer-withdrawal.js';
 import { isLive } from '../order/order-lines.js';
 import { readOrderLinesOf } from '../order/order-lines.store.js';
-import { OrderAnnouncer } from '../order/order.announcer.js';
-import { noSuchOrder, type OrderRow } from '../order/order.row.js';
+import { OrderAnnouncer } from '../order/order-announcer.js';
+import { noSuchOrder, type OrderRow } from '../order/order-row.js';
 import { OrderStore } from '../order/order.store.js';
-import { publicState } from '../order/order.transitions.js';
+import { publicState } from '../order/order-transitions.js';
 import { addWithdrawal } from './buyer-withdrawal.store.js';
 
 interface Declaration {

@@ -1,7 +1,7 @@
 import { Database, numbers, texts, type Transaction } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
 import { OldCodeStore } from '../../stock/codes/import/old-code.store.js';
-import { isRefundedByItemSql } from '../order/order-lines.sql.js';
+import { isRefundedByItemSql } from '../order/order-lines-sql.js';
 import { notifyPartner } from '../order/notify-partner.js';
 
 /** A code that belongs to an order. */

@@ -4,8 +4,8 @@ import { eventually } from '@floodgate/platform/testing';
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import { PersonStore } from '../../records/person/person.store.js';
 import { accepted } from '../../support/accepted.js';
-import { currency, OrderHarness, type Placed } from '../../support/order.harness.js';
-import { payOrder } from '../../support/sale-export.harness.js';
+import { currency, OrderHarness, type Placed } from '../../support/order-harness.js';
+import { payOrder } from '../../support/sale-export-harness.js';
 import { addMoves } from '../order/order-lines.store.js';
 
 let at: OrderHarness;

@@ -2,7 +2,7 @@ import { owedGoods, type ItemQuantity, type OrderLineView } from '@floodgate/con
 import type { Transaction } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
 import { addMoves, readOrderLinesOf, type NewMove } from '../order/order-lines.store.js';
-import { OrderAnnouncer } from '../order/order.announcer.js';
+import { OrderAnnouncer } from '../order/order-announcer.js';
 import { OrderStore } from '../order/order.store.js';
 import { keptUnits, minus, quantityOf, type RefundedUnits } from '../order/refunded-units.js';
 import { ClaimCodes } from '../steps/claim-codes.js';

@@ -3,7 +3,7 @@ import { texts, type Transaction } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
 import { unitsOf } from '../order/order-lines.js';
 import { addMoves, readOrderLines, type OrderLines } from '../order/order-lines.store.js';
-import type { OrderRow } from '../order/order.row.js';
+import type { OrderRow } from '../order/order-row.js';
 import { OrderStore } from '../order/order.store.js';
 import { freedAtEnd, plus, quantityOf } from '../order/refunded-units.js';
 import { ClaimCodes } from '../steps/claim-codes.js';

@@ -3,13 +3,13 @@ import { itemId, type RequestOf, type OrderLineView, type SaleDocument } from '@
 import { callOf, eventually } from '@floodgate/platform/testing';
 import { afterAll, afterEach, beforeAll, describe, expect, it } from '@jest/globals';
 import { PaymentWebhookHandler } from '../../payment/race/payment-webhook-handler.js';
-import { pools } from '../../support/fake.pools.js';
-import type { Placed } from '../../support/order.harness.js';
+import { pools } from '../../support/fake-pools.js';
+import type { Placed } from '../../support/order-harness.js';
 import { paymentWebhook } from '../../support/payment-webhook.js';
-import { merchantOf, named, VoucherHarness } from '../../support/voucher.harness.js';
-import { orderLinesSql } from '../order/order-lines.sql.js';
+import { merchantOf, named, VoucherHarness } from '../../support/voucher-harness.js';
+import { orderLinesSql } from '../order/order-lines-sql.js';
 import { readOrderLines } from '../order/order-lines.store.js';
-import { orderColumns, type OrderRow } from '../order/order.row.js';
+import { orderColumns, type OrderRow } from '../order/order-row.js';
 
 let vouchers: VoucherHarness;
 beforeAll(async () => {

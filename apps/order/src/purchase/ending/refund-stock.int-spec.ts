@@ -9,8 +9,8 @@ import { itemErrors } from '../../records/reconcile/compare.js';
 import { PostgresRecordsStore } from '../../records/reconcile/postgres-records.store.js';
 import { SyncRowStore } from '../../records/reconcile/sync-row.store.js';
 import { accepted } from '../../support/accepted.js';
-import { price, type OrderHarness, type Placed } from '../../support/order.harness.js';
-import { payOrder, SaleExportHarness, saleOfTwoItems, type Export } from '../../support/sale-export.harness.js';
+import { price, type OrderHarness, type Placed } from '../../support/order-harness.js';
+import { payOrder, SaleExportHarness, saleOfTwoItems, type Export } from '../../support/sale-export-harness.js';
 import { addMoves } from '../order/order-lines.store.js';
 import { WaitlistStore } from '../waitlist/waitlist.store.js';
 

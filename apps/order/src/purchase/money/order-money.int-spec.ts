@@ -3,14 +3,14 @@ import type { Actor, RequestOf, OrderEvent } from '@floodgate/contracts';
 import { callOf, eventually } from '@floodgate/platform/testing';
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import { OutsideMoneyStore } from '../../payment/money-records/outside-money.store.js';
-import { OutsideProvider } from '../../payment/provider/outside.provider.js';
+import { OutsideProvider } from '../../payment/provider/outside-provider.js';
 import { ProviderStatement } from '../../payment/provider/provider-statement.js';
 import { compareStatement } from '../../records/reconcile/compare-statement.js';
 import { PostgresRecordsStore } from '../../records/reconcile/postgres-records.store.js';
 import { ShopTermsConsumer } from '../../stock/sale/shop-terms.consumer.js';
 import { accepted } from '../../support/accepted.js';
-import { currency, price, type OrderHarness, type Placed } from '../../support/order.harness.js';
-import { SaleExportHarness } from '../../support/sale-export.harness.js';
+import { currency, price, type OrderHarness, type Placed } from '../../support/order-harness.js';
+import { SaleExportHarness } from '../../support/sale-export-harness.js';
 import { addMoves } from '../order/order-lines.store.js';
 
 let harness: SaleExportHarness;

@@ -12,8 +12,8 @@ import {
   type TaxRow,
 } from '@floodgate/contracts';
 import { texts, type Database, type Transaction } from '@floodgate/platform';
-import { chargeColumnsSql, chargeTermsSql } from '../../common/charges.sql.js';
-import { countrySql, pricedLinesSql, type PricedOrderLine } from '../../stock/offer/offer.sql.js';
+import { chargeColumnsSql, chargeTermsSql } from '../../common/charges-sql.js';
+import { countrySql, pricedLinesSql, type PricedOrderLine } from '../../stock/offer/offer-sql.js';
 import { moneySql, payingPaymentSql } from './payment-money.js';
 
 /* The tax of paid orders is not stored. It follows from the rates of their sale, which never change, their country and their money. */

@@ -1,7 +1,7 @@
 import type { EndCause, SyncRow } from '@floodgate/contracts';
 import type { SaleCopy } from '../../stock/sale/sale.store.js';
-import type { OrderRow } from './order.row.js';
-import { causeOf, isSettled } from './order.transitions.js';
+import type { OrderRow } from './order-row.js';
+import { causeOf, isSettled } from './order-transitions.js';
 
 /** The ends of an unpaid order that a hoarder can bring about. The platform, staff or a partner cause all others. */
 const buyersCauses: readonly (EndCause | null)[] = [

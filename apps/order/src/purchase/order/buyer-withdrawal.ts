@@ -1,7 +1,7 @@
 import type { BuyerWithdrawalsView, BuyerWithdrawalView, ItemQuantity, OrderLineView } from '@floodgate/contracts';
 import { isoTime } from '@floodgate/platform';
 import { isLive } from './order-lines.js';
-import type { OrderRow } from './order.row.js';
+import type { OrderRow } from './order-row.js';
 import { minus, quantityOf } from './refunded-units.js';
 
 /** A buyer's withdrawal from a purchase, as it is stored. */

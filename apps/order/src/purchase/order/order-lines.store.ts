@@ -2,8 +2,8 @@ import type { ItemQuantity, OrderLineView } from '@floodgate/contracts';
 import { texts, type Database, type Transaction } from '@floodgate/platform';
 import type { Declared } from './buyer-withdrawal.js';
 import { orderLinesOf, standingOuts, type LinedOrder, type Move } from './order-lines.js';
-import { buyerWithdrawalsSql, isRefundedByItemSql, movesSql, unusedCodesSql } from './order-lines.sql.js';
-import type { OrderRow } from './order.row.js';
+import { buyerWithdrawalsSql, isRefundedByItemSql, movesSql, unusedCodesSql } from './order-lines-sql.js';
+import type { OrderRow } from './order-row.js';
 
 /*
  * Reads lines and adds moves. A transaction that decides by an order's lines locks the order's row first, and reads the

@@ -1,5 +1,5 @@
 import type { OrderLineView } from '@floodgate/contracts';
-import type { OrderRow } from './order.row.js';
+import type { OrderRow } from './order-row.js';
 
 /** What happened to units of one item in an order. The moves of one act have the same number. */
 export interface Move {

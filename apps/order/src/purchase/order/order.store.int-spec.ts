@@ -1,7 +1,7 @@
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import type { Transaction } from '@floodgate/platform';
-import { PurchaseFixture } from '../../support/purchase.fixture.js';
-import { orderStates, orderTransitions, type OrderState } from './order.transitions.js';
+import { PurchaseFixture } from '../../support/purchase-fixture.js';
+import { orderStates, orderTransitions, type OrderState } from './order-transitions.js';
 
 let at: PurchaseFixture;
 let sale: string;

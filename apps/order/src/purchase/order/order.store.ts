@@ -1,8 +1,8 @@
 import { chargeKinds, saleOfReservation, type EndCause, type ReleaseReason } from '@floodgate/contracts';
 import { Batcher, Database, stateIs, stateIsAny, type Transaction, numbers, texts } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
-import { chargeColumn } from '../../common/charges.sql.js';
-import { OrderAnnouncer } from './order.announcer.js';
+import { chargeColumn } from '../../common/charges-sql.js';
+import { OrderAnnouncer } from './order-announcer.js';
 import {
   orderColumns,
   orderToPayColumns,
@@ -10,8 +10,8 @@ import {
   type OrderRow,
   type OrderToPay,
   type PaidFields,
-} from './order.row.js';
-import type { OrderState } from './order.transitions.js';
+} from './order-row.js';
+import type { OrderState } from './order-transitions.js';
 
 interface Step {
   saleId: string;

@@ -5,7 +5,7 @@ import { afterAll, afterEach, beforeAll, describe, expect, it, jest } from '@jes
 import { ClosingStore } from '../../payment/closing/sweeper/closing.store.js';
 import { lockAllLanes } from '../../stock/ledger/lane-stock.js';
 import { handledCount, holdLock, lockLaneOf, stallPlacing, type HeldLock } from '../../support/locked-lane.js';
-import { OrderHarness } from '../../support/order.harness.js';
+import { OrderHarness } from '../../support/order-harness.js';
 
 let at: OrderHarness;
 let lock: HeldLock | undefined;

@@ -1,7 +1,7 @@
 import { afterAll, beforeAll, describe, expect, it, jest } from '@jest/globals';
 import type { MessageBody, Reservation, SaleDocument } from '@floodgate/contracts';
 import { eventually } from '@floodgate/platform/testing';
-import { OrderHarness } from '../../support/order.harness.js';
+import { OrderHarness } from '../../support/order-harness.js';
 
 let at: OrderHarness;
 beforeAll(async () => {

@@ -1,6 +1,6 @@
 import { describe, expect, it } from '@jest/globals';
 import type { ReleaseReason } from '@floodgate/contracts';
-import { SagaRunner } from '../saga/saga.runner.js';
+import { SagaRunner } from '../saga/saga-runner.js';
 import { isWaiting, type Step } from '../saga/saga.js';
 import { PurchaseSaga } from './purchase.saga.js';
 

@@ -5,7 +5,7 @@ import { Jobs } from '@floodgate/platform';
 import { eventually } from '@floodgate/platform/testing';
 import { PaymentWebhookHandler } from '../../payment/race/payment-webhook-handler.js';
 import { PostgresRecordsStore } from '../../records/reconcile/postgres-records.store.js';
-import { currency, OrderHarness, type Placed, price } from '../../support/order.harness.js';
+import { currency, OrderHarness, type Placed, price } from '../../support/order-harness.js';
 
 let a: OrderHarness;
 let b: OrderHarness;

@@ -13,9 +13,9 @@ import {
 } from '@floodgate/contracts';
 import { Batcher, Database, isoTime, Outbox, texts, type Transaction } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
-import { countRaffleEntries, findRaffleEntries, type RaffleEntryRow } from './raffle-entries.sql.js';
-import { lockRaffle, readRaffle, refuseMissing, takesNoEntries, type Raffle } from './raffle.row.js';
-import { raffleEntryView } from './raffle.views.js';
+import { countRaffleEntries, findRaffleEntries, type RaffleEntryRow } from './raffle-entries-sql.js';
+import { lockRaffle, readRaffle, refuseMissing, takesNoEntries, type Raffle } from './raffle-row.js';
+import { raffleEntryView } from './raffle-views.js';
 
 type Request = RequestOf<'enter-raffle'>;
 type Result = ResponseOf<'enter-raffle'>;

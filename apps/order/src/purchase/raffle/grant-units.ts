@@ -7,8 +7,8 @@ import { PurchaseService } from '../place-order/purchase.service.js';
 import { CheckInventory } from '../steps/check-inventory.js';
 import { agreementAt, type AgreedReservation } from '../steps/order-offer.js';
 import { payByOf, type PurchaseWork } from '../steps/purchase.js';
-import { lockRaffle } from './raffle.row.js';
-import { isBlockedSql, isWantedSql, waitsSql } from './standing.sql.js';
+import { lockRaffle } from './raffle-row.js';
+import { isBlockedSql, isWantedSql, waitsSql } from './standing-sql.js';
 
 /** Orders in one transaction. Payments of earlier winners wait for its lock. */
 const grantsAtOnce = 250;

@@ -1,8 +1,8 @@
 import type { MessageBody } from '@floodgate/contracts';
 import { crashPoint, Database, Outbox } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
-import { lockRaffle, type Raffle } from './raffle.row.js';
-import { calledOffUntilSql } from './standing.sql.js';
+import { lockRaffle, type Raffle } from './raffle-row.js';
+import { calledOffUntilSql } from './standing-sql.js';
 
 const losersAtOnce = 1_000;
 

@@ -9,8 +9,8 @@ import {
   noteBlock,
   type RaffleEntryRow,
   type RaffleEntryPlace,
-} from './raffle-entries.sql.js';
-import { raffleEntryView } from './raffle.views.js';
+} from './raffle-entries-sql.js';
+import { raffleEntryView } from './raffle-views.js';
 import { WithdrawRaffleEntry } from './withdraw-raffle-entry.js';
 
 /** Buyers make, see and take back their entries. All spellings of a mail address share one entry. */

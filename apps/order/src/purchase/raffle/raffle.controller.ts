@@ -13,8 +13,8 @@ import { Answers, Database, Jobs } from '@floodgate/platform';
 import { Controller } from '@nestjs/common';
 import { AdminActs } from '../../common/admin-acts.js';
 import { noSuchSale } from '../../stock/sale/sale.store.js';
-import { allowDraw, readRaffle, refuseMissing, type Raffle } from './raffle.row.js';
-import { listView, raffleView } from './raffle.views.js';
+import { allowDraw, readRaffle, refuseMissing, type Raffle } from './raffle-row.js';
+import { listView, raffleView } from './raffle-views.js';
 
 /** An operator's response waits this long for the draw. A long list takes more time. */
 const drawnWithinMs = 1_500;

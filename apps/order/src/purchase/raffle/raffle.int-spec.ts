@@ -6,8 +6,8 @@ import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import { PersonStore } from '../../records/person/person.store.js';
 import { InventoryStore } from '../../stock/inventory/inventory.store.js';
 import { accepted } from '../../support/accepted.js';
-import type { OrderHarness } from '../../support/order.harness.js';
-import { beacon, chain, heard, operator, startWithRaffles, TestRaffle } from '../../support/raffle.harness.js';
+import type { OrderHarness } from '../../support/order-harness.js';
+import { beacon, chain, heard, operator, startWithRaffles, TestRaffle } from '../../support/raffle-harness.js';
 import { DropUnits } from '../ending/drop-units.js';
 
 let at: OrderHarness;

@@ -1,8 +1,8 @@
 import { Database, gaugeFrom, Job } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
 import { GrantUnits } from './grant-units.js';
-import { RaffleDraw } from './raffle.draw.js';
-import { takesNoEntries, unfinishedRaffles, type Raffle } from './raffle.row.js';
+import { RaffleDraw } from './raffle-draw.js';
+import { takesNoEntries, unfinishedRaffles, type Raffle } from './raffle-row.js';
 import { NotifyLosers } from './notify-losers.js';
 
 /** Transactions of one kind for one raffle in one run. Then the other raffles have their turn, and so have the outbox's other messages. */

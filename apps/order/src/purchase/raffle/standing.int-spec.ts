@@ -4,8 +4,8 @@ import { eventually, gate } from '@floodgate/platform/testing';
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import { MissingCodesStore } from '../../stock/codes/pool/missing-codes.store.js';
 import { accepted } from '../../support/accepted.js';
-import type { OrderHarness } from '../../support/order.harness.js';
-import { heard, startWithRaffles, TestRaffle } from '../../support/raffle.harness.js';
+import type { OrderHarness } from '../../support/order-harness.js';
+import { heard, startWithRaffles, TestRaffle } from '../../support/raffle-harness.js';
 import { RaffleEntryController } from './raffle-entry.controller.js';
 
 let at: OrderHarness;

@@ -1,8 +1,8 @@
 import { accept, refuseInRaffle, type ResponseOf, type RequestOf } from '@floodgate/contracts';
 import { Batcher, Database } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
-import { findRaffleEntries, takeOut, type RaffleEntryRow } from './raffle-entries.sql.js';
-import { lockRaffle, readRaffle, refuseMissing } from './raffle.row.js';
+import { findRaffleEntries, takeOut, type RaffleEntryRow } from './raffle-entries-sql.js';
+import { lockRaffle, readRaffle, refuseMissing } from './raffle-row.js';
 
 type Request = RequestOf<'withdraw-raffle-entry'>;
 type Result = ResponseOf<'withdraw-raffle-entry'>;

@@ -4,7 +4,7 @@ import { Injectable } from '@nestjs/common';
 import { lockStock } from '../../stock/ledger/lane-stock.js';
 import { findPurge } from '../../stock/sale/sale-purge.js';
 import { SaleStore, type SaleCopy } from '../../stock/sale/sale.store.js';
-import { noSuchOrder, type OrderRow } from '../order/order.row.js';
+import { noSuchOrder, type OrderRow } from '../order/order-row.js';
 import { OrderStore } from '../order/order.store.js';
 import { SupportLimit } from './support-limit.js';
 

@@ -2,7 +2,7 @@ import type { Transaction } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
 import { columnsOf } from '../../common/columns-of.js';
 import { liveSql } from '../money/payment-states.js';
-import type { OrderRow } from '../order/order.row.js';
+import type { OrderRow } from '../order/order-row.js';
 
 /** The saga's step `await payment`. The payment module ends the waiting, by a call of the purchase service. */
 @Injectable()

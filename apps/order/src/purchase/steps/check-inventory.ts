@@ -2,7 +2,7 @@ import type { ItemQuantity, ReleaseReason } from '@floodgate/contracts';
 import { Injectable } from '@nestjs/common';
 import { InventoryStore } from '../../stock/inventory/inventory.store.js';
 import type { SkuUnits } from '../../stock/warehouse/warehouse.js';
-import type { OrderRow } from '../order/order.row.js';
+import type { OrderRow } from '../order/order-row.js';
 import type { Failure } from '../saga/saga.js';
 import type { Purchase, PurchaseWork } from './purchase.js';
 

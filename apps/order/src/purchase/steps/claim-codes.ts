@@ -4,7 +4,7 @@ import { CodeClaimStore } from '../../stock/codes/pool/code-claim.store.js';
 import { MissingCodesStore } from '../../stock/codes/pool/missing-codes.store.js';
 import { VoucherItems } from '../../stock/codes/pool/voucher-items.js';
 import { CodeOwnerStore } from '../codes/code-owner.store.js';
-import type { OrderRow } from '../order/order.row.js';
+import type { OrderRow } from '../order/order-row.js';
 import { quantityOf } from '../order/refunded-units.js';
 import type { Purchase, PurchaseWork } from './purchase.js';
 

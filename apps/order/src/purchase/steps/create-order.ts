@@ -1,10 +1,10 @@
 import type { ReleaseReason } from '@floodgate/contracts';
 import { Injectable } from '@nestjs/common';
 import { countedIn } from '../order/abandoned.js';
-import { OrderAnnouncer } from '../order/order.announcer.js';
-import type { OrderRow } from '../order/order.row.js';
+import { OrderAnnouncer } from '../order/order-announcer.js';
+import type { OrderRow } from '../order/order-row.js';
 import { OrderStore } from '../order/order.store.js';
-import { holdsUnits } from '../order/order.transitions.js';
+import { holdsUnits } from '../order/order-transitions.js';
 import type { Failure } from '../saga/saga.js';
 import { ordersOf, payByOf, type Purchase, type PurchaseWork } from './purchase.js';
 

@@ -2,7 +2,7 @@ import { priceOf, type ChargeAmounts, type PricedUnits, type Reservation, type S
 import type { LaneStock } from '../../stock/ledger/lane-stock.js';
 import { priceAt, termsAt } from '../../stock/offer/offer-history.js';
 import type { SaleCopy } from '../../stock/sale/sale.store.js';
-import type { OrderRow } from '../order/order.row.js';
+import type { OrderRow } from '../order/order-row.js';
 
 /** The offer that a buyer has accepted before the units were reserved. */
 export interface Agreement {

@@ -2,8 +2,8 @@ import type { Allotment, EndCause, ItemQuantity, ReleaseReason } from '@floodgat
 import type { Transaction } from '@floodgate/platform';
 import type { LaneStock } from '../../stock/ledger/lane-stock.js';
 import type { SaleCopy } from '../../stock/sale/sale.store.js';
-import type { OrderRow } from '../order/order.row.js';
-import { holdsUnits, isSold } from '../order/order.transitions.js';
+import type { OrderRow } from '../order/order-row.js';
+import { holdsUnits, isSold } from '../order/order-transitions.js';
 import { offerFieldsOf, type AgreedReservation } from './order-offer.js';
 
 /**

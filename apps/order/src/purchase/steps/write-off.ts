@@ -1,6 +1,6 @@
 import { Injectable } from '@nestjs/common';
 import { changeRedisAllotments } from '../../stock/ledger/redis-allotments.js';
-import { OrderAnnouncer } from '../order/order.announcer.js';
+import { OrderAnnouncer } from '../order/order-announcer.js';
 import { plus } from '../order/refunded-units.js';
 import type { Purchase, PurchaseWork } from './purchase.js';
 

@@ -3,7 +3,7 @@ import { Answers, Database } from '@floodgate/platform';
 import { Controller } from '@nestjs/common';
 import { AdminActs } from '../../common/admin-acts.js';
 import { noSuchSale, SaleStore } from '../../stock/sale/sale.store.js';
-import { OrderAnnouncer } from '../order/order.announcer.js';
+import { OrderAnnouncer } from '../order/order-announcer.js';
 import { UnpaidStore, type UnpaidView } from './unpaid.store.js';
 
 /** Buyers see how near they are to a sale's limit of unpaid reservations, and staff reset their count. */

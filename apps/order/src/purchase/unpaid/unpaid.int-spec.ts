@@ -2,7 +2,7 @@ import type { EndCause, ReleaseReason, Reservation, SaleDocument } from '@floodg
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import { callOf } from '@floodgate/platform/testing';
 import { SyncRowStore } from '../../records/reconcile/sync-row.store.js';
-import { PurchaseFixture } from '../../support/purchase.fixture.js';
+import { PurchaseFixture } from '../../support/purchase-fixture.js';
 import { WaitlistController } from '../waitlist/waitlist.controller.js';
 import { UnpaidController } from './unpaid.controller.js';
 import { UnpaidStore } from './unpaid.store.js';

@@ -3,8 +3,8 @@ import { bindPerson, Database, texts, type Transaction } from '@floodgate/platfo
 import { Injectable } from '@nestjs/common';
 import type { SaleCopy } from '../../stock/sale/sale.store.js';
 import { countedColumns, countsAsUnpaid, isAbandoned, type CountedOrder } from '../order/abandoned.js';
-import { orderColumns, type OrderRow } from '../order/order.row.js';
-import { ordersOfPersonSql } from '../order/orders-of-person.sql.js';
+import { orderColumns, type OrderRow } from '../order/order-row.js';
+import { ordersOfPersonSql } from '../order/orders-of-person-sql.js';
 
 export type UnpaidView = View.Schema<'UnpaidReservations'>;
 

@@ -6,10 +6,10 @@ import { readOrderMoney } from '../money/read-order-money.js';
 import { buyerWithdrawalsOf } from '../order/buyer-withdrawal.js';
 import { orderLinesOf, standingOuts } from '../order/order-lines.js';
 import { readOrderLines } from '../order/order-lines.store.js';
-import { orderColumns, type OrderRow } from '../order/order.row.js';
-import { publicStateSql } from '../order/order.transitions.js';
-import { ordersOfPersonSql } from '../order/orders-of-person.sql.js';
-import { orderView, refundView, type Replacement } from './order.views.js';
+import { orderColumns, type OrderRow } from '../order/order-row.js';
+import { publicStateSql } from '../order/order-transitions.js';
+import { ordersOfPersonSql } from '../order/orders-of-person-sql.js';
+import { orderView, refundView, type Replacement } from './order-views.js';
 
 export interface OrderPage {
   orders: OrderRow[];

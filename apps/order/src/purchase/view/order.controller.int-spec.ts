@@ -1,7 +1,7 @@
 import type { Actor, ResponseOf, RequestOf, OrderView, Outcome, Page, SaleDocument } from '@floodgate/contracts';
 import { callOf, eventually } from '@floodgate/platform/testing';
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
-import { OrderHarness, type Placed } from '../../support/order.harness.js';
+import { OrderHarness, type Placed } from '../../support/order-harness.js';
 
 let at: OrderHarness;
 beforeAll(async () => {

@@ -12,11 +12,11 @@ import { Controller } from '@nestjs/common';
 import { VoucherItems } from '../../stock/codes/pool/voucher-items.js';
 import { SaleStore } from '../../stock/sale/sale.store.js';
 import { CodeReader } from '../codes/code-reader.js';
-import { noSuchOrder, type OrderRow } from '../order/order.row.js';
+import { noSuchOrder, type OrderRow } from '../order/order-row.js';
 import { OrderStore } from '../order/order.store.js';
-import { isSold, publicState } from '../order/order.transitions.js';
+import { isSold, publicState } from '../order/order-transitions.js';
 import { OrderListStore, type ExplainedLedgerEntry } from './order-list.store.js';
-import { reservationView, withCodes } from './order.views.js';
+import { reservationView, withCodes } from './order-views.js';
 
 /** Answers queries about reservations and orders. A buyer gets NOT_FOUND for the order of another account. */
 @Controller()

@@ -3,11 +3,11 @@ import { Answers, Database } from '@floodgate/platform';
 import { Controller } from '@nestjs/common';
 import { VoucherItems } from '../../stock/codes/pool/voucher-items.js';
 import { SaleStore } from '../../stock/sale/sale.store.js';
-import { OrderAnnouncer } from '../order/order.announcer.js';
-import type { OrderRow } from '../order/order.row.js';
+import { OrderAnnouncer } from '../order/order-announcer.js';
+import type { OrderRow } from '../order/order-row.js';
 import { OrderStore } from '../order/order.store.js';
-import { publicState } from '../order/order.transitions.js';
-import { reservationView } from './order.views.js';
+import { publicState } from '../order/order-transitions.js';
+import { reservationView } from './order-views.js';
 
 /** Stores a shop's own reference with an order. The buyer and the merchant of the sale may do this. */
 @Controller()

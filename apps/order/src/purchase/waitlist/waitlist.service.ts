@@ -3,7 +3,7 @@ import type { ItemQuantity, Reservation } from '@floodgate/contracts';
 import { Injectable } from '@nestjs/common';
 import { keepForWaitlist, releaseKept } from '../../stock/ledger/kept-units.js';
 import { freeUnits } from '../../stock/ledger/lane-stock.js';
-import { isBurned } from '../order/order.transitions.js';
+import { isBurned } from '../order/order-transitions.js';
 import { freedAtEnd } from '../order/refunded-units.js';
 import { AccountUsageStore } from '../steps/account-usage.store.js';
 import { CheckInventory } from '../steps/check-inventory.js';

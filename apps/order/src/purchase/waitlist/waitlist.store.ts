@@ -2,7 +2,7 @@ import { personKey, personKeyInSaleSql, personKeySql, letterCaseKeySql, type Ite
 import { numbers, texts, type Database, type Transaction } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
 import type { ItemLimits } from '../steps/purchase-limits.js';
-import { isBurnedSql } from '../order/order.transitions.js';
+import { isBurnedSql } from '../order/order-transitions.js';
 import { keptUnitsSql } from '../order/refunded-units.js';
 
 /** A waitlist entry that waits for units. */

@@ -3,7 +3,7 @@ import { afterAll, beforeAll, expect, it, jest } from '@jest/globals';
 import type { INestApplicationContext } from '@nestjs/common';
 import { LedgerStore } from '../../stock/ledger/ledger.store.js';
 import { SaleStore } from '../../stock/sale/sale.store.js';
-import { PurchaseFixture } from '../../support/purchase.fixture.js';
+import { PurchaseFixture } from '../../support/purchase-fixture.js';
 import { PurchaseService } from '../place-order/purchase.service.js';
 import { warmUpOrder } from './warm-up-order.js';
 

@@ -3,9 +3,9 @@ import { afterAll, beforeAll, describe, expect, it, jest } from '@jest/globals';
 import { rehearsalId, type AuditView, type SaleDocument } from '@floodgate/contracts';
 import { Jobs } from '@floodgate/platform';
 import { eventually } from '@floodgate/platform/testing';
-import { LatePaymentHarness } from '../../support/late-payment.harness.js';
-import type { OrderHarness } from '../../support/order.harness.js';
-import { fakeLanes } from '../../support/fake.seckill.js';
+import { LatePaymentHarness } from '../../support/late-payment-harness.js';
+import type { OrderHarness } from '../../support/order-harness.js';
+import { fakeLanes } from '../../support/fake-seckill.js';
 import { ArchiveJob } from './archive.job.js';
 
 jest.setTimeout(60_000);

@@ -9,8 +9,8 @@ import {
 } from '@floodgate/contracts';
 import { Answers, isoTime } from '@floodgate/platform';
 import { Controller } from '@nestjs/common';
-import { OrderAnnouncer } from '../../purchase/order/order.announcer.js';
-import { noSuchOrder } from '../../purchase/order/order.row.js';
+import { OrderAnnouncer } from '../../purchase/order/order-announcer.js';
+import { noSuchOrder } from '../../purchase/order/order-row.js';
 import { OrderStore } from '../../purchase/order/order.store.js';
 import { OrderListStore } from '../../purchase/view/order-list.store.js';
 import { Standby } from '../standby/standby.js';

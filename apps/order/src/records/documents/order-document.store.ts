@@ -10,10 +10,10 @@ import {
 import { Database, isoTime, neverSql, texts } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
 import { refundIdSql } from '../../purchase/money/payment-money.js';
-import { orderColumns, type OrderRow } from '../../purchase/order/order.row.js';
+import { orderColumns, type OrderRow } from '../../purchase/order/order-row.js';
 import { keptUnits } from '../../purchase/order/refunded-units.js';
 import { chargeRatesOf } from '../../purchase/money/order-tax.js';
-import { sellerSql } from '../../stock/offer/offer.sql.js';
+import { sellerSql } from '../../stock/offer/offer-sql.js';
 import { readOffers, readSeller, termsOf } from '../../stock/offer/read-offers.js';
 
 export type SaleOfOrder = Omit<OrderDocumentView['sale'], 'title'>;

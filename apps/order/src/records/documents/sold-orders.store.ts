@@ -14,8 +14,8 @@ import {
 import { bindPerson, Database } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
 import { readOrderLines } from '../../purchase/order/order-lines.store.js';
-import { orderColumns, type OrderRow } from '../../purchase/order/order.row.js';
-import { ordersOfPersonSql } from '../../purchase/order/orders-of-person.sql.js';
+import { orderColumns, type OrderRow } from '../../purchase/order/order-row.js';
+import { ordersOfPersonSql } from '../../purchase/order/orders-of-person-sql.js';
 import { CodeSearch } from './code-search.js';
 import { hasFailedSql, OrderDocumentStore } from './order-document.store.js';
 

@@ -9,13 +9,13 @@ import {
 import { bindPerson, Database, PersonalData, texts, type Person, type Transaction } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
 import { refundIdSql } from '../../purchase/money/payment-money.js';
-import { moneyWaitsSql } from '../../purchase/order/order-lines.sql.js';
-import { OrderAnnouncer } from '../../purchase/order/order.announcer.js';
-import { orderColumns, type OrderRow } from '../../purchase/order/order.row.js';
-import { isBurnedSql } from '../../purchase/order/order.transitions.js';
+import { moneyWaitsSql } from '../../purchase/order/order-lines-sql.js';
+import { OrderAnnouncer } from '../../purchase/order/order-announcer.js';
+import { orderColumns, type OrderRow } from '../../purchase/order/order-row.js';
+import { isBurnedSql } from '../../purchase/order/order-transitions.js';
 import { keptUnitsSql } from '../../purchase/order/refunded-units.js';
-import { ordersOfPersonSql } from '../../purchase/order/orders-of-person.sql.js';
-import { raffleEntriesOfPerson, lockRafflesOf, takeOut } from '../../purchase/raffle/raffle-entries.sql.js';
+import { ordersOfPersonSql } from '../../purchase/order/orders-of-person-sql.js';
+import { raffleEntriesOfPerson, lockRafflesOf, takeOut } from '../../purchase/raffle/raffle-entries-sql.js';
 import { isDeadLetterOfPerson, personalColumns } from './personal-columns.js';
 import { furtherPseudonyms } from './pseudonyms.js';
 

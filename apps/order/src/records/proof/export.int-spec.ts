@@ -2,7 +2,7 @@ import { createHash } from 'node:crypto';
 import { readFileSync, rmSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
-import type { OrderHarness } from '../../support/order.harness.js';
+import type { OrderHarness } from '../../support/order-harness.js';
 import {
   exportableSale,
   linesOf,
@@ -11,7 +11,7 @@ import {
   type Export,
   type ExportedOrders,
   type Row,
-} from '../../support/sale-export.harness.js';
+} from '../../support/sale-export-harness.js';
 import { WaitlistStore } from '../../purchase/waitlist/waitlist.store.js';
 import { TransferRecorder } from '../../stock/stock-change/transfer-recorder.js';
 

@@ -2,7 +2,7 @@ import { accept, refuse, type ResponseOf, type RequestOf } from '@floodgate/cont
 import { Answers } from '@floodgate/platform';
 import { Controller } from '@nestjs/common';
 import { noSuchSale } from '../../stock/sale/sale.store.js';
-import { SaleExporter } from './sale.exporter.js';
+import { SaleExporter } from './sale-exporter.js';
 
 /** Requests of the gateway for auditors; the gateway has checked their role. */
 @Controller()

@@ -5,7 +5,7 @@ import { beforeMigration, eventually } from '@floodgate/platform/testing';
 import { lockStock } from '../../stock/ledger/lane-stock.js';
 import { batchLedgerSeals } from '../../migrations/batch-ledger-seals.migration.js';
 import { migrations } from '../../migrations/migrations.js';
-import { PurchaseFixture } from '../../support/purchase.fixture.js';
+import { PurchaseFixture } from '../../support/purchase-fixture.js';
 import { sealedAtOnceMax, SealStore } from './seal.store.js';
 
 let at: PurchaseFixture;

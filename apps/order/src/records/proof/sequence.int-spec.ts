@@ -17,18 +17,18 @@ import { eventually } from '@floodgate/platform/testing';
 import { afterAll, beforeAll, describe, expect, it, jest } from '@jest/globals';
 import { Controller } from '@nestjs/common';
 import { GrantUnits } from '../../purchase/raffle/grant-units.js';
-import { RaffleDraw } from '../../purchase/raffle/raffle.draw.js';
-import { readRaffle } from '../../purchase/raffle/raffle.row.js';
+import { RaffleDraw } from '../../purchase/raffle/raffle-draw.js';
+import { readRaffle } from '../../purchase/raffle/raffle-row.js';
 import { WaitlistStore } from '../../purchase/waitlist/waitlist.store.js';
 import { accepted } from '../../support/accepted.js';
-import type { OrderHarness } from '../../support/order.harness.js';
+import type { OrderHarness } from '../../support/order-harness.js';
 import {
   linesOf,
   saleOfTwoItems,
   SaleExportHarness,
   type Export,
   type Row,
-} from '../../support/sale-export.harness.js';
+} from '../../support/sale-export-harness.js';
 import { PersonStore } from '../person/person.store.js';
 
 const quicknet = '52db9ba70e0cc0f6eaf7803dd07447a1f5477735fd3f661792ba94600c84e971';

@@ -16,7 +16,7 @@ import { unsettledOfSale } from '../../delivery/partner/account/unsettled.js';
 import { lockAllLanes } from '../../stock/ledger/lane-stock.js';
 import { findPurge } from '../../stock/sale/sale-purge.js';
 import { SaleStore } from '../../stock/sale/sale.store.js';
-import { SaleExporter, waitlistFile, type Certificate } from '../proof/sale.exporter.js';
+import { SaleExporter, waitlistFile, type Certificate } from '../proof/sale-exporter.js';
 import { refuseUnfinished, unfinishedOrders } from '../unfinished-orders.js';
 import { PurgeStore } from './purge.store.js';
 

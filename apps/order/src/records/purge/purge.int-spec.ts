@@ -4,9 +4,9 @@ import { callOf, eventually } from '@floodgate/platform/testing';
 import { afterAll, afterEach, beforeAll, describe, expect, it, jest } from '@jest/globals';
 import { PaymentWebhookHandler } from '../../payment/race/payment-webhook-handler.js';
 import { accepted } from '../../support/accepted.js';
-import type { OrderHarness, Placed } from '../../support/order.harness.js';
+import type { OrderHarness, Placed } from '../../support/order-harness.js';
 import { paymentWebhook } from '../../support/payment-webhook.js';
-import { PurgeHarness, type EndedSale } from '../../support/purge.harness.js';
+import { PurgeHarness, type EndedSale } from '../../support/purge-harness.js';
 
 jest.setTimeout(60_000);
 

@@ -3,9 +3,9 @@ import { QueueInspector } from '@floodgate/platform';
 import { callOf, eventually } from '@floodgate/platform/testing';
 import { afterAll, afterEach, beforeAll, describe, expect, it, jest } from '@jest/globals';
 import { accepted } from '../../support/accepted.js';
-import { fakeLanes, FakeSeckill } from '../../support/fake.seckill.js';
+import { fakeLanes, FakeSeckill } from '../../support/fake-seckill.js';
 import { stallPlacing } from '../../support/locked-lane.js';
-import { currency, OrderHarness, price, type Placed } from '../../support/order.harness.js';
+import { currency, OrderHarness, price, type Placed } from '../../support/order-harness.js';
 import { AuditSale } from './audit-sale.js';
 
 let at: OrderHarness;

@@ -1,7 +1,7 @@
 import { chargeKinds, chargeName, priceOf, type ChargeAmounts, type ChargeTerms } from '@floodgate/contracts';
 import type { Transaction } from '@floodgate/platform';
-import { chargeColumn, chargeColumnsSql } from '../../common/charges.sql.js';
-import { pricedLinesSql, type PricedOrderLine } from '../../stock/offer/offer.sql.js';
+import { chargeColumn, chargeColumnsSql } from '../../common/charges-sql.js';
+import { pricedLinesSql, type PricedOrderLine } from '../../stock/offer/offer-sql.js';
 
 /** Orders with the same lines and the same charges. `rid` is one of them. */
 interface OrderGroup extends ChargeAmounts {

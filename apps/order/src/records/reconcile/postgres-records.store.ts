@@ -1,17 +1,17 @@
 import { personKeyInSaleSql, type ChargeTerms } from '@floodgate/contracts';
 import { Database, type Transaction } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
-import { chargeTermsSql } from '../../common/charges.sql.js';
+import { chargeTermsSql } from '../../common/charges-sql.js';
 import {
   capturedInStatementSql,
   moneySql,
   payingPaymentSql,
   returnedInStatementSql,
 } from '../../purchase/money/payment-money.js';
-import { isBurnedSql, isSettled, soldStatesSql, type OrderState } from '../../purchase/order/order.transitions.js';
+import { isBurnedSql, isSettled, soldStatesSql, type OrderState } from '../../purchase/order/order-transitions.js';
 import { keptUnitsSql, refundedUnitsSql } from '../../purchase/order/refunded-units.js';
 import { chargeErrors } from './charge-errors.js';
-import { excessSql } from './excess.sql.js';
+import { excessSql } from './excess-sql.js';
 
 /** One item over all lanes: the counters, and the same numbers calculated from the ledger and from the orders. */
 export interface ItemRecord {

@@ -2,8 +2,8 @@ import type { Allotment, SyncRow } from '@floodgate/contracts';
 import { Database, type Transaction } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
 import { countedColumns, type CountedOrder } from '../../purchase/order/abandoned.js';
-import { syncRow } from '../../purchase/order/order.announcer.js';
-import { orderColumns } from '../../purchase/order/order.row.js';
+import { syncRow } from '../../purchase/order/order-announcer.js';
+import { orderColumns } from '../../purchase/order/order-row.js';
 import { takeBackRow, type TakenInRedis } from '../../stock/stock-change/stock-change.store.js';
 
 interface TakenBack extends TakenInRedis {

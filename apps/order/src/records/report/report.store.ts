@@ -2,7 +2,7 @@ import { moneyView, shippingField, type OrderCounts, type OrderMoney, type Repor
 import { Database, isoTime } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
 import { taxOfSale } from '../../purchase/money/order-tax.js';
-import { causeOf } from '../../purchase/order/order.transitions.js';
+import { causeOf } from '../../purchase/order/order-transitions.js';
 import { moneyOfSale } from './sale-money.js';
 
 /** The report covers this many seconds. After them, a flash sale has only payments that time out. */

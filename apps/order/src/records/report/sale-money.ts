@@ -8,7 +8,7 @@ import {
   type PaymentFacts,
 } from '@floodgate/contracts';
 import type { Database } from '@floodgate/platform';
-import { chargeColumn, chargeColumnsSql } from '../../common/charges.sql.js';
+import { chargeColumn, chargeColumnsSql } from '../../common/charges-sql.js';
 import { moneySql, payingPaymentSql } from '../../purchase/money/payment-money.js';
 
 /** Orders with the same money. */

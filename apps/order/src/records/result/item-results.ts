@@ -1,6 +1,6 @@
 import { isRaffle, type View } from '@floodgate/contracts';
 import type { Database } from '@floodgate/platform';
-import { waitsSql } from '../../purchase/raffle/standing.sql.js';
+import { waitsSql } from '../../purchase/raffle/standing-sql.js';
 import type { SaleCopy } from '../../stock/sale/sale.store.js';
 import { ReportStore } from '../report/report.store.js';
 import { AttemptTallyStore } from './attempt-tally.store.js';

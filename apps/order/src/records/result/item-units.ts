@@ -1,5 +1,5 @@
 import type { Database } from '@floodgate/platform';
-import { earlierRefundsSql } from './earlier-refunds.sql.js';
+import { earlierRefundsSql } from './earlier-refunds-sql.js';
 
 /** What became of the units that were offered: `units` is the sum of the others. */
 export type Units = Record<'units' | 'sold' | 'held' | 'left' | 'writtenOff' | 'passedOn', number>;

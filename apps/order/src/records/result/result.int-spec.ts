@@ -7,9 +7,9 @@ import { addMoves } from '../../purchase/order/order-lines.store.js';
 import { AddWavesJob } from '../../stock/stock-change/add-waves.job.js';
 import { PassOnUnitsJob } from '../../stock/stock-change/pass-on-units.job.js';
 import { accepted } from '../../support/accepted.js';
-import type { Placed } from '../../support/order.harness.js';
+import type { Placed } from '../../support/order-harness.js';
 import { paymentWebhook } from '../../support/payment-webhook.js';
-import { VoucherHarness } from '../../support/voucher.harness.js';
+import { VoucherHarness } from '../../support/voucher-harness.js';
 import type { Units } from './item-units.js';
 
 let harness: VoucherHarness;

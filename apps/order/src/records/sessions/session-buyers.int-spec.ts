@@ -1,7 +1,7 @@
 import { randomUUID } from 'node:crypto';
 import { audienceHash, unpackHashes, type SaleDocument } from '@floodgate/contracts';
 import { afterAll, beforeAll, expect, it } from '@jest/globals';
-import { OrderHarness } from '../../support/order.harness.js';
+import { OrderHarness } from '../../support/order-harness.js';
 
 let at: OrderHarness;
 beforeAll(async () => {

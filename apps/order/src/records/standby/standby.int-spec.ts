@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import path from 'node:path';
 import { afterAll, beforeAll, describe, expect, it, jest } from '@jest/globals';
-import { SaleExportHarness } from '../../support/sale-export.harness.js';
+import { SaleExportHarness } from '../../support/sale-export-harness.js';
 import { Standby } from './standby.js';
 
 let exports: SaleExportHarness;

@@ -2,7 +2,7 @@ import { moneyText, type ReleaseReason, type View } from '@floodgate/contracts';
 import { isoTime } from '@floodgate/platform';
 import type { PaymentState } from '../../purchase/money/payment-states.js';
 import type { Declared } from '../../purchase/order/buyer-withdrawal.js';
-import type { OrderRow } from '../../purchase/order/order.row.js';
+import type { OrderRow } from '../../purchase/order/order-row.js';
 
 /** A payment of an order, with its refunds. Amounts in minor units of the order's currency. */
 export interface PaymentFacts {

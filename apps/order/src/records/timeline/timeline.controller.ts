@@ -1,7 +1,7 @@
 import { accept, saleOfReservation, type ResponseOf, type RequestOf } from '@floodgate/contracts';
 import { Answers } from '@floodgate/platform';
 import { Controller } from '@nestjs/common';
-import { noSuchOrder } from '../../purchase/order/order.row.js';
+import { noSuchOrder } from '../../purchase/order/order-row.js';
 import { OrderStore } from '../../purchase/order/order.store.js';
 import { UnpaidStore } from '../../purchase/unpaid/unpaid.store.js';
 import { OrderListStore } from '../../purchase/view/order-list.store.js';

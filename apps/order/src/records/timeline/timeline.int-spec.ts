@@ -3,7 +3,7 @@ import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import type { Actor, ResponseOf, TimelineView } from '@floodgate/contracts';
 import { eventually } from '@floodgate/platform/testing';
 import { PaymentWebhookHandler } from '../../payment/race/payment-webhook-handler.js';
-import { OrderHarness, type Placed } from '../../support/order.harness.js';
+import { OrderHarness, type Placed } from '../../support/order-harness.js';
 import { paymentWebhook } from '../../support/payment-webhook.js';
 
 let at: OrderHarness;

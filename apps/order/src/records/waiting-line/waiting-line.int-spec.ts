@@ -1,7 +1,7 @@
 import { createHash } from 'node:crypto';
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import { joinedDigest, pseudonymOf, type BeaconRound, type SaleDocument } from '@floodgate/contracts';
-import { SaleExportHarness } from '../../support/sale-export.harness.js';
+import { SaleExportHarness } from '../../support/sale-export-harness.js';
 import { WaitingLineStore } from './waiting-line.store.js';
 
 /** Rounds 1000 and 1001 of drand's chain quicknet. */

@@ -2,7 +2,7 @@ import type { ResponseOf, MessageBody, SaleDocument, StoredSaleState, SyncRow } 
 import { Broker, QueueInspector } from '@floodgate/platform';
 import { callOf, eventually, type Heard } from '@floodgate/platform/testing';
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
-import { OrderHarness } from '../../support/order.harness.js';
+import { OrderHarness } from '../../support/order-harness.js';
 import { allotmentOf } from '../ledger/lane-stock.js';
 
 let at: OrderHarness;

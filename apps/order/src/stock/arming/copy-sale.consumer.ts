@@ -13,7 +13,7 @@ import type { LedgerEntry } from '../ledger/ledger-entries.js';
 import { allotmentOf, lockAllLanes } from '../ledger/lane-stock.js';
 import { LedgerStore } from '../ledger/ledger.store.js';
 import { SaleMissingError, SaleStore } from '../sale/sale.store.js';
-import { ArmingMessages } from './arming.messages.js';
+import { ArmingMessages } from './arming-messages.js';
 
 /**
  * Copies approved sales, gives their lanes stock, and has them loaded into Redis. Changes of a sale's state have a

@@ -2,7 +2,7 @@ import type { ResponseOf } from '@floodgate/contracts';
 import { Answers, Consume, crashPoint, Database, type DeliveryOf } from '@floodgate/platform';
 import { Controller } from '@nestjs/common';
 import { SaleStore } from '../sale/sale.store.js';
-import { ArmingMessages } from './arming.messages.js';
+import { ArmingMessages } from './arming-messages.js';
 
 /**
  * Manages the lanes and their epochs. Postgres counts the loads, so a Redis that has lost data can be recognised by its

@@ -2,7 +2,7 @@ import { afterAll, beforeAll, beforeEach, describe, expect, it } from '@jest/glo
 import type { AuditSale } from '../../records/reconcile/audit-sale.js';
 import { FreeStockJob } from '../../records/reconcile/free-stock.job.js';
 import { accepted } from '../../support/accepted.js';
-import { PurchaseFixture } from '../../support/purchase.fixture.js';
+import { PurchaseFixture } from '../../support/purchase-fixture.js';
 import { StockShortError } from './inventory.store.js';
 import { StockPositionStore } from './stock-position.store.js';
 

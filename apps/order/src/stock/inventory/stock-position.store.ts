@@ -1,6 +1,6 @@
 import type { Database, Transaction } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
-import { joinItemLanesSql } from '../sale/item-lanes.sql.js';
+import { joinItemLanesSql } from '../sale/item-lanes-sql.js';
 
 /** The units of one SKU of one merchant. */
 export interface StockPosition {

@@ -1,5 +1,5 @@
 import type { Transaction } from '@floodgate/platform';
-import { hiddenLengthSql } from '../../common/hidden-length.sql.js';
+import { hiddenLengthSql } from '../../common/hidden-length-sql.js';
 import { priceHistorySql, type PriceVersion } from '../offer/offer-history.js';
 import { effectOf, type Counter, type LedgerEntry } from './ledger-entries.js';
 import { lockLane } from './lane-lock.js';

@@ -2,7 +2,7 @@ import { sqlState, type Database } from '@floodgate/platform';
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import { AccountUsageStore } from '../../purchase/steps/account-usage.store.js';
 import { PostgresRecordsStore } from '../../records/reconcile/postgres-records.store.js';
-import { PurchaseFixture } from '../../support/purchase.fixture.js';
+import { PurchaseFixture } from '../../support/purchase-fixture.js';
 import { freeUnits, lockStock } from './lane-stock.js';
 import fc from 'fast-check';
 

@@ -7,8 +7,8 @@ import {
   type ShopTerms,
 } from '@floodgate/contracts';
 import { numbers, texts, type Database, type Transaction } from '@floodgate/platform';
-import { chargeTermsSql } from '../../common/charges.sql.js';
-import { hiddenLengthSql } from '../../common/hidden-length.sql.js';
+import { chargeTermsSql } from '../../common/charges-sql.js';
+import { hiddenLengthSql } from '../../common/hidden-length-sql.js';
 import {
   countrySql,
   saleTitleSql,
@@ -17,7 +17,7 @@ import {
   unitPriceSql,
   wordingSql,
   type PricedOrderLine,
-} from './offer.sql.js';
+} from './offer-sql.js';
 
 /** An order, as far as it names its offer. */
 export interface OrderOfOffer {

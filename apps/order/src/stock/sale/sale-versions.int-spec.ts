@@ -3,8 +3,8 @@ import type { MessageBody, SaleDocument } from '@floodgate/contracts';
 import { callOf, eventually } from '@floodgate/platform/testing';
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import { accepted } from '../../support/accepted.js';
-import type { OrderHarness, Placed } from '../../support/order.harness.js';
-import { linesOf, payOrder, SaleExportHarness } from '../../support/sale-export.harness.js';
+import type { OrderHarness, Placed } from '../../support/order-harness.js';
+import { linesOf, payOrder, SaleExportHarness } from '../../support/sale-export-harness.js';
 import path from 'node:path';
 
 let harness: SaleExportHarness;

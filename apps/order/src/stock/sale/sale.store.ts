@@ -20,11 +20,11 @@ import {
 } from '@floodgate/contracts';
 import { Database, type Transaction } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
-import { chargeColumn, chargeTermsSql } from '../../common/charges.sql.js';
+import { chargeColumn, chargeTermsSql } from '../../common/charges-sql.js';
 import { lockAllLanes } from '../ledger/lane-stock.js';
 import { termsHistorySql, type TermsVersion } from '../offer/offer-history.js';
 import { copyItems } from './copy-items.js';
-import { productLimitsSql } from './product-limits.sql.js';
+import { productLimitsSql } from './product-limits-sql.js';
 import { withVersion, type SaleVersion } from './sale-versions.js';
 
 /**

@@ -3,7 +3,7 @@ import type { SaleDocument, Wave } from '@floodgate/contracts';
 import { callOf, eventually } from '@floodgate/platform/testing';
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import { accepted } from '../../support/accepted.js';
-import { OrderHarness, price } from '../../support/order.harness.js';
+import { OrderHarness, price } from '../../support/order-harness.js';
 import { AddWavesJob } from './add-waves.job.js';
 
 let at: OrderHarness;

@@ -4,8 +4,8 @@ import type { RequestOf, SaleDocument } from '@floodgate/contracts';
 import { callOf, eventually } from '@floodgate/platform/testing';
 import { SyncRowStore } from '../../records/reconcile/sync-row.store.js';
 import { accepted } from '../../support/accepted.js';
-import { OrderHarness, price } from '../../support/order.harness.js';
-import { payOrder } from '../../support/sale-export.harness.js';
+import { OrderHarness, price } from '../../support/order-harness.js';
+import { payOrder } from '../../support/sale-export-harness.js';
 import { PassOnUnitsJob } from './pass-on-units.job.js';
 import { StockRecorder } from './stock-recorder.js';
 

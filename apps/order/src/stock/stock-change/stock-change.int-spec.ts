@@ -3,8 +3,8 @@ import { stockAccount, type RequestOf, type SaleDocument } from '@floodgate/cont
 import { sqlState } from '@floodgate/platform';
 import { callOf, eventually } from '@floodgate/platform/testing';
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
-import { fakeLanes, FakeSeckill } from '../../support/fake.seckill.js';
-import { OrderHarness } from '../../support/order.harness.js';
+import { fakeLanes, FakeSeckill } from '../../support/fake-seckill.js';
+import { OrderHarness } from '../../support/order-harness.js';
 import { changeId } from './stock-change.store.js';
 
 let at: OrderHarness;

@@ -1,6 +1,6 @@
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import { ReportStore } from '../../records/report/report.store.js';
-import { PurchaseFixture } from '../../support/purchase.fixture.js';
+import { PurchaseFixture } from '../../support/purchase-fixture.js';
 import { TransferRecorder, type Transfer } from './transfer-recorder.js';
 
 let at: PurchaseFixture;

@@ -3,8 +3,8 @@ import { afterAll, beforeAll, beforeEach, describe, expect, it } from '@jest/glo
 import { rehearsalId, type SaleDocument } from '@floodgate/contracts';
 import { callOf, eventually } from '@floodgate/platform/testing';
 import { handledCount } from '../../support/locked-lane.js';
-import { OrderHarness } from '../../support/order.harness.js';
-import { FakeWarehouse } from '../../support/fake.warehouse.js';
+import { OrderHarness } from '../../support/order-harness.js';
+import { FakeWarehouse } from '../../support/fake-warehouse.js';
 import { WarehouseClient } from './warehouse.client.js';
 import { InventoryStore } from '../inventory/inventory.store.js';
 

@@ -37,7 +37,7 @@ export type Decoded =
   | { result: 'too-long'; width: number; height: number }
   | { result: 'damaged' | 'too-complex' | 'timed-out' };
 
-const worker = fileURLToPath(new URL(`./decoder.worker${path.extname(import.meta.url)}`, import.meta.url));
+const worker = fileURLToPath(new URL(`./decoder-worker${path.extname(import.meta.url)}`, import.meta.url));
 /** Signals that mean a crash of a decoding library. */
 const crashes = ['SIGSEGV', 'SIGBUS', 'SIGABRT', 'SIGFPE'];
 

@@ -2,7 +2,7 @@ import { Controller } from '@nestjs/common';
 import { accept, refuse } from '@floodgate/contracts';
 import { Consume, type Delivery } from '@floodgate/platform';
 import { platformAccount } from '../../audit-log/audit-log.store.js';
-import { PreflightFacts } from '../preflight/preflight.facts.js';
+import { PreflightFacts } from '../preflight/preflight-facts.js';
 import { armError } from '../preflight/preflight.js';
 import { SaleStore } from '../sale.store.js';
 

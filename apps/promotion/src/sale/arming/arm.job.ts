@@ -3,12 +3,12 @@ import { InjectRepository } from '@nestjs/typeorm';
 import { In } from 'typeorm';
 import { Database, Job, Outbox, type Transaction } from '@floodgate/platform';
 import { armAgainAfterMs, armLeadMs, checkAgainAfterMs } from './arm-time.js';
-import { PreflightFacts } from '../preflight/preflight.facts.js';
+import { PreflightFacts } from '../preflight/preflight-facts.js';
 import { armError } from '../preflight/preflight.js';
 import type { Sale } from '../sale.js';
 import { SaleEntity } from '../sale.entity.js';
-import { saleOf, type SaleRepository } from '../sale.rows.js';
-import { saleDocument } from '../sale.view.js';
+import { saleOf, type SaleRepository } from '../sale-rows.js';
+import { saleDocument } from '../sale-view.js';
 
 const everyMs = 1_000;
 

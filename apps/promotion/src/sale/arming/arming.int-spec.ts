@@ -1,10 +1,10 @@
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import { Database } from '@floodgate/platform';
 import { callOf, eventually } from '@floodgate/platform/testing';
-import { approver, fromNow, minuteMs, operator, PromotionFixture } from '../../support/promotion.fixture.js';
+import { approver, fromNow, minuteMs, operator, PromotionFixture } from '../../support/promotion-fixture.js';
 import { soundFacts } from '../../support/sound-facts.js';
-import { checks } from '../preflight/preflight.checks.js';
-import { errors } from '../../support/preflight.samples.js';
+import { checks } from '../preflight/preflight-checks.js';
+import { errors } from '../../support/preflight-samples.js';
 import type { Sale } from '../sale.js';
 import { ArmJob } from './arm.job.js';
 

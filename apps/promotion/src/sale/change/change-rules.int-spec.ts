@@ -1,6 +1,6 @@
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import { callOf } from '@floodgate/platform/testing';
-import { approver, merchant, PromotionFixture } from '../../support/promotion.fixture.js';
+import { approver, merchant, PromotionFixture } from '../../support/promotion-fixture.js';
 
 let at: PromotionFixture;
 beforeAll(async () => {

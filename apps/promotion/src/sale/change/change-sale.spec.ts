@@ -11,10 +11,10 @@ import {
 } from '@floodgate/contracts';
 import { editSale } from '../draft/edit-sale.js';
 import type { FieldChange, Sale } from '../sale.js';
-import { draftSale } from '../../support/sale.samples.js';
-import { saleView } from '../sale.view.js';
+import { draftSale } from '../../support/sale-samples.js';
+import { saleView } from '../sale-view.js';
 import { approveProposal, leadTimeMs } from './change-sale.js';
-import { nameOf } from './proposal.view.js';
+import { nameOf } from './proposal-view.js';
 
 type Field = FieldChange['field'];
 const merchant: Actor = { accountId: 'merchant-1', roles: ['merchant'] };

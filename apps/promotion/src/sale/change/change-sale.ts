@@ -24,7 +24,7 @@ import { patchedContent } from '../draft/sale-input.js';
 import type { FieldChange, Sale, SaleItem } from '../sale.js';
 import { decidesAlone, isAuthor, type CheckedActor } from '../second-person.js';
 import { applied, changedFields } from './changed-fields.js';
-import { nameOf } from './proposal.view.js';
+import { nameOf } from './proposal-view.js';
 import { regroupingError } from './regrouped-variants.js';
 import { worseForEntrants } from './worse-for-entrants.js';
 

@@ -1,7 +1,7 @@
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import type { ResponseOf, SaleView } from '@floodgate/contracts';
 import { callOf } from '@floodgate/platform/testing';
-import { approver, merchant, PromotionFixture } from '../../support/promotion.fixture.js';
+import { approver, merchant, PromotionFixture } from '../../support/promotion-fixture.js';
 
 let at: PromotionFixture;
 beforeAll(async () => {

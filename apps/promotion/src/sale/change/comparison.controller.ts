@@ -5,8 +5,8 @@ import { AuditLogStore } from '../../audit-log/audit-log.store.js';
 import { notFound } from '../draft/edit-sale.js';
 import type { Sale } from '../sale.js';
 import { SaleStore } from '../sale.store.js';
-import { maySee } from '../sale.transitions.js';
-import { differences } from './proposal.view.js';
+import { maySee } from '../sale-transitions.js';
+import { differences } from './proposal-view.js';
 
 /** An approver reads no more of them, and the response must fit into a message. */
 const changesMax = 1_000;

@@ -2,7 +2,7 @@ import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import { accept } from '@floodgate/contracts';
 import { Database } from '@floodgate/platform';
 import { eventually } from '@floodgate/platform/testing';
-import { approver, fromNow, merchant, minuteMs, PromotionFixture } from '../../support/promotion.fixture.js';
+import { approver, fromNow, merchant, minuteMs, PromotionFixture } from '../../support/promotion-fixture.js';
 import { soundFacts } from '../../support/sound-facts.js';
 import { ArmJob } from '../arming/arm.job.js';
 

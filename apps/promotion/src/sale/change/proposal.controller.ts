@@ -4,10 +4,10 @@ import { Controller, Inject } from '@nestjs/common';
 import { SelfPublisherStore } from '../self-publisher.store.js';
 import { notFound } from '../draft/edit-sale.js';
 import type { Sale } from '../sale.js';
-import { lanesMaxToken, withLanes } from '../sale.lanes.js';
+import { lanesMaxToken, withLanes } from '../sale-lanes.js';
 import { SaleStore } from '../sale.store.js';
-import { isOwner, maySee } from '../sale.transitions.js';
-import { saleView } from '../sale.view.js';
+import { isOwner, maySee } from '../sale-transitions.js';
+import { saleView } from '../sale-view.js';
 import { decidesAlone, type CheckedActor } from '../second-person.js';
 import { approveProposal, nothingProposed } from './change-sale.js';
 

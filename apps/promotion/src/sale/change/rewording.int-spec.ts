@@ -2,8 +2,8 @@ import { Database } from '@floodgate/platform';
 import { callOf, eventually, runStatements } from '@floodgate/platform/testing';
 import { afterAll, beforeAll, expect, it } from '@jest/globals';
 import { announceOffers } from '../../migrations/1776000076103-announce-offers.migration.js';
-import { merchant, PromotionFixture } from '../../support/promotion.fixture.js';
-import { saleInput } from '../../support/sale.samples.js';
+import { merchant, PromotionFixture } from '../../support/promotion-fixture.js';
+import { saleInput } from '../../support/sale-samples.js';
 
 let at: PromotionFixture;
 beforeAll(async () => {

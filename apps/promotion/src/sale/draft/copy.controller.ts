@@ -3,7 +3,7 @@ import { Answers } from '@floodgate/platform';
 import { Controller } from '@nestjs/common';
 import { keyedRequest } from '../keyed-request.js';
 import { SaleStore } from '../sale.store.js';
-import { isOwner } from '../sale.transitions.js';
+import { isOwner } from '../sale-transitions.js';
 import { notAMerchant } from './draft.controller.js';
 import { notFound } from './edit-sale.js';
 import { LostData } from './lost-data.js';

@@ -2,9 +2,9 @@ import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import type { ResponseOf, SaleAction, SaleView } from '@floodgate/contracts';
 import { Database } from '@floodgate/platform';
 import { callOf, eventually } from '@floodgate/platform/testing';
-import { approver, fromNow, merchant, minuteMs, operator, PromotionFixture } from '../../support/promotion.fixture.js';
+import { approver, fromNow, merchant, minuteMs, operator, PromotionFixture } from '../../support/promotion-fixture.js';
 import { auditEntriesAbout } from '../../support/audit-entries-about.js';
-import { saleInput } from '../../support/sale.samples.js';
+import { saleInput } from '../../support/sale-samples.js';
 import { soundFacts } from '../../support/sound-facts.js';
 
 let at: PromotionFixture;

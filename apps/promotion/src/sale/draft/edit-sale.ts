@@ -13,7 +13,7 @@ import {
 } from '@floodgate/contracts';
 import { changeSale } from '../change/change-sale.js';
 import type { Sale } from '../sale.js';
-import { isOwner } from '../sale.transitions.js';
+import { isOwner } from '../sale-transitions.js';
 import { withFormerTitles } from '../variants.js';
 import { keepHiddenAudience } from './hidden-audience.js';
 import { numberItems } from './item-numbers.js';

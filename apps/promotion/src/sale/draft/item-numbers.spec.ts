@@ -1,5 +1,5 @@
 import { describe, expect, it } from '@jest/globals';
-import { draftSale } from '../../support/sale.samples.js';
+import { draftSale } from '../../support/sale-samples.js';
 import { numberItems } from './item-numbers.js';
 
 const item = (skuId: string) => ({ ...draftSale().items[0]!, skuId });

@@ -1,6 +1,6 @@
 import { Injectable } from '@nestjs/common';
 import { because, type Cause, type SaleWarning } from '@floodgate/contracts';
-import { AudienceMembers } from '../audience.members.js';
+import { AudienceMembers } from '../audience-members.js';
 import { warningOf } from '../preflight/check-rows.js';
 import { placeOf } from '../preflight/item-names.js';
 import { idOfItem, type Sale } from '../sale.js';

@@ -1,8 +1,8 @@
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import type { ResponseOf } from '@floodgate/contracts';
 import { Database, Jobs } from '@floodgate/platform';
-import { fromNow, merchant, minuteMs, PromotionFixture } from '../../support/promotion.fixture.js';
-import { saleInput } from '../../support/sale.samples.js';
+import { fromNow, merchant, minuteMs, PromotionFixture } from '../../support/promotion-fixture.js';
+import { saleInput } from '../../support/sale-samples.js';
 
 let at: PromotionFixture;
 beforeAll(async () => {

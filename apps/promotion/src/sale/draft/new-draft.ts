@@ -11,7 +11,7 @@ import {
 import { pictureWarnings } from '../pictures.js';
 import type { Sale, SaleContent } from '../sale.js';
 import { newSaleId } from '../sale-id.js';
-import { saleView } from '../sale.view.js';
+import { saleView } from '../sale-view.js';
 import { numberItems } from './item-numbers.js';
 import { inputOf, readSalePatch } from './sale-input.js';
 

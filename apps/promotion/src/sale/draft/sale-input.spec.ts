@@ -1,8 +1,8 @@
 import { describe, expect, it } from '@jest/globals';
 import { inputOf, readSaleInput, readSalePatch } from './sale-input.js';
 import type { SaleContent } from '../sale.js';
-import { saleInputSchema } from './sale-input.schema.js';
-import { draftSale, saleInput } from '../../support/sale.samples.js';
+import { saleInputSchema } from './sale-input-schema.js';
+import { draftSale, saleInput } from '../../support/sale-samples.js';
 
 const merchant = 'merchant-1';
 const errorsOf = (raw: unknown): string[] => {

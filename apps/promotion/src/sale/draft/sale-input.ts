@@ -16,10 +16,10 @@ import {
   type Why,
 } from '@floodgate/contracts';
 import { z } from 'zod';
-import { saleInputSchema, type InputError, type SaleInput } from './sale-input.schema.js';
+import { saleInputSchema, type InputError, type SaleInput } from './sale-input-schema.js';
 import { errorsOf } from './schema-errors.js';
 import type { Sale, SaleContent } from '../sale.js';
-import { termsOf } from '../sale.view.js';
+import { termsOf } from '../sale-view.js';
 import { saleErrors } from '../validation/sale-errors.js';
 import { titleOf } from '../variants.js';
 import { movedTime, moveWaves } from '../waves.js';

@@ -1,6 +1,6 @@
 import { because, fieldError, type Cause, type PlainReason } from '@floodgate/contracts';
 import type { z } from 'zod';
-import type { InputError } from './sale-input.schema.js';
+import type { InputError } from './sale-input-schema.js';
 
 /** An issue of a zod schema as errors of the API. The message stays zod's own, because released versions have sent it. */
 export function errorsOf(issue: z.core.$ZodIssue): InputError[] {

@@ -1,5 +1,5 @@
 import { describe, expect, it } from '@jest/globals';
-import { draftSale, saleInput } from '../../support/sale.samples.js';
+import { draftSale, saleInput } from '../../support/sale-samples.js';
 import { addressWarning, taxWarning } from '../preflight/delivery-checks.js';
 import { unpayable } from '../preflight/payable-prices.js';
 import { inputOf, readSaleInput, readSalePatch } from './sale-input.js';

@@ -15,7 +15,7 @@ import { Controller } from '@nestjs/common';
 import { notFound } from '../draft/edit-sale.js';
 import { idOfItem, type Sale } from '../sale.js';
 import { SaleStore } from '../sale.store.js';
-import { maySee } from '../sale.transitions.js';
+import { maySee } from '../sale-transitions.js';
 
 const salesMax = 100;
 

@@ -1,6 +1,6 @@
 import { findingsOf, worstResult, type Finding } from '@floodgate/contracts';
 import { expect, it } from '@jest/globals';
-import { draftSale } from '../../support/sale.samples.js';
+import { draftSale } from '../../support/sale-samples.js';
 import { soundFacts } from '../../support/sound-facts.js';
 import { preflight, visibleChecks } from './preflight.js';
 

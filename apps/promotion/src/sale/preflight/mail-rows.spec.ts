@@ -1,5 +1,5 @@
 import { expect, it } from '@jest/globals';
-import { draftSale } from '../../support/sale.samples.js';
+import { draftSale } from '../../support/sale-samples.js';
 import { soundFacts } from '../../support/sound-facts.js';
 import type { Sale } from '../sale.js';
 import type { MailFacts } from './mail-rows.js';

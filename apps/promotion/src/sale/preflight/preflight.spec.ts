@@ -1,11 +1,11 @@
 import { describe, expect, it } from '@jest/globals';
 import { checkReasons } from '@floodgate/contracts';
 import { soundFacts } from '../../support/sound-facts.js';
-import { checks } from './preflight.checks.js';
+import { checks } from './preflight-checks.js';
 import { preflight, warnings } from './preflight.js';
-import { errors } from '../../support/preflight.samples.js';
+import { errors } from '../../support/preflight-samples.js';
 import type { Sale } from '../sale.js';
-import { draftSale } from '../../support/sale.samples.js';
+import { draftSale } from '../../support/sale-samples.js';
 
 const beforeMs = Date.UTC(2026, 10, 26);
 const failing = (sale: Sale, facts = soundFacts(sale), nowMs = beforeMs) =>

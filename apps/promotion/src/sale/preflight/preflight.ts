@@ -5,8 +5,8 @@ import { alertsRow } from './alerts-row.js';
 import { failedRow, passedRow, warningOf } from './check-rows.js';
 import { doctorRow } from './doctor-row.js';
 import { mailRows } from './mail-rows.js';
-import { checks, type Check } from './preflight.checks.js';
-import type { Facts, SaleFacts } from './preflight.facts.js';
+import { checks, type Check } from './preflight-checks.js';
+import type { Facts, SaleFacts } from './preflight-facts.js';
 import type { Sale } from '../sale.js';
 
 /** The results of these checks, in their order. */

@@ -1,6 +1,6 @@
 import { describe, expect, it } from '@jest/globals';
 import type { LastProviderCheck } from '@floodgate/contracts';
-import { draftSale } from '../../support/sale.samples.js';
+import { draftSale } from '../../support/sale-samples.js';
 import { soundFacts } from '../../support/sound-facts.js';
 import { armError, preflight, warnings } from './preflight.js';
 

@@ -1,8 +1,8 @@
 import { because, isRaffle, roundOfRaffle, type DrawTerms, type RaffleDoubts, type Why } from '@floodgate/contracts';
 import { isoTime } from '@floodgate/platform';
 import type { Sale } from '../sale.js';
-import { unpublished } from '../sale.rows.js';
-import type { Facts } from './preflight.facts.js';
+import { unpublished } from '../sale-rows.js';
+import type { Facts } from './preflight-facts.js';
 
 /** A raffle that is armed after the closing of its list could get no entry. One that ends before its round could not be drawn. */
 export function raffleError(sale: Sale, { draw }: Facts, nowMs: number): Why | null {

@@ -11,7 +11,7 @@ import { Answers } from '@floodgate/platform';
 import { Controller } from '@nestjs/common';
 import type { Sale } from '../sale.js';
 import { SaleStore } from '../sale.store.js';
-import { saleView } from '../sale.view.js';
+import { saleView } from '../sale-view.js';
 
 const productsMax = 10;
 /** A search reads no more than this, so that a word without a match cannot keep the service busy. */

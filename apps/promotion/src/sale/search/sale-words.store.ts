@@ -4,7 +4,7 @@ import { foundMax, isRehearsalSql } from '@floodgate/contracts';
 import { Database, Job, searchQuery, searchWords, type Transaction } from '@floodgate/platform';
 import type { Sale } from '../sale.js';
 import { SaleEntity } from '../sale.entity.js';
-import { publicState, saleOf, type SaleRepository } from '../sale.rows.js';
+import { publicState, saleOf, type SaleRepository } from '../sale-rows.js';
 
 /** Postgres accepts less than a megabyte of words. In a sale with more, the last items are found only by the words of earlier ones. */
 const wordsLengthMax = 250_000;

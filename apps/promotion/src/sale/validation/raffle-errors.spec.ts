@@ -2,7 +2,7 @@ import type { DrawTerms } from '@floodgate/contracts';
 import { describe, expect, it } from '@jest/globals';
 import type { Actor } from '@floodgate/contracts';
 import { copySale } from '../../rehearsal/copy-sale.js';
-import { draftSale } from '../../support/sale.samples.js';
+import { draftSale } from '../../support/sale-samples.js';
 import { soundDrawTerms, soundFacts } from '../../support/sound-facts.js';
 import { editSale } from '../draft/edit-sale.js';
 import { copiedContent } from '../draft/new-draft.js';

@@ -8,7 +8,7 @@ import {
   type Cause,
   type Term,
 } from '@floodgate/contracts';
-import type { InputError, SaleInput } from '../draft/sale-input.schema.js';
+import type { InputError, SaleInput } from '../draft/sale-input-schema.js';
 
 /** The rules of a raffle. In it, the draw alone decides who gets a unit. */
 export function raffleErrors(sale: Partial<SaleInput>, isSession: boolean): InputError[] {

@@ -1,6 +1,6 @@
 import { apiName, because, correctedCountry, fieldError, namesOf, saleTerms } from '@floodgate/contracts';
 import { isoTime } from '@floodgate/platform';
-import type { InputError, SaleInput } from '../draft/sale-input.schema.js';
+import type { InputError, SaleInput } from '../draft/sale-input-schema.js';
 import type { Sale } from '../sale.js';
 import { variantErrors } from '../variants.js';
 import { waveErrors } from '../waves.js';

@@ -1,11 +1,11 @@
 import { describe, expect, it } from '@jest/globals';
 import type { Actor, Outcome } from '@floodgate/contracts';
-import { draftSale } from '../../support/sale.samples.js';
+import { draftSale } from '../../support/sale-samples.js';
 import { approveProposal } from '../change/change-sale.js';
 import { editSale } from '../draft/edit-sale.js';
 import { copiedContent } from '../draft/new-draft.js';
 import type { Sale } from '../sale.js';
-import { saleView } from '../sale.view.js';
+import { saleView } from '../sale-view.js';
 import { validateSale } from './validate-sale.js';
 
 const merchant: Actor = { accountId: 'merchant-1', roles: ['merchant'] };

@@ -1,7 +1,7 @@
 import { because, refuse, saleStateAt, saleTerms, type Refusal, type StoredSaleState } from '@floodgate/contracts';
 import { applied } from '../change/changed-fields.js';
 import { inputOf, invalid } from '../draft/sale-input.js';
-import type { InputError } from '../draft/sale-input.schema.js';
+import type { InputError } from '../draft/sale-input-schema.js';
 import { currencyOf, type Sale } from '../sale.js';
 import { saleErrors } from './sale-errors.js';
 

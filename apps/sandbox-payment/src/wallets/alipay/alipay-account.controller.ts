@@ -1,7 +1,7 @@
 import { Body, Controller, HttpCode, Put, UseGuards } from '@nestjs/common';
 import type { z } from 'zod';
 import { ApiKeyGuard } from '../../provider-api/api-key.guard.js';
-import { accountSchema, AlipayAccount } from './alipay.account.js';
+import { accountSchema, AlipayAccount } from './alipay-account.js';
 
 /** Lets tests change what a merchant sets up at Alipay. Settings that are missing in the body get their defaults. */
 @Controller('v1/alipay-account')

@@ -10,8 +10,8 @@ import {
 } from '@nestjs/common';
 import { CheckoutUrls } from '../../checkout/checkout-urls.js';
 import { ProblemPageFilter } from '../../checkout/problem-page.filter.js';
-import { AlipayAccount } from './alipay.account.js';
-import { AlipayTrades, type PageRequest } from './alipay.trades.js';
+import { AlipayAccount } from './alipay-account.js';
+import { AlipayTrades, type PageRequest } from './alipay-trades.js';
 
 type Form = Record<string, string>;
 

@@ -1,8 +1,8 @@
 import { Body, Controller, HttpCode, Post, Query, Res } from '@nestjs/common';
 import type { FastifyReply } from 'fastify';
-import { AlipayAccount } from './alipay.account.js';
-import { AlipayMethods, type MethodResponse } from './alipay.methods.js';
-import { AlipaySigner } from './alipay.signer.js';
+import { AlipayAccount } from './alipay-account.js';
+import { AlipayMethods, type MethodResponse } from './alipay-methods.js';
+import { AlipaySigner } from './alipay-signer.js';
 import { inGbk } from './gbk.js';
 
 type Form = Record<string, string>;

@@ -1,5 +1,5 @@
 import { afterAll, beforeAll, beforeEach, describe, expect, it } from '@jest/globals';
-import { BeaconServer, signedRound, testChain } from '../../support/beacon.server.js';
+import { BeaconServer, signedRound, testChain } from '../../support/beacon-server.js';
 import { BeaconClient } from './beacon.client.js';
 
 let [first, second]: BeaconServer[] = [];

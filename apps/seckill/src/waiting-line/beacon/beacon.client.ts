@@ -2,7 +2,7 @@ import { createHash } from 'node:crypto';
 import { roundFrom, type BeaconRound, type NamedRound } from '@floodgate/contracts';
 import { createLogger, errorText, OutboundClient } from '@floodgate/platform';
 import { z } from 'zod';
-import { isSigned, type BeaconChain } from './beacon.chain.js';
+import { isSigned, type BeaconChain } from './beacon-chain.js';
 
 /**
  * The time from the closing of the list of buyers to the round. If a process crashes while it closes the list, another process can still do

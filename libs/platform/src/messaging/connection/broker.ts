@@ -1,6 +1,6 @@
 import { Injectable } from '@nestjs/common';
-import { AmqpConnection } from './amqp.connection.js';
-import { BrokerNames } from './topology.declaration.js';
+import { AmqpConnection } from './amqp-connection.js';
+import { BrokerNames } from './topology-declaration.js';
 
 export interface MessagingOptions {
   url: string;

@@ -1,9 +1,9 @@
 import { randomUUID } from 'node:crypto';
 import { afterEach, beforeEach, describe, expect, it } from '@jest/globals';
 import { eventually } from '../../support/eventually.js';
-import { testUrl, withChannel } from '../../support/messaging.harness.js';
-import { TcpProxy } from '../../support/tcp.proxy.js';
-import { AmqpConnection, deadLinkMs } from './amqp.connection.js';
+import { testUrl, withChannel } from '../../support/messaging-harness.js';
+import { TcpProxy } from '../../support/tcp-proxy.js';
+import { AmqpConnection, deadLinkMs } from './amqp-connection.js';
 
 describe('a link that carries no more data', () => {
   const proxy = new TcpProxy(new URL(testUrl('TEST_AMQP_URL')));

@@ -1,8 +1,8 @@
 import type { Socket } from 'node:net';
 import { expect, it, jest } from '@jest/globals';
 import { eventually } from '../../support/eventually.js';
-import { testUrl } from '../../support/messaging.harness.js';
-import { AmqpConnection } from './amqp.connection.js';
+import { testUrl } from '../../support/messaging-harness.js';
+import { AmqpConnection } from './amqp-connection.js';
 
 // Without this, everything would still work, only with more CPU time. So no other test would fail.
 it('a connection to the broker sends the messages of one callback in one system call', async () => {

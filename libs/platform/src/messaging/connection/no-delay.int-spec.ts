@@ -3,8 +3,8 @@ import { connect, type Socket } from 'node:net';
 import amqp, { type ChannelModel } from 'amqplib';
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import { eventually } from '../../support/eventually.js';
-import { testUrl } from '../../support/messaging.harness.js';
-import { AmqpConnection } from './amqp.connection.js';
+import { testUrl } from '../../support/messaging-harness.js';
+import { AmqpConnection } from './amqp-connection.js';
 
 interface Handle {
   setNoDelay: (this: Handle, on: boolean) => number;

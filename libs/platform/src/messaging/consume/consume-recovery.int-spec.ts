@@ -1,7 +1,7 @@
 import type { QueueName } from '@floodgate/contracts';
 import { Controller } from '@nestjs/common';
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it } from '@jest/globals';
-import { borrowNamespace, type BorrowedNamespace } from '../../support/borrowed.namespace.js';
+import { borrowNamespace, type BorrowedNamespace } from '../../support/borrowed-namespace.js';
 import { eventually, gate } from '../../support/eventually.js';
 import {
   MessagingHarness,
@@ -10,13 +10,13 @@ import {
   placeOrder,
   testUrl,
   withChannel,
-} from '../../support/messaging.harness.js';
-import { TcpProxy } from '../../support/tcp.proxy.js';
+} from '../../support/messaging-harness.js';
+import { TcpProxy } from '../../support/tcp-proxy.js';
 import { Broker } from '../connection/broker.js';
-import { ConsumerWatchdog } from './consumer.watchdog.js';
-import { Consume, type DeliveryOf } from './handler.decorators.js';
+import { ConsumerWatchdog } from './consumer-watchdog.js';
+import { Consume, type DeliveryOf } from './handler-decorators.js';
 import { QueueConsumer } from './queue.consumer.js';
-import { QueueInspector } from './queue.inspector.js';
+import { QueueInspector } from './queue-inspector.js';
 
 let onLoaded: (epoch: number) => Promise<void>;
 let onPlaced: (batch: DeliveryOf<'order.place-order'>[]) => Promise<void>;

@@ -3,7 +3,7 @@ import { queues, type QueueName } from '@floodgate/contracts';
 import { Controller } from '@nestjs/common';
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it } from '@jest/globals';
 import { InfrastructureError, PermanentError, SplitError } from '../../errors.js';
-import { borrowNamespace, type BorrowedNamespace } from '../../support/borrowed.namespace.js';
+import { borrowNamespace, type BorrowedNamespace } from '../../support/borrowed-namespace.js';
 import { eventually, gate } from '../../support/eventually.js';
 import {
   MessagingHarness,
@@ -11,11 +11,11 @@ import {
   laneLoaded,
   placeOrder,
   withChannel,
-} from '../../support/messaging.harness.js';
+} from '../../support/messaging-harness.js';
 import { currentWork, wholeOf, workFor } from '../../telemetry/work.js';
-import { ConsumerProbes } from './consumer.probes.js';
+import { ConsumerProbes } from './consumer-probes.js';
 import { readDeadLetter, type DeadLetter } from '../failed/dead-letters.js';
-import { Consume, type DeliveryOf, type Verdict } from './handler.decorators.js';
+import { Consume, type DeliveryOf, type Verdict } from './handler-decorators.js';
 
 type Loaded = DeliveryOf<'order.note-loaded'>;
 type Placed = DeliveryOf<'order.place-order'>;

@@ -2,10 +2,10 @@ import type { StockUpdate } from '@floodgate/contracts';
 import { Controller } from '@nestjs/common';
 import { afterAll, beforeAll, beforeEach, describe, expect, it } from '@jest/globals';
 import { PermanentError } from '../../errors.js';
-import { borrowNamespace, type BorrowedNamespace } from '../../support/borrowed.namespace.js';
+import { borrowNamespace, type BorrowedNamespace } from '../../support/borrowed-namespace.js';
 import { eventually } from '../../support/eventually.js';
-import { MessagingHarness, laneLoaded, testUrl, withChannel } from '../../support/messaging.harness.js';
-import { TcpProxy } from '../../support/tcp.proxy.js';
+import { MessagingHarness, laneLoaded, testUrl, withChannel } from '../../support/messaging-harness.js';
+import { TcpProxy } from '../../support/tcp-proxy.js';
 import type { DeadLetter } from '../failed/dead-letters.js';
 import {
   Consume,
@@ -14,7 +14,7 @@ import {
   ConsumeInstance,
   type DeliveryOf,
   type InstanceDeliveryOf,
-} from './handler.decorators.js';
+} from './handler-decorators.js';
 
 let events: InstanceDeliveryOf<'gateway.events'>[];
 let stockUpdates: StockUpdate[];

@@ -5,9 +5,9 @@ import type { Channel, ConsumeMessage } from 'amqplib';
 import { backOffDelay } from '../../back-off.js';
 import { pauseBetweenBatchesMs } from '../../batching/pause-between-batches.js';
 import { errorText } from '../../errors.js';
-import type { AmqpConnection } from '../connection/amqp.connection.js';
-import { KeptChannel } from '../connection/kept.channel.js';
-import { queueRestMs } from '../connection/topology.declaration.js';
+import type { AmqpConnection } from '../connection/amqp-connection.js';
+import { KeptChannel } from '../connection/kept-channel.js';
+import { queueRestMs } from '../connection/topology-declaration.js';
 
 const pauseMs = { min: 250, max: 5_000 };
 

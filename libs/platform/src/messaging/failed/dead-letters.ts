@@ -8,7 +8,7 @@ import {
   originOf,
   type Delivery,
   type Envelope,
-} from '../message.codec.js';
+} from '../message-codec.js';
 
 /** A message that could not be processed. `body` is kept as it came, even if it cannot be read. */
 export interface DeadLetter {

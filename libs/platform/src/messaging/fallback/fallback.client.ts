@@ -1,7 +1,7 @@
 import { Agent, request } from 'node:http';
 import { RequestError } from '../../errors.js';
 import { fallbackCalls } from '../../telemetry/metrics.js';
-import { callBytesMax, fallbackPath, type Call, type CallCipher, type Reply } from './fallback.call.js';
+import { callBytesMax, fallbackPath, type Call, type CallCipher, type Reply } from './fallback-call.js';
 
 /** Per service. Further calls wait for a connection, within their time-out. */
 const connectionsMax = 512;

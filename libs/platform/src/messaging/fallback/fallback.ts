@@ -15,9 +15,9 @@ import { errorText, PublishError, RequestError } from '../../errors.js';
 import { brokerAwaySeconds, messageTransport } from '../../telemetry/metrics.js';
 import { workHeaders } from '../../telemetry/work.js';
 import type { Broker, MessagingOptions } from '../connection/broker.js';
-import type { Envelope } from '../message.codec.js';
-import { BrokerWatch } from './broker.watch.js';
-import { CallCipher, unknownRequest } from './fallback.call.js';
+import type { Envelope } from '../message-codec.js';
+import { BrokerWatch } from './broker-watch.js';
+import { CallCipher, unknownRequest } from './fallback-call.js';
 import { FallbackClient } from './fallback.client.js';
 
 const transports = ['broker', 'http', 'none'] as const;

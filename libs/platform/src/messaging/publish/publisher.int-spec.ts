@@ -1,6 +1,6 @@
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it } from '@jest/globals';
 import { PublishError } from '../../errors.js';
-import { LostConfirms, blockedFrame, unblockedFrame } from '../../support/broker.frames.js';
+import { LostConfirms, blockedFrame, unblockedFrame } from '../../support/broker-frames.js';
 import { eventually } from '../../support/eventually.js';
 import {
   MessagingHarness,
@@ -9,9 +9,9 @@ import {
   placeOrder,
   testUrl,
   withChannel,
-} from '../../support/messaging.harness.js';
-import { TcpProxy } from '../../support/tcp.proxy.js';
-import { ConfirmedPublisher } from './confirmed.publisher.js';
+} from '../../support/messaging-harness.js';
+import { TcpProxy } from '../../support/tcp-proxy.js';
+import { ConfirmedPublisher } from './confirmed-publisher.js';
 
 describe('Publisher', () => {
   const proxy = new TcpProxy(new URL(testUrl('TEST_AMQP_URL')));

@@ -12,11 +12,11 @@ import { published, publisherState } from '../../telemetry/metrics.js';
 import { resumed, traced } from '../../telemetry/trace.js';
 import { workHeaders } from '../../telemetry/work.js';
 import { Broker } from '../connection/broker.js';
-import { ConfirmedPublisher, publishTimeoutMs } from './confirmed.publisher.js';
+import { ConfirmedPublisher, publishTimeoutMs } from './confirmed-publisher.js';
 import { replayProperties, type ReplayableDeadLetter } from '../failed/dead-letters.js';
 import { Fallback, isWholeByHttp } from '../fallback/fallback.js';
-import { KeptChannel } from '../connection/kept.channel.js';
-import { encodeBody, messageProperties } from '../message.codec.js';
+import { KeptChannel } from '../connection/kept-channel.js';
+import { encodeBody, messageProperties } from '../message-codec.js';
 
 export interface PublishOptions {
   /** Must be the same when the same message is published again. Random by default. */

@@ -18,8 +18,8 @@ import { Bundles, bundleType, partsOf, type BundledReply, type BundledRequest } 
 import { readReply, type ReplyBody } from './reply.js';
 import { Broker } from '../connection/broker.js';
 import { Fallback } from '../fallback/fallback.js';
-import { KeptChannel } from '../connection/kept.channel.js';
-import { declareExchanges } from '../connection/topology.declaration.js';
+import { KeptChannel } from '../connection/kept-channel.js';
+import { declareExchanges } from '../connection/topology-declaration.js';
 
 const requestTimeoutMs = 3_000;
 const pendingMax = 10_000;

@@ -3,16 +3,16 @@ import { Controller } from '@nestjs/common';
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it } from '@jest/globals';
 import { connect } from 'amqplib';
 import { RequestError } from '../../errors.js';
-import { borrowNamespace, type BorrowedNamespace } from '../../support/borrowed.namespace.js';
+import { borrowNamespace, type BorrowedNamespace } from '../../support/borrowed-namespace.js';
 import { eventually, gate } from '../../support/eventually.js';
-import { MessagingHarness, testUrl } from '../../support/messaging.harness.js';
-import { TcpProxy } from '../../support/tcp.proxy.js';
+import { MessagingHarness, testUrl } from '../../support/messaging-harness.js';
+import { TcpProxy } from '../../support/tcp-proxy.js';
 import { currentWork, wholeOf, workFor } from '../../telemetry/work.js';
-import { BrokerNames, declareRequestQueue } from '../connection/topology.declaration.js';
-import { Answers } from '../consume/handler.decorators.js';
+import { BrokerNames, declareRequestQueue } from '../connection/topology-declaration.js';
+import { Answers } from '../consume/handler-decorators.js';
 import { bundleType, partsOf } from './bundles.js';
 import { presence } from './request.client.js';
-import { encode, sendReply } from './request.responder.js';
+import { encode, sendReply } from './request-responder.js';
 
 let onCount: () => Promise<unknown>;
 

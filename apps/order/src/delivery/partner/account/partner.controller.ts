@@ -13,7 +13,7 @@ import { Answers, Database, isoTime, OutboundClient, type Transaction } from '@f
 import { Controller } from '@nestjs/common';
 import { AdminActs } from '../../../common/admin-acts.js';
 import { dialects } from '../dialect/dialects.js';
-import { bothValidMs, newSecret } from './partner.secrets.js';
+import { bothValidMs, newSecret } from './partner-secrets.js';
 import { PartnerStore, type Partner } from './partner.store.js';
 import { addSettlementTasks } from './unsettled.js';
 

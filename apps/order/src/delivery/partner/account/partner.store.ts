@@ -3,7 +3,7 @@ import { Batcher, Database, serverTime, texts, type SealedText, type Transaction
 import { Injectable } from '@nestjs/common';
 import { InjectRepository } from '@nestjs/typeorm';
 import { IsNull, Not, type Repository } from 'typeorm';
-import { PartnerSecrets, type Secrets } from './partner.secrets.js';
+import { PartnerSecrets, type Secrets } from './partner-secrets.js';
 import { warningOf } from './unsettled.js';
 import { PartnerEntity } from './partner.entity.js';
 

@@ -2,7 +2,7 @@ import { createHash } from 'node:crypto';
 import { Database, errorText } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
 import type { PartnerApi, Token, Tokens } from '../dialect/dialect.js';
-import { PartnerSecrets } from './partner.secrets.js';
+import { PartnerSecrets } from './partner-secrets.js';
 
 /** The least time between two fetches for one app. It is longer than a fetch can take, so it is also the lease of the fetch. */
 const pauseSeconds = 10;

@@ -1,7 +1,7 @@
 import { refuse, type ResponseOf, type RequestOf, type Outcome, type View } from '@floodgate/contracts';
 import { Answers } from '@floodgate/platform';
 import { Controller } from '@nestjs/common';
-import { validSecrets } from '../account/partner.secrets.js';
+import { validSecrets } from '../account/partner-secrets.js';
 import { PartnerStore, type Partner } from '../account/partner.store.js';
 import type { Dialect, PartnerRequest } from '../dialect/dialect.js';
 import { dialects } from '../dialect/dialects.js';

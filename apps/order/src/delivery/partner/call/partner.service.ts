@@ -1,11 +1,11 @@
 import { accept, because, refuse, type Outcome, type View } from '@floodgate/contracts';
 import { Injectable } from '@nestjs/common';
-import { noSuchOrder } from '../../../purchase/order/order.row.js';
+import { noSuchOrder } from '../../../purchase/order/order-row.js';
 import type { Partner } from '../account/partner.store.js';
 import type { OrderCall, PartnerCall, RefundCall } from '../dialect/dialect.js';
-import { LaneWriter } from '../order/lane.writer.js';
+import { LaneWriter } from '../order/lane-writer.js';
 import { OfferStore, type Placed } from '../order/offer.store.js';
-import { OrderDriver } from '../order/order.driver.js';
+import { OrderDriver } from '../order/order-driver.js';
 import { viewOf, type PartnerOrder } from '../order/partner-order.js';
 import { PartnerOrderStore, type NewOrder } from '../order/partner-order.store.js';
 import { PartnerTaskStore } from '../order/partner-task.store.js';

@@ -3,7 +3,7 @@ import { texts } from '@floodgate/platform';
 import type { OutsideMoney } from '../../../payment/money-records/outside-money.store.js';
 import type { PaymentMoney } from '../../../purchase/money/payment-money.js';
 import type { PaymentState } from '../../../purchase/money/payment-states.js';
-import type { OrderState } from '../../../purchase/order/order.transitions.js';
+import type { OrderState } from '../../../purchase/order/order-transitions.js';
 
 export interface OrderKey {
   partner: string;

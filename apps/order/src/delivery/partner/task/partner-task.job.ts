@@ -1,10 +1,10 @@
 import { errorText, Job } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
 import { PartnerStore } from '../account/partner.store.js';
-import { OrderDriver } from '../order/order.driver.js';
+import { OrderDriver } from '../order/order-driver.js';
 import { PartnerOrderStore } from '../order/partner-order.store.js';
 import { PartnerTaskStore, type PartnerTask } from '../order/partner-task.store.js';
-import { PartnerReporter } from './partner.reporter.js';
+import { PartnerReporter } from './partner-reporter.js';
 
 const driveMaxMs = 3_000;
 /** A settlement is never given up, because it is the merchant's money. After a day it needs a person, so attempts become rare. */

@@ -1,7 +1,7 @@
 import type { ItemQuantity } from '@floodgate/contracts';
 import type { Transaction } from '@floodgate/platform';
 import { among, type Declared } from '../../../purchase/order/buyer-withdrawal.js';
-import type { OrderRow } from '../../../purchase/order/order.row.js';
+import type { OrderRow } from '../../../purchase/order/order-row.js';
 
 /** What one refund does for a withdrawal. */
 interface RefundShare {

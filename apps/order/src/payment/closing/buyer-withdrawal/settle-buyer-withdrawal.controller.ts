@@ -6,8 +6,8 @@ import { IdempotencyKeyStore, type KeyScope } from '../../../purchase/idempotenc
 import { stateOfDeclared, type Declared } from '../../../purchase/order/buyer-withdrawal.js';
 import { isLive } from '../../../purchase/order/order-lines.js';
 import { readOrderLinesOf } from '../../../purchase/order/order-lines.store.js';
-import type { OrderRow } from '../../../purchase/order/order.row.js';
-import { publicState } from '../../../purchase/order/order.transitions.js';
+import type { OrderRow } from '../../../purchase/order/order-row.js';
+import { publicState } from '../../../purchase/order/order-transitions.js';
 import { quantityOf } from '../../../purchase/order/refunded-units.js';
 import { StaffOrders, type FoundOrder } from '../../../purchase/staff/staff-orders.js';
 import { moneyLeftOf, BuyerWithdrawalRefunds, type Due } from './buyer-withdrawal-refunds.js';

@@ -6,9 +6,9 @@ import { migrations } from '../../../migrations/migrations.js';
 import { recordWithdrawalRefunds } from '../../../migrations/record-withdrawal-refunds.migration.js';
 import { ShopTermsConsumer } from '../../../stock/sale/shop-terms.consumer.js';
 import { accepted } from '../../../support/accepted.js';
-import { currency } from '../../../support/order.harness.js';
+import { currency } from '../../../support/order-harness.js';
 import { paymentWebhook } from '../../../support/payment-webhook.js';
-import { merchantOf, named, VoucherHarness } from '../../../support/voucher.harness.js';
+import { merchantOf, named, VoucherHarness } from '../../../support/voucher-harness.js';
 import { PaymentWebhookHandler } from '../../race/payment-webhook-handler.js';
 
 jest.setTimeout(60_000);

@@ -2,7 +2,7 @@ import { randomUUID } from 'node:crypto';
 import { eventually } from '@floodgate/platform/testing';
 import { afterAll, afterEach, beforeAll, describe, expect, it } from '@jest/globals';
 import { lockStock } from '../../../stock/ledger/lane-stock.js';
-import { OrderHarness, type Placed } from '../../../support/order.harness.js';
+import { OrderHarness, type Placed } from '../../../support/order-harness.js';
 import { CancelOrder } from './cancel-order.js';
 
 let harness: OrderHarness;

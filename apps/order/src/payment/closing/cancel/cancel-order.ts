@@ -12,11 +12,11 @@ import {
 import { Batchers, crashPoint, Database, type LaneKey, type Transaction } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
 import { IdempotencyKeyStore, type KeyScope } from '../../../purchase/idempotency/idempotency-key.store.js';
-import type { OrderRow } from '../../../purchase/order/order.row.js';
+import type { OrderRow } from '../../../purchase/order/order-row.js';
 import { OrderStore } from '../../../purchase/order/order.store.js';
-import { publicState } from '../../../purchase/order/order.transitions.js';
+import { publicState } from '../../../purchase/order/order-transitions.js';
 import { PurchaseService } from '../../../purchase/place-order/purchase.service.js';
-import { oneAfterTheOther, OrderCloser } from '../close/order.closer.js';
+import { oneAfterTheOther, OrderCloser } from '../close/order-closer.js';
 
 type WithoutKey = Omit<RequestOf<'cancel-order'>, 'key'>;
 export type Cancelled = { replayed: boolean; cancelled: { id: string; state: string } };

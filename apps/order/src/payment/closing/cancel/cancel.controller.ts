@@ -3,7 +3,7 @@ import { ProviderUnavailableError } from '@floodgate/payment-providers';
 import { Answers } from '@floodgate/platform';
 import { Controller } from '@nestjs/common';
 import { AdminActs } from '../../../common/admin-acts.js';
-import type { OrderRow } from '../../../purchase/order/order.row.js';
+import type { OrderRow } from '../../../purchase/order/order-row.js';
 import { OrderStore } from '../../../purchase/order/order.store.js';
 import { StaffOrders } from '../../../purchase/staff/staff-orders.js';
 import { CheckPayment } from '../../check/check-payment.js';

@@ -1,7 +1,7 @@
 import type { Refusal } from '@floodgate/contracts';
 import type { Transaction } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
-import type { OrderRow } from '../../../purchase/order/order.row.js';
+import type { OrderRow } from '../../../purchase/order/order-row.js';
 import type { FoundOrder } from '../../../purchase/staff/staff-orders.js';
 import { RefundCredits } from '../../money-records/refund-credits.js';
 import { StartRefund, type StartedRefund } from './start-refund.js';

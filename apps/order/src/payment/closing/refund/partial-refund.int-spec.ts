@@ -2,9 +2,9 @@ import { randomUUID } from 'node:crypto';
 import { itemId, type Actor, type RequestOf, type SaleDocument } from '@floodgate/contracts';
 import { callOf, eventually } from '@floodgate/platform/testing';
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
-import type { Placed } from '../../../support/order.harness.js';
+import type { Placed } from '../../../support/order-harness.js';
 import { paymentWebhook } from '../../../support/payment-webhook.js';
-import { merchantOf, named, VoucherHarness } from '../../../support/voucher.harness.js';
+import { merchantOf, named, VoucherHarness } from '../../../support/voucher-harness.js';
 import { PaymentWebhookHandler } from '../../race/payment-webhook-handler.js';
 
 let vouchers: VoucherHarness;

@@ -2,8 +2,8 @@ import { randomUUID } from 'node:crypto';
 import type { RequestOf } from '@floodgate/contracts';
 import { eventually } from '@floodgate/platform/testing';
 import { afterAll, afterEach, beforeAll, describe, expect, it } from '@jest/globals';
-import type { Placed } from '../../../support/order.harness.js';
-import { merchantOf, named, VoucherHarness } from '../../../support/voucher.harness.js';
+import type { Placed } from '../../../support/order-harness.js';
+import { merchantOf, named, VoucherHarness } from '../../../support/voucher-harness.js';
 
 let vouchers: VoucherHarness;
 beforeAll(async () => {

@@ -6,8 +6,8 @@ import { eventually } from '@floodgate/platform/testing';
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import { PostgresRecordsStore } from '../../../records/reconcile/postgres-records.store.js';
 import { accepted } from '../../../support/accepted.js';
-import { currency, type OrderHarness, type Placed } from '../../../support/order.harness.js';
-import { linesOf, payOrder, SaleExportHarness, type Export } from '../../../support/sale-export.harness.js';
+import { currency, type OrderHarness, type Placed } from '../../../support/order-harness.js';
+import { linesOf, payOrder, SaleExportHarness, type Export } from '../../../support/sale-export-harness.js';
 
 let harness: SaleExportHarness;
 let at: OrderHarness;

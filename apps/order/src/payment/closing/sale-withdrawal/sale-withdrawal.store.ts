@@ -3,8 +3,8 @@ import { Database, type Transaction } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
 import { moneySql } from '../../../purchase/money/payment-money.js';
 import { liveSql } from '../../../purchase/money/payment-states.js';
-import { isRefundedByItemSql, orderLinesSql } from '../../../purchase/order/order-lines.sql.js';
-import { orderColumns, type OrderRow } from '../../../purchase/order/order.row.js';
+import { isRefundedByItemSql, orderLinesSql } from '../../../purchase/order/order-lines-sql.js';
+import { orderColumns, type OrderRow } from '../../../purchase/order/order-row.js';
 
 /** States that a withdrawal has to change: unpaid orders are closed, paid ones refunded. */
 const openStates = ['PENDING', 'STUCK', 'CLOSING', 'PAID', 'FULFILLED'] as const;

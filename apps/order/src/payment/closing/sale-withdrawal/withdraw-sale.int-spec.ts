@@ -1,6 +1,6 @@
 import { eventually } from '@floodgate/platform/testing';
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
-import { OrderHarness, type Placed } from '../../../support/order.harness.js';
+import { OrderHarness, type Placed } from '../../../support/order-harness.js';
 import { pageMax } from './withdraw-sale.job.js';
 
 let at: OrderHarness;

@@ -1,7 +1,7 @@
 import { crashPoint, createLogger, Database, isolateFailures, Job } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
-import { OrderAnnouncer } from '../../../purchase/order/order.announcer.js';
-import type { OrderRow } from '../../../purchase/order/order.row.js';
+import { OrderAnnouncer } from '../../../purchase/order/order-announcer.js';
+import type { OrderRow } from '../../../purchase/order/order-row.js';
 import { unlessLocked } from '../../../stock/ledger/lane-lock.js';
 import { lockAllLanes } from '../../../stock/ledger/lane-stock.js';
 import { WithdrawOrders } from './withdraw-orders.js';

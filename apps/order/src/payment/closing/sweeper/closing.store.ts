@@ -1,7 +1,7 @@
 import { Database, stateIs } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
 import { blockedLanes } from '../../../stock/ledger/lane-lock.js';
-import type { ClosingOrder } from '../close/order.closer.js';
+import type { ClosingOrder } from '../close/order-closer.js';
 
 export interface TakenOrder extends ClosingOrder {
   /** Attempts, including this one. */

@@ -1,8 +1,8 @@
 import { Fallback } from '@floodgate/platform';
 import { eventually, neverStopping } from '@floodgate/platform/testing';
 import { afterAll, afterEach, beforeAll, describe, expect, it, jest } from '@jest/globals';
-import { OrderHarness, type Placed } from '../../../support/order.harness.js';
-import { OrderCloser } from '../close/order.closer.js';
+import { OrderHarness, type Placed } from '../../../support/order-harness.js';
+import { OrderCloser } from '../close/order-closer.js';
 import { ClosingStore } from './closing.store.js';
 import { Sweeper } from './sweeper.js';
 

@@ -1,9 +1,9 @@
 import { BacklogGauges, backOffDelay, crashPoint, createLogger, Database, Fallback, Job } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
 import { OrderStore } from '../../../purchase/order/order.store.js';
-import { OrderCloser } from '../close/order.closer.js';
+import { OrderCloser } from '../close/order-closer.js';
 import { ClosingStore, type TakenOrder } from './closing.store.js';
-import { PaymentPauses } from './payment.pauses.js';
+import { PaymentPauses } from './payment-pauses.js';
 
 const dueMax = 500;
 const takeMax = 100;

@@ -1,11 +1,11 @@
 import { accept, refuse, type ResponseOf, type RequestOf } from '@floodgate/contracts';
 import { Answers, Database, RequestClient } from '@floodgate/platform';
 import { Controller } from '@nestjs/common';
-import { findRaffleEntries } from '../raffle-entries.sql.js';
-import { readRaffle, refuseMissing } from '../raffle.row.js';
+import { findRaffleEntries } from '../raffle-entries-sql.js';
+import { readRaffle, refuseMissing } from '../raffle-row.js';
 import { DrawSettings } from './draw-settings.js';
 import { linesOf } from './list-tree.js';
-import { proofView, winnersView } from './proof.views.js';
+import { proofView, winnersView } from './proof-views.js';
 
 /** States the terms of new draws, and gives out what the check of a raffle needs. */
 @Controller()

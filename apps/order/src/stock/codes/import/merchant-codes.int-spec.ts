@@ -1,7 +1,7 @@
 import { eventually } from '@floodgate/platform/testing';
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
-import type { Placed } from '../../../support/order.harness.js';
-import { itemOf, merchantOf, named, VoucherHarness } from '../../../support/voucher.harness.js';
+import type { Placed } from '../../../support/order-harness.js';
+import { itemOf, merchantOf, named, VoucherHarness } from '../../../support/voucher-harness.js';
 
 let vouchers: VoucherHarness;
 beforeAll(async () => {

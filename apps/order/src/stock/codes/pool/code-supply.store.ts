@@ -1,7 +1,7 @@
 import type { ResponseOf, RequestOf } from '@floodgate/contracts';
 import { Database, numbers, texts } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
-import { joinItemLanesSql } from '../../sale/item-lanes.sql.js';
+import { joinItemLanesSql } from '../../sale/item-lanes-sql.js';
 
 type ShortVoucher = ResponseOf<'find-short-vouchers'>['items'][number];
 

@@ -1,7 +1,7 @@
 import { randomUUID } from 'node:crypto';
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
-import { pools } from '../../../support/fake.pools.js';
-import { itemOf, merchantOf, named, VoucherHarness, type CodeSale } from '../../../support/voucher.harness.js';
+import { pools } from '../../../support/fake-pools.js';
+import { itemOf, merchantOf, named, VoucherHarness, type CodeSale } from '../../../support/voucher-harness.js';
 import { PassOnUnitsJob } from '../../stock-change/pass-on-units.job.js';
 
 let vouchers: VoucherHarness;

@@ -1,0 +1,90 @@
+import { writeFileSync } from 'node:fs';
+import { isRaffle } from '@floodgate/contracts';
+import { verdictEnding } from '../audit/audit-commands.js';
+import { command, type Command } from '../command/command.js';
+import { saleId } from '../command/options.js';
+import { fileFailure } from '../failure.js';
+import { taxPairs } from '../orders/tax-pairs.js';
+import { pairs, table } from '../output/table.js';
+import { releaseCounts, stages } from './report-funnel.js';
+import { printedMoneyPairs } from './report-money.js';
+import { reportPage, type ReportParts } from './report-page.js';
+import { adviceLines, itemHeads, itemRows, resultRows } from './result-text.js';
+import { readBuyerResponses } from './buyer-responses.js';
+
+/** The page and `--json` have more. */
+const itemsShown = 20;
+
+export const reportCommands: readonly Command[] = [
+  command({
+    name: 'report',
+    about: 'how a sale went; with --out as a page for a browser, with plots',
+    details: [
+      'Shows money, demand, the 20 best-selling items, and after the end what to do next time, as the console does.',
+      'The page has the first 600 seconds, the time to sell out for each item, latencies, releases by reason, and the audit. The exit codes are those of `floodgate audit`.',
+    ],
+    operation: 'auditSale',
+    parameters: [saleId],
+    options: [
+      { flags: '--out <file>', about: 'write an HTML page to this file, replacing it' },
+      {
+        flags: '--told <file>',
+        about: 'what the buyers of a scenario were told (npm start -- --report FILE): adds refusals by reason',
+      },
+    ],
+    // Writes the report. Its exit code is that of the audit, so that scripts notice a sale with errors.
+    async run({ gateway, args: [id], options: { out, told } }) {
+      const responses = told === undefined ? null : readBuyerResponses(told, id);
+      const input = { path: { id } };
+      const [sale, figures, result, audit] = await Promise.all([
+        gateway.call('getAdminSale', input),
+        gateway.call('getSaleReport', input),
+        gateway.call('getSaleResult', input),
+        gateway.call('auditSale', input),
+      ]);
+      const raffle = isRaffle(sale) ? await gateway.call('getAdminRaffle', input) : undefined;
+      const parts: ReportParts = { sale, report: figures, result, audit, responses, raffle };
+      if (out !== undefined) write(out, reportPage(parts));
+      const lines =
+        out === undefined
+          ? [...figureLines(parts), '', ...itemLines(parts)]
+          : [`${out} is written; the audit says ${audit.verdict}`];
+      const value = { sale, report: figures, result, audit, raffle, told: responses ?? undefined, out };
+      return { value, lines, ending: verdictEnding(audit.verdict) };
+    },
+  }),
+];
+
+const figureLines = ({ sale, report, result, audit, responses, raffle }: ReportParts): string[] =>
+  pairs([
+    ['sale', sale.id],
+    ['title', sale.title],
+    ['state', sale.state],
+    ...printedMoneyPairs(report, result),
+    ...taxPairs(report.tax, report.amount.currency),
+    ...resultRows(result, raffle),
+    ['sold out', report.soldOutAt],
+    ...Object.entries(responses?.refused ?? {}).map(([code, count]) => [`refused ${code}`, count] as const),
+    ...stages.map((name) => [name, report.funnel[name] ?? 0] as const),
+    ...releaseCounts(report),
+    ...Object.entries(report.percentiles),
+    ['audit', audit.verdict],
+    ...adviceLines(sale, result).map((line) => ['next time', line] as const),
+  ]);
+
+function itemLines({ sale, result, raffle }: ReportParts): string[] {
+  const columns = itemHeads(raffle).map((head, at) => ({ head, cell: (row: readonly (string | number)[]) => row[at] }));
+  const more = result.items.length - itemsShown;
+  return [
+    ...table(columns, itemRows(sale, result, itemsShown, raffle)),
+    ...(more > 0 ? [`and ${more} more: see --json`] : []),
+  ];
+}
+
+function write(file: string, text: string): void {
+  try {
+    writeFileSync(file, text);
+  } catch (error) {
+    throw fileFailure(file, 'written', error);
+  }
+}

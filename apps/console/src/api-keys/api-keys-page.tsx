@@ -1,0 +1,77 @@
+import type { Schemas } from '@floodgate/client';
+import type { JSX } from 'preact';
+import { useState } from 'preact/hooks';
+import type { PageProps } from '../frame/page.js';
+import { Confirm } from '../parts/confirm.js';
+import { Time } from '../parts/values.js';
+import { ListSection } from '../sections/list-section.js';
+import { useApiKeyTexts } from './api-keys-texts.js';
+import { NewKey, Secret } from './new-key.js';
+import './api-keys.css';
+
+type Key = Schemas['ApiKey'];
+
+/** The keys of a merchant's tills and servers. */
+export default function ApiKeysPage({ place }: PageProps): JSX.Element {
+  const t = useApiKeyTexts();
+  const [isAdding, setAdding] = useState(false);
+  const [created, setCreated] = useState<Schemas['NewApiKey'] | null>(null);
+  const timeOrNever = (iso: string | null) => (iso ? <Time iso={iso} /> : t.never);
+  return (
+    <>
+      <div class="head">
+        <h1>{t.title}</h1>
+        <button class="primary" onClick={() => setAdding(true)}>
+          {t.newKey}
+        </button>
+      </div>
+      <p class="key-about">{t.about}</p>
+      {created && <Secret key={created.id} of={created} onDone={() => setCreated(null)} />}
+      <div class="api-keys">
+        <ListSection
+          title={t.title}
+          operation="listApiKeys"
+          query={{}}
+          place={place}
+          empty={t.none}
+          next={t.noneNext}
+          idOf={({ id }) => id}
+          columns={[
+            {
+              title: t.name,
+              show: ({ name, ending }) => (
+                <span class="key-name">
+                  <b>{name}</b> <code>fgk_…{ending}</code>
+                </span>
+              ),
+            },
+            { title: t.rights, show: ({ rights }) => rights.map((right) => t.rightNames[right]).join(', ') },
+            { title: t.lastUsed, show: ({ lastUsedAt }) => timeOrNever(lastUsedAt) },
+            { title: t.expires, show: ({ expiresAt }) => timeOrNever(expiresAt) },
+            {
+              title: t.state,
+              show: ({ state }) => <span class={state === 'active' ? 'chip good' : 'chip'}>{t.states[state]}</span>,
+            },
+            { title: t.actions, show: (key) => key.state === 'active' && <Revoke of={key} /> },
+          ]}
+        />
+      </div>
+      {isAdding && <NewKey onCreated={setCreated} onClose={() => setAdding(false)} />}
+    </>
+  );
+}
+
+function Revoke({ of: { id, name } }: { of: Key }): JSX.Element {
+  const t = useApiKeyTexts();
+  return (
+    <Confirm
+      title={t.revokeTitle(name)}
+      action={t.revoke}
+      isDangerous
+      done={t.revoked(name)}
+      onConfirm={(run) => run('revokeApiKey', { path: { id } })}
+    >
+      <p>{t.revokeEffect}</p>
+    </Confirm>
+  );
+}

@@ -1,0 +1,188 @@
+import { formatMoney, type Language, type Schemas } from '@floodgate/client';
+import { remaining, standingOf, type Order, type Standing } from '../orders/order.js';
+import { itemsText } from '../orders/timeline-texts.js';
+
+type Timeline = Schemas['Story'];
+export type RaffleEntry = NonNullable<Schemas['StoryEvent']['raffleEntry']>;
+
+/** How the buyer reads times. */
+export interface Reader {
+  language: Language;
+  timeZone?: string | undefined;
+}
+
+interface Facts {
+  items: string;
+  sale: string;
+  amount: string;
+  reserved: string;
+  payBy: string;
+  refunded: string;
+  madeAt: string | null;
+  tracking: string;
+  collected: string;
+}
+
+/** What support tells the buyer about an order, by what became of it. */
+const english = {
+  hello: (name: string | null) => (name ? `Hello ${name},` : 'Hello,'),
+  bye: 'Kind regards',
+  unpaid: (f: Facts) =>
+    `you have reserved ${f.items} in “${f.sale}”. The order is not paid yet: please pay ${f.amount} by ${f.payBy}, on the page “My orders”. Then it is yours.`,
+  late: (f: Facts) =>
+    `you had reserved ${f.items} in “${f.sale}” on ${f.reserved}. The order had to be paid by ${f.payBy}. No payment arrived by then, so the units went to other buyers. You were not charged.`,
+  declined: (f: Facts) =>
+    `you had reserved ${f.items} in “${f.sale}” on ${f.reserved}, but your payment was declined, so the units went to other buyers. You were not charged. Your bank can say why it declined the payment.`,
+  cancelled: (f: Facts) =>
+    `you had reserved ${f.items} in “${f.sale}” on ${f.reserved}. The order was cancelled before it was paid. You were not charged.`,
+  short: (f: Facts) =>
+    `you had reserved ${f.items} in “${f.sale}” on ${f.reserved}, but fewer units were there than the shop had offered. We are sorry. You were not charged.`,
+  withdrawn: (f: Facts) => `the shop has called “${f.sale}” off, so your order of ${f.items} has ended.`,
+  refunding: (f: Facts) =>
+    `${f.refunded} for your order of ${f.items} are on their way back to you. Banks need up to ten working days.`,
+  refunded: (f: Facts) =>
+    `we have returned ${f.refunded} for your order of ${f.items}${f.madeAt ? ` on ${f.madeAt}` : ''}. Banks need up to ten working days to show it.`,
+  part: (f: Facts) => `We have also returned ${f.refunded} of the price.`,
+  address: (f: Facts) =>
+    `your order of ${f.items} is paid. Only the address is missing: please enter it on the page “My orders”, and the shop will ship it.`,
+  open: (f: Facts) => `your order of ${f.items} is paid, and the shop will ship it soon. You get a message then.`,
+  packed: (f: Facts) => `your order of ${f.items} is packed, and leaves the shop soon. You get a message then.`,
+  shipped: (f: Facts) => `your order of ${f.items} is on its way to you${f.tracking && `: ${f.tracking}`}.`,
+  delivered: (f: Facts) =>
+    `your order of ${f.items} was delivered${f.tracking && ` (${f.tracking})`}. If you have not got it, please ask your neighbours first, and then tell us.`,
+  codes: (f: Facts) => `the codes of your order of ${f.items} are on the page “My orders”.`,
+  waiting: (f: Facts) =>
+    `you have reserved ${f.items} in “${f.sale}”. Please collect it by ${f.payBy}, and pay ${f.amount} then.`,
+  collected: (f: Facts) => `your order of ${f.items} was collected on ${f.collected}.`,
+  uncollected: (f: Facts) =>
+    `you had reserved ${f.items} in “${f.sale}” on ${f.reserved}. The order was not collected by ${f.payBy}, so the units went to other buyers. You were not charged.`,
+  kept: (f: Facts) => `your order of ${f.items} is paid.`,
+  noOrder: (sale: string) => `you have no order in “${sale}”.`,
+  line: (number: number) => `Your number in the waiting line was ${number}.`,
+  entered: ({ title, number, isOut }: RaffleEntry) =>
+    isOut
+      ? `Your entry in the raffle for ${title} is no longer valid.`
+      : `You entered the raffle for ${title}. ${number === null ? 'No numbers have been drawn.' : `Your number is ${number}, and lower numbers come first.`}`,
+  soldOut: (item: string, at: string) => `${item} was sold out on ${at}.`,
+  neverSoldOut: (item: string) => `${item} was not sold out.`,
+};
+
+const chinese: typeof english = {
+  hello: (name) => (name ? `${name}，您好！` : '您好！'),
+  bye: '祝好',
+  unpaid: (f) =>
+    `您在“${f.sale}”中抢到了 ${f.items}，但订单尚未付款。请在 ${f.payBy} 之前，在“我的订单”页面支付 ${f.amount}，商品就归您了。`,
+  late: (f) =>
+    `您于 ${f.reserved} 在“${f.sale}”中抢到了 ${f.items}，需在 ${f.payBy} 之前付款。由于届时未收到付款，商品已转给其他买家。您没有被扣款。`,
+  declined: (f) =>
+    `您于 ${f.reserved} 在“${f.sale}”中抢到了 ${f.items}，但付款被拒绝，商品已转给其他买家。您没有被扣款。拒绝的原因请咨询您的银行。`,
+  cancelled: (f) => `您于 ${f.reserved} 在“${f.sale}”中抢到了 ${f.items}，订单在付款前已取消。您没有被扣款。`,
+  short: (f) =>
+    `您于 ${f.reserved} 在“${f.sale}”中抢到了 ${f.items}，但实际库存少于商家提供的数量，非常抱歉。您没有被扣款。`,
+  withdrawn: (f) => `商家已取消“${f.sale}”，因此您的订单（${f.items}）已结束。`,
+  refunding: (f) => `您的订单（${f.items}）的 ${f.refunded} 正在退还给您。银行最多需要十个工作日。`,
+  refunded: (f) =>
+    `您的订单（${f.items}）的 ${f.refunded} 已${f.madeAt ? `于 ${f.madeAt} ` : ''}退还。银行最多需要十个工作日才能显示。`,
+  part: (f) => `此外，我们已退还部分货款 ${f.refunded}。`,
+  address: (f) => `您的订单（${f.items}）已付款，只缺收货地址。请在“我的订单”页面填写，商家随后发货。`,
+  open: (f) => `您的订单（${f.items}）已付款，商家将尽快发货，届时您会收到通知。`,
+  packed: (f) => `您的订单（${f.items}）已打包，即将发出，届时您会收到通知。`,
+  shipped: (f) => `您的订单（${f.items}）正在运送途中${f.tracking && `：${f.tracking}`}。`,
+  delivered: (f) =>
+    `您的订单（${f.items}）已送达${f.tracking && `（${f.tracking}）`}。如未收到，请先询问邻居，再告诉我们。`,
+  codes: (f) => `您的订单（${f.items}）的兑换码在“我的订单”页面。`,
+  waiting: (f) => `您在“${f.sale}”中抢到了 ${f.items}。请在 ${f.payBy} 之前取货，取货时支付 ${f.amount}。`,
+  collected: (f) => `您的订单（${f.items}）已于 ${f.collected} 取货。`,
+  uncollected: (f) =>
+    `您于 ${f.reserved} 在“${f.sale}”中抢到了 ${f.items}，但未在 ${f.payBy} 之前取货，商品已转给其他买家。您没有被扣款。`,
+  kept: (f) => `您的订单（${f.items}）已付款。`,
+  noOrder: (sale) => `您在“${sale}”中没有订单。`,
+  line: (number) => `您的排队号码是 ${number}。`,
+  entered: ({ title, number, isOut }) =>
+    isOut
+      ? `您对 ${title} 的抽签报名已失效。`
+      : `您报名了 ${title} 的抽签。${number === null ? '目前未进行抽签。' : `您的号码是 ${number}，号码较小者优先。`}`,
+  soldOut: (item, at) => `${item} 于 ${at} 售罄。`,
+  neverSoldOut: (item) => `${item} 没有售罄。`,
+};
+const words: Record<Language, typeof english> = { en: english, 'zh-CN': chinese };
+/** A released order is told by its reason, and an open one may lack its address. */
+type Case =
+  | Exclude<Standing, 'released'>
+  | 'late'
+  | 'declined'
+  | 'cancelled'
+  | 'short'
+  | 'withdrawn'
+  | 'address'
+  | 'uncollected';
+
+const ends: Partial<Record<NonNullable<Order['reason']>, Case>> = {
+  'payment-timeout': 'late',
+  'payment-declined': 'declined',
+  'cancelled-by-buyer': 'cancelled',
+  'sale-withdrawn': 'withdrawn',
+};
+
+/** What the buyer has to know most. @param needsRecipient the sale asks for a recipient, and the buyer has not given it */
+function caseOf(order: Order, needsRecipient: boolean): Case {
+  const standing = standingOf(order);
+  if (order.cause === 'not-collected') return 'uncollected';
+  if (standing === 'released') return ends[order.reason ?? 'order-rejected'] ?? 'short';
+  return (standing === 'open' || standing === 'packed') && needsRecipient ? 'address' : standing;
+}
+
+const timeFor =
+  ({ language, timeZone }: Reader) =>
+  (iso: string): string =>
+    new Date(iso).toLocaleString(language === 'en' ? 'en-GB' : language, {
+      ...{ day: 'numeric', month: 'long', hour: '2-digit', minute: '2-digit', hourCycle: 'h23', timeZoneName: 'short' },
+      ...(timeZone ? { timeZone } : {}),
+    });
+
+const letter = (sentences: readonly string[], name: string | null, { language }: Reader): string => {
+  const t = words[language];
+  const text = sentences.join(language === 'en' ? ' ' : '');
+  return [t.hello(name), `${text[0]!.toUpperCase()}${text.slice(1)}`, t.bye].join('\n\n');
+};
+
+/** A message to the buyer that explains what became of the order. */
+export function answerFor(order: Order, reader: Reader, needsRecipient = false): string {
+  const t = words[reader.language];
+  const time = timeFor(reader);
+  const made = order.refund?.madeAt;
+  const { taken, refunded } = order.money;
+  const isWhole = order.refunding || order.state === 'RELEASED';
+  const facts: Facts = {
+    items: itemsText(remaining(order), reader.language),
+    sale: order.sale.title,
+    amount: formatMoney(order.amount, reader.language),
+    reserved: time(order.reservedAt),
+    payBy: order.payBy ? time(order.payBy) : '',
+    refunded: formatMoney(isWhole ? taken : refunded, reader.language),
+    collected: order.handedOverAt ? time(order.handedOverAt) : '',
+    madeAt: made ? time(made) : null,
+    tracking: (order.parcels ?? [])
+      .map(({ carrier, trackingNumber }) => [carrier, trackingNumber].filter(Boolean).join(' '))
+      .filter(Boolean)
+      .join(', '),
+  };
+  const found = caseOf(order, needsRecipient);
+  const isPart = refunded.amount > 0 && !isWhole;
+  return letter([t[found](facts), ...(isPart ? [t.part(facts)] : [])], order.recipient?.name ?? null, reader);
+}
+
+/** A message to somebody who got nothing in a sale. */
+export function answerWithoutOrder(events: Timeline['events'], sale: string, reader: Reader): string {
+  const t = words[reader.language];
+  const time = timeFor(reader);
+  // In a raffle, the number explains the result, and not the time at which a product sold out.
+  const entry = events.find(({ raffleEntry }) => raffleEntry)?.raffleEntry;
+  if (entry) return letter([t.noOrder(sale), t.entered(entry)], null, reader);
+  const reported = events.flatMap(({ at, about }) => {
+    if (about?.kind === 'line') return [t.line(about.number ?? 0)];
+    if (about?.kind === 'sold-out' && at) return [t.soldOut(about.title ?? '', time(at))];
+    return about?.kind === 'never-sold-out' ? [t.neverSoldOut(about.title ?? '')] : [];
+  });
+  return letter([t.noOrder(sale), ...reported], null, reader);
+}

@@ -1,0 +1,80 @@
+import { useStoredState } from '@floodgate/pages';
+import type { JSX } from 'preact';
+import { useEffect, useRef } from 'preact/hooks';
+import { call } from '../frame/api.js';
+import type { PageProps } from '../frame/page.js';
+import { useLoaded } from '../parts/use-query.js';
+import { Empty } from '../parts/empty.js';
+import { ErrorMessage } from '../parts/error-message.js';
+import { Form } from '../parts/form.js';
+import { findPersons, type Person } from './find-persons.js';
+import { PersonTimeline } from './person-timeline.js';
+import './support.css';
+import { useSupportTexts } from './support-texts.js';
+
+const lastMax = 8;
+
+/** One search field, then what happened to the buyer, and what to answer. */
+export default function SupportPage({ place }: PageProps): JSX.Element {
+  const t = useSupportTexts();
+  const q = place.query['q'] ?? '';
+  const [chosen] = place.parts;
+  const key = chosen || q === '' ? null : `persons ${encodeURIComponent(q)}`;
+  const { value: persons, error, reload } = useLoaded(key, () => findPersons(call, q));
+  const [last, setLast] = useStoredState<readonly Person[]>('floodgate console persons', []);
+  const field = useRef<HTMLInputElement>(null);
+  const only = persons?.length === 1 ? persons[0]! : null;
+  const person = chosen
+    ? { accountId: chosen, name: last.find(({ accountId }) => accountId === chosen)?.name ?? null }
+    : only;
+  useEffect(() => {
+    if (person) setLast([person, ...last.filter(({ accountId }) => accountId !== person.accountId)].slice(0, lastMax));
+    else field.current?.focus();
+  }, [person?.accountId]);
+
+  const links = (title: string, list: readonly Person[]): JSX.Element => (
+    <section class="persons">
+      <h2>{title}</h2>
+      <ul>
+        {list.map(({ accountId, name }) => (
+          <li key={accountId}>
+            <a class="card" href={place.link([accountId], { saleId: null })}>
+              <b dir="auto">{name ?? accountId}</b> {name && <small>{accountId}</small>}
+            </a>
+          </li>
+        ))}
+      </ul>
+    </section>
+  );
+  return (
+    <>
+      <h1>{t.title}</h1>
+      <Form
+        class="find-person"
+        role="search"
+        onSend={({ text }) => place.go([], { q: text('q').trim(), saleId: null })}
+      >
+        <input
+          key={q}
+          ref={field}
+          type="search"
+          name="q"
+          defaultValue={q}
+          aria-label={t.search}
+          placeholder={t.searchHint}
+          autocomplete="off"
+          spellcheck={false}
+        />
+        <button class="primary" type="submit">
+          {t.find}
+        </button>
+      </Form>
+      <ErrorMessage error={error} onRetry={reload} />
+      {!person && q !== '' && persons === null && !error && <p role="status">{t.looking}</p>}
+      {!person && persons?.length === 0 && <Empty next={t.nobodyHint}>{t.nobody}</Empty>}
+      {!person && persons !== null && persons.length > 1 && links(t.several, persons)}
+      {!person && q === '' && last.length > 0 && links(t.last, last)}
+      {person && <PersonTimeline key={person.accountId} person={person} place={place} />}
+    </>
+  );
+}

@@ -1,0 +1,90 @@
+import { textsOf } from '@floodgate/pages';
+import type { RaffleEntry } from './answer-texts.js';
+
+export const useSupportTexts = textsOf({
+  en: {
+    title: 'Support',
+    search: 'Find a buyer',
+    searchHint: 'Name, email, phone, order number, receipt or account',
+    find: 'Find',
+    looking: 'Searching…',
+    nobody: 'No buyers found.',
+    nobodyHint:
+      'Enter a full name or email address. To find a buyer without an order, enter the account they log in with.',
+    several: 'Choose a buyer',
+    last: 'Recent buyers',
+    noOrders: 'has no order.',
+    otherAccounts:
+      'The buyer has also ordered with these spellings, and sees those orders only after logging in with them:',
+    whichSale: 'Which sale is it about?',
+    chooseSale: 'Choose a sale',
+    answer: 'Answer for the buyer',
+    copy: 'Copy the answer',
+    copied: 'Answer copied.',
+    otherLanguage: { en: 'In English', 'zh-CN': '中文' },
+    open: 'Open the order',
+    refund: 'Refund',
+    explained: {
+      line: (number: number) => `Had number ${number} in the waiting line.`,
+      'no-order': 'Got no order in this sale. Refused attempts leave no record.',
+      'sold-out': (item: string) => `${item} was sold out for the first time.`,
+      'never-sold-out': (item: string) => `${item} was never sold out.`,
+    },
+    entered: ({ title, number, isOut }: RaffleEntry) =>
+      `Entered the raffle for ${title}${number === null ? '' : `, and drew number ${number}`}.${isOut ? ' The entry can no longer win.' : ''}`,
+    copyKey: 'Copy the newest answer',
+    unpaid: {
+      title: (sale: string) => `Unpaid reservations in “${sale}”`,
+      barred: (sale: string) => `Cannot reserve in “${sale}”`,
+      counts: (abandoned: number, open: number, limit: number) =>
+        `${abandoned} ${abandoned === 1 ? 'reservation' : 'reservations'} ended unpaid${open > 0 ? `, ${open} still open` : ''}. The sale allows ${limit}.`,
+      reset: 'Reset count',
+      ask: 'Reset the count of unpaid reservations?',
+      consequence:
+        'Reservations that ended unpaid no longer count for this buyer in this sale. Open and future ones still do.',
+      reason: 'Reset by support in the console',
+      done: 'Count reset.',
+    },
+  },
+  'zh-CN': {
+    title: '客服',
+    search: '查找买家',
+    searchHint: '姓名、邮箱、电话、订单号、收据或账号',
+    find: '查找',
+    looking: '正在查找…',
+    nobody: '没有找到。',
+    nobodyHint: '姓名和邮箱须填写完整。没有订单的买家只能按账号查找：请询问登录名。',
+    several: '是哪一位？',
+    last: '最近协助的买家',
+    noOrders: '没有订单。',
+    otherAccounts: '该买家还用以下邮箱写法下过单，用相应写法登录后才能看到这些订单：',
+    whichSale: '关于哪个活动？',
+    chooseSale: '选择活动',
+    answer: '给买家的答复',
+    copy: '复制答复',
+    copied: '已复制答复。',
+    otherLanguage: { en: 'In English', 'zh-CN': '中文' },
+    open: '打开订单',
+    refund: '退款',
+    explained: {
+      line: (number) => `排队号码为 ${number}。`,
+      'no-order': '在此活动中没有订单。被拒绝的尝试没有记录。',
+      'sold-out': (item) => `${item} 首次售罄。`,
+      'never-sold-out': (item) => `${item} 从未售罄。`,
+    },
+    entered: ({ title, number, isOut }) =>
+      `报名了 ${title} 的抽签${number === null ? '' : `，号码为 ${number}`}。${isOut ? '该报名已失效。' : ''}`,
+    copyKey: '复制最新的答复',
+    unpaid: {
+      title: (sale) => `“${sale}”中的未付款订单`,
+      barred: (sale) => `无法在“${sale}”中抢购`,
+      counts: (abandoned, open, limit) =>
+        `${abandoned} 笔订单未付款即结束${open > 0 ? `，另有 ${open} 笔待付款` : ''}。本场活动最多允许 ${limit} 笔。`,
+      reset: '重置次数',
+      ask: '重置未付款次数？',
+      consequence: '该买家在本场活动中已结束的未付款订单将不再计入。待付款和今后的订单仍会计入。',
+      reason: '客服在控制台中重置',
+      done: '已重置次数。',
+    },
+  },
+});

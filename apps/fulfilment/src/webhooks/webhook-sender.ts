@@ -1,0 +1,54 @@
+import { errorText, OutboundClient, OutboundFailedError, OutboundRefusedError } from '@floodgate/platform';
+import { Injectable } from '@nestjs/common';
+import { WebhookSecrets, type Sealed } from './webhook-secrets.js';
+
+/** The response of a server. `status`: null if there was none. */
+export interface Sent {
+  isAccepted: boolean;
+  status: number | null;
+  /** The beginning of the response, or what went wrong. */
+  answer: string;
+  /** The time that the server asks for before the next attempt. */
+  waitSeconds: number;
+}
+
+const responseMax = 200;
+
+/** Sends one signed message to a merchant's server. Any status from 200 to 299 accepts it, whatever body follows. */
+@Injectable()
+export class WebhookSender {
+  constructor(
+    private readonly outbound: OutboundClient,
+    private readonly secrets: WebhookSecrets,
+  ) {}
+
+  /** @param id the same for each attempt, so that the server can recognize a repetition */
+  async send(webhook: Sealed & { url: string }, id: string, message: object): Promise<Sent> {
+    const body = JSON.stringify(message);
+    const headers = { 'content-type': 'application/json', 'user-agent': 'Floodgate' };
+    try {
+      const { status, ...response } = await this.outbound.request(webhook.url, {
+        method: 'POST',
+        headers: { ...headers, ...this.secrets.headers(webhook, id, body, Date.now()) },
+        body,
+        isStatusEnough: true,
+      });
+      return {
+        isAccepted: status >= 200 && status < 300,
+        status,
+        answer: shortened(response.body.toString('utf8')),
+        waitSeconds: Number(response.headers['retry-after']) || 0,
+      };
+    } catch (error) {
+      if (!(error instanceof OutboundRefusedError || error instanceof OutboundFailedError)) throw error;
+      return { isAccepted: false, status: null, answer: shortened(errorText(error)), waitSeconds: 0 };
+    }
+  }
+}
+
+/** Postgres stores no NUL, and other control characters could disturb the screen of a reader. */
+const shortened = (text: string): string =>
+  text
+    .replaceAll(/\p{Cc}+/gu, ' ')
+    .slice(0, responseMax)
+    .toWellFormed();

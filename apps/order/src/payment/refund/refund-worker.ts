@@ -1,0 +1,72 @@
+import {
+  moneyOf,
+  ProviderBusyError,
+  providerRefundId,
+  RefundElsewhereError,
+  RefundFailedError,
+  StripeRefusal,
+  WalletRefusal,
+} from '@floodgate/payment-providers';
+import { crashPoint, errorText, Job, metrics } from '@floodgate/platform';
+import { Injectable } from '@nestjs/common';
+import { Gauge } from 'prom-client';
+import { RefundStore, type WaitingRefund } from '../money-records/refund.store.js';
+import { RequestRefund } from '../money-records/request-refund.js';
+import { PaymentProviders } from '../provider/payment-providers.js';
+import { PaymentWebhookHandler } from '../race/payment-webhook-handler.js';
+import { RefundedOrdersCloser } from './refunded-orders-closer.js';
+
+const failedGauge = new Gauge({
+  name: 'floodgate_refunds_failed',
+  help: "Refunds that the provider refused, or that the buyer's bank sent back. They wait for staff.",
+  registers: [metrics],
+});
+
+/** The retries of a refund reach this number after about an hour. A merchant has that long to add money to an empty account. */
+export const refusalsMax = 60;
+
+/** Tries each refund until the provider confirms it. Then the order is closed. A refund that the provider keeps refusing goes to staff. */
+@Injectable()
+export class RefundWorker {
+  constructor(
+    private readonly refunds: RefundStore,
+    private readonly providers: PaymentProviders,
+    private readonly webhooks: PaymentWebhookHandler,
+    private readonly refundedOrders: RefundedOrdersCloser,
+    private readonly requests: RequestRefund,
+  ) {}
+
+  @Job({ name: 'refund', everyMs: 500, watches: ['refund', 'orders'] })
+  async run(): Promise<void> {
+    if (await this.refunds.isAnyOrderRefunding()) {
+      await this.refundedOrders.close();
+      await this.refunds.requestForRefundingOrders();
+    }
+    await this.refunds.waiting.run((refund) => this.giveBack(refund));
+    failedGauge.set(await this.refunds.failed());
+  }
+
+  private async giveBack(refund: WaitingRefund): Promise<void> {
+    const { paymentId, provider, amount, currency } = refund;
+    const refundId = providerRefundId(refund);
+    try {
+      crashPoint('refund.before-provider');
+      const found = await this.providers
+        .of({ provider })
+        .refund(paymentId, refundId, amount === null ? undefined : { amount, currency });
+      crashPoint('refund.after-provider');
+      await this.webhooks.handleRefund(provider, found, refundId);
+      crashPoint('refund.after-commit');
+      if (moneyOf(found).refunded === 0 && found.amount.amount > 0)
+        throw new Error(`the provider says that it is ${found.state}`);
+    } catch (error) {
+      if (error instanceof RefundElsewhereError) return this.requests.leaveToShop(refund, error.message);
+      if (error instanceof RefundFailedError) return this.refunds.leaveToStaff(refund, error.message);
+      const isRefused = error instanceof WalletRefusal || error instanceof StripeRefusal;
+      if (isRefused && (await this.refunds.countRefusal(refund, refusalsMax)))
+        return this.refunds.leaveRefusedToStaff(refund, `refused ${refusalsMax} times: ${error.message}`);
+      if (!(error instanceof ProviderBusyError)) throw error;
+      await this.refunds.waiting.putOff(refund, Math.ceil(error.retryAfterMs / 1_000), errorText(error));
+    }
+  }
+}

@@ -1,0 +1,81 @@
+import {
+  itemTerms,
+  saleStateAt,
+  saleTerms,
+  sendTerms,
+  showTerms,
+  type SaleDocument,
+  type SaleSummaryView,
+  type SaleView,
+} from '@floodgate/contracts';
+import { productCountOf } from '@floodgate/contracts/products';
+import { isoTime } from '@floodgate/platform';
+import { proposalView } from './change/proposal-view.js';
+import { currencyOf, idOfItem, type Sale, type SaleContent } from './sale.js';
+
+/** The sale as staff see it (schema `Sale` of the public API). Its state is the one at the time `nowMs`. */
+export function saleView(sale: Sale, nowMs: number): SaleView {
+  const state = saleStateAt(sale, nowMs);
+  return {
+    id: sale.id,
+    state,
+    ...(state === 'PAUSED' ? { pausedBy: sale.pausedByMerchant ? 'merchant' : 'operator' } : {}),
+    version: sale.version,
+    ...termsOf(sale),
+    ...(sale.activity ? { activityId: sale.activity.id, activityTitle: sale.activity.title } : {}),
+    items: sale.items.map((item) => ({
+      id: idOfItem(sale, item),
+      ...showTerms(itemTerms, item, sale),
+      stockVersion: item.stockVersion,
+    })),
+    submittedBy: sale.submittedBy,
+    approvedBy: sale.approvedBy,
+    createdAt: isoTime(sale.createdAtMs),
+    updatedAt: isoTime(sale.updatedAtMs),
+    armError: sale.armError,
+    rejectionReason: sale.rejectionReason,
+    ...(sale.proposal ? { proposal: proposalView(sale, sale.proposal) } : {}),
+    ...(sale.purgedAtMs === undefined ? {} : { purgedAt: isoTime(sale.purgedAtMs) }),
+  };
+}
+
+/** The fields that a merchant sets, except items. They are the same in requests and answers. */
+export const termsOf = (sale: SaleContent) => ({
+  ...showTerms(saleTerms, sale, sale),
+  payment: sale.collectByMs === null ? ('online' as const) : ('at-pickup' as const),
+});
+
+/** The sale in a brief list: its items are only counted. They have only their quotas and products here, so a proposal cannot compare them. */
+export function briefView(sale: Sale, nowMs: number): SaleSummaryView {
+  const { items } = sale;
+  const { items: _none, ...view } = saleView({ ...sale, items: [] }, nowMs);
+  return {
+    ...view,
+    itemCount: items.length,
+    productCount: productCountOf(items),
+    units: items.reduce((sum, { quota }) => sum + quota, 0),
+  };
+}
+
+/** The data that other services need to sell the sale, including the secret. It must be sent only to services of the platform. */
+export function saleDocument(sale: Sale): SaleDocument {
+  const { paymentWindowSeconds, codes, ...terms } = sendTerms(saleTerms, sale);
+  const { id: saleId, version, state, shop, activity, ridSecret, lanes, endedAtMs } = sale;
+  return {
+    ...{ saleId, version, state, shop, activity, ridSecret, lanes, endedAtMs },
+    personRule: sale.personRule,
+    ...(sale.drawTerms ? { drawTerms: sale.drawTerms } : {}),
+    ...terms,
+    paymentWindowMs: paymentWindowSeconds * 1_000,
+    ...(codes === 'all' ? { needsAllCodes: true } : {}),
+    currency: currencyOf(sale),
+    ...(sale.neverOpened ? { neverOpened: true } : {}),
+    ...(sale.archived ? { archived: true } : {}),
+    items: sale.items.map((item) => ({
+      itemId: idOfItem(sale, item),
+      ...sendTerms(itemTerms, item),
+      stockVersion: item.stockVersion,
+      wavesAddedAtMs: item.waves && (item.wavesAddedAtMs ?? []),
+    })),
+  };
+}

@@ -1,0 +1,61 @@
+import { InfrastructureError } from '@floodgate/platform';
+import { Injectable } from '@nestjs/common';
+import { Redis } from 'ioredis';
+import { RedisServers } from '../stock/redis-servers.js';
+
+/** Watches the connections to Redis, and reads the run ids of the servers. Data that was read before a reconnect may be outdated. */
+@Injectable()
+export class RedisLink {
+  /** Increases whenever a connection ends. */
+  generation = 0;
+  private runs = new Map<Redis, string>();
+  private leaving = false;
+  private readonly onLost: (() => void)[] = [];
+
+  constructor(
+    private readonly redis: Redis,
+    readonly servers: RedisServers,
+  ) {
+    const lost = (): void => {
+      this.generation++;
+      this.runs = new Map();
+      if (!this.leaving) for (const listener of this.onLost) listener();
+    };
+    redis.on('close', lost);
+    // In a cluster each server has its own connection. A connection that was never ready needs no listener, because nothing was read from
+    // it.
+    redis.on('+node', (server: Redis) => server.once('ready', () => server.once('close', lost)));
+  }
+
+  /** Disconnects at shutdown, without calling the listeners. */
+  leave(): void {
+    this.leaving = true;
+    this.redis.disconnect();
+  }
+
+  get up(): boolean {
+    return this.redis.status === 'ready';
+  }
+
+  /** Registers a function that runs when a connection ends, before the next connection is used. */
+  whenLost(listener: () => void): void {
+    this.onLost.push(listener);
+  }
+
+  /**
+   * Returns the run id of a server. It changes when the server restarts, which may have lost its data, at least that of the last seconds.
+   * @throws InfrastructureError
+   */
+  async runId(server: Redis): Promise<string> {
+    const known = this.runs.get(server);
+    if (known) return known;
+    const { generation } = this;
+    const info = await server.info('server').catch((error: unknown) => {
+      throw new InfrastructureError('redis info', { cause: error });
+    });
+    const run = /^run_id:(\w+)/m.exec(info)?.[1];
+    if (!run || generation !== this.generation) throw new InfrastructureError('redis did not say which run it is');
+    this.runs.set(server, run);
+    return run;
+  }
+}

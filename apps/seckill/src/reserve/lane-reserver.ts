@@ -1,0 +1,123 @@
+import { isStockAccount, type RequestOf, type AttemptResult, type Reservation } from '@floodgate/contracts';
+import { crashPoint, createLogger, errorText, Publisher } from '@floodgate/platform';
+import { Injectable } from '@nestjs/common';
+import { StockBroadcaster } from '../stock-updates/stock-broadcaster.js';
+import { Fence } from '../fence/fence.js';
+import type { Lane } from '../fence/lane-registry.js';
+import { reservationsConfirmed, batchAttempts, batchesInFlight } from '../metrics.js';
+import { ConfirmedRelayEntries } from '../relay/confirmed-relay-entries.js';
+import { publishReservations } from '../relay/publish-reservations.js';
+import { StockStore, type ReserveAttempt, type BatchReply } from '../stock/stock.store.js';
+
+// A batch is a request with up to 256 attempts. A process that handles more than this many at a time (16,384 attempts) could answer none
+// of them in time.
+const batchesMax = 64;
+// The broker usually confirms within milliseconds. After this time the outcome counts as unknown, and the relay publishes the message
+// again.
+const confirmTimeoutMs = 2_000;
+
+const unavailable: AttemptResult = Object.freeze({ word: 'unavailable' });
+const outcomeUnknown: AttemptResult = Object.freeze({ word: 'outcome-unknown' });
+
+/** Several attempts for one lane, in one request. They come from buyers, from an operator, or from a lane that needs units. */
+export type ReserveBatch = Omit<RequestOf<'reserve'>, 'attempts'> & { attempts: ReserveAttempt[] };
+
+/**
+ * Reserves units in one lane. First Redis decides, then the broker confirms the message to the order service, and then the attempts get
+ * their responses. If publishing fails, the reservation is not undone, because the broker may have the message. While the broker is away, the
+ * message goes by HTTP, and the commit of the order service takes the place of the confirm.
+ */
+@Injectable()
+export class LaneReserver {
+  private readonly logger = createLogger('reserve');
+  private inFlight = 0;
+
+  constructor(
+    private readonly stock: StockStore,
+    private readonly entries: ConfirmedRelayEntries,
+    private readonly publisher: Publisher,
+    private readonly fence: Fence,
+    private readonly broadcaster: StockBroadcaster,
+  ) {}
+
+  /**
+   * Returns one result per attempt, in the same order. Never throws. `unavailable`: nothing was reserved. `outcome-unknown`: units may be
+   * reserved; if the same attempt is sent again, it returns the outcome.
+   */
+  async reserve(batch: ReserveBatch): Promise<AttemptResult[]> {
+    batchAttempts.observe(batch.attempts.length);
+    batchesInFlight.inc();
+    this.inFlight++;
+    try {
+      return await this.decide(batch);
+    } finally {
+      this.inFlight--;
+      batchesInFlight.dec();
+    }
+  }
+
+  private async decide({ saleId, lane: number, deadlineAtMs, attempts }: ReserveBatch): Promise<AttemptResult[]> {
+    const all = (result: AttemptResult): AttemptResult[] => attempts.map(() => result);
+    // While the message has no way to the order service, nothing may be reserved, so no command is sent to Redis.
+    if (this.inFlight > batchesMax || !this.publisher.hasTransport('place-order')) return all(unavailable);
+    const lane = await this.fence.findLane(saleId, number).catch(() => undefined); // Redis is down
+    if (!lane?.open) return all(unavailable);
+    const epoch = lane.epoch;
+    const reply = await this.stock.reserve(lane.keys, epoch, deadlineAtMs, attempts);
+    if (reply.word !== 'selling') return all(this.refuse(lane, epoch, reply));
+    const results = reply.results.map((result) => (result.word === 'malformed' ? unavailable : result));
+    if (reply.unconfirmed.length === 0) return results;
+    crashPoint('reserve.after-lua');
+    this.broadcaster.touch(lane);
+    if (!(await this.confirm(lane, epoch, reply.unconfirmed, reply.relayId)))
+      for (const at of reply.waiting) results[at] = outcomeUnknown;
+    return results;
+  }
+
+  /** Publishes the reservations. @returns whether the broker has confirmed them, and the lane was not closed or loaded again meanwhile */
+  private async confirm(lane: Lane, epoch: number, reservations: Reservation[], relayId: string): Promise<boolean> {
+    // Reservations of an older epoch are not published, and buyers get no confirmation of them. Redis may have lost them, and only the
+    // rebuild shows that.
+    const isCurrent = (): boolean => lane.open && lane.epoch === epoch;
+    if (!isCurrent()) return false;
+    crashPoint('reserve.before-publish');
+    try {
+      const published = publishReservations(this.publisher, lane, epoch, reservations, {
+        timeoutMs: confirmTimeoutMs,
+      });
+      crashPoint('reserve.after-publish');
+      await published;
+      crashPoint('reserve.after-confirm');
+      reservationsConfirmed.inc(reservations.filter(({ accountId }) => !isStockAccount(accountId)).length);
+    } catch (error) {
+      this.logger.warn({ lane: lane.name, reservations: reservations.length }, errorText(error));
+      return false;
+    }
+    if (relayId !== '') this.entries.add(lane.keys, relayId);
+    return isCurrent();
+  }
+
+  /** Returns the result for attempts that Redis did not process. Closes the lane if the reply may mean that Redis has lost data. */
+  private refuse(lane: Lane, epoch: number, reply: Exclude<BatchReply, { word: 'selling' }>): AttemptResult {
+    switch (reply.word) {
+      case 'late':
+        return unavailable;
+      case 'forgotten':
+        this.fence.distrust(lane, epoch, reply.word);
+        return unavailable;
+      case 'moved':
+        this.fence.pause(lane);
+        return unavailable;
+      case 'refused':
+        this.logger.warn(reply.detail);
+        return unavailable;
+      case 'unknown':
+        this.logger.warn(reply.detail);
+        this.fence.suspect('redis-silent');
+        return outcomeUnknown;
+      default:
+        this.fence.suspect(reply.word);
+        return unavailable;
+    }
+  }
+}

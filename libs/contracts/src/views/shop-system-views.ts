@@ -1,0 +1,57 @@
+// What connects the systems of a merchant: events, webhooks, keys and sales partners.
+import type { OrderDocumentView } from './order-views.js';
+import type { Always, Schema } from './schema.js';
+
+/** In docs/build/shops.md, each has its meaning. Shops must ignore types that they do not know, so types can be added. */
+export const eventTypes = [
+  'order.paid',
+  'order.fulfilled',
+  'order.refunding',
+  'order.released',
+  'order.packed',
+  'order.shipped',
+  'order.delivered',
+  'order.changed',
+  'order.buyer-withdrew',
+  'refund.wanted',
+  'sale.opened',
+  'sale.drawn',
+  'sale.ended',
+  'sale.changed',
+  'item.sold-out',
+  'item.back',
+] as const;
+export type EventType = (typeof eventTypes)[number];
+
+/** One thing that has happened to a merchant's orders, sales or items. `data` is as it is now, not as it was then. */
+export interface EventView extends Schema<'Event'> {
+  type: EventType;
+  data: OrderDocumentView | EventSaleView | EventItemView | null;
+}
+/** Without its items, of which there can be thousands. */
+export type EventSaleView = Schema<'EventSale'>;
+export type EventItemView = Schema<'EventItem'>;
+
+export interface EventPageView extends Schema<'EventPage'> {
+  items: EventView[];
+}
+
+export interface WebhookView extends Schema<'Webhook'> {
+  types: EventType[] | null;
+}
+export type WebhookSecretView = Schema<'WebhookSecret'>;
+export type WebhookTestView = Schema<'WebhookTest'>;
+/** An event that was refused at least once. `SKIPPED`: it is not tried any more. */
+export type WebhookFailureView = Schema<'WebhookFailureList'>['items'][number];
+
+export type ApiKeyView = Schema<'ApiKey'>;
+/** The only answer that has the secret. */
+export type NewApiKeyView = Schema<'NewApiKey'>;
+
+export type PartnerView = Always<'Partner', 'storeId' | 'warning'>;
+export type PartnerSecretView = Schema<'PartnerSecret'>;
+export type PartnerOrderView = Schema<'PartnerOrder'>;
+/** Why a partner's order gets no vouchers. */
+export type PartnerReason = NonNullable<PartnerOrderView['reason']>;
+/** Each voucher has its own order. `code` is null if it was refunded, and the merchant has deleted the code since. */
+export type PartnerVoucherView = PartnerOrderView['vouchers'][number];

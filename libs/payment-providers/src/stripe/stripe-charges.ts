@@ -1,0 +1,97 @@
+import type { Stripe } from 'stripe';
+import type { MovedMoney, Span } from '../payment-provider.js';
+import { fromStripe } from './stripe-amounts.js';
+import { called, listed, StripeKeyRefusal, type StripeClients } from './stripe-clients.js';
+import { idOf, idsIn, isLateSuccess } from './stripe-events.js';
+
+const pageSize = 100;
+
+/** Reads from Stripe how much money was captured and refunded. */
+export class StripeCharges {
+  constructor(private readonly clients: StripeClients) {}
+
+  /** The charges that were made, refunded or disputed within the span. */
+  async *moved(within: Span): AsyncIterable<Stripe.Charge> {
+    const { later } = this.clients;
+    const created = createdIn(within);
+    yield* listed(later.charges.list({ created, limit: pageSize, expand: ['data.refunds'] }));
+    const expand = ['data.charge.refunds'];
+    for await (const { charge } of listed(later.refunds.list({ created, limit: pageSize, expand })))
+      if (charge !== null && typeof charge === 'object') yield charge;
+    for await (const { charge } of listed(later.disputes.list({ created, limit: pageSize, expand })))
+      if (typeof charge === 'object') yield charge;
+    yield* this.refundedLate(within);
+  }
+
+  retrieve(id: string): Promise<Stripe.Charge> {
+    return called(this.clients.later.charges.retrieve(id, { expand: ['refunds'] }));
+  }
+
+  /** All refunds of a charge. One that was read with its refunds needs no call, unless it has more than ten. */
+  async refundsOf({ id, refunds }: Stripe.Charge): Promise<Stripe.Refund[]> {
+    if (refunds && !refunds.has_more) return refunds.data;
+    const all: Stripe.Refund[] = [];
+    for await (const one of listed(this.clients.later.refunds.list({ charge: id, limit: pageSize }))) all.push(one);
+    return all;
+  }
+
+  /**
+   * Null for a charge without our ids (the Stripe account may be used for other sales too), and for a charge that was
+   * not captured.
+   */
+  async moneyOf(charge: Stripe.Charge): Promise<MovedMoney | null> {
+    const ids = idsIn(charge.metadata);
+    if (!ids || !charge.captured) return null;
+    const taken = fromStripe(charge.amount_captured, charge.currency);
+    return { ...ids, currency: taken.currency, captured: taken.amount, refunded: await this.returned(charge) };
+  }
+
+  /** What was returned so far, in our minor units. */
+  async returned(charge: Stripe.Charge): Promise<number> {
+    return fromStripe(await this.givenBack(charge), charge.currency).amount;
+  }
+
+  /**
+   * The refunds that have succeeded, plus the lost disputes. The charge's own fields `amount_refunded` and `refunded` also count refunds
+   * that are pending.
+   */
+  private async givenBack(charge: Stripe.Charge): Promise<number> {
+    const refunds = charge.amount_refunded === 0 ? [] : await this.refundsOf(charge);
+    const disputes = charge.disputed
+      ? (await called(this.clients.later.disputes.list({ charge: charge.id, limit: pageSize }))).data
+      : [];
+    const back = [
+      ...refunds.filter(({ status }) => status === 'succeeded'),
+      ...disputes.filter(({ status }) => status === 'lost'),
+    ];
+    return Math.min(charge.amount_captured, totalOf(back));
+  }
+
+  /**
+   * The charges with a refund of the dashboard that was pending, and has succeeded within the span. Only events have this time. Our own
+   * refunds are left out, because the refund worker asks about them.
+   */
+  private async *refundedLate(within: Span): AsyncIterable<Stripe.Charge> {
+    const query = { type: 'refund.updated', created: createdIn(within), limit: pageSize };
+    try {
+      for await (const event of listed(this.clients.later.events.list(query))) {
+        if (!isLateSuccess(event) || event.data.object.metadata?.['refundId']) continue;
+        const charge = idOf(event.data.object.charge);
+        if (charge !== undefined) yield await this.retrieve(charge);
+      }
+    } catch (error) {
+      // The rest of the comparison works without events. The check of the provider names the missing permission.
+      if (!(error instanceof StripeKeyRefusal && error.lacks === 'permission')) throw error;
+    }
+  }
+}
+
+export const totalOf = (all: readonly { amount: number }[]): number => all.reduce((sum, { amount }) => sum + amount, 0);
+
+/** Stripe's times are whole seconds. Round outwards: an event on the edge belongs to both spans rather than to none. */
+export function createdIn({ fromMs, untilMs }: Span): { gte: number; lt: number } {
+  return {
+    gte: Math.max(0, Math.floor(fromMs / 1000)),
+    lt: Math.ceil(Math.min(untilMs, Date.UTC(2100, 0, 1)) / 1000),
+  };
+}

@@ -1,0 +1,75 @@
+import { afterAll, beforeAll, beforeEach, expect, it } from '@jest/globals';
+import { CallBudget } from '../call-budget.js';
+import { FakeStripe, stripeKey } from '../support/fake-stripe.js';
+import { checkStripe } from './stripe-check.js';
+import { stripeClients } from './stripe-clients.js';
+import { neededEvents } from './stripe-events.js';
+
+const stripe = new FakeStripe();
+const restrictedKey = 'rk_live_of_the_tests';
+const address = 'https://sale.example/v1/payments/callbacks/stripe';
+let apiUrl: string;
+beforeAll(async () => {
+  apiUrl = await stripe.start();
+  stripe.keys.push(restrictedKey);
+});
+beforeEach(() => {
+  Object.assign(stripe, { trouble: 'none', forbidden: [] });
+  stripe.endpoints.clear();
+});
+afterAll(() => stripe.stop());
+
+/** The findings as `result: text`, by the name of the check. */
+async function check(key = stripeKey): Promise<Record<string, string>> {
+  const { later } = stripeClients(key, apiUrl, new CallBudget({ perSecond: 10_000, perEndpoint: 10_000 }));
+  const findings = await checkStripe(later, key);
+  return Object.fromEntries(findings.map(({ check, result, text }) => [check, `${result}: ${text}`]));
+}
+
+it('finds nothing wrong with a complete account, counts only the charges of yesterday, and creates nothing', async () => {
+  stripe.addEndpoint('https://other.example/hook', ['invoice.paid']);
+  stripe.addEndpoint(`${address}?token=secret`, neededEvents);
+  for (const days of [0, 1, 2])
+    stripe.charges.set(`ch_${days}`, { id: `ch_${days}`, created: Math.floor(Date.now() / 1_000) - days * 86_400 });
+  expect(await check(restrictedKey)).toEqual({
+    key: 'ok: Stripe accepts the key. It is a live key.',
+    permissions: expect.stringMatching(/^ok/),
+    webhook: expect.stringContaining(`ok: The webhook endpoint ${address} gets all events`),
+    records: expect.stringMatching(/^ok.*: 1\.$/),
+  });
+  expect([stripe.sessions.size, stripe.refunds.size]).toEqual([0, 0]);
+});
+
+it('says that a key is wrong, or that Stripe is away, and tries nothing else', async () => {
+  expect(await check('sk_live_of_another')).toEqual({ key: expect.stringMatching(/^failed.*STRIPE_SECRET_KEY/) });
+  stripe.trouble = 'break';
+  expect(await check()).toEqual({ key: expect.stringMatching(/^failed.*cannot be reached/) });
+});
+
+it.each([
+  [
+    ['POST /v1/refunds', 'GET /v1/disputes'],
+    'permissions',
+    /^failed.*: Charges and Refunds: Write, Payment Disputes: Read\.$/,
+  ],
+  [['GET /v1/checkout', 'POST /v1/checkout'], 'permissions', /^failed.*: Checkout Sessions: Write\.$/],
+  [['GET /v1/events'], 'permissions', /^warning.*: Events: Read\.$/],
+  [['GET /v1/webhook_endpoints'], 'webhook', /^warning.*not checked/],
+  [['GET /v1/charges'], 'records', /^failed.*may not read charges/],
+])('names what a restricted key lacks: %j', async (forbidden, name, text) => {
+  stripe.forbidden = forbidden;
+  expect((await check(restrictedKey))[name]).toMatch(text);
+});
+
+const without = (event: string): string[] => neededEvents.filter((one) => one !== event);
+
+it.each([
+  ['https://sale.example/other', ['*'], 'enabled', /^warning.*no webhook endpoint/],
+  [address, ['*'], 'disabled', /^failed.*is disabled/],
+  [address, without('charge.refunded'), 'enabled', /^failed.*: charge\.refunded\.$/],
+  [address, without('refund.updated'), 'enabled', /^warning.*: refund\.updated\.$/],
+  [address, ['*'], 'enabled', /^ok/],
+] as const)('judges the webhook endpoint: %#', async (url, events, status, text) => {
+  stripe.addEndpoint(url, events, status);
+  expect((await check())['webhook']).toMatch(text);
+});

@@ -1,0 +1,120 @@
+import type { Stripe } from 'stripe';
+import { ProviderUnavailableError, type ProviderFinding } from '../payment-provider.js';
+import { createdIn } from './stripe-charges.js';
+import { called, StripeKeyRefusal, StripeRefusal } from './stripe-clients.js';
+import { neededEvents } from './stripe-events.js';
+
+type Verdict = Omit<ProviderFinding, 'check'>;
+
+const callbackPath = '/v1/payments/callbacks/stripe';
+const dayMs = 86_400_000;
+const pageSize = 100;
+
+/**
+ * The permissions that a restricted key needs, as Stripe's dashboard names them, and a call that needs each. The calls that write name
+ * objects that do not exist, so they change nothing.
+ */
+const permissions: Readonly<Record<string, (stripe: Stripe) => Promise<unknown>>> = {
+  'Checkout Sessions: Write': (stripe) => stripe.checkout.sessions.expire('cs_0_floodgate_check'),
+  'Charges and Refunds: Write': (stripe) => stripe.refunds.create({ payment_intent: 'pi_0_floodgate_check' }),
+  'Payment Intents: Read': (stripe) => stripe.paymentIntents.list({ limit: 1 }),
+  'Payment Disputes: Read': (stripe) => stripe.disputes.list({ limit: 1 }),
+  'Events: Read': (stripe) => stripe.events.list({ limit: 1 }),
+};
+/** Payments and refunds work without these. They only tell of refunds in the dashboard that were pending. */
+const lesserNeeds: ReadonlySet<string> = new Set(['Events: Read', 'refund.updated']);
+
+/** Tries the key, its permissions, the webhook endpoint and yesterday's records. No call moves money. */
+export async function checkStripe(stripe: Stripe, secretKey: string): Promise<ProviderFinding[]> {
+  const key = await finding('key', () => checkKey(stripe, secretKey));
+  if (key.result === 'failed') return [key];
+  const others = await Promise.all([
+    ...(secretKey.startsWith('rk_') ? [finding('permissions', () => checkPermissions(stripe))] : []),
+    finding('webhook', () => checkWebhook(stripe)),
+    finding('records', () => checkRecords(stripe)),
+  ]);
+  return [key, ...others];
+}
+
+async function finding(check: string, look: () => Promise<Verdict>): Promise<ProviderFinding> {
+  try {
+    return { check, ...(await look()) };
+  } catch (error) {
+    if (!(error instanceof ProviderUnavailableError)) throw error;
+    const isWrongKey = error instanceof StripeKeyRefusal && error.lacks === 'validity';
+    const text = isWrongKey
+      ? 'Stripe does not know STRIPE_SECRET_KEY. It may have expired, or be incomplete.'
+      : `The call to Stripe has failed (${error.message}).`;
+    return { check, result: 'failed', text };
+  }
+}
+
+async function checkKey(stripe: Stripe, secretKey: string): Promise<Verdict> {
+  await ifPermitted(stripe.checkout.sessions.list({ limit: 1 }));
+  const mode = secretKey.includes('_test_') ? 'It is a test key, so no real money moves.' : 'It is a live key.';
+  return { result: 'ok', text: `Stripe accepts the key. ${mode}` };
+}
+
+async function checkPermissions(stripe: Stripe): Promise<Verdict> {
+  const missing: string[] = [];
+  for (const [name, call] of Object.entries(permissions)) {
+    // Stripe says that an object does not exist only to a key that has the permission.
+    const response = await ifPermitted(call(stripe)).catch((error: unknown) => {
+      if (!(error instanceof StripeRefusal)) throw error;
+    });
+    if (response === null) missing.push(name);
+  }
+  return missing.length === 0
+    ? { result: 'ok', text: 'The restricted key has all permissions that are needed.' }
+    : lacking(missing, "In Stripe's dashboard, give the restricted key these permissions");
+}
+
+async function checkWebhook(stripe: Stripe): Promise<Verdict> {
+  const all = await ifPermitted(stripe.webhookEndpoints.list({ limit: pageSize }));
+  if (!all) return { result: 'warning', text: 'The webhook was not checked: the key lacks "Webhook Endpoints: Read".' };
+  const ours = all.data.filter(({ url }) => URL.parse(url)?.pathname.endsWith(callbackPath));
+  // Only a warning, because a proxy may forward the events from another address.
+  if (ours.length === 0)
+    return { result: 'warning', text: `Stripe has no webhook endpoint that ends in ${callbackPath}. Add one.` };
+  const lackedBy = ({ enabled_events: events }: Stripe.WebhookEndpoint): string[] =>
+    events.includes('*') ? [] : neededEvents.filter((event) => !events.includes(event));
+  const [best] = ours
+    .filter(({ status }) => status === 'enabled')
+    .toSorted((a, b) => lackedBy(a).length - lackedBy(b).length);
+  if (!best) return { result: 'failed', text: `The webhook endpoint ${addressOf(ours[0]!)} is disabled. Enable it.` };
+  const missing = lackedBy(best);
+  if (missing.length > 0) return lacking(missing, `Add these events to the webhook endpoint ${addressOf(best)}`);
+  const limit = 'Stripe does not show its signing secret, so STRIPE_WEBHOOK_SECRET was not checked.';
+  return { result: 'ok', text: `The webhook endpoint ${addressOf(best)} gets all events that are needed. ${limit}` };
+}
+
+/** Reads only the first page, because the charges of a large sale would take minutes. */
+async function checkRecords(stripe: Stripe): Promise<Verdict> {
+  const untilMs = Date.now() - (Date.now() % dayMs);
+  const created = createdIn({ fromMs: untilMs - dayMs, untilMs });
+  const page = await ifPermitted(stripe.charges.list({ created, limit: pageSize, expand: ['data.refunds'] }));
+  if (!page) return { result: 'failed', text: "The key may not read charges, so yesterday's records cannot be read." };
+  const count = `${page.has_more ? 'more than ' : ''}${page.data.length}`;
+  return { result: 'ok', text: `Yesterday's records can be read. Charges of that day (UTC): ${count}.` };
+}
+
+const lacking = (missing: readonly string[], advice: string): Verdict => ({
+  result: missing.every((one) => lesserNeeds.has(one)) ? 'warning' : 'failed',
+  text: `${advice}: ${missing.join(', ')}.`,
+});
+
+/** Without login and query, which may contain a secret. */
+function addressOf({ url }: Stripe.WebhookEndpoint): string {
+  const { origin, pathname } = new URL(url);
+  return origin + pathname;
+}
+
+/** Null: the key lacks the permission for this call. */
+async function ifPermitted<T>(call: Promise<T>): Promise<T | null> {
+  try {
+    return await called(call);
+  } catch (error) {
+    if (error instanceof StripeKeyRefusal && error.lacks === 'permission') return null;
+    throw error;
+  }
+}

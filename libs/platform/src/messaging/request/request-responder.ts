@@ -1,0 +1,199 @@
+import { setTimeout as delay } from 'node:timers/promises';
+import {
+  callOfReleased,
+  operationOfReleased,
+  requests,
+  type RequestName,
+  type RequestQueueName,
+} from '@floodgate/contracts';
+import { Logger } from '@nestjs/common';
+import type { Channel, ConsumeMessage, MessagePropertyHeaders } from 'amqplib';
+import type { z } from 'zod';
+import { errorText } from '../../errors.js';
+import { requestsHandled } from '../../telemetry/metrics.js';
+import { currentSpan, resumed } from '../../telemetry/trace.js';
+import type { Broker } from '../connection/broker.js';
+import { KeptChannel } from '../connection/kept-channel.js';
+import { issuesOf, originOf, parseJson } from '../message-codec.js';
+import { Bundles, bundleType, partsOf, type BundledReply, type BundledRequest } from './bundles.js';
+import type { ReplyBody } from './reply.js';
+import { presence } from './request.client.js';
+import { parseBy } from '../schema-check.js';
+import { declareRequestQueue } from '../connection/topology-declaration.js';
+
+/** How long a stopping instance still accepts requests from callers that did not know yet that it stops. */
+const leavingMs = 100;
+/** A stopping instance informs the callers that have called within this time. A caller calls every second. */
+const requestersKeptMs = 5_000;
+
+const responding = { kind: 'server', attributes: { 'messaging.system': 'rabbitmq' } } as const;
+
+export type RequestHandler = (request: unknown) => Promise<unknown>;
+
+/**
+ * Answers requests of one kind, and replies to calls for instances. Requests are not acknowledged: if this instance dies, the caller repeats
+ * its request if it still needs the response. There is no limit of parallel requests here; the caller limits them.
+ */
+export class RequestResponder {
+  private readonly logger: Logger;
+  private readonly requests: KeptChannel;
+  private tag: string | undefined;
+  private address = '';
+  /** Where callers expect replies to their calls, with the time of their last call. */
+  private readonly requesters = new Map<string, number>();
+  private readonly bundles = new Bundles<{ replyTo: string; json: string }>((all) =>
+    this.send(
+      { replyTo: all[0]!.replyTo, contentType: bundleType },
+      Buffer.from(`[${all.map(({ json }) => json).join()}]`),
+    ),
+  );
+  private running = 0;
+  private idle: (() => void) | undefined;
+
+  constructor(
+    private readonly broker: Broker,
+    private readonly queue: RequestQueueName,
+    private readonly handlers: ReadonlyMap<RequestName, RequestHandler>,
+    /**
+     * Sends the responses on another connection than that of the requests: when the broker is short of memory, it blocks connections that
+     * publish.
+     */
+    private readonly replies: KeptChannel,
+  ) {
+    this.logger = new Logger(`answers ${queue}`);
+    this.requests = new KeptChannel(broker.consume, 'plain', {
+      name: queue,
+      setup: async (channel) => {
+        this.address = await declareRequestQueue(channel, broker.names, queue);
+        this.tag = (
+          await channel.consume(
+            this.address,
+            (message) => {
+              if (message?.properties.type === presence) this.present(message);
+              else if (message) this.receive(message);
+              else this.requests.reopen();
+            },
+            { noAck: true },
+          )
+        ).consumerTag;
+      },
+      lost: () => {
+        this.tag = undefined;
+      },
+    });
+  }
+
+  get ready(): boolean {
+    return this.tag !== undefined && this.replies.channel !== undefined;
+  }
+
+  /** Accepts no more requests, and answers those it has within `deadlineMs`. */
+  async stop(deadlineMs: number): Promise<void> {
+    const deadline = delay(deadlineMs, undefined, { ref: false });
+    await Promise.race([this.leave().catch(() => undefined), deadline]); // without a channel no requests arrive
+    // The channel is closed, and the subscription with it.
+    if (this.tag) await Promise.race([this.requests.channel?.cancel(this.tag).catch(() => undefined), deadline]);
+    if (this.running > 0) await Promise.race([new Promise<void>((resolve) => (this.idle = resolve)), deadline]);
+    this.bundles.flush();
+    await Promise.race([this.requests.close(), deadline]);
+  }
+
+  private present(message: ConsumeMessage): void {
+    const now = performance.now();
+    for (const [requester, calledAtMs] of this.requesters)
+      if (now - calledAtMs > requestersKeptMs) this.requesters.delete(requester);
+    this.requesters.set(String(message.properties.replyTo), now);
+    this.send(requesterOf(message), encode({ value: this.address, takesBundles: true, takesCalls: true }));
+  }
+
+  /** The broker drops requests that arrive while it deletes a queue. So all callers must use other instances first. */
+  private async leave(): Promise<void> {
+    const { channel } = this.requests;
+    if (!channel || !this.tag) return;
+    await channel.unbindQueue(this.address, this.broker.names.exchange('answerers'), this.queue);
+    for (const replyTo of this.requesters.keys())
+      this.send({ replyTo, correlationId: this.queue }, encode({ gone: this.address }));
+    if (this.requesters.size > 0) await delay(leavingMs);
+  }
+
+  private receive(message: ConsumeMessage): void {
+    const { properties, content } = message;
+    const sentName = String(properties.type);
+    const begin = (headers: MessagePropertyHeaders | undefined, body: Buffer, send: (reply: ReplyBody) => void): void =>
+      void resumed(originOf(headers), `answer ${sentName}`, responding, () => this.respond(sentName, body, send));
+    if (properties.contentType !== bundleType)
+      return begin(properties.headers, content, (reply) => this.send(requesterOf(message), encode(reply)));
+    const replyTo = String(properties.replyTo);
+    for (const [id, headers, body] of partsOf<BundledRequest>(content))
+      begin(headers, Buffer.from(body), (reply) =>
+        this.bundles.add(replyTo, { replyTo, json: JSON.stringify([id, reply] satisfies BundledReply) }),
+      );
+  }
+
+  private async respond(sentName: string, content: Buffer, send: (reply: ReplyBody) => void): Promise<void> {
+    const name = requestNameOf(sentName);
+    this.running++;
+    try {
+      send({ value: await this.execute(sentName, content) });
+      requestsHandled.inc({ request: name, outcome: 'answered' });
+    } catch (error) {
+      currentSpan()?.fail(error);
+      this.logger.error(`${name}: ${errorText(error)}`);
+      send({ error: errorText(error) });
+      requestsHandled.inc({ request: Object.hasOwn(requests, name) ? name : 'unknown', outcome: 'failed' });
+    }
+    if (--this.running === 0) this.idle?.();
+  }
+
+  private async execute(sentName: string, content: Buffer): Promise<unknown> {
+    const handler = this.handlers.get(requestNameOf(sentName));
+    if (!handler) throw new Error(`${this.queue} does not answer this`);
+    return execute(sentName, handler, content);
+  }
+
+  private send({ contentType, ...to }: Requester & { contentType?: string }, body: Buffer): void {
+    sendReply(this.replies.channel, to, body, contentType);
+  }
+}
+
+/** A gateway of an earlier release has other names for the forwarded operations. */
+export const requestNameOf = (sentName: string): RequestName =>
+  operationOfReleased(sentName) ?? (sentName as RequestName);
+
+/** Calls the handler of a request, and checks the request and the response against their schemas. */
+export async function execute(sentName: string, handler: RequestHandler, content: Buffer): Promise<unknown> {
+  const name = requestNameOf(sentName);
+  const sent = parseJson(content);
+  const request = parseBy<z.ZodType>(requests[name].request, name === sentName ? sent : callOfReleased(sentName, sent));
+  if (!request.success) throw new Error(`the ask does not fit its schema: ${issuesOf(request.error)}`);
+  const response = parseBy<z.ZodType>(requests[name].response, await handler(request.data));
+  if (!response.success) throw new Error(`the answer does not fit its schema: ${issuesOf(response.error)}`);
+  return response.data;
+}
+
+interface Requester {
+  replyTo?: string;
+  correlationId?: string;
+}
+
+const requesterOf = ({ properties: { replyTo, correlationId } }: ConsumeMessage): Requester => ({
+  replyTo,
+  correlationId,
+});
+
+/** Answers a message whose sender waits for a response. Without a channel, the sender waits until its time-out. */
+export function sendReply(
+  channel: Channel | undefined,
+  { replyTo, correlationId }: Requester,
+  body: Buffer,
+  contentType?: string,
+): void {
+  if (!replyTo || !channel) return;
+  try {
+    channel.publish('', replyTo, body, { persistent: false, correlationId, contentType });
+  } catch {
+    // The channel has just closed: the sender waits until its time-out.
+  }
+}
+
+export const encode = (reply: ReplyBody): Buffer => Buffer.from(JSON.stringify(reply));

@@ -1,0 +1,137 @@
+import { fileURLToPath } from 'node:url';
+import { expect } from '@jest/globals';
+import type { Page } from 'playwright-core';
+import type { Scenes } from '../scene.js';
+import { scenes as orders } from './orders-scenes.js';
+import { scenes as sales } from './sales-scenes.js';
+
+const samples = new URL('../../../../apps/console/src/spreadsheet/samples/', import.meta.url);
+const choose = (page: Page, name: string): Promise<void> =>
+  page.locator('input[type=file]:not([multiple])').setInputFiles(fileURLToPath(new URL(name, samples)));
+const type = (page: Page, text: string): Promise<void> =>
+  page
+    .locator('input[type=file]:not([multiple])')
+    .setInputFiles({ name: 'list.csv', mimeType: 'text/csv', buffer: Buffer.from(text) });
+const respond = (page: Page, about: string, value: string): Promise<void> =>
+  page.locator(`[data-about=${about}] [value="${value}"][type=radio]`).check();
+const next = (page: Page): Promise<void> => page.locator('.next .primary').click();
+const newSale = { ...sales['new-kind']!, at: '#/sales/new/file' };
+
+/** The body of the request that a click sends. */
+async function sentBy(page: Page, selector: string): Promise<[query: string, body: string | null]> {
+  const [request] = await Promise.all([
+    page.waitForRequest((one) => one.method() === 'POST'),
+    page.locator(selector).click(),
+  ]);
+  return [new URL(request.url()).search, request.postData()];
+}
+
+export const scenes: Scenes = {
+  columns: {
+    ...newSale,
+    act: async (page) => {
+      await choose(page, 'chinese-qty.csv');
+      await respond(page, 'price', '3');
+      await respond(page, 'currency', 'CNY');
+      // The link to a later step does not lead past the open question.
+      await page.locator('.steps a').last().click();
+      await page.locator('.next .primary:disabled').waitFor();
+    },
+    shows: '[data-about=quota].is-open >> text=5000 · 3000',
+  },
+  cells: {
+    ...newSale,
+    act: async (page) => {
+      await type(page, 'Name;Price;Qty\nMug;€13.9929;10k\nTea;€0;3箱\nCap;€5.50;1万\n');
+      await next(page);
+      await page.locator('[data-about=word] input[type=number]').last().fill('24');
+      await page.keyboard.press('Tab');
+      await page.locator('[data-about=word] >> text=72').waitFor();
+    },
+    shows: '.next .primary:disabled',
+  },
+  shopify: {
+    ...newSale,
+    act: async (page) => {
+      await choose(page, 'shopify-export.csv');
+      await respond(page, 'currency', 'EUR');
+      await next(page);
+    },
+    shows: '.sum >> text=/^2 .*69 .*9\\.50 .*21\\.00/',
+    // The storefront asks for the pictures, whose addresses are made up.
+    expectedErrors: /404/,
+  },
+  sheets: {
+    ...newSale,
+    act: async (page) => {
+      await choose(page, 'pricelist-merged.xlsx');
+      await page.locator('[data-about=sheets] [value=all]').check();
+      await respond(page, 'price', '5');
+      await page.locator('.next .primary:disabled').waitFor();
+    },
+    shows: '[data-about=unused].is-open >> text=Info',
+  },
+  terms: {
+    ...newSale,
+    act: async (page) => {
+      await type(page, 'Name;Size;Price (net);Qty;Status;Pack\nTee;S, M;€10;4;active;6\nCap;;€5;2;draft;1\n');
+      await respond(page, 'variants', 'each');
+      await page.locator('[data-about=rows] [value=draft]').check();
+    },
+    shows: '[data-about=net].is-open',
+  },
+  sizes: {
+    ...newSale,
+    act: async (page) => {
+      await choose(page, 'size-matrix.xlsx');
+      await next(page);
+      await page.frameLocator('.buyers-view iframe').getByText('Court').first().waitFor();
+    },
+    shows: '.sum >> text=/^2 .*15 .*41 /',
+  },
+  codes: {
+    ...sales['draft']!,
+    answers: {
+      ...sales['draft']!.answers,
+      'POST /v1/admin/sales/autumn/items/autumn-4/codes': {
+        received: 2,
+        added: 2,
+        duplicates: 0,
+        invalid: 0,
+        errors: [],
+      },
+    },
+    act: async (page) => {
+      await page.locator('.sale-items td button').click();
+      await page.locator('dialog [name=file]').click();
+      await choose(page, 'codes-pin.csv');
+      expect((await sentBy(page, 'dialog .end .primary'))[0]).toBe('?pin=pin');
+      await page.locator('.imported').waitFor();
+      await type(page, 'Code,Secret\nSPA-1,4711\nSPA-2,4712\n');
+    },
+    shows: 'dialog [data-about=pin].is-open',
+  },
+  audience: {
+    ...newSale,
+    at: '#/sales/new/checkout',
+    act: async (page) => {
+      await page.locator('.sale-fields summary').last().click();
+      await page.locator('[name=hasAudience]').check();
+      await page.locator('.audience button').click();
+      await type(page, 'Customer ID,Email\n17,ann@shop.example\n18,bob@shop.example\n');
+      await respond(page, 'account', '1');
+      await page.locator('dialog .end .primary').click();
+      expect(await page.locator('[name=audience]').inputValue()).toBe('ann@shop.example\nbob@shop.example');
+    },
+    shows: '[name=audience]',
+  },
+  courier: {
+    ...orders['courier']!,
+    act: (page) =>
+      type(
+        page,
+        'Order,Tracking number,Status\n#1001,1Z999AA10123456784,Voided\n#1001,1Z999AA10123456785,Shipped\n#1002,,\n',
+      ),
+    shows: '[data-about=untracked].is-open',
+  },
+};

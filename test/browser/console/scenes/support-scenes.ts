@@ -1,0 +1,72 @@
+import { inMinutes, type Scene, type Scenes } from '../scene.js';
+import { orderOf, pageOf, sales } from './orders-scenes.js';
+
+const late = orderOf(1, {
+  ...{ state: 'RELEASED', reason: 'payment-timeout', paidAt: null, payments: [], recipient: null, accountId: 'liwei' },
+});
+const paid = orderOf(3, { accountId: 'liwei' });
+const event = (orderId: string | null, more: object = {}) => ({
+  at: inMinutes(-9),
+  saleId: 'S1',
+  orderId,
+  text: 'x',
+  ...more,
+});
+const support: Pick<Scene, 'roles'> = { roles: ['support'] };
+const responses = {
+  'GET /v1/admin/sales': sales,
+  'GET /v1/admin/orders': pageOf([paid]),
+  [`GET /v1/admin/orders/${late.id}`]: late,
+  [`GET /v1/admin/orders/${paid.id}`]: paid,
+  'GET /v1/admin/persons/liwei/story': {
+    ...{ accountId: 'liwei', language: 'zh-CN', timeZone: 'Asia/Shanghai' },
+    events: [event(late.id), event(late.id), event(paid.id)],
+  },
+};
+
+export const scenes: Scenes = {
+  start: { ...support, at: '', answers: responses, shows: '.find-person input' },
+  'won-but-nothing': { ...support, at: '#/support?q=Li+Wei', answers: responses, shows: '.answer .letter' },
+  'too-many-unpaid': {
+    ...support,
+    at: '#/support/liwei',
+    answers: {
+      ...responses,
+      'GET /v1/admin/persons/liwei/story': {
+        ...{ accountId: 'liwei', events: [event(late.id)] },
+        otherAccounts: ['li.wei+shoes@gmail.com', 'LiWei@googlemail.com'],
+        unpaidReservations: [{ saleId: 'S1', title: 'Autumn sale', limit: 3, open: 0, abandoned: 3, left: 0 }],
+      },
+    },
+    shows: '.unpaid button',
+  },
+  several: {
+    ...support,
+    at: '#/support?q=Li',
+    answers: { ...responses, 'GET /v1/admin/orders': pageOf([orderOf(1), orderOf(2)]) },
+    shows: '.persons a',
+  },
+  'got-nothing': {
+    ...support,
+    at: '#/support/late?saleId=S1',
+    answers: {
+      ...responses,
+      'GET /v1/admin/persons/late/story': {
+        accountId: 'late',
+        events: [
+          event(null, { at: null, about: { kind: 'line', number: 5210 } }),
+          event(null, { at: null, about: { kind: 'no-order' } }),
+          event(null, { about: { kind: 'sold-out', title: 'Wireless headphones' } }),
+        ],
+      },
+    },
+    shows: '.answer .letter',
+  },
+  nobody: {
+    ...support,
+    at: '#/support?q=nobody',
+    answers: { ...responses, 'GET /v1/admin/orders': pageOf([]) },
+    shows: '.empty',
+    expectedErrors: /404/,
+  },
+};

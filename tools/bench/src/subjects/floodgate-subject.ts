@@ -1,0 +1,292 @@
+import { inRedis } from '@floodgate/local-platform/infra/in-servers.js';
+import type { Client } from 'pg';
+
+import { Admission } from '@floodgate/scenario/buyers/admission.js';
+import { signToken } from '@floodgate/scenario/buyers/sign-token.js';
+import type { Stage, StagedSale } from '@floodgate/scenario/stage.js';
+import type { Platform } from '@floodgate/local-platform/supervisor/platform.js';
+import type { RunFile } from '@floodgate/local-platform/supervisor/run-file.js';
+import { mapAtOnce } from '@floodgate/scenario/buyers/at-once.js';
+import { codeOf, type HttpResult } from '@floodgate/scenario/buyers/http-client.js';
+import { signedIn } from '@floodgate/scenario/caller.js';
+import type { Roots } from '../process-cpu.js';
+import { makeBenchSale, setDraw, type BenchSale } from './bench-sale.js';
+import { floodgateShop, rowsOfSale } from './floodgate-shop.js';
+import { buyAndPay, grab, paidWithinMs, pollMs } from './one-purchase.js';
+import type { Shop } from './shop.js';
+import { growthBetween, storedBytes } from './stored-bytes.js';
+import {
+  addressOf,
+  buyersMax,
+  grabsInTurn,
+  type AnnouncedSale,
+  type Grab,
+  type Offering,
+  type SaleShape,
+  type Servers,
+  type Subject,
+} from './subject.js';
+
+/** These queries use the tables of the order service. */
+const rowsUntil = `SELECT array_agg((SELECT count(*)::int FROM orders.orders WHERE sale_id = $1 AND created_at <= to_timestamp(t.ms / 1000)) ORDER BY t.nth) AS rows
+  FROM unnest($2::float8[]) WITH ORDINALITY AS t (ms, nth)`;
+const delaysOfSale = `SELECT percentile_disc(ARRAY[0.5, 0.99]) WITHIN GROUP (ORDER BY extract(epoch FROM created_at - reserved_at) * 1000)::float8[] AS ms FROM orders.orders WHERE sale_id = $1`;
+/** Unpaid orders of yesterday, 5,000 in each of many sales. $1 and $2: the first and last number. */
+const oldOrders = `INSERT INTO orders.orders (sale_id, currency, created_at, updated_at, rid, lane, account_id, ip_hash, number, items, state, reason, amount, reserved_at)
+  SELECT 'Past' || n / 5000, 'GBP', yesterday, yesterday, 'Past' || n / 5000 || '.' || md5(n::text), 0, 'past-' || n % 100000, '', n, '[{"itemId":"Past-1","quantity":1}]', 'CLOSED', 'payment-timeout', 100, yesterday
+  FROM generate_series($1::int, $2::int) AS n, (SELECT now() - interval '1 day' AS yesterday) AS y`;
+/** $3 unpaid orders of sale $1 and item $2. */
+const closedOrders = `INSERT INTO orders.orders (sale_id, currency, created_at, updated_at, rid, lane, account_id, ip_hash, number, items, state, reason, amount, reserved_at)
+  SELECT $1, 'GBP', now(), now(), $1 || '.' || left(md5(n::text), 22), 0, 'past-' || n, '', n, jsonb_build_array(jsonb_build_object('itemId', $2::text, 'quantity', 1)), 'CLOSED', 'payment-timeout', 100, now()
+  FROM generate_series(1, $3::int) AS n`;
+/** What is left to do for a sale of $2 orders: orders to be paid, and ledger entries to be added to its hash chain. */
+const unfinishedOfSale = `SELECT (SELECT $2 - count(*) FROM orders.orders WHERE sale_id = $1 AND state = 'PAID')
+  + (SELECT sum(entries) FROM orders.lane_item WHERE sale_id = $1) - coalesce((SELECT sum(entries) FROM orders.ledger_sealed WHERE sale_id = $1), 0) AS left`;
+/** Buyers who pay at the same time. */
+const payersMax = 64;
+/** More units than a crowd can buy. */
+const unlimitedUnits = 1_000_000;
+const ordersAtOnce = 50_000;
+const salesAtOnce = 50;
+/** Number of buyers who poll. With this many, each stays below the rate limit. */
+const pollersMax = 100;
+const sellOutWithinMs = 30_000;
+
+/** The whole platform with production settings. */
+export class FloodgateSubject implements Subject {
+  readonly name = 'floodgate';
+  private stage: Stage | null = null;
+  private readonly offeredIds = new Set<string>();
+  private grown = 0;
+
+  /** @param checkout the folder of its version */
+  constructor(
+    private readonly platform: Platform,
+    private readonly database: Client,
+    readonly checkout: string,
+  ) {}
+
+  get run(): RunFile {
+    return this.platform.run;
+  }
+
+  get origin(): URL {
+    return new URL(this.run.gatewayUrl);
+  }
+
+  get roots(): Roots {
+    const { services, redis, rabbitmq, postgres } = this.run;
+    return {
+      ...Object.fromEntries(services.map(({ name, pid }) => [name, pid])),
+      redis: redis.pid!,
+      rabbitmq: rabbitmq.pid!,
+      postgres: postgres.pid!,
+    };
+  }
+
+  get servers(): Servers {
+    const { redis, rabbitmq, postgres } = this.run;
+    return {
+      redis: { url: redis.url, pid: redis.pid! },
+      rabbitmq: { url: rabbitmq.url, pid: rabbitmq.pid! },
+      postgres: { url: postgres.url, pid: postgres.pid! },
+    };
+  }
+
+  /** The process of the sandbox provider, which is not measured. */
+  get providerPid(): number {
+    return this.run.sandboxPayment.pid;
+  }
+
+  async offer(units: number, shape: SaleShape = {}): Promise<Offering> {
+    await this.stage?.close();
+    const { stage, sale, audit } = await this.makeSale(Math.max(1, units), shape);
+    this.offeredIds.add(sale.id);
+    this.stage = stage;
+    const request = await this.requests(stage, sale, shape.buyers ?? buyersMax);
+    if (units === 0) await this.sellOut(stage, sale);
+    return {
+      origin: this.origin,
+      request,
+      persisted: () => this.rows(sale.id),
+      audit,
+      polls: (buyers) => this.polls(buyers),
+      reservedToRowMs: () => this.delays(sale.id),
+    };
+  }
+
+  /** Closes the sales that were offered, so that the platform no longer compares their orders with Redis. */
+  async closeOffered(): Promise<void> {
+    for (const id of this.offeredIds)
+      await signedIn(this.stage!, 'bench-operator', 'operator').call('closeSale', { path: { id } });
+    this.offeredIds.clear();
+  }
+
+  async openShop(buyers: number): Promise<Shop> {
+    return floodgateShop(await this.makeSale(unlimitedUnits), this.database, buyers);
+  }
+
+  /** Announces a sale with a waiting line that buyers can join at once. Their numbers are drawn `drawSeconds` before the opening. */
+  async announce(opensInSeconds: number, drawSeconds: number): Promise<AnnouncedSale> {
+    await this.stage?.close();
+    const { staff, stage, sale, audit, closeSale } = await this.makeSale(unlimitedUnits, { opensInSeconds });
+    this.stage = stage;
+    const drawAtMs = sale.opensAtMs - drawSeconds * 1_000;
+    await setDraw(stage, sale, drawSeconds, staff.operator);
+    return {
+      origin: this.origin,
+      id: sale.id,
+      itemId: sale.items[0]!.id,
+      opensAtMs: sale.opensAtMs,
+      drawAtMs,
+      // Buyers log in once, so each keeps its token.
+      tokenOf: (buyer) => signToken(this.run.jwtSecret, `bench-${buyer}`, ['buyer'], sale.opensAtMs),
+      persistedUntil: (seconds) => this.rowsUntil(sale, seconds),
+      audit,
+      polls: (buyers) => this.polls(buyers),
+      end: async () => {
+        await closeSale();
+        // Recording the numbers of a million buyers takes minutes, and would slow the next measurement.
+        await inRedis(this.run.redis.url, (redis) => redis.unlink(`{${sale.id}:line}:numbers`));
+      },
+    };
+  }
+
+  /** Stores orders and sales of earlier days. */
+  async grow({ orders, sales }: { orders: number; sales: number }, signal: AbortSignal): Promise<void> {
+    for (const until = this.grown + orders; this.grown < until && !signal.aborted; this.grown += ordersAtOnce)
+      await this.database.query(oldOrders, [this.grown, Math.min(this.grown + ordersAtOnce, until) - 1]);
+    // Do this maintenance now, so that it does not affect the measured sale.
+    for (const chore of ['VACUUM (ANALYZE) orders.orders', 'CHECKPOINT']) await this.database.query(chore);
+    for (let made = 0; made < sales && !signal.aborted; made += salesAtOnce) {
+      await Promise.all(
+        Array.from({ length: Math.min(salesAtOnce, sales - made) }, async () =>
+          (await this.makeSale(10)).stage.close(),
+        ),
+      );
+    }
+  }
+
+  /**
+   * Stores that many closed orders of one sale.
+   * @returns a function that removes Redis's scripts, and resolves when a buyer gets a unit in that sale again
+   */
+  async loseScripts(orders: number): Promise<(signal: AbortSignal) => Promise<void>> {
+    const { stage, sale } = await this.makeSale(1_000);
+    await this.database.query(closedOrders, [sale.id, sale.items[0]!.id, orders]);
+    const entry = new Admission(stage, sale, 'none');
+    let entryToken = await entry.tokenOf('bench-1');
+    return async (signal) => {
+      await inRedis(this.run.redis.url, (redis) => redis.script('FLUSH'));
+      const sold = async (): Promise<boolean> => {
+        const body = { entryToken, items: [{ itemId: sale.items[0]!.id, quantity: 1 }] };
+        const response = await stage.calm.call({
+          method: 'POST',
+          path: `/v1/sales/${sale.id}/reservations`,
+          ...stage.as('bench-1'),
+          key: 'after',
+          body,
+        });
+        // Entry tokens expire soon, and loading many orders may take longer.
+        if ('status' in response && response.status === 403)
+          entryToken = await entry.renew('bench-1', entryToken ?? '');
+        return 'status' in response && response.status === 202;
+      };
+      while (!signal.aborted && !(await sold())) await stage.pauses.sleep(pollMs);
+      await stage.close();
+    };
+  }
+
+  /** Sells and settles that many orders. @returns the bytes that each table and index has grown, after VACUUM */
+  async storePaid(orders: number, signal: AbortSignal): Promise<Map<string, number>> {
+    const before = await storedBytes(this.database);
+    const { stage, sale, closeSale } = await this.makeSale(orders);
+    const entry = new Admission(stage, sale, 'none');
+    const buyers = Array.from({ length: orders }, (_, nth) => `bench-${nth}`);
+    await mapAtOnce(buyers, payersMax, async (buyer) => signal.aborted || buyAndPay(stage, sale, entry, buyer));
+    const isDone = async () =>
+      signal.aborted || Number((await this.database.query(unfinishedOfSale, [sale.id, orders])).rows[0]!.left) <= 0;
+    if (!(await stage.pauses.poll(isDone, Boolean, { everyMs: pollMs, withinMs: paidWithinMs })))
+      throw new Error(`the orders were not paid and sealed within ${paidWithinMs / 1_000} s`);
+    const grown = growthBetween(before, await storedBytes(this.database));
+    await closeSale();
+    await stage.close();
+    return grown;
+  }
+
+  staffToken(role: string, accountId: string): string {
+    return signToken(this.run.jwtSecret, accountId, [role], Date.now());
+  }
+
+  async close(): Promise<void> {
+    await this.stage?.close();
+  }
+
+  makeSale(quota: number, shape: Parameters<typeof makeBenchSale>[2] = {}): Promise<BenchSale> {
+    return makeBenchSale(this.run, quota, shape);
+  }
+
+  private async requests(stage: Stage, sale: StagedSale, buyers: number): Promise<Offering['request']> {
+    const entry = new Admission(stage, sale, 'none');
+    const path = `/v1/sales/${sale.id}/reservations`;
+    const grabOf = async (nth: number): Promise<Grab> => {
+      const buyer = `bench-${nth}`;
+      const entryToken = await entry.tokenOf(buyer);
+      if (entryToken === null) throw new Error(`the gateway gave ${buyer} no entry token`);
+      const content = JSON.stringify({ entryToken, items: [{ itemId: sale.items[0]!.id, quantity: 1 }] });
+      return { path, token: stage.tokenOf(buyer), from: addressOf(nth), body: () => content };
+    };
+    const grabs: Grab[] = [];
+    while (grabs.length < buyers) {
+      const length = Math.min(buyersMax, buyers - grabs.length);
+      grabs.push(...(await Promise.all(Array.from({ length }, (_, nth) => grabOf(grabs.length + nth)))));
+    }
+    return grabsInTurn(this.origin, grabs);
+  }
+
+  /** Reserves a unit for each of this many buyers in a new sale. @returns the bytes of their status requests, in turn */
+  private async polls(buyers = pollersMax): Promise<(nth: number) => string> {
+    const { stage, sale } = await this.makeSale(buyers);
+    const { host } = this.origin;
+    const requests = await Promise.all(
+      Array.from({ length: buyers }, async (_, nth) => {
+        const path = `/v1/reservations/${await grab(stage, sale, `bench-${nth}`)}`;
+        return `GET ${path} HTTP/1.1\r\nhost: ${host}\r\nauthorization: Bearer ${stage.tokenOf(`bench-${nth}`)}\r\nx-forwarded-for: ${addressOf(nth)}\r\n\r\n`;
+      }),
+    );
+    await stage.close();
+    return (nth) => requests[nth % buyers]!;
+  }
+
+  /** Buys the only unit, and waits until the gateway reports the sale as sold out. */
+  private async sellOut(stage: Stage, sale: StagedSale): Promise<void> {
+    await grab(stage, sale, 'bench-first');
+    // A request without a token gets SOLD_OUT only from the early refusal, which comes before authentication.
+    const call = { method: 'POST', path: `/v1/sales/${sale.id}/reservations`, body: {} } as const;
+    const isSoldOut = (response: HttpResult): boolean =>
+      response.kind === 'answered' && codeOf(response) === 'SOLD_OUT';
+    const last = await stage.pauses.poll(() => stage.calm.call(call), isSoldOut, {
+      everyMs: 50,
+      withinMs: sellOutWithinMs,
+    });
+    if (!isSoldOut(last)) throw new Error('the gateway does not report the sale as sold out');
+  }
+
+  private async rows(saleId: string): Promise<number> {
+    return (await this.database.query<{ rows: number }>(rowsOfSale, [saleId])).rows[0]!.rows;
+  }
+
+  private async rowsUntil<T extends readonly number[]>(
+    { id, opensAtMs }: StagedSale,
+    seconds: T,
+  ): Promise<{ [K in keyof T]: number }> {
+    const times = seconds.map((second) => opensAtMs + second * 1_000);
+    return (await this.database.query<{ rows: { [K in keyof T]: number } }>(rowsUntil, [id, times])).rows[0]!.rows;
+  }
+
+  private async delays(saleId: string): Promise<{ p50: number; p99: number }> {
+    const [p50, p99] = (await this.database.query<{ ms: [number, number] | null }>(delaysOfSale, [saleId])).rows[0]!
+      .ms ?? [0, 0];
+    return { p50, p99 };
+  }
+}

@@ -1,0 +1,95 @@
+import { describe, expect, it } from '@jest/globals';
+
+import { comparisons } from '@floodgate/bench/comparisons/comparisons.js';
+import { readArguments } from './bench-command.js';
+
+describe('npm run bench', () => {
+  it('makes all comparisons in five rounds by default', () => {
+    expect(readArguments([])).toEqual({
+      rounds: 5,
+      seconds: 5,
+      connections: 256,
+      orders: 250_000,
+      machines: 0,
+      late: false,
+      visitors: null,
+      comparisons,
+      against: null,
+      reportFile: null,
+      profile: null,
+    });
+    expect(
+      readArguments([
+        '--rounds',
+        '1',
+        '--seconds=0.5',
+        '--connections',
+        '8',
+        '--only',
+        'refused',
+        '--report',
+        'r.json',
+        '--profile',
+        'gateway',
+        '--machines',
+        '500',
+        '--late',
+        '--visitors=3000',
+      ]),
+    ).toEqual({
+      rounds: 1,
+      seconds: 0.5,
+      connections: 8,
+      orders: 250_000,
+      machines: 500,
+      late: true,
+      visitors: 3_000,
+      comparisons: comparisons.filter(({ name }) => name === 'refused'),
+      against: null,
+      reportFile: 'r.json',
+      profile: 'gateway',
+    });
+  });
+
+  it('measures another version only in comparisons of platforms', () => {
+    const { against, comparisons: found } = readArguments(['--against', '../old', '--only', 'accepted']);
+    expect([against, found.map(({ subjects }) => subjects)]).toEqual([
+      '../old',
+      [['floodgate', 'floodgate, other version']],
+    ]);
+    const all = readArguments(['--against', '../old']).comparisons.map(({ name }) => name);
+    expect(all).toContain('growth');
+    expect(all).not.toContain('queue');
+  });
+
+  it('measures single subjects, with the targets that need no others', () => {
+    const { comparisons: found } = readArguments(['--only', 'poll,crowd', '--subjects', 'stock,floor']);
+    expect(found.map(({ subjects, targets }) => [subjects, targets.map(({ name }) => name)])).toEqual([
+      [['stock', 'floor'], ['CPU, stock ÷ bare request']],
+    ]);
+  });
+
+  it.each([
+    [['--only', 'poll', '--subjects', 'tutorial']],
+    [['--against', '../old', '--only', 'poll', '--subjects', 'floor']],
+    [['--rounds', '0']],
+    [['--rounds', '1.5']],
+    [['--rounds', 'many']],
+    [['--rounds=']],
+    [['--seconds', '0']],
+    [['--seconds', '601']],
+    [['--connections', '5000']],
+    [['--machines', '0']],
+    [['--machines', '50001']],
+    [['--only', 'nothing']],
+    [['--only=']],
+    [['--report=']],
+    [['--against=']],
+    [['--against', '../old', '--only', 'accepted,queue']],
+    [['--profile', 'nobody']],
+    [['--no-such']],
+    [['more']],
+  ])('refuses %j and prints the usage', (args) => {
+    expect(() => readArguments(args)).toThrow('npm run bench -- ');
+  });
+});
