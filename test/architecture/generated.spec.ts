@@ -3,8 +3,8 @@ import path from 'node:path';
 import { describe, expect, it } from '@jest/globals';
 import { document } from '../../apps/gateway/src/openapi/openapi-document.js';
 import { chartFiles } from '../deploy/chart-schema.js';
-import { addressCode } from '../support/address-code.js';
-import { codeOf } from '../support/api-code.js';
+import { addressCode } from '../support/generators/address-code.js';
+import { codeOf } from '../support/generators/api-code.js';
 import { files, root } from './source.js';
 
 const code = await codeOf(document);

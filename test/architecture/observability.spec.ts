@@ -2,7 +2,7 @@ import { describe, expect, it } from '@jest/globals';
 import path from 'node:path';
 import { parse } from 'yaml';
 import { document } from '../../apps/gateway/src/openapi/openapi-document.js';
-import { metricsOf, syntaxError, withoutVariables, type Rule, type RuleFile } from '../support/promql.js';
+import { metricsOf, syntaxError, withoutVariables, type Rule, type RuleFile } from '../support/monitoring/promql.js';
 import { files } from './source.js';
 
 const rules: Rule[] = files('deploy/prometheus/rules/*.yaml').flatMap(({ text }) =>
@@ -23,7 +23,7 @@ const dashboards = files('deploy/grafana/dashboards/*.json').map((file) => ({
 const runbooks = files('docs/runbooks/*.md').filter(({ path: name }) => !name.endsWith('/README.md'));
 /** Names of the metrics that the services expose, which a drill compares with a running platform, and of those of other servers. */
 const exposed = new Set(
-  files('test/support/{exposed,server}-metrics.json').flatMap(({ text }) => JSON.parse(text) as string[]),
+  files('test/support/monitoring/{exposed,server}-metrics.json').flatMap(({ text }) => JSON.parse(text) as string[]),
 );
 
 interface CaseFile {

@@ -3,7 +3,7 @@ import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import type { Browser, Page, Request } from 'playwright-core';
 import { operationOf } from '../../apps/gateway/src/openapi/openapi-document.js';
 import { Api } from '../support/api.js';
-import { startBrowser } from '../support/browser.js';
+import { startBrowser } from '../support/browser/browser.js';
 import { sharedPlatform, type Platform } from '../support/platform.js';
 import { Stage, type Role } from './console/walk/stage.js';
 import { walkTests } from './console/walk/walk-tests.js';

@@ -3,11 +3,11 @@ import path from 'node:path';
 import { afterAll, beforeAll, expect, it } from '@jest/globals';
 import { repositoryRoot } from '../../tools/local-platform/src/config.js';
 import { Api } from '../support/api.js';
-import { startBrowser } from '../support/browser.js';
+import { startBrowser } from '../support/browser/browser.js';
 import { eventually } from '../support/eventually.js';
-import { uploadPicture } from '../support/picture-upload.js';
+import { uploadPicture } from '../support/samples/picture-upload.js';
 import { sharedPlatform, type Platform } from '../support/platform.js';
-import { serveShopPage } from '../support/shop-page.js';
+import { serveShopPage } from '../support/shops/shop-page.js';
 
 let platform: Platform;
 beforeAll(async () => {

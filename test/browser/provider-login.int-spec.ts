@@ -5,9 +5,9 @@ import type { Browser, BrowserContext, Page } from 'playwright-core';
 import { FakeClient } from '../../apps/gateway/src/testing/fake.client.js';
 import { aSale, hour, startGateway, testConfig, type Gateway } from '../../apps/gateway/src/testing/gateway-fixture.js';
 import { repositoryRoot } from '../../tools/local-platform/src/config.js';
-import { startBrowser } from '../support/browser.js';
-import { IdentityProvider } from '../support/identity-provider.js';
-import { buttonOf, shows } from '../support/storefront.js';
+import { startBrowser } from '../support/browser/browser.js';
+import { IdentityProvider } from '../support/servers/identity-provider.js';
+import { buttonOf, shows } from '../support/browser/storefront.js';
 
 const clientId = 'floodgate';
 const emptyPage = () => accept({ items: [], nextCursor: null });

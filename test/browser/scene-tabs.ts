@@ -1,6 +1,6 @@
 import type { Browser, Page, Route } from 'playwright-core';
-import { accessibilityErrors, startBrowser } from '../support/browser.js';
-import { takePicture } from '../support/picture.js';
+import { accessibilityErrors, startBrowser } from '../support/browser/browser.js';
+import { takePicture } from '../support/browser/picture.js';
 
 /** Pages of `localhost` may use web cryptography and locks, as pages with https may. */
 export const gatewayUrl = 'http://localhost:8080';

@@ -4,11 +4,11 @@ import { logInStaff, makeShoeSale, openTerms } from '../../tools/scenario/src/ma
 import { planOf } from '../../tools/scenario/src/plan/plan.js';
 import { onStage, Stage } from '../../tools/scenario/src/stage.js';
 import { Api, expectStatus } from '../support/api.js';
-import { startBrowser } from '../support/browser.js';
+import { startBrowser } from '../support/browser/browser.js';
 import { eventually } from '../support/eventually.js';
-import { takePicture } from '../support/picture.js';
+import { takePicture } from '../support/browser/picture.js';
 import { sharedPlatform, type Platform } from '../support/platform.js';
-import { buttonOf, listOnly, logIn, shows } from '../support/storefront.js';
+import { buttonOf, listOnly, logIn, shows } from '../support/browser/storefront.js';
 
 let platform: Platform;
 let api: Api;

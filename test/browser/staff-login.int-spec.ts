@@ -15,8 +15,8 @@ import { MailServer } from '../../apps/notification/src/support/mail-server.js';
 import { AppModule as PromotionModule } from '../../apps/promotion/src/app.module.js';
 import { repositoryRoot } from '../../tools/local-platform/src/config.js';
 import { readMail } from '../../tools/local-platform/src/mailbox/read-mail.js';
-import { startBrowser } from '../support/browser.js';
-import { buttonOf, shows } from '../support/storefront.js';
+import { startBrowser } from '../support/browser/browser.js';
+import { buttonOf, shows } from '../support/browser/storefront.js';
 import { layoutErrors } from './scene-tabs.js';
 
 const [ann, kim] = ['ann@shop.example', 'kim@shop.example'];

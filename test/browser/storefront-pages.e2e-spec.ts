@@ -5,13 +5,13 @@ import type { Browser, Page, Request } from 'playwright-core';
 import { shop as realShop } from '../../tools/scenario/src/plan/presentation.js';
 import { shoeSale } from '../../tools/scenario/src/plan/shoe-sale.js';
 import { Api, expectStatus } from '../support/api.js';
-import { startBrowser } from '../support/browser.js';
+import { startBrowser } from '../support/browser/browser.js';
 import { eventually } from '../support/eventually.js';
-import { photo } from '../support/photos.js';
-import { takePicture } from '../support/picture.js';
+import { photo } from '../support/samples/photos.js';
+import { takePicture } from '../support/browser/picture.js';
 import { sharedPlatform, type Platform } from '../support/platform.js';
-import { serveShopPage, watchGateway } from '../support/shop-page.js';
-import { buttonOf, listOnly, logIn } from '../support/storefront.js';
+import { serveShopPage, watchGateway } from '../support/shops/shop-page.js';
+import { buttonOf, listOnly, logIn } from '../support/browser/storefront.js';
 
 const firstViewBytesMax = 50_000;
 const withPicturesBytesMax = 200_000;

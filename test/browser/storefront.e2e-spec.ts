@@ -2,9 +2,9 @@ import { randomUUID } from 'node:crypto';
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import type { Browser, BrowserContext, Page } from 'playwright-core';
 import { Api, expectStatus, type Buyer } from '../support/api.js';
-import { startBrowser } from '../support/browser.js';
+import { startBrowser } from '../support/browser/browser.js';
 import { sharedPlatform, type Platform } from '../support/platform.js';
-import { buttonOf, listOnly, logIn, shows } from '../support/storefront.js';
+import { buttonOf, listOnly, logIn, shows } from '../support/browser/storefront.js';
 
 const words = {
   toPay: 'Reserved for you. Please pay in time.',

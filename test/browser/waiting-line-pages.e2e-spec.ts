@@ -5,11 +5,11 @@ import type { Browser, BrowserContext, Page } from 'playwright-core';
 import { shop } from '../../tools/scenario/src/plan/presentation.js';
 import { shoeSale } from '../../tools/scenario/src/plan/shoe-sale.js';
 import { Api, expectStatus, type Buyer } from '../support/api.js';
-import { startBrowser } from '../support/browser.js';
+import { startBrowser } from '../support/browser/browser.js';
 import { eventually } from '../support/eventually.js';
 import { inTime } from '../support/in-time.js';
 import { sharedPlatform, type Platform } from '../support/platform.js';
-import { buttonOf, logIn, shows } from '../support/storefront.js';
+import { buttonOf, logIn, shows } from '../support/browser/storefront.js';
 
 const texts = {
   joining: 'Many people are joining the line at the moment.',

@@ -1,13 +1,13 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import path from 'node:path';
-import { metricsOf, syntaxError, withoutVariables, type RuleFile } from '../support/promql.js';
+import { metricsOf, syntaxError, withoutVariables, type RuleFile } from '../support/monitoring/promql.js';
 import { apps, named, ofKind, root, selects, type Manifest } from './manifests.js';
 import type { Policy } from './policies.js';
 
 /** Names of the metrics that the services expose, which a drill compares with a running platform, and of those of other servers. */
 const exposed = new Set(
   ['exposed-metrics.json', 'server-metrics.json'].flatMap(
-    (name) => JSON.parse(readFileSync(path.join(root, 'test/support', name), 'utf8')) as string[],
+    (name) => JSON.parse(readFileSync(path.join(root, 'test/support/monitoring', name), 'utf8')) as string[],
   ),
 );
 const dashboardDir = path.join(root, 'deploy/grafana/dashboards');

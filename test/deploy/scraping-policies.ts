@@ -1,4 +1,4 @@
-import { metricsOf, type Rule, type RuleFile } from '../support/promql.js';
+import { metricsOf, type Rule, type RuleFile } from '../support/monitoring/promql.js';
 import { apps, named, ofKind, selects, type Manifest } from './manifests.js';
 import type { Policy } from './policies.js';
 

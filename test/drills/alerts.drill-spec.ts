@@ -7,7 +7,7 @@ import { play } from '../../tools/scenario/src/play.js';
 import { Api, expectStatus, type Buyer } from '../support/api.js';
 import { eventually } from '../support/eventually.js';
 import { startPlatform, type OwnPlatform } from '../support/platform.js';
-import { PrometheusClient } from '../support/prometheus.client.js';
+import { PrometheusClient } from '../support/monitoring/prometheus.client.js';
 
 const startWithinMs = 400_000;
 const testWithinMs = 240_000;

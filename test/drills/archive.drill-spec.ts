@@ -6,7 +6,7 @@ import type { CrashPoint } from '@floodgate/platform';
 import { Crashes } from '../../tools/chaos/src/crashes.js';
 import { crashDirOf } from '../../tools/local-platform/src/supervisor/test-platform.js';
 import { Api, expectStatus } from '../support/api.js';
-import { age, certificateOf, untilArchived } from '../support/archived-sale.js';
+import { age, certificateOf, untilArchived } from '../support/samples/archived-sale.js';
 import { eventually } from '../support/eventually.js';
 import { sharedPlatform, type Platform } from '../support/platform.js';
 

@@ -3,7 +3,7 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { Api, type Buyer } from '../support/api.js';
-import { BrokerCluster, wholeWithinMs } from '../support/broker-cluster.js';
+import { BrokerCluster, wholeWithinMs } from '../support/servers/broker-cluster.js';
 import { eventually } from '../support/eventually.js';
 import { startPlatform, type Platform } from '../support/platform.js';
 

@@ -2,8 +2,8 @@ import { setTimeout as wait } from 'node:timers/promises';
 import { afterAll, beforeAll, describe, expect, it, jest } from '@jest/globals';
 import { Pool } from 'undici';
 import { Api } from '../support/api.js';
-import { startBrowser } from '../support/browser.js';
-import { startNginx, type Nginx } from '../support/nginx.js';
+import { startBrowser } from '../support/browser/browser.js';
+import { startNginx, type Nginx } from '../support/servers/nginx.js';
 import { sharedPlatform, type Platform } from '../support/platform.js';
 
 const people = 10_000;

@@ -2,10 +2,10 @@ import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import { gzipSync } from 'node:zlib';
 import type { Browser, Page } from 'playwright-core';
 import { Api, expectStatus, type Buyer } from '../support/api.js';
-import { startBrowser } from '../support/browser.js';
+import { startBrowser } from '../support/browser/browser.js';
 import { eventually } from '../support/eventually.js';
 import { sharedPlatform, type Platform } from '../support/platform.js';
-import { buildShop, type Shop } from '../support/shop.js';
+import { buildShop, type Shop } from '../support/shops/shop.js';
 
 /** The addresses in docs/build/client.md. */
 const [shopOrigin, gatewayHost] = ['http://localhost:5173', 'localhost:8080'];

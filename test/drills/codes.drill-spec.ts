@@ -1,7 +1,7 @@
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import { CodeDrill } from '../../tools/commands/src/codes/drill.js';
 import { Api, expectStatus, type ApiResponse } from '../support/api.js';
-import { placesWith } from '../support/leaks.js';
+import { placesWith } from '../support/inspection/leaks.js';
 import { sharedPlatform, type Platform } from '../support/platform.js';
 
 describe('promise: large files of codes are imported, and buyers who paid but got no code are refunded', () => {

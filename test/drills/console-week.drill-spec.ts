@@ -6,7 +6,7 @@ import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import type { Browser, Page } from 'playwright-core';
 import { Stage } from '../browser/console/walk/stage.js';
 import { Api, expectStatus } from '../support/api.js';
-import { startBrowser } from '../support/browser.js';
+import { startBrowser } from '../support/browser/browser.js';
 import { startPlatform, type Platform } from '../support/platform.js';
 
 const press = (page: Page, name: string) => page.getByRole('button', { name, exact: true }).click();

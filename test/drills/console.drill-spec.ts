@@ -3,7 +3,7 @@ import type { Browser } from 'playwright-core';
 import { Stage } from '../browser/console/walk/stage.js';
 import { walkTests } from '../browser/console/walk/walk-tests.js';
 import { Api } from '../support/api.js';
-import { startBrowser } from '../support/browser.js';
+import { startBrowser } from '../support/browser/browser.js';
 import { startPlatform, type Platform } from '../support/platform.js';
 
 describe('promise: people run a large sale in the browser', () => {

@@ -12,9 +12,9 @@ import { freePort } from '../../tools/local-platform/src/process/free-port.js';
 import { Production } from './production/production.js';
 import { productionTests } from './production/sale.js';
 import { Api, expectStatus } from '../support/api.js';
-import { Containers } from '../support/containers.js';
+import { Containers } from '../support/servers/containers.js';
 import { eventually } from '../support/eventually.js';
-import { uploadPicture } from '../support/picture-upload.js';
+import { uploadPicture } from '../support/samples/picture-upload.js';
 
 const root = repositoryRoot();
 const load = (name: string): Promise<any> => import(name);

@@ -6,7 +6,7 @@ import { joinDocument } from '../../apps/gateway/src/openapi/openapi-files.js';
 import { fromSchema, hostile, spoil, type Schema } from './fuzz/from-schema.js';
 import { Api } from '../support/api.js';
 import { sharedPlatform, type Platform } from '../support/platform.js';
-import { UntouchedRecords } from '../support/untouched-records.js';
+import { UntouchedRecords } from '../support/inspection/untouched-records.js';
 
 const document = joinDocument() as Schema;
 const resolve = (ref: string): Schema =>

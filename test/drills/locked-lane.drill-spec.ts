@@ -4,7 +4,7 @@ import { packItems, reservationId, retryDelaysMs } from '@floodgate/contracts';
 import { MessagingHarness } from '@floodgate/platform/testing';
 import { Client } from 'pg';
 import { Api, expectStatus, nextPoll } from '../support/api.js';
-import { age, untilArchived } from '../support/archived-sale.js';
+import { age, untilArchived } from '../support/samples/archived-sale.js';
 import { eventually } from '../support/eventually.js';
 import { startPlatform, type Platform } from '../support/platform.js';
 

@@ -4,12 +4,12 @@ import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import { createClient, logInWithCode, requestLoginCode, type Client } from '@floodgate/client';
 import type { ReceivedMail } from '../../tools/local-platform/src/mailbox/mailbox-page.js';
 import { Api, expectStatus } from '../support/api.js';
-import { startBrowser } from '../support/browser.js';
+import { startBrowser } from '../support/browser/browser.js';
 import { eventually } from '../support/eventually.js';
-import { takePicture } from '../support/picture.js';
-import { startLockOut } from '../support/lock-out.js';
+import { takePicture } from '../support/browser/picture.js';
+import { startLockOut } from '../support/traffic/lock-out.js';
 import { startPlatform, type Platform } from '../support/platform.js';
-import { buttonOf, shows } from '../support/storefront.js';
+import { buttonOf, shows } from '../support/browser/storefront.js';
 
 describe('promise: buyers log in by mail, at a gateway in production that has no identity provider', () => {
   let platform: Platform;

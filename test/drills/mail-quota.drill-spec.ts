@@ -6,7 +6,7 @@ import { Observer } from '../../tools/local-platform/src/observe/observer.js';
 import { Api, expectStatus } from '../support/api.js';
 import { eventually } from '../support/eventually.js';
 import { startPlatform, type Platform } from '../support/platform.js';
-import { PrometheusClient } from '../support/prometheus.client.js';
+import { PrometheusClient } from '../support/monitoring/prometheus.client.js';
 
 const reminders = 10_000;
 const startWithinMs = 400_000;

@@ -5,12 +5,12 @@ import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import type { Browser, Page } from 'playwright-core';
 import type { ReceivedMail } from '../../tools/local-platform/src/mailbox/mailbox-page.js';
 import { Api, expectStatus } from '../support/api.js';
-import { accessibilityErrors, startBrowser } from '../support/browser.js';
+import { accessibilityErrors, startBrowser } from '../support/browser/browser.js';
 import { eventually } from '../support/eventually.js';
-import { takePicture, withPicturesOnFailure } from '../support/picture.js';
-import { measurePicture, secretNote, writePictures } from '../support/picture-files.js';
+import { takePicture, withPicturesOnFailure } from '../support/browser/picture.js';
+import { measurePicture, secretNote, writePictures } from '../support/samples/picture-files.js';
 import { secretsOf, startPlatform, type Platform } from '../support/platform.js';
-import { Sandbox } from '../support/sandbox.js';
+import { Sandbox } from '../support/payments/sandbox.js';
 
 const owner = 'ann@ember.example';
 const patience = { timeout: 90_000 };

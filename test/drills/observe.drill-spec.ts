@@ -17,9 +17,9 @@ import { walks } from './on-call/walks.js';
 import { Api, expectStatus } from '../support/api.js';
 import { eventually } from '../support/eventually.js';
 import { startPlatform, type Platform } from '../support/platform.js';
-import { hastyRules } from '../support/hasty-rules.js';
-import { PrometheusClient } from '../support/prometheus.client.js';
-import { withoutVariables } from '../support/promql.js';
+import { hastyRules } from '../support/monitoring/hasty-rules.js';
+import { PrometheusClient } from '../support/monitoring/prometheus.client.js';
+import { withoutVariables } from '../support/monitoring/promql.js';
 
 const installWithinMs = 400_000;
 /** Long enough for six steps that each take as long as `patiently` allows. */
@@ -154,7 +154,7 @@ describe('promise: faults show in the dashboards and raise alerts', () => {
 
   it('every metric that rules, dashboards and pages name is exposed', async () => {
     const names = JSON.parse(
-      readFileSync(path.join(repositoryRoot(), 'test/support/exposed-metrics.json'), 'utf8'),
+      readFileSync(path.join(repositoryRoot(), 'test/support/monitoring/exposed-metrics.json'), 'utf8'),
     ) as string[];
     await eventually(async () => {
       const texts = await Promise.all(

@@ -8,7 +8,7 @@ import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import { floodgateDir, repositoryRoot } from '../../tools/local-platform/src/config.js';
 import { expectStatus, signToken, type ItemInput } from '../support/api.js';
 import { eventually } from '../support/eventually.js';
-import { newJpeg, uploadPicture } from '../support/picture-upload.js';
+import { newJpeg, uploadPicture } from '../support/samples/picture-upload.js';
 import { lineOfSecondVersion, versions } from './one-server/images.js';
 import { Internet } from './one-server/internet.js';
 import { OneServer, shopHost } from './one-server/one-server.js';

@@ -17,8 +17,8 @@ import { promisify } from 'node:util';
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 
 import { repositoryRoot } from '../../tools/local-platform/src/config.js';
-import { machineCertificates } from '../support/machine-certificates.js';
-import { newJpeg } from '../support/picture-upload.js';
+import { machineCertificates } from '../support/servers/machine-certificates.js';
+import { newJpeg } from '../support/samples/picture-upload.js';
 
 const run = promisify(execFile);
 const parent = mkdtempSync(path.join(tmpdir(), 'floodgate-package-'));

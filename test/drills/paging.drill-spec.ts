@@ -4,7 +4,7 @@ import { envOf, named, readManifests } from '../deploy/manifests.js';
 import { Api, expectStatus } from '../support/api.js';
 import { eventually } from '../support/eventually.js';
 import { startPlatform, type Platform } from '../support/platform.js';
-import { PrometheusClient } from '../support/prometheus.client.js';
+import { PrometheusClient } from '../support/monitoring/prometheus.client.js';
 import { provideShellTools } from './on-call/terminal.js';
 import { ClusterMonitoring } from './paging/cluster-monitoring.js';
 import { runLastSteps, storedSecrets } from './paging/manual.js';

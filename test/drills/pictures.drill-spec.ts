@@ -4,7 +4,7 @@ import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import { megabyte, pictureBytesMax } from '@floodgate/contracts';
 import { Api } from '../support/api.js';
 import { eventually } from '../support/eventually.js';
-import { newJpeg, uploadPicture } from '../support/picture-upload.js';
+import { newJpeg, uploadPicture } from '../support/samples/picture-upload.js';
 import { startPlatform, type Platform } from '../support/platform.js';
 
 describe('promise: uploads cannot fill the memory of a gateway', () => {

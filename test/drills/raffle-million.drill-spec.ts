@@ -9,7 +9,7 @@ import { crashDirOf } from '../../tools/local-platform/src/supervisor/test-platf
 import { Api, expectStatus, type Buyer } from '../support/api.js';
 import { eventually } from '../support/eventually.js';
 import { startPlatform, type Platform } from '../support/platform.js';
-import { WitnessServer } from '../support/witness-server.js';
+import { WitnessServer } from '../support/servers/witness-server.js';
 
 const units = 200;
 /** The list is closed twice, and order starts twice, before the stamp is stored. */

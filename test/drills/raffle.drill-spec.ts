@@ -14,11 +14,11 @@ import { play } from '../../tools/scenario/src/play.js';
 import type { Report } from '../../tools/scenario/src/report/report.js';
 import { trustRoot } from '../browser/own-root.js';
 import { Api } from '../support/api.js';
-import { startBrowser } from '../support/browser.js';
+import { startBrowser } from '../support/browser/browser.js';
 import { eventually } from '../support/eventually.js';
 import { startPlatform, type Platform } from '../support/platform.js';
-import { buttonOf, logIn, shows } from '../support/storefront.js';
-import { WitnessServer } from '../support/witness-server.js';
+import { buttonOf, logIn, shows } from '../support/browser/storefront.js';
+import { WitnessServer } from '../support/servers/witness-server.js';
 
 const entries = 100_000;
 const unitsBySize = { 40: 150, 41: 200, 42: 300, 43: 200, 44: 150 };

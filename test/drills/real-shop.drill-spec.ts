@@ -10,12 +10,12 @@ import type { AppEnv } from '../../tools/local-platform/src/supervisor/test-plat
 import { layoutErrors } from '../browser/scene-tabs.js';
 import { verifierOutput } from '../e2e/walk/proofs.js';
 import { Api, expectStatus } from '../support/api.js';
-import { startBrowser } from '../support/browser.js';
+import { startBrowser } from '../support/browser/browser.js';
 import { eventually } from '../support/eventually.js';
 import { StripeAccount } from '../support/payments/stripe-account.js';
-import { takePicture, withPicturesOnFailure } from '../support/picture.js';
+import { takePicture, withPicturesOnFailure } from '../support/browser/picture.js';
 import { startPlatform, type Platform } from '../support/platform.js';
-import { makeCertificate, TlsFront } from '../support/tls-front.js';
+import { makeCertificate, TlsFront } from '../support/servers/tls-front.js';
 
 /** Pages offer a reminder until five minutes before the opening, and an opening cannot be moved closer. */
 const opensInMs = 5.5 * 60_000;

@@ -9,7 +9,7 @@ import { Client, escapeIdentifier } from 'pg';
 import { Api, signToken } from '../support/api.js';
 import { eventually } from '../support/eventually.js';
 import { startPlatform, type OwnPlatform } from '../support/platform.js';
-import { Traffic } from '../support/traffic.js';
+import { Traffic } from '../support/traffic/traffic.js';
 
 const draw = () => randomBytes(24).toString('base64url');
 const [oldJwt, newJwt, oldEntry, newEntry, oldHook, newHook, oldApi, newApi] = [

@@ -27,7 +27,7 @@ describe("promise: a shop's own order table equals the platform's, by events alo
   const folder = mkdtempSync(path.join(os.tmpdir(), 'floodgate-shop-'));
   const file = path.join(folder, 'shop.sqlite');
   const startShop = (): void => {
-    const program = path.resolve(import.meta.dirname, '../support/fake-shop.ts');
+    const program = path.resolve(import.meta.dirname, '../support/shops/fake-shop.ts');
     const place = [platform.run.gatewayUrl.replace(/\/$/, ''), api.as('m-test', 'merchant'), file];
     shop = spawn(process.execPath, ['--no-warnings', program, ...place], { stdio: 'inherit' });
   };

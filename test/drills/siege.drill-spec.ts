@@ -4,7 +4,7 @@ import path from 'node:path';
 
 import { afterAll, describe, expect, it } from '@jest/globals';
 
-import { FakePlatform, type Trouble } from '../support/fake-platform.js';
+import { FakePlatform, type Trouble } from '../support/servers/fake-platform.js';
 import { play } from '../../tools/scenario/src/play.js';
 import type { Report } from '../../tools/scenario/src/report/report.js';
 import { loadScenario, type SiegeRules } from '../../tools/scenario/src/plan/scenario-file.js';

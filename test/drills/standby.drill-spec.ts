@@ -9,7 +9,7 @@ import { Api, expectStatus } from '../support/api.js';
 import { floodgate } from '../support/cli.js';
 import { eventually } from '../support/eventually.js';
 import { startPlatform, type Platform } from '../support/platform.js';
-import { onPort, startStandby } from '../support/standby.js';
+import { onPort, startStandby } from '../support/servers/standby.js';
 
 const patience = { timeoutMs: 60_000 };
 

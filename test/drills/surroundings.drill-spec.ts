@@ -1,6 +1,6 @@
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import { measureTraceCost } from './surroundings/trace-cost.js';
-import { OtlpReceiver } from '../support/otlp-receiver.js';
+import { OtlpReceiver } from '../support/monitoring/otlp-receiver.js';
 import { accountTests } from './surroundings/accounts.js';
 import { stripeTests } from './surroundings/stripe.js';
 import { Surroundings } from './surroundings/surroundings.js';

@@ -3,7 +3,7 @@ import { AppProcess, freePort, TcpProxy } from '@floodgate/platform/testing';
 import { randomUUID } from 'node:crypto';
 import { Api, expectStatus } from '../support/api.js';
 import { eventually } from '../support/eventually.js';
-import { WaitingLineCrowd, overtaken, type Press } from '../support/waiting-line-crowd.js';
+import { WaitingLineCrowd, overtaken, type Press } from '../support/traffic/waiting-line-crowd.js';
 import { startPlatform, type Platform } from '../support/platform.js';
 
 /**

@@ -1,10 +1,10 @@
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import type { Browser, BrowserContextOptions, Page } from 'playwright-core';
 import { Api } from '../support/api.js';
-import { accessibilityErrors, startBrowser } from '../support/browser.js';
-import { takePicture } from '../support/picture.js';
+import { accessibilityErrors, startBrowser } from '../support/browser/browser.js';
+import { takePicture } from '../support/browser/picture.js';
 import { startPlatform, type Platform } from '../support/platform.js';
-import { buttonOf, logIn, shows } from '../support/storefront.js';
+import { buttonOf, logIn, shows } from '../support/browser/storefront.js';
 
 const price = { amount: 12_900, currency: 'CNY' };
 const phone: BrowserContextOptions = {

@@ -3,7 +3,7 @@ import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import pg from 'pg';
 import { Api, expectStatus } from '../support/api.js';
 import { eventually } from '../support/eventually.js';
-import { placesWith } from '../support/leaks.js';
+import { placesWith } from '../support/inspection/leaks.js';
 import { sharedPlatform, type Platform } from '../support/platform.js';
 
 interface Key {

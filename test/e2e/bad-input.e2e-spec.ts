@@ -11,7 +11,7 @@ import { valueCases, valuesNotHere } from './bad-input/value-cases.js';
 import { Api, expectStatus } from '../support/api.js';
 import { eventually } from '../support/eventually.js';
 import { sharedPlatform, type Platform } from '../support/platform.js';
-import { UntouchedRecords } from '../support/untouched-records.js';
+import { UntouchedRecords } from '../support/inspection/untouched-records.js';
 
 const everyCase = [...transportCases, ...jsonCases, ...valueCases, ...tokenCases, ...stateCases];
 const slowCases = everyCase.filter(({ waits }) => waits);

@@ -4,7 +4,7 @@ import { readFileSync } from 'node:fs';
 import path from 'node:path';
 import { Api, expectStatus, type ApiResponse } from '../support/api.js';
 import { eventually } from '../support/eventually.js';
-import { placesWith } from '../support/leaks.js';
+import { placesWith } from '../support/inspection/leaks.js';
 import { sharedPlatform, type Platform } from '../support/platform.js';
 
 /** Every code of this test begins with this text, so that a search for the text finds any code. */

@@ -3,7 +3,7 @@ import { Client } from 'pg';
 import { Api, expectStatus } from '../support/api.js';
 import { eventually } from '../support/eventually.js';
 import { secretsOf, sharedPlatform, type Platform } from '../support/platform.js';
-import { Sandbox } from '../support/sandbox.js';
+import { Sandbox } from '../support/payments/sandbox.js';
 
 const patience = { timeoutMs: 60_000 };
 

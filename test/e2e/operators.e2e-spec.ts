@@ -1,12 +1,12 @@
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import { randomUUID } from 'node:crypto';
 import pg from 'pg';
-import { accountOf, adminOperations } from '../support/admin-operations.js';
-import type { Stage } from '../support/draft-operations.js';
+import { accountOf, adminOperations } from '../support/operations/admin-operations.js';
+import type { Stage } from '../support/operations/draft-operations.js';
 import { Api, expectStatus } from '../support/api.js';
 import { eventually } from '../support/eventually.js';
 import { sharedPlatform, type Platform } from '../support/platform.js';
-import { SaleFixtures } from '../support/sale-fixtures.js';
+import { SaleFixtures } from '../support/samples/sale-fixtures.js';
 
 interface Entry {
   accountId: string;

@@ -1,7 +1,7 @@
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import { Api, expectStatus } from '../support/api.js';
 import { eventually } from '../support/eventually.js';
-import { ordered } from '../support/order-operations.js';
+import { ordered } from '../support/operations/order-operations.js';
 import { sharedPlatform, type Platform } from '../support/platform.js';
 
 describe('promise: staff find each paid order, and the platform sells without the service that lists them', () => {

@@ -4,9 +4,9 @@ import { Redis } from 'ioredis';
 import pg from 'pg';
 import { pseudonymOf, type Remainder } from '@floodgate/contracts';
 import { Api, expectStatus } from '../support/api.js';
-import { placesWith } from '../support/dump.js';
+import { placesWith } from '../support/inspection/dump.js';
 import { eventually } from '../support/eventually.js';
-import { MarkedPerson } from '../support/marked-person.js';
+import { MarkedPerson } from '../support/samples/marked-person.js';
 import { sharedPlatform, type Platform } from '../support/platform.js';
 import { verifierOutput } from './walk/proofs.js';
 

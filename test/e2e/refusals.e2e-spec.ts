@@ -4,7 +4,7 @@ import { randomUUID } from 'node:crypto';
 import { Api, expectStatus, signToken, type ApiResponse } from '../support/api.js';
 import { eventually } from '../support/eventually.js';
 import { sharedPlatform, type Platform } from '../support/platform.js';
-import { openRaffle } from '../support/raffle-operations.js';
+import { openRaffle } from '../support/operations/raffle-operations.js';
 
 /** Codes that other tests cause: challenge.e2e-spec.ts and lanes.e2e-spec.ts. The tests below must cause the rest. */
 const notServedYet: ProblemCode[] = ['CHALLENGE_FAILED', 'INSUFFICIENT_STOCK'];

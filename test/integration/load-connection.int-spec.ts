@@ -8,7 +8,7 @@ import path from 'node:path';
 import { getCACertificates, setDefaultCACertificates } from 'node:tls';
 import { afterEach, describe, expect, it } from '@jest/globals';
 import { LoadConnection } from '@floodgate/platform/load';
-import { makeCertificate } from '../support/tls-front.js';
+import { makeCertificate } from '../support/servers/tls-front.js';
 
 const servers: Server[] = [];
 afterEach(() => {

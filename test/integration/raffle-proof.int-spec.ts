@@ -36,8 +36,8 @@ import {
   treeOf,
   useRound,
   useTerms,
-} from '../support/forged-raffle.js';
-import { WitnessServer } from '../support/witness-server.js';
+} from '../support/samples/forged-raffle.js';
+import { WitnessServer } from '../support/servers/witness-server.js';
 
 const verifier = path.resolve(import.meta.dirname, '../../tools/verify.mjs');
 const drawTerms = { delaySeconds: 600, chain };

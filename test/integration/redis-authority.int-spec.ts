@@ -5,7 +5,7 @@ import path from 'node:path';
 import { createRedis, setLogLevel } from '@floodgate/platform';
 import { testUrl } from '@floodgate/platform/testing';
 import { expect, it } from '@jest/globals';
-import { makeCertificate, TlsFront } from '../support/tls-front.js';
+import { makeCertificate, TlsFront } from '../support/servers/tls-front.js';
 
 async function ping(url: string): Promise<string> {
   const redis = createRedis(url, { name: 'test' });

@@ -1,6 +1,6 @@
 import { checkTimeStamp } from '@floodgate/client/time-stamp';
 import { expect, it } from '@jest/globals';
-import { WitnessServer } from '../support/witness-server.js';
+import { WitnessServer } from '../support/servers/witness-server.js';
 
 it('the client trusts a stamp of `openssl ts`, only for its text and with its root', async () => {
   const witness = await WitnessServer.start();

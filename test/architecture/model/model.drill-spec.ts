@@ -2,7 +2,7 @@ import { writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { describe, expect, it } from '@jest/globals';
 import { files, root } from '../source.js';
-import { modelPage, type ModelResult } from '../../support/model-page.js';
+import { modelPage, type ModelResult } from '../../support/generators/model-page.js';
 import { explore, type Exploration } from './explore.js';
 import {
   paymentGuards,

@@ -1,7 +1,7 @@
 import { readdirSync } from 'node:fs';
 import path from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
-import { withPicturesOnFailure } from '../../support/picture.js';
+import { withPicturesOnFailure } from '../../support/browser/picture.js';
 import { layoutErrors, looks, SceneTabs } from '../scene-tabs.js';
 import { fakeGateway } from './fake-gateway.js';
 import { brokenPrices, wordingErrors } from './page-words.js';

@@ -1,8 +1,8 @@
 import { afterAll, afterEach, beforeAll, describe, expect, it } from '@jest/globals';
 import type { Browser, BrowserContext, Locator, Page } from 'playwright-core';
-import { startBrowser } from '../../support/browser.js';
+import { startBrowser } from '../../support/browser/browser.js';
 import { eventually } from '../../support/eventually.js';
-import { takePicture } from '../../support/picture.js';
+import { takePicture } from '../../support/browser/picture.js';
 import { gatewayUrl, layoutErrors } from '../scene-tabs.js';
 import { fake, shopUrl } from './fake.js';
 import { shoeSale } from './product-scenes.js';

@@ -1,6 +1,6 @@
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import type { Browser } from 'playwright-core';
-import { startBrowser } from '../../support/browser.js';
+import { startBrowser } from '../../support/browser/browser.js';
 import { gatewayUrl } from '../scene-tabs.js';
 import { scene } from './scenes.js';
 import { shopUrl, fake } from './fake.js';

@@ -1,8 +1,8 @@
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import type { Locator, Page } from 'playwright-core';
-import { accessibilityErrors } from '../../support/browser.js';
+import { accessibilityErrors } from '../../support/browser/browser.js';
 import { eventually } from '../../support/eventually.js';
-import { takePicture, withPicturesOnFailure } from '../../support/picture.js';
+import { takePicture, withPicturesOnFailure } from '../../support/browser/picture.js';
 import { gatewayUrl, german, looks, SceneTabs, type FakeGateway, type Look } from '../scene-tabs.js';
 import { fake } from './fake.js';
 import { fakeRaffle, raffleScene } from './raffle-scenes.js';

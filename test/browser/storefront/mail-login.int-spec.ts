@@ -4,7 +4,7 @@ import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import { loginLinkHash } from '@floodgate/client';
 import type { Page } from 'playwright-core';
 import { repositoryRoot } from '../../../tools/local-platform/src/config.js';
-import { buttonOf, shows } from '../../support/storefront.js';
+import { buttonOf, shows } from '../../support/browser/storefront.js';
 import { gatewayUrl, german, layoutErrors, looks, SceneTabs, type FakeGateway } from '../scene-tabs.js';
 import { fake } from './fake.js';
 import { scene, scenes, type Scene } from './scenes.js';

@@ -5,7 +5,7 @@ import { renderSVG } from 'uqr';
 import { mailOf } from '../../../apps/notification/src/templates/mail-content.js';
 import { plainText } from '../../../apps/notification/src/compose/mail-layout.js';
 import { eventually } from '../../support/eventually.js';
-import { withPicturesOnFailure } from '../../support/picture.js';
+import { withPicturesOnFailure } from '../../support/browser/picture.js';
 import { gatewayUrl, layoutErrors, looks, SceneTabs, type Look } from '../scene-tabs.js';
 import { fake } from './fake.js';
 import { orderId, orderStates, sceneOf, type OrderState } from './order-states.js';

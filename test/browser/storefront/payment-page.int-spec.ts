@@ -1,7 +1,7 @@
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import type { Schemas } from '@floodgate/client';
 import type { Page, Route } from 'playwright-core';
-import { withPicturesOnFailure } from '../../support/picture.js';
+import { withPicturesOnFailure } from '../../support/browser/picture.js';
 import { layoutErrors, looks, SceneTabs, type Look } from '../scene-tabs.js';
 import { scene } from './scenes.js';
 import { shopUrl, fake } from './fake.js';

@@ -1,6 +1,6 @@
 import { afterAll, beforeAll, expect, it } from '@jest/globals';
 import type { Locator, Page, Route } from 'playwright-core';
-import { takePicture, withPicturesOnFailure } from '../../support/picture.js';
+import { takePicture, withPicturesOnFailure } from '../../support/browser/picture.js';
 import { gatewayUrl, german, SceneTabs } from '../scene-tabs.js';
 import { fake, tokenOf } from './fake.js';
 import { realShop } from './real-shop.js';

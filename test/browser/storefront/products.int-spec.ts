@@ -1,8 +1,8 @@
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import type { Locator, Page } from 'playwright-core';
-import { accessibilityErrors } from '../../support/browser.js';
+import { accessibilityErrors } from '../../support/browser/browser.js';
 import { eventually } from '../../support/eventually.js';
-import { withPicturesOnFailure } from '../../support/picture.js';
+import { withPicturesOnFailure } from '../../support/browser/picture.js';
 import { gatewayUrl, layoutErrors, looks, SceneTabs, type Look } from '../scene-tabs.js';
 import { fake, shopUrl } from './fake.js';
 import { manyProducts, productScenes, shoeSale } from './product-scenes.js';

@@ -3,7 +3,7 @@ import { moneyView, orderMoneyOf, taxOf } from '@floodgate/contracts';
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import type { Page } from 'playwright-core';
 import { eventually } from '../../support/eventually.js';
-import { takePicture } from '../../support/picture.js';
+import { takePicture } from '../../support/browser/picture.js';
 import { gatewayUrl, layoutErrors, looks, SceneTabs, type FakeGateway } from '../scene-tabs.js';
 import { fake, shopUrl } from './fake.js';
 import { reservation, scene, type Scene } from './scenes.js';

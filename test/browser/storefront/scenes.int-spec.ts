@@ -1,7 +1,7 @@
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import type { Page } from 'playwright-core';
 import { eventually } from '../../support/eventually.js';
-import { withPicturesOnFailure } from '../../support/picture.js';
+import { withPicturesOnFailure } from '../../support/browser/picture.js';
 import { gatewayUrl, layoutErrors, looks, SceneTabs, type Look } from '../scene-tabs.js';
 import {
   oddRecipient,

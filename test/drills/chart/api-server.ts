@@ -6,7 +6,7 @@ import path from 'node:path';
 import { freePort } from '../../../tools/local-platform/src/process/free-port.js';
 import { provideProgram } from '../../deploy/chart.js';
 import { eventually } from '../../support/eventually.js';
-import { makeCertificate } from '../../support/tls-front.js';
+import { makeCertificate } from '../../support/servers/tls-front.js';
 
 /** A real API server of Kubernetes with its etcd, on loopback. It has no controllers and no nodes, so it starts no pod. */
 export class ApiServer {

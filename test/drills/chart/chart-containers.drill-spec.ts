@@ -13,9 +13,9 @@ import { loadSecrets } from '../../../tools/local-platform/src/infra/secrets.js'
 import { exampleFile, template } from '../../deploy/chart.js';
 import { named, ofKind } from '../../deploy/manifests.js';
 import { Api, expectStatus } from '../../support/api.js';
-import { Containers } from '../../support/containers.js';
+import { Containers } from '../../support/servers/containers.js';
 import { eventually } from '../../support/eventually.js';
-import { uploadPicture } from '../../support/picture-upload.js';
+import { uploadPicture } from '../../support/samples/picture-upload.js';
 import { Outside } from '../production/outside.js';
 import { Pods, type Pod } from '../production/pods.js';
 import { RenderedSecrets, type Secret } from '../production/rendered-secrets.js';

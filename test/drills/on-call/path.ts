@@ -2,8 +2,8 @@ import { expect } from '@jest/globals';
 import type { Dashboard } from '../../../tools/local-platform/src/observe/dashboard.js';
 import { dashboards } from '../../../tools/local-platform/src/observe/dashboards.js';
 import { eventually } from '../../support/eventually.js';
-import type { Alert, PrometheusClient } from '../../support/prometheus.client.js';
-import { withoutVariables } from '../../support/promql.js';
+import type { Alert, PrometheusClient } from '../../support/monitoring/prometheus.client.js';
+import { withoutVariables } from '../../support/monitoring/promql.js';
 import type { Ran, Terminal } from './terminal.js';
 
 /** Long, because gauges are measured every 5 s, processes need seconds to restart, and the machine may be busy. */

@@ -10,7 +10,7 @@ import PostalMime from 'postal-mime';
 import { SMTPServer } from 'smtp-server';
 
 import { FakeStripe } from '../../support/payments/fake-stripe.js';
-import { TlsFront } from '../../support/tls-front.js';
+import { TlsFront } from '../../support/servers/tls-front.js';
 
 export interface Mail {
   readonly to: string;

@@ -2,7 +2,7 @@ import { describe, expect, it } from '@jest/globals';
 
 import { loadStorefront, withoutHash } from '../../../tools/bench/src/opening/storefront.js';
 import { repositoryRoot } from '../../../tools/local-platform/src/config.js';
-import { startBrowser } from '../../support/browser.js';
+import { startBrowser } from '../../support/browser/browser.js';
 import { eventually } from '../../support/eventually.js';
 import { startPlatform } from '../../support/platform.js';
 import { RecordedOpening, type Recording } from './recorded-opening.js';

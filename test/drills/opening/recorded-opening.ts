@@ -7,7 +7,7 @@ import { recipient, Visitor, type Scene } from '../../../tools/bench/src/opening
 import type { RunFile } from '../../../tools/local-platform/src/supervisor/run-file.js';
 import { Api, expectStatus } from '../../support/api.js';
 import { eventually } from '../../support/eventually.js';
-import { buttonOf, logIn } from '../../support/storefront.js';
+import { buttonOf, logIn } from '../../support/browser/storefront.js';
 
 /** The requests of one buyer that have reached the gateway. */
 export interface Recording {

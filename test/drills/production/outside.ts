@@ -1,7 +1,7 @@
 import { createHmac, generateKeyPairSync, randomUUID, sign, type KeyObject } from 'node:crypto';
 import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
-import { TlsFront } from '../../support/tls-front.js';
+import { TlsFront } from '../../support/servers/tls-front.js';
 import type { Secret } from './rendered-secrets.js';
 
 // Imported by a variable name, so that the compiler does not include this file in this project.

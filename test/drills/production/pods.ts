@@ -2,7 +2,7 @@ import { chmodSync, chownSync, mkdirSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
 import { named, type Manifest } from '../../deploy/manifests.js';
-import type { Containers } from '../../support/containers.js';
+import type { Containers } from '../../support/servers/containers.js';
 import { eventually } from '../../support/eventually.js';
 import type { Secret } from './rendered-secrets.js';
 

@@ -5,7 +5,7 @@ import { setTimeout as delay } from 'node:timers/promises';
 import { repositoryRoot } from '../../../tools/local-platform/src/config.js';
 import { apps, envOf, named, readManifests, type Manifest } from '../../deploy/manifests.js';
 import { Api, signToken } from '../../support/api.js';
-import { Containers } from '../../support/containers.js';
+import { Containers } from '../../support/servers/containers.js';
 import { Outside } from './outside.js';
 import { Pods, type Pod, type PodOptions } from './pods.js';
 import { RenderedSecrets } from './rendered-secrets.js';

@@ -9,7 +9,7 @@ import { providePrograms } from '../../../tools/local-platform/src/infra/server-
 import { searchPath } from '../../../tools/local-platform/src/process/find-binary.js';
 import { SupervisedProcess } from '../../../tools/local-platform/src/process/supervised-process.js';
 import { ofKind, type Manifest } from '../../deploy/manifests.js';
-import { BrokerCluster } from '../../support/broker-cluster.js';
+import { BrokerCluster } from '../../support/servers/broker-cluster.js';
 import type { RenderedSecrets, Secret } from './rendered-secrets.js';
 
 export interface ServerAddresses {

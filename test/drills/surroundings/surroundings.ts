@@ -5,9 +5,9 @@ import { MailServer } from '../../../apps/notification/src/support/mail-server.j
 import type { AppEnv } from '../../../tools/local-platform/src/supervisor/test-platform.js';
 import { Api } from '../../support/api.js';
 import type { TestInfra } from '../../support/infra.js';
-import { OtlpReceiver } from '../../support/otlp-receiver.js';
+import { OtlpReceiver } from '../../support/monitoring/otlp-receiver.js';
 import { startPlatform, type Platform } from '../../support/platform.js';
-import { makeCertificate, TlsFront } from '../../support/tls-front.js';
+import { makeCertificate, TlsFront } from '../../support/servers/tls-front.js';
 import { FakeStripe, stripeSettings } from '../../support/payments/fake-stripe.js';
 
 /** A platform with all optional external systems: servers with TLS, a trace collector, a mail server, and Stripe. */
@@ -83,7 +83,7 @@ export class Surroundings {
 
   private watched(service: string): Record<string, string> {
     return {
-      NODE_OPTIONS: `--import=${path.resolve(import.meta.dirname, '../../support/loaded-modules.mjs')}`,
+      NODE_OPTIONS: `--import=${path.resolve(import.meta.dirname, '../../support/monitoring/loaded-modules.mjs')}`,
       LOADED_MODULES: this.loadedBy(service),
     };
   }

@@ -5,7 +5,7 @@ import path from 'node:path';
 import { Client } from 'pg';
 import { expectStatus, type Api } from '../../support/api.js';
 import { eventually } from '../../support/eventually.js';
-import type { OtlpReceiver, ReceivedSpan } from '../../support/otlp-receiver.js';
+import type { OtlpReceiver, ReceivedSpan } from '../../support/monitoring/otlp-receiver.js';
 import type { Platform } from '../../support/platform.js';
 import type { Surroundings } from './surroundings.js';
 

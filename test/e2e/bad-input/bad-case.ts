@@ -1,6 +1,6 @@
 import { createHmac, randomUUID } from 'node:crypto';
 import type { Api, ApiResponse, Buyer } from '../../support/api.js';
-import { requestText, sendRaw, type RawOptions } from '../../support/raw-http.js';
+import { requestText, sendRaw, type RawOptions } from '../../support/traffic/raw-http.js';
 
 /** The data that the cases need: an open sale, a buyer with an unpaid order, and one with a paid order. */
 export interface World {

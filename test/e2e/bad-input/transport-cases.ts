@@ -1,5 +1,5 @@
 import { randomUUID } from 'node:crypto';
-import { requestText, sendRaw, type RawResponse } from '../../support/raw-http.js';
+import { requestText, sendRaw, type RawResponse } from '../../support/traffic/raw-http.js';
 import { get, reserve, reserveRaw, send, type BadCase, type World } from './bad-case.js';
 
 const invalid = { status: 400, code: 'INVALID_REQUEST' } as const;

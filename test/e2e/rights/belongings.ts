@@ -2,7 +2,7 @@ import { randomUUID } from 'node:crypto';
 import { expect } from '@jest/globals';
 import { expectStatus, type Api, type Buyer } from '../../support/api.js';
 import { eventually } from '../../support/eventually.js';
-import { uploadPicture } from '../../support/picture-upload.js';
+import { uploadPicture } from '../../support/samples/picture-upload.js';
 
 interface Sale {
   id: string;

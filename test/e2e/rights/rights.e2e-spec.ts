@@ -6,7 +6,7 @@ import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import pg from 'pg';
 import { operationOf, type Operation } from '../../../apps/gateway/src/openapi/openapi-document.js';
 import { Api, expectStatus } from '../../support/api.js';
-import { storeSentMail } from '../../support/mail-operations.js';
+import { storeSentMail } from '../../support/operations/mail-operations.js';
 import { sharedPlatform, type Platform } from '../../support/platform.js';
 import { Belongings } from './belongings.js';
 import { callers, type Caller } from './callers.js';

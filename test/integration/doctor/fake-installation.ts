@@ -17,10 +17,10 @@ import { BeaconServer, testChain } from '../../../apps/seckill/src/support/beaco
 import { BeaconClient } from '../../../apps/seckill/src/waiting-line/beacon/beacon.client.js';
 import { examineBeacon } from '../../../apps/seckill/src/waiting-line/beacon/examine-beacon.js';
 import { floodgate, type CliRun } from '../../support/cli.js';
-import { FakeDnsServer } from '../../support/dns-server.js';
-import { IdentityProvider } from '../../support/identity-provider.js';
-import { makeCertificate } from '../../support/tls-front.js';
-import { WitnessServer } from '../../support/witness-server.js';
+import { FakeDnsServer } from '../../support/servers/dns-server.js';
+import { IdentityProvider } from '../../support/servers/identity-provider.js';
+import { makeCertificate } from '../../support/servers/tls-front.js';
+import { WitnessServer } from '../../support/servers/witness-server.js';
 import { FakeProxy, trustedAddress } from './fake-proxy.js';
 
 export const domain = 'mail.shop.example';

@@ -4,7 +4,7 @@ import path from 'node:path';
 
 import { afterAll, describe, expect, it } from '@jest/globals';
 
-import { FakePlatform, type Trouble } from '../../support/fake-platform.js';
+import { FakePlatform, type Trouble } from '../../support/servers/fake-platform.js';
 import type { Report } from '../../../tools/scenario/src/report/report.js';
 import { makePlan } from '../../../tools/scenario/src/plan/plan.js';
 import { play } from '../../../tools/scenario/src/play.js';

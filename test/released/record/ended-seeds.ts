@@ -1,5 +1,5 @@
 import { expectStatus, signToken } from '../../support/api.js';
-import { age, certificateOf, untilArchived } from '../../support/archived-sale.js';
+import { age, certificateOf, untilArchived } from '../../support/samples/archived-sale.js';
 import { eventually } from '../../support/eventually.js';
 import { never, type Scene } from './scene.js';
 

@@ -4,7 +4,7 @@ import type { Client } from 'pg';
 
 import { Api, expectStatus, type Buyer, type ItemInput } from '../../support/api.js';
 import { eventually } from '../../support/eventually.js';
-import { Sandbox } from '../../support/sandbox.js';
+import { Sandbox } from '../../support/payments/sandbox.js';
 import type { Names, Recording } from '../released-data.js';
 import type { Listener } from './listener.js';
 

@@ -1,7 +1,7 @@
 import type { Chance } from '../../../tools/scenario/src/plan/random.js';
 import { expectStatus, type Api, type ApiResponse } from '../api.js';
 import { eventually } from '../eventually.js';
-import type { StatementPayment } from '../sandbox.js';
+import type { StatementPayment } from './sandbox.js';
 
 export const patience = { timeoutMs: 120_000 };
 /** The share of Stripe's webhooks that get lost. */

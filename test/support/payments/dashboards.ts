@@ -1,6 +1,6 @@
 import { randomUUID } from 'node:crypto';
 import { secretsOf, type Platform } from '../platform.js';
-import { Sandbox, type StatementPayment } from '../sandbox.js';
+import { Sandbox, type StatementPayment } from './sandbox.js';
 import type { StripeAccount } from './stripe-account.js';
 
 /** The providers that merchants really use. Tests have a fake of each. */

@@ -1,5 +1,5 @@
 import { setTimeout as pause } from 'node:timers/promises';
-import type { StatementPayment } from '../sandbox.js';
+import type { StatementPayment } from './sandbox.js';
 import { FakeStripe, stripeSettings } from './fake-stripe.js';
 
 interface SignedEvent {

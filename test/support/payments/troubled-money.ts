@@ -3,7 +3,7 @@ import { Chance } from '../../../tools/scenario/src/plan/random.js';
 import { Api, expectStatus } from '../api.js';
 import { eventually } from '../eventually.js';
 import { secretsOf, type Platform } from '../platform.js';
-import { Sandbox } from '../sandbox.js';
+import { Sandbox } from './sandbox.js';
 import { Checkouts } from './checkouts.js';
 import { TroubledBuyers, type TroubledSale } from './troubled-buyers.js';
 

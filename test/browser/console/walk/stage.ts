@@ -3,7 +3,7 @@ import type { Browser, Page, Request } from 'playwright-core';
 import type { Api } from '../../../support/api.js';
 import { eventually } from '../../../support/eventually.js';
 import type { Platform } from '../../../support/platform.js';
-import { takePicture } from '../../../support/picture.js';
+import { takePicture } from '../../../support/browser/picture.js';
 
 export type Role = 'merchant' | 'approver' | 'operator' | 'support' | 'auditor';
 

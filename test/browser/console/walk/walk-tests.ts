@@ -1,5 +1,5 @@
 import { expect, it } from '@jest/globals';
-import { withPicturesOnFailure } from '../../../support/picture.js';
+import { withPicturesOnFailure } from '../../../support/browser/picture.js';
 import { buyersWalk } from './buyers-walk.js';
 import { steerSale } from './live-walk.js';
 import { ordersWalk } from './orders-walk.js';

@@ -1,0 +1,78 @@
+import { expect } from '@jest/globals';
+import { expectStatus, type Api } from '../api.js';
+import type { CliOptions, CliRun } from '../cli.js';
+import { eventually } from '../eventually.js';
+
+export interface RaffleStage {
+  readonly api: Api;
+  readonly ended: (exit: number, args: string, options?: CliOptions) => Promise<CliRun>;
+}
+
+/** Long enough to arm the sale and enter it on a busy machine. The other cases run meanwhile. */
+const entriesOpenMs = 20_000;
+
+/** Test cases of the commands about raffles. They share one raffle, whose list closes between them. */
+export function raffleCases(
+  stage: () => RaffleStage,
+): Record<`raffle ${'show' | 'draw' | 'check'}`, () => Promise<void>> {
+  let begun: Promise<string> | undefined;
+  const raffle = (): Promise<string> => (begun ??= enteredRaffle(stage().api));
+  const out = async (args: string): Promise<string> => (await stage().ended(0, args)).out;
+
+  return {
+    'raffle show': async () => {
+      const [{ api, ended }, id] = [stage(), await raffle()];
+      await eventually(async () => expect(await out(`raffle show ${id}`)).toMatch(/^entries +2$/m));
+      // Without a beacon, the raffle is drawn at its closing, which a slow run has passed by now.
+      const shown = await out(`raffle show ${id}`);
+      expect(shown).toMatch(new RegExp(`^${id}-1 +1 +2 +[01] +0 +[-1]$`, 'm'));
+      expect(/^seed +-$/m.test(shown)).toBe(/^drawn +-$/m.test(shown));
+      expect(await out(`sale show ${id}`)).toMatch(/^mode +raffle$[^]*^entries close +2.+Z$/m);
+      expect(await out('sale list')).toMatch(new RegExp(`^${id} .* raffle `, 'm'));
+      const race = await api.armedSale([{}]);
+      expect((await ended(1, `raffle show ${race.id}`)).err).toContain('NOT_FOUND');
+    },
+    'raffle draw': async () => {
+      const [{ ended }, id] = [stage(), await raffle()];
+      const draw = `raffle draw ${id} --reason away`;
+      expect((await ended(2, draw)).err).toContain('nobody can prove that the draw was fair');
+      await ended(2, `raffle draw ${id} --yes`);
+      await ended(1, `${draw} --yes`, { roles: ['merchant'] });
+      const patiently = { timeoutMs: 2 * entriesOpenMs };
+      expect(await eventually(() => out(`${draw} --yes`), patiently)).toMatch(/drawn without the beacon|has begun/);
+      await eventually(async () => expect(await out(`raffle show ${id}`)).toMatch(/^seed +[0-9a-f]{64}$/m));
+      expect((await ended(1, `${draw} --yes`)).err).toContain('drawn already');
+      await eventually(async () =>
+        expect(await out(`tail ${id} --count 1`)).toMatch(/open 1 .* raffle with 2 entries: drawn without the beacon/),
+      );
+      await eventually(async () => {
+        const report = await out(`report ${id}`);
+        expect(report).toMatch(
+          /^raffle +drawn without the beacon.*\nentries +2$[^]* ENTRIES +LAST NUMBER .*\n.* 2 +1 +1 +0 +0$/m,
+        );
+        expect(report).not.toMatch(/attempts|waiting line/i);
+      });
+    },
+    'raffle check': async () => {
+      const [{ ended }, id] = [stage(), await raffle()];
+      const check = `raffle check ${id}`;
+      const unproven = /^the raffle is consistent, but not proven: no beacon[^;]*; no authority[^;]*$/m;
+      await eventually(async () => expect(await out(check)).toMatch(unproven), { timeoutMs: 2 * entriesOpenMs });
+      expect((await ended(1, `${check} --require-proof`)).out).toMatch(/^winners cancelled by staff +0$/m);
+      expect(await out(`raffle show ${id}`)).toMatch(/^entries withdrawn +0$/m);
+      expect((await ended(2, `${check} --roots ${import.meta.filename}`)).err).toContain('certificates in PEM');
+      expect((await ended(2, `${check} --chain ${import.meta.filename}`)).err).toContain('the JSON of a chain');
+      expect((await ended(1, 'raffle check none')).err).toContain('NOT_FOUND');
+    },
+  };
+}
+
+async function enteredRaffle(api: Api): Promise<string> {
+  const entriesCloseAt = new Date(Date.now() + entriesOpenMs).toISOString();
+  const { id, items } = await api.armedSale([{ quota: 1 }], { mode: 'lottery', entriesCloseAt });
+  for (const { token } of [api.buyer(), api.buyer()]) {
+    const entry = { token, body: { itemId: items[0]!.id } };
+    await eventually(async () => expectStatus(200, await api.call('PUT', `/v1/sales/${id}/raffle/entry`, entry)));
+  }
+  return id;
+}

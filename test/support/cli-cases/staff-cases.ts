@@ -1,0 +1,41 @@
+import { expect } from '@jest/globals';
+import { randomUUID } from 'node:crypto';
+import type { RecordsStage } from './records-cases.js';
+import { selfPublishingCases } from '../operations/self-publishing.js';
+
+/** The commands for the staff list. The cases build on each other. */
+export function staffCases(
+  stage: () => Pick<RecordsStage, 'api' | 'ended' | 'dir'>,
+): Record<string, () => Promise<void>> {
+  const email = `bo-${randomUUID().slice(0, 8)}@lantern.example`;
+  return {
+    ...selfPublishingCases(stage),
+    // This platform has no mail server. test/browser/staff-login.int-spec.ts logs in and out.
+    login: async () => {
+      const { err } = await stage().ended(1, `login ${email}`, { env: { XDG_CONFIG_HOME: stage().dir } });
+      expect(err).toContain('STAFF_OPERATORS switches it on');
+    },
+    logout: async () => {
+      expect((await stage().ended(2, 'logout')).err).toContain('you are not logged in');
+    },
+    'staff set': async () => {
+      const { ended } = stage();
+      expect((await ended(2, `staff set ${email} --roles buyer`)).err).toContain('merchant, approver');
+      expect((await ended(1, `staff set ${email} --roles merchant`)).err).toContain('/merchantId');
+      const { out } = await ended(0, `staff set ${email.toUpperCase()} --roles support,merchant --merchant lantern`);
+      expect(out).toBe(`${email} is merchant, support, and works for lantern\n`);
+    },
+    'staff list': async () => {
+      expect((await stage().ended(0, 'staff list')).out).toMatch(
+        new RegExp(`^${email} +merchant,support +lantern +0`, 'm'),
+      );
+    },
+    'staff log-out': async () => {
+      await stage().ended(0, `staff log-out ${email}`);
+    },
+    'staff remove': async () => {
+      await stage().ended(0, `staff remove ${email}`);
+      expect((await stage().ended(1, `staff remove ${email}`)).err).toContain('not on the staff list');
+    },
+  };
+}
