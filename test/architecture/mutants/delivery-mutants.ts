@@ -33,7 +33,7 @@ export const deliveryMutants: readonly Mutant[] = [
     name: 'preview-ships-orders',
     guard: 'a preview of parcels changes nothing',
     file: 'apps/fulfilment/src/parcel/parcel.controller.ts',
-    find: 'if (ask.isPreview)',
+    find: 'if (request.isPreview)',
     replace: 'if (attempt < 0)',
     test: {
       path: 'test/integration/fulfilment/sold-orders.int-spec.ts',
@@ -45,7 +45,7 @@ export const deliveryMutants: readonly Mutant[] = [
     guard: 'the order service judges every parcel that leaves',
     file: 'apps/fulfilment/src/parcel/parcel.controller.ts',
     find: 'this.doubts.announce(wanted.leaving)',
-    replace: 'this.doubts.announce(new Map(firstShipped(orders, wanted).map((rid) => [rid, 1])))',
+    replace: 'this.doubts.announce(new Map(firstShipped(orders, wanted).map((reservationId) => [reservationId, 1])))',
     test: { path: 'test/integration/fulfilment/goods-to-ship.int-spec.ts', name: 'two requests ship an order at once' },
   },
   {

@@ -106,7 +106,7 @@ export const ledgerProofMutants: readonly Mutant[] = [
     name: 'audit-ignores-own-messages',
     guard: 'the audit waits for the delivered messages of its sale',
     file: 'apps/order/src/records/reconcile/audit-sale.ts',
-    find: 'const messages = unjudged.own +',
+    find: 'const messages = undecided.own +',
     replace: 'const messages =',
     test: { path: 'apps/order/src/records/reconcile/audit-sale.int-spec.ts', name: 'waits for those of its own sale' },
   },

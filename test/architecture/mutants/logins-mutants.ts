@@ -174,7 +174,7 @@ export const loginsMutants: readonly Mutant[] = [
     name: 'key-trusted-from-answer',
     guard: 'a slow answer does not prolong the life of a revoked key',
     file: 'apps/gateway/src/identity/stored-secrets.ts',
-    find: 'untilMs: askedMs +',
+    find: 'untilMs: requestedMs +',
     replace: 'untilMs: performance.now() +',
     test: { path: 'apps/gateway/src/identity/api-keys/api-key-verifier.spec.ts', name: 'does not use a slow answer' },
   },

@@ -384,8 +384,8 @@ export const noLostOrderMutants: readonly Mutant[] = [
     name: 'http-202-before-commit',
     guard: 'by HTTP, a buyer gets a 202 only after the commit',
     file: 'libs/platform/src/messaging/fallback/fallback-server.ts',
-    find: 'await this.inspector.whileUnsettled(queue, consumer.batchers.ask(key, delivery));',
-    replace: "(void consumer.batchers.ask(key, delivery).catch(() => undefined), 'done' as Verdict);",
+    find: 'await this.inspector.whileUnsettled(queue, consumer.batchers.request(key, delivery));',
+    replace: "(void consumer.batchers.request(key, delivery).catch(() => undefined), 'done' as Verdict);",
     test: {
       path: 'apps/seckill/src/reserve/without-broker.int-spec.ts',
       name: 'a buyer gets a unit only after the commit',

@@ -6,8 +6,8 @@ export const paymentsMutants: readonly Mutant[] = [
     name: 'answer-of-another-notice',
     guard: 'each webhook in a shared message gets its own answer',
     file: 'apps/gateway/src/order/payment-callbacks.service.ts',
-    find: ': answer.all;',
-    replace: ': answer.all.toReversed();',
+    find: ': response.all;',
+    replace: ': response.all.toReversed();',
     test: { path: 'apps/gateway/src/order/order.controller.spec.ts', name: 'shares a message with others' },
   },
   {
@@ -268,8 +268,8 @@ export const paymentsMutants: readonly Mutant[] = [
     name: 'alipay-old-trade-ends-payment',
     guard: 'the end of a trade that the buyer has left does not end the payment',
     file: 'libs/payment-providers/src/alipay/alipay-provider.ts',
-    find: "return { ...notice, type: 'payment.authorised' };",
-    replace: 'return notice;',
+    find: "return { ...webhook, type: 'payment.authorised' };",
+    replace: 'return webhook;',
     test: {
       path: 'apps/order/src/payment/provider/alipay-provider.int-spec.ts',
       name: 'can go on at the phone after scanning the first code',

@@ -100,8 +100,9 @@ export const personalDataMutants: readonly Mutant[] = [
     name: 'erased-buyer-is-told',
     guard: 'an event that was on its way makes no message to an erased buyer',
     file: 'apps/notification/src/notify-buyer/buyer-data.controller.ts',
-    find: '    await this.messages.noteErased(rids);\n',
-    replace: '',
+    find: ": reservationIds }: RequestOf<'erase-buyer-messages'>): Promise<ResponseOf<'erase-buyer-messages'>> { await this.messages.noteErased(reservationIds); return this.database.transaction((tx) => personalData.erase(tx, { rids: reservationIds",
+    replace:
+      "}: RequestOf<'erase-buyer-messages'>): Promise<ResponseOf<'erase-buyer-messages'>> {return this.database.transaction((tx) => personalData.erase(tx, { rids",
     test: {
       path: 'apps/notification/src/notify-buyer/notify-buyer.consumer.int-spec.ts',
       name: 'an erased buyer gets no message',

@@ -358,7 +358,7 @@ export const raffleCheckMutants: readonly Mutant[] = [
     name: 'raffle-check-reads-one-page',
     guard: 'all pages of the winners count',
     file: 'libs/client/src/raffle/steps/tickets.ts',
-    find: 'answer.winners.length > 0 ? answer.pages : page',
+    find: 'response.winners.length > 0 ? response.pages : page',
     replace: 'page',
     test: { path: 'libs/client/src/raffle/dishonest-platform.spec.ts', name: 'several pages' },
   },

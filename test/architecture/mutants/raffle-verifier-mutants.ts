@@ -142,7 +142,7 @@ export const raffleVerifierMutants: readonly Mutant[] = [
     name: 'kept-units-proven',
     guard: 'a raffle that gives out fewer than its units is not proven',
     file: 'tools/verify.mjs',
-    find: 'if (isProvable) checkUnits(drawn, ledger, judgement);',
+    find: 'if (isProvable) checkUnits(drawn, ledger, evaluation);',
     replace: '',
     test: { path: 'test/integration/raffle-proof.int-spec.ts', name: 'proves nothing if' },
   },
