@@ -367,8 +367,8 @@ data:
         },
         {
           "id": 4,
-          "title": "Time to the answer",
-          "description": "Of the oldest attempt of each vector; the promise is 250 ms (p99).",
+          "title": "Response time",
+          "description": "Of the oldest attempt of each batch; the promise is 250 ms (p99).",
           "type": "timeseries",
           "datasource": {
             "type": "prometheus",
@@ -611,7 +611,7 @@ data:
         {
           "id": 8,
           "title": "Waiting",
-          "description": "Requests that the gateways have not read yet, attempts that they have not sent, vectors in seckill, publishes without a confirm.",
+          "description": "Requests that the gateways have not read yet, attempts that they have not sent, batches in seckill, publishes without a confirm.",
           "type": "timeseries",
           "datasource": {
             "type": "prometheus",
@@ -669,8 +669,8 @@ data:
                 "type": "prometheus",
                 "uid": "${datasource}"
               },
-              "expr": "sum(floodgate_vectors_in_flight)",
-              "legendFormat": "vectors in flight"
+              "expr": "sum(floodgate_reserve_batches_in_flight)",
+              "legendFormat": "batches in flight"
             },
             {
               "refId": "D",
@@ -791,7 +791,7 @@ data:
                 "type": "prometheus",
                 "uid": "${datasource}"
               },
-              "expr": "min(floodgate_sluice_opening)",
+              "expr": "min(floodgate_backpressure_admitted_ratio)",
               "legendFormat": "opening"
             }
           ]
@@ -799,7 +799,7 @@ data:
         {
           "id": 11,
           "title": "Waiting for an order",
-          "description": "How long, in the lane that is furthest behind; at 30 s the sluice is closed.",
+          "description": "How long, in the lane that is furthest behind; at 30 s new reservations are refused.",
           "type": "timeseries",
           "datasource": {
             "type": "prometheus",
@@ -839,7 +839,7 @@ data:
                 "type": "prometheus",
                 "uid": "${datasource}"
               },
-              "expr": "max(floodgate_judge_lag_seconds)",
+              "expr": "max(floodgate_decision_lag_seconds)",
               "legendFormat": "longest"
             }
           ]
@@ -961,7 +961,7 @@ data:
                 "type": "prometheus",
                 "uid": "${datasource}"
               },
-              "expr": "max(floodgate_line_waiting)",
+              "expr": "max(floodgate_waiting_line_length)",
               "legendFormat": "waiting"
             },
             {
@@ -970,7 +970,7 @@ data:
                 "type": "prometheus",
                 "uid": "${datasource}"
               },
-              "expr": "max(deriv(floodgate_line_called[1m]))",
+              "expr": "max(deriv(floodgate_waiting_line_called[1m]))",
               "legendFormat": "called a second"
             }
           ]
@@ -1018,7 +1018,7 @@ data:
                 "type": "prometheus",
                 "uid": "${datasource}"
               },
-              "expr": "max(floodgate_line_pace)",
+              "expr": "max(floodgate_waiting_line_pace)",
               "legendFormat": "pace"
             },
             {
@@ -1027,7 +1027,7 @@ data:
                 "type": "prometheus",
                 "uid": "${datasource}"
               },
-              "expr": "max by (by) (floodgate_line_limit) * scalar(max(floodgate_line_pace))",
+              "expr": "max by (by) (floodgate_waiting_line_limit) * scalar(max(floodgate_waiting_line_pace))",
               "legendFormat": "limited by {{by}}"
             }
           ]
@@ -1109,7 +1109,7 @@ data:
         },
         {
           "id": 2,
-          "title": "Notices of payment providers",
+          "title": "Webhooks of payment providers",
           "description": "If all have a bad signature, the secret or the key is wrong.",
           "type": "timeseries",
           "datasource": {
@@ -1150,14 +1150,14 @@ data:
                 "type": "prometheus",
                 "uid": "${datasource}"
               },
-              "expr": "sum by (provider, outcome) (rate(floodgate_payment_notices_total[1m])) or on () vector(0)",
+              "expr": "sum by (provider, outcome) (rate(floodgate_payment_webhooks_total[1m])) or on () vector(0)",
               "legendFormat": "{{provider}} {{outcome}}"
             }
           ]
         },
         {
           "id": 3,
-          "title": "Questions about payments without a notice",
+          "title": "Polls of payments without a webhook",
           "description": "`open` is normal: the buyer has not paid yet. `unavailable`: the provider does not answer.",
           "type": "timeseries",
           "datasource": {
@@ -1198,7 +1198,7 @@ data:
                 "type": "prometheus",
                 "uid": "${datasource}"
               },
-              "expr": "sum by (provider, outcome) (rate(floodgate_payment_asks_total[1m])) or on () vector(0)",
+              "expr": "sum by (provider, outcome) (rate(floodgate_payment_polls_total[1m])) or on () vector(0)",
               "legendFormat": "{{provider}} {{outcome}}"
             }
           ]
@@ -1246,7 +1246,7 @@ data:
                 "type": "prometheus",
                 "uid": "${datasource}"
               },
-              "expr": "max by (provider) (floodgate_payments_unanswered)",
+              "expr": "max by (provider) (floodgate_payment_polls_overdue)",
               "legendFormat": "question overdue ({{provider}})"
             },
             {
@@ -2875,7 +2875,7 @@ data:
         },
         {
           "id": 6,
-          "title": "Requests asked of others",
+          "title": "Requests to other services",
           "description": "By outcome.",
           "type": "timeseries",
           "datasource": {
@@ -2916,7 +2916,7 @@ data:
                 "type": "prometheus",
                 "uid": "${datasource}"
               },
-              "expr": "sum by (request, outcome) (rate(floodgate_requests_asked_total{service=~\"$service\"}[1m]))",
+              "expr": "sum by (request, outcome) (rate(floodgate_requests_sent_total{service=~\"$service\"}[1m]))",
               "legendFormat": "{{request}} {{outcome}}"
             }
           ]
@@ -2964,7 +2964,7 @@ data:
                 "type": "prometheus",
                 "uid": "${datasource}"
               },
-              "expr": "sum by (request, outcome) (rate(floodgate_requests_answered_total{service=~\"$service\"}[1m]))",
+              "expr": "sum by (request, outcome) (rate(floodgate_requests_handled_total{service=~\"$service\"}[1m]))",
               "legendFormat": "{{request}} {{outcome}}"
             }
           ]
@@ -3020,7 +3020,7 @@ data:
         {
           "id": 9,
           "title": "Link that publishes",
-          "description": "1 for its state of now, and for the way that requests and messages take.",
+          "description": "1 for its state of now, and for the transport of requests and messages.",
           "type": "timeseries",
           "datasource": {
             "type": "prometheus",
@@ -3069,7 +3069,7 @@ data:
                 "type": "prometheus",
                 "uid": "${datasource}"
               },
-              "expr": "max by (way) (floodgate_way{service=~\"$service\"})",
+              "expr": "max by (way) (floodgate_transport{service=~\"$service\"})",
               "legendFormat": "way: {{way}}"
             }
           ]
@@ -3593,7 +3593,7 @@ data:
         },
         {
           "id": 8,
-          "title": "Oldest reservation without a word",
+          "title": "Oldest unconfirmed reservation",
           "description": "As of the last sweep; above two minutes a person should look.",
           "type": "timeseries",
           "datasource": {
@@ -3650,7 +3650,7 @@ data:
                 "type": "prometheus",
                 "uid": "${datasource}"
               },
-              "expr": "max(floodgate_reservation_unspoken_oldest_seconds)",
+              "expr": "max(floodgate_reservation_unconfirmed_oldest_seconds)",
               "legendFormat": "oldest"
             }
           ]
@@ -6317,8 +6317,8 @@ spec:
           == 0 or min by (service) (floodgate_broker_away_seconds) > 0" | sortByLabel
           "service" }}{{ if $at }}, {{ end }}{{ $one.Labels.service }}{{ end }} cannot
           publish{{ with query "max(floodgate_broker_away_seconds)" }}, for {{ . |
-          first | value | humanizeDuration }}; {{ if query "floodgate_way{way=''none''}
-          == 1" }}the way by HTTP is off{{ else }}the sale goes on by HTTP{{ end }};
+          first | value | humanizeDuration }}; {{ if query "floodgate_transport{transport=''none''}
+          == 1" }}the HTTP fallback is off{{ else }}the sale goes on by HTTP{{ end }};
           {{ query "sum(max by (service) (floodgate_outbox_messages)) or vector(0)"
           | first | value }} messages wait in outboxes{{ end }}'
       expr: |
@@ -6566,8 +6566,8 @@ spec:
         summary: '{{ $value | humanizePercentage }} of the calls to {{ $labels.provider
           }} about open payments fail'
       expr: |
-        sum by (provider) (rate(floodgate_payment_asks_total{outcome=~"unavailable|failed"}[2m]))
-          / sum by (provider) (rate(floodgate_payment_asks_total[2m])) > 0.5
+        sum by (provider) (rate(floodgate_payment_polls_total{outcome=~"unavailable|failed"}[2m]))
+          / sum by (provider) (rate(floodgate_payment_polls_total[2m])) > 0.5
       for: 3m
       labels:
         namespace: floodgate
@@ -6591,9 +6591,9 @@ spec:
         summary: '{{ $value | humanizePercentage }} of the notices of {{ $labels.provider
           }} are refused'
       expr: |
-        sum by (provider) (rate(floodgate_payment_notices_total{outcome=~"bad-signature|malformed"}[5m]))
-          / sum by (provider) (rate(floodgate_payment_notices_total[5m])) > 0.9
-        and on (provider) sum by (provider) (rate(floodgate_payment_asks_total[5m])) != 0
+        sum by (provider) (rate(floodgate_payment_webhooks_total{outcome=~"bad-signature|malformed"}[5m]))
+          / sum by (provider) (rate(floodgate_payment_webhooks_total[5m])) > 0.9
+        and on (provider) sum by (provider) (rate(floodgate_payment_polls_total[5m])) != 0
       for: 6m
       labels:
         namespace: floodgate
@@ -6825,7 +6825,7 @@ spec:
         summary: a waiting line has called nobody for {{ $value | humanizeDuration
           }}
       expr: |
-        max(floodgate_line_still_seconds) > 30
+        max(floodgate_waiting_line_stalled_seconds) > 30
       for: 30s
       labels:
         namespace: floodgate
@@ -6836,7 +6836,7 @@ spec:
         runbook: docs/runbooks/board-stale.md
         summary: a gateway does not know how the sales stand
       expr: |
-        min(floodgate_board_current) == 0
+        min(floodgate_sale_cache_current) == 0
       for: 30s
       labels:
         namespace: floodgate
@@ -6968,7 +6968,7 @@ spec:
         summary: a reservation has waited {{ $value | humanizeDuration }} for its
           order
       expr: |
-        max(floodgate_reservation_unspoken_oldest_seconds) > 180
+        max(floodgate_reservation_unconfirmed_oldest_seconds) > 180
       for: 2m
       labels:
         namespace: floodgate

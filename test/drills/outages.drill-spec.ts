@@ -69,7 +69,7 @@ async function takeAway(part: Part): Promise<() => unknown> {
 async function untilTransport(transport: string, timeoutMs: number): Promise<void> {
   const hasTransport = async (name: string) =>
     expect(await (await fetch(`${service(name).internalUrl}/metrics`)).text()).toContain(
-      `floodgate_way{way="${transport}",service="${name}"} 1`,
+      `floodgate_transport{transport="${transport}",service="${name}"} 1`,
     );
   await Promise.all(serviceNames.map((name) => eventually(() => hasTransport(name), { timeoutMs })));
 }

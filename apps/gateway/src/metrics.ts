@@ -9,7 +9,7 @@ export const reserveSeconds = histogram(
 export const attemptsWaiting = gaugeFrom('floodgate_attempts_waiting', 'Attempts that wait to be sent to seckill.');
 export const requestsWaiting = gaugeFrom('floodgate_requests_waiting', 'Reservation requests that wait to be read.');
 export const saleCacheCurrent = gaugeFrom(
-  'floodgate_board_current',
+  'floodgate_sale_cache_current',
   '1 while the data of this gateway on all sales is complete and recent; at 0 every attempt goes to Redis.',
 );
 export const nextSaleSeconds = gaugeFrom(

@@ -2,18 +2,18 @@ import { counter, gauge, gaugeFrom, histogram } from '@floodgate/platform';
 
 export const attemptsDecided = counter('floodgate_attempts_total', 'Attempts by the word of their result.', 'word');
 export const batchAttempts = histogram(
-  'floodgate_vector_attempts',
-  'Attempts per vector.',
+  'floodgate_reserve_batch_attempts',
+  'Attempts per batch.',
   [1, 2, 4, 8, 16, 32, 64, 128, 256],
 );
-export const batchesInFlight = gauge('floodgate_vectors_in_flight', 'Vectors that are being processed.');
+export const batchesInFlight = gauge('floodgate_reserve_batches_in_flight', 'Batches that are being processed.');
 export const suspicions = counter(
   'floodgate_fence_suspicions_total',
   'How often all lanes were closed, by reason.',
   'reason',
 );
 export const lanesClosed = gaugeFrom('floodgate_lanes_closed', 'Known lanes from which this process does not sell.');
-export const rebuildsRequested = counter('floodgate_rebuilds_asked_total', 'Requests to load lanes again.');
+export const rebuildsRequested = counter('floodgate_rebuilds_requested_total', 'Requests to load lanes again.');
 export const lanesLoaded = counter('floodgate_lanes_loaded_total', 'Lanes loaded into Redis, by reason.', 'reason');
 export const reservationsConfirmed = counter(
   'floodgate_reservations_confirmed_total',
@@ -22,7 +22,7 @@ export const reservationsConfirmed = counter(
 export const unitsMoved = counter('floodgate_units_moved_total', 'Units transferred to another lane of the sale.');
 export const relayLength = gaugeFrom(
   'floodgate_relay_length',
-  'Relay entries of a live lane: vectors whose message is not known to be confirmed.',
+  'Relay entries of a live lane: batches whose message is not known to be confirmed.',
   'lane',
 );
 export const relayOldestSeconds = gaugeFrom(
@@ -31,16 +31,16 @@ export const relayOldestSeconds = gaugeFrom(
   'lane',
 );
 export const unconfirmedOldestSeconds = gaugeFrom(
-  'floodgate_reservation_unspoken_oldest_seconds',
+  'floodgate_reservation_unconfirmed_oldest_seconds',
   'Age of the oldest reservation that Postgres had not decided at the last sweep, once a minute; 0 if there was none.',
 );
 export const decisionLagSeconds = gaugeFrom(
-  'floodgate_judge_lag_seconds',
+  'floodgate_decision_lag_seconds',
   'For how long more than 256 reservations of a lane have waited for Postgres; the maximum of all lanes.',
 );
 export const admittedRatio = gaugeFrom(
-  'floodgate_sluice_opening',
-  'The sluice: 1 if no reservations wait for Postgres, 0 if new ones are refused until it has caught up.',
+  'floodgate_backpressure_admitted_ratio',
+  'Backpressure: 1 if no reservations wait for Postgres, 0 if new ones are refused until it has caught up.',
 );
 export const redisUnits = gaugeFrom(
   'floodgate_redis_units',
@@ -86,25 +86,28 @@ export const rowsSynced = counter(
   'outcome',
 );
 export const waitingLinesDrawn = counter(
-  'floodgate_line_draws_total',
+  'floodgate_waiting_line_draws_total',
   'Draws of waiting lines: with a round of the public beacon (used), without one in time (missed), or without a beacon (off).',
   'beacon',
 );
 export const waitingLineUncalled = gaugeFrom(
-  'floodgate_line_waiting',
+  'floodgate_waiting_line_length',
   'Numbers of all waiting lines that are given and not called yet.',
 );
-export const waitingLineCalled = gaugeFrom('floodgate_line_called', 'The counters of all waiting lines together.');
+export const waitingLineCalled = gaugeFrom(
+  'floodgate_waiting_line_called',
+  'The counters of all waiting lines together.',
+);
 export const waitingLinePace = gaugeFrom(
-  'floodgate_line_pace',
+  'floodgate_waiting_line_pace',
   'Reservations a second for which the waiting lines call buyers.',
 );
 export const waitingLineLimit = gaugeFrom(
-  'floodgate_line_limit',
+  'floodgate_waiting_line_limit',
   '1 for what limits the pace: too few buyers come (demand), they wait at the gateways, Postgres is behind, or an operator.',
   'by',
 );
 export const waitingLineStillSeconds = gaugeFrom(
-  'floodgate_line_still_seconds',
+  'floodgate_waiting_line_stalled_seconds',
   'For how long a waiting line has not called anybody, although its sale sells; the maximum of all lines.',
 );

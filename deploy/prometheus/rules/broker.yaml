@@ -13,7 +13,7 @@ groups:
           summary: >-
             {{ range $at, $one := query "max by (service) (floodgate_publisher_state{state='up'}) == 0 or min by (service) (floodgate_broker_away_seconds) > 0" | sortByLabel "service" }}{{ if $at }}, {{ end }}{{ $one.Labels.service }}{{ end }}
             cannot publish{{ with query "max(floodgate_broker_away_seconds)" }}, for {{ . | first | value | humanizeDuration }};
-            {{ if query "floodgate_way{way='none'} == 1" }}the way by HTTP is off{{ else }}the sale goes on by HTTP{{ end }};
+            {{ if query "floodgate_transport{transport='none'} == 1" }}the HTTP fallback is off{{ else }}the sale goes on by HTTP{{ end }};
             {{ query "sum(max by (service) (floodgate_outbox_messages)) or vector(0)" | first | value }} messages wait in outboxes{{ end }}
           runbook: docs/runbooks/broker-away.md
       - alert: FallbackFails

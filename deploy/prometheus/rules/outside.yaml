@@ -2,11 +2,11 @@
 groups:
   - name: floodgate-outside
     rules:
-      # The order service asks about every open payment that has no notice, so these calls show the state of a provider.
+      # The order service asks about every open payment that has no webhook, so these calls show the state of a provider.
       - alert: ProviderAway
         expr: |
-          sum by (provider) (rate(floodgate_payment_asks_total{outcome=~"unavailable|failed"}[2m]))
-            / sum by (provider) (rate(floodgate_payment_asks_total[2m])) > 0.5
+          sum by (provider) (rate(floodgate_payment_polls_total{outcome=~"unavailable|failed"}[2m]))
+            / sum by (provider) (rate(floodgate_payment_polls_total[2m])) > 0.5
         for: 3m
         labels: { severity: page, role: effect }
         annotations:
@@ -22,16 +22,16 @@ groups:
         annotations:
           summary: "{{ $value | humanizePercentage }} of the calls to {{ $labels.purpose }} a payment exceed the provider's limit"
           runbook: docs/runbooks/provider-limit-reached.md
-      # Strangers can send wrong notices at any time, so the alert also needs payments that wait for theirs.
+      # Strangers can send wrong webhooks at any time, so the alert also needs payments that wait for theirs.
       - alert: NoticesRefused
         expr: |
-          sum by (provider) (rate(floodgate_payment_notices_total{outcome=~"bad-signature|malformed"}[5m]))
-            / sum by (provider) (rate(floodgate_payment_notices_total[5m])) > 0.9
-          and on (provider) sum by (provider) (rate(floodgate_payment_asks_total[5m])) != 0
+          sum by (provider) (rate(floodgate_payment_webhooks_total{outcome=~"bad-signature|malformed"}[5m]))
+            / sum by (provider) (rate(floodgate_payment_webhooks_total[5m])) > 0.9
+          and on (provider) sum by (provider) (rate(floodgate_payment_polls_total[5m])) != 0
         for: 6m
         labels: { severity: warn }
         annotations:
-          summary: '{{ $value | humanizePercentage }} of the notices of {{ $labels.provider }} are refused'
+          summary: '{{ $value | humanizePercentage }} of the webhooks of {{ $labels.provider }} are refused'
           runbook: docs/runbooks/notices-refused.md
       # A failure that nothing renews counts as an outage for 45 s, so a single one does not page.
       - alert: MailServerDown

@@ -81,7 +81,7 @@ groups:
           runbook: docs/runbooks/nearly-full.md
       - alert: LineStandsStill
         expr: |
-          max(floodgate_line_still_seconds) > 30
+          max(floodgate_waiting_line_stalled_seconds) > 30
         for: 30s
         labels: { severity: page, role: effect }
         annotations:
@@ -89,7 +89,7 @@ groups:
           runbook: docs/runbooks/line-stands-still.md
       - alert: BoardStale
         expr: |
-          min(floodgate_board_current) == 0
+          min(floodgate_sale_cache_current) == 0
         for: 30s
         labels: { severity: warn, role: effect }
         annotations:

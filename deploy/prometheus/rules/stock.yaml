@@ -55,7 +55,7 @@ groups:
           runbook: docs/runbooks/drift-unread.md
       - alert: ReservationForgotten
         expr: |
-          max(floodgate_reservation_unspoken_oldest_seconds) > 180
+          max(floodgate_reservation_unconfirmed_oldest_seconds) > 180
         for: 2m
         labels: { severity: page, role: effect }
         annotations:

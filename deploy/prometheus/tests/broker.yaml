@@ -9,7 +9,7 @@ tests:
         values: '1x40'
       - series: 'floodgate_broker_away_seconds{service="order"}'
         values: '30+30x40'
-      - series: 'floodgate_way{way="none",service="order"}'
+      - series: 'floodgate_transport{transport="none",service="order"}'
         values: '0x5 1x34'
       - series: 'floodgate_outbox_messages{service="order"}'
         values: '120x40'
@@ -30,7 +30,7 @@ tests:
         exp_alerts:
           - exp_labels: { 'role': 'cause', 'severity': 'page' }
             exp_annotations:
-              summary: 'order cannot publish, for 4m 30s; the way by HTTP is off; 120 messages wait in outboxes'
+              summary: 'order cannot publish, for 4m 30s; the HTTP fallback is off; 120 messages wait in outboxes'
               runbook: docs/runbooks/broker-away.md
       - alertname: FallbackFails
         eval_time: 2m

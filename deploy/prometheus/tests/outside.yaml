@@ -5,9 +5,9 @@ tests:
   # Stripe is down. Alipay fails once.
   - interval: 30s
     input_series:
-      - series: 'floodgate_payment_asks_total{provider="stripe",outcome="unavailable"}'
+      - series: 'floodgate_payment_polls_total{provider="stripe",outcome="unavailable"}'
         values: '0+15x20'
-      - series: 'floodgate_payment_asks_total{provider="alipay",outcome="unavailable"}'
+      - series: 'floodgate_payment_polls_total{provider="alipay",outcome="unavailable"}'
         values: '0 1x20'
     alert_rule_test:
       - { alertname: ProviderAway, eval_time: 2m, exp_alerts: [] }
@@ -41,13 +41,13 @@ tests:
   # The secret of Stripe's webhook is wrong. A stranger sends notices in the name of Alipay, which has no payments.
   - interval: 30s
     input_series:
-      - series: 'floodgate_payment_notices_total{provider="stripe",outcome="bad-signature"}'
+      - series: 'floodgate_payment_webhooks_total{provider="stripe",outcome="bad-signature"}'
         values: '0+5x20'
-      - series: 'floodgate_payment_asks_total{provider="stripe",outcome="open"}'
+      - series: 'floodgate_payment_polls_total{provider="stripe",outcome="open"}'
         values: '0+5x20'
-      - series: 'floodgate_payment_notices_total{provider="alipay",outcome="bad-signature"}'
+      - series: 'floodgate_payment_webhooks_total{provider="alipay",outcome="bad-signature"}'
         values: '0+5x20'
-      - series: 'floodgate_payment_asks_total{provider="alipay",outcome="open"}'
+      - series: 'floodgate_payment_polls_total{provider="alipay",outcome="open"}'
         values: '3x20'
     alert_rule_test:
       - { alertname: NoticesRefused, eval_time: 4m, exp_alerts: [] }
@@ -56,7 +56,7 @@ tests:
         exp_alerts:
           - exp_labels: { severity: warn, provider: stripe }
             exp_annotations:
-              summary: '100% of the notices of stripe are refused'
+              summary: '100% of the webhooks of stripe are refused'
               runbook: docs/runbooks/notices-refused.md
 
   # The quota is used up for twenty minutes, and the mails leave within three more. The second server fails once.

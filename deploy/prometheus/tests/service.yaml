@@ -125,9 +125,9 @@ tests:
         exp_alerts: []
   - interval: 30s
     input_series:
-      - series: 'floodgate_board_current{service="gateway",instance="a"}'
+      - series: 'floodgate_sale_cache_current{service="gateway",instance="a"}'
         values: '1x40'
-      - series: 'floodgate_board_current{service="gateway",instance="b"}'
+      - series: 'floodgate_sale_cache_current{service="gateway",instance="b"}'
         values: '0x40'
     alert_rule_test:
       - alertname: BoardStale
@@ -139,9 +139,9 @@ tests:
               runbook: docs/runbooks/board-stale.md
   - interval: 30s
     input_series:
-      - series: 'floodgate_board_current{service="gateway",instance="a"}'
+      - series: 'floodgate_sale_cache_current{service="gateway",instance="a"}'
         values: '1x40'
-      - series: 'floodgate_board_current{service="gateway",instance="b"}'
+      - series: 'floodgate_sale_cache_current{service="gateway",instance="b"}'
         values: '0 1x40'
     alert_rule_test:
       - alertname: BoardStale
@@ -193,7 +193,7 @@ tests:
         exp_alerts: []
   - interval: 30s
     input_series:
-      - series: 'floodgate_line_still_seconds{service="seckill",instance="i"}'
+      - series: 'floodgate_waiting_line_stalled_seconds{service="seckill",instance="i"}'
         values: '0 0 30 60 90 120 150'
     alert_rule_test:
       - alertname: LineStandsStill
@@ -205,7 +205,7 @@ tests:
               runbook: docs/runbooks/line-stands-still.md
   - interval: 30s
     input_series:
-      - series: 'floodgate_line_still_seconds{service="seckill",instance="i"}'
+      - series: 'floodgate_waiting_line_stalled_seconds{service="seckill",instance="i"}'
         values: '0 10 20 0 10 20 0'
     alert_rule_test:
       - alertname: LineStandsStill

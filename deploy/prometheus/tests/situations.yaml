@@ -114,7 +114,7 @@ tests:
         values: '1 0x60'
       - series: 'floodgate_consumer_up{queue="order.place-order",service="order"}'
         values: '1 0x60'
-      - series: 'floodgate_board_current{service="gateway"}'
+      - series: 'floodgate_sale_cache_current{service="gateway"}'
         values: '1 0x60'
     alert_rule_test:
       - alertname: BrokerAway

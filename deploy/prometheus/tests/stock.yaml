@@ -146,7 +146,7 @@ tests:
         exp_alerts: []
   - interval: 30s
     input_series:
-      - series: 'floodgate_reservation_unspoken_oldest_seconds{service="seckill"}'
+      - series: 'floodgate_reservation_unconfirmed_oldest_seconds{service="seckill"}'
         values: '200x40'
     alert_rule_test:
       - alertname: ReservationForgotten
@@ -158,7 +158,7 @@ tests:
               runbook: docs/runbooks/reservation-forgotten.md
   - interval: 30s
     input_series:
-      - series: 'floodgate_reservation_unspoken_oldest_seconds{service="seckill"}'
+      - series: 'floodgate_reservation_unconfirmed_oldest_seconds{service="seckill"}'
         values: '180x40'
     alert_rule_test:
       - alertname: ReservationForgotten

@@ -17,7 +17,7 @@ spec:
             severity: page
             role: cause
           annotations:
-            summary: "{{ range $at, $one := query \"max by (service) (floodgate_publisher_state{state='up'}) == 0 or min by (service) (floodgate_broker_away_seconds) > 0\" | sortByLabel \"service\" }}{{ if $at }}, {{ end }}{{ $one.Labels.service }}{{ end }} cannot publish{{ with query \"max(floodgate_broker_away_seconds)\" }}, for {{ . | first | value | humanizeDuration }}; {{ if query \"floodgate_way{way='none'} == 1\" }}the way by HTTP is off{{ else }}the sale goes on by HTTP{{ end }}; {{ query \"sum(max by (service) (floodgate_outbox_messages)) or vector(0)\" | first | value }} messages wait in outboxes{{ end }}"
+            summary: "{{ range $at, $one := query \"max by (service) (floodgate_publisher_state{state='up'}) == 0 or min by (service) (floodgate_broker_away_seconds) > 0\" | sortByLabel \"service\" }}{{ if $at }}, {{ end }}{{ $one.Labels.service }}{{ end }} cannot publish{{ with query \"max(floodgate_broker_away_seconds)\" }}, for {{ . | first | value | humanizeDuration }}; {{ if query \"floodgate_transport{transport='none'} == 1\" }}the HTTP fallback is off{{ else }}the sale goes on by HTTP{{ end }}; {{ query \"sum(max by (service) (floodgate_outbox_messages)) or vector(0)\" | first | value }} messages wait in outboxes{{ end }}"
             runbook: docs/runbooks/broker-away.md
         - alert: FallbackFails
           expr: |
@@ -242,8 +242,8 @@ spec:
       rules:
         - alert: ProviderAway
           expr: |
-            sum by (provider) (rate(floodgate_payment_asks_total{outcome=~"unavailable|failed"}[2m]))
-              / sum by (provider) (rate(floodgate_payment_asks_total[2m])) > 0.5
+            sum by (provider) (rate(floodgate_payment_polls_total{outcome=~"unavailable|failed"}[2m]))
+              / sum by (provider) (rate(floodgate_payment_polls_total[2m])) > 0.5
           for: 3m
           labels:
             namespace: floodgate
@@ -265,15 +265,15 @@ spec:
             runbook: docs/runbooks/provider-limit-reached.md
         - alert: NoticesRefused
           expr: |
-            sum by (provider) (rate(floodgate_payment_notices_total{outcome=~"bad-signature|malformed"}[5m]))
-              / sum by (provider) (rate(floodgate_payment_notices_total[5m])) > 0.9
-            and on (provider) sum by (provider) (rate(floodgate_payment_asks_total[5m])) != 0
+            sum by (provider) (rate(floodgate_payment_webhooks_total{outcome=~"bad-signature|malformed"}[5m]))
+              / sum by (provider) (rate(floodgate_payment_webhooks_total[5m])) > 0.9
+            and on (provider) sum by (provider) (rate(floodgate_payment_polls_total[5m])) != 0
           for: 6m
           labels:
             namespace: floodgate
             severity: warn
           annotations:
-            summary: "{{ $value | humanizePercentage }} of the notices of {{ $labels.provider }} are refused"
+            summary: "{{ $value | humanizePercentage }} of the webhooks of {{ $labels.provider }} are refused"
             runbook: docs/runbooks/notices-refused.md
         - alert: MailServerDown
           expr: |
@@ -489,7 +489,7 @@ spec:
             runbook: docs/runbooks/nearly-full.md
         - alert: LineStandsStill
           expr: |
-            max(floodgate_line_still_seconds) > 30
+            max(floodgate_waiting_line_stalled_seconds) > 30
           for: 30s
           labels:
             namespace: floodgate
@@ -500,7 +500,7 @@ spec:
             runbook: docs/runbooks/line-stands-still.md
         - alert: BoardStale
           expr: |
-            min(floodgate_board_current) == 0
+            min(floodgate_sale_cache_current) == 0
           for: 30s
           labels:
             namespace: floodgate
@@ -624,7 +624,7 @@ spec:
             runbook: docs/runbooks/drift-unread.md
         - alert: ReservationForgotten
           expr: |
-            max(floodgate_reservation_unspoken_oldest_seconds) > 180
+            max(floodgate_reservation_unconfirmed_oldest_seconds) > 180
           for: 2m
           labels:
             namespace: floodgate

@@ -318,7 +318,7 @@ export const faultMatrix: Readonly<Record<string, readonly FaultRow[]>> = {
     },
     {
       fault: 'Postgres decides reservations more slowly than they arrive',
-      holds: 'the sluice refuses new reservations until it has caught up; replays pass',
+      holds: 'backpressure refuses new reservations until it has caught up; replays pass',
       tests: at(
         'apps/seckill/src/stock/reserve-limits.int-spec.ts',
         'lets replays pass, and opens as soon as Postgres decides',

@@ -8,8 +8,8 @@ import { PaymentWebhookHandler } from './race/payment-webhook-handler.js';
 import { StartPayment } from './start/start-payment.js';
 
 const webhooksCounter = new Counter({
-  name: 'floodgate_payment_notices_total',
-  help: 'Callbacks of payment providers by outcome.',
+  name: 'floodgate_payment_webhooks_total',
+  help: 'Webhooks of payment providers by outcome.',
   labelNames: ['provider', 'outcome'],
   registers: [metrics],
 });

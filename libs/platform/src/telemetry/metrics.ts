@@ -112,21 +112,21 @@ export const queueMessages = gaugeFrom(
   'kind',
 );
 export const requestsSent = counter(
-  'floodgate_requests_asked_total',
+  'floodgate_requests_sent_total',
   'Requests to other services by outcome.',
   'request',
   'outcome',
 );
 export const requestsHandled = counter(
-  'floodgate_requests_answered_total',
-  'Requests answered by outcome.',
+  'floodgate_requests_handled_total',
+  'Requests handled, by outcome.',
   'request',
   'outcome',
 );
 export const messageTransport = gaugeFrom(
-  'floodgate_way',
-  '1 for the way of requests and messages from this process (broker, http, none), 0 for the others.',
-  'way',
+  'floodgate_transport',
+  '1 for the transport of requests and messages from this process (broker, http, none), 0 for the others.',
+  'transport',
 );
 export const brokerAwaySeconds = gaugeFrom(
   'floodgate_broker_away_seconds',

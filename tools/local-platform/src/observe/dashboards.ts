@@ -42,9 +42,9 @@ export const dashboards: Readonly<Record<string, Dashboard>> = {
         queries: { '{{word}}': 'sum by (word) (rate(floodgate_attempts_total[1m]))' },
       },
       {
-        title: 'Time to the answer',
+        title: 'Response time',
         unit: 's',
-        description: 'Of the oldest attempt of each vector; the promise is 250 ms (p99).',
+        description: 'Of the oldest attempt of each batch; the promise is 250 ms (p99).',
         queries: {
           p50: quantile(0.5, 'floodgate_reserve_seconds', ''),
           p99: quantile(0.99, 'floodgate_reserve_seconds', ''),
@@ -79,11 +79,11 @@ export const dashboards: Readonly<Record<string, Dashboard>> = {
         title: 'Waiting',
         unit: 'short',
         description:
-          'Requests that the gateways have not read yet, attempts that they have not sent, vectors in seckill, publishes without a confirm.',
+          'Requests that the gateways have not read yet, attempts that they have not sent, batches in seckill, publishes without a confirm.',
         queries: {
           'requests waiting': 'sum(floodgate_requests_waiting)',
           'attempts waiting': 'sum(floodgate_attempts_waiting)',
-          'vectors in flight': 'sum(floodgate_vectors_in_flight)',
+          'batches in flight': 'sum(floodgate_reserve_batches_in_flight)',
           'publishes pending ({{service}})': 'sum by (service) (floodgate_publishes_pending)',
         },
       },
@@ -95,16 +95,16 @@ export const dashboards: Readonly<Record<string, Dashboard>> = {
         queries: { '{{service}}': quantile(0.99, 'floodgate_confirm_seconds', 'service') },
       },
       {
-        title: 'Sluice',
+        title: 'Backpressure: share admitted',
         unit: 'percentunit',
         description: 'At 0 new reservations are refused until orders are made of those that wait.',
-        queries: { opening: 'min(floodgate_sluice_opening)' },
+        queries: { admitted: 'min(floodgate_backpressure_admitted_ratio)' },
       },
       {
         title: 'Waiting for an order',
         unit: 's',
-        description: 'How long, in the lane that is furthest behind; at 30 s the sluice is closed.',
-        queries: { longest: 'max(floodgate_judge_lag_seconds)' },
+        description: 'How long, in the lane that is furthest behind; at 30 s new reservations are refused.',
+        queries: { longest: 'max(floodgate_decision_lag_seconds)' },
       },
       {
         title: 'Answers "not now"',
@@ -118,8 +118,8 @@ export const dashboards: Readonly<Record<string, Dashboard>> = {
         unit: 'short',
         description: 'Numbers given and not called yet, and how many are called a second.',
         queries: {
-          waiting: 'max(floodgate_line_waiting)',
-          'called a second': 'max(deriv(floodgate_line_called[1m]))',
+          waiting: 'max(floodgate_waiting_line_length)',
+          'called a second': 'max(deriv(floodgate_waiting_line_called[1m]))',
         },
       },
       {
@@ -127,8 +127,8 @@ export const dashboards: Readonly<Record<string, Dashboard>> = {
         unit: 'short',
         description: 'Reservations a second for which buyers are called, and what limits them.',
         queries: {
-          pace: 'max(floodgate_line_pace)',
-          'limited by {{by}}': 'max by (by) (floodgate_line_limit) * scalar(max(floodgate_line_pace))',
+          pace: 'max(floodgate_waiting_line_pace)',
+          'limited by {{by}}': 'max by (by) (floodgate_waiting_line_limit) * scalar(max(floodgate_waiting_line_pace))',
         },
       },
     ],
@@ -278,11 +278,11 @@ export const dashboards: Readonly<Record<string, Dashboard>> = {
         },
       },
       {
-        title: 'Oldest reservation without a word',
+        title: 'Oldest unconfirmed reservation',
         alert: 'ReservationForgotten',
         unit: 's',
         description: 'As of the last sweep; above two minutes a person should look.',
-        queries: { oldest: 'max(floodgate_reservation_unspoken_oldest_seconds)' },
+        queries: { oldest: 'max(floodgate_reservation_unconfirmed_oldest_seconds)' },
       },
       {
         title: 'Closing late',

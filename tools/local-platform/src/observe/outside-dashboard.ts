@@ -15,23 +15,23 @@ export const outsideDashboard: Dashboard = {
       queries: { '{{purpose}} {{outcome}}': perSecond('floodgate_provider_calls_total', 'purpose, outcome') },
     },
     {
-      title: 'Notices of payment providers',
+      title: 'Webhooks of payment providers',
       unit: 'reqps',
       description: 'If all have a bad signature, the secret or the key is wrong.',
-      queries: { '{{provider}} {{outcome}}': perSecond('floodgate_payment_notices_total', 'provider, outcome') },
+      queries: { '{{provider}} {{outcome}}': perSecond('floodgate_payment_webhooks_total', 'provider, outcome') },
     },
     {
-      title: 'Questions about payments without a notice',
+      title: 'Polls of payments without a webhook',
       unit: 'reqps',
       description: '`open` is normal: the buyer has not paid yet. `unavailable`: the provider does not answer.',
-      queries: { '{{provider}} {{outcome}}': perSecond('floodgate_payment_asks_total', 'provider, outcome') },
+      queries: { '{{provider}} {{outcome}}': perSecond('floodgate_payment_polls_total', 'provider, outcome') },
     },
     {
       title: 'Payments that wait for the platform',
       unit: 'short',
       description: 'Near 0. They rise while a provider is slow, or its budget is used up.',
       queries: {
-        'question overdue ({{provider}})': 'max by (provider) (floodgate_payments_unanswered)',
+        'question overdue ({{provider}})': 'max by (provider) (floodgate_payment_polls_overdue)',
         'replaced, not closed': 'max(floodgate_replaced_payments_waiting)',
         'paid late': 'max(floodgate_late_payments_waiting)',
       },

@@ -40,21 +40,21 @@ export const serviceDashboard: Dashboard = {
       queries: { '{{kind}}': 'sum by (kind) (rate(nodejs_gc_duration_seconds_sum{service=~"$service"}[1m]))' },
     },
     {
-      title: 'Requests asked of others',
+      title: 'Requests to other services',
       unit: 'reqps',
       description: 'By outcome.',
       queries: {
         '{{request}} {{outcome}}':
-          'sum by (request, outcome) (rate(floodgate_requests_asked_total{service=~"$service"}[1m]))',
+          'sum by (request, outcome) (rate(floodgate_requests_sent_total{service=~"$service"}[1m]))',
       },
     },
     {
-      title: 'Requests answered',
+      title: 'Requests handled',
       unit: 'reqps',
       description: 'By outcome.',
       queries: {
         '{{request}} {{outcome}}':
-          'sum by (request, outcome) (rate(floodgate_requests_answered_total{service=~"$service"}[1m]))',
+          'sum by (request, outcome) (rate(floodgate_requests_handled_total{service=~"$service"}[1m]))',
       },
     },
     {
@@ -66,10 +66,10 @@ export const serviceDashboard: Dashboard = {
     {
       title: 'Link that publishes',
       unit: 'short',
-      description: '1 for its state of now, and for the way that requests and messages take.',
+      description: '1 for its state of now, and for the transport of requests and messages.',
       queries: {
         '{{state}}': 'max by (state) (floodgate_publisher_state{service=~"$service"})',
-        'way: {{way}}': 'max by (way) (floodgate_way{service=~"$service"})',
+        'transport: {{transport}}': 'max by (transport) (floodgate_transport{service=~"$service"})',
       },
     },
     {

@@ -45,8 +45,8 @@ export class DeadLetterRunStore {
     backOff: { firstSeconds: 1, maxSeconds: 30 },
     failure: 'a group of dead letters could not be continued',
     gauges: {
-      waiting: ['floodgate_letter_runs_waiting', 'Groups of dead letters that are being replayed or discarded.'],
-      oldestSeconds: ['floodgate_letter_run_oldest_seconds', 'Age of the oldest of these replays and discards.'],
+      waiting: ['floodgate_dead_letter_runs_waiting', 'Groups of dead letters that are being replayed or discarded.'],
+      oldestSeconds: ['floodgate_dead_letter_run_oldest_seconds', 'Age of the oldest of these replays and discards.'],
     },
   });
 

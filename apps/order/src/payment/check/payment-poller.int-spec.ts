@@ -43,7 +43,7 @@ describe('a payment whose webhook never arrives', () => {
     await due(paymentId);
     await eventually(async () => expect(await at.state(placed)).toBe('PAID'));
     expect(await metrics.metrics()).toMatch(
-      /floodgate_payment_asks_total\{[^}]*provider="sandbox",outcome="mark-paid"\} [1-9]/,
+      /floodgate_payment_polls_total\{[^}]*provider="sandbox",outcome="mark-paid"\} [1-9]/,
     );
   });
 
@@ -112,7 +112,7 @@ describe('a payment whose webhook never arrives', () => {
       const { asks, inSeconds } = await pollsOf(paymentId);
       expect([asks, inSeconds > 0]).toEqual([0, true]);
       expect(await metrics.metrics()).toMatch(
-        /floodgate_payment_asks_total\{[^}]*provider="other",outcome="unavailable"\} [1-9]/,
+        /floodgate_payment_polls_total\{[^}]*provider="other",outcome="unavailable"\} [1-9]/,
       );
     });
     other.away = false;

@@ -11,14 +11,14 @@ const batchMax = 32;
 const batchesMax = 4;
 
 const overdueGauge = new Gauge({
-  name: 'floodgate_payments_unanswered',
-  help: 'Open payments whose provider is overdue to be asked.',
+  name: 'floodgate_payment_polls_overdue',
+  help: 'Open payments whose next poll is overdue.',
   labelNames: ['provider'],
   registers: [metrics],
 });
 const pollsCounter = new Counter({
-  name: 'floodgate_payment_asks_total',
-  help: 'Questions to providers about payments without a notice, by outcome.',
+  name: 'floodgate_payment_polls_total',
+  help: 'Polls of providers about payments without a webhook, by outcome.',
   labelNames: ['provider', 'outcome'],
   registers: [metrics],
 });
