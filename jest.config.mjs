@@ -50,8 +50,8 @@ export default {
   testSequencer: '<rootDir>/test/support/jest/sequencer.mjs',
   // Jest ignores the timeouts of projects, so this one is long enough for the slowest tests, which start the whole platform.
   testTimeout: 180_000,
-  // Jest never frees the modules of a finished test file, about 20 MB each, so workers are replaced. Not earlier, because a new worker needs
-  // about five seconds of CPU time to load the packages and to compile the validators.
+  // Jest never frees the modules of a finished test file, about 20 MB each, so workers are replaced. Not earlier,
+  // because a new worker needs about five seconds of CPU time to load the packages and to compile the validators.
   workerIdleMemoryLimit: '900MB',
   // A large process needs time to free its memory. By default, Jest kills it after 0.5 s and warns of a leak.
   workerGracefulExitTimeout: 10_000,

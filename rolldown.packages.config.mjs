@@ -5,8 +5,9 @@ import { existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 
 /**
- * Development packages with which the fake wallets of the sandbox provider sign and verify, and the local mailbox's server. The npm package has them. Container images are
- * built without development packages, so a program may import these only with `import()`.
+ * Development packages with which the fake wallets of the sandbox provider sign and verify, and the local mailbox's
+ * server. The npm package has them. Container images are built without development packages, so a program may import
+ * these only with `import()`.
  */
 const ofFakes = ['alipay-sdk', 'alipay-sdk/dist/esm/util.js', 'smtp-server', 'wechatpay-axios-plugin'];
 const isBundled = (name) => !ofFakes.includes(name) || existsSync(path.join('node_modules', name));

@@ -8,7 +8,9 @@ const folder = path.join(import.meta.dirname, 'secrets');
 
 /** The names and contents of all secret files. @param random returns a new secret of 192 bits, which needs no quoting in any file */
 export function secretFiles(random = () => randomBytes(24).toString('hex')) {
-  const [rabbitmq, redis, postgres] = [random(), random(), random()];
+  const rabbitmq = random();
+  const redis = random();
+  const postgres = random();
   return {
     AMQP_URL: `amqp://floodgate:${rabbitmq}@rabbitmq:5672`,
     DATABASE_URL: `postgresql://floodgate:${postgres}@postgres:5432/floodgate`,

@@ -1,6 +1,7 @@
-// Generates the PrometheusRules from deploy/prometheus/rules, the AlertmanagerConfig from deploy/alertmanager, and k8s/rendered: the manifests that `kubectl apply -k` would send.
-// Reviewers read the rendered files, and tests check them on machines without kubectl. Their first line contains a digest of the sources,
-// a digest of the output, and the version of Kustomize, because another version may format the output differently.
+// Generates the PrometheusRules from deploy/prometheus/rules, the AlertmanagerConfig from deploy/alertmanager, and
+// k8s/rendered: the manifests that `kubectl apply -k` would send. Reviewers read the rendered files, and tests check
+// them on machines without kubectl. Their first line contains a digest of the sources, a digest of the output, and the
+// version of Kustomize, because another version may format the output differently.
 import { execFileSync } from 'node:child_process';
 import { createHash } from 'node:crypto';
 import { existsSync, mkdirSync, readdirSync, readFileSync, realpathSync, writeFileSync } from 'node:fs';
@@ -32,8 +33,9 @@ export function sourcesDigest() {
 }
 
 /**
- * The rules of deploy/prometheus/rules as PrometheusRules, the format of the Prometheus operator: one with the alerts, and one with the metrics
- * that they share. The operator sends an alert to the AlertmanagerConfig of the namespace that is in the alert's labels.
+ * The rules of deploy/prometheus/rules as PrometheusRules, the format of the Prometheus operator: one with the alerts,
+ * and one with the metrics that they share. The operator sends an alert to the AlertmanagerConfig of the namespace that
+ * is in the alert's labels.
  */
 export function prometheusRules() {
   // The operator's default of 30 s would delay each alert by up to a minute.

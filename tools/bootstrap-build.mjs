@@ -81,11 +81,14 @@ function validRecord(root, sources) {
 
 /** Adds new files first and removes old ones last, because the replaced files import them. */
 function publish(folders) {
-  const [added, changed, removed] = [[], [], []];
+  const added = [];
+  const changed = [];
+  const removed = [];
   for (const folder of folders) {
     const old = new Set(filesIn(folder));
     for (const file of filesIn(folder + staged)) {
-      const [from, to] = [path.join(folder + staged, file), path.join(folder, file)];
+      const from = path.join(folder + staged, file);
+      const to = path.join(folder, file);
       if (!old.delete(file)) added.push([from, to]);
       else if (!readFileSync(from).equals(readFileSync(to))) changed.push([from, to]);
     }

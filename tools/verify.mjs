@@ -39,10 +39,11 @@ class Unreadable extends Error {}
  * Verifies the export in `dir`. `earlier` is the file of an older certificate of the same sale. `sessions` are the folders with exports
  * of other sessions of its activity. `roots` are the certificates (X509Certificate) of trusted time-stamping authorities, and `chains`
  * trusted chains of a beacon besides drand's.
- * @returns {Promise<{ findings: string[], certificate: object, fates: object[], draw: string | null, versions: string[], notes: string[], unchecked: string[], isProven: boolean }>}
- * `draw` says what decided the draw of the waiting line, `versions` how many orders have seen each version of the sale, `notes` what the
- * check of a draw or a waitlist relies on, and `unchecked` which of the export's claims about a draw could not be checked. `isProven`
- * says whether the sale is a raffle that is proven
+ * @returns {Promise<{ findings: string[], certificate: object, fates: object[], draw: string | null, versions:
+ * string[], notes: string[], unchecked: string[], isProven: boolean }>} `draw` says what decided the draw of the
+ * waiting line, `versions` how many orders have seen each version of the sale, `notes` what the check of a draw or a
+ * waitlist relies on, and `unchecked` which of the export's claims about a draw could not be checked. `isProven` says
+ * whether the sale is a raffle that is proven
  */
 export async function verify(dir, earlier = null, sessions = [], { roots = [], chains = [] } = {}) {
   const findings = [];
@@ -76,13 +77,15 @@ export async function verify(dir, earlier = null, sessions = [], { roots = [], c
   checkMoney(certificate, orders, { payments, moves }, report);
   await checkPasses({ dir, certificate, stocked: ledger.stocked }, sessions, report);
   const trusted = { roots, chains: [quicknet, ...chains] };
-  const [line, raffle] = [new Evaluation(report, trusted), new Evaluation(report, trusted)];
+  const line = new Evaluation(report, trusted);
+  const raffle = new Evaluation(report, trusted);
   const { draw, notes } = await checkLine(dir, ledger, line);
   const ofWaitlist = await checkWaitlist(dir, ledger, report);
   // Who got the units of a raffle is read from the orders and the ledger, so a fault in them is one of the raffle too.
   raffle.isWrong = findings.length > 0;
   notes.push(...(await checkRaffle(dir, ledger, raffle)), ...ofWaitlist);
-  const [versions, unchecked] = [versionsSeen(certificate, orders), [...line.unchecked, ...raffle.unchecked]];
+  const versions = versionsSeen(certificate, orders);
+  const unchecked = [...line.unchecked, ...raffle.unchecked];
   return { findings, certificate, fates: ledger.fates(), draw, versions, notes, unchecked, isProven: raffle.isProven };
 }
 
@@ -202,7 +205,10 @@ class Ledger {
     } else {
       units[before.fate] -= quantity;
       if (entry === 'SELL') before.fate = 'sold';
-      else [before.left, operation.endedAt] = [before.left - quantity, at];
+      else {
+        before.left = before.left - quantity;
+        operation.endedAt = at;
+      }
       if (entry === 'BURN') before.burned += quantity;
       if (entry !== 'RELEASE') units[entry === 'SELL' ? 'sold' : 'burned'] += quantity;
     }
@@ -516,7 +522,8 @@ async function checkLineNumbers(dir, certificate, report) {
   const key = draw && sha256(`${draw.seed}\n${draw.digest}\n${draw.beacon?.randomness ?? ''}`);
   if (draw && draw.key !== key) report('the key of the draw does not follow from its seed and its list');
   const list = createHash('sha256');
-  let [inDraw, last] = [0, ''];
+  let inDraw = 0;
+  let last = '';
   await readLines(dir, certificate, 'line.ndjson', report, ({ account, drawn, arrived }) => {
     if (account <= last) report(`account ${account} of the line is there twice, or not in its place`);
     last = account;
@@ -535,7 +542,8 @@ async function checkLineNumbers(dir, certificate, report) {
 /** Checks a raffle as far as it has come: its list, its draw, and who got its units. Returns notes for the reader. */
 async function checkRaffle(dir, ledger, evaluation) {
   const { certificate, earlier } = ledger;
-  const [{ raffle }, { report }] = [certificate, evaluation];
+  const { raffle } = certificate;
+  const { report } = evaluation;
   // The end of the entries may change until the opening.
   const wasOpen = earlier && Date.parse(earlier.exportedAt) >= Date.parse(earlier.policy.opensAt);
   const fixed = ['seedHash', 'closedAt', 'digest', 'key', 'roundDelaySeconds', 'root', 'closing'];
@@ -736,7 +744,8 @@ function checkTimeToPay(won, { certificate: { policy, raffle }, earlier, operati
 /** Reads the entries of a raffle, and compares them with the list that was published at the closing. */
 async function readEntries(dir, certificate, hasTree, report) {
   const { digest, root, entries: count, key } = certificate.raffle;
-  const [list, tree] = [createHash('sha256'), new MerkleTree()];
+  const list = createHash('sha256');
+  const tree = new MerkleTree();
   const linePattern = hasTree ? /^[0-9a-f]{64} \S+\n$/ : /^[0-9a-f]{32} \S+\n$/;
   const wants = new Map(certificate.items.map(({ itemId }) => [itemId, [{ itemId, quantity: 1 }]]));
   const entries = [];
@@ -881,7 +890,10 @@ function checkSequence(noun, claims, { orders, operations }, report) {
 const covers = (units, wanted) =>
   wanted.every(({ itemId, quantity }) => units.some((item) => item.itemId === itemId && item.quantity >= quantity));
 
-/** Checks the round of the public beacon in the draw; its signature only for a trusted chain, and if the package @noble/curves can be found. */
+/**
+ * Checks the round of the public beacon in the draw; its signature only for a trusted chain, and if the
+ * package @noble/curves can be found.
+ */
 async function checkBeacon({ beacon }, { report, unchecked, missing, chainOf }) {
   if (!beacon) {
     missing.unshift('it had no beacon, so the platform could have known its result');
@@ -960,7 +972,10 @@ async function readLines(dir, certificate, name, report, take) {
   const file = path.join(dir, name);
   if (!existsSync(file)) throw new Unreadable(`there is no ${file}`);
   const digest = createHash('sha256');
-  let [lines, bytes, rest, decoder] = [0, 0, '', null];
+  let lines = 0;
+  let bytes = 0;
+  let rest = '';
+  let decoder = null;
   const takeLine = (line, isLast) => {
     lines += 1;
     let row = null;

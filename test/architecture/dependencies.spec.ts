@@ -37,7 +37,8 @@ const unused = (names: readonly string[], imported: ReadonlySet<string>): string
   names.filter((name) => !imported.has(name.replace(/^@types\//, ''))).sort();
 
 describe('package.json', () => {
-  const [production, development] = [Object.keys(manifest.dependencies), Object.keys(manifest.devDependencies)];
+  const production = Object.keys(manifest.dependencies);
+  const development = Object.keys(manifest.devDependencies);
 
   it('has only packages that a file imports, or that have a reason here', () => {
     expect(unused([...production, ...development], importedBy(sources))).toEqual(Object.keys(reasons).sort());

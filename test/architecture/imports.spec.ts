@@ -83,7 +83,8 @@ const rules: Record<string, { broken: Record<string, string>[]; check: (code: So
     check: (code) =>
       importsIn(shipped(code))
         .filter(({ from, to }) => {
-          const [one, other] = [placeOf(from), placeOf(to)];
+          const one = placeOf(from);
+          const other = placeOf(to);
           return one && other && one.folder !== other.folder && one.row >= other.row;
         })
         .map(({ from, to }) => `${from} imports ${to}`),
@@ -216,14 +217,16 @@ function placeOf(file: string): { folder: string; row: number } | null {
 
 /** An import as one between two entries of the deepest folder that contains both files. */
 function betweenSiblings({ from, to }: Import): Import {
-  const [one, other] = [from.split('/'), to.split('/')];
+  const one = from.split('/');
+  const other = to.split('/');
   const depth = one.findIndex((name, index) => name !== other[index]) + 1;
   return { from: one.slice(0, depth).join('/'), to: other.slice(0, depth).join('/') };
 }
 
 function circles(imports: Import[]): string[] {
   const byFile = Map.groupBy(imports, ({ from }) => from);
-  const [visited, all] = [new Set<string>(), new Set<string>()];
+  const visited = new Set<string>();
+  const all = new Set<string>();
   const visit = (file: string, trail: string[]): void => {
     if (trail.includes(file)) all.add([...trail.slice(trail.indexOf(file)), file].join(' → '));
     if (visited.has(file)) return;

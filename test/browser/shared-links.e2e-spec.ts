@@ -89,7 +89,8 @@ describe('promise: a sale has a link that can be shared', () => {
     expect(failed).toEqual([]);
     await page.close();
 
-    const [buyer, title] = [api.buyer(), 'Trail Runner (Ember, 38)'];
+    const buyer = api.buyer();
+    const title = 'Trail Runner (Ember, 38)';
     const reserved = expectStatus(202, await buyer.reserve(saleId, [{ itemId: items[0].id, quantity: 1 }]));
     await buyer.until(reserved.reservationId, ['ORDERED']);
     const { paymentId } = expectStatus(201, await buyer.startPayment(reserved.reservationId));

@@ -19,13 +19,19 @@ import { startBrowser } from '../support/browser/browser.js';
 import { buttonOf, shows } from '../support/browser/storefront.js';
 import { layoutErrors } from './scene-tabs.js';
 
-const [ann, kim] = ['ann@shop.example', 'kim@shop.example'];
+const ann = 'ann@shop.example';
+const kim = 'kim@shop.example';
 const consoleUrl = 'http://localhost:8080/console/';
 /** The hosts of the Helm chart. There is no identity provider, and no secret with which somebody could sign a token of staff. */
 const config = {
   ...testConfig({
-    ...{ NODE_ENV: 'production', DEV_LOGIN: 'false', PORT: '8080', PUBLIC_URL: 'https://shop.example' },
-    ...{ CONSOLE_HOST: 'localhost', MERCHANT_HOST: 'shop.example', STAFF_OPERATORS: `${ann},${kim}` },
+    NODE_ENV: 'production',
+    DEV_LOGIN: 'false',
+    PORT: '8080',
+    PUBLIC_URL: 'https://shop.example',
+    CONSOLE_HOST: 'localhost',
+    MERCHANT_HOST: 'shop.example',
+    STAFF_OPERATORS: `${ann},${kim}`,
     TRUSTED_PROXIES: '127.0.0.1',
     MAIL_LOGIN_SECRET: 'mail-login-secret-of-the-tests',
     CONSOLE_DIR: path.join(repositoryRoot(), 'dist/console'),
@@ -108,7 +114,8 @@ describe('promise: staff and merchants log in by mail', () => {
   });
 
   it('but no other address or spelling does, and only its owner learns that', async () => {
-    const [listed, other] = [await request(kim), await request('kim+x@shop.example')];
+    const listed = await request(kim);
+    const other = await request('kim+x@shop.example');
     expect(Object.keys(other.json)).toEqual(Object.keys(listed.json));
     expect([listed.json.codeLength, other.json.codeLength]).toEqual([10, 10]);
     for (const { withCode } of [listed, other]) {
@@ -121,7 +128,8 @@ describe('promise: staff and merchants log in by mail', () => {
   });
 
   it("with no code or link of a buyer's login, and theirs log no buyer in", async () => {
-    const [staff, buyer] = [await request(ann), await request(ann, 'requestLoginCode')];
+    const staff = await request(ann);
+    const buyer = await request(ann, 'requestLoginCode');
     const tries = [
       await post('logInStaffWithCode', buyer.withCode),
       await post('logInStaffWithLink', buyer.withLink),
@@ -179,7 +187,11 @@ describe('floodgate login', () => {
     const write = (more: string): void => void (text += more);
     const exit = await runCli(line.split(' '), {
       config: loadCliConfig({ HOME: home, FLOODGATE_URL: `http://localhost:${port}` }),
-      ...{ out: write, err: write, columns: null, ask: null, stop: new AbortController().signal },
+      out: write,
+      err: write,
+      columns: null,
+      ask: null,
+      stop: new AbortController().signal,
       prompt: async () => (await responses.shift()?.()) ?? null,
     });
     return { exit, text };

@@ -33,7 +33,8 @@ describe('promise: buyers see the real state, and never buy twice by mistake', (
     expectStatus(200, await api.call('GET', `/v1/sales/${saleId}/reservations`, { token: buyer.token })).items;
 
   it('buyers can buy with the keyboard alone, from the list of sales to the paid order', async () => {
-    const [title, merchantId] = ['Lamps for keyboards', randomUUID()];
+    const title = 'Lamps for keyboards';
+    const merchantId = randomUUID();
     const sale = await api.armedSale([{ title: 'Lamp', quota: 10, perAccount: 1 }], { title, merchantId });
     const context = await browser.newContext({ locale: 'en-GB' });
     await listOnly(context, merchantId);

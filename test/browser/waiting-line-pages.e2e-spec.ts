@@ -74,7 +74,8 @@ describe("promise: a page shows the buyer's real place in the waiting line, and 
     const early = api.buyer();
     const saleId = await stoppedLine([early, api.buyer(), api.buyer(), api.buyer(), api.buyer()]);
     const context = await logIn(browser, early);
-    const [first, second] = [await open(context, saleId), await open(context, saleId)];
+    const first = await open(context, saleId);
+    const second = await open(context, saleId);
     const { number } = await join(early, saleId);
     for (const tab of [first, second]) {
       await shows(tab, texts.paused);

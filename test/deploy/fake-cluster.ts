@@ -76,7 +76,8 @@ export class FakeCluster {
   }
 
   private store(args: string[]): void {
-    const [name, json] = [args[args.indexOf('--name') + 1]!, args[args.indexOf('--secret-string') + 1]!];
+    const name = args[args.indexOf('--name') + 1]!;
+    const json = args[args.indexOf('--secret-string') + 1]!;
     for (const [property, value] of Object.entries(JSON.parse(json) as Record<string, string>))
       if (value.length > 1) this.stored.add(`${name} ${property}`);
   }
@@ -96,7 +97,8 @@ export class FakeCluster {
       this.secrets.set(`${namespace}/${name}`, kind === 'generic' ? keys : []);
     }
     if (verb === 'port-forward') {
-      const [service, port] = [what.split('/')[1], Number(kind.split(':')[1])];
+      const service = what.split('/')[1];
+      const port = Number(kind.split(':')[1]);
       const found = ofKind(this.applied, 'Service').find(({ metadata }) => metadata.name === service);
       if (!found?.spec.ports.some((one: Manifest) => one.port === port))
         this.errors.push(`no ${what} with port ${port}`);

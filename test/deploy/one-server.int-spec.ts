@@ -104,7 +104,8 @@ describe('the setup for one server', () => {
   it("keeps the secrets and the user's settings when it runs again, and never replaces a lost key of stored data", () => {
     setUp(responses, secrets);
     appendFileSync(inside('.env'), '# Mine.\nBUYER_TIME_ZONE=Europe/Berlin\n');
-    const [settings, order] = [read('.env'), configOf('order')];
+    const settings = read('.env');
+    const order = configOf('order');
     expect(order).toMatchObject({ TEST_PAYMENTS: false });
     expect(setUp(['--owner', 'bo@example.com'])).toBe('');
     expect([read('.env'), configOf('order')]).toEqual([settings.replace('ann@', 'bo@'), order]);

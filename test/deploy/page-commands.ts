@@ -30,7 +30,8 @@ export function scriptsOf(page: string): Record<string, string[]> {
 export function commandsOf(script: string, chatUrl = 'https://chat.example.com/hook'): Command[] {
   const folder = mkdtempSync(path.join(tmpdir(), 'floodgate-page-'));
   try {
-    const [bin, log] = [path.join(folder, 'bin'), path.join(folder, 'log')];
+    const bin = path.join(folder, 'bin');
+    const log = path.join(folder, 'log');
     mkdirSync(bin);
     writeFileSync(log, '');
     // One line for each call: program, input and arguments, all but the first in base64. Only a call that names its input reads it.

@@ -124,7 +124,8 @@ describe('two environments', () => {
       ),
     };
   };
-  const [staging, production] = [ownParts('staging'), ownParts('prod')];
+  const staging = ownParts('staging');
+  const production = ownParts('prod');
 
   it.each(Object.keys(production))('share no %s', (part) => {
     expect(production[part]).not.toEqual([]);

@@ -319,7 +319,8 @@ function hasSecret(manifests: Manifest[], pod: Manifest, key: string): boolean {
 function knowsBroker(manifests: Manifest[], namespace: string): boolean {
   const { configMapTargetRef = [], secretTargetRef } = named(manifests, 'TriggerAuthentication/rabbitmq').spec;
   const isHost = ({ parameter }: Manifest): boolean => parameter === 'host';
-  const [map, secret] = [configMapTargetRef.find(isHost), secretTargetRef.find(isHost)];
+  const map = configMapTargetRef.find(isHost);
+  const secret = secretTargetRef.find(isHost);
   if (map) return named(manifests, `ConfigMap/${map.name}`).data[map.key] === `http://rabbitmq.${namespace}.svc:15672/`;
   return ofKind(manifests, 'ExternalSecret').some(
     ({ spec }) =>

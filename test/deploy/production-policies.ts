@@ -3,7 +3,10 @@ import { document } from '../../apps/gateway/src/openapi/openapi-document.js';
 import { apps, envOf, named, ofKind, type Manifest, type Workload } from './manifests.js';
 import type { Policy } from './policies.js';
 
-/** Postgres connections of each instance of a service: a pool of 10, 2 of TypeORM, and one for the migration lock at the start, later for the readiness probe. */
+/**
+ * Postgres connections of each instance of a service: a pool of 10, 2 of TypeORM, and one for the migration lock at the
+ * start, later for the readiness probe.
+ */
 const connectionsOfInstance = 13;
 /** Postgres connections for replication, the operator, metrics and psql, and those that the server reserves. */
 const connectionsOfOthers = 20;
@@ -55,7 +58,8 @@ export const productionPolicies: Record<string, Policy> = {
               : path === one.path.value || path.startsWith(`${one.path.value}/`),
           ),
       );
-    const [shop, operators] = [named(manifests, 'HTTPRoute/gateway'), named(manifests, 'HTTPRoute/operators')];
+    const shop = named(manifests, 'HTTPRoute/gateway');
+    const operators = named(manifests, 'HTTPRoute/operators');
     const partners = named(manifests, 'HTTPRoute/partners');
     const routeOf = (path: string): Manifest => (path.startsWith('/v1/partners/') ? partners : shop);
     const guarded = ofKind(manifests, 'SecurityPolicy').some(

@@ -81,7 +81,8 @@ function startServers(start: number): void {
     numbers.map((number) => `${addressOf(start, number)} ${zones[number]}\n`).join(''),
   );
   for (const number of numbers) {
-    const [home, address] = [path.join(dir, String(number)), addressOf(start, number)];
+    const home = path.join(dir, String(number));
+    const address = addressOf(start, number);
     mkdirSync(home, { recursive: true });
     run('redis-server', [
       '--port',

@@ -104,7 +104,8 @@ describe('promise: the team hears of each fault once, within a minute, and of no
     async () => {
       await sql.query(`
         CREATE FUNCTION public.refuse_account() RETURNS trigger LANGUAGE plpgsql AS $$ BEGIN RAISE EXCEPTION 'account is not on the list'; END $$;
-        CREATE TRIGGER refuse_account BEFORE INSERT ON orders.orders FOR EACH ROW WHEN (NEW.account_id LIKE 'unlisted%') EXECUTE FUNCTION public.refuse_account();`);
+        CREATE TRIGGER refuse_account BEFORE INSERT ON orders.orders FOR EACH ROW
+          WHEN (NEW.account_id LIKE 'unlisted%') EXECUTE FUNCTION public.refuse_account();`);
       const sale = await api.armedSale([{ quota: 500 }]);
       const buyers = Array.from({ length: 400 }, (_, at) => api.buyer(`${at % 10 === 0 ? 'unlisted' : 'buyer'}-${at}`));
       for (let from = 0; from < buyers.length; from += 50)

@@ -39,7 +39,8 @@ describe('promise: an ended sale leaves Redis, and nothing is lost with it', () 
   async function playedSale() {
     const sale = await api.armedSale([{ quota: 2 }]);
     const items = [{ itemId: sale.items[0]!.id, quantity: 1 }];
-    const [buyer, other] = [api.buyer(), api.buyer()];
+    const buyer = api.buyer();
+    const other = api.buyer();
     const key = randomUUID();
     const entryToken = await buyer.entryToken(sale.id);
     const paid = expectStatus(202, await buyer.reserve(sale.id, items, { key, entryToken })).reservationId as string;

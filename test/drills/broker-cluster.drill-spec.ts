@@ -9,7 +9,8 @@ import { startPlatform, type Platform } from '../support/platform.js';
 
 const timeoutMs = 90_000;
 jest.setTimeout(wholeWithinMs + 2 * timeoutMs);
-const [quota, buyers] = [60, 90];
+const quota = 60;
+const buyers = 90;
 // Each fault is for another node: after a fault its node leads no queue, so a second fault there would test less.
 const silences = [
   ['is frozen', 2, 'freeze', 'restart'],
@@ -43,7 +44,10 @@ describe('promise: a sale on three brokers continues as long as two of them run'
     rmSync(dir, { recursive: true, force: true });
   });
 
-  /** Sells out a sale. Each buyer repeats the request with one key until the response is definite. `event` disturbs the brokers meanwhile. */
+  /**
+   * Sells out a sale. Each buyer repeats the request with one key until the response is definite. `event` disturbs the
+   * brokers meanwhile.
+   */
   async function expectSoldThrough(event: () => unknown): Promise<void> {
     const sale = await api.armedSale([{ quota }]);
     const items = [{ itemId: sale.items[0]!.id, quantity: 1 }];

@@ -25,7 +25,8 @@ describe('promise: a cell stores only its own orders, and sells while the Postgr
   });
 
   it('with a sale in each', async () => {
-    const [atNorth, atSouth] = [new Api(north.run), new Api(south.run)];
+    const atNorth = new Api(north.run);
+    const atSouth = new Api(south.run);
     const [ofNorth, ofSouth] = await Promise.all([
       atNorth.armedSale([{ quota: 5 }]),
       atSouth.armedSale([{ quota: 5 }]),

@@ -8,7 +8,8 @@ import { sharedPlatform, type Platform } from '../support/platform.js';
 import { buildShop, type Shop } from '../support/shops/shop.js';
 
 /** The addresses in docs/build/client.md. */
-const [shopOrigin, gatewayHost] = ['http://localhost:5173', 'localhost:8080'];
+const shopOrigin = 'http://localhost:5173';
+const gatewayHost = 'localhost:8080';
 const text = {
   open: 'The sale is open.',
   reserved: 'Reserved for you. Please pay in time.',

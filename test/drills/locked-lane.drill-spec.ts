@@ -25,7 +25,8 @@ describe('promise: no sale holds up another', () => {
     api = new Api(platform.run);
     const { namespace, run } = platform;
     gateway = await (await MessagingHarness.start({ url: run.rabbitmq.url, namespace, retryDelaysMs })).ready();
-    [sql, holder] = [new Client(run.postgres.url), new Client(run.postgres.url)];
+    sql = new Client(run.postgres.url);
+    holder = new Client(run.postgres.url);
     await Promise.all([sql.connect(), holder.connect()]);
   });
   afterAll(async () => {

@@ -86,7 +86,8 @@ describe('promise: buyers log in by mail, at a gateway in production that has no
   });
 
   it('the client solves the puzzle for an address that has had many codes', async () => {
-    const [client, email] = [clientAt('203.0.113.1'), 'often@shop.example'];
+    const client = clientAt('203.0.113.1');
+    const email = 'often@shop.example';
     for (const count of [1, 2, 3]) {
       await requestLoginCode(client, { email });
       await codeFor(email, count);
@@ -100,7 +101,9 @@ describe('promise: buyers log in by mail, at a gateway in production that has no
   });
 
   it("10,000 requests of one client send a few mails, and do not delay another buyer's", async () => {
-    const [flooder, before, startedMs] = [clientAt('203.0.113.2'), (await mailsTo()).length, performance.now()];
+    const flooder = clientAt('203.0.113.2');
+    const before = (await mailsTo()).length;
+    const startedMs = performance.now();
     let sent = 0;
     const flood = Array.from({ length: 20 }, async () => {
       while (sent < 10_000)

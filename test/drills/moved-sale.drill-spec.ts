@@ -37,7 +37,8 @@ describe('promise: a sale sells exactly in the times that its buyers were told, 
   let later: string;
 
   it('a later opening waits for a second person, who must have seen it', async () => {
-    [opensAt, later] = [inMs(80_000), inMs(95_000)];
+    opensAt = inMs(80_000);
+    later = inMs(95_000);
     postponed = await api.armedSale([{ quota: 5 }], { opensAt });
     const { id } = postponed;
     early.push(api.buyer(), api.buyer(), api.buyer());
@@ -85,7 +86,8 @@ describe('promise: a sale sells exactly in the times that its buyers were told, 
     const items = [{ itemId: postponed.items[0]!.id, quantity: 1 }];
     const { token } = api.buyer();
     expect((await api.call('POST', `/v1/sales/${postponed.id}/entry-token`, { token })).body).toMatchObject({
-      ...{ code: 'SALE_NOT_OPEN', opensAt: later },
+      code: 'SALE_NOT_OPEN',
+      opensAt: later,
     });
     await eventually(async () => expect((await publicSale(postponed.id)).state).toBe('OPEN'));
     expectStatus(202, await buyer.reserve(postponed.id, items));

@@ -248,7 +248,8 @@ describe('promise: faults show in the dashboards and raise alerts', () => {
     // Causes overdue orders that cannot be closed, and a transaction that stays open.
     await sql.query(`
       CREATE FUNCTION public.refuse_closing() RETURNS trigger LANGUAGE plpgsql AS $$ BEGIN RAISE EXCEPTION 'cannot be closed'; END $$;
-      CREATE TRIGGER refuse_closing BEFORE UPDATE ON orders.orders FOR EACH ROW WHEN (NEW.state = 'CLOSING') EXECUTE FUNCTION public.refuse_closing();`);
+      CREATE TRIGGER refuse_closing BEFORE UPDATE ON orders.orders FOR EACH ROW
+        WHEN (NEW.state = 'CLOSING') EXECUTE FUNCTION public.refuse_closing();`);
     await sql.query(`UPDATE orders.orders SET pay_by = clock_timestamp() WHERE sale_id = $1 AND state = 'PENDING'`, [
       sale.id,
     ]);

@@ -228,7 +228,8 @@ describe('promise: a shop runs on one server, and survives the loss of that serv
         code: 1,
         output: expect.stringContaining('nothing was updated'),
       });
-      const [keys, count] = [read('secrets/CODE_KEYS'), backups().length];
+      const keys = read('secrets/CODE_KEYS');
+      const count = backups().length;
       expect(await update(`${versions.second} --force`)).toEqual({
         code: 0,
         output: expect.stringContaining(`Updated to ${versions.second}`),

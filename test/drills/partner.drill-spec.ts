@@ -63,7 +63,8 @@ describe("promise: each voucher is sold once, no paid voucher is missing, and th
   async function kept(): Promise<Record<string, [vouchers: number, money: number]>> {
     const { rows } = await sql.query(
       `SELECT m.reference, count(*) FILTER (WHERE o.state = 'FULFILLED')::int AS vouchers, sum(m.amount - m.returned)::int AS money
-       FROM orders.outside_money m JOIN orders.orders o ON o.rid = m.order_id WHERE o.state <> 'CLOSED' OR m.returned < m.amount GROUP BY 1`,
+       FROM orders.outside_money m JOIN orders.orders o ON o.rid = m.order_id
+       WHERE o.state <> 'CLOSED' OR m.returned < m.amount GROUP BY 1`,
     );
     return Object.fromEntries(rows.map(({ reference, vouchers, money }) => [reference, [vouchers, money]]));
   }

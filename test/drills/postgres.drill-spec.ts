@@ -104,7 +104,10 @@ describe('promise: a slow Postgres loses no accepted buyer, and the platform can
     await clean(sale.id, { held: 2, sold: 1, available: 2, redisAvailable: 2 });
   });
 
-  /** Runs the commands of docs/runbooks/procedures/restore-postgres.md: back up, restore into a second database, and swap the names of both. */
+  /**
+   * Runs the commands of docs/runbooks/procedures/restore-postgres.md: back up, restore into a second database, and
+   * swap the names of both.
+   */
   async function restoreInPlace(): Promise<void> {
     const folder = mkdtempSync(path.join(tmpdir(), 'floodgate-backup-'));
     const run = promisify(execFile);

@@ -108,7 +108,8 @@ describe('promise: a raffle of a million entries is drawn within a minute, and a
         async () => expect((await read('')).items).toMatchObject([{ unpaid: units }, { unpaid: units }]),
         patiently,
       );
-      const [raffle, { closing, stamp }] = [await read(''), await read('/proof')];
+      const raffle = await read('');
+      const { closing, stamp } = await read('/proof');
       const entriesCloseAtMs = Date.parse(raffle.entriesCloseAt);
       // The last crash comes when the first attempt has all numbers. The second attempt also pays for the restart, and for dead rows.
       const drawSeconds = (killedAtMs - Date.parse(raffle.round.at)) / 1_000;

@@ -56,7 +56,9 @@ describe('promise: the units of a large raffle go to the lowest numbers, althoug
         },
         seckill: { BEACON_URLS: beacon.url, BEACON_CHAIN: JSON.stringify(testChain) },
         notification: {
-          ...{ SMTP_URL: mail.url, MAIL_FROM: 'shop@shop.example', BUYER_MAIL: '{accountId}@buyers.example' },
+          SMTP_URL: mail.url,
+          MAIL_FROM: 'shop@shop.example',
+          BUYER_MAIL: '{accountId}@buyers.example',
           REMINDERS_PER_SECOND: '100',
         },
       }),

@@ -22,13 +22,22 @@ const opensInMs = 5.5 * 60_000;
 const buyer = 'ann@buyer.example';
 const eur = (amount: number) => ({ amount, currency: 'EUR' });
 const shop = {
-  ...{ name: 'Runners', legalName: 'Runners GmbH', address: ['Hof 1', '01067 Dresden'], taxNumber: 'DE123456789' },
-  ...{ termsUrl: 'https://runners.example/terms', termsVersion: '2026-11' },
-  ...{ privacyUrl: 'https://runners.example/privacy', returnsUrl: 'https://runners.example/returns' },
+  name: 'Runners',
+  legalName: 'Runners GmbH',
+  address: ['Hof 1', '01067 Dresden'],
+  taxNumber: 'DE123456789',
+  termsUrl: 'https://runners.example/terms',
+  termsVersion: '2026-11',
+  privacyUrl: 'https://runners.example/privacy',
+  returnsUrl: 'https://runners.example/returns',
 };
 const shoes = ['41', '42', '43'].map((size) => ({
-  ...{ title: undefined, product: 'Runner', options: [{ name: 'Size', value: size }] },
-  ...{ price: eur(11_900), taxRate: 19, quota: 5 },
+  title: undefined,
+  product: 'Runner',
+  options: [{ name: 'Size', value: size }],
+  price: eur(11_900),
+  taxRate: 19,
+  quota: 5,
 }));
 const shipping = { fee: eur(595), taxRate: 19, countries: ['DE', 'AT'] };
 
@@ -52,7 +61,10 @@ async function productionSettings(stateDir: string): Promise<AppEnv> {
   const own: AppEnv = {
     gateway: { DEV_LOGIN: 'false', MAIL_LOGIN_SECRET: randomBytes(32).toString('hex') },
     order: {
-      ...{ SANDBOX_URL: '', SANDBOX_API_KEY: '', SANDBOX_WEBHOOK_SECRET: '', CALLBACK_URL: '' },
+      SANDBOX_URL: '',
+      SANDBOX_API_KEY: '',
+      SANDBOX_WEBHOOK_SECRET: '',
+      CALLBACK_URL: '',
       ...(await stripe.start()),
     },
     notification: {

@@ -38,7 +38,9 @@ const pointsOf: Partial<Record<ProviderName, readonly CrashPoint[]>> = {
   'wechat-pay': providerPoints.filter((point) => !point.startsWith('refund.after-')),
 };
 const patiently = { timeoutMs: 120_000 };
-const [price, units, orders] = [250, 3, 24];
+const price = 250;
+const units = 3;
+const orders = 24;
 const yuan = (amount: number) => ({ amount, currency: 'CNY' });
 
 /** A sale whose orders are all paid at one provider. */
@@ -94,7 +96,8 @@ describe(`promise: after ${refunds} refunds, whole and partial, with crashes bet
 
   /** Repeats a request with its key until the response is certain. Returns the amount that goes back. */
   async function requestRefund(id: string, request: object): Promise<number> {
-    const [key, token] = [randomUUID(), api.as('o-test', 'operator')];
+    const key = randomUUID();
+    const token = api.as('o-test', 'operator');
     const body = { reason: 'drill', ...request };
     for (;;) {
       const response = await api.call('POST', `/v1/admin/orders/${id}/refund`, { token, key, body });

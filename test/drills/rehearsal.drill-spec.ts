@@ -49,7 +49,8 @@ describe('promise: a sale can be rehearsed on the running platform, and nothing 
   async function tablesWith(id: string): Promise<string[]> {
     const { rows } = await database.query<{ name: string }>(
       `SELECT format('%I.%I', schemaname, tablename) AS name FROM pg_tables
-       WHERE schemaname IN ('orders', 'promotion', 'fulfilment', 'notification') AND tablename NOT IN ('audit_log', 'sale_purge') ORDER BY 1`,
+       WHERE schemaname IN ('orders', 'promotion', 'fulfilment', 'notification')
+         AND tablename NOT IN ('audit_log', 'sale_purge') ORDER BY 1`,
     );
     const found: string[] = [];
     for (const { name } of rows) {

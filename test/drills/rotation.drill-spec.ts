@@ -12,16 +12,14 @@ import { startPlatform, type OwnPlatform } from '../support/platform.js';
 import { Traffic } from '../support/traffic/traffic.js';
 
 const draw = () => randomBytes(24).toString('base64url');
-const [oldJwt, newJwt, oldEntry, newEntry, oldHook, newHook, oldApi, newApi] = [
-  draw(),
-  draw(),
-  draw(),
-  draw(),
-  draw(),
-  draw(),
-  draw(),
-  draw(),
-] as const;
+const oldJwt = draw();
+const newJwt = draw();
+const oldEntry = draw();
+const newEntry = draw();
+const oldHook = draw();
+const newHook = draw();
+const oldApi = draw();
+const newApi = draw();
 
 /** Long enough to restart both gateways on a busy machine. */
 const rollMs = 600_000;
@@ -182,7 +180,8 @@ describe('promise: every secret, key and password can be changed during a sale, 
             .sign(privateKey),
       };
     };
-    const [first, second] = [await issuer('first'), await issuer('second')];
+    const first = await issuer('first');
+    const second = await issuer('second');
     provider.keys = [first.jwk];
     traffic.issue = first.issue;
     await traffic.expectTurnOver();

@@ -19,7 +19,8 @@ describe('promise: the sessions of an activity are approved together, and share 
     const make = async (opensAt: string, closesAt: string): Promise<string> =>
       expectStatus(201, await api.admin('merchant', 'POST', '/sales', api.saleInput([offer], { opensAt, closesAt })))
         .id;
-    const [first, second] = [await make(at(-1), at(25)), await make(at(86), at(900))];
+    const first = await make(at(-1), at(25));
+    const second = await make(at(86), at(900));
     const body = { title: 'Hours', saleIds: [first, second], oneSessionPerBuyer: true };
     const { id } = expectStatus(201, await api.admin('merchant', 'POST', '/activities', body));
     expectStatus(200, await api.admin('merchant', 'POST', `/activities/${id}/submit`));

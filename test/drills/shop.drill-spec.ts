@@ -111,7 +111,8 @@ describe("promise: a shop's own order table equals the platform's, by events alo
       await Promise.all(working);
     }
     await eventually(async () => {
-      const [here, there] = [shopsOrders(), await platformsOrders()];
+      const here = shopsOrders();
+      const there = await platformsOrders();
       expect(there.size).toBeGreaterThanOrEqual(victims.length * ordersPerKill);
       expect(here).toEqual(there);
     }, patiently);

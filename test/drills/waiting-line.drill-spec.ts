@@ -73,9 +73,15 @@ describe('promise: whatever fails during a rush, buyers are served in the order 
 
   it('the check finds a buyer who was refused although a later one was served', () => {
     const press = (number: number, atMs: number, word: string): Press => ({
-      ...{ number, gateway: api, sentAtMs: atMs, answeredAtMs: atMs + 1, word, reservation: null },
+      number,
+      gateway: api,
+      sentAtMs: atMs,
+      answeredAtMs: atMs + 1,
+      word,
+      reservation: null,
     });
-    const [early, late] = [press(100, 10, 'too-early'), press(100, 3, 'too-early')];
+    const early = press(100, 10, 'too-early');
+    const late = press(100, 3, 'too-early');
     expect(overtaken([early, late, press(200, 5, 'reserved')], 50)).toEqual([early]);
     expect(overtaken([early, late, press(200, 5, 'reserved')], 100)).toEqual([]);
   });

@@ -61,7 +61,8 @@ describe("promise: a merchant's machine can do what its key allows, and nothing 
       expectStatus(200, await callAs(till.secret, 'POST', `/orders/${id}/money`, { state: 'captured', reference: id }));
       return id;
     };
-    const [collected, shipped] = [await paidOrder(), await paidOrder()];
+    const collected = await paidOrder();
+    const shipped = await paidOrder();
     const seenByTill = [
       await callAs(till.secret, 'GET', `/sales/${sale.id}/orders?id=${collected.slice(-6)}`),
       await callAs(till.secret, 'GET', `/orders/${collected}`),

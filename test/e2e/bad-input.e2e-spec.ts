@@ -103,7 +103,8 @@ async function makeWorld({ run }: Platform): Promise<World> {
   const api = new Api(run);
   const sale = await api.armedSale([{ quota: 60 }, { quota: 5, perAccount: 1 }]);
   const other = await api.armedSale([{ quota: 5 }]);
-  const [buyer, payer] = [api.buyer(), api.buyer()];
+  const buyer = api.buyer();
+  const payer = api.buyer();
   const items = [{ itemId: sale.items[0]!.id, quantity: 1 }];
   const orderId = expectStatus(202, await buyer.reserve(sale.id, items)).reservationId as string;
   const paidId = expectStatus(202, await payer.reserve(sale.id, items)).reservationId as string;

@@ -65,7 +65,8 @@ describe('promise: buyers enter a guarded sale only after solving a challenge, a
 
   it('a solved challenge gives one entry token, and only to the account that solved it', async () => {
     const sale = await api.armedSale([{ quota: 5 }], { challenge: 'proof-of-work' });
-    const [buyer, other] = [newBuyer(), newBuyer()];
+    const buyer = newBuyer();
+    const other = newBuyer();
     failed(await enter(buyer, sale.id));
     failed(await enter(buyer, sale.id, 'bm90aGluZw=='));
     const solution = await solved(buyer, sale.id);
@@ -91,7 +92,8 @@ describe('promise: buyers enter a guarded sale only after solving a challenge, a
 
   it('requests with a wrong account, a forged token or an invalid body are refused', async () => {
     const sale = await api.armedSale([{ quota: 5 }]);
-    const [buyer, other] = [newBuyer(), newBuyer()];
+    const buyer = newBuyer();
+    const other = newBuyer();
     const items = [{ itemId: sale.items[0]!.id, quantity: 1 }];
     const { reservationId: id } = expectStatus(202, await buyer.reserve(sale.id, items));
     await buyer.until(id, ['ORDERED']);

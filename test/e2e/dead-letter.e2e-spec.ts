@@ -15,7 +15,8 @@ describe('promise: a message that always fails delays no other, and its order is
     await sql.connect();
     await sql.query(`
       CREATE FUNCTION public.refuse_poison() RETURNS trigger LANGUAGE plpgsql AS $$ BEGIN RAISE EXCEPTION 'poisoned account'; END $$;
-      CREATE TRIGGER refuse_poison BEFORE INSERT ON orders.orders FOR EACH ROW WHEN (NEW.account_id LIKE 'poison%' AND NEW.state = 'PENDING') EXECUTE FUNCTION public.refuse_poison();`);
+      CREATE TRIGGER refuse_poison BEFORE INSERT ON orders.orders FOR EACH ROW
+        WHEN (NEW.account_id LIKE 'poison%' AND NEW.state = 'PENDING') EXECUTE FUNCTION public.refuse_poison();`);
   });
   afterAll(async () => {
     await sql?.query('DROP FUNCTION public.refuse_poison CASCADE');

@@ -33,7 +33,8 @@ describe('promise: merchants can correct a sale as often as they need, without l
 
   it('a voucher keeps its imported codes when the merchant sorts the items, whatever characters its SKU has', async () => {
     const run = randomUUID();
-    const [dear, cheap] = [`Gutschein 50 € / für Gäste 🎁 ${run}`, `Gutschein 10 € / für Gäste 🎁 ${run}`];
+    const dear = `Gutschein 50 € / für Gäste 🎁 ${run}`;
+    const cheap = `Gutschein 10 € / für Gäste 🎁 ${run}`;
     const draft = await create([dear, cheap].map((skuId) => ({ skuId, kind: 'voucher', quota: 1 })));
     for (const [index, code] of ['fifty', 'ten'].entries()) await importCode(draft, index, `${code}-${run}`);
     const deleted = await create([{ kind: 'voucher' }]);
@@ -73,8 +74,10 @@ describe('promise: merchants can correct a sale as often as they need, without l
 
   it('the JSON of a sale can be sent back: always as a new sale, and as a change while the merchant may edit it', async () => {
     const draft = await create([{ kind: 'voucher', perAccount: 1 }, {}], {
-      ...{ audience: { accounts: ['ann'] }, opensAt: inHours(1), closesAt: inHours(2) },
-      ...{ limits: { perAccount: null, perIp: null, attemptsPerMinute: null } },
+      audience: { accounts: ['ann'] },
+      opensAt: inHours(1),
+      closesAt: inHours(2),
+      limits: { perAccount: null, perIp: null, attemptsPerMinute: null },
     });
     const sendBack = async (state: string, patched: number): Promise<void> => {
       const sale = expectStatus(200, await merchant('GET', `/${draft.id}`));

@@ -57,7 +57,8 @@ describe('promise: staff watch a running sale', () => {
     expect(opened).toMatchObject({ condition: { is: 'selling', why: 'quiet' }, units: { left: 7, quota: 7 } });
     expect(opened.orders).toMatchObject({ reserved: 0, paid: 0 });
 
-    const [ann, bob] = [api.buyer(), api.buyer()];
+    const ann = api.buyer();
+    const bob = api.buyer();
     const bought = expectStatus(202, await ann.reserve(sale.id, [first!, second!]));
     await until(({ units, orders }) => units.left === 5 && units.unpaid === 2 && orders?.open === 1);
     await ann.until(bought.reservationId, ['ORDERED']);

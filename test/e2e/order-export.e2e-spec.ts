@@ -20,8 +20,14 @@ const recipient = {
   country: 'DE',
 };
 const expected = {
-  ...{ name: recipient.name, phone: recipient.phone, address: recipient.lines[0], 'address 2': recipient.lines[1] },
-  ...{ 'address 3': recipient.lines[2], 'postal code': recipient.postalCode, city: recipient.city, country: 'DE' },
+  name: recipient.name,
+  phone: recipient.phone,
+  address: recipient.lines[0],
+  'address 2': recipient.lines[1],
+  'address 3': recipient.lines[2],
+  'postal code': recipient.postalCode,
+  city: recipient.city,
+  country: 'DE',
 };
 
 describe('promise: merchants get their paid orders as files, which say what the buyers have written', () => {

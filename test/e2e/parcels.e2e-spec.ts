@@ -44,7 +44,9 @@ describe('promise: of a parcel and a refund, only one wins, and the buyer is tol
 
   it("ships the good lines of a courier's file, names the others, and undoes a step for five minutes", async () => {
     const sale = await api.armedSale([{}]);
-    const [one, two, refunded] = [await order(sale), await order(sale), await order(sale)];
+    const one = await order(sale);
+    const two = await order(sale);
+    const refunded = await order(sale);
     await listed(sale.id, 3);
     const back = { reason: 'called', units: 'sell' };
     expectStatus(
@@ -112,7 +114,8 @@ describe('promise: of a parcel and a refund, only one wins, and the buyer is tol
 
   it('withdrawing a sale refunds no shipped order, and counts them', async () => {
     const sale = await api.armedSale([{}]);
-    const [shipped, open] = [await order(sale), await order(sale)];
+    const shipped = await order(sale);
+    const open = await order(sale);
     await listed(sale.id, 2);
     expect(await step('shipped', shipped.id)).toMatchObject({ added: 1 });
     expectStatus(200, await api.admin('operator', 'POST', `/sales/${sale.id}/withdraw`));

@@ -102,7 +102,9 @@ describe('promise: payments, orders and stock agree', () => {
       await buyer.pay(id);
       return { buyer, id };
     };
-    const [first, second] = [await bought(), await bought(), await bought()];
+    const first = await bought();
+    const second = await bought();
+    await bought();
     const refund = (key: string) =>
       api.call('POST', `/v1/admin/orders/${first.id}/refund`, {
         token: api.as('o-test', 'operator'),

@@ -134,7 +134,9 @@ describe('promise: a person who has used every feature can be exported and erase
     );
     expect((await person.asMerchant('GET', '/orders?search=1Zneighbour')).body.items).toMatchObject([
       {
-        ...{ accountId: person.neighbour.accountId, reference: 'ref-neighbour', recipient: { name: 'neighbour' } },
+        accountId: person.neighbour.accountId,
+        reference: 'ref-neighbour',
+        recipient: { name: 'neighbour' },
         refunds: [{ reason: 'neighbour complained' }],
       },
     ]);
@@ -181,7 +183,8 @@ describe('promise: an erasure says what stays', () => {
   });
 
   it('names a place in a waiting line, which the proof of the draw needs', async () => {
-    const [accountId, sale] = [randomUUID(), await api.armedSale([{}])];
+    const accountId = randomUUID();
+    const sale = await api.armedSale([{}]);
     const { rows } = await sql.query('SELECT rid_secret FROM orders.sale WHERE sale_id = $1', [sale.id]);
     await sql.query('INSERT INTO orders.line_place (sale_id, pseudonym, in_draw, number) VALUES ($1, $2, false, 1)', [
       sale.id,

@@ -151,7 +151,8 @@ describe('promise: a refusal has the code of the first failed check in docs/buil
     );
     const items = [{ itemId: `${draft.id}-1`, quantity: 1 }];
     for (const name of ['member-1', 'member-2']) expectStatus(202, await api.buyer(name).reserve(draft.id, items));
-    const [guest, stranger] = [api.buyer(), api.buyer()];
+    const guest = api.buyer();
+    const stranger = api.buyer();
     const join = (buyer: { token: string }, code: string) =>
       api.call('POST', `/v1/sales/${draft.id}/audience`, { token: buyer.token, body: { code } });
     expectProblem(await guest.reserve(draft.id, items), 'NOT_ELIGIBLE');

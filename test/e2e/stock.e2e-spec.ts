@@ -39,7 +39,8 @@ describe('promise: operators can add and remove units during a sale, and every u
   it('after a sell-out, added units can be bought, and all buyers see the new quota', async () => {
     const sale = await api.armedSale([{ quota: 1 }]);
     const itemId = sale.items[0]!.id;
-    const [first, second] = [api.buyer(), api.buyer()];
+    const first = api.buyer();
+    const second = api.buyer();
     expectStatus(202, await first.reserve(sale.id, [{ itemId, quantity: 1 }]));
     await eventually(async () =>
       expect((await second.reserve(sale.id, [{ itemId, quantity: 1 }])).body).toMatchObject({

@@ -90,8 +90,12 @@ describe('promise: order, mail, receipt, events, export and report have the same
   it('only the buyer of a paid order gets its receipt, without the notes of staff', async () => {
     const receipt = expectStatus(200, await receiptOf(id, buyer));
     expect(receipt).toMatchObject({
-      ...{ items: [{ title: variant, taxRate: 19 }, { taxRate: 7 }], shipping: eur(595), tax: afterRefund },
-      ...{ paid: eur(14_635), refunds: [{ amount: eur(1_665), shipping: eur(595) }], kept: eur(12_970) },
+      items: [{ title: variant, taxRate: 19 }, { taxRate: 7 }],
+      shipping: eur(595),
+      tax: afterRefund,
+      paid: eur(14_635),
+      refunds: [{ amount: eur(1_665), shipping: eur(595) }],
+      kept: eur(12_970),
     });
     expect(JSON.stringify(receipt)).not.toContain('A note of staff');
     const other = api.buyer();
@@ -112,15 +116,15 @@ describe('promise: order, mail, receipt, events, export and report have the same
     await eventually(async () => expect((await read(file)).state).toBe('DONE'));
     expect(parse(await read(`${file}/file`), { columns: true, bom: true })).toMatchObject([
       {
-        ...{
-          item: variant,
-          'tax rate': '19',
-          net: '125.00',
-          tax: '21.35',
-          'tax refunded': '1.65',
-          'net kept': '110.00',
-        },
-        ...{ rates: '19; 7', 'tax by rate': '19.95; 1.40', 'gross refunded by rate': '5.95; 10.70' },
+        item: variant,
+        'tax rate': '19',
+        net: '125.00',
+        tax: '21.35',
+        'tax refunded': '1.65',
+        'net kept': '110.00',
+        rates: '19; 7',
+        'tax by rate': '19.95; 1.40',
+        'gross refunded by rate': '5.95; 10.70',
       },
       { item: 'Book', 'tax rate': '7', net: '', rates: '' },
     ]);

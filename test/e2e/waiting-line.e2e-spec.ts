@@ -38,7 +38,8 @@ describe('promise: waiting buyers are served one after another, in the order of 
     });
     expect([before.state, withoutJoining.body.code]).toEqual(['none', 'SALE_NOT_OPEN']);
     expect(buyers.map(({ number }) => number)).toEqual(buyers.map(() => null));
-    const [enter, look] = [enterPath(sale.id), () => lineOf(sale.id)];
+    const enter = enterPath(sale.id);
+    const look = () => lineOf(sale.id);
 
     const { draw } = await eventually(
       async () => {

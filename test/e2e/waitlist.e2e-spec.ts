@@ -65,7 +65,8 @@ describe('promise: units that come back reach the people who wished for them fir
 
   it('refuses a waitlist entry with the reason, and keeps one for each account', async () => {
     const { sale, first } = await soldOut(2, { limits: { perAccount: 1 } });
-    const [ann, bob] = [api.buyer(), api.buyer()];
+    const ann = api.buyer();
+    const bob = api.buyer();
     const codeOf = async (response: ReturnType<typeof joinWaitlist>) => (await response).body.code;
     expect(await codeOf(joinWaitlist(first[0]![0], sale))).toBe('LIMIT_REACHED');
     expect(await codeOf(joinWaitlist(ann, sale, 2))).toBe('LIMIT_REACHED');

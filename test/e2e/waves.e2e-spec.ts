@@ -35,7 +35,12 @@ describe('promise: planned units come at their times, and each is sold once', ()
     expect((await reserve(sale.id, 1)).body.code).toBe('SOLD_OUT');
     await eventually(async () =>
       expect(await api.audit(sale.id)).toMatchObject({
-        ...{ verdict: 'clean', oversold: 0, lost: 0, duplicated: 0, unexplained: 0, findings: [] },
+        verdict: 'clean',
+        oversold: 0,
+        lost: 0,
+        duplicated: 0,
+        unexplained: 0,
+        findings: [],
         items: [{ quota: 5, available: 0, held: 5, redisAvailable: 0 }],
       }),
     );

@@ -51,7 +51,8 @@ async function differences(database: Database): Promise<string[]> {
   const found: string[] = [];
   for (const entity of database.dataSource.entityMetadatas) {
     const rows = await database.query<{ line: string }>(tableSql, [entity.tableName]);
-    const [ofTable, ofEntity] = [new Set(rows.map(({ line }) => line)), new Set(linesOf(entity))];
+    const ofTable = new Set(rows.map(({ line }) => line));
+    const ofEntity = new Set(linesOf(entity));
     for (const line of ofTable.difference(ofEntity)) found.push(`only the table ${entity.tableName} has: ${line}`);
     for (const line of ofEntity.difference(ofTable)) found.push(`only ${entity.name} has: ${line}`);
   }

@@ -129,7 +129,8 @@ async function rulesOfPlatform(one: string, other: string): Promise<Record<strin
 
 async function rulesOfMails(one: string, other: string): Promise<Record<string, boolean>> {
   await notification.get(Database).query('DELETE FROM reminder; DELETE FROM login_code');
-  const [reminders, codes] = [notification.get(ReminderStore), notification.get(LoginCodeStore)];
+  const reminders = notification.get(ReminderStore);
+  const codes = notification.get(LoginCodeStore);
   await reminders.add({ saleId: 'sale', accountId: one });
   const reminder = (await reminders.stateOf({ saleId: 'sale', accountId: other })) === 'waiting';
   // Spellings with a tag have their own count of login mails, so that they take none from the plain address.
@@ -194,7 +195,8 @@ describe('for any account', () => {
   it.each(personRules)('Postgres and Redis derive the same key as the services (%s)', async (personRule) => {
     const keys = accounts.map((accountId) => personKeyInSale({ personRule }, accountId));
     const rows = await at.database.query<{ key: string }>(
-      `SELECT ${personKeyInSaleSql('$2::text', 'account')} AS key FROM unnest($1::text[]) WITH ORDINALITY AS a (account, place) ORDER BY place`,
+      `SELECT ${personKeyInSaleSql('$2::text', 'account')} AS key
+       FROM unnest($1::text[]) WITH ORDINALITY AS a (account, place) ORDER BY place`,
       [texts(accounts), personRule],
     );
     expect(rows.map(({ key }) => key)).toEqual(keys);

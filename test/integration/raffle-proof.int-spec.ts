@@ -122,7 +122,8 @@ describe('a raffle of format 2', () => {
   });
 
   it('gives each person a line that follows from the account, and from a salt that nobody else has', async () => {
-    const [one, two] = [await raffle.entry(accounts[1]!), await raffle.entry(accounts[2]!.toUpperCase())];
+    const one = await raffle.entry(accounts[1]!);
+    const two = await raffle.entry(accounts[2]!.toUpperCase());
     expect(one.pseudonym).toBe(hash('sha256', `floodgate-entrant/2\n${raffle.saleId}\n${one.salt}\n${accounts[1]}`));
     expect(two.pseudonym).toBe(entrantPseudonym(raffle.saleId, two.salt!, accounts[2]!));
     expect(one.salt).not.toBe(two.salt);
@@ -132,11 +133,13 @@ describe('a raffle of format 2', () => {
   it('has the paths of one tree over the whole list, for each entrant and for the winners in their order', async () => {
     const { saleId } = raffle;
     const entries = linesOf(dirs.drawn, 'entries.ndjson');
-    const [tree, { root, seed, digest, beacon }] = [treeOf(entries), await raffle.view()];
+    const tree = treeOf(entries);
+    const { root, seed, digest, beacon } = await raffle.view();
     expect(root).toBe(tree.root.toString('hex'));
     const key = drawKey(seed!, { digest: digest!, beacon });
     const lines = listOf(entries).map((line, index) => ({
-      ...{ ...line, index },
+      ...line,
+      index,
       path: tree.path(index).map((node) => node.toString('hex')),
     }));
     const paths = accounts.map((accountId) =>
@@ -151,7 +154,8 @@ describe('a raffle of format 2', () => {
   });
 
   it('has a stamp of its statement that openssl accepts', async () => {
-    const [{ stamp, closing }, view] = [await proofOf(raffle), await raffle.view()];
+    const { stamp, closing } = await proofOf(raffle);
+    const view = await raffle.view();
     expect(closing).toMatchObject({ timeToPaySeconds: 600, units: [{ units: 2 }, { units: 1 }] });
     const statement = statementOf({ saleId: raffle.saleId, raffle: { ...view, closing } });
     const evaluated = [witness.accepts(stamp!.token, statement), witness.accepts(stamp!.token, `${statement} `)];
@@ -195,7 +199,8 @@ describe('the witness', () => {
     const one = await TestRaffle.open(at, [1], { drawTerms });
     await one.close();
     await stamped(one);
-    const [{ stamp, closing }, view] = [await proofOf(one), await one.view()];
+    const { stamp, closing } = await proofOf(one);
+    const view = await one.view();
     const statement = statementOf({ saleId: one.saleId, raffle: { ...view, closing } });
     expect(await other.accepts(stamp!.token, statement)).toBe(true);
   });
@@ -205,7 +210,8 @@ describe('the witness', () => {
     const one = await TestRaffle.open(at, [1], { drawTerms });
     await one.crowd(1);
     await one.close();
-    const [row, requested] = [await rowOf(one), witness.asked];
+    const row = await rowOf(one);
+    const requested = witness.asked;
     expect(at.service.get(RaffleDraw).dueAtMs(row)).toBe(row.entriesCloseAtMs);
     await eventually(async () => {
       await at.service.get(RaffleWitness).stamp({ ...row, nowMs: row.nowMs + 20_000 });

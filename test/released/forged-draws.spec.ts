@@ -16,7 +16,9 @@ const race = exports['exported']!;
 
 const quicknet = '52db9ba70e0cc0f6eaf7803dd07447a1f5477735fd3f661792ba94600c84e971';
 const roundOf = (chain: string, round: number, signature: string): BeaconRound => ({
-  ...{ chain, round, signature },
+  chain,
+  round,
+  signature,
   randomness: hash('sha256', Buffer.from(signature, 'hex'), 'hex'),
 });
 /** As drand has published it, on 23 August 2023. */
@@ -37,7 +39,8 @@ const rowsOf = (text: string): Row[] =>
 
 /** A copy with another certificate and other files, whose sizes and hashes fit. */
 function forged(from: SaleExport, change: (certificate: Row) => Record<string, Row[]> | void): SaleExport {
-  const [files, certificate] = [{ ...from }, JSON.parse(from['certificate.json']!) as Row];
+  const files = { ...from };
+  const certificate = JSON.parse(from['certificate.json']!) as Row;
   for (const [name, rows] of Object.entries(change(certificate) ?? {})) {
     const text = (files[name] = rows.map((row) => `${JSON.stringify(row)}\n`).join(''));
     certificate['files'][name] = { lines: rows.length, bytes: text.length, sha256: hash('sha256', text, 'hex') };
@@ -48,7 +51,8 @@ function forged(from: SaleExport, change: (certificate: Row) => Record<string, R
 /** The raffle, drawn again with this round. Its order goes to the new number 1. */
 const raffleWith = (beacon: BeaconRound, change?: (certificate: Row) => unknown): SaleExport =>
   forged(raffle, (certificate) => {
-    const [entries, [order]] = [rowsOf(raffle['entries.ndjson']!), rowsOf(raffle['orders.ndjson']!)];
+    const entries = rowsOf(raffle['entries.ndjson']!);
+    const [order] = rowsOf(raffle['orders.ndjson']!);
     const { seed, digest, round } = certificate['raffle'];
     const key = drawKey(seed, { digest, beacon });
     Object.assign(certificate['raffle'], {
@@ -72,7 +76,8 @@ const raffleWith = (beacon: BeaconRound, change?: (certificate: Row) => unknown)
 /** The race, with a waiting line of one account that this round has drawn. */
 const lineWith = (beacon: BeaconRound, opensAt: string): SaleExport =>
   forged(race, (certificate) => {
-    const [account, seed] = ['a1'.repeat(16), '5e'.repeat(32)];
+    const account = 'a1'.repeat(16);
+    const seed = '5e'.repeat(32);
     const draw = { joined: 1, digest: joinedDigest([account]), beacon };
     const key = drawKey(seed, draw);
     certificate['line'] = { ...draw, seed, key };

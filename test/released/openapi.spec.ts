@@ -117,7 +117,8 @@ function breaksAfter(change: Case[0]): string[] {
   return openapiBreaks(example(), document);
 }
 
-const [list, put] = ['GET /orders', 'PUT /orders/{id}'];
+const list = 'GET /orders';
+const put = 'PUT /orders/{id}';
 
 const requestBreaks: Record<string, Case> = {
   'a route that is gone': [({ document }) => delete document['paths']['/orders'], `${list}: is gone`],

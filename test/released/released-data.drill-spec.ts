@@ -92,7 +92,8 @@ describe.each(releases)(
     let platform: Platform;
     let api: Api;
     beforeAll(async () => {
-      const [original, copy] = [path.join(parent, 'original'), path.join(parent, 'copy')];
+      const original = path.join(parent, 'original');
+      const copy = path.join(parent, 'copy');
       await releasedFolder(original, recording);
       cpSync(original, copy, { recursive: true });
       platform = new Platform({
@@ -215,7 +216,8 @@ describe.each(releases)(
 
     if (release === '986c9e1')
       it('draws its open raffle by the rules of format 1, and its running raffles verify', async () => {
-        const [open, drawn] = [names.sales['raffle-open']!, names.sales['raffle-drawn']!];
+        const open = names.sales['raffle-open']!;
+        const drawn = names.sales['raffle-drawn']!;
         const entry = { token: api.buyer().token, body: { itemId: `${open}-1` } };
         const { pseudonym } = expectStatus(200, await api.call('PUT', `/v1/sales/${open}/raffle/entry`, entry));
         expect(pseudonym).toHaveLength(32);

@@ -48,8 +48,10 @@ describe('a deploy while a message is being sent', () => {
     const response = gate();
     mail.confirming = robot.answering = response.opened;
     await sql.query(`
-      INSERT INTO buyer_message (rid, kind, account_id, version, body, state, claimed_until) VALUES ('r', 'paid', 'buyer-1', 2, 'Paid.', 'pending', '-infinity');
-      INSERT INTO channel (name, kind, url, secret, hears, saved_by) VALUES ('on-call', 'webhook', '${robot.url}', '${robot.secret}', '{alerts}', 'o');
+      INSERT INTO buyer_message (rid, kind, account_id, version, body, state, claimed_until)
+      VALUES ('r', 'paid', 'buyer-1', 2, 'Paid.', 'pending', '-infinity');
+      INSERT INTO channel (name, kind, url, secret, hears, saved_by)
+      VALUES ('on-call', 'webhook', '${robot.url}', '${robot.secret}', '{alerts}', 'o');
       INSERT INTO team_message (channel, occasion, title, lines) VALUES ('on-call', 'o', 'Redis is away', '{}')`);
     const received = () => ({ buyer: mail.mails.length, team: robot.heard.length });
     await eventually(() => expect(received()).toEqual({ buyer: 1, team: 1 }));

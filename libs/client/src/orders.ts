@@ -47,8 +47,8 @@ export async function checkPayment(client: Client, orderId: string): Promise<Res
 }
 
 /**
- * Cancels an order that is not paid. Its units return to the sale. A paid order can be cancelled, and is refunded, while it lacks the address
- * that its sale asks for, nothing of it was shipped, and no code was issued.
+ * Cancels an order that is not paid. Its units return to the sale. A paid order can be cancelled, and is refunded,
+ * while it lacks the address that its sale asks for, nothing of it was shipped, and no code was issued.
  */
 export const cancel = (client: Client, orderId: string): Promise<Result<Schemas['OrderCancelled']>> =>
   press(client, `/v1/orders/${orderId}/cancel`);

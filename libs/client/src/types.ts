@@ -40,7 +40,10 @@ export type PaymentProgress = Exclude<Schemas['PaymentProgress']['state'], 'capt
 
 /** A reservation as a sale's session shows it. */
 export interface MyReservation extends Reservation {
-  /** `at-pickup`: the buyer pays when collecting it. Null for reservations that are not `ORDERED`, and if nothing is known about a payment. */
+  /**
+   * `at-pickup`: the buyer pays when collecting it. Null for reservations that are not `ORDERED`, and if nothing is
+   * known about a payment.
+   */
   payment: PaymentProgress | 'at-pickup' | null;
 }
 

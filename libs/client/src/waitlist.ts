@@ -13,8 +13,8 @@ export const makeWish = (client: Client, saleId: string, items: readonly Reserva
   retry(client, () => client.request(pathOf(saleId), { method: 'POST', body: { items } }));
 
 /**
- * The buyer's waitlist entry in this sale, or null. If it is `SERVED`, `reservationId` is the order to pay: call `refresh` of the sale's session, so
- * that it shows the order.
+ * The buyer's waitlist entry in this sale, or null. If it is `SERVED`, `reservationId` is the order to pay: call
+ * `refresh` of the sale's session, so that it shows the order.
  */
 export async function getWish(client: Client, saleId: string): Promise<Result<Wish | null>> {
   const response = await client.request<Wish>(pathOf(saleId));

@@ -17,7 +17,8 @@ function rootOf(lines: string[]): Buffer {
 function pathOf(m: number, lines: string[]): Buffer[] {
   if (lines.length === 1) return [];
   const k = splitOf(lines.length);
-  const [left, right] = [lines.slice(0, k), lines.slice(k)];
+  const left = lines.slice(0, k);
+  const right = lines.slice(k);
   return m < k ? [...pathOf(m, left), rootOf(right)] : [...pathOf(m - k, right), rootOf(left)];
 }
 

@@ -184,8 +184,9 @@ export const messages = {
   /** promotion: a sale may be armed. */
   'sale.approved': saleDocumentSchema,
   /**
-   * promotion: a later state of an approved sale; apply only newer versions. Every message has the newest times and prices, because an older
-   * one is ignored. `beforeArming`: only gateways need it, as `sale.approved` follows. `reworded`: they read the whole document again.
+   * promotion: a later state of an approved sale; apply only newer versions. Every message has the newest times and
+   * prices, because an older one is ignored. `beforeArming`: only gateways need it, as `sale.approved` follows.
+   * `reworded`: they read the whole document again.
    */
   'sale.changed': z.object({
     saleId: idSchema,

@@ -47,7 +47,10 @@ export interface OrderOffer {
   createdAtMs: number;
 }
 
-/** Changes of what buyers are offered. Each has its own time, so they may arrive twice and in any order. Prices come with `sale.changed`. */
+/**
+ * Changes of what buyers are offered. Each has its own time, so they may arrive twice and in any order. Prices come
+ * with `sale.changed`.
+ */
 export const offerMessages = {
   /** promotion: a sale that the order service may have copied has other words from `fromMs` on. Only what has changed is present. */
   'sale.reworded': z.object({

@@ -7,8 +7,9 @@ const endLength = 6;
 const least = 100_000_000;
 
 /**
- * The number of an order for people, such as `204-881-537`: the end of its id, written in digits. So it is not stored, and the index on
- * that end finds it. Two orders have the same with a chance of 1 in 220 million. The client has no dependencies, so it repeats this function.
+ * The number of an order for people, such as `204-881-537`: the end of its id, written in digits. So it is not stored,
+ * and the index on that end finds it. Two orders have the same with a chance of 1 in 220 million. The client has no
+ * dependencies, so it repeats this function.
  */
 export function orderNumber(id: string): string {
   const end = id.slice(-endLength).toLowerCase().split('');
@@ -27,7 +28,10 @@ export function idEndIn(text: string): string | null {
   return /^(?:order\b|订单)?[ #.:]*((?:[\w-] ?){6})$/i.exec(quoted)?.[1]?.replaceAll(' ', '').toLowerCase() ?? null;
 }
 
-/** The end of an id, as {@link idEndIn} returns it. An index of the list of paid orders has this expression. @param reservationId an SQL expression */
+/**
+ * The end of an id, as {@link idEndIn} returns it. An index of the list of paid orders has this expression.
+ * @param reservationId an SQL expression
+ */
 export const idEndSql = (reservationId: string): string => `lower(right(${reservationId}, ${endLength}) COLLATE "C")`;
 
 function endOf(value: number): string | null {

@@ -10,7 +10,8 @@ import {
   virtualBuyerToken,
 } from './rehearsal.js';
 
-const [secret, other] = ['ab'.repeat(32), 'cd'.repeat(32)];
+const secret = 'ab'.repeat(32);
+const other = 'cd'.repeat(32);
 const id = rehearsalId('aB3dE6g');
 
 it('a rehearsal is known by its id, and by those of its reservations', () => {

@@ -49,6 +49,7 @@ export const rehearsalOfToken = (token: string): string | null =>
 /** The account behind the token, or null if it was not signed with this key. */
 export function accountOfVirtualBuyer(token: string, keyHex: string): string | null {
   const [, saleId = '', buyer = ''] = token.split('.');
-  const [given, expected] = [Buffer.from(token), Buffer.from(virtualBuyerToken(saleId, keyHex, Number(buyer)))];
+  const given = Buffer.from(token);
+  const expected = Buffer.from(virtualBuyerToken(saleId, keyHex, Number(buyer)));
   return given.length === expected.length && timingSafeEqual(given, expected) ? virtualAccount(saleId, buyer) : null;
 }

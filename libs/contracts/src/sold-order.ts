@@ -30,4 +30,5 @@ export const soldPartSql = 'substr(o.rid, length(o.sale_id) + 2, 1)';
  */
 export const soldSumSql = (state: string, linesVersion: string): string =>
   `count(*) AS count, bit_xor(hashtextextended(o.rid, hashtextextended(coalesce(o.reference, ''), jsonb_hash_extended(o.items,
-    hashfloat8extended(date_part('epoch', o.paid_at), hashtextextended(${state}, hashint4extended(${linesVersion}, o.version)))))))::text AS hash`;
+    hashfloat8extended(date_part('epoch', o.paid_at),
+      hashtextextended(${state}, hashint4extended(${linesVersion}, o.version)))))))::text AS hash`;

@@ -3,11 +3,16 @@ import fc from 'fast-check';
 import { addTax, taxedLines, taxOf, type RatedOrder, type TaxedOrder, type TaxRow } from './tax.js';
 
 const line = (itemId: string, price: number, rate: number | null, quantity = 1) => ({ itemId, price, rate, quantity });
-const [shoe, novel] = [line('shoe', 11_900, 19), line('book', 1_070, 7, 2)];
+const shoe = line('shoe', 11_900, 19);
+const novel = line('book', 1_070, 7, 2);
 const sum = (numbers: readonly number[]): number => numbers.reduce((total, one) => total + one, 0);
 const priceOf = (lines: TaxedOrder['lines']): number => sum(lines.map(({ price, quantity }) => price * quantity));
 const orderOf = (lines: TaxedOrder['lines'], more: Partial<TaxedOrder> = {}): TaxedOrder => ({
-  ...{ lines, taken: priceOf(lines), surplus: 0, refunds: [], ...more },
+  lines,
+  taken: priceOf(lines),
+  surplus: 0,
+  refunds: [],
+  ...more,
 });
 const plain = (amount: number) => ({ amount, lines: [] });
 const named = (amount: number, itemId: string) => ({ amount, lines: [{ itemId, quantity: 1 }] });
@@ -151,7 +156,8 @@ const anyOrder = fc
 
 function errorsOf(rows: readonly TaxRow[], before: readonly TaxRow[]): string[] {
   return rows.flatMap(({ rate, charged, refunded, kept }, at) => {
-    const [figures, names] = [[charged, refunded, kept], ['net', 'tax', 'gross'] as const];
+    const figures = [charged, refunded, kept];
+    const names = ['net', 'tax', 'gross'] as const;
     const exactTax = (gross: number): number => (gross * (rate ?? 0)) / (100 + (rate ?? 0));
     const rules = {
       'net and tax add up': figures.every(({ net, tax, gross }) => net + tax === gross),
@@ -174,7 +180,8 @@ it('promise: for any basket and any partial refunds, net and tax add up to the c
     const refunds = [...order.refunds, plain(order.taken - sum(order.refunds.map(({ amount }) => amount)))];
     let rows: TaxRow[] = [];
     for (let count = 0; count <= refunds.length; count++) {
-      const [before, made] = [rows, refunds.slice(0, count)];
+      const before = rows;
+      const made = refunds.slice(0, count);
       rows = taxOf({ ...order, refunds: made });
       expect({
         errors: errorsOf(rows, before),

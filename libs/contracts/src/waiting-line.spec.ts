@@ -55,10 +55,14 @@ describe('the draw of 20,000 accounts', () => {
 
 function correlation(x: readonly number[], y: readonly number[]): number {
   const mean = (values: readonly number[]): number => values.reduce((sum, value) => sum + value, 0) / values.length;
-  const [mx, my] = [mean(x), mean(y)];
-  let [xy, xx, yy] = [0, 0, 0];
+  const mx = mean(x);
+  const my = mean(y);
+  let xy = 0;
+  let xx = 0;
+  let yy = 0;
   for (const [at, value] of x.entries()) {
-    const [dx, dy] = [value - mx, y[at]! - my];
+    const dx = value - mx;
+    const dy = y[at]! - my;
     xy += dx * dy;
     xx += dx * dx;
     yy += dy * dy;

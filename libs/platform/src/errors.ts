@@ -52,7 +52,10 @@ export type PublishErrorCode =
   | 'BLOCKED'
   | 'OVERLOADED';
 
-/** If `outcome` is `unknown`, the broker may have the message: publish it again under the same id, and never undo the change that it reports. */
+/**
+ * If `outcome` is `unknown`, the broker may have the message: publish it again under the same id, and never undo the
+ * change that it reports.
+ */
 export class PublishError extends Error {
   override name = 'PublishError';
   readonly outcome: 'not-published' | 'unknown';

@@ -39,8 +39,8 @@ export function searchWords(text: string): Set<string> {
 const wordLengthMax = 100;
 
 /**
- * The Postgres query for texts that have, for each of these words, a word that begins with it. A single letter must be a whole word, because
- * too many words begin with it. Null if the text has no words.
+ * The Postgres query for texts that have, for each of these words, a word that begins with it. A single letter must be
+ * a whole word, because too many words begin with it. Null if the text has no words.
  */
 export function searchQuery(text: string): string | null {
   const words = [...searchWords(text)].slice(0, 20);

@@ -46,7 +46,10 @@ export interface Allotment {
   readonly version: number;
 }
 
-/** A buyer, an operator, or somebody with a waitlist entry for a unit that comes back, who wants one unit, with the state of that request in all services. */
+/**
+ * A buyer, an operator, or somebody with a waitlist entry for a unit that comes back, who wants one unit, with the
+ * state of that request in all services.
+ */
 export interface Party {
   readonly name: string;
   readonly kind: 'buyer' | 'operator' | 'wish';

@@ -47,7 +47,7 @@ export const fairLineMutants: readonly Mutant[] = [
     name: 'wish-units-free-in-between',
     guard: 'Redis gets the closed order and that of the waitlist entry in one message, so the unit is never free',
     file: 'apps/order/src/purchase/place-order/purchase.service.ts',
-    find: 'if (hasList) [work.together, work.allotments] = [[], []];',
+    find: 'if (hasList) {\n      work.together = [];\n      work.allotments = [];\n    }',
     replace: '',
     test: {
       path: 'apps/order/src/purchase/waitlist/waitlist.service.int-spec.ts',

@@ -3,7 +3,10 @@ import type { Page } from 'playwright-core';
 /** A response of the fake gateway: a value, or a function of the request for responses that change. */
 export type GivenResponse = object | ((request: { method: string; query: URLSearchParams; body: any }) => object);
 
-/** A refusal, such as `refused(409, 'INVALID_TRANSITION', { state: 'OPEN' })`. Its reason is a general one, unless `members` has another. */
+/**
+ * A refusal, such as `refused(409, 'INVALID_TRANSITION', { state: 'OPEN' })`. Its reason is a general one, unless
+ * `members` has another.
+ */
 export const refused = (status: number, code: string, members: object = {}): object => ({
   [refusalStatus]: status,
   code,

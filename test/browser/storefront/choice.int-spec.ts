@@ -105,7 +105,8 @@ describe('a choice from before the opening', () => {
   it('can be taken back in another tab', async () => {
     const made = before();
     await start(made);
-    const [first, second] = [await open(), await open()];
+    const first = await open();
+    const second = await open();
     await tick(first, mug);
     await button(second, 'Cancel').press('Enter');
     await first.getByText(promise).waitFor({ state: 'detached' });
@@ -131,7 +132,8 @@ describe('a choice from before the opening', () => {
   it('is not reserved for an account that logs in in another tab', async () => {
     const made = before({ account: null });
     await start(made);
-    const [page, other] = [await open(), await open()];
+    const page = await open();
+    const other = await open();
     await tick(page, mug);
     await logIn(other);
     await other.close();

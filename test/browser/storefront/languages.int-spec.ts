@@ -20,7 +20,8 @@ describe("the languages of buyers' pages", () => {
   /** Opens a sale, and notes the files of texts that it loads and the languages that it chooses for mails. */
   async function open(look: Look, { query = '', made = scene(), broken = /^$/ }: Options = {}) {
     const { stored, answer } = fake(made, shopPage);
-    const [loaded, reported]: [string[], string[]] = [[], []];
+    const loaded: string[] = [];
+    const reported: string[] = [];
     const noting: typeof answer = (route) => {
       const request = route.request();
       loaded.push(...(textFiles.exec(request.url())?.slice(1) ?? []));

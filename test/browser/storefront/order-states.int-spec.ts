@@ -31,9 +31,17 @@ function open(made: Scene, place: string, look: Look = looks[0], payPage: OrderS
   const gateway = fake(made);
   const { token } = JSON.parse(Object.values(gateway.stored)[0] ?? 'null') ?? {};
   const payment: Schemas['PaymentPage'] = {
-    ...{ paymentId: 'pay-1', provider: 'stripe', providers: ['stripe'], returnUrl: null, way: null },
-    ...{ amount: { amount: 1999, currency: 'GBP' }, expiresAt: new Date(Date.now() + 600_000).toISOString() },
-    ...{ saleId: 'S1', orderNumber: number, state: 'open', order: 'payable' },
+    paymentId: 'pay-1',
+    provider: 'stripe',
+    providers: ['stripe'],
+    returnUrl: null,
+    way: null,
+    amount: { amount: 1999, currency: 'GBP' },
+    expiresAt: new Date(Date.now() + 600_000).toISOString(),
+    saleId: 'S1',
+    orderNumber: number,
+    state: 'open',
+    order: 'payable',
     ...payPage,
   };
   const respond = (route: Route): Promise<void> => {
@@ -92,8 +100,16 @@ describe.each(Object.entries(orderStates))('an order that is %s', (name, state) 
       const goods = sale.items.map((item) => ({ ...item, itemId: item.id }));
       const facts = { saleId: sale.id, title: sale.title, goods, isPickup: sale.payment === 'at-pickup' };
       const event = {
-        ...{ rid: orderId, accountId: 'Ann', version: 2, number: 1, updatedAtMs: Date.now(), ...order.amount },
-        ...{ state: order.state, reason: order.reason, cause: order.cause, items: order.items },
+        rid: orderId,
+        accountId: 'Ann',
+        version: 2,
+        number: 1,
+        updatedAtMs: Date.now(),
+        ...order.amount,
+        state: order.state,
+        reason: order.reason,
+        cause: order.cause,
+        items: order.items,
         payByMs: order.payBy === null ? null : Date.parse(order.payBy),
       };
       const letter = mailOf(kind, { ...event, ...update }, facts, { language: 'en', timeZone: 'UTC' }, gatewayUrl);

@@ -79,7 +79,8 @@ describe('the payment page', () => {
     const wechat = page.getByRole('button', { name: /^WeChat Pay/ });
     await wechat.waitFor();
 
-    const [late, requested] = [Promise.withResolvers<PageResponse>(), Promise.withResolvers<void>()];
+    const late = Promise.withResolvers<PageResponse>();
+    const requested = Promise.withResolvers<void>();
     look = () => {
       requested.resolve();
       return late.promise;

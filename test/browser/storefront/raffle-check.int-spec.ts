@@ -73,7 +73,8 @@ describe('"Check my result", in a browser that opens the page for the first time
   });
 
   it("does not call a stamp wrong that a shop's page without https cannot check", async () => {
-    const [shop, gateway] = ['http://shop.test/', gatewayOf(await sample(57))];
+    const shop = 'http://shop.test/';
+    const gateway = gatewayOf(await sample(57));
     const body = `<!doctype html><script type="module" src="${gatewayUrl}/floodgate-sale.js"></script><floodgate-sale sale="S1">`;
     const page = await tabs.open(gateway, '/blank', looks[0]);
     await page.route(shop, (route) => route.fulfill({ contentType: 'text/html', body }));

@@ -9,7 +9,8 @@ import { fake, shopUrl } from './fake.js';
 import { reservation, scene, type Scene } from './scenes.js';
 
 const gbp = (amount: number) => ({ amount, currency: 'GBP' });
-const [orderId, paidAt] = ['S1.Kq7w2M', '2026-11-27T10:00:03.120Z'];
+const orderId = 'S1.Kq7w2M';
+const paidAt = '2026-11-27T10:00:03.120Z';
 const star = {
   itemId: 'S1-1',
   skuId: 'L-1',
@@ -23,8 +24,16 @@ const fee = { itemId: 'shipping', quantity: 1, price: gbp(495), taxRate: 20 };
 const oneMug = [{ itemId: mugs.itemId, quantity: 1 }];
 
 const receipt: Schemas['Receipt'] = {
-  ...{ orderId, paidAt, reference: null, saleId: 'S1', saleTitle: 'Winter lights', items: [star, mugs] },
-  ...{ shipping: fee.price, amount: gbp(4_994), paid: gbp(4_994), kept: gbp(3_744) },
+  orderId,
+  paidAt,
+  reference: null,
+  saleId: 'S1',
+  saleTitle: 'Winter lights',
+  items: [star, mugs],
+  shipping: fee.price,
+  amount: gbp(4_994),
+  paid: gbp(4_994),
+  kept: gbp(3_744),
   seller: {
     name: 'Hearth & Home',
     legalName: 'Hearth and Home Ltd',
@@ -40,15 +49,27 @@ const receipt: Schemas['Receipt'] = {
       rate: line.taxRate,
       ...(line === mugs && { country: 'IE' }),
     })),
-    ...{ taken: 4_994, surplus: 0, refunds: [{ amount: 1_250, lines: oneMug }] },
+    taken: 4_994,
+    surplus: 0,
+    refunds: [{ amount: 1_250, lines: oneMug }],
   }),
 };
 
 function orderOf(more: Partial<Schemas['Order']> = {}): Schemas['Order'] {
   const { items, amount } = receipt;
   return {
-    ...{ id: orderId, reservationId: orderId, saleId: 'S1', items, amount, shipping: fee.price },
-    ...{ state: 'PAID', reason: null, payBy: null, createdAt: paidAt, updatedAt: paidAt, ...more },
+    id: orderId,
+    reservationId: orderId,
+    saleId: 'S1',
+    items,
+    amount,
+    shipping: fee.price,
+    state: 'PAID',
+    reason: null,
+    payBy: null,
+    createdAt: paidAt,
+    updatedAt: paidAt,
+    ...more,
   };
 }
 
@@ -159,7 +180,9 @@ describe('tax and receipts in the storefront', () => {
   it('My orders has a receipt for each order that was paid, and none for a late payment that went back', async () => {
     const ended = (id: string, dropped: number) =>
       orderOf({
-        ...{ id, state: 'RELEASED', reason: 'sale-withdrawn' },
+        id,
+        state: 'RELEASED',
+        reason: 'sale-withdrawn',
         refund: { amount: receipt.amount, madeAt: paidAt, arrivesBy: paidAt },
         lines: [{ itemId: star.itemId, kind: 'goods', ordered: 1, out: 0, owed: 0, dropped }],
       });

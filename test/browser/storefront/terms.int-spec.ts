@@ -17,13 +17,27 @@ const embed = `<!doctype html><html lang="en"><title>Shop</title><script type="m
 const pounds = (amount: number) => ({ amount, currency: 'GBP' });
 const now = new Date().toISOString();
 const payment: Schemas['PaymentPage'] = {
-  ...{ paymentId: 'pay-1', provider: 'stripe', providers: ['stripe', 'alipay'], returnUrl: null, way: null },
-  ...{ amount: pounds(1999), expiresAt: new Date(Date.now() + 600_000).toISOString() },
-  ...{ saleId: 'S1', state: 'open', order: 'payable' },
+  paymentId: 'pay-1',
+  provider: 'stripe',
+  providers: ['stripe', 'alipay'],
+  returnUrl: null,
+  way: null,
+  amount: pounds(1999),
+  expiresAt: new Date(Date.now() + 600_000).toISOString(),
+  saleId: 'S1',
+  state: 'open',
+  order: 'payable',
 };
 const id = 'S1.aaaaaaaaaaaaaaaaKq7w2M';
 const order: Schemas['Order'] = {
-  ...{ id, reservationId: id, saleId: 'S1', state: 'PAID', reason: null, payBy: null, createdAt: now, updatedAt: now },
+  id,
+  reservationId: id,
+  saleId: 'S1',
+  state: 'PAID',
+  reason: null,
+  payBy: null,
+  createdAt: now,
+  updatedAt: now,
   items: [
     { itemId: 'S1-2', skuId: 'L-2', title: 'Stoneware mug, forest', quantity: 2, price: pounds(1250) },
     { itemId: 'S1-3', skuId: 'L-3', title: 'Iron lantern, tall', quantity: 1, price: pounds(3400) },

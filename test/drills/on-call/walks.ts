@@ -37,7 +37,8 @@ async function deadLetter(path: Path, scene: Scene): Promise<void> {
   );
   await sql.query(`
     CREATE FUNCTION public.refuse_account() RETURNS trigger LANGUAGE plpgsql AS $$ BEGIN RAISE EXCEPTION 'account is not on the list'; END $$;
-    CREATE TRIGGER refuse_account BEFORE INSERT OR UPDATE ON orders.orders FOR EACH ROW WHEN (NEW.account_id LIKE 'unlisted%' AND NEW.state = 'PENDING') EXECUTE FUNCTION public.refuse_account();`);
+    CREATE TRIGGER refuse_account BEFORE INSERT OR UPDATE ON orders.orders FOR EACH ROW
+      WHEN (NEW.account_id LIKE 'unlisted%' AND NEW.state = 'PENDING') EXECUTE FUNCTION public.refuse_account();`);
   try {
     const { reservationId, buyer } = await reserved(path, scene, 'unlisted');
     await path.waitForAlert('DeadLetterWaiting');

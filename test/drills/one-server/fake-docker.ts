@@ -57,7 +57,8 @@ const otherKeys = 'image entrypoint command profiles depends_on healthcheck netw
 const machine = JSON.parse(readFileSync(process.env['FAKE_DOCKER']!, 'utf8')) as Machine;
 const rootfs = ['--rootfs', '/:O'];
 const podman = (...args: string[]): Promise<unknown> => promisify(execFile)('podman', args);
-const [flag, text] = [{ type: 'boolean' }, { type: 'string' }] as const;
+const flag = { type: 'boolean' } as const;
+const text = { type: 'string' } as const;
 const texts = { type: 'string', multiple: true } as const;
 
 function run(program: string, args: readonly string[], stdio: StdioOptions = 'pipe'): string {

@@ -39,7 +39,8 @@ export class Internet {
   private front: TlsFront | undefined;
 
   constructor(folder: string) {
-    const [key, cert] = [path.join(folder, 'internet.key'), path.join(folder, 'internet.crt')];
+    const key = path.join(folder, 'internet.key');
+    const cert = path.join(folder, 'internet.crt');
     const names = Object.values(Internet.hosts).map((host) => `DNS:${host}`);
     const request = 'req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -days 1 -subj /CN=internet';
     const files = ['-addext', `subjectAltName=${names.join(',')}`, '-keyout', key, '-out', cert];

@@ -17,7 +17,10 @@ export interface Vouchers {
   readonly opensAtMs: number;
 }
 
-/** The refusals that docs/reference/api.md tells buyers to expect: the number is not called, all is sold, or the same request works a moment later. */
+/**
+ * The refusals that docs/reference/api.md tells buyers to expect: the number is not called, all is sold, or the same
+ * request works a moment later.
+ */
 const expected = new Set(['RATE_LIMITED', 'SOLD_OUT', 'UNAVAILABLE', 'OVERLOADED', 'OUTCOME_UNKNOWN']);
 /** Long enough for a busy machine, so that each request without a response is a fault. */
 const timeoutMs = 60_000;
@@ -51,7 +54,8 @@ export class Crowd {
 
   private async buy(account: string): Promise<string> {
     const client = createClient({
-      ...{ timeoutMs, patienceMs },
+      timeoutMs,
+      patienceMs,
       url: this.production.gatewayUrl,
       token: () => this.production.tokenOf(account, 'buyer'),
       fetch: (url, init) => this.send(new URL(url), init),

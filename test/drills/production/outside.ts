@@ -25,7 +25,9 @@ export class Outside {
   private readonly identity = createServer((_request, response) => {
     const keys = this.keys.map(({ kid, publicKey }) => ({
       ...publicKey.export({ format: 'jwk' }),
-      ...{ kid, alg: 'ES256', use: 'sig' },
+      kid,
+      alg: 'ES256',
+      use: 'sig',
     }));
     response.setHeader('content-type', 'application/json').end(JSON.stringify({ keys }));
   });

@@ -101,7 +101,8 @@ export class RenderedSecrets {
       ],
       { stdio: 'ignore' },
     );
-    const [key, certificate] = [readFileSync(file(name, 'key'), 'utf8'), readFileSync(file(name, 'crt'), 'utf8')];
+    const key = readFileSync(file(name, 'key'), 'utf8');
+    const certificate = readFileSync(file(name, 'crt'), 'utf8');
     const secret = { 'tls.key': key, 'tls.crt': certificate, 'ca.crt': authority ?? certificate };
     this.certificates.set(name, secret);
     return secret;

@@ -6,7 +6,10 @@ import type { Production } from './production.js';
 
 const draw = (): string => randomBytes(24).toString('hex');
 
-/** Changes every secret of the platform in the steps of docs/runbooks/procedures/rotate-secrets.md. The first step is also an update of all services to other images. */
+/**
+ * Changes every secret of the platform in the steps of docs/runbooks/procedures/rotate-secrets.md. The first step is
+ * also an update of all services to other images.
+ */
 export async function updateAndRotate(production: Production, crowd: Crowd): Promise<void> {
   const { secrets, servers, outside } = production;
   const { store } = secrets;
@@ -24,7 +27,8 @@ export async function updateAndRotate(production: Production, crowd: Crowd): Pro
   const expectAlertsAccepted = async (): Promise<void> => expect(await production.postAlert()).toBe(200);
 
   // Every server and every service accepts both.
-  const [password, account] = [draw(), draw()];
+  const password = draw();
+  const account = draw();
   await production.queryRedis('acl', 'setuser', 'default', `>${password}`);
   await production.queryRedis('config', 'set', 'masterauth', password);
   await servers.addAccount('next', account);

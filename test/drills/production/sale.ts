@@ -14,7 +14,8 @@ const early = 100;
 /** Buyers who come while one instance of a service is replaced. */
 const buyersPerStep = 65;
 /** Buyers who come after all changes, the last ones for nothing. */
-const [last, tooLate] = [50, 20];
+const last = 50;
+const tooLate = 20;
 /** Buyers and reservations per second, few enough for the tests' machines. */
 const pace = 20;
 

@@ -55,8 +55,10 @@ describe('promise: the platform sells with a Redis that forgets everything at a 
 
   it('a buyer whose reservation only the broker knows gets the order, and the unit is not offered again', async () => {
     const sale = await api.armedSale([{ quota: 1 }]);
-    const [first, second] = [api.buyer(), api.buyer()];
-    const [attempt, laterAttempt] = [await attemptOf(first, sale), await attemptOf(second, sale)];
+    const first = api.buyer();
+    const second = api.buyer();
+    const attempt = await attemptOf(first, sale);
+    const laterAttempt = await attemptOf(second, sale);
     const { rid: reservationId, later } = await withoutOrders(async () => {
       const { reservationId } = expectStatus(202, await attempt());
       await redis.restart();

@@ -80,7 +80,8 @@ async function measureRound({ api, sale, platform }: Candidate): Promise<TraceCo
 
 /** Retries with the same key until the reservation is accepted, because a busy machine may be overloaded for a moment. */
 async function reserve(buyer: Buyer, { id, items }: Candidate['sale']): Promise<string> {
-  const [key, entryToken] = [randomUUID(), await buyer.entryToken(id)];
+  const key = randomUUID();
+  const entryToken = await buyer.entryToken(id);
   return eventually(
     async () =>
       expectStatus(202, await buyer.reserve(id, [{ itemId: items[0]!.id, quantity: 1 }], { key, entryToken }))

@@ -152,7 +152,10 @@ function watchBroker(channel: any, watcher: Watcher): void {
   });
 }
 
-/** A stock update has the times of Redis's real clock. On a fast machine the test's clock runs ahead of it, and every stock update would look old. */
+/**
+ * A stock update has the times of Redis's real clock. On a fast machine the test's clock runs ahead of it, and every
+ * stock update would look old.
+ */
 function readNow(message: any, dateMs: number): any {
   const body = message.content.toString('latin1').replaceAll(/"atMs":\d+/g, `"atMs":${dateMs}`);
   return Object.assign(message, { content: Buffer.from(body, 'latin1') });

@@ -34,7 +34,8 @@ export function countsOf(calls: readonly Call[]): Record<string, number> {
 export function differences(table: Table, counted: Table): string[] {
   return Object.keys({ ...table, ...counted }).flatMap((scene) =>
     Object.keys({ ...table[scene], ...counted[scene] }).flatMap((row) => {
-      const [before, now] = [table[scene]?.[row] ?? 0, counted[scene]?.[row] ?? 0];
+      const before = table[scene]?.[row] ?? 0;
+      const now = counted[scene]?.[row] ?? 0;
       const change = now > before ? `${now - before} more` : `${before - now} fewer`;
       return now === before ? [] : [`${scene}: ${change} of "${row}" (${before} in the table, now ${now})`];
     }),

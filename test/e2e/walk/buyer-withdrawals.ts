@@ -22,7 +22,10 @@ export const isEverything = (order: Order, units: Units): boolean =>
 export const amountDue = (order: Order, withdrawal: ExpectedBuyerWithdrawal): number =>
   isEverything(order, withdrawal.due) ? keptOf(order) : Math.min(keptOf(order), dueForItems(order, withdrawal));
 
-/** Call it when the records have the refund. A unit counts for the oldest withdrawal that it completes, or else for the oldest that names it. */
+/**
+ * Call it when the records have the refund. A unit counts for the oldest withdrawal that it completes, or else for the
+ * oldest that names it.
+ */
 export function creditUnits(order: Order, refunded: Units): void {
   const rest = new Map(refunded);
   const credit = (withdrawal: ExpectedBuyerWithdrawal): void => {

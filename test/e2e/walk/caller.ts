@@ -94,7 +94,8 @@ export class Caller {
     return this.until(async () => {
       attempts++;
       const { status, body } = await this.attempt(actor, operation, request, key);
-      const [rule, detail] = [`${operation} gets an answer`, `${status} ${JSON.stringify(body)}`];
+      const rule = `${operation} gets an answer`;
+      const detail = `${status} ${JSON.stringify(body)}`;
       awaited(![429, 503].includes(status), rule, detail);
       // An act that pauses a sale resumes it at once, but gateways learn of that a moment later.
       awaited(body.code !== 'SALE_PAUSED', rule, detail);

@@ -64,7 +64,8 @@ export async function compareOrders({ caller, cast, records }: Scene): Promise<v
 }
 
 function compareLine(order: Order, item: Item, line: any): void {
-  const [rule, subject] = ['an order has the right lines', `${item.product.name} of ${order.name}`];
+  const rule = 'an order has the right lines';
+  const subject = `${item.product.name} of ${order.name}`;
   const { quantity, refunded, freed } = item;
 
   same(rule, `ordered ${subject}`, line?.ordered, quantity);

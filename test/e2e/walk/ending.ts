@@ -94,7 +94,10 @@ async function passOnFreeUnits(scene: Scene): Promise<void> {
   await serveEntries(scene);
 }
 
-/** No waitlist entry may wait while a unit is free. The records can tell only in a single sale, because they count all sessions together. */
+/**
+ * No waitlist entry may wait while a unit is free. The records can tell only in a single sale, because they count all
+ * sessions together.
+ */
 async function serveWaitlist(scene: Scene): Promise<void> {
   const { waitlist, sessions } = scene.records;
   for (const waitlistEntry of waitlist) if (waitlistEntry.isWaiting) await lookAtWaitlistEntry(scene, waitlistEntry);
@@ -158,7 +161,8 @@ async function sellTheRest(scene: Scene, timeline: string[]): Promise<void> {
     }
   }
   // Units of a session that is over can be bought only if the next one gets them.
-  const [first, last] = [records.sessions[0]!, records.sessions.at(-1)!];
+  const first = records.sessions[0]!;
+  const last = records.sessions.at(-1)!;
   const areAllOffered = selling.includes(last) && (!isOver(first) || (!first.isWithdrawn && passesUnitsOn(scene)));
   for (const product of records.products) {
     const [min, max] = free(scene, product);
@@ -182,7 +186,10 @@ async function buy(scene: Scene, session: Session, product: Product, units: numb
   }
 }
 
-/** The merchant can ship all that is owed, no goods are collected twice, and the till accepts exactly the codes that are paid and unused. */
+/**
+ * The merchant can ship all that is owed, no goods are collected twice, and the till accepts exactly the codes that are
+ * paid and unused.
+ */
 async function deliverTheRest(scene: Scene): Promise<void> {
   for (const order of scene.records.orders) {
     // An erasure removes the receipt, by which a second till is told from the first.

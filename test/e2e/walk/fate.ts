@@ -2,7 +2,8 @@ import { isOver, isVoucher, priceOf, sum, takesOwnMoney } from './records.js';
 import type { Records, Item, Order, Payment, Product } from './records.js';
 import { shippingTerms, type Features } from './features.js';
 
-// The rules of docs/build/payments.md, written a second time. This file imports nothing of the platform, so a wrong rule there is not wrong here.
+// The rules of docs/build/payments.md, written a second time. This file imports nothing of the platform, so a wrong
+// rule there is not wrong here.
 
 /** The least and the most. They differ where the records cannot know which of two events the platform has handled first. */
 export type Range = readonly [min: number, max: number];
@@ -20,7 +21,10 @@ export function payerOf({ state, payments }: Order): Payment | undefined {
   return able.find(takesOwnMoney) ?? able[0];
 }
 
-/** What the buyer has paid for the order. It is less than the price with a coupon. Of late money, what exceeds a lowered price goes back. */
+/**
+ * What the buyer has paid for the order. It is less than the price with a coupon. Of late money, what exceeds a lowered
+ * price goes back.
+ */
 export const paidFor = (order: Order): number => Math.min(payerOf(order)?.taken ?? 0, priceOf(order));
 
 export const haveGoodsLeft = ({ parcel, isHandedOver }: Order): boolean => parcel === 'shipped' || isHandedOver;

@@ -202,7 +202,8 @@ export async function payOnline(scene: Scene, order: Order, button: Button): Pro
 /** The buyer comes to the counter. In a sale with pickup the till takes the money, too. */
 export async function handOver(scene: Scene, order: Order, missing: Item | null): Promise<string> {
   const { caller, cast } = scene;
-  const [paysNow, hadEnded] = [order.state === 'unpaid', order.end !== null];
+  const paysNow = order.state === 'unpaid';
+  const hadEnded = order.end !== null;
   const body = { reference: 'till-1', ...(missing && { missing: [{ itemId: missing.itemId, quantity: 1 }] }) };
   order.departures++;
   const response = await caller.send(cast.merchant, 'handOverOrder', { at: [order.id], body });

@@ -78,7 +78,8 @@ export async function runScripts(
 }
 
 async function walkAll(stage: Stage, { seeds, kills, endsAtViolation, note }: Walks): Promise<Walked[]> {
-  const [failed, ended] = [new AbortController(), new AbortController()];
+  const failed = new AbortController();
+  const ended = new AbortController();
   const killing = kills && killAtRandom(stage.platform, seeds[0]!, ended.signal, note);
   const all: Walked[] = [];
   await eachOf(seeds, async (seed) => {

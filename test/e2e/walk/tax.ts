@@ -53,8 +53,9 @@ function linesOf({ items, fee, isFeeRefunded, country }: Order, features: Featur
 }
 
 /**
- * The records do not know the sequence of refunds, so they do not know how a plain amount was divided. But no rate keeps what was refunded by
- * name, and all rates together keep what the merchant keeps. Without plain amounts, that leaves one response.
+ * The records do not know the sequence of refunds, so they do not know how a plain amount was divided. But no rate
+ * keeps what was refunded by name, and all rates together keep what the merchant keeps. Without plain amounts, that
+ * leaves one response.
  */
 function compareOrder(order: Order, rows: readonly Row[], features: Features): void {
   const lines = linesOf(order, features);

@@ -54,9 +54,13 @@ export async function openWorld(stage: Stage, features: Features, reached: Reach
     staffRoles.map((role) => [role, { account: role === 'merchant' ? name : `${name}-${role}`, role }]),
   ) as Cast;
   const products = features.products.map((title, at): Product => ({
-    ...{ name: title, skuId: `${name}-${at}`, kind: catalogue[title].kind },
+    name: title,
+    skuId: `${name}-${at}`,
+    kind: catalogue[title].kind,
     taxRate: features.tax ? catalogue[title].taxRate : null,
-    ...{ units: 0, codes: [], resellsCodes: false },
+    units: 0,
+    codes: [],
+    resellsCodes: false,
   }));
   const sessions: Session[] = [];
   const raffle = features.mode === 'lottery' ? 'open' : null;
@@ -147,8 +151,15 @@ async function draft(caller: Caller, world: World, opensAtMs: number): Promise<S
     ...(hasCountryRates(features) && { countryTaxRates }),
   };
   const body = {
-    ...{ title: 'Walk', merchantId: name, mode, limits: { unpaidReservations }, challenge: 'none', items },
-    ...{ opensAt: timeOf(opensAtMs), closesAt: timeOf(opensAtMs + hourMs), paymentWindowSeconds: 1_800 },
+    title: 'Walk',
+    merchantId: name,
+    mode,
+    limits: { unpaidReservations },
+    challenge: 'none',
+    items,
+    opensAt: timeOf(opensAtMs),
+    closesAt: timeOf(opensAtMs + hourMs),
+    paymentWindowSeconds: 1_800,
     payment,
     returns,
     latePayment,

@@ -64,7 +64,8 @@ async function saleWith(terms: ShopTerms | null = first): Promise<SaleDocument> 
 /** An order of two mugs and a plate. */
 async function ordered(sale: SaleDocument, accountId: string = randomUUID()) {
   const one = orders.reserved(sale);
-  const [mug, plate] = [sale.items[0]!.itemId, sale.items[1]!.itemId];
+  const mug = sale.items[0]!.itemId;
+  const plate = sale.items[1]!.itemId;
   const items = [
     { itemId: mug, quantity: 2 },
     { itemId: plate, quantity: 1 },
@@ -122,7 +123,8 @@ describe('the terms of an order', () => {
     const early = await ordered(sale);
     await saveTerms(sale, { url: 'https://shop.example/new' }, 3);
     await saveTerms(sale, { url: 'https://shop.example/outdated' }, 2);
-    const [late, ofPartner] = [await ordered(sale), await ordered(sale, 'partner:city:abc')];
+    const late = await ordered(sale);
+    const ofPartner = await ordered(sale, 'partner:city:abc');
     await saveTerms(sale, null, 4);
     const all = await Promise.all([early, late, ofPartner, await ordered(sale)].map(documentOf));
     expect(all.map(({ terms }) => terms)).toEqual([first, { url: 'https://shop.example/new' }, undefined, undefined]);
@@ -133,10 +135,12 @@ describe('the terms of an order', () => {
 describe("a buyer's withdrawal", () => {
   it('is declared once, moves nothing, and reaches the merchant', async () => {
     const sale = await saleWith();
-    const [order, other] = [await bought(sale), await bought(sale)];
+    const order = await bought(sale);
+    const other = await bought(sale);
     const { rid: reservationId, mug, plate, actor } = order;
     await Promise.all([inList(order), inList(other)]);
-    const [row, entries] = [await orders.row(order), await orders.entries(order)];
+    const row = await orders.row(order);
+    const entries = await orders.entries(order);
     const request = { key: 'k', items: [{ itemId: mug, quantity: 1 }], reason: 'Too small' };
     const responses = await Promise.all([withdraw(order, request), withdraw(order, request)]);
     const buyerWithdrawals = [
@@ -179,7 +183,8 @@ describe("a buyer's withdrawal", () => {
 
   it("holds its order back from a courier's file, also in the preview", async () => {
     const sale = await saleWith();
-    const [order, other] = [await bought(sale), await bought(sale)];
+    const order = await bought(sale);
+    const other = await bought(sale);
     await Promise.all([inList(order), inList(other)]);
     await withdraw(order, { items: [{ itemId: order.mug, quantity: 1 }] });
     const parcels = [{ rid: order.rid }, { rid: other.rid }];

@@ -192,7 +192,8 @@ it('an order without an address is named or held back, and its buyer can give th
 
 it('orders that wait for their pickup are listed by their state and found by name, only for their merchant', async () => {
   const sale = await saleOf({ collectByMs: Date.now() + 3_600_000 });
-  const [first, second] = [await orders.order(sale), await orders.order(sale)];
+  const first = await orders.order(sale);
+  const second = await orders.order(sale);
   await orders.order(await saleOf());
   const one = await page({ state: 'ORDERED', limit: 1, total: true });
   const other = await page({ state: 'ORDERED', limit: 1, cursor: one.nextCursor });

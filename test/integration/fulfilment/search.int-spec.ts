@@ -62,7 +62,9 @@ async function ship(sale: SaleDocument, { rid }: Placed, trackingNumber: string)
 }
 
 it("a courier's file names an order by its reference or number, and ships none without its tracking number", async () => {
-  const [one, two, other] = [await bought(own), await bought(own), await bought(foreign)];
+  const one = await bought(own);
+  const two = await bought(own);
+  const other = await bought(foreign);
   const refer = (sale: SaleDocument, { rid }: Placed, reference: string) =>
     fulfilment.client.request('set-reference', { actor: merchantOf(sale), rid, reference });
   const named = async (...names: string[]) =>
@@ -98,7 +100,8 @@ describe('a search finds', () => {
   });
 
   it('a parcel by its tracking number, however it was typed and is quoted', async () => {
-    const [plain, grouped] = [await bought(own), await bought(own)];
+    const plain = await bought(own);
+    const grouped = await bought(own);
     await ship(own, plain, '1Z999AA10123456784');
     await ship(own, grouped, 'rr\u00a0１２３-456\u200b789 de');
     await expectFound(['1z999aa10123456784', '1Z 999 AA1 01 2345 6784', '\u202a1Z999AA1٠١٢3456784\u202c'], plain);
@@ -144,7 +147,8 @@ describe('a search finds', () => {
 
 it('more orders of another merchant or sale than a search returns do not hide an order', async () => {
   const recipient = { name: 'Wang Wei', mail: 'wang@example.com', phone: '13812345678' };
-  const [other, order] = [await bought(foreign, recipient), await bought(own)];
+  const other = await bought(foreign, recipient);
+  const order = await bought(own);
   await ship(foreign, other, 'PALLET-1');
   // The comparison would remove the copies, or replace them.
   await database.query(`UPDATE sold_sale SET compare_at = 'infinity', rest_until = 'infinity'`);

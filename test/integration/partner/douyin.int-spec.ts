@@ -148,7 +148,8 @@ describe('a refund of vouchers whose codes Douyin never got', () => {
 describe('a redeemed voucher', () => {
   it('is settled once by two instances, after Douyin was away for an hour', async () => {
     const orders = await Promise.all([at.sell(3), at.sell(1)]);
-    const [settled, failed] = [await counted('settled'), await counted('failed')];
+    const settled = await counted('settled');
+    const failed = await counted('failed');
     douyin.trouble = 'away';
     await stage.redeem(...orders[0].codes.slice(1), ...orders[1].codes);
     for (let minutes = 0; minutes < 60; minutes += 4) await at.pass(240);
@@ -219,7 +220,8 @@ describe('a redeemed voucher', () => {
     await stage.sql('UPDATE partner_order SET settled_rids = rids');
     expect(await at.save()).toMatchObject({ storeId: douyin.storeId, warning: null });
     expect(await at.save({ storeId: null })).toMatchObject({ warning: expect.stringContaining('storeId') });
-    const [sold, warned] = [await at.sell(2), await counted('no-store')];
+    const sold = await at.sell(2);
+    const warned = await counted('no-store');
     await stage.redeem(sold.codes[1]!);
     await at.finishTasks();
     expect([timesSettled(sold), await counted('no-store')]).toEqual([[0, 0], warned + 1]);

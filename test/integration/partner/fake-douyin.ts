@@ -76,7 +76,8 @@ export class FakeDouyin extends LocalServer {
 
   /** Only the two newest tokens are valid, and the older one only for five more minutes. */
   newToken(): string {
-    const [older, old] = [this.tokens.at(-2), this.tokens.at(-1)];
+    const older = this.tokens.at(-2);
+    const old = this.tokens.at(-1);
     if (older) older.endsAt = this.seconds;
     if (old) old.endsAt = Math.min(old.endsAt, this.seconds + graceSeconds);
     this.tokens.push({ text: `clt.${randomUUID()}`, endsAt: this.seconds + tokenSeconds });

@@ -165,7 +165,8 @@ describe("a partner's refund", () => {
   it('gets the same response after its code was sold again, and leaves the new buyer alone', async () => {
     const { order, sale } = await stage.selling({ codes: 1 });
     await stage.sql(`UPDATE code_pool SET on_refund = 'return' WHERE sale_id = $1`, sale.saleId);
-    const [one, next] = [order(), order()];
+    const one = order();
+    const next = order();
     const codes = codesOf(await one.issue());
     const made = await one.refund({ codes, made: true });
     await eventually(async () => expect(await one.rows()).toEqual(['CLOSED 0']));
@@ -241,7 +242,8 @@ describe('a callback', () => {
     const one = (await stage.selling()).order();
     await one.preOrder();
     await stage.sql(
-      `WITH asked AS (UPDATE partner_order SET state = 'ISSUING', asked_at = now() - make_interval(secs => $2) WHERE order_id = $1 RETURNING partner, order_id)
+      `WITH asked AS (UPDATE partner_order SET state = 'ISSUING', asked_at = now() - make_interval(secs => $2)
+         WHERE order_id = $1 RETURNING partner, order_id)
        INSERT INTO partner_task (partner, order_id, next_attempt_at) SELECT *, now() FROM asked`,
       one.id,
       seconds,

@@ -170,7 +170,8 @@ export class PartnerOrder {
   /** The states of our orders, each with the money that the partner has not returned. */
   async rows(): Promise<string[]> {
     const rows = await this.stage.sql(
-      `SELECT o.state || ' ' || coalesce(m.amount - m.returned, 0) AS row FROM orders o LEFT JOIN outside_money m ON m.order_id = o.rid WHERE o.rid = ANY($1) ORDER BY 1`,
+      `SELECT o.state || ' ' || coalesce(m.amount - m.returned, 0) AS row FROM orders o
+       LEFT JOIN outside_money m ON m.order_id = o.rid WHERE o.rid = ANY($1) ORDER BY 1`,
       await this.rids(),
     );
     return rows.map(({ row }) => row);

@@ -299,7 +299,8 @@ describe('reconciling a sale', () => {
 
   it('repairs do no harm while the sale is open and other repairs run', async () => {
     const sale = await at.sale({}, 60);
-    const [first, lost] = [await at.buy(sale), await at.loseMessage(sale, longAgoMs)];
+    const first = await at.buy(sale);
+    const lost = await at.loseMessage(sale, longAgoMs);
     const selling = Array.from({ length: 12 }, async () => {
       const reservationId = await at.buy(sale);
       await at.close(sale, reservationId);
@@ -318,11 +319,9 @@ describe('reconciling a sale', () => {
 
   it('seckill publishes only overdue reservations again', async () => {
     const sale = await at.sale();
-    const [young, old, spoken] = [
-      await at.loseMessage(sale, justNowMs),
-      await at.loseMessage(sale, longAgoMs),
-      await at.buy(sale),
-    ];
+    const young = await at.loseMessage(sale, justNowMs);
+    const old = await at.loseMessage(sale, longAgoMs);
+    const spoken = await at.buy(sale);
     expect(
       await at.order.service.client.request('republish-reservations', {
         saleId: sale.saleId,

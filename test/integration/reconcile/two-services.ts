@@ -193,7 +193,8 @@ export class TwoServices {
   ): Promise<void> {
     const { keys, itemId } = { keys: this.keys(sale, lane), itemId: sale.items[0]!.itemId };
     const record = (await this.redis.hget(keys.resv, reservationId))!.split('|');
-    const [before, after] = [record[1], change.holds === undefined ? record[1] : change.holds ? '1' : '0'];
+    const before = record[1];
+    const after = change.holds === undefined ? record[1] : change.holds ? '1' : '0';
     record[0] = String(change.version ?? record[0]);
     record[1] = after!;
     const released = Number(before) - Number(after);

@@ -31,8 +31,10 @@ const declaration: Declaration = Object.fromEntries([
 
 /** Every type needs a declaration, except booleans, times, numbers, intervals and ids. So a new type is not overlooked. */
 const catalogueSql = `
-  SELECT n.nspname || '.' || c.relname || '.' || a.attname AS name, t.typcategory NOT IN ('B', 'D', 'N', 'T') AND t.typname NOT IN ('uuid', 'xid8') AS "mayHaveText"
-  FROM pg_attribute a JOIN pg_class c ON c.oid = a.attrelid JOIN pg_namespace n ON n.oid = c.relnamespace JOIN pg_type t ON t.oid = a.atttypid
+  SELECT n.nspname || '.' || c.relname || '.' || a.attname AS name, t.typcategory NOT IN ('B', 'D', 'N', 'T')
+    AND t.typname NOT IN ('uuid', 'xid8') AS "mayHaveText"
+  FROM pg_attribute a JOIN pg_class c ON c.oid = a.attrelid JOIN pg_namespace n ON n.oid = c.relnamespace
+  JOIN pg_type t ON t.oid = a.atttypid
   WHERE c.relkind IN ('r', 'p', 'm') AND a.attnum > 0 AND NOT a.attisdropped AND n.nspname !~ '^(pg_|information_schema$)' ORDER BY 1`;
 
 let server: Awaited<ReturnType<typeof createDatabase>>;

@@ -41,8 +41,10 @@ const services = {
     rows: {
       sale_news: `INSERT INTO sale_news (sale_id, version, state) VALUES ($1, 1, 'ENDED')`,
       sale_recipient: `INSERT INTO sale_recipient (sale_id, version, asked) VALUES ($1, 1, 'address')`,
-      sold_order: `WITH m AS (INSERT INTO merchant (merchant_id) VALUES ('of ' || $1) RETURNING merchant_no), s AS (INSERT INTO sold_sale (sale_id, merchant_no) SELECT $1, merchant_no FROM m)
-        INSERT INTO sold_order (rid, sale_id, merchant_no, version, paid_at, state, items) SELECT $1 || '.x', $1, merchant_no, 2, now(), 'PAID', '[]' FROM m`,
+      sold_order: `WITH m AS (INSERT INTO merchant (merchant_id) VALUES ('of ' || $1) RETURNING merchant_no),
+          s AS (INSERT INTO sold_sale (sale_id, merchant_no) SELECT $1, merchant_no FROM m)
+        INSERT INTO sold_order (rid, sale_id, merchant_no, version, paid_at, state, items)
+        SELECT $1 || '.x', $1, merchant_no, 2, now(), 'PAID', '[]' FROM m`,
       sold_sale:
         'INSERT INTO sold_sale (sale_id, merchant_no) SELECT $1, merchant_no FROM merchant LIMIT 1 ON CONFLICT DO NOTHING',
     } as Record<string, string>,
@@ -53,7 +55,8 @@ const services = {
     rows: {
       digest: `INSERT INTO digest (sale_id, occasion) VALUES ($1, 'end')`,
       digest_sale: `INSERT INTO digest_sale (sale_id, version, state) VALUES ($1, 1, 'ENDED')`,
-      raffle_mail: `INSERT INTO raffle_mail (sale_id, account_id, kind, entries, claimed_until) VALUES ($1, 'ann', 'raffle-over', 1, now())`,
+      raffle_mail: `INSERT INTO raffle_mail (sale_id, account_id, kind, entries, claimed_until)
+        VALUES ($1, 'ann', 'raffle-over', 1, now())`,
       reminder: `INSERT INTO reminder (sale_id, account_id, token) VALUES ($1, 'ann', gen_random_uuid())`,
     } as Record<string, string>,
   },
@@ -76,7 +79,8 @@ describe.each(Object.entries(services))('a purged sale in %s', (_, { options, fo
 
   it('has no rows left in any table, and other sales keep their rows', async () => {
     const tables = await database.query<{ name: string }>(
-      `SELECT table_name AS name FROM information_schema.columns WHERE table_schema = current_schema() AND column_name = 'sale_id' ORDER BY 1`,
+      `SELECT table_name AS name FROM information_schema.columns WHERE table_schema = current_schema()
+         AND column_name = 'sale_id' ORDER BY 1`,
     );
     // The words of a title leave the search two days after the sale's end, long before a purge.
     expect(tables.map(({ name }) => name).filter((name) => name !== 'sale_words')).toEqual(Object.keys(rows));

@@ -24,8 +24,11 @@ afterAll(async () => {
   await server?.drop();
 });
 
-const promotedSale = `INSERT INTO sale (id, merchant_id, state, version, title, mode, opens_at, closes_at, payment_window_seconds, late_payment, limits, challenge,
-  items, rid_secret, edited_by, created_at, updated_at) VALUES ($1, 'm', 'ENDED', 1, 't', 'race', $2::timestamptz - interval '1 hour', $2, 60, 'refund', '{}', 'none', '[]', '', 'm', $2, $2)`;
+const promotedSale = `INSERT INTO sale (id, merchant_id, state, version, title, mode, opens_at, closes_at,
+    payment_window_seconds, late_payment, limits, challenge,
+  items, rid_secret, edited_by, created_at, updated_at)
+  VALUES ($1, 'm', 'ENDED', 1, 't', 'race', $2::timestamptz - interval '1 hour', $2, 60, 'refund', '{}', 'none', '[]',
+    '', 'm', $2, $2)`;
 
 const orderExport = `INSERT INTO order_export (export_id, account_id, format, filters, covers_until, state, orders_expected, updated_at)
   VALUES ($1, 'm', 'csv', '{}', $2, 'DONE', 0, $2)`;
@@ -35,15 +38,18 @@ const samples: Record<string, readonly [name: string, ...statements: string[]]> 
   inbox: ['message_id', `INSERT INTO inbox (consumer, message_id, received_at) VALUES ('c', $1, $2)`],
   idempotency_key: [
     'key',
-    `INSERT INTO idempotency_key (account_id, route, subject, key, fingerprint, status, body, created_at) VALUES ('a', 'cancel-order', 'Sale1.x', $1, 'f', 200, '{}', $2)`,
+    `INSERT INTO idempotency_key (account_id, route, subject, key, fingerprint, status, body, created_at)
+     VALUES ('a', 'cancel-order', 'Sale1.x', $1, 'f', 200, '{}', $2)`,
   ],
   dead_letter: [
     'id',
-    `INSERT INTO dead_letter (id, queue, name, message_id, body, reason, first_error, last_error, attempts, state, occurred_at, updated_at) VALUES ($1, 'q', 'n', $1, '', 'r', 'e', 'e', 1, 'discarded', $2, $2)`,
+    `INSERT INTO dead_letter (id, queue, name, message_id, body, reason, first_error, last_error, attempts, state,
+       occurred_at, updated_at) VALUES ($1, 'q', 'n', $1, '', 'r', 'e', 'e', 1, 'discarded', $2, $2)`,
   ],
   letter_run: [
     'run_id',
-    `INSERT INTO letter_run (run_id, action, queue, cause, account_id, letters, state, updated_at) VALUES ($1, 'replay', 'q', 'c', 'o', 1, 'DONE', $2)`,
+    `INSERT INTO letter_run (run_id, action, queue, cause, account_id, letters, state, updated_at)
+     VALUES ($1, 'replay', 'q', 'c', 'o', 1, 'DONE', $2)`,
   ],
   purged_payment: [
     'payment_id',
@@ -58,7 +64,8 @@ const samples: Record<string, readonly [name: string, ...statements: string[]]> 
   refusal_report: ['report_id', 'INSERT INTO refusal_report (report_id, at) VALUES ($1, $2)'],
   block_list: [
     'account_id',
-    `INSERT INTO block_list (account_id, version, blocked, until, actor, blocked_at) VALUES ($1, (SELECT coalesce(max(version), 0) + 1 FROM block_list), true, $2, 'o', $2)`,
+    `INSERT INTO block_list (account_id, version, blocked, until, actor, blocked_at)
+     VALUES ($1, (SELECT coalesce(max(version), 0) + 1 FROM block_list), true, $2, 'o', $2)`,
   ],
   ended_login: [
     'person_hash',
@@ -82,13 +89,15 @@ const samples: Record<string, readonly [name: string, ...statements: string[]]> 
   webhook_failure: [
     'answer',
     `INSERT INTO merchant (merchant_id) VALUES ('w') ON CONFLICT DO NOTHING`,
-    `INSERT INTO webhook (merchant_no, name, url, key_id, sealed, saved_by, position) SELECT merchant_no, 'w', '', 'k', '', '', 0 FROM merchant ON CONFLICT DO NOTHING`,
+    `INSERT INTO webhook (merchant_no, name, url, key_id, sealed, saved_by, position)
+     SELECT merchant_no, 'w', '', 'k', '', '', 0 FROM merchant ON CONFLICT DO NOTHING`,
     `INSERT INTO webhook_failure (merchant_no, name, number, state, next_attempt_at, answer, failed_at)
      SELECT merchant_no, 'w', (SELECT count(*) FROM webhook_failure), 'SKIPPED', $2, $1, $2 FROM merchant`,
   ],
   buyer_message: [
     'rid',
-    `INSERT INTO buyer_message (rid, kind, account_id, version, state, claimed_until, created_at) VALUES ($1, 'paid', 'a', 1, 'delivered', $2, $2)`,
+    `INSERT INTO buyer_message (rid, kind, account_id, version, state, claimed_until, created_at)
+     VALUES ($1, 'paid', 'a', 1, 'delivered', $2, $2)`,
   ],
   test_mail: ['sender', `INSERT INTO test_mail (sender, address_hash, created_at) VALUES ($1, 'h', $2)`],
   login_code: [
@@ -129,7 +138,8 @@ describe.each(retention.map((rule) => [`${rule.schema}.${rule.table}`, rule] as 
           [row, at].filter((_value, index) => statement.includes(`$${index + 1}`)),
         );
     };
-    const [old, young] = [`${rule.table} ${rule.old}-old`, `${rule.table} ${rule.old}-young`];
+    const old = `${rule.table} ${rule.old}-old`;
+    const young = `${rule.table} ${rule.old}-young`;
     await add(old, rule.keepMinutes + 5);
     await add(young, rule.keepMinutes - 5);
     await deleteOldRows(database);
@@ -144,11 +154,13 @@ describe.each(retention.map((rule) => [`${rule.schema}.${rule.table}`, rule] as 
 it('keeps the responses of idempotency keys until their sale is archived', async () => {
   const database = databases.get('orders')!;
   await database.query(
-    `INSERT INTO sale (sale_id, version, state, title, merchant_id, opens_at_ms, closes_at_ms, payment_window_ms, late_payment, currency, rid_secret, lanes)
+    `INSERT INTO sale (sale_id, version, state, title, merchant_id, opens_at_ms, closes_at_ms, payment_window_ms,
+       late_payment, currency, rid_secret, lanes)
      VALUES ('Live', 1, 'ARMED', 't', 'm', 1, 2, 1, 'refund', 'GBP', '', 1)`,
   );
   await database.query(
-    `INSERT INTO idempotency_key (account_id, route, subject, key, fingerprint, status, body, created_at) VALUES ('a', 'cancel-order', 'Live.x', 'k', 'f', 200, '{}', '2020-01-01')`,
+    `INSERT INTO idempotency_key (account_id, route, subject, key, fingerprint, status, body, created_at)
+     VALUES ('a', 'cancel-order', 'Live.x', 'k', 'f', 200, '{}', '2020-01-01')`,
   );
   const left = async () => {
     await deleteOldRows(database);

@@ -57,7 +57,8 @@ describe('the player of scenarios, against a platform in memory', () => {
     const gatewayUrl = await platform.start();
     const lines: string[] = [];
     const own = mkdtempSync(path.join(folder, 'play-'));
-    const [reportFile, historyFile] = [path.join(own, 'report.json'), path.join(own, 'history.ndjson')];
+    const reportFile = path.join(own, 'report.json');
+    const historyFile = path.join(own, 'history.ndjson');
     const server = { url: '', pid: null };
     try {
       const { verdict } = await play(smallScenario(trouble), {

@@ -83,7 +83,10 @@ class FakePlatform {
 function play({ capacityAt, comes, begins = firstPace(0), seconds }: Crowd): Second[] {
   const platform = new FakePlatform();
   const played: Second[] = [];
-  let [pace, counter, called, came] = [begins, newCounter(0, begins.pace), 0, 0];
+  let pace = begins;
+  let counter = newCounter(0, begins.pace);
+  let called = 0;
+  let came = 0;
   for (let ms = tickMs; ms <= seconds * 1_000; ms += tickMs) {
     platform.run(ms, capacityAt(ms / 1_000));
     if (ms % stepMs === 0) {

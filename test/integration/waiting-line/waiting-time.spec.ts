@@ -69,12 +69,15 @@ function play({ drawn, late, comes, paceAt }: Crowd): Map<number, number> {
   const arrivals: number[] = [];
   const reported: { second: number; number: number; waitMs: number }[] = [];
   let counter = newCounter(opensAtMs - stepMs, paceAt(0));
-  let [last, came, waiting] = [drawn, 0, 0];
+  let last = drawn;
+  let came = 0;
+  let waiting = 0;
   for (let ms = 0; calledAtMs.length <= drawn + late.count; ms += stepMs) {
     while (last < drawn + late.count && joinsAtMs[last - drawn]! <= ms) last++;
     const pace = paceAt(ms / 1_000);
     const served = Math.min(waiting, (pace * stepMs) / 1_000);
-    [waiting, came] = [waiting - served, came + served];
+    waiting = waiting - served;
+    came = came + served;
     counter = moveCounter(counter, {
       nowMs: opensAtMs + ms,
       opensAtMs,

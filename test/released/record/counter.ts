@@ -5,8 +5,12 @@ import { never, skuOf, type Ordered, type Scene } from './scene.js';
 export const patience = { timeoutMs: 60_000 };
 export const gbp = (amount: number) => ({ amount, currency: 'GBP' });
 export const address = {
-  ...{ name: 'Erika Beispiel', mail: 'erika@shop.example', lines: ['Musterweg 1'] },
-  ...{ postalCode: '10115', city: 'Berlin', country: 'DE' },
+  name: 'Erika Beispiel',
+  mail: 'erika@shop.example',
+  lines: ['Musterweg 1'],
+  postalCode: '10115',
+  city: 'Berlin',
+  country: 'DE',
 };
 
 /** Units of an order: a quantity for each item of the sale, in their sequence. */

@@ -70,7 +70,8 @@ export async function mailSeed(scene: Scene): Promise<void> {
   }
   // A provider that has not closed a replaced payment yet.
   await sql.query(
-    `INSERT INTO orders.replaced_payment (payment_id, next_attempt_at) SELECT payment_id, $1 FROM orders.payment WHERE state = 'DECLINED' LIMIT 1`,
+    `INSERT INTO orders.replaced_payment (payment_id, next_attempt_at) SELECT payment_id, $1 FROM orders.payment
+     WHERE state = 'DECLINED' LIMIT 1`,
     [never],
   );
 }

@@ -40,7 +40,8 @@ export async function shopMoneySeeds(scene: Scene): Promise<void> {
 
 /** Creates orders of sales partners in every state, and a partner that was removed. */
 export async function partnerSeeds(scene: Scene): Promise<void> {
-  const [skuId, slowSkuId] = ['partner-voucher', 'waiting-partner-voucher'];
+  const skuId = 'partner-voucher';
+  const slowSkuId = 'waiting-partner-voucher';
   await Counter.open(scene, 'partners', [{ skuId, kind: 'voucher', quota: 10 }]);
   // For the orders that are under way, so that the audit of the first sale has a verdict.
   await Counter.open(scene, 'waiting-partner', [{ skuId: slowSkuId, kind: 'voucher', quota: 3 }]);

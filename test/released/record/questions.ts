@@ -41,7 +41,9 @@ export async function questions(
       staff('operator', `/sales/${id}/withdrawal`),
     ),
     ...(await column(`SELECT sale_id || '/items/' || item_id AS value FROM orders.code_pool`)).map((item) => ({
-      ...{ path: `/v1/admin/sales/${item}/code-pool`, accountId: 'm-test', role: 'merchant' },
+      path: `/v1/admin/sales/${item}/code-pool`,
+      accountId: 'm-test',
+      role: 'merchant',
     })),
     ...(
       await column(
@@ -65,7 +67,9 @@ export async function questions(
     ...(await namedQuestions(column, names)),
     ...orders.flatMap(({ id, accountId }) =>
       [`/v1/reservations/${id}`, `/v1/reservations/${id}/explain`, `/v1/orders/${id}`].map((path) => ({
-        ...{ path, accountId, role: 'buyer' },
+        path,
+        accountId,
+        role: 'buyer',
       })),
     ),
     ...[...new Set(orders.map(({ accountId }) => accountId))].flatMap((accountId) =>

@@ -24,7 +24,10 @@ export async function settingSeeds(scene: Scene): Promise<void> {
 
   const save = (name: string, to: 'accepts' | 'away', hears: string[]) =>
     scene.act('operator', 'PUT', `/channels/${name}`, {
-      ...{ kind: 'webhook', url: scene.listener.url(to), secret: 'of-the-tests', hears },
+      kind: 'webhook',
+      url: scene.listener.url(to),
+      secret: 'of-the-tests',
+      hears,
     });
   await save('on-call', 'accepts', ['alerts', 'digests']);
   await scene.act('operator', 'POST', '/channels/on-call/test');
@@ -54,8 +57,11 @@ export async function settlementSeeds(scene: Scene): Promise<void> {
     method: 'POST',
     headers: { authorization: `Bearer ${scene.sandboxKey}`, 'content-type': 'application/json' },
     body: JSON.stringify({
-      ...{ paymentId: 'of-another-shop', orderId: 'another.order', amount: { amount: 100, currency: 'GBP' } },
-      ...{ callbackUrl: `${api.run.gatewayUrl}/v1/payments/callbacks/sandbox`, expiresAt: never },
+      paymentId: 'of-another-shop',
+      orderId: 'another.order',
+      amount: { amount: 100, currency: 'GBP' },
+      callbackUrl: `${api.run.gatewayUrl}/v1/payments/callbacks/sandbox`,
+      expiresAt: never,
     }),
   });
   const { redirectUrl } = (await payment.json()) as { redirectUrl: string };
@@ -75,7 +81,8 @@ export async function outsideSeeds({ sql }: Scene): Promise<void> {
   await sql.query(`
     INSERT INTO orders.stripe_session (payment_id, order_id, session_id) VALUES ('pay-by-card', 'card.order', 'cs_test_1');
     INSERT INTO orders.warehouse_block (operation_id, kind, sku_id, units, state, granted, done_at, next_attempt_at) VALUES
-      ('take-1', 'take', 'stored', 100, 'DONE', 90, now(), now()), ('put-back-1', 'put-back', 'stored', 10, 'WAITING', NULL, NULL, '${never}')`);
+      ('take-1', 'take', 'stored', 100, 'DONE', 90, now(), now()),
+        ('put-back-1', 'put-back', 'stored', 10, 'WAITING', NULL, NULL, '${never}')`);
 }
 
 /** Creates runs for groups of dead letters: done, stopped, and waiting. */

@@ -8,7 +8,8 @@ export async function waitForProvider(scene: Scene): Promise<void> {
   const id = await scene.sale('The provider is away', [{}]);
   const withdrawn = await scene.sale('Withdrawn, not refunded', [{}]);
   const paid = await scene.buy(withdrawn, 'rita');
-  const [starting, closing] = [await scene.order(id, 'stan'), await scene.order(id, 'carl')];
+  const starting = await scene.order(id, 'stan');
+  const closing = await scene.order(id, 'carl');
   expectStatus(201, await closing.buyer.startPayment(closing.id));
   await scene.sandbox.misbehave({ down: 'refuses' });
   expectStatus(503, await starting.buyer.startPayment(starting.id));
@@ -62,7 +63,8 @@ export async function interrupt(scene: Scene, stop: () => Promise<void>): Promis
     orderId: id,
   });
   return {
-    ...{ saleId, itemId: `${saleId}-1` },
+    saleId,
+    itemId: `${saleId}-1`,
     payment: { ...known(open), redirectUrl },
     notice: known(detected),
     reservation: known(unrecorded),

@@ -25,7 +25,10 @@ export async function startBrowser(hosts: Readonly<Record<string, string>> = {})
   });
 }
 
-/** What axe finds wrong on a page. It needs a quarter of its usual time, because it lists only faults, and opens no other page for its work. */
+/**
+ * What axe finds wrong on a page. It needs a quarter of its usual time, because it lists only faults, and opens no
+ * other page for its work.
+ */
 export async function accessibilityErrors(page: Page): Promise<string[]> {
   const axe = new AxeBuilder({ page }).options({ resultTypes: ['violations'] }).setLegacyMode();
   const { violations } = await axe.analyze();

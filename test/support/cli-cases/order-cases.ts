@@ -40,7 +40,8 @@ export const orderCases = (
   'orders ship': async () => {
     const { dir, ended } = stage();
     const id = await listed(stage());
-    const [file, number] = [path.join(dir, 'courier.csv'), `JD${randomInt(1e12)}`];
+    const file = path.join(dir, 'courier.csv');
+    const number = `JD${randomInt(1e12)}`;
     writeFileSync(file, `order,tracking number\n${id},${number}\nno-such-order,1\n`);
     expect((await ended(1, `orders ship --file ${file} --carrier DHL`)).out).toMatch(
       /^line 3: .+\n1 shipped, 0 unchanged, 1 refused$/m,
@@ -123,7 +124,8 @@ export const orderCases = (
     expect((await ended(0, `orders show ${id}`)).out).toMatch(/^refund +2\.50 GBP, \d/m);
 
     // All records agree about the refund: audit, export, and the provider's statement.
-    const [saleId, records] = [id.split('.')[0]!, path.join(dir, 'refunded')];
+    const saleId = id.split('.')[0]!;
+    const records = path.join(dir, 'refunded');
     const patiently = { timeoutMs: 60_000 };
     await eventually(async () => expect(await api.audit(saleId)).toMatchObject({ verdict: 'clean' }), patiently);
     await ended(0, `sale export ${saleId} --out ${records}`);

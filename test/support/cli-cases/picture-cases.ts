@@ -11,7 +11,8 @@ export function pictureCases(
   stage: () => Pick<RecordsStage, 'api' | 'dir' | 'ended'>,
 ): Record<string, () => Promise<void>> {
   const merchantId = `shop-${randomUUID()}`;
-  const [large, small] = [newJpeg(pictureBytesMax), newJpeg()];
+  const large = newJpeg(pictureBytesMax);
+  const small = newJpeg();
   const ended = (exit: number, args: string) =>
     stage().ended(exit, args, { env: { FLOODGATE_TOKEN: stage().api.as(merchantId, 'merchant') } });
   const listed = async () => (await ended(0, 'pictures list')).out;

@@ -21,7 +21,8 @@ export function raffleCases(
 
   return {
     'raffle show': async () => {
-      const [{ api, ended }, id] = [stage(), await raffle()];
+      const { api, ended } = stage();
+      const id = await raffle();
       await eventually(async () => expect(await out(`raffle show ${id}`)).toMatch(/^entries +2$/m));
       // Without a beacon, the raffle is drawn at its closing, which a slow run has passed by now.
       const shown = await out(`raffle show ${id}`);
@@ -33,7 +34,8 @@ export function raffleCases(
       expect((await ended(1, `raffle show ${race.id}`)).err).toContain('NOT_FOUND');
     },
     'raffle draw': async () => {
-      const [{ ended }, id] = [stage(), await raffle()];
+      const { ended } = stage();
+      const id = await raffle();
       const draw = `raffle draw ${id} --reason away`;
       expect((await ended(2, draw)).err).toContain('nobody can prove that the draw was fair');
       await ended(2, `raffle draw ${id} --yes`);
@@ -54,7 +56,8 @@ export function raffleCases(
       });
     },
     'raffle check': async () => {
-      const [{ ended }, id] = [stage(), await raffle()];
+      const { ended } = stage();
+      const id = await raffle();
       const check = `raffle check ${id}`;
       const unproven = /^the raffle is consistent, but not proven: no beacon[^;]*; no authority[^;]*$/m;
       await eventually(async () => expect(await out(check)).toMatch(unproven), { timeoutMs: 2 * entriesOpenMs });

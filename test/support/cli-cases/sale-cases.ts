@@ -90,7 +90,8 @@ export const saleCases = (stage: () => SaleStage): Record<string, () => Promise<
   'activity group': async () => {
     const { api, ended } = stage();
     const asMerchant = { env: { FLOODGATE_TOKEN: api.as('m-test', 'merchant') } };
-    const [first, second] = [await draft(api), await draft(api)];
+    const first = await draft(api);
+    const second = await draft(api);
     const { out } = await ended(0, `activity group ${first} ${second} --title Both`, asMerchant);
     for (const id of [first, second]) expect(out).toMatch(new RegExp(`^${id} +DRAFT `, 'm'));
     expect((await ended(1, `activity group ${first} ${second}`, asMerchant)).err).toContain('/saleIds/1');
@@ -132,7 +133,8 @@ export const saleCases = (stage: () => SaleStage): Record<string, () => Promise<
   'sale waves': async () => {
     const { api, ended } = stage();
     const asMerchant = { env: { FLOODGATE_TOKEN: api.as('m-test', 'merchant') } };
-    const [opensAt, later] = ['2090-01-01T10:00:00.000Z', '2090-01-01T12:00:00.000Z'];
+    const opensAt = '2090-01-01T10:00:00.000Z';
+    const later = '2090-01-01T12:00:00.000Z';
     const input = api.saleInput([{ skuId: 'cup', quota: 5 }], { opensAt, closesAt: '2090-01-02T00:00:00.000Z' });
     const { id } = expectStatus(201, await api.admin('merchant', 'POST', '/sales', input));
     const { out } = await ended(0, `sale waves ${id} cup ${opensAt}=40,2090-01-01T13:00:00+01:00=60`, asMerchant);
@@ -201,7 +203,10 @@ export const saleCases = (stage: () => SaleStage): Record<string, () => Promise<
     const skuId = `Tür/80%-${randomUUID()}`;
     expect((await ended(1, `inventory show ${skuId}`)).err).toContain('NOT_FOUND');
     expect((await ended(0, `inventory set ${skuId} 7 --merchant m-test --json`)).json()).toMatchObject({
-      ...{ skuId, merchantId: 'm-test', onShelf: 7, free: 7 },
+      skuId,
+      merchantId: 'm-test',
+      onShelf: 7,
+      free: 7,
     });
     await ended(2, `inventory set ${skuId} many`);
   },

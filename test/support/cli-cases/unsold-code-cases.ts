@@ -24,7 +24,8 @@ export function unsoldCodeCases(
 
   return {
     'codes move': async () => {
-      const [from, to] = [await draft('moved-1', 'moved-2'), await draft()];
+      const from = await draft('moved-1', 'moved-2');
+      const to = await draft();
       expect((await ended(0, `codes move ${from} ${to}`)).out).toMatch(/^2 codes are moved to /);
       expect((await ended(0, `codes move ${to} ${from} --json`)).json()).toEqual({ moved: 2 });
       expect((await ended(1, `codes move ${from} ${from}`)).err).toContain('has these codes already');

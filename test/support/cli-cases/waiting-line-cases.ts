@@ -25,10 +25,16 @@ export function waitingLineCases(stage: () => WaitingLineStage): Record<string, 
       await stage().ended(1, 'line list', { roles: ['auditor'] });
     },
     'line show': async () => {
-      const [{ ended }, id] = [stage(), await saleWithLine()];
+      const { ended } = stage();
+      const id = await saleWithLine();
       await eventually(async () => expect((await ended(0, `line show ${id}`)).out).toMatch(/^waiting +1$/m));
       expect((await ended(0, `line show ${id} --json`)).json()).toMatchObject({
-        ...{ saleId: id, state: 'joining', joined: 1, stillSince: null, calling: true, draw: null },
+        saleId: id,
+        state: 'joining',
+        joined: 1,
+        stillSince: null,
+        calling: true,
+        draw: null,
       });
       const two = { apart: true, until: (out: string) => out.split('\n').length > 2 };
       expect((await ended(130, `line show ${id} --watch 1`, two)).out).toMatch(

@@ -3,7 +3,8 @@ import { Client } from 'pg';
 /** `$1`: sales to leave out, `$2`: their SKUs. Webhooks of providers are left out too, because invalid ones are stored as well. */
 const records = `
   SELECT 'order' AS of, sale_id || rid AS id, state || version AS is FROM orders.orders WHERE sale_id <> ALL ($1)
-  UNION ALL SELECT 'stock', sale_id || item_id, concat_ws('/', allotment, held, sold, burned) FROM orders.lane_item WHERE sale_id <> ALL ($1)
+  UNION ALL SELECT 'stock', sale_id || item_id, concat_ws('/', allotment, held, sold, burned) FROM orders.lane_item
+  WHERE sale_id <> ALL ($1)
   UNION ALL SELECT 'ledger', operation_id || item_id, entry FROM orders.ledger WHERE sale_id <> ALL ($1)
   UNION ALL SELECT 'payment', payment_id, state FROM orders.payment WHERE sale_id <> ALL ($1)
   UNION ALL SELECT 'refund', payment_id, amount::text FROM orders.refund WHERE sale_id <> ALL ($1)

@@ -51,7 +51,8 @@ export function packagesFolder(root) {
 /** Returns Jest's `moduleNameMapper` for the bundled packages. Creates the bundles if they are missing. */
 export function bundledPackages(root) {
   const folder = packagesFolder(root);
-  // In a process of its own, because bundling imports every package. One of them changes `Socket.prototype`, and tests may run in this process.
+  // In a process of its own, because bundling imports every package. One of them changes `Socket.prototype`, and tests
+  // may run in this process.
   if (!existsSync(folder))
     execFileSync(process.execPath, [import.meta.filename, folder], { cwd: root, stdio: 'inherit' });
   return Object.fromEntries(packages.map((name) => [`^${name}$`, path.join(folder, fileOf(name))]));

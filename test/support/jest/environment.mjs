@@ -6,8 +6,8 @@ const end = 2;
 let isPrepared = false;
 
 /**
- * Logs the CPU time of each test file, and ends workers at once. Otherwise Node first frees the modules of all test files. That takes more than the 0.5 s after which Jest warns
- * about open handles, although there are none.
+ * Logs the CPU time of each test file, and ends workers at once. Otherwise Node first frees the modules of all test
+ * files. That takes more than the 0.5 s after which Jest warns about open handles, although there are none.
  */
 export default class extends TestEnvironment {
   constructor(...args) {

@@ -1,5 +1,6 @@
-// Jest loads and links every module anew for every test file, which costs more CPU than most tests. Here a worker loads the bundled packages
-// once. All its test files run in one vm context (shared-environment.mjs), so that the packages and the tests have the same `Error`.
+// Jest loads and links every module anew for every test file, which costs more CPU than most tests. Here a worker loads
+// the bundled packages once. All its test files run in one vm context (shared-environment.mjs), so that the packages
+// and the tests have the same `Error`.
 import { readFileSync, realpathSync } from 'node:fs';
 import { createRequire, isBuiltin } from 'node:module';
 import path from 'node:path';

@@ -160,7 +160,8 @@ export const adminOperations: Record<string, AdminOperation> = {
   moveCodes: {
     role: 'merchant',
     act: async ({ api }) => {
-      const [from, to] = [await voucherDraft(api, 'unsold-1'), await voucherDraft(api, 'unsold-2')];
+      const from = await voucherDraft(api, 'unsold-1');
+      const to = await voucherDraft(api, 'unsold-2');
       const body = { to: { saleId: to, itemId: `${to}-1` } };
       expectStatus(200, await api.admin('merchant', 'POST', `/sales/${from}/items/${from}-1/codes/move`, body));
       return `${from}-1`;

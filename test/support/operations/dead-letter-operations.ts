@@ -65,7 +65,8 @@ export async function addDeadLetter(
 ): Promise<{ id: string; queue: string; error: string }> {
   const id = `dl-${randomUUID()}`;
   await sql.query(
-    `INSERT INTO orders.dead_letter (id, queue, name, message_id, body, headers, reason, first_error, last_error, attempts, occurred_at, reservation_ids, close_at)
+    `INSERT INTO orders.dead_letter (id, queue, name, message_id, body, headers, reason, first_error, last_error,
+       attempts, occurred_at, reservation_ids, close_at)
      VALUES ($1, $2, 'order.paid', $1, '{}', '{}', 'test', 'test', $3, 1, now(), '{}', now() + interval '30 minutes')`,
     [id, queue, error],
   );

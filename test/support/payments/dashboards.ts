@@ -36,7 +36,10 @@ export class Dashboards {
     return statements.flat().filter(({ state }) => state === 'captured' || state === 'refunded');
   }
 
-  /** Refunds `amount`, or what is left if that is less. The platform learns of it only by the provider's webhook. False: nothing is left. */
+  /**
+   * Refunds `amount`, or what is left if that is less. The platform learns of it only by the provider's webhook. False:
+   * nothing is left.
+   */
   refund(provider: ProviderName, reference: string, amount: number): Promise<boolean> {
     const dashboard =
       provider === 'stripe' ? this.stripe : provider === 'sandbox-2' ? this.secondSandbox! : this.sandbox;

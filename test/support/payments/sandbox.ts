@@ -21,7 +21,10 @@ export class Sandbox {
     await this.call('PUT', '/v1/misbehaviour', settings);
   }
 
-  /** Returns every payment of a sale, also those at the wallets. Throws if the connection breaks, which a misbehaviour of the provider can cause. */
+  /**
+   * Returns every payment of a sale, also those at the wallets. Throws if the connection breaks, which a misbehaviour
+   * of the provider can cause.
+   */
   async statement(saleId: string): Promise<StatementPayment[]> {
     const found: StatementPayment[] = [];
     for (let cursor: string | null = null; ;) {

@@ -78,7 +78,10 @@ export class TroubledMoney {
     this.checkouts = new Checkouts(this.api, new Chance(troubles.seed), troubles.stripe);
   }
 
-  /** Makes both sandbox providers of the platform misbehave, and so the wallets that the first one fakes. The caller must stop the platform. */
+  /**
+   * Makes both sandbox providers of the platform misbehave, and so the wallets that the first one fakes. The caller
+   * must stop the platform.
+   */
   static async on(platform: Platform, troubles: Troubles): Promise<TroubledMoney> {
     const { sandboxPayment, secondSandboxPayment } = platform.run;
     const { sandboxApiKey } = secretsOf(platform);

@@ -23,7 +23,9 @@ export const treeOf = (entries: Row[]): MerkleTree =>
 export const statementOf = ({ saleId, raffle: stated }: Row): string =>
   raffleStatement({
     ...stated,
-    ...{ saleId, entriesCloseAtMs: Date.parse(stated.entriesCloseAt), delaySeconds: stated.roundDelaySeconds },
+    saleId,
+    entriesCloseAtMs: Date.parse(stated.entriesCloseAt),
+    delaySeconds: stated.roundDelaySeconds,
   });
 
 export const raffleOf = ({ certificate }: Export): Row => certificate['raffle'];
@@ -50,7 +52,8 @@ export function serve(made: Export, winnersFor: (item: number) => Row[] = (item)
 export function drawAgain(made: Export): void {
   const { entries } = made;
   entries.sort((a, b) => (a['account'] < b['account'] ? -1 : 1));
-  const [digest, root] = [raffleDigest(listOf(entries)), treeOf(entries).root.toString('hex')];
+  const digest = raffleDigest(listOf(entries));
+  const root = treeOf(entries).root.toString('hex');
   const { seed, beacon } = raffleOf(made);
   const key = drawKey(seed, { digest, beacon });
   Object.assign(raffleOf(made), { entries: entries.length, digest, root, key });

@@ -19,8 +19,11 @@ export class MarkedPerson {
   readonly otherSpelling = `Ann-${this.mark}@Shop.example`;
   readonly merchantId = `m-${randomUUID()}`;
   readonly recipient = {
-    ...{ name: `Ann ${this.mark}`, phone: `+49${this.phone}` },
-    ...{ lines: [`${this.mark} Street 1`], city: 'Dresden', country: 'DE' },
+    name: `Ann ${this.mark}`,
+    phone: `+49${this.phone}`,
+    lines: [`${this.mark} Street 1`],
+    city: 'Dresden',
+    country: 'DE',
   };
   /** Another buyer, whose data must stay. */
   readonly neighbour: Buyer;
@@ -53,7 +56,10 @@ export class MarkedPerson {
   async openSale(): Promise<void> {
     const { api, merchantId, otherSpelling, neighbour } = this;
     const input = api.saleInput([{ perAccount: 6 }, { kind: 'voucher', quota: 1 }, { quota: 1 }], {
-      ...{ merchantId, recipient: 'address', returns: 'list', limits: { perAccount: 9 } },
+      merchantId,
+      recipient: 'address',
+      returns: 'list',
+      limits: { perAccount: 9 },
       audience: { accounts: [otherSpelling, neighbour.accountId] },
     });
     const { id, items } = (this.sale = expectStatus(201, await this.asMerchant('POST', '/sales', input)));
@@ -76,7 +82,8 @@ export class MarkedPerson {
   /** Buys goods and a voucher, and pays at a provider and at the shop. Staff cancel one order, and a wish gets another. */
   async buy(): Promise<void> {
     const { api, mark, orders, sale, neighbour } = this;
-    const [small, capital] = [api.buyer(this.accountId), api.buyer(this.otherSpelling)];
+    const small = api.buyer(this.accountId);
+    const capital = api.buyer(this.otherSpelling);
     orders.shipped = await this.order(small, 0, 2);
     orders.collected = await this.order(capital, 0, 2);
     orders.voucher = await this.order(capital, 1);

@@ -25,7 +25,8 @@ export class SaleFixtures {
       GRANT SELECT ON public.poison TO public;
       CREATE FUNCTION public.refuse_poison() RETURNS trigger LANGUAGE plpgsql AS $$ BEGIN
         IF (SELECT active FROM public.poison) THEN RAISE EXCEPTION 'poisoned account'; END IF; RETURN NEW; END $$;
-      CREATE TRIGGER refuse_poison BEFORE INSERT OR UPDATE ON orders.orders FOR EACH ROW WHEN (NEW.account_id LIKE 'poison%' AND NEW.state = 'PENDING') EXECUTE FUNCTION public.refuse_poison();`);
+      CREATE TRIGGER refuse_poison BEFORE INSERT OR UPDATE ON orders.orders FOR EACH ROW
+        WHEN (NEW.account_id LIKE 'poison%' AND NEW.state = 'PENDING') EXECUTE FUNCTION public.refuse_poison();`);
   }
 
   /** Ends the effect of {@link poison}. */

@@ -29,7 +29,10 @@ const nodeNames = ['broker-0@localhost', 'broker-1@localhost', 'broker-2@localho
 export interface BrokerClusterOptions {
   /** More lines of configuration for a node. */
   readonly settingsOf?: (node: number) => readonly string[];
-  /** The nodes are connected directly. Without it, all their connections lead through this process, so that {@link BrokerCluster.part} can cut them. */
+  /**
+   * The nodes are connected directly. Without it, all their connections lead through this process, so that
+   * {@link BrokerCluster.part} can cut them.
+   */
   readonly direct?: boolean;
 }
 
@@ -54,11 +57,9 @@ export class BrokerCluster {
   ): Promise<BrokerCluster> {
     const config = loadToolsConfig();
     const { rabbitmq, epmd } = await providePrograms(['rabbitmq'], config, stateDir, () => undefined);
-    const [password, cookie, epmdPort] = [
-      randomBytes(16).toString('hex'),
-      randomBytes(16).toString('hex'),
-      await freePort(),
-    ];
+    const password = randomBytes(16).toString('hex');
+    const cookie = randomBytes(16).toString('hex');
+    const epmdPort = await freePort();
     const settings = [
       'cluster_partition_handling = pause_minority',
       'net_ticktime = 5', // Seconds until a silent node counts as down. The default is a minute.
@@ -112,8 +113,8 @@ export class BrokerCluster {
   }
 
   /**
-   * Ends {@link freeze}. If a frozen node of RabbitMQ 3 only continues, it can stay apart from the others: all three then report a partition,
-   * and none of them ends it.
+   * Ends {@link freeze}. If a frozen node of RabbitMQ 3 only continues, it can stay apart from the others: all three
+   * then report a partition, and none of them ends it.
    */
   async restart(node: number): Promise<void> {
     await this.kill(node);

@@ -6,7 +6,9 @@ import net from 'node:net';
  * Message types of Erlang's port mapper (epmd): the question for a node's port; its response, whose third and fourth bytes are the
  * port; and the question for all names, whose response begins with the port of epmd itself.
  */
-const [portPlease, portFollows, namesPlease] = [122, 119, 110];
+const portPlease = 122;
+const portFollows = 119;
+const namesPlease = 110;
 
 /**
  * Connections between RabbitMQ nodes that a test can cut. Each node has its own port mapper. It answers like the real one, but

@@ -267,16 +267,14 @@ export class FakePlatform {
     const terminal = state !== 'ORDERED';
     return {
       version,
-      ...{
-        id: reservationId,
-        items,
-        state,
-        reason,
-        terminal,
-        number,
-        payBy: new Date(payByMs).toISOString(),
-        pollAfterMs: 200,
-      },
+      id: reservationId,
+      items,
+      state,
+      reason,
+      terminal,
+      number,
+      payBy: new Date(payByMs).toISOString(),
+      pollAfterMs: 200,
     };
   }
 

@@ -6,7 +6,8 @@ import { TLSSocket } from 'node:tls';
 
 /** Creates a self-signed certificate for 127.0.0.1. `file` contains it for clients, which must trust it. */
 export function makeCertificate(folder: string): { file: string; key: Buffer; cert: Buffer } {
-  const [keyFile, file] = [path.join(folder, 'key.pem'), path.join(folder, 'ca.pem')];
+  const keyFile = path.join(folder, 'key.pem');
+  const file = path.join(folder, 'ca.pem');
   execFileSync('openssl', [
     ...['req', '-x509', '-newkey', 'ec', '-pkeyopt', 'ec_paramgen_curve:P-256', '-nodes', '-days', '1'],
     ...['-subj', '/CN=test', '-addext', 'subjectAltName=IP:127.0.0.1', '-keyout', keyFile, '-out', file],

@@ -70,7 +70,8 @@ export class WitnessServer extends LocalServer {
 
   /** Whether `openssl ts -verify` accepts a token, in base64, for this text and this authority's root. */
   accepts(token: string, text: string): Promise<boolean> {
-    const [stamp, data] = [this.fileWith(Buffer.from(token, 'base64')), this.fileWith(text)];
+    const stamp = this.fileWith(Buffer.from(token, 'base64'));
+    const data = this.fileWith(text);
     return this.openssl(`ts -verify -token_in -in ${stamp} -data ${data} -CAfile root.pem`).then(
       () => true,
       () => false,

@@ -128,7 +128,8 @@ export class WaitingLineCrowd {
   }
 
   private async run(opensAtMs: number): Promise<void> {
-    let [lookAtMs, newcomerAtMs] = [opensAtMs, opensAtMs];
+    let lookAtMs = opensAtMs;
+    let newcomerAtMs = opensAtMs;
     for (; !this.stopped; await nextPoll()) {
       const nowMs = Date.now();
       for (const buyer of this.agenda.due(nowMs - this.startedMs)) this.begin(this.press(buyer));
@@ -163,12 +164,14 @@ export class WaitingLineCrowd {
 
   private async press(index: number): Promise<void> {
     const { token, entryToken, number } = this.buyers[index]!;
-    const [gateway, sentAtMs] = [this.next(), Date.now()];
+    const gateway = this.next();
+    const sentAtMs = Date.now();
     const body = { entryToken, items: [{ itemId: this.sale.itemId, quantity: 1 }] };
     const response = await gateway
       .call('POST', `/v1/sales/${this.sale.id}/reservations`, { token, key: 'once', body })
       .catch(() => null);
-    const [word, respondedAtMs] = [wordOf(response), Date.now()];
+    const word = wordOf(response);
+    const respondedAtMs = Date.now();
     const reservation = word === 'reserved' ? response!.body.number : null;
     this.presses.push({ number: number!, gateway, sentAtMs, answeredAtMs: respondedAtMs, word, reservation });
     if (word === 'no-answer' || word === 'OUTCOME_UNKNOWN') this.unsure.add(index);

@@ -12,7 +12,8 @@ it('measures with the load generator on one core and the platform on another, th
   const child = spawn(process.execPath, ['-e', 'setInterval(() => undefined, 1000)'], { stdio: 'ignore' });
   try {
     await once(child, 'spawn');
-    const [pid, all] = [child.pid!, coresOf(process.pid)];
+    const pid = child.pid!;
+    const all = coresOf(process.pid);
     const cores = await pinned({ platform: pid }, async () => [coresOf(process.pid), coresOf(pid)]);
     expect(cores).toEqual([[all[0]], [all[1]]]);
     expect([coresOf(process.pid), coresOf(pid)]).toEqual([all, all]);

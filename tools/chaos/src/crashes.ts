@@ -25,12 +25,16 @@ export class Crashes {
     const file = armFileOf(this.folder, service);
     mkdirSync(this.folder, { recursive: true });
     writeFileAtomically(file, `${point}@${nth}`);
-    let [signalled, fromMs] = [0, performance.now() + quietMs];
+    let signalled = 0;
+    let fromMs = performance.now() + quietMs;
     await eventually(
       () => {
         const pid = this.pidOf(service);
         // A starting process has no handler for the signal yet, and would die. It reads the file without one.
-        if (signalled !== 0 && pid !== signalled) [signalled, fromMs] = [0, performance.now() + startsWithinMs];
+        if (signalled !== 0 && pid !== signalled) {
+          signalled = 0;
+          fromMs = performance.now() + startsWithinMs;
+        }
         if (existsSync(file) && performance.now() >= fromMs) signalIfRunning((signalled = pid), 'SIGUSR2');
         if (existsSync(file)) throw new Error(`${service} has not read ${file}`);
       },

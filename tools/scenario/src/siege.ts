@@ -49,7 +49,8 @@ async function holdOne(
   let measured = { requests: 0, ms: 0 };
   const report = await onStage(stage, signal, () =>
     holdSale(stage, scenario, { name, note, startedAtMs }, (scene) => {
-      const [first, sinceMs] = [stage.requests, performance.now()];
+      const first = stage.requests;
+      const sinceMs = performance.now();
       if (expected) bots = new Botnet(scene, crowd, rules, expected);
       return {
         end: async () => {

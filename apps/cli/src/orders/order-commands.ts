@@ -95,7 +95,10 @@ export const orderCommands: readonly Command[] = [
   ...buyerWithdrawalCommands,
 ];
 
-/** The id of the order that has this number. Any other text is an id. Commands that change an order take only ids: a number can be misheard. */
+/**
+ * The id of the order that has this number. Any other text is an id. Commands that change an order take only ids: a
+ * number can be misheard.
+ */
 async function idOf(gateway: Call['gateway'], text: string): Promise<string> {
   if (!/^\d{3}-?\d{3}-?\d{3}$/.test(text)) return text;
   const { items } = await gateway.call('listSoldOrders', { query: { search: text, limit: 100 } });

@@ -5,8 +5,19 @@ const at = '2026-11-11T00:00:00.000Z';
 const round = { chain: 'ab', round: 7, at };
 const beacon = { chain: 'ab', round: 7, randomness: 'cd', signature: 'ef' };
 const empty: Raffle = {
-  ...{ saleId: 's1', state: 'OPEN', entriesCloseAt: at, entries: 0, seedHash: '01', pages: null, items: [] },
-  ...{ closedAt: null, digest: null, round: null, drawnAt: null, seed: null, beacon: null },
+  saleId: 's1',
+  state: 'OPEN',
+  entriesCloseAt: at,
+  entries: 0,
+  seedHash: '01',
+  pages: null,
+  items: [],
+  closedAt: null,
+  digest: null,
+  round: null,
+  drawnAt: null,
+  seed: null,
+  beacon: null,
 };
 
 it.each<[Partial<Raffle>, string]>([

@@ -139,7 +139,8 @@ export function rateOf({
   perSecond,
 }: Pick<ReportView, 'perSecond'>): Pick<Figures, 'sellingSeconds' | 'ordersPerSecond'> {
   const made = perSecond.filter(({ ordered }) => ordered > 0);
-  const [first, last] = [made[0]?.second ?? 0, made.at(-1)?.second ?? -1];
+  const first = made[0]?.second ?? 0;
+  const last = made.at(-1)?.second ?? -1;
   const sellingSeconds = last - first + 1;
   const width = Math.min(rateSeconds, Math.max(1, sellingSeconds));
   const sums = made.map(({ second }) =>

@@ -15,7 +15,8 @@ export interface ChartSeries {
   readonly points: readonly (readonly [x: number, y: number])[];
 }
 
-const [width, height] = [600, 200];
+const width = 600;
+const height = 200;
 
 export const escapeHtml = (text: string): string =>
   text

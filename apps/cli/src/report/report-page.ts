@@ -89,7 +89,8 @@ function resultCards(sale: SaleView, report: ReportView, result: ReportParts['re
   const table = (rows: readonly (readonly (string | number)[])[], head = ''): string =>
     `<div class="scroll"><table>${head}${rows.map((row) => `<tr>${cells('th', row.slice(0, 1))}${cells('td', row.slice(1))}</tr>`).join('')}</table></div>`;
   const advice = adviceLines(sale, result).map((line) => `<p>${escapeHtml(line)}</p>`);
-  const [head, items] = [`<tr>${cells('th', itemHeads(raffle))}</tr>`, itemRows(sale, result, itemsMax, raffle)];
+  const head = `<tr>${cells('th', itemHeads(raffle))}</tr>`;
+  const items = itemRows(sale, result, itemsMax, raffle);
   const later = items.slice(barsMax);
   const rest =
     later.length > 0 ? `<details><summary>The ${later.length} after them</summary>${table(later, head)}</details>` : '';

@@ -20,7 +20,8 @@ beforeAll(() => once(gateway.listen(0, '127.0.0.1'), 'listening'));
 afterAll(() => once(gateway.close(), 'close'));
 
 async function reconcile(setUp: readonly string[], ...options: string[]): Promise<[exit: number, output: string]> {
-  [providers, requested] = [setUp, []];
+  providers = setUp;
+  requested = [];
   let output = '';
   const print = (text: string): void => void (output += text);
   const url = `http://127.0.0.1:${(gateway.address() as AddressInfo).port}`;

@@ -15,8 +15,18 @@ const first = sampleOf(view);
 describe('a sample of a sale', () => {
   it('has the same members with --json as always, because programs read them', () => {
     expect(first).toEqual({
-      ...{ at, saleId: 's1', state: 'OPEN', remaining: 4, quota: 15, soldOutItems: 1, items: 2 },
-      ...{ reserved: 10, ordered: 8, open: 2, paid: 6, released: 2 },
+      at,
+      saleId: 's1',
+      state: 'OPEN',
+      remaining: 4,
+      quota: 15,
+      soldOutItems: 1,
+      items: 2,
+      reserved: 10,
+      ordered: 8,
+      open: 2,
+      paid: 6,
+      released: 2,
     });
   });
 

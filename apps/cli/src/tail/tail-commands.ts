@@ -32,7 +32,8 @@ export const tailCommands: readonly Command[] = [
       return watch(call, { everySeconds: every, ...(count ? { looksMax: count } : {}) }, async () => {
         const live = await gateway.firstEvent('streamLiveSale', { query });
         const raffle = isRaffle(live) ? { raffle: await gateway.call('getRaffle', { path: query }) } : {};
-        const [sample, before] = [{ ...sampleOf(live), ...raffle }, last];
+        const sample = { ...sampleOf(live), ...raffle };
+        const before = last;
         last = sample;
         return {
           value: sample,

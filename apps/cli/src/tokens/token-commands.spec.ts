@@ -16,7 +16,11 @@ async function sign(secrets: string, ...args: string[]): Promise<{ exit: number;
   const write = (part: string): void => void (text += part);
   const exit = await runCli(['token', '--secret-file', file, ...args], {
     config: { url: undefined, token: undefined, tokenFile: undefined, local: null },
-    ...{ columns: null, ask: null, stop: new AbortController().signal, out: write, err: write },
+    columns: null,
+    ask: null,
+    stop: new AbortController().signal,
+    out: write,
+    err: write,
   });
   return { exit, text: text.trim() };
 }

@@ -34,7 +34,8 @@ export const waitingLineCommands: readonly Command[] = [
     ],
     async run(call) {
       const { gateway, options } = call;
-      const [name, everySeconds] = [checkedId(call.args[0]), options.watch];
+      const name = checkedId(call.args[0]);
+      const everySeconds = options.watch;
       if (everySeconds === undefined) {
         const line = await lookAt(gateway, name);
         return { value: line, lines: pairs(rowsOf(line)) };

@@ -49,7 +49,7 @@ export function NewKey({
           name="days"
           options={lifetimesInDays.map((days) => [days, days === 0 ? t.never : t.inDays(days)])}
         />
-        <Submit action={t.create} other={[cancel, onClose]} {...{ isBusy, error }} />
+        <Submit action={t.create} other={[cancel, onClose]} isBusy={isBusy} error={error} />
       </Form>
     </Dialog>
   );

@@ -42,7 +42,14 @@ export function AddAccounts(props: AddProps): JSX.Element {
     if (errorOf() === null && (await addAccounts(entries))) onClose();
   };
   return (
-    <DialogForm title={t.addAccounts} action={t.addAccounts} onSend={send} {...{ isBusy, error, onClose }}>
+    <DialogForm
+      title={t.addAccounts}
+      action={t.addAccounts}
+      onSend={send}
+      isBusy={isBusy}
+      error={error}
+      onClose={onClose}
+    >
       {effect && <p>{effect}</p>}
       <Field label={t.accounts} hint={t.accountsHint} error={wasTried ? errorOf() : null}>
         <textarea name="accounts" spellcheck={false} onInput={({ currentTarget }) => setTyped(currentTarget.value)} />
@@ -75,7 +82,8 @@ function AccountFile({ saleId, effect, onClose }: AddProps): JSX.Element {
         list={entries.length > 0 ? list : { ...list, rows: null }}
         action={() => t.addSomeAccounts(entries.length)}
         onSend={() => void send()}
-        {...{ isBusy, onClose }}
+        isBusy={isBusy}
+        onClose={onClose}
       />
     </Dialog>
   );

@@ -31,7 +31,8 @@ export function AddInvitations({ onGenerated, ...props }: Props): JSX.Element {
   const [form, setForm] = useState({ count: '100', uses: '1', typed: '' });
   const [wasTried, setTried] = useState(false);
   const [isFile, setFile] = useState(false);
-  const [count, uses] = [countIn(form.count, codesMax), countIn(form.uses, usesMax)];
+  const count = countIn(form.count, codesMax);
+  const uses = countIn(form.uses, usesMax);
   // A second attempt sends the same codes, because the first may have stored some.
   const generated = useMemo(() => newCodes(count ?? 0, uses ?? 1), [count, uses]);
   if (isFile) return <CodeFile {...props} />;
@@ -46,12 +47,21 @@ export function AddInvitations({ onGenerated, ...props }: Props): JSX.Element {
     if (source === 'generated') onGenerated(entries);
   };
   const counter = (name: 'count' | 'uses', value: number | null, max: number) => ({
-    ...{ name, value: form[name], error: wasTried && value === null ? t.noNumber(max) : null },
+    name,
+    value: form[name],
+    error: wasTried && value === null ? t.noNumber(max) : null,
     onText: (text: string) => setForm({ ...form, [name]: text }),
   });
   const sources = keysOf(t.sources).map((one) => [one, t.sources[one]] as const);
   return (
-    <DialogForm title={t.addCodes} action={t.actions[source]} onSend={send} {...{ isBusy, error, onClose }}>
+    <DialogForm
+      title={t.addCodes}
+      action={t.actions[source]}
+      onSend={send}
+      isBusy={isBusy}
+      error={error}
+      onClose={onClose}
+    >
       {effect && <p>{effect}</p>}
       <Select label={t.source} name="source" options={sources} value={source} onChoose={setSource} />
       {source === 'generated' ? (
@@ -96,7 +106,8 @@ function CodeFile({ saleId, effect, onClose }: AddProps): JSX.Element {
         list={entries.length > 0 ? list : { ...list, rows: null }}
         action={() => t.addSomeCodes(entries.length, buyers)}
         onSend={() => void send()}
-        {...{ isBusy, onClose }}
+        isBusy={isBusy}
+        onClose={onClose}
       />
     </Dialog>
   );

@@ -58,7 +58,8 @@ export function fileCodes(rows: readonly FieldRow<'code' | 'uses'>[]): MemberRow
   const codes = rows.map(({ values }) => cellText(exactText(values.code ?? '')));
   const column = new ColumnCheck('code');
   column.learn(codes.slice(0, learned));
-  const [entries, refused] = [new Map<string, Invitation>(), new Array<number>()];
+  const entries = new Map<string, Invitation>();
+  const refused = new Array<number>();
   for (const [at, { number, values }] of rows.entries()) {
     const code = codes[at]!;
     const uses = countIn(String(values.uses ?? '').trim() || '1', usesMax);

@@ -66,7 +66,8 @@ export function ConnectionList<Row extends { name: string; merchantId: string }>
       {rows?.map((row) => (
         <Card
           key={`${row.merchantId} ${row.name}`}
-          {...{ row, onSecret }}
+          row={row}
+          onSecret={onSecret}
           isOwn={row.merchantId === me.merchantId}
           onEdit={() => setOpen({ merchantId: row.merchantId, saved: row })}
         />

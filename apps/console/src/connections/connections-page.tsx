@@ -18,12 +18,13 @@ const everyMs = 15_000;
 /** `#/connections` · `#/connections/partners` */
 export default function ConnectionsPage(props: PageProps): JSX.Element {
   const { title } = useConnectionTexts();
-  const [webhooks, partners] = [useWebhookTexts(), usePartnerTexts()];
+  const webhooks = useWebhookTexts();
+  const partners = usePartnerTexts();
   const rows = [
     { path: 'webhooks', title: webhooks.title, about: webhooks.about, show: Webhooks },
     { path: 'partners', title: partners.title, about: partners.about, show: Partners },
   ];
-  return <Sections {...props} {...{ title, rows }} />;
+  return <Sections {...props} title={title} rows={rows} />;
 }
 
 /** An operator who names no merchant sees the failing webhooks of all. */

@@ -18,7 +18,8 @@ async function findAmong(orders: ReturnType<typeof orderOf>[], text: string, loo
 }
 
 it('a number finds only own orders with this number, and leaves the choice among several', async () => {
-  const [own, twin] = [orderOf(idOf('A')), orderOf(idOf('B'))];
+  const own = orderOf(idOf('A'));
+  const twin = orderOf(idOf('B'));
   const others = [orderOf(idOf('C', 'phone1')), orderOf(idOf('D'), { sale: { merchantId: 'bob' } })];
   const number = orderNumber(own.id);
   expect(await findAmong([...others, own], ` #${number} `)).toEqual({ is: 'order', order: own });

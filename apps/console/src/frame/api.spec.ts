@@ -6,7 +6,8 @@ import type { Me } from './page.js';
 const me: Me = { accountId: 'ann', merchantId: 'ann', roles: [], operations: { updateSale: 'own', getSale: 'all' } };
 
 it('a person may call what the gateway lists, and with the scope `own` only for own sales', () => {
-  const [own, other] = [{ merchantId: 'ann' }, { merchantId: 'bob' }];
+  const own = { merchantId: 'ann' };
+  const other = { merchantId: 'bob' };
   expect([may(me, 'updateSale'), may(me, 'updateSale', own), may(me, 'getSale', other)]).toEqual([true, true, true]);
   expect([may(me, 'updateSale', other), may(me, 'pauseSale')]).toEqual([false, false]);
 });

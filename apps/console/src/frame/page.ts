@@ -22,7 +22,10 @@ export interface Area {
   /** The page is for people who may call this operation. */
   needs: OperationName;
   title: Record<Language, string>;
-  /** People who may call this operation begin their work here instead of at the start page. The first such area counts. Not for merchants. */
+  /**
+   * People who may call this operation begin their work here instead of at the start page. The first such area counts.
+   * Not for merchants.
+   */
   startWith?: OperationName;
   load: () => Promise<{ default: (props: PageProps) => JSX.Element }>;
 }

@@ -1,5 +1,6 @@
 /** The size of the drawing, in its own units. */
-export const [width, height] = [600, 160];
+export const width = 600;
+export const height = 160;
 
 /** The next round number, for the top of the scale: 1, 2 or 5 with zeros. */
 export function scaleFor(most: number): number {

@@ -32,7 +32,7 @@ export default function LivePage({ me, place }: PageProps): JSX.Element {
   const t = useLiveTexts();
   const { sales, error, isKnown, retry } = useSales(me);
   const saleId = place.parts[0] ?? sales[0]?.id;
-  if (saleId) return <FollowedSale key={saleId} {...{ saleId, sales, place, me }} />;
+  if (saleId) return <FollowedSale key={saleId} saleId={saleId} sales={sales} place={place} me={me} />;
   return (
     <>
       <ErrorMessage error={error} onRetry={retry} />
@@ -77,7 +77,7 @@ function FollowedSale({ saleId, sales, place, me }: FollowedProps): JSX.Element 
   if (error) return <ErrorMessage error={error} onRetry={() => location.reload()} />;
   if (!sale) return <p role="status">{t.connecting}</p>;
   if (place.query['view'] === 'wall')
-    return <Wall {...{ sale, raffle, ageMs }} onLeave={() => place.go({ view: null })} />;
+    return <Wall sale={sale} raffle={raffle} ageMs={ageMs} onLeave={() => place.go({ view: null })} />;
   const isOperator = mayForAll(me, 'closeSale');
   const listed = sales.find(({ id }) => id === saleId);
   const isBefore = sale.condition.why === 'opening';
@@ -101,10 +101,10 @@ function FollowedSale({ saleId, sales, place, me }: FollowedProps): JSX.Element 
           ))}
         </nav>
       )}
-      <Sentence {...{ sale, raffle, ageMs }} />
+      <Sentence sale={sale} raffle={raffle} ageMs={ageMs} />
       <Cause sale={sale} />
       {isBefore && <Preflight saleId={saleId} />}
-      {!isBefore && <Figures {...{ sale, raffle }} />}
+      {!isBefore && <Figures sale={sale} raffle={raffle} />}
       <div class="live-parts">
         {isRacing && <Curves sale={sale} />}
         {isRacing && <Refusals sale={sale} />}

@@ -62,7 +62,8 @@ export function joined(before: LiveSale | null, event: LiveEvent): LiveSale {
 export function soldOutIn({ left, seen }: Pick<LiveItem, 'left' | 'seen'>, nowMs: number): number | null {
   const first = seen.findLast(({ atMs }) => atMs <= nowMs - speedMs) ?? seen[0];
   if (!first || left === 0) return null;
-  const [sold, passedMs] = [first.left - left, Math.min(nowMs - first.atMs, speedMs)];
+  const sold = first.left - left;
+  const passedMs = Math.min(nowMs - first.atMs, speedMs);
   return sold < 2 || passedMs < speedMinMs ? null : (left / sold) * (passedMs / 1_000);
 }
 

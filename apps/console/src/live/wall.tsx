@@ -36,8 +36,8 @@ export function Wall({ sale, raffle, ageMs, onLeave }: Props): JSX.Element {
         <h1>{sale.title}</h1>
         <Clock sale={sale} />
       </div>
-      <Sentence {...{ sale, raffle, ageMs }} />
-      <Figures {...{ sale, raffle }} />
+      <Sentence sale={sale} raffle={raffle} ageMs={ageMs} />
+      <Figures sale={sale} raffle={raffle} />
       <ul>
         {items.map((item) => (
           <li key={item.id}>

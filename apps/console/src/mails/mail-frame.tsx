@@ -5,7 +5,10 @@ import { useMailTexts } from './mails-texts.js';
 /** Without `allow-scripts`, nothing in a mail can run. The same origin lets this page fill the frame. */
 const sandbox = 'allow-same-origin allow-popups allow-popups-to-escape-sandbox';
 
-/** A mail's HTML in a frame. `srcdoc` would inherit the console's policy, which forbids inline styles, so the gateway serves an empty page. */
+/**
+ * A mail's HTML in a frame. `srcdoc` would inherit the console's policy, which forbids inline styles, so the gateway
+ * serves an empty page.
+ */
 export function MailFrame({
   html,
   language,

@@ -81,7 +81,7 @@ function FilterDialog({ place, onClose }: { place: Place; onClose: () => void })
     onClose();
   };
   const choice = (name: 'saleId' | 'state' | 'delivery', label: string, options: [string, string][]): JSX.Element => (
-    <Select {...{ name, label }} options={[['', t.anything], ...options]} value={filters[name]} />
+    <Select name={name} label={label} options={[['', t.anything], ...options]} value={filters[name]} />
   );
   const titles = (sales?.items ?? []).map(({ id, title }): [string, string] => [id, title]);
   return (
@@ -107,12 +107,15 @@ function changesIn({ text }: Entered, filters: Filters): QueryChange {
   const time = (name: string): string => text(name) && isoOf(text(name));
   const saleId = text('saleId');
   return {
-    ...{ saleId, state: text('state'), delivery: text('delivery') },
+    saleId,
+    state: text('state'),
+    delivery: text('delivery'),
     recipient: text('recipient') ? 'missing' : null,
     // Without a sale, the API looks for missing recipients only among the orders to ship.
     ...(text('recipient') && !saleId && { state: 'PAID', delivery: text('delivery') === 'packed' ? 'packed' : 'open' }),
     itemId: filters.itemId?.startsWith(`${saleId}-`) ? filters.itemId : null,
-    ...{ paidFrom: time('paidFrom'), paidUntil: time('paidUntil') },
+    paidFrom: time('paidFrom'),
+    paidUntil: time('paidUntil'),
   };
 }
 

@@ -19,7 +19,8 @@ export function ShipDialog({ title, withNumber = false, warning, onShip, onClose
   const t = useOrdersTexts();
   const [carrier, setCarrier] = useStoredState('floodgate console carrier', '');
   const ship = ({ text }: Entered): void => {
-    const [by, trackingNumber] = [text('carrier').trim(), text('number').trim()];
+    const by = text('carrier').trim();
+    const trackingNumber = text('number').trim();
     setCarrier(by);
     onShip({ ...(by && { carrier: by }), ...(trackingNumber && { trackingNumber }) });
     onClose();

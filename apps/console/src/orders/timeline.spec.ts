@@ -13,7 +13,11 @@ const order = {
   state: 'RELEASED',
   reason: 'cancelled-by-buyer',
   cause: 'refunded-by-staff',
-  ...{ reservedAt: at(0), createdAt: at(1), payBy: at(10), paidAt: at(3), updatedAt: at(30) },
+  reservedAt: at(0),
+  createdAt: at(1),
+  payBy: at(10),
+  paidAt: at(3),
+  updatedAt: at(30),
   payments: [
     { provider: 'stripe', state: 'DECLINED', createdAt: at(1), updatedAt: at(2) },
     { provider: 'stripe', state: 'CAPTURED', createdAt: at(2), updatedAt: at(3) },

@@ -9,7 +9,10 @@ import { actionsDone } from './use-query.js';
 const patienceMs = 90_000;
 
 export interface Action {
-  /** Calls an operation that changes something. If the login has expired, the login opens beside the page, and then the request is sent again. */
+  /**
+   * Calls an operation that changes something. If the login has expired, the login opens beside the page, and then the
+   * request is sent again.
+   */
   run: <N extends OperationName>(name: N, input: Input<N>) => Promise<Result<Output<N>>>;
   isBusy: boolean;
   /** Why the last request failed. `<Fault>` has the texts. */

@@ -80,7 +80,14 @@ export function Confirm({ title, action, isDangerous, isPrimary, ...dialog }: Co
       {isOpen && (
         <Dialog title={title} onClose={close}>
           <div class="consequence">{dialog.children}</div>
-          <Submit {...{ action, isDangerous, isBusy, error }} other={[t.cancel, close]} onClick={confirm} />
+          <Submit
+            action={action}
+            isDangerous={isDangerous}
+            isBusy={isBusy}
+            error={error}
+            other={[t.cancel, close]}
+            onClick={confirm}
+          />
         </Dialog>
       )}
     </>

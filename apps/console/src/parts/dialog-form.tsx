@@ -22,10 +22,10 @@ interface Props {
 export function DialogForm({ title, action, isBusy, error, onSend, onClose, children }: Props): JSX.Element {
   const { cancel } = usePartsTexts();
   return (
-    <Dialog {...{ title, onClose }}>
+    <Dialog title={title} onClose={onClose}>
       <Form class="dialog-form" noValidate onSend={(form) => isBusy || onSend(form)}>
         {children}
-        <Submit other={[cancel, onClose]} {...{ action, isBusy, error }} />
+        <Submit other={[cancel, onClose]} action={action} isBusy={isBusy} error={error} />
       </Form>
     </Dialog>
   );

@@ -46,7 +46,7 @@ type InputProps = Labels & InputHTMLAttributes & { onText?: (text: string) => vo
 /** An `input` with its label. */
 export function Input({ label, hint, error, onText, ...attributes }: InputProps): JSX.Element {
   return (
-    <Field {...{ label, hint, error }}>
+    <Field label={label} hint={hint} error={error}>
       <input {...attributes} onInput={({ currentTarget }) => onText?.(currentTarget.value)} />
     </Field>
   );

@@ -18,7 +18,8 @@ export function FirstMinutes({ curve }: { curve: Curve }): JSX.Element {
   const t = useResultTexts();
   const seconds = Math.ceil((curve.at(-1)!.second + 1) / 60) * 60;
   const sums = { reserved: sumsOf(curve, 'reserved', seconds), paid: sumsOf(curve, 'paid', seconds) };
-  const [reserved, paid] = [sums.reserved.at(-1)!, sums.paid.at(-1)!];
+  const reserved = sums.reserved.at(-1)!;
+  const paid = sums.paid.at(-1)!;
   const top = scaleFor(reserved);
   const time = t.duration(seconds * 1_000);
   return (

@@ -52,7 +52,7 @@ export function CopySale({ sale, place }: Props): JSX.Element {
             errors={wasTried ? errors : {}}
             onChange={(next) => setTimes(withUsualTimes(times, next))}
           />
-          <Submit action={t.copy} onClick={copy} {...{ isBusy, error }} />
+          <Submit action={t.copy} onClick={copy} isBusy={isBusy} error={error} />
         </Dialog>
       )}
     </>

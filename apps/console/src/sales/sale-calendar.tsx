@@ -53,7 +53,8 @@ export function SaleCalendar({ place }: PageProps): JSX.Element {
         {days.map((day) => (
           <Day
             key={day.toDateString()}
-            {...{ day, place }}
+            day={day}
+            place={place}
             sales={onDay(day)}
             look={`${monthOf(day) === month ? '' : 'other'} ${day.toDateString() === now.toDateString() ? 'today' : ''}`}
           />

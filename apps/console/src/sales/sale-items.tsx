@@ -68,7 +68,7 @@ export function SaleItems({ sale, mayAddCodes, shortages }: Props): JSX.Element 
                 <span>
                   {item.title}
                   <small>{item.skuId}</small>
-                  <ItemContent {...{ item, isOpen }} />
+                  <ItemContent item={item} isOpen={isOpen} />
                 </span>
               </span>
             ),

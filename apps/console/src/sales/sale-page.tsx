@@ -80,26 +80,26 @@ export function SalePage({ me, place, id }: PageProps & { id: string }): JSX.Ele
         </blockquote>
       )}
       {sale.armError && <NotReady error={sale.armError} />}
-      <MissingCodes {...{ sale, shortage, mayAddCodes }} />
-      <Actions {...{ sale, me, place, isOwn }} />
+      <MissingCodes sale={sale} shortage={shortage} mayAddCodes={mayAddCodes} />
+      <Actions sale={sale} me={me} place={place} isOwn={isOwn} />
       {isAlone && isOneOf(['DRAFT', 'SUBMITTED'], state) && <PublishSale sale={sale} />}
-      {isApprover && <Approval {...{ sale, me }} />}
-      {!isOver(sale) && <Proposal {...{ sale, me }} />}
-      <SaleResult {...{ sale, me }} />
-      {isRaffle(sale) && <SaleRaffle {...{ sale, me }} />}
-      {isShareable(sale) && <ShareSale {...{ sale, me }} />}
+      {isApprover && <Approval sale={sale} me={me} />}
+      {!isOver(sale) && <Proposal sale={sale} me={me} />}
+      <SaleResult sale={sale} me={me} />
+      {isRaffle(sale) && <SaleRaffle sale={sale} me={me} />}
+      {isShareable(sale) && <ShareSale sale={sale} me={me} />}
       <SaleChecks sale={sale} isChecked={mayCheck && isOneOf(beforeOpening, state)} />
       <Terms sale={sale} />
-      <DefaultsLink {...{ sale, me }} />
+      <DefaultsLink sale={sale} me={me} />
       <SaleContent sale={sale} />
       {may(me, 'getSaleReminders', sale) && !isOneOf(['DRAFT', 'SUBMITTED', 'REJECTED'], state) && (
         <SaleReminders saleId={sale.id} isUpcoming={isOneOf(beforeOpening, state)} />
       )}
       {mayCheck && isOneOf(['DRAFT', 'SUBMITTED'], state) && <SaleChanges saleId={sale.id} />}
-      <SaleItems {...{ sale, mayAddCodes }} shortages={shortage.value?.items} />
-      <SaleAudience {...{ sale, me }} />
-      <SaleWaves {...{ sale, me }} />
-      <SaleSessions {...{ sale, me }} />
+      <SaleItems sale={sale} mayAddCodes={mayAddCodes} shortages={shortage.value?.items} />
+      <SaleAudience sale={sale} me={me} />
+      <SaleWaves sale={sale} me={me} />
+      <SaleSessions sale={sale} me={me} />
     </>
   );
 }
@@ -161,8 +161,8 @@ function Actions({ sale, me, place, isOwn }: PageProps & { sale: Sale; isOwn: bo
         </a>
       )}
       {isOneOf(beforeOpening, state) && <PreviewLink saleId={sale.id} />}
-      <SaleSteering {...{ sale, me }} />
-      {isOwn && <CopySale {...{ sale, place }} />}
+      <SaleSteering sale={sale} me={me} />
+      {isOwn && <CopySale sale={sale} place={place} />}
       {may(me, 'streamLiveSale', sale) && isOneOf(['ARMED', 'OPEN', 'PAUSED'], state) && (
         <a class="button" href={addressOf('live', [sale.id])}>
           {t.live}

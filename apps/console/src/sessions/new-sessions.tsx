@@ -46,7 +46,9 @@ export function NewSessions({ sale, onClose }: { sale: Sale; onClose: () => void
       title={t.repeat}
       action={t.create(openings.length + own)}
       onSend={create}
-      {...{ isBusy, error, onClose }}
+      isBusy={isBusy}
+      error={error}
+      onClose={onClose}
     >
       <p>{joins(sale) ? t.joins(timeText(sale.opensAt, language)) : t.isModel}</p>
       {(sale.audience || sale.items.some(({ kind }) => kind === 'voucher')) && <p class="notice warn">{t.notCopied}</p>}

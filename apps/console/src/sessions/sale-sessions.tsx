@@ -24,7 +24,7 @@ export function SaleSessions({ sale, me }: Props): JSX.Element | null {
   const t = useSessionTexts();
   const [isOpen, setOpen] = useState(false);
   const id = sale.activityId;
-  if (id !== undefined) return may(me, 'getActivity', sale) ? <Activity {...{ sale, me, id }} /> : null;
+  if (id !== undefined) return may(me, 'getActivity', sale) ? <Activity sale={sale} me={me} id={id} /> : null;
   if (isRaffle(sale) || !may(me, 'createActivity', sale) || copiesMax(sale) < 1) return null;
   return (
     <section class="sale-sessions sale-part" aria-label={t.title}>
@@ -59,7 +59,7 @@ function Activity({ sale, me, id }: Props & { id: string }): JSX.Element {
           { title: t.state, show: ({ state }) => <StateChip state={state} /> },
         ]}
       />
-      <SessionDecisions {...{ activity, me }} isSubmitter={sale.submittedBy === me.accountId} />
+      <SessionDecisions activity={activity} me={me} isSubmitter={sale.submittedBy === me.accountId} />
     </section>
   );
 }

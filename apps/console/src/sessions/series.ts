@@ -7,7 +7,8 @@ export type Rhythm = 'hour' | 'day' | 'week';
 export type OpeningError = 'missing' | 'past' | 'twice' | 'overlap';
 
 /** The API's limits of an activity: its sessions, and their items and listed accounts together. */
-const [sessionsMax, sizeMax] = [100, 20_000];
+const sessionsMax = 100;
+const sizeMax = 20_000;
 /** The API's least pause between sessions, if a buyer gets only one. */
 const pauseMs = 60_000;
 

@@ -112,7 +112,9 @@ function Reject({
       title={t.rejectTitle(activity.title)}
       action={t.reject(count)}
       onSend={reject}
-      {...{ isBusy, error, onClose }}
+      isBusy={isBusy}
+      error={error}
+      onClose={onClose}
     >
       <Field label={t.reason} error={isEmpty ? t.noReason : null}>
         <textarea name="reason" maxLength={1_000} />

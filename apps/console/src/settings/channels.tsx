@@ -85,7 +85,8 @@ function NewChannel(): JSX.Element {
   const [warnings, setWarnings] = useState<readonly string[]>([]);
   const add = async (form: Entered): Promise<void> => {
     const text = (name: string): string => form.text(name).trim();
-    const [kind, hears] = [form.chosen('kind', kinds)[0]!, form.chosen('hears', topics)];
+    const kind = form.chosen('kind', kinds)[0]!;
+    const hears = form.chosen('hears', topics);
     const body = { kind, url: text('url'), hears, secret: text('secret') || undefined };
     const response = await run('saveChannel', { path: { name: text('name') }, body });
     if (response.ok) form.reset();

@@ -40,7 +40,7 @@ export function DefaultsPage({ me, place }: PageProps): JSX.Element {
       </div>
       <div class="shop-form">
         <p>{t.hint}</p>
-        <SaleChoice {...{ me, place }} />
+        <SaleChoice me={me} place={place} />
         <ErrorMessage error={defaults.error} onRetry={defaults.reload} />
         <ErrorMessage error={source.error} onRetry={source.reload} />
         {source.value && (
@@ -48,7 +48,7 @@ export function DefaultsPage({ me, place }: PageProps): JSX.Element {
             {t.copied(source.value.title)}
           </p>
         )}
-        {start && <DefaultsForm key={from} {...{ me, place, start }} />}
+        {start && <DefaultsForm key={from} me={me} place={place} start={start} />}
       </div>
     </>
   );

@@ -3,10 +3,19 @@ import { formOfShop, shopErrors, shopOf, type ShopForm } from './shop-form.js';
 
 it('a profile that is saved unchanged keeps all its fields', () => {
   const shop = {
-    ...{ name: 'Ember', legalName: 'Ember GmbH', address: ['Hauptstr. 1', 'Berlin'], taxNumber: 'DE1' },
-    ...{ logoUrl: '/pictures/a.jpg', accentColor: '#0a7d4f', backgroundColor: '#ffffff', countries: ['DE'] },
-    ...{ imprintUrl: 'https://e.example/i', returnsUrl: 'https://e.example/r', privacyUrl: 'https://e.example/p' },
-    ...{ termsUrl: 'https://e.example/t', termsVersion: '2026-11' },
+    name: 'Ember',
+    legalName: 'Ember GmbH',
+    address: ['Hauptstr. 1', 'Berlin'],
+    taxNumber: 'DE1',
+    logoUrl: '/pictures/a.jpg',
+    accentColor: '#0a7d4f',
+    backgroundColor: '#ffffff',
+    countries: ['DE'],
+    imprintUrl: 'https://e.example/i',
+    returnsUrl: 'https://e.example/r',
+    privacyUrl: 'https://e.example/p',
+    termsUrl: 'https://e.example/t',
+    termsVersion: '2026-11',
     faviconUrl: '/pictures/b.png',
     font: 'serif',
     corners: 'square',

@@ -105,7 +105,9 @@ function Sections({ form, errors, onChange }: SectionsProps): JSX.Element {
   const set = (name: TextName, text: string): void => onChange({ ...form, [name]: text });
   const labels = (name: TextName) => ({ ...t.fields[name], error: errors[name] && t.errors[errors[name]] });
   const text = (name: TextName) => ({
-    ...{ ...labels(name), name, value: form[name] ?? '' },
+    ...labels(name),
+    name,
+    value: form[name] ?? '',
     onText: (next: string) => set(name, next),
   });
   const lines = (name: TextName, rows: number): JSX.Element => (

@@ -58,7 +58,14 @@ function Allow({ onClose }: { onClose: () => void }): JSX.Element {
   };
   const idError = isEmpty || isRefused(error, 'merchantId') ? t.idError : null;
   return (
-    <DialogForm title={t.add} action={t.allow} error={idError ? null : error} onSend={allow} {...{ isBusy, onClose }}>
+    <DialogForm
+      title={t.add}
+      action={t.allow}
+      error={idError ? null : error}
+      onSend={allow}
+      isBusy={isBusy}
+      onClose={onClose}
+    >
       <Input
         label={t.merchant}
         hint={t.idHint}

@@ -22,7 +22,7 @@ export function FirstSteps({ me }: { me: Me }): JSX.Element | null {
     noteDone(me, 'hide');
     setHidden(true);
   };
-  return <Steps {...{ me, sales }} onHide={hide} />;
+  return <Steps me={me} sales={sales} onHide={hide} />;
 }
 
 interface StepsProps {
@@ -36,8 +36,11 @@ function Steps({ me, sales, onHide }: StepsProps): JSX.Element | null {
   const { value } = useShop(me);
   if (!value) return null;
   const steps = stepsOf({
-    ...{ sales, hasShop: value.shop !== undefined, isAlone: may(me, 'publishSale') },
-    ...{ hasPreviewed: isDoneHere(me, 'preview'), hasShared: isDoneHere(me, 'share') },
+    sales,
+    hasShop: value.shop !== undefined,
+    isAlone: may(me, 'publishSale'),
+    hasPreviewed: isDoneHere(me, 'preview'),
+    hasShared: isDoneHere(me, 'share'),
   });
   const next = steps.find(({ isDone }) => !isDone);
   if (!next) return null;

@@ -54,7 +54,8 @@ function linkOf(task: Task, me: Me): string {
 }
 
 function useTitle(task: Task): string {
-  const [t, more] = [useStartTexts(), useTaskTexts()];
+  const t = useStartTexts();
+  const more = useTaskTexts();
   if (task.kind === 'codes-missing') return more.short(task.sale.title, task.missing);
   if ('sale' in task) return { ...t.sentences, ...more.sentences }[task.kind](task.sale.title);
   return { ...t.counts, ...more.counts }[task.kind](task.count, task.isMore);

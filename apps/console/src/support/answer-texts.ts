@@ -136,7 +136,12 @@ const timeFor =
   ({ language, timeZone }: Reader) =>
   (iso: string): string =>
     new Date(iso).toLocaleString(language === 'en' ? 'en-GB' : language, {
-      ...{ day: 'numeric', month: 'long', hour: '2-digit', minute: '2-digit', hourCycle: 'h23', timeZoneName: 'short' },
+      day: 'numeric',
+      month: 'long',
+      hour: '2-digit',
+      minute: '2-digit',
+      hourCycle: 'h23',
+      timeZoneName: 'short',
       ...(timeZone ? { timeZone } : {}),
     });
 

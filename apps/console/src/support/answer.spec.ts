@@ -6,21 +6,17 @@ const at = '2026-11-27T10:10:00.000Z';
 const eur = (amount: number) => ({ amount, currency: 'EUR' });
 const order = (more: object): Order =>
   ({
-    ...{
-      items: [{ title: 'Kettle', quantity: 1 }],
-      sale: { title: 'Autumn' },
-      amount: { amount: 4990, currency: 'EUR' },
-    },
-    ...{
-      state: 'PAID',
-      reason: null,
-      refunding: false,
-      paidAt: at,
-      reservedAt: at,
-      payBy: at,
-      money: { taken: eur(4990), refunded: eur(0) },
-      payments: [],
-    },
+    items: [{ title: 'Kettle', quantity: 1 }],
+    sale: { title: 'Autumn' },
+    amount: { amount: 4990, currency: 'EUR' },
+    state: 'PAID',
+    reason: null,
+    refunding: false,
+    paidAt: at,
+    reservedAt: at,
+    payBy: at,
+    money: { taken: eur(4990), refunded: eur(0) },
+    payments: [],
     ...more,
   }) as unknown as Order;
 const reader = { language: 'en', timeZone: 'Europe/Berlin' } as const;

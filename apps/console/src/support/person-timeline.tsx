@@ -45,7 +45,7 @@ export function PersonTimeline({ person, place }: { person: Person; place: Place
         </p>
       )}
       {timeline?.unpaidReservations?.map(
-        (counts) => counts.abandoned > 0 && <UnpaidCard key={counts.saleId} {...{ accountId, counts }} />,
+        (counts) => counts.abandoned > 0 && <UnpaidCard key={counts.saleId} accountId={accountId} counts={counts} />,
       )}
       {orderIds.map((id, at) => (
         <OrderCard key={id} id={id} reader={reader} isFirst={at === 0} />

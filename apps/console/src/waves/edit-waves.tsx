@@ -35,7 +35,7 @@ export function EditWaves({ sale, isAlone, onClose }: Props): JSX.Element {
     onClose();
   };
   return (
-    <DialogForm title={t.plan} action={t.save} onSend={save} {...{ isBusy, error, onClose }}>
+    <DialogForm title={t.plan} action={t.save} onSend={save} isBusy={isBusy} error={error} onClose={onClose}>
       {sale.state === 'APPROVED' && (sale.proposal || !isAlone) && (
         <p class="notice warn">{sale.proposal ? t.replacesProposal : t.needsApproval}</p>
       )}
@@ -49,7 +49,11 @@ export function EditWaves({ sale, isAlone, onClose }: Props): JSX.Element {
           onChoose={(chosen) => setPlan(planOf(sale, chosen || null))}
         />
       )}
-      {rows.length === 0 ? <p>{t.atOpening}</p> : <Rows {...{ sale, plan, wasTried }} onChange={setPlan} />}
+      {rows.length === 0 ? (
+        <p>{t.atOpening}</p>
+      ) : (
+        <Rows sale={sale} plan={plan} wasTried={wasTried} onChange={setPlan} />
+      )}
       <div class="row">
         {rows.length < wavesMax && (rows.length === 0 || restOf(sale, plan) > 1) && (
           <button type="button" name="more" onClick={() => setPlan(withWave(sale, plan))}>
@@ -82,7 +86,8 @@ function Rows({ sale, plan, wasTried, onChange }: RowsProps): JSX.Element {
   return (
     <ol>
       {rows.map(({ at, share }, index) => {
-        const [isLast, error] = [index === rows.length - 1, errors[index]];
+        const isLast = index === rows.length - 1;
+        const error = errors[index];
         return (
           <li key={index} class="pair">
             <Input

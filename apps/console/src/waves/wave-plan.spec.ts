@@ -6,7 +6,11 @@ import { itemsWith, planErrors, planOf } from './wave-plan.js';
 const at = (seconds: number): string => new Date(Date.UTC(2030, 0, 1, 10, 0, seconds)).toISOString();
 const row = (seconds: number, share = '') => ({ at: localTime(at(seconds)), share });
 const item = (skuId: string, quota: number): Schemas['SaleItem'] => ({
-  ...{ id: skuId, skuId, title: skuId, quota, price: { amount: 1, currency: 'EUR' } },
+  id: skuId,
+  skuId,
+  title: skuId,
+  quota,
+  price: { amount: 1, currency: 'EUR' },
   kind: 'goods',
 });
 const sale = { opensAt: at(0), closesAt: at(3_600), items: [item('a', 101), item('b', 2), item('c', 1), item('d', 0)] };

@@ -19,4 +19,5 @@ export const scopeValues = ({ merchantId, saleId }: SearchScope): (string | null
  */
 export const inScopeSql = (reservationId: string): string =>
   `($2::text IS NULL OR split_part(${reservationId}, '.', 1) = $2) AND ($1::text IS NULL OR NOT EXISTS (
-     SELECT FROM sold_sale s JOIN merchant m USING (merchant_no) WHERE s.sale_id = split_part(${reservationId}, '.', 1) AND m.merchant_id <> $1))`;
+     SELECT FROM sold_sale s JOIN merchant m USING (merchant_no) WHERE s.sale_id = split_part(${reservationId}, '.', 1)
+       AND m.merchant_id <> $1))`;

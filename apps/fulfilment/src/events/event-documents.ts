@@ -25,11 +25,9 @@ export class EventDocuments {
     const about = (kind: string): string[] => [
       ...new Set(events.filter(({ type }) => type.startsWith(kind)).map(({ subject }) => subject)),
     ];
-    const [reservationIds, saleIds, itemIds] = [
-      [...about('order.'), ...about('refund.')],
-      about('sale.'),
-      about('item.'),
-    ];
+    const reservationIds = [...about('order.'), ...about('refund.')];
+    const saleIds = about('sale.');
+    const itemIds = about('item.');
     const [orders, sales] = await Promise.all([
       this.orders.of([...new Set(reservationIds)]),
       this.sales([...new Set([...saleIds, ...itemIds.map(saleOfItem)])]),
@@ -58,7 +56,13 @@ export class EventDocuments {
 const saleOfItem = (itemId: string): string => itemId.replace(/-\d+$/, '');
 
 const saleOf = ({ id, mode, state, version, title, opensAt, entriesCloseAt, closesAt }: SaleView): EventSaleView => ({
-  ...{ id, mode, state, version, title, opensAt, closesAt },
+  id,
+  mode,
+  state,
+  version,
+  title,
+  opensAt,
+  closesAt,
   ...(entriesCloseAt && { entriesCloseAt }),
 });
 

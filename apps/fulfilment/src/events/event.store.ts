@@ -19,8 +19,9 @@ export class EventStore {
   constructor(private readonly database: Database) {}
 
   /**
-   * Gives numbers to committed events, and makes them due for the merchant's webhooks: at once, or for a server that refuses them in a minute. A merchant's row stays locked until the commit, so a reader never sees a number before a lower one.
-   * Returns false if there was none.
+   * Gives numbers to committed events, and makes them due for the merchant's webhooks: at once, or for a server that
+   * refuses them in a minute. A merchant's row stays locked until the commit, so a reader never sees a number before a
+   * lower one. Returns false if there was none.
    */
   async number(): Promise<boolean> {
     const rows = await this.database.query({
@@ -35,7 +36,8 @@ export class EventStore {
           SELECT t.merchant_no, c.before + row_number() OVER (PARTITION BY t.merchant_no ORDER BY t.id), t.at, t.type, t.subject
           FROM taken t JOIN counted c USING (merchant_no)
         ), woken AS (
-          UPDATE webhook w SET due_at = least(w.due_at, clock_timestamp() + CASE WHEN w.failures = 0 THEN interval '0' ELSE interval '1 minute' END)
+          UPDATE webhook w SET due_at = least(w.due_at, clock_timestamp() + CASE WHEN w.failures = 0 THEN interval '0'
+            ELSE interval '1 minute' END)
           FROM counted c WHERE w.merchant_no = c.merchant_no
         ) SELECT 1 FROM taken LIMIT 1`,
       values: [],

@@ -111,7 +111,8 @@ describe('the numbers', () => {
   it('have no gaps, and no reader misses an event of a transaction that commits late', async () => {
     const merchants = ['x', 'y'];
     await database.query('INSERT INTO merchant (merchant_id) SELECT unnest($1::text[])', [merchants]);
-    const add = `INSERT INTO new_event (merchant_no, type, subject) SELECT merchant_no, 'order.paid', $1 FROM merchant WHERE merchant_id = $2`;
+    const add = `INSERT INTO new_event (merchant_no, type, subject) SELECT merchant_no, 'order.paid', $1 FROM merchant
+      WHERE merchant_id = $2`;
     const committed: string[] = [];
     // The first statement of a transaction gets its id long before the commit.
     const write = async (one: number): Promise<void> => {
@@ -189,18 +190,21 @@ describe('the numbers', () => {
 
 const mugSale = (saleId: string) =>
   ({
-    ...{
-      saleId,
-      version: 3,
-      state: 'APPROVED',
-      title: 'Mugs',
-      merchantId: 'm',
-      mode: 'race',
-      lanes: 1,
-      currency: 'GBP',
-    },
-    ...{ opensAtMs: Date.now() + 3_600_000, closesAtMs: Date.now() + 7_200_000, paymentWindowMs: 60_000 },
-    ...{ latePayment: 'refund', limits: { perAccount: 1, perIp: null }, challenge: 'none', ridSecret: 'ab'.repeat(32) },
+    saleId,
+    version: 3,
+    state: 'APPROVED',
+    title: 'Mugs',
+    merchantId: 'm',
+    mode: 'race',
+    lanes: 1,
+    currency: 'GBP',
+    opensAtMs: Date.now() + 3_600_000,
+    closesAtMs: Date.now() + 7_200_000,
+    paymentWindowMs: 60_000,
+    latePayment: 'refund',
+    limits: { perAccount: 1, perIp: null },
+    challenge: 'none',
+    ridSecret: 'ab'.repeat(32),
     items: [
       {
         itemId: `${saleId}-1`,

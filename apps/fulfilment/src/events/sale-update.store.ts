@@ -48,10 +48,12 @@ export class SaleUpdateStore {
     await this.database.query('INSERT INTO merchant (merchant_id) VALUES ($1) ON CONFLICT DO NOTHING', [merchantId]);
     await this.database.query(
       `INSERT INTO sale_news AS s (sale_id, merchant_no, lanes, version, state, opens_at, closes_at, told_version, told_state, mode)
-       SELECT $1, merchant_no, $3, $4, $5, to_timestamp($6::float8 / 1000), to_timestamp($7::float8 / 1000), CASE WHEN $8 = '' THEN 0 ELSE $4 END, $8, $9
+       SELECT $1, merchant_no, $3, $4, $5, to_timestamp($6::float8 / 1000), to_timestamp($7::float8 / 1000),
+         CASE WHEN $8 = '' THEN 0 ELSE $4 END, $8, $9
        FROM merchant WHERE merchant_id = $2
        ON CONFLICT (sale_id) DO UPDATE SET merchant_no = excluded.merchant_no, lanes = excluded.lanes, mode = excluded.mode,
-         version = greatest(s.version, excluded.version), state = CASE WHEN s.version < excluded.version THEN excluded.state ELSE s.state END,
+         version = greatest(s.version, excluded.version),
+           state = CASE WHEN s.version < excluded.version THEN excluded.state ELSE s.state END,
          opens_at = CASE WHEN s.version < excluded.version THEN excluded.opens_at ELSE coalesce(s.opens_at, excluded.opens_at) END,
          closes_at = CASE WHEN s.version < excluded.version THEN excluded.closes_at ELSE coalesce(s.closes_at, excluded.closes_at) END`,
       [saleId, merchantId, lanes, version, state, opensAtMs, closesAtMs, notifiedState, sale.mode],
@@ -87,7 +89,8 @@ export class SaleUpdateStore {
     return this.database.query<LiveSale>({
       name: 'sale-news-live',
       text: `SELECT sale_id AS "saleId", mode, lanes, version, state, (extract(epoch FROM opens_at) * 1000)::float8 AS "opensAtMs",
-          (extract(epoch FROM closes_at) * 1000)::float8 AS "closesAtMs", told_version AS "toldVersion", told_state AS "toldState", sold_out AS "soldOut"
+          (extract(epoch FROM closes_at) * 1000)::float8 AS "closesAtMs", told_version AS "toldVersion",
+            told_state AS "toldState", sold_out AS "soldOut"
         FROM sale_news WHERE (told_version < version OR told_state NOT IN ('ENDED', 'WITHDRAWN')) AND merchant_no IS NOT NULL`,
       values: [],
     });
@@ -97,7 +100,8 @@ export class SaleUpdateStore {
   async notify({ saleId, version, toldVersion, toldState }: LiveSale, state: string, type: EventType): Promise<void> {
     await this.database.query(
       `WITH told AS (
-         UPDATE sale_news SET told_version = $2, told_state = $3 WHERE sale_id = $1 AND told_version = $4 AND told_state = $5 RETURNING merchant_no
+         UPDATE sale_news SET told_version = $2, told_state = $3 WHERE sale_id = $1 AND told_version = $4
+           AND told_state = $5 RETURNING merchant_no
        ) INSERT INTO new_event (merchant_no, type, subject) SELECT merchant_no, $6, $1 FROM told`,
       [saleId, version, state, toldVersion, toldState, type],
     );
@@ -119,8 +123,10 @@ export class SaleUpdateStore {
       `WITH before AS (SELECT merchant_no, sold_out FROM sale_news WHERE sale_id = $1 AND read_at_ms < $3 FOR UPDATE),
          changed AS (UPDATE sale_news s SET sold_out = $2::text[], read_at_ms = $3 FROM before WHERE s.sale_id = $1)
        INSERT INTO new_event (merchant_no, type, subject)
-       SELECT merchant_no, 'item.sold-out', id FROM before, LATERAL (SELECT unnest($2::text[]) EXCEPT SELECT unnest(sold_out) ORDER BY 1) AS n (id)
-       UNION ALL SELECT merchant_no, 'item.back', id FROM before, LATERAL (SELECT unnest(sold_out) EXCEPT SELECT unnest($2::text[]) ORDER BY 1) AS n (id)`,
+       SELECT merchant_no, 'item.sold-out', id
+       FROM before, LATERAL (SELECT unnest($2::text[]) EXCEPT SELECT unnest(sold_out) ORDER BY 1) AS n (id)
+       UNION ALL SELECT merchant_no, 'item.back', id
+       FROM before, LATERAL (SELECT unnest(sold_out) EXCEPT SELECT unnest($2::text[]) ORDER BY 1) AS n (id)`,
       [saleId, texts(soldOut), readAtMs],
     );
   }

@@ -100,7 +100,8 @@ export class OrderExportStore {
     return this.database.transaction(async (tx) => {
       await tx.query('SELECT pg_advisory_xact_lock(hashtextextended($1, 46400))', [actor.accountId]);
       const unfinished = await tx.query<StoredExport & { isSame: boolean }>(
-        `SELECT ${columns}, format = $2 AND merchant_id IS NOT DISTINCT FROM $3 AND filters = $4 AND rids IS NOT DISTINCT FROM $5::text[] AND since IS NOT DISTINCT FROM $6 AS "isSame"
+        `SELECT ${columns}, format = $2 AND merchant_id IS NOT DISTINCT FROM $3 AND filters = $4
+           AND rids IS NOT DISTINCT FROM $5::text[] AND since IS NOT DISTINCT FROM $6 AS "isSame"
          FROM order_export WHERE state = 'WAITING' AND account_id = $1`,
         [actor.accountId, format, merchantId, JSON.stringify(filters), reservationIds, earlier?.id ?? null],
       );
@@ -108,7 +109,8 @@ export class OrderExportStore {
       if (same) return same;
       if (unfinished.length >= unfinishedMax) return null;
       const [added] = await tx.query<StoredExport>(
-        `INSERT INTO order_export (export_id, account_id, merchant_id, format, filters, rids, since, changed_since, orders_expected, covers_until)
+        `INSERT INTO order_export (export_id, account_id, merchant_id, format, filters, rids, since, changed_since,
+           orders_expected, covers_until)
          VALUES ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10) RETURNING ${columns}`,
         [
           ...[randomUUID(), actor.accountId, merchantId, format, JSON.stringify(filters), reservationIds],
@@ -167,7 +169,8 @@ export class OrderExportStore {
 
   async fail(id: string, problem: string): Promise<void> {
     await this.database.query(
-      `UPDATE order_export SET state = 'FAILED', rids = NULL, problem = $2, updated_at = clock_timestamp() WHERE export_id = $1 AND state = 'WAITING'`,
+      `UPDATE order_export SET state = 'FAILED', rids = NULL, problem = $2, updated_at = clock_timestamp()
+       WHERE export_id = $1 AND state = 'WAITING'`,
       [id, problem],
     );
     await this.database.query('DELETE FROM order_export_piece WHERE export_id = $1', [id]);

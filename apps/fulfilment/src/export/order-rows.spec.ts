@@ -9,7 +9,12 @@ it('names the account, the payment and each refund of an order, and keeps a seco
   const item = { itemId: 'S-1', skuId: 'mug', title: 'Mug', quantity: 1, price: eur(500) };
   const payment = { taken: 1_000, returned: 300, waiting: 50, plainRefunds: 350 };
   const order = {
-    ...{ id: 'S.1', accountId: 'ann', sale: { title: 'Mugs' }, state: 'PAID', paidAt: null, amount: eur(1_200) },
+    id: 'S.1',
+    accountId: 'ann',
+    sale: { title: 'Mugs' },
+    state: 'PAID',
+    paidAt: null,
+    amount: eur(1_200),
     items: [item, { ...item, itemId: 'S-2' }],
     lines: [],
     payments: [
@@ -29,11 +34,16 @@ it('names the account, the payment and each refund of an order, and keeps a seco
   expect(rows).toMatchObject([
     {
       ...named,
-      ...{ taken: cell('10.00'), returned: cell('3.00'), waiting: cell('0.50'), refunded: cell('3.50') },
+      taken: cell('10.00'),
+      returned: cell('3.00'),
+      waiting: cell('0.50'),
+      refunded: cell('3.50'),
       shipping: cell('0.90'),
       discount: cell('2.00'),
       kept: cell('6.50'),
-      ...{ refunds: '3.00; 0.50', 'refunded at (UTC)': '2026-12-01 09:30:15; waiting', 'other payments': 'second' },
+      refunds: '3.00; 0.50',
+      'refunded at (UTC)': '2026-12-01 09:30:15; waiting',
+      'other payments': 'second',
     },
     { ...named, taken: null, refunded: null, refunds: null },
   ]);
@@ -46,7 +56,13 @@ it.each([
   ['refunded', { state: 'RELEASED' }, { dropped: 3 }, ['0', '3']],
 ])('has the units to pack and the refunded ones of an order that is %s', (_, more, line, units) => {
   const order = {
-    ...{ id: 'S.1', sale: {}, paidAt: '2026-12-01T09:30:15.250Z', amount: eur(1), payments: [], refunds: [], ...more },
+    id: 'S.1',
+    sale: {},
+    paidAt: '2026-12-01T09:30:15.250Z',
+    amount: eur(1),
+    payments: [],
+    refunds: [],
+    ...more,
     money: { taken: eur(1), returned: eur(0), waiting: eur(0), refunded: eur(0) },
     items: [{ itemId: 'S-1', quantity: 3, price: eur(1) }],
     lines: [{ itemId: 'S-1', kind: 'goods', ordered: 3, out: 0, dropped: 0, owed: 0, ...line }],
@@ -62,7 +78,12 @@ it('has only one column that an upload of parcels can take for the order', () =>
 
 it('has the address as its country writes it', () => {
   const order = {
-    ...{ id: 'S.1', sale: {}, paidAt: null, amount: eur(1), payments: [], refunds: [] },
+    id: 'S.1',
+    sale: {},
+    paidAt: null,
+    amount: eur(1),
+    payments: [],
+    refunds: [],
     money: { taken: eur(1), returned: eur(0), waiting: eur(0), refunded: eur(0) },
     items: [{ itemId: 'S-1', quantity: 3, price: eur(1) }],
     recipient: { name: 'Ann', lines: ['1 Loop'], city: 'Cupertino', region: 'CA', postalCode: '95014', country: 'US' },

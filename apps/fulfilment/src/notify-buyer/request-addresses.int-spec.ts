@@ -31,7 +31,8 @@ beforeAll(async () => {
   job = new RequestAddressesJob(database, documents as unknown as OrderDocuments, outbox as unknown as Outbox);
   await database.query(`
     INSERT INTO merchant (merchant_id) VALUES ('m');
-    INSERT INTO sale_recipient (sale_id, version, asked) VALUES ('A', 1, 'address'), ('B', 1, 'address'), ('C', 1, 'contact'), ('N', 1, 'none');
+    INSERT INTO sale_recipient (sale_id, version, asked)
+    VALUES ('A', 1, 'address'), ('B', 1, 'address'), ('C', 1, 'contact'), ('N', 1, 'none');
     INSERT INTO sold_sale (sale_id, merchant_no) SELECT sale_id, merchant_no FROM sale_recipient, merchant`);
 });
 afterAll(() => service?.stop());

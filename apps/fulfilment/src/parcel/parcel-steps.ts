@@ -16,8 +16,14 @@ const parcelNumberMax = 20;
 
 const ranks = { packed: 1, shipped: 2, delivered: 3 } as const;
 const nothing: Parcel = {
-  ...{ state: 'packed', carrier: null, trackingNumber: null, packedAt: null, shippedAt: null, deliveredAt: null },
-  ...{ tellAt: null, before: null },
+  state: 'packed',
+  carrier: null,
+  trackingNumber: null,
+  packedAt: null,
+  shippedAt: null,
+  deliveredAt: null,
+  tellAt: null,
+  before: null,
 };
 
 /** Does the step with all parcels that a row names, or with none. */

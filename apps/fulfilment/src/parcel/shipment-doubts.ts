@@ -13,9 +13,10 @@ const ordersMax = 200;
 const doubtSeconds = 30;
 
 /**
- * Orders of which this service and the order service may have different opinions: whether they are shipped. A row is stored before the order
- * service hears of a parcel, and deleted together with the change here. If a crash comes between, the job tells the order service what is
- * right. Requests and the job ask the order service only while they hold the lock of the order, so they never contradict each other.
+ * Orders of which this service and the order service may have different opinions: whether they are shipped. A row is
+ * stored before the order service hears of a parcel, and deleted together with the change here. If a crash comes
+ * between, the job tells the order service what is right. Requests and the job ask the order service only while they
+ * hold the lock of the order, so they never contradict each other.
  */
 @Injectable()
 export class ShipmentDoubts {

@@ -16,8 +16,10 @@ it("an erasure removes what a merchant's server has answered, and a late message
   await database.query(`WITH m AS (INSERT INTO merchant (merchant_id) VALUES ('of I') RETURNING merchant_no),
       s AS (INSERT INTO sold_sale (sale_id, merchant_no) SELECT 'I', merchant_no FROM m),
       e AS (INSERT INTO event (merchant_no, number, type, subject, at) SELECT merchant_no, 900, 'order.paid', 'I.1', now() FROM m),
-      w AS (INSERT INTO webhook (merchant_no, name, url, key_id, sealed, saved_by, position) SELECT merchant_no, 'w', '', '', '', '', 900 FROM m)
-    INSERT INTO webhook_failure (merchant_no, name, number, state, next_attempt_at, answer) SELECT merchant_no, 'w', 900, 'SKIPPED', now(), 'no Ann' FROM m`);
+      w AS (INSERT INTO webhook (merchant_no, name, url, key_id, sealed, saved_by, position)
+        SELECT merchant_no, 'w', '', '', '', '', 900 FROM m)
+    INSERT INTO webhook_failure (merchant_no, name, number, state, next_attempt_at, answer)
+    SELECT merchant_no, 'w', 900, 'SKIPPED', now(), 'no Ann' FROM m`);
   const order = { rid: 'I.1', version: 2, paidAtMs: 1, state: 'PAID' as const, items: [], reference: 'for Ann' };
   const follow = () => database.transaction((tx) => at.get(SoldOrderStore).put(tx, [order], true));
   const stored = () => database.query("SELECT reference, answer FROM sold_order, webhook_failure WHERE rid = 'I.1'");

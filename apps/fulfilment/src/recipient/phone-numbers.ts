@@ -69,7 +69,8 @@ function phoneOf(run: string): Phone {
 function isSame(quoted: string, stored: string, country = ''): boolean {
   if (digitsOf(quoted) === digitsOf(stored)) return true;
   const atHome = isSupportedCountry(country) ? parsePhoneNumberFromString(stored, country) : undefined;
-  const [one, other] = [parsed(quoted), parsed(stored) ?? (atHome?.isValid() ? atHome : undefined)];
+  const one = parsed(quoted);
+  const other = parsed(stored) ?? (atHome?.isValid() ? atHome : undefined);
   if (one && other) return one.number === other.number;
   if (one) return reaches(stored, one);
   if (other) return reaches(quoted, other);

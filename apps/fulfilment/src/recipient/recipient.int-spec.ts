@@ -22,7 +22,8 @@ let database: Database;
 let recipients: RecipientStore;
 beforeAll(async () => {
   at = await startFulfilment();
-  [database, recipients] = [at.get(Database), at.get(RecipientStore)];
+  database = at.get(Database);
+  recipients = at.get(RecipientStore);
 });
 afterAll(() => at?.stop());
 

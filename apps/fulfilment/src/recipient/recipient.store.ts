@@ -50,7 +50,8 @@ export class RecipientStore {
    */
   async lockOrder(tx: Transaction, reservationId: string): Promise<{ isPacked: boolean; isErased: boolean }> {
     const [order] = await tx.query<{ delivery: string; isMissing: boolean; isErased: boolean }>(
-      `SELECT delivery, is_erased AS "isErased", delivery <> 'delivered' AND ${awaitsRecipientSql} AS "isMissing" FROM sold_order o WHERE rid = $1 FOR NO KEY UPDATE`,
+      `SELECT delivery, is_erased AS "isErased", delivery <> 'delivered' AND ${awaitsRecipientSql} AS "isMissing"
+       FROM sold_order o WHERE rid = $1 FOR NO KEY UPDATE`,
       [reservationId],
     );
     const isPacked = order !== undefined && order.delivery !== 'open' && !order.isMissing;
@@ -62,7 +63,8 @@ export class RecipientStore {
     const { keyId, sealed, hashes } = this.cipher.seal(reservationId, recipient);
     const rows = await tx.query(
       `INSERT INTO recipient AS r (rid, key_id, sealed, hashes, is_replaceable) VALUES ($1, $2, $3, $4, $5)
-       ON CONFLICT (rid) DO UPDATE SET key_id = $2, sealed = $3, hashes = $4, is_replaceable = $5 WHERE r.released_at IS NULL RETURNING rid`,
+       ON CONFLICT (rid) DO UPDATE SET key_id = $2, sealed = $3, hashes = $4, is_replaceable = $5
+       WHERE r.released_at IS NULL RETURNING rid`,
       [reservationId, keyId, sealed, hashes, isReplaceable],
     );
     // An export of what is new since an earlier one has this order.

@@ -82,6 +82,7 @@ export class CompareOrdersJob {
 
 function different(there: readonly SoldSum[], here: readonly SoldSum[]): string[] {
   const textOf = (sums: readonly SoldSum[]) => new Map(sums.map(({ part, count, hash }) => [part, `${count} ${hash}`]));
-  const [one, other] = [textOf(there), textOf(here)];
+  const one = textOf(there);
+  const other = textOf(here);
   return [...new Set([...one.keys(), ...other.keys()])].filter((part) => one.get(part) !== other.get(part));
 }

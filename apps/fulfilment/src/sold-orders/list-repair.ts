@@ -50,7 +50,9 @@ export class ListRepair {
   /** Changes only rows that are still as they were read, because an event may have changed them since. */
   private async replace(here: readonly ListRow[], there: readonly SoldOrder[]): Promise<number> {
     const right = new Map(there.map((order) => [order.rid, order]));
-    const [wrong, extra, withoutLines]: [ListRow[], ListRow[], SoldOrder[]] = [[], [], []];
+    const wrong: ListRow[] = [];
+    const extra: ListRow[] = [];
+    const withoutLines: SoldOrder[] = [];
     const seen = new Set(here.map(({ rid }) => rid));
     for (const row of here) {
       const order = right.get(row.rid);

@@ -38,7 +38,11 @@ export class OrderList {
     if (!wantsWaiting(query)) return { orders: [], total: 0 };
     const { merchantId, saleId, itemId, rids: reservationIds, changedSince, after, limit } = query;
     return this.client.request('list-waiting-orders', {
-      ...{ merchantId, saleId, itemId, limit, rids: reservationIds && [...reservationIds] },
+      merchantId,
+      saleId,
+      itemId,
+      limit,
+      rids: reservationIds && [...reservationIds],
       // A stored query has the time as text.
       changedSinceMs: changedSince && new Date(changedSince).getTime(),
       after: after && { atMs: after.paidAtMs, rid: after.rid },

@@ -81,7 +81,10 @@ function inBoth(one: string[] | undefined, other: string[] | undefined): string[
 /** The merchant whose orders this person gets. Null: those of all. */
 export const scopeOf = (actor: Actor): string | null => (seesAllSales(actor) ? null : merchantOf(actor));
 
-/** The order in a receipt: `rc1.<payload>.<signature>`. The signature does not matter, because staff may see the order without a receipt. */
+/**
+ * The order in a receipt: `rc1.<payload>.<signature>`. The signature does not matter, because staff may see the order
+ * without a receipt.
+ */
 function orderOfReceipt(text: string): string | null {
   const [, payload] = /^rc1\.([A-Za-z0-9_-]+)\./.exec(text) ?? [];
   if (payload === undefined) return null;

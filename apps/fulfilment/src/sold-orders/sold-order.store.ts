@@ -78,7 +78,8 @@ export class SoldOrderStore {
       `${column} = CASE WHEN sold_order.version < excluded.version THEN excluded.${column} ELSE sold_order.${column} END`;
     await tx.query({
       name: 'sold-order-put',
-      text: `INSERT INTO sold_order (rid, sale_id, merchant_no, version, paid_at, state, items, reference, delivery, lines, lines_version, owes_goods)
+      text: `INSERT INTO sold_order (rid, sale_id, merchant_no, version, paid_at, state, items, reference, delivery,
+          lines, lines_version, owes_goods)
         SELECT n.rid, s.sale_id, s.merchant_no, n.version, to_timestamp(n.paid_at_ms / 1000), n.state, n.items, n.reference,
           ${deliverySql('n.rid')}, n.lines, n.lines_version, n.owes_goods = 1
         FROM unnest(${linesValuesSql}, $6::float8[], $7::text[], $8::jsonb[], $9::text[])
@@ -185,7 +186,8 @@ export class SoldOrderStore {
     return this.database.query(
       `SELECT i."itemId", sum((u.ordered - u.refunded) * n)::int AS sold,
          coalesce(sum(u.owed * n) FILTER (WHERE delivery IN ('open', 'packed')), 0)::int AS open, sum(u.refunded * n)::int AS refunded
-       FROM (SELECT coalesce(lines, items) AS lines, state, delivery, count(*) AS n FROM sold_order WHERE sale_id = $1 GROUP BY 1, 2, 3) AS o,
+       FROM (SELECT coalesce(lines, items) AS lines, state, delivery, count(*) AS n FROM sold_order WHERE sale_id = $1
+         GROUP BY 1, 2, 3) AS o,
          jsonb_to_recordset(o.lines) AS i ("itemId" text, kind text, ordered int, owed int, refunded int, quantity int),
          -- An order whose lines are not read yet has only the quantities of its items.
          LATERAL (SELECT coalesce(i.ordered, i.quantity) AS ordered,
@@ -199,7 +201,8 @@ export class SoldOrderStore {
   /** The same summary as the order service makes of its own table. Rows with another merchant do not count. */
   sums(saleId: string, paidBeforeMs: number): Promise<SoldSum[]> {
     return this.database.query<SoldSum>(
-      `SELECT ${soldPartSql} AS part, ${soldSumSql('o.state', 'o.lines_version')} FROM sold_order o JOIN sold_sale s USING (sale_id, merchant_no)
+      `SELECT ${soldPartSql} AS part, ${soldSumSql('o.state', 'o.lines_version')} FROM sold_order o
+       JOIN sold_sale s USING (sale_id, merchant_no)
        WHERE o.sale_id = $1 AND o.paid_at < to_timestamp($2::float8 / 1000) GROUP BY 1`,
       [saleId, paidBeforeMs],
     );

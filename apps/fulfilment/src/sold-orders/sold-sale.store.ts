@@ -24,7 +24,8 @@ export class SoldSaleStore {
       [values[1]],
     );
     await this.database.query(
-      `INSERT INTO sold_sale (sale_id, merchant_no) SELECT n.sale_id, m.merchant_no FROM unnest($1::text[], $2::text[]) AS n (sale_id, merchant_id)
+      `INSERT INTO sold_sale (sale_id, merchant_no) SELECT n.sale_id, m.merchant_no
+       FROM unnest($1::text[], $2::text[]) AS n (sale_id, merchant_id)
        JOIN merchant m USING (merchant_id) ORDER BY 1 ON CONFLICT DO NOTHING`,
       values,
     );

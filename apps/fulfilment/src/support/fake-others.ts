@@ -72,7 +72,10 @@ class FakeOthers {
     const atMs = ++this.readMs;
     const lane = { lane: 0, epoch: 1, version: 1, state: 'ARMED', selling: true, atMs, whole: true } as const;
     const lanes = (saleIds ?? []).map((saleId) => ({
-      ...{ saleId, ...lane, admittedFrom: 0, admitted: [] },
+      saleId,
+      ...lane,
+      admittedFrom: 0,
+      admitted: [],
       items: [...others.left]
         .filter(([itemId]) => itemId.startsWith(`${saleId}-`))
         .map(([itemId, units]): [string, number, number] => [itemId, units, 0]),
@@ -100,16 +103,18 @@ export const orderEventOf = (reservationId: string, more: object = {}) => ({
   saleId: saleOfReservation(reservationId)!,
   orders: [
     {
-      ...{
-        rid: reservationId,
-        accountId: 'ann',
-        version: 2,
-        state: 'PAID' as const,
-        reason: null,
-        amount: 250,
-        currency: 'GBP',
-      },
-      ...{ payByMs: null, updatedAtMs: 1, items: [{ itemId: 'S-1', quantity: 1 }], number: 1, paidAtMs: Date.now() },
+      rid: reservationId,
+      accountId: 'ann',
+      version: 2,
+      state: 'PAID' as const,
+      reason: null,
+      amount: 250,
+      currency: 'GBP',
+      payByMs: null,
+      updatedAtMs: 1,
+      items: [{ itemId: 'S-1', quantity: 1 }],
+      number: 1,
+      paidAtMs: Date.now(),
       ...more,
     },
   ],

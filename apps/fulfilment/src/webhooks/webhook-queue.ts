@@ -74,7 +74,8 @@ export class WebhookQueue {
     const refused = await this.database.query<DueEvent & { isDue: boolean }>({
       name: 'webhook-refused',
       text: `SELECT e.number, e.type, e.at, e.subject, f.attempts, $3 OR f.next_attempt_at <= clock_timestamp() AS "isDue"
-        FROM webhook_failure f JOIN event e USING (merchant_no, number) WHERE f.merchant_no = $1 AND f.name = $2 AND f.state = 'WAITING' ORDER BY f.number`,
+        FROM webhook_failure f JOIN event e USING (merchant_no, number) WHERE f.merchant_no = $1 AND f.name = $2
+          AND f.state = 'WAITING' ORDER BY f.number`,
       values: [merchantNo, name, isFailing],
     });
     const events: DueEvent[] = refused.filter(({ isDue }) => isDue).slice(0, most);
@@ -132,7 +133,8 @@ export class WebhookQueue {
   /** Ends a round that sent nothing, because the events could not be read. */
   async putOff({ merchantNo, name }: DueWebhook): Promise<void> {
     await this.database.query(
-      `UPDATE webhook SET leased_until = NULL, due_at = clock_timestamp() + interval '${backOff[0]} seconds' WHERE merchant_no = $1 AND name = $2`,
+      `UPDATE webhook SET leased_until = NULL, due_at = clock_timestamp() + interval '${backOff[0]} seconds'
+       WHERE merchant_no = $1 AND name = $2`,
       [merchantNo, name],
     );
   }
@@ -151,7 +153,8 @@ const refusedSql = `INSERT INTO webhook_failure AS f (merchant_no, name, number,
     clock_timestamp() + make_interval(secs => n.wait), n.status, n.answer
   FROM unnest($3::bigint[], $4::timestamptz[], $5::float8[], $6::int[], $7::text[]) AS n (number, at, wait, status, answer), webhook w
   WHERE w.merchant_no = $1 AND w.name = $2
-  ON CONFLICT (merchant_no, name, number) DO UPDATE SET state = excluded.state, attempts = f.attempts + 1, next_attempt_at = excluded.next_attempt_at,
+  ON CONFLICT (merchant_no, name, number) DO UPDATE SET state = excluded.state, attempts = f.attempts + 1,
+    next_attempt_at = excluded.next_attempt_at,
     status = excluded.status, answer = excluded.answer, failed_at = clock_timestamp()`;
 
 const columnsOf = (refused: readonly (DueEvent & Sent)[]): unknown[] => [

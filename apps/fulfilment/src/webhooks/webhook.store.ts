@@ -85,7 +85,8 @@ export class WebhookStore {
   ): Promise<boolean> {
     const moved = await tx.query<{ position: number }>(
       `UPDATE webhook w SET position = n.position, again_at = clock_timestamp(), due_at = clock_timestamp() FROM (
-         SELECT coalesce($3::bigint, (SELECT min(number) - 1 FROM event e WHERE e.merchant_no = $1 AND e.at >= to_timestamp($4::float8 / 1000)), last_event) AS position,
+         SELECT coalesce($3::bigint, (SELECT min(number) - 1 FROM event e
+             WHERE e.merchant_no = $1 AND e.at >= to_timestamp($4::float8 / 1000)), last_event) AS position,
            last_event FROM merchant WHERE merchant_no = $1) AS n
        WHERE w.merchant_no = $1 AND w.name = $2 AND n.position <= n.last_event RETURNING w.position`,
       [merchantNo, name, after, sinceMs],
@@ -100,7 +101,8 @@ export class WebhookStore {
 
   async failures({ merchantNo, name }: Sealed): Promise<WebhookFailureView[]> {
     const rows = await this.database.query<FailureRow>(
-      `SELECT number, state, attempts, status, answer, failed_at AS "failedAt", CASE WHEN state = 'WAITING' THEN next_attempt_at END AS "nextAttemptAt"
+      `SELECT number, state, attempts, status, answer, failed_at AS "failedAt",
+         CASE WHEN state = 'WAITING' THEN next_attempt_at END AS "nextAttemptAt"
        FROM webhook_failure WHERE merchant_no = $1 AND name = $2 ORDER BY failed_at DESC, number DESC LIMIT 100`,
       [merchantNo, name],
     );

@@ -105,7 +105,8 @@ describe('a staff operation on sales', () => {
       {},
       {
         since: { kind: 'rejected', saleId: 'x', title: 'A sale', at: opensAt, reason: 'too dear' },
-        ...{ changes: [{ field: 'price', skuId: 's', from: sale.items[0]!.price, to: null }], more: 0 },
+        changes: [{ field: 'price', skuId: 's', from: sale.items[0]!.price, to: null }],
+        more: 0,
       },
       200,
     ],

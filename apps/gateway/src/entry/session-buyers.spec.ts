@@ -18,7 +18,8 @@ let isSettled: boolean;
 let client: FakeClient;
 let gateway: Gateway;
 beforeEach(async () => {
-  [buyers, isSettled] = [['ann', 'bob'], true];
+  buyers = ['ann', 'bob'];
+  isSettled = true;
   client = new FakeClient();
   client.on('reserve', ({ saleId, attempts }: RequestOf<'reserve'>) => ({
     results: attempts.map(({ gate }): AttemptResult => {

@@ -21,8 +21,9 @@ interface Buyers {
 }
 
 /**
- * Who has bought in the other sessions of an activity in which each buyer can buy in one session only. It is known as soon as the session is
- * open and the earlier ones are over. Until then nobody can buy, so that no buyer gets units in two sessions.
+ * Who has bought in the other sessions of an activity in which each buyer can buy in one session only. It is known as
+ * soon as the session is open and the earlier ones are over. Until then nobody can buy, so that no buyer gets units in
+ * two sessions.
  */
 @Injectable()
 export class SessionBuyers {

@@ -13,7 +13,9 @@ let isAway: boolean;
 
 beforeEach(() => {
   jest.useFakeTimers();
-  [sent, isAway, shutdown] = [[], false, new Shutdown()];
+  sent = [];
+  isAway = false;
+  shutdown = new Shutdown();
   const request = (_: string, body: RequestOf<'record-attempts'>) => {
     sent.push(body);
     return Promise.resolve(isAway ? refuse('UNAVAILABLE', 'service-unavailable') : accept(null));

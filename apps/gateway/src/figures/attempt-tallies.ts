@@ -77,7 +77,8 @@ export class AttemptTallies {
 
   private async storeOne(saleId: string, tally: Tally): Promise<void> {
     const { id: tallyId, attempts } = tally;
-    const [refused, missed] = [Object.fromEntries(tally.refused), Object.fromEntries(tally.missed)];
+    const refused = Object.fromEntries(tally.refused);
+    const missed = Object.fromEntries(tally.missed);
     const response = await this.services.request('record-attempts', { saleId, tallyId, attempts, refused, missed });
     if (isRefusal(response)) {
       this.timer ??= this.storeIn(retryAfterMs);

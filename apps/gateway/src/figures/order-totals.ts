@@ -27,8 +27,8 @@ interface Totals {
 }
 
 /**
- * How many orders the watched sales have. Postgres counts them once. From then on, the events about orders change the sums. An event may get
- * lost, or cross a count; so Postgres counts again when it is quiet.
+ * How many orders the watched sales have. Postgres counts them once. From then on, the events about orders change the
+ * sums. An event may get lost, or cross a count; so Postgres counts again when it is quiet.
  */
 @Injectable()
 export class OrderTotals {
@@ -69,8 +69,13 @@ export class OrderTotals {
     let totals = this.sales.get(saleId);
     if (!totals) {
       totals = {
-        ...{ counts: null, asOfMs: 0, meanwhile: null, counting: null },
-        ...{ nextMs: -Infinity, changed: null, lookedMs: this.now() },
+        counts: null,
+        asOfMs: 0,
+        meanwhile: null,
+        counting: null,
+        nextMs: -Infinity,
+        changed: null,
+        lookedMs: this.now(),
       };
       this.sales.set(saleId, totals);
     }

@@ -37,7 +37,10 @@ describe('the course of a sale', () => {
     pass(500);
     pass(500);
     const second = (reservations: number, orders: number, payments: number, releases: number) => ({
-      ...{ reservations, orders, payments, releases },
+      reservations,
+      orders,
+      payments,
+      releases,
     });
     expect(courses.of('S')).toEqual([
       second(300, 250, 0, 0),

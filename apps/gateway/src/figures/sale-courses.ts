@@ -24,8 +24,8 @@ const nothing = (): SaleSecond => ({ reservations: 0, orders: 0, payments: 0, re
 const figures = Object.keys(nothing()) as (keyof SaleSecond)[];
 
 /**
- * The last five minutes of each sale. Every gateway hears of all orders, and has the reservations in its sale cache, so this costs no message. A
- * page that is opened late can still show the opening.
+ * The last five minutes of each sale. Every gateway hears of all orders, and has the reservations in its sale cache, so
+ * this costs no message. A page that is opened late can still show the opening.
  */
 @Injectable()
 export class SaleCourses {
@@ -74,12 +74,14 @@ export class SaleCourses {
 
   lastSecond(saleId: string): SaleSecond {
     const samples = this.courses.get(saleId)?.samples ?? [];
-    const [from, to] = [samples.at(-1 - samplesInSecond) ?? samples[0], samples.at(-1)];
+    const from = samples.at(-1 - samplesInSecond) ?? samples[0];
+    const to = samples.at(-1);
     return from && to && from !== to ? between(from, to) : nothing();
   }
 
   private countReservations({ now, shown }: Course, { lanes }: CachedSale): void {
-    let [reserved, epochs] = [0, 0];
+    let reserved = 0;
+    let epochs = 0;
     for (const lane of lanes.values()) {
       reserved += lane.reserved;
       epochs += lane.epoch;

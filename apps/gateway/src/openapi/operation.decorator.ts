@@ -75,8 +75,8 @@ type Handle<C> = (
 
 /**
  * Serves an operation of the OpenAPI document, which sets path, method, success status, roles and valid requests. The
- * method gets a validated {@link Call} and returns a value or a refusal, which is sent without the personal data that the caller may not see.
- * Its logs and requests to other services carry the request's id, and are traced if sampled.
+ * method gets a validated {@link Call} and returns a value or a refusal, which is sent without the personal data that
+ * the caller may not see. Its logs and requests to other services carry the request's id, and are traced if sampled.
  */
 export const Operation = <N extends OperationName>(id: N, options: OperationOptions = {}) => {
   const operation = operationOf(id);

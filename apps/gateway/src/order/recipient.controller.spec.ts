@@ -116,7 +116,8 @@ describe('the recipient of an order', () => {
       gateway.catalogue.approved(aSale({ saleId: kind, shipping, items }));
       return `${kind}.${'r'.repeat(22)}`;
     };
-    const [goods, voucher] = [orderOf('goods'), orderOf('voucher')];
+    const goods = orderOf('goods');
+    const voucher = orderOf('voucher');
     for (const who of [
       ['ann', 'buyer'],
       ['shop', 'merchant'],

@@ -38,8 +38,11 @@ describe('the address of a sale', () => {
     const sale = aSale({ saleId: 'shoes', title: 'Shoes', description: 'Light\n and fast', imageUrls: ['/a.webp'] });
     const { body } = await shared(sale, { host: 'other.example', 'x-forwarded-host': 'other.example' });
     expect(propertiesOf(body)).toEqual({
-      ...{ type: 'website', title: 'Shoes', description: 'Light and fast' },
-      ...{ url: 'https://shop.example/sale/shoes', image: 'https://shop.example/a.webp' },
+      type: 'website',
+      title: 'Shoes',
+      description: 'Light and fast',
+      url: 'https://shop.example/sale/shoes',
+      image: 'https://shop.example/a.webp',
     });
     expect(body).toContain('<title>Shoes</title>');
     expect(body).toContain('<script src="/assets/main.js">');
@@ -47,7 +50,8 @@ describe('the address of a sale', () => {
 
   it('is cached and protected like `/`, and follows a change of the sale', async () => {
     const sale = aSale({ saleId: 'changing' });
-    const [{ headers }, home] = [await shared(sale), await get('/')];
+    const { headers } = await shared(sale);
+    const home = await get('/');
     for (const name of ['cache-control', 'content-security-policy', 'content-type', 'vary'])
       expect(headers[name]).toBe(home.headers[name]);
     expect((await shared(sale, { 'if-none-match': String(headers.etag) })).statusCode).toBe(304);

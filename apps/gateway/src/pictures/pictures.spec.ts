@@ -88,7 +88,8 @@ describe('an uploaded picture', () => {
   });
 
   it('is offline within a minute at the other gateways, but stays while promotion is away', async () => {
-    const [removed, kept] = [store(jpeg('removed elsewhere')), store(jpeg('kept'))];
+    const removed = store(jpeg('removed elsewhere'));
+    const kept = store(jpeg('kept'));
     await Promise.all([get(removed), get(kept)]);
     stored.delete(nameOf(removed));
     const now = performance.now.bind(performance);
@@ -107,7 +108,9 @@ describe('an uploaded picture', () => {
 
   it('leaves a full memory if it was not asked for the longest', async () => {
     const large = (mark: string) => store(jpeg(mark, 3 * megabyte));
-    const [a, b, c] = [large('a'), large('b'), large('c')];
+    const a = large('a');
+    const b = large('b');
+    const c = large('c');
     for (const file of [a, b, a, c, a, b]) await get(file);
     expect(client.bodies('find-pictures').flatMap(({ names }) => names)).toEqual([a, b, c, b].map(nameOf));
   });

@@ -42,16 +42,36 @@ const sales = [
 ];
 const at = '2030-01-01T00:00:00.000Z';
 const entry: RaffleEntryView = {
-  ...{ saleId: 'open', itemId: 'open-1', pseudonym: 'ab'.repeat(16), enteredAt: at, state: 'ENTERED' },
-  ...{ number: null, ahead: null, outReason: null, reservationId: null },
+  saleId: 'open',
+  itemId: 'open-1',
+  pseudonym: 'ab'.repeat(16),
+  enteredAt: at,
+  state: 'ENTERED',
+  number: null,
+  ahead: null,
+  outReason: null,
+  reservationId: null,
 };
 const raffle: Schema<'Raffle'> = {
-  ...{ saleId: 'old', state: 'OVER', entriesCloseAt: at, entries: 1, seedHash: 'aa', closedAt: at, digest: 'bb' },
-  ...{ round: null, drawnAt: at, seed: 'cc', beacon: null, pages: 1, items: [] },
+  saleId: 'old',
+  state: 'OVER',
+  entriesCloseAt: at,
+  entries: 1,
+  seedHash: 'aa',
+  closedAt: at,
+  digest: 'bb',
+  round: null,
+  drawnAt: at,
+  seed: 'cc',
+  beacon: null,
+  pages: 1,
+  items: [],
 };
 const provable: Schema<'Raffle'> = {
   ...raffle,
-  ...{ saleId: 'new', format: 2, root: 'dd' },
+  saleId: 'new',
+  format: 2,
+  root: 'dd',
   items: [{ itemId: 'new-1', units: 1, entries: 1, unpaid: 0, paid: 1, lastNumber: 1 }],
 };
 const unknown = refuse('SALE_NOT_FOUND', 'sale-not-found');

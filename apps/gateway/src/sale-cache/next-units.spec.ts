@@ -29,7 +29,11 @@ const nextOf = async () =>
   (await get('getSaleStock')).items.map(({ nextUnitsAt }: { nextUnitsAt?: string }) => nextUnitsAt);
 const waveCame = (stockVersion: number, ...wavesAddedAtMs: number[]) =>
   test.gateway.catalogue.stockChanged({
-    ...{ saleId: sale.saleId, itemId: sale.items[0]!.itemId, quota: 10, stockVersion, wavesAddedAtMs },
+    saleId: sale.saleId,
+    itemId: sale.items[0]!.itemId,
+    quota: 10,
+    stockVersion,
+    wavesAddedAtMs,
   });
 
 describe('while a wave is to come', () => {

@@ -4,8 +4,8 @@ import { isoTime } from '@floodgate/platform';
 type Item = SaleDocument['items'][number];
 
 /**
- * The event that a wave was added can arrive before its units are in the sale cache. So the wave counts as coming for this long, and no page says
- * "sold out" in between.
+ * The event that a wave was added can arrive before its units are in the sale cache. So the wave counts as coming for
+ * this long, and no page says "sold out" in between.
  */
 const arrivesWithinMs = 3_000;
 /** The items with waves, searched once for each version of a sale. */

@@ -35,7 +35,10 @@ export function refusalIfClosed(document: SaleDocument, lanes: readonly LaneSnap
   return null;
 }
 
-/** The refusal before the opening and after the end, or null. It is for raffles, whose entries need neither Redis nor a sale without a pause. */
+/**
+ * The refusal before the opening and after the end, or null. It is for raffles, whose entries need neither Redis nor a
+ * sale without a pause.
+ */
 export function refusalOutsideWindow(
   document: SaleDocument,
   lanes: readonly LaneSnapshot[],

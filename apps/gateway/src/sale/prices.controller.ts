@@ -40,7 +40,9 @@ export class PricesController {
     const { saleId, currency, closesAtMs } = best.sale;
     const { itemId, price, listPrice } = best.item;
     return {
-      ...{ saleId, itemId, price: { amount: price, currency } },
+      saleId,
+      itemId,
+      price: { amount: price, currency },
       listPrice: listPrice === null ? null : { amount: listPrice, currency },
       until: isoTime(closesAtMs),
     };

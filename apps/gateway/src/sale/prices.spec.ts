@@ -39,8 +39,10 @@ it('a product has the price of the open sale, until its end, and none that is so
       {
         skuId: 'sku-1',
         offer: {
-          ...{ saleId: sale.saleId, itemId: `${sale.saleId}-1` },
-          ...{ price: { amount: 100, currency: 'GBP' }, listPrice: { amount: 900, currency: 'GBP' } },
+          saleId: sale.saleId,
+          itemId: `${sale.saleId}-1`,
+          price: { amount: 100, currency: 'GBP' },
+          listPrice: { amount: 900, currency: 'GBP' },
           until: new Date(sale.closesAtMs).toISOString(),
         },
       },
@@ -66,7 +68,8 @@ it.each<[string, Partial<SaleDocument>]>([
 });
 
 it('of several sales, the lowest price counts', async () => {
-  const [dear, cheap] = [aSale(), aSale({ saleId: 'Sale000002' })];
+  const dear = aSale();
+  const cheap = aSale({ saleId: 'Sale000002' });
   cheap.items[0]!.price = 50;
   show([dear, 1], [cheap, 1]);
   expect(await get('sku-1')).toEqual([50]);

@@ -156,7 +156,8 @@ export function stockOf(
 ): { remaining: number; unpaid: number; nextUnitsAt: string | undefined } {
   const nextUnitsAt = running ? nextUnitsOf(item, running.document, running.nowMs) : undefined;
   if (lanes.length === 0) return { remaining: running ? unitsAtOpening(item) : 0, unpaid: 0, nextUnitsAt };
-  let [remaining, unpaid] = [0, 0];
+  let remaining = 0;
+  let unpaid = 0;
   for (const lane of lanes) {
     const stock = lane.items.get(item.itemId);
     remaining += stock?.available ?? 0;

@@ -100,7 +100,8 @@ const compare = (a: Place, b: Place): number =>
 
 /** The index of the first place behind this one, by binary search. */
 function firstAfter(places: readonly Place[], from: Place): number {
-  let [low, high] = [0, places.length];
+  let low = 0;
+  let high = places.length;
   while (low < high) {
     const middle = (low + high) >>> 1;
     if (compare(places[middle]!, from) > 0) high = middle;

@@ -175,8 +175,13 @@ describe('the list of sales', () => {
     publish({ ...sale, items });
     expect((await list('?merchantId=full')).json.items).toMatchObject([
       {
-        ...{ itemCount: 2, priceFrom: { amount: 100, currency: 'GBP' }, imageUrl: '/b.png', shop: { name: 'Lantern' } },
-        ...{ soldOut: false, mayReturn: false, endedAt: null },
+        itemCount: 2,
+        priceFrom: { amount: 100, currency: 'GBP' },
+        imageUrl: '/b.png',
+        shop: { name: 'Lantern' },
+        soldOut: false,
+        mayReturn: false,
+        endedAt: null,
       },
     ]);
   });

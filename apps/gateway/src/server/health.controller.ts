@@ -9,9 +9,9 @@ import { Operation, type OperationResult } from '../openapi/operation.decorator.
 const dependencies = ['rabbitmq', 'promotion', 'seckill'] as const;
 
 /**
- * Ready means: connected to the broker (or it is away for the other services too), with sales, ended logins and clock received since the start. If the broker or another service
- * fails later, this gateway stays ready: all gateways have the same error, and if none of them were ready, even the
- * shop's pages would fail.
+ * Ready means: connected to the broker (or it is away for the other services too), with sales, ended logins and clock
+ * received since the start. If the broker or another service fails later, this gateway stays ready: all gateways have
+ * the same error, and if none of them were ready, even the shop's pages would fail.
  */
 @Controller()
 export class HealthController implements OnModuleInit {

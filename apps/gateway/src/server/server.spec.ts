@@ -110,10 +110,8 @@ describe('a path', () => {
     '/v1/me/orders',
     '/docs/scalar.js',
   ])('answers HEAD as GET, without the body: %s', async (url) => {
-    const [head, get] = [
-      await gateway.app.inject({ method: 'HEAD', url }),
-      await gateway.app.inject({ method: 'GET', url }),
-    ];
+    const head = await gateway.app.inject({ method: 'HEAD', url });
+    const get = await gateway.app.inject({ method: 'GET', url });
     const lasting = ({ headers }: typeof get) => {
       // The server of this test does not listen, so responses that bypass Fastify close their connection.
       const { date: _date, connection: _connection, 'x-request-id': _id, ...others } = headers;

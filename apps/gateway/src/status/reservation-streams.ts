@@ -109,8 +109,10 @@ class ReservationStream extends EventStream {
       this.end();
       return null;
     }
-    if (isKnown) [this.sentVersion, this.sentPayBy] = [first.value.version, first.value.payBy];
-    else this.show(first.value);
+    if (isKnown) {
+      this.sentVersion = first.value.version;
+      this.sentPayBy = first.value.payBy;
+    } else this.show(first.value);
     if (this.hintedVersion > this.sentVersion) void this.readAgain();
     return null;
   }
@@ -161,7 +163,8 @@ class ReservationStream extends EventStream {
     // After a time in which buyers could not pay, an order gets more time without a new version.
     const hasMoreTime = view.version === this.sentVersion && view.payBy !== this.sentPayBy;
     if (this.ended || (view.version <= this.sentVersion && !hasMoreTime)) return;
-    [this.sentVersion, this.sentPayBy] = [view.version, view.payBy];
+    this.sentVersion = view.version;
+    this.sentPayBy = view.payBy;
     this.write(`id: ${eventId(view)}\nevent: reservation\ndata: ${JSON.stringify(view)}\n\n`);
     if (view.terminal) this.end();
   }

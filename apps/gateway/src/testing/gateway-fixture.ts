@@ -47,7 +47,10 @@ export interface Gateway {
 export const startGateway = (client = new FakeClient(), config = testConfig()): Promise<Gateway> =>
   start(client, config, 'all');
 
-/** As {@link startGateway}, without the operations for staff. They are two thirds of the routes, and registering routes is most of a start. */
+/**
+ * As {@link startGateway}, without the operations for staff. They are two thirds of the routes, and registering routes
+ * is most of a start.
+ */
 export const startBuyersGateway = (client = new FakeClient(), config = testConfig()): Promise<Gateway> =>
   start(client, config, 'buyers');
 

@@ -10,7 +10,8 @@ it('the warm-up makes reservations without the other services, and leaves no tra
   const gateway = await startGateway();
   const http = gateway.app.getHttpServer();
   const listeners = () => ['request', 'connection'].map((event) => http.listeners(event));
-  const [drains, requests] = [jest.spyOn(Shutdown.prototype, 'onDrain'), jest.spyOn(Services.prototype, 'request')];
+  const drains = jest.spyOn(Shutdown.prototype, 'onDrain');
+  const requests = jest.spyOn(Services.prototype, 'request');
   try {
     const before = { metrics: await metrics.metrics(), listeners: listeners() };
     let admitted = '';
@@ -23,7 +24,8 @@ it('the warm-up makes reservations without the other services, and leaves no tra
     expect(listeners()).toEqual(before.listeners);
     expect(gateway.client.count('reserve')).toBe(0);
 
-    // A timer stores the tally of the attempts some seconds later, and a failure there would end the process. A drain does the same at once.
+    // A timer stores the tally of the attempts some seconds later, and a failure there would end the process. A drain
+    // does the same at once.
     const [, storeTally] = drains.mock.calls.find(([name]) => name === 'attempt tallies')!;
     await expect(storeTally()).resolves.toBeUndefined();
     expect(requests).toHaveBeenCalledWith('record-attempts', expect.objectContaining({ saleId: 'WarmUp' }));

@@ -13,8 +13,8 @@ import { updateOf, notificationSchema, watchdogName, type Alert } from './alertm
 import { WatchdogJob } from './watchdog.job.js';
 
 /**
- * Receives Alertmanager's posts to `/alerts` of the internal listener. It answers 200 when the alerts are in Postgres; after any other response
- * Alertmanager sends them again.
+ * Receives Alertmanager's posts to `/alerts` of the internal listener. It answers 200 when the alerts are in Postgres;
+ * after any other response Alertmanager sends them again.
  */
 @Injectable()
 export class AlertIntake implements OnModuleInit {

@@ -45,7 +45,9 @@ export class WatchdogJob {
   async run(): Promise<void> {
     const isAway = await this.database.transaction(async (tx) => {
       const [away] = await tx.query<{ seenAt: Date }>(
-        `UPDATE watchdog SET told_at = clock_timestamp() WHERE told_at IS NULL AND seen_at < clock_timestamp() - $1::int * interval '1 millisecond' RETURNING seen_at AS "seenAt"`,
+        `UPDATE watchdog SET told_at = clock_timestamp()
+         WHERE told_at IS NULL AND seen_at < clock_timestamp() - $1::int * interval '1 millisecond'
+         RETURNING seen_at AS "seenAt"`,
         [this.settings.watchdogAwayMs],
       );
       if (away) await this.messages.add(tx, 'alerts', [awayUpdate(away.seenAt, this.runbooks)]);

@@ -37,14 +37,12 @@ export class ConfirmBuyerWithdrawalConsumer {
     const notified = channel.isInstant ? { ...withdrawal, reason: null } : withdrawal;
     const content = confirmationOf({ saleId, order, withdrawal: notified }, sale, reader, this.settings.orderLink);
     const update: BuyerUpdate = {
-      ...{
-        rid: reservationId,
-        accountId,
-        language: reader.language,
-        mail: null,
-        letter: content,
-        body: plainText(content),
-      },
+      rid: reservationId,
+      accountId,
+      language: reader.language,
+      mail: null,
+      letter: content,
+      body: plainText(content),
       kind: `buyer-withdrew ${withdrawal.number}`,
       // It is older than any version of the order, so it makes no other message outdated.
       version: 0,

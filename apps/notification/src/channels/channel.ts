@@ -6,7 +6,10 @@ import type { RaffleMailKind } from '../templates/raffle-texts.js';
 export interface BuyerMessage {
   /** The reservation that it is about, or an id of its own. */
   rid: string;
-  /** A buyer gets one message of each kind about an order. An order can have several partial refunds, so theirs has the refund's id. A corrected tracking number is told, too. */
+  /**
+   * A buyer gets one message of each kind about an order. An order can have several partial refunds, so theirs has the
+   * refund's id. A corrected tracking number is told, too.
+   */
   kind:
     | MailKind
     | SaleUpdate['kind']

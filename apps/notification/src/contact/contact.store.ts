@@ -14,7 +14,9 @@ export interface Contact extends MessageSettingsView {
 }
 
 /** `language` is English or Chinese, which each release can write. `translation` names a language that replaces English. */
-const contactSql = `SELECT account_id AS "accountId", coalesce(CASE language WHEN 'en' THEN translation END, language, $1) AS language, coalesce(time_zone, $2) AS "timeZone" FROM buyer_contact`;
+const contactSql = `SELECT account_id AS "accountId",
+    coalesce(CASE language WHEN 'en' THEN translation END, language, $1) AS language,
+    coalesce(time_zone, $2) AS "timeZone" FROM buyer_contact`;
 
 /** Stores the language and the time zone that each buyer has chosen for messages, and the buyers' mail addresses. */
 @Injectable()
@@ -72,7 +74,8 @@ export class ContactStore {
     const rows = [...byAccount].sort(([a], [b]) => (a < b ? -1 : 1));
     await this.database.query({
       name: 'note-buyer-addresses',
-      text: `INSERT INTO buyer_contact (account_id, mail, mail_at) SELECT account_id, mail, statement_timestamp() FROM unnest($1::text[], $2::text[]) AS new (account_id, mail)
+      text: `INSERT INTO buyer_contact (account_id, mail, mail_at) SELECT account_id, mail, statement_timestamp()
+        FROM unnest($1::text[], $2::text[]) AS new (account_id, mail)
         ON CONFLICT (account_id) DO UPDATE SET mail = excluded.mail, mail_at = excluded.mail_at`,
       values: [texts(rows.map(([accountId]) => accountId)), texts(rows.map(([, mail]) => mail))],
     });
@@ -81,7 +84,8 @@ export class ContactStore {
 
   async forgetOldAddresses(): Promise<void> {
     await this.database.query(
-      `UPDATE buyer_contact SET mail = NULL, mail_at = NULL WHERE mail IS NOT NULL AND mail_at < statement_timestamp() - $1 * interval '1 day'
+      `UPDATE buyer_contact SET mail = NULL, mail_at = NULL
+       WHERE mail IS NOT NULL AND mail_at < statement_timestamp() - $1 * interval '1 day'
          AND NOT EXISTS (SELECT FROM reminder WHERE reminder.account_id = buyer_contact.account_id AND NOT is_stopped)`,
       [keptDays],
     );

@@ -80,7 +80,10 @@ export class BuyerMessageStore {
     );
   }
 
-  /** Claims pending messages that may be sent now. A message waits for the earlier messages about its order, so that they arrive in order. */
+  /**
+   * Claims pending messages that may be sent now. A message waits for the earlier messages about its order, so that
+   * they arrive in order.
+   */
   claim(stream: MailStream, limit: number): Promise<ClaimedMessage[]> {
     const name = stream === 'bulk' ? 'claim-line-news' : 'claim-buyer-messages';
     return this.database.query({ name, text: claimSql(stream), values: [limit] });
@@ -104,7 +107,8 @@ export class BuyerMessageStore {
   async giveUpOld(): Promise<string[]> {
     const rows = await this.database.query<{ kind: string }>(
       `UPDATE buyer_message SET state = 'given-up' WHERE state = 'pending' AND claimed_until <= statement_timestamp()
-         AND created_at < statement_timestamp() - CASE ${streamSql} WHEN 'bulk' THEN interval '1 day' ELSE interval '30 days' END RETURNING kind`,
+         AND created_at < statement_timestamp() - CASE ${streamSql} WHEN 'bulk' THEN interval '1 day'
+           ELSE interval '30 days' END RETURNING kind`,
     );
     return rows.map(({ kind }) => kind);
   }
@@ -113,7 +117,8 @@ export class BuyerMessageStore {
 const isPending = stateIs('state', 'pending');
 
 /** The first column of the index `buyer_message_due`. */
-const streamSql = `(CASE WHEN kind IN (${waitingLineUpdateKinds.map((kind) => `'${kind}'`).join(', ')}) THEN 'bulk' ELSE 'transactional' END)`;
+const streamSql = `(CASE WHEN kind IN (${waitingLineUpdateKinds.map((kind) => `'${kind}'`).join(', ')}) THEN 'bulk'
+    ELSE 'transactional' END)`;
 export const isPendingIn = (stream: MailStream): string => `state = 'pending' AND ${streamSql} = '${stream}'`;
 
 const knownSql = `
@@ -131,7 +136,8 @@ ON CONFLICT (rid, kind) DO NOTHING`;
 /** The messages that may be sent now, the oldest first. */
 export const dueMessagesSql = (stream: MailStream): string => `
 FROM buyer_message AS due WHERE ${isPendingIn(stream)} AND claimed_until <= statement_timestamp()
-  AND NOT EXISTS (SELECT FROM buyer_message AS older WHERE older.rid = due.rid AND ${stateIs('older.state', 'pending')} AND older.version < due.version)
+  AND NOT EXISTS (SELECT FROM buyer_message AS older WHERE older.rid = due.rid AND ${stateIs('older.state', 'pending')}
+    AND older.version < due.version)
 ORDER BY claimed_until`;
 
 const ordersQueueUpSql = `
@@ -140,7 +146,8 @@ SELECT WHERE (SELECT claimed_until ${dueMessagesSql('transactional')} LIMIT 1) <
 const claimSql = (stream: MailStream): string => `
 UPDATE buyer_message SET ${claimSetSql}
 WHERE (rid, kind) IN (SELECT rid, kind ${dueMessagesSql(stream)} LIMIT $1 FOR UPDATE SKIP LOCKED)
-RETURNING rid, kind, account_id AS "accountId", body, letter, attempts, language, (extract(epoch FROM resent_at) * 1000)::bigint AS "resentAtMs",
+RETURNING rid, kind, account_id AS "accountId", body, letter, attempts, language,
+  (extract(epoch FROM resent_at) * 1000)::bigint AS "resentAtMs",
   (SELECT mail FROM buyer_contact AS contact WHERE contact.account_id = buyer_message.account_id) AS mail`;
 
 /** The mail stays for support. The body can be written again from it. */

@@ -268,7 +268,8 @@ describe('bulk mails', () => {
 
   it('leave by their own server, also while the other one is down', async () => {
     const bulkServer = await MailServer.start();
-    const [outages, ceiling] = [service.get(OutageStore), service.get(BulkCeiling)];
+    const outages = service.get(OutageStore);
+    const ceiling = service.get(BulkCeiling);
     const options = mailOptions({ ...settings, SMTP_URL: server.url, BULK_SMTP_URL: bulkServer.url });
     const mailer = new Mailer(options, outages, ceiling);
     const messages = service.get(BuyerMessageStore);

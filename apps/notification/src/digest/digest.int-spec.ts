@@ -243,7 +243,11 @@ describe('a sale', () => {
     expect(await titlesOf(saleId)).toEqual(titles);
     const wave = { saleId, itemId: `${saleId}-1`, changeId: 'w', stockVersion: 1, quota: 10, quotaBefore: 10 };
     await service.publisher.publish('stock.changed', {
-      ...{ ...wave, wavesAddedAtMs: [1], accountId: 'platform', reason: 'wave 2', atMs: 1 },
+      ...wave,
+      wavesAddedAtMs: [1],
+      accountId: 'platform',
+      reason: 'wave 2',
+      atMs: 1,
     });
     await eventually(async () => {
       await tick();
@@ -296,7 +300,8 @@ describe('a sale', () => {
   it('gets its digests although many others are open for longer', async () => {
     await service.get(Database).query(
       `INSERT INTO digest_sale (sale_id, version, state, title, opens_at, closes_at, units, items)
-         SELECT 'Long' || n, 1, 'APPROVED', 'Long', now() - interval '1 day', now() + interval '1 day', 1, 1 FROM generate_series(1, 60) AS n`,
+         SELECT 'Long' || n, 1, 'APPROVED', 'Long', now() - interval '1 day', now() + interval '1 day', 1, 1
+         FROM generate_series(1, 60) AS n`,
     );
     try {
       const saleId = await publish(document());

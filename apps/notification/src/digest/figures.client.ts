@@ -21,7 +21,10 @@ export class FiguresClient {
     return report?.ok ? { report: report.value, remaining } : null;
   }
 
-  /** The free units of the sales by Redis, which cost less than the report. Unknown ones are missing, for example while a lane is being loaded. */
+  /**
+   * The free units of the sales by Redis, which cost less than the report. Unknown ones are missing, for example while
+   * a lane is being loaded.
+   */
   async remaining(saleIds: readonly string[]): Promise<Map<string, number>> {
     const left = new Map<string, number>();
     for (let at = 0; at < saleIds.length; at += salesPerRequestMax) {

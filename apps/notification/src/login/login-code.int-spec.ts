@@ -86,7 +86,8 @@ describe('a login code', () => {
   });
 
   it('has five tries, also if they come at once', async () => {
-    const [patient, guessed] = [newLogin(), newLogin()];
+    const patient = newLogin();
+    const guessed = newLogin();
     const codes = [await codeOf(patient), await codeOf(guessed)];
     for (const left of [4, 3, 2, 1]) expect(await enter(patient, wrong)).toBe(left);
     expect(await enter(patient, codes[0]!)).toBe('in');
@@ -122,7 +123,8 @@ describe('a login code', () => {
 
   it('still works after the buyer has asked again, and then ends the other one', async () => {
     const login = newLogin();
-    const [first, second] = [await codeOf(login), await codeOf(login)];
+    const first = await codeOf(login);
+    const second = await codeOf(login);
     expect([await enter(login, first), await enter(login, second)]).toEqual(['in', 0]);
   });
 
@@ -155,7 +157,8 @@ describe('the link in a login mail', () => {
   });
 
   it('is for one address, and expires after an hour', async () => {
-    const [login, other] = [newLogin(), newLogin()];
+    const login = newLogin();
+    const other = newLogin();
     for (const one of [login, login, other]) await codeOf(one);
     const [first = '', second = ''] = linksTo(login.mail);
     expect(await follow(first, { mail: other.mail })).toBe(false);
@@ -166,7 +169,9 @@ describe('the link in a login mail', () => {
   });
 
   it('ends with its code, and ends the code only in the browser that asked for it', async () => {
-    const [typed, here, elsewhere] = [newLogin(), newLogin(), newLogin()];
+    const typed = newLogin();
+    const here = newLogin();
+    const elsewhere = newLogin();
     expect(await enter(typed, await codeOf(typed))).toBe('in');
     expect(await follow(linksTo(typed.mail)[0]!)).toBe(false);
     const codes = [await codeOf(here), await codeOf(elsewhere)];
@@ -179,7 +184,8 @@ describe('the link in a login mail', () => {
 it('a login of staff has a long code and a link to the console, and neither works in the other area', async () => {
   const staff = newLogin({ area: 'staff', pageUrl: 'https://staff.example/console/' });
   const buyer = { ...staff, area: undefined };
-  const [code, buyerCode] = [await codeOf(staff), await codeOf(buyer)];
+  const code = await codeOf(staff);
+  const buyerCode = await codeOf(buyer);
   const [link = '', buyerLink = ''] = linksTo(staff.mail);
   expect([code.length, link.split('#')[0]]).toEqual([10, staff.pageUrl]);
   expect(mailsTo(staff.mail)[0]!.text).toContain('Subject: Your login code for the console of Lamps');
@@ -258,7 +264,8 @@ it('addresses that get unclear refusals do not close the login for others', asyn
 });
 
 it('the response does not say whether a mailbox exists, but it says that the mail server takes no mails', async () => {
-  const [unknown, promised] = [newLogin(), newLogin()];
+  const unknown = newLogin();
+  const promised = newLogin();
   server.answers.set(unknown.mail, { code: 550, text: 'no such user' });
   expect(await send(unknown)).toEqual({ ok: true, value: { expiresMs: expect.any(Number), codeLength: 6 } });
   // An outage of bulk mails refuses no login.

@@ -1,6 +1,9 @@
 import type { Migration } from '@floodgate/platform';
 
-/** The newest mail to each entrant of a raffle who has not won. A row stays after its mail, so that a repeated event makes no second one. */
+/**
+ * The newest mail to each entrant of a raffle who has not won. A row stays after its mail, so that a repeated event
+ * makes no second one.
+ */
 export const raffleMail: Migration = {
   name: 'RaffleMail1775000068300',
   sql: `

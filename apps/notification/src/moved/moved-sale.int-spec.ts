@@ -8,7 +8,8 @@ import { AppModule } from '../app.module.js';
 import { Channel, type BuyerMessage } from '../channels/channel.js';
 
 const hourMs = 3_600_000;
-const [opensAtMs, closesAtMs] = [Date.UTC(2099, 11, 24, 18), Date.UTC(2099, 11, 24, 20)];
+const opensAtMs = Date.UTC(2099, 11, 24, 18);
+const closesAtMs = Date.UTC(2099, 11, 24, 20);
 const waiting = ['ann', 'bob'];
 
 @Controller()
@@ -68,7 +69,12 @@ const query = <T>(sql: string, ...values: unknown[]) => service.get(Database).qu
 const newId = (): string => `Sale${randomBytes(5).toString('hex')}`;
 const change = (saleId: string, version: number, changes: Partial<MessageBody<'sale.changed'>> = {}) =>
   service.publisher.publish('sale.changed', {
-    ...{ saleId, version, state: 'APPROVED', beforeArming: true, opensAtMs, closesAtMs },
+    saleId,
+    version,
+    state: 'APPROVED',
+    beforeArming: true,
+    opensAtMs,
+    closesAtMs,
     ...changes,
   });
 /** Waits until this version has arrived, and everybody was told about it. */

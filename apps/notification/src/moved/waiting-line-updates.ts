@@ -13,8 +13,8 @@ import { plainText } from '../compose/mail-layout.js';
 const contactsAtOnce = 1_000;
 
 /**
- * Tells the buyers in a sale's waiting line something about the sale. The line has only pseudonyms. So promotion is asked which of the known
- * buyers are in it.
+ * Tells the buyers in a sale's waiting line something about the sale. The line has only pseudonyms. So promotion is
+ * asked which of the known buyers are in it.
  */
 @Injectable()
 export class WaitingLineUpdates {

@@ -144,7 +144,8 @@ describe('messages to buyers', () => {
   });
 
   it('ask once for a missing address, after the payment', async () => {
-    const [order, last] = [newOrder({ version: 2, state: 'PAID' }), newOrder()];
+    const order = newOrder({ version: 2, state: 'PAID' });
+    const last = newOrder();
     await publish('order.paid', order);
     await eventually(() => expect(sentTo(order.rid)).toHaveLength(1));
     await publish('order.address-requested', order, order);
@@ -282,7 +283,8 @@ describe('an instant channel', () => {
 });
 
 it('a message is not made for virtual buyers', async () => {
-  const [virtual, real] = [newOrder({ rid: `${rehearsalId('0000001')}.${'0'.repeat(22)}` }), newOrder()];
+  const virtual = newOrder({ rid: `${rehearsalId('0000001')}.${'0'.repeat(22)}` });
+  const real = newOrder();
   await service.publisher.publish('order.created', { saleId: rehearsalId('0000001'), orders: [virtual] });
   await publish('order.created', real);
   await eventually(() => expect(sentTo(real.rid)).toHaveLength(1));
@@ -290,7 +292,9 @@ it('a message is not made for virtual buyers', async () => {
 });
 
 it('an erased buyer gets no message, neither for an event that was on its way nor under the pseudonym', async () => {
-  const [late, renamed, other] = [newOrder(), newOrder({ accountId: `person-${'0'.repeat(32)}` }), newOrder()];
+  const late = newOrder();
+  const renamed = newOrder({ accountId: `person-${'0'.repeat(32)}` });
+  const other = newOrder();
   await service.client.request('erase-buyer-messages', { rids: [late.rid] });
   await publish('order.created', late, renamed, other);
   await eventually(() => expect(sentTo(other.rid)).toHaveLength(1));

@@ -26,7 +26,8 @@ export class NotifyBuyerConsumer {
       .filter(({ body }) => !isRehearsal(body.saleId))
       .flatMap(({ name, body }) => body.orders.map((order) => ({ kind: kinds[name], saleId: body.saleId, order })))
       .filter(({ order }) => !isErasedAccount(order.accountId))
-      // An order that costs nothing is paid as soon as it exists, so one message says both. A winner does not expect an order, and gets two.
+      // An order that costs nothing is paid as soon as it exists, so one message says both. A winner does not expect an
+      // order, and gets two.
       .filter(({ kind, order }) => kind !== 'created' || order.amount > 0 || order.won)
       .sort((a, b) => a.order.version - b.order.version);
     for (const [channel, some] of Map.groupBy(changes, ({ order }) => this.channel.of(order.accountId)))

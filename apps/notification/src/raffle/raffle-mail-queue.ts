@@ -71,7 +71,8 @@ const confirmSql = `
 INSERT INTO raffle_mail AS known (sale_id, entries, account_id, kind, entered_at, claimed_until)
 SELECT $1, 0, account_id, 'raffle-entered', $3, statement_timestamp() + interval '${confirmAfterSeconds} seconds'
 FROM unnest($2::text[]) AS account_id ORDER BY account_id
-ON CONFLICT (sale_id, account_id) DO UPDATE SET entered_at = excluded.entered_at, state = 'waiting', attempts = 0, claimed_until = excluded.claimed_until
+ON CONFLICT (sale_id, account_id) DO UPDATE SET entered_at = excluded.entered_at, state = 'waiting', attempts = 0,
+  claimed_until = excluded.claimed_until
 WHERE known.kind = 'raffle-entered' AND known.entered_at < excluded.entered_at`;
 
 // Sorted, so that two instances never wait for each other's rows.
@@ -79,11 +80,13 @@ const addSql = `
 INSERT INTO raffle_mail AS known (sale_id, entries, account_id, kind, claimed_until)
 SELECT $1, $2, account_id, kind, statement_timestamp() + wait_ms * interval '1 millisecond'
 FROM unnest($3::text[], $4::text[], $5::bigint[]) AS news (account_id, kind, wait_ms) ORDER BY account_id
-ON CONFLICT (sale_id, account_id) DO UPDATE SET kind = excluded.kind, entries = excluded.entries, state = 'waiting', attempts = 0, claimed_until = excluded.claimed_until
+ON CONFLICT (sale_id, account_id) DO UPDATE SET kind = excluded.kind, entries = excluded.entries, state = 'waiting',
+  attempts = 0, claimed_until = excluded.claimed_until
 WHERE known.kind = 'raffle-entered' OR known.kind = 'not-drawn' AND excluded.kind <> 'not-drawn'`;
 
 /** The mails that may be sent now, in the order of their index. */
-export const dueRaffleMailsSql = `FROM raffle_mail WHERE state = 'waiting' AND claimed_until <= statement_timestamp() ORDER BY claimed_until`;
+export const dueRaffleMailsSql = `FROM raffle_mail WHERE state = 'waiting' AND claimed_until <= statement_timestamp()
+  ORDER BY claimed_until`;
 
 const claimSql = `
 UPDATE raffle_mail SET ${claimSetSql}

@@ -210,7 +210,8 @@ describe('an entrant without an order', () => {
   });
 
   it('is not stored if the platform sends no mail, or the account is no address', async () => {
-    const [queue, sales] = [service.get(RaffleMailQueue), service.get(SaleStore)];
+    const queue = service.get(RaffleMailQueue);
+    const sales = service.get(SaleStore);
     await announce(
       resultsOf('drawn', ['ann']),
       new NotifyEntrantsConsumer(queue, sales, new LogChannel(), new Settings({})),
@@ -255,14 +256,24 @@ describe('many losers', () => {
       expect((await rowsRead(service.get(Database), async () => void (await look()))).get('raffle_mail')).toBeLessThan(
         50,
       );
-    const [confirming, stopping] = [Promise.withResolvers<void>(), new AbortController()];
+    const confirming = Promise.withResolvers<void>();
+    const stopping = new AbortController();
     server.confirming = confirming.promise;
     const running: Promise<unknown>[] = [service.get(BulkJob).run(stopping.signal)];
     try {
       await eventually(() => expect(server.mails).toHaveLength(2));
       const order: OrderEvent = {
-        ...{ rid: `${saleId}.abc`, accountId: 'win@buyers.example', version: 1, state: 'ORDERED', reason: null },
-        ...{ amount: 0, currency: 'EUR', payByMs: null, updatedAtMs: 0, items: [{ itemId, quantity: 1 }], number: 1 },
+        rid: `${saleId}.abc`,
+        accountId: 'win@buyers.example',
+        version: 1,
+        state: 'ORDERED',
+        reason: null,
+        amount: 0,
+        currency: 'EUR',
+        payByMs: null,
+        updatedAtMs: 0,
+        items: [{ itemId, quantity: 1 }],
+        number: 1,
       };
       await service.publisher.publish('order.created', { saleId, orders: [{ ...order, won: true }] });
       await eventually(async () => expect(await query('SELECT FROM buyer_message')).toHaveLength(1));

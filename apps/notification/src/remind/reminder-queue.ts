@@ -67,7 +67,8 @@ export class ReminderQueue {
 
   async markNotified(reminder: ClaimedReminder, state: 'waiting' | 'sent' | 'called-off'): Promise<void> {
     await this.database.query(
-      `UPDATE reminder SET state = $3, told_opens_at = to_timestamp($4::bigint / 1000.0), attempts = 0, claimed_until = clock_timestamp(), ${noProblemSql}
+      `UPDATE reminder SET state = $3, told_opens_at = to_timestamp($4::bigint / 1000.0), attempts = 0,
+         claimed_until = clock_timestamp(), ${noProblemSql}
        WHERE sale_id = $1 AND account_id = $2`,
       [reminder.saleId, reminder.accountId, state, reminder.opensAtMs],
     );
@@ -92,7 +93,10 @@ const isInTime = `${isPlanned} AND s.opens_at > ${after(reminderLeavesByMs)}`;
 const ofSale = (value: string, condition: string): string =>
   `(SELECT ${value} FROM digest_sale s WHERE s.sale_id = $1 AND ${isCurrent} AND ${condition})`;
 
-/** Why a mail is no longer true: a condition for the sale, and how the time in the mail compares with another. Each is one range of an index. */
+/**
+ * Why a mail is no longer true: a condition for the sale, and how the time in the mail compares with another. Each is
+ * one range of an index.
+ */
 const corrections = [
   { sale: `${isPlanned} AND s.opens_at > statement_timestamp()`, told: '<', than: 's.opens_at' },
   { sale: isPlanned, told: '>', than: 'greatest(s.opens_at, statement_timestamp())' },
@@ -111,7 +115,8 @@ const needsCorrection = corrections
   .join(' OR ');
 
 const listsSql = `
-SELECT s.sale_id AS "saleId", ${msOf('s.opens_at - statement_timestamp()')} AS "opensInMs", (${needsCorrection}) IS TRUE AS "needsCorrection",
+SELECT s.sale_id AS "saleId", ${msOf('s.opens_at - statement_timestamp()')} AS "opensInMs",
+  (${needsCorrection}) IS TRUE AS "needsCorrection",
   CASE WHEN ${isInTime} AND s.opens_at < ${after(leadMaxMs)}
     THEN (SELECT count(*)::int FROM reminder r WHERE r.sale_id = s.sale_id AND ${isWaiting}) ELSE 0 END AS waiting
 FROM digest_sale s WHERE ${isCurrent}`;

@@ -281,7 +281,8 @@ describe('many reminders', () => {
     await sale.fill(100_000);
     const read = await rowsRead(service.get(Database), () => service.get(ReminderQueue).claimReminder(sale.saleId));
     expect(read.get('reminder')).toBeLessThan(50);
-    const [confirming, stopping] = [Promise.withResolvers<void>(), new AbortController()];
+    const confirming = Promise.withResolvers<void>();
+    const stopping = new AbortController();
     server.confirming = confirming.promise;
     const running: Promise<unknown>[] = [service.get(BulkJob).run(stopping.signal)];
     try {

@@ -29,8 +29,9 @@ export class ReminderStore {
   constructor(private readonly database: Database) {}
 
   /**
-   * All spellings of an address share one reminder. It goes to the account that asked first, unless it was stopped or has failed. A reminder
-   * that was sent stays sent. One that has failed is tried again, because the address may have changed.
+   * All spellings of an address share one reminder. It goes to the account that asked first, unless it was stopped or
+   * has failed. A reminder that was sent stays sent. One that has failed is tried again, because the address may have
+   * changed.
    */
   async add({ saleId, accountId }: ReminderKey): Promise<void> {
     await this.database.query(
@@ -68,7 +69,8 @@ export class ReminderStore {
 
   async findByToken(token: string): Promise<LinkedReminder | undefined> {
     const [row] = await this.database.query<LinkedReminder>(
-      `SELECT sale_id AS "saleId", account_id AS "accountId", is_stopped AS "isStopped", (SELECT title FROM digest_sale s WHERE s.sale_id = r.sale_id) AS title
+      `SELECT sale_id AS "saleId", account_id AS "accountId", is_stopped AS "isStopped",
+         (SELECT title FROM digest_sale s WHERE s.sale_id = r.sale_id) AS title
        FROM reminder r WHERE token = $1`,
       [token],
     );

@@ -19,7 +19,8 @@ export interface ReminderList {
  */
 export function dueReminders(lists: readonly ReminderList[], perSecond: number): Map<string, number> {
   const byOpening = lists.toSorted((a, b) => a.opensInMs - b.opensInMs);
-  let [waiting, behind] = [0, 0];
+  let waiting = 0;
+  let behind = 0;
   for (const list of byOpening) {
     waiting += list.waiting;
     const room = Math.floor((Math.max(0, list.opensInMs - leadMs) / 1_000) * perSecond);

@@ -68,7 +68,8 @@ export class SaleStore {
         `UPDATE digest_sale SET title = $4, document_version = $2, is_pickup = $7,
            opens_at = CASE WHEN $2 < version AND opens_at IS NOT NULL THEN opens_at ELSE to_timestamp($5 / 1000.0) END,
            closes_at = CASE WHEN $2 < version AND closes_at IS NOT NULL THEN closes_at ELSE to_timestamp($6 / 1000.0) END,
-           entries_close_at = CASE WHEN $2 < version AND entries_close_at IS NOT NULL THEN entries_close_at ELSE to_timestamp($8::bigint / 1000.0) END,
+           entries_close_at = CASE WHEN $2 < version AND entries_close_at IS NOT NULL THEN entries_close_at
+             ELSE to_timestamp($8::bigint / 1000.0) END,
            ${movedSql('$2 >= version', '$2', 'to_timestamp($5 / 1000.0)', 'to_timestamp($6 / 1000.0)', '$3')},
            state = CASE WHEN $2 > version THEN $3 ELSE state END, version = greatest(version, $2)
          WHERE sale_id = $1 AND coalesce(document_version, 0) <= $2 RETURNING sale_id`,
@@ -85,7 +86,8 @@ export class SaleStore {
        VALUES ($1, $2, $3, to_timestamp($4::bigint / 1000.0), to_timestamp($5::bigint / 1000.0), to_timestamp($6::bigint / 1000.0))
        ON CONFLICT (sale_id) DO UPDATE SET version = $2, state = $3, opens_at = coalesce(excluded.opens_at, s.opens_at),
          entries_close_at = coalesce(excluded.entries_close_at, s.entries_close_at),
-         closes_at = coalesce(excluded.closes_at, s.closes_at), ${movedSql('true', '$2', 'excluded.opens_at', 'excluded.closes_at', '$3', 's.')}
+         closes_at = coalesce(excluded.closes_at, s.closes_at),
+           ${movedSql('true', '$2', 'excluded.opens_at', 'excluded.closes_at', '$3', 's.')}
        WHERE s.version < $2`,
       [saleId, version, state, times.opensAtMs ?? null, times.closesAtMs ?? null, times.entriesCloseAtMs ?? null],
     );
@@ -95,7 +97,10 @@ export class SaleStore {
     await this.database.query('UPDATE digest_sale SET is_reworded = true WHERE sale_id = $1', [saleId]);
   }
 
-  /** Reads the titles and delivery notes again, for messages that have no order's offer. If promotion does not answer, the old ones stay. */
+  /**
+   * Reads the titles and delivery notes again, for messages that have no order's offer. If promotion does not answer,
+   * the old ones stay.
+   */
   async renewWords(saleId: string): Promise<void> {
     const sale = await this.fetchSale(saleId);
     if (!sale) return;
@@ -131,7 +136,8 @@ export class SaleStore {
     const rows = await this.database.query<StoredSale>({
       name: 'sale-facts',
       text: `SELECT sale_id AS "saleId", title, goods, is_pickup AS "isPickup", is_reworded AS "isReworded",
-          (extract(epoch FROM closes_at) * 1000)::bigint AS "closesAtMs", (extract(epoch FROM entries_close_at) * 1000)::bigint AS "entriesCloseAtMs"
+          (extract(epoch FROM closes_at) * 1000)::bigint AS "closesAtMs",
+            (extract(epoch FROM entries_close_at) * 1000)::bigint AS "entriesCloseAtMs"
         FROM digest_sale WHERE sale_id = ANY($1::text[]) AND title IS NOT NULL`,
       values: [[...new Set(saleIds)]],
     });
@@ -202,7 +208,8 @@ const goodsOf = ({ waves, ...item }: Goods & { waves?: readonly Wave[] | undefin
 });
 
 /**
- * Notes which times people know, if a new version has other ones or calls the sale off before its opening. They stay until people were told.
+ * Notes which times people know, if a new version has other ones or calls the sale off before its opening. They stay
+ * until people were told.
  * @param row the prefix of the row's old values
  */
 function movedSql(

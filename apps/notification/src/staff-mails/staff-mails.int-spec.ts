@@ -21,8 +21,10 @@ import { DeliverJob } from '../notify-buyer/deliver.job.js';
 import type { MailContent } from '../templates/mail-content.js';
 
 const person = (accountId: string, role: string): Actor => ({ accountId, roles: [role] });
-const [potter, rival] = [person('potter', 'merchant'), person('rival', 'merchant')];
-const [support, operator] = [person('sue', 'support'), person('otto', 'operator')];
+const potter = person('potter', 'merchant');
+const rival = person('rival', 'merchant');
+const support = person('sue', 'support');
+const operator = person('otto', 'operator');
 const sale = { ...potterySale, id: 'Pottery001', title: 'Kiln opening', merchantId: 'potter' };
 const reservationId = `${sale.id}.${'a'.repeat(22)}`;
 
@@ -183,13 +185,15 @@ it("a buyer's mails about sales are listed with their outcome, and no other buye
       ('Open', 1, 'ARMED', 'Mugs', now(), true), ('Later', 1, 'APPROVED', 'Pots', now() + interval '1 day', true),
       ('Stopped', 1, 'APPROVED', 'Cups', now() + interval '1 day', true), ('Told', 1, 'ENDED', 'Jugs', now(), true);
     INSERT INTO reminder (sale_id, account_id, token, state, is_stopped, claimed_until) VALUES
-      ('Later', 'ann', 'a', 'waiting', false, now() - interval '1 hour'), ('Stopped', 'ann', 'b', 'waiting', true, now() - interval '2 hours'),
+      ('Later', 'ann', 'a', 'waiting', false, now() - interval '1 hour'),
+        ('Stopped', 'ann', 'b', 'waiting', true, now() - interval '2 hours'),
       ('Open', 'ann', 'c', 'waiting', false, now() - interval '3 hours'), ('Told', 'ann', 'd', 'sent', false, '2020-01-02 00:00Z'),
       ('Told', 'ben', 'e', 'sent', false, now());
     INSERT INTO raffle_mail (sale_id, account_id, kind, entries, state, problem, claimed_until)
       SELECT 'Told', unnest('{ann,ben}'::text[]), 'not-drawn', 2, 'failed', 'no-address', '2020-01-01 00:00Z';
     INSERT INTO buyer_message (rid, kind, account_id, version, state, claimed_until)
-      SELECT 'Later.' || name, kind, name, 1, 'pending', now() FROM unnest('{ann,ben}'::text[]) AS name, unnest('{moved,paid}'::text[]) AS kind`);
+      SELECT 'Later.' || name, kind, name, 1, 'pending', now()
+      FROM unnest('{ann,ben}'::text[]) AS name, unnest('{moved,paid}'::text[]) AS kind`);
   const { items } = valueOf(await service.client.request('listPersonMails', callOf({ path: { accountId: 'ann' } })));
   expect(
     items.map(({ kind, saleTitle, state, problem, sentAt }) => [kind, saleTitle, state, problem ?? sentAt]),
@@ -269,7 +273,8 @@ describe('a test mail', () => {
 
   it("tells only an operator the mail server's words", async () => {
     server.refusal = { at: 'MAIL FROM', reply: '550 5.7.1 account relay-7 is suspended' };
-    const [own, whole] = [valueOf(await send('pat@pottery.example')), valueOf(await send('o@shop.example', operator))];
+    const own = valueOf(await send('pat@pottery.example'));
+    const whole = valueOf(await send('o@shop.example', operator));
     expect(own).toEqual({ isSent: false, problem: 'outage', error: expect.stringContaining('550 5.7.1') });
     expect([own, whole].map(({ error }) => error?.includes('relay-7'))).toEqual([false, true]);
   });

@@ -71,7 +71,9 @@ export class ChannelStore {
   async noteFailed(name: string, error: string, waitMs: number | null): Promise<void> {
     await this.database.query(
       `UPDATE channel SET claimed_until = '-infinity', failures = failures + 1, last_error = $2,
-         next_at = clock_timestamp() + coalesce($3::int, least(5000 * 2 ^ least(failures, 10), 600000)) * interval '1 millisecond' WHERE name = $1`,
+         next_at = clock_timestamp()
+           + coalesce($3::int, least(5000 * 2 ^ least(failures, 10), 600000)) * interval '1 millisecond'
+         WHERE name = $1`,
       [name, error.slice(0, 500), waitMs],
     );
   }
@@ -80,7 +82,8 @@ export class ChannelStore {
 const claimSql = `
 UPDATE channel SET claimed_until = clock_timestamp() + $1::int * interval '1 millisecond'
 WHERE name = (
-  SELECT name FROM channel WHERE next_at <= statement_timestamp() AND claimed_until <= statement_timestamp() AND ($2::text IS NULL OR name = $2)
+  SELECT name FROM channel WHERE next_at <= statement_timestamp() AND claimed_until <= statement_timestamp()
+    AND ($2::text IS NULL OR name = $2)
     AND EXISTS (SELECT FROM team_message WHERE channel = name AND state = 'pending')
   ORDER BY next_at, name LIMIT 1 FOR UPDATE SKIP LOCKED)
 RETURNING name, kind, url, secret, hears`;
@@ -90,5 +93,6 @@ RETURNING name, kind, url, secret, hears`;
 const sentSql = `
 WITH sent AS (SELECT name, (array_prepend(clock_timestamp(), sent_at))[1:${sentKept}] AS times FROM channel WHERE name = $1)
 UPDATE channel SET claimed_until = '-infinity', failures = 0, last_error = NULL, sent_at = sent.times,
-  next_at = (SELECT coalesce(max(sent.times[n] + ms * interval '1 millisecond'), '-infinity') FROM unnest($2::int[], $3::int[]) AS rate (n, ms))
+  next_at = (SELECT coalesce(max(sent.times[n] + ms * interval '1 millisecond'), '-infinity')
+    FROM unnest($2::int[], $3::int[]) AS rate (n, ms))
 FROM sent WHERE channel.name = sent.name`;

@@ -81,7 +81,8 @@ export class TeamMessageStore {
   /** Gives up messages that could not be sent for a day, because old news would mislead the team. @returns the number by channel */
   giveUp(): Promise<{ channel: string; count: number }[]> {
     return this.database.query(
-      `WITH old AS (UPDATE team_message SET state = 'given-up', settled_at = clock_timestamp() WHERE state = 'pending' AND created_at < statement_timestamp() - interval '1 day' RETURNING channel)
+      `WITH old AS (UPDATE team_message SET state = 'given-up', settled_at = clock_timestamp()
+         WHERE state = 'pending' AND created_at < statement_timestamp() - interval '1 day' RETURNING channel)
        SELECT channel, count(*) FROM old GROUP BY channel`,
     );
   }

@@ -1,8 +1,9 @@
 import type { Migration } from '@floodgate/platform';
 
 /**
- * The messages about a batch of orders are long and repetitive. Compressed with LZ4, they cost a third less than plain ones, because less is
- * written. Postgres's own method is too slow for this, so messages stay plain if the server does not have LZ4.
+ * The messages about a batch of orders are long and repetitive. Compressed with LZ4, they cost a third less than plain
+ * ones, because less is written. Postgres's own method is too slow for this, so messages stay plain if the server does
+ * not have LZ4.
  */
 export const compressOutbox: Migration = {
   name: 'CompressOutbox1768000028002',

@@ -5,7 +5,10 @@ import { isFinishedSql } from '../purchase/order/order-lines-sql.js';
 /** The most orders that a refusal names. */
 const namedMax = 100;
 
-/** The first orders of a sale or an account that still owe goods, have unused vouchers, or wait for money or for the response to a withdrawal. */
+/**
+ * The first orders of a sale or an account that still owe goods, have unused vouchers, or wait for money or for the
+ * response to a withdrawal.
+ */
 export async function unfinishedOrders(
   from: Transaction | Database,
   column: 'sale_id' | 'account_id',

@@ -41,7 +41,8 @@ export class DeadLetterHarness {
     const order = await OrderHarness.start();
     await order.database.query(`
       CREATE FUNCTION refuse_poison() RETURNS trigger LANGUAGE plpgsql AS $$ BEGIN RAISE EXCEPTION 'poisoned account'; END $$;
-      CREATE TRIGGER refuse_poison BEFORE INSERT OR UPDATE ON orders FOR EACH ROW WHEN (NEW.account_id LIKE '${poison}%' AND NEW.state = 'PENDING') EXECUTE FUNCTION refuse_poison();`);
+      CREATE TRIGGER refuse_poison BEFORE INSERT OR UPDATE ON orders FOR EACH ROW
+        WHEN (NEW.account_id LIKE '${poison}%' AND NEW.state = 'PENDING') EXECUTE FUNCTION refuse_poison();`);
     return new DeadLetterHarness(order);
   }
 

@@ -14,7 +14,8 @@ export const lockLaneOf = (at: OrderHarness, { saleId }: { saleId: string }): Pr
 /** Runs a statement on a connection of its own, and keeps its transaction open. */
 export async function holdLock(at: OrderHarness, statement: string, values: unknown[] = []): Promise<HeldLock> {
   const database = new Database({ ...at.database.options, applicationName: 'lock holder' });
-  const [locked, released] = [Promise.withResolvers<void>(), Promise.withResolvers<void>()];
+  const locked = Promise.withResolvers<void>();
+  const released = Promise.withResolvers<void>();
   const ended = database
     .transaction(async (tx) => {
       await tx.query('SET LOCAL idle_in_transaction_session_timeout = 0');

@@ -13,23 +13,30 @@ const actor = { accountId: 'o-1', roles: ['operator'] };
 const moreRows = [
   `INSERT INTO refund (payment_id, sale_id, rid, amount, currency, reason, state)
      SELECT payment_id, sale_id, rid, amount, currency, 'r', 'DONE' FROM payment WHERE sale_id = $1 AND state = 'REFUNDED'`,
-  `INSERT INTO reacquisition (payment_id, sale_id, rid, new_rid, state, reason) SELECT payment_id, sale_id, rid, rid, 'REFUNDED', 'r' FROM payment WHERE sale_id = $1 LIMIT 1`,
+  `INSERT INTO reacquisition (payment_id, sale_id, rid, new_rid, state, reason)
+   SELECT payment_id, sale_id, rid, rid, 'REFUNDED', 'r' FROM payment WHERE sale_id = $1 LIMIT 1`,
   `INSERT INTO replaced_payment (payment_id, next_attempt_at) SELECT payment_id, 'infinity' FROM payment WHERE sale_id = $1 LIMIT 1`,
-  `INSERT INTO payment_event (provider, event_id, payment_id, type, body, outcome) SELECT 'sandbox', 'of ' || payment_id, payment_id, 't', '{}', 'mark-paid' FROM payment WHERE sale_id = $1`,
+  `INSERT INTO payment_event (provider, event_id, payment_id, type, body, outcome)
+   SELECT 'sandbox', 'of ' || payment_id, payment_id, 't', '{}', 'mark-paid' FROM payment WHERE sale_id = $1`,
   `INSERT INTO stripe_session (payment_id, order_id) SELECT payment_id, rid FROM payment WHERE sale_id = $1`,
-  `INSERT INTO outside_money (payment_id, order_id, amount, currency, reference, reported_by) SELECT payment_id, rid, amount, currency, 'r', 'm-1' FROM payment WHERE sale_id = $1`,
+  `INSERT INTO outside_money (payment_id, order_id, amount, currency, reference, reported_by)
+   SELECT payment_id, rid, amount, currency, 'r', 'm-1' FROM payment WHERE sale_id = $1`,
   `INSERT INTO partner_order (partner, order_id, state, quantity, rids, sale_id) VALUES ('p', $1, 'FAILED', 1, '{}', $1)`,
   `INSERT INTO partner_task (partner, order_id, next_attempt_at) VALUES ('p', $1, 'infinity')`,
   `INSERT INTO dead_letter (id, queue, name, message_id, body, reason, first_error, last_error, attempts, state, sale_id, occurred_at)
      VALUES ('dl-' || $1, 'q', 'n', $1, '', 'r', 'e', 'e', 1, 'discarded', $1, clock_timestamp())`,
-  `INSERT INTO stock_change (sale_id, rid, lane, item_id, delta, account_id, reason, state) VALUES ($1, $1 || '.change', 0, $1 || '-1', 1, 'o', 'r', 'REJECTED')`,
-  `INSERT INTO idempotency_key (account_id, route, subject, key, fingerprint, status, body) SELECT account_id, 'cancel-order', rid, 'k', 'f', 200, '{}' FROM orders WHERE sale_id = $1`,
+  `INSERT INTO stock_change (sale_id, rid, lane, item_id, delta, account_id, reason, state)
+   VALUES ($1, $1 || '.change', 0, $1 || '-1', 1, 'o', 'r', 'REJECTED')`,
+  `INSERT INTO idempotency_key (account_id, route, subject, key, fingerprint, status, body)
+   SELECT account_id, 'cancel-order', rid, 'k', 'f', 200, '{}' FROM orders WHERE sale_id = $1`,
   `INSERT INTO code_merchant (merchant_id) VALUES ('m-1') ON CONFLICT DO NOTHING`,
   `INSERT INTO code_pool (sale_id, item_id, merchant_no) SELECT $1, $1 || '-1', merchant_no FROM code_merchant WHERE merchant_id = 'm-1'`,
   `INSERT INTO merchant_code (merchant_no, pool_id, fingerprint, key_id, sealed, state, owner)
-     SELECT merchant_no, pool_id, convert_to(owner, 'UTF8'), 'k1', 'text', CASE WHEN owner = $1 || '.free' THEN 'FREE' ELSE 'ISSUED' END, nullif(owner, $1 || '.free')
+     SELECT merchant_no, pool_id, convert_to(owner, 'UTF8'), 'k1', 'text', CASE WHEN owner = $1 || '.free' THEN 'FREE'
+       ELSE 'ISSUED' END, nullif(owner, $1 || '.free')
      FROM code_pool CROSS JOIN unnest(ARRAY[$1 || '.free', $1 || '.used']) AS o (owner) WHERE sale_id = $1`,
-  `INSERT INTO code_import_chunk (import_id, chunk, pool_id, actor) SELECT gen_random_uuid(), 1, pool_id, 'm-1' FROM code_pool WHERE sale_id = $1`,
+  `INSERT INTO code_import_chunk (import_id, chunk, pool_id, actor) SELECT gen_random_uuid(), 1, pool_id, 'm-1'
+   FROM code_pool WHERE sale_id = $1`,
   `INSERT INTO code_event (event, actor, owner) VALUES ('redeemed', 'm-1', $1 || '.used')`,
   `INSERT INTO code_claim (sale_id, rid, items, state) SELECT sale_id, rid, '[]', 'ISSUED' FROM orders WHERE sale_id = $1 LIMIT 1`,
   `INSERT INTO attempt_tally VALUES ($1, gen_random_uuid(), 1, '{}', '{}')`,
@@ -46,15 +53,20 @@ const moreRows = [
   `INSERT INTO order_country (sale_id, rid, country) SELECT sale_id, rid, 'AT' FROM orders WHERE sale_id = $1`,
   `INSERT INTO forgiven_order (sale_id, rid) SELECT sale_id, rid FROM orders WHERE sale_id = $1 AND state = 'CLOSED'`,
   `INSERT INTO move (sale_id, rid, number, item_id, quantity, kind, cause)
-     SELECT sale_id, rid, 1, $1 || '-1', 1, 'dropped', 'missing' FROM orders WHERE sale_id = $1 AND state = 'CLOSED' AND paid_at IS NOT NULL LIMIT 1`,
-  `INSERT INTO wish (sale_id, account_id, ip_hash, items, item_id) SELECT sale_id, account_id, '', items, $1 || '-1' FROM orders WHERE sale_id = $1 LIMIT 1`,
-  `INSERT INTO buyer_withdrawal (sale_id, rid, number, items, answered_at) SELECT sale_id, rid, 1, '[]', now() FROM orders WHERE sale_id = $1 AND state = 'PAID'`,
+     SELECT sale_id, rid, 1, $1 || '-1', 1, 'dropped', 'missing' FROM orders WHERE sale_id = $1 AND state = 'CLOSED'
+       AND paid_at IS NOT NULL LIMIT 1`,
+  `INSERT INTO wish (sale_id, account_id, ip_hash, items, item_id) SELECT sale_id, account_id, '', items, $1 || '-1'
+   FROM orders WHERE sale_id = $1 LIMIT 1`,
+  `INSERT INTO buyer_withdrawal (sale_id, rid, number, items, answered_at) SELECT sale_id, rid, 1, '[]', now()
+   FROM orders WHERE sale_id = $1 AND state = 'PAID'`,
   `INSERT INTO settlement (id, provider, trigger, state) VALUES (md5($1), 'sandbox', 'asked', 'different')`,
-  `INSERT INTO settlement_difference (settlement_id, order_id, payment_id, kind, here, there) VALUES (md5($1), $1 || '.x', '', 'state', 'h', 't')`,
+  `INSERT INTO settlement_difference (settlement_id, order_id, payment_id, kind, here, there)
+   VALUES (md5($1), $1 || '.x', '', 'state', 'h', 't')`,
 ];
 
 /** The sale is a race, so the verifier refuses its export if it has this row. */
-const entryRow = `INSERT INTO raffle_entry (sale_id, pseudonym, account_id, mailbox, item_id, entered_at) VALUES ($1, '${pseudonym}', 'a', 'a', $1 || '-1', now())`;
+const entryRow = `INSERT INTO raffle_entry (sale_id, pseudonym, account_id, mailbox, item_id, entered_at)
+  VALUES ($1, '${pseudonym}', 'a', 'a', $1 || '-1', now())`;
 
 /** A sale that may be purged, and its export. */
 export interface EndedSale {
@@ -142,7 +154,8 @@ export class PurgeHarness {
   /** The tables that contain the sale's id anywhere in a row. */
   async tablesWith(saleId: string): Promise<string[]> {
     const tables = await this.at.database.query<{ name: string }>(
-      `SELECT table_name AS name FROM information_schema.tables WHERE table_schema = current_schema() AND table_type = 'BASE TABLE' ORDER BY 1`,
+      `SELECT table_name AS name FROM information_schema.tables WHERE table_schema = current_schema()
+         AND table_type = 'BASE TABLE' ORDER BY 1`,
     );
     const found: string[] = [];
     for (const { name } of tables) {

@@ -95,8 +95,15 @@ export class TestRaffle {
   static async open(at: OrderHarness, quotas: number[], changes: Partial<SaleDocument> = {}): Promise<TestRaffle> {
     const saleId = randomBytes(5).toString('hex');
     const items = quotas.map((quota, index) => ({
-      ...{ itemId: itemId(saleId, index + 1), skuId: `${saleId}-sku-${index + 1}`, title: `Size ${index + 1}` },
-      ...{ imageUrl: null, kind: 'goods' as const, price, listPrice: null, quota, perAccount: null },
+      itemId: itemId(saleId, index + 1),
+      skuId: `${saleId}-sku-${index + 1}`,
+      title: `Size ${index + 1}`,
+      imageUrl: null,
+      kind: 'goods' as const,
+      price,
+      listPrice: null,
+      quota,
+      perAccount: null,
     }));
     const allotments = new Map(items.map((item) => [item.itemId, item.quota]));
     fakeLanes.set(saleId, { allotments, rows: new Map(), relayLength: 0 });
@@ -189,7 +196,8 @@ export class TestRaffle {
 
   /** Sends the sale's next version, and waits until the service has it. */
   async change(change: Partial<MessageBody<'sale.changed'>>): Promise<void> {
-    const [{ saleId }, version] = [this, ++this.version];
+    const { saleId } = this;
+    const version = ++this.version;
     await this.at.service.publisher.publish('sale.changed', { saleId, version, state: 'ARMED', ...change });
     await eventually(async () =>
       expect(await this.at.database.query('SELECT version FROM sale WHERE sale_id = $1', [saleId])).toEqual([

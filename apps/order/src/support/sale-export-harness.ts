@@ -78,8 +78,9 @@ export class SaleExportHarness {
   }
 
   /**
-   * A changed copy of the genuine export, or of the one in `from`. Updates everything that a forger could update: the size and hash of each file
-   * (unless `mended` is false) and, with `chained`, the whole chain. The rest must be found from the records themselves.
+   * A changed copy of the genuine export, or of the one in `from`. Updates everything that a forger could update: the
+   * size and hash of each file (unless `mended` is false) and, with `chained`, the whole chain. The rest must be found
+   * from the records themselves.
    */
   forged(change: (made: Export) => void, { chained = false, mended = true, from = this.genuine } = {}): string {
     const dir = path.join(this.root, `forged-${++this.forgeries}`);
@@ -113,13 +114,11 @@ export class SaleExportHarness {
 /** A sale of eight units with an order in each state. */
 export async function exportableSale(at: OrderHarness): Promise<ExportedOrders> {
   const sale = await at.sale({ limits: { perAccount: 2, perIp: null } }, 8);
-  const [open, paid, refunded, burned, closed] = [
-    await at.order(sale),
-    await at.order(sale),
-    await at.order(sale),
-    await at.order(sale),
-    await at.order(sale),
-  ];
+  const open = await at.order(sale);
+  const paid = await at.order(sale);
+  const refunded = await at.order(sale);
+  const burned = await at.order(sale);
+  const closed = await at.order(sale);
   const refused = at.reserved(sale);
   refused.reservation.items[0]!.quantity = 9;
   await at.database.transaction((tx) => at.purchaseService.place(tx, sale.saleId, 0, [refused.reservation]));

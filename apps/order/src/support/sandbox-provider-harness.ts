@@ -22,7 +22,8 @@ export class SandboxProviderHarness {
   static async start(): Promise<SandboxProviderHarness> {
     const folder = await mkdtemp(path.join(tmpdir(), 'sandbox-book-'));
     const gateway = new CallbackReceiver();
-    const [port, callbackUrl] = [await freePort(), await gateway.start()];
+    const port = await freePort();
+    const callbackUrl = await gateway.start();
     const [sandbox, order] = await Promise.all([
       AppProcess.start('sandbox-payment', {
         PORT: String(port),

@@ -229,7 +229,8 @@ it('an activity with one session for each buyer needs a pause between its sessio
     const { opensAt } = hour(number);
     return { opensAt, closesAt: opensAt.replace(':00:00', ':30:00') };
   };
-  const [{ id: copyOf }, waitlisted] = [await at.draft(), await at.draft({ returns: 'list' })];
+  const { id: copyOf } = await at.draft();
+  const waitlisted = await at.draft({ returns: 'list' });
   const input = { title: 'Once', oneSessionPerBuyer: true, copyOf, sessions: [half(1), half(2)] };
   for (const refused of [
     { ...input, sessions: [hour(1), hour(2)] },

@@ -34,8 +34,8 @@ export class ActivityStore {
   }
 
   /**
-   * Stores a new activity with its sales. If an earlier request with the same key has stored one, returns that activity instead, as it is now.
-   * Refuses with `IDEMPOTENCY_KEY_REUSED` if the earlier request was another one.
+   * Stores a new activity with its sales. If an earlier request with the same key has stored one, returns that activity
+   * instead, as it is now. Refuses with `IDEMPOTENCY_KEY_REUSED` if the earlier request was another one.
    * @param validate whether these drafts may join. It runs while their rows are locked
    */
   async create(

@@ -83,8 +83,8 @@ const concerned: Record<ActivityAction, readonly StoredSaleState[]> = {
 };
 
 /**
- * Returns the new fields of each session, null for those that the action does not concern. If one session is refused, all are: like a single
- * sale (`checkAction`, `validateSale`), or with `NOT_FOUND`.
+ * Returns the new fields of each session, null for those that the action does not concern. If one session is refused,
+ * all are: like a single sale (`checkAction`, `validateSale`), or with `NOT_FOUND`.
  */
 export function validateSessions(
   sales: readonly Sale[],

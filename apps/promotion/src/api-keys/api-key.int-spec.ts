@@ -20,8 +20,13 @@ afterAll(() => promotion?.service.stop());
 const newHash = (): string => randomBytes(32).toString('hex');
 const create = (changes: Partial<RequestOf<'create-api-key'>> = {}) =>
   promotion.client.request('create-api-key', {
-    ...{ actor: merchant, name: 'Till 1', rights: ['hand-over' as const], expiresAtMs: null },
-    ...{ hash: newHash(), ending: 'abcd', ...changes },
+    actor: merchant,
+    name: 'Till 1',
+    rights: ['hand-over' as const],
+    expiresAtMs: null,
+    hash: newHash(),
+    ending: 'abcd',
+    ...changes,
   });
 async function created(changes: Partial<RequestOf<'create-api-key'>> = {}): Promise<ApiKeyView & { hash: string }> {
   const hash = newHash();
@@ -40,7 +45,8 @@ async function list(cursor: string | null = null, limit = 20) {
 const errorAt = (path: string) => ({ code: 'INVALID_REQUEST', extra: { errors: [{ path }] } });
 
 it('a key is valid until it is revoked or expires', async () => {
-  const [kept, revoked] = [await created({ name: 'kept' }), await created({ name: 'revoked' })];
+  const kept = await created({ name: 'kept' });
+  const revoked = await created({ name: 'revoked' });
   const expired = await created({ name: 'expired', expiresAtMs: Date.now() + 3_600_000 });
   const [expiring] = await check(expired.hash);
   expect(expiring?.expiresInMs).toBeGreaterThan(3_000_000);
@@ -111,7 +117,8 @@ it('the person who made a key cannot approve what the key has edited, submitted 
   const { client } = promotion;
   const nowMs = Date.now();
   const patch = { paymentWindowSeconds: 120 };
-  const [submitted, edited] = [await promotion.draft(), await promotion.draft()];
+  const submitted = await promotion.draft();
+  const edited = await promotion.draft();
   await promotion.move(submitted.id, 'submit', actor);
   await client.request('update-sale', { actor, saleId: edited.id, patch, nowMs });
   await promotion.move(edited.id, 'submit', { accountId: 'merchant-1', roles: ['merchant'] });

@@ -65,7 +65,8 @@ export class ApiKeyStore {
 }
 
 const errorSql = `
-SELECT CASE WHEN $3::timestamptz <= now() THEN 'expired' WHEN bool_or(name = $2) THEN 'name-taken' WHEN count(*) >= $4 THEN 'too-many' END AS fault
+SELECT CASE WHEN $3::timestamptz <= now() THEN 'expired' WHEN bool_or(name = $2) THEN 'name-taken'
+  WHEN count(*) >= $4 THEN 'too-many' END AS fault
 FROM api_key WHERE merchant_id = $1 AND ${stateSql} = 'active'`;
 
 // A key's row is written at most once a minute. Locked rows are skipped, so that a check never waits for another one.

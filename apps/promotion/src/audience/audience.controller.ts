@@ -39,8 +39,8 @@ export class AudienceController {
   ) {}
 
   /**
-   * Adds accounts from an uploaded list. Refuses with `NOT_FOUND`, or with `INVALID_TRANSITION` and `state` if the sale waits for an approver,
-   * is over, or is approved for everybody. A rejected sale becomes a draft again.
+   * Adds accounts from an uploaded list. Refuses with `NOT_FOUND`, or with `INVALID_TRANSITION` and `state` if the sale
+   * waits for an approver, is over, or is approved for everybody. A rejected sale becomes a draft again.
    */
   @Answers('add-audience')
   addAccounts({ actor, saleId, accounts }: RequestOf<'add-audience'>): Promise<ResponseOf<'add-audience'>> {

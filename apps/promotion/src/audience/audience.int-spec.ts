@@ -134,7 +134,8 @@ describe('an audience', () => {
   it('gets more codes after the approval, unless everybody may buy', async () => {
     const addCode = (saleId: string, code: string) =>
       client.request('add-audience-codes', { actor: merchant, saleId, codes: [{ code, uses: 1 }] });
-    const [invited, open] = [await draft({ accounts: ['ann'] }), await draft()];
+    const invited = await draft({ accounts: ['ann'] });
+    const open = await draft();
     for (const { id } of [invited, open]) await approve(id);
     expect(await addCode(invited.id, 'LATE-1')).toEqual({ ok: true, value: { added: 1, duplicates: 0 } });
     expect(

@@ -70,8 +70,8 @@ export class AuditLogStore {
   }
 
   /**
-   * The last entry with this action about a subject, and the values that its fields had then, if they have changed since. Null if there is no
-   * such entry.
+   * The last entry with this action about a subject, and the values that its fields had then, if they have changed
+   * since. Null if there is no such entry.
    */
   async since(subject: string, action: string): Promise<EarlierValues | null> {
     const [row] = await withTexts(this.database, await this.database.query<EarlierValues>(sinceSql, [subject, action]));

@@ -27,14 +27,16 @@ export async function storeTexts<T extends AuditEntry & { sourceId?: string }>(t
   if (entry.action === 'refused') return entry;
   const stored: StoredText[] = [];
   const withTokens = mapTexts(entry, (given) => {
-    const [salt, text] = [randomBytes(16).toString('hex'), given.toWellFormed().replaceAll('\u0000', '\uFFFD')];
+    const salt = randomBytes(16).toString('hex');
+    const text = given.toWellFormed().replaceAll('\u0000', '\uFFFD');
     const token = tokenOf(salt, text);
     stored.push({ token, salt, text });
     return token;
   });
   if (stored.length === 0) return entry;
   await tx.query(
-    `INSERT INTO audit_text (token, subject, salt, text) SELECT token, $2, salt, text FROM json_to_recordset($1) AS n (token text, salt text, text text)
+    `INSERT INTO audit_text (token, subject, salt, text) SELECT token, $2, salt, text
+     FROM json_to_recordset($1) AS n (token text, salt text, text text)
      WHERE NOT EXISTS (SELECT FROM erased_subject WHERE subject = $2) AND NOT EXISTS (SELECT FROM audit_log WHERE source_id = $3)`,
     // The id of a refund is that of its payment, with a number.
     [JSON.stringify(stored), entry.subject.replace(/~\d+$/, ''), entry.sourceId ?? null],

@@ -100,7 +100,8 @@ describe('the block list', () => {
   });
 
   it('blocks a person under every spelling of the mail address, and unblocks them all', async () => {
-    const [typed, small] = ['Bad@Shop.example', 'bad@shop.example'];
+    const typed = 'Bad@Shop.example';
+    const small = 'bad@shop.example';
     const database = service.get(Database);
     await block(typed);
     // An earlier release has stored another row for the other spelling.

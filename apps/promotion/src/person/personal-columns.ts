@@ -2,7 +2,10 @@ import { endedLoginsKeptDays, erasedText } from '@floodgate/contracts';
 import { isPerson, mentionsPerson, namesPerson, outboxDeclaration, type Declaration } from '@floodgate/platform';
 import { textMembers, tokenPattern } from '../audit-log/audit-texts.js';
 
-/* Which columns of the schema `promotion` have personal data. A merchant's texts and pictures of a sale or a shop are public, and not personal. */
+/*
+ * Which columns of the schema `promotion` have personal data. A merchant's texts and pictures of a sale or a shop are
+ * public, and not personal.
+ */
 
 /** Audiences have only hashes, which each sale makes with its own secret. AccountDataController passes those of the person. */
 const inAudience = '(t.sale_id, t.hash) IN (SELECT * FROM unnest(:hashSaleIds, :hashes::bigint[]))';

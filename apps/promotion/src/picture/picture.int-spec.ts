@@ -80,7 +80,9 @@ describe('an upload', () => {
   });
 
   it('of the same file counts once for each merchant, who sees only their own pictures', async () => {
-    const [one, other, file] = [newMerchant(), newMerchant(), newJpeg()];
+    const one = newMerchant();
+    const other = newMerchant();
+    const file = newJpeg();
     const urls = await Promise.all([upload(one, file), upload(one, file), upload(other, file)]);
     expect(new Set(urls).size).toBe(1);
     const second = await upload(one);
@@ -123,7 +125,10 @@ describe('an upload', () => {
 
 describe('a removal', () => {
   it("by a merchant takes only the merchant's own copy, and one by an operator takes all", async () => {
-    const [one, other, third, file] = [newMerchant(), newMerchant(), newMerchant(), newJpeg()];
+    const one = newMerchant();
+    const other = newMerchant();
+    const third = newMerchant();
+    const file = newJpeg();
     const url = await upload(one, file);
     await Promise.all([upload(other, file), upload(third, file)]);
     expect(await remove(newMerchant(), url)).toMatchObject({ code: 'NOT_FOUND' });
@@ -224,7 +229,8 @@ describe('the removal of unused pictures', () => {
       },
     ],
   ])('keeps the picture of %s', async (_what, use) => {
-    const [used, unused] = [await upload(), await upload()];
+    const used = await upload();
+    const unused = await upload();
     await use(used);
     await runAfter(8);
     expect([await exists(used), await exists(unused)]).toEqual([true, false]);
@@ -253,7 +259,8 @@ describe('the removal of unused pictures', () => {
   });
 
   it('keeps the same picture of another merchant', async () => {
-    const [file, other] = [newJpeg(), newMerchant()];
+    const file = newJpeg();
+    const other = newMerchant();
     await upload(other, file);
     const imageUrl = await upload(merchant, file);
     await promotion.draft({ items: itemsWith({ imageUrl }) });
@@ -265,7 +272,8 @@ describe('the removal of unused pictures', () => {
     const logoUrl = await upload();
     await pass(8);
     const change = { merchantId: merchant.accountId, before: [], after: usesOfShop({ name: 'Lantern', logoUrl }) };
-    const [checked, commit] = [Promise.withResolvers<unknown>(), Promise.withResolvers<void>()];
+    const checked = Promise.withResolvers<unknown>();
+    const commit = Promise.withResolvers<void>();
     const open = database.transaction(async (tx) => {
       checked.resolve(await refuseMissingPictures(tx, change));
       await commit.promise;

@@ -37,7 +37,8 @@ describe('the copy of a sale', () => {
   });
 
   it('opens later if there are more buyers, and stays open for the given time', () => {
-    const [small, large] = [copyOf({}, 300), copyOf({}, 60_000)];
+    const small = copyOf({}, 300);
+    const large = copyOf({}, 60_000);
     expect(large.opensAtMs - small.opensAtMs).toBe(39_800);
     expect(small.closesAtMs - small.opensAtMs).toBe(30_000);
   });

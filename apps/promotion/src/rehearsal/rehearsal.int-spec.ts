@@ -17,7 +17,12 @@ const start = (
   changes: Partial<RequestOf<'start-rehearsal'>> = {},
 ): Promise<ResponseOf<'start-rehearsal'>> =>
   at.client.request('start-rehearsal', {
-    ...{ actor: operator, saleId, buyers: 100, seconds: 10, besideSales: false, nowMs: Date.now() },
+    actor: operator,
+    saleId,
+    buyers: 100,
+    seconds: 10,
+    besideSales: false,
+    nowMs: Date.now(),
     ...changes,
   });
 const end = (saleId: string) =>

@@ -78,7 +78,8 @@ export class AudienceMembers {
   /** @returns the number of new codes */
   async addCodes(tx: Transaction, sale: Sale, codes: readonly { code: string; uses: number }[]): Promise<number> {
     const rows = await tx.query(
-      `INSERT INTO audience_code (sale_id, code, plain, uses) SELECT $1, * FROM unnest($2::text[], $3::text[], $4::int[]) ON CONFLICT DO NOTHING RETURNING 1`,
+      `INSERT INTO audience_code (sale_id, code, plain, uses) SELECT $1, *
+       FROM unnest($2::text[], $3::text[], $4::int[]) ON CONFLICT DO NOTHING RETURNING 1`,
       [
         sale.id,
         codes.map(({ code }) => codeHash(sale, code)),

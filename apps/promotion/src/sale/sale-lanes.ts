@@ -4,7 +4,10 @@ import type { Sale } from './sale.js';
 /** Injection token: the most lanes of a sale. */
 export const lanesMaxToken = Symbol('lanes max');
 
-/** Each lane gets at least this many units of every item, also in its smallest wave. With fewer units, the lanes would often have to transfer units to each other. */
+/**
+ * Each lane gets at least this many units of every item, also in its smallest wave. With fewer units, the lanes would
+ * often have to transfer units to each other.
+ */
 const unitsPerLaneMin = 100;
 
 /**

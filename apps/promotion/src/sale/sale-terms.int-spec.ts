@@ -44,7 +44,8 @@ describe('a term', () => {
 
   it('of a raffle is stored with its mode, and a copy can name another', async () => {
     const times = { opensAt: fromNow(minuteMs), closesAt: fromNow(9 * minuteMs) };
-    const [first, other] = [fromNow(2 * minuteMs), fromNow(3 * minuteMs)];
+    const first = fromNow(2 * minuteMs);
+    const other = fromNow(3 * minuteMs);
     const { id } = await at.draft({ ...times, mode: 'lottery', entriesCloseAt: first });
     expect(await shown(id)).toMatchObject({ mode: 'lottery', entriesCloseAt: first });
     const copy = await at.client.request('copy-sale', { actor: merchant, saleId: id, ...times, entriesCloseAt: other });
@@ -73,7 +74,8 @@ describe('a term', () => {
 });
 
 it('the migration of `more_terms` keeps old rows, and does not rewrite the table', async () => {
-  const [database, sales] = [at.service.get(Database), at.service.get(SaleStore)];
+  const database = at.service.get(Database);
+  const sales = at.service.get(SaleStore);
   const { id } = await at.draft({ afterDecline: 'retry' });
   const before = await sales.find(id);
   const upToIt = migrations.slice(0, migrations.indexOf(moreTerms) + 1);

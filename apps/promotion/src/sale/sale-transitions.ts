@@ -57,8 +57,9 @@ export type Changes = Partial<
 >;
 
 /**
- * Returns the fields that an action changes, or a refusal: `FORBIDDEN` (missing role, an operator's pause, or the actor submitted or edited the sale),
- * `INVALID_REQUEST` (a rejection without a reason), or `INVALID_TRANSITION` with `state`.
+ * Returns the fields that an action changes, or a refusal: `FORBIDDEN` (missing role, an operator's pause, or the actor
+ * submitted or edited the sale), `INVALID_REQUEST` (a rejection without a reason), or `INVALID_TRANSITION` with
+ * `state`.
  * @param nowMs the current time, which decides whether the sale is OPEN or ENDED
  */
 export function checkAction(

@@ -45,7 +45,10 @@ export const termsOf = (sale: SaleContent) => ({
   payment: sale.collectByMs === null ? ('online' as const) : ('at-pickup' as const),
 });
 
-/** The sale in a brief list: its items are only counted. They have only their quotas and products here, so a proposal cannot compare them. */
+/**
+ * The sale in a brief list: its items are only counted. They have only their quotas and products here, so a proposal
+ * cannot compare them.
+ */
 export function briefView(sale: Sale, nowMs: number): SaleSummaryView {
   const { items } = sale;
   const { items: _none, ...view } = saleView({ ...sale, items: [] }, nowMs);
@@ -62,7 +65,14 @@ export function saleDocument(sale: Sale): SaleDocument {
   const { paymentWindowSeconds, codes, ...terms } = sendTerms(saleTerms, sale);
   const { id: saleId, version, state, shop, activity, ridSecret, lanes, endedAtMs } = sale;
   return {
-    ...{ saleId, version, state, shop, activity, ridSecret, lanes, endedAtMs },
+    saleId,
+    version,
+    state,
+    shop,
+    activity,
+    ridSecret,
+    lanes,
+    endedAtMs,
     personRule: sale.personRule,
     ...(sale.drawTerms ? { drawTerms: sale.drawTerms } : {}),
     ...terms,

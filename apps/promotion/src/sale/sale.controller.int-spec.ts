@@ -62,8 +62,14 @@ describe('a sale, from draft to withdrawn', () => {
           ['ENDED', 7],
           ['WITHDRAWN', 8],
         ].map(([state, version]) => ({
-          ...{ saleId: sale.id, state, version, beforeArming: state === 'APPROVED', recipient: 'none' },
-          ...{ opensAtMs: Date.parse(sale.opensAt), closesAtMs: Date.parse(sale.closesAt), paymentWindowMs: 600_000 },
+          saleId: sale.id,
+          state,
+          version,
+          beforeArming: state === 'APPROVED',
+          recipient: 'none',
+          opensAtMs: Date.parse(sale.opensAt),
+          closesAtMs: Date.parse(sale.closesAt),
+          paymentWindowMs: 600_000,
           ...(Number(version) > 6 ? { endedAtMs: expect.any(Number) } : {}),
         })),
       ),
@@ -200,7 +206,8 @@ describe('a draft', () => {
       if (!made.ok) throw new Error(made.detail);
       return made.value.id;
     };
-    const [draft, submitted] = [await create(), await create()];
+    const draft = await create();
+    const submitted = await create();
     // Another person who works for the same merchant submits the sale.
     expect(
       await client.request('move-sale', { actor: bob, saleId: submitted, action: 'submit', reason: null, nowMs: 0 }),
@@ -278,7 +285,8 @@ describe('the list for gateways', () => {
   });
 
   it('contains only changes since an earlier list, including those of transactions that were open then', async () => {
-    const [quiet, changed] = [await at.armed(), await at.armed()];
+    const quiet = await at.armed();
+    const changed = await at.armed();
     const database = at.service.get(Database);
     let mark: string | undefined;
     await database.transaction(async (tx) => {

@@ -20,7 +20,8 @@ const activitySql = (sale: string): string => `
   SELECT json_strip_nulls(json_build_object('id', a.id, 'title', a.title, 'oneSessionPerBuyer', nullif(a.one_session_per_buyer, false)))
   FROM activity a WHERE a.id = ${sale}.activity_id`;
 const quotasSql = (sale: string): string =>
-  `SELECT jsonb_agg(jsonb_build_object('quota', item -> 'quota', 'product', item -> 'product')) FROM jsonb_array_elements(${sale}.items) AS item`;
+  `SELECT jsonb_agg(jsonb_build_object('quota', item -> 'quota', 'product', item -> 'product'))
+   FROM jsonb_array_elements(${sale}.items) AS item`;
 
 /** In rows that older versions have written, items have no `number`. */
 type StoredItem = Omit<SaleItem, 'number'> & { number?: number };

@@ -24,8 +24,8 @@ import {
 } from './sale-rows.js';
 
 /**
- * The most items, and characters of descriptions, in a page of sales, so that the response is not too large for the broker. One sale alone may
- * have more characters.
+ * The most items, and characters of descriptions, in a page of sales, so that the response is not too large for the
+ * broker. One sale alone may have more characters.
  */
 const itemsPerPageMax = 5_000;
 const charactersPerPageMax = 2_000_000;
@@ -159,9 +159,9 @@ export class SaleStore {
   }
 
   /**
-   * Changes one sale. `decide` returns the new fields or a refusal. It runs while the row is locked, so that concurrent changes cannot
-   * overwrite each other. The version increases by one. If `decide` or `validateSale` refuses, nothing changes. Refuses with `NOT_FOUND` if there is no such
-   * sale.
+   * Changes one sale. `decide` returns the new fields or a refusal. It runs while the row is locked, so that concurrent
+   * changes cannot overwrite each other. The version increases by one. If `decide` or `validateSale` refuses, nothing
+   * changes. Refuses with `NOT_FOUND` if there is no such sale.
    */
   async change(id: string, change: Change, decide: (sale: Sale) => Outcome<Partial<Sale>>): Promise<Outcome<Sale>> {
     return this.database.transaction(async (tx) => {
@@ -237,7 +237,8 @@ function cut(
   key: (row: SaleEntity) => string,
   itemsMax = itemsPerPageMax,
 ): { sales: Sale[]; next: string | null } {
-  let [itemCount, characters] = [0, 0];
+  let itemCount = 0;
+  let characters = 0;
   const fitting = rows.slice(0, limit).filter((row, index) => {
     const items = row.quotas ?? row.items;
     itemCount += items.length;

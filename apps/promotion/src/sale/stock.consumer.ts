@@ -7,7 +7,10 @@ import { idOfItem } from './sale.js';
 import { SaleEntity } from './sale.entity.js';
 import { lockSale, type SaleRepository } from './sale-rows.js';
 
-/** Stores changes of a sale's stock, by staff or because a wave has come: updates the quota that the API shows, and adds an entry to the audit log. */
+/**
+ * Stores changes of a sale's stock, by staff or because a wave has come: updates the quota that the API shows, and adds
+ * an entry to the audit log.
+ */
 @Controller()
 export class StockConsumer {
   constructor(

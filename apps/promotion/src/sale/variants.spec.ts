@@ -13,7 +13,9 @@ import { variantsMax } from './variants.js';
 const { title: _title, ...plain } = saleInput().items[0]!;
 const optionsOf = (values: Record<string, string>) => Object.entries(values).map(([name, value]) => ({ name, value }));
 const shoe = (size: number, more: object = {}) => ({
-  ...{ ...plain, skuId: `shoe-${size}`, product: 'Runner' },
+  ...plain,
+  skuId: `shoe-${size}`,
+  product: 'Runner',
   options: optionsOf({ Colour: 'Black', Size: String(size) }),
   ...more,
 });
@@ -54,7 +56,8 @@ describe('the limit of a product', () => {
 
   it('is not approved if its product got another variant while it waited', () => {
     const sale: Sale = { ...saleWith(shoe(41), shoe(42, court)), state: 'APPROVED' };
-    const [proposed, moved] = [edit(sale, one), edit(sale, {}, { product: 'Runner' })];
+    const proposed = edit(sale, one);
+    const moved = edit(sale, {}, { product: 'Runner' });
     if (!proposed.ok || !moved.ok) throw new Error('a change was refused');
     const changed = { ...sale, ...moved.value, ...proposed.value };
     const { atMs } = changed.proposal!;

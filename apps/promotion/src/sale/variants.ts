@@ -39,7 +39,10 @@ function madeTitles(item: StoredItem): string[] {
 const fullTitle = ({ product, options }: Item): string | undefined =>
   product && options?.length ? `${product} (${options.map(({ value }) => value).join(', ')})` : undefined;
 
-/** Finds variants that a page cannot offer with one row of buttons for each option, that an order cannot tell apart, or that disagree about their limit. */
+/**
+ * Finds variants that a page cannot offer with one row of buttons for each option, that an order cannot tell apart, or
+ * that disagree about their limit.
+ */
 export function variantErrors(items: SaleInput['items'], stored: SaleInput['items'] = []): InputError[] {
   const before = new Map(stored.map((item) => [item.skuId, item]));
   const variants = items.flatMap((item, index): Variant[] => {

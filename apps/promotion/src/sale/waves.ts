@@ -4,8 +4,8 @@ import type { InputError, SaleInput } from './draft/sale-input-schema.js';
 type WaveView = NonNullable<SaleItemView['waves']>[number];
 
 /**
- * The least time between two waves, and between the last one and the closing. Buyers of a sold-out sale look at the stock every few seconds,
- * and each wave should reach them before the next one.
+ * The least time between two waves, and between the last one and the closing. Buyers of a sold-out sale look at the
+ * stock every few seconds, and each wave should reach them before the next one.
  */
 const apartMs = 10_000;
 

@@ -105,7 +105,8 @@ describe('a merchant who publishes alone', () => {
 
 describe('the permission', () => {
   it('ends with the next request, and no request can claim it', async () => {
-    const [draft, sale] = [await at.draft(later()), await at.armed()];
+    const draft = await at.draft(later());
+    const sale = await at.armed();
     valueOf(await forbid(merchantId));
     const claiming = { ...merchant, publishesAlone: true };
     const proposed = valueOf(await setPrice(sale, 7, claiming));

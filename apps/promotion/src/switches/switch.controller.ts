@@ -71,8 +71,8 @@ export class SwitchController {
   }
 
   /**
-   * Returns the values that operators have set. Gateways read them. If a gateway knows newer ones, a backup was restored: they stay in force,
-   * so that no sale starts again that was stopped for the restore.
+   * Returns the values that operators have set. Gateways read them. If a gateway knows newer ones, a backup was
+   * restored: they stay in force, so that no sale starts again that was stopped for the restore.
    */
   @Answers('read-switches')
   async read({ known }: RequestOf<'read-switches'>): Promise<ResponseOf<'read-switches'>> {

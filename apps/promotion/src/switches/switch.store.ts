@@ -67,7 +67,8 @@ export class SwitchStore {
       const stored = stateOf(rows);
       // Another gateway was first, or an operator has set a switch since.
       if (known.version <= stored.version) return stored;
-      const [accountId, reason] = ['gateway', 'a backup of the database was restored'];
+      const accountId = 'gateway';
+      const reason = 'a backup of the database was restored';
       let { version } = known;
       for (const [name, value] of Object.entries(known.values)) {
         if (!isSwitchName(name) || stored.values[name] === value) continue;

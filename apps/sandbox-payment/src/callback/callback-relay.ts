@@ -80,7 +80,8 @@ export class CallbackRelay implements OnApplicationBootstrap, BeforeApplicationS
     // A provider that is simulated to be down sends no callbacks. When the switch changes, `onChange` calls this method again.
     if (this.isStopping || this.misbehaviour.settings.down !== 'no') return;
     const nowMs = Date.now();
-    // The result also contains webhooks that are being sent. At most `inFlightMax` are sent at a time, so this limit leaves room for others.
+    // The result also contains webhooks that are being sent. At most `inFlightMax` are sent at a time, so this limit
+    // leaves room for others.
     for (const webhook of this.webhooks.due(nowMs, inFlightMax)) {
       if (this.inFlight.has(webhook.id)) continue;
       const delivery = this.deliver(webhook).catch((error: unknown) =>

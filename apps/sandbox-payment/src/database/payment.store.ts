@@ -59,8 +59,8 @@ type MadeRefund = { amount: number; madeAtMs: number };
 type Row = Omit<Payment, 'amount'> & { amount: number; currency: string };
 
 /**
- * Stores the payments. Methods that write must be called inside `SandboxDatabase.write`, so that a payment's new state and the webhook about it are in
- * one commit.
+ * Stores the payments. Methods that write must be called inside `SandboxDatabase.write`, so that a payment's new state
+ * and the webhook about it are in one commit.
  */
 @Injectable()
 export class PaymentStore {
@@ -74,7 +74,8 @@ export class PaymentStore {
   open(payment: NewPayment): Payment {
     const { paymentId, orderId, callbackUrl, returnUrl, secret, createdAtMs, expiresAtMs } = payment;
     const { amount, currency } = payment.amount;
-    const sql = `INSERT INTO payment (payment_id, order_id, amount, currency, callback_url, return_url, secret, state, created_at_ms, expires_at_ms)
+    const sql = `INSERT INTO payment (payment_id, order_id, amount, currency, callback_url, return_url, secret, state,
+        created_at_ms, expires_at_ms)
       VALUES (?, ?, ?, ?, ?, ?, ?, 'open', ?, ?) ON CONFLICT DO NOTHING`;
     this.database.run(
       sql,

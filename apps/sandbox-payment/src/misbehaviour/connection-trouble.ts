@@ -5,7 +5,8 @@ import type { FastifyInstance, FastifyReply, FastifyRequest } from 'fastify';
 import { Misbehaviour } from './misbehaviour.js';
 
 /**
- * Paths whose responses can be lost (`loseReply`): the shop repeats these requests. The switches for faults and the health check always work.
+ * Paths whose responses can be lost (`loseReply`): the shop repeats these requests. The switches for faults and the
+ * health check always work.
  */
 const shopApi = /^\/(?:v1\/(?:payments|book)|v3|alipay)\b/;
 const anyApi = /^\/(?:(?:v1\/(?:payments|book)|v3|alipay|sns)\b|checkout\/)/;

@@ -229,7 +229,8 @@ describe('money', () => {
 
   it('can be listed by the time of its capture or refund', async () => {
     const before = new Date();
-    const [captured, open] = [await at.captured(), await at.open()];
+    const captured = await at.captured();
+    const open = await at.open();
     await eventually(async () => expect(await at.read(captured.paymentId)).toMatchObject({ state: 'captured' }));
     const ids = async (from: Date, until: Date) =>
       (

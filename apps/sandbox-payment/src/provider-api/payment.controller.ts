@@ -38,8 +38,8 @@ const statementQuerySchema = z.strictObject({
   orderPrefix: z.string().max(64).default(''),
   cursor: statementCursor.optional(),
   /**
-   * If one of these is set, the response has only the payments that were captured or refunded from `movedFrom` until before `movedUntil`, for
-   * all orders, sorted by payment id.
+   * If one of these is set, the response has only the payments that were captured or refunded from `movedFrom` until
+   * before `movedUntil`, for all orders, sorted by payment id.
    */
   movedFrom: z.iso.datetime().optional(),
   movedUntil: z.iso.datetime().optional(),

@@ -18,7 +18,8 @@ export function wechatSdk(): WechatSdk {
 /** The headers with which WeChat Pay signs a response or a webhook. */
 export function signatureHeaders({ known }: Wallets, body: string, atMs: number): Record<string, string> {
   const { Formatter, Rsa } = wechatSdk();
-  const [time, nonce] = [String(Math.floor(atMs / 1_000)), Formatter.nonce()];
+  const time = String(Math.floor(atMs / 1_000));
+  const nonce = Formatter.nonce();
   return {
     'wechatpay-serial': known.providerKeyId,
     'wechatpay-timestamp': time,

@@ -15,7 +15,8 @@ export function wechatPayWebhook(
   if (type === 'payment.declined' || type === 'payment.expired') return null;
   if (refund && isOfDashboard(refund.id)) return ofDashboard(wallets, webhook.paymentId, refund, isForged);
   const other = refund ? 'REFUND.SUCCESS' : 'TRANSACTION.DREAMT';
-  const [kind, nonce] = [refund ? 'refund' : 'transaction', Formatter.nonce(12)];
+  const kind = refund ? 'refund' : 'transaction';
+  const nonce = Formatter.nonce(12);
   const content = JSON.stringify(resourceOf(wallets, webhook));
   const body = JSON.stringify({
     id,
@@ -53,8 +54,8 @@ function resourceOf({ known: { wechat } }: Wallets, { paymentId, orderId, amount
 }
 
 /**
- * The dashboard reports its refunds in the form of API v2: XML without a signature, encrypted with the MD5 hash of the APIv2 key. The fake's
- * merchant has the same key for both versions.
+ * The dashboard reports its refunds in the form of API v2: XML without a signature, encrypted with the MD5 hash of the
+ * APIv2 key. The fake's merchant has the same key for both versions.
  */
 function ofDashboard(
   { known: { wechat, noticeKey } }: Wallets,

@@ -33,7 +33,8 @@ describe('a challenge', () => {
   });
 
   it('does not affect other challenges in the same request, or the same challenge id in another sale', async () => {
-    const [a, b] = [challenge(), challenge()];
+    const a = challenge();
+    const b = challenge();
     expect(await store.use([a, b, a, { ...a, saleId: 'Sale000002' }])).toEqual([true, true, false, true]);
   });
 

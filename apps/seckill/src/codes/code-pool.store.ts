@@ -61,8 +61,8 @@ export class CodePoolStore {
 }
 
 /**
- * `given`: for each reservation id, the ids that the order got but Postgres has not recorded yet. `cursors`: for each item, how far its pool is loaded
- * (load|upTo). `free`: an item's free ids, oldest first.
+ * `given`: for each reservation id, the ids that the order got but Postgres has not recorded yet. `cursors`: for each
+ * item, how far its pool is loaded (load|upTo). `free`: an item's free ids, oldest first.
  */
 function keysOf(saleId: string): { given: string; cursors: string; free: (itemId: string) => string } {
   const tag = `{${saleId}:codes}`;

@@ -107,7 +107,8 @@ it('buyers of sales on every server join lines and solve challenges, and their o
     const orders = [{ rid: 'a', what: 'return' as const, itemIds: [itemId] }];
     expect(await harness.client.request('settle-codes', { saleId, orders })).toEqual(accept('settled'));
 
-    const [drawAtMs, closesAtMs] = [Date.now() - 1, Date.now() + 60_000];
+    const drawAtMs = Date.now() - 1;
+    const closesAtMs = Date.now() + 60_000;
     const accounts = ['ada', 'bob'].map((account) => ({ pseudonym: pseudonymOf('ab'.repeat(16), account), drawn: 0 }));
     const waitingLine = { saleId, drawAtMs, opensAtMs: drawAtMs, closesAtMs, joined: 0, last: 0, accounts };
     expect(await harness.client.request('join-line', waitingLine)).toEqual(accept({ numbers: [1, 2] }));
@@ -138,7 +139,8 @@ it('a lane moves to a replica, then only the replica sells from it, and the lane
 
 it('a cluster sells, and a replica that takes over sells only after a load from Postgres', async () => {
   const [affected, ...others] = (await saleOnEach()) as [LaneFixture, ...LaneFixture[]];
-  const [known, lost] = [affected.attempt('ada', 'k', [[1, 2]]), affected.attempt('bob', 'k')];
+  const known = affected.attempt('ada', 'k', [[1, 2]]);
+  const lost = affected.attempt('bob', 'k');
   for (const lane of others) expect(await request(lane, lane.attempt('ada', 'k'))).toEqual(['reserved']);
   expect(await request(affected, known)).toEqual(['reserved']);
   const master = cluster.at(portOf(affected));

@@ -55,11 +55,9 @@ const epochsLoaded = (lane: LaneFixture): number[] =>
 describe('after a restart of Redis', () => {
   it('stops selling, updates the stock update, requests a rebuild, loads the reservations from Postgres, and sells again', async () => {
     const lanes = [await armed(), await armed()];
-    const [kept, released, fresh] = [
-      lanes[0]!.attempt('ada', 'k', [[1, 2]]),
-      lanes[0]!.attempt('bob', 'k'),
-      lanes[0]!.attempt('cat', 'k'),
-    ];
+    const kept = lanes[0]!.attempt('ada', 'k', [[1, 2]]);
+    const released = lanes[0]!.attempt('bob', 'k');
+    const fresh = lanes[0]!.attempt('cat', 'k');
     expect(await request(lanes[0]!, kept, released)).toEqual(['reserved', 'reserved']);
     harness.book.rows = [
       lanes[0]!.row(kept, 1, 'open', { number: 1 }),
@@ -110,7 +108,8 @@ describe('after a restart of Redis', () => {
 
   it('waits also if only the slower one of two order processes has undecided reservations', async () => {
     const lane = await armed();
-    let [undecided, requests] = [3, 0];
+    let undecided = 3;
+    let requests = 0;
     const leave = await harness.joinSlowOrder(() => {
       requests++;
       return undecided;
@@ -187,7 +186,8 @@ describe('without a restart', () => {
 
 it('a lane without a fault stays open during parallel checks', async () => {
   const lane = await armed();
-  const [fence, known] = [harness.get(Fence), harness.get(LaneRegistry).get(lane.saleId, 0)!];
+  const fence = harness.get(Fence);
+  const known = harness.get(LaneRegistry).get(lane.saleId, 0)!;
   const seen = new Set<boolean>();
   await Promise.all(
     Array.from({ length: 8 }, async () => {

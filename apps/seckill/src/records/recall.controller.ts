@@ -31,10 +31,8 @@ export class RecallController {
     rids: reservationIds,
   }: RequestOf<'recall-reservations'>): Promise<ResponseOf<'recall-reservations'>> {
     return this.reader.withLane(saleId, number, async ({ keys }) => {
-      const [rows, allotments] = [
-        await this.records.findMany(keys, reservationIds),
-        await this.records.allotments(keys),
-      ];
+      const rows = await this.records.findMany(keys, reservationIds);
+      const allotments = await this.records.allotments(keys);
       const nowMs = this.clock.now();
       return accept({ rows: rows.map((row) => ({ ...row, overdue: isOverdue(row, nowMs) })), allotments });
     });

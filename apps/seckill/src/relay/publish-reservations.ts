@@ -15,8 +15,8 @@ export async function publishReservations(
 ): Promise<void> {
   const reservations = taken.filter(({ accountId }) => !isStockAccount(accountId)).map(ofAccount);
   const [first, ...others] = reservations;
-  // The id of a message with one reservation is the reservation id. So if it is published again, it has the same id, and there is at most one dead
-  // letter.
+  // The id of a message with one reservation is the reservation id. So if it is published again, it has the same id,
+  // and there is at most one dead letter.
   if (first)
     await publisher.publish(
       'place-order',

@@ -217,7 +217,8 @@ describe('a reservation that was never published', () => {
   }
 
   it('and has no relay entry is published by the reaper after a minute, and keeps its units', async () => {
-    const [old, young] = [lane.attempt('ada', 'k'), lane.attempt('bob', 'k')];
+    const old = lane.attempt('ada', 'k');
+    const young = lane.attempt('bob', 'k');
     await lost(old);
     await lane.decide(young);
     await reap();
@@ -228,7 +229,8 @@ describe('a reservation that was never published', () => {
   });
 
   it('is not published by the reaper if its number is decided', async () => {
-    const [waiting, decided] = [lane.attempt('ada', 'k'), lane.attempt('bob', 'k')];
+    const waiting = lane.attempt('ada', 'k');
+    const decided = lane.attempt('bob', 'k');
     await lost(waiting, decided);
     await lane.stock.noteDecided(lane.keys, { epoch: lane.epoch, numbers: [2] });
     await reap();

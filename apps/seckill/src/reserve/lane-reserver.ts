@@ -23,9 +23,10 @@ const outcomeUnknown: AttemptResult = Object.freeze({ word: 'outcome-unknown' })
 export type ReserveBatch = Omit<RequestOf<'reserve'>, 'attempts'> & { attempts: ReserveAttempt[] };
 
 /**
- * Reserves units in one lane. First Redis decides, then the broker confirms the message to the order service, and then the attempts get
- * their responses. If publishing fails, the reservation is not undone, because the broker may have the message. While the broker is away, the
- * message goes by HTTP, and the commit of the order service takes the place of the confirm.
+ * Reserves units in one lane. First Redis decides, then the broker confirms the message to the order service, and then
+ * the attempts get their responses. If publishing fails, the reservation is not undone, because the broker may have the
+ * message. While the broker is away, the message goes by HTTP, and the commit of the order service takes the place of
+ * the confirm.
  */
 @Injectable()
 export class LaneReserver {

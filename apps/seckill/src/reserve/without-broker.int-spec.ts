@@ -55,7 +55,8 @@ const placed = ({ rid }: Attempt): number => harness.book.placedReservationIds.f
 describe('while the broker is away', () => {
   it('a buyer gets a unit only after the commit, and a lost response undoes nothing', async () => {
     await loseBroker();
-    const [ada, bob] = [lane.attempt('ada', 'k'), lane.attempt('bob', 'k')];
+    const ada = lane.attempt('ada', 'k');
+    const bob = lane.attempt('bob', 'k');
     expect([await reserve(ada), placed(ada)]).toEqual(['reserved', 1]);
     const commit = gate();
     harness.book.beforePlacing = () => commit.opened;
@@ -67,7 +68,8 @@ describe('while the broker is away', () => {
 
   it('nothing is reserved while the order service has just failed, and the relay sends the reservation later', async () => {
     await loseBroker();
-    const [ada, bob] = [lane.attempt('ada', 'k'), lane.attempt('bob', 'k')];
+    const ada = lane.attempt('ada', 'k');
+    const bob = lane.attempt('bob', 'k');
     harness.book.beforePlacing = () => Promise.reject(new InfrastructureError('no Postgres'));
     await eventually(async () => expect(await reserve(ada)).toBe('outcome-unknown'));
     expect(await reserve(bob)).toBe('unavailable');
@@ -87,7 +89,8 @@ describe('while the broker is away', () => {
 
   it('a reservation that always fails does not stop the relay', async () => {
     await loseBroker();
-    const [bad, good] = [lane.attempt('bad', 'k'), lane.attempt('good', 'k')];
+    const bad = lane.attempt('bad', 'k');
+    const good = lane.attempt('good', 'k');
     harness.book.beforePlacing = () => Promise.reject(new Error('refused'));
     expect([await reserve(bad), await reserve(good)]).toEqual(['outcome-unknown', 'outcome-unknown']);
     await eventually(() => expect(known().relay.length).toBe(2));

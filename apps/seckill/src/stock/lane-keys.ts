@@ -20,8 +20,8 @@ export interface LaneKeys {
   /** Hash: hashed address → units held or paid. */
   readonly ip: string;
   /**
-   * Stream: one entry with the reservation ids of each request, until the broker has confirmed their message. Never trimmed, because every entry must
-   * be published.
+   * Stream: one entry with the reservation ids of each request, until the broker has confirmed their message. Never
+   * trimmed, because every entry must be published.
    */
   readonly relay: string;
   /** List: the accounts that got a reservation, in order. */

@@ -138,11 +138,9 @@ describe('the selling script', () => {
 describe('a rebuild', () => {
   it('after Redis has lost all data starts from the allotment, and adds the reservations from Postgres', async () => {
     await lane.load({ perAccount: 5 });
-    const [unpaid, paid, closed] = [
-      lane.attempt('ada', 'k', [[1, 2]]),
-      lane.attempt('bob', 'k', [[2, 1]]),
-      lane.attempt('cat', 'k'),
-    ];
+    const unpaid = lane.attempt('ada', 'k', [[1, 2]]);
+    const paid = lane.attempt('bob', 'k', [[2, 1]]);
+    const closed = lane.attempt('cat', 'k');
     await lane.decide(unpaid, paid, closed);
     const rows = [
       lane.row(unpaid, 1, 'open', { number: 1 }),
@@ -162,7 +160,8 @@ describe('a rebuild', () => {
 
   it('keeps reservations that Postgres does not have yet, and the relay publishes them under the new epoch', async () => {
     await lane.load();
-    const [known, unknown] = [lane.attempt('ada', 'k', [[1, 2]]), lane.attempt('bob', 'k', [[1, 1]])];
+    const known = lane.attempt('ada', 'k', [[1, 2]]);
+    const unknown = lane.attempt('bob', 'k', [[1, 1]]);
     await lane.decide(known);
     await lane.decide(unknown);
     await lane.load({}, [lane.row(known, 2, 'closed')]);
@@ -177,7 +176,8 @@ describe('a rebuild', () => {
 
   it('after Redis has lost the data of its last seconds updates old reservations and adds the lost ones', async () => {
     await lane.load();
-    const [kept, lost] = [lane.attempt('ada', 'k', [[1, 2]]), lane.attempt('bob', 'k', [[1, 1]])];
+    const kept = lane.attempt('ada', 'k', [[1, 2]]);
+    const lost = lane.attempt('bob', 'k', [[1, 1]]);
     await lane.decide(kept);
     await lane.load({}, [lane.row(kept, 3, 'paid', { number: 1 }), lane.row(lost, 1, 'open', { number: 2 })]);
     expect(await lane.counts()).toEqual({ 1: [2, 1], 2: [3, 0] });

@@ -85,7 +85,10 @@ export function refusalOf(error: unknown): string | null {
   return reply !== null && refusals.includes(word) && !/ script: [0-9a-f]{40}/.test(reply) ? word : null;
 }
 
-/** For `catch`: converts an error of Redis into an InfrastructureError. An error inside a script is thrown unchanged, because it is a bug. */
+/**
+ * For `catch`: converts an error of Redis into an InfrastructureError. An error inside a script is thrown unchanged,
+ * because it is a bug.
+ */
 export function outage(what: string): (error: unknown) => never {
   return (error) => {
     const refusal = refusalOf(error);

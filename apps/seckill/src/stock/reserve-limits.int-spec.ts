@@ -91,7 +91,8 @@ describe('limits count reserved and paid units', () => {
 
   it('for all spellings of a mail address together, but not for other ids that differ in case', async () => {
     await lane.load({ perAccount: 1 });
-    const [ann, ANN] = ['ann@shop.example', 'Ann@Shop.example'];
+    const ann = 'ann@shop.example';
+    const ANN = 'Ann@Shop.example';
     const first = lane.attempt(ANN, '1', [[1, 1]]);
     expect(await lane.words(first, lane.attempt(ann, '1', [[1, 1]]))).toEqual(['reserved', 'limit-reached']);
     await lane.sync(lane.row(first, 1, 'closed'));
@@ -104,10 +105,8 @@ describe('limits count reserved and paid units', () => {
 
   it('until they are released, even after the payment', async () => {
     await lane.load({ perAccount: 2, perIp: 2 });
-    const [first, second] = [
-      lane.attempt('ada', '1', [[1, 1]], { ipHash: 'a' }),
-      lane.attempt('ada', '2', [[1, 1]], { ipHash: 'a' }),
-    ];
+    const first = lane.attempt('ada', '1', [[1, 1]], { ipHash: 'a' });
+    const second = lane.attempt('ada', '2', [[1, 1]], { ipHash: 'a' });
     await lane.decide(first, second);
     await lane.sync(lane.row(first, 1, 'paid'));
     expect(await lane.words(lane.attempt('ada', '3', [[1, 1]], { ipHash: 'a' }))).toEqual(['limit-reached']);

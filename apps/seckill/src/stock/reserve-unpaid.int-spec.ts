@@ -44,7 +44,9 @@ describe('the limit of unpaid reservations', () => {
 
   it('holds after a rebuild, with reservations that only Redis or only Postgres has', async () => {
     await lane.load(limited());
-    const [undecided, known, lost] = [lane.attempt('ann', '1'), lane.attempt('bob', '1'), lane.attempt('cid', '1')];
+    const undecided = lane.attempt('ann', '1');
+    const known = lane.attempt('bob', '1');
+    const lost = lane.attempt('cid', '1');
     await lane.decide(undecided, known);
     await lane.sync(abandoned(known));
     await lane.load(limited(), [abandoned(known), abandoned(lost)]);

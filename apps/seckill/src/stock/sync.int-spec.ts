@@ -210,7 +210,8 @@ describe('the state of the sale', () => {
 
 describe('the relay', () => {
   it('returns old entries, but not reservations that Postgres has decided, and deletes confirmed entries', async () => {
-    const [decided, undecided] = [lane.attempt('ada', 'k'), lane.attempt('bob', 'k', [[2, 1]], { ipHash: 'b1' })];
+    const decided = lane.attempt('ada', 'k');
+    const undecided = lane.attempt('bob', 'k', [[2, 1]], { ipHash: 'b1' });
     await lane.decide(decided, undecided);
     await lane.sync(lane.row(decided, 1, 'open'));
     expect((await lane.relay.unconfirmed(lane.keys, lane.epoch, 60_000, 10)).entries).toEqual([]);

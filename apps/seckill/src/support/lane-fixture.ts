@@ -69,7 +69,10 @@ export class LaneFixture {
     this.relay = new RelayStore(redis);
   }
 
-  /** Loads the lane, with these rows from Postgres. @param undecided how many reservations Redis may have lost; their numbers are skipped */
+  /**
+   * Loads the lane, with these rows from Postgres.
+   * @param undecided how many reservations Redis may have lost; their numbers are skipped
+   */
   async load(change: Partial<LaneLoad> = {}, rows: readonly SyncRow[] = [], undecided = 0): Promise<void> {
     const lane = laneLoad(this.saleId, { lane: this.lane, epoch: this.epoch + 1, ...change });
     const { word, load } = await this.loads.begin(this.keys, lane);

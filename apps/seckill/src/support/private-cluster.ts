@@ -23,7 +23,8 @@ export class PrivateCluster {
 
   static async start(): Promise<PrivateCluster> {
     const folder = mkdtempSync(path.join(tmpdir(), 'floodgate-cluster-'));
-    const [key, certificate] = [path.join(folder, 'key.pem'), path.join(folder, 'ca.pem')];
+    const key = path.join(folder, 'key.pem');
+    const certificate = path.join(folder, 'ca.pem');
     await run('openssl', [
       ...['req', '-x509', '-newkey', 'ec', '-pkeyopt', 'ec_paramgen_curve:P-256', '-nodes', '-days', '1'],
       ...['-subj', '/CN=test', '-addext', 'subjectAltName=DNS:localhost', '-keyout', key, '-out', certificate],

@@ -20,7 +20,8 @@ const facts = (changes: Partial<WaitingLineFacts> = {}): WaitingLineFacts => ({
 
 /** Simulates a line in steps of a quarter of a second. `share` is the part of the called buyers who come and buy a unit. */
 function play(counter: Counter, seconds: number, share: number, changes: Partial<WaitingLineFacts> = {}): Counter {
-  let [now, came] = [counter, counter.seconds.at(-1)?.[1] ?? 0];
+  let now = counter;
+  let came = counter.seconds.at(-1)?.[1] ?? 0;
   const startMs = counter.movedAtMs;
   for (let ms = 250; ms <= seconds * 1_000; ms += 250) {
     const before = now.counter;
@@ -112,7 +113,8 @@ describe('the counter of a line', () => {
     const gone = play(play(begun(), 30, 0.6), 5, 0, { available: 0, servedTo: 9_000 });
     const before = gone.seconds.at(-1)![1];
     const calls = [{ atMs: 0, counter: gone.counter }];
-    let [now, came] = [gone, 0];
+    let now = gone;
+    let came = 0;
     for (let ms = 250; came < 49.9; ms += 250) {
       expect(ms).toBeLessThanOrEqual(withinSeconds * 1_000);
       // Pages read the line every 15 s.

@@ -1,8 +1,9 @@
 import type { PaceLimit } from '@floodgate/contracts';
 
 /**
- * This file calculates the pace: how many reservations per second the platform can process. All waiting lines share it. The pace is the rate
- * at which reservations were decided in the last seconds, and a little more while their buyers hardly wait.
+ * This file calculates the pace: how many reservations per second the platform can process. All waiting lines share it.
+ * The pace is the rate at which reservations were decided in the last seconds, and a little more while their buyers
+ * hardly wait.
  */
 
 /** The pace before anything was measured, unless an operator sets one. */
@@ -128,9 +129,10 @@ function learned(next: Pace, load: Load, seconds: number): Pace {
 }
 
 /**
- * The waiting work in seconds: called buyers at the gateways, and reservations that Postgres should have decided. If the platform decides fewer
- * reservations than the pace at the moment, the buyers have to wait for longer. This does not apply to those who come again later: after a
- * short standstill, few reservations are decided only because few buyers are there.
+ * The waiting work in seconds: called buyers at the gateways, and reservations that Postgres should have decided. If
+ * the platform decides fewer reservations than the pace at the moment, the buyers have to wait for longer. This does
+ * not apply to those who come again later: after a short standstill, few reservations are decided only because few
+ * buyers are there.
  */
 export const queuedOf = ({ waiting, soon, judged, behindMs }: Load, { pace }: Pace): number =>
   (waiting - soon) / clamp(judged, pace / 2, pace) + soon / pace + Math.max(0, behindMs - behindMaxMs) / 1_000;

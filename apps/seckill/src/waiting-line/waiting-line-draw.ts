@@ -47,7 +47,8 @@ export class WaitingLineDraw {
    * changes, unless the sale was moved to an earlier opening, for which the draw would come too late. Then the draw begins at once.
    */
   nameRound({ fields, nowMs }: Looked): Fields {
-    const [drawAtMs, opensAtMs] = [Number(fields.get('drawAtMs')), Number(fields.get('opensAtMs'))];
+    const drawAtMs = Number(fields.get('drawAtMs'));
+    const opensAtMs = Number(fields.get('opensAtMs'));
     if (nowMs >= drawAtMs) return {};
     const isTooLate = drawAtMs >= opensAtMs || (roundIn(fields)?.atMs ?? 0) >= opensAtMs - drawnBeforeMs;
     // Not before the last minute: until then, a process may know only old times of the sale.

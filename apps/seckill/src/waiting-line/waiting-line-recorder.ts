@@ -14,7 +14,10 @@ const restWhileCallingMs = 10_000;
 const claimMs = 30_000;
 const claimEveryMs = 10_000;
 
-/** Sends the places in waiting lines to the order service, which stores them, so that the draw can be verified. Repeated messages change nothing. */
+/**
+ * Sends the places in waiting lines to the order service, which stores them, so that the draw can be verified. Repeated
+ * messages change nothing.
+ */
 @Injectable()
 export class WaitingLineRecorder {
   private readonly logger = createLogger('line');

@@ -10,12 +10,10 @@ const waitingLine = (changes: Partial<WaitingLine> = {}) =>
   ({ atMs: opensAtMs - 500, opensAtMs, last: 5_000, ...changes }) as WaitingLine;
 
 it('lines that open at the same time share the pace for their first buyers', () => {
-  const [first, second, soon, later] = [
-    waitingLine(),
-    waitingLine(),
-    waitingLine({ opensAtMs: opensAtMs + 900 }),
-    waitingLine({ opensAtMs: opensAtMs + 60_000 }),
-  ];
+  const first = waitingLine();
+  const second = waitingLine();
+  const soon = waitingLine({ opensAtMs: opensAtMs + 900 });
+  const later = waitingLine({ opensAtMs: opensAtMs + 60_000 });
   const all = [first, second, soon, later, waitingLine({ last: 0 })];
   expect(partOf(first, all, 0)).toBe(1 / 3);
   expect(partOf(first, all, 2)).toBe(1 / 5);
@@ -84,7 +82,8 @@ it("an operator's stop and pace stay in force while no gateway reports, also in 
       },
       forgetGateways: (names: string[]) => names.forEach((name) => fields.delete(name)),
     };
-    const [recorder, lanes] = [{ next: () => undefined }, { all: () => [], behindMs: () => 0 }];
+    const recorder = { next: () => undefined };
+    const lanes = { all: () => [], behindMs: () => 0 };
     const service = new WaitingLineService(
       store as never,
       null as never,
@@ -108,7 +107,8 @@ it('the draw is moved with its sale to an earlier opening, and another round of 
   const draw = new WaitingLineDraw(null as never, null as never, beacon, null as never);
   const at = (times: Record<string, number>, nowMs = 0) =>
     draw.nameRound({
-      ...{ nowMs, version: 1 },
+      nowMs,
+      version: 1,
       fields: new Map([
         ...Object.entries(times).map(([name, ms]) => [name, String(ms)] as const),
         ['beacon', JSON.stringify(beacon.roundFor(times['drawAtMs']!, times['drawAtMs']! + 60_000))] as const,

@@ -285,7 +285,8 @@ function toWaitingLine(
   counter: Counter,
   { calling, pace }: Shared,
 ): WaitingLine {
-  const [beacon, digest] = [roundIn(fields), fields.get('digest')];
+  const beacon = roundIn(fields);
+  const digest = fields.get('digest');
   return {
     saleId,
     version: nextVersion(version),

@@ -71,7 +71,13 @@ export class WaitingLineStore {
     const { drawAtMs, opensAtMs, closesAtMs, joined, last, validFrom } = waitingLine;
     const { beacon, digest, draw } = waitingLine;
     await this.advance(saleId, version, {
-      ...{ drawAtMs, opensAtMs, closesAtMs, joined, last, validFrom, counter },
+      drawAtMs,
+      opensAtMs,
+      closesAtMs,
+      joined,
+      last,
+      validFrom,
+      counter,
       ...(beacon ? { beacon: JSON.stringify(beacon) } : {}),
       ...(digest === undefined ? {} : { digest }),
       ...(draw ? { draw: JSON.stringify(draw) } : {}),

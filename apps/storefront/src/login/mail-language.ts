@@ -23,7 +23,8 @@ let sending = '';
 
 /** Sends the language of the page, and the time zone of this device. If this fails, the next visit tries again. */
 export async function sendLanguage(client: Client): Promise<void> {
-  const [key, language] = [`${sentKey} ${await client.account()}`, shown];
+  const key = `${sentKey} ${await client.account()}`;
+  const language = shown;
   // A login, the page and its sales all notice the same change.
   if (sending === key + language) return;
   sending = key + language;

@@ -20,7 +20,10 @@ interface Props {
   time: string;
 }
 
-/** The days in words, and hours, minutes and seconds as tiles. Screen readers read only the label and the time of the event, not every second. */
+/**
+ * The days in words, and hours, minutes and seconds as tiles. Screen readers read only the label and the time of the
+ * event, not every second.
+ */
 export function Countdown({ clock, label, time }: Props): JSX.Element {
   const { language } = useWords();
   const leftMs = useCountdown(clock, Date.parse(time));

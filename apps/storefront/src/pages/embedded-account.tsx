@@ -30,7 +30,9 @@ export function EmbeddedAccount({ logins, saleId }: { logins: Logins; saleId: st
           </button>
         )}
       </div>
-      {isOpen && orders && account !== undefined && <orders.EmbeddedOrders {...{ logins, saleId, account }} />}
+      {isOpen && orders && account !== undefined && (
+        <orders.EmbeddedOrders logins={logins} saleId={saleId} account={account} />
+      )}
     </>
   );
 }

@@ -155,8 +155,8 @@ function Items({ order }: { order: Order }): JSX.Element {
 const confirmAgainMs = 4_000;
 
 /**
- * How far the payment of an unpaid order is. Undefined until the first response, because a buyer who has paid must not be asked to pay. Null:
- * the order needs no payment here, or nothing is known.
+ * How far the payment of an unpaid order is. Undefined until the first response, because a buyer who has paid must not
+ * be asked to pay. Null: the order needs no payment here, or nothing is known.
  */
 function usePaymentOf(
   { id, state, atPickup }: Order,

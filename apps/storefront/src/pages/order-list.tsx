@@ -81,7 +81,8 @@ export function Orders({ client, orderId, embeddedBy, onSales }: OrdersProps): J
           shown?.map((order) => (
             <card.OrderCard
               key={order.id}
-              {...{ order, client }}
+              order={order}
+              client={client}
               sale={sales.get(order.saleId)}
               isEmbedded={!!embeddedBy}
               onChanged={renewAll}

@@ -82,7 +82,7 @@ function Page({ gateway, logins, merchantId }: StorefrontProps): JSX.Element {
       <button class="skip" onClick={() => main.current?.focus()}>
         {t.skip}
       </button>
-      <Header {...{ logins, shop }} page={route.page} isLoading={isLoading} />
+      <Header logins={logins} shop={shop} page={route.page} isLoading={isLoading} />
       <main ref={main} tabIndex={-1}>
         {route.page === 'sales' && list && (
           <list.SaleListPage client={logins.client} merchantId={merchantId} onShop={setShop} />

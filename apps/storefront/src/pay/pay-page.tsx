@@ -37,7 +37,7 @@ export function showPaymentPage(client: Client, paymentId: string, Footer: Foote
   styles.replaceSync(css);
   document.adoptedStyleSheets.push(styles);
   const code = new URLSearchParams(location.search).get('code');
-  render(<PayPage {...{ client, code, Footer }} first={paymentId} />, document.getElementById('app')!);
+  render(<PayPage client={client} code={code} Footer={Footer} first={paymentId} />, document.getElementById('app')!);
 }
 
 /**

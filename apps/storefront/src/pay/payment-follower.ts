@@ -15,8 +15,9 @@ export interface Shown {
 }
 
 /**
- * Follows the payment of an order, also when another payment replaces it. Answers can arrive in any order, so only the response to the newest
- * request counts. The exception is `paid`: it counts whenever it arrives, and no response replaces it.
+ * Follows the payment of an order, also when another payment replaces it. Answers can arrive in any order, so only the
+ * response to the newest request counts. The exception is `paid`: it counts whenever it arrives, and no response
+ * replaces it.
  */
 export class PaymentFollower {
   shown: Shown = { page: null, refusal: null, busy: null };

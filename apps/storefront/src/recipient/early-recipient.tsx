@@ -46,7 +46,12 @@ export function EarlyRecipient({ sale, client, account, isCommitted }: Props): J
     <section ref={root} class="recipient early card" tabIndex={-1} aria-label={isAddress ? t.where : t.who}>
       {hasForm && (
         <RecipientForm
-          {...{ ...terms, sale, client, account, kept, onSaved }}
+          {...terms}
+          sale={sale}
+          client={client}
+          account={account}
+          kept={kept}
+          onSaved={onSaved}
           orderId={null}
           given={null}
           hasFocus={step === 'editing'}

@@ -16,5 +16,7 @@ export interface GetReadyProps {
 export function GetReady({ sale, client, account, isWaiting, isCommitted }: GetReadyProps): JSX.Element | null {
   const isOffered = isWaiting && !!account && (sale.recipient ?? 'none') !== 'none';
   const card = useLater(isOffered, () => import('./early-recipient.js'));
-  return isOffered && card ? <card.EarlyRecipient key={account} {...{ sale, client, account, isCommitted }} /> : null;
+  return isOffered && card ? (
+    <card.EarlyRecipient key={account} sale={sale} client={client} account={account} isCommitted={isCommitted} />
+  ) : null;
 }

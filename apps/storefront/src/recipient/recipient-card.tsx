@@ -66,7 +66,14 @@ export function RecipientCard(props: Props): JSX.Element | null {
     <section ref={root} class="recipient" tabIndex={-1} aria-label={asked === 'address' ? t.where : t.who}>
       {last && !isGiven && (
         <RecipientForm
-          {...{ orderId, sale, asked, countries, served, isPaid, client, ...last }}
+          orderId={orderId}
+          sale={sale}
+          asked={asked}
+          countries={countries}
+          served={served}
+          isPaid={isPaid}
+          client={client}
+          {...last}
           isNeededToPay={asked === 'address' && dependsOnCountry(sale?.shipping, ordered ?? [])}
           given={stored?.recipient ?? null}
           hasFocus={isChanging}

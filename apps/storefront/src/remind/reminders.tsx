@@ -15,7 +15,10 @@ interface Props {
   account: string | null | undefined;
 }
 
-/** Before the opening: an entry for the calendar, and "Remind me" if the platform offers it. That arrives in the same row, so nothing moves. */
+/**
+ * Before the opening: an entry for the calendar, and "Remind me" if the platform offers it. That arrives in the same
+ * row, so nothing moves.
+ */
 export function Reminders({ logins, sale, phase, account }: Props): JSX.Element | null {
   const { client } = logins;
   const { t } = useWords();
@@ -33,7 +36,7 @@ export function Reminders({ logins, sale, phase, account }: Props): JSX.Element 
   return (
     <div class="remind row">
       <button onClick={() => void save()}>{t.remind}</button>
-      {offered && account !== undefined && <RemindButton saleId={sale.id} {...{ logins, account }} />}
+      {offered && account !== undefined && <RemindButton saleId={sale.id} logins={logins} account={account} />}
     </div>
   );
 }

@@ -35,47 +35,54 @@ export function RacePanel(props: Props): JSX.Element {
   const isPage = isOneProduct(sale.items);
   const hasChoice = phase !== 'ended' && purchase.chosen.length > 0;
   const bar = useLater(hasChoice, () => import('./choice-bar.js'));
-  const choice = hasChoice && bar && <bar.ChoiceBar {...{ sale, view, purchase }} />;
-  const login = <SaleLogin {...{ logins, sale, phase, account, purchase }} />;
+  const choice = hasChoice && bar && <bar.ChoiceBar sale={sale} view={view} purchase={purchase} />;
+  const login = <SaleLogin logins={logins} sale={sale} phase={phase} account={account} purchase={purchase} />;
   // Otherwise the button of a product leads to the login.
   const isLoginFirst = phase === 'ended' || sale.acceptsCodes === true;
   return (
     <>
       <OutdatedBanner refusal={view.outdated} />
       <section class="sale">
-        <OwnReservations {...{ sale, client, view, purchase }} />
+        <OwnReservations sale={sale} client={client} view={view} purchase={purchase} />
         <Showcase
-          {...{ view, sale, purchase, waitlistState }}
+          view={view}
+          sale={sale}
+          purchase={purchase}
+          waitlistState={waitlistState}
           pictureBase={client.url}
-          band={<SaleStatus {...{ sale, view, clock, place }} />}
+          band={<SaleStatus sale={sale} view={view} clock={clock} place={place} />}
           notes={
             <>
               {isPage && choice}
               <Notes {...props} place={place} />
               {isLoginFirst && login}
-              {!isPage && <Reminders {...{ logins, sale, phase, account }} />}
+              {!isPage && <Reminders logins={logins} sale={sale} phase={phase} account={account} />}
             </>
           }
           offers={
             <>
               <GetReady
-                {...{ sale, client, account }}
+                sale={sale}
+                client={client}
+                account={account}
                 isWaiting={purchase.later !== null}
                 isCommitted={purchase.isAsked}
               />
-              {isPage && <Reminders {...{ logins, sale, phase, account }} />}
+              {isPage && <Reminders logins={logins} sale={sale} phase={phase} account={account} />}
             </>
           }
           facts={
             <>
-              <SaleTerms {...{ sale, view, clock }} />
+              <SaleTerms sale={sale} view={view} clock={clock} />
               {phase !== 'ended' && !purchase.isPaidInShop && <PaymentMeans sale={sale} client={client} />}
             </>
           }
         >
           {!isLoginFirst && login}
         </Showcase>
-        <Dock {...{ sale, clock, view, purchase }}>{!isPage && choice}</Dock>
+        <Dock sale={sale} clock={clock} view={view} purchase={purchase}>
+          {!isPage && choice}
+        </Dock>
       </section>
     </>
   );
@@ -99,11 +106,18 @@ function Notes(props: Props & { place: Place | null }): JSX.Element {
   return (
     <>
       {unpaid && limit && account && (
-        <unpaid.UnpaidBanner key={account} {...{ client, saleId, limit, view }} onBarred={purchase.setBarred} />
+        <unpaid.UnpaidBanner
+          key={account}
+          client={client}
+          saleId={saleId}
+          limit={limit}
+          view={view}
+          onBarred={purchase.setBarred}
+        />
       )}
       {/* The place already says what to expect. */}
       {place ? (
-        line && <line.WaitingLineCard {...{ place, needsChoice }} onRecall={session.recallPlace} />
+        line && <line.WaitingLineCard place={place} needsChoice={needsChoice} onRecall={session.recallPlace} />
       ) : (
         <SaleHint sale={sale} view={view} />
       )}
@@ -111,7 +125,10 @@ function Notes(props: Props & { place: Place | null }): JSX.Element {
       {code && mayUseCode && account && (
         <code.CodeForm
           key={account}
-          {...{ session, client, saleId, account }}
+          session={session}
+          client={client}
+          saleId={saleId}
+          account={account}
           isRefused={view.needsCode}
           onAdmitted={purchase.again}
         />

@@ -11,7 +11,10 @@ interface Props {
   children: (reservation: MyReservation) => JSX.Element;
 }
 
-/** What the buyer holds, unpaid reservations first, and refunds until the money has arrived. Cancelled and lapsed reservations are folded away. */
+/**
+ * What the buyer holds, unpaid reservations first, and refunds until the money has arrived. Cancelled and lapsed
+ * reservations are folded away.
+ */
 export function ReservationList({ reservations, nowMs, children }: Props): JSX.Element | null {
   const t = useReservationListTexts();
   if (reservations.length === 0) return null;

@@ -17,8 +17,9 @@ interface Embedding {
 }
 
 /**
- * `<floodgate-sale sale="…">`: a sale in any page. Attributes: `sale`, `lang`, `gateway` (default: the host of the script), and
- * `token-url`, or the property `token`, with `login-url`, for a shop with its own login. `checkout="shop"`: the page takes the payment. It sends an event for each step of a purchase.
+ * `<floodgate-sale sale="…">`: a sale in any page. Attributes: `sale`, `lang`, `gateway` (default: the host of the
+ * script), and `token-url`, or the property `token`, with `login-url`, for a shop with its own login.
+ * `checkout="shop"`: the page takes the payment. It sends an event for each step of a purchase.
  */
 class FloodgateSale extends HTMLElement {
   static readonly observedAttributes = ['sale', 'lang', 'gateway', 'token-url', 'checkout'];

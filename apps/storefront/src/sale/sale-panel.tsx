@@ -40,7 +40,18 @@ export function SalePanel({ saleId, logins, emit, isPaidInShop = false }: Props)
   if (!sale || phase === 'loading' || (showsRaffle && !raffle))
     return <Loading refusal={view.outdated} onRetry={() => void session.refresh()} />;
   if (raffle && showsRaffle)
-    return <raffle.RafflePanel {...{ session, view, sale, logins, account, purchase, emit, onServed }} />;
+    return (
+      <raffle.RafflePanel
+        session={session}
+        view={view}
+        sale={sale}
+        logins={logins}
+        account={account}
+        purchase={purchase}
+        emit={emit}
+        onServed={onServed}
+      />
+    );
   return (
     <>
       {hasWaitlist && waitlist && (
@@ -52,7 +63,15 @@ export function SalePanel({ saleId, logins, emit, isPaidInShop = false }: Props)
           onChange={setWaitlistState}
         />
       )}
-      <RacePanel {...{ session, view, sale, logins, account, purchase, waitlistState }} />
+      <RacePanel
+        session={session}
+        view={view}
+        sale={sale}
+        logins={logins}
+        account={account}
+        purchase={purchase}
+        waitlistState={waitlistState}
+      />
     </>
   );
 }

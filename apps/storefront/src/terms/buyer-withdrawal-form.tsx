@@ -23,7 +23,10 @@ interface Props {
 export const titleIn = ({ items }: Order, itemId: string): string =>
   items.find((item) => item.itemId === itemId)?.title ?? itemId;
 
-/** The second step of a withdrawal: the buyer sees who withdraws from what, and where its confirmation goes. All units are chosen at first. */
+/**
+ * The second step of a withdrawal: the buyer sees who withdraws from what, and where its confirmation goes. All units
+ * are chosen at first.
+ */
 export function BuyerWithdrawalForm({ order, client, withdrawable, onSent, onKeep }: Props): JSX.Element {
   const t = useBuyerWithdrawalTexts();
   const { language } = useWords();

@@ -44,7 +44,13 @@ export function BuyerWithdrawals({ order, client, onChanged }: Props): JSX.Eleme
       ))}
       {withdrawable.length > 0 &&
         (step === 'form' ? (
-          <BuyerWithdrawalForm {...{ order, client, withdrawable, onSent }} onKeep={() => setStep('kept')} />
+          <BuyerWithdrawalForm
+            order={order}
+            client={client}
+            withdrawable={withdrawable}
+            onSent={onSent}
+            onKeep={() => setStep('kept')}
+          />
         ) : (
           <button onClick={() => setStep('form')}>{t.withdraw}</button>
         ))}

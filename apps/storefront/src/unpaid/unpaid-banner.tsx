@@ -35,7 +35,10 @@ export function UnpaidBanner(props: Props): JSX.Element | null {
   );
 }
 
-/** Only the platform knows which reservations count. It is asked only if the buyer may be near the limit, so most buyers cost no request. */
+/**
+ * Only the platform knows which reservations count. It is asked only if the buyer may be near the limit, so most buyers
+ * cost no request.
+ */
 function useCounts({ client, saleId, limit, view }: Props): Counts | null {
   const [counts, setCounts] = useState<Counts | null>(null);
   // In a sale with pickup, a PAID order may be a free one that waits to be collected.

@@ -157,8 +157,8 @@ function solutionFor(client: Client, saleId: string, account: string): Promise<R
 }
 
 /**
- * For a page of another host, browsers ask the gateway for permission for each address (a CORS preflight), and remember the response. Asking
- * early saves the buyer a second round trip after the click.
+ * For a page of another host, browsers ask the gateway for permission for each address (a CORS preflight), and remember
+ * the response. Asking early saves the buyer a second round trip after the click.
  */
 function warmUp(client: Client, saleId: string): void {
   if (typeof location !== 'undefined' && new URL(client.url, location.href).origin !== location.origin)

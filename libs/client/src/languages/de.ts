@@ -12,7 +12,8 @@ const counted =
   (one: string, other: string) =>
   (count: number): string =>
     `${number(count)} ${plural(count, one, other)}`;
-const [minutes, seconds] = [counted('Minute', 'Minuten'), counted('Sekunde', 'Sekunden')];
+const minutes = counted('Minute', 'Minuten');
+const seconds = counted('Sekunde', 'Sekunden');
 const notPaid = (count: number): string => `${number(count)} Stück ${plural(count, 'ist', 'sind')} noch nicht bezahlt`;
 const peopleAhead = (count: number): string =>
   count === 0 ? 'Vor Ihnen wartet niemand' : `Vor Ihnen ${plural(count, 'wartet', 'warten')} ${people(count)}`;

@@ -50,9 +50,11 @@ async function checkWinners(check: Inspection): Promise<number> {
 
   const tree = new GrowingTree(check.hash);
   const lines: string[] = [];
-  let [passedOver, unserved] = [0, 0];
+  let passedOver = 0;
+  let unserved = 0;
   await readList(check, async (pseudonym, itemId) => {
-    const [line, item] = [lineOf(pseudonym, itemId), items.get(itemId)];
+    const line = lineOf(pseudonym, itemId);
+    const item = items.get(itemId);
     check.require(item, 'list');
     await tree.add(line);
     lines.push(line);

@@ -188,7 +188,8 @@ describe('the check of a raffle that an earlier release has approved', () => {
   });
 
   it('gives no verdict before the draw, or without the whole list', async () => {
-    const [early, cut] = [drawnRaffle(small), drawnRaffle(small)];
+    const early = drawnRaffle(small);
+    const cut = drawnRaffle(small);
     early.entry.number = null;
     cut.list.pop();
     for (const drawn of [early, cut]) expect(await check(drawn)).toMatchObject({ ok: false, code: 'NOT_FOUND' });

@@ -26,7 +26,8 @@ export async function checkRaffleResult(
   ]);
   if (!published.ok) return published;
   if (!own.ok) return own;
-  const [raffle, entry] = [published.value, own.value];
+  const raffle = published.value;
+  const entry = own.value;
   if (raffle.drawnAt === null || !entry || entry.number === null)
     return { ok: false, code: 'NOT_FOUND', detail: 'The buyer has no drawn number in this raffle.', status: 0 };
 

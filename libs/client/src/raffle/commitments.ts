@@ -35,7 +35,10 @@ export const keepsCommitments = ({ storage }: Client, raffle: Raffle): boolean =
 export const notedClosing = ({ storage }: Client, saleId: string): string | null =>
   storage.getItem(closingName(saleId));
 
-/** Stores the entry's round, and the buyer's pseudonym: that of an entry which this browser has just made, or else the first that it sees. */
+/**
+ * Stores the entry's round, and the buyer's pseudonym: that of an entry which this browser has just made, or else the
+ * first that it sees.
+ */
 export function noteEntry(
   client: Client,
   { saleId, account }: { saleId: string; account: string | null },

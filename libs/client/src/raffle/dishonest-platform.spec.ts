@@ -269,7 +269,11 @@ describe('an honest raffle', () => {
     const result = await checkRaffleResult(client, 'S1', { ...tools, entriesCloseAt: sampleTimes.closing });
     expect(result).toMatchObject({
       value: {
-        ...{ verdict: 'proven', missing: [], failed: null, beacon: 'verified', item: { units: 3, lowerWinners } },
+        verdict: 'proven',
+        missing: [],
+        failed: null,
+        beacon: 'verified',
+        item: { units: 3, lowerWinners },
         witness: { authority: 'Test Witness', at: sampleTimes.stamp },
       },
     });
@@ -308,7 +312,8 @@ describe('an honest raffle', () => {
 
   it('is not called wrong if the merchant moved the closing before the opening', async () => {
     const made = await stampedRaffle();
-    const [{ client }, { raffle }] = [platformOf(made), made];
+    const { client } = platformOf(made);
+    const { raffle } = made;
     const round = { ...raffle.round!, round: 5 };
     made.raffle = { ...raffle, state: 'UPCOMING', entriesCloseAt: years, round, root: null, digest: null };
     await getRaffle(client, 'S1');
@@ -365,7 +370,8 @@ describe('a dishonest platform', () => {
 
   it('cannot draw with another round than the entry has named to this browser', async () => {
     const made = await stampedRaffle();
-    const [{ client }, { entry }] = [platformOf(made), made];
+    const { client } = platformOf(made);
+    const { entry } = made;
     made.entry = { ...entry, round: { ...entry.round!, round: 1001 } };
     await enterRaffle(client, 'S1', 'I1');
     made.entry = entry;
@@ -374,7 +380,8 @@ describe('a dishonest platform', () => {
 
   it('cannot show the worse of two lines of one person to the browser that has entered', async () => {
     const made = await stampedRaffle();
-    const [{ client }, { entry }] = [platformOf(made), made];
+    const { client } = platformOf(made);
+    const { entry } = made;
     made.entry = { ...entry, pseudonym: entrantPseudonym('S1', 'ab'.repeat(32), made.account) };
     await enterRaffle(client, 'S1', 'I1');
     made.entry = entry;

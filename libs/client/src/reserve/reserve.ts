@@ -55,9 +55,10 @@ interface Press {
 }
 
 /**
- * Reserves the items: all or none. However often and in however many tabs the buyer clicks, even after a reload or a lost response, there is
- * one reservation of these items. A new one is possible after a refusal, when the order is over, or with other quantities. In a sale with a waiting line, it waits
- * for the buyer's turn, however long that takes.
+ * Reserves the items: all or none. However often and in however many tabs the buyer clicks, even after a reload or a
+ * lost response, there is one reservation of these items. A new one is possible after a refusal, when the order is
+ * over, or with other quantities. In a sale with a waiting line, it waits for the buyer's turn, however long that
+ * takes.
  */
 export async function reserve(
   client: Client,

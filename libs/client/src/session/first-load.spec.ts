@@ -25,7 +25,8 @@ describe('a sale that does not load', () => {
     const session = openSale(client, 'S1');
     session.subscribe(() => {});
     await jest.advanceTimersByTimeAsync(10_000);
-    const [text, first] = [saleText(session.view, 'en'), sent.length];
+    const text = saleText(session.view, 'en');
+    const first = sent.length;
     await jest.advanceTimersByTimeAsync(600_000);
     session.close();
     return { text, more: sent.length - first, detail: session.view.outdated?.detail };

@@ -112,7 +112,8 @@ describe("a sale's session", () => {
   }
 
   it('in a raffle, it asks about once a minute, joins no line, and offers nothing to reserve', async () => {
-    [mode, opensAtMs] = ['lottery', Date.now() + minute];
+    mode = 'lottery';
+    opensAtMs = Date.now() + minute;
     const { client, sent } = scriptedClient(gateway, { tabs: tabs() });
     const session = openSale(client, 'S1');
     session.subscribe(() => {});
@@ -168,7 +169,8 @@ describe("a sale's session", () => {
   });
 
   it('shows a new reservation and each of its changes in all tabs', async () => {
-    const [first, second] = [open(), open()];
+    const first = open();
+    const second = open();
     await after(100);
     const pressed = first.reserve([{ itemId: 'I1', quantity: 1 }]);
     expect(first.view.busy).toBe('reserving');

@@ -18,8 +18,8 @@ export interface SaleView {
   /** Whether the buyer is logged in. Without a login, the view has no reservations and no place. */
   readonly isLoggedIn: boolean;
   /**
-   * What `reserve` does now. `now`: it reserves at once. `at-turn`: it reserves when the buyer's number is called, also if nothing is left at
-   * the moment. Null: the sale does not sell, or is a raffle.
+   * What `reserve` does now. `now`: it reserves at once. `at-turn`: it reserves when the buyer's number is called, also
+   * if nothing is left at the moment. Null: the sale does not sell, or is a raffle.
    */
   readonly canReserve: 'now' | 'at-turn' | null;
   /** Whether the sale has refused the account because it is not invited. Then an invitation code can help (`enterCode`). */
@@ -61,7 +61,8 @@ export function phaseOf({ state, mode, opensAt, closesAt, items }: Sale, nowMs: 
 }
 
 /**
- * The phase for a buyer who waits in the line. Returned units are for the buyers who are called, so they do not open the sale for the others.
+ * The phase for a buyer who waits in the line. Returned units are for the buyers who are called, so they do not open
+ * the sale for the others.
  */
 export const phaseInLine = (phase: SalePhase, place: Place | null): SalePhase =>
   (phase === 'open' || phase === 'sold-out') && waits(place)

@@ -21,7 +21,9 @@ const signatures = {
   1001: 'b33bf3667cbd5a82de3a24b4e0e9fe5513cc1a0e840368c6e31f5fcfa79bea03f73896b25883abf2853d10337fb8fa41',
 };
 export const recordedRound = (round: keyof typeof signatures): NonNullable<Raffle['beacon']> => ({
-  ...{ chain, round, signature: signatures[round] },
+  chain,
+  round,
+  signature: signatures[round],
   randomness: randomnessOf(signatures[round]),
 });
 
@@ -76,7 +78,8 @@ export async function stampedRaffle(options: SampleOptions = {}): Promise<Stampe
   const { entries = 20, units = 3, place = 7, itemId = 'I1', beacon = recordedRound(1000) } = options;
   const round = { chain: beacon?.chain ?? chain, round: beacon?.round ?? 1000, at: sampleTimes.round };
   const listed = Array.from({ length: entries + 3 }, (_, at) => {
-    const [account, salt] = [`Buyer.${at}+shoes@gmail.com`, entrantSalt(seed, String(at))];
+    const account = `Buyer.${at}+shoes@gmail.com`;
+    const salt = entrantSalt(seed, String(at));
     return { account, salt, pseudonym: entrantPseudonym('S1', salt, account), itemId: at < entries ? itemId : 'other' };
   }).sort((one, other) => (one.pseudonym < other.pseudonym ? -1 : 1));
   const tree = new MerkleTree(listed.map((one) => merkleLeaf(raffleLine(one))));
@@ -107,10 +110,22 @@ export async function stampedRaffle(options: SampleOptions = {}): Promise<Stampe
     winners: winners.map(({ line }) => line),
     list: listed.map(({ pseudonym, itemId }) => [pseudonym, itemId]),
     raffle: {
-      ...{ saleId: 'S1', format: 2, state: 'OVER', entriesCloseAt: sampleTimes.closing, roundDelaySeconds: 600 },
-      ...{ closedAt: sampleTimes.closing, entries: listed.length, pages: Math.ceil(listed.length / pageSize), items },
-      ...{ digest, root: tree.root.toString('hex'), seedHash: seedHash(seed), seed },
-      ...{ drawnAt: sampleTimes.round, round: structuredClone(round), beacon },
+      saleId: 'S1',
+      format: 2,
+      state: 'OVER',
+      entriesCloseAt: sampleTimes.closing,
+      roundDelaySeconds: 600,
+      closedAt: sampleTimes.closing,
+      entries: listed.length,
+      pages: Math.ceil(listed.length / pageSize),
+      items,
+      digest,
+      root: tree.root.toString('hex'),
+      seedHash: seedHash(seed),
+      seed,
+      drawnAt: sampleTimes.round,
+      round: structuredClone(round),
+      beacon,
     },
     proof: {
       saleId: 'S1',

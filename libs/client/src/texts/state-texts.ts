@@ -8,8 +8,8 @@ import type { BuyerLanguage } from './buyer-language.js';
 import { joined, placeText, refusalText, texts } from './texts.js';
 
 /**
- * The text that a buyer needs most now: why the last action failed or the sale does not load, otherwise the state of the newest reservation, of the place in the
- * waiting line, or of the sale.
+ * The text that a buyer needs most now: why the last action failed or the sale does not load, otherwise the state of
+ * the newest reservation, of the place in the waiting line, or of the sale.
  */
 export function saleText(view: SaleView, language: BuyerLanguage): string {
   const { refusal, reservations, toPay, repeated, place, phase, sale, outdated } = view;

@@ -176,7 +176,9 @@ describe('a buyer in the line', () => {
 
   it('need not wait for a turn in a sale without a line, however slow the platform is', async () => {
     line = lineAt({ state: 'none', counter: 0, last: 0 });
-    [isFull, fullMs, number] = [true, second, null];
+    isFull = true;
+    fullMs = second;
+    number = null;
     const session = open();
     const pressed = session.reserve(press('I1'));
     await after(10 * second);
@@ -309,7 +311,9 @@ describe('a buyer in the line', () => {
   const lastParts = (): string[] => sent.splice(0).map(({ path }) => path.slice(path.lastIndexOf('/') + 1));
 
   it('in a crowd, sends nothing at the opening, and reads the line shortly before the turn', async () => {
-    [lookAgainMs, number, opensAtMs] = [10 * minute, 3_000, Date.now() + 30 * second];
+    lookAgainMs = 10 * minute;
+    number = 3_000;
+    opensAtMs = Date.now() + 30 * second;
     const opensAt = new Date(opensAtMs).toISOString();
     line = lineAt({ opensAt, state: 'drawn', counter: 0, validFrom: 1, perSecond: null, plannedPerSecond: 100 });
     const session = open();
@@ -325,7 +329,8 @@ describe('a buyer in the line', () => {
   it('on a hidden page, reads only the line, seldom, and looks once when the page is shown', async () => {
     const page = Object.assign(new EventTarget(), { visibilityState: 'visible' });
     Object.assign(globalThis, { document: page, addEventListener: () => {}, removeEventListener: () => {} });
-    [lookAgainMs, number] = [1_200, 20_000];
+    lookAgainMs = 1_200;
+    number = 20_000;
     const session = open();
     await after(second);
     page.visibilityState = 'hidden';

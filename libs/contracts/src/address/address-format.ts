@@ -1,6 +1,9 @@
 /** How a country writes its addresses. */
 export interface AddressFormat {
-  /** The lines, divided by `|`. `%N` is the name, `%A` the street, `%D` a district, `%C` the city, `%S` the region, `%Z` the postal code. */
+  /**
+   * The lines, divided by `|`. `%N` is the name, `%A` the street, `%D` a district, `%C` the city, `%S` the region, `%Z`
+   * the postal code.
+   */
   layout: string;
   /** For addresses in Latin letters, if the country writes them in another order. */
   latinLayout?: string;

@@ -4,7 +4,10 @@ import { addressLines } from './address-lines.js';
 import { countryCodes } from './countries.js';
 
 const at = (country: string, city: string, postalCode?: string, region?: string, street = '1 Main St'): Recipient => ({
-  ...{ name: 'Ann', lines: [street], city, country },
+  name: 'Ann',
+  lines: [street],
+  city,
+  country,
   ...(postalCode && { postalCode }),
   ...(region && { region }),
 });

@@ -49,7 +49,10 @@ export const parcelRequests = {
       parcelsMax,
     ),
   }).outcome<{ results: View.MovedParcelView[] }>(),
-  /** The paid orders that each text names, as a shop's reference or as the order's number: at most two for each, among those of the actor. */
+  /**
+   * The paid orders that each text names, as a shop's reference or as the order's number: at most two for each, among
+   * those of the actor.
+   */
   'find-named-orders': toFulfilment({ actor, names: listOf(z.string().min(1).max(400), parcelsMax) }).response<{
     rids: string[][];
   }>(),

@@ -26,8 +26,9 @@ export const purchaseRequests = {
    */
   'explain-line': toOrder({ saleId, accountId }).response<{ place: View.WaitingLineExplanationView | null }>(),
   /**
-   * The people who have bought in the other sessions of an activity, and whose orders are not closed: hashes of their keys by `personRule`
-   * (`audienceHash` with the activity's id), packed by `packHashes`. `isSettled` is false, and the list empty, while another session can still get buyers.
+   * The people who have bought in the other sessions of an activity, and whose orders are not closed: hashes of their
+   * keys by `personRule` (`audienceHash` with the activity's id), packed by `packHashes`. `isSettled` is false, and the
+   * list empty, while another session can still get buyers.
    */
   'list-session-buyers': toOrder({
     activityId: saleId,

@@ -74,8 +74,8 @@ const attemptResultSchema = z.object({
 export type AttemptResult = z.infer<typeof attemptResultSchema>;
 
 /**
- * What came to the gateways for one sale: attempts in the last second, and the refusals of the last ten seconds. The key of a refusal is its
- * code, and for a limit also its scope: `RATE_LIMITED account`.
+ * What came to the gateways for one sale: attempts in the last second, and the refusals of the last ten seconds. The
+ * key of a refusal is its code, and for a limit also its scope: `RATE_LIMITED account`.
  */
 const saleAttemptsSchema = z.object({
   saleId,
@@ -96,9 +96,9 @@ export const reserveRequests = {
     challenges: listOf(z.object({ saleId, id: z.string().regex(/^[0-9a-f]{16,64}$/), expiresMs: z.int().min(1) }), 256),
   }).outcome<{ fresh: boolean[] }>(),
   /**
-   * Adds accounts to the waiting line of a sale. The response has a number for each, in the same order; 0 takes part in the draw. `drawn` is
-   * the account's number in the draw as the gateway has computed it; 0 before the draw. `joined` and `last` are the values that the gateway
-   * knows. They are used if Redis has lost the line.
+   * Adds accounts to the waiting line of a sale. The response has a number for each, in the same order; 0 takes part in
+   * the draw. `drawn` is the account's number in the draw as the gateway has computed it; 0 before the draw. `joined`
+   * and `last` are the values that the gateway knows. They are used if Redis has lost the line.
    */
   'join-line': toSeckill({
     saleId,
@@ -156,7 +156,10 @@ export const reserveRequests = {
       .union([z.literal('all'), z.array(z.object({ saleId, lane, load: z.string(), admitted: z.int().min(0) }))])
       .optional(),
   }).checkedResponse({ atMs: nowMs, lanes: z.array(laneUpdateSchema), lines: z.array(waitingLineSchema).optional() }),
-  /** The hot path: a batch of attempts of one lane, with the results in the same order. Not executed after `deadlineAtMs` by Redis's clock. */
+  /**
+   * The hot path: a batch of attempts of one lane, with the results in the same order. Not executed after
+   * `deadlineAtMs` by Redis's clock.
+   */
   reserve: toReserver({
     saleId,
     lane,

@@ -2,7 +2,8 @@ import { describe, expect, it } from '@jest/globals';
 import { actor as actorSchema, type Actor } from './fields.js';
 import { actorFor, may, maySeeSale } from './rights.js';
 
-const [own, other] = [{ merchantId: 'ann' }, { merchantId: 'ben' }];
+const own = { merchantId: 'ann' };
+const other = { merchantId: 'ben' };
 const ann = (...roles: string[]): Actor => ({ accountId: 'ann', roles });
 /** Ann as a service receives her for an operation that these roles permit. */
 const received = (caller: Actor, permitting: string[]): Actor => actorSchema.parse(actorFor(caller, permitting));

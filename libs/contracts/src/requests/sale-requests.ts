@@ -49,7 +49,10 @@ export const saleRequests = {
     seenVersion,
     nowMs,
   }).outcome<View.SaleView>(),
-  /** Applies or discards the change of an approved sale that waits for a second person. `approves`: the change that this person has seen; null discards any. */
+  /**
+   * Applies or discards the change of an approved sale that waits for a second person. `approves`: the change that this
+   * person has seen; null discards any.
+   */
   'judge-proposal': toPromotion({
     actor,
     saleId,

@@ -1,6 +1,6 @@
 /**
- * Spreadsheets take text that begins with one of these characters for a formula. In our exports, an apostrophe before it prevents that. Text
- * that begins with an apostrophe gets another one.
+ * Spreadsheets take text that begins with one of these characters for a formula. In our exports, an apostrophe before
+ * it prevents that. Text that begins with an apostrophe gets another one.
  */
 const likeFormula = /^[-+=@'＝＋－＠]/;
 

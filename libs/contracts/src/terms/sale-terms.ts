@@ -36,8 +36,8 @@ export const saleTerms = {
    */
   audience: saleTerm(kind.audience, always, rehearsedAs(null), 'hidden'),
   /**
-   * What the buyer is asked for after reserving. After a change, buyers of earlier orders are asked, too. If `shipping` names countries, the
-   * default is `address`.
+   * What the buyer is asked for after reserving. After a change, buyers of earlier orders are asked, too. If `shipping`
+   * names countries, the default is `address`.
    */
   recipient: saleTerm(kind.choice(recipientKinds, 'none'), always, rehearsedAs('none'), 'list'),
   opensAtMs: saleTerm(kind.time, beforeOpening, renewed, 'list'),

@@ -23,7 +23,10 @@ export type SaleCondition =
   | { is: 'still'; why: 'not-armed' | 'switched-off' | 'no-news' | 'redis' | 'postgres' | 'line' | 'refused' }
   | { is: 'over'; why: 'ended' | 'withdrawn' | 'sold-out' };
 
-/** A running sale at one time, as the gateway knows it. Only the first event of a stream has all items, later ones those that have changed. */
+/**
+ * A running sale at one time, as the gateway knows it. Only the first event of a stream has all items, later ones those
+ * that have changed.
+ */
 export interface LiveSaleView extends Schema<'LiveSale'> {
   condition: SaleCondition;
 }

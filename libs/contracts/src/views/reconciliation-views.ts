@@ -16,7 +16,10 @@ export const repairs = {
 } as const;
 export type Repair = keyof typeof repairs;
 
-/** One difference; `redis` and `postgres` describe both records in words. `subject` is a reservation, or an item if `kind` is `available`. */
+/**
+ * One difference; `redis` and `postgres` describe both records in words. `subject` is a reservation, or an item if
+ * `kind` is `available`.
+ */
 export type DifferenceView = Schema<'Difference'>;
 /** The differences between Redis and Postgres in a sale. While `settling` is above 0, some may disappear without a repair. */
 export type ReconciliationView = Schema<'Reconciliation'>;

@@ -34,7 +34,10 @@ export interface StockChangeView extends SaleItemView, Pick<Schema<'StockChange'
 export type SaleProposalView = Schema<'SaleProposal'>;
 /** What an approver has not seen yet. */
 export type SaleChangesView = Schema<'SaleChanges'>;
-/** What a merchant should know about a sale. `check`: a check of the preflight, `pictures`, or `lost-data` for data that a change removes. */
+/**
+ * What a merchant should know about a sale. `check`: a check of the preflight, `pictures`, or `lost-data` for data that
+ * a change removes.
+ */
 export type SaleWarning = Schema<'SaleWarning'>;
 export type PreflightView = Schema<'Preflight'>;
 /** Several sales of a merchant under one name. */

@@ -77,7 +77,10 @@ export class LoginStore {
     return () => void this.subscribers.delete(callback);
   }
 
-  /** Forgets a buyer's login that has expired or was ended elsewhere, so that the page offers a new one. The console asks staff in a dialog. */
+  /**
+   * Forgets a buyer's login that has expired or was ended elsewhere, so that the page offers a new one. The console
+   * asks staff in a dialog.
+   */
   private async send(url: string, init: RequestInit): Promise<Response> {
     this.hasSent = true;
     const response = await fetchEarly(url, init);

@@ -1,6 +1,6 @@
 /**
- * The storefront's build splits the file of each language in two (vite-languages.mjs). The part for the first view adds a function here that
- * loads the other part.
+ * The storefront's build splits the file of each language in two (vite-languages.mjs). The part for the first view adds
+ * a function here that loads the other part.
  */
 export const laterTexts = { isNeeded: false, loaders: [] as (() => Promise<unknown>)[] };
 

@@ -8,7 +8,10 @@ const bytesMax = 256;
  */
 const unwanted = /[/=&+%"\\<>\s\p{C}\p{Variation_Selector}\u{10000}-\u{10FFFF}]+/gu;
 
-/** The title of a trade. Earlier releases always named the order, and their payments have no description, so their trades keep this title. */
+/**
+ * The title of a trade. Earlier releases always named the order, and their payments have no description, so their
+ * trades keep this title.
+ */
 export function subjectOf({ description = '', orderId }: Pick<PaymentOrder, 'description' | 'orderId'>): string {
   const clean = description.replaceAll(unwanted, ' ').trim();
   const { read } = new TextEncoder().encodeInto(clean, new Uint8Array(bytesMax));

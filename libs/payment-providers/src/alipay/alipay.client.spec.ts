@@ -51,7 +51,8 @@ describe('a request to Alipay', () => {
   it("has the same fields in its URL as one of Alipay's package, which verifies its signature", async () => {
     const alipays = responding(success);
     await query(alipays);
-    const [inUrl, inBody] = [fieldsOf(alipays.calls[0]!.path.split('?')[1] ?? ''), fieldsOf(alipays.calls[0]!.body!)];
+    const inUrl = fieldsOf(alipays.calls[0]!.path.split('?')[1] ?? '');
+    const inBody = fieldsOf(alipays.calls[0]!.body!);
     const form = validator.pageExecute('alipay.trade.query', 'POST', { bizContent: { subject: '台灯' } });
     const theirs = new URL(/action="([^"]+)"/.exec(form)![1]!).searchParams;
     expect(Object.keys(inUrl)).toEqual(expect.arrayContaining([...theirs.keys()]));
@@ -101,7 +102,8 @@ describe('a response of Alipay', () => {
         { merchant_order_no: 'pay_0a', total_amount: amount },
       ],
     });
-    const [trades, refunds] = [new AlipayTrades(client, null!), new AlipayRefunds(client)];
+    const trades = new AlipayTrades(client, null!);
+    const refunds = new AlipayRefunds(client);
     await expect(trades.find('pay_0a')).rejects.toThrow('unreadable total_amount');
     await expect(refunds.find('pay_0a', 'r')).rejects.toThrow('unreadable refund_amount');
     await expect(refunds.make('pay_0a', 'r', 1)).rejects.toThrow('unreadable refund_fee');

@@ -140,7 +140,8 @@ export class SandboxProvider extends PaymentProvider {
   override async check(): Promise<ProviderFinding[]> {
     const check = 'book';
     const untilMs = Date.now() - (Date.now() % dayMs);
-    const [movedFrom, movedUntil] = [new Date(untilMs - dayMs).toISOString(), new Date(untilMs).toISOString()];
+    const movedFrom = new Date(untilMs - dayMs).toISOString();
+    const movedUntil = new Date(untilMs).toISOString();
     try {
       const response = await this.call('GET', `/v1/book?${new URLSearchParams({ movedFrom, movedUntil }).toString()}`);
       if (response.status === 401) return [{ check, result: 'failed', text: 'The sandbox refuses SANDBOX_API_KEY.' }];

@@ -186,7 +186,8 @@ export class CheckoutSessions {
 /** The items and the shipping fee as two lines. Null: there is no fee, or Stripe cannot state both parts exactly. */
 function linesWithShipping({ amount: { amount, currency }, shipping, language }: PaymentOrder, name: string) {
   if (!shipping) return null;
-  const [items, fee] = [toStripe({ amount: amount - shipping, currency }), toStripe({ amount: shipping, currency })];
+  const items = toStripe({ amount: amount - shipping, currency });
+  const fee = toStripe({ amount: shipping, currency });
   return items && fee
     ? [
         { ...items, name },

@@ -33,7 +33,8 @@ export function certificateFiles(
   };
   try {
     const other = certificate('Root S1', generateKeyPairSync('ec', { namedCurve: 'P-256' }).privateKey);
-    const [first, second] = [certificate('Root R1', merchant), certificate('Root R2', alipay)];
+    const first = certificate('Root R1', merchant);
+    const second = certificate('Root R2', alipay);
     return {
       app: certificate('App', merchant),
       alipay: certificate('Alipay', alipay) + first,

@@ -116,8 +116,9 @@ export abstract class WalletProvider extends PaymentProvider {
   /**
    * How the buyer pays on this device. Null: the payment has ended. Throws the same errors as {@link open}.
    *
-   * Another device gets a new trade number only after the provider has closed the last trade. A trade that the provider does not know can
-   * still be made, when the buyer scans the first code. So both devices then share its number, for which the provider takes money only once.
+   * Another device gets a new trade number only after the provider has closed the last trade. A trade that the provider
+   * does not know can still be made, when the buyer scans the first code. So both devices then share its number, for
+   * which the provider takes money only once.
    */
   async wayFor(payment: PaymentOrder, payer: Payer): Promise<PaymentWay | null> {
     const { paymentId } = payment;

@@ -1,6 +1,7 @@
 /**
- * WeChat Pay's ids for trades have 6 to 32 characters: letters, digits and `_-*` (https://pay.weixin.qq.com/doc/v3/merchant/4012525095). The ids of
- * our payments fit. Those of refunds may have 64 characters.
+ * WeChat Pay's ids for trades have 6 to 32 characters: letters, digits and `_-*`
+ * (https://pay.weixin.qq.com/doc/v3/merchant/4012525095). The ids of our payments fit. Those of refunds may have 64
+ * characters.
  */
 export const tradeNoOf = (paymentId: string, number: number): string =>
   `${paymentId}${number === 0 ? '' : `*${number}`}`;

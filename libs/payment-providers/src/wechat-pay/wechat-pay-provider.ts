@@ -28,8 +28,8 @@ import { WechatPayWebhooks } from './wechat-pay-webhooks.js';
 import { madeRefund, WechatPayRefunds } from './wechat-pay-refunds.js';
 
 /**
- * WeChat Pay documents 150 refunds a second (https://github.com/wechatpay-apiv3/wechatpay-skills), 300 questions about them, and about 500 new
- * trades. It does not say how many it allows in all.
+ * WeChat Pay documents 150 refunds a second (https://github.com/wechatpay-apiv3/wechatpay-skills), 300 questions about
+ * them, and about 500 new trades. It does not say how many it allows in all.
  */
 const limits = { perSecond: 500, perEndpoint: 150 };
 const dayMs = 86_400_000;
@@ -197,7 +197,10 @@ export class WechatPayProvider extends WalletProvider {
     };
   }
 
-  /** In the first minutes of a trade a close may fail, and is then repeated: https://pay.weixin.qq.com/wiki/doc/apiv3/apis/chapter3_1_3.shtml */
+  /**
+   * In the first minutes of a trade a close may fail, and is then repeated:
+   * https://pay.weixin.qq.com/wiki/doc/apiv3/apis/chapter3_1_3.shtml
+   */
   protected async closeTrade(tradeNo: string): Promise<void> {
     const path = `/v3/pay/transactions/out-trade-no/${encodeURIComponent(tradeNo)}/close`;
     await this.client.call('close', path, anything, { mchid: this.settings.merchantId });
@@ -241,7 +244,8 @@ async function described<T>(
   { orderId, description = '' }: PaymentOrder,
   begin: (text: string) => Promise<T>,
 ): Promise<T> {
-  const [text, plain] = [cleanDescription(description), `Order ${orderId}`];
+  const text = cleanDescription(description);
+  const plain = `Order ${orderId}`;
   try {
     return await begin(text || plain).catch((error: unknown) => {
       if (text !== '' && error instanceof WalletRefusal && otherData.has(error.code)) return begin(plain);

@@ -27,8 +27,8 @@ type Resource = z.infer<typeof resourceSchema>;
 
 /**
  * Reads webhooks about payments (https://pay.weixin.qq.com/doc/v3/merchant/4012075249) and refunds
- * (https://pay.weixin.qq.com/doc/v3/merchant/4012791865). WeChat Pay repeats a webhook up to 15 times within 24 hours, with the same id. Now and then it
- * sends a false signature on purpose, and expects an error.
+ * (https://pay.weixin.qq.com/doc/v3/merchant/4012791865). WeChat Pay repeats a webhook up to 15 times within 24 hours,
+ * with the same id. Now and then it sends a false signature on purpose, and expects an error.
  */
 export class WechatPayWebhooks {
   constructor(

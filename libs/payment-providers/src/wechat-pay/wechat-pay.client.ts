@@ -38,8 +38,8 @@ export interface WechatResponse {
 }
 
 /**
- * Signed requests to WeChat Pay's API v3, and the signatures and the encryption of its webhooks. Without a package: the kept ones have an HTTP
- * client of their own and no limit on calls, and the cryptography is a few functions of Node.
+ * Signed requests to WeChat Pay's API v3, and the signatures and the encryption of its webhooks. Without a package: the
+ * kept ones have an HTTP client of their own and no limit on calls, and the cryptography is a few functions of Node.
  */
 export class WechatPayClient {
   constructor(
@@ -84,7 +84,8 @@ export class WechatPayClient {
   async request(purpose: CallPurpose, path: string, content?: object): Promise<WechatResponse> {
     const { status, headers, text } = await this.send(purpose, path, content);
     const code = problemSchema.safeParse(parseJson(text)).data?.code ?? String(status);
-    const [hasSignature, signatureError] = ['wechatpay-signature' in headers, this.signatureError(headers, text)];
+    const hasSignature = 'wechatpay-signature' in headers;
+    const signatureError = this.signatureError(headers, text);
     return { status, text, code, isMissing: missing.has(code), hasSignature, signatureError };
   }
 
@@ -119,7 +120,8 @@ export class WechatPayClient {
 
   /** Parameters with a signature that the browser inside WeChat checks: https://pay.weixin.qq.com/doc/v3/merchant/4012365342 */
   forBrowser(appId: string, prepayId: string): Record<string, string> {
-    const [timeStamp, nonceStr] = [String(Math.floor(Date.now() / 1_000)), randomBytes(16).toString('hex')];
+    const timeStamp = String(Math.floor(Date.now() / 1_000));
+    const nonceStr = randomBytes(16).toString('hex');
     const content = `prepay_id=${prepayId}`;
     const paySign = signed(`${appId}\n${timeStamp}\n${nonceStr}\n${content}\n`, this.keys.privateKey.key);
     return { appId, timeStamp, nonceStr, package: content, signType: 'RSA', paySign };
@@ -144,7 +146,8 @@ export class WechatPayClient {
   private async send(purpose: CallPurpose, path: string, content?: object) {
     const method = content ? 'POST' : 'GET';
     const body = content ? JSON.stringify(content) : '';
-    const [time, nonce] = [Math.floor(Date.now() / 1_000), randomBytes(16).toString('hex')];
+    const time = Math.floor(Date.now() / 1_000);
+    const nonce = randomBytes(16).toString('hex');
     const { merchantId, privateKey, publicKeys } = this.keys;
     const signature = signed(`${method}\n${path}\n${time}\n${nonce}\n${body}\n`, privateKey.key);
     const sender = `mchid="${merchantId}",nonce_str="${nonce}",timestamp="${time}",serial_no="${privateKey.id}"`;

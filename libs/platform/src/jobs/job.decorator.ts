@@ -17,8 +17,8 @@ export interface JobOptions {
 }
 
 /**
- * The options of a `@Cron` method. A service that has just started may be needed for a rush, so its first five minutes are left out. The job
- * must find its work in the data, so that the next run makes up for a missed one.
+ * The options of a `@Cron` method. A service that has just started may be needed for a rush, so its first five minutes
+ * are left out. The job must find its work in the data, so that the next run makes up for a missed one.
  */
 export const cronOptions = (name: string) => ({ name, timeZone: 'UTC', initialDelay: 5 * 60_000 });
 

@@ -32,8 +32,10 @@ beforeAll(async () => {
   setLogLevel('silent');
   disposable = await createDatabase();
   database = new Database({ url: disposable.url, schema: 'public', applicationName: 'test' });
-  await database.query(`CREATE TABLE letter (letter_id text PRIMARY KEY, state text NOT NULL DEFAULT 'WAITING', attempts int NOT NULL DEFAULT 0,
-    next_attempt_at timestamptz NOT NULL, last_error text, created_at timestamptz NOT NULL DEFAULT clock_timestamp() - interval '1 hour', updated_at timestamptz);
+  await database.query(`CREATE TABLE letter (letter_id text PRIMARY KEY, state text NOT NULL DEFAULT 'WAITING',
+      attempts int NOT NULL DEFAULT 0,
+    next_attempt_at timestamptz NOT NULL, last_error text, created_at timestamptz NOT NULL DEFAULT clock_timestamp()
+      - interval '1 hour', updated_at timestamptz);
     CREATE TABLE address (letter_id text PRIMARY KEY, town text NOT NULL);
     INSERT INTO address VALUES ('a', 'Ayr'), ('b', 'Bath'), ('c', 'Cork'), ('d', 'Deal')`);
 });
@@ -49,14 +51,16 @@ afterAll(async () => {
 
 const rowOf = async (letterId: string) => {
   const [row] = await database.query(
-    `SELECT state, attempts, last_error AS problem, round(extract(epoch FROM next_attempt_at - updated_at))::int AS "waitSeconds" FROM letter WHERE letter_id = $1`,
+    `SELECT state, attempts, last_error AS problem,
+       round(extract(epoch FROM next_attempt_at - updated_at))::int AS "waitSeconds" FROM letter WHERE letter_id = $1`,
     [letterId],
   );
   return row;
 };
 
 it('two instances never work on the same row, and take those first that have waited longest', async () => {
-  const [first, second] = [[], []] as [Letter[], Letter[]];
+  const first: Letter[] = [];
+  const second: Letter[] = [];
   await lettersOf(database).run(async (letter) => {
     first.push(letter);
     if (first.length === 2) await lettersOf(database).run(async (other) => void second.push(other));

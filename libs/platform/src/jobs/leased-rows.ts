@@ -11,7 +11,10 @@ const leaseSeconds = 30;
 /** `next_attempt_at` of a row that waits for staff, so that no job takes it. Not `infinity`, which JavaScript's dates cannot hold. */
 export const neverSql = `timestamptz '9999-12-31 00:00Z'`;
 
-/** A table whose rows wait for work outside of the database. It has the columns `attempts`, `next_attempt_at`, `last_error` and `created_at`. */
+/**
+ * A table whose rows wait for work outside of the database. It has the columns `attempts`, `next_attempt_at`,
+ * `last_error` and `created_at`.
+ */
 export interface LeasedTable {
   /** Names the statements and the logger. */
   name: string;
@@ -60,7 +63,8 @@ export class LeasedRows<Row extends { attempts: number }> {
     const isThisRow = this.keyColumns.map((column, index) => `${column} = $${index + 3}`).join(' AND ');
     await this.database.query({
       name: `${name}-put-off`,
-      text: `UPDATE ${table} SET next_attempt_at = clock_timestamp() + make_interval(secs => $1), last_error = coalesce($2, last_error) ${this.touched}
+      text: `UPDATE ${table} SET next_attempt_at = clock_timestamp() + make_interval(secs => $1),
+          last_error = coalesce($2, last_error) ${this.touched}
         WHERE ${isThisRow} ${keepsFinished ? `AND ${stateIs('state', 'WAITING')}` : ''}`,
       values: [delaySeconds, problem, ...Object.values(this.keyOf(row))],
     });
@@ -87,8 +91,12 @@ export class LeasedRows<Row extends { attempts: number }> {
     const isDue = this.keyColumns.map((column) => `t.${column} = due.${column}`).join(' AND ');
     return from.query<Row>({
       name: `${name}-take-due`,
-      text: `UPDATE ${table} t SET attempts = t.attempts + 1, next_attempt_at = clock_timestamp() + make_interval(secs => $2) ${this.touched} FROM (
-          SELECT ${this.keyColumns.join(', ')} FROM ${table} WHERE ${this.waits} AND next_attempt_at <= statement_timestamp() ORDER BY next_attempt_at LIMIT $1 FOR UPDATE SKIP LOCKED
+      text: `UPDATE ${table} t
+        SET attempts = t.attempts + 1,
+          next_attempt_at = clock_timestamp() + make_interval(secs => $2) ${this.touched} FROM (
+          SELECT ${this.keyColumns.join(', ')} FROM ${table}
+          WHERE ${this.waits} AND next_attempt_at <= statement_timestamp() ORDER BY next_attempt_at
+          LIMIT $1 FOR UPDATE SKIP LOCKED
         ) AS due ${joins} WHERE ${isDue} RETURNING ${columns}, t.attempts`,
       values: [batchMax, leaseSeconds],
     });

@@ -111,7 +111,10 @@ export class Crowd {
   private startedAtMs = 0;
   private hasLine = true;
   private isSoldOut = false;
-  /** How long late buyers should wait on average before they ask for a number. Null until the first response: pages read the stock first. */
+  /**
+   * How long late buyers should wait on average before they ask for a number. Null until the first response: pages read
+   * the stock first.
+   */
   private newcomersWaitMs: number | null = null;
 
   constructor(private readonly plan: CrowdPlan) {

@@ -34,7 +34,8 @@ export class TextStore {
 
   /** The text of this buyer; empty if there is none. */
   get(buyer: number): string {
-    const [start, length] = [this.startOf[buyer]!, this.lengthOf[buyer]!];
+    const start = this.startOf[buyer]!;
+    const length = this.lengthOf[buyer]!;
     return length === 0 ? '' : this.blocks[this.blockOf[buyer]!]!.toString('latin1', start, start + length);
   }
 }

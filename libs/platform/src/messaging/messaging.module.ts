@@ -44,7 +44,10 @@ class BrokerLifecycle implements OnModuleInit, OnApplicationShutdown {
 // The same options return the same module object, so importing it twice creates one broker.
 const modules = new Map<string, DynamicModule>();
 
-/** Global. Provides Publisher, RequestClient, Fallback, QueueInspector, RetryQueues and ConsumerProbes; handlers need {@link AmqpServer} connected (runService does it). */
+/**
+ * Global. Provides Publisher, RequestClient, Fallback, QueueInspector, RetryQueues and ConsumerProbes; handlers need
+ * {@link AmqpServer} connected (runService does it).
+ */
 @Global()
 @Module({})
 export class PlatformMessagingModule {

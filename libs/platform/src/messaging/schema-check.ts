@@ -8,8 +8,9 @@ const beyondJsonSchema = new Set(['custom', 'overwrite']);
 const quick = new WeakMap<z.ZodType, ValidateFunction | null>();
 
 /**
- * Like `schema.safeParse(value)`, at a fifth of the cost if the value fits exactly. The hot values are arrays of hundreds of rows, which are
- * almost always right. If the compiled check fails (also because of an unknown field, which is to be removed), the schema itself decides.
+ * Like `schema.safeParse(value)`, at a fifth of the cost if the value fits exactly. The hot values are arrays of
+ * hundreds of rows, which are almost always right. If the compiled check fails (also because of an unknown field, which
+ * is to be removed), the schema itself decides.
  */
 export function parseBy<T extends z.ZodType>(schema: T, value: unknown): z.ZodSafeParseResult<z.output<T>> {
   let fits = quick.get(schema);

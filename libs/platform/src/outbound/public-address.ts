@@ -18,7 +18,10 @@ const specialV4 = [
   '224.0.0.0/4',
   '240.0.0.0/4',
 ];
-/** The only IPv6 range in public use. Loopback, link-local, ULA, multicast and embedded IPv4 (::ffff:0:0/96, 64:ff9b::/96) are outside it. */
+/**
+ * The only IPv6 range in public use. Loopback, link-local, ULA, multicast and embedded IPv4 (::ffff:0:0/96,
+ * 64:ff9b::/96) are outside it.
+ */
 const globalV6 = '2000::/3';
 const specialV6 = ['2001::/23', '2001:db8::/32', '2002::/16', '3fff::/20'];
 

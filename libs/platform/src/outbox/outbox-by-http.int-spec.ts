@@ -64,7 +64,8 @@ let app: NestFastifyApplication;
 let server: AmqpServer;
 
 beforeAll(async () => {
-  [disposable, borrowed] = [await createDatabase(), await borrowNamespace()];
+  disposable = await createDatabase();
+  borrowed = await borrowNamespace();
   listeners = await FallbackListeners.start('order', 'seckill');
   proxy.refuse();
   const url = await proxy.start();
@@ -93,7 +94,8 @@ afterAll(async () => {
 });
 
 it('without the broker, the outbox posts what a sale needs, and keeps each message until all its consumers have it', async () => {
-  const [database, outbox] = [app.get(Database), app.get(Outbox)];
+  const database = app.get(Database);
+  const outbox = app.get(Outbox);
   const waiting = async () =>
     (await database.query<{ name: string }>('SELECT name FROM outbox ORDER BY id')).map(({ name }) => name);
   syncFails = true;

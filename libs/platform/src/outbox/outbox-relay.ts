@@ -155,7 +155,8 @@ export class OutboxRelay implements OnApplicationBootstrap {
   /** Delays messages that are themselves at fault, so that they do not block the others. */
   private async postpone(tx: Transaction, ids: number[]): Promise<void> {
     await tx.query(
-      `UPDATE outbox SET failures = failures + 1, next_at = clock_timestamp() + least(250 * 2 ^ least(failures, 10), 30000) * interval '1 millisecond'
+      `UPDATE outbox SET failures = failures + 1,
+         next_at = clock_timestamp() + least(250 * 2 ^ least(failures, 10), 30000) * interval '1 millisecond'
        WHERE id = ANY($1)`,
       [ids],
     );

@@ -53,7 +53,10 @@ describe('Postgres', () => {
     const start = (secrets: Record<string, string[]>) =>
       migrate({ url: disposable.url, schema: 'never', applicationName: 'test', migrations: [], secrets });
     await migrate({
-      ...{ url: disposable.url, schema, applicationName: 'test', migrations: [createAccounts] },
+      url: disposable.url,
+      schema,
+      applicationName: 'test',
+      migrations: [createAccounts],
       secrets: { code: ['right'] },
     });
     await expect(start({ code: ['wrong'] })).rejects.toThrow(

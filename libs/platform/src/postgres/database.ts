@@ -53,8 +53,8 @@ const types: pg.CustomTypesConfig = {
 };
 
 /**
- * A pool of connections to the service's own schema, directly or through a pooler. If the server is down, it throws InfrastructureError; other
- * errors are pg's own.
+ * A pool of connections to the service's own schema, directly or through a pooler. If the server is down, it throws
+ * InfrastructureError; other errors are pg's own.
  */
 export class Database {
   /** The source of repositories. They work after {@link open}. */
@@ -128,8 +128,9 @@ export class Database {
   }
 
   /**
-   * Reads one page of rows in the order of an index, like {@link query}. Postgres underestimates a table that has just grown, and would sort all
-   * remaining rows for each page: a quarter of a million rows took half a minute instead of seconds.
+   * Reads one page of rows in the order of an index, like {@link query}. Postgres underestimates a table that has just
+   * grown, and would sort all remaining rows for each page: a quarter of a million rows took half a minute instead of
+   * seconds.
    */
   page<T = Record<string, unknown>>(statement: Statement, values?: unknown[]): Promise<T[]> {
     return this.transaction(async (tx) => {
@@ -139,8 +140,8 @@ export class Database {
   }
 
   /**
-   * Commits all of `work` or nothing. `work` runs again after a serialization failure, a deadlock or a lock time-out, so it must have no other
-   * effects.
+   * Commits all of `work` or nothing. `work` runs again after a serialization failure, a deadlock or a lock time-out,
+   * so it must have no other effects.
    * @throws InfrastructureError; its outcome is `unknown` only if COMMIT was sent and not answered
    */
   transaction<T>(work: (tx: Transaction) => Promise<T>, options: TransactionOptions = {}): Promise<T> {

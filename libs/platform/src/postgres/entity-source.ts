@@ -106,7 +106,8 @@ class Runner extends PostgresQueryRunner {
    */
   override async startTransaction(level: IsolationLevel = 'READ COMMITTED'): Promise<void> {
     if (this.tx) return super.startTransaction();
-    const [begun, work] = [Promise.withResolvers<Session>(), Promise.withResolvers<void>()];
+    const begun = Promise.withResolvers<Session>();
+    const work = Promise.withResolvers<void>();
     const ended = this.pool.transaction((tx) => (begun.resolve(tx), work.promise), {
       isolation: isolations[level],
       attemptsMax: 1,

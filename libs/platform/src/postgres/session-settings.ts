@@ -9,8 +9,9 @@ const limits = {
 };
 
 /**
- * A prepared statement keeps the plan of its first calls, when its table may have been empty. The best plan was then a sequential scan, and it
- * would stay in use with millions of rows. JIT compilation takes longer than any of our statements.
+ * A prepared statement keeps the plan of its first calls, when its table may have been empty. The best plan was then a
+ * sequential scan, and it would stay in use with millions of rows. JIT compilation takes longer than any of our
+ * statements.
  */
 const planning = { enable_seqscan: 'off', jit: 'off' };
 
@@ -32,7 +33,10 @@ export function startupParameters(schema: string): pg.PoolConfig {
   return { options: options.join(' '), ...limits };
 }
 
-/** The same settings for one transaction. They include the name, because a pooler may change it, and some queries find their service by it. */
+/**
+ * The same settings for one transaction. They include the name, because a pooler may change it, and some queries find
+ * their service by it.
+ */
 export function localSettings(schema: string, applicationName: string): string {
   return Object.entries({ search_path: schema, application_name: applicationName, ...planning, ...limits })
     .map(([name, value]) => `SET LOCAL ${name} = ${pg.escapeLiteral(String(value))}`)

@@ -1,6 +1,6 @@
 /**
- * Writes array parameters in Postgres's own format. The driver runs several regular expressions per element, which took half of the purchase service's
- * time for a batch of a thousand orders with ten columns.
+ * Writes array parameters in Postgres's own format. The driver runs several regular expressions per element, which took
+ * half of the purchase service's time for a batch of a thousand orders with ten columns.
  */
 export const numbers = (values: readonly number[]): string => `{${values.join(',')}}`;
 

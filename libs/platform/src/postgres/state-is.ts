@@ -1,9 +1,10 @@
 /**
- * SQL for `column = state`, or for `column IN (states)`. For statements that find rows by their key, if a partial index exists for the state.
+ * SQL for `column = state`, or for `column IN (states)`. For statements that find rows by their key, if a partial index
+ * exists for the state.
  *
- * Postgres collects its statistics between the sales, when almost no row is in a passing state such as OPEN. So it expects that the partial index
- * is nearly empty, and would read all of it instead of looking up the key: in a rush, all open payments for each payment. It does not compare a
- * subquery with the condition of a partial index.
+ * Postgres collects its statistics between the sales, when almost no row is in a passing state such as OPEN. So it
+ * expects that the partial index is nearly empty, and would read all of it instead of looking up the key: in a rush,
+ * all open payments for each payment. It does not compare a subquery with the condition of a partial index.
  */
 export const stateIs = (column: string, ...states: readonly string[]): string =>
   stateIsAny(column, `ARRAY[${states.map((state) => `'${state}'`).join(', ')}]`);

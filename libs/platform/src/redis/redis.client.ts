@@ -9,8 +9,9 @@ import { RedisConnector } from './redis-connector.js';
 const reconnectDelayMs = (attempt: number): number => backOffDelay(attempt, 100, 2_000);
 
 /**
- * A Redis connection that never runs a command late or twice: no offline queue, no resending after a lost reply (one reservation would count
- * twice), and a time-out of one second for every command. Commands reject while the connection is down; wait for `ready` before the first.
+ * A Redis connection that never runs a command late or twice: no offline queue, no resending after a lost reply (one
+ * reservation would count twice), and a time-out of one second for every command. Commands reject while the connection
+ * is down; wait for `ready` before the first.
  * @param options `name` is shown in CLIENT LIST; `commandTimeoutMs` if a second is too short
  */
 export function createRedis(
@@ -38,8 +39,9 @@ export function createRedis(
 }
 
 /**
- * A Redis Cluster, found through one of its nodes, with the same rules. It does not follow redirects: if a slot has moved, the command fails
- * and the caller has to check the slot again. Its new node may be a replica that misses the last second of writes, and must not be used unchecked.
+ * A Redis Cluster, found through one of its nodes, with the same rules. It does not follow redirects: if a slot has
+ * moved, the command fails and the caller has to check the slot again. Its new node may be a replica that misses the
+ * last second of writes, and must not be used unchecked.
  * @param url of any node, with the password of all nodes
  */
 export function createRedisCluster(url: string, { name }: { name: string }): Cluster {

@@ -3,8 +3,8 @@ import type { Server as HttpServer } from 'node:http';
 import { createServer, Server, type AddressInfo, type ListenOptions } from 'node:net';
 
 /**
- * Node accepts one connection of each listener in a turn of the event loop. In an opening, thousands of buyers connect in the same second, and
- * with one listener the last of them waited 12 s.
+ * Node accepts one connection of each listener in a turn of the event loop. In an opening, thousands of buyers connect
+ * in the same second, and with one listener the last of them waited 12 s.
  */
 const listeners = 32;
 /** Only Linux distributes connections among several listeners on one port. */

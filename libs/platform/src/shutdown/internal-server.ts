@@ -6,7 +6,10 @@ import { withReleasedNames } from '../telemetry/released-metrics.js';
 import type { InternalRoutes } from './internal-routes.js';
 import type { Readiness } from './readiness.js';
 
-/** The internal listener: `/livez`, `/readyz`, `/metrics`, and the service's POST routes. It is not reachable from outside, and starts before everything else. */
+/**
+ * The internal listener: `/livez`, `/readyz`, `/metrics`, and the service's POST routes. It is not reachable from
+ * outside, and starts before everything else.
+ */
 export class InternalServer {
   private readonly server: Server;
   /** Undefined while the service starts: it is alive, but not ready. */

@@ -15,8 +15,9 @@ export class Readiness {
   }
 
   /**
-   * Adds a readiness check for a server that all instances share. It must hold once after the start. If the server fails later, the instance
-   * stays ready: all instances have the same fault, and without a ready one even requests that do not need the server would fail.
+   * Adds a readiness check for a server that all instances share. It must hold once after the start. If the server
+   * fails later, the instance stays ready: all instances have the same fault, and without a ready one even requests
+   * that do not need the server would fail.
    */
   registerStart(name: string, check: Check): void {
     let held = false;

@@ -61,7 +61,8 @@ const httpDrainMs = 3_000;
 const letInMs = 1_000;
 // An idle connection is closed only after this time, because a request may already be on its way and would fail.
 const httpSilentMs = 500;
-// Connections beyond the backlog are dropped, and clients retry after 1, 3 and 7 seconds. Node's default of 511 is less than one burst. The kernel limits the value (net.core.somaxconn).
+// Connections beyond the backlog are dropped, and clients retry after 1, 3 and 7 seconds. Node's default of 511 is less
+// than one burst. The kernel limits the value (net.core.somaxconn).
 const httpBacklog = 65_535;
 
 /**
@@ -181,8 +182,9 @@ async function letIn(http: Server): Promise<void> {
 }
 
 /**
- * Closes the listener, lets requests finish for a while, then cuts the remaining connections (abandoned streams). Clients learn with their next
- * answer that the connection ends, and idle connections are closed later, because a request may be on its way.
+ * Closes the listener, lets requests finish for a while, then cuts the remaining connections (abandoned streams).
+ * Clients learn with their next answer that the connection ends, and idle connections are closed later, because a
+ * request may be on its way.
  */
 async function stopHttp(app: NestFastifyApplication, publicHttp: PublicHttp): Promise<void> {
   const http = app.getHttpServer();

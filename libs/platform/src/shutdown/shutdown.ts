@@ -16,7 +16,10 @@ export class Shutdown {
     this.hooks.intake.push({ name, run });
   }
 
-  /** For hooks that finish work under way, such as the jobs. They run after the consumers have finished, while every connection is still open. */
+  /**
+   * For hooks that finish work under way, such as the jobs. They run after the consumers have finished, while every
+   * connection is still open.
+   */
   onDrain(name: string, run: () => void | Promise<void>): void {
     this.hooks.drain.push({ name, run });
   }

@@ -46,7 +46,10 @@ export class AppProcess {
     return running;
   }
 
-  /** Starts it (again) on the same ports and files, and waits until it is ready. @param changes of its environment, kept for later restarts */
+  /**
+   * Starts it (again) on the same ports and files, and waits until it is ready.
+   * @param changes of its environment, kept for later restarts
+   */
   async restart(changes: Record<string, string> = {}): Promise<void> {
     Object.assign(this.env, changes);
     this.output = '';

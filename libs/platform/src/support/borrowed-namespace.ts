@@ -15,8 +15,8 @@ export interface BorrowedNamespace {
 }
 
 /**
- * An empty namespace of the broker, which no other test uses until it is given back. Its queues stay for the next test, because the broker needs
- * a second of CPU to make and delete them.
+ * An empty namespace of the broker, which no other test uses until it is given back. Its queues stay for the next test,
+ * because the broker needs a second of CPU to make and delete them.
  */
 export async function borrowNamespace(): Promise<BorrowedNamespace> {
   // The server frees the lock when the connection ends, so also after a test run that was killed.

@@ -2,7 +2,9 @@
 export const blockedFrame = Buffer.from([1, 0, 0, 0, 0, 0, 8, 0, 10, 0, 60, 3, 0x6c, 0x6f, 0x77, 0xce]);
 export const unblockedFrame = Buffer.from([1, 0, 0, 0, 0, 0, 4, 0, 10, 0, 61, 0xce]);
 
-const [METHOD, HEADER_BYTES, END_BYTES] = [1, 7, 1];
+const METHOD = 1;
+const HEADER_BYTES = 7;
+const END_BYTES = 1;
 const channelOpenOk = 0x0014_000b;
 const basicAck = 0x003c_0050;
 

@@ -1,6 +1,9 @@
 import net from 'node:net';
 
-/** A TCP proxy for tests. It can cut, delay and refuse connections, hold back the server's responses, and send bytes in the server's name. */
+/**
+ * A TCP proxy for tests. It can cut, delay and refuse connections, hold back the server's responses, and send bytes in
+ * the server's name.
+ */
 export class TcpProxy {
   private readonly pairs = new Set<{ client: net.Socket; server: net.Socket }>();
   private readonly listener: net.Server;
@@ -66,7 +69,8 @@ export class TcpProxy {
   }
 
   release(): void {
-    [this.holding, this.silent] = [false, false];
+    this.holding = false;
+    this.silent = false;
     for (const { client, server } of this.pairs) {
       client.resume();
       server.resume();
@@ -99,7 +103,8 @@ export class TcpProxy {
     };
     for (const socket of [client, server]) socket.on('error', end).on('close', end);
     client.on('data', this.carry(server));
-    const [filtered, toClient] = [this.filter(), this.carry(client)];
+    const filtered = this.filter();
+    const toClient = this.carry(client);
     server.on('data', (data: Buffer) => toClient(filtered(data)));
     if (this.holding) server.pause();
     if (this.silent) client.pause();

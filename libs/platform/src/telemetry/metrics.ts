@@ -38,8 +38,8 @@ export interface GaugeSource<L extends string> {
 }
 
 /**
- * A gauge without stored values: each scrape calls `read`, so series that have ended disappear. `read` must be very cheap. If tests run several
- * services in one process, the last one that set `read` is shown.
+ * A gauge without stored values: each scrape calls `read`, so series that have ended disappear. `read` must be very
+ * cheap. If tests run several services in one process, the last one that set `read` is shown.
  */
 export function gaugeFrom<L extends string = never>(name: string, help: string, ...labelNames: L[]): GaugeSource<L> {
   const source: GaugeSource<L> = { read: () => [] };

@@ -58,7 +58,8 @@ describe('with a tracer', () => {
   };
 
   beforeEach(() => {
-    [ended, sampled] = [[], true];
+    ended = [];
+    sampled = true;
     traceWith(tracer);
   });
   afterEach(() => traceWith(undefined));

@@ -2,7 +2,8 @@ import { AsyncLocalStorage } from 'node:async_hooks';
 import type { Span } from './span.js';
 
 /**
- * The work for one request. It is over when the request is served: timers and loops that it has started continue, but no longer belong to it.
+ * The work for one request. It is over when the request is served: timers and loops that it has started continue, but
+ * no longer belong to it.
  */
 export interface Work {
   /** The id of the client's request, as in its response; absent for a batch of several requests, and for work without a request. */

@@ -3,8 +3,17 @@ import { inMinutes, refused, type Scenes } from '../scene.js';
 
 const merchant = { roles: ['merchant'], at: '#/keys' };
 const key = (name: string, rights: string[], changes: object = {}) => ({
-  ...{ id: `key-${name.length}`, merchantId: 'ann', name, rights, ending: '7c1e', state: 'active', createdBy: 'ann' },
-  ...{ createdAt: inMinutes(-90_000), expiresAt: null, lastUsedAt: inMinutes(-3), revokedAt: null },
+  id: `key-${name.length}`,
+  merchantId: 'ann',
+  name,
+  rights,
+  ending: '7c1e',
+  state: 'active',
+  createdBy: 'ann',
+  createdAt: inMinutes(-90_000),
+  expiresAt: null,
+  lastUsedAt: inMinutes(-3),
+  revokedAt: null,
   ...changes,
 });
 const listed = (...items: object[]) => ({

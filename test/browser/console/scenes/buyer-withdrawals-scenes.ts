@@ -3,8 +3,12 @@ import { inMinutes, type Scenes } from '../scene.js';
 import { orderOf, pageOf, sales } from './orders-scenes.js';
 
 const withdrawal: Schemas['BuyerWithdrawal'] = {
-  ...{ number: 1, state: 'open', items: [{ itemId: 'S1-1', quantity: 1 }] },
-  ...{ reason: 'I ordered one too many', declaredAt: inMinutes(-3), answeredAt: null },
+  number: 1,
+  state: 'open',
+  items: [{ itemId: 'S1-1', quantity: 1 }],
+  reason: 'I ordered one too many',
+  declaredAt: inMinutes(-3),
+  answeredAt: null,
 };
 const withdrawn = orderOf(1, {
   terms: { url: 'https://shop.example/terms', version: '2026-11' },

@@ -30,7 +30,9 @@ function losingOnce(): GivenResponse {
 
 export const scenes: Scenes = {
   'to-pay': {
-    ...{ roles, at, answers: { ...frame, [`GET /v1/admin/orders/${toPay.id}`]: toPay } },
+    roles,
+    at,
+    answers: { ...frame, [`GET /v1/admin/orders/${toPay.id}`]: toPay },
     act: (page) => scan(page, toPay.id),
     shows: '.found.is-warn .use:has-text("49.90")',
   },
@@ -57,7 +59,9 @@ export const scenes: Scenes = {
     shows: '.found.is-warn .use:not(.primary)',
   },
   'used-by-camera': {
-    ...{ roles, at, answers: { ...frame, [lookUp]: { ...voucher, state: 'redeemed', redeemedAt: inMinutes(-7) } } },
+    roles,
+    at,
+    answers: { ...frame, [lookUp]: { ...voucher, state: 'redeemed', redeemedAt: inMinutes(-7) } },
     act: async (page) => {
       await page.locator('.counter').waitFor();
       await page.evaluate(`

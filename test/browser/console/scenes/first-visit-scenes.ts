@@ -4,7 +4,8 @@ import { scenes as sales } from './sales-scenes.js';
 
 const nothing = { items: [], nextCursor: null };
 const empty = {
-  ...{ 'GET /v1/admin/sales': nothing, 'GET /v1/admin/orders': nothing },
+  'GET /v1/admin/sales': nothing,
+  'GET /v1/admin/orders': nothing,
   'GET /v1/admin/shop': refused(404, 'NOT_FOUND'),
 };
 

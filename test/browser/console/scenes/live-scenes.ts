@@ -6,7 +6,9 @@ const titles = ['Headphones', 'Electric kettle', '保温杯 500ml', 'Desk lamp w
 const item = (index: number, left: number, quota: number, unpaid = 0): LiveItemView => ({
   id: `S-${index}`,
   title: titles[index] ?? `Article ${index}`,
-  ...{ left, quota, unpaid },
+  left,
+  quota,
+  unpaid,
 });
 /** The first seconds of a sale: the rush, and then the payments. */
 const course = Array.from({ length: 68 }, (_, at): SaleSecond => {
@@ -30,7 +32,11 @@ export const selling: LiveSaleView = {
   units: { left: 3_412, unpaid: 524, quota: 5_000, items: 4, soldOutItems: 1 },
   items: [item(0, 28, 400, 61), item(1, 388, 400, 4), item(2, 2_996, 3_700, 459), item(3, 0, 500)],
   orders: {
-    ...{ reserved: 1_602, ordered: 1_588, open: 524, paid: 1_064, released: 14 },
+    reserved: 1_602,
+    ordered: 1_588,
+    open: 524,
+    paid: 1_064,
+    released: 14,
     amount: { amount: 5_310_936, currency: 'EUR' },
   },
   perSecond: { ...course.at(-1)!, attempts: 3_042 },
@@ -43,8 +49,13 @@ export const selling: LiveSaleView = {
   ],
   undecidedMs: 1_240,
   line: {
-    ...{ waiting: 18_204, counter: 5_210, perSecond: 301.4, stillSince: null, calling: true },
-    ...{ pace: 287.2, limitedBy: 'postgres' },
+    waiting: 18_204,
+    counter: 5_210,
+    perSecond: 301.4,
+    stillSince: null,
+    calling: true,
+    pace: 287.2,
+    limitedBy: 'postgres',
   },
 };
 

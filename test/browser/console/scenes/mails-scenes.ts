@@ -36,19 +36,30 @@ const testing = (response: GivenResponse, view: string): Omit<Scene, 'shows'> =>
 
 const order = orderOf(1, { accountId: 'liwei' });
 const mailOf = (kind: string, subject: string, more: Partial<Schemas['BuyerMail']>): Schemas['BuyerMail'] => ({
-  ...{ id: kind, kind, subject, saleId: 'S1', state: 'sent', createdAt: inMinutes(-9), canSendAgain: false },
+  id: kind,
+  kind,
+  subject,
+  saleId: 'S1',
+  state: 'sent',
+  createdAt: inMinutes(-9),
+  canSendAgain: false,
   ...more,
 });
 const aboutOrder: Schemas['BuyerMails'] = {
   items: [
     mailOf('created', 'Please pay for your order 7Q2K01', { sentAt: inMinutes(-12) }),
     mailOf('paid', 'Order 7Q2K01 is confirmed', {
-      ...{ state: 'failed', problem: 'recipient-refused', error: 'the mail server: 550 5.1.1 EENVELOPE after RCPT TO' },
-      ...{ timesSentAgain: 1, canSendAgain: true },
+      state: 'failed',
+      problem: 'recipient-refused',
+      error: 'the mail server: 550 5.1.1 EENVELOPE after RCPT TO',
+      timesSentAgain: 1,
+      canSendAgain: true,
     }),
     mailOf('shipped', 'Order 7Q2K01 is on its way', { state: 'waiting', problem: 'outage' }),
   ],
-  ...{ byMail: true, address: 'li.wei@buyers.example', serverDownSince: inMinutes(-3) },
+  byMail: true,
+  address: 'li.wei@buyers.example',
+  serverDownSince: inMinutes(-3),
 };
 const ofSale = { saleId: 'S1', saleTitle: 'Autumn sale', canSendAgain: false };
 const responses = {

@@ -18,37 +18,55 @@ export function orderOf(number: number, more: Partial<Order> = {}): Order {
   const quantity = 1 + (number % 2);
   const title = goods[number % goods.length]!;
   return {
-    ...{ id, reservationId: id, saleId: 'S1', accountId: `buyer-${number}`, number: 300 + number, version: 3 },
+    id,
+    reservationId: id,
+    saleId: 'S1',
+    accountId: `buyer-${number}`,
+    number: 300 + number,
+    version: 3,
     items: [{ itemId: 'S1-1', skuId: 'HP-0017', title, quantity, price: eur(4990) }],
-    ...{ amount: eur(4990 * quantity), state: 'PAID', reason: null, payBy: inMinutes(-number), refunding: false },
-    ...{ createdAt: inMinutes(-12 - number), updatedAt: inMinutes(-9 - number) },
-    ...{ reservedAt: inMinutes(-12 - number), paidAt: inMinutes(-9 - number) },
+    amount: eur(4990 * quantity),
+    state: 'PAID',
+    reason: null,
+    payBy: inMinutes(-number),
+    refunding: false,
+    createdAt: inMinutes(-12 - number),
+    updatedAt: inMinutes(-9 - number),
+    reservedAt: inMinutes(-12 - number),
+    paidAt: inMinutes(-9 - number),
     sale: { id: 'S1', title: 'Autumn sale', merchantId: 'ann' },
     payments: [
       {
-        ...{
-          id: `p${number}`,
-          provider: 'stripe',
-          amount: eur(4990 * quantity),
-          state: 'CAPTURED' as const,
-          pays: true,
-        },
-        ...{ createdAt: inMinutes(-11 - number), updatedAt: inMinutes(-9 - number) },
+        id: `p${number}`,
+        provider: 'stripe',
+        amount: eur(4990 * quantity),
+        state: 'CAPTURED' as const,
+        pays: true,
+        createdAt: inMinutes(-11 - number),
+        updatedAt: inMinutes(-9 - number),
       },
     ],
     money: paidMoney(4990 * quantity),
     refunds: [],
     recipient: {
       name: people[number % people.length]!,
-      ...{ lines: ['Königsbrücker Straße 12'], postalCode: '01067', city: 'Dresden', country: 'DE' },
+      lines: ['Königsbrücker Straße 12'],
+      postalCode: '01067',
+      city: 'Dresden',
+      country: 'DE',
       phone: '+49 30 1234567',
     },
     ...more,
   };
 }
 const shippedParcel = (number: number) => ({
-  ...{ number, state: 'shipped' as const, carrier: 'DHL', trackingNumber: `0034043416109400000${number}` },
-  ...{ packedAt: inMinutes(-4), shippedAt: inMinutes(-2), deliveredAt: null },
+  number,
+  state: 'shipped' as const,
+  carrier: 'DHL',
+  trackingNumber: `0034043416109400000${number}`,
+  packedAt: inMinutes(-4),
+  shippedAt: inMinutes(-2),
+  deliveredAt: null,
 });
 const shipped = orderOf(2, { parcels: [shippedParcel(1), shippedParcel(2)], parcel: shippedParcel(1) });
 const line = { out: 0, dropped: 0 };
@@ -59,7 +77,9 @@ const mixed = orderOf(9, {
       { itemId: 'S1-1', quantity: 3, price: 1660, rate: 19 },
       { itemId: 'S1-2', quantity: 2, price: 2500, rate: 7 },
     ],
-    ...{ taken: 9980, surplus: 0, refunds: [{ amount: 1660, lines: [{ itemId: 'S1-1', quantity: 1 }] }] },
+    taken: 9980,
+    surplus: 0,
+    refunds: [{ amount: 1660, lines: [{ itemId: 'S1-1', quantity: 1 }] }],
   }),
   state: 'FULFILLED',
   items: [
@@ -72,7 +92,9 @@ const mixed = orderOf(9, {
   ],
 });
 const collected = orderOf(10, {
-  ...{ state: 'FULFILLED', atPickup: true, handedOverAt: inMinutes(-3) },
+  state: 'FULFILLED',
+  atPickup: true,
+  handedOverAt: inMinutes(-3),
   lines: [{ ...line, itemId: 'S1-1', kind: 'goods', ordered: 1, out: 1, owed: 0 }],
 });
 const some = [
@@ -101,7 +123,9 @@ const responses = {
 const moved = ({ body, query }: { body: any; query: URLSearchParams }): object => {
   const parcels: { orderId: string }[] = body?.parcels ?? some.map(({ id }) => ({ orderId: id }));
   const rows = parcels.map(({ orderId }, at) => ({
-    ...{ line: at + 2, orderId, trackingNumber: `0034043416109400000${at}` },
+    line: at + 2,
+    orderId,
+    trackingNumber: `0034043416109400000${at}`,
     ...(at === 3
       ? { result: 'refused', message: 'is being refunded', reason: 'parcel-order-refunding' }
       : { result: 'moved' }),
@@ -207,7 +231,8 @@ export const scenes: Scenes = {
     answers: { ...responses, 'POST /v1/admin/parcels': moved },
     act: (page) =>
       page.locator('input[type=file]').setInputFiles({
-        ...{ name: 'courier.csv', mimeType: 'text/csv' },
+        name: 'courier.csv',
+        mimeType: 'text/csv',
         buffer: Buffer.from('order;tracking number\nS1.a;1Z999AA10123456784'),
       }),
     shows: '.results .refused',
@@ -228,33 +253,32 @@ export const scenes: Scenes = {
       ...responses,
       'GET /v1/admin/order-exports': pageOf([
         {
-          ...{ id: 'e1', format: 'xlsx', state: 'WAITING', filters: { state: 'PAID' }, since: null, orders: 420 },
-          ...{
-            ordersExpected: 1204,
-            rows: 500,
-            problem: null,
-            createdAt: inMinutes(-1),
-            finishedAt: null,
-            expiresAt: null,
-          },
+          id: 'e1',
+          format: 'xlsx',
+          state: 'WAITING',
+          filters: { state: 'PAID' },
+          since: null,
+          orders: 420,
+          ordersExpected: 1204,
+          rows: 500,
+          problem: null,
+          createdAt: inMinutes(-1),
+          finishedAt: null,
+          expiresAt: null,
         },
         {
-          ...{
-            id: 'e2',
-            format: 'csv',
-            state: 'DONE',
-            filters: {},
-            since: 'e0',
-            orders: 98_211,
-            ordersExpected: 98_211,
-          },
-          ...{
-            rows: 99_000,
-            problem: null,
-            createdAt: inMinutes(-400),
-            finishedAt: inMinutes(-390),
-            expiresAt: inMinutes(999),
-          },
+          id: 'e2',
+          format: 'csv',
+          state: 'DONE',
+          filters: {},
+          since: 'e0',
+          orders: 98_211,
+          ordersExpected: 98_211,
+          rows: 99_000,
+          problem: null,
+          createdAt: inMinutes(-400),
+          finishedAt: inMinutes(-390),
+          expiresAt: inMinutes(999),
         },
       ]),
     },

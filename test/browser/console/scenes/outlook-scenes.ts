@@ -31,8 +31,12 @@ const failed = orderOf(1, {
   money: { ...whole.money, waiting: euros(1_000), refunded: euros(1_000), left: euros(whole.amount.amount - 1_000) },
 });
 const variant = {
-  ...{ product: 'Glass kettle', options: [{ name: 'Size', value: '1.7 l' }], moreImageUrls: [picture] },
-  ...{ description: 'Boils quickly.', deliveryNote: 'Ships Monday.', taxRate: 19 },
+  product: 'Glass kettle',
+  options: [{ name: 'Size', value: '1.7 l' }],
+  moreImageUrls: [picture],
+  description: 'Boils quickly.',
+  deliveryNote: 'Ships Monday.',
+  taxRate: 19,
   productLimit: 3,
 };
 
@@ -55,7 +59,9 @@ export const scenes: Scenes = {
     at: '#/sales/autumn',
     answers: {
       ...ofSale({
-        ...{ state: 'SUBMITTED', description: 'One hour.\nWhile stock lasts.', imageUrls: [picture] },
+        state: 'SUBMITTED',
+        description: 'One hour.\nWhile stock lasts.',
+        imageUrls: [picture],
         items: [item(1, variant), item(4, { kind: 'voucher', quota: 20 })],
       }),
       ...shortage('autumn'),

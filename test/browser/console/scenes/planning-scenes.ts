@@ -5,20 +5,43 @@ const hourMs = 3_600_000;
 const opensAtMs = Math.round(Date.parse(inMinutes(3 * day)) / hourMs) * hourMs;
 const after = (minutes: number): string => new Date(opensAtMs + minutes * 60_000).toISOString();
 const item = (skuId: string, title: string, change: object = {}) => ({
-  ...{ id: skuId, skuId, title, kind: 'goods', price: { amount: 4_990, currency: 'EUR' }, quota: 400 },
+  id: skuId,
+  skuId,
+  title,
+  kind: 'goods',
+  price: { amount: 4_990, currency: 'EUR' },
+  quota: 400,
   ...change,
 });
 const waves = [0, 30].map((minutes) => ({ at: after(minutes), units: 200 }));
 const sale = {
-  ...{ id: 'club', state: 'DRAFT', version: 3, title: 'Club evening', merchantId: 'ann', mode: 'race' },
-  ...{ opensAt: after(0), closesAt: after(60), paymentWindowSeconds: 600, limits: {}, challenge: 'none' },
-  ...{ submittedBy: null, approvedBy: null, armError: null, rejectionReason: null },
+  id: 'club',
+  state: 'DRAFT',
+  version: 3,
+  title: 'Club evening',
+  merchantId: 'ann',
+  mode: 'race',
+  opensAt: after(0),
+  closesAt: after(60),
+  paymentWindowSeconds: 600,
+  limits: {},
+  challenge: 'none',
+  submittedBy: null,
+  approvedBy: null,
+  armError: null,
+  rejectionReason: null,
   audience: { accounts: ['ada@example.com', 'bob@example.com'] },
   items: [item('kettle', 'Glass kettle', { waves }), item('mug', '保温杯 500ml')],
 };
 const sessions = [0, 1, 2].map((days) => ({
-  ...{ saleId: days === 0 ? 'club' : `club-${days}`, title: sale.title, state: 'DRAFT', itemCount: 2, units: 800 },
-  ...{ opensAt: after(days * day), closesAt: after(days * day + 60), rejectionReason: null },
+  saleId: days === 0 ? 'club' : `club-${days}`,
+  title: sale.title,
+  state: 'DRAFT',
+  itemCount: 2,
+  units: 800,
+  opensAt: after(days * day),
+  closesAt: after(days * day + 60),
+  rejectionReason: null,
 }));
 const ofSale = (change: object = {}) => ({
   roles: ['merchant'],
@@ -35,8 +58,15 @@ const ofSale = (change: object = {}) => ({
 });
 
 const webhook = (name: string, change: object = {}) => ({
-  ...{ merchantId: 'ann', name, url: `https://${name}.shop.example/events`, types: null, after: 90 },
-  ...{ accepted: 1_290, lastAcceptedAt: inMinutes(-3), refused: 0, lastError: null },
+  merchantId: 'ann',
+  name,
+  url: `https://${name}.shop.example/events`,
+  types: null,
+  after: 90,
+  accepted: 1_290,
+  lastAcceptedAt: inMinutes(-3),
+  refused: 0,
+  lastError: null,
   ...change,
 });
 const failure = { attempts: 4, status: 503, answer: 'Service Unavailable', failedAt: inMinutes(-20) };

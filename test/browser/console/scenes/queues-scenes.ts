@@ -23,7 +23,13 @@ const person = {
 };
 const broken = { ...place, replay: 'would-die-again: error: relation "lane_item" is locked by a backup' };
 const queue = (name: string, changes: object = {}) => ({
-  ...{ name, waiting: 0, oldestSeconds: null, drainSeconds: null, retrying: 0, deadLetters: 0, consumers: 2 },
+  name,
+  waiting: 0,
+  oldestSeconds: null,
+  drainSeconds: null,
+  retrying: 0,
+  deadLetters: 0,
+  consumers: 2,
   ...changes,
 });
 const queues = {
@@ -42,30 +48,44 @@ const queues = {
 };
 const reservationId = (end: string): string => `Autumn2026.x8cdefghijklmnopqr${end}`;
 const letter = {
-  ...{ id: 'dl-1', queue: place.queue, message: 'place-order', reason: 'attempts-exhausted', attempts: 8 },
-  ...{ firstError: 'error: canceling statement due to lock timeout', lastError: place.error, state: 'waiting' },
-  ...{ reservationIds: [reservationId('7Q2K')], occurredAt: inMinutes(-10), body: null },
+  id: 'dl-1',
+  queue: place.queue,
+  message: 'place-order',
+  reason: 'attempts-exhausted',
+  attempts: 8,
+  firstError: 'error: canceling statement due to lock timeout',
+  lastError: place.error,
+  state: 'waiting',
+  reservationIds: [reservationId('7Q2K')],
+  occurredAt: inMinutes(-10),
+  body: null,
 };
 const stuck = (kind: string, changes: object = {}) => ({
-  ...{
-    kind,
-    orderId: reservationId('aaaa'),
-    saleId: 'Autumn2026',
-    paymentId: 'pay-1',
-    orderState: 'REFUNDING',
-    reason: null,
-  },
-  ...{
-    attempts: 6,
-    nextAttemptAt: inMinutes(1),
-    lastError: 'stripe made no refund: it is pending',
-    since: inMinutes(-40),
-  },
+  kind,
+  orderId: reservationId('aaaa'),
+  saleId: 'Autumn2026',
+  paymentId: 'pay-1',
+  orderState: 'REFUNDING',
+  reason: null,
+  attempts: 6,
+  nextAttemptAt: inMinutes(1),
+  lastError: 'stripe made no refund: it is pending',
+  since: inMinutes(-40),
   ...changes,
 });
 const run = (changes: object) => ({
-  ...{ id: 'run-1', action: 'replay', queue: place.queue, error: place.error, state: 'running' },
-  ...{ letters: 1_000, done: 412, failed: 0, problem: null, accountId: 'ann', startedAt: inMinutes(0), endedAt: null },
+  id: 'run-1',
+  action: 'replay',
+  queue: place.queue,
+  error: place.error,
+  state: 'running',
+  letters: 1_000,
+  done: 412,
+  failed: 0,
+  problem: null,
+  accountId: 'ann',
+  startedAt: inMinutes(0),
+  endedAt: null,
   ...changes,
 });
 const page = (...items: object[]) => ({ items, nextCursor: null });

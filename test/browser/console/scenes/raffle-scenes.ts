@@ -9,19 +9,39 @@ import { sale as race } from './sales-scenes.js';
 const hour = 60;
 const sizes = ['41', '42', '43'];
 const sale = {
-  ...{ ...race, id: 'drop', title: 'Trail runner drop', state: 'OPEN', mode: 'lottery', limits: {} },
-  ...{ opensAt: inMinutes(-72 * hour), entriesCloseAt: inMinutes(-10), closesAt: inMinutes(48 * hour) },
+  ...race,
+  id: 'drop',
+  title: 'Trail runner drop',
+  state: 'OPEN',
+  mode: 'lottery',
+  limits: {},
+  opensAt: inMinutes(-72 * hour),
+  entriesCloseAt: inMinutes(-10),
+  closesAt: inMinutes(48 * hour),
   paymentWindowSeconds: 12 * 3_600,
   items: sizes.map((value) => ({
-    ...{ id: value, skuId: `RUN-${value}`, title: 'Trail runner', kind: 'goods', quota: 200 },
-    ...{ price: { amount: 18_900, currency: 'EUR' }, options: [{ name: 'Size', value }] },
+    id: value,
+    skuId: `RUN-${value}`,
+    title: 'Trail runner',
+    kind: 'goods',
+    quota: 200,
+    price: { amount: 18_900, currency: 'EUR' },
+    options: [{ name: 'Size', value }],
   })),
 };
 const closed = {
-  ...{ saleId: 'drop', state: 'CLOSED', entriesCloseAt: sale.entriesCloseAt, entries: 58_230, pages: 6 },
-  ...{ seedHash: '9f2c'.repeat(16), closedAt: inMinutes(-10), digest: '41be'.repeat(16) },
-  ...{ round: { chain: '52db'.repeat(16), round: 24_118_302, at: inMinutes(-9) } },
-  ...{ drawnAt: null, seed: null, beacon: null },
+  saleId: 'drop',
+  state: 'CLOSED',
+  entriesCloseAt: sale.entriesCloseAt,
+  entries: 58_230,
+  pages: 6,
+  seedHash: '9f2c'.repeat(16),
+  closedAt: inMinutes(-10),
+  digest: '41be'.repeat(16),
+  round: { chain: '52db'.repeat(16), round: 24_118_302, at: inMinutes(-9) },
+  drawnAt: null,
+  seed: null,
+  beacon: null,
   items: sizes.map((itemId, at) => ({
     itemId,
     units: 200,
@@ -32,7 +52,10 @@ const closed = {
   })),
 };
 const drawn = {
-  ...{ ...closed, state: 'DRAWN', drawnAt: inMinutes(0), seed: '07ad'.repeat(16) },
+  ...closed,
+  state: 'DRAWN',
+  drawnAt: inMinutes(0),
+  seed: '07ad'.repeat(16),
   items: closed.items.map((item, at) => ({ ...item, unpaid: 38, paid: 162, lastNumber: [1_012, 371, 804][at] })),
 };
 const responses = {
@@ -120,8 +143,15 @@ export const scenes: Scenes = {
       ...responses,
       'GET /v1/admin/sales/drop/raffle': closed,
       'GET /v1/admin/live': events({
-        ...{ ...selling, saleId: 'drop', title: sale.title, condition: { is: 'selling', why: 'quiet' }, line: null },
-        ...{ mode: 'lottery', opensAt: sale.opensAt, entriesCloseAt: sale.entriesCloseAt, closesAt: sale.closesAt },
+        ...selling,
+        saleId: 'drop',
+        title: sale.title,
+        condition: { is: 'selling', why: 'quiet' },
+        line: null,
+        mode: 'lottery',
+        opensAt: sale.opensAt,
+        entriesCloseAt: sale.entriesCloseAt,
+        closesAt: sale.closesAt,
         units: { left: 600, unpaid: 0, quota: 600, items: 3, soldOutItems: 0 },
         items: sizes.map((id) => ({ id, title: `Trail runner ${id}`, left: 200, quota: 200, unpaid: 0 })),
         orders: { reserved: 0, ordered: 0, open: 0, paid: 0, released: 0, amount: { amount: 0, currency: 'EUR' } },

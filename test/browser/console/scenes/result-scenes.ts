@@ -2,14 +2,33 @@ import { inMinutes, type Scenes } from '../scene.js';
 
 const euros = (amount: number) => ({ amount, currency: 'EUR' });
 const items = Array.from({ length: 5_000 }, (_, n) => ({
-  ...{ id: `drop-${n}`, skuId: `RUN-${n}`, title: n < 4 ? 'Trail runner' : `Running sock no. ${n}`, kind: 'goods' },
-  ...{ price: euros(8_900), quota: n < 4 ? 200 : 2, options: n < 4 ? [{ name: 'Size', value: `${41 + n}` }] : [] },
+  id: `drop-${n}`,
+  skuId: `RUN-${n}`,
+  title: n < 4 ? 'Trail runner' : `Running sock no. ${n}`,
+  kind: 'goods',
+  price: euros(8_900),
+  quota: n < 4 ? 200 : 2,
+  options: n < 4 ? [{ name: 'Size', value: `${41 + n}` }] : [],
 }));
 const sale = {
-  ...{ id: 'drop', state: 'ENDED', version: 5, title: 'Winter drop', merchantId: 'ann', mode: 'race' },
-  ...{ opensAt: inMinutes(-180), closesAt: inMinutes(-60), paymentWindowSeconds: 600, latePayment: 'refund' },
-  ...{ afterDecline: 'retry', returns: 'line', recipient: 'address', limits: { perAccount: 2 }, challenge: 'none' },
-  ...{ codes: null, audience: null, items },
+  id: 'drop',
+  state: 'ENDED',
+  version: 5,
+  title: 'Winter drop',
+  merchantId: 'ann',
+  mode: 'race',
+  opensAt: inMinutes(-180),
+  closesAt: inMinutes(-60),
+  paymentWindowSeconds: 600,
+  latePayment: 'refund',
+  afterDecline: 'retry',
+  returns: 'line',
+  recipient: 'address',
+  limits: { perAccount: 2 },
+  challenge: 'none',
+  codes: null,
+  audience: null,
+  items,
 };
 const reasons = [
   { reason: 'sold-out', count: 4_310 },

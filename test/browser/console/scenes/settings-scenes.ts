@@ -5,13 +5,28 @@ const page = (...items: object[]) => ({ items, nextCursor: null });
 /** No sale is open. */
 const quiet = { 'GET /v1/admin/sales': page() };
 const toggle = (name: string, value: boolean | number, meaning: string, changes: object = {}) => ({
-  ...{ name, value, default: value, type: typeof value === 'boolean' ? 'boolean' : 'integer', meaning },
-  ...{ changedAt: null, changedBy: null },
+  name,
+  value,
+  default: value,
+  type: typeof value === 'boolean' ? 'boolean' : 'integer',
+  meaning,
+  changedAt: null,
+  changedBy: null,
   ...changes,
 });
 const line = (saleId: string, changes: object) => ({
-  ...{ saleId, state: 'calling', at: inMinutes(0), drawAt: inMinutes(-2), opensAt: inMinutes(-1), joined: 23_400 },
-  ...{ counter: 5_210, last: 23_414, waiting: 18_204, perSecond: 287, stillSince: null, unitsLeft: 3_412 },
+  saleId,
+  state: 'calling',
+  at: inMinutes(0),
+  drawAt: inMinutes(-2),
+  opensAt: inMinutes(-1),
+  joined: 23_400,
+  counter: 5_210,
+  last: 23_414,
+  waiting: 18_204,
+  perSecond: 287,
+  stillSince: null,
+  unitsLeft: 3_412,
   ...changes,
 });
 
@@ -40,7 +55,9 @@ export const scenes: Scenes = {
     answers: {
       ...quiet,
       'GET /v1/admin/lines': {
-        ...{ reservationsPerSecond: 287.4, limitedBy: 'postgres', calling: true },
+        reservationsPerSecond: 287.4,
+        limitedBy: 'postgres',
+        calling: true,
         items: [
           line('Autumn2026', {}),
           line('Kettles', { state: 'joining', counter: 0, waiting: 812, unitsLeft: 400, stillSince: inMinutes(-3) }),
@@ -63,16 +80,14 @@ export const scenes: Scenes = {
     answers: {
       ...quiet,
       'GET /v1/admin/inventory/mug%20%2F%20blue': {
-        ...{
-          skuId: 'mug / blue',
-          merchantId: 'm',
-          units: 120,
-          taken: 33,
-          short: 2,
-          onShelf: 87,
-          setAside: 70,
-          free: 17,
-        },
+        skuId: 'mug / blue',
+        merchantId: 'm',
+        units: 120,
+        taken: 33,
+        short: 2,
+        onShelf: 87,
+        setAside: 70,
+        free: 17,
       },
     },
     shows: '.facts',
@@ -84,18 +99,28 @@ export const scenes: Scenes = {
       ...quiet,
       'GET /v1/admin/channels': page(
         {
-          ...{
-            name: 'on-call',
-            kind: 'slack',
-            leadsTo: 'hooks.slack.com',
-            signed: false,
-            hears: ['alerts', 'digests'],
-          },
-          ...{ savedBy: 'ann', savedAt: inMinutes(-9_000), lastSentAt: inMinutes(-7), waiting: 0, lastError: null },
+          name: 'on-call',
+          kind: 'slack',
+          leadsTo: 'hooks.slack.com',
+          signed: false,
+          hears: ['alerts', 'digests'],
+          savedBy: 'ann',
+          savedAt: inMinutes(-9_000),
+          lastSentAt: inMinutes(-7),
+          waiting: 0,
+          lastError: null,
         },
         {
-          ...{ name: 'warehouse', kind: 'webhook', leadsTo: 'erp.example.com', signed: true, hears: ['digests'] },
-          ...{ savedBy: 'ann', savedAt: inMinutes(-9_000), lastSentAt: null, waiting: 3, lastError: 'status 500' },
+          name: 'warehouse',
+          kind: 'webhook',
+          leadsTo: 'erp.example.com',
+          signed: true,
+          hears: ['digests'],
+          savedBy: 'ann',
+          savedAt: inMinutes(-9_000),
+          lastSentAt: null,
+          waiting: 3,
+          lastError: 'status 500',
         },
       ),
     },

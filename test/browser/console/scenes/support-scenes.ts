@@ -2,7 +2,12 @@ import { inMinutes, type Scene, type Scenes } from '../scene.js';
 import { orderOf, pageOf, sales } from './orders-scenes.js';
 
 const late = orderOf(1, {
-  ...{ state: 'RELEASED', reason: 'payment-timeout', paidAt: null, payments: [], recipient: null, accountId: 'liwei' },
+  state: 'RELEASED',
+  reason: 'payment-timeout',
+  paidAt: null,
+  payments: [],
+  recipient: null,
+  accountId: 'liwei',
 });
 const paid = orderOf(3, { accountId: 'liwei' });
 const event = (orderId: string | null, more: object = {}) => ({
@@ -19,7 +24,9 @@ const responses = {
   [`GET /v1/admin/orders/${late.id}`]: late,
   [`GET /v1/admin/orders/${paid.id}`]: paid,
   'GET /v1/admin/persons/liwei/story': {
-    ...{ accountId: 'liwei', language: 'zh-CN', timeZone: 'Asia/Shanghai' },
+    accountId: 'liwei',
+    language: 'zh-CN',
+    timeZone: 'Asia/Shanghai',
     events: [event(late.id), event(late.id), event(paid.id)],
   },
 };
@@ -33,7 +40,8 @@ export const scenes: Scenes = {
     answers: {
       ...responses,
       'GET /v1/admin/persons/liwei/story': {
-        ...{ accountId: 'liwei', events: [event(late.id)] },
+        accountId: 'liwei',
+        events: [event(late.id)],
         otherAccounts: ['li.wei+shoes@gmail.com', 'LiWei@googlemail.com'],
         unpaidReservations: [{ saleId: 'S1', title: 'Autumn sale', limit: 3, open: 0, abandoned: 3, left: 0 }],
       },

@@ -29,7 +29,8 @@ export const scenes: Scenes = {
       });
       await page.locator('.order .story li').first().waitFor();
       await page.keyboard.press('r');
-      const [reason, error] = [page.locator('dialog input[name=reason]'), page.locator('dialog .notice.fault')];
+      const reason = page.locator('dialog input[name=reason]');
+      const error = page.locator('dialog .notice.fault');
       await reason.fill('scratched');
       await reason.press('Enter');
       const lostText = await error.locator('p').first().innerText();

@@ -40,10 +40,12 @@ export async function queuesWalk(stage: Stage, letters: number): Promise<void> {
 /** Messages that failed while a table was locked. Each error names another process. */
 async function addLetters(sql: pg.Client, saleId: string, count: number): Promise<void> {
   await sql.query(
-    `INSERT INTO orders.dead_letter (id, queue, name, message_id, body, headers, reason, first_error, last_error, attempts, occurred_at, sale_id)
-     SELECT 'dl-' || gen_random_uuid(), 'fulfilment.follow-orders', 'sale.purged', gen_random_uuid(), convert_to($2, 'UTF8'), '{"v":1}', 'attempts-exhausted',
-       e.text, e.text, 20, now(), $1
-     FROM generate_series(1, ${count}) AS n, LATERAL (SELECT 'error: the table sold_order is being repaired by process ' || n AS text) AS e`,
+    `INSERT INTO orders.dead_letter (id, queue, name, message_id, body, headers, reason, first_error, last_error,
+       attempts, occurred_at, sale_id)
+     SELECT 'dl-' || gen_random_uuid(), 'fulfilment.follow-orders', 'sale.purged', gen_random_uuid(),
+       convert_to($2, 'UTF8'), '{"v":1}', 'attempts-exhausted', e.text, e.text, 20, now(), $1
+     FROM generate_series(1, ${count}) AS n,
+       LATERAL (SELECT 'error: the table sold_order is being repaired by process ' || n AS text) AS e`,
     [saleId, JSON.stringify({ saleId, atMs: Date.now() })],
   );
 }

@@ -116,7 +116,8 @@ export const buyerActs = [
     sends: ['createWish'],
     on: (world) => (world.features.returns === 'list' && soldOut(world).length > 0 ? openSessions(world) : []),
     async play(scene, session, die) {
-      const [buyer, product] = [newBuyer(scene), pick(soldOut(scene), die)];
+      const buyer = newBuyer(scene);
+      const product = pick(soldOut(scene), die);
       const body = { items: [{ itemId: session.itemIds.get(product), quantity: 1 }] };
       const offer = await readOffer(scene, session);
       const response = await scene.caller.send(asBuyer(buyer), 'createWish', { at: [session.id], body });

@@ -45,7 +45,8 @@ export const raffleActs = {
     sends: ['enterRaffle'],
     on: (world) => (world.records.raffle === 'open' ? running(world) : []),
     async play(scene, entry, die) {
-      const [buyer, product] = [spellingOf(entry.mailbox, die), pick(scene.records.products, Math.floor(die / 3))];
+      const buyer = spellingOf(entry.mailbox, die);
+      const product = pick(scene.records.products, Math.floor(die / 3));
       const offer = await readOffer(scene, scene.records.sessions[0]!);
       const { pseudonym } = await scene.caller.must(asBuyer(buyer), 'enterRaffle', requestFor(scene, product));
       Object.assign(entry, { buyer, product, pseudonym, offer });
@@ -164,7 +165,8 @@ async function enter(scene: Scene, product: Product, offer: Offer): Promise<void
 
 async function bypass(scene: Scene, product: Product): Promise<string> {
   const { caller, records } = scene;
-  const [buyer, { at, body }] = [asBuyer(newBuyer(scene)), requestFor(scene, product)];
+  const buyer = asBuyer(newBuyer(scene));
+  const { at, body } = requestFor(scene, product);
   const { token: entryToken } = await caller.must(buyer, 'createEntryToken', { at, body: { join: true } });
   const items = [{ ...body, quantity: 1 }];
   const responses = [

@@ -23,7 +23,8 @@ export const saleActs = [
     sends: ['changeStock', 'importCodes'],
     on: openSessions,
     async play(scene, session, die) {
-      const [product, delta] = [pick(scene.records.products, Math.floor(die / 4)), pick([1, 2, 1, -1], die)];
+      const product = pick(scene.records.products, Math.floor(die / 4));
+      const delta = pick([1, 2, 1, -1], die);
       const at = placeOf(session, product);
       if (product.kind === 'voucher' && scene.features.codes === 'all' && delta > 0)
         await uploadCodes(scene.caller, scene, at, newCodes(product, delta));

@@ -2,7 +2,8 @@ import { cpuPerOperation, perSecond } from '../measurement.js';
 import { atLeast, atMost, times, type Comparison } from './comparison.js';
 import { measureSales } from './sales.js';
 
-const [one, eight] = ['one lane', 'eight lanes'] as const;
+const one = 'one lane' as const;
+const eight = 'eight lanes' as const;
 const lanesOf: Readonly<Record<string, number>> = { [one]: 1, [eight]: 8 };
 
 /**

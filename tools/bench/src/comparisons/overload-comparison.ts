@@ -3,7 +3,8 @@ import { pinned } from '../pinned.js';
 import { atLeast, atMost, extraOf, type Comparison } from './comparison.js';
 import { measureSales } from './sales.js';
 
-const [three, ten] = ['3 times', '10 times'] as const;
+const three = '3 times' as const;
+const ten = '10 times' as const;
 const timesOf: Readonly<Record<string, number>> = { [three]: 3, [ten]: 10 };
 /** The number of buyers who wait at once, each with its own connection. */
 const connections = 9_000;

@@ -1,7 +1,8 @@
 import { startMeter } from '../measurement.js';
 import { atMost, type Comparison } from './comparison.js';
 
-const [few, many] = ['1,000 on record', '250,000 on record'] as const;
+const few = '1,000 on record' as const;
+const many = '250,000 on record' as const;
 const ordersOf: Readonly<Record<string, number>> = { [few]: 1_000, [many]: 250_000 };
 
 /** Measures how long a sale is closed while its lanes are loaded again. A load reads all reservations, also released ones. */

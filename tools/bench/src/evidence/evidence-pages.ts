@@ -46,7 +46,8 @@ export function storeEvidence(root: string, evidence: Evidence | OpeningEvidence
 
 /** The formatter must not pad the tables, or the page would differ from what is generated. */
 function withPart(page: string, part: string, lines: readonly string[]): string {
-  const [begin, end] = [`<!-- generated:${part} -->\n<!-- prettier-ignore-start -->`, '<!-- prettier-ignore-end -->'];
+  const begin = `<!-- generated:${part} -->\n<!-- prettier-ignore-start -->`;
+  const end = '<!-- prettier-ignore-end -->';
   const from = page.indexOf(begin);
   const to = page.indexOf(end, from);
   if (from === -1 || to === -1) throw new Error(`the page has no markers for the part "${part}"`);

@@ -6,7 +6,8 @@ import { Browsers, type Shop } from './shop.js';
 /** These queries use the tables of the order service. */
 export const rowsOfSale = 'SELECT count(*)::int AS rows FROM orders.orders WHERE sale_id = $1';
 /** What is left to do for a sale of $2 orders: orders to be paid, and messages to be published. */
-const unpaidOfSale = `SELECT $2 - (SELECT count(*) FROM orders.orders WHERE sale_id = $1 AND state = 'PAID') + (SELECT count(*) FROM orders.outbox) AS left`;
+const unpaidOfSale = `SELECT $2 - (SELECT count(*) FROM orders.orders WHERE sale_id = $1 AND state = 'PAID')
+    + (SELECT count(*) FROM orders.outbox) AS left`;
 /** Time for the other services, which take their messages in batches every half second. */
 const followedWithinMs = 1_000;
 

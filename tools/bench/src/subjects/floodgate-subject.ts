@@ -28,20 +28,27 @@ import {
 } from './subject.js';
 
 /** These queries use the tables of the order service. */
-const rowsUntil = `SELECT array_agg((SELECT count(*)::int FROM orders.orders WHERE sale_id = $1 AND created_at <= to_timestamp(t.ms / 1000)) ORDER BY t.nth) AS rows
+const rowsUntil = `SELECT array_agg((SELECT count(*)::int FROM orders.orders
+      WHERE sale_id = $1 AND created_at <= to_timestamp(t.ms / 1000)) ORDER BY t.nth) AS rows
   FROM unnest($2::float8[]) WITH ORDINALITY AS t (ms, nth)`;
-const delaysOfSale = `SELECT percentile_disc(ARRAY[0.5, 0.99]) WITHIN GROUP (ORDER BY extract(epoch FROM created_at - reserved_at) * 1000)::float8[] AS ms FROM orders.orders WHERE sale_id = $1`;
+const delaysOfSale = `SELECT percentile_disc(ARRAY[0.5, 0.99]) WITHIN GROUP (ORDER BY extract(epoch FROM created_at
+      - reserved_at) * 1000)::float8[] AS ms FROM orders.orders WHERE sale_id = $1`;
 /** Unpaid orders of yesterday, 5,000 in each of many sales. $1 and $2: the first and last number. */
-const oldOrders = `INSERT INTO orders.orders (sale_id, currency, created_at, updated_at, rid, lane, account_id, ip_hash, number, items, state, reason, amount, reserved_at)
-  SELECT 'Past' || n / 5000, 'GBP', yesterday, yesterday, 'Past' || n / 5000 || '.' || md5(n::text), 0, 'past-' || n % 100000, '', n, '[{"itemId":"Past-1","quantity":1}]', 'CLOSED', 'payment-timeout', 100, yesterday
+const oldOrders = `INSERT INTO orders.orders (sale_id, currency, created_at, updated_at, rid, lane, account_id, ip_hash,
+    number, items, state, reason, amount, reserved_at)
+  SELECT 'Past' || n / 5000, 'GBP', yesterday, yesterday, 'Past' || n / 5000 || '.' || md5(n::text), 0,
+    'past-' || n % 100000, '', n, '[{"itemId":"Past-1","quantity":1}]', 'CLOSED', 'payment-timeout', 100, yesterday
   FROM generate_series($1::int, $2::int) AS n, (SELECT now() - interval '1 day' AS yesterday) AS y`;
 /** $3 unpaid orders of sale $1 and item $2. */
-const closedOrders = `INSERT INTO orders.orders (sale_id, currency, created_at, updated_at, rid, lane, account_id, ip_hash, number, items, state, reason, amount, reserved_at)
-  SELECT $1, 'GBP', now(), now(), $1 || '.' || left(md5(n::text), 22), 0, 'past-' || n, '', n, jsonb_build_array(jsonb_build_object('itemId', $2::text, 'quantity', 1)), 'CLOSED', 'payment-timeout', 100, now()
+const closedOrders = `INSERT INTO orders.orders (sale_id, currency, created_at, updated_at, rid, lane, account_id,
+    ip_hash, number, items, state, reason, amount, reserved_at)
+  SELECT $1, 'GBP', now(), now(), $1 || '.' || left(md5(n::text), 22), 0, 'past-' || n, '', n,
+    jsonb_build_array(jsonb_build_object('itemId', $2::text, 'quantity', 1)), 'CLOSED', 'payment-timeout', 100, now()
   FROM generate_series(1, $3::int) AS n`;
 /** What is left to do for a sale of $2 orders: orders to be paid, and ledger entries to be added to its hash chain. */
 const unfinishedOfSale = `SELECT (SELECT $2 - count(*) FROM orders.orders WHERE sale_id = $1 AND state = 'PAID')
-  + (SELECT sum(entries) FROM orders.lane_item WHERE sale_id = $1) - coalesce((SELECT sum(entries) FROM orders.ledger_sealed WHERE sale_id = $1), 0) AS left`;
+  + (SELECT sum(entries) FROM orders.lane_item
+    WHERE sale_id = $1) - coalesce((SELECT sum(entries) FROM orders.ledger_sealed WHERE sale_id = $1), 0) AS left`;
 /** Buyers who pay at the same time. */
 const payersMax = 64;
 /** More units than a crowd can buy. */

@@ -13,7 +13,8 @@ const ordersAtOnce = 50_000;
 /** $1 and $2: the first and last number. */
 const sales = `
 WITH made AS (
-  INSERT INTO orders.sale (sale_id, version, state, title, merchant_id, opens_at_ms, closes_at_ms, payment_window_ms, late_payment, currency, rid_secret, lanes, archived_at)
+  INSERT INTO orders.sale (sale_id, version, state, title, merchant_id, opens_at_ms, closes_at_ms, payment_window_ms,
+    late_payment, currency, rid_secret, lanes, archived_at)
   SELECT 'Paid' || n, 1, 'ENDED', 'Paid ' || n, 'paid-m' || n / ${salesPerMerchant}, 1, 2, 60000, 'refund', 'GBP', '00', 1, now()
   FROM generate_series($1::int, $2::int) AS n RETURNING sale_id, merchant_id),
 items AS (
@@ -21,7 +22,8 @@ items AS (
   SELECT sale_id, sale_id || '-' || no, no, 'sku-' || no, 'Item ' || no, 'goods', 100, 2000 FROM made, generate_series(1, 3) AS no),
 merchants AS (
   INSERT INTO fulfilment.merchant (merchant_id) SELECT DISTINCT merchant_id FROM made RETURNING *)
-INSERT INTO fulfilment.sold_sale (sale_id, merchant_no, compare_at) SELECT sale_id, merchant_no, 'infinity' FROM made JOIN merchants USING (merchant_id)`;
+INSERT INTO fulfilment.sold_sale (sale_id, merchant_no, compare_at) SELECT sale_id, merchant_no, 'infinity' FROM made
+JOIN merchants USING (merchant_id)`;
 
 const orders = `
 WITH made AS (
@@ -31,13 +33,15 @@ WITH made AS (
     CASE WHEN n % 1000 = 0 THEN 'FULFILLED' ELSE 'PAID' END AS state, CASE WHEN n % 1000 = 0 THEN 3 ELSE 2 END AS version
   FROM generate_series($1::int, $2::int) AS n),
 stored AS (
-  INSERT INTO orders.orders (sale_id, rid, lane, account_id, ip_hash, number, items, state, version, amount, currency, reserved_at, created_at, updated_at, paid_at, reference)
+  INSERT INTO orders.orders (sale_id, rid, lane, account_id, ip_hash, number, items, state, version, amount, currency,
+    reserved_at, created_at, updated_at, paid_at, reference)
   SELECT sale_id, rid, 0, 'paid-' || n, '', n, items, state, version, 100, 'GBP', at, at, at, at, 'SHOP-' || n FROM made),
 paid AS (
   INSERT INTO orders.payment (payment_id, sale_id, rid, provider, amount, currency, state, pays)
   SELECT 'paid-p' || n, sale_id, rid, 'sandbox', 100, 'GBP', 'CAPTURED', true FROM made)
 INSERT INTO fulfilment.sold_order (rid, sale_id, merchant_no, version, paid_at, state, delivery, items, reference)
-SELECT rid, sale_id, merchant_no, version, at, state, CASE n % 5 WHEN 0 THEN 'open' WHEN 1 THEN 'packed' ELSE 'shipped' END, items, 'SHOP-' || n
+SELECT rid, sale_id, merchant_no, version, at, state, CASE n % 5 WHEN 0 THEN 'open' WHEN 1 THEN 'packed'
+  ELSE 'shipped' END, items, 'SHOP-' || n
 FROM made JOIN fulfilment.sold_sale USING (sale_id)`;
 
 /** Sales that the platform has not compared with their orders yet. */

@@ -77,7 +77,8 @@ export class CodeDrill {
 
   /** Makes an open sale of one voucher, with the codes of this file. */
   private async makeSale(quota: number, file: string): Promise<{ id: string; itemId: string }> {
-    const [merchant, now] = [this.as('merchant'), Date.now()];
+    const merchant = this.as('merchant');
+    const now = Date.now();
     const price = { amount: 100, currency: 'GBP' };
     const { id, items } = await merchant.call('createSale', {
       body: {

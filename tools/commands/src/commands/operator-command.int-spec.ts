@@ -34,8 +34,14 @@ beforeAll(async () => {
   url = `http://127.0.0.1:${(gateway.address() as AddressInfo).port}`;
   const server = { url, pid: null };
   const run = {
-    ...{ gatewayUrl: url, supervisorPid: process.pid, services: [], redis: server, rabbitmq: server, postgres: server },
-    ...{ jwtSecret: 'secret', sandboxPayment: { url, pid: 1, webhookSecret: 'x' } },
+    gatewayUrl: url,
+    supervisorPid: process.pid,
+    services: [],
+    redis: server,
+    rabbitmq: server,
+    postgres: server,
+    jwtSecret: 'secret',
+    sandboxPayment: { url, pid: 1, webhookSecret: 'x' },
   };
   writeFileSync(path.join(folder, 'run.json'), JSON.stringify(run));
   writeFileSync(codesFile, 'code\nA\n');
@@ -55,13 +61,28 @@ async function run(command: Command, ...args: string[]): Promise<{ exit: number;
 }
 
 const audit = {
-  ...{ saleId: 'S1', asOf: 'now', settling: 0, oversold: 0, lost: 0, duplicated: 0, unexplained: 0, items: [] },
-  ...{ redisEqualsPostgres: true, payments: { captured: 0, refunded: 0 }, findings: [] },
+  saleId: 'S1',
+  asOf: 'now',
+  settling: 0,
+  oversold: 0,
+  lost: 0,
+  duplicated: 0,
+  unexplained: 0,
+  items: [],
+  redisEqualsPostgres: true,
+  payments: { captured: 0, refunded: 0 },
+  findings: [],
 };
 const reconciliation = { saleId: 'S1', asOf: 'now', settling: 0, mended: [], differences: [], more: 0 };
 const settlement = {
-  ...{ id: 'x', provider: 'sandbox', day: null, problem: null, payments: { there: 0, here: 0 }, counts: {} },
-  ...{ differences: [], nextCursor: null },
+  id: 'x',
+  provider: 'sandbox',
+  day: null,
+  problem: null,
+  payments: { there: 0, here: 0 },
+  counts: {},
+  differences: [],
+  nextCursor: null,
 };
 
 describe('the exit codes of npm scripts, on which other programs rely', () => {

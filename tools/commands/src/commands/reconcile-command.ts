@@ -38,7 +38,8 @@ export async function reconcileCommand({ args, ...context }: CommandContext): Pr
 /** @throws a one-sentence error with the usage */
 export function readArguments(args: readonly string[]): ReconcileArguments {
   const seen = new Set<string>();
-  let [saleId, reason] = ['', 'npm run reconcile --fix'];
+  let saleId = '';
+  let reason = 'npm run reconcile --fix';
   for (let at = 0; at < args.length; at++) {
     const [name = '', inline] = args[at]!.split(/=(.*)/s, 2);
     const what = name.startsWith('-') ? name : 'a sale';

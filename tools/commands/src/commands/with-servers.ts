@@ -48,6 +48,7 @@ export function privateServers(
   note: InfraOptions['note'],
   onEvent: InfraOptions['onEvent'],
 ): PrivateInfra {
-  const [logDir, passwords] = [path.join(stateDir, 'logs'), loadSecrets(stateDir)];
+  const logDir = path.join(stateDir, 'logs');
+  const passwords = loadSecrets(stateDir);
   return new PrivateInfra({ stateDir, logDir, config: loadToolsConfig(), passwords, note, onEvent });
 }

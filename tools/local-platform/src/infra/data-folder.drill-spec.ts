@@ -45,11 +45,9 @@ async function stopAll(): Promise<void> {
 
 /** Adds a word to each server's data. */
 async function write({ urls }: PrivateInfra, word: string): Promise<void> {
-  const [redis, sql, model] = [
-    new Redis(urls.redis),
-    new Client({ connectionString: urls.postgres }),
-    await amqp.connect(urls.rabbitmq),
-  ];
+  const redis = new Redis(urls.redis);
+  const sql = new Client({ connectionString: urls.postgres });
+  const model = await amqp.connect(urls.rabbitmq);
   await redis.rpush('words', word);
   await sql.connect();
   await sql.query('CREATE TABLE IF NOT EXISTS words (word text)');
@@ -64,11 +62,9 @@ async function write({ urls }: PrivateInfra, word: string): Promise<void> {
 
 /** The words that each server has. The messages stay in the queue. */
 async function read({ urls }: PrivateInfra): Promise<{ redis: string[]; postgres: string[]; rabbitmq: string[] }> {
-  const [redis, sql, model] = [
-    new Redis(urls.redis),
-    new Client({ connectionString: urls.postgres }),
-    await amqp.connect(urls.rabbitmq),
-  ];
+  const redis = new Redis(urls.redis);
+  const sql = new Client({ connectionString: urls.postgres });
+  const model = await amqp.connect(urls.rabbitmq);
   await sql.connect();
   const channel = await model.createChannel();
   const messages: string[] = [];

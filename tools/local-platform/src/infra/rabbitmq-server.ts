@@ -35,8 +35,9 @@ const epmdWithinMs = 10_000;
 /** Long, because each call starts an Erlang VM. */
 const controlWithinMs = 60_000;
 /**
- * Stops a part of RabbitMQ that starts another Erlang VM every minute, in case epmd has ended. That takes 0.4 s of CPU, for which buyers
- * would wait, and the supervisor restarts epmd anyway. The text must not contain a space. It tries again until RabbitMQ has started the part.
+ * Stops a part of RabbitMQ that starts another Erlang VM every minute, in case epmd has ended. That takes 0.4 s of CPU,
+ * for which buyers would wait, and the supervisor restarts epmd anyway. The text must not contain a space. It tries
+ * again until RabbitMQ has started the part.
  */
 const withoutEpmdStarter =
   'spawn(fun()->F=fun(G)->(case(catch(supervisor:terminate_child(rabbit_sup,rabbit_epmd_monitor_sup)))of(ok)->ok;(_)->timer:sleep(1000),G(G)end)end,F(F)end).';
@@ -182,7 +183,8 @@ function environment({
     RABBITMQ_FEATURE_FLAGS_FILE: inside('feature-flags'),
     // Makes the start script replace itself with the Erlang VM, so that there is only one process to signal.
     RUNNING_UNDER_SYSTEMD: 'true',
-    // No busy waiting of idle schedulers, which would use a fifth of a core, and only one scheduler: several wake each other up all the time.
+    // No busy waiting of idle schedulers, which would use a fifth of a core, and only one scheduler: several wake each
+    // other up all the time.
     RABBITMQ_SERVER_ADDITIONAL_ERL_ARGS: `-kernel inet_dist_use_interface {127,0,0,1} +sbwt none +sbwtdcpu none +sbwtdio none +S 1:1 +SDcpu 1:1 -eval ${withoutEpmdStarter}`,
   };
 }

@@ -17,7 +17,10 @@ interface Configuration {
   receivers: { name: string; webhook_configs?: object[] }[];
 }
 
-/** A private Alertmanager on 127.0.0.1 with the routes of deploy/alertmanager. It sends alerts to the notification service of one platform. */
+/**
+ * A private Alertmanager on 127.0.0.1 with the routes of deploy/alertmanager. It sends alerts to the notification
+ * service of one platform.
+ */
 export function alertmanagerServer(options: AlertmanagerOptions): ServerSpec {
   return monitoringServer('alertmanager', options, configuration(options), [
     `--storage.path=${path.join(options.dataDir, 'data')}`,

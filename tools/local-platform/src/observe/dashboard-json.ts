@@ -5,7 +5,9 @@ import { rulesDir } from './observer.js';
 import path from 'node:path';
 
 const datasource = { type: 'prometheus', uid: '${datasource}' };
-const [columns, width, height] = [2, 12, 8];
+const columns = 2;
+const width = 12;
+const height = 8;
 
 /** A dashboard as JSON for Grafana 11 and later, with two graphs per row and a choice of the data source. */
 export function dashboardJson(name: string, dashboard: Dashboard): string {

@@ -38,7 +38,8 @@ export async function providePrometheus(
 }
 
 function lookUp({ PATH }: ToolsConfig): PrometheusPrograms | null {
-  const [prometheus, promtool] = [findBinary(PATH, 'prometheus'), findBinary(PATH, 'promtool')];
+  const prometheus = findBinary(PATH, 'prometheus');
+  const promtool = findBinary(PATH, 'promtool');
   // Debian's package has its own name for the program.
   const alertmanager = findBinary(PATH, 'prometheus-alertmanager') ?? findBinary(PATH, 'alertmanager') ?? null;
   return prometheus && promtool ? { prometheus, promtool, alertmanager } : null;

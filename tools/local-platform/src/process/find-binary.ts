@@ -19,7 +19,10 @@ export function findBinary(ownPath: string, ...names: readonly string[]): string
     .find(isExecutable);
 }
 
-/** The path of a program of the newest servers, if `--newest-servers` has put them into the PATH; otherwise none. It goes before Debian's. */
+/**
+ * The path of a program of the newest servers, if `--newest-servers` has put them into the PATH; otherwise none. It
+ * goes before Debian's.
+ */
 export function ofNewestServers(ownPath: string, name: string): string[] {
   const isChosen = (dir: string): boolean => dir.endsWith(path.join(newestServersName, 'bin'));
   return ownPath

@@ -57,7 +57,8 @@ describe('the ports of a platform', () => {
 
   it('differ from those of a platform that starts at the same time, and whose server does not listen yet', async () => {
     const preferred = await freePort();
-    const [first, second] = [keptPorts(dir), keptPorts(path.join(parent, 'other'))];
+    const first = keptPorts(dir);
+    const second = keptPorts(path.join(parent, 'other'));
     try {
       expect(await first.of('gateway', preferred)).toBe(preferred);
       expect(await second.of('gateway', preferred)).not.toBe(preferred);
@@ -77,7 +78,8 @@ describe('the ports of a platform', () => {
   });
 
   it('differ in a copy of a renamed folder', async () => {
-    const [renamed, copy] = [path.join(parent, 'renamed'), path.join(parent, 'copy')];
+    const renamed = path.join(parent, 'renamed');
+    const copy = path.join(parent, 'copy');
     const port = await ports().of('redis');
     renameSync(dir, renamed);
     await ports(renamed).of('redis');

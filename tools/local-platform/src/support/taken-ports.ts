@@ -9,7 +9,10 @@ export interface TakenPorts {
   readonly release: () => void;
 }
 
-/** Lets another program take the first port of each of these servers, right after it was chosen. The program sends `response` to every caller. */
+/**
+ * Lets another program take the first port of each of these servers, right after it was chosen. The program sends
+ * `response` to every caller.
+ */
 export function takeAfterChoice(servers: readonly string[], response = ''): TakenPorts {
   const ports: Record<string, number> = {};
   const others: Server[] = [];

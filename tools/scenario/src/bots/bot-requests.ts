@@ -60,7 +60,8 @@ export class BotRequests {
   next(): BotRequest {
     const n = this.made++;
     const { tokens, victims, crowd } = this.scene;
-    const [nthHoarder, nthBot] = [n % tokens.hoarders.length, n % tokens.bots.length];
+    const nthHoarder = n % tokens.hoarders.length;
+    const nthBot = n % tokens.bots.length;
     const hoarder = hoarderName(crowd, nthHoarder);
     const kind = this.kindOf(n, hoarder);
     const [account, token] =

@@ -21,7 +21,8 @@ const tabs = (connected: boolean): Tabs => ({
   },
   channel: () => ({ send: () => undefined, close: () => undefined }),
 });
-const [withStream, withoutStream] = [tabs(true), tabs(false)];
+const withStream = tabs(true);
+const withoutStream = tabs(false);
 
 /**
  * The client that shops use, over the connections of the run.

@@ -10,7 +10,8 @@ const paid: Seen = ['ann', 'PAID'];
 
 /** The findings about a sale of one unit, with a limit of three. */
 function findingsOf(seen: readonly Seen[]): string[] {
-  const [attempts, purchases] = [new Map<string, Attempt>(), new Map<string, Purchase>()];
+  const attempts = new Map<string, Attempt>();
+  const purchases = new Map<string, Purchase>();
   for (const [at, [buyer, state]] of seen.entries()) {
     const attempt = { key: `k${at}`, buyer, items: [{ itemId: 'S-1', quantity: 1 }] };
     const response = state === 'refused' ? { word: 'LIMIT_REACHED', unpaid: true } : { word: 'ACCEPTED' };

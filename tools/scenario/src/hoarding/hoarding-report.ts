@@ -21,7 +21,10 @@ export function hoardingOf(
   const bought = [...purchases.values()].filter((one) => !isHoarder(one.buyer) && lastState(one) === 'PAID');
   const rounds = [...Map.groupBy(hoarded, ({ buyer }) => buyer).values()].map(({ length }) => length);
   return {
-    ...{ sale, verdict, limit, units: units.quota },
+    sale,
+    verdict,
+    limit,
+    units: units.quota,
     hoarders: new Set(tries.map(({ buyer }) => buyer)).size,
     stopped: new Set(refused.map(({ buyer }) => buyer)).size,
     reservations: hoarded.length,

@@ -1,7 +1,10 @@
 import { number } from '../report/counts.js';
 import type { Plan } from './plan.js';
 
-/** The rest is left for the jobs of the platform, and for changes in the machine's speed. On one core, a request also waits for each other process. */
+/**
+ * The rest is left for the jobs of the platform, and for changes in the machine's speed. On one core, a request also
+ * waits for each other process.
+ */
 const usedShare = (cores: number): number => (cores > 1 ? 2 / 3 : 1 / 3);
 /**
  * What follows an attempt of the replay on average, in the CPU time of orders. About half of the attempts end with a payment, which

@@ -148,7 +148,8 @@ describe.each(scenarioNames())('the plan of the scenario %s', (name) => {
   const one = planOf(name, 7);
 
   it('depends only on the seed', () => {
-    const [same, other] = [planOf(name, 7), planOf(name, 8)];
+    const same = planOf(name, 7);
+    const other = planOf(name, 8);
     const fates = (plan: typeof one): unknown => plan.presses.slice(0, 500).map((press) => plan.fateOf(press.key));
     // As text, because Jest needs seconds to compare tens of thousands of objects.
     const textOf = (plan: typeof one): string => JSON.stringify([plan.presses, plan.items, fates(plan)]);

@@ -132,8 +132,8 @@ const siege = z.strictObject({
   /** Accounts that solve a puzzle and send as many attempts as they can. Half of them share one /64. */
   hoarders: z.int().min(2),
   /**
-   * One more, small sale comes first. These `hoarders` take its units at the opening, never pay, and reserve again. Its `buyers` come within
-   * `seconds`, which must be well more than the hoarders' rounds take.
+   * One more, small sale comes first. These `hoarders` take its units at the opening, never pay, and reserve again. Its
+   * `buyers` come within `seconds`, which must be well more than the hoarders' rounds take.
    */
   hoarding: z
     .strictObject({

@@ -76,8 +76,13 @@ function mostWanted(rule: Rule<'most-wanted'>, products: readonly ProductDemand[
 
 function sizes({ product: title, picture, price, unitsBySize }: Rule<'sizes'>): OfferedItem[] {
   return Object.entries(unitsBySize).map(([size, quota], at) => ({
-    ...{ sku: `SIZE-${at + 1}`, title, variant: { size, picture } },
-    ...{ price, quota, perAccount: 1, weight: quota },
+    sku: `SIZE-${at + 1}`,
+    title,
+    variant: { size, picture },
+    price,
+    quota,
+    perAccount: 1,
+    weight: quota,
   }));
 }
 

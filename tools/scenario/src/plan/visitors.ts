@@ -16,8 +16,8 @@ const keptItem: OfferedItem = {
 const opensInSeconds = 15;
 
 /**
- * The same sale, in which people can buy beside the virtual buyers. In a raffle or a sale with a waiting line, they want the same items as the
- * virtual buyers, and have the same chances.
+ * The same sale, in which people can buy beside the virtual buyers. In a raffle or a sale with a waiting line, they
+ * want the same items as the virtual buyers, and have the same chances.
  */
 export function withVisitors(scenario: Scenario, plan: Plan): { scenario: Scenario; plan: Plan } {
   const sale = { ...scenario.sale, opensInSeconds: Math.max(opensInSeconds, scenario.sale.opensInSeconds) };

@@ -89,7 +89,10 @@ async function enter({ stage, sale, entrants }: Scene, press: Press): Promise<vo
   stage.attemptOf(press, sale).exchanges.push(refusal);
 }
 
-/** An operator lets the draw go ahead, if the platform has a beacon that the scenario does not count on. That is refused until the time of the round. */
+/**
+ * An operator lets the draw go ahead, if the platform has a beacon that the scenario does not count on. That is refused
+ * until the time of the round.
+ */
 async function goAhead({ stage, sale, staff }: Scene): Promise<void> {
   const input = { path: { id: sale.id }, body: { reason: 'This platform has no public beacon.' } };
   const request = () => staff.operator.request('drawRaffleWithoutBeacon', input);

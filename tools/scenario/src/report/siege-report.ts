@@ -112,7 +112,8 @@ function siegeOf(held: readonly Held[], rules: SiegeRules): SiegeReport {
   }));
   const p99Of = (besieged: boolean): number =>
     median(sales.filter((one) => one.besieged === besieged).map((one) => one.p99));
-  const [quiet, besieged] = [p99Of(false), p99Of(true)];
+  const quiet = p99Of(false);
+  const besieged = p99Of(true);
   const responses: SiegeReport['answers'] = {};
   for (const { bots } of held)
     for (const [kind, counts] of Object.entries(bots?.answers ?? {}))

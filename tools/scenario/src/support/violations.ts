@@ -24,7 +24,12 @@ const wins = (...accounts: string[]) => ({ orders: accounts.map((account) => ({ 
 const raffleWith = (changes: Partial<SeenRaffle>) => (sale: SaleRecords) => {
   sale.raffle = {
     promised: { seedHash: seedHash('ab'), digest: raffleDigest([1, 2, 0].map((at) => ranked[at]!)) },
-    ...{ seed: 'ab', round: null, drawnAtMs: 0, ranked, verifier: ['verified'], ...wins('c', 'a') },
+    seed: 'ab',
+    round: null,
+    drawnAtMs: 0,
+    ranked,
+    verifier: ['verified'],
+    ...wins('c', 'a'),
     entrants: new Map(ranked.map((entry) => [entry.pseudonym, entry])),
     ...changes,
   };

@@ -216,7 +216,8 @@ describe('the verdict', () => {
   });
 
   it('is broken if Redis does not equal Postgres, or if the audit is broken', () => {
-    const [one, two] = [cleanSale(), cleanSale()];
+    const one = cleanSale();
+    const two = cleanSale();
     one.audit.redisEqualsPostgres = false;
     two.audit.verdict = 'broken';
     two.audit.lost = 2;

@@ -67,7 +67,10 @@ function* drawIsThePromisedOne({ line, visitors }: Evidence): Iterable<Violation
     );
 }
 
-/** Each account has the number that the draw gave it. Ignores expired numbers, because an account that comes too late gets another number. */
+/**
+ * Each account has the number that the draw gave it. Ignores expired numbers, because an account that comes too late
+ * gets another number.
+ */
 function* drawnNumbersFollowFromTheKey(evidence: Evidence): Iterable<Violation> {
   const { line } = evidence;
   const draw = line && drawIn(line);

@@ -21,7 +21,8 @@ const skusShown = 5;
 
 /** One sales partner. */
 export function PartnerCard({ row, onEdit, onSecret }: Props): JSX.Element {
-  const [t, common] = [usePartnerTexts(), useConnectionTexts()];
+  const t = usePartnerTexts();
+  const common = useConnectionTexts();
   const [isChanging, setChanging] = useState(false);
   const { name, skuIds, waiting } = row;
   return (
@@ -55,7 +56,7 @@ export function PartnerCard({ row, onEdit, onSecret }: Props): JSX.Element {
           <p>{t.removeHint}</p>
         </Confirm>
       </div>
-      {isChanging && <ChangeSecret {...{ row, onSecret }} onClose={() => setChanging(false)} />}
+      {isChanging && <ChangeSecret row={row} onSecret={onSecret} onClose={() => setChanging(false)} />}
     </article>
   );
 }
@@ -66,7 +67,8 @@ function ChangeSecret({
   onSecret,
   onClose,
 }: Pick<Props, 'row' | 'onSecret'> & { onClose: () => void }): JSX.Element {
-  const [t, common] = [usePartnerTexts(), useConnectionTexts()];
+  const t = usePartnerTexts();
+  const common = useConnectionTexts();
   const language = useLanguage();
   const { run, isBusy, error } = useAction();
   const [isWrong, setWrong] = useState(false);
@@ -85,7 +87,14 @@ function ChangeSecret({
   };
   const title = common.changeSecretTitle(row.name);
   return (
-    <DialogForm action={common.changeSecret} onSend={change} {...{ title, isBusy, error, onClose }}>
+    <DialogForm
+      action={common.changeSecret}
+      onSend={change}
+      title={title}
+      isBusy={isBusy}
+      error={error}
+      onClose={onClose}
+    >
       <p>{common.changeSecretHint}</p>
       {isGiven && (
         <Input label={t.secret} name="secret" autoComplete="off" error={isWrong ? common.errors.secret : null} />

@@ -21,7 +21,8 @@ export function PartnerForm({
   onSecret,
   onClose,
 }: FormProps<Schemas['Partner']>): JSX.Element {
-  const [t, common] = [usePartnerTexts(), useConnectionTexts()];
+  const t = usePartnerTexts();
+  const common = useConnectionTexts();
   const { run, isBusy, error, forget } = useAction();
   const [dialect, setDialect] = useState(saved?.dialect ?? 'floodgate');
   const [errors, setErrors] = useState<FieldErrors<PartnerField>>({});
@@ -52,7 +53,8 @@ export function PartnerForm({
       action={saved ? common.save : t.add}
       error={Object.values(errors).some(Boolean) ? null : error}
       onSend={save}
-      {...{ isBusy, onClose }}
+      isBusy={isBusy}
+      onClose={onClose}
     >
       {!saved && <Input label={common.name} hint={t.nameHint} {...input('name')} />}
       {!saved && (

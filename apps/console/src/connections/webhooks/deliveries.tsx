@@ -86,7 +86,14 @@ export function SendAgain({ webhook, onClose }: Props): JSX.Element {
     onClose();
   };
   return (
-    <DialogForm title={t.againTitle(webhook.name)} action={t.again} onSend={send} {...{ isBusy, error, onClose }}>
+    <DialogForm
+      title={t.againTitle(webhook.name)}
+      action={t.again}
+      onSend={send}
+      isBusy={isBusy}
+      error={error}
+      onClose={onClose}
+    >
       <Input
         label={t.since}
         hint={t.sinceHint}

@@ -19,7 +19,8 @@ type Webhook = Schemas['Webhook'];
 
 /** One webhook: whether it works, and all that can be done with it. */
 export function WebhookCard({ row, isOwn, onEdit, onSecret }: CardProps<Webhook>): JSX.Element {
-  const [t, common] = [useWebhookTexts(), useConnectionTexts()];
+  const t = useWebhookTexts();
+  const common = useConnectionTexts();
   const action = useAction();
   const [tested, setTested] = useState<(Output<'testWebhook'> & { url: string }) | null>(null);
   const [dialog, setDialog] = useState<'failures' | 'again' | null>(null);
@@ -75,7 +76,8 @@ export function WebhookCard({ row, isOwn, onEdit, onSecret }: CardProps<Webhook>
 }
 
 function Standing({ webhook, isOwn }: { webhook: Webhook; isOwn: boolean }): JSX.Element {
-  const [t, common] = [useWebhookTexts(), useConnectionTexts()];
+  const t = useWebhookTexts();
+  const common = useConnectionTexts();
   const { name, url, types, accepted, refused, lastAcceptedAt, merchantId } = webhook;
   const state = refused > 0 ? 'bad' : accepted > 0 ? 'good' : 'muted';
   const chosen = keysOf(t.types).filter((type) => types?.includes(type));

@@ -20,11 +20,13 @@ export function WebhookForm({
   onSecret,
   onClose,
 }: FormProps<Schemas['Webhook']>): JSX.Element {
-  const [t, common] = [useWebhookTexts(), useConnectionTexts()];
+  const t = useWebhookTexts();
+  const common = useConnectionTexts();
   const { run, isBusy, error, forget } = useAction();
   const [errors, setErrors] = useState<FieldErrors<'name' | 'url' | 'types'>>({});
   const save = async ({ text, chosen }: Entered): Promise<void> => {
-    const [name, url] = [saved?.name ?? text('name').trim(), urlIn(text('url').trim())];
+    const name = saved?.name ?? text('name').trim();
+    const url = urlIn(text('url').trim());
     const types = text('all') ? null : chosen('types', keysOf(t.types));
     const found: typeof errors = {
       name: saved ? null : nameError(name, taken),
@@ -49,7 +51,8 @@ export function WebhookForm({
       action={saved ? common.save : t.add}
       error={errors.url ? null : error}
       onSend={save}
-      {...{ isBusy, onClose }}
+      isBusy={isBusy}
+      onClose={onClose}
     >
       {!saved && (
         <Input label={common.name} hint={t.nameHint} name="name" autoCapitalize="off" error={errorOf('name')} />

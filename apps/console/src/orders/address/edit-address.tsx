@@ -108,7 +108,14 @@ function AddressForm({ order: { id, recipient }, asked, onClose }: FormProps): J
   return (
     <Form class="address-form" noValidate onSend={save}>
       {rows.map((row) => (
-        <AddressField key={row.field} {...{ row, typed, regions, errors }} onText={(text) => change(row, text)} />
+        <AddressField
+          key={row.field}
+          row={row}
+          typed={typed}
+          regions={regions}
+          errors={errors}
+          onText={(text) => change(row, text)}
+        />
       ))}
       <Submit action={t.save} isBusy={isBusy} error={isExplained ? null : error} other={[t.cancel, onClose]} />
     </Form>

@@ -28,7 +28,8 @@ export function CodeFile({ onClose, ...voucher }: Voucher & { onClose: () => voi
       <ListSubmit
         list={list}
         action={(count) => t.addCount(count, hasPins)}
-        {...{ isBusy, onClose }}
+        isBusy={isBusy}
+        onClose={onClose}
         onSend={() => void sendRows()}
       />
     </>

@@ -51,7 +51,7 @@ export function GenerateCodes({ onGenerated, onClose, ...voucher }: Props): JSX.
         value={text}
         onText={setTyped}
       />
-      <Submit action={t.generate(count)} other={[t.close, onClose]} {...{ isBusy, error }} />
+      <Submit action={t.generate(count)} other={[t.close, onClose]} isBusy={isBusy} error={error} />
     </Form>
   );
 }

@@ -46,7 +46,8 @@ export function TypedCodes({ onClose, ...voucher }: Voucher & { onClose: () => v
       <Submit
         action={lines.length > 0 ? sales.addCount(lines.length, false) : sales.addCodes}
         other={[t.close, onClose]}
-        {...{ isBusy, error }}
+        isBusy={isBusy}
+        error={error}
       />
     </Form>
   );

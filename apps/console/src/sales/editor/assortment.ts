@@ -129,13 +129,15 @@ export interface SaleResult {
 /** What a sale with these items sells. Null if there are none. */
 export function resultOf(items: readonly Product[]): SaleResult | null {
   const prices = items.map(({ price }) => price).toSorted((a, b) => a.amount - b.amount);
-  const [lowest, highest] = [prices[0], prices.at(-1)];
+  const lowest = prices[0];
+  const highest = prices.at(-1);
   if (!lowest || !highest) return null;
   return {
     products: productCountOf(items),
     variants: items.filter(({ product }) => product !== undefined).length,
     units: items.reduce((sum, { quota }) => sum + quota, 0),
-    ...{ lowest, highest },
+    lowest,
+    highest,
   };
 }
 
@@ -168,7 +170,9 @@ export function rowsOfItems(items: readonly SaleItem[]): ProductRow[] {
     card: cards.get(item.product ?? item)!,
     optionNames: item.options?.map(({ name }) => name) ?? [],
     values: {
-      ...{ skuId: item.skuId, title: item.product ?? item.title, quota: item.quota },
+      skuId: item.skuId,
+      title: item.product ?? item.title,
+      quota: item.quota,
       ...Object.fromEntries(item.options?.map(({ value }, option) => [optionFields[option], value]) ?? []),
       price: Number(amountText(item.price)),
       listPrice: item.listPrice ? Number(amountText(item.listPrice)) : '',
@@ -203,7 +207,9 @@ export function itemsFrom(
       ...item
     }: Partial<Omit<SaleItem, keyof ItemTerms>> & ItemTerms = before ?? terms;
     const changed = {
-      ...{ ...item, description: null, taxRate: null },
+      ...item,
+      description: null,
+      taxRate: null,
       ...(before?.product && { product: null, options: null }),
       ...(before?.moreImageUrls && { moreImageUrls: null }),
       ...(before?.productLimit && { productLimit: null }),

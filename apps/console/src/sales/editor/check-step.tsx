@@ -50,10 +50,10 @@ export function CheckStep({ assortment, rows, checked, onChange }: Props): JSX.E
       {checked.leftOut.length > 0 && <p class="notice">{t.leftOut(rowList(checked.leftOut.map(placeOf)))}</p>}
       {unpicked > 0 && <p class="notice">{more.leftOut(unpicked)}</p>}
       <div class="for-all">
-        <TaxField {...{ assortment, onChange }} />
-        {assortment.file && <LimitField {...{ assortment, onChange }} />}
+        <TaxField assortment={assortment} onChange={onChange} />
+        {assortment.file && <LimitField assortment={assortment} onChange={onChange} />}
       </div>
-      <ProductTable {...{ assortment, rows, onChange }} checked={shown} />
+      <ProductTable assortment={assortment} rows={rows} onChange={onChange} checked={shown} />
     </>
   );
 }

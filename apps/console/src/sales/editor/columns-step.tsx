@@ -37,7 +37,8 @@ export function ProductColumns(props: Props): JSX.Element {
     <>
       <ColumnsStep
         layout={productLayout}
-        {...{ file, onEncoding }}
+        file={file}
+        onEncoding={onEncoding}
         onChange={(next) => onChange(withFile(assortment, next))}
       >
         {columns.price !== undefined && <CurrencyQuestion {...props} />}

@@ -22,7 +22,7 @@ export function EarlierSales({ me, place }: PageProps): JSX.Element | null {
             <span>
               {sale.title} <small>{<Time iso={sale.opensAt} />}</small>
             </span>
-            <CopySale {...{ sale, place }} />
+            <CopySale sale={sale} place={place} />
           </li>
         ))}
       </ul>

@@ -120,7 +120,7 @@ function Editor({ place, edit, isTouched, onChange }: EditorProps): JSX.Element 
       <ChangeRulesBanner />
       <Steps shown={steps} current={step} linkOf={(one) => place.link([opened.id, 'edit', one])} />
       {step === 'products' ? (
-        <Products {...{ assortment, rows, checked, wasTried }} onChange={change} />
+        <Products assortment={assortment} rows={rows} checked={checked} wasTried={wasTried} onChange={change} />
       ) : (
         <SaleFields
           step={step}

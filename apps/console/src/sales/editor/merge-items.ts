@@ -12,7 +12,8 @@ const isSame = (a: unknown, b: unknown): boolean => JSON.stringify(a ?? null) ==
 export function mergeItems(before: readonly Item[], mine: readonly Item[], theirs: readonly Item[]): Item[] {
   const [old, own] = [before, mine].map((items) => new Map(items.map((item) => [item.skuId, item])));
   const merged = theirs.flatMap((item) => {
-    const [known, changed] = [old!.get(item.skuId), own!.get(item.skuId)];
+    const known = old!.get(item.skuId);
+    const changed = own!.get(item.skuId);
     if (!changed) return known ? [] : [item]; // Removed by this person, or added by the other one.
     const fields = Object.entries(changed).filter(([name, value]) => !isSame(value, known?.[name as keyof Item]));
     return { ...item, ...Object.fromEntries(fields) };

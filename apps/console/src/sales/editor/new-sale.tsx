@@ -72,10 +72,10 @@ function NewSale({ defaults, ...props }: PageProps & { defaults: Schemas['SaleDe
       {page === 'kind' || page === 'details' || page === 'checkout' ? (
         <SaleFields step={page} values={form} errors={wasTried ? creation.formErrors : {}} onChange={sale.setForm} />
       ) : (
-        <ProductsStep {...props} {...{ page, sale, wasTried }} list={creation.list} />
+        <ProductsStep {...props} page={page} sale={sale} wasTried={wasTried} list={creation.list} />
       )}
       {wasTried && !isReady(step) && page !== 'file' && <p class="fault">{t.notReady}</p>}
-      {page !== 'file' && <Next {...{ page, creation, assortment }} onClick={() => void next()} />}
+      {page !== 'file' && <Next page={page} creation={creation} assortment={assortment} onClick={() => void next()} />}
       {page === 'kind' && <EarlierSales {...props} />}
     </>
   );

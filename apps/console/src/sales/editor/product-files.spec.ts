@@ -30,7 +30,9 @@ function imported(source: string, headings: Partial<Record<Field, string>> = {},
       : [...new Set(waits.map(({ about, word }) => `${about} ${word}`.trim()))];
   const items = [...checked.products.values()];
   return {
-    ...{ open, items, leftOut: checked.leftOut },
+    open,
+    items,
+    leftOut: checked.leftOut,
     sold: items.map(({ price, quota }) => `${price.amount} ${price.currency} × ${quota}`),
     errors: checked.errors
       .filter(({ kind }) => kind !== 'asked')
@@ -115,7 +117,9 @@ describe('variants', () => {
     const { items, open } = imported('sizes.csv');
     expect([open, resultOf(items)]).toMatchObject([[], { products: 1, variants: 3, units: 12 }]);
     expect(items[2]).toMatchObject({
-      ...{ skuId: 'T-L', product: 'Tee', title: 'Tee (L, blue)' },
+      skuId: 'T-L',
+      product: 'Tee',
+      title: 'Tee (L, blue)',
       options: [
         { name: 'Size', value: 'L' },
         { name: 'Colour', value: 'blue' },
@@ -135,8 +139,12 @@ describe('an export', () => {
     expect(rest).toEqual({ open: [], errors: [], leftOut: [] });
     expect(sold).toEqual(['1900 EUR × 10', '1900 EUR × 12', '2100 EUR × 7', '950 EUR × 40']);
     expect(items[1]).toMatchObject({
-      ...{ skuId: 'TEE-M', product: 'Organic tee', options: [{ name: 'Size', value: 'M' }], description: 'Soft.' },
-      ...{ imageUrl: 'https://cdn.shop.example/tee.jpg', moreImageUrls: ['https://cdn.shop.example/tee2.jpg'] },
+      skuId: 'TEE-M',
+      product: 'Organic tee',
+      options: [{ name: 'Size', value: 'M' }],
+      description: 'Soft.',
+      imageUrl: 'https://cdn.shop.example/tee.jpg',
+      moreImageUrls: ['https://cdn.shop.example/tee2.jpg'],
     });
     expect([items[3]?.title, items[3]?.product]).toEqual(['Blue mug', undefined]);
     expect(resultOf(items)).toMatchObject({
@@ -163,8 +171,11 @@ Cap,cap-2,,Color,Red,6,1,4,,`;
     const { items, sold, open } = imported('woocommerce-export.csv', {}, euro);
     expect([open, sold]).toEqual([[], ['1800 EUR × 25', '1600 EUR × 40']]);
     expect(items[0]).toMatchObject({
-      ...{ imageUrl: 'https://shop.example/b.jpg', moreImageUrls: ['https://shop.example/b2.jpg'] },
-      ...{ description: 'Nice thing\n• one', perAccount: null, listPrice: { amount: 2_000 } },
+      imageUrl: 'https://shop.example/b.jpg',
+      moreImageUrls: ['https://shop.example/b2.jpg'],
+      description: 'Nice thing\n• one',
+      perAccount: null,
+      listPrice: { amount: 2_000 },
     });
   });
 

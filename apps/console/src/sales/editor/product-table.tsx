@@ -73,7 +73,8 @@ export function ProductTable(props: Props): JSX.Element {
           {list.shown.map((row) => (
             <ProductLine
               key={row.number}
-              {...{ row, columns }}
+              row={row}
+              columns={columns}
               product={checked.products.get(row.number)}
               errors={invalid.get(row.number) ?? none}
               edited={assortment.edits[row.number]}
@@ -124,7 +125,12 @@ function useShownRows({ assortment, rows, checked }: Props) {
   const listed = onlyErrors ? own.filter(({ number }) => invalid.has(number) || assortment.edits[number]) : own;
   const first = Math.min(page, Math.max(0, Math.ceil(listed.length / rowsPerPage) - 1)) * rowsPerPage;
   return {
-    ...{ invalid, onlyErrors, openRows, first, setPage, count: listed.length },
+    invalid,
+    onlyErrors,
+    openRows,
+    first,
+    setPage,
+    count: listed.length,
     shown: listed.slice(first, first + rowsPerPage),
     columns: fields.filter(
       (field) =>

@@ -54,7 +54,7 @@ function TypedProducts({ place, sale, list, wasTried }: Props): JSX.Element {
         </a>
       </div>
       <EarlierProducts kind={itemTermsOf(sale.form).kind} assortment={assortment} onChange={change} />
-      <ProductCards {...list} {...{ assortment, wasTried, newProduct }} onChange={change} />
+      <ProductCards {...list} assortment={assortment} wasTried={wasTried} newProduct={newProduct} onChange={change} />
     </>
   );
 }
@@ -96,7 +96,8 @@ function ImportedProducts({ me, place, page, sale, list }: Props): JSX.Element {
       </p>
       {page === 'columns' ? (
         <ProductColumns
-          {...{ assortment, file }}
+          assortment={assortment}
+          file={file}
           onChange={change}
           onEncoding={source?.name === file.name ? (encoding) => void readAgain(encoding) : null}
         />

@@ -20,7 +20,7 @@ export function OptionFields({ variants, onChange }: Props): JSX.Element {
   return (
     <>
       {names.map((_, option) => (
-        <Option key={option} {...{ variants, option, onChange }} />
+        <Option key={option} variants={variants} option={option} onChange={onChange} />
       ))}
       {names.length < optionFields.length && (
         <button class="add-option" onClick={() => onChange(withOptionNames(variants, [...names, next]))}>

@@ -76,7 +76,7 @@ export function ProductCard({ hasTax, onRemove, ...props }: Props): JSX.Element 
         {hasTax && <Input {...field('taxRate', t.optional)} label={t.taxRate} />}
       </div>
       {variants.some((row) => typedIn(row, 'listPrice') !== '') && <small>{t.oldPriceHint}</small>}
-      {!fixed.item('skuId') && <OptionFields {...{ variants, onChange }} />}
+      {!fixed.item('skuId') && <OptionFields variants={variants} onChange={onChange} />}
       {colours !== null && <ColourPictures {...props} option={colours} />}
       {hasVariants && <VariantList {...props} />}
       {!fixed.item('skuId') && (

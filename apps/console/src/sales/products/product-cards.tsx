@@ -30,7 +30,9 @@ interface Props extends CheckedRows {
 
 const changed = (assortment: Assortment, card: number, variants: Variants): Assortment => ({
   ...assortment,
-  ...{ rows: withProduct(typedRows(assortment), card, variants), edits: {}, removed: [] },
+  rows: withProduct(typedRows(assortment), card, variants),
+  edits: {},
+  removed: [],
 });
 
 /** The products of a sale that has no file, each with its pictures and variants. */
@@ -64,7 +66,10 @@ export function ProductCards({ assortment, rows, checked, wasTried, newProduct =
       {listed.map(([card, variants]) => (
         <ProductCard
           key={card}
-          {...{ variants, errorOf, skus, hasTax }}
+          variants={variants}
+          errorOf={errorOf}
+          skus={skus}
+          hasTax={hasTax}
           currency={assortment.rules.currency}
           onChange={(next) => onChange(changed(assortment, card, next))}
           onRemove={() => {
@@ -86,7 +91,7 @@ export function ProductCards({ assortment, rows, checked, wasTried, newProduct =
           </button>
         )}
       </div>
-      <TaxField {...{ assortment, onChange }} />
+      <TaxField assortment={assortment} onChange={onChange} />
       {/* Below the fields, so that nothing moves while somebody types. */}
       <CellQuestions
         doubts={checked.doubts}

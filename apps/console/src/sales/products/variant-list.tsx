@@ -42,7 +42,7 @@ export function VariantList(props: ProductProps): JSX.Element {
   return (
     <ul class="variant-list" aria-label={t.variants}>
       {variants.map((row) => (
-        <Variant key={row.number} {...props} {...{ row, errorOf, hasPictures }} />
+        <Variant key={row.number} {...props} row={row} errorOf={errorOf} hasPictures={hasPictures} />
       ))}
     </ul>
   );
@@ -65,7 +65,10 @@ function Variant({ row, hasPictures, variants, currency, skus, errorOf, onChange
   const set = (field: Field, text: string): void =>
     onChange(variants.map((one) => (one === row ? withText(row, field, text) : one)));
   const input = (field: Field) => ({
-    ...{ name: `variant ${field}`, autocomplete: 'off', value: typedIn(row, field), error: errorOf([row], [field]) },
+    name: `variant ${field}`,
+    autocomplete: 'off',
+    value: typedIn(row, field),
+    error: errorOf([row], [field]),
     disabled: fixed.item(field),
     onText: (text: string) => set(field, text),
   });

@@ -20,7 +20,9 @@ describe('a typed product', () => {
       ['41-red', '42-red', '41-blue', '42-blue'].map((end) => `trail-runner-${end}`),
     );
     expect(items(four)[3]).toMatchObject({
-      ...{ product: 'Trail Runner', imageUrl: '/pictures/a.jpg', moreImageUrls: ['/pictures/b.jpg'] },
+      product: 'Trail Runner',
+      imageUrl: '/pictures/a.jpg',
+      moreImageUrls: ['/pictures/b.jpg'],
       options: [
         { name: 'Size', value: '42' },
         { name: 'Colour', value: 'Blue' },
@@ -62,9 +64,16 @@ describe('a typed product', () => {
 
 describe('a saved variant', () => {
   const saved: SaleItem = {
-    ...{ id: 'x-1', skuId: 'R42', title: 'The big one', kind: 'goods', quota: 5, product: 'Runner' },
-    ...{ options: [{ name: 'Size', value: '42' }], price: { amount: 500, currency: 'EUR' } },
-    ...{ imageUrl: '/a.jpg', moreImageUrls: ['https://e.example/b,c.jpg', '/d.jpg'] },
+    id: 'x-1',
+    skuId: 'R42',
+    title: 'The big one',
+    kind: 'goods',
+    quota: 5,
+    product: 'Runner',
+    options: [{ name: 'Size', value: '42' }],
+    price: { amount: 500, currency: 'EUR' },
+    imageUrl: '/a.jpg',
+    moreImageUrls: ['https://e.example/b,c.jpg', '/d.jpg'],
   };
   const rows = rowsOfItems([saved]);
 

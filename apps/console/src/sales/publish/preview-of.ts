@@ -23,7 +23,10 @@ export function previewOf(
   };
   return {
     description: {
-      ...{ ...terms, id: previewId, ...(shop && { shop }), ...(shipping && { shipping }) },
+      ...terms,
+      id: previewId,
+      ...(shop && { shop }),
+      ...(shipping && { shipping }),
       items: items.map((item) => ({ imageUrl: null, listPrice: null, perAccount: null, ...item })),
     },
     stock: {

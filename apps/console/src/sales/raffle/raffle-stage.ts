@@ -1,7 +1,10 @@
 import type { Schemas } from '@floodgate/client';
 
 export type Raffle = Schemas['Raffle'];
-/** What a raffle does now. `closed`: its draw is due soon. `drawing`: it has no round to wait for. `late`: the draw waits for the beacon. */
+/**
+ * What a raffle does now. `closed`: its draw is due soon. `drawing`: it has no round to wait for. `late`: the draw
+ * waits for the beacon.
+ */
 export type Stage =
   | 'upcoming'
   | 'open'

@@ -66,7 +66,7 @@ export function SaleRaffle({ sale, me }: { sale: Sale; me: Me }): JSX.Element | 
               [t.paid, count(sumOf(raffle, 'paid'), isDrawn)],
             ]}
           />
-          <Products {...{ sale, raffle }} />
+          <Products sale={sale} raffle={raffle} />
           {isDrawn && <DrawCheck key={sale.id} raffle={raffle} />}
         </>
       )}

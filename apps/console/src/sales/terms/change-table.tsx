@@ -50,7 +50,7 @@ export function ChangeTable({ changes }: { changes: readonly Change[] }): JSX.El
   const language = useLanguage();
   const shown = ({ field }: Change, value: unknown, isAfter: boolean): string | JSX.Element => {
     const urls = pictureFields.includes(field) ? [value].flat().filter((url) => typeof url === 'string') : [];
-    if (urls.length > 0) return <Pictures {...{ urls }} />;
+    if (urls.length > 0) return <Pictures urls={urls} />;
     if (field !== 'skuId') return valueText(field, value, words, language);
     if (value) return isAfter ? words.added : words.none;
     return isAfter ? words.removed : words.none;

@@ -100,11 +100,20 @@ function SaleField({ name, values, errors, onChange }: Props & { name: FieldName
   if (name === 'pictures') {
     const error = errors[name] && words.fields[errors[name]];
     const urls = values[name].split('\n').filter(Boolean);
-    return <PictureField {...{ label, hint, error, urls }} countMax={10} onChange={(next) => set(next.join('\n'))} />;
+    return (
+      <PictureField
+        label={label}
+        hint={hint}
+        error={error}
+        urls={urls}
+        countMax={10}
+        onChange={(next) => set(next.join('\n'))}
+      />
+    );
   }
   const value = values[name];
   if (typeof value === 'object')
-    return <ShippingFields {...{ label, value }} wasTried={name in errors} onChange={set} />;
+    return <ShippingFields label={label} value={value} wasTried={name in errors} onChange={set} />;
   if (typeof value === 'boolean')
     return (
       <label class="check">
@@ -112,12 +121,15 @@ function SaleField({ name, values, errors, onChange }: Props & { name: FieldName
         {label}
       </label>
     );
-  if (input === 'choice') return <Choice {...{ name, value }} onChoose={set} />;
+  if (input === 'choice') return <Choice name={name} value={value} onChoose={set} />;
   if (input === 'time')
     return (
       <Input
         type="datetime-local"
-        {...{ name, label, hint, value }}
+        name={name}
+        label={label}
+        hint={hint}
+        value={value}
         error={errors[name] && words.fields[errors[name]]}
         onText={set}
       />
@@ -128,7 +140,10 @@ function SaleField({ name, values, errors, onChange }: Props & { name: FieldName
     <Field label={label} hint={hint} error={errors[name] && words.fields[errors[name]]}>
       <Tag
         {...attributes}
-        {...{ name, value, placeholder, onInput }}
+        name={name}
+        value={value}
+        placeholder={placeholder}
+        onInput={onInput}
         inputMode={input === 'count' ? 'numeric' : undefined}
       />
     </Field>

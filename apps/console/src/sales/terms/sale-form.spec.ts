@@ -15,7 +15,9 @@ const raffle = { mode: 'lottery', entriesCloseAt: at(90) } as const;
 describe('the form of a sale', () => {
   it('sends times with their zone, and no limits for empty fields', () => {
     expect(fieldsOf({ ...form, perAccount: '2', pictures: 'https://a.example/1.jpg\n/2.jpg' })).toMatchObject({
-      ...{ title: 'Autumn', opensAt: '2030-01-01T10:00:00.000Z', closesAt: '2030-01-01T11:00:00.000Z' },
+      title: 'Autumn',
+      opensAt: '2030-01-01T10:00:00.000Z',
+      closesAt: '2030-01-01T11:00:00.000Z',
       limits: { perAccount: 2, perIp: null, attemptsPerMinute: null, unpaidReservations: 3 },
       imageUrls: ['https://a.example/1.jpg', '/2.jpg'],
     });
@@ -75,8 +77,12 @@ describe('the form of a raffle', () => {
   it('sends nothing that a raffle refuses, also if it was a race before', () => {
     const race = { ...form, wishes: true, lateOrders: true };
     expect(changedFields(race, { ...race, ...raffle })).toEqual({
-      ...{ mode: 'lottery', entriesCloseAt: '2030-01-01T10:30:00.000Z', paymentWindowSeconds: 12 * 3_600 },
-      ...{ returns: 'line', latePayment: 'refund', limits: expect.objectContaining({ unpaidReservations: null }) },
+      mode: 'lottery',
+      entriesCloseAt: '2030-01-01T10:30:00.000Z',
+      paymentWindowSeconds: 12 * 3_600,
+      returns: 'line',
+      latePayment: 'refund',
+      limits: expect.objectContaining({ unpaidReservations: null }),
     });
     expect(fieldsOf({ ...form, ...raffle, mode: 'race' })).not.toHaveProperty('entriesCloseAt');
   });

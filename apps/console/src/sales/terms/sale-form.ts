@@ -56,7 +56,8 @@ export function formErrors(values: FormValues, nowMs: number, openedBefore = fal
     if (error) errors[name] = error;
   }
   if (errors.opensAt || errors.entriesCloseAt || errors.closesAt) return errors;
-  const [opens, closes] = [new Date(values.opensAt).getTime(), new Date(values.closesAt).getTime()];
+  const opens = new Date(values.opensAt).getTime();
+  const closes = new Date(values.closesAt).getTime();
   const draws = isRaffle(values) ? new Date(values.entriesCloseAt).getTime() : null;
   if (draws !== null && draws <= opens) errors.entriesCloseAt = 'entries-before-opening';
   else if (draws !== null && closes <= draws) errors.closesAt = 'before-draw';
@@ -82,7 +83,8 @@ export function itemTermsOf({ kind, deliveryNote, pickupPlace }: FormValues): It
 
 /** The fields that somebody has changed. The others are not sent, so they keep what another person has changed meanwhile. */
 export function changedFields(before: FormValues, after: FormValues): Partial<Terms> {
-  const [old, now] = [fieldsOf(before), fieldsOf(after)];
+  const old = fieldsOf(before);
+  const now = fieldsOf(after);
   const changed = keysOf(now).filter((term) => JSON.stringify(old[term]) !== JSON.stringify(now[term]));
   return Object.fromEntries(changed.map((term) => [term, now[term]]));
 }

@@ -181,7 +181,16 @@ export const shownAs: Readonly<
   Record<string, 'text' | 'time' | 'money' | 'audience' | 'waves' | 'options' | 'shipping'>
 > = {
   ...Object.fromEntries(typedFields.map(([name]) => [name, 'text'])),
-  ...{ imageUrl: 'text', opensAt: 'time', closesAt: 'time', collectBy: 'time' },
-  ...{ price: 'money', listPrice: 'money', audience: 'audience', waves: 'waves', product: 'text', options: 'options' },
-  ...{ shipping: 'shipping', entriesCloseAt: 'time' },
+  imageUrl: 'text',
+  opensAt: 'time',
+  closesAt: 'time',
+  collectBy: 'time',
+  price: 'money',
+  listPrice: 'money',
+  audience: 'audience',
+  waves: 'waves',
+  product: 'text',
+  options: 'options',
+  shipping: 'shipping',
+  entriesCloseAt: 'time',
 };

@@ -28,7 +28,8 @@ const usual = {
 export function withUsualTimes(before: FormValues, after: FormValues): FormValues {
   const next = { ...after };
   for (const name of ['entriesCloseAt', 'closesAt', 'collectBy'] as const) {
-    const [old, now] = [usual[name](before), usual[name](next)];
+    const old = usual[name](before);
+    const now = usual[name](next);
     const isChosen = after[name] !== before[name] || (before[name] !== '' && before[name] !== old);
     if (!isChosen && now !== old) next[name] = now;
   }

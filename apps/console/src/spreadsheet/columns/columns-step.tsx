@@ -121,7 +121,8 @@ function Preview<Field extends ColumnName>({ layout, file, columns, onChange }: 
   const shown = sheetOf(file).rows.slice(header.at + 1, header.at + 1 + rowsShown);
   const fieldOf = (column: number) => layout.fields.find((field) => header.columns[field] === column);
   const choose = (column: number, name: string): void => {
-    const [before, field] = [fieldOf(column), layout.fields.find((one) => one === name)];
+    const before = fieldOf(column);
+    const field = layout.fields.find((one) => one === name);
     if (field) onChange(withColumn(layout, file, field, column));
     else if (before) onChange(withColumn(layout, file, before, null));
   };

@@ -8,7 +8,9 @@ import { headingsIn, type Layout } from './layout.js';
 import { isSettled, openWorkbook, withColumn } from './opened-file.js';
 
 const sheetOf = (heads: readonly string[]): Sheet => ({
-  ...{ name: 'A', units: [], hidden: [] },
+  name: 'A',
+  units: [],
+  hidden: [],
   rows: [heads, heads.map((_, at) => `1234567${at}`)].map((cells, at) => ({ number: at + 1, cells })),
 });
 const spellings = [

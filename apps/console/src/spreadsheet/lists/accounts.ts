@@ -16,7 +16,8 @@ export function accountsIn(rows: readonly FieldRow<'account'>[]): { accounts: st
   }));
   const column = new ColumnCheck('account');
   column.learn(texts.slice(0, learned).map(({ text }) => text));
-  const [accounts, refused] = [new Set<string>(), new Array<number>()];
+  const accounts = new Set<string>();
+  const refused = new Array<number>();
   for (const { number, text } of texts) {
     if (isAccount(text) && column.errorOf(text) === null) accounts.add(text);
     else refused.push(number);

@@ -81,7 +81,8 @@ export function ListFile<Field extends ColumnName>({ list, children }: Props<Fie
       )}
       {file && (
         <ColumnsStep
-          {...{ layout, file }}
+          layout={layout}
+          file={file}
           onChange={setFile}
           onEncoding={(encoding) => void open(source.current, encoding)}
         >

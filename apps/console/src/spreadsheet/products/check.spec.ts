@@ -40,7 +40,11 @@ describe('the check of an assortment', () => {
     expect([errors, products.get(2)]).toEqual([
       [],
       {
-        ...{ skuId: '00010001', title: 'Kettle', quota: 12, perAccount: null, imageUrl: null },
+        skuId: '00010001',
+        title: 'Kettle',
+        quota: 12,
+        perAccount: null,
+        imageUrl: null,
         price: { amount: 99, currency: 'EUR' },
         listPrice: { amount: 124, currency: 'EUR' },
       },

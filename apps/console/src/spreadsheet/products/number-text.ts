@@ -49,7 +49,8 @@ function meanings(cell: string, decimals: number): Record<DecimalMark, Value | n
   }
   const text = bareNumber(cell);
   if (text === null) return { ',': null, '.': null };
-  const [comma, point] = [meaning(text, ',', decimals), meaning(text, '.', decimals)];
+  const comma = meaning(text, ',', decimals);
+  const point = meaning(text, '.', decimals);
   // Units and yen have no decimals, and countries that write these signs first have no decimal comma.
   const isGrouped = (one: Value | null, other: Value | null) => decimals === 0 && one && other?.isRounded;
   if (isGrouped(point, comma) || (point && comma?.isRounded && /^[$£¥￥]/.test(cell))) return { ',': null, '.': point };

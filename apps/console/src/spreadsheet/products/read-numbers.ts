@@ -53,8 +53,15 @@ export const numerals = new Map(Object.entries({ 百: 100, 千: 1_000, 万: 10_0
 /** What other words often mean. */
 export const usualFactors = new Map(
   Object.entries({
-    ...{ k: 1_000, tsd: 1_000, w: 10_000, m: 1_000_000, mio: 1_000_000 },
-    ...{ dozen: 12, doz: 12, dutzend: 12, 打: 12 },
+    k: 1_000,
+    tsd: 1_000,
+    w: 10_000,
+    m: 1_000_000,
+    mio: 1_000_000,
+    dozen: 12,
+    doz: 12,
+    dutzend: 12,
+    打: 12,
   }),
 );
 const pieces =

@@ -1,9 +1,14 @@
 import type { Cell, FileFormat } from './file-format.js';
 import { zipAround } from './zip.js';
 
-/** The styles of cells, by their index in the workbook. Cells with text have the format `@`, so that a program keeps `01067` when it is edited. */
+/**
+ * The styles of cells, by their index in the workbook. Cells with text have the format `@`, so that a program keeps
+ * `01067` when it is edited.
+ */
 const formats = ['General', '@', 'yyyy-mm-dd hh:mm:ss', '0', '0.0', '0.00', '0.000', '0.0000'] as const;
-const [textStyle, timeStyle, integerStyle] = [1, 2, 3];
+const textStyle = 1;
+const timeStyle = 2;
+const integerStyle = 3;
 const boldStyle = formats.length;
 
 const dayMs = 86_400_000;

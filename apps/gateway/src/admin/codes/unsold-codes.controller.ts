@@ -38,7 +38,8 @@ export class UnsoldCodesController {
   /** Also moves codes of an item that was removed from its draft, so it does not check that the sale has the old item. */
   @Operation('moveCodes')
   async moveCodes(call: Call<'moveCodes'>): Promise<OperationResult> {
-    const [from, { to }] = [itemOf(call), call.body];
+    const from = itemOf(call);
+    const { to } = call.body;
     const sale = await this.ownSale(call, from.saleId);
     if (!sale.ok) return sale;
     if (sellingStates.has(sale.value.state))

@@ -8,7 +8,8 @@ const client = new FakeClient();
 const gateway = await startGateway(client);
 afterAll(() => gateway.close());
 
-const [one, two] = [`S1.${'a'.repeat(22)}`, `S1.${'b'.repeat(22)}`];
+const one = `S1.${'a'.repeat(22)}`;
+const two = `S1.${'b'.repeat(22)}`;
 const references: Record<string, string[]> = { '#1001': [one], '2026/7': [one, two] };
 let moved: RequestOf<'move-parcels'>[];
 beforeEach(() => {
@@ -24,7 +25,8 @@ beforeEach(() => {
 const ship = async (body: string | Buffer, query = '') =>
   (
     await callOperation(gateway.app, 'moveParcels', {
-      ...{ body, query: `?step=shipped&rows=true${query}` },
+      body,
+      query: `?step=shipped&rows=true${query}`,
       headers: { 'content-type': 'text/csv', ...bearer('merchant', 'merchant') },
     })
   ).json;

@@ -50,7 +50,9 @@ export class JsonSplitter {
   /** Finds the ends of objects by counting braces outside of texts. After an error, nothing shows where the next object begins. */
   private elements(isLast: boolean): Piece[] {
     const pieces: Piece[] = [];
-    let [from, start, depth] = [0, 0, 0];
+    let from = 0;
+    let start = 0;
+    let depth = 0;
     for (const { 0: found, index } of this.isBroken ? [] : this.rest.matchAll(token)) {
       if (found === '"') break; // The end of this text has not arrived.
       if (depth === 0) start = index;

@@ -132,7 +132,8 @@ export class Upload<Item> {
   private async store(atLeast: number): Promise<void> {
     if (this.items.length < atLeast || this.failure) return;
     const chunk = { number: this.chunks++, items: this.items, lines: this.lines };
-    [this.items, this.lines] = [[], []];
+    this.items = [];
+    this.lines = [];
     while (this.inFlight.size >= this.list.inFlightMax) await Promise.race(this.inFlight);
     const storing = this.storeChunk(chunk).finally(() => this.inFlight.delete(storing));
     this.inFlight.add(storing);

@@ -18,7 +18,8 @@ export class Audience {
   /** @param hash see `audienceHash` */
   has(hash: number): boolean {
     if (this.guests.has(hash)) return true;
-    let [low, high] = [0, this.members.length - 1];
+    let low = 0;
+    let high = this.members.length - 1;
     while (low <= high) {
       const middle = (low + high) >>> 1;
       const member = this.members[middle]!;

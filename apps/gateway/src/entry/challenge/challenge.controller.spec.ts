@@ -52,7 +52,8 @@ const failed = [403, 'CHALLENGE_FAILED'];
 
 describe('a sale with proof of work', () => {
   it('accepts a solved puzzle only once across all gateways', async () => {
-    const [first, second] = [await another(), await another()];
+    const first = await another();
+    const second = await another();
     const got = await challenge(first);
     expect([got.status, Math.abs(Date.parse(got.json.expiresAt) - Date.now() - 180_000) < 10_000]).toEqual([200, true]);
     const solution = await solve(got.json.puzzle);

@@ -33,7 +33,9 @@ function play(
   newcomers.now = () => nowMs;
   const due = new Map<number, number>();
   const played: { asked: number; waitMs: number; waiting: number }[] = [];
-  let [reportedMs, nextMs, waiting] = [newcomers.waitMsOf('S'), newcomers.waitMsOf('S'), 0];
+  let reportedMs = newcomers.waitMsOf('S');
+  let nextMs = newcomers.waitMsOf('S');
+  let waiting = 0;
   for (let at = 0; at < seconds; at++) {
     const deciding = (at < until ? perSecond : 0) + (due.get(at) ?? 0);
     const requested = Math.round(deciding * Math.min(1, (3 * second) / (reportedMs || 1)));
@@ -41,7 +43,8 @@ function play(
     due.set(at + 3, deciding - requested);
     waiting += (at < until ? perSecond : 0) - requested;
     nowMs += second;
-    [reportedMs, nextMs] = [nextMs, newcomers.waitMsOf('S')];
+    reportedMs = nextMs;
+    nextMs = newcomers.waitMsOf('S');
     played.push({ asked: requested, waitMs: nextMs, waiting });
   }
   return played;

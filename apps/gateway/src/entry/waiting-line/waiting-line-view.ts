@@ -89,7 +89,8 @@ function stateOf(
 /** Before the sale is in Redis, all units of the opening are left. */
 function unitsOf({ items }: SaleDocument, lanes: readonly LaneSnapshot[]): { left: number; unpaid: number } {
   if (lanes.length === 0) return { left: items.reduce((sum, item) => sum + unitsAtOpening(item), 0), unpaid: 0 };
-  let [left, unpaid] = [0, 0];
+  let left = 0;
+  let unpaid = 0;
   for (const lane of lanes) {
     for (const stock of lane.items.values()) left += Math.max(0, stock.available);
     unpaid += Math.max(0, lane.unsettledUnits);

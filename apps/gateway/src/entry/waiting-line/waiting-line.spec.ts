@@ -286,11 +286,9 @@ it('the gateway knows whether any line calls buyers', () => {
 
 describe('the load of a gateway', () => {
   const report = async (decided: number, attempted = false) => {
-    const [client, waitingLines, turns] = [
-      new FakeClient(),
-      new WaitingLines(),
-      fixture.gateway.app.get(Turns, { strict: false }),
-    ];
+    const client = new FakeClient();
+    const waitingLines = new WaitingLines();
+    const turns = fixture.gateway.app.get(Turns, { strict: false });
     const load = { judged: decided, waitedMs: 5, waiting: 0, away: 0, calling: true, pace: 0 };
     client.on('report-line', () => ({ ok: true, value: null }));
     const services = new Services(client as unknown as RequestClient);
@@ -339,7 +337,8 @@ it.each<[string, Partial<WaitingLine>, [number, number]]>([
 });
 
 it('before the opening, buyers and operators see that nobody is called', () => {
-  const [document, nowMs] = [aSale({ opensAtMs: Date.now() + hour }), Date.now()];
+  const document = aSale({ opensAtMs: Date.now() + hour });
+  const nowMs = Date.now();
   const waitingLine = { ...show({ counter: 5 }), saleId: document.saleId };
   const viewAt = (atMs: number) =>
     waitingLineStatus({ document, waitingLine, draw: null, lanes: [], drawAtMs: nowMs, nowMs: atMs });

@@ -8,8 +8,12 @@ import { ApiKeyVerifier } from './api-key-verifier.js';
 
 const secret = newSecret();
 const till: ActiveKey = {
-  ...{ hash: hashOf(secret), id: 'key-1', merchantId: 'shop' },
-  ...{ rights: ['hand-over'], createdBy: 'ann', expiresInMs: null },
+  hash: hashOf(secret),
+  id: 'key-1',
+  merchantId: 'shop',
+  rights: ['hand-over'],
+  createdBy: 'ann',
+  expiresInMs: null,
 };
 const accepted = { accountId: 'key-1', roles: [], merchantId: 'shop' };
 

@@ -6,8 +6,17 @@ import { bearer, startGateway, type Gateway } from '../../testing/gateway-fixtur
 import { hashOf, newSecret } from './api-key-secret.js';
 
 const view: ApiKeyView = {
-  ...{ id: 'key-1', merchantId: 'ann', name: 'Till', rights: ['ship'], ending: 'abcd', state: 'active' },
-  ...{ createdBy: 'ann', createdAt: '2030-01-01T00:00:00.000Z', expiresAt: null, lastUsedAt: null, revokedAt: null },
+  id: 'key-1',
+  merchantId: 'ann',
+  name: 'Till',
+  rights: ['ship'],
+  ending: 'abcd',
+  state: 'active',
+  createdBy: 'ann',
+  createdAt: '2030-01-01T00:00:00.000Z',
+  expiresAt: null,
+  lastUsedAt: null,
+  revokedAt: null,
 };
 let active: ActiveKey[] = [];
 let gateway: Gateway;

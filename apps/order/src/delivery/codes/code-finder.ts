@@ -27,7 +27,10 @@ export class CodeFinder {
     return wanted.map((forms) => forms.map((form) => owners.get(form)).find((owner) => owner !== undefined) ?? null);
   }
 
-  /** The code that somebody meant who typed it in another letter case or with other dashes. Null unless buyers have exactly one such code. */
+  /**
+   * The code that somebody meant who typed it in another letter case or with other dashes. Null unless buyers have
+   * exactly one such code.
+   */
   async onlySimilar(
     tx: Transaction,
     merchantId: string,
@@ -43,7 +46,8 @@ export class CodeFinder {
     return tx.query<Found>({
       name: 'code-owner-find',
       text: `SELECT w.fingerprint, c.owner FROM code_merchant m CROSS JOIN unnest($2::text[]) AS w (fingerprint)
-        JOIN merchant_code c ON c.merchant_no = m.merchant_no AND c.fingerprint = decode(w.fingerprint, 'hex') WHERE m.merchant_id = $1 AND c.owner IS NOT NULL`,
+        JOIN merchant_code c ON c.merchant_no = m.merchant_no AND c.fingerprint = decode(w.fingerprint, 'hex')
+        WHERE m.merchant_id = $1 AND c.owner IS NOT NULL`,
       values: [merchantId, texts(fingerprints)],
     });
   }
@@ -55,7 +59,8 @@ export class CodeFinder {
     return tx.query<Found>({
       name: 'old-code-owner-find',
       text: `SELECT w.fingerprint, c.owner FROM unnest($1::int[]) AS p (pool_id) CROSS JOIN unnest($2::text[]) AS w (fingerprint)
-        JOIN ONLY code c ON c.pool_id = p.pool_id AND c.fingerprint = decode(w.fingerprint, 'hex') WHERE c.owner IS NOT NULL ORDER BY c.state <> 'ISSUED'`,
+        JOIN ONLY code c ON c.pool_id = p.pool_id AND c.fingerprint = decode(w.fingerprint, 'hex')
+        WHERE c.owner IS NOT NULL ORDER BY c.state <> 'ISSUED'`,
       values: [numbers(pools), texts(fingerprints)],
     });
   }

@@ -17,7 +17,8 @@ describe('withdrawing a sale of vouchers', () => {
   it('refunds paid orders without codes, and leaves buyers the vouchers that they have, redeemed or not', async () => {
     const { at } = vouchers;
     const sale = await vouchers.sale(named('w', 3));
-    const [used, kept] = [await vouchers.paid(sale), await vouchers.paid(sale)];
+    const used = await vouchers.paid(sale);
+    const kept = await vouchers.paid(sale);
     const codes = [await vouchers.fulfilled(used), await vouchers.fulfilled(kept)];
     expect(await redeem(sale, used, codes[0]!)).toMatchObject({ ok: true });
     pools.away = true;

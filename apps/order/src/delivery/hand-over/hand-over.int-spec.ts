@@ -87,7 +87,8 @@ describe('goods that are handed over', () => {
   });
 
   it('keep their response if a refund follows, but only for a till with a receipt', async () => {
-    const [placed, withoutReceipt] = [await at.orderIn('PAID'), await at.orderIn('PAID')];
+    const placed = await at.orderIn('PAID');
+    const withoutReceipt = await at.orderIn('PAID');
     const response = await handedOver(placed, { reference: 'till-1' });
     await handedOver(withoutReceipt);
     for (const { rid } of [placed, withoutReceipt]) {
@@ -173,7 +174,8 @@ describe('an order that is paid at pickup', () => {
 
   it('is not handed over after its sale was withdrawn, but stays paid if its goods left just before', async () => {
     const sale = await pickupSale();
-    const [late, early] = [await at.order(sale), await at.order(sale)];
+    const late = await at.order(sale);
+    const early = await at.order(sale);
     const move = { rid: early.rid, kind: 'out', cause: 'receipt', causeId: 'till-1' } as const;
     await at.database.transaction((tx) => addMoves(tx, sale.saleId, [{ ...move, items: early.reservation.items }]));
     await at.database.query(`UPDATE sale SET state = 'WITHDRAWN', withdrawal_done = true WHERE sale_id = $1`, [
@@ -186,7 +188,8 @@ describe('an order that is paid at pickup', () => {
 
   it('ends if it is free and nobody collects it', async () => {
     const sale = await saleOf([0]);
-    const [left, collected] = [await orderOf(sale, oneOfEach(sale)), await orderOf(sale, oneOfEach(sale))];
+    const left = await orderOf(sale, oneOfEach(sale));
+    const collected = await orderOf(sale, oneOfEach(sale));
     await handedOver(collected);
     await at.database.query('UPDATE orders SET pay_by = clock_timestamp() WHERE sale_id = $1', [sale.saleId]);
     await at.database.query('UPDATE sale SET collect_by_ms = 1 WHERE sale_id = $1', [sale.saleId]);
@@ -215,7 +218,8 @@ describe('an order that is paid at pickup', () => {
     const sale = await pickupSale({}, 6);
     const { itemId: item, skuId } = sale.items[0]!;
     const three = [{ itemId: item, quantity: 3 }];
-    const [first] = [await orderOf(sale, three), await orderOf(sale, three)];
+    const first = await orderOf(sale, three);
+    await orderOf(sale, three);
     await at.service.client.request(
       'setInventory',
       callOf({ actor: merchant, path: { skuId }, query: { merchantId: 'm-1' }, body: { units: 4 } }),

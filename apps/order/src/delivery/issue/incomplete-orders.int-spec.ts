@@ -64,7 +64,8 @@ const units = async (sale: SaleDocument) =>
   Object.fromEntries(
     (
       await at.database.query<{ kind: string; free: number; sold: number; burned: number }>(
-        `SELECT i.kind, l.allotment - l.held - l.sold - l.burned AS free, l.sold, l.burned FROM lane_item l JOIN sale_item i USING (sale_id, item_id) WHERE sale_id = $1`,
+        `SELECT i.kind, l.allotment - l.held - l.sold - l.burned AS free, l.sold, l.burned FROM lane_item l
+         JOIN sale_item i USING (sale_id, item_id) WHERE sale_id = $1`,
         [sale.saleId],
       )
     ).map(({ kind, ...counters }) => [kind, counters]),
@@ -133,7 +134,8 @@ it('writes off the units whose codes are lost after a refund at the provider, an
 it('marks an order that costs nothing as paid at once, issues its code, and exports a valid proof without a payment', async () => {
   const sale = await mixedSale(1);
   await at.database.query('UPDATE sale_item SET price = 0 WHERE sale_id = $1', [sale.saleId]);
-  const [placed, second] = [at.reserved(sale), at.reserved(sale)];
+  const placed = at.reserved(sale);
+  const second = at.reserved(sale);
   for (const { reservation } of [placed, second]) reservation.items = [{ itemId: sale.items[1]!.itemId, quantity: 1 }];
   await at.database.transaction((tx) => at.purchaseService.place(tx, sale.saleId, 0, [placed.reservation]));
   await ends(placed, 'FULFILLED');

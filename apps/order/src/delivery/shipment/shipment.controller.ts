@@ -51,7 +51,8 @@ export class ShipmentController {
     const isWithdrawn = (await this.sales.read(tx, saleId))?.state === 'WITHDRAWN';
     const refused: Noted['refused'] = [];
     const moves = request.rids.flatMap((reservationId): NewMove[] => {
-      const [order, own] = [orders.get(reservationId), found.get(reservationId)];
+      const order = orders.get(reservationId);
+      const own = found.get(reservationId);
       if (!request.isShipped) return undoParcels(reservationId, own?.moves ?? []);
       const state = order && own ? errorOf(order, own, isWithdrawn) : null;
       if (state !== undefined) refused.push({ rid: reservationId, state });

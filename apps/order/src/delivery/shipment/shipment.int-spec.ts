@@ -25,7 +25,11 @@ const ship = ({ rid }: Placed, isShipped = true) =>
   at.service.client.request('note-shipments', { rids: [rid], isShipped });
 const refund = ({ rid }: Placed, units: 'sell' | 'missing') =>
   at.service.client.request('refund-order', {
-    ...{ actor: { accountId: 'o', roles: ['operator'] }, rid, key: randomUUID(), reason: 'called', units },
+    actor: { accountId: 'o', roles: ['operator'] },
+    rid,
+    key: randomUUID(),
+    reason: 'called',
+    units,
   });
 
 it('of a parcel and a refund at the same time, one wins', async () => {
@@ -46,7 +50,8 @@ it('an order whose money goes back is not shipped', async () => {
 
 it('a shipped order is refunded without selling its units again, unless the parcel comes back', async () => {
   const sale = await at.sale();
-  const [lost, stopped] = [await paid(sale), await paid(sale)];
+  const lost = await paid(sale);
+  const stopped = await paid(sale);
   for (const one of [lost, stopped]) {
     expect(await ship(one)).toEqual({ refused: [] });
     expect(await refund(one, 'sell')).toMatchObject({ code: 'INVALID_TRANSITION', extra: { state: 'SHIPPED' } });
@@ -58,7 +63,8 @@ it('a shipped order is refunded without selling its units again, unless the parc
 
 it('a withdrawal refunds no order that is shipped while it runs', async () => {
   const sale = await at.sale();
-  const [shipped, open] = [await paid(sale), await paid(sale)];
+  const shipped = await paid(sale);
+  const open = await paid(sale);
   const { saleId } = sale;
   await at.database.transaction(async (tx) => {
     const [order] = await at.orders.lockAll(tx, saleId, [shipped.rid]);

@@ -204,7 +204,8 @@ describe('the time until the orders of dead letters are closed', () => {
     );
     const noteReplay = (minutesAgo: number) =>
       harness.database.query(
-        `UPDATE dead_letter SET state = 'replayed', updated_at = clock_timestamp() - make_interval(mins => $2) WHERE $1 = ANY(reservation_ids)`,
+        `UPDATE dead_letter SET state = 'replayed', updated_at = clock_timestamp() - make_interval(mins => $2)
+         WHERE $1 = ANY(reservation_ids)`,
         [placed.rid, minutesAgo],
       );
     await noteReplay(1);

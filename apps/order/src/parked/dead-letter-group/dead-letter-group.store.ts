@@ -31,7 +31,8 @@ export class DeadLetterGroupStore {
     await this.nameCauses();
     return this.database.query<GroupRow>(
       `SELECT g.*, r.run_id AS "runId", (
-           SELECT count(DISTINCT rid)::int FROM dead_letter o, unnest(o.reservation_ids) AS rid WHERE o.state = 'waiting' AND o.queue = g.queue AND o.cause = g.cause
+           SELECT count(DISTINCT rid)::int FROM dead_letter o, unnest(o.reservation_ids) AS rid
+           WHERE o.state = 'waiting' AND o.queue = g.queue AND o.cause = g.cause
          ) AS orders
        FROM (
          SELECT queue, cause, count(*)::int AS letters, min(created_at) AS since, min(close_at) AS "closesAt", min(seq)::float8 AS seq
@@ -45,7 +46,8 @@ export class DeadLetterGroupStore {
   next({ queue, cause }: DeadLetterGroup, limit: number): Promise<DeadLetterRow[]> {
     return this.database.query<DeadLetterRow>({
       name: 'letter-group-next',
-      text: `SELECT ${deadLetterColumns} FROM dead_letter d WHERE state = 'waiting' AND queue = $1 AND cause = $2 ORDER BY updated_at, seq LIMIT $3`,
+      text: `SELECT ${deadLetterColumns} FROM dead_letter d WHERE state = 'waiting' AND queue = $1 AND cause = $2
+        ORDER BY updated_at, seq LIMIT $3`,
       values: [queue, cause, limit],
     });
   }
@@ -63,7 +65,8 @@ export class DeadLetterGroupStore {
   async settleReplayed(ids: readonly string[], actor: string): Promise<void> {
     await this.database.query({
       name: 'letter-group-replayed',
-      text: `UPDATE dead_letter SET state = 'replayed', actor = $2, updated_at = clock_timestamp() WHERE id = ANY($1) AND state = 'waiting'`,
+      text: `UPDATE dead_letter SET state = 'replayed', actor = $2, updated_at = clock_timestamp()
+        WHERE id = ANY($1) AND state = 'waiting'`,
       values: [ids, actor],
     });
   }

@@ -147,7 +147,8 @@ describe('discard', () => {
 
   it('does not change an order that is no longer parked', async () => {
     const sale = await harness.sale();
-    const [stuck, fine] = [dlq.poisoned(sale), await harness.order(sale)];
+    const stuck = dlq.poisoned(sale);
+    const fine = await harness.order(sale);
     const { id } = await dlq.stored(placeOrderBody(stuck, fine));
     expect(await dlq.discard(id)).toMatchObject({ ok: true });
     expect([await harness.state(stuck), await harness.state(fine)]).toEqual(['CLOSED order-rejected', 'PENDING']);
@@ -155,7 +156,8 @@ describe('discard', () => {
 
   it('happens automatically after half an hour without a decision', async () => {
     const sale = await harness.sale();
-    const [withLetter, without] = [dlq.poisoned(sale), dlq.poisoned(sale)];
+    const withLetter = dlq.poisoned(sale);
+    const without = dlq.poisoned(sale);
     const { id } = await dlq.stored(placeOrderBody(withLetter));
     const [row] = await harness.database.query<{ minutes: number }>(
       'SELECT (extract(epoch FROM close_at - created_at) / 60)::float8 AS minutes FROM dead_letter WHERE id = $1',
@@ -239,7 +241,8 @@ describe('dead letters', () => {
 
   it('park the readable reservations of a partly broken message, and close those of unknown items', async () => {
     const sale = await harness.sale();
-    const [whole, strange] = [harness.reserved(sale), harness.reserved(sale)];
+    const whole = harness.reserved(sale);
+    const strange = harness.reserved(sale);
     strange.reservation.items = [{ itemId: 'no-such-item', quantity: 1 }];
     const broken = { rid: `${sale.saleId}.BBBBBBBBBBBBBBBBBBBBBB`, items: 'none' };
     const foreign = { ...whole.reservation, rid: 'other.CCCCCCCCCCCCCCCCCCCCCC' };
@@ -294,7 +297,9 @@ describe('dead letters', () => {
 
   it('have a prediction for each reservation, with the broken ones separately', async () => {
     const sale = await harness.sale();
-    const [done, fresh, strange] = [await harness.order(sale), harness.reserved(sale), harness.reserved(sale)];
+    const done = await harness.order(sale);
+    const fresh = harness.reserved(sale);
+    const strange = harness.reserved(sale);
     const { id } = await dlq.stored({ ...placeOrderBody(done, fresh), reservations: [done.reservation] });
     await harness.database.query('UPDATE dead_letter SET body = $2 WHERE id = $1', [
       id,

@@ -60,10 +60,13 @@ export class DeadLetterStore {
       text: `WITH parked AS (
           SELECT EXISTS (SELECT FROM orders o WHERE o.sale_id = ANY($13) AND o.rid = ANY($12) AND o.state = 'STUCK') AS some
         )
-        INSERT INTO dead_letter AS d (id, queue, name, message_id, body, headers, reason, first_error, last_error, attempts, occurred_at, reservation_ids, sale_id, cause, close_at)
-        SELECT $1, $2, $3, $4, $5, $6::jsonb, $7, $8, $9, $10, $11, $12, $15, $16, CASE WHEN parked.some THEN clock_timestamp() + make_interval(mins => $14) END FROM parked
+        INSERT INTO dead_letter AS d (id, queue, name, message_id, body, headers, reason, first_error, last_error,
+          attempts, occurred_at, reservation_ids, sale_id, cause, close_at)
+        SELECT $1, $2, $3, $4, $5, $6::jsonb, $7, $8, $9, $10, $11, $12, $15, $16,
+          CASE WHEN parked.some THEN clock_timestamp() + make_interval(mins => $14) END FROM parked
         ON CONFLICT (queue, message_id) DO UPDATE SET
-          last_error = excluded.last_error, cause = excluded.cause, attempts = excluded.attempts, reason = excluded.reason, close_at = excluded.close_at, updated_at = clock_timestamp(),
+          last_error = excluded.last_error, cause = excluded.cause, attempts = excluded.attempts,
+            reason = excluded.reason, close_at = excluded.close_at, updated_at = clock_timestamp(),
           state = CASE WHEN d.state = 'discarded' AND excluded.close_at IS NULL THEN 'discarded' ELSE 'waiting' END`,
       values: [
         `dl-${randomBytes(12).toString('base64url')}`,
@@ -151,7 +154,8 @@ export class DeadLetterStore {
     if (reservationIds.length === 0) return [];
     return from.query<{ saleId: string; rid: string; lane: number }>({
       name: 'dead-letter-parked',
-      text: `SELECT o.sale_id AS "saleId", o.rid, o.lane FROM orders o JOIN unnest($1::text[]) AS w (rid) ON o.sale_id = split_part(w.rid, '.', 1) AND o.rid = w.rid
+      text: `SELECT o.sale_id AS "saleId", o.rid, o.lane FROM orders o JOIN unnest($1::text[]) AS w (rid)
+          ON o.sale_id = split_part(w.rid, '.', 1) AND o.rid = w.rid
         WHERE o.state = 'STUCK' ORDER BY o.sale_id, o.rid`,
       values: [reservationIds],
     });
@@ -166,7 +170,8 @@ export class DeadLetterStore {
       name: 'dead-letter-forsaken',
       text: `SELECT o.rid FROM orders o WHERE o.state = 'STUCK' AND o.updated_at < statement_timestamp() - make_interval(mins => $1)
         AND NOT EXISTS (SELECT FROM dead_letter d WHERE d.state = 'waiting' AND o.rid = ANY(d.reservation_ids))
-        AND NOT EXISTS (SELECT FROM dead_letter d WHERE d.state = 'replayed' AND d.updated_at > statement_timestamp() - make_interval(mins => $1)
+        AND NOT EXISTS (SELECT FROM dead_letter d
+          WHERE d.state = 'replayed' AND d.updated_at > statement_timestamp() - make_interval(mins => $1)
           AND o.rid = ANY(d.reservation_ids)) LIMIT $2`,
       values: [olderThanMinutes, limit],
     });

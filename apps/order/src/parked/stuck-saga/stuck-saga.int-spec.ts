@@ -51,7 +51,8 @@ const stuck = {
     const paymentId = `pay-${randomUUID()}`;
     await at.database.transaction(async (tx) => {
       await tx.query(
-        `INSERT INTO payment (payment_id, sale_id, rid, provider, amount, currency, state) VALUES ($1, $2, $3, 'sandbox', 250, 'GBP', 'CAPTURED')`,
+        `INSERT INTO payment (payment_id, sale_id, rid, provider, amount, currency, state)
+         VALUES ($1, $2, $3, 'sandbox', 250, 'GBP', 'CAPTURED')`,
         [paymentId, placed.saleId, placed.rid],
       );
       await at.service.get(ReacquisitionStore).decide(tx, placed.saleId, [{ paymentId, rid: placed.rid }]);
@@ -100,8 +101,10 @@ describe('a stuck saga', () => {
   it('is listed while its order is parked, with the details of the dead letter', async () => {
     const placed = await stuck.parked();
     await at.database.query(
-      `INSERT INTO dead_letter (id, queue, name, message_id, body, reason, first_error, last_error, attempts, reservation_ids, close_at, occurred_at)
-       VALUES ($1, 'order.place-order', 'place-order', $1, '', 'attempts-exhausted', 'first', 'it cannot be', 8, $2, clock_timestamp() + interval '1 hour', clock_timestamp())`,
+      `INSERT INTO dead_letter (id, queue, name, message_id, body, reason, first_error, last_error, attempts,
+         reservation_ids, close_at, occurred_at)
+       VALUES ($1, 'order.place-order', 'place-order', $1, '', 'attempts-exhausted', 'first', 'it cannot be', 8, $2,
+         clock_timestamp() + interval '1 hour', clock_timestamp())`,
       [`dl-${randomUUID()}`, [placed.rid]],
     );
     expect(await entryOf(placed)).toMatchObject({
@@ -177,7 +180,8 @@ describe('a payment notice that cannot be handled', () => {
     at.provider.settle(paymentId, 'declined');
     await at.database.query(`
       CREATE FUNCTION refuse_notice() RETURNS trigger LANGUAGE plpgsql AS $$ BEGIN RAISE EXCEPTION 'this notice cannot be handled'; END $$;
-      CREATE TRIGGER refuse_notice BEFORE INSERT ON payment_event FOR EACH ROW WHEN (NEW.payment_id = '${paymentId}') EXECUTE FUNCTION refuse_notice();`);
+      CREATE TRIGGER refuse_notice BEFORE INSERT ON payment_event FOR EACH ROW
+        WHEN (NEW.payment_id = '${paymentId}') EXECUTE FUNCTION refuse_notice();`);
     await at.database.query('UPDATE orders SET pay_by = clock_timestamp() WHERE sale_id = $1', [sale.saleId]);
     await eventually(async () => {
       for (const other of others) expect(await at.state(other)).toBe('CLOSED payment-timeout');

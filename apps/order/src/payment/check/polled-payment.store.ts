@@ -23,8 +23,11 @@ export class PolledPaymentStore {
   async takeOpen(provider: string, limit: number): Promise<PolledPayment[]> {
     return this.database.query<PolledPayment>({
       name: 'unanswered-take-open',
-      text: `UPDATE payment p SET asks = p.asks + 1, next_ask_at = clock_timestamp() + make_interval(secs => least(${pollMaxSeconds}, ${firstPollSeconds} * 2 ^ least(p.asks, 10))) FROM (
-          SELECT payment_id FROM payment WHERE provider = $1 AND state = 'OPEN' AND next_ask_at <= statement_timestamp() ORDER BY next_ask_at LIMIT $2 FOR UPDATE SKIP LOCKED
+      text: `UPDATE payment p SET asks = p.asks + 1,
+          next_ask_at = clock_timestamp()
+          + make_interval(secs => least(${pollMaxSeconds}, ${firstPollSeconds} * 2 ^ least(p.asks, 10))) FROM (
+          SELECT payment_id FROM payment WHERE provider = $1 AND state = 'OPEN' AND next_ask_at <= statement_timestamp()
+          ORDER BY next_ask_at LIMIT $2 FOR UPDATE SKIP LOCKED
         ) AS due WHERE p.payment_id = due.payment_id RETURNING p.payment_id AS "paymentId", p.state`,
       values: [provider, limit],
     });
@@ -38,9 +41,12 @@ export class PolledPaymentStore {
   async takeEnded(provider: string, limit: number): Promise<PolledPayment[]> {
     return this.database.query<PolledPayment>({
       name: 'unanswered-take-ended',
-      text: `UPDATE payment p SET next_ask_at = CASE WHEN p.updated_at > clock_timestamp() - interval '5 minutes' THEN clock_timestamp() + interval '10 minutes'
-            WHEN p.updated_at > clock_timestamp() - interval '30 minutes' THEN clock_timestamp() + interval '1 hour' ELSE 'infinity' END FROM (
-          SELECT payment_id FROM payment WHERE provider = $1 AND state IN ('DECLINED', 'EXPIRED', 'CLOSED') AND next_ask_at <= statement_timestamp()
+      text: `UPDATE payment p SET next_ask_at = CASE WHEN p.updated_at > clock_timestamp() - interval '5 minutes'
+          THEN clock_timestamp() + interval '10 minutes'
+            WHEN p.updated_at > clock_timestamp() - interval '30 minutes' THEN clock_timestamp() + interval '1 hour'
+              ELSE 'infinity' END FROM (
+          SELECT payment_id FROM payment WHERE provider = $1 AND state IN ('DECLINED', 'EXPIRED', 'CLOSED')
+            AND next_ask_at <= statement_timestamp()
           ORDER BY next_ask_at LIMIT $2 FOR UPDATE SKIP LOCKED
         ) AS due WHERE p.payment_id = due.payment_id RETURNING p.payment_id AS "paymentId", p.state`,
       values: [provider, limit],
@@ -52,7 +58,8 @@ export class PolledPaymentStore {
     if (paymentIds.length === 0) return;
     await this.database.query({
       name: 'unanswered-put-back',
-      text: `UPDATE payment SET asks = greatest(asks - 1, 0), next_ask_at = clock_timestamp() + make_interval(secs => ${putBackSeconds}) WHERE payment_id = ANY($1)`,
+      text: `UPDATE payment SET asks = greatest(asks - 1, 0),
+          next_ask_at = clock_timestamp() + make_interval(secs => ${putBackSeconds}) WHERE payment_id = ANY($1)`,
       values: [texts(paymentIds)],
     });
   }
@@ -61,7 +68,8 @@ export class PolledPaymentStore {
   async waiting(): Promise<Map<string, number>> {
     const rows = await this.database.query<{ provider: string; count: number }>({
       name: 'unanswered-waiting',
-      text: `SELECT provider, count(*)::int AS count FROM payment WHERE state = 'OPEN' AND next_ask_at <= statement_timestamp() GROUP BY provider`,
+      text: `SELECT provider, count(*)::int AS count FROM payment
+        WHERE state = 'OPEN' AND next_ask_at <= statement_timestamp() GROUP BY provider`,
     });
     return new Map(rows.map(({ provider, count }) => [provider, count]));
   }

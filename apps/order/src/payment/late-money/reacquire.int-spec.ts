@@ -293,7 +293,8 @@ describe('late money (captured after its order was closed) in a sale that reserv
     );
     expect(await harness.audit(all.sale.saleId)).toMatchObject({ verdict: 'unknown', unexplained: 0 });
     await at.database.query(
-      `UPDATE reacquisition SET created_at = clock_timestamp() - interval '1 hour', next_attempt_at = clock_timestamp() WHERE payment_id = $1`,
+      `UPDATE reacquisition SET created_at = clock_timestamp() - interval '1 hour', next_attempt_at = clock_timestamp()
+       WHERE payment_id = $1`,
       [all.paymentId],
     );
     await eventually(() => harness.expectRefunded(all, 'no answer to the reservation'));

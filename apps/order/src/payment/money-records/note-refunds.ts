@@ -84,9 +84,11 @@ export class NoteRefunds {
     const values = [texts(updates.map((one) => one.paymentId)), texts(updates.map((one) => one.occurredAt))];
     const made = await tx.query<ReturnedPart & { saleId: string; isPart: boolean }>({
       name: 'refund-made',
-      text: `UPDATE refund r SET state = 'DONE', updated_at = clock_timestamp() FROM unnest($1::text[], $2::timestamptz[]) AS n (payment_id, at)
+      text: `UPDATE refund r SET state = 'DONE', updated_at = clock_timestamp()
+        FROM unnest($1::text[], $2::timestamptz[]) AS n (payment_id, at)
         WHERE r.payment_id = n.payment_id AND ${stateIs('r.state', 'WAITING')} AND (r.failed_at IS NULL OR r.failed_at < n.at)
-        RETURNING r.payment_id AS "paymentId", r.number, r.sale_id AS "saleId", r.rid, r.amount::float8 AS amount, r.items, r.shipping::float8 AS shipping, r.is_part AS "isPart"`,
+        RETURNING r.payment_id AS "paymentId", r.number, r.sale_id AS "saleId", r.rid, r.amount::float8 AS amount,
+          r.items, r.shipping::float8 AS shipping, r.is_part AS "isPart"`,
       values,
     });
     await tx.query({
@@ -134,7 +136,8 @@ export class NoteRefunds {
   ): Promise<{ requested: ReturnedPart[]; unrequested?: ReturnedPart | undefined }> {
     const { paymentId, occurredAt, amount, refundId } = update;
     const refunds = await tx.query<KnownRefund & { failedLater: boolean | null }>(
-      `SELECT number, amount::float8 AS amount, state, settled_by IS NOT NULL AS "isOutside", state = 'WAITING' AND next_attempt_at = ${neverSql} AS "isFailed",
+      `SELECT number, amount::float8 AS amount, state, settled_by IS NOT NULL AS "isOutside",
+         state = 'WAITING' AND next_attempt_at = ${neverSql} AS "isFailed",
          failed_at >= $2 AS "failedLater" FROM refund WHERE payment_id = $1 ORDER BY number`,
       [paymentId, occurredAt],
     );
@@ -144,14 +147,16 @@ export class NoteRefunds {
     const { done, unasked } = readTotal(refunds, amount, confirmed);
     const columns = `payment_id AS "paymentId", number, rid, amount::float8 AS amount, items, shipping::float8 AS shipping`;
     const made = await tx.query<ReturnedPart>(
-      `UPDATE refund SET state = 'DONE', updated_at = clock_timestamp() WHERE payment_id = $1 AND number = ANY($2::int[]) RETURNING ${columns}`,
+      `UPDATE refund SET state = 'DONE', updated_at = clock_timestamp()
+       WHERE payment_id = $1 AND number = ANY($2::int[]) RETURNING ${columns}`,
       [paymentId, numbers(done)],
     );
     if (unasked === 0) return { requested: made };
     const next = refunds.reduce((highest, { number }) => Math.max(highest, number + 1), 0);
     const added = await tx.query<ReturnedPart>(
       `INSERT INTO refund (payment_id, number, sale_id, rid, amount, currency, reason, state, is_part)
-       SELECT payment_id, $2, sale_id, rid, $3, currency, ${atProviderSql}, 'DONE', true FROM payment WHERE payment_id = $1 RETURNING ${columns}`,
+       SELECT payment_id, $2, sale_id, rid, $3, currency, ${atProviderSql}, 'DONE', true FROM payment
+       WHERE payment_id = $1 RETURNING ${columns}`,
       [paymentId, next, unasked],
     );
     return { requested: made, unrequested: added[0] };

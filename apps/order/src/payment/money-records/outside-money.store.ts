@@ -81,7 +81,8 @@ export class OutsideMoneyStore {
       name: 'outside-money-add',
       text: `WITH added AS (
           INSERT INTO outside_money (payment_id, order_id, amount, currency, paid, reference, reported_by)
-          SELECT * FROM json_to_recordset($1) AS n ("paymentId" text, "orderId" text, amount bigint, currency text, paid jsonb, reference text, "reportedBy" text)
+          SELECT * FROM json_to_recordset($1) AS n ("paymentId" text, "orderId" text, amount bigint, currency text,
+            paid jsonb, reference text, "reportedBy" text)
           ON CONFLICT DO NOTHING RETURNING payment_id, order_id, amount, currency)
         INSERT INTO payment (payment_id, sale_id, rid, provider, amount, currency, state, expires_at)
         SELECT payment_id, $2, order_id, 'outside', amount, currency, $3, clock_timestamp() FROM added`,

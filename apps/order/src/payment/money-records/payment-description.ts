@@ -16,5 +16,6 @@ export const shopNameSql = `(${sellerSql('o')}->>'name')`;
  * repeated call with another text.
  */
 export const descriptionSql = `(SELECT left(concat_ws(': ', ${shopNameSql},
-    (SELECT string_agg(g.title || CASE WHEN g.quantity > 1 THEN ' ×' || g.quantity ELSE '' END, ', ' ORDER BY g.place) FROM ${goodsSql})), ${descriptionLengthMax})
+    (SELECT string_agg(g.title || CASE WHEN g.quantity > 1 THEN ' ×' || g.quantity ELSE '' END, ', ' ORDER BY g.place)
+      FROM ${goodsSql})), ${descriptionLengthMax})
   FROM orders o WHERE o.sale_id = n.sale_id AND o.rid = n.rid)`;

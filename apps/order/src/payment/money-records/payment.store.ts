@@ -99,8 +99,8 @@ export const paymentOrderOf = (row: PaymentRow): PaymentOrder => ({
 });
 
 /**
- * LATERAL with OFFSET 0 looks up each row by its key. With a plain join, Postgres reads all payments or orders of a new sale, because it expects
- * the sale to have one.
+ * LATERAL with OFFSET 0 looks up each row by its key. With a plain join, Postgres reads all payments or orders of a new
+ * sale, because it expects the sale to have one.
  */
 const paymentsOfOrders = `unnest($1::text[], $2::text[]) AS w (sale_id, rid)
         JOIN LATERAL (SELECT * FROM payment WHERE sale_id = w.sale_id AND rid = w.rid OFFSET 0) AS p ON true`;
@@ -152,12 +152,13 @@ export class PaymentStore {
     if (rows.length === 0) return [];
     const written = await tx.query<Pick<PaymentRow, 'paymentId' | 'description'>>({
       name: 'payment-insert',
-      text: `INSERT INTO payment (payment_id, sale_id, rid, provider, amount, currency, return_url, expires_at, state, redirect_url, start_key, shipping,
-          language, mail, description)
+      text: `INSERT INTO payment (payment_id, sale_id, rid, provider, amount, currency, return_url, expires_at, state,
+          redirect_url, start_key, shipping, language, mail, description)
         SELECT n.*, ${descriptionSql}
-        FROM unnest(${hiddenLengthSql('$1::text[]')}, $2::text[], $3::text[], $4::text[], $5::bigint[], $6::text[], $7::text[], $8::timestamptz[],
-            $9::text[], $10::text[], $11::text[], $12::bigint[], $13::text[], $14::text[])
-          AS n (payment_id, sale_id, rid, provider, amount, currency, return_url, expires_at, state, redirect_url, start_key, shipping, language, mail)
+        FROM unnest(${hiddenLengthSql('$1::text[]')}, $2::text[], $3::text[], $4::text[], $5::bigint[], $6::text[],
+          $7::text[], $8::timestamptz[], $9::text[], $10::text[], $11::text[], $12::bigint[], $13::text[], $14::text[])
+          AS n (payment_id, sale_id, rid, provider, amount, currency, return_url, expires_at, state, redirect_url,
+            start_key, shipping, language, mail)
         WHERE clock_timestamp() < n.expires_at RETURNING payment_id AS "paymentId", description`,
       values: [
         ...columnsOf(rows, 'paymentId', 'saleId', 'rid', 'provider', 'amount', 'currency', 'returnUrl'),
@@ -180,7 +181,8 @@ export class PaymentStore {
     const rows = await tx.query<{ paymentId: string }>({
       name: 'payment-opened',
       text: `UPDATE payment p SET state = 'OPEN', redirect_url = n.redirect_url, start_key = n.start_key, updated_at = clock_timestamp()
-        FROM unnest($1::text[], $2::text[], $3::text[]) AS n (payment_id, redirect_url, start_key) WHERE p.payment_id = n.payment_id AND ${stateIs('p.state', 'STARTING')} RETURNING p.payment_id AS "paymentId"`,
+        FROM unnest($1::text[], $2::text[], $3::text[]) AS n (payment_id, redirect_url, start_key)
+        WHERE p.payment_id = n.payment_id AND ${stateIs('p.state', 'STARTING')} RETURNING p.payment_id AS "paymentId"`,
       values: columnsOf(payments, 'paymentId', 'redirectUrl', 'startKey'),
     });
     return new Set(rows.map((row) => row.paymentId));
@@ -193,7 +195,8 @@ export class PaymentStore {
   async refused(paymentId: string): Promise<void> {
     await this.database.query({
       name: 'payment-refused',
-      text: `UPDATE payment SET state = 'CLOSED', next_ask_at = 'infinity', updated_at = clock_timestamp() WHERE payment_id = $1 AND ${stateIs('state', 'STARTING')}`,
+      text: `UPDATE payment SET state = 'CLOSED', next_ask_at = 'infinity', updated_at = clock_timestamp()
+        WHERE payment_id = $1 AND ${stateIs('state', 'STARTING')}`,
       values: [paymentId],
     });
   }
@@ -203,7 +206,8 @@ export class PaymentStore {
     if (paymentIds.length === 0) return new Map();
     const rows = await tx.query<{ paymentId: string; startKey: string | null }>({
       name: 'payment-are-open',
-      text: `SELECT payment_id AS "paymentId", start_key AS "startKey" FROM payment WHERE payment_id = ANY($1) AND state IN ('OPEN', 'CAPTURED')`,
+      text: `SELECT payment_id AS "paymentId", start_key AS "startKey" FROM payment
+        WHERE payment_id = ANY($1) AND state IN ('OPEN', 'CAPTURED')`,
       values: [texts(paymentIds)],
     });
     return new Map(rows.map((row) => [row.paymentId, row.startKey]));
@@ -216,8 +220,10 @@ export class PaymentStore {
   async standings(tx: Transaction, paymentIds: readonly string[]): Promise<Map<string, PaymentStanding>> {
     const rows = await tx.query<PaymentStanding>({
       name: 'payment-standings',
-      text: `SELECT p.payment_id AS "paymentId", p.provider, p.state, p.pays, p.rid, o.lane, o.items, o.state AS "orderState", o.reason AS "orderReason",
-          CASE WHEN s.archived_at IS NULL THEN s.late_payment ELSE 'refund' END AS "latePayment", s.after_decline AS "afterDecline", s.state = 'WITHDRAWN' AS "saleWithdrawn"
+      text: `SELECT p.payment_id AS "paymentId", p.provider, p.state, p.pays, p.rid, o.lane, o.items,
+          o.state AS "orderState", o.reason AS "orderReason",
+          CASE WHEN s.archived_at IS NULL THEN s.late_payment ELSE 'refund' END AS "latePayment",
+            s.after_decline AS "afterDecline", s.state = 'WITHDRAWN' AS "saleWithdrawn"
         FROM ${paymentsWithOrders} JOIN LATERAL (SELECT * FROM sale WHERE sale_id = p.sale_id OFFSET 0) AS s ON true`,
       values: [texts(paymentIds)],
     });

@@ -58,7 +58,8 @@ export class ReacquisitionStore {
   ): Promise<void> {
     if (payments.length === 0) return;
     const rows = await tx.query<{ rid: string; accountId: string; secret: string }>(
-      `SELECT o.rid, o.account_id AS "accountId", s.rid_secret AS secret FROM orders o JOIN sale s USING (sale_id) WHERE o.sale_id = $1 AND o.rid = ANY($2)`,
+      `SELECT o.rid, o.account_id AS "accountId", s.rid_secret AS secret FROM orders o JOIN sale s USING (sale_id)
+       WHERE o.sale_id = $1 AND o.rid = ANY($2)`,
       [saleId, ...columnsOf(payments, 'rid')],
     );
     const newReservationIds = new Map(
@@ -67,7 +68,8 @@ export class ReacquisitionStore {
     const late = payments.map(({ paymentId, rid }) => ({ paymentId, rid, newRid: newReservationIds.get(rid)! }));
     await tx.query(
       `INSERT INTO reacquisition (payment_id, sale_id, rid, new_rid, state)
-       SELECT n.payment_id, $1, n.rid, n.new_rid, 'WAITING' FROM unnest($2::text[], $3::text[], $4::text[]) AS n (payment_id, rid, new_rid) ON CONFLICT DO NOTHING`,
+       SELECT n.payment_id, $1, n.rid, n.new_rid, 'WAITING'
+       FROM unnest($2::text[], $3::text[], $4::text[]) AS n (payment_id, rid, new_rid) ON CONFLICT DO NOTHING`,
       [saleId, ...columnsOf(late, 'paymentId', 'rid', 'newRid')],
     );
   }
@@ -84,7 +86,8 @@ export class ReacquisitionStore {
    */
   async finish(tx: Transaction, paymentId: string, reason: string | null): Promise<boolean> {
     const rows = await tx.query(
-      `UPDATE reacquisition SET state = CASE WHEN $2::text IS NULL THEN 'REACQUIRED' ELSE 'REFUNDED' END, reason = $2, updated_at = clock_timestamp()
+      `UPDATE reacquisition SET state = CASE WHEN $2::text IS NULL THEN 'REACQUIRED' ELSE 'REFUNDED' END, reason = $2,
+         updated_at = clock_timestamp()
        WHERE payment_id = $1 AND ${stateIs('state', 'WAITING')} RETURNING payment_id`,
       [paymentId, reason],
     );

@@ -90,7 +90,8 @@ export class RefundStore {
     { saleId, rid: reservationId }: OrderRef,
   ): Promise<{ items: ItemQuantity[]; hasShipping: boolean }> {
     const rows = await tx.query<{ items: ItemQuantity[] | null; hasShipping: boolean }>(
-      `SELECT r.items, r.shipping IS NOT NULL AS "hasShipping" FROM payment p JOIN refund r USING (payment_id) WHERE p.sale_id = $1 AND p.rid = $2 AND p.pays`,
+      `SELECT r.items, r.shipping IS NOT NULL AS "hasShipping" FROM payment p JOIN refund r USING (payment_id)
+       WHERE p.sale_id = $1 AND p.rid = $2 AND p.pays`,
       [saleId, reservationId],
     );
     return { items: rows.flatMap(({ items }) => items ?? []), hasShipping: rows.some((row) => row.hasShipping) };
@@ -108,7 +109,8 @@ export class RefundStore {
   ): Promise<RefundKey> {
     const [key] = await tx.query<RefundKey>(
       `INSERT INTO refund (payment_id, number, sale_id, rid, amount, currency, reason, state, is_part, items, shipping)
-       SELECT p.payment_id, m.next, p.sale_id, p.rid, $2, p.currency, $3, 'WAITING', $4, $5, $6 FROM payment p JOIN ${moneySql} WHERE p.payment_id = $1
+       SELECT p.payment_id, m.next, p.sale_id, p.rid, $2, p.currency, $3, 'WAITING', $4, $5, $6 FROM payment p
+       JOIN ${moneySql} WHERE p.payment_id = $1
        RETURNING payment_id AS "paymentId", number`,
       [paymentId, amount, reason, !isLast, items && JSON.stringify(items), shipping ?? null],
     );
@@ -151,7 +153,8 @@ export class RefundStore {
   async takeFromStaff(tx: Transaction, { paymentId, number }: RefundKey): Promise<RefundRow | null> {
     const [row] = await tx.query<RefundRow>(
       `UPDATE refund SET failed_at = NULL, attempts = 0, next_attempt_at = clock_timestamp(), updated_at = clock_timestamp()
-       WHERE payment_id = $1 AND number = $2 AND ${stateIs('state', 'WAITING')} AND next_attempt_at = ${neverSql} RETURNING ${refundColumns}`,
+       WHERE payment_id = $1 AND number = $2 AND ${stateIs('state', 'WAITING')} AND next_attempt_at = ${neverSql}
+       RETURNING ${refundColumns}`,
       [paymentId, number],
     );
     return row ?? null;
@@ -167,7 +170,8 @@ export class RefundStore {
     // A payment that pays an order is marked when the order ends.
     await tx.query(
       `UPDATE payment SET state = 'REFUNDED', updated_at = clock_timestamp() WHERE payment_id = (
-         SELECT p.payment_id FROM payment p JOIN ${moneySql} WHERE p.payment_id = $1 AND p.state = 'CAPTURED' AND NOT p.pays AND ${isSettledSql})`,
+         SELECT p.payment_id FROM payment p JOIN ${moneySql} WHERE p.payment_id = $1 AND p.state = 'CAPTURED'
+           AND NOT p.pays AND ${isSettledSql})`,
       [paymentId],
     );
   }
@@ -186,7 +190,8 @@ export class RefundStore {
   async leaveToStaff({ paymentId, number }: RefundKey, problem: string): Promise<void> {
     await this.database.query({
       name: 'refund-leave-to-staff',
-      text: `UPDATE refund SET failures = failures + 1, failed_at = clock_timestamp(), next_attempt_at = ${neverSql}, last_error = $3, updated_at = clock_timestamp()
+      text: `UPDATE refund SET failures = failures + 1, failed_at = clock_timestamp(), next_attempt_at = ${neverSql},
+          last_error = $3, updated_at = clock_timestamp()
         WHERE payment_id = $1 AND number = $2 AND ${stateIs('state', 'WAITING')}`,
       values: [paymentId, number, problem],
     });
@@ -209,7 +214,8 @@ export class RefundStore {
   async leaveRefusedToStaff({ paymentId, number }: RefundKey, problem: string): Promise<void> {
     await this.database.query({
       name: 'refund-leave-refused-to-staff',
-      text: `UPDATE refund SET refusals = 0, failed_at = clock_timestamp(), next_attempt_at = ${neverSql}, last_error = $3, updated_at = clock_timestamp()
+      text: `UPDATE refund SET refusals = 0, failed_at = clock_timestamp(), next_attempt_at = ${neverSql},
+          last_error = $3, updated_at = clock_timestamp()
         WHERE payment_id = $1 AND number = $2 AND ${stateIs('state', 'WAITING')}`,
       values: [paymentId, number, problem],
     });

@@ -46,7 +46,8 @@ export class ReplacedPaymentStore {
       name: 'replaced-payment-insert',
       text: `WITH ended AS (
           UPDATE payment p SET state = 'CLOSED', updated_at = clock_timestamp()
-          FROM unnest($1::text[], $2::text[]) AS w (sale_id, rid) WHERE p.sale_id = w.sale_id AND p.rid = w.rid AND ${liveSql} RETURNING p.payment_id)
+          FROM unnest($1::text[], $2::text[]) AS w (sale_id, rid) WHERE p.sale_id = w.sale_id AND p.rid = w.rid
+            AND ${liveSql} RETURNING p.payment_id)
         INSERT INTO replaced_payment (payment_id) SELECT payment_id FROM ended RETURNING payment_id`,
       values: columnsOf(orders, 'saleId', 'rid'),
     });

@@ -330,7 +330,8 @@ describe('a refund that only the shop can make', () => {
   });
 
   it('is reported for the new order, if late money has moved there', async () => {
-    const [old, renewed] = [await orderAt('CLOSED payment-timeout'), await at.order(sale)];
+    const old = await orderAt('CLOSED payment-timeout');
+    const renewed = await at.order(sale);
     const paymentId = shopPaymentId(old.rid, 'till-7');
     const money = { paymentId, saleId: old.saleId, orderId: old.rid, amount: price, currency, paid: null };
     await at.database.transaction(async (tx) => {

@@ -74,8 +74,10 @@ export class ShopMoney {
       }
     >(
       `SELECT o.rid, o.state, o.pay_by AS "payBy", p.state AS money, coalesce((
-          SELECT json_agg(json_build_object('id', ${refundIdSql}, 'amount', json_build_object('amount', r.amount, 'currency', r.currency)) ORDER BY r.created_at)
-          FROM refund r JOIN payment q USING (payment_id) WHERE q.sale_id = p.sale_id AND q.rid = p.rid AND q.provider = '${outsideName}' AND r.state = 'WAITING'), '[]') AS refunds
+          SELECT json_agg(json_build_object('id', ${refundIdSql}, 'amount',
+              json_build_object('amount', r.amount, 'currency', r.currency)) ORDER BY r.created_at)
+          FROM refund r JOIN payment q USING (payment_id) WHERE q.sale_id = p.sale_id AND q.rid = p.rid
+            AND q.provider = '${outsideName}' AND r.state = 'WAITING'), '[]') AS refunds
        FROM payment p JOIN orders o USING (sale_id, rid) WHERE p.payment_id = $1`,
       [paymentId],
     );

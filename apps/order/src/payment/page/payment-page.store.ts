@@ -30,12 +30,15 @@ export class PaymentPageStore {
     const [row] = await this.database.query<PagePayment>({
       name: 'payment-page-find',
       text: `SELECT ${paymentColumns}, o.account_id AS "accountId", o.state AS "orderState", p.expires_at > clock_timestamp() AS "isInTime",
-          (SELECT p.payment_id FROM payment p WHERE p.sale_id = o.sale_id AND p.rid = o.rid AND ${liveSql}) AS "liveId", ${shopNameSql} AS shop,
-          (SELECT coalesce(json_agg(json_build_object('title', g.title, 'quantity', g.quantity) ORDER BY g.place), '[]') FROM ${goodsSql}) AS goods,
+          (SELECT p.payment_id FROM payment p WHERE p.sale_id = o.sale_id AND p.rid = o.rid AND ${liveSql}) AS "liveId",
+            ${shopNameSql} AS shop,
+          (SELECT coalesce(json_agg(json_build_object('title', g.title, 'quantity', g.quantity) ORDER BY g.place), '[]')
+            FROM ${goodsSql}) AS goods,
           (SELECT to_jsonb(c) FROM (SELECT ${chargeColumnsSql('o')}) AS c) AS "orderCharges",
           EXISTS (SELECT FROM jsonb_array_elements(o.items) AS e (item)
             WHERE (SELECT tax_rate FROM sale_item WHERE sale_id = o.sale_id AND item_id = e.item->>'itemId') > 0) AS "inclTax"
-        FROM payment p JOIN LATERAL (SELECT * FROM orders WHERE sale_id = p.sale_id AND rid = p.rid OFFSET 0) AS o ON true WHERE p.payment_id = $1`,
+        FROM payment p JOIN LATERAL (SELECT * FROM orders WHERE sale_id = p.sale_id AND rid = p.rid OFFSET 0) AS o
+          ON true WHERE p.payment_id = $1`,
       values: [paymentId],
     });
     return row ?? null;

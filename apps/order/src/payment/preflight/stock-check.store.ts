@@ -29,7 +29,8 @@ export class StockCheckStore {
     const items = await this.database.query<NonNullable<StockCheck['copy']>['items'][number]>(
       `SELECT item_id AS "itemId", max(per_account) AS "perAccount", sum(allotment)::int AS allotment, sum(free)::int AS free FROM (
          SELECT item_id, per_account, 0 AS allotment, later_units AS free FROM sale_item WHERE sale_id = $1
-         UNION ALL SELECT item_id, NULL, allotment, allotment - held - sold - burned FROM lane_item WHERE sale_id = $1) AS parts GROUP BY item_id`,
+         UNION ALL SELECT item_id, NULL, allotment, allotment - held - sold - burned FROM lane_item
+         WHERE sale_id = $1) AS parts GROUP BY item_id`,
       [saleId],
     );
     const [products] = await this.database.query<{ limits: ProductLimit[] | null }>(
@@ -50,7 +51,9 @@ export class StockCheckStore {
   /** Free units of the counted SKUs, including units that this sale has set aside and not sold. */
   async inventoryFor(saleId: string, merchantId: string, skuIds: readonly string[]): Promise<StockCheck['inventory']> {
     const own = await this.database.query<{ skuId: string; free: number }>(
-      `SELECT i.sku_id AS "skuId", sum(l.allotment - l.held - l.sold - l.burned + CASE WHEN l.lane = 0 THEN i.later_units ELSE 0 END)::float8 AS free
+      `SELECT i.sku_id AS "skuId",
+         sum(l.allotment - l.held - l.sold - l.burned + CASE WHEN l.lane = 0 THEN i.later_units
+         ELSE 0 END)::float8 AS free
        FROM sale s JOIN sale_item i USING (sale_id) ${joinItemLanesSql} WHERE s.sale_id = $1 AND NOT s.stock_freed GROUP BY i.sku_id`,
       [saleId],
     );

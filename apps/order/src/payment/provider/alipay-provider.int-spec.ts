@@ -131,7 +131,8 @@ describe('a buyer with a computer and a phone', () => {
   it('can pay the first code after opening the second, is charged once, and can get the money back', async () => {
     world.forwards = true;
     const payment = await started({ description: '炉边：台灯' });
-    const [first, second] = [await codeOn('computer', payment), await codeOn('phone', payment)];
+    const first = await codeOn('computer', payment);
+    const second = await codeOn('phone', payment);
     expect([await pay(first), await pay(second)]).toEqual([202, 409]);
     await untilPaid(payment);
     expect(await world.provider.refund(payment.paymentId, 'all')).toMatchObject({ state: 'refunded' });
@@ -157,7 +158,8 @@ describe('a buyer with a computer and a phone', () => {
   it('gets the money back after paying a code of a cancelled order', async () => {
     world.forwards = true;
     const payment = await started();
-    const [first] = [await codeOn('computer', payment), await codeOn('phone', payment)];
+    const first = await codeOn('computer', payment);
+    await codeOn('phone', payment);
     await at.cancel(payment.placed);
     await eventually(async () => expect(await at.state(payment.placed)).toBe('CLOSED cancelled-by-buyer'));
     expect(await pay(first)).toBe(202);
@@ -306,7 +308,8 @@ describe("a merchant's settings", () => {
 
   it('may be certificates', async () => {
     await world.control('PUT', '/v1/alipay-account', { certificates: files });
-    const [provider, payment] = [providerWith(inCertificateMode), await started()];
+    const provider = providerWith(inCertificateMode);
+    const payment = await started();
     expect(await errorsOf(inCertificateMode)).toBe('');
     expect(await pay(await codeOn('phone', payment, provider))).toBe(202);
     expect(await provider.refund(payment.paymentId, 'all')).toMatchObject({ state: 'refunded' });

@@ -79,7 +79,10 @@ export function paymentOf(money: Omit<OutsideMoney, 'refunds' | 'paid'>): Provid
   return { ...payment, state: 'captured', ...(returned > 0 ? { returned } : {}) };
 }
 
-/** The payment for audit and settlement. Its amount includes a surplus, so that its refunds never exceed it. See `capturedInStatementSql`. */
+/**
+ * The payment for audit and settlement. Its amount includes a surplus, so that its refunds never exceed it. See
+ * `capturedInStatementSql`.
+ */
 function withSurplus(money: OutsideMoney): ProviderPayment {
   const { amount, currency, paid } = money;
   const captured = paid?.currency === currency ? Math.max(amount, paid.amount) : amount;

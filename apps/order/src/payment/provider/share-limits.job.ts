@@ -20,9 +20,11 @@ export class ShareLimitsJob {
   async run(): Promise<void> {
     const [row] = await this.database.query<{ others: number }>({
       name: 'provider-caller-register',
-      text: `WITH me AS (INSERT INTO provider_caller VALUES ($1, clock_timestamp()) ON CONFLICT (instance_id) DO UPDATE SET seen_at = excluded.seen_at),
+      text: `WITH me AS (INSERT INTO provider_caller VALUES ($1, clock_timestamp()) ON CONFLICT (instance_id)
+          DO UPDATE SET seen_at = excluded.seen_at),
           gone AS (DELETE FROM provider_caller WHERE instance_id <> $1 AND seen_at < statement_timestamp() - make_interval(secs => $2))
-        SELECT count(*)::int AS others FROM provider_caller WHERE instance_id <> $1 AND seen_at >= statement_timestamp() - make_interval(secs => $2)`,
+        SELECT count(*)::int AS others FROM provider_caller
+        WHERE instance_id <> $1 AND seen_at >= statement_timestamp() - make_interval(secs => $2)`,
       values: [this.id, silentMaxSeconds],
     });
     for (const provider of this.providers.all) provider.divide(1 + (row?.others ?? 0));

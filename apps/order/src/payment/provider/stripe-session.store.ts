@@ -81,7 +81,8 @@ export class StripeSessionStore implements StripeSessions {
   async span(orderPrefix: string): Promise<{ fromMs: number; untilMs: number } | null> {
     const [row] = await this.database.query<{ fromMs: number | null; untilMs: number | null }>({
       name: 'stripe-session-span',
-      text: `SELECT (extract(epoch FROM min(begun_at)) * 1000)::float8 AS "fromMs", (extract(epoch FROM max(begun_at)) * 1000)::float8 AS "untilMs"
+      text: `SELECT (extract(epoch FROM min(begun_at)) * 1000)::float8 AS "fromMs",
+          (extract(epoch FROM max(begun_at)) * 1000)::float8 AS "untilMs"
         FROM stripe_session WHERE order_id >= $1 AND order_id < $1 || U&'\\+10FFFF'`,
       values: [orderPrefix],
     });

@@ -59,7 +59,8 @@ export class WalletTradeStore implements WalletTrades {
   async noteRefund(paymentId: string, id: string, amount: number): Promise<number | null> {
     await this.database.query({
       name: 'wallet-note-refund',
-      text: `UPDATE payment p SET wallet = jsonb_set(${tradeSql}, '{refunds}', coalesce(p.wallet->'refunds', '[]') || jsonb_build_object('id', $2::text, 'amount', $3::bigint))
+      text: `UPDATE payment p SET wallet = jsonb_set(${tradeSql}, '{refunds}',
+          coalesce(p.wallet->'refunds', '[]') || jsonb_build_object('id', $2::text, 'amount', $3::bigint))
         WHERE p.payment_id = $1 AND NOT coalesce(p.wallet->'refunds', '[]') @> jsonb_build_array(jsonb_build_object('id', $2::text))`,
       values: [paymentId, id, amount],
     });
@@ -79,7 +80,8 @@ export class WalletTradeStore implements WalletTrades {
   async choose(paymentId: string, tradeNo: string): Promise<string> {
     const [row] = await this.database.query<{ tradeNo: string }>({
       name: 'wallet-choose',
-      text: `UPDATE payment p SET wallet = jsonb_build_object('tradeNo', $2::text) || p.wallet WHERE p.payment_id = $1 RETURNING p.wallet->>'tradeNo' AS "tradeNo"`,
+      text: `UPDATE payment p SET wallet = jsonb_build_object('tradeNo', $2::text) || p.wallet WHERE p.payment_id = $1
+        RETURNING p.wallet->>'tradeNo' AS "tradeNo"`,
       values: [paymentId, tradeNo],
     });
     return row?.tradeNo ?? tradeNo;

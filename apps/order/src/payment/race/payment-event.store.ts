@@ -54,7 +54,8 @@ export class PaymentEventStore {
     const received = unusual.map(([one]) => one);
     await tx.query({
       name: 'payment-event-outcome',
-      text: `UPDATE payment_event e SET outcome = n.outcome, body = n.body FROM unnest($1::text[], $2::text[], $3::text[], $4::jsonb[]) AS n (provider, event_id, outcome, body)
+      text: `UPDATE payment_event e SET outcome = n.outcome, body = n.body
+        FROM unnest($1::text[], $2::text[], $3::text[], $4::jsonb[]) AS n (provider, event_id, outcome, body)
         WHERE e.provider = n.provider AND e.event_id = n.event_id`,
       values: [
         texts(received.map(({ provider }) => provider)),
@@ -70,7 +71,8 @@ export class PaymentEventStore {
     const rows = await tx.query<{ provider: string; eventId: string }>({
       name: 'payment-event-insert',
       text: `INSERT INTO payment_event (provider, event_id, payment_id, type, amount, facts, body, outcome)
-        SELECT n.*, '${noBody}', '${usualOutcome}' FROM unnest($1::text[], $2::text[], $3::text[], $4::text[], $5::bigint[], $6::uuid[]) AS n
+        SELECT n.*, '${noBody}', '${usualOutcome}'
+        FROM unnest($1::text[], $2::text[], $3::text[], $4::text[], $5::bigint[], $6::uuid[]) AS n
         ON CONFLICT DO NOTHING RETURNING provider, event_id AS "eventId"`,
       values: [
         texts(received.map(({ provider }) => provider)),
@@ -99,7 +101,8 @@ export class PaymentEventStore {
     for (const { provider, notice } of received) {
       await tx.query({
         name: 'payment-event-altered',
-        text: `UPDATE payment_event SET altered = altered + 1, altered_body = $3, altered_at = clock_timestamp() WHERE provider = $1 AND event_id = $2`,
+        text: `UPDATE payment_event SET altered = altered + 1, altered_body = $3, altered_at = clock_timestamp()
+          WHERE provider = $1 AND event_id = $2`,
         values: [provider, notice.id, JSON.stringify(notice)],
       });
     }

@@ -36,9 +36,10 @@ const policiesOf: Partial<Record<RaceAction, readonly Policy[]>> = {
 };
 
 /**
- * The cells to play; payment-race.spec.ts checks the tables themselves. An action is played in each state in which it changes something, and
- * during a refund, which also closes the order's other payments. An early outcome is found without reading the order, so one state is enough.
- * All providers share the decisions, so a wallet plays one cell for each kind of notice and action.
+ * The cells to play; payment-race.spec.ts checks the tables themselves. An action is played in each state in which it
+ * changes something, and during a refund, which also closes the order's other payments. An early outcome is found
+ * without reading the order, so one state is enough. All providers share the decisions, so a wallet plays one cell for
+ * each kind of notice and action.
  */
 function cellsFor(provider: string): RaceCell[] {
   const seen = new Set<string>();
@@ -373,7 +374,8 @@ describe.each(worlds)('the payment race at $name', ({ name, currency, start, eve
   it('leaves the stock counters equal to the orders', async () => {
     for (const sale of Object.values(sales)) {
       const [sums] = await harness.database.query<{ held: number; sold: number }>(
-        `SELECT count(*) FILTER (WHERE state IN ('PENDING', 'CLOSING', 'STUCK'))::int AS held, count(*) FILTER (WHERE state IN ('PAID', 'FULFILLED', 'REFUNDING'))::int AS sold
+        `SELECT count(*) FILTER (WHERE state IN ('PENDING', 'CLOSING', 'STUCK'))::int AS held,
+           count(*) FILTER (WHERE state IN ('PAID', 'FULFILLED', 'REFUNDING'))::int AS sold
          FROM orders WHERE sale_id = $1`,
         [sale.saleId],
       );

@@ -18,7 +18,8 @@ const handle = (webhook: ProviderWebhook) => harness.service.get(PaymentWebhookH
 async function paymentRow(placed: Placed, state: PaymentState, pays = false): Promise<string> {
   const paymentId = `pay-${randomUUID()}`;
   await harness.database.query(
-    `INSERT INTO payment (payment_id, sale_id, rid, provider, amount, currency, state, pays, expires_at) VALUES ($1, $2, $3, 'sandbox', $4, $5, $6, $7, clock_timestamp() + interval '1 hour')`,
+    `INSERT INTO payment (payment_id, sale_id, rid, provider, amount, currency, state, pays, expires_at)
+     VALUES ($1, $2, $3, 'sandbox', $4, $5, $6, $7, clock_timestamp() + interval '1 hour')`,
     [paymentId, placed.saleId, placed.rid, price, currency, state, pays],
   );
   harness.provider.payments.set(paymentId, {
@@ -167,7 +168,8 @@ describe('concurrent webhooks of one lane', () => {
     const bad = placed[5]!;
     await harness.database.query(`
       CREATE FUNCTION refuse_paid() RETURNS trigger LANGUAGE plpgsql AS $$ BEGIN RAISE EXCEPTION 'this order cannot be paid'; END $$;
-      CREATE TRIGGER refuse_paid BEFORE UPDATE ON orders FOR EACH ROW WHEN (NEW.state = 'PAID' AND NEW.rid = '${bad.order.rid}') EXECUTE FUNCTION refuse_paid();`);
+      CREATE TRIGGER refuse_paid BEFORE UPDATE ON orders FOR EACH ROW
+        WHEN (NEW.state = 'PAID' AND NEW.rid = '${bad.order.rid}') EXECUTE FUNCTION refuse_paid();`);
     const webhooks = placed.map(({ order, paymentId }) => paymentWebhook(order, paymentId, 'captured'));
     const settled = await Promise.allSettled(webhooks.map(handle));
     expect(settled.map((one) => (one.status === 'fulfilled' ? one.value : 'failed'))).toEqual(

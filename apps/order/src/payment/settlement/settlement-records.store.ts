@@ -50,8 +50,11 @@ export class SettlementRecordsStore {
     for (let after = ''; ;) {
       const rows = await this.database.query<StagedRow>({
         name: 'settlement-staged',
-        text: `SELECT e.payment_id AS "theirId", e.order_id AS "theirOrder", e.currency AS "theirCurrency", e.captured::float8 AS captured, e.refunded::float8 AS refunded, ours.*
-          FROM settlement_entry e LEFT JOIN LATERAL (SELECT ${ourColumns} FROM payment p ${ourJoins} WHERE p.payment_id = e.payment_id AND p.provider = $2) AS ours ON true
+        text: `SELECT e.payment_id AS "theirId", e.order_id AS "theirOrder", e.currency AS "theirCurrency",
+            e.captured::float8 AS captured, e.refunded::float8 AS refunded, ours.*
+          FROM settlement_entry e
+          LEFT JOIN LATERAL (SELECT ${ourColumns} FROM payment p ${ourJoins} WHERE p.payment_id = e.payment_id
+            AND p.provider = $2) AS ours ON true
           WHERE e.settlement_id = $1 AND e.payment_id > $3
             AND NOT EXISTS (SELECT FROM sale_purge g WHERE g.sale_id = split_part(e.order_id, '.', 1)
               AND (e.refunded >= e.captured OR NOT EXISTS (SELECT FROM purged_payment u WHERE u.payment_id = e.payment_id)))
@@ -74,8 +77,10 @@ export class SettlementRecordsStore {
     for (;;) {
       const rows = await this.database.query<OurPayment & { at: string }>({
         name: 'settlement-unlisted',
-        text: `SELECT ${ourColumns}, to_char(p.updated_at AT TIME ZONE 'UTC', 'YYYY-MM-DD"T"HH24:MI:SS.US"Z"') AS at FROM payment p ${ourJoins}
-          WHERE p.provider = $2 AND p.state IN ('CAPTURED', 'REFUNDED') AND (p.updated_at, p.payment_id) > ($3::timestamptz, $4) AND p.updated_at < $5::timestamptz
+        text: `SELECT ${ourColumns}, to_char(p.updated_at AT TIME ZONE 'UTC', 'YYYY-MM-DD"T"HH24:MI:SS.US"Z"') AS at
+          FROM payment p ${ourJoins}
+          WHERE p.provider = $2 AND p.state IN ('CAPTURED', 'REFUNDED')
+            AND (p.updated_at, p.payment_id) > ($3::timestamptz, $4) AND p.updated_at < $5::timestamptz
             AND NOT EXISTS (SELECT FROM settlement_entry e WHERE e.settlement_id = $1 AND e.payment_id = p.payment_id)
           ORDER BY p.updated_at, p.payment_id LIMIT ${pageSize}`,
         values: [id, provider, ...after, new Date(span.untilMs).toISOString()],
@@ -88,11 +93,12 @@ export class SettlementRecordsStore {
   }
 
   /**
-   * Orders that were paid within the span but have no payment. Reads only sales that were not archived before the span, because no order of an
-   * archived sale can be paid. All orders of some years would take longer than a statement may.
+   * Orders that were paid within the span but have no payment. Reads only sales that were not archived before the span,
+   * because no order of an archived sale can be paid. All orders of some years would take longer than a statement may.
    */
   async *withoutMoney({ fromMs, untilMs }: Span): AsyncIterable<OrderWithoutMoney[]> {
-    const [from, until] = [new Date(fromMs).toISOString(), new Date(untilMs).toISOString()];
+    const from = new Date(fromMs).toISOString();
+    const until = new Date(untilMs).toISOString();
     const sales = await this.database.query<{ saleId: string }>({
       name: 'settlement-sales',
       text: 'SELECT sale_id AS "saleId" FROM sale WHERE archived_at IS NULL OR archived_at >= $1 ORDER BY sale_id',

@@ -101,7 +101,8 @@ const plants: Record<
   'refund-missing': async () => {
     const { paymentId } = await paid();
     await sql(
-      `INSERT INTO refund (payment_id, sale_id, rid, amount, currency, reason, state) SELECT payment_id, sale_id, rid, amount, currency, 'test', 'DONE' FROM payment WHERE payment_id = $1`,
+      `INSERT INTO refund (payment_id, sale_id, rid, amount, currency, reason, state)
+       SELECT payment_id, sale_id, rid, amount, currency, 'test', 'DONE' FROM payment WHERE payment_id = $1`,
       paymentId,
     );
     return { paymentId, mend: () => sql('DELETE FROM refund WHERE payment_id = $1', paymentId) };
@@ -143,7 +144,8 @@ const plants: Record<
           amount: { amount: price, currency },
         });
         await sql(
-          `INSERT INTO payment (payment_id, sale_id, rid, provider, amount, currency, state, pays) VALUES ($1, $2, $3, 'sandbox', $4, $5, 'CAPTURED', true)`,
+          `INSERT INTO payment (payment_id, sale_id, rid, provider, amount, currency, state, pays)
+           VALUES ($1, $2, $3, 'sandbox', $4, $5, 'CAPTURED', true)`,
           paymentId,
           placed.saleId,
           placed.rid,

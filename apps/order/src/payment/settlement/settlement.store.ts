@@ -95,7 +95,8 @@ export class SettlementStore {
       name: 'settlement-finish',
       text: `WITH gone AS (DELETE FROM settlement_entry WHERE settlement_id = $1)
         UPDATE settlement SET there = $2, here = $3, problem = $4, finished_at = clock_timestamp(), touched_at = clock_timestamp(),
-          state = CASE WHEN $4::text IS NOT NULL THEN 'unknown' WHEN EXISTS (SELECT FROM settlement_difference WHERE settlement_id = $1) THEN 'different' ELSE 'equal' END
+          state = CASE WHEN $4::text IS NOT NULL THEN 'unknown'
+            WHEN EXISTS (SELECT FROM settlement_difference WHERE settlement_id = $1) THEN 'different' ELSE 'equal' END
         WHERE id = $1`,
       values: [id, counts.there, counts.here, problem],
     });

@@ -36,7 +36,10 @@ export type Claim =
 /** `elsewhere`: the order's live payment is at another provider. */
 type Found = Claim | { kind: 'elsewhere'; order: OrderToPay };
 
-/** A request that comes alone does not wait. In a rush, requests that come within 25 ms share a transaction, on a busy machine within 100 ms. */
+/**
+ * A request that comes alone does not wait. In a rush, requests that come within 25 ms share a transaction, on a busy
+ * machine within 100 ms.
+ */
 export const together: BatcherOptions = {
   sizeMax: 128,
   batchesInFlightMax: 2,

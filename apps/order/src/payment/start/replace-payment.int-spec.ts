@@ -50,7 +50,8 @@ const closedAt = (provider: FakeProvider, paymentId: string) =>
 describe('choosing another provider', () => {
   it('closes the first payment and begins a new one; the same provider again returns the live one', async () => {
     const placed = await at.order();
-    const [key, other] = [randomUUID(), randomUUID()];
+    const key = randomUUID();
+    const other = randomUUID();
     const old = await start(placed, 'sandbox', key);
     const now = await start(placed, 'second', other);
     expect([old.status, now.status]).toEqual([201, 201]);

@@ -34,7 +34,8 @@ export class CodeOwnerStore {
     const given = await tx.query<Ownership & { isOld: boolean }>({
       name: 'code-give',
       text: `UPDATE code c SET owner = w.owner, state = 'ISSUED' FROM unnest($1::bigint[], $2::text[]) AS w (code_id, owner)
-        WHERE c.code_id = w.code_id AND c.owner IS NULL RETURNING c.code_id::float8 AS "codeId", c.owner, c.tableoid = 'code'::regclass AS "isOld"`,
+        WHERE c.code_id = w.code_id AND c.owner IS NULL
+        RETURNING c.code_id::float8 AS "codeId", c.owner, c.tableoid = 'code'::regclass AS "isOld"`,
       values: [numbers(wanted.map((one) => one.codeId)), texts(wanted.map((one) => one.owner))],
     });
     const old = given.filter(({ isOld }) => isOld).map(({ codeId }) => codeId);
@@ -83,7 +84,8 @@ export class CodeOwnerStore {
     while (taken.length < count) {
       const missing = count - taken.length;
       const found = await tx.query<{ codeId: number }>(
-        `SELECT code_id::float8 AS "codeId" FROM code WHERE pool_id = $1 AND state = 'FREE' ORDER BY code_id DESC LIMIT $2 FOR UPDATE SKIP LOCKED`,
+        `SELECT code_id::float8 AS "codeId" FROM code WHERE pool_id = $1 AND state = 'FREE' ORDER BY code_id DESC
+         LIMIT $2 FOR UPDATE SKIP LOCKED`,
         [poolId, missing],
       );
       if (found.length < missing) return 'short';
@@ -103,8 +105,8 @@ export class CodeOwnerStore {
     if (owners.length === 0) return [];
     return from.query({
       name: 'code-of-owners',
-      text: `SELECT c.owner, c.code_id::float8 AS "codeId", c.pool_id AS "poolId", p.item_id AS "itemId", encode(c.fingerprint, 'hex') AS fingerprint, c.key_id AS "keyId",
-          encode(c.sealed, 'hex') AS sealed, c.state
+      text: `SELECT c.owner, c.code_id::float8 AS "codeId", c.pool_id AS "poolId", p.item_id AS "itemId",
+          encode(c.fingerprint, 'hex') AS fingerprint, c.key_id AS "keyId", encode(c.sealed, 'hex') AS sealed, c.state
         FROM code c JOIN code_pool p USING (pool_id) WHERE c.owner = ANY($1) AND (c.state <> 'BURNED' OR $2) ORDER BY c.code_id`,
       values: [texts(owners), withBurned],
     });
@@ -124,8 +126,10 @@ export class CodeOwnerStore {
     return tx.query({
       name: 'code-refund',
       text: `WITH due AS (SELECT c.code_id, c.owner, p.on_refund FROM code c JOIN code_pool p USING (pool_id)
-          WHERE c.owner = ANY($1) AND c.state = 'ISSUED' AND ($2::bigint[] IS NULL OR c.code_id = ANY($2)) ORDER BY c.code_id FOR UPDATE OF c)
-        UPDATE code c SET state = CASE WHEN due.on_refund = 'return' THEN 'FREE' ELSE 'BURNED' END, owner = CASE WHEN due.on_refund = 'return' THEN NULL ELSE due.owner END
+          WHERE c.owner = ANY($1) AND c.state = 'ISSUED' AND ($2::bigint[] IS NULL OR c.code_id = ANY($2))
+          ORDER BY c.code_id FOR UPDATE OF c)
+        UPDATE code c SET state = CASE WHEN due.on_refund = 'return' THEN 'FREE'
+          ELSE 'BURNED' END, owner = CASE WHEN due.on_refund = 'return' THEN NULL ELSE due.owner END
         FROM due WHERE c.code_id = due.code_id RETURNING due.owner, c.code_id::float8 AS "codeId", c.state AS now`,
       values: [texts(owners), only ? numbers(only) : null],
     });

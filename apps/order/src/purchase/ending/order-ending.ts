@@ -84,7 +84,8 @@ export class OrderEnding {
   private async store({ tx, sale }: PurchaseWork, units: ReadonlyMap<string, readonly ItemQuantity[]>): Promise<void> {
     if (units.size === 0) return;
     await tx.query(
-      `UPDATE orders o SET missing = n.missing FROM unnest($2::text[], $3::jsonb[]) AS n (rid, missing) WHERE o.sale_id = $1 AND o.rid = n.rid`,
+      `UPDATE orders o SET missing = n.missing FROM unnest($2::text[], $3::jsonb[]) AS n (rid, missing)
+       WHERE o.sale_id = $1 AND o.rid = n.rid`,
       [sale.saleId, texts([...units.keys()]), texts([...units.values()].map((items) => JSON.stringify(items)))],
     );
   }

@@ -47,7 +47,8 @@ interface Bought extends Placed {
 async function buy({ tickets = 0, mugs = 0, ticketPrice = 250, codes = 20 }): Promise<Bought> {
   const { at } = vouchers;
   const draft = vouchers.draft();
-  const [ticket, mug] = [itemId(draft.saleId, 1), itemId(draft.saleId, 2)];
+  const ticket = itemId(draft.saleId, 1);
+  const mug = itemId(draft.saleId, 2);
   const item = draft.items[0]!;
   const items = [
     { ...item, price: ticketPrice },

@@ -43,7 +43,8 @@ export class IdempotencyKeyStore {
     const rows = await from.query<StoredResponse & KeyScope>({
       name: 'idempotency-find',
       text: `SELECT account_id AS "accountId", route, subject, key, fingerprint, status, body FROM idempotency_key
-        JOIN unnest($1::text[], $2::text[], $3::text[], $4::text[]) AS w (account_id, route, subject, key) USING (account_id, route, subject, key)`,
+        JOIN unnest($1::text[], $2::text[], $3::text[], $4::text[]) AS w (account_id, route, subject,
+          key) USING (account_id, route, subject, key)`,
       values: scopeColumns(scopes),
     });
     const found = new Map(
@@ -70,7 +71,8 @@ export class IdempotencyKeyStore {
       // The update changes nothing, but makes the statement return an existing row. xmax is 0 only for a new row.
       text: `INSERT INTO idempotency_key AS k (account_id, route, subject, key, fingerprint, status, body)
         SELECT w.account_id, w.route, w.subject, w.key, w.fingerprint, w.status, w.body
-        FROM unnest($1::text[], $2::text[], $3::text[], $4::text[], $5::text[], $6::int[], $7::jsonb[]) AS w (account_id, route, subject, key, fingerprint, status, body)
+        FROM unnest($1::text[], $2::text[], $3::text[], $4::text[], $5::text[], $6::int[],
+          $7::jsonb[]) AS w (account_id, route, subject, key, fingerprint, status, body)
         ON CONFLICT (account_id, route, subject, key) DO UPDATE SET key = k.key
         RETURNING account_id AS "accountId", route, subject, key, fingerprint, status, body, xmax = 0 AS first`,
       values: [

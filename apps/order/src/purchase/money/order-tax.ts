@@ -95,7 +95,8 @@ async function readTaxed(
 export async function taxOfSale(from: From, saleId: string): Promise<TaxRow[]> {
   const sale = await ratesOf(from, saleId, null);
   if (!sale) return [];
-  let [total, after]: [TaxRow[], string] = [[], ''];
+  let total: TaxRow[] = [];
+  let after: string = '';
   for (;;) {
     // Most orders are equal, so one of them stands for all.
     const groups = await from.query<Facts & { times: number; last: string }>(
@@ -107,7 +108,8 @@ export async function taxOfSale(from: From, saleId: string): Promise<TaxRow[]> {
     const rows = groups.flatMap((group) =>
       taxFrom(group, linesFrom(group, sale)).map((row) => ({ ...row, times: group.times })),
     );
-    [total, after] = [addTax([...total, ...rows]), groups[0]!.last];
+    total = addTax([...total, ...rows]);
+    after = groups[0]!.last;
   }
 }
 
@@ -119,7 +121,8 @@ async function ratesOf(from: From, saleId: string, itemIds: readonly string[] | 
   const [sale] = await from.query<SaleRates>({
     name: 'tax-rates',
     text: `SELECT ${chargeTermsSql('s')}, s.charges_follow_goods AS "chargesFollowGoods",
-        EXISTS (SELECT FROM sale_item WHERE sale_id = $1 AND ($2::text[] IS NULL OR item_id = ANY ($2)) AND tax_rate IS NOT NULL) AS "hasTaxedItems"
+        EXISTS (SELECT FROM sale_item WHERE sale_id = $1 AND ($2::text[] IS NULL OR item_id = ANY ($2))
+          AND tax_rate IS NOT NULL) AS "hasTaxedItems"
       FROM sale s WHERE s.sale_id = $1`,
     values: [saleId, itemIds && texts(itemIds)],
   });
@@ -132,7 +135,8 @@ async function ratesOf(from: From, saleId: string, itemIds: readonly string[] | 
  * @param orders a table of orders with the alias o
  */
 const factsSql = (orders: string): string =>
-  `SELECT o.rid, ${pricedLinesSql('o')} AS lines, o.amount, ${chargeColumnsSql('o')}, ${countrySql('o')} AS country, coalesce(m.taken, o.amount) AS taken,
+  `SELECT o.rid, ${pricedLinesSql('o')} AS lines, o.amount, ${chargeColumnsSql('o')}, ${countrySql('o')} AS country,
+     coalesce(m.taken, o.amount) AS taken,
      (SELECT jsonb_agg(jsonb_build_object('amount', r.amount, 'items', r.items, 'shipping', r.shipping) ORDER BY r.number)
        FROM refund r WHERE r.payment_id = p.payment_id) AS refunds
    FROM ${orders} LEFT JOIN ${payingPaymentSql} JOIN ${moneySql}`;

@@ -10,7 +10,10 @@ export interface PayingPayment extends PaymentMoney {
   amount: number;
 }
 
-/** The payments that pay these orders, by order. An order that no payment pays is absent. Under the lane's lock, the result stays correct. */
+/**
+ * The payments that pay these orders, by order. An order that no payment pays is absent. Under the lane's lock, the
+ * result stays correct.
+ */
 export async function readPayingPayments(
   from: Database | Transaction,
   orders: readonly { saleId: string; rid: string }[],

@@ -20,7 +20,8 @@ const sumWhere = (condition: string): string => `coalesce(sum(f.amount) FILTER (
  */
 export const moneySql = `LATERAL (SELECT (${takenSql})::bigint AS taken, ${sumWhere(`f.state = 'DONE'`)} AS returned,
     ${sumWhere(`f.state = 'WAITING'`)} AS waiting, ${sumWhere('f.settled_by IS NOT NULL')} AS "byStaff", ${sumWhere('f.is_part')} AS parts,
-    ${sumWhere('f.items IS NULL AND f.shipping IS NULL')} AS "plainRefunds", coalesce(max(f.number) + 1, 0) AS next FROM refund f WHERE f.payment_id = p.payment_id) AS m ON true`;
+    ${sumWhere('f.items IS NULL AND f.shipping IS NULL')} AS "plainRefunds", coalesce(max(f.number) + 1, 0) AS next
+    FROM refund f WHERE f.payment_id = p.payment_id) AS m ON true`;
 export const moneyColumns = 'm.taken, m.returned, m.waiting, m."byStaff", m.parts, m."plainRefunds"';
 
 /**
@@ -32,8 +33,12 @@ export const payingPaymentSql = `LATERAL (SELECT * FROM payment WHERE sale_id = 
 /** What the provider's statement must have as captured. A shop's statement has the price, or what the shop took if that is more. */
 export const capturedInStatementSql = 'greatest(p.amount, m.taken)';
 
-/** What the provider's statement must have as returned. Once all is back, a shop's statement has all that it captured, also after a discount. */
-export const returnedInStatementSql = `CASE WHEN p.provider = 'outside' AND p.state = 'REFUNDED' THEN ${capturedInStatementSql} ELSE m.returned - m."byStaff" END`;
+/**
+ * What the provider's statement must have as returned. Once all is back, a shop's statement has all that it captured,
+ * also after a discount.
+ */
+export const returnedInStatementSql = `CASE WHEN p.provider = 'outside'
+    AND p.state = 'REFUNDED' THEN ${capturedInStatementSql} ELSE m.returned - m."byStaff" END`;
 
 /** The public id of a refund (`refundIdOf`) in SQL, for `refund` with the alias r. */
 export const refundIdSql = `CASE r.number WHEN 0 THEN r.payment_id ELSE r.payment_id || '~' || r.number END`;

@@ -8,7 +8,8 @@ const isLiveSql = `o.state IN ('PAID', 'FULFILLED')`;
 export const movesSql = '(SELECT * FROM order_move WHERE sale_id = o.sale_id AND rid = o.rid OFFSET 0)';
 
 /** The `item_id` of each code that the buyer has and can still redeem. */
-export const unusedCodesSql = `(SELECT p.item_id FROM code c JOIN code_pool p USING (pool_id) WHERE c.owner = o.rid AND c.state = 'ISSUED' OFFSET 0)`;
+export const unusedCodesSql = `(SELECT p.item_id FROM code c JOIN code_pool p USING (pool_id)
+    WHERE c.owner = o.rid AND c.state = 'ISSUED' OFFSET 0)`;
 
 /**
  * The same rule as `linesOf`, as a subquery with a row for each item: `item_id`, `kind`, `ordered`, `out`, `dropped`,
@@ -17,7 +18,8 @@ export const unusedCodesSql = `(SELECT p.item_id FROM code c JOIN code_pool p US
 export const orderLinesSql = `(
   SELECT n."itemId" AS item_id, coalesce(i.kind, 'goods') AS kind, n.quantity AS ordered, m.out, d.dropped,
     CASE WHEN ${isLiveSql} THEN n.quantity - m.out - d.dropped ELSE 0 END AS owed, m.refunded,
-    CASE WHEN i.kind = 'voucher' THEN m.out + (SELECT count(*)::int FROM ${unusedCodesSql} AS u WHERE u.item_id = n."itemId") ELSE 0 END AS issued
+    CASE WHEN i.kind = 'voucher' THEN m.out + (SELECT count(*)::int FROM ${unusedCodesSql} AS u
+      WHERE u.item_id = n."itemId") ELSE 0 END AS issued
   FROM ROWS FROM (jsonb_to_recordset(o.items) AS ("itemId" text, quantity int)) AS n
   LEFT JOIN LATERAL (SELECT kind FROM sale_item WHERE sale_id = o.sale_id AND item_id = n."itemId" OFFSET 0) AS i ON true
   CROSS JOIN LATERAL (
@@ -40,7 +42,8 @@ const owesSql = `(${isLiveSql} AND ${hasOrderLineSql('l.owed > 0')})`;
  * Whether all money of the payment `p` goes back in parts, because staff have refunded by item everything that cost
  * something, and the shipping fee. The order then goes on with its other units, also when the payment is REFUNDED.
  */
-export const isRefundedByItemSql = `(EXISTS (SELECT FROM refund r WHERE r.payment_id = p.payment_id AND r.is_part AND (r.items IS NOT NULL OR r.shipping IS NOT NULL))
+export const isRefundedByItemSql = `(EXISTS (SELECT FROM refund r WHERE r.payment_id = p.payment_id AND r.is_part
+      AND (r.items IS NOT NULL OR r.shipping IS NOT NULL))
   AND EXISTS (SELECT FROM (SELECT) AS one JOIN ${moneySql} WHERE m.parts >= m.taken))`;
 
 /** Whether a payment, a refund or a late payment of the order is under way. */

@@ -42,12 +42,17 @@ export async function readOrderLines(
     name: 'lines-read',
     text: `SELECT o.rid,
         ARRAY(SELECT i.item_id FROM unnest(string_to_array(o.item_ids, ' ')) AS w (item_id)
-          JOIN LATERAL (SELECT item_id FROM sale_item WHERE sale_id = o.sale_id AND item_id = w.item_id AND kind = 'voucher' OFFSET 0) AS i ON true) AS vouchers,
-        (SELECT json_object_agg(item_id, codes) FROM (SELECT item_id, count(*) AS codes FROM ${unusedCodesSql} AS u GROUP BY 1) AS n) AS "unusedCodes",
-        (SELECT json_agg(json_build_object('number', number, 'itemId', item_id, 'quantity', quantity, 'kind', kind, 'cause', cause, 'causeId', cause_id,
+          JOIN LATERAL (SELECT item_id FROM sale_item WHERE sale_id = o.sale_id AND item_id = w.item_id
+            AND kind = 'voucher' OFFSET 0) AS i ON true) AS vouchers,
+        (SELECT json_object_agg(item_id, codes)
+          FROM (SELECT item_id, count(*) AS codes FROM ${unusedCodesSql} AS u GROUP BY 1) AS n) AS "unusedCodes",
+        (SELECT json_agg(json_build_object('number', number, 'itemId', item_id, 'quantity', quantity, 'kind', kind,
+            'cause', cause, 'causeId', cause_id,
           'undoes', undoes, 'atMs', floor(extract(epoch FROM at) * 1000)) ORDER BY at, number, item_id) FROM ${movesSql} AS v) AS moves,
-        (SELECT json_agg(json_build_object('number', number, 'items', items, 'reason', reason, 'declaredAtMs', floor(extract(epoch FROM declared_at) * 1000),
-          'answeredAtMs', floor(extract(epoch FROM answered_at) * 1000), 'refundedItems', refunded_items, 'credit', credit, 'refundIds', refund_ids,
+        (SELECT json_agg(json_build_object('number', number, 'items', items, 'reason', reason, 'declaredAtMs',
+            floor(extract(epoch FROM declared_at) * 1000),
+          'answeredAtMs', floor(extract(epoch FROM answered_at) * 1000), 'refundedItems', refunded_items, 'credit',
+            credit, 'refundIds', refund_ids,
           'refundedAtMs', floor(extract(epoch FROM refunded_at) * 1000)) ORDER BY number) FROM ${buyerWithdrawalsSql} AS w) AS declared
       FROM unnest($1::text[], $2::text[], $3::text[]) AS o (sale_id, rid, item_ids)`,
     values: [
@@ -79,8 +84,10 @@ export async function addMoves(tx: Transaction, saleId: string, moves: readonly 
     name: 'moves-add',
     text: `INSERT INTO move (sale_id, rid, number, item_id, quantity, kind, cause, cause_id, undoes)
       SELECT $1, a.rid, a.number, i."itemId", i.quantity, a.kind, a.cause, a."causeId", a.undoes FROM (
-        SELECT n.*, (SELECT coalesce(max(number), 0) FROM move WHERE sale_id = $1 AND rid = n.rid) + row_number() OVER (PARTITION BY n.rid ORDER BY n.ordinality) AS number
-        FROM ROWS FROM (jsonb_to_recordset($2::jsonb) AS (rid text, kind text, cause text, "causeId" text, undoes int, items jsonb)) WITH ORDINALITY AS n
+        SELECT n.*, (SELECT coalesce(max(number), 0) FROM move WHERE sale_id = $1 AND rid = n.rid) + row_number()
+          OVER (PARTITION BY n.rid ORDER BY n.ordinality) AS number
+        FROM ROWS FROM (jsonb_to_recordset($2::jsonb) AS (rid text, kind text, cause text, "causeId" text, undoes int,
+            items jsonb)) WITH ORDINALITY AS n
       ) AS a, jsonb_to_recordset(a.items) AS i ("itemId" text, quantity int)`,
     values: [saleId, JSON.stringify(acts)],
   });

@@ -26,7 +26,8 @@ const ways: Record<OrderState, OrderState[]> = {
 async function insert(state: OrderState, version = 1): Promise<string> {
   const { rid: reservationId } = at.reservation(saleId);
   await at.database.query(
-    `INSERT INTO orders (sale_id, rid, lane, account_id, ip_hash, number, items, state, reason, version, amount, currency, reserved_at, created_at, updated_at)
+    `INSERT INTO orders (sale_id, rid, lane, account_id, ip_hash, number, items, state, reason, version, amount,
+       currency, reserved_at, created_at, updated_at)
      VALUES ($1, $2, 0, 'a', '', 1, '[]', $3, $4, $5, 0, 'GBP', now(), now(), now())`,
     [saleId, reservationId, state, hasReason(state) ? 'payment-timeout' : null, version],
   );

@@ -74,5 +74,6 @@ export function publicState(state: OrderState, payBy: Date | null): ReservationS
   return state === 'STUCK' && payBy === null ? 'QUEUED' : 'ORDERED';
 }
 /** The same rule as `publicState` in SQL, for `orders` with the alias o. */
-export const publicStateSql = `CASE WHEN o.state = 'CLOSED' THEN 'RELEASED' WHEN o.state = 'FULFILLED' THEN 'FULFILLED' WHEN o.state IN ${soldStatesSql} THEN 'PAID'
+export const publicStateSql = `CASE WHEN o.state = 'CLOSED' THEN 'RELEASED' WHEN o.state = 'FULFILLED' THEN 'FULFILLED'
+    WHEN o.state IN ${soldStatesSql} THEN 'PAID'
   WHEN o.state = 'STUCK' AND o.pay_by IS NULL THEN 'QUEUED' ELSE 'ORDERED' END`;

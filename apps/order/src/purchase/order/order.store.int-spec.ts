@@ -89,7 +89,8 @@ it('are so many that Postgres counts their values often, so it reads few of them
   );
   await at.database.query('ANALYZE orders');
   const [reservationIds] = await at.database.query<{ bounds: number }>(
-    `SELECT cardinality(histogram_bounds::text::text[]) AS bounds FROM pg_stats WHERE schemaname = 'orders' AND tablename = 'orders' AND attname = 'rid'`,
+    `SELECT cardinality(histogram_bounds::text::text[]) AS bounds FROM pg_stats
+     WHERE schemaname = 'orders' AND tablename = 'orders' AND attname = 'rid'`,
   );
   expect(reservationIds!.bounds).toBe(11);
 });

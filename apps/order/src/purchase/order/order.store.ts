@@ -125,13 +125,16 @@ export class OrderStore {
     if (!first) return;
     await tx.query({
       name: 'orders-insert',
-      text: `INSERT INTO orders (sale_id, currency, created_at, updated_at, rid, lane, account_id, ip_hash, number, items, state, reason, amount, pay_by, reserved_at, terms, offered_at, priced_at, ${charges.columns})
+      text: `INSERT INTO orders (sale_id, currency, created_at, updated_at, rid, lane, account_id, ip_hash, number,
+          items, state, reason, amount, pay_by, reserved_at, terms, offered_at, priced_at, ${charges.columns})
         SELECT $1, $2, $3, $3, n.rid, n.lane, n.account_id, n.ip_hash, n.number, n.items, n.state, n.reason, n.amount,
           CASE WHEN n.pay_by_ms > 0 THEN to_timestamp(n.pay_by_ms / 1000) END, to_timestamp(n.reserved_at_ms / 1000), n.terms,
           n.offered_at, n.priced_at, ${charges.values}
-        FROM unnest($4::text[], $5::int[], $6::text[], $7::text[], $8::bigint[], $9::jsonb[], $10::text[], $11::text[], $12::bigint[], $13::float8[], $14::float8[], $15::jsonb[],
+        FROM unnest($4::text[], $5::int[], $6::text[], $7::text[], $8::bigint[], $9::jsonb[], $10::text[], $11::text[],
+          $12::bigint[], $13::float8[], $14::float8[], $15::jsonb[],
             $16::timestamptz[], $17::timestamptz[], ${charges.arrays})
-          AS n (rid, lane, account_id, ip_hash, number, items, state, reason, amount, pay_by_ms, reserved_at_ms, terms, offered_at, priced_at, ${charges.columns})`,
+          AS n (rid, lane, account_id, ip_hash, number, items, state, reason, amount, pay_by_ms, reserved_at_ms, terms,
+            offered_at, priced_at, ${charges.columns})`,
       values: [
         first.saleId,
         first.currency,

@@ -17,7 +17,8 @@ export const candidatesSql = (table: string, column: string): string => `(
     SELECT '' COLLATE "C", 0 WHERE :isMail
     UNION
     SELECT beginning || sign, letters + counted FROM name, substr(:mailName COLLATE "C", letters + 1, 1) AS letter,
-      LATERAL (VALUES (letter, length(letter)), (upper(letter), length(letter)), (CASE WHEN :ignoresDots THEN '.' ELSE '' END, 0)) AS next (sign, counted)
+      LATERAL (VALUES (letter, length(letter)), (upper(letter), length(letter)),
+        (CASE WHEN :ignoresDots THEN '.' ELSE '' END, 0)) AS next (sign, counted)
     WHERE sign <> '' AND starts_with((SELECT min(${column}) FROM ${table} WHERE ${column} >= beginning || sign), beginning || sign)),
   part (low, high) AS (
     SELECT beginning || sign, beginning || chr(ascii(sign) + 1) FROM name, unnest(ARRAY['+', '@']) AS sign WHERE letters = length(:mailName)

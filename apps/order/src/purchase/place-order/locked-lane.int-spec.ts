@@ -37,7 +37,8 @@ const failures = async (): Promise<number[]> => [await handledCount('retried'), 
 describe('a lane that does not get on', () => {
   it('lets another sale pass, also with more messages than the prefetch, and loses none of them', async () => {
     const backlog = queues['order.place-order'].prefetch + 50;
-    const [slow, other] = [await at.sale({}, backlog), await at.sale()];
+    const slow = await at.sale({}, backlog);
+    const other = await at.sale();
     lock = stallPlacing(at, slow);
     await reserve(slow, backlog);
     await reserve(other, 1);
@@ -51,7 +52,8 @@ describe('a lane that does not get on', () => {
     ['a row', ({ saleId }) => holdLock(at, 'SELECT FROM lane_item WHERE sale_id = $1 FOR UPDATE', [saleId])],
   ])('uses up no attempt of its reservations while it waits for %s', async (_what, take) => {
     const sale = await at.sale();
-    const [failed, postponed] = [await failures(), await handledCount('postponed')];
+    const failed = await failures();
+    const postponed = await handledCount('postponed');
     lock = await take(sale);
     await reserve(sale, 3);
     await eventually(async () => expect(await handledCount('postponed')).toBeGreaterThan(postponed), 30_000);
@@ -61,7 +63,8 @@ describe('a lane that does not get on', () => {
   });
 
   it('holds up no job of another sale, and leaves the connections to others', async () => {
-    const [locked, other] = [await at.sale(), await at.sale()];
+    const locked = await at.sale();
+    const other = await at.sale();
     lock = await lockLaneOf(at, locked);
     const end = 'UPDATE sale SET closes_at_ms = CASE sale_id WHEN $1 THEN 1 ELSE 2 END WHERE sale_id IN ($1, $2)';
     await at.database.query(end, [locked.saleId, other.saleId]);
@@ -83,7 +86,8 @@ describe('a lane that does not get on', () => {
 
   it('leaves the turns of the sweeper to the orders of other lanes', async () => {
     await at.service.get(Jobs).stop('sweeper');
-    const [blocked, other] = [await at.orderIn('CLOSING'), await at.orderIn('CLOSING')];
+    const blocked = await at.orderIn('CLOSING');
+    const other = await at.orderIn('CLOSING');
     await at.database.query(`UPDATE orders SET next_attempt_at = '-infinity' WHERE state = 'CLOSING'`);
     expect(await at.service.get(ClosingStore).take(1, 30, [`${blocked.saleId}/0`])).toMatchObject([{ rid: other.rid }]);
   });

@@ -105,7 +105,8 @@ describe('place-order', () => {
       'does not name the row',
       Infinity,
       `CREATE FUNCTION refuse() RETURNS trigger LANGUAGE plpgsql AS $$ BEGIN RAISE EXCEPTION 'refused'; END $$;
-      CREATE TRIGGER refuses BEFORE INSERT ON orders FOR EACH ROW WHEN (NEW.account_id LIKE 'refused%' AND NEW.state = 'PENDING') EXECUTE FUNCTION refuse()`,
+      CREATE TRIGGER refuses BEFORE INSERT ON orders FOR EACH ROW
+        WHEN (NEW.account_id LIKE 'refused%' AND NEW.state = 'PENDING') EXECUTE FUNCTION refuse()`,
     ],
   ])(
     'creates all orders except those that the database refuses, if the error of the database %s',
@@ -115,10 +116,8 @@ describe('place-order', () => {
         nth % 25 === 7 ? { ...reservation, accountId: `refused-${nth}` } : reservation,
       );
       const isRefused = ({ accountId }: Reservation) => accountId.startsWith('refused');
-      const [refused, others] = [
-        reservations.filter(isRefused),
-        reservations.filter((reservation) => !isRefused(reservation)),
-      ];
+      const refused = reservations.filter(isRefused);
+      const others = reservations.filter((reservation) => !isRefused(reservation));
       const place = jest.spyOn(at.purchaseService, 'place');
       await at.database.query(refusal);
       try {

@@ -118,7 +118,8 @@ describe('the purchase service', () => {
 
   it('marks an order that costs nothing as paid at once, also if the order comes from a replayed dead letter', async () => {
     const sale = await at.sale({ items: [{ price: 0 }, { price: 100 }] });
-    const [free, parked] = [at.reservation(sale), at.reservation(sale)];
+    const free = at.reservation(sale);
+    const parked = at.reservation(sale);
     const mixed = at.reservation(sale, {
       items: [
         { itemId: `${sale}-1`, quantity: 1 },
@@ -164,7 +165,9 @@ describe('the purchase service', () => {
 
   it('keeps the units of reservations in a dead letter, until a replay creates the orders or a close releases the units', async () => {
     const sale = await at.sale({ items: [{ quota: 2 }] });
-    const [replayed, closed, short] = [at.reservation(sale), at.reservation(sale), at.reservation(sale)];
+    const replayed = at.reservation(sale);
+    const closed = at.reservation(sale);
+    const short = at.reservation(sale);
     const invalid = at.reservation(sale, { items: [{ itemId: `${sale}-9`, quantity: 1 }] });
     const result = await at.tx((tx) => at.purchaseService.park(tx, sale, 0, [replayed, closed, short, invalid]));
     expect(result).toEqual({ parked: [replayed.rid, closed.rid], rejected: [short.rid, invalid.rid] });
@@ -183,10 +186,8 @@ describe('the purchase service', () => {
 
   it('writes nothing if one reservation of the batch names an unknown item, or if the service does not have the sale yet', async () => {
     const sale = await at.sale();
-    const [good, poison] = [
-      at.reservation(sale),
-      at.reservation(sale, { items: [{ itemId: `${sale}-9`, quantity: 1 }] }),
-    ];
+    const good = at.reservation(sale);
+    const poison = at.reservation(sale, { items: [{ itemId: `${sale}-9`, quantity: 1 }] });
     await expect(at.place(sale, [good, poison])).rejects.toThrow(`has no item ${sale}-9`);
     await expect(at.place('Unknown', [at.reservation('Unknown')])).rejects.toThrow('has not arrived yet');
     expect(await at.statesOf([good])).toEqual(['none']);
@@ -213,7 +214,8 @@ describe('the purchase service', () => {
     ]);
     await Promise.all(chunks.map((chunk) => at.place(sale, chunk)));
     const live = (await at.statesOf(all)).filter((state) => state === 'PENDING').length;
-    const [first, second] = [await at.counters(sale), await at.counters(sale, 2)];
+    const first = await at.counters(sale);
+    const second = await at.counters(sale, 2);
     expect(first.free).toBeGreaterThanOrEqual(0);
     expect(second.free).toBeGreaterThanOrEqual(0);
     const rows = await at.database.query<{ units: number; accounts: number }>(

@@ -159,7 +159,10 @@ export class PurchaseService {
     const { work, purchases } = locked;
     work.cause = cause;
     const hasList = servesWaitlist(work) || keepsForWaitlist(work);
-    if (hasList) [work.together, work.allotments] = [[], []];
+    if (hasList) {
+      work.together = [];
+      work.allotments = [];
+    }
     const refunded = ordersOf(purchases).filter(({ state }) => state === 'REFUNDING');
     await this.ending.settleUnits(work, refunded);
     for (const [why, group] of Map.groupBy(purchases, ({ order }) => order.reason ?? reason)) {

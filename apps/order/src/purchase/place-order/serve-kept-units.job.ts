@@ -43,5 +43,6 @@ WHERE l.for_wishes > 0 AND (s.state <> 'PAUSED' OR s.stock_freed) GROUP BY l.sal
 /** An unfinished raffle that takes no more entries, or will stop within ten seconds: the job must not be idle then. */
 const dueRaffleSql = `
 SELECT r.sale_id, NULL FROM raffle r JOIN sale s USING (sale_id) WHERE (r.telling = 'drawn' OR r.told_until IS NOT NULL)
-  AND (s.state IN ('ENDED', 'WITHDRAWN') OR least(s.entries_close_at_ms, s.closes_at_ms) <= extract(epoch FROM clock_timestamp()) * 1000 + 10000)
+  AND (s.state IN ('ENDED', 'WITHDRAWN')
+    OR least(s.entries_close_at_ms, s.closes_at_ms) <= extract(epoch FROM clock_timestamp()) * 1000 + 10000)
 LIMIT 1`;

@@ -112,9 +112,19 @@ const pseudonymIn = ({ saleId, ridSecret, terms }: Raffle, mailbox: string, acco
   terms ? entrantPseudonym(saleId, entrantSalt(ridSecret, mailbox), accountId) : pseudonymOf(ridSecret, accountId);
 
 const newEntry = (raffle: Raffle, mailbox: string, accountId: string, itemId: string): RaffleEntryRow => ({
-  ...{ saleId: raffle.saleId, mailbox, accountId, itemId, draw: raffle },
-  ...{ pseudonym: pseudonymIn(raffle, mailbox, accountId), enteredAt: new Date(raffle.nowMs) },
-  ...{ number: null, ahead: null, rid: null, order: null, outReason: null, isOver: false },
+  saleId: raffle.saleId,
+  mailbox,
+  accountId,
+  itemId,
+  draw: raffle,
+  pseudonym: pseudonymIn(raffle, mailbox, accountId),
+  enteredAt: new Date(raffle.nowMs),
+  number: null,
+  ahead: null,
+  rid: null,
+  order: null,
+  outReason: null,
+  isOver: false,
 });
 
 const limitReached = (limit: number, scope: 'sale' | 'ip'): Refusal =>

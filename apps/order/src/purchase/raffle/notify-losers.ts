@@ -7,7 +7,8 @@ import { calledOffUntilSql } from './standing-sql.js';
 const losersAtOnce = 1_000;
 
 /** Stored once, so that pages and mails agree, whatever happens to the units later. */
-const noteCalledOffSql = `UPDATE raffle_item i SET called_off_until = ${calledOffUntilSql} FROM sale s WHERE s.sale_id = $1 AND i.sale_id = $1`;
+const noteCalledOffSql = `UPDATE raffle_item i SET called_off_until = ${calledOffUntilSql} FROM sale s
+  WHERE s.sale_id = $1 AND i.sale_id = $1`;
 
 type Loser = MessageBody<'raffle.results'>['losers'][number];
 
@@ -32,7 +33,8 @@ export class NotifyLosers {
       await tx.query('SET LOCAL enable_bitmapscan = off');
       const rows = await tx.query<Loser & { pseudonym: string }>(
         `SELECT pseudonym, account_id AS "accountId", item_id AS "itemId", number,
-           (SELECT e.number <= i.called_off_until FROM raffle_item i WHERE i.sale_id = e.sale_id AND i.item_id = e.item_id) IS TRUE AS "calledOff"
+           (SELECT e.number <= i.called_off_until FROM raffle_item i
+             WHERE i.sale_id = e.sale_id AND i.item_id = e.item_id) IS TRUE AS "calledOff"
          FROM raffle_entry e
          WHERE sale_id = $1 AND pseudonym > $2 AND rid IS NULL AND out_reason IS NULL AND mailbox IS NOT NULL ORDER BY pseudonym LIMIT $3`,
         [saleId, after, losersAtOnce],

@@ -44,7 +44,8 @@ export async function findRaffleEntries(
 ): Promise<(RaffleEntryRow | null)[]> {
   // Not prepared: a plan from the time when the table was empty would read all of it.
   const rows = await from.query<RaffleEntryRow & { at: number }>(
-    `SELECT w.at, e.sale_id AS "saleId", e.mailbox, e.account_id AS "accountId", e.pseudonym, e.item_id AS "itemId", e.entered_at AS "enteredAt",
+    `SELECT w.at, e.sale_id AS "saleId", e.mailbox, e.account_id AS "accountId", e.pseudonym, e.item_id AS "itemId",
+       e.entered_at AS "enteredAt",
        e.number, CASE WHEN ${waitsSql('e')} THEN (${aheadSql}) END AS ahead, e.rid, e.out_reason AS "outReason",
        (SELECT json_build_object('number', o.number, 'reservedAtMs', extract(epoch FROM o.reserved_at) * 1000)
           FROM orders o WHERE o.sale_id = e.sale_id AND o.rid = e.rid) AS "order",
@@ -53,7 +54,8 @@ export async function findRaffleEntries(
           FROM raffle r JOIN sale s USING (sale_id) WHERE r.sale_id = e.sale_id) AS draw,
        (SELECT ${isOverSql} FROM raffle r JOIN sale s USING (sale_id) WHERE r.sale_id = e.sale_id) AS "isOver"
      FROM unnest($1::text[], $2::text[], $3::text[]) WITH ORDINALITY AS w (sale_id, key, earlier_key, at)
-     JOIN LATERAL (SELECT CASE person_rule WHEN 'mailbox' THEN w.key ELSE w.earlier_key END AS key FROM sale WHERE sale_id = w.sale_id OFFSET 0) AS person ON true
+     JOIN LATERAL (SELECT CASE person_rule WHEN 'mailbox' THEN w.key ELSE w.earlier_key END AS key FROM sale
+       WHERE sale_id = w.sale_id OFFSET 0) AS person ON true
      JOIN LATERAL (SELECT * FROM raffle_entry WHERE mailbox = person.key OFFSET 0) AS e ON e.sale_id = w.sale_id`,
     [
       texts(wanted.map(({ saleId }) => saleId)),
@@ -89,7 +91,8 @@ export type RaffleEntryPlace = Pick<RaffleEntryRow, 'saleId' | 'mailbox' | 'acco
  */
 export function raffleEntriesOfPerson(from: Transaction | Database, accountId: string): Promise<RaffleEntryPlace[]> {
   const sql = `SELECT sale_id AS "saleId", mailbox, account_id AS "accountId" FROM (
-      SELECT * FROM ${candidatesSql('raffle_entry', 'mailbox')} AS candidate UNION SELECT * FROM raffle_entry WHERE mailbox = :earlierKey) AS e
+      SELECT * FROM ${candidatesSql('raffle_entry', 'mailbox')} AS candidate UNION SELECT * FROM raffle_entry
+      WHERE mailbox = :earlierKey) AS e
     WHERE ${isPerson('e.account_id')}`;
   return from.query<RaffleEntryPlace>(...bindPerson(sql, { accountId, earlierKey: earlierKeyOf(accountId) }));
 }
@@ -110,7 +113,8 @@ const theirs = `ctid = ANY (ARRAY(SELECT ctid FROM (SELECT ctid, sale_id FROM ra
 /** Notes that an entrant is blocked, or no longer is. Ignores older versions. Call it under the raffle's lock. */
 export async function noteBlock(tx: Transaction, { saleId, mailbox }: RaffleEntryPlace, block: Block): Promise<void> {
   await tx.query(
-    `UPDATE raffle_entry SET block_version = $3, blocked_until = CASE WHEN $4 THEN coalesce(to_timestamp($5::bigint / 1000.0), 'infinity') END
+    `UPDATE raffle_entry SET block_version = $3,
+       blocked_until = CASE WHEN $4 THEN coalesce(to_timestamp($5::bigint / 1000.0), 'infinity') END
      WHERE ${theirs} AND coalesce(block_version, 0) < $3`,
     [saleId, texts([mailbox]), block.version, block.blocked, block.untilMs],
   );

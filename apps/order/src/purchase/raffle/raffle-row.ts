@@ -49,11 +49,12 @@ const nowMsSql = '(extract(epoch FROM clock_ms()) * 1000)::float8';
 /** Whether the raffle `r` of the sale `s` is over. It stays over if a later closing time arrives after the losers were told. */
 export const isOverSql = `(r.telling = 'over' OR s.stock_freed OR s.state IN ('ENDED', 'WITHDRAWN') OR s.closes_at_ms <= ${nowMsSql})`;
 
-const rafflesSql = `SELECT r.sale_id AS "saleId", s.state AS "saleState", s.opens_at_ms AS "opensAtMs", s.entries_close_at_ms AS "entriesCloseAtMs",
+const rafflesSql = `SELECT r.sale_id AS "saleId", s.state AS "saleState", s.opens_at_ms AS "opensAtMs",
+    s.entries_close_at_ms AS "entriesCloseAtMs",
     s.per_ip AS "perIp", s.rid_secret AS "ridSecret", s.person_rule AS "personRule",
     coalesce(r.entries, (SELECT sum(i.entries) FROM raffle_item i WHERE i.sale_id = r.sale_id), 0) AS entries,
-    r.closed_at AS "closedAt", r.digest, r.round, r.page_starts AS "pageStarts", r.go_ahead_at AS "goAheadAt", r.drawn_at AS "drawnAt", r.beacon,
-    r.terms, r.root, r.stamped_at AS "stampedAt",
+    r.closed_at AS "closedAt", r.digest, r.round, r.page_starts AS "pageStarts", r.go_ahead_at AS "goAheadAt",
+      r.drawn_at AS "drawnAt", r.beacon, r.terms, r.root, r.stamped_at AS "stampedAt",
     r.telling, r.told_until AS "toldUntil", ${isOverSql} AS "isOver", ${nowMsSql} AS "nowMs"
   FROM raffle r JOIN sale s USING (sale_id)`;
 

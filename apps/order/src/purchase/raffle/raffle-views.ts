@@ -39,7 +39,8 @@ export async function raffleView(database: Database, raffle: Raffle): Promise<Ra
   const { saleId, entries, digest, drawnAt, beacon, terms, root } = raffle;
   const items = await database.query<View.Schema<'RaffleItem'>>(
     `SELECT i.item_id AS "itemId", i.quota + i.later_units AS units, coalesce(c.entries, 0) AS entries, l.held AS unpaid, l.sold AS paid,
-       (SELECT max(e.number) FROM raffle_entry e WHERE e.sale_id = i.sale_id AND e.item_id = i.item_id AND e.rid IS NOT NULL) AS "lastNumber"
+       (SELECT max(e.number) FROM raffle_entry e WHERE e.sale_id = i.sale_id AND e.item_id = i.item_id
+         AND e.rid IS NOT NULL) AS "lastNumber"
      FROM sale_item i ${joinItemLanesSql} LEFT JOIN raffle_item c ON c.sale_id = i.sale_id AND c.item_id = i.item_id
      WHERE i.sale_id = $1 ORDER BY i.item_no`,
     [saleId],

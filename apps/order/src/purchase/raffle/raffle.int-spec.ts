@@ -96,7 +96,8 @@ describe('an entry', () => {
 
   it('is refused if the list is closed while it waits for the lock', async () => {
     const raffle = await TestRaffle.open(at, [1]);
-    const [locked, waiting] = [gate(), gate()];
+    const locked = gate();
+    const waiting = gate();
     const closing = at.database.transaction(async (tx) => {
       await tx.query('UPDATE raffle SET closed_at = now() WHERE sale_id = $1', [raffle.saleId]);
       locked.open();
@@ -198,11 +199,17 @@ describe('the draw', () => {
 });
 
 describe('the units', () => {
-  const [won, waiting] = ['WON', 'WAITING'];
+  const won = 'WON';
+  const waiting = 'WAITING';
   const changeStock = ({ saleId, sale }: TestRaffle, delta: number) =>
     at.service.client.request('change-stock', {
-      ...{ actor: operator, saleId, itemId: sale.items[0]!.itemId, key: randomUUID() },
-      ...{ delta, reason: 'counted', nowMs: Date.now() },
+      actor: operator,
+      saleId,
+      itemId: sale.items[0]!.itemId,
+      key: randomUUID(),
+      delta,
+      reason: 'counted',
+      nowMs: Date.now(),
     });
 
   it('go to the lowest numbers of each item without any request, and Redis and the buyers are told', async () => {
@@ -299,7 +306,8 @@ describe('the units', () => {
 
   it('go to no reservation, also not to a parked one', async () => {
     const { sale } = await TestRaffle.open(at, [2]);
-    const [placed, parked] = [at.reserved(sale), at.reserved(sale)];
+    const placed = at.reserved(sale);
+    const parked = at.reserved(sale);
     await at.database.transaction(async (tx) => {
       await at.purchaseService.place(tx, sale.saleId, 0, [placed.reservation]);
       await at.purchaseService.park(tx, sale.saleId, 0, [parked.reservation]);

@@ -32,13 +32,15 @@ const leftOverSql = `SELECT CASE WHEN l.allotment > l.held + l.sold + l.burned T
  */
 export const calledOffUntilSql = `(SELECT CASE WHEN rest.units <= 0 THEN 0
     WHEN NOT EXISTS (SELECT FROM ${entriesOf('i')} AND x.rid IS NOT NULL) THEN ${allNumbers}
-    ELSE coalesce((SELECT x.number FROM ${entriesOf('i')} AND ${waitsSql('x')} ORDER BY x.number OFFSET greatest(rest.units - 1, 0) LIMIT 1), ${allNumbers}) END
+    ELSE coalesce((SELECT x.number FROM ${entriesOf('i')} AND ${waitsSql('x')}
+        ORDER BY x.number OFFSET greatest(rest.units - 1, 0) LIMIT 1), ${allNumbers}) END
   FROM (${leftOverSql}) AS rest)`;
 
 const isCalledOffSql = `e.number IS NULL OR s.state = 'WITHDRAWN'
   OR e.number <= CASE r.telling WHEN 'over' THEN i.called_off_until ELSE ${calledOffUntilSql} END`;
 
-const passesOnSql = `(SELECT o.state = 'PENDING' AND o.pay_by < to_timestamp(s.closes_at_ms / 1000.0) FROM orders o WHERE o.sale_id = e.sale_id AND o.rid = e.rid)
+const passesOnSql = `(SELECT o.state = 'PENDING' AND o.pay_by < to_timestamp(s.closes_at_ms / 1000.0) FROM orders o
+    WHERE o.sale_id = e.sale_id AND o.rid = e.rid)
   AND ${isWantedSql('e')}`;
 
 /** The {@link Standing} of the entry `e`, as JSON. */

@@ -15,7 +15,8 @@ beforeAll(async () => {
 }, 30_000);
 afterAll(() => at.stop());
 
-const [won, waiting] = ['WON', 'WAITING'];
+const won = 'WON';
+const waiting = 'WAITING';
 const entriesOf = (raffle: TestRaffle, accounts: readonly string[]) =>
   Promise.all(accounts.map((account) => raffle.entry(account)));
 const orderOf = async (raffle: TestRaffle, accountId: string) => {
@@ -197,7 +198,8 @@ describe('an entry', () => {
     const raffle = await TestRaffle.open(at, [1]);
     const accounts = await raffle.crowd(5);
     const controller = at.service.get(RaffleEntryController);
-    const [locked, released] = [gate(), gate()];
+    const locked = gate();
+    const released = gate();
     const holding = at.database.transaction(async (tx) => {
       await tx.query('SELECT FROM raffle WHERE sale_id = $1 FOR UPDATE', [raffle.saleId]);
       locked.open();

@@ -34,7 +34,8 @@ export class StaffOrders {
     const [found] = await this.orders.read(tx, saleId, [reservationId]);
     if (found) await lockStock(tx, saleId, new Map([[found.lane, []]]));
     if (await findPurge(tx, saleId)) return refuse('NOT_FOUND', 'records-deleted');
-    const [order, sale] = [await this.orders.lock(tx, reservationId), await this.sales.read(tx, saleId)];
+    const order = await this.orders.lock(tx, reservationId);
+    const sale = await this.sales.read(tx, saleId);
     return order && sale && maySeeSale(actor, sale) ? { order, sale } : noSuchOrder();
   }
 }

@@ -4,7 +4,10 @@ import { Injectable } from '@nestjs/common';
 
 type OfMerchant = { merchantId: string };
 
-/** Limits how many orders each person of the support may refund or cancel a day (UTC). Operators have no limit, nor have merchants in their own sales. */
+/**
+ * Limits how many orders each person of the support may refund or cancel a day (UTC). Operators have no limit, nor have
+ * merchants in their own sales.
+ */
 @Injectable()
 export class SupportLimit {
   constructor(private readonly database: Database) {}

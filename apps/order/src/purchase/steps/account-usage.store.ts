@@ -68,11 +68,13 @@ export class AccountUsageStore {
       name: sign > 0 ? 'usage-add' : 'usage-subtract',
       text:
         sign > 0
-          ? `INSERT INTO account_usage AS u (sale_id, account_id, item_id, units) SELECT $1, n.* FROM unnest($2::text[], $3::text[], $4::int[]) AS n (account_id, item_id, units)
+          ? `INSERT INTO account_usage AS u (sale_id, account_id, item_id, units) SELECT $1, n.*
+            FROM unnest($2::text[], $3::text[], $4::int[]) AS n (account_id, item_id, units)
            ON CONFLICT (sale_id, account_id, item_id) DO UPDATE SET units = u.units + excluded.units`
           : // The sale's id comes from the subquery: with a constant, Postgres reads all accounts of a new sale.
             `UPDATE account_usage u SET units = u.units - n.units
-           FROM (SELECT $1::text AS sale_id, * FROM unnest($2::text[], $3::text[], $4::int[]) AS m (account_id, item_id, units) OFFSET 0) AS n
+           FROM (SELECT $1::text AS sale_id, *
+             FROM unnest($2::text[], $3::text[], $4::int[]) AS m (account_id, item_id, units) OFFSET 0) AS n
            WHERE u.sale_id = n.sale_id AND u.account_id = n.account_id AND u.item_id = n.item_id`,
       values: [
         saleId,

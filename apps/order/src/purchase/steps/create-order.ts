@@ -74,7 +74,8 @@ export class CreateOrder {
    * steps, and no unit may be free between two of them.
    */
   async syncTogether({ tx, together = [], allotments }: PurchaseWork): Promise<void> {
-    const [holding, closed] = [together.filter(isOpen), together.filter((order) => !isOpen(order))];
+    const holding = together.filter(isOpen);
+    const closed = together.filter((order) => !isOpen(order));
     await this.announcer.syncTogether(tx, [...holding, ...closed], allotments);
   }
 

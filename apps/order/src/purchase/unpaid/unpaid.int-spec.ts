@@ -143,7 +143,8 @@ describe('unpaid reservations', () => {
   });
 
   it('add nothing to the messages of a sale without the limit', async () => {
-    const [saleId, limited] = [await at.sale(), await limitedSale(3)];
+    const saleId = await at.sale();
+    const limited = await limitedSale(3);
     const reservationId = await order(saleId, 'ann');
     await at.close(saleId, [reservationId]);
     expect(await sentToRedis(saleId, reservationId)).toEqual([false, false, false]);
@@ -156,7 +157,8 @@ describe('unpaid reservations', () => {
   });
 
   it('of all spellings are forgiven once, in one sale, without the open ones', async () => {
-    const [saleId, other] = [await limitedSale(3), await limitedSale(1)];
+    const saleId = await limitedSale(3);
+    const other = await limitedSale(1);
     const reservationIds = [await order(saleId, 'Eve@shop.example'), await order(saleId, 'eve@Shop.example')];
     await at.close(saleId, reservationIds);
     await order(saleId, 'eve@shop.example');

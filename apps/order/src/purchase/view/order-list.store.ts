@@ -89,7 +89,8 @@ export class OrderListStore {
     const orders = await this.database.page<OrderRow>(
       `SELECT ${orderColumns} FROM orders o WHERE o.sale_id = $1 AND o.rid > $2
          AND ($4::text IS NULL OR ${publicStateSql} = $4) AND ($5::text IS NULL OR o.account_id = $5)
-         AND ($6::text IS NULL OR o.rid = $6 OR ${idEndSql('o.rid')} = $8) AND ($7::text IS NULL OR o.reference = $7) ORDER BY o.rid LIMIT $3`,
+         AND ($6::text IS NULL OR o.rid = $6 OR ${idEndSql('o.rid')} = $8) AND ($7::text IS NULL OR o.reference = $7)
+         ORDER BY o.rid LIMIT $3`,
       [
         ...[saleId, String(after[0]), page.limit + 1, page.state ?? null],
         ...[page.accountId ?? null, page.id ?? null, page.reference ?? null, idEndIn(page.id ?? '')],
@@ -130,22 +131,31 @@ export class OrderListStore {
   }
 
   /**
-   * What happened to these orders after they were paid or had ended. A late payment of a closed order can buy the units again, as a new
-   * order, and so can a pickup at which units are missing; then each of the two names the other one. `refund` is the money that goes back: of an ended order everything, otherwise parts
-   * of it. Of an order that was paid, only its own payment counts; of others, the newest refund. One statement, because the page of each paid order needs it.
+   * What happened to these orders after they were paid or had ended. A late payment of a closed order can buy the units
+   * again, as a new order, and so can a pickup at which units are missing; then each of the two names the other one.
+   * `refund` is the money that goes back: of an ended order everything, otherwise parts of it. Of an order that was
+   * paid, only its own payment counts; of others, the newest refund. One statement, because the page of each paid order
+   * needs it.
    */
   async later(orders: readonly OrderRow[]): Promise<Map<string, LaterUpdate>> {
     if (orders.length === 0) return new Map();
     const rows = await this.database.query<LaterRow>({
       name: 'order-later',
-      text: `WITH wanted AS (SELECT * FROM unnest($1::text[], $2::text[], $3::boolean[], $4::boolean[]) AS w (sale_id, rid, is_paid, is_free))
-        SELECT r.rid, r.new_rid AS "newRid", NULL::float8 AS amount, NULL::timestamptz AS "madeAt" FROM reacquisition r JOIN wanted w ON r.sale_id = w.sale_id AND r.rid = w.rid WHERE r.state = 'REACQUIRED'
-        UNION SELECT r.rid, r.new_rid, NULL, NULL FROM reacquisition r JOIN wanted w ON r.sale_id = w.sale_id AND r.new_rid = w.rid WHERE r.state = 'REACQUIRED'
-        UNION SELECT m.rid, m.cause_id, NULL, NULL FROM wanted w JOIN LATERAL (SELECT rid, cause_id FROM move WHERE (w.is_free OR NOT w.is_paid) AND cause = 'missing' AND cause_id IS NOT NULL
+      text: `WITH wanted AS (SELECT *
+          FROM unnest($1::text[], $2::text[], $3::boolean[], $4::boolean[]) AS w (sale_id, rid, is_paid, is_free))
+        SELECT r.rid, r.new_rid AS "newRid", NULL::float8 AS amount, NULL::timestamptz AS "madeAt" FROM reacquisition r
+        JOIN wanted w ON r.sale_id = w.sale_id AND r.rid = w.rid WHERE r.state = 'REACQUIRED'
+        UNION SELECT r.rid, r.new_rid, NULL, NULL FROM reacquisition r JOIN wanted w ON r.sale_id = w.sale_id
+          AND r.new_rid = w.rid WHERE r.state = 'REACQUIRED'
+        UNION SELECT m.rid, m.cause_id, NULL, NULL FROM wanted w
+        JOIN LATERAL (SELECT rid, cause_id FROM move WHERE (w.is_free OR NOT w.is_paid) AND cause = 'missing'
+          AND cause_id IS NOT NULL
           AND (cause_id = w.rid OR sale_id = w.sale_id AND rid = w.rid) OFFSET 0) AS m ON true
         UNION ALL (SELECT w.rid, NULL, r.amount, r.made_at FROM wanted w
-          JOIN LATERAL (SELECT payment_id FROM payment WHERE sale_id = w.sale_id AND rid = w.rid AND (pays OR NOT w.is_paid) OFFSET 0) AS p ON true
-          JOIN LATERAL (SELECT sum(amount)::float8 AS amount, CASE WHEN bool_and(state = 'DONE') THEN max(updated_at) END AS made_at, max(created_at) AS asked_at
+          JOIN LATERAL (SELECT payment_id FROM payment WHERE sale_id = w.sale_id AND rid = w.rid
+            AND (pays OR NOT w.is_paid) OFFSET 0) AS p ON true
+          JOIN LATERAL (SELECT sum(amount)::float8 AS amount,
+            CASE WHEN bool_and(state = 'DONE') THEN max(updated_at) END AS made_at, max(created_at) AS asked_at
             FROM refund WHERE payment_id = p.payment_id) AS r ON r.amount IS NOT NULL ORDER BY r.asked_at)`,
       values: [
         texts(orders.map((order) => order.saleId)),

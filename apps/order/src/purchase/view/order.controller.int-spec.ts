@@ -37,7 +37,8 @@ describe('a buyer', () => {
       madeAt: expect.stringMatching(/Z$/),
       arrivesBy: expect.stringMatching(/Z$/),
     };
-    const [reserved, ordered] = [value(await reservation(placed)), value(await order(placed))];
+    const reserved = value(await reservation(placed));
+    const ordered = value(await order(placed));
     expect([reserved.refund, ordered.refund]).toEqual([refund, refund]);
     expect(Date.parse(ordered.refund!.arrivesBy!)).toBeGreaterThan(Date.parse(ordered.refund!.madeAt!));
     expect(value(await order(await at.orderIn('CLOSED'))).refund).toBeUndefined();
@@ -83,7 +84,8 @@ describe('a buyer', () => {
 
   it('gets the same response if many buyers are answered together', async () => {
     const sale = await at.sale();
-    const [ann, ben] = [await orderOf(sale, 'ann'), await orderOf(sale, 'ben')];
+    const ann = await orderOf(sale, 'ann');
+    const ben = await orderOf(sale, 'ben');
     const wanted = [ben, { ...ann, accountId: 'ben' }, ann].map(({ rid, accountId }) => ({ rid, accountId }));
     const { all } = await at.service.client.request('get-reservations', { wanted });
     expect(all).toEqual(await Promise.all(wanted.map((one) => at.service.client.request('get-reservation', one))));
@@ -141,7 +143,8 @@ describe('a buyer', () => {
   });
 
   it('lists only their own orders, newest first, in pages, for one sale or for all', async () => {
-    const [one, two] = [await at.sale(), await at.sale()];
+    const one = await at.sale();
+    const two = await at.sale();
     const mine = [
       await orderOf(one, 'lou'),
       await orderOf(two, 'lou'),
@@ -244,11 +247,9 @@ describe('staff', () => {
 
   it('lists the orders of a sale in one state, or of one account', async () => {
     const sale = await at.sale({}, 5);
-    const [paid, closed, open] = [
-      await orderOf(sale, 'auth0|ann'),
-      await orderOf(sale, 'bob'),
-      await orderOf(sale, 'bob'),
-    ];
+    const paid = await orderOf(sale, 'auth0|ann');
+    const closed = await orderOf(sale, 'bob');
+    const open = await orderOf(sale, 'bob');
     await at.database.transaction((tx) => at.purchaseService.markPaid(tx, sale.saleId, [paid.rid]));
     await at.database.transaction((tx) =>
       at.purchaseService.closeOrders(tx, sale.saleId, [closed.rid], 'payment-timeout'),
@@ -292,7 +293,9 @@ describe('staff', () => {
 
   it('gets the report of a sale', async () => {
     const sale = await at.sale({}, 3);
-    const [paid, closed] = [await at.order(sale), await at.order(sale), await at.order(sale)];
+    const paid = await at.order(sale);
+    const closed = await at.order(sale);
+    await at.order(sale);
     await orderOf(sale, 'late');
     await at.database.transaction((tx) => at.purchaseService.markPaid(tx, sale.saleId, [paid.rid]));
     await at.database.transaction((tx) =>
@@ -322,7 +325,12 @@ describe('staff', () => {
       [...new Set(report.perSecond.map(({ second }) => second))].toSorted((a, b) => a - b),
     );
     expect(value(await at.service.client.request('count-orders', { saleId: sale.saleId }))).toEqual({
-      ...{ reserved: 4, ordered: 3, paid: 1, open: 1, released: 2, amount: 250 },
+      reserved: 4,
+      ordered: 3,
+      paid: 1,
+      open: 1,
+      released: 2,
+      amount: 250,
       asOfMs: expect.any(Number),
     });
     const fresh = value(

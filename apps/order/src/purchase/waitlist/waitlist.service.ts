@@ -70,8 +70,9 @@ export class WaitlistService {
   }
 
   /**
-   * Other free units may already be promised to buyers by Redis, so no waitlist entry gets them. Neither does a waitlist entry that would break a limit by
-   * now. Open orders do not count for the limit of unpaid reservations here: their buyer may be paying, and has only one waitlist entry.
+   * Other free units may already be promised to buyers by Redis, so no waitlist entry gets them. Neither does a
+   * waitlist entry that would break a limit by now. Open orders do not count for the limit of unpaid reservations here:
+   * their buyer may be paying, and has only one waitlist entry.
    */
   private async give(work: PurchaseWork, lane: number, freed: FreedUnits): Promise<Reservation[]> {
     const { tx, sale } = work;

@@ -37,9 +37,10 @@ const servedOfAccount = `sale_id = $1 AND ${letterCaseKeySql('account_id')} = ${
 @Injectable()
 export class WaitlistStore {
   /**
-   * Adds a waitlist entry, unless this person has the same one already. A waitlist entry for other items takes the place of the earlier one,
-   * and goes to the end. The waitlist entries of a sale commit in the order of their numbers, so that none is served while a lower one
-   * is not visible yet. Call it outside of a transaction: then the next waitlist entry waits only for one statement.
+   * Adds a waitlist entry, unless this person has the same one already. A waitlist entry for other items takes the
+   * place of the earlier one, and goes to the end. The waitlist entries of a sale commit in the order of their numbers,
+   * so that none is served while a lower one is not visible yet. Call it outside of a transaction: then the next
+   * waitlist entry waits only for one statement.
    */
   async add(
     to: Transaction | Database,
@@ -51,7 +52,8 @@ export class WaitlistStore {
       `WITH turn AS (SELECT pg_advisory_xact_lock(hashtextextended('wish ' || $1, 0))),
          earlier AS (DELETE FROM wish USING turn WHERE ${waitingOfPerson} AND items <> $3 RETURNING number)
        INSERT INTO wish (sale_id, account_id, person, items, ip_hash, item_id, in_sequence)
-       SELECT $1, $2, ${keySql('$2::text')}, $3, $4, $5, true FROM turn, (SELECT count(*) FROM earlier) AS deleted WHERE deleted.count >= 0 ON CONFLICT DO NOTHING`,
+       SELECT $1, $2, ${keySql('$2::text')}, $3, $4, $5, true FROM turn, (SELECT count(*) FROM earlier) AS deleted
+       WHERE deleted.count >= 0 ON CONFLICT DO NOTHING`,
       [saleId, accountId, JSON.stringify(items), ipHash, items[0]!.itemId],
     );
   }
@@ -60,7 +62,8 @@ export class WaitlistStore {
   async find(from: Transaction | Database, saleId: string, accountId: string): Promise<StoredWaitlistEntry | null> {
     const [waitlistEntry] = await from.query<StoredWaitlistEntry>({
       name: 'wish-find',
-      text: `SELECT ${columns}, rid FROM (SELECT * FROM wish WHERE ${waitingOfPerson} UNION ALL SELECT * FROM wish WHERE ${servedOfAccount}) AS wish
+      text: `SELECT ${columns}, rid FROM (SELECT * FROM wish WHERE ${waitingOfPerson} UNION ALL SELECT * FROM wish
+          WHERE ${servedOfAccount}) AS wish
         ORDER BY rid IS NULL DESC, wish.number DESC LIMIT 1`,
       values: [saleId, accountId],
     });
@@ -186,8 +189,9 @@ export class WaitlistStore {
   }
 
   /**
-   * Of these waitlist entries, keeps those waiting whose buyer has an unpaid order, because the limit allows them again if that order ends. Later
-   * waitlist entries get units before them, so they leave the sequence that an export proves. Returns their numbers.
+   * Of these waitlist entries, keeps those waiting whose buyer has an unpaid order, because the limit allows them again
+   * if that order ends. Later waitlist entries get units before them, so they leave the sequence that an export proves.
+   * Returns their numbers.
    */
   async skipWhilePaying(tx: Transaction, saleId: string, waitlist: readonly WaitlistEntry[]): Promise<Set<number>> {
     if (waitlist.length === 0) return new Set();

@@ -35,7 +35,8 @@ it('the warm-up places orders, and leaves no row, message or metric', async () =
 /** The number of rows in each table. */
 async function rows(): Promise<Record<string, unknown>> {
   const tables = await at.database.query<{ name: string }>(
-    `SELECT quote_ident(table_name) AS name FROM information_schema.tables WHERE table_schema = current_schema() AND table_type = 'BASE TABLE'`,
+    `SELECT quote_ident(table_name) AS name FROM information_schema.tables WHERE table_schema = current_schema()
+       AND table_type = 'BASE TABLE'`,
   );
   const counts = tables.map(({ name }) => `(SELECT count(*) FROM ${name}) AS ${name}`);
   const [row] = await at.database.query(`SELECT ${counts.join(', ')}`);

@@ -22,7 +22,8 @@ afterAll(() => harness.stop());
 async function endedHoursAgo({ saleId }: SaleDocument, hours: number): Promise<void> {
   await at.database.query('UPDATE lane SET loaded_epoch = 1 WHERE sale_id = $1', [saleId]);
   await at.database.query(
-    `UPDATE sale SET closes_at_ms = extract(epoch FROM clock_timestamp()) * 1000 - $2::float8 * 3600000, stock_freed = true, archive_next_at = '-infinity' WHERE sale_id = $1`,
+    `UPDATE sale SET closes_at_ms = extract(epoch FROM clock_timestamp()) * 1000 - $2::float8 * 3600000,
+       stock_freed = true, archive_next_at = '-infinity' WHERE sale_id = $1`,
     [saleId, hours],
   );
 }

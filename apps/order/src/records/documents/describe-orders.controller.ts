@@ -73,10 +73,8 @@ async function describe(
 ): Promise<ResponseOf<'describe-orders'>> {
   const saleOf = (reservationId: string): string => saleOfReservation(reservationId) ?? '';
   const gone = await stores.documents.purgedOf([...new Set(reservationIds.map(saleOf))]);
-  const [purged, kept] = [
-    reservationIds.filter((reservationId) => gone.has(saleOf(reservationId))),
-    reservationIds.filter((reservationId) => !gone.has(saleOf(reservationId))),
-  ];
+  const purged = reservationIds.filter((reservationId) => gone.has(saleOf(reservationId)));
+  const kept = reservationIds.filter((reservationId) => !gone.has(saleOf(reservationId)));
   const found = (await Promise.all(kept.map((reservationId) => stores.orders.find(reservationId)))).filter(
     (order) => order !== null,
   );

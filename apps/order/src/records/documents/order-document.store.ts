@@ -100,8 +100,8 @@ export class OrderDocumentStore {
   async payments(orders: readonly OrderRow[]): Promise<Map<string, OrderPaymentView[]>> {
     const rows = await this.database.query<PaymentRow>({
       name: 'document-payments',
-      text: `SELECT p.rid, p.payment_id AS id, p.provider, p.amount::float8 AS amount, p.currency, p.state, p.pays, p.created_at AS "createdAt", p.updated_at AS "updatedAt",
-          s.reference, s.paid
+      text: `SELECT p.rid, p.payment_id AS id, p.provider, p.amount::float8 AS amount, p.currency, p.state, p.pays,
+          p.created_at AS "createdAt", p.updated_at AS "updatedAt", s.reference, s.paid
         FROM ${paymentsOfOrders} LEFT JOIN outside_money s ON s.payment_id = p.payment_id ORDER BY p.created_at, p.payment_id`,
       values: keysOf(orders),
     });
@@ -112,7 +112,8 @@ export class OrderDocumentStore {
   async refunds(orders: readonly OrderRow[]): Promise<Map<string, OrderRefundDocumentView[]>> {
     const rows = await this.database.query<RefundRow>({
       name: 'document-refunds',
-      text: `SELECT p.rid, ${refundIdSql} AS id, p.payment_id AS "paymentId", r.items, r.shipping::float8 AS shipping, r.amount::float8 AS amount, r.currency, r.reason, r.created_at AS "createdAt",
+      text: `SELECT p.rid, ${refundIdSql} AS id, p.payment_id AS "paymentId", r.items, r.shipping::float8 AS shipping,
+          r.amount::float8 AS amount, r.currency, r.reason, r.created_at AS "createdAt",
           CASE WHEN r.state = 'DONE' THEN r.updated_at END AS "madeAt", CASE WHEN ${hasFailedSql} THEN r.failed_at END AS "failedAt"
         FROM ${paymentsOfOrders} JOIN LATERAL (SELECT * FROM refund WHERE payment_id = p.payment_id OFFSET 0) AS r ON true
         ORDER BY r.created_at, r.number`,

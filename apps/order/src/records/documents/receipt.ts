@@ -8,11 +8,19 @@ export function receiptOf(order: OrderDocumentView, seller: Seller | null): View
   const refunds = order.refunds
     .filter((refund) => refund.paymentId === paymentId && refund.amount.amount > 0)
     .map((refund) => ({
-      ...{ amount: refund.amount, items: refund.items ?? [], madeAt: refund.madeAt },
+      amount: refund.amount,
+      items: refund.items ?? [],
+      madeAt: refund.madeAt,
       ...(refund.shipping && { shipping: refund.shipping }),
     }));
   return {
-    ...{ orderId: id, reference, saleId: sale.id, saleTitle: sale.title, paidAt, items, amount },
+    orderId: id,
+    reference,
+    saleId: sale.id,
+    saleTitle: sale.title,
+    paidAt,
+    items,
+    amount,
     money,
     paid: money.taken,
     refunds,

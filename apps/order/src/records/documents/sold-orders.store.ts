@@ -77,7 +77,8 @@ export class SoldOrdersStore {
            AND ($3::text IS NULL OR o.items @> jsonb_build_array(jsonb_build_object('itemId', $3::text)))
            AND ($4::text[] IS NULL OR o.rid = ANY ($4)) AND ($5::float8 IS NULL OR o.updated_at >= to_timestamp($5 / 1000)))
        SELECT (SELECT count(*)::int FROM found) AS total, (SELECT coalesce(json_agg(p ORDER BY "atMs" DESC, rid DESC), '[]') FROM (
-         SELECT * FROM found WHERE $6::float8 IS NULL OR ("atMs", rid) < ($6, $7::text) ORDER BY "atMs" DESC, rid DESC LIMIT $8) AS p) AS orders`,
+         SELECT * FROM found WHERE $6::float8 IS NULL OR ("atMs", rid) < ($6, $7::text) ORDER BY "atMs" DESC, rid DESC
+         LIMIT $8) AS p) AS orders`,
       [merchantId, saleId, itemId, reservationIds, changedSinceMs, after?.atMs, after?.rid, limit].map(
         (value) => value ?? null,
       ),

@@ -138,7 +138,10 @@ async function orUnavailable<T>(run: () => Promise<T>): Promise<T | Refusal> {
   }
 }
 
-/** The ids of the orders, in pieces that fit into one request. A person without orders has one empty piece, because the account counts too. */
+/**
+ * The ids of the orders, in pieces that fit into one request. A person without orders has one empty piece, because the
+ * account counts too.
+ */
 function reservationIdsOf({ orders }: Buyer): string[][] {
   const reservationIds = orders.map(({ rid }) => rid);
   return reservationIds.length === 0 ? [[]] : chunks(reservationIds, idsAtOnce);

@@ -151,7 +151,8 @@ const refundsSql = `SELECT ${refundIdSql} AS id FROM refund r WHERE r.payment_id
 const hindranceSql = `SELECT CASE
     WHEN bool_or(o.state IN ('PENDING', 'CLOSING', 'STUCK')) THEN 'order-open'
     WHEN bool_or(${moneyWaitsSql}) THEN 'refund-under-way'
-    WHEN bool_or(s.state NOT IN ('ENDED', 'WITHDRAWN') AND s.closes_at_ms > extract(epoch FROM clock_timestamp()) * 1000) THEN 'sale-running'
+    WHEN bool_or(s.state NOT IN ('ENDED', 'WITHDRAWN')
+      AND s.closes_at_ms > extract(epoch FROM clock_timestamp()) * 1000) THEN 'sale-running'
     WHEN EXISTS (SELECT FROM dead_letter WHERE state = 'waiting' AND id = ANY (:letterIds)) THEN 'dead-letter-waiting'
     WHEN bool_or(o.updated_at > clock_timestamp() - interval '1 minute') THEN 'settling'
   END AS hindrance FROM orders o JOIN sale s USING (sale_id) WHERE ${isOfBuyer}`;
@@ -162,7 +163,8 @@ const hindranceSql = `SELECT CASE
  */
 const recountSql = `
   WITH ordered AS (
-    SELECT o.sale_id, o.account_id, i."itemId" AS item_id, CASE WHEN o.state <> 'CLOSED' OR ${isBurnedSql} THEN ${keptUnitsSql} ELSE 0 END AS units
+    SELECT o.sale_id, o.account_id, i."itemId" AS item_id, CASE WHEN o.state <> 'CLOSED'
+      OR ${isBurnedSql} THEN ${keptUnitsSql} ELSE 0 END AS units
     FROM orders o, jsonb_to_recordset(o.items) AS i ("itemId" text, quantity int)
     WHERE o.account_id ~ '^person-[0-9a-f]{32}$' AND o.sale_id = ANY ($1::text[])),
   counted AS (

@@ -274,6 +274,11 @@ const sales: Declaration = {
 };
 
 export const personalColumns: Declaration = {
-  ...{ ...purchases, ...money, ...codes, ...partners },
-  ...{ ...messages, ...stock, ...sales },
+  ...purchases,
+  ...money,
+  ...codes,
+  ...partners,
+  ...messages,
+  ...stock,
+  ...sales,
 };

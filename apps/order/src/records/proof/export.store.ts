@@ -52,17 +52,22 @@ const needsSurplusSql = `p.state = 'CAPTURED' AND m.taken > p.amount AND m.retur
 
 /** The rows of each file, in the file's order. `$1` is the sale. */
 const sources = {
-  ledger: `SELECT s.number, e.lane, e.operation_id AS "operationId", e.item_id AS "itemId", e.entry, e.quantity, e.free_after AS "freeAfter", e.at, s.hash
+  ledger: `SELECT s.number, e.lane, e.operation_id AS "operationId", e.item_id AS "itemId", e.entry, e.quantity,
+      e.free_after AS "freeAfter", e.at, s.hash
     FROM ledger_seal s JOIN ledger e USING (sale_id, seq) WHERE s.sale_id = $1 ORDER BY s.number`,
-  orders: `SELECT rid AS id, lane, account_id AS "accountId", items, state, reason, amount::float8 AS amount, currency, number::float8 AS number, version,
-      reserved_at AS "reservedAt", created_at AS "createdAt", paid_at AS "paidAt", priced_at AS "pricedAt", missing, CASE WHEN NOT w.got_kept_units THEN w.made_at END AS "wishedAt",
+  orders: `SELECT rid AS id, lane, account_id AS "accountId", items, state, reason, amount::float8 AS amount, currency,
+      number::float8 AS number, version,
+      reserved_at AS "reservedAt", created_at AS "createdAt", paid_at AS "paidAt", priced_at AS "pricedAt", missing,
+        CASE WHEN NOT w.got_kept_units THEN w.made_at END AS "wishedAt",
       CASE WHEN w.got_kept_units THEN w.made_at END AS "waitedSince", shipping::float8 AS shipping,
       CASE WHEN (SELECT entries_close_at_ms IS NOT NULL FROM sale WHERE sale_id = $1) THEN o.cause END AS "endCause",
       (SELECT jsonb_object_agg(e.rid, e.pseudonym) FROM raffle_entry e WHERE e.sale_id = $1 AND e.rid IS NOT NULL
         AND (e.mailbox IS NULL OR (SELECT terms IS NOT NULL FROM raffle WHERE sale_id = $1))) ->> o.rid AS entrant
-    FROM orders o LEFT JOIN (SELECT rid AS wished, made_at, got_kept_units FROM wish WHERE sale_id = $1 AND rid IS NOT NULL) AS w ON w.wished = o.rid
+    FROM orders o LEFT JOIN (SELECT rid AS wished, made_at, got_kept_units FROM wish
+      WHERE sale_id = $1 AND rid IS NOT NULL) AS w ON w.wished = o.rid
     WHERE sale_id = $1 ORDER BY rid`,
-  payments: `SELECT p.payment_id AS id, p.rid AS "orderId", p.provider, p.amount::float8 AS amount, p.currency, p.state, p.pays AS "isOrders",
+  payments: `SELECT p.payment_id AS id, p.rid AS "orderId", p.provider, p.amount::float8 AS amount, p.currency, p.state,
+      p.pays AS "isOrders",
       EXISTS (SELECT FROM refund r WHERE r.payment_id = p.payment_id AND r.state = 'WAITING')
         OR EXISTS (SELECT FROM reacquisition q WHERE q.payment_id = p.payment_id AND q.state = 'WAITING') AS "underWay",
       CASE WHEN p.state = 'CAPTURED' AND m.returned > 0 THEN m.returned END AS "refunded",
@@ -72,7 +77,8 @@ const sources = {
   line: `SELECT pseudonym AS account, in_draw AS "inDraw", number FROM line_place WHERE sale_id = $1 ORDER BY pseudonym`,
   // Without the id of the cause, because a receipt's number is a shop's own text.
   moves: `SELECT v.rid AS "orderId", v.number, v.item_id AS "itemId", v.quantity, v.kind, v.cause, v.undoes, v.at,
-      CASE WHEN v.cause = 'refund' THEN (SELECT ${takenSql} FROM payment p WHERE p.sale_id = v.sale_id AND p.rid = v.rid AND p.pays) END AS taken
+      CASE WHEN v.cause = 'refund' THEN (SELECT ${takenSql} FROM payment p WHERE p.sale_id = v.sale_id AND p.rid = v.rid
+        AND p.pays) END AS taken
     FROM order_move v WHERE v.sale_id = $1 ORDER BY v.rid, v.number, v.item_id, v.at, v.cause_id`,
   passes: passesSql,
   entries: `SELECT pseudonym AS account, item_id AS "itemId", number, rid AS "orderId", out_reason AS out
@@ -129,9 +135,10 @@ export class ExportStore {
   /** Null: the sale is no raffle. */
   async raffle(tx: Transaction, saleId: string): Promise<RaffleRecord | null> {
     const [raffle] = await tx.query<RaffleRecord>(
-      `SELECT s.entries_close_at_ms::float8 AS "entriesCloseAtMs", r.closed_at AS "closedAt", r.entries, r.digest, r.round, r.drawn_at AS "drawnAt", r.beacon,
-         r.terms, r.root, r.closing, r.stamp,
-         (SELECT floor(extract(epoch FROM min(o.pay_by - o.created_at)))::float8 FROM orders o WHERE o.sale_id = $1) AS "shortestTimeToPaySeconds"
+      `SELECT s.entries_close_at_ms::float8 AS "entriesCloseAtMs", r.closed_at AS "closedAt", r.entries, r.digest,
+         r.round, r.drawn_at AS "drawnAt", r.beacon, r.terms, r.root, r.closing, r.stamp,
+         (SELECT floor(extract(epoch FROM min(o.pay_by - o.created_at)))::float8 FROM orders o
+           WHERE o.sale_id = $1) AS "shortestTimeToPaySeconds"
        FROM sale s JOIN raffle r USING (sale_id) WHERE sale_id = $1 AND s.entries_close_at_ms IS NOT NULL`,
       [saleId],
     );
@@ -141,7 +148,8 @@ export class ExportStore {
   async items(tx: Transaction, saleId: string): Promise<ItemUnits[]> {
     return tx.query<ItemUnits>(
       `SELECT i.item_id AS "itemId", i.sku_id AS "skuId", i.kind, i.price::float8 AS price, i.quota, i.per_account AS "perAccount",
-         sum(l.allotment - l.held - l.sold - l.burned)::float8 AS free, sum(l.held)::float8 AS held, sum(l.sold)::float8 AS sold, sum(l.burned)::float8 AS burned
+         sum(l.allotment - l.held - l.sold - l.burned)::float8 AS free, sum(l.held)::float8 AS held,
+           sum(l.sold)::float8 AS sold, sum(l.burned)::float8 AS burned
        FROM sale_item i ${joinItemLanesSql} WHERE i.sale_id = $1 GROUP BY i.sale_id, i.item_id ORDER BY i.item_no`,
       [saleId],
     );

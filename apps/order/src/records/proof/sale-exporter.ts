@@ -156,7 +156,8 @@ export class SaleExporter {
       if (digest.lines === 0) await keep(file, '');
       digests[file] = digest;
     }
-    const [items, head] = [await this.store.items(tx, saleId), latest.at(-1) ?? (await this.seals.head(tx, saleId))];
+    const items = await this.store.items(tx, saleId);
+    const head = latest.at(-1) ?? (await this.seals.head(tx, saleId));
     const record = await this.store.raffle(tx, saleId);
     const format = formats[await this.formatOf(tx, policy, record)];
     const raffle = record && { raffle: shownRaffle(record, drawSeed(policy.ridSecret)) };

@@ -28,8 +28,9 @@ interface Sealed {
 /** The sealed entries of a sale, in the order of the chain. `line` is the canonical form, computed independently here. */
 const chain = (sale: string) =>
   at.database.query<Sealed>(
-    `SELECT s.number, s.seq, s.hash, e.entry, e.lane, format('[%s,%s,"%s","%s","%s",%s,%s,"%s"]', s.number, e.lane, e.operation_id, e.item_id, e.entry, e.quantity, e.free_after,
-     to_char(e.at AT TIME ZONE 'UTC', 'YYYY-MM-DD"T"HH24:MI:SS.MS"Z"')) AS line
+    `SELECT s.number, s.seq, s.hash, e.entry, e.lane,
+       format('[%s,%s,"%s","%s","%s",%s,%s,"%s"]', s.number, e.lane, e.operation_id, e.item_id, e.entry, e.quantity,
+       e.free_after, to_char(e.at AT TIME ZONE 'UTC', 'YYYY-MM-DD"T"HH24:MI:SS.MS"Z"')) AS line
    FROM ledger_seal s JOIN ledger e USING (sale_id, seq) WHERE s.sale_id = $1 ORDER BY s.number`,
     [sale],
   );
@@ -63,7 +64,8 @@ const unsealed = async (sale: string) =>
 describe('the chain of a sale', () => {
   it('continues where it ended, with each hash over the previous one and the entry', async () => {
     const sale = await at.sale({ items: [{ quota: 3 }] });
-    const [a, b] = [at.reservation(sale), at.reservation(sale, { quantity: 2 })];
+    const a = at.reservation(sale);
+    const b = at.reservation(sale, { quantity: 2 });
     await at.place(sale, [a, b]);
     expect([
       await unsealed(sale),
@@ -140,7 +142,8 @@ describe('the chain of a sale', () => {
         async () =>
           expect(
             await at.database.query(
-              `SELECT FROM pg_locks WHERE locktype = 'advisory' AND NOT granted AND database = (SELECT oid FROM pg_database WHERE datname = current_database())`,
+              `SELECT FROM pg_locks WHERE locktype = 'advisory' AND NOT granted
+                 AND database = (SELECT oid FROM pg_database WHERE datname = current_database())`,
             ),
           ).toHaveLength(1),
         20_000,
@@ -153,7 +156,8 @@ describe('the chain of a sale', () => {
   it('contains each entry once, also if a sealer has an old snapshot of the ledger', async () => {
     const sale = await at.sale({ items: [{ quota: 10 }], lanes: 2 });
     await seals.sealNext(sale);
-    const [looked, sealed] = [Promise.withResolvers<void>(), Promise.withResolvers<void>()];
+    const looked = Promise.withResolvers<void>();
+    const sealed = Promise.withResolvers<void>();
     let late: Promise<unknown> | undefined;
     await at.tx(async (tx) => {
       const locked = await lockStock(tx, sale, new Map([[0, [`${sale}-1`]]]));
@@ -267,7 +271,9 @@ describe('the chain of a sale', () => {
   it('and the ledger grant no role the right to change them', async () => {
     const granted = await at.database.query(
       `SELECT table_name, privilege_type FROM information_schema.role_table_grants
-       WHERE table_schema = 'orders' AND table_name IN ('ledger', 'ledger_row', 'ledger_batch', 'ledger_chain', 'ledger_seal') AND privilege_type IN ('UPDATE', 'DELETE', 'TRUNCATE')`,
+       WHERE table_schema = 'orders'
+         AND table_name IN ('ledger', 'ledger_row', 'ledger_batch', 'ledger_chain', 'ledger_seal')
+         AND privilege_type IN ('UPDATE', 'DELETE', 'TRUNCATE')`,
     );
     expect(granted).toEqual([]);
   });

@@ -37,7 +37,8 @@ export class SealStore {
     return this.database.query<{ saleId: string; entries: number }>({
       name: archived ? 'seal-unsealed-all' : 'seal-unsealed',
       text: `SELECT sale_id AS "saleId", sum(l.entries - coalesce(d.entries, 0))::float8 AS entries
-        FROM (SELECT sale_id, lane, sum(entries) AS entries FROM sale JOIN lane_item USING (sale_id) ${archived ? '' : 'WHERE archived_at IS NULL'}
+        FROM (SELECT sale_id, lane, sum(entries) AS entries FROM sale
+          JOIN lane_item USING (sale_id) ${archived ? '' : 'WHERE archived_at IS NULL'}
           GROUP BY sale_id, lane) AS l LEFT JOIN ledger_sealed d USING (sale_id, lane)
         WHERE l.entries > coalesce(d.entries, 0) GROUP BY sale_id ORDER BY entries DESC, sale_id LIMIT $1`,
       values: [limit],
@@ -79,7 +80,8 @@ export class SealStore {
    * before `tx` got the lock.
    */
   async sealSnapshot(tx: Transaction, snapshot: Transaction, saleId: string): Promise<SealedLedgerEntry[]> {
-    const [ours, theirs] = [await this.head(tx, saleId), await this.head(snapshot, saleId)];
+    const ours = await this.head(tx, saleId);
+    const theirs = await this.head(snapshot, saleId);
     if (ours.hash !== theirs.hash) throw new Error(`the standby has another end of the chain of sale ${saleId}`);
     const sealed: SealedLedgerEntry[] = [];
     for (const entries of chunks(await this.open(snapshot, saleId, withoutLimit), sealedAtOnceMax)) {
@@ -122,7 +124,8 @@ export class SealStore {
   async head(tx: Transaction, saleId: string): Promise<ChainHead> {
     const [last] = await tx.query<ChainHead>({
       name: 'chain-head',
-      text: `SELECT first + cardinality(hashes) - 1 AS number, encode(hashes[cardinality(hashes)], 'hex') AS hash FROM ledger_chain WHERE sale_id = $1 ORDER BY first DESC LIMIT 1`,
+      text: `SELECT first + cardinality(hashes) - 1 AS number, encode(hashes[cardinality(hashes)], 'hex') AS hash
+        FROM ledger_chain WHERE sale_id = $1 ORDER BY first DESC LIMIT 1`,
       values: [saleId],
     });
     return last ?? { number: 0, hash: genesisHash(saleId) };
@@ -137,15 +140,19 @@ export class SealStore {
     const rows = await tx.query<OpenRow>({
       name: 'seal-open-rows',
       text: `WITH behind AS (
-          SELECT l.lane, coalesce(d.seq, 0) AS seq FROM (SELECT lane, sum(entries) AS entries FROM lane_item WHERE sale_id = $1 GROUP BY lane) AS l
+          SELECT l.lane, coalesce(d.seq, 0) AS seq
+          FROM (SELECT lane, sum(entries) AS entries FROM lane_item WHERE sale_id = $1 GROUP BY lane) AS l
           LEFT JOIN ledger_sealed d ON d.sale_id = $1 AND d.lane = l.lane WHERE l.entries > coalesce(d.entries, 0)),
         -- Whole batches up to the limit: reading all that wait would cost more, the more there are.
         waiting AS (
-          SELECT w.*, sum(w.count) OVER (ORDER BY w.id) - w.count AS earlier FROM ledger_batch w JOIN behind b ON b.lane = w.lane AND w.id * ${togetherMax} + w.count - 1 > b.seq
+          SELECT w.*, sum(w.count) OVER (ORDER BY w.id) - w.count AS earlier FROM ledger_batch w
+          JOIN behind b ON b.lane = w.lane AND w.id * ${togetherMax} + w.count - 1 > b.seq
           WHERE w.sale_id = $1 AND w.id >= (SELECT min(seq) FROM behind) / ${togetherMax})
         SELECT e.*, b.seq AS "sealedTo" FROM (
-          SELECT seq, lane, operation_id AS "operationId", item_id AS "itemId", entry, quantity, free_after AS "freeAfter", at, NULL AS lines FROM ledger_row
-          WHERE sale_id = $1 AND seq > (SELECT min(seq) FROM behind) AND seq < coalesce((SELECT min(id) * ${togetherMax} FROM waiting WHERE earlier >= $2), 'infinity'::float8)
+          SELECT seq, lane, operation_id AS "operationId", item_id AS "itemId", entry, quantity,
+            free_after AS "freeAfter", at, NULL AS lines FROM ledger_row
+          WHERE sale_id = $1 AND seq > (SELECT min(seq) FROM behind)
+            AND seq < coalesce((SELECT min(id) * ${togetherMax} FROM waiting WHERE earlier >= $2), 'infinity'::float8)
           UNION ALL SELECT id * ${togetherMax}, lane, NULL, NULL, NULL, NULL, NULL, at, lines FROM waiting WHERE earlier < $2) AS e
         JOIN behind b ON b.lane = e.lane AND (e.lines IS NOT NULL OR e.seq > b.seq) ORDER BY e.seq LIMIT $2`,
       values: [saleId, limit],

@@ -178,7 +178,8 @@ const orderOf = ({ orders }: Export, entry: Row): Row => orders.find((order) => 
 
 /** Two entries of the queue exchange their orders, with everything that names their accounts. */
 function exchange(made: Export, from: number, to: number): void {
-  const [one, other] = [queueOf(made)[from]!, queueOf(made)[to]!];
+  const one = queueOf(made)[from]!;
+  const other = queueOf(made)[to]!;
   [one['orderId'], other['orderId']] = [other['orderId'], one['orderId']];
   for (const entry of [one, other]) if (entry['orderId']) orderOf(made, entry)['account'] = entry['account'];
 }

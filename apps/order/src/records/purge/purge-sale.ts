@@ -84,8 +84,8 @@ const hasChain = ({ chain }: Pick<SaleProof, 'chain'>, { entries, head }: SalePr
   chain.entries === entries && chain.head === head;
 
 /**
- * Whether an export has the same files, byte for byte, as one that is made now. Its waitlist entries may differ: those that still wait are deleted
- * when the sale leaves Redis, so an earlier export proves more.
+ * Whether an export has the same files, byte for byte, as one that is made now. Its waitlist entries may differ: those
+ * that still wait are deleted when the sale leaves Redis, so an earlier export proves more.
  */
 function proves(proof: SaleProof, { chain, files }: Certificate): boolean {
   const compared = (all: object): string[] => Object.keys(all).filter((name) => name !== waitlistFile);

@@ -84,7 +84,8 @@ describe('a purged sale', () => {
     const sale = await harness.ended();
     await harness.purge(sale);
     const codes = await sql(
-      `SELECT convert_from(fingerprint, 'UTF8') AS code, length(sealed) AS length, owner FROM merchant_code WHERE fingerprint IN (convert_to($1, 'UTF8'), convert_to($2, 'UTF8'))`,
+      `SELECT convert_from(fingerprint, 'UTF8') AS code, length(sealed) AS length, owner FROM merchant_code
+       WHERE fingerprint IN (convert_to($1, 'UTF8'), convert_to($2, 'UTF8'))`,
       `${sale.saleId}.used`,
       `${sale.saleId}.free`,
     );
@@ -127,7 +128,8 @@ describe('a capture that is reported after its sale was purged', () => {
   let paid: string;
   beforeAll(async () => {
     sale = await harness.ended();
-    [late, paid] = [await paymentOf(sale.orders.open), await paymentOf(sale.orders.paid)];
+    late = await paymentOf(sale.orders.open);
+    paid = await paymentOf(sale.orders.paid);
     await harness.purge(sale);
     at.provider.settle(late, 'captured');
   }, 60_000);
@@ -171,10 +173,13 @@ describe('a capture that is reported after its sale was purged', () => {
 describe('a sale is not purged', () => {
   const reasons: Record<PurgeHindrance, string> = {
     'in-redis': 'UPDATE sale_archive SET removed_at = NULL WHERE sale_id = $1',
-    'order-open': `INSERT INTO orders (sale_id, rid, lane, account_id, ip_hash, number, items, state, amount, currency, pay_by, reserved_at, created_at, updated_at)
-      SELECT sale_id, sale_id || '.open', lane, account_id, ip_hash, 0, items, 'PENDING', amount, currency, '9999-01-01', reserved_at, created_at, updated_at
+    'order-open': `INSERT INTO orders (sale_id, rid, lane, account_id, ip_hash, number, items, state, amount, currency,
+        pay_by, reserved_at, created_at, updated_at)
+      SELECT sale_id, sale_id || '.open', lane, account_id, ip_hash, 0, items, 'PENDING', amount, currency,
+        '9999-01-01', reserved_at, created_at, updated_at
       FROM orders WHERE sale_id = $1 LIMIT 1`,
-    'payment-open': `UPDATE payment SET state = 'OPEN', next_ask_at = '9999-01-01' WHERE payment_id = (SELECT max(payment_id) FROM payment WHERE sale_id = $1)`,
+    'payment-open': `UPDATE payment SET state = 'OPEN', next_ask_at = '9999-01-01'
+      WHERE payment_id = (SELECT max(payment_id) FROM payment WHERE sale_id = $1)`,
     'refund-under-way': `UPDATE refund SET state = 'WAITING', next_attempt_at = '9999-01-01' WHERE sale_id = $1`,
     'dead-letter-waiting': `UPDATE dead_letter SET state = 'waiting' WHERE sale_id = $1`,
     'codes-missing': `UPDATE code_claim SET state = 'WAITING', next_attempt_at = '9999-01-01' WHERE sale_id = $1`,
@@ -192,7 +197,8 @@ describe('a sale is not purged', () => {
     const { rid: reservationId } = orders.paid;
     await sql(
       `WITH douyin AS (INSERT INTO partner (name, merchant_id, dialect, sku_ids, saved_by) VALUES ($1, 'm-1', 'douyin', '{}', 'm-1')),
-         sold AS (INSERT INTO partner_order (partner, order_id, state, quantity, rids, sale_id) VALUES ($1, '1', 'ISSUED', 1, ARRAY[$2], $1)),
+         sold AS (INSERT INTO partner_order (partner, order_id, state, quantity, rids, sale_id)
+           VALUES ($1, '1', 'ISSUED', 1, ARRAY[$2], $1)),
          redeemed AS (UPDATE code SET state = 'REDEEMED', owner = $2, redeemed_at = now() WHERE owner = $1 || '.used')
        UPDATE orders SET state = 'FULFILLED', version = version + 1 WHERE rid = $2`,
       saleId,

@@ -23,7 +23,8 @@ export class PurgeStore {
          WHEN NOT EXISTS (SELECT FROM sale_archive WHERE sale_id = $1 AND removed_at IS NOT NULL) THEN 'in-redis'
          WHEN EXISTS (SELECT FROM orders WHERE sale_id = $1 AND state IN ('PENDING', 'CLOSING', 'STUCK')) THEN 'order-open'
          WHEN EXISTS (SELECT FROM payment WHERE sale_id = $1 AND state IN ('STARTING', 'OPEN')) THEN 'payment-open'
-         WHEN EXISTS (SELECT FROM orders WHERE sale_id = $1 AND state = 'REFUNDING') OR EXISTS (SELECT FROM refund WHERE sale_id = $1 AND state = 'WAITING')
+         WHEN EXISTS (SELECT FROM orders WHERE sale_id = $1 AND state = 'REFUNDING')
+           OR EXISTS (SELECT FROM refund WHERE sale_id = $1 AND state = 'WAITING')
            OR EXISTS (SELECT FROM reacquisition WHERE sale_id = $1 AND state = 'WAITING') THEN 'refund-under-way'
          WHEN EXISTS (SELECT FROM dead_letter WHERE sale_id = $1 AND state = 'waiting') THEN 'dead-letter-waiting'
          WHEN EXISTS (SELECT FROM code_claim WHERE sale_id = $1 AND state = 'WAITING') THEN 'codes-missing'
@@ -44,12 +45,13 @@ export class PurgeStore {
   }
 
   /**
-   * Adds the rehearsals that have left Redis. Their records prove nothing, so they need no export. Their rows in this table are kept for an hour, so that no late message
-   * creates the sale again.
+   * Adds the rehearsals that have left Redis. Their records prove nothing, so they need no export. Their rows in this
+   * table are kept for an hour, so that no late message creates the sale again.
    */
   async addRehearsals(): Promise<void> {
     await this.database.query(
-      `INSERT INTO sale_purge (sale_id, entries, head) SELECT sale_id, 0, '' FROM sale_archive WHERE ${isRehearsalSql('sale_id')} AND removed_at IS NOT NULL ON CONFLICT DO NOTHING`,
+      `INSERT INTO sale_purge (sale_id, entries, head) SELECT sale_id, 0, '' FROM sale_archive
+       WHERE ${isRehearsalSql('sale_id')} AND removed_at IS NOT NULL ON CONFLICT DO NOTHING`,
     );
     await this.database.query(
       `DELETE FROM sale_purge WHERE ${isRehearsalSql('sale_id')} AND done_at < clock_timestamp() - interval '1 hour'`,

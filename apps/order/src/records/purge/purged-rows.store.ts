@@ -20,10 +20,12 @@ const inPools = 'pool_id IN (SELECT pool_id FROM code_pool WHERE sale_id = $1)';
  */
 const payments = `WITH gone AS (
     DELETE FROM payment WHERE ctid = ANY (ARRAY(SELECT t.ctid FROM payment t WHERE t.sale_id = $1
-      AND NOT EXISTS (SELECT FROM refund r WHERE r.payment_id = t.payment_id) AND NOT EXISTS (SELECT FROM reacquisition q WHERE q.payment_id = t.payment_id)
+      AND NOT EXISTS (SELECT FROM refund r WHERE r.payment_id = t.payment_id)
+        AND NOT EXISTS (SELECT FROM reacquisition q WHERE q.payment_id = t.payment_id)
       AND NOT EXISTS (SELECT FROM replaced_payment d WHERE d.payment_id = t.payment_id) LIMIT ${rowsMax}))
     RETURNING payment_id, provider, state),
-  kept AS (INSERT INTO purged_payment (payment_id, provider) SELECT payment_id, provider FROM gone WHERE state NOT IN ('CAPTURED', 'REFUNDED') ON CONFLICT DO NOTHING)
+  kept AS (INSERT INTO purged_payment (payment_id, provider) SELECT payment_id, provider FROM gone
+    WHERE state NOT IN ('CAPTURED', 'REFUNDED') ON CONFLICT DO NOTHING)
   SELECT 1 FROM gone`;
 
 const orders = `WITH gone AS (
@@ -39,7 +41,9 @@ const orders = `WITH gone AS (
  */
 const usedCodes = `UPDATE code SET sealed = '', owner = 'purged', redeemed_at = NULL WHERE code_id = ANY (ARRAY(
     SELECT code_id FROM code WHERE ${inPools} AND owner <> 'purged' LIMIT ${rowsMax})) RETURNING 1`;
-const freeCodes = `DELETE FROM code WHERE code_id = ANY (ARRAY(SELECT code_id FROM code WHERE ${inPools} AND state = 'FREE' LIMIT ${rowsMax})) RETURNING 1`;
+const freeCodes = `DELETE FROM code
+  WHERE code_id = ANY (ARRAY(SELECT code_id FROM code WHERE ${inPools} AND state = 'FREE' LIMIT ${rowsMax}))
+  RETURNING 1`;
 
 /** These rows are deleted first. Until its order is deleted, a late payment is refunded like any other. */
 const withOrders: readonly string[] = [
@@ -137,15 +141,19 @@ export class PurgedRowsStore {
   private async takeOutOfCounts(saleId: string): Promise<void> {
     await this.database.transaction(async (tx) => {
       await tx.query(
-        `SELECT FROM stock_count WHERE (merchant_id, sku_id) IN (SELECT s.merchant_id, i.sku_id FROM sale s JOIN sale_item i USING (sale_id) WHERE sale_id = $1)
+        `SELECT FROM stock_count
+         WHERE (merchant_id, sku_id) IN (SELECT s.merchant_id, i.sku_id FROM sale s JOIN sale_item i USING (sale_id)
+           WHERE sale_id = $1)
          ORDER BY sku_id FOR UPDATE`,
         [saleId],
       );
       await tx.query(
         `WITH gone AS (DELETE FROM lane_item WHERE sale_id = $1 RETURNING item_id, sold + burned AS units),
-           skus AS (SELECT s.merchant_id, i.sku_id, sum(gone.units) AS units FROM gone JOIN sale_item i ON i.sale_id = $1 AND i.item_id = gone.item_id
+           skus AS (SELECT s.merchant_id, i.sku_id, sum(gone.units) AS units FROM gone
+             JOIN sale_item i ON i.sale_id = $1 AND i.item_id = gone.item_id
              JOIN sale s ON s.sale_id = $1 GROUP BY s.merchant_id, i.sku_id)
-         UPDATE stock_count c SET gone_before = gone_before - skus.units FROM skus WHERE c.merchant_id = skus.merchant_id AND c.sku_id = skus.sku_id`,
+         UPDATE stock_count c SET gone_before = gone_before - skus.units FROM skus
+         WHERE c.merchant_id = skus.merchant_id AND c.sku_id = skus.sku_id`,
         [saleId],
       );
     });

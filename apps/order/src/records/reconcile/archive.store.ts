@@ -47,7 +47,8 @@ export class ArchiveStore {
   async takeDue(afterMs: number): Promise<EndedSale | null> {
     const [due] = await this.database.query<EndedSale>(
       `UPDATE sale s SET archive_next_at = clock_timestamp() + ${againAfter}
-       WHERE sale_id = (SELECT sale_id FROM sale WHERE archived_at IS NULL AND ${leavesAtMs} <= ${nowMs} AND archive_next_at <= clock_timestamp()
+       WHERE sale_id = (SELECT sale_id FROM sale WHERE archived_at IS NULL AND ${leavesAtMs} <= ${nowMs}
+         AND archive_next_at <= clock_timestamp()
            AND stock_freed AND (state <> 'WITHDRAWN' OR withdrawal_done) ORDER BY closes_at_ms LIMIT 1 FOR UPDATE SKIP LOCKED)
        RETURNING sale_id AS "saleId", lanes, EXISTS (SELECT FROM lane l WHERE l.sale_id = s.sale_id AND l.loaded_epoch > 0) AS loaded`,
       [afterMs],
@@ -58,7 +59,8 @@ export class ArchiveStore {
   /** How long ago the oldest ended sale should have left Redis, in seconds; 0 if no sale is overdue. */
   async overdueSeconds(afterMs: number): Promise<number> {
     const [row] = await this.database.query<{ seconds: number }>(
-      `SELECT coalesce(max(${nowMs} - ${leavesAtMs}), 0)::float8 / 1000 AS seconds FROM sale WHERE archived_at IS NULL AND ${leavesAtMs} <= ${nowMs}`,
+      `SELECT coalesce(max(${nowMs} - ${leavesAtMs}), 0)::float8 / 1000 AS seconds FROM sale
+       WHERE archived_at IS NULL AND ${leavesAtMs} <= ${nowMs}`,
       [afterMs],
     );
     return row!.seconds;
@@ -81,7 +83,8 @@ export class ArchiveStore {
       await lockAllLanes(tx, { saleId, lanes });
       const archived = await tx.query(
         `WITH archived AS (
-           UPDATE sale SET archived_at = clock_timestamp() WHERE sale_id = $1 AND archived_at IS NULL AND (state <> 'WITHDRAWN' OR withdrawal_done)
+           UPDATE sale SET archived_at = clock_timestamp() WHERE sale_id = $1 AND archived_at IS NULL
+             AND (state <> 'WITHDRAWN' OR withdrawal_done)
              AND (${rehearsal} OR NOT EXISTS (SELECT FROM lane_item WHERE sale_id = $1 AND held > 0)) RETURNING sale_id)
          INSERT INTO sale_archive (sale_id, redis) SELECT sale_id, $2 FROM archived RETURNING sale_id`,
         [saleId, JSON.stringify(last)],
@@ -106,8 +109,10 @@ export class ArchiveStore {
 
   async leaving(): Promise<LeavingSale[]> {
     return this.database.query<LeavingSale>(
-      `SELECT a.sale_id AS "saleId", s.lanes, ARRAY(SELECT i.item_id FROM sale_item i WHERE i.sale_id = a.sale_id AND i.kind = 'voucher') AS "voucherIds"
-       FROM sale_archive a JOIN sale s USING (sale_id) WHERE a.removed_at IS NULL AND s.archived_at < clock_timestamp() - interval '${detectedWithinSeconds} seconds'`,
+      `SELECT a.sale_id AS "saleId", s.lanes, ARRAY(SELECT i.item_id FROM sale_item i
+         WHERE i.sale_id = a.sale_id AND i.kind = 'voucher') AS "voucherIds"
+       FROM sale_archive a JOIN sale s USING (sale_id)
+       WHERE a.removed_at IS NULL AND s.archived_at < clock_timestamp() - interval '${detectedWithinSeconds} seconds'`,
     );
   }
 
@@ -122,4 +127,5 @@ const nowMs = 'extract(epoch FROM clock_timestamp()) * 1000';
  * `greatest` ignore a null, so its end is the earlier of the two. A rehearsal
  * leaves as soon as it was ended, and stays until then, because its result is still read.
  */
-const leavesAtMs = `CASE WHEN ${rehearsal} THEN ended_at_ms ELSE greatest(least(closes_at_ms, ended_at_ms), collect_by_ms) + $1::float8 END`;
+const leavesAtMs = `CASE WHEN ${rehearsal} THEN ended_at_ms
+    ELSE greatest(least(closes_at_ms, ended_at_ms), collect_by_ms) + $1::float8 END`;

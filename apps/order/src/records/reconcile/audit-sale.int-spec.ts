@@ -35,7 +35,9 @@ async function scene(): Promise<Scene> {
     rows: new Map(),
     relayLength: 0,
   });
-  const [open, paid, closed] = [await at.order(sale), await at.order(sale), await at.order(sale)];
+  const open = await at.order(sale);
+  const paid = await at.order(sale);
+  const closed = await at.order(sale);
   const paymentId = (await at.payment(paid)).paymentId;
   at.provider.payments.set(paymentId, {
     paymentId,
@@ -299,7 +301,8 @@ describe('the audit, while messages are under way', () => {
   }
 
   it('waits for those of its own sale, and not for those of another', async () => {
-    const [made, other] = [await calmScene(), await calmScene()];
+    const made = await calmScene();
+    const other = await calmScene();
     const stalled = stallPlacing(at, other.sale);
     try {
       await publish(other.sale);

@@ -19,7 +19,8 @@ export async function chargeErrors(tx: Transaction, saleId: string, terms: Charg
 async function wrongCharges(tx: Transaction, saleId: string, terms: ChargeTerms): Promise<string[]> {
   const groups = await tx.query<OrderGroup>(
     `SELECT min(o.rid) AS rid, count(*)::int AS count, ${pricedLinesSql('o')} AS lines, ${chargeColumnsSql('o')} FROM orders o
-     WHERE o.sale_id = $1 AND o.pay_by IS NOT NULL GROUP BY 3, ${chargeKinds.map((kind) => `o.${chargeColumn(kind)}`).join(', ')} ORDER BY 1`,
+     WHERE o.sale_id = $1 AND o.pay_by IS NOT NULL
+     GROUP BY 3, ${chargeKinds.map((kind) => `o.${chargeColumn(kind)}`).join(', ')} ORDER BY 1`,
     [saleId],
   );
   return groups.flatMap((group) => {

@@ -46,7 +46,10 @@ export interface Comparison {
   /** Differences between Redis and Postgres. They are read one after the other, so only differences that stay are real. */
   differences: Drift[];
   errors: string[];
-  /** Those of `errors` that are differences from a provider's statement. It is read after Postgres, so they too are real only if they stay. */
+  /**
+   * Those of `errors` that are differences from a provider's statement. It is read after Postgres, so they too are real
+   * only if they stay.
+   */
   statementErrors: string[];
   settling: number;
   /** What is in progress or could not be read, for people. */

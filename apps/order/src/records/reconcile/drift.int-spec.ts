@@ -32,7 +32,8 @@ async function scene(): Promise<Scene> {
     relayLength: 0,
   });
   await at.database.query('UPDATE sale SET armed = true WHERE sale_id = $1', [sale.saleId]);
-  const [open, closed] = [await at.order(sale), await at.order(sale)];
+  const open = await at.order(sale);
+  const closed = await at.order(sale);
   await at.database.transaction((tx) =>
     at.purchaseService.closeOrders(tx, sale.saleId, [closed.rid], 'payment-timeout'),
   );

@@ -32,7 +32,8 @@ export class FreeStockJob {
   @Job({ name: 'free-stock', everyMs, watches: ['sale', 'inventory'] })
   async run(stopping: AbortSignal): Promise<void> {
     const ended = await this.database.query<EndedSale>(
-      `SELECT sale_id AS "saleId", merchant_id AS "merchantId", lanes, EXISTS (SELECT FROM lane l WHERE l.sale_id = s.sale_id AND l.loaded_epoch > 0) AS sold
+      `SELECT sale_id AS "saleId", merchant_id AS "merchantId", lanes, EXISTS (SELECT FROM lane l
+         WHERE l.sale_id = s.sale_id AND l.loaded_epoch > 0) AS sold
        FROM sale s WHERE NOT stock_freed AND ${isOver}
        ORDER BY closes_at_ms LIMIT $1`,
       [salesMax],

@@ -65,7 +65,8 @@ const plans: Record<DriftKind, (drift: Drift, evidence: Evidence, all: readonly 
       : null;
   },
   'no-order': ({ subject: reservationId, lane }, evidence) => {
-    const [row, order] = [redisRow(evidence, lane, reservationId), evidence.postgres.get(reservationId)];
+    const row = redisRow(evidence, lane, reservationId);
+    const order = evidence.postgres.get(reservationId);
     if (!row?.holds || order) return null;
     const repair = row.version > 0 ? 'operator' : row.overdue ? 'republish' : 'wait';
     return { mend: repair, lane, redis: rowText(row), postgres: rowText(order) };
@@ -89,7 +90,8 @@ const plans: Record<DriftKind, (drift: Drift, evidence: Evidence, all: readonly 
 };
 
 function byVersion({ subject: reservationId, lane }: Drift, evidence: Evidence): Plan | null {
-  const [row, order] = [redisRow(evidence, lane, reservationId), evidence.postgres.get(reservationId)];
+  const row = redisRow(evidence, lane, reservationId);
+  const order = evidence.postgres.get(reservationId);
   if (!row || !order || row.holds === order.holds) return null;
   const repair = order.version > row.version && order.lane === lane ? 'resend' : 'reload';
   return { mend: repair, lane, redis: rowText(row), postgres: rowText(order) };
@@ -115,7 +117,8 @@ function heldMore(itemId: string, lane: number, evidence: Evidence, all: readonl
     items.reduce((sum, item) => sum + (item.itemId === itemId ? item.quantity : 0), 0);
   const reservationIds = new Set(all.filter(({ kind }) => kind !== 'available').map(({ subject }) => subject));
   return [...reservationIds].reduce((sum, reservationId) => {
-    const [row, order] = [redisRow(evidence, lane, reservationId), evidence.postgres.get(reservationId)];
+    const row = redisRow(evidence, lane, reservationId);
+    const order = evidence.postgres.get(reservationId);
     return sum + (row?.holds ? units(row.items) : 0) - (order?.holds && order.lane === lane ? units(order.items) : 0);
   }, 0);
 }

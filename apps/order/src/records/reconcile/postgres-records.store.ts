@@ -94,7 +94,8 @@ export interface PostgresRecords {
 const operations = `
   SELECT operation_id, item_id, count(DISTINCT lane) AS lanes,
     sum(quantity) FILTER (WHERE entry = 'HOLD') AS hold, sum(quantity) FILTER (WHERE entry = 'SELL') AS sell,
-    coalesce(sum(quantity) FILTER (WHERE entry = 'RELEASE'), 0) AS released, coalesce(sum(quantity) FILTER (WHERE entry = 'BURN'), 0) AS burned
+    coalesce(sum(quantity) FILTER (WHERE entry = 'RELEASE'), 0) AS released,
+      coalesce(sum(quantity) FILTER (WHERE entry = 'BURN'), 0) AS burned
   FROM ledger WHERE sale_id = $1 AND entry IN ('HOLD', 'SELL', 'RELEASE', 'BURN') GROUP BY operation_id, item_id`;
 const orderItems = `
   SELECT o.rid, o.state, i."itemId" AS item_id, i.quantity,
@@ -164,13 +165,17 @@ export class PostgresRecordsStore {
       `WITH parts (item_id, item_no, quota, allotment, held, sold, burned, l_allotment, l_held, l_sold, l_burned, o_held, o_sold) AS (
           SELECT item_id, item_no, quota, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0 FROM sale_item WHERE sale_id = $1
           UNION ALL SELECT item_id, NULL, 0, allotment, held, sold, burned, 0, 0, 0, 0, 0, 0 FROM lane_item WHERE sale_id = $1
-          UNION ALL SELECT item_id, NULL, 0, 0, 0, 0, 0, 0, coalesce(hold, 0) - coalesce(sell, released + burned), CASE WHEN sell IS NULL THEN 0 ELSE sell - released - burned END, burned, 0, 0
+          UNION ALL SELECT item_id, NULL, 0, 0, 0, 0, 0, 0, coalesce(hold, 0) - coalesce(sell, released + burned),
+            CASE WHEN sell IS NULL THEN 0 ELSE sell - released - burned END, burned, 0, 0
             FROM (${operations}) AS ops
           UNION ALL SELECT item_id, NULL, 0, 0, 0, 0, 0, CASE entry WHEN 'STOCK_IN' THEN quantity ELSE -quantity END, 0, 0, 0, 0, 0
             FROM ledger WHERE sale_id = $1 AND entry IN ('STOCK_IN', 'STOCK_OUT')
           UNION ALL SELECT item_id, NULL, 0, 0, 0, 0, 0, 0, 0, 0, 0,
-            CASE WHEN state IN ('PENDING', 'CLOSING', 'STUCK') THEN quantity ELSE 0 END, CASE WHEN state IN ${soldStatesSql} THEN quantity - freed - written_off ELSE 0 END FROM (${orderItems}) AS oi)
-       SELECT item_id AS "itemId", sum(quota)::int AS quota, sum(allotment)::int AS allotment, sum(held)::int AS held, sum(sold)::int AS sold, sum(burned)::int AS burned,
+            CASE WHEN state IN ('PENDING', 'CLOSING', 'STUCK') THEN quantity
+              ELSE 0 END, CASE WHEN state IN ${soldStatesSql} THEN quantity - freed - written_off ELSE 0 END
+            FROM (${orderItems}) AS oi)
+       SELECT item_id AS "itemId", sum(quota)::int AS quota, sum(allotment)::int AS allotment, sum(held)::int AS held,
+         sum(sold)::int AS sold, sum(burned)::int AS burned,
          json_build_object('allotment', sum(l_allotment), 'held', sum(l_held), 'sold', sum(l_sold), 'burned', sum(l_burned)) AS ledger,
          json_build_object('held', sum(o_held), 'sold', sum(o_sold)) AS orders,
          (SELECT passed_out FROM sale_item i WHERE i.sale_id = $1 AND i.item_id = parts.item_id) AS "passedOn"
@@ -183,13 +188,15 @@ export class PostgresRecordsStore {
   private async contradictions(tx: Transaction, saleId: string): Promise<Contradiction[]> {
     return tx.query<Contradiction>(
       `SELECT coalesce(o.rid, l.operation_id) AS rid, coalesce(o.item_id, l.item_id) AS "itemId",
-         CASE WHEN o.rid IS NOT NULL AND (l.lanes > 1 OR l.hold > o.quantity OR l.sell > o.quantity) THEN 'duplicated' ELSE 'unexplained' END AS kind,
-         format('order %s of %s, held %s, sold %s, released %s, burned %s',
-           coalesce(o.state, 'none'), coalesce(o.quantity, 0), coalesce(l.hold, 0), coalesce(l.sell, 0), coalesce(l.released, 0), coalesce(l.burned, 0)) AS what
+         CASE WHEN o.rid IS NOT NULL AND (l.lanes > 1 OR l.hold > o.quantity OR l.sell > o.quantity) THEN 'duplicated'
+           ELSE 'unexplained' END AS kind, format('order %s of %s, held %s, sold %s, released %s, burned %s',
+           coalesce(o.state, 'none'), coalesce(o.quantity, 0), coalesce(l.hold, 0), coalesce(l.sell, 0),
+             coalesce(l.released, 0), coalesce(l.burned, 0)) AS what
        FROM (${orderItems}) AS o FULL JOIN (${operations}) AS l ON l.operation_id = o.rid AND l.item_id = o.item_id
        WHERE o.rid IS NULL OR coalesce(l.lanes, 1) > 1 OR NOT coalesce(CASE
          WHEN o.state IN ('PENDING', 'CLOSING', 'STUCK') THEN l.hold = o.quantity AND l.sell IS NULL AND l.released + l.burned = 0
-         WHEN o.state IN ${soldStatesSql} THEN l.hold = o.quantity AND l.sell = o.quantity AND l.released = o.freed AND l.burned = o.written_off
+         WHEN o.state IN ${soldStatesSql} THEN l.hold = o.quantity AND l.sell = o.quantity AND l.released = o.freed
+           AND l.burned = o.written_off
          WHEN l.operation_id IS NULL THEN true
          ELSE l.hold = o.quantity AND coalesce(l.sell, o.quantity) = o.quantity AND l.released + l.burned = o.quantity END, false)
        ORDER BY 1, 2 LIMIT 1000`,
@@ -200,16 +207,20 @@ export class PostgresRecordsStore {
   private async errors(tx: Transaction, saleId: string): Promise<string[]> {
     const usage = await tx.query<{ text: string }>(
       `WITH ordered AS (SELECT ${personKeyInSaleSql('(SELECT person_rule FROM sale WHERE sale_id = $1)', 'o.account_id')} AS account_id, i."itemId" AS item_id, ${keptUnitsSql} AS quantity
-          FROM orders o CROSS JOIN LATERAL jsonb_to_recordset(o.items) AS i("itemId" text, quantity int) WHERE o.sale_id = $1 AND (o.state <> 'CLOSED' OR ${isBurnedSql})),
-        counted AS (
-          SELECT account_id, item_id, sum(quantity) AS units FROM ordered JOIN sale_item s USING (item_id) WHERE s.sale_id = $1 AND s.per_account IS NOT NULL GROUP BY 1, 2
-          UNION ALL SELECT account_id, '', sum(quantity) FROM ordered WHERE (SELECT per_account FROM sale WHERE sale_id = $1) IS NOT NULL GROUP BY 1)
+          FROM orders o CROSS JOIN LATERAL jsonb_to_recordset(o.items) AS i("itemId" text, quantity int)
+          WHERE o.sale_id = $1 AND (o.state <> 'CLOSED' OR ${isBurnedSql})), counted AS (
+          SELECT account_id, item_id, sum(quantity) AS units FROM ordered JOIN sale_item s USING (item_id)
+          WHERE s.sale_id = $1 AND s.per_account IS NOT NULL GROUP BY 1, 2
+          UNION ALL SELECT account_id, '', sum(quantity) FROM ordered
+          WHERE (SELECT per_account FROM sale WHERE sale_id = $1) IS NOT NULL GROUP BY 1)
        SELECT format('an account uses %s of %s by its limit, but its orders hold %s',
          coalesce(u.units, 0), coalesce(nullif(coalesce(u.item_id, c.item_id), ''), 'the sale'), coalesce(c.units, 0)) AS text
-       FROM counted c FULL JOIN (SELECT * FROM account_usage WHERE sale_id = $1) AS u ON u.account_id = c.account_id AND u.item_id = c.item_id
+       FROM counted c FULL JOIN (SELECT * FROM account_usage WHERE sale_id = $1) AS u ON u.account_id = c.account_id
+         AND u.item_id = c.item_id
        WHERE coalesce(u.units, 0) <> coalesce(c.units, 0)
        UNION ALL
-       SELECT format('the orders of an account hold %s units of the product of %s, %s are allowed', sum(c.units), min(s.item_id), s.product_limit)
+       SELECT format('the orders of an account hold %s units of the product of %s, %s are allowed', sum(c.units),
+         min(s.item_id), s.product_limit)
        FROM counted c JOIN sale_item s USING (item_id) WHERE s.sale_id = $1 AND s.product_no IS NOT NULL
        GROUP BY c.account_id, s.product_no, s.product_limit HAVING sum(c.units) > s.product_limit
        LIMIT 20`,
@@ -223,14 +234,16 @@ export class PostgresRecordsStore {
     saleId: string,
   ): Promise<Pick<PostgresRecords, 'paid' | 'payments' | 'polled' | 'underWay' | 'byStaff'>> {
     const paid = await tx.query<PaidOrder>(
-      `SELECT o.rid, o.state, greatest(o.amount, ${capturedInStatementSql}) AS amount, p.payment_id AS "paymentId", coalesce(p.opened_for, p.rid) AS "openedFor",
+      `SELECT o.rid, o.state, greatest(o.amount, ${capturedInStatementSql}) AS amount, p.payment_id AS "paymentId",
+         coalesce(p.opened_for, p.rid) AS "openedFor",
          ${returnedInStatementSql} AS returned, m.waiting AS owed FROM orders o LEFT JOIN ${payingPaymentSql} JOIN ${moneySql}
        WHERE o.sale_id = $1 AND o.state IN ${soldStatesSql} AND o.amount > 0`,
       [saleId],
     );
     const [counted] = await tx.query<PostgresRecords['payments'] & { polled: string[] | null }>(
       `SELECT count(*) FILTER (WHERE state IN ('CAPTURED', 'REFUNDED')) AS captured, count(*) FILTER (WHERE state = 'REFUNDED') AS refunded,
-         count(*) FILTER (WHERE state = 'CAPTURED' AND payment_id IN (SELECT payment_id FROM refund WHERE sale_id = $1 AND state = 'DONE')) AS "partlyRefunded",
+         count(*) FILTER (WHERE state = 'CAPTURED' AND payment_id IN (SELECT payment_id FROM refund
+             WHERE sale_id = $1 AND state = 'DONE')) AS "partlyRefunded",
          array_agg(payment_id) FILTER (WHERE state NOT IN ('CAPTURED', 'REFUNDED') AND next_ask_at < 'infinity') AS polled
        FROM payment WHERE sale_id = $1`,
       [saleId],
@@ -261,7 +274,8 @@ export class PostgresRecordsStore {
          count(*) FILTER (WHERE state = 'CLOSING') AS closing, count(*) FILTER (WHERE state = 'REFUNDING') AS refunding,
          (SELECT count(*) FROM refund WHERE sale_id = $1 AND state = 'WAITING') AS refunds,
          (SELECT count(*) FROM reacquisition WHERE sale_id = $1 AND state = 'WAITING') AS reacquiring,
-         (SELECT count(*) FROM code_claim WHERE sale_id = $1 AND state = 'WAITING') AS codes, count(*) FILTER (WHERE state = 'STUCK') AS stuck
+         (SELECT count(*) FROM code_claim WHERE sale_id = $1 AND state = 'WAITING') AS codes,
+           count(*) FILTER (WHERE state = 'STUCK') AS stuck
        FROM orders WHERE sale_id = $1`,
       [saleId],
     );

@@ -38,7 +38,8 @@ export class SyncRowStore {
   ): Promise<{ rows: SyncRow[]; next: string | null }> {
     const orders = await this.database.page<CountedOrder>({
       name: 'sync-rows',
-      text: `SELECT ${orderColumns}, ${countedColumns} FROM orders o WHERE o.sale_id = $1 AND o.lane = $2 AND o.rid > $3 ORDER BY o.rid LIMIT $4`,
+      text: `SELECT ${orderColumns}, ${countedColumns} FROM orders o WHERE o.sale_id = $1 AND o.lane = $2 AND o.rid > $3
+        ORDER BY o.rid LIMIT $4`,
       values: [saleId, lane, after ?? '', limit],
     });
     const takeBacks = await this.database.page<TakenBack>(

@@ -88,7 +88,8 @@ export class ReportStore {
   async soldOut(saleId: string): Promise<ReportView['items']> {
     const rows = await this.database.query<{ itemId: string; at: Date | null }>(
       `WITH moved AS (
-         SELECT item_id, entry, at, sum(CASE WHEN entry IN ('STOCK_IN', 'RELEASE') THEN quantity WHEN entry IN ('STOCK_OUT', 'HOLD') THEN -quantity ELSE 0 END)
+         SELECT item_id, entry, at, sum(CASE WHEN entry IN ('STOCK_IN', 'RELEASE') THEN quantity
+           WHEN entry IN ('STOCK_OUT', 'HOLD') THEN -quantity ELSE 0 END)
            OVER (PARTITION BY item_id ORDER BY seq) AS free FROM ledger WHERE sale_id = $1)
        SELECT i.item_id AS "itemId", min(m.at) AS at FROM (SELECT * FROM sale_item WHERE sale_id = $1 AND quota + passed_on > 0) AS i
          LEFT JOIN moved m ON m.item_id = i.item_id AND m.entry = 'HOLD' AND m.free = 0
@@ -108,8 +109,10 @@ export class ReportStore {
            UNION ALL SELECT created_at, 'ordered' FROM mine WHERE pay_by IS NOT NULL
            UNION ALL SELECT paid_at, 'paid' FROM mine WHERE state IN ('PAID', 'FULFILLED')
            UNION ALL SELECT updated_at, 'released' FROM mine WHERE state = 'CLOSED')
-       SELECT start.at AS "startedAt", floor(extract(epoch FROM h.at - start.at))::int AS second, count(*) FILTER (WHERE what = 'reserved')::int AS reserved,
-         count(*) FILTER (WHERE what = 'ordered')::int AS ordered, count(*) FILTER (WHERE what = 'paid')::int AS paid, count(*) FILTER (WHERE what = 'released')::int AS released
+       SELECT start.at AS "startedAt", floor(extract(epoch FROM h.at - start.at))::int AS second,
+         count(*) FILTER (WHERE what = 'reserved')::int AS reserved,
+         count(*) FILTER (WHERE what = 'ordered')::int AS ordered, count(*) FILTER (WHERE what = 'paid')::int AS paid,
+           count(*) FILTER (WHERE what = 'released')::int AS released
        FROM happened h, start WHERE h.at >= start.at AND h.at < start.at + make_interval(secs => ${secondsMax}) GROUP BY 1, 2 ORDER BY 2`,
       [saleId],
     );
@@ -126,7 +129,8 @@ export class ReportStore {
          percentile_cont(0.99) WITHIN GROUP (ORDER BY ordered) AS "reservation to order p99 ms",
          percentile_cont(0.5) WITHIN GROUP (ORDER BY paid) AS "order to payment p50 ms",
          percentile_cont(0.99) WITHIN GROUP (ORDER BY paid) AS "order to payment p99 ms"
-       FROM (SELECT (extract(epoch FROM created_at - reserved_at) * 1000)::float8 AS ordered, (extract(epoch FROM paid_at - created_at) * 1000)::float8 AS paid
+       FROM (SELECT (extract(epoch FROM created_at - reserved_at) * 1000)::float8 AS ordered,
+         (extract(epoch FROM paid_at - created_at) * 1000)::float8 AS paid
          FROM orders WHERE sale_id = $1 AND pay_by IS NOT NULL) AS times`,
       [saleId],
     );

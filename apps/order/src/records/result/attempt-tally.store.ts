@@ -28,7 +28,8 @@ export class AttemptTallyStore {
   /** A repeated or overtaken request changes nothing. Neither does one for a purged sale. */
   async record({ saleId, tallyId, attempts, refused, missed }: RequestOf<'record-attempts'>): Promise<void> {
     await this.database.query(
-      `INSERT INTO attempt_tally AS t (sale_id, tally_id, attempts, refused, missed) SELECT sale_id, $2, $3, $4, $5 FROM sale WHERE sale_id = $1
+      `INSERT INTO attempt_tally AS t (sale_id, tally_id, attempts, refused, missed) SELECT sale_id, $2, $3, $4, $5
+       FROM sale WHERE sale_id = $1
        ON CONFLICT (sale_id, tally_id) DO UPDATE SET attempts = excluded.attempts, refused = excluded.refused, missed = excluded.missed
          WHERE excluded.attempts > t.attempts`,
       [saleId, tallyId, attempts, JSON.stringify(refused), JSON.stringify(missed)],
@@ -39,7 +40,8 @@ export class AttemptTallyStore {
   async attempts(sale: SaleCopy): Promise<Attempts | null> {
     const { saleId } = sale;
     const [totals] = await this.database.query<Pick<Attempts, 'total' | 'sinceOpening'>>(
-      `SELECT NOT opened_untallied AS "sinceOpening", (SELECT coalesce(sum(attempts), 0)::bigint FROM attempt_tally WHERE sale_id = $1) AS total
+      `SELECT NOT opened_untallied AS "sinceOpening", (SELECT coalesce(sum(attempts), 0)::bigint FROM attempt_tally
+         WHERE sale_id = $1) AS total
        FROM sale WHERE sale_id = $1`,
       [saleId],
     );
@@ -61,7 +63,8 @@ export class AttemptTallyStore {
 
   private async sums(saleId: string, column: 'refused' | 'missed'): Promise<Map<string, number>> {
     const rows = await this.database.query<{ key: string; count: number }>(
-      `SELECT e.key, sum(e.value::bigint)::bigint AS count FROM attempt_tally t, jsonb_each_text(t.${column}) AS e WHERE t.sale_id = $1 GROUP BY 1 ORDER BY 1`,
+      `SELECT e.key, sum(e.value::bigint)::bigint AS count FROM attempt_tally t, jsonb_each_text(t.${column}) AS e
+       WHERE t.sale_id = $1 GROUP BY 1 ORDER BY 1`,
       [saleId],
     );
     return new Map(rows.map(({ key, count }) => [key, count]));

@@ -25,7 +25,8 @@ const names = ['units', 'sold', 'held', 'left', 'writtenOff', 'passedOn'] as con
  * @param saleId SQL
  */
 export const saleUnitsSql = (saleId: string): string =>
-  `(SELECT json_build_object(${names.map((name) => `'${name}', coalesce(sum(u."${name}"), 0)`).join(', ')}) FROM ${itemUnitsSql(saleId)} AS u)`;
+  `(SELECT json_build_object(${names.map((name) => `'${name}', coalesce(sum(u."${name}"), 0)`).join(', ')})
+     FROM ${itemUnitsSql(saleId)} AS u)`;
 
 /** In the order of the sale's items. */
 export function readItemUnits(from: Database, saleId: string): Promise<ItemUnits[]> {

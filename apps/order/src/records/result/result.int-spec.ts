@@ -65,7 +65,8 @@ describe('the result of a sale', () => {
     const { at } = harness;
     const sale = await at.sale({}, 2);
     await at.orderIn('CLOSED', { sale });
-    const [first] = [await buy(sale), await buy(sale)];
+    const first = await buy(sale);
+    await buy(sale);
     const money = (amount: number) => ({ amount, currency: sale.currency });
     const price = sale.items[0]!.price;
     await eventually(async () => expect(await totalsOf(sale)).toMatchObject([{ sold: 2, kept: money(2 * price) }]));

@@ -48,7 +48,8 @@ it.each([{ latePayment: 'reacquire' }, { returns: 'list' }] as const)(
   'waits until a session with %j has left Redis, because it can still get buyers',
   async (changes) => {
     const activityId = randomUUID();
-    const [first, second] = [await session(activityId, -1, changes), await session(activityId, 0)];
+    const first = await session(activityId, -1, changes);
+    const second = await session(activityId, 0);
     await free(first);
     expect(await list(activityId, second)).toBe('not settled');
     await free(first, ', archived_at = clock_timestamp()');

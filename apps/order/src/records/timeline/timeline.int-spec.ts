@@ -108,7 +108,8 @@ describe('a person of the support', () => {
 
   it('refunds and cancels only a limited number of orders a day, also with many requests at once', async () => {
     const actor: Actor = { accountId: randomUUID(), roles: ['support'] };
-    const [refunded, cancelled] = [await paid(), await at.order()];
+    const refunded = await paid();
+    const cancelled = await at.order();
     const key = randomUUID();
     const first = await refund(refunded, { actor, key, dayMax: 2 });
     expect(first).toMatchObject({ ok: true });

@@ -29,7 +29,8 @@ async function drawn(beacon: BeaconRound | null): Promise<SaleDocument> {
   const sale = await at.sale();
   const pseudonyms = ['ann', 'ben', 'eve'].map((account) => pseudonymOf(sale.ridSecret, account)).sort();
   const draw = { joined: 3, digest: joinedDigest(pseudonyms), beacon };
-  const [lines, { saleId }] = [at.service.get(WaitingLineStore), sale];
+  const lines = at.service.get(WaitingLineStore);
+  const { saleId } = sale;
   await at.database.transaction(async (tx) => {
     await lines.record(tx, { saleId, draw: null, places: pseudonyms.map((pseudonym) => [pseudonym, 0]) });
     await lines.record(tx, { saleId, draw, places: [] });

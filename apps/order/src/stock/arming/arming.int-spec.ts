@@ -86,7 +86,8 @@ describe('arming', () => {
 
   it('does not arm a sale of more units than the inventory has free, says which SKU is short, and tries again when asked', async () => {
     const known = await at.sale({}, 5);
-    const [saleId, skuId] = [`F${known.saleId}`.slice(0, 10), `short-${known.saleId}`];
+    const saleId = `F${known.saleId}`.slice(0, 10);
+    const skuId = `short-${known.saleId}`;
     const count = (units: number) =>
       at.service.client.request(
         'setInventory',
@@ -150,7 +151,8 @@ describe('arming', () => {
 
 describe('a rebuild', () => {
   it('raises the epoch of each lane once, and loads all lanes together', async () => {
-    const [a, b] = [await at.sale(), await at.sale()];
+    const a = await at.sale();
+    const b = await at.sale();
     const seen = [a, b].map(({ saleId }) => ({ saleId, lane: 0, epoch: 1 }));
     for (let repeat = 0; repeat < 3; repeat++)
       await at.service.publisher.publish('rebuild-lanes', { reason: 'NOSCRIPT', seen });

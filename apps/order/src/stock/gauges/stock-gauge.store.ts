@@ -43,10 +43,12 @@ export class StockGaugeStore {
     return this.database.query<SaleUnits>({
       name: 'gauge-live-sales',
       text: `WITH live AS (
-          SELECT sale_id FROM sale WHERE archived_at IS NULL AND armed AND state NOT IN ('ENDED', 'WITHDRAWN') AND closes_at_ms > extract(epoch FROM clock_timestamp()) * 1000 - $1
+          SELECT sale_id FROM sale WHERE archived_at IS NULL AND armed AND state NOT IN ('ENDED', 'WITHDRAWN')
+            AND closes_at_ms > extract(epoch FROM clock_timestamp()) * 1000 - $1
           ORDER BY closes_at_ms, sale_id LIMIT $2),
         per_item AS (
-          SELECT l.sale_id, l.item_id, sum(l.allotment) AS allotment, sum(l.held) AS held, sum(l.sold) AS sold, sum(l.burned) AS burned, sum(l.for_wishes) AS for_wishes,
+          SELECT l.sale_id, l.item_id, sum(l.allotment) AS allotment, sum(l.held) AS held, sum(l.sold) AS sold,
+            sum(l.burned) AS burned, sum(l.for_wishes) AS for_wishes,
             sum(greatest(0, l.held + l.sold + l.burned - l.allotment)) AS over_lane
           FROM live JOIN lane_item l USING (sale_id) GROUP BY l.sale_id, l.item_id)
         SELECT sale_id AS "saleId", sum(i.quota)::float8 AS quota, sum(p.allotment)::float8 AS allotment, sum(p.held)::float8 AS held,
@@ -60,7 +62,9 @@ export class StockGaugeStore {
   async signs(): Promise<ServerSigns> {
     const rows = await this.database.query<ServerSigns>({
       name: 'gauge-signs',
-      text: `SELECT greatest(0, extract(epoch FROM clock_timestamp() - (SELECT pay_by FROM orders WHERE state = 'PENDING' ORDER BY pay_by LIMIT 1)))::float8 AS "closeLagSeconds",
+      text: `SELECT greatest(0,
+          extract(epoch FROM clock_timestamp() - (SELECT pay_by FROM orders WHERE state = 'PENDING' ORDER BY pay_by
+            LIMIT 1)))::float8 AS "closeLagSeconds",
           (SELECT coalesce(max(extract(epoch FROM clock_timestamp() - xact_start)), 0)::float8 FROM pg_stat_activity
             WHERE datname = current_database() AND backend_type = 'client backend') AS "oldestTransactionSeconds",
           (extract(epoch FROM clock_timestamp()) * 1000)::float8 AS "nowMs"`,

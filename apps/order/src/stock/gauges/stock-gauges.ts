@@ -100,7 +100,8 @@ export class StockGauges {
     const isEqual = inRedis.every(({ saleId, units }) => units === before.get(saleId));
     const after = isEqual ? before : freeUnits(await this.store.liveSales());
     return inRedis.flatMap(({ saleId, units }) => {
-      const [first, second] = [before.get(saleId), after.get(saleId)];
+      const first = before.get(saleId);
+      const second = after.get(saleId);
       return first === undefined || second === undefined
         ? []
         : [[{ sale: saleId }, unexplained(first, units, second)] as const];
@@ -125,7 +126,8 @@ const freeUnits = (sales: readonly SaleUnits[]): Map<string, number> =>
 
 /** What Postgres had free in two readings, less what Redis had free in between. 0 if it may have been equal at that moment. */
 export function unexplained(before: number, redis: number, after: number): number {
-  const [least, most] = [Math.min(before, after), Math.max(before, after)];
+  const least = Math.min(before, after);
+  const most = Math.max(before, after);
   if (redis < least) return least - redis;
   return Math.min(0, most - redis);
 }

@@ -60,7 +60,8 @@ describe('a SKU that was never counted', () => {
 describe('a counted SKU', () => {
   it('has as many units as an operator finds on the shelf: without paid units, but with refunded ones', async () => {
     const saleId = await sale(10);
-    const [paid, refunded] = [await ordered(saleId, 2), await ordered(saleId, 3)];
+    const paid = await ordered(saleId, 2);
+    const refunded = await ordered(saleId, 3);
     await ordered(saleId, 1);
     for (const reservationId of [paid, refunded]) await at.pay(saleId, reservationId);
     await count(5);
@@ -98,7 +99,8 @@ describe('a counted SKU', () => {
   it('is free again when its sale is over: unsold units at once, unpaid ones as soon as they are released', async () => {
     await count(10);
     const first = await sale(10);
-    const [paid, unpaid] = [await ordered(first, 3), await ordered(first, 2)];
+    const paid = await ordered(first, 3);
+    const unpaid = await ordered(first, 2);
     await at.pay(first, paid);
     settling = true;
     await end(first);

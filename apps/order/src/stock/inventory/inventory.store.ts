@@ -162,7 +162,8 @@ export class InventoryStore {
       const [before] = await this.positions.lock(tx, owner.value, [skuId]);
       await tx.query(
         `INSERT INTO stock_count (merchant_id, sku_id, units, gone_before) VALUES ($1, $2, $3, $4)
-         ON CONFLICT (merchant_id, sku_id) DO UPDATE SET units = excluded.units, gone_before = excluded.gone_before, updated_at = clock_timestamp()`,
+         ON CONFLICT (merchant_id, sku_id) DO UPDATE SET units = excluded.units, gone_before = excluded.gone_before,
+           updated_at = clock_timestamp()`,
         [owner.value, skuId, units, before!.gone],
       );
       const unitsBefore = before!.counted || before!.units > 0 ? before!.onShelf : null;

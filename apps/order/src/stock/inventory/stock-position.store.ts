@@ -56,10 +56,13 @@ export class StockPositionStore {
       `SELECT w.sku_id AS "skuId", c.units, coalesce(c.gone_before, 0)::float8 AS "goneBefore", t.*
        FROM (SELECT DISTINCT unnest($2::text[]) COLLATE "C" AS sku_id) AS w
        LEFT JOIN LATERAL (
-         SELECT units, gone_before FROM stock_count WHERE merchant_id IN ($1, '${unknownMerchant}') AND sku_id = w.sku_id ORDER BY merchant_id DESC LIMIT 1) AS c ON true
+         SELECT units, gone_before FROM stock_count WHERE merchant_id IN ($1, '${unknownMerchant}')
+           AND sku_id = w.sku_id ORDER BY merchant_id DESC LIMIT 1) AS c ON true
        CROSS JOIN LATERAL (
-         SELECT coalesce(sum(l.held), 0)::float8 AS held, coalesce(sum(l.sold + l.burned), 0)::float8 AS gone, coalesce(sum(l.allotment + later.units), 0)::float8 AS promised,
-           coalesce(sum(CASE WHEN s.stock_freed THEN l.held ELSE l.allotment - l.sold - l.burned END + later.units), 0)::float8 AS "setAside"
+         SELECT coalesce(sum(l.held), 0)::float8 AS held, coalesce(sum(l.sold + l.burned), 0)::float8 AS gone,
+           coalesce(sum(l.allotment + later.units), 0)::float8 AS promised,
+           coalesce(sum(CASE WHEN s.stock_freed THEN l.held ELSE l.allotment - l.sold - l.burned END + later.units),
+             0)::float8 AS "setAside"
          FROM (SELECT * FROM sale_item WHERE sku_id = w.sku_id OFFSET 0) AS i JOIN sale s ON s.sale_id = i.sale_id AND s.merchant_id = $1
            ${joinItemLanesSql}
            CROSS JOIN LATERAL (SELECT CASE WHEN l.lane = 0 AND NOT s.stock_freed THEN i.later_units ELSE 0 END AS units) AS later) AS t

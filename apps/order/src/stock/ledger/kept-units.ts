@@ -13,7 +13,8 @@ export async function keepForWaitlist(
   units: ReadonlyMap<string, number>,
 ): Promise<Allotment[]> {
   return tx.query<Allotment>(
-    `UPDATE lane_item l SET for_wishes = l.for_wishes + n.units, written_off = l.written_off + n.units, allotment_version = l.allotment_version + 1
+    `UPDATE lane_item l SET for_wishes = l.for_wishes + n.units, written_off = l.written_off + n.units,
+       allotment_version = l.allotment_version + 1
      FROM unnest($2::text[], $3::int[]) AS n (item_id, units) WHERE l.sale_id = $1 AND l.item_id = n.item_id AND EXISTS (
        SELECT FROM wish w WHERE w.sale_id = $1 AND w.rid IS NULL AND w.items @> jsonb_build_array(jsonb_build_object('itemId', n.item_id)))
      RETURNING ${allotmentColumns}`,

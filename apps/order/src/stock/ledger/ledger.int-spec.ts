@@ -103,7 +103,8 @@ describe('the ledger', () => {
     const one = at.reservation(sale);
     await at.place(sale, [two, one]);
     const entries = await at.database.query<{ seq: number; text: string }>(
-      `SELECT seq, concat_ws(' ', lane, operation_id, item_id, entry, quantity, free_after) AS text FROM ledger WHERE sale_id = $1 AND entry = 'HOLD' ORDER BY seq`,
+      `SELECT seq, concat_ws(' ', lane, operation_id, item_id, entry, quantity, free_after) AS text FROM ledger
+       WHERE sale_id = $1 AND entry = 'HOLD' ORDER BY seq`,
       [sale],
     );
     expect(entries.map(({ text }) => text)).toEqual([
@@ -120,7 +121,8 @@ describe('the ledger', () => {
 
   it('includes entries that an instance of the previous release writes, in the right order', async () => {
     const sale = await at.sale();
-    const [before, after] = [at.reservation(sale), at.reservation(sale)];
+    const before = at.reservation(sale);
+    const after = at.reservation(sale);
     await at.place(sale, [before]);
     await at.database.query(
       `INSERT INTO ledger (sale_id, lane, operation_id, item_id, entry, quantity, free_after, at)
@@ -137,7 +139,8 @@ describe('the ledger', () => {
 
   it('contains the number of free units after each entry', async () => {
     const sale = await at.sale({ items: [{ quota: 3 }] });
-    const [a, b] = [at.reservation(sale), at.reservation(sale, { quantity: 2 })];
+    const a = at.reservation(sale);
+    const b = at.reservation(sale, { quantity: 2 });
     await at.place(sale, [a, b]);
     await at.pay(sale, b.rid);
     await at.close(sale, [a.rid]);

@@ -15,7 +15,8 @@ export class LedgerStore {
   async record(tx: Transaction, stock: LaneStock, entries: readonly LedgerEntry[], at: number): Promise<void> {
     if (entries.length === 0) return;
     const withFree = entries.map((entry) => ({ ...entry, freeAfter: stock.apply(entry) }));
-    const [ofStock, ofOrders] = [withFree.filter(isOfStock), withFree.filter((entry) => !isOfStock(entry))];
+    const ofStock = withFree.filter(isOfStock);
+    const ofOrders = withFree.filter((entry) => !isOfStock(entry));
     if (ofStock.length > 0) await this.insertRows(tx, stock.saleId, ofStock, at);
     if (ofOrders.length > 0) await this.insertBatches(tx, stock.saleId, ofOrders, at);
     const changed = stock.takeChanges();
@@ -23,8 +24,9 @@ export class LedgerStore {
     // instead of looking up these.
     await tx.query({
       name: 'lane-item-update',
-      text: `UPDATE lane_item s SET allotment = c.allotment, allotment_version = s.allotment_version + (c.allotment <> s.allotment)::int, held = c.held, sold = c.sold, burned = c.burned,
-          entries = s.entries + c.entries
+      text: `UPDATE lane_item s
+        SET allotment = c.allotment, allotment_version = s.allotment_version + (c.allotment <> s.allotment)::int,
+          held = c.held, sold = c.sold, burned = c.burned, entries = s.entries + c.entries
         FROM (SELECT $1::text AS sale_id, * FROM unnest($2::int[], $3::text[], $4::int[], $5::int[], $6::int[], $7::int[], $8::int[])
           AS n (lane, item_id, allotment, held, sold, burned, entries) OFFSET 0) AS c
         WHERE s.sale_id = c.sale_id AND s.lane = c.lane AND s.item_id = c.item_id`,
@@ -52,7 +54,8 @@ export class LedgerStore {
       name: 'ledger-insert',
       text: `INSERT INTO ledger_row (sale_id, lane, operation_id, item_id, entry, quantity, free_after, at)
         SELECT $1, l.lane, l.operation_id, l.item_id, l.entry, l.quantity, l.free_after, $2
-        FROM unnest($3::int[], $4::text[], $5::text[], $6::text[], $7::int[], $8::int[]) AS l (lane, operation_id, item_id, entry, quantity, free_after)`,
+        FROM unnest($3::int[], $4::text[], $5::text[], $6::text[], $7::int[], $8::int[]) AS l (lane, operation_id,
+          item_id, entry, quantity, free_after)`,
       values: [
         saleId,
         new Date(at),

@@ -21,14 +21,16 @@ const msSql = (time: string): string => `extract(epoch FROM ${time}) * 1000`;
 
 /** The versions of an item's price, oldest first. Null: it has never changed. */
 export const priceHistorySql = (saleId: string, itemId: string): string => `(
-  SELECT json_agg(json_build_object('knownMs', ${msSql('p.known_at')}, 'fromMs', ${msSql('p.from_at')}, 'price', p.price) ORDER BY p.version)
+  SELECT json_agg(json_build_object('knownMs', ${msSql('p.known_at')}, 'fromMs', ${msSql('p.from_at')}, 'price',
+      p.price) ORDER BY p.version)
   FROM offer_price p WHERE p.sale_id = ${saleId} AND p.item_id = ${itemId})`;
 
 /** The versions of the shop's terms that buyers of the row `sale` can have seen, oldest first. Null: there are none. */
 export const termsHistorySql = `(
   SELECT json_agg(json_build_object('fromMs', ${msSql('t.from_at')}, 'terms', t.terms) ORDER BY t.from_at)
   FROM offer_terms t WHERE t.merchant_id = sale.merchant_id AND t.from_at >= coalesce(
-    (SELECT max(from_at) FROM offer_terms WHERE merchant_id = sale.merchant_id AND from_at <= to_timestamp(sale.opens_at_ms / 1000.0)), '-infinity'))`;
+    (SELECT max(from_at) FROM offer_terms WHERE merchant_id = sale.merchant_id
+      AND from_at <= to_timestamp(sale.opens_at_ms / 1000.0)), '-infinity'))`;
 
 /** The price that applied at `atMs`, for an order that is made at `nowMs`. It must have the same rule as `unitPriceSql`. */
 export function priceAt(

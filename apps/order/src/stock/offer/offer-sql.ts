@@ -33,7 +33,8 @@ export const pricedLinesSql = (order: string): string => `(
   SELECT jsonb_agg(jsonb_build_object('itemId', ordered.item->'itemId', 'quantity', ordered.item->'quantity', 'kind', offered.kind,
       'price', ${unitPriceSql(order, `ordered.item->>'itemId'`)}, 'taxRate', offered.tax_rate) ORDER BY ordered.place)
   FROM jsonb_array_elements(${order}.items) WITH ORDINALITY AS ordered (item, place),
-    LATERAL (SELECT kind, tax_rate FROM sale_item WHERE sale_id = ${order}.sale_id AND item_id = ordered.item->>'itemId' OFFSET 0) AS offered)`;
+    LATERAL (SELECT kind, tax_rate FROM sale_item
+      WHERE sale_id = ${order}.sale_id AND item_id = ordered.item->>'itemId' OFFSET 0) AS offered)`;
 
 /** Units of one item in an order. `price` is that of one unit, in minor units. `taxRate` null: nothing is said about tax. */
 export interface PricedOrderLine {

@@ -50,13 +50,15 @@ export interface OfferedItem extends PricedOrderLine, Pick<ItemWording, 'title' 
 
 // A refused reservation may name an item that the sale does not have. Such an item is shown by its id.
 const offersSql = `
-  SELECT o.rid, ${saleTitleSql('o')} AS "saleTitle", ${chargeTermsSql('s')}, s.collect_by_ms IS NOT NULL AS "isPickup", s.state = 'WITHDRAWN' AS "isWithdrawn",
+  SELECT o.rid, ${saleTitleSql('o')} AS "saleTitle", ${chargeTermsSql('s')}, s.collect_by_ms IS NOT NULL AS "isPickup",
+    s.state = 'WITHDRAWN' AS "isWithdrawn",
     ${termsSql('o', 's.merchant_id')} AS terms, CASE WHEN s.shipping->'countryTaxRates' IS NOT NULL THEN ${countrySql('o')} END AS country,
     (SELECT json_agg(json_build_object('itemId', n."itemId", 'quantity', n.quantity, 'skuId', coalesce(i.sku_id, n."itemId"),
         'kind', coalesce(i.kind, 'goods'), 'taxRate', i.tax_rate, 'price', coalesce(${unitPriceSql('o', 'n."itemId"')}, 0),
         'title', coalesce(w.title, n."itemId"), 'options', w.options, 'imageUrl', w.image_url) ORDER BY n.place)
       FROM ROWS FROM (jsonb_to_recordset(o.items) AS ("itemId" text, quantity int)) WITH ORDINALITY AS n ("itemId", quantity, place)
-        LEFT JOIN LATERAL (SELECT sku_id, kind, tax_rate FROM sale_item WHERE sale_id = o.sale_id AND item_id = n."itemId" OFFSET 0) AS i ON true
+        LEFT JOIN LATERAL (SELECT sku_id, kind, tax_rate FROM sale_item
+          WHERE sale_id = o.sale_id AND item_id = n."itemId" OFFSET 0) AS i ON true
         LEFT JOIN LATERAL ${wordingSql('o', 'n."itemId"')} AS w ON true) AS items
   FROM (SELECT sale_id, rid, items, to_timestamp(offered_ms / 1000) AS offered_at, to_timestamp(priced_ms / 1000) AS priced_at,
       NULL::timestamptz AS reserved_at, to_timestamp(created_ms / 1000) AS created_at

@@ -13,8 +13,11 @@ export async function copyItems(tx: Transaction, sale: SaleDocument): Promise<vo
     ),
   );
   await tx.query(
-    `INSERT INTO sale_item (sale_id, item_id, item_no, sku_id, title, image_url, kind, price, list_price, quota, per_account, later_waves, later_units, tax_rate, options, product_no, product_limit)
-       SELECT $1, i.* FROM unnest($2::text[], $3::int[], $4::text[], $5::text[], $6::text[], $7::text[], $8::bigint[], $9::bigint[], $10::int[], $11::int[], $12::jsonb[], $13::int[], $14::float8[], $15::jsonb[], $16::int[], $17::int[]) AS i`,
+    `INSERT INTO sale_item (sale_id, item_id, item_no, sku_id, title, image_url, kind, price, list_price, quota,
+       per_account, later_waves, later_units, tax_rate, options, product_no, product_limit)
+       SELECT $1, i.* FROM unnest($2::text[], $3::int[], $4::text[], $5::text[], $6::text[], $7::text[], $8::bigint[],
+         $9::bigint[], $10::int[], $11::int[], $12::jsonb[], $13::int[], $14::float8[], $15::jsonb[], $16::int[],
+         $17::int[]) AS i`,
     [
       sale.saleId,
       items.map((i) => i.itemId),

@@ -1,6 +1,7 @@
 /**
- * Joins the sale item `i` with its rows in `lane_item`, as `l`. The key of that table has the lane before the item, so a plain join reads the
- * index entries of the whole sale for each item. `OFFSET 0` keeps Postgres from making a plain join of this.
+ * Joins the sale item `i` with its rows in `lane_item`, as `l`. The key of that table has the lane before the item, so
+ * a plain join reads the index entries of the whole sale for each item. `OFFSET 0` keeps Postgres from making a plain
+ * join of this.
  */
 export const joinItemLanesSql = `CROSS JOIN LATERAL (
   SELECT counters.* FROM lane CROSS JOIN LATERAL (

@@ -40,7 +40,8 @@ describe('the price of an order', () => {
   it('is the one at the reservation, also after the price has changed', async () => {
     const sale = await at.sale();
     const first = sale.items[0]!.price;
-    const [startMs, early] = [Date.now(), await orderOf(sale)];
+    const startMs = Date.now();
+    const early = await orderOf(sale);
     await change(sale, 5, priced(sale, first - 10, startMs + 1));
     const late = await orderOf(sale, startMs);
     const lower = await orderOf(sale, startMs + 1);

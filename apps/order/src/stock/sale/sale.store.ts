@@ -118,7 +118,8 @@ export class SaleStore {
     if (await this.isPurged(tx, sale.saleId)) return false;
     const inserted = await tx.query(
       `INSERT INTO sale (sale_id, version, state, title, merchant_id, opens_at_ms, closes_at_ms, payment_window_ms, late_payment, currency,
-         unpaid_max, per_account, per_ip, rid_secret, lanes, after_decline, returns, activity_id, collect_by_ms, needs_all_codes, one_session_per_buyer, shop_name, entries_close_at_ms,
+         unpaid_max, per_account, per_ip, rid_secret, lanes, after_decline, returns, activity_id, collect_by_ms,
+           needs_all_codes, one_session_per_buyer, shop_name, entries_close_at_ms,
          person_rule, ${chargeKinds.map(chargeColumn).join(', ')})
        VALUES ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10, $11, $12, $13, $14, $15, $16, $17, $18, $19, $20, $21, $22, $23, $24,
          ${chargeKinds.map((_, index) => `$${25 + index}`).join(', ')}) ON CONFLICT (sale_id) DO NOTHING RETURNING sale_id`,
@@ -168,7 +169,8 @@ export class SaleStore {
     if (!(await this.read(tx, saleId))) return (await this.isPurged(tx, saleId)) ? 'outdated' : 'missing';
     const versions = await this.versionsAfter(tx, change);
     const rows = await tx.query(
-      `UPDATE sale SET version = $2, state = $3, ended_at_ms = CASE WHEN $4 THEN coalesce(ended_at_ms, extract(epoch FROM clock_timestamp()) * 1000) END,
+      `UPDATE sale SET version = $2, state = $3,
+         ended_at_ms = CASE WHEN $4 THEN coalesce(ended_at_ms, extract(epoch FROM clock_timestamp()) * 1000) END,
          opens_at_ms = coalesce($5::bigint, opens_at_ms), closes_at_ms = coalesce($6::bigint, closes_at_ms),
          payment_window_ms = coalesce($7::bigint, payment_window_ms), versions = coalesce($8::jsonb, versions),
          collect_by_ms = coalesce($9::bigint, collect_by_ms), entries_close_at_ms = coalesce($10::bigint, entries_close_at_ms)
@@ -233,7 +235,8 @@ export class SaleStore {
          s.opens_at_ms::float8 AS "opensAtMs", s.closes_at_ms::float8 AS "closesAtMs", s.per_ip AS "perIp",
          CASE WHEN ${isRaffleSql('s.entries_close_at_ms')} THEN 0 ELSE s.per_account END AS "perAccount",
          s.unpaid_max AS "unpaidMax", s.person_rule AS "personRule", ${productLimitsSql('l.sale_id')} AS "productLimits",
-         (SELECT json_agg(json_build_object('itemId', i.item_id, 'allotment', li.allotment - li.written_off, 'allotmentVersion', li.allotment_version, 'perAccount', i.per_account) ORDER BY i.item_no)
+         (SELECT json_agg(json_build_object('itemId', i.item_id, 'allotment', li.allotment - li.written_off,
+             'allotmentVersion', li.allotment_version, 'perAccount', i.per_account) ORDER BY i.item_no)
             FROM lane_item li CROSS JOIN LATERAL (SELECT * FROM sale_item WHERE sale_id = li.sale_id AND item_id = li.item_id OFFSET 0) AS i
             WHERE li.sale_id = l.sale_id AND li.lane = l.lane) AS items
        FROM lane l JOIN sale s USING (sale_id) WHERE s.archived_at IS NULL ${filter} ORDER BY l.sale_id, l.lane`,

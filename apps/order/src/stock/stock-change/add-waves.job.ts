@@ -49,7 +49,8 @@ export class AddWavesJob {
 
 /** The next wave of each item, if it is due within ten seconds and the sale is not over. A paused sale gets its units too. */
 const nextSql = `
-SELECT s.sale_id AS "saleId", i.item_id AS "itemId", s.rid_secret AS "ridSecret", s.lanes, (wave->>'number')::int AS number, (wave->>'units')::int AS units,
+SELECT s.sale_id AS "saleId", i.item_id AS "itemId", s.rid_secret AS "ridSecret", s.lanes,
+  (wave->>'number')::int AS number, (wave->>'units')::int AS units,
   extract(epoch FROM clock_timestamp()) * 1000 >= s.opens_at_ms + (wave->>'afterMs')::bigint AS "isDue"
 FROM sale_item i JOIN sale s USING (sale_id) CROSS JOIN LATERAL (SELECT i.later_waves -> cardinality(i.waves_added_at_ms) AS wave) AS next
 WHERE i.later_units > 0 AND s.armed AND NOT s.stock_freed AND s.state NOT IN ('ENDED', 'WITHDRAWN')

@@ -23,7 +23,8 @@ const newId = () => randomBytes(5).toString('hex');
 
 /** Two sessions of an activity with 10 units of the same SKU each. The first is open, and the second is armed. */
 async function sessions(changes: Partial<SaleDocument> = {}, kind: 'goods' | 'voucher' = 'goods') {
-  const [activity, skuId] = [{ id: newId(), title: 'Hours' }, `sku-${newId()}`];
+  const activity = { id: newId(), title: 'Hours' };
+  const skuId = `sku-${newId()}`;
   const made: SaleDocument[] = [];
   for (const number of [0, 1]) {
     const saleId = newId();
@@ -56,7 +57,8 @@ const changesOf = ({ saleId }: SaleDocument) =>
 describe('the units that are left of a session', () => {
   it('go to the next one after its end, once, and those of unpaid orders follow when they are free', async () => {
     const { first, second } = await sessions();
-    const [unpaid, paid] = [await at.order(first), await at.order(first)];
+    const unpaid = await at.order(first);
+    const paid = await at.order(first);
     await at.database.transaction((tx) => at.purchaseService.markPaid(tx, first.saleId, [paid.rid]));
     await run();
     expect(await quota(second)).toBe(10);

@@ -131,7 +131,8 @@ SELECT (SELECT sum(allotment - held - sold - burned)::int FROM lane_item WHERE s
 FROM sale_item i JOIN sale s USING (sale_id) WHERE i.sale_id = $1 AND i.item_id = $2`;
 
 const oneSidedSql = `
-SELECT i.sale_id AS "saleId", i.item_id AS "itemId", s.lanes FROM sale_item i JOIN sale s USING (sale_id) WHERE i.passed_on > i.passed_out LIMIT $1`;
+SELECT i.sale_id AS "saleId", i.item_id AS "itemId", s.lanes FROM sale_item i JOIN sale s USING (sale_id)
+WHERE i.passed_on > i.passed_out LIMIT $1`;
 
 /**
  * The changes by which later sessions have got units of an item, and that its own session lacks. The newest comes first, because its
@@ -147,8 +148,8 @@ WHERE e.sale_id = $1 AND i.item_id = $2 AND NOT EXISTS (SELECT FROM stock_change
 ORDER BY c.decided_at DESC`;
 
 /**
- * Left out are counted SKUs, whose units are free for every sale. While late payments or waitlist entries can still buy units of the ended session,
- * they stay there: at the latest until it leaves Redis.
+ * Left out are counted SKUs, whose units are free for every sale. While late payments or waitlist entries can still buy
+ * units of the ended session, they stay there: at the latest until it leaves Redis.
  */
 const leftSql = `
 SELECT DISTINCT ON (i.sale_id, i.item_id) json_build_object('saleId', i.sale_id, 'itemId', i.item_id, 'lanes', e.lanes) AS "from",
@@ -157,11 +158,13 @@ SELECT DISTINCT ON (i.sale_id, i.item_id) json_build_object('saleId', i.sale_id,
 FROM sale n JOIN sale e ON e.activity_id = n.activity_id AND e.opens_at_ms < n.opens_at_ms
   JOIN sale_item i ON i.sale_id = e.sale_id
   JOIN sale_item t ON t.sale_id = n.sale_id AND t.sku_id = i.sku_id AND t.kind = i.kind
-  CROSS JOIN LATERAL (SELECT sum(allotment - held - sold - burned)::int AS units FROM lane_item WHERE sale_id = i.sale_id AND item_id = i.item_id) AS free
+  CROSS JOIN LATERAL (SELECT sum(allotment - held - sold - burned)::int AS units FROM lane_item
+    WHERE sale_id = i.sale_id AND item_id = i.item_id) AS free
 WHERE n.activity_id IS NOT NULL AND n.armed AND NOT n.stock_freed AND n.state NOT IN ('ENDED', 'WITHDRAWN')
   AND n.closes_at_ms > extract(epoch FROM clock_timestamp()) * 1000 + 10000
   AND e.stock_freed AND e.state <> 'WITHDRAWN' AND (e.archived_at IS NOT NULL OR e.late_payment = 'refund' AND e.returns = 'line')
   AND free.units > i.passed_on - i.passed_out
-  AND (i.kind = 'goods' OR EXISTS (SELECT FROM code c JOIN code_pool p USING (pool_id) WHERE p.sale_id = i.sale_id AND p.item_id = i.item_id AND c.state = 'FREE'))
+  AND (i.kind = 'goods' OR EXISTS (SELECT FROM code c JOIN code_pool p USING (pool_id)
+      WHERE p.sale_id = i.sale_id AND p.item_id = i.item_id AND c.state = 'FREE'))
   AND NOT EXISTS (SELECT FROM stock_count c WHERE c.merchant_id IN (e.merchant_id, '') AND c.sku_id = i.sku_id)
 ORDER BY i.sale_id, i.item_id, n.opens_at_ms LIMIT $1`;

@@ -51,7 +51,8 @@ const entries = async (sale: SaleDocument) =>
 const quota = async (sale: SaleDocument) =>
   (
     await at.database.query<{ quota: number; allotment: number; version: number }>(
-      `SELECT i.quota, l.allotment, l.allotment_version AS version FROM sale_item i JOIN lane_item l USING (sale_id, item_id) WHERE i.sale_id = $1`,
+      `SELECT i.quota, l.allotment, l.allotment_version AS version FROM sale_item i
+       JOIN lane_item l USING (sale_id, item_id) WHERE i.sale_id = $1`,
       [sale.saleId],
     )
   )[0];

@@ -112,8 +112,10 @@ export class StockChangeStore {
   /** Stores a change like {@link request}, but in a transaction that also decides the change. */
   async write(tx: Transaction, change: NewStockChange): Promise<void> {
     await tx.query(
-      `INSERT INTO stock_change AS c (sale_id, rid, lane, item_id, delta, account_id, reason, other_sale_id, state) VALUES ($1, $2, $3, $4, $5, $6, $7, $8, 'ASKED')
-       ON CONFLICT (sale_id, rid) DO UPDATE SET state = 'ASKED', lane = excluded.lane, delta = excluded.delta, reason = excluded.reason, asked_at = clock_timestamp()
+      `INSERT INTO stock_change AS c (sale_id, rid, lane, item_id, delta, account_id, reason, other_sale_id, state)
+       VALUES ($1, $2, $3, $4, $5, $6, $7, $8, 'ASKED')
+       ON CONFLICT (sale_id, rid) DO UPDATE SET state = 'ASKED', lane = excluded.lane, delta = excluded.delta,
+         reason = excluded.reason, asked_at = clock_timestamp()
        WHERE c.state = 'REFUSED'`,
       [
         change.saleId,
@@ -146,7 +148,8 @@ export class StockChangeStore {
     outcome: { state: 'BOOKED' | 'REJECTED'; answer: StockChangeView | null; taken: TakenInRedis | null },
   ): Promise<void> {
     await tx.query(
-      `UPDATE stock_change SET state = $3, delta = $4, answer = $5, number = $6, reserved_at = $7, decided_at = clock_timestamp() WHERE sale_id = $1 AND rid = $2`,
+      `UPDATE stock_change SET state = $3, delta = $4, answer = $5, number = $6, reserved_at = $7,
+         decided_at = clock_timestamp() WHERE sale_id = $1 AND rid = $2`,
       [
         change.saleId,
         change.rid,
@@ -202,12 +205,14 @@ export class StockChangeStore {
     setSql: string,
   ): Promise<Omit<ChangedQuota, 'quotaBefore'>> {
     const [row] = await tx.query<ItemFacts & Pick<ChangedQuota, 'wavesAddedAtMs' | 'received' | 'passedOn'>>(
-      `UPDATE sale_item i SET ${setSql}, stock_version = i.stock_version + 1 FROM sale s WHERE s.sale_id = i.sale_id AND i.sale_id = $1 AND i.item_id = $2
+      `UPDATE sale_item i SET ${setSql}, stock_version = i.stock_version + 1 FROM sale s
+       WHERE s.sale_id = i.sale_id AND i.sale_id = $1 AND i.item_id = $2
        RETURNING i.item_id AS id, i.sku_id AS "skuId", i.title, i.image_url AS "imageUrl", i.kind,
-         i.quota + i.later_units AS quota, i.per_account AS "perAccount", i.stock_version AS "stockVersion", i.waves_added_at_ms AS "wavesAddedAtMs", i.received,
+         i.quota + i.later_units AS quota, i.per_account AS "perAccount", i.stock_version AS "stockVersion",
+           i.waves_added_at_ms AS "wavesAddedAtMs", i.received,
          (SELECT coalesce(-sum(c.delta), 0)::int FROM stock_change c
-           WHERE s.activity_id IS NOT NULL AND c.sale_id = $1 AND c.item_id = $2 AND c.other_sale_id IS NOT NULL AND c.delta < 0) AS "passedOn",
-         json_build_object('amount', i.price, 'currency', s.currency) AS price,
+           WHERE s.activity_id IS NOT NULL AND c.sale_id = $1 AND c.item_id = $2 AND c.other_sale_id IS NOT NULL
+             AND c.delta < 0) AS "passedOn", json_build_object('amount', i.price, 'currency', s.currency) AS price,
          CASE WHEN i.list_price IS NOT NULL THEN json_build_object('amount', i.list_price, 'currency', s.currency) END AS "listPrice"`,
       values,
     );

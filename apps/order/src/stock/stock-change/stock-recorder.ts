@@ -36,8 +36,9 @@ export class StockRecorder {
 
   /**
    * Adds units to all lanes in equal shares. A repeated call with the same id changes nothing and returns the stored
-   * change. Throws StockShortError if the real stock is too small, except for a wave, whose units are set aside already. Throws
-   * CodesShortError if the sale needs a code for every unit, and lacks some. If waitlist entries wait for the item, the units are kept for them.
+   * change. Throws StockShortError if the real stock is too small, except for a wave, whose units are set aside
+   * already. Throws CodesShortError if the sale needs a code for every unit, and lacks some. If waitlist entries wait
+   * for the item, the units are kept for them.
    */
   async add(tx: Transaction, change: NewStockChange, lanes: number): Promise<StockChange> {
     const { saleId, itemId, rid: reservationId, delta } = change;

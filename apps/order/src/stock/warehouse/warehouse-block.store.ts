@@ -56,7 +56,8 @@ export class WarehouseBlockStore {
     await this.database.transaction(async (tx) => {
       await tx.query('SELECT FROM stock_count WHERE merchant_id = $1 AND sku_id = $2 FOR UPDATE', [merchantId, skuId]);
       const rows = await tx.query(
-        `UPDATE warehouse_block SET state = 'DONE', granted = $2, done_at = clock_timestamp() WHERE operation_id = $1 AND ${stateIs('state', 'WAITING')} RETURNING 1`,
+        `UPDATE warehouse_block SET state = 'DONE', granted = $2, done_at = clock_timestamp()
+         WHERE operation_id = $1 AND ${stateIs('state', 'WAITING')} RETURNING 1`,
         [operationId, granted],
       );
       if (rows.length > 0 && kind === 'take') await this.changeCount(tx, { merchantId, skuId }, granted);

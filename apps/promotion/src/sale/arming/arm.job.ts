@@ -99,4 +99,5 @@ const isDue = `state = 'APPROVED' AND opens_at <= :until AND closes_at > :now
 const dueSales = (rows: SaleRepository, nowMs: number) =>
   rows.createQueryBuilder('sale').where(isDue, { now: new Date(nowMs), until: new Date(nowMs + armLeadMs) });
 // Clears the stored fault of a sale that passes its checklist. If an earlier request was not confirmed, stores a note about that.
-const passSql = `UPDATE sale SET arm_error = CASE WHEN arm_error IS NULL AND arm_asks > 0 THEN $2 WHEN held_back_at IS NULL THEN arm_error END WHERE id = $1`;
+const passSql = `UPDATE sale SET arm_error = CASE WHEN arm_error IS NULL AND arm_asks > 0 THEN $2
+    WHEN held_back_at IS NULL THEN arm_error END WHERE id = $1`;

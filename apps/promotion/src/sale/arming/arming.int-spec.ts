@@ -35,8 +35,14 @@ describe('arming', () => {
     await eventually(() =>
       expect(at.messagesOf('sale.changed', sale.id)).toEqual([
         {
-          ...{ saleId: sale.id, state: 'APPROVED', version: 3, beforeArming: true, recipient: 'none' },
-          ...{ opensAtMs: Date.parse(sale.opensAt), closesAtMs: Date.parse(sale.closesAt), paymentWindowMs: 600_000 },
+          saleId: sale.id,
+          state: 'APPROVED',
+          version: 3,
+          beforeArming: true,
+          recipient: 'none',
+          opensAtMs: Date.parse(sale.opensAt),
+          closesAtMs: Date.parse(sale.closesAt),
+          paymentWindowMs: 600_000,
         },
       ]),
     );

@@ -128,7 +128,8 @@ describe('a change of a sale', () => {
     const earliestMs = nowMs + leadTimeMs.earlierOpening;
     expect(change('APPROVED', { opensAt: iso(earliestMs) })).toMatchObject({ ok: true });
     expect(change('APPROVED', { opensAt: iso(earliestMs - 1) })).toMatchObject({
-      ...{ code: 'INVALID_TRANSITION', detail: expect.stringContaining(iso(earliestMs)) },
+      code: 'INVALID_TRANSITION',
+      detail: expect.stringContaining(iso(earliestMs)),
     });
     expect(change('ARMED', { opensAt: iso(closesAtMs) })).toMatchObject({ code: 'INVALID_REQUEST' });
   });
@@ -213,7 +214,9 @@ describe('a change of a sale', () => {
     const proposal = outcome.ok ? outcome.value.proposal! : null;
     const view = saleView({ ...sale, closesAtMs: closesAtMs + 1_000, proposal }, nowMs);
     expect(view.proposal?.changes).toContainEqual({
-      ...{ field: 'closesAt', from: iso(closesAtMs + 1_000), to: iso(closesAtMs + minuteMs) },
+      field: 'closesAt',
+      from: iso(closesAtMs + 1_000),
+      to: iso(closesAtMs + minuteMs),
     });
   });
 });

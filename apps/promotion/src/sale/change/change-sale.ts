@@ -43,8 +43,8 @@ export const leadTimeMs = {
 } as const;
 
 /**
- * Returns what a merchant's patch of an approved sale changes at once, and what it proposes. Refuses with `INVALID_REQUEST` and `errors`, or
- * with `INVALID_TRANSITION` and `state`.
+ * Returns what a merchant's patch of an approved sale changes at once, and what it proposes. Refuses with
+ * `INVALID_REQUEST` and `errors`, or with `INVALID_TRANSITION` and `state`.
  */
 export function changeSale(sale: Sale, patch: unknown, actor: Actor, nowMs: number): Outcome<Partial<Sale>> {
   const content = patchedContent(sale, patch, merchantOf(actor));

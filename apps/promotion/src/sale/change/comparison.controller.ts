@@ -29,7 +29,10 @@ export class ComparisonController {
     if (rejected)
       return accept({
         since: {
-          ...{ kind: 'rejected', saleId, title: sale.title, at: isoTime(rejected.at.getTime()) },
+          kind: 'rejected',
+          saleId,
+          title: sale.title,
+          at: isoTime(rejected.at.getTime()),
           ...(rejected.reason === null ? {} : { reason: rejected.reason }),
         },
         ...changes(earlierVersion(sale, rejected.fields), sale),

@@ -17,7 +17,9 @@ const patch = (saleId: string, change: object) =>
   at.client.request('update-sale', { actor: clerk, saleId, patch: change, nowMs: Date.now() });
 const validator = (saleId: string, proposedAt: string | null) =>
   at.client.request('judge-proposal', {
-    ...{ actor: approver, saleId, nowMs: Date.now() },
+    actor: approver,
+    saleId,
+    nowMs: Date.now(),
     approves: proposedAt === null ? null : { proposedAtMs: Date.parse(proposedAt) },
   });
 
@@ -32,7 +34,9 @@ async function proposed() {
 
 describe('a change that waits for a second person', () => {
   it('is in the document that the order service copies if it was approved, and the old value if it was not', async () => {
-    const [approved, rejected, waiting] = [await proposed(), await proposed(), await proposed()];
+    const approved = await proposed();
+    const rejected = await proposed();
+    const waiting = await proposed();
     expect(await validator(approved.id, approved.proposedAt)).toMatchObject(accept({ paymentWindowSeconds: 120 }));
     expect(await validator(rejected.id, null)).toMatchObject(accept({ paymentWindowSeconds: 600 }));
     expect(await validator(rejected.id, rejected.proposedAt)).toMatchObject({ code: 'INVALID_TRANSITION' });

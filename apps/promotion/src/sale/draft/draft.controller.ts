@@ -16,7 +16,10 @@ export class DraftController {
     private readonly codes: DraftCodes,
   ) {}
 
-  /** Creates a draft for the merchant who sends the request. Refuses with `INVALID_REQUEST` and `errors`, `FORBIDDEN`, or `IDEMPOTENCY_KEY_REUSED`. */
+  /**
+   * Creates a draft for the merchant who sends the request. Refuses with `INVALID_REQUEST` and `errors`, `FORBIDDEN`,
+   * or `IDEMPOTENCY_KEY_REUSED`.
+   */
   @Answers('create-sale')
   async create({ actor, input, key }: RequestOf<'create-sale'>): Promise<ResponseOf<'create-sale'>> {
     if (!hasRight(actor, 'sell')) return notAMerchant();

@@ -53,12 +53,11 @@ describe('an item of a draft', () => {
 
   it('that was stored without a number has an id by its position in the list', async () => {
     const draft = await at.draft();
-    await at.service
-      .get(Database)
-      .query(
-        `UPDATE sale SET items = (SELECT jsonb_agg(item - 'number' ORDER BY place) FROM jsonb_array_elements(items) WITH ORDINALITY AS i (item, place)) WHERE id = $1`,
-        [draft.id],
-      );
+    await at.service.get(Database).query(
+      `UPDATE sale SET items = (SELECT jsonb_agg(item - 'number' ORDER BY place)
+           FROM jsonb_array_elements(items) WITH ORDINALITY AS i (item, place)) WHERE id = $1`,
+      [draft.id],
+    );
     expect((await shown(draft.id)).items).toEqual(draft.items);
     const turned = await patch(draft.id, { items: [box, star] });
     expect(turned.items.map(({ id }) => id)).toEqual([`${draft.id}-2`, `${draft.id}-1`]);
@@ -130,8 +129,15 @@ describe('a sale that a client sends back exactly as it was returned', () => {
   it('is accepted while it is open, after an operator has added stock, and after its end', async () => {
     const sale = await at.armed({ items: [star, box] });
     await at.service.publisher.publish('stock.changed', {
-      ...{ saleId: sale.id, itemId: sale.items[0]!.id, changeId: sale.id, stockVersion: 1, quotaBefore: 500 },
-      ...{ quota: 2 ** 31 - 1, accountId: 'operator-1', reason: 'found more', atMs: Date.now() },
+      saleId: sale.id,
+      itemId: sale.items[0]!.id,
+      changeId: sale.id,
+      stockVersion: 1,
+      quotaBefore: 500,
+      quota: 2 ** 31 - 1,
+      accountId: 'operator-1',
+      reason: 'found more',
+      atMs: Date.now(),
     });
     await eventually(async () => expect((await shown(sale.id)).items[0]).toMatchObject({ stockVersion: 1 }));
     for (const [action, state] of [
@@ -184,7 +190,8 @@ describe('a sale that a client sends back exactly as it was returned', () => {
       at.service
         .get(Database)
         .query(
-          `SELECT (SELECT count(*)::int FROM audience_member WHERE sale_id = $1) AS accounts, (SELECT count(*)::int FROM audience_code WHERE sale_id = $1) AS codes`,
+          `SELECT (SELECT count(*)::int FROM audience_member WHERE sale_id = $1) AS accounts,
+             (SELECT count(*)::int FROM audience_code WHERE sale_id = $1) AS codes`,
           [id],
         )
         .then(([row]) => row);
@@ -218,7 +225,10 @@ describe('a rejected sale', () => {
     expect(await shown(id)).toMatchObject({ state: 'REJECTED', rejectionReason: 'too dear' });
     expect(await preview(id, {})).toMatchObject({ state: 'DRAFT' });
     expect(await patch(id, { title: 'Cheaper' })).toMatchObject({
-      ...{ state: 'DRAFT', title: 'Cheaper', submittedBy: null, rejectionReason: 'too dear' },
+      state: 'DRAFT',
+      title: 'Cheaper',
+      submittedBy: null,
+      rejectionReason: 'too dear',
     });
     expect(await at.move(id, 'submit', merchant)).toMatchObject({
       value: { state: 'SUBMITTED', rejectionReason: null },

@@ -7,8 +7,8 @@ import { idOfItem, type Sale } from '../sale.js';
 import { DraftCodes } from './draft-codes.js';
 
 /**
- * Warns merchants if a change of their draft removes data that the sale's fields do not show, or if a copy does not have it: imported codes,
- * and uploaded audiences.
+ * Warns merchants if a change of their draft removes data that the sale's fields do not show, or if a copy does not
+ * have it: imported codes, and uploaded audiences.
  */
 @Injectable()
 export class LostData {

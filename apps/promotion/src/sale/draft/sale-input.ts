@@ -100,7 +100,8 @@ function contentOf(input: SaleInput, stored?: SaleInput): SaleContent {
   const sale = { opensAtMs: Date.parse(input.opensAt) };
   const before = new Map(stored?.items.map((item) => [item.skuId, item]));
   const items = input.items.map((item) => {
-    const [title, quota] = [titleOf(item, before.get(item.skuId)), item.quota ?? unitsOfWaves(item.waves ?? [])];
+    const title = titleOf(item, before.get(item.skuId));
+    const quota = item.quota ?? unitsOfWaves(item.waves ?? []);
     return readTerms(itemTerms, { ...item, title, quota }, sale);
   });
   // With a fee alone, the merchant's shop may collect the addresses. Countries mean nothing unless buyers name theirs here.

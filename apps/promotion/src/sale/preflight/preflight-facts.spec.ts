@@ -7,7 +7,9 @@ describe('the check of the broker', () => {
   let nowMs: number;
   let respond: () => Promise<string[]>;
   beforeEach(() => {
-    [checks, nowMs, respond] = [0, 0, () => Promise.resolve([])];
+    checks = 0;
+    nowMs = 0;
+    respond = () => Promise.resolve([]);
     const topologyErrors = (): Promise<string[]> => {
       checks++;
       return respond();

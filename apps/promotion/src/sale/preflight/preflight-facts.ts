@@ -13,7 +13,10 @@ import { readDoctorReport, type DoctorReport } from './doctor-report.store.js';
 import type { Sale } from '../sale.js';
 import type { MailFacts } from './mail-rows.js';
 
-/** The time `atMs` that another server's clock showed, and when we sent the request and received the response, by our own monotonic clock. */
+/**
+ * The time `atMs` that another server's clock showed, and when we sent the request and received the response, by our
+ * own monotonic clock.
+ */
 export interface ClockReading {
   sentMs: number;
   receivedMs: number;

@@ -118,7 +118,8 @@ function sessionErrors(sale: Partial<SaleInput>, others: readonly Sale[]): Input
       ? []
       : [fieldError(`/${name}`, because('session-setting-fixed', { value: JSON.stringify(sessions.only) }))];
   });
-  const [opensAtMs, closesAtMs] = [Date.parse(sale.opensAt ?? ''), Date.parse(sale.closesAt ?? '')];
+  const opensAtMs = Date.parse(sale.opensAt ?? '');
+  const closesAtMs = Date.parse(sale.closesAt ?? '');
   for (const other of others) {
     const endsAtMs = Math.min(other.closesAtMs, other.endedAtMs ?? Infinity);
     if (!other.neverOpened && opensAtMs < endsAtMs + pauseMinMs && other.opensAtMs < closesAtMs + pauseMinMs)

@@ -18,7 +18,8 @@ describe('a recorded round of the public beacon', () => {
   });
 
   it('is not accepted as another round, or with a wrong signature', async () => {
-    const [[round, signature], [, another]] = [recorded[0]!, recorded[1]!];
+    const [round, signature] = recorded[0]!;
+    const [, another] = recorded[1]!;
     expect(await isSigned(quicknet, round + 1, signature)).toBe(false);
     for (const wrong of [another, '00'.repeat(48), 'c0'.padEnd(96, '0')])
       expect(await isSigned(quicknet, round, wrong)).toBe(false);

@@ -22,7 +22,8 @@ describe('a draw with the public beacon', () => {
   let [proven, pending, late]: string[] = [];
 
   beforeAll(async () => {
-    [server, beacon] = [await PrivateRedis.start(), await BeaconServer.start()];
+    server = await PrivateRedis.start();
+    beacon = await BeaconServer.start();
     redis = await server.connect();
     const urls = {
       redis: server.url,
@@ -30,7 +31,9 @@ describe('a draw with the public beacon', () => {
     };
     seckill = await SeckillHarness.start(urls);
     await seckill.run(urls);
-    [proven, pending, late] = [await seckill.arm(), await seckill.arm(), await seckill.arm()];
+    proven = await seckill.arm();
+    pending = await seckill.arm();
+    late = await seckill.arm();
     drawAtMs = Date.now() + 6_000;
     await Promise.all([open(proven, 17_000), open(pending, 19_000), open(late, 17_000)]);
     await Promise.all([join(proven, 17_000), join(pending, 19_000), join(late, 17_000)]);

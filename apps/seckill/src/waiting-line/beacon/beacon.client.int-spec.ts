@@ -7,7 +7,8 @@ const round = { chain: testChain.hash, round: 1_000 };
 const expected = { chain: testChain.hash, ...signedRound(1_000) };
 
 beforeAll(async () => {
-  [first, second] = [await BeaconServer.start(), await BeaconServer.start()];
+  first = await BeaconServer.start();
+  second = await BeaconServer.start();
 });
 beforeEach(() => {
   for (const server of [first!, second!]) Object.assign(server, { answer: signedRound, asked: [] });

@@ -51,7 +51,9 @@ export function Gallery(props: PicturesProps): JSX.Element {
           ))}
         </div>
       )}
-      {large !== null && zoom && <zoom.Zoom {...{ urls, title, base }} first={large} onClose={() => setLarge(null)} />}
+      {large !== null && zoom && (
+        <zoom.Zoom urls={urls} title={title} base={base} first={large} onClose={() => setLarge(null)} />
+      )}
     </div>
   );
 }

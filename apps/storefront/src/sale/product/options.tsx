@@ -14,8 +14,9 @@ interface Props {
 }
 
 /**
- * A group of radio buttons for each option. A size is marked if it is sold out, or does not exist, in the picked colour; a colour only if all
- * its sizes are sold out. A marked value can still be picked: for the waitlist, or on the way to another combination.
+ * A group of radio buttons for each option. A size is marked if it is sold out, or does not exist, in the picked
+ * colour; a colour only if all its sizes are sold out. A marked value can still be picked: for the waitlist, or on the
+ * way to another combination.
  */
 export function Options({ variants, values, onPick, asked, sizeGuideUrl, pictureBase }: Props): JSX.Element {
   const { t } = useWords();

@@ -32,7 +32,9 @@ export function Pictures({ urls, title, base, isFirst, sizes = '100vw' }: Pictur
         <Picture
           key={at}
           url={isMoved || at < loadedAtFirst ? url : null}
-          {...{ title, base, sizes }}
+          title={title}
+          base={base}
+          sizes={sizes}
           isFirst={isFirst && at === 0}
         />
       ))}

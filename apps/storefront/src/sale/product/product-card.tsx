@@ -18,7 +18,13 @@ export function ProductCard({ isFirst, ...props }: ProductProps & { isFirst: boo
   const hasOwnLimit = !rows && view.phase !== 'ended' && limit < (sale.limits.perAccount ?? Infinity);
   return (
     <li class={`item card ${isGone ? 'gone' : ''}`} data-items={variants.map(({ id }) => id).join(' ')}>
-      <Pictures urls={pictureUrls} {...{ title, isFirst }} base={pictureBase} sizes="(min-width: 700px) 280px, 38vw" />
+      <Pictures
+        urls={pictureUrls}
+        title={title}
+        isFirst={isFirst}
+        base={pictureBase}
+        sizes="(min-width: 700px) 280px, 38vw"
+      />
       <div class="item-text">
         {head}
         {hasOwnLimit && <small>{t.perAccount(limit)}</small>}

@@ -62,7 +62,10 @@ export function useProduct({ variants, pictureBase, ...buying }: ProductProps, i
       <>
         <div ref={options} class="options">
           <Options
-            {...{ variants, values, onPick, pictureBase }}
+            variants={variants}
+            values={values}
+            onPick={onPick}
+            pictureBase={pictureBase}
             asked={isAsking ? missing : undefined}
             sizeGuideUrl={sale.sizeGuideUrl}
           />

@@ -63,7 +63,7 @@ export function RaffleEntryCard(props: Props): JSX.Element | null {
       {entry && <Actions {...props} entry={entry} />}
       {refusal && <RaffleRefusal sale={sale} refusal={refusal} />}
       {(raffle?.digest || raffle?.round) && (
-        <DrawValues {...{ client, raffle }} pseudonym={entry?.pseudonym} isOpen={stage === 'closed'} />
+        <DrawValues client={client} raffle={raffle} pseudonym={entry?.pseudonym} isOpen={stage === 'closed'} />
       )}
     </section>
   );

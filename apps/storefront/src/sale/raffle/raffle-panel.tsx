@@ -56,7 +56,17 @@ export function RafflePanel(props: Props): JSX.Element {
         {loading}
       </p>
     );
-  const card = <RaffleEntryCard key={account} {...{ sale, view, raffle, stage, entering, client }} />;
+  const card = (
+    <RaffleEntryCard
+      key={account}
+      sale={sale}
+      view={view}
+      raffle={raffle}
+      stage={stage}
+      entering={entering}
+      client={client}
+    />
+  );
   // After the closing, an entrant comes for the result.
   const isCardFirst = !!entry && !takesEntries(stage);
   return (
@@ -64,7 +74,7 @@ export function RafflePanel(props: Props): JSX.Element {
       <OutdatedBanner refusal={view.outdated ?? watched.outdated ?? entering.outdated} />
       <section class="sale raffle" data-stage={stage}>
         {isCardFirst && card}
-        <OwnReservations {...{ sale, client, view, purchase }} />
+        <OwnReservations sale={sale} client={client} view={view} purchase={purchase} />
         <RaffleShowcase {...props} raffle={raffle} stage={stage} entering={entering} card={!isCardFirst && card} />
         <Dock sale={sale} clock={client.clock} view={view} purchase={purchase} />
       </section>
@@ -99,23 +109,23 @@ function RaffleShowcase(props: ShowcaseProps): JSX.Element {
       waitlistState={null}
       pictureBase={client.url}
       rows={{
-        stock: (items) => <Chances {...{ items, raffle, stage, entry }} />,
-        buy: (offer) => takesEntries(stage) && <EnterRow {...offer} {...{ sale, stage, entering }} />,
+        stock: (items) => <Chances items={items} raffle={raffle} stage={stage} entry={entry} />,
+        buy: (offer) => takesEntries(stage) && <EnterRow {...offer} sale={sale} stage={stage} entering={entering} />,
       }}
-      band={<RaffleStatus {...{ sale, stage }} clock={client.clock} />}
+      band={<RaffleStatus sale={sale} stage={stage} clock={client.clock} />}
       notes={
         <>
-          <RaffleHints {...{ sale, stage, phase }} hasEntry={!!entry} hasNoBeacon={hasNoBeacon(raffle)} />
+          <RaffleHints sale={sale} stage={stage} phase={phase} hasEntry={!!entry} hasNoBeacon={hasNoBeacon(raffle)} />
           {isLoginFirst && login}
           {card}
           <Invitation {...props} />
-          <Reminders {...{ logins, sale, phase, account }} />
+          <Reminders logins={logins} sale={sale} phase={phase} account={account} />
         </>
       }
-      offers={<GetReady {...{ sale, client, account }} isWaiting={isWaiting} isCommitted />}
+      offers={<GetReady sale={sale} client={client} account={account} isWaiting={isWaiting} isCommitted />}
       facts={
         <>
-          <RaffleTerms {...{ sale, stage }} />
+          <RaffleTerms sale={sale} stage={stage} />
           {takesEntries(stage) && !purchase.isPaidInShop && <PaymentMeans sale={sale} client={client} />}
         </>
       }
@@ -131,7 +141,9 @@ function RaffleLogin(props: Props & { stage: Stage; entering: Entering }): JSX.E
   const { needsLogin, forgetLogin } = entering;
   return (
     <SaleLogin
-      {...{ logins, sale, account }}
+      logins={logins}
+      sale={sale}
+      account={account}
       phase={view.phase}
       reason={takesEntries(stage) ? t.logIn : t.logInToSee}
       purchase={purchase.waitsToPay ? purchase : { needsLogin, forgetLogin, later: null, waitsToPay: false }}
@@ -161,7 +173,9 @@ function Invitation(props: Props & { stage: Stage; entering: Entering }): JSX.El
   return (
     <code.CodeForm
       key={account}
-      {...{ session, account, isRefused }}
+      session={session}
+      account={account}
+      isRefused={isRefused}
       client={logins.client}
       saleId={sale.id}
       onAdmitted={() => void (press?.itemId && enter(press.itemId))}

@@ -17,7 +17,8 @@ const knownChain = ({ raffle, options }: Inspection): BeaconChain | undefined =>
 
 /** When the raffle's round was published. Only for an unknown chain, which proves nothing, the platform is believed. */
 export function roundAtMs(check: Inspection): number {
-  const [chain, { round }] = [knownChain(check), check.raffle];
+  const chain = knownChain(check);
+  const { round } = check.raffle;
   if (!round) return Infinity;
   return chain ? (chain.genesis_time + (round.round - 1) * chain.period) * 1_000 : Date.parse(round.at);
 }
@@ -48,7 +49,8 @@ export async function checkBeacon(check: Inspection, after: readonly string[]): 
   check.require(await isHashOf(check.hash, beacon.randomness, beacon.signature), 'beacon');
   const isLater = after.every((time) => roundAtMs(check) > Date.parse(time));
   check.require(isLater, 'beacon');
-  const [chain, { isSigned }] = [knownChain(check), check.options];
+  const chain = knownChain(check);
+  const { isSigned } = check.options;
   if (!chain || !isSigned) return;
   // drand signs the SHA-256 of the round's number.
   const message = fromHex(await check.hash(fromHex(beacon.round.toString(16).padStart(16, '0'))));

@@ -37,7 +37,8 @@ export async function checkNumber(
   // An entry under another spelling of the mail address gets a new pseudonym, but the former one then leaves the list.
   check.require(noted === entry.pseudonym || itemOf(noted) === undefined, 'entry');
   const own = await ticketOf(entry.pseudonym);
-  let [number, place] = [1, 1];
+  let number = 1;
+  let place = 1;
   for (let at = 0; at < list.length; at += hashesAtOnce) {
     const lines = list.slice(at, at + hashesAtOnce);
     const tickets = await Promise.all(lines.map(([pseudonym]) => ticketOf(pseudonym)));

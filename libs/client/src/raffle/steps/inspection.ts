@@ -73,7 +73,9 @@ export class Inspection {
       failed: error === 'stamp' || error === 'winners' ? 'list' : error === 'passed-over' ? 'number' : error,
       fault: error,
       beacon: !raffle.beacon ? 'none' : missing.has('beacon') ? 'unverified' : 'verified',
-      ...{ witness, steering, raffle },
+      witness,
+      steering,
+      raffle,
     };
   }
 }

@@ -7,7 +7,8 @@ export async function readList(
   onLine: (pseudonym: string, itemId: string) => void | Promise<void>,
 ): Promise<void> {
   const pages = check.raffle.pages ?? 0;
-  let [count, last] = [0, ''];
+  let count = 0;
+  let last = '';
   for (let page = 1; page <= pages; page++) {
     const { entries } = await check.load<Schemas['RaffleList']>(`/list/${page}`);
     for (const [pseudonym, itemId] of entries) {

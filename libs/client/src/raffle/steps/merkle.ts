@@ -12,7 +12,8 @@ export async function rootOfPath(
   size: number,
 ): Promise<string | null> {
   if (!(index >= 0 && index < size)) return null;
-  let [node, used] = [await leafHash(hash, line), 0];
+  let node = await leafHash(hash, line);
+  let used = 0;
   for (let at = index, last = size - 1; last > 0; at >>>= 1, last >>>= 1) {
     if (at % 2 === 1) node = await nodeHash(hash, path[used++] ?? '', node);
     // The last node of a level may have no sibling, and then moves up unchanged.

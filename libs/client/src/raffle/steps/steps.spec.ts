@@ -11,7 +11,8 @@ const hash: Hash = async (data) => digest('sha256', data, 'hex');
 it("gets the root of the platform's tree from all lines, and from each path, for each size up to 33", async () => {
   for (let size = 0; size <= 33; size++) {
     const lines = Array.from({ length: size }, (_, at) => `line ${at}\n`);
-    const [tree, grown] = [new MerkleTree(lines.map(merkleLeaf)), new GrowingTree(hash)];
+    const tree = new MerkleTree(lines.map(merkleLeaf));
+    const grown = new GrowingTree(hash);
     const roots: (string | null)[] = [];
     for (const [index, line] of lines.entries()) {
       await grown.add(line);

@@ -12,7 +12,8 @@ it('a connection to the broker sends the messages of one callback in one system 
     const model = await eventually(() => connection.model ?? Promise.reject(new Error('not connected')));
     const channel = await model.createChannel();
     const { stream: socket } = model.connection as unknown as { stream: Socket };
-    const [single, joined] = [jest.spyOn(socket, '_write'), jest.spyOn(socket, '_writev')];
+    const single = jest.spyOn(socket, '_write');
+    const joined = jest.spyOn(socket, '_writev');
     // No queue has this name, so the broker drops the messages.
     for (const text of ['a', 'b', 'c']) channel.publish('', 'join-writes.nowhere', Buffer.from(text));
     await eventually(() => expect(single.mock.calls.length + joined.mock.calls.length).toBeGreaterThan(0));

@@ -13,8 +13,9 @@ import {
 import type { Channel } from 'amqplib';
 
 /**
- * The broker's own delivery limit must never apply: it counts crashes and lost connections, affects whole prefetch windows, and its
- * default differs between versions (none in 3.10, 20 since 4.0). So it is set out of reach; a message that reached it would become a dead letter.
+ * The broker's own delivery limit must never apply: it counts crashes and lost connections, affects whole prefetch
+ * windows, and its default differs between versions (none in 3.10, 20 since 4.0). So it is set out of reach; a message
+ * that reached it would become a dead letter.
  */
 const deliveryLimit = 100_000;
 
@@ -66,8 +67,8 @@ export class BrokerNames {
 }
 
 /**
- * Declares the exchanges, and every queue of the table with its retry queues and dead-letter queue. Idempotent. Every service does it on each
- * connect, so services can start in any order, and a deleted queue is created again.
+ * Declares the exchanges, and every queue of the table with its retry queues and dead-letter queue. Idempotent. Every
+ * service does it on each connect, so services can start in any order, and a deleted queue is created again.
  *
  * `messages` has no alternate exchange on purpose. With one, a message without a bound queue counts as routed, `mandatory` returns
  * nothing, and a reservation would be acknowledged without ever becoming an order (seen on 3.10). Without it the publisher gets
@@ -118,8 +119,9 @@ const deadLetteringTo = (queue: string) => ({
 });
 
 /**
- * The queue for requests to this instance. It is exclusive, so it is on the broker node of this connection. A queue shared by all instances would
- * be lost to all of them while its node is down (docs/adr/0013). It is deleted with its consumer, so callers of a stopped instance fail at once.
+ * The queue for requests to this instance. It is exclusive, so it is on the broker node of this connection. A queue
+ * shared by all instances would be lost to all of them while its node is down (docs/adr/0013). It is deleted with its
+ * consumer, so callers of a stopped instance fail at once.
  */
 export async function declareRequestQueue(
   channel: Channel,

@@ -138,7 +138,8 @@ describe('@Consume', () => {
 
   it('has no request id for a batch of several requests', async () => {
     const seen: unknown[] = [];
-    const [begun, first] = [gate(), gate()];
+    const begun = gate();
+    const first = gate();
     onPlaced = async (messages) => {
       if (reservationIds(messages)[0] === 'first') {
         begun.open();

@@ -53,8 +53,8 @@ export function stockUpdateRunner(handler: (stockUpdate: StockUpdate) => Promise
 }
 
 /**
- * A dead letter is the last copy of its message, so it is kept until the handler has stored it. If that fails, it goes to the end of its queue,
- * where it does not block the others, and the consumer pauses for a while.
+ * A dead letter is the last copy of its message, so it is kept until the handler has stored it. If that fails, it goes
+ * to the end of its queue, where it does not block the others, and the consumer pauses for a while.
  */
 export function deadLetterRunner(
   queue: QueueName,

@@ -7,7 +7,8 @@ let postponed: string[];
 let scheduler: LaneScheduler<string>;
 beforeEach(() => {
   jest.useFakeTimers();
-  [calls, postponed] = [[], []];
+  calls = [];
+  postponed = [];
   scheduler = new LaneScheduler<string>({
     laneOf: (message) => ({ saleId: message.split('/')[0]!, lane: Number(message.split('/')[1]) }),
     sizeOf: () => 1,

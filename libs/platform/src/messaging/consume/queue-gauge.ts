@@ -10,8 +10,9 @@ const everyMs = 5_000;
 type Depth = Record<string, number>;
 
 /**
- * Metrics of queues: everything about those that this process consumes, and the ready messages of all others. So if the only consumer of a
- * queue hangs, the other services still show how the queue grows. A queue that cannot be read has no value, because an old one would be wrong.
+ * Metrics of queues: everything about those that this process consumes, and the ready messages of all others. So if the
+ * only consumer of a queue hangs, the other services still show how the queue grows. A queue that cannot be read has no
+ * value, because an old one would be wrong.
  */
 export class QueueGauge {
   private readonly depths = new Map<QueueName, Depth>();

@@ -119,7 +119,10 @@ export class QueueInspector {
     return (await this.check(name)).messageCount;
   }
 
-  /** The number of processes that consume this queue. It is also 0 while the queue has no leader. @throws InfrastructureError as {@link ready} */
+  /**
+   * The number of processes that consume this queue. It is also 0 while the queue has no leader.
+   * @throws InfrastructureError as {@link ready}
+   */
   async instances(queue: QueueName): Promise<number> {
     return (await this.check(this.broker.names.queue(queue))).consumerCount;
   }

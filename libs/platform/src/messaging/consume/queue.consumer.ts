@@ -43,8 +43,8 @@ export interface ConsumerSpec {
   prefetch: number;
   sizeMax: number;
   /**
-   * Shortest time between the beginnings of two batches, unless a batch is full: the cost of a batch hardly depends on its size. On a busy machine it
-   * is up to four times as long.
+   * Shortest time between the beginnings of two batches, unless a batch is full: the cost of a batch hardly depends on
+   * its size. On a busy machine it is up to four times as long.
    */
   waitMs: number;
   concurrency: number;

@@ -42,7 +42,10 @@ export class DeadLetterReplayer implements OnApplicationShutdown {
     });
   }
 
-  /** @returns a result for each letter, in their order. @throws InfrastructureError if the broker takes no messages; nothing was sent then */
+  /**
+   * @returns a result for each letter, in their order.
+   * @throws InfrastructureError if the broker takes no messages; nothing was sent then
+   */
   async replay(letters: readonly ReplayableDeadLetter[], withinMs: number): Promise<Replayed[]> {
     const { channel } = this.kept;
     if (!channel || this.broker.request.blocked) throw new InfrastructureError('the broker takes no messages');
@@ -70,7 +73,10 @@ export class DeadLetterReplayer implements OnApplicationShutdown {
       try {
         channel.publish('', this.broker.names.queue(letter.queue), letter.body, {
           ...properties,
-          ...{ persistent: true, mandatory: true, replyTo, correlationId },
+          persistent: true,
+          mandatory: true,
+          replyTo,
+          correlationId,
         });
       } catch {
         this.settle(correlationId, 'unanswered'); // The channel has just closed, and nothing was sent.

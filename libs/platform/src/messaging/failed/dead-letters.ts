@@ -33,7 +33,10 @@ export type ReplayableDeadLetter = Pick<
 
 export type DeadReason = 'permanent' | 'attempts-exhausted' | 'broker';
 
-/** Properties for the next attempt. They are written anew: a copied `x-death` header would trigger the broker's cycle detection, which drops messages silently. */
+/**
+ * Properties for the next attempt. They are written anew: a copied `x-death` header would trigger the broker's cycle
+ * detection, which drops messages silently.
+ */
 export function retryProperties(
   message: ConsumeMessage,
   envelope: Envelope & { name: string },

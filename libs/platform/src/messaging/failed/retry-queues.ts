@@ -35,8 +35,8 @@ export class RetryQueues {
   }
 
   /**
-   * Sends the chosen messages to their queues now, unchanged, so the next attempt counts as usual. After a crash or a lost connection, a message may
-   * be in both queues; its consumer processes it once.
+   * Sends the chosen messages to their queues now, unchanged, so the next attempt counts as usual. After a crash or a
+   * lost connection, a message may be in both queues; its consumer processes it once.
    * @param withinMs after this time, no more messages are read
    * @returns the number of messages sent, and whether all waiting messages were read
    * @throws InfrastructureError, PublishError
@@ -63,8 +63,8 @@ export class RetryQueues {
   }
 
   /**
-   * Passes all waiting messages to `each`, page by page, until it returns false. Messages that it has not acknowledged return to their retry
-   * queue when the channel closes, and keep the time of their next attempt.
+   * Passes all waiting messages to `each`, page by page, until it returns false. Messages that it has not acknowledged
+   * return to their retry queue when the channel closes, and keep the time of their next attempt.
    * @returns whether `each` has got all messages
    */
   private async visit(each: (page: Waiting[], channel: Channel) => Promise<boolean>): Promise<boolean> {

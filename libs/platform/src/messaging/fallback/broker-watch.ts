@@ -2,12 +2,18 @@ import type { Broker } from '../connection/broker.js';
 import { KeptChannel } from '../connection/kept-channel.js';
 
 const pollEveryMs = 1_000;
-/** The broker is silent if a question has no response after this many beats. Beats are counted, so a pause of this process is no silence. */
+/**
+ * The broker is silent if a question has no response after this many beats. Beats are counted, so a pause of this
+ * process is no silence.
+ */
 const silentBeats = 2;
 /** A process that starts has this time to connect. */
 const connectMs = 2_000;
 
-/** Knows whether this process can use the broker. Heartbeats find a silent broker only after 30 s, so it also asks a question each second. */
+/**
+ * Knows whether this process can use the broker. Heartbeats find a silent broker only after 30 s, so it also asks a
+ * question each second.
+ */
 export class BrokerWatch {
   /** Whether the broker was there at any time since the start. */
   wasThere = false;

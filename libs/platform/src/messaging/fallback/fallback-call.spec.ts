@@ -30,7 +30,8 @@ describe('a call by HTTP', () => {
   });
 
   it('does not take the reply to another call', () => {
-    const [first, second] = [cipher.sealCall(call), cipher.sealCall(call)];
+    const first = cipher.sealCall(call);
+    const second = cipher.sealCall(call);
     const reply = cipher.sealReply({ value: 'done' }, first);
     expect([cipher.openReply(reply, first), cipher.openReply(reply, second)]).toEqual([{ value: 'done' }, null]);
   });

@@ -52,7 +52,8 @@ class Promotion {
 
 const proxyOf = (): TcpProxy => new TcpProxy(new URL(testUrl('TEST_AMQP_URL')));
 /** The ways of the sender and of the order service to the broker. */
-const [senderLink, orderLink] = [proxyOf(), proxyOf()];
+const senderLink = proxyOf();
+const orderLink = proxyOf();
 let borrowed: BorrowedNamespace;
 let listeners: FallbackListeners;
 let sender: MessagingHarness;

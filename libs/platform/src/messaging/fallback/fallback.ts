@@ -47,8 +47,8 @@ const serviceOf = (queue: string): string => queue.slice(0, queue.indexOf('.'));
 export const isWholeByHttp = (name: MessageName): boolean => whole.has(name);
 
 /**
- * The second transport for requests and messages: by HTTP, while the broker is away. Each process chooses by the state of its own links. That is
- * safe because every handler takes a message twice and in any order.
+ * The second transport for requests and messages: by HTTP, while the broker is away. Each process chooses by the state
+ * of its own links. That is safe because every handler takes a message twice and in any order.
  */
 export class Fallback {
   readonly watch: BrokerWatch;

@@ -13,7 +13,10 @@ export const publishTimeoutMs = 5_000;
 const unconfirmedMax = 5_000;
 // A returned message means that a queue or a binding is missing. It is not declared at once: see `queueRestMs`.
 const redeclareMs = 2 * queueRestMs;
-/** Matches a returned message with its publish. The message id does not suffice: the same message may be published twice at the same time. */
+/**
+ * Matches a returned message with its publish. The message id does not suffice: the same message may be published twice
+ * at the same time.
+ */
 const sequenceHeader = 'publish-seq';
 
 interface Pending {
@@ -23,7 +26,10 @@ interface Pending {
   sinceMs: number;
 }
 
-/** Publishes bytes to an exchange and waits until they are confirmed and routed; otherwise the error says what is known. Buffers nothing while the broker is down. */
+/**
+ * Publishes bytes to an exchange and waits until they are confirmed and routed; otherwise the error says what is known.
+ * Buffers nothing while the broker is down.
+ */
 export class ConfirmedPublisher {
   private readonly logger = new Logger('publisher');
   private readonly kept: KeptChannel<ConfirmChannel>;

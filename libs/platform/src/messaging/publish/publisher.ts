@@ -85,7 +85,8 @@ export class Publisher {
   }
 
   /**
-   * Sends a dead letter to the queue in which it failed, and to no other: the same bytes, id and version, with attempts counted from 1 again.
+   * Sends a dead letter to the queue in which it failed, and to no other: the same bytes, id and version, with attempts
+   * counted from 1 again.
    * @throws PublishError with code and outcome
    */
   async replay(letter: ReplayableDeadLetter): Promise<void> {

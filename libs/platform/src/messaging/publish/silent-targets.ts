@@ -1,6 +1,7 @@
 /**
- * Before 4.1.5, and in some cases after a partition between its nodes, RabbitMQ takes a channel's messages for a quorum queue and never enqueues
- * them (rabbitmq-server, pull request 14589). Only a new channel ends that, and the other queues of the old one look healthy.
+ * Before 4.1.5, and in some cases after a partition between its nodes, RabbitMQ takes a channel's messages for a quorum
+ * queue and never enqueues them (rabbitmq-server, pull request 14589). Only a new channel ends that, and the other
+ * queues of the old one look healthy.
  */
 const timeoutsMax = 3;
 

@@ -31,8 +31,9 @@ const responding = { kind: 'server', attributes: { 'messaging.system': 'rabbitmq
 export type RequestHandler = (request: unknown) => Promise<unknown>;
 
 /**
- * Answers requests of one kind, and replies to calls for instances. Requests are not acknowledged: if this instance dies, the caller repeats
- * its request if it still needs the response. There is no limit of parallel requests here; the caller limits them.
+ * Answers requests of one kind, and replies to calls for instances. Requests are not acknowledged: if this instance
+ * dies, the caller repeats its request if it still needs the response. There is no limit of parallel requests here; the
+ * caller limits them.
  */
 export class RequestResponder {
   private readonly logger: Logger;

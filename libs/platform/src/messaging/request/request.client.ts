@@ -99,8 +99,8 @@ export class RequestClient {
   }
 
   /**
-   * Sends a request to one instance that answers it. That instance checks the request against its schema. The client's request id and trace go with it.
-   * It goes by HTTP if this process or all instances of that service have no broker.
+   * Sends a request to one instance that answers it. That instance checks the request against its schema. The client's
+   * request id and trace go with it. It goes by HTTP if this process or all instances of that service have no broker.
    * @throws RequestError with code and outcome
    */
   request<N extends RequestName>(name: N, body: RequestOf<N>, options: RequestOptions = {}): Promise<ResponseOf<N>> {

@@ -97,7 +97,9 @@ describe.each([
     const counted = { placeOrderMessages: 3, instances: 1, consumes: true };
     const turns = [() => opened.then(() => counted), () => Promise.reject(new Error('no')), async () => counted];
     onCount = () => turns.shift()!();
-    const [slow, failing, quick] = [count(), failure(count()), count()];
+    const slow = count();
+    const failing = failure(count());
+    const quick = count();
     expect([await failing, await quick]).toEqual(['FAILED, unknown', counted]);
     open();
     await expect(slow).resolves.toEqual(counted);
@@ -180,7 +182,8 @@ describe.each([
     const request = () =>
       requesting.client.request('read-rows', { saleId: 's', lane: 0, after: null, limit: 1 }, { isBundled });
     const requesting = await (await MessagingHarness.start({ namespace, service: 'asking' })).ready();
-    const [first, second] = [await start('first'), await start('second')];
+    const first = await start('first');
+    const second = await start('second');
     await eventually(async () => {
       here.length = 0;
       for (let times = 0; times < 4; times++) await request();
@@ -220,7 +223,8 @@ describe.each([
     const requesting = await (await MessagingHarness.start({ namespace, service: 'asking' })).ready();
     const request = () => requesting.client.requestAll('count-unjudged', {}, (all) => all.length === all[0]!.instances);
     expect(await failure(request())).toBe('UNROUTABLE, not-executed');
-    const [one, two] = [await start(1), await start(2)];
+    const one = await start(1);
+    const two = await start(2);
     expect(new Set((await request()).map(({ placeOrderMessages }) => placeOrderMessages))).toEqual(new Set([1, 2]));
     await two.close();
     expect(await failure(request())).toBe('TIMEOUT, unknown');

@@ -21,7 +21,8 @@ const database = await new DataSource({
   synchronize: true,
 }).initialize();
 
-const insert = `INSERT INTO "orders_of_${settings.name}" ("id", "userId", "itemId", "createdAt") VALUES ($1, $2, $3, $4) ON CONFLICT DO NOTHING`;
+const insert = `INSERT INTO "orders_of_${settings.name}" ("id", "userId", "itemId", "createdAt") VALUES ($1, $2, $3, $4)
+  ON CONFLICT DO NOTHING`;
 
 /** One INSERT per order, without the SELECT, BEGIN and COMMIT of the tutorial, and with a higher prefetch. */
 @Controller()

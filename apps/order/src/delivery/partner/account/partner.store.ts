@@ -85,7 +85,8 @@ export class PartnerStore {
   private async findAll(from: Transaction | Database, names: readonly string[]): Promise<(Partner | null)[]> {
     const rows = await from.query<Account & SealedText>({
       name: 'partner-find',
-      text: `SELECT name, merchant_id AS "merchantId", dialect, sku_ids AS "skuIds", callback_url AS "callbackUrl", client_key AS "clientKey",
+      text: `SELECT name, merchant_id AS "merchantId", dialect, sku_ids AS "skuIds", callback_url AS "callbackUrl",
+          client_key AS "clientKey",
         store_id AS "storeId", key_id AS "keyId", sealed FROM partner WHERE name = ANY($1) AND sealed IS NOT NULL`,
       values: [texts([...new Set(names)])],
     });

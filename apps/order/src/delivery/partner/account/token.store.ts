@@ -36,7 +36,8 @@ export class TokenStore implements Tokens {
 
   private async findOrFetch(app: string, fetchToken: () => Promise<Token>, refused?: string): Promise<string> {
     const [row] = await this.database.query<Row>(
-      `SELECT key_id AS "keyId", sealed, expires_at > clock_timestamp() AS "isValid", last_error AS "lastError" FROM partner_token WHERE app = $1`,
+      `SELECT key_id AS "keyId", sealed, expires_at > clock_timestamp() AS "isValid", last_error AS "lastError"
+       FROM partner_token WHERE app = $1`,
       [app],
     );
     const stored = row?.isValid ? this.secrets.openToken(app, { keyId: row.keyId!, sealed: row.sealed! }) : null;
@@ -67,7 +68,8 @@ export class TokenStore implements Tokens {
     const { keyId, sealed } = this.secrets.sealToken(app, text);
     await this.database.query(
       `WITH unused AS (DELETE FROM partner_token WHERE app <> $1 AND asked_at < clock_timestamp() - interval '1 day')
-       UPDATE partner_token SET key_id = $2, sealed = $3, expires_at = asked_at + make_interval(secs => $4), last_error = NULL WHERE app = $1`,
+       UPDATE partner_token SET key_id = $2, sealed = $3, expires_at = asked_at + make_interval(secs => $4),
+         last_error = NULL WHERE app = $1`,
       [app, keyId, sealed, validSeconds],
     );
   }

@@ -33,7 +33,8 @@ export class NonceStore {
       name: 'partner-nonce-use',
       text: `INSERT INTO partner_nonce AS t (partner, nonce, retried_call)
         SELECT * FROM json_to_recordset($1) AS n (partner text, nonce text, "retriedCall" text) ORDER BY 1, 2
-        ON CONFLICT (partner, nonce) DO UPDATE SET used_at = t.used_at WHERE t.retried_call = excluded.retried_call RETURNING partner, nonce`,
+        ON CONFLICT (partner, nonce) DO UPDATE SET used_at = t.used_at WHERE t.retried_call = excluded.retried_call
+        RETURNING partner, nonce`,
       values: [JSON.stringify([...firsts.values()])],
     });
     const accepted = new Set(rows.map(textOf));

@@ -61,7 +61,8 @@ export class FloodgateDialect implements Dialect {
   async callBack({ url, secrets, order }: Callback, outbound: OutboundClient): Promise<void> {
     const body = Buffer.from(JSON.stringify(order));
     const { pathname, search } = new URL(url);
-    const [time, nonce] = [Math.floor(Date.now() / 1_000), randomUUID()];
+    const time = Math.floor(Date.now() / 1_000);
+    const nonce = randomUUID();
     const text = signed(nonce, 'POST', `${pathname}${search}`, body);
     const signatures = secrets.map((one) => createHmac('sha256', one).update(`${time}.`).update(text).digest('hex'));
     const { status } = await outbound.request(url, {

@@ -75,8 +75,12 @@ export class OfferStore {
             (SELECT json_agg(json_build_object('saleId', e.sale_id, 'ridSecret', e.rid_secret) ORDER BY e.sale_id) FROM sale e
               WHERE e.activity_id = s.activity_id HAVING bool_or(e.one_session_per_buyer)) AS sessions
           FROM sale_item i JOIN sale s USING (sale_id)
-          WHERE i.sku_id = w."skuId" AND s.merchant_id = w."merchantId" AND i.kind = 'voucher' AND i.price > 0 AND NOT ${isRaffleSql('s.entries_close_at_ms')} AND s.armed AND s.archived_at IS NULL AND NOT ${isRehearsalSql('s.sale_id')}
-          ORDER BY s.state = 'WITHDRAWN', i.passed_on > 0, greatest(0, s.opens_at_ms - ${nowMs}, ${nowMs} - least(s.closes_at_ms, s.ended_at_ms)), s.state = 'PAUSED', i.price, i.item_id LIMIT 1) AS o`,
+          WHERE i.sku_id = w."skuId" AND s.merchant_id = w."merchantId" AND i.kind = 'voucher' AND i.price > 0
+            AND NOT ${isRaffleSql('s.entries_close_at_ms')} AND s.armed AND s.archived_at IS NULL
+            AND NOT ${isRehearsalSql('s.sale_id')}
+          ORDER BY s.state = 'WITHDRAWN', i.passed_on > 0,
+            greatest(0, s.opens_at_ms - ${nowMs}, ${nowMs} - least(s.closes_at_ms, s.ended_at_ms)), s.state = 'PAUSED',
+            i.price, i.item_id LIMIT 1) AS o`,
       values: [JSON.stringify([...new Map(wanted.map((one) => [textOf(one), one])).values()])],
     });
     const found = new Map(rows.map((row) => [textOf(row), row]));

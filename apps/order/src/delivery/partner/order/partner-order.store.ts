@@ -39,13 +39,19 @@ const eachOrder = (fence: string): string => `unnest($1::text[], $2::text[]) AS 
 
 /** A refund may have returned the first code to its pool, so it is also found by its id. */
 const vouchersSql = `SELECT coalesce(json_agg(json_build_object('rid', v.rid, 'alias', v.alias,
-    'order', CASE WHEN r.rid IS NOT NULL THEN json_build_object('state', r.state, 'reason', r.reason, 'payByMs', extract(epoch FROM r.pay_by) * 1000, 'amount', r.amount, 'currency', r.currency) END,
-    'money', (SELECT json_build_object('paymentId', b.payment_id, 'orderId', b.order_id, 'amount', b.amount, 'currency', b.currency, 'returned', b.returned,
-        'returnedSurplus', b.returned_surplus, 'state', p.state, 'taken', m.taken, 'parts', m.parts, 'isRestReturned', m.parts > 0 AND EXISTS (SELECT FROM refund WHERE payment_id = p.payment_id AND NOT is_part AND state = 'DONE'))
+    'order', CASE WHEN r.rid IS NOT NULL THEN json_build_object('state', r.state, 'reason', r.reason, 'payByMs',
+      extract(epoch FROM r.pay_by) * 1000, 'amount', r.amount, 'currency', r.currency) END,
+    'money', (SELECT json_build_object('paymentId', b.payment_id, 'orderId', b.order_id, 'amount', b.amount, 'currency',
+        b.currency, 'returned', b.returned,
+        'returnedSurplus', b.returned_surplus, 'state', p.state, 'taken', m.taken, 'parts', m.parts, 'isRestReturned',
+          m.parts > 0 AND EXISTS (SELECT FROM refund WHERE payment_id = p.payment_id AND NOT is_part
+          AND state = 'DONE'))
       FROM outside_money b JOIN LATERAL (SELECT * FROM payment WHERE payment_id = b.payment_id OFFSET 0) AS p ON true JOIN ${moneySql}
       WHERE o.asked_at IS NOT NULL AND b.order_id = v.rid AND b.reference = o.order_id),
-    'codes', (SELECT coalesce(json_agg(json_build_object('codeId', code_id, 'poolId', pool_id, 'fingerprint', encode(fingerprint, 'hex'), 'keyId', key_id,
-        'sealed', encode(sealed, 'hex'), 'isRedeemed', state = 'REDEEMED' AND owner = v.rid) ORDER BY owner IS DISTINCT FROM v.rid, state = 'BURNED', code_id = v.code_id), '[]')
+    'codes', (SELECT coalesce(json_agg(json_build_object('codeId', code_id, 'poolId', pool_id, 'fingerprint',
+        encode(fingerprint, 'hex'), 'keyId', key_id,
+        'sealed', encode(sealed, 'hex'), 'isRedeemed', state = 'REDEEMED' AND owner = v.rid)
+        ORDER BY owner IS DISTINCT FROM v.rid, state = 'BURNED', code_id = v.code_id), '[]')
       FROM code WHERE r.state IN ('FULFILLED', 'REFUNDING', 'CLOSED') AND (owner = v.rid OR code_id = v.code_id))
   ) ORDER BY v.number), '[]') FROM unnest(o.rids, o.code_ids, o.aliases) WITH ORDINALITY AS v (rid, code_id, alias, number)
     LEFT JOIN LATERAL (SELECT * FROM orders WHERE sale_id = o.sale_id AND rid = v.rid OFFSET 0) AS r ON true`;
@@ -110,9 +116,11 @@ export class PartnerOrderStore {
     const rows = await from.query<Row>({
       name: 'partner-order-read',
       text: `SELECT o.partner, o.order_id AS "orderId", o.state, o.reason, o.sku_id AS "skuId", o.quantity, o.paid,
-          CASE WHEN o.sale_id IS NOT NULL THEN json_build_object('saleId', o.sale_id, 'itemId', o.item_id, 'lane', o.lane, 'accountId', o.account_id) END AS place,
+          CASE WHEN o.sale_id IS NOT NULL THEN json_build_object('saleId', o.sale_id, 'itemId', o.item_id, 'lane',
+            o.lane, 'accountId', o.account_id) END AS place,
           ${secondsAgo('o.asked_at')} AS "askedSecondsAgo", ${secondsAgo('o.renewed_at')} AS "renewedSecondsAgo",
-          (SELECT version FROM partner_task WHERE partner = o.partner AND order_id = o.order_id) AS "taskVersion", (${vouchersSql}) AS vouchers
+          (SELECT version FROM partner_task WHERE partner = o.partner AND order_id = o.order_id) AS "taskVersion",
+            (${vouchersSql}) AS vouchers
         FROM ${eachOrder('OFFSET 0')}`,
       values: keyValues(keys),
     });
@@ -125,9 +133,11 @@ export class PartnerOrderStore {
     if (rows.length === 0) return;
     await tx.query({
       name: 'partner-order-change',
-      text: `UPDATE partner_order t SET state = coalesce(n.state, t.state), reason = n.reason, rids = coalesce(n.rids, t.rids), code_ids = coalesce(n."codeIds", t.code_ids),
+      text: `UPDATE partner_order t SET state = coalesce(n.state, t.state), reason = n.reason,
+          rids = coalesce(n.rids, t.rids), code_ids = coalesce(n."codeIds", t.code_ids),
           aliases = coalesce(n.aliases, t.aliases), renewed_at = CASE WHEN n.rids IS NULL THEN t.renewed_at ELSE clock_timestamp() END
-        FROM json_to_recordset($1) AS n (partner text, "orderId" text, state text, reason text, rids text[], "codeIds" bigint[], aliases text[])
+        FROM json_to_recordset($1) AS n (partner text, "orderId" text, state text, reason text, rids text[],
+          "codeIds" bigint[], aliases text[])
           JOIN LATERAL (SELECT ctid AS place FROM partner_order WHERE partner = n.partner AND order_id = n."orderId" OFFSET 0) AS o ON true
         WHERE t.ctid = o.place`,
       values: [JSON.stringify(rows)],
@@ -140,11 +150,15 @@ export class PartnerOrderStore {
       await to.query({
         name: 'partner-order-note',
         text: `WITH noted AS (
-            INSERT INTO partner_order AS o (partner, order_id, state, reason, sku_id, quantity, sale_id, item_id, lane, account_id, rids, paid, asked_at)
-            SELECT n.*, CASE WHEN n.state = 'ISSUING' THEN clock_timestamp() END FROM json_to_recordset($1) AS n (partner text, "orderId" text, state text, reason text,
+            INSERT INTO partner_order AS o (partner, order_id, state, reason, sku_id, quantity, sale_id, item_id, lane,
+              account_id, rids, paid, asked_at)
+            SELECT n.*, CASE WHEN n.state = 'ISSUING' THEN clock_timestamp() END
+            FROM json_to_recordset($1) AS n (partner text, "orderId" text, state text, reason text,
               "skuId" text, quantity int, "saleId" text, "itemId" text, lane int, "accountId" text, rids text[], paid jsonb)
-            ON CONFLICT (partner, order_id) DO UPDATE SET state = 'ISSUING', reason = NULL, paid = excluded.paid, asked_at = clock_timestamp()
-              WHERE o.state IN ('PRE_ORDERED', 'REFUSED') AND excluded.state IN ('ISSUING', 'FAILED') AND (o.sku_id, o.quantity) = (excluded.sku_id, excluded.quantity)
+            ON CONFLICT (partner, order_id) DO UPDATE SET state = 'ISSUING', reason = NULL, paid = excluded.paid,
+              asked_at = clock_timestamp()
+              WHERE o.state IN ('PRE_ORDERED', 'REFUSED') AND excluded.state IN ('ISSUING', 'FAILED')
+                AND (o.sku_id, o.quantity) = (excluded.sku_id, excluded.quantity)
             RETURNING partner, order_id, state)
           ${addTasksSql(`noted WHERE state = 'ISSUING'`, 'issue')}`,
         values: [JSON.stringify(inLockOrder(round).map(({ place, ...order }) => ({ ...order, ...place })))],

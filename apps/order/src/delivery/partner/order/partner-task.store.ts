@@ -74,7 +74,8 @@ export class PartnerTaskStore {
       name: 'partner-task-finish',
       text: `DELETE FROM partner_task WHERE ctid = ANY (ARRAY(
           SELECT t.ctid FROM json_to_recordset($1) AS n (partner text, "orderId" text, version uuid, "isCalledBack" boolean), LATERAL (
-            SELECT ctid FROM partner_task WHERE partner = n.partner AND order_id = n."orderId" AND version = n.version AND (n."isCalledBack" OR NOT needs_callback)
+            SELECT ctid FROM partner_task WHERE partner = n.partner AND order_id = n."orderId" AND version = n.version
+              AND (n."isCalledBack" OR NOT needs_callback)
             FOR UPDATE SKIP LOCKED) AS t))
         RETURNING partner, order_id AS "orderId"`,
       values: [JSON.stringify(all)],

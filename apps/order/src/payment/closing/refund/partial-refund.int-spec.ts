@@ -30,7 +30,8 @@ interface Paid extends Placed {
 async function paid(): Promise<Paid> {
   const { at } = vouchers;
   const { saleId, items } = vouchers.draft();
-  const [cups, plates] = [itemId(saleId, 1), itemId(saleId, 2)];
+  const cups = itemId(saleId, 1);
+  const plates = itemId(saleId, 2);
   const goods = { ...items[0]!, kind: 'goods' } as const;
   const sale = await at.sale({
     saleId,
@@ -198,7 +199,8 @@ describe('a partial refund', () => {
     at.provider.away = true;
     expect(await refund(placed, { amount: money(100) })).toMatchObject({ ok: true });
     const taken = await at.database.query(
-      `UPDATE refund t SET attempts = t.attempts + 1 FROM payment p WHERE p.payment_id = t.payment_id AND t.rid = $1 AND t.state = 'WAITING' RETURNING t.payment_id`,
+      `UPDATE refund t SET attempts = t.attempts + 1 FROM payment p WHERE p.payment_id = t.payment_id AND t.rid = $1
+         AND t.state = 'WAITING' RETURNING t.payment_id`,
       [placed.rid],
     );
     expect(taken).toEqual([]);

@@ -52,7 +52,8 @@ describe('refunding one order', () => {
   it('gives the money back once and the units to the sale, tells the buyer, and records who did it and why', async () => {
     const { at } = vouchers;
     const sale = await at.sale();
-    const [refunded, kept] = [await vouchers.paid(sale), await vouchers.paid(sale)];
+    const refunded = await vouchers.paid(sale);
+    const kept = await vouchers.paid(sale);
     const key = randomUUID();
     // Of many requests at once, one starts the refund. The others with its key get its response.
     const responses = await Promise.all([
@@ -106,7 +107,8 @@ describe('refunding one order', () => {
   it('takes the codes of a voucher from the buyer', async () => {
     const { at } = vouchers;
     const sale = await vouchers.sale(named('r', 11));
-    const [sold, missing] = [await vouchers.paid(sale), await vouchers.paid(sale)];
+    const sold = await vouchers.paid(sale);
+    const missing = await vouchers.paid(sale);
     const codes = [await vouchers.fulfilled(sold), await vouchers.fulfilled(missing)];
     expect(await refund(sold)).toMatchObject({ ok: true });
     expect(
@@ -193,7 +195,8 @@ describe('cancelling an order for its buyer', () => {
   });
 
   it('is refused for a paid order, and while the payment is being confirmed', async () => {
-    const [paid, paying] = [await vouchers.at.orderIn('PAID'), await vouchers.at.order()];
+    const paid = await vouchers.at.orderIn('PAID');
+    const paying = await vouchers.at.order();
     const { paymentId } = await vouchers.at.payment(paying);
     vouchers.at.provider.payments.get(paymentId)!.isConfirming = true;
     expect(await cancel(paid)).toMatchObject({ code: 'INVALID_TRANSITION', extra: { state: 'PAID' } });

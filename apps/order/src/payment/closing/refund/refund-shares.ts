@@ -41,7 +41,8 @@ export function itemsShare({ order, payment, earlier }: RefundBasis, items: read
 
 /** What the buyer has paid for shipping: all that was not paid for items. So the shares add up in any sequence of refunds. */
 export function shippingShare({ order, payment, earlier }: RefundBasis): number | Refusal {
-  const [total, fee] = [order.amount.amount, order.shipping?.amount ?? 0];
+  const total = order.amount.amount;
+  const fee = order.shipping?.amount ?? 0;
   if (fee === 0 || !payment) return refuseField('/shipping', 'shipping-not-charged');
   if (earlier.hasShipping) return refuse('INVALID_TRANSITION', 'shipping-refunded', { state: order.state });
   return paidFor(total, total, payment) - paidFor(total - fee, total, payment);

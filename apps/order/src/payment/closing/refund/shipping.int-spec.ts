@@ -29,8 +29,14 @@ type Basket = Partial<Record<(typeof offers)[number]['name'], number>>;
 function saleWith(shipping: Shipping, more: Partial<SaleDocument> = {}): Promise<SaleDocument> {
   const saleId = randomUUID().slice(0, 8);
   const items = offers.map(({ name, ...offer }, index) => ({
-    ...{ itemId: itemId(saleId, index + 1), skuId: `${name}-${saleId}`, title: name, ...offer },
-    ...{ imageUrl: null, listPrice: null, quota: 50, perAccount: null },
+    itemId: itemId(saleId, index + 1),
+    skuId: `${name}-${saleId}`,
+    title: name,
+    ...offer,
+    imageUrl: null,
+    listPrice: null,
+    quota: 50,
+    perAccount: null,
   }));
   return at.sale({ saleId, items, shipping, ...more });
 }
@@ -102,7 +108,8 @@ describe('the shipping fee', () => {
 
   it('is refunded only once, also by requests at the same moment', async () => {
     const placed = await paid(await saleWith(terms), { cup: 3 });
-    const [key, items] = [randomUUID(), itemsOf(placed, { cup: 1 })];
+    const key = randomUUID();
+    const items = itemsOf(placed, { cup: 1 });
     expect(accepted(await refund(placed, { items }, key)).refund.amount).toEqual(money(250));
     expect(await refund(placed, { items, shipping: true }, key)).toMatchObject({ code: 'IDEMPOTENCY_KEY_REUSED' });
     const responses = await Promise.all([1, 2].map(() => refund(placed, { shipping: true })));
@@ -121,14 +128,16 @@ describe('the shipping fee', () => {
 
   it('cannot be refunded if it was not charged, and is a part of a whole refund', async () => {
     const sale = await saleWith(terms);
-    const [free, whole] = [await paid(sale, { cup: 4 }), await paid(sale, { cup: 1 })];
+    const free = await paid(sale, { cup: 4 });
+    const whole = await paid(sale, { cup: 1 });
     expect(await refund(free, { shipping: true })).toMatchObject({ detail: 'This order has no shipping fee.' });
     expect(accepted(await refund(whole, { units: 'sell' })).refund.amount).toEqual(money(640));
   });
 
   it('ends the order with its refund only if no unit is left', async () => {
     const sale = await saleWith(terms);
-    const [gift, cup] = [await paid(sale, { sticker: 1 }), await paid(sale, { cup: 1 })];
+    const gift = await paid(sale, { sticker: 1 });
+    const cup = await paid(sale, { cup: 1 });
     expect(accepted(await refund(gift, { shipping: true })).refund.units).toBeUndefined();
     expect(accepted(await refund(cup, { items: itemsOf(sale, { cup: 1 }), shipping: true })).refund.units).toBe('sell');
     await Promise.all([returned(gift, 390), returned(cup, 640)]);

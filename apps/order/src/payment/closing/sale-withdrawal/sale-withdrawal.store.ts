@@ -47,7 +47,8 @@ export class SaleWithdrawalStore {
   /** Withdrawn sales that may still have open orders. */
   async unfinished(): Promise<WithdrawnSale[]> {
     return this.database.query(
-      `SELECT sale_id AS "saleId", lanes, withdrawal_told AS "isTold" FROM sale WHERE state = 'WITHDRAWN' AND NOT withdrawal_done ORDER BY sale_id`,
+      `SELECT sale_id AS "saleId", lanes, withdrawal_told AS "isTold" FROM sale
+       WHERE state = 'WITHDRAWN' AND NOT withdrawal_done ORDER BY sale_id`,
     );
   }
 
@@ -71,7 +72,8 @@ export class SaleWithdrawalStore {
   /** Those of the locked orders whose buyers keep something. */
   async keeping(tx: Transaction, saleId: string, reservationIds: readonly string[]): Promise<Set<string>> {
     const rows = await tx.query<{ rid: string }>(
-      `SELECT o.rid FROM unnest($2::text[]) AS w (rid) JOIN LATERAL (SELECT * FROM orders WHERE sale_id = $1 AND rid = w.rid OFFSET 0) AS o ON true
+      `SELECT o.rid FROM unnest($2::text[]) AS w (rid)
+       JOIN LATERAL (SELECT * FROM orders WHERE sale_id = $1 AND rid = w.rid OFFSET 0) AS o ON true
        ${keptSql} WHERE k.keeps`,
       [saleId, reservationIds],
     );
@@ -98,7 +100,8 @@ export class SaleWithdrawalStore {
   /** Counts the sale's orders by state. */
   async progress(saleId: string): Promise<View.SaleWithdrawalView> {
     const rows = await this.database.query<Omit<View.SaleWithdrawalView, 'saleId' | 'done'>>(
-      `SELECT count(*) FILTER (WHERE state = ANY($2) AND NOT kept)::int AS open, count(*) FILTER (WHERE state = 'REFUNDING' OR kept AND waits)::int AS refunding,
+      `SELECT count(*) FILTER (WHERE state = ANY($2) AND NOT kept)::int AS open,
+         count(*) FILTER (WHERE state = 'REFUNDING' OR kept AND waits)::int AS refunding,
          count(*) FILTER (WHERE state = 'CLOSED')::int AS closed, count(*) FILTER (WHERE kept AND NOT waits)::int AS fulfilled,
          count(*) FILTER (WHERE kept AND NOT waits AND shipped)::int AS shipped, count(*)::int AS total
        FROM (SELECT o.state, ${isKeptSql} AS kept, k.shipped,

@@ -24,13 +24,11 @@ async function pay(placed: Placed): Promise<void> {
 describe('withdrawing a sale', () => {
   it('closes unpaid orders, also with an open payment, refunds paid ones, and refuses later ones', async () => {
     const sale = await at.sale({}, 10);
-    const [open, paying, paid, fulfilled, released] = [
-      await at.order(sale),
-      await at.order(sale),
-      await at.order(sale),
-      await at.order(sale),
-      await at.order(sale),
-    ];
+    const open = await at.order(sale);
+    const paying = await at.order(sale);
+    const paid = await at.order(sale);
+    const fulfilled = await at.order(sale);
+    const released = await at.order(sale);
     await at.payment(paying);
     for (const order of [paid, fulfilled]) await pay(order);
     await at.database.transaction((tx) => at.orders.fulfil(tx, sale.saleId, [fulfilled.rid]));
@@ -97,7 +95,8 @@ describe('withdrawing a sale', () => {
       .at(-20)!;
     await at.database.query(`
       CREATE FUNCTION refuse_withdrawal() RETURNS trigger LANGUAGE plpgsql AS $$ BEGIN RAISE EXCEPTION 'this order stays'; END $$;
-      CREATE TRIGGER refuse_withdrawal BEFORE UPDATE ON orders FOR EACH ROW WHEN (NEW.state = 'CLOSED' AND NEW.rid = '${stubborn}') EXECUTE FUNCTION refuse_withdrawal();`);
+      CREATE TRIGGER refuse_withdrawal BEFORE UPDATE ON orders FOR EACH ROW
+        WHEN (NEW.state = 'CLOSED' AND NEW.rid = '${stubborn}') EXECUTE FUNCTION refuse_withdrawal();`);
     await at.service.publisher.publish('sale.changed', { saleId: sale.saleId, version: 9, state: 'WITHDRAWN' });
     await eventually(
       async () =>

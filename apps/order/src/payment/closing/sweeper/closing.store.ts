@@ -33,8 +33,10 @@ export class ClosingStore {
   async take(limit: number, leaseSeconds: number, without: readonly string[] = blockedLanes()): Promise<TakenOrder[]> {
     return this.database.query<TakenOrder>({
       name: 'closing-take',
-      text: `UPDATE orders o SET close_attempts = o.close_attempts + 1, next_attempt_at = clock_timestamp() + make_interval(secs => $2) FROM (
-          SELECT sale_id, rid FROM orders WHERE state = 'CLOSING' AND next_attempt_at <= statement_timestamp() AND sale_id || '/' || lane <> ALL($3::text[])
+      text: `UPDATE orders o SET close_attempts = o.close_attempts + 1,
+          next_attempt_at = clock_timestamp() + make_interval(secs => $2) FROM (
+          SELECT sale_id, rid FROM orders WHERE state = 'CLOSING' AND next_attempt_at <= statement_timestamp()
+            AND sale_id || '/' || lane <> ALL($3::text[])
           ORDER BY updated_at LIMIT $1 FOR UPDATE SKIP LOCKED
         ) AS turn WHERE o.sale_id = turn.sale_id AND o.rid = turn.rid AND ${stateIs('o.state', 'CLOSING')}
         RETURNING o.sale_id AS "saleId", o.rid, o.reason, o.close_attempts AS attempts`,
@@ -46,7 +48,8 @@ export class ClosingStore {
   async putOff(order: ClosingOrder, delaySeconds: number, problem: string): Promise<void> {
     await this.database.query({
       name: 'closing-put-off',
-      text: `UPDATE orders SET next_attempt_at = clock_timestamp() + make_interval(secs => $3), close_error = $4 WHERE sale_id = $1 AND rid = $2 AND ${stateIs('state', 'CLOSING')}`,
+      text: `UPDATE orders SET next_attempt_at = clock_timestamp() + make_interval(secs => $3), close_error = $4
+        WHERE sale_id = $1 AND rid = $2 AND ${stateIs('state', 'CLOSING')}`,
       values: [order.saleId, order.rid, delaySeconds, problem],
     });
   }
@@ -55,7 +58,8 @@ export class ClosingStore {
   async waiting(): Promise<{ count: number; oldestSeconds: number }> {
     const rows = await this.database.query<{ count: number; oldestSeconds: number }>({
       name: 'closing-waiting',
-      text: `SELECT count(*)::int AS count, coalesce(extract(epoch FROM clock_timestamp() - min(closing_since)), 0)::float8 AS "oldestSeconds"
+      text: `SELECT count(*)::int AS count,
+          coalesce(extract(epoch FROM clock_timestamp() - min(closing_since)), 0)::float8 AS "oldestSeconds"
         FROM orders WHERE state = 'CLOSING'`,
       values: [],
     });

@@ -41,7 +41,8 @@ describe('an order whose time to pay is over', () => {
   });
 
   it('is released without the other unpaid orders, whose time is not over', async () => {
-    const [due, not] = [await harness.order(), await harness.order()];
+    const due = await harness.order();
+    const not = await harness.order();
     await passTime(due);
     await eventually(() => released(due));
     expect(await harness.state(not)).toBe('PENDING');
@@ -110,7 +111,8 @@ describe('an order whose time to pay is over', () => {
     const others = [await harness.order(sale), await harness.order(sale)];
     await harness.database.query(`
       CREATE FUNCTION refuse_close() RETURNS trigger LANGUAGE plpgsql AS $$ BEGIN RAISE EXCEPTION 'this order cannot be closed'; END $$;
-      CREATE TRIGGER refuse_close BEFORE UPDATE ON orders FOR EACH ROW WHEN (NEW.state = 'CLOSED' AND NEW.rid = '${broken.rid}') EXECUTE FUNCTION refuse_close();`);
+      CREATE TRIGGER refuse_close BEFORE UPDATE ON orders FOR EACH ROW
+        WHEN (NEW.state = 'CLOSED' AND NEW.rid = '${broken.rid}') EXECUTE FUNCTION refuse_close();`);
     await passTime(broken, ...others);
     await eventually(async () => {
       for (const other of others) expect(await harness.state(other)).toBe('CLOSED payment-timeout');
@@ -123,7 +125,9 @@ describe('an order whose time to pay is over', () => {
 
 describe('while buyers cannot reach the order service', () => {
   it('no order is closed, and each gets the time back once', async () => {
-    const [overdue, soon, later] = [await harness.order(), await harness.order(), await harness.order()];
+    const overdue = await harness.order();
+    const soon = await harness.order();
+    const later = await harness.order();
     const sweeper = harness.service.get(Sweeper);
     const secondsLeft = async (placed: Placed) => ((await harness.row(placed)).payBy!.getTime() - Date.now()) / 1_000;
     const way = jest.spyOn(harness.service.get(Fallback), 'transport', 'get').mockReturnValue('none');

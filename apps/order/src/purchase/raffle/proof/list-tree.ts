@@ -55,7 +55,8 @@ export async function storeTree(tx: Transaction, saleId: string, { blocks }: Clo
   for (const some of chunks([...blocks.entries()], blocksAtOnce))
     await tx.query(
       `INSERT INTO raffle_block (sale_id, start, number, path)
-       SELECT $1, n.start, $2::int + n.at - 1, decode(n.path, 'hex') FROM unnest($3::text[], $4::text[]) WITH ORDINALITY AS n (start, path, at)`,
+       SELECT $1, n.start, $2::int + n.at - 1, decode(n.path, 'hex')
+       FROM unnest($3::text[], $4::text[]) WITH ORDINALITY AS n (start, path, at)`,
       [
         saleId,
         some[0]![0],

@@ -52,7 +52,10 @@ export async function winnersView(
   return page > pages ? null : { itemId, page, pages, winners: await linesOf(database, saleId, item.pseudonyms) };
 }
 
-/** `$2`: whether the list is closed. The second of slack is for the moment between an order's deadline being set and its row being written. */
+/**
+ * `$2`: whether the list is closed. The second of slack is for the moment between an order's deadline being set and its
+ * row being written.
+ */
 const steeringSql = `SELECT outs.*, winners.* FROM
   (SELECT count(*) FILTER (WHERE out_reason = 'blocked') AS blocked, count(*) FILTER (WHERE out_reason = 'erased') AS erased,
       count(*) FILTER (WHERE out_reason = 'withdrawn') AS withdrawn

@@ -37,8 +37,12 @@ export class RaffleWitness {
     const { closing } = await readWitnessed(this.database, saleId);
     const statement = raffleStatement({
       ...raffle,
-      ...{ delaySeconds: terms!.delaySeconds, seedHash: seedHash(drawSeed(raffle.ridSecret)) },
-      ...{ round: round!, digest: digest!, root: root!, closing: closing! },
+      delaySeconds: terms!.delaySeconds,
+      seedHash: seedHash(drawSeed(raffle.ridSecret)),
+      round: round!,
+      digest: digest!,
+      root: root!,
+      closing: closing!,
     });
     const stamp = await this.requestInTurn(saleId, statement, round!.atMs);
     if (!stamp) return void this.pausedUntilMs.set(saleId, nowMs + retryAfterMs);

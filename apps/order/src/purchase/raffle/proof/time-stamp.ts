@@ -49,7 +49,8 @@ export function readStamp(result: Buffer, text: string): TimeStamp {
 /** RFC 5652, section 5.4: one of the certificates has signed attributes, which contain the hash of the content. */
 function isSigned(signedData: asn1.AsnType, content: Buffer): boolean {
   const signer = part(signedData, -1, 0);
-  const [hashName, attributes] = [hashNames[idOf(part(signer, 2))], part(signer, 3)];
+  const hashName = hashNames[idOf(part(signer, 2))];
+  const attributes = part(signer, 3);
   const digest = partsOf(attributes).find((attribute) => idOf(attribute) === messageDigestId);
   if (!hashName || !digest || !contentOf(part(digest, 1, 0)).equals(hash(hashName, content, 'buffer'))) return false;
   const asSet = Buffer.concat([Buffer.of(0x31), bytesOf(attributes).subarray(1)]);

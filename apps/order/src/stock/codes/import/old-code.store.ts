@@ -23,7 +23,8 @@ export class OldCodeStore {
     if (poolIds.length === 0 || fingerprints.length === 0) return [];
     return tx.query<KnownCode>({
       name: 'old-code-find',
-      text: `SELECT w.fingerprint, p.pool_id AS "poolId" FROM unnest($1::int[]) AS p (pool_id) CROSS JOIN unnest($2::text[]) AS w (fingerprint)
+      text: `SELECT w.fingerprint, p.pool_id AS "poolId" FROM unnest($1::int[]) AS p (pool_id)
+        CROSS JOIN unnest($2::text[]) AS w (fingerprint)
         JOIN ONLY code c ON c.pool_id = p.pool_id AND c.fingerprint = decode(w.fingerprint, 'hex')`,
       values: [numbers(poolIds), texts(fingerprints)],
     });
@@ -48,7 +49,8 @@ export class OldCodeStore {
       await tx.query("SELECT pg_advisory_xact_lock(hashtextextended('codes of ' || $1, 0))", [merchantId]);
       const rows = await tx.query<{ codeId: number }>(
         `DELETE FROM ONLY code c WHERE c.code_id = ANY($1::bigint[]) AND (
-           EXISTS (SELECT FROM merchant_code n JOIN code_merchant m USING (merchant_no) WHERE m.merchant_id = $2 AND n.fingerprint = c.fingerprint)
+           EXISTS (SELECT FROM merchant_code n JOIN code_merchant m USING (merchant_no)
+             WHERE m.merchant_id = $2 AND n.fingerprint = c.fingerprint)
            OR EXISTS (SELECT FROM ONLY code o WHERE o.pool_id = ANY($3::int[]) AND o.fingerprint = c.fingerprint AND o.owner IS NOT NULL
              AND o.code_id <> c.code_id AND NOT (o.code_id = ANY($1::bigint[]) AND o.code_id > c.code_id)))
          RETURNING c.code_id::float8 AS "codeId"`,

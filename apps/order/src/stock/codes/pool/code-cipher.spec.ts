@@ -16,7 +16,8 @@ describe('a stored code', () => {
   });
 
   it('is encrypted differently each time, with the same fingerprint', () => {
-    const [a, b] = [cipher.seal(1, 'same'), cipher.seal(1, 'same')];
+    const a = cipher.seal(1, 'same');
+    const b = cipher.seal(1, 'same');
     expect([a.fingerprint === b.fingerprint, a.sealed === b.sealed]).toEqual([true, false]);
     expect(cipher.fingerprint('Same')).not.toBe(a.fingerprint);
   });
@@ -33,7 +34,8 @@ describe('a stored code', () => {
   });
 
   it('cannot be decrypted in another pool or as another row', () => {
-    const [row, other] = [cipher.seal(1, 'a'), cipher.seal(1, 'b')];
+    const row = cipher.seal(1, 'a');
+    const other = cipher.seal(1, 'b');
     expect(() => cipher.open(2, row)).toThrow();
     expect(() => cipher.open(1, { ...row, fingerprint: other.fingerprint })).toThrow();
   });

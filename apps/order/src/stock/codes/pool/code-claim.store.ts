@@ -20,7 +20,8 @@ export class CodeClaimStore {
     if (claims.length === 0) return;
     await tx.query({
       name: 'code-claim-add',
-      text: `INSERT INTO code_claim (sale_id, rid, items) SELECT $1, c.rid, c.items::jsonb FROM unnest($2::text[], $3::text[]) AS c (rid, items) ON CONFLICT DO NOTHING`,
+      text: `INSERT INTO code_claim (sale_id, rid, items) SELECT $1, c.rid, c.items::jsonb
+        FROM unnest($2::text[], $3::text[]) AS c (rid, items) ON CONFLICT DO NOTHING`,
       values: [saleId, texts(claims.map(({ rid }) => rid)), texts(claims.map(({ items }) => JSON.stringify(items)))],
     });
   }
@@ -30,7 +31,8 @@ export class CodeClaimStore {
     return this.database.query<CodeClaim>({
       name: 'code-claim-take',
       text: `UPDATE code_claim c SET attempts = c.attempts + 1, next_attempt_at = clock_timestamp() + make_interval(secs => $2) FROM (
-          SELECT sale_id, rid FROM code_claim WHERE state = 'WAITING' AND next_attempt_at <= statement_timestamp() ORDER BY next_attempt_at LIMIT $1 FOR UPDATE SKIP LOCKED
+          SELECT sale_id, rid FROM code_claim WHERE state = 'WAITING' AND next_attempt_at <= statement_timestamp()
+          ORDER BY next_attempt_at LIMIT $1 FOR UPDATE SKIP LOCKED
         ) AS due WHERE c.sale_id = due.sale_id AND c.rid = due.rid RETURNING c.sale_id AS "saleId", c.rid, c.items, c.attempts`,
       values: [limit, leaseSeconds],
     });
@@ -63,7 +65,9 @@ export class CodeClaimStore {
   async waiting(): Promise<{ count: number; oldestSeconds: number }> {
     const [row] = await this.database.query<{ count: number; oldestSeconds: number }>({
       name: 'code-claim-waiting',
-      text: `SELECT count(*)::int AS count, coalesce(extract(epoch FROM clock_timestamp() - min(created_at)), 0)::float8 AS "oldestSeconds" FROM code_claim WHERE state = 'WAITING'`,
+      text: `SELECT count(*)::int AS count,
+          coalesce(extract(epoch FROM clock_timestamp() - min(created_at)), 0)::float8 AS "oldestSeconds"
+        FROM code_claim WHERE state = 'WAITING'`,
       values: [],
     });
     return row!;

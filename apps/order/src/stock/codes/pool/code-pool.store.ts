@@ -35,7 +35,8 @@ export class CodePoolStore {
   async find(from: Transaction | Database, saleId: string, itemId: string): Promise<CodePool | null> {
     const [row] = await from.query<CodePool>({
       name: 'code-pool-find',
-      text: `SELECT pool_id AS "poolId", merchant_no AS "merchantNo" FROM code_pool WHERE sale_id = $1 AND item_id = $2 AND merchant_no IS NOT NULL`,
+      text: `SELECT pool_id AS "poolId", merchant_no AS "merchantNo" FROM code_pool WHERE sale_id = $1 AND item_id = $2
+          AND merchant_no IS NOT NULL`,
       values: [saleId, itemId],
     });
     return row ?? null;
@@ -87,7 +88,8 @@ export class CodePoolStore {
   /** Codes per item of a sale, without burned ones. */
   async usable(saleId: string): Promise<{ itemId: string; codes: number }[]> {
     return this.database.query(
-      `SELECT item_id AS "itemId", count(*)::int AS codes FROM code_pool JOIN code USING (pool_id) WHERE sale_id = $1 AND state <> 'BURNED' GROUP BY item_id`,
+      `SELECT item_id AS "itemId", count(*)::int AS codes FROM code_pool JOIN code USING (pool_id)
+       WHERE sale_id = $1 AND state <> 'BURNED' GROUP BY item_id`,
       [saleId],
     );
   }

@@ -18,14 +18,16 @@ const promisedSql = `((SELECT coalesce(sum(held), 0) FROM lane_item WHERE sale_i
 /** If the sale needs all codes, also the units that it can still sell. */
 const neededSql = `(${promisedSql}
   + (SELECT coalesce(sum(l.allotment - l.held - l.sold - l.burned + CASE WHEN l.lane = 0 THEN i.later_units ELSE 0 END), 0)
-     FROM sale s JOIN sale_item i USING (sale_id) JOIN lane_item l USING (sale_id, item_id) WHERE sale_id = $1 AND item_id = $2 AND ${needsAllSql}))`;
+     FROM sale s JOIN sale_item i USING (sale_id) JOIN lane_item l USING (sale_id, item_id)
+     WHERE sale_id = $1 AND item_id = $2 AND ${needsAllSql}))`;
 
 const freeCodesSql = `code c JOIN code_pool p USING (pool_id) WHERE p.sale_id = $1 AND p.item_id = $2 AND c.state = 'FREE'`;
 
 /** The redeemed codes of item `w` whose units were refunded by item, in orders that go on. */
 const redeemedAndRefundedSql = `SELECT coalesce(sum(greatest(0,
     (SELECT count(*) FROM code c JOIN code_pool p USING (pool_id) WHERE c.owner = o.rid AND c.state = 'REDEEMED' AND p.item_id = w.item_id)
-    - units_of(o.items, w.item_id) + units_of(o.refunded_units->'freed', w.item_id) + units_of(o.refunded_units->'writtenOff', w.item_id))), 0)
+    - units_of(o.items, w.item_id) + units_of(o.refunded_units->'freed', w.item_id)
+      + units_of(o.refunded_units->'writtenOff', w.item_id))), 0)
   FROM orders o WHERE o.sale_id = $1 AND o.refunded_units IS NOT NULL AND o.state IN ('PAID', 'FULFILLED')`;
 
 /**
@@ -89,7 +91,8 @@ export class MissingCodesStore {
   /** Returns whether the sale promises codes. Then two transactions cannot both count on the same spare code. */
   private async lock(tx: Transaction, saleId: string): Promise<boolean> {
     const locked = await tx.query(
-      `SELECT pg_advisory_xact_lock(hashtextextended('spare codes of ' || s.sale_id, 0)) FROM sale s WHERE s.sale_id = $1 AND ${promisesCodesSql}`,
+      `SELECT pg_advisory_xact_lock(hashtextextended('spare codes of ' || s.sale_id, 0)) FROM sale s
+       WHERE s.sale_id = $1 AND ${promisesCodesSql}`,
       [saleId],
     );
     return locked.length > 0;
@@ -103,11 +106,16 @@ export class MissingCodesStore {
     const rows = await tx.query<{ itemId: string; units: number }>(
       `SELECT w.item_id AS "itemId", greatest(0,
          (SELECT sum(allotment - burned) FROM lane_item l WHERE l.sale_id = $1 AND l.item_id = w.item_id)
-         + (SELECT coalesce(sum(i.later_units), 0) FROM sale s JOIN sale_item i USING (sale_id) WHERE sale_id = $1 AND i.item_id = w.item_id AND ${needsAllSql})
-         - (SELECT count(*) FROM code_pool p JOIN code c USING (pool_id) WHERE p.sale_id = $1 AND p.item_id = w.item_id AND c.state <> 'BURNED'
-              AND NOT (c.state = 'REDEEMED' AND EXISTS (SELECT FROM orders o WHERE o.sale_id = $1 AND o.rid = c.owner AND o.state IN ('REFUNDING', 'CLOSED'))))
+         + (SELECT coalesce(sum(i.later_units), 0) FROM sale s JOIN sale_item i USING (sale_id)
+           WHERE sale_id = $1 AND i.item_id = w.item_id AND ${needsAllSql})
+         - (SELECT count(*) FROM code_pool p JOIN code c USING (pool_id) WHERE p.sale_id = $1 AND p.item_id = w.item_id
+           AND c.state <> 'BURNED'
+              AND NOT (c.state = 'REDEEMED'
+                AND EXISTS (SELECT FROM orders o WHERE o.sale_id = $1 AND o.rid = c.owner
+                  AND o.state IN ('REFUNDING', 'CLOSED'))))
          + (${redeemedAndRefundedSql})
-         - (SELECT coalesce(sum(m.quantity - units_of(o.refunded_units->'writtenOff', w.item_id)), 0) FROM orders o CROSS JOIN LATERAL jsonb_to_recordset(o.missing) AS m("itemId" text, quantity int)
+         - (SELECT coalesce(sum(m.quantity - units_of(o.refunded_units->'writtenOff', w.item_id)), 0) FROM orders o
+           CROSS JOIN LATERAL jsonb_to_recordset(o.missing) AS m("itemId" text, quantity int)
             WHERE o.sale_id = $1 AND o.state = 'REFUNDING' AND m."itemId" = w.item_id))::float8 AS units
        FROM unnest($2::text[]) AS w (item_id)`,
       [saleId, itemIds],

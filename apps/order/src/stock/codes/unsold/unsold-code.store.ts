@@ -32,10 +32,12 @@ export class UnsoldCodeStore {
     const free = await this.pools.countFree(tx, saleId, itemId, needed + limit);
     if (free <= needed) return [];
     return tx.query(
-      `WITH free AS (SELECT c.code_id FROM code c JOIN code_pool p USING (pool_id) WHERE p.sale_id = $1 AND p.item_id = $2 AND c.state = 'FREE'
+      `WITH free AS (SELECT c.code_id FROM code c JOIN code_pool p USING (pool_id)
+         WHERE p.sale_id = $1 AND p.item_id = $2 AND c.state = 'FREE'
          ORDER BY c.code_id DESC LIMIT $3 FOR UPDATE OF c SKIP LOCKED)
        DELETE FROM code c USING free WHERE c.code_id = free.code_id
-       RETURNING c.pool_id AS "poolId", encode(c.fingerprint, 'hex') AS fingerprint, c.key_id AS "keyId", encode(c.sealed, 'hex') AS sealed`,
+       RETURNING c.pool_id AS "poolId", encode(c.fingerprint, 'hex') AS fingerprint, c.key_id AS "keyId",
+         encode(c.sealed, 'hex') AS sealed`,
       [saleId, itemId, free - needed],
     );
   }

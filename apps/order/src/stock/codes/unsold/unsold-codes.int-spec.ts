@@ -87,7 +87,8 @@ describe('codes that no buyer has', () => {
 
   it('go to the next session of an activity with their units', async () => {
     const activity = { id: randomUUID(), title: 'Hours' };
-    const [draft, later] = [vouchers.draft(), vouchers.draft()];
+    const draft = vouchers.draft();
+    const later = vouchers.draft();
     const ended = await vouchers.at.sale({ ...draft, activity, opensAtMs: Date.now() - 10_000 });
     await vouchers.import(ended, named('s', 8));
     await vouchers.fulfilled(await vouchers.paid(ended));
