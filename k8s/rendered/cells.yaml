@@ -1,4 +1,4 @@
-# sources 6a2ff5f950c6b93c330283243f05a1e7c6c92a49b922a3708ef97f53f4389738, rendered 4d4470e181c7f9682f93aec646d5af84fd680a2d25ae5be0a82ca76964c02f97, Kustomize v5.5.0
+# sources b06b4d2526af7e206d60bfdbca1e2e8a24a10873fa2d45067346c16f3801a135, rendered 4d4470e181c7f9682f93aec646d5af84fd680a2d25ae5be0a82ca76964c02f97, Kustomize v5.5.0
 apiVersion: v1
 kind: Namespace
 metadata:

@@ -1,4 +1,4 @@
-# sources 6a2ff5f950c6b93c330283243f05a1e7c6c92a49b922a3708ef97f53f4389738, rendered 25ea545d667c7d0c505ca13c57aff3518fc7c47008a27eefa6374df3989b63e1, Kustomize v5.5.0
+# sources b06b4d2526af7e206d60bfdbca1e2e8a24a10873fa2d45067346c16f3801a135, rendered 25ea545d667c7d0c505ca13c57aff3518fc7c47008a27eefa6374df3989b63e1, Kustomize v5.5.0
 apiVersion: v1
 kind: Namespace
 metadata:

@@ -1,4 +1,4 @@
-# sources 6a2ff5f950c6b93c330283243f05a1e7c6c92a49b922a3708ef97f53f4389738, rendered 95632e5bccf955db8df62ffcb3a2e1ac8de55b85037873e949dcae5b008d4ceb, Kustomize v5.5.0
+# sources b06b4d2526af7e206d60bfdbca1e2e8a24a10873fa2d45067346c16f3801a135, rendered 9f477f52101d7355014ce4591e68aa380814d860af0d1817510646c2c73a8cd7, Kustomize v5.5.0
 apiVersion: v1
 kind: Namespace
 metadata:
@@ -161,7 +161,7 @@ data:
     }
 
     /**
-     * 0 while a sale is open, Infinity without a sale. An answer without this metric is an error, never "no sale": that would shrink the
+     * 0 while a sale is open, Infinity without a sale. A response without this metric is an error, never "no sale": that would shrink the
      * platform in the middle of one.
      */
     async function secondsToNextSale() {
@@ -209,7 +209,7 @@ data:
     }
 kind: ConfigMap
 metadata:
-  name: pre-scale-fh8cddbkhf
+  name: pre-scale-7m2mhmkd62
   namespace: floodgate-managed
 ---
 apiVersion: v1
@@ -1238,7 +1238,7 @@ spec:
           serviceAccountName: pre-scale
           volumes:
           - configMap:
-              name: pre-scale-fh8cddbkhf
+              name: pre-scale-7m2mhmkd62
             name: script
   schedule: '*/5 * * * *'
   startingDeadlineSeconds: 60

@@ -1,4 +1,4 @@
-# sources 6a2ff5f950c6b93c330283243f05a1e7c6c92a49b922a3708ef97f53f4389738, rendered a5c1f68a247d9bb36ca17cdd245623d8f74762697fa37ab057aac2b69e64f15a, Kustomize v5.5.0
+# sources b06b4d2526af7e206d60bfdbca1e2e8a24a10873fa2d45067346c16f3801a135, rendered 9df0da2d6eb58e361a844d56c3c2838e5b539277c14e01388b72a3ba00715561, Kustomize v5.5.0
 apiVersion: v1
 kind: Namespace
 metadata:
@@ -749,7 +749,7 @@ data:
         },
         {
           "id": 10,
-          "title": "Sluice",
+          "title": "Backpressure: share admitted",
           "description": "At 0 new reservations are refused until orders are made of those that wait.",
           "type": "timeseries",
           "datasource": {
@@ -792,7 +792,7 @@ data:
                 "uid": "${datasource}"
               },
               "expr": "min(floodgate_backpressure_admitted_ratio)",
-              "legendFormat": "opening"
+              "legendFormat": "admitted"
             }
           ]
         },
@@ -2923,7 +2923,7 @@ data:
         },
         {
           "id": 7,
-          "title": "Requests answered",
+          "title": "Requests handled",
           "description": "By outcome.",
           "type": "timeseries",
           "datasource": {
@@ -3069,8 +3069,8 @@ data:
                 "type": "prometheus",
                 "uid": "${datasource}"
               },
-              "expr": "max by (way) (floodgate_transport{service=~\"$service\"})",
-              "legendFormat": "way: {{way}}"
+              "expr": "max by (transport) (floodgate_transport{service=~\"$service\"})",
+              "legendFormat": "transport: {{transport}}"
             }
           ]
         },
@@ -3953,7 +3953,7 @@ data:
     }
 
     /**
-     * 0 while a sale is open, Infinity without a sale. An answer without this metric is an error, never "no sale": that would shrink the
+     * 0 while a sale is open, Infinity without a sale. A response without this metric is an error, never "no sale": that would shrink the
      * platform in the middle of one.
      */
     async function secondsToNextSale() {
@@ -4001,7 +4001,7 @@ data:
     }
 kind: ConfigMap
 metadata:
-  name: pre-scale-fh8cddbkhf
+  name: pre-scale-7m2mhmkd62
   namespace: floodgate
 ---
 apiVersion: v1
@@ -5369,7 +5369,7 @@ spec:
           serviceAccountName: pre-scale
           volumes:
           - configMap:
-              name: pre-scale-fh8cddbkhf
+              name: pre-scale-7m2mhmkd62
             name: script
   schedule: '*/5 * * * *'
   startingDeadlineSeconds: 60
@@ -6318,8 +6318,8 @@ spec:
           "service" }}{{ if $at }}, {{ end }}{{ $one.Labels.service }}{{ end }} cannot
           publish{{ with query "max(floodgate_broker_away_seconds)" }}, for {{ . |
           first | value | humanizeDuration }}; {{ if query "floodgate_transport{transport=''none''}
-          == 1" }}the HTTP fallback is off{{ else }}the sale goes on by HTTP{{ end }};
-          {{ query "sum(max by (service) (floodgate_outbox_messages)) or vector(0)"
+          == 1" }}the HTTP fallback is off{{ else }}the sale goes on by HTTP{{ end
+          }}; {{ query "sum(max by (service) (floodgate_outbox_messages)) or vector(0)"
           | first | value }} messages wait in outboxes{{ end }}'
       expr: |
         count(max by (service) (floodgate_publisher_state{state="up"}) == 0 or min by (service) (floodgate_broker_away_seconds) > 0) > 0
@@ -6588,7 +6588,7 @@ spec:
     - alert: NoticesRefused
       annotations:
         runbook: docs/runbooks/notices-refused.md
-        summary: '{{ $value | humanizePercentage }} of the notices of {{ $labels.provider
+        summary: '{{ $value | humanizePercentage }} of the webhooks of {{ $labels.provider
           }} are refused'
       expr: |
         sum by (provider) (rate(floodgate_payment_webhooks_total{outcome=~"bad-signature|malformed"}[5m]))

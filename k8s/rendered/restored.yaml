@@ -1,4 +1,4 @@
-# sources 6a2ff5f950c6b93c330283243f05a1e7c6c92a49b922a3708ef97f53f4389738, rendered a029b72061f7af0bafa9854afe01462e78693d1d7a543148fe8fffdf3626bc6a, Kustomize v5.5.0
+# sources b06b4d2526af7e206d60bfdbca1e2e8a24a10873fa2d45067346c16f3801a135, rendered 405b1774db679c0acd90e87d85e5b834714b0f07755378dd5eb8842a68307913, Kustomize v5.5.0
 apiVersion: v1
 kind: Namespace
 metadata:
@@ -170,7 +170,7 @@ data:
     }
 
     /**
-     * 0 while a sale is open, Infinity without a sale. An answer without this metric is an error, never "no sale": that would shrink the
+     * 0 while a sale is open, Infinity without a sale. A response without this metric is an error, never "no sale": that would shrink the
      * platform in the middle of one.
      */
     async function secondsToNextSale() {
@@ -218,7 +218,7 @@ data:
     }
 kind: ConfigMap
 metadata:
-  name: pre-scale-fh8cddbkhf
+  name: pre-scale-7m2mhmkd62
   namespace: floodgate-staging
 ---
 apiVersion: v1
@@ -1572,7 +1572,7 @@ spec:
           serviceAccountName: pre-scale
           volumes:
           - configMap:
-              name: pre-scale-fh8cddbkhf
+              name: pre-scale-7m2mhmkd62
             name: script
   schedule: '*/5 * * * *'
   startingDeadlineSeconds: 60

@@ -1,4 +1,4 @@
-# sources 6a2ff5f950c6b93c330283243f05a1e7c6c92a49b922a3708ef97f53f4389738, rendered 56aea915e1b99270cdbdb88938fb66345aef3c8e20b748bee3b397a5f5d1efbd, Kustomize v5.5.0
+# sources b06b4d2526af7e206d60bfdbca1e2e8a24a10873fa2d45067346c16f3801a135, rendered d46dd6ba5781619170cab77c363a891fe3e22769ffa49c6b6d7aee49bc8a4c83, Kustomize v5.5.0
 apiVersion: v1
 kind: Namespace
 metadata:
@@ -678,7 +678,7 @@ data:
         },
         {
           "id": 10,
-          "title": "Sluice",
+          "title": "Backpressure: share admitted",
           "description": "At 0 new reservations are refused until orders are made of those that wait.",
           "type": "timeseries",
           "datasource": {
@@ -721,7 +721,7 @@ data:
                 "uid": "${datasource}"
               },
               "expr": "min(floodgate_backpressure_admitted_ratio)",
-              "legendFormat": "opening"
+              "legendFormat": "admitted"
             }
           ]
         },
@@ -2852,7 +2852,7 @@ data:
         },
         {
           "id": 7,
-          "title": "Requests answered",
+          "title": "Requests handled",
           "description": "By outcome.",
           "type": "timeseries",
           "datasource": {
@@ -2998,8 +2998,8 @@ data:
                 "type": "prometheus",
                 "uid": "${datasource}"
               },
-              "expr": "max by (way) (floodgate_transport{service=~\"$service\"})",
-              "legendFormat": "way: {{way}}"
+              "expr": "max by (transport) (floodgate_transport{service=~\"$service\"})",
+              "legendFormat": "transport: {{transport}}"
             }
           ]
         },
@@ -4958,8 +4958,8 @@ spec:
           "service" }}{{ if $at }}, {{ end }}{{ $one.Labels.service }}{{ end }} cannot
           publish{{ with query "max(floodgate_broker_away_seconds)" }}, for {{ . |
           first | value | humanizeDuration }}; {{ if query "floodgate_transport{transport=''none''}
-          == 1" }}the HTTP fallback is off{{ else }}the sale goes on by HTTP{{ end }};
-          {{ query "sum(max by (service) (floodgate_outbox_messages)) or vector(0)"
+          == 1" }}the HTTP fallback is off{{ else }}the sale goes on by HTTP{{ end
+          }}; {{ query "sum(max by (service) (floodgate_outbox_messages)) or vector(0)"
           | first | value }} messages wait in outboxes{{ end }}'
       expr: |
         count(max by (service) (floodgate_publisher_state{state="up"}) == 0 or min by (service) (floodgate_broker_away_seconds) > 0) > 0
@@ -5228,7 +5228,7 @@ spec:
     - alert: NoticesRefused
       annotations:
         runbook: docs/runbooks/notices-refused.md
-        summary: '{{ $value | humanizePercentage }} of the notices of {{ $labels.provider
+        summary: '{{ $value | humanizePercentage }} of the webhooks of {{ $labels.provider
           }} are refused'
       expr: |
         sum by (provider) (rate(floodgate_payment_webhooks_total{outcome=~"bad-signature|malformed"}[5m]))

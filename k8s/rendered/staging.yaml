@@ -1,4 +1,4 @@
-# sources 6a2ff5f950c6b93c330283243f05a1e7c6c92a49b922a3708ef97f53f4389738, rendered 3e3dff5c75d5a43b5a761675cf78f5ad61d783c5d53de9ea9c8ace17e14a47c2, Kustomize v5.5.0
+# sources b06b4d2526af7e206d60bfdbca1e2e8a24a10873fa2d45067346c16f3801a135, rendered 8bbb6846fd5da45c4035681f14b4cf1a81b349d1e31169d9427aaa5c07c1b257, Kustomize v5.5.0
 apiVersion: v1
 kind: Namespace
 metadata:
@@ -170,7 +170,7 @@ data:
     }
 
     /**
-     * 0 while a sale is open, Infinity without a sale. An answer without this metric is an error, never "no sale": that would shrink the
+     * 0 while a sale is open, Infinity without a sale. A response without this metric is an error, never "no sale": that would shrink the
      * platform in the middle of one.
      */
     async function secondsToNextSale() {
@@ -218,7 +218,7 @@ data:
     }
 kind: ConfigMap
 metadata:
-  name: pre-scale-fh8cddbkhf
+  name: pre-scale-7m2mhmkd62
   namespace: floodgate-staging
 ---
 apiVersion: v1
@@ -1572,7 +1572,7 @@ spec:
           serviceAccountName: pre-scale
           volumes:
           - configMap:
-              name: pre-scale-fh8cddbkhf
+              name: pre-scale-7m2mhmkd62
             name: script
   schedule: '*/5 * * * *'
   startingDeadlineSeconds: 60
