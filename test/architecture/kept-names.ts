@@ -15,11 +15,10 @@ export const keptNames: Readonly<Record<string, readonly string[]>> = {
  * reports, which other versions and programs read. Add none.
  */
 export const keptFields: readonly string[] = `
-  answerMs answeredAtMs answeredMs answerers answering answers armAskedAtMs armAsks ask askedAgain askedAt askedAtMs
-  askedSecondsAgo asks asksForMail board book bookType checkedRid falseNotices fault forWishes hasLineNews isAsked
-  isTold judged judgedAtMs judgedMs judgedNumber letter lineNews newRid notice noticeKey noticeKeys noticeUrl notices
-  onAnswer refundNotice rid ridSecret rids tellAt telling toldAt toldClosesAtMs toldOpensAtMs toldState toldTheSame
-  toldUntil toldVersion unanswered unasked unjudged vector wishedAt wishes
+  answerMs answeredAtMs answerers answers armAskedAtMs armAsks ask askedAgain askedAt askedAtMs askedSecondsAgo asks
+  board book bookType checkedRid falseNotices fault isAsked judged judgedAtMs judgedNumber letter newRid notice
+  noticeKey noticeUrl notices onAnswer rid ridSecret rids tellAt telling toldAt toldClosesAtMs toldOpensAtMs toldState
+  toldTheSame toldUntil toldVersion unjudged wishedAt wishes
 `
   .trim()
   .split(/\s+/);

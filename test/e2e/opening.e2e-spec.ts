@@ -16,11 +16,11 @@ describe('promise: nothing is sold before a sale opens or after it ends', () => 
 
   it('a sale opens and ends at the exact millisecond of the platform clock', async () => {
     const buyer = api.buyer();
-    const responses: { sentMs: number; answeredMs: number; code?: string; judgedMs: number }[] = [];
+    const responses: { sentMs: number; respondedMs: number; code?: string; decidedMs: number }[] = [];
     const attempt = async ({ id, items }: { id: string; items: { id: string }[] }, entryToken: string) => {
       const sentMs = await nowMs();
       const { body } = await buyer.reserve(id, [{ itemId: items[0]!.id, quantity: 1 }], { entryToken });
-      responses.push({ sentMs, answeredMs: await nowMs(), code: body.code, judgedMs: Date.parse(body.judgedAt) });
+      responses.push({ sentMs, respondedMs: await nowMs(), code: body.code, decidedMs: Date.parse(body.judgedAt) });
     };
     const { sale, opensAtMs, closesAtMs, entryToken } = await inTime(async (byMs) => {
       // The sale opens half-way. It must refuse one attempt as too early and accept one before it ends.
@@ -42,11 +42,11 @@ describe('promise: nothing is sold before a sale opens or after it ends', () => 
     });
     while (responses.at(-1)!.sentMs < closesAtMs) await nextPoll().then(() => attempt(sale, entryToken));
 
-    const accepted = responses.filter(({ code }) => code === undefined).map(({ judgedMs }) => judgedMs);
+    const accepted = responses.filter(({ code }) => code === undefined).map(({ decidedMs }) => decidedMs);
     expect(accepted.length).toBeGreaterThan(0);
     expect(accepted.filter((ms) => !(ms >= opensAtMs && ms < closesAtMs))).toEqual([]);
     expect(responses.filter(({ code, sentMs }) => code === 'SALE_NOT_OPEN' && sentMs >= opensAtMs)).toEqual([]);
-    expect(responses.filter(({ code, answeredMs }) => code === 'SALE_ENDED' && answeredMs < closesAtMs)).toEqual([]);
+    expect(responses.filter(({ code, respondedMs }) => code === 'SALE_ENDED' && respondedMs < closesAtMs)).toEqual([]);
     expect(responses.at(-1)!.code).toBe('SALE_ENDED');
     expect(expectStatus(200, await api.admin('merchant', 'GET', `/sales/${sale.id}`)).state).toBe('ENDED');
   });

@@ -46,7 +46,7 @@ describe('a deploy while a message is being sent', () => {
 
   it('does not send it twice, neither to a buyer nor to the team', async () => {
     const response = gate();
-    mail.confirming = robot.answering = response.opened;
+    mail.confirming = robot.responding = response.opened;
     await sql.query(`
       INSERT INTO buyer_message (rid, kind, account_id, version, body, state, claimed_until)
       VALUES ('r', 'paid', 'buyer-1', 2, 'Paid.', 'pending', '-infinity');

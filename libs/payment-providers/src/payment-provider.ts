@@ -20,7 +20,7 @@ export interface PaymentOrder {
   description?: string;
   /** The language of the buyer's page, such as `de`. Like `mail`, it is the same in every call about one payment. */
   language?: string;
-  /** The buyer's mail address, for a provider that {@link PaymentProvider.asksForMail}. */
+  /** The buyer's mail address, for a provider that {@link PaymentProvider.needsMail}. */
   mail?: string;
 }
 
@@ -132,7 +132,7 @@ export abstract class PaymentProvider {
   abstract readonly name: string;
 
   /** Whether the provider's page asks for a mail address. Only such a provider gets that of the buyer's login. */
-  readonly asksForMail: boolean = false;
+  readonly needsMail: boolean = false;
 
   /** Identifies the settings with which the provider is called: a check counts only for them. Null: it needs no check, like the sandbox. */
   credentialsHash: string | null = null;

@@ -20,7 +20,7 @@ export class DirectEndpoints {
 
   constructor(
     private readonly admission: Admission,
-    readonly answers: ResponseWriter,
+    readonly responses: ResponseWriter,
   ) {}
 
   /** @param responded called with the response to each request */
@@ -45,14 +45,14 @@ export class DirectEndpoints {
       const call = { ...given, actor: request.actor, request };
       const result = errors.length > 0 ? invalid(errors) : await handle(call as never, request);
       const isRefused = 'ok' in result && !result.ok;
-      this.answers.respond(request, response, isRefused ? timed(result) : result, operation.status);
+      this.responses.respond(request, response, isRefused ? timed(result) : result, operation.status);
       if ('ok' in result) responded(request, result);
       currentSpan()?.set({ 'http.response.status_code': response.statusCode, 'floodgate.request_id': request.id });
     };
     const read = (request: DirectRequest, response: ServerResponse, refusal: Refusal | null): void => {
       if (refusal) {
         responded(request, refusal);
-        return this.answers.refuse(request.raw, response, timed(refusal), request.id);
+        return this.responses.refuse(request.raw, response, timed(refusal), request.id);
       }
       request.readBody(() => {
         served(
@@ -81,7 +81,7 @@ export class DirectEndpoints {
     const gate = this.admission.gate(operationOf(operationId));
     return (request, response, serve) => {
       const then = (refusal: Refusal | null): void | Promise<void> =>
-        refusal ? this.answers.refuse(request.raw, response, refusal, request.id) : serve();
+        refusal ? this.responses.refuse(request.raw, response, refusal, request.id) : serve();
       try {
         const admitted = gate(request, response);
         const sent = admitted instanceof Promise ? admitted.then(then) : then(admitted);
@@ -95,6 +95,6 @@ export class DirectEndpoints {
   private fail(request: DirectRequest, response: ServerResponse, error: unknown): void {
     partOf(workFor(request.id), () => this.logger.error(error));
     if (response.headersSent) return;
-    this.answers.refuse(request.raw, response, refuse('INTERNAL', 'internal-error'), request.id);
+    this.responses.refuse(request.raw, response, refuse('INTERNAL', 'internal-error'), request.id);
   }
 }

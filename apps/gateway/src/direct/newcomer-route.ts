@@ -50,7 +50,7 @@ export class NewcomerRoute implements RushRoute {
       const refusal = refuse('OVERLOADED', 'waiting-line-overloaded', {
         retryAfterMs,
       });
-      this.endpoints.answers.refuse(raw, response, refusal, requestId(raw));
+      this.endpoints.responses.refuse(raw, response, refusal, requestId(raw));
       return 'refused';
     }
     if (!entryTokens.hasPlainBody(raw)) return 'unusual';

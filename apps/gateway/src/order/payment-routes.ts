@@ -17,11 +17,11 @@ const callbacks = new DirectRoute('receivePaymentCallback', { raw: true });
 /** Serves the starts of payments and the callbacks of providers before Fastify sees them. They never wait in a queue. */
 @Injectable()
 export class PaymentRoutes {
-  readonly answers: ResponseWriter;
+  readonly responses: ResponseWriter;
   private readonly endpoints: readonly { route: DirectRoute; serve: ReturnType<DirectEndpoints['of']> }[];
 
   constructor(endpoints: DirectEndpoints, payments: PaymentsService, providers: PaymentCallbacksService) {
-    this.answers = endpoints.answers;
+    this.responses = endpoints.responses;
     const start = async (call: DirectCall<'startPayment'>) => visible(call.actor, await payments.start(call));
     const receive = async ({ path, actor }: DirectCall<'receivePaymentCallback'>, request: DirectRequest) => {
       const result = await providers.receive(path.provider, request);

@@ -26,7 +26,7 @@ export class ReservationRoute implements RushRoute {
     private readonly reserveItems: ReserveItems,
     private readonly attempts: AttemptCounts,
   ) {
-    const { backlog } = endpoints.answers;
+    const { backlog } = endpoints.responses;
     this.reserve = endpoints.of(
       reservations,
       async (call, { arrivedMs }) => {
@@ -57,7 +57,7 @@ export class ReservationRoute implements RushRoute {
     const refusal = this.early.refusalFor(saleId, rawHeader(raw.rawHeaders, 'authorization'), late);
     if (refusal) {
       this.attempts.count(saleId, refusal);
-      this.endpoints.answers.refuse(raw, response, refusal, requestId(raw));
+      this.endpoints.responses.refuse(raw, response, refusal, requestId(raw));
       return 'refused';
     }
     if (!reservations.hasPlainBody(raw)) return 'unusual';

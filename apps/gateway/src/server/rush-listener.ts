@@ -41,7 +41,7 @@ export class RushListener {
     private readonly reads: PublicReads,
   ) {
     this.routes = [reservations, newcomers];
-    this.responses = payments.answers;
+    this.responses = payments.responses;
   }
 
   /** Takes the place of the server's present listeners, and passes on to them the requests that it does not serve. */

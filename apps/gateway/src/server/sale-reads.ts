@@ -62,15 +62,15 @@ export class SaleReads {
     if (nowMs === null) return false;
     const request = new DirectRequest(raw, {}, 0);
     const time = accept({ now: isoTime(nowMs) });
-    this.admitTime(request, response, () => this.endpoints.answers.respond(request, response, time, 200));
+    this.admitTime(request, response, () => this.endpoints.responses.respond(request, response, time, 200));
     return true;
   }
 
   private serving(operationId: string): Serve {
-    const { answers } = this.endpoints;
+    const { responses } = this.endpoints;
     const admit = this.endpoints.admitting(operationId);
     const send = ({ raw, id }: DirectRequest, response: ServerResponse, part: Recent): void =>
-      part.ok ? answers.sendPrepared(raw, response, part.value, id) : answers.refuse(raw, response, part, id);
+      part.ok ? responses.sendPrepared(raw, response, part.value, id) : responses.refuse(raw, response, part, id);
     return (request, response, prepare) =>
       admit(request, response, () => {
         const part = prepare();

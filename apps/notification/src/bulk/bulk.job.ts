@@ -36,9 +36,9 @@ export class BulkJob {
 
   /** Each list with the number of its mails that may leave now. The results of raffles come last, because they have no deadline. */
   private async dueLists(): Promise<[MailQueue, number][]> {
-    const { lists, hasLineNews, hasRaffleMails } = await this.queue.plan();
+    const { lists, hasWaitingLineMails, hasRaffleMails } = await this.queue.plan();
     const due: [MailQueue, number][] = [];
-    if (hasLineNews) due.push([this.messages.queueOf('bulk'), Infinity]);
+    if (hasWaitingLineMails) due.push([this.messages.queueOf('bulk'), Infinity]);
     due.push(...this.reminders.dueQueues(lists));
     if (hasRaffleMails) due.push([this.raffles.mailQueue(), Infinity]);
     return due;

@@ -16,7 +16,7 @@ export interface MailBacklog {
   orders: number;
   withoutAddress: number;
   oldestSeconds: number;
-  lineNews: number;
+  waitingLineMails: number;
   reminders: number;
   remindersDropped: number;
   raffles: number;
@@ -39,7 +39,7 @@ export class MailBacklogJob {
     const backlog = await this.measure();
     mailsWaiting.read = () => [
       [{ queue: 'orders' }, backlog.orders],
-      [{ queue: 'waiting-line' }, backlog.lineNews],
+      [{ queue: 'waiting-line' }, backlog.waitingLineMails],
       [{ queue: 'reminders' }, backlog.reminders],
       [{ queue: 'raffles' }, backlog.raffles],
     ];
@@ -70,7 +70,7 @@ WITH orders AS (
 )
 SELECT coalesce(sum(mails), 0)::int AS orders, coalesce(sum(mails) FILTER (WHERE lacks_address), 0)::int AS "withoutAddress",
   coalesce(extract(epoch FROM clock_timestamp() - min(since) FILTER (WHERE waits_for_buyer IS NOT TRUE)), 0)::float8 AS "oldestSeconds",
-  (SELECT count(*)::int FROM buyer_message WHERE ${isPendingIn('bulk')}) AS "lineNews",
+  (SELECT count(*)::int FROM buyer_message WHERE ${isPendingIn('bulk')}) AS "waitingLineMails",
   (SELECT coalesce(sum(mails), 0)::int FROM lists WHERE NOT is_late) AS reminders,
   (SELECT coalesce(sum(mails), 0)::int FROM lists WHERE is_late) AS "remindersDropped",
   (SELECT count(*)::int FROM raffle_mail WHERE state = 'waiting') AS raffles

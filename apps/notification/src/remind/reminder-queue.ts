@@ -9,7 +9,7 @@ import { leadMaxMs, type ReminderList } from './schedule.js';
 
 interface Plan {
   lists: ReminderList[];
-  hasLineNews: boolean;
+  hasWaitingLineMails: boolean;
   hasRaffleMails: boolean;
 }
 
@@ -123,7 +123,7 @@ FROM digest_sale s WHERE ${isCurrent}`;
 
 const planSql = `
 SELECT coalesce(json_agg(list), '[]') AS lists, (SELECT true ${dueRaffleMailsSql} LIMIT 1) IS TRUE AS "hasRaffleMails",
-  (SELECT true ${dueMessagesSql('bulk')} LIMIT 1) IS TRUE AS "hasLineNews"
+  (SELECT true ${dueMessagesSql('bulk')} LIMIT 1) IS TRUE AS "hasWaitingLineMails"
 FROM (${listsSql}) AS list`;
 
 /** The sale is read in subqueries, so that Postgres reads the index in its order and stops at the first row. */

@@ -123,7 +123,7 @@ it('a lane moves to a replica, then only the replica sells from it, and the lane
   const [moved, ...others] = (await saleOnEach()) as [LaneFixture, ...LaneFixture[]];
   const attempt = moved.attempt('ada', 'k');
   expect(await request(moved, attempt)).toEqual(['reserved']);
-  harness.book.rows = [moved.row(attempt, 1, 'open', { number: 1 })];
+  harness.orderRecords.rows = [moved.row(attempt, 1, 'open', { number: 1 })];
   const master = cluster.at(portOf(moved));
   const replica = await replicaOf(master);
   await replica.request((one) => one.cluster('FAILOVER'));
@@ -134,7 +134,9 @@ it('a lane moves to a replica, then only the replica sells from it, and the lane
   expect((await new LaneFixture(former, moved.saleId).reserve(moved.attempt('bob', 'k'))).word).toBe('moved');
   former.disconnect();
   for (const lane of others)
-    expect(harness.book.loaded.filter(({ saleId }) => saleId === lane.saleId).map(({ epoch }) => epoch)).toEqual([1]);
+    expect(
+      harness.orderRecords.loaded.filter(({ saleId }) => saleId === lane.saleId).map(({ epoch }) => epoch),
+    ).toEqual([1]);
 });
 
 it('a cluster sells, and a replica that takes over sells only after a load from Postgres', async () => {
@@ -148,9 +150,12 @@ it('a cluster sells, and a replica that takes over sells only after a load from 
   // The master accepts this reservation, but the stopped replica does not receive it.
   replica.signal('SIGSTOP');
   expect(await request(affected, lost)).toEqual(['reserved']);
-  harness.book.rows = [affected.row(known, 1, 'open', { number: 1 }), affected.row(lost, 1, 'open', { number: 2 })];
+  harness.orderRecords.rows = [
+    affected.row(known, 1, 'open', { number: 1 }),
+    affected.row(lost, 1, 'open', { number: 2 }),
+  ];
   await master.kill();
-  await otherServersWork(affected, harness.book.rows[0]!, others[0]!);
+  await otherServersWork(affected, harness.orderRecords.rows[0]!, others[0]!);
   replica.signal('SIGCONT');
   await selling(affected, 2);
   await isServedBy(affected, replica);
@@ -162,7 +167,9 @@ it('a cluster sells, and a replica that takes over sells only after a load from 
   expect(await affected.counts()).toEqual({ 1: [1, 4], 2: [3, 0] });
   // The other servers had no fault, so their sales were not loaded again.
   for (const lane of others) {
-    expect(harness.book.loaded.filter(({ saleId }) => saleId === lane.saleId).map(({ epoch }) => epoch)).toEqual([1]);
+    expect(
+      harness.orderRecords.loaded.filter(({ saleId }) => saleId === lane.saleId).map(({ epoch }) => epoch),
+    ).toEqual([1]);
     await eventually(async () => expect(await request(lane, lane.attempt('bob', 'k'))).toEqual(['reserved']));
   }
 });

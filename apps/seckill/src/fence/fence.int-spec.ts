@@ -21,7 +21,7 @@ beforeAll(async () => {
 }, 60_000);
 beforeEach(() => {
   // The lanes of earlier tests are archived.
-  Object.assign(harness.book, { lanes: [], rows: [], undecided: 0 });
+  Object.assign(harness.orderRecords, { lanes: [], rows: [], undecided: 0 });
 });
 afterAll(async () => {
   await harness.close();
@@ -50,7 +50,7 @@ const selling = async (lane: LaneFixture, epoch: number): Promise<void> => {
   await eventually(() => expect(lastUpdate(lane)).toMatchObject({ selling: true, epoch }), 30_000);
 };
 const epochsLoaded = (lane: LaneFixture): number[] =>
-  harness.book.loaded.filter(({ saleId }) => saleId === lane.saleId).map(({ epoch }) => epoch);
+  harness.orderRecords.loaded.filter(({ saleId }) => saleId === lane.saleId).map(({ epoch }) => epoch);
 
 describe('after a restart of Redis', () => {
   it('stops selling, updates the stock update, requests a rebuild, loads the reservations from Postgres, and sells again', async () => {
@@ -59,7 +59,7 @@ describe('after a restart of Redis', () => {
     const released = lanes[0]!.attempt('bob', 'k');
     const fresh = lanes[0]!.attempt('cat', 'k');
     expect(await request(lanes[0]!, kept, released)).toEqual(['reserved', 'reserved']);
-    harness.book.rows = [
+    harness.orderRecords.rows = [
       lanes[0]!.row(kept, 1, 'open', { number: 1 }),
       lanes[0]!.row(released, 2, 'closed', { number: 2 }),
     ];
@@ -74,7 +74,7 @@ describe('after a restart of Redis', () => {
         .some(({ saleId, selling: sells }) => saleId === lanes[0]!.saleId && !sells),
     ).toBe(true);
     expect(
-      harness.book.rebuilds.filter(({ seen }) =>
+      harness.orderRecords.rebuilds.filter(({ seen }) =>
         lanes.every((lane) => seen.some(({ saleId }) => saleId === lane.saleId)),
       ),
     ).not.toEqual([]);
@@ -95,13 +95,13 @@ describe('after a restart of Redis', () => {
 
   it('does not sell while the queue has reservations that Postgres has not decided', async () => {
     const lane = await armed();
-    harness.book.undecided = 3;
+    harness.orderRecords.undecided = 3;
     await reconnected(() => server.restart());
-    await eventually(() => expect(harness.book.lanes[0]!.epoch).toBe(2));
+    await eventually(() => expect(harness.orderRecords.lanes[0]!.epoch).toBe(2));
     await eventually(async () => expect(await request(lane, lane.attempt('ada', 'k'))).toEqual(['unavailable']));
     // The increasing `beats` show other processes that the load is still running, so they do not request another one.
     await eventually(async () => expect((await lane.view()).beats).toBeGreaterThan(1));
-    harness.book.undecided = 0;
+    harness.orderRecords.undecided = 0;
     await selling(lane, 2);
     expect(await request(lane, lane.attempt('ada', 'k'))).toEqual(['reserved']);
   });
@@ -149,7 +149,7 @@ describe('without a restart', () => {
   it('a row from Postgres with a higher number than Redis has given causes a rebuild', async () => {
     const lane = await armed();
     const row = lane.row(lane.attempt('ada', 'k'), 1, 'open', { number: 40 });
-    harness.book.rows = [row];
+    harness.orderRecords.rows = [row];
     await harness.publisher.publish('sync-stock', { saleId: lane.saleId, lane: 0, rows: [row] });
     await selling(lane, 2);
     expect(await lane.results(lane.attempt('bob', 'k')).catch(() => [])).toEqual([]);
@@ -213,7 +213,7 @@ describe('arming', () => {
   it('loads a lane once and reports it again, even if the message arrives twice or too late', async () => {
     const lane = await armed();
     expect(await request(lane, lane.attempt('ada', 'k'))).toEqual(['reserved']);
-    const { loadedEpoch: _loadedEpoch, ...load } = harness.book.lanes[0]!;
+    const { loadedEpoch: _loadedEpoch, ...load } = harness.orderRecords.lanes[0]!;
     await harness.publisher.publish('load-lanes', { reason: 'arm', lanes: [load] });
     await eventually(() => expect(epochsLoaded(lane)).toEqual([1, 1]));
     await reconnected(() => server.restart());
@@ -227,13 +227,13 @@ describe('arming', () => {
     await server.kill();
     const arming = harness.arm();
     await eventually(() =>
-      expect(harness.book.failures).toEqual([
-        { saleId: harness.book.lanes[0]!.saleId, error: expect.stringContaining('redis') },
+      expect(harness.orderRecords.failures).toEqual([
+        { saleId: harness.orderRecords.lanes[0]!.saleId, error: expect.stringContaining('redis') },
       ]),
     );
     await reconnected(() => server.run());
     await arming;
-    expect(harness.book.failures).toHaveLength(1);
+    expect(harness.orderRecords.failures).toHaveLength(1);
   });
 
   it('a sale lets another process find its lane, sell from it, and sell again after a rebuild', async () => {

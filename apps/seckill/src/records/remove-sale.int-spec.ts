@@ -41,8 +41,8 @@ it('after a sale is archived, the process forgets its lanes, deletes its keys, a
   const keys = () => redis.keys(`{${saleId}:*`);
   expect((await keys()).length).toBeGreaterThan(8);
 
-  const loads = harness.book.lanes.map(({ loadedEpoch: _loadedEpoch, ...load }) => load);
-  harness.book.lanes = [];
+  const loads = harness.orderRecords.lanes.map(({ loadedEpoch: _loadedEpoch, ...load }) => load);
+  harness.orderRecords.lanes = [];
   await eventually(() => expect(known()).toBe(0), 20_000);
   const remove = () => harness.client.request('remove-sale', { saleId, lanes: 2, voucherIds: [item] });
   expect(await remove()).toEqual({ ok: true, value: null });
@@ -53,5 +53,5 @@ it('after a sale is archived, the process forgets its lanes, deletes its keys, a
   await harness.publisher.publish('load-lanes', { reason: 'rebuild', lanes: loads });
   await harness.arm();
   expect(await reserve()).toMatchObject([{ word: 'unavailable' }]);
-  expect([known(), await keys(), harness.book.rebuilds]).toEqual([0, [], []]);
+  expect([known(), await keys(), harness.orderRecords.rebuilds]).toEqual([0, [], []]);
 });

@@ -44,7 +44,7 @@ const reserve = (...attempts: Attempt[]): Promise<AttemptResult[]> =>
   harness.get(LaneReserver).reserve({ saleId: lane.saleId, lane: 0, deadlineAtMs: Date.now() + 60_000, attempts });
 const words = async (...attempts: Attempt[]): Promise<string[]> => (await reserve(...attempts)).map(({ word }) => word);
 const placed = (attempt: Attempt): number =>
-  harness.book.placedReservationIds.filter((reservationId) => reservationId === attempt.rid).length;
+  harness.orderRecords.placedReservationIds.filter((reservationId) => reservationId === attempt.rid).length;
 
 describe('a request with several attempts', () => {
   it('gets one result per attempt, in the same order', async () => {
@@ -68,7 +68,7 @@ describe('a request with several attempts', () => {
       ],
     });
     await eventually(() =>
-      expect(harness.book.placed.at(-1)).toMatchObject({
+      expect(harness.orderRecords.placed.at(-1)).toMatchObject({
         saleId: lane.saleId,
         lane: 0,
         epoch: 1,
@@ -178,7 +178,7 @@ describe('a reservation that was never published', () => {
     // Simulates that another process has reserved, but crashed before it published.
     await lane.decide(...attempts);
     await eventually(() =>
-      expect(harness.book.placed.find(({ saleId }) => saleId === lane.saleId)).toMatchObject({
+      expect(harness.orderRecords.placed.find(({ saleId }) => saleId === lane.saleId)).toMatchObject({
         epoch: 1,
         reservations: [
           { rid: attempts[0]!.rid, ipHash: 'a1', number: 1, items: [{ itemId: lane.item(1), quantity: 2 }] },
@@ -194,7 +194,7 @@ describe('a reservation that was never published', () => {
     await lane.reserve(attempt);
     expect(await words({ ...attempt, ipHash: 'b2' })).toEqual(['replayed']);
     await eventually(() =>
-      expect(harness.book.placed.find(({ saleId }) => saleId === lane.saleId)).toMatchObject({
+      expect(harness.orderRecords.placed.find(({ saleId }) => saleId === lane.saleId)).toMatchObject({
         reservations: [{ rid: attempt.rid, ipHash: 'a1' }],
       }),
     );

@@ -23,7 +23,7 @@ afterAll(async () => {
   await redis.quit();
 }, 60_000);
 beforeEach(async () => {
-  harness.book.recordsTransfers = true;
+  harness.orderRecords.recordsTransfers = true;
   const saleId = await harness.arm({}, 2);
   lanes = [new LaneFixture(redis, saleId, 0), new LaneFixture(redis, saleId, 1)];
   await eventually(async () =>
@@ -112,14 +112,14 @@ describe('a lane that lacks units', () => {
   });
 
   it('does not call units in transfer sold out, nor does the stock update, however long the transfer takes', async () => {
-    harness.book.recordsTransfers = false;
+    harness.orderRecords.recordsTransfers = false;
     const [first, second] = lanes;
     expect(words(await reserve(first, ...buyers(first, 5)))).toEqual(Array(5).fill('reserved'));
     for (const key of ['a', 'b'])
       expect(words(await reserve(first, first.attempt('ada', key, [[1, 5]])))).toEqual(['overloaded']);
     expect(await free(1)).toEqual([0, 0]);
     expect(await second.heldOnRecord()).toEqual({ 1: 5 });
-    expect(harness.book.takenBack.filter(({ saleId }) => saleId === first.saleId)).toMatchObject([
+    expect(harness.orderRecords.takenBack.filter(({ saleId }) => saleId === first.saleId)).toMatchObject([
       { lane: 1, takeBacks: [{ toLane: 0, quantity: 5 }] },
     ]);
     const stockUpdate = await harness.client.request('get-board', { saleIds: [first.saleId] });
@@ -149,13 +149,13 @@ describe('a lane that lacks units', () => {
   it('answers `unavailable`, not `sold-out`, while the stock of another lane is unknown', async () => {
     const [first, second] = lanes;
     const open = async () => (await harness.get(Fence).findLanes(first.saleId)).map((lane) => lane.open);
-    harness.book.undecided = 1; // the load of the second lane waits until this is 0
+    harness.orderRecords.undecided = 1; // the load of the second lane waits until this is 0
     try {
       await redis.del(...Object.values(second.keys));
       await eventually(async () => expect(await open()).toEqual([true, false]));
       expect(words(await reserve(first, ...buyers(first, 6)))).toEqual([...Array(5).fill('reserved'), 'unavailable']);
     } finally {
-      harness.book.undecided = 0;
+      harness.orderRecords.undecided = 0;
     }
     await eventually(async () => expect(await open()).toEqual([true, true]), 30_000);
   });

@@ -43,7 +43,7 @@ const hold = async (key: string, quantity: number, item = 1) =>
       deadlineAtMs: Date.now() + 60_000,
     })
   ).result;
-const takenBack = () => harness.book.takenBack.filter(({ saleId }) => saleId === lane.saleId);
+const takenBack = () => harness.orderRecords.takenBack.filter(({ saleId }) => saleId === lane.saleId);
 const available = () =>
   harness.stockUpdates
     .flatMap(({ lanes }) => lanes)
@@ -67,7 +67,7 @@ describe('units that an operator takes back', () => {
         },
       ]),
     );
-    expect(harness.book.placed.filter(({ saleId }) => saleId === lane.saleId)).toEqual([]);
+    expect(harness.orderRecords.placed.filter(({ saleId }) => saleId === lane.saleId)).toEqual([]);
     expect(await hold('a', 2)).toMatchObject({ word: 'replayed', number: 1 });
     expect(await hold('a', 3)).toEqual({ word: 'key-reused' });
     expect(await hold('b', 4)).toEqual({ word: 'sold-out', itemId: lane.item(1), remaining: 3, mayReturn: true });
@@ -86,7 +86,7 @@ describe('units that an operator takes back', () => {
     await eventually(() =>
       expect(takenBack()).toMatchObject([{ takeBacks: [{ rid: operator.rid, quantity: 2, number: 2 }] }]),
     );
-    expect(harness.book.placed.filter(({ saleId }) => saleId === lane.saleId)).toMatchObject([
+    expect(harness.orderRecords.placed.filter(({ saleId }) => saleId === lane.saleId)).toMatchObject([
       { reservations: [{ rid: buyer.rid }] },
     ]);
     await eventually(async () => expect(await redis.xlen(lane.keys.relay)).toBe(0));
@@ -152,7 +152,7 @@ describe('a changed allotment', () => {
   });
 
   it('is used by a load, even if the message that caused the load has an older one', async () => {
-    const ordered = harness.book.lanes.at(-1)!;
+    const ordered = harness.orderRecords.lanes.at(-1)!;
     ordered.items[0]!.allotment = 12;
     ordered.items[0]!.allotmentVersion = 5;
     const { loadedEpoch: _loadedEpoch, ...load } = ordered;
@@ -163,14 +163,14 @@ describe('a changed allotment', () => {
       lanes: [{ ...load, epoch: 2, items: load.items.map((item) => ({ ...item, allotment: 5, allotmentVersion: 1 })) }],
     });
     await eventually(() =>
-      expect(harness.book.loaded.some(({ saleId, epoch }) => saleId === lane.saleId && epoch === 2)).toBe(true),
+      expect(harness.orderRecords.loaded.some(({ saleId, epoch }) => saleId === lane.saleId && epoch === 2)).toBe(true),
     );
     expect(await lane.counts()).toMatchObject({ 1: [12, 0] });
   });
 
   it('causes a new load if Redis has lost the old allotment, and is correct after that', async () => {
     await redis.del(lane.keys.allotment);
-    const ordered = harness.book.lanes.at(-1)!;
+    const ordered = harness.orderRecords.lanes.at(-1)!;
     Object.assign(ordered.items[0]!, { allotment: 6, allotmentVersion: 2 });
     await harness.publisher.publish('sync-stock', {
       saleId: lane.saleId,
@@ -179,7 +179,10 @@ describe('a changed allotment', () => {
       allotments: [{ itemId: lane.item(1), version: 2, allotment: 6 }],
     });
     await eventually(
-      () => expect(harness.book.loaded.some(({ saleId, epoch }) => saleId === lane.saleId && epoch === 2)).toBe(true),
+      () =>
+        expect(harness.orderRecords.loaded.some(({ saleId, epoch }) => saleId === lane.saleId && epoch === 2)).toBe(
+          true,
+        ),
       30_000,
     );
     await eventually(async () => expect(await lane.counts()).toMatchObject({ 1: [6, 0] }));

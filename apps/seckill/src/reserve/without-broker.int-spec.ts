@@ -32,7 +32,7 @@ afterAll(async () => {
   await Promise.all([proxy.stop(), http.stop(), server.stop()]);
 }, 60_000);
 beforeEach(async () => {
-  Object.assign(harness.book, { lanes: [], undecided: 0, beforePlacing: () => Promise.resolve() });
+  Object.assign(harness.orderRecords, { lanes: [], undecided: 0, beforePlacing: () => Promise.resolve() });
   proxy.accept();
   await untilTransport('broker');
   lane = new LaneFixture(redis, await harness.arm());
@@ -50,7 +50,8 @@ async function reserve(attempt: Attempt): Promise<string> {
   const batch = { saleId: lane.saleId, lane: 0, deadlineAtMs: Date.now() + 60_000, attempts: [attempt] };
   return (await harness.get(LaneReserver).reserve(batch))[0]!.word;
 }
-const placed = ({ rid }: Attempt): number => harness.book.placedReservationIds.filter((one) => one === rid).length;
+const placed = ({ rid }: Attempt): number =>
+  harness.orderRecords.placedReservationIds.filter((one) => one === rid).length;
 
 describe('while the broker is away', () => {
   it('a buyer gets a unit only after the commit, and a lost response undoes nothing', async () => {
@@ -59,7 +60,7 @@ describe('while the broker is away', () => {
     const bob = lane.attempt('bob', 'k');
     expect([await reserve(ada), placed(ada)]).toEqual(['reserved', 1]);
     const commit = gate();
-    harness.book.beforePlacing = () => commit.opened;
+    harness.orderRecords.beforePlacing = () => commit.opened;
     expect(await reserve(bob).finally(commit.open)).toBe('outcome-unknown');
     await eventually(async () => expect(await reserve(bob)).toBe('replayed'));
     expect(placed(bob)).toBeGreaterThan(0);
@@ -70,10 +71,10 @@ describe('while the broker is away', () => {
     await loseBroker();
     const ada = lane.attempt('ada', 'k');
     const bob = lane.attempt('bob', 'k');
-    harness.book.beforePlacing = () => Promise.reject(new InfrastructureError('no Postgres'));
+    harness.orderRecords.beforePlacing = () => Promise.reject(new InfrastructureError('no Postgres'));
     await eventually(async () => expect(await reserve(ada)).toBe('outcome-unknown'));
     expect(await reserve(bob)).toBe('unavailable');
-    harness.book.beforePlacing = () => Promise.resolve();
+    harness.orderRecords.beforePlacing = () => Promise.resolve();
     await eventually(() => expect(placed(ada)).toBeGreaterThan(0));
     expect((await lane.counts())[1]).toEqual([4, 1]);
   });
@@ -91,37 +92,37 @@ describe('while the broker is away', () => {
     await loseBroker();
     const bad = lane.attempt('bad', 'k');
     const good = lane.attempt('good', 'k');
-    harness.book.beforePlacing = () => Promise.reject(new Error('refused'));
+    harness.orderRecords.beforePlacing = () => Promise.reject(new Error('refused'));
     expect([await reserve(bad), await reserve(good)]).toEqual(['outcome-unknown', 'outcome-unknown']);
     await eventually(() => expect(known().relay.length).toBe(2));
-    harness.book.beforePlacing = (reservationIds) =>
+    harness.orderRecords.beforePlacing = (reservationIds) =>
       reservationIds.includes(bad.rid) ? Promise.reject(new Error('refused')) : Promise.resolve();
     await eventually(() => expect(known().relay.length).toBe(1), 15_000);
     expect([placed(bad), placed(good) > 0]).toEqual([0, true]);
   });
 
   it('a lane that Redis has lost stays closed until the broker is back and its messages are decided', async () => {
-    harness.book.undecided = 1;
+    harness.orderRecords.undecided = 1;
     await loseBroker();
     await redis.flushall();
     await eventually(() => expect(known().open).toBe(false));
     const ada = lane.attempt('ada', 'k');
     expect(await reserve(ada)).toBe('unavailable');
-    const { counts } = harness.book;
+    const { counts } = harness.orderRecords;
     proxy.accept();
-    await eventually(() => expect(harness.book.counts).toBeGreaterThan(counts + 2));
+    await eventually(() => expect(harness.orderRecords.counts).toBeGreaterThan(counts + 2));
     expect(await reserve(ada)).toBe('unavailable');
-    harness.book.undecided = 0;
+    harness.orderRecords.undecided = 0;
     await eventually(async () => expect(await reserve(ada)).toBe('reserved'));
   });
 
   it('a rebuild fails at once, instead of opening the lane at its time limit', async () => {
-    harness.book.undecided = 1;
-    const { counts, lanes } = harness.book;
+    harness.orderRecords.undecided = 1;
+    const { counts, lanes } = harness.orderRecords;
     const load = { ...lanes[0]!, epoch: 2 };
     const loading = harness.get(LaneLoader).load('rebuild', [{ lane: known(), load }], () => Promise.resolve([load]));
     const ended = loading.then(String, String);
-    await eventually(() => expect(harness.book.counts).toBeGreaterThan(counts));
+    await eventually(() => expect(harness.orderRecords.counts).toBeGreaterThan(counts));
     await loseBroker();
     expect(await ended).toBe('InfrastructureError: lanes stay closed until the broker is back');
     expect(harness.get(Publisher).hasTransport('place-order')).toBe(true);

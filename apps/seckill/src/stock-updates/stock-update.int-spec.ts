@@ -107,7 +107,7 @@ describe('the stock update of a lane', () => {
   });
 
   it('shows a new state even if the message about it was lost, because the list of lanes also contains it', async () => {
-    Object.assign(harness.book.lanes.at(-1)!, { version: 7, state: 'PAUSED' });
+    Object.assign(harness.orderRecords.lanes.at(-1)!, { version: 7, state: 'PAUSED' });
     await eventually(() => expect(sent().at(-1)).toMatchObject({ state: 'PAUSED', version: 7 }));
   });
 

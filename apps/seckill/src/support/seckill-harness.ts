@@ -29,7 +29,7 @@ export interface SeckillUrls {
 /** One or more real seckill instances in their own namespace, with a simulated order service. */
 export class SeckillHarness {
   readonly stockUpdates: StockUpdate[] = [];
-  readonly book = new FakeOrderRecords();
+  readonly orderRecords = new FakeOrderRecords();
   private readonly instances: MessagingHarness[] = [];
   private order!: MessagingHarness;
 
@@ -38,7 +38,7 @@ export class SeckillHarness {
   static async start(urls: SeckillUrls): Promise<SeckillHarness> {
     const harness = new SeckillHarness(await borrowNamespace());
     harness.order = await MessagingHarness.start({
-      controllers: [orderFake(harness.book), stockUpdateListener(harness.stockUpdates)],
+      controllers: [orderFake(harness.orderRecords), stockUpdateListener(harness.stockUpdates)],
       namespace: harness.namespace,
       service: 'order',
       fallback: urls.http?.options,
@@ -70,14 +70,14 @@ export class SeckillHarness {
    */
   async joinSlowOrder(undecided: () => number): Promise<() => Promise<void>> {
     const joined = await MessagingHarness.start({
-      controllers: [orderFake(this.book, () => wait(100, undecided()))],
+      controllers: [orderFake(this.orderRecords, () => wait(100, undecided()))],
       namespace: this.namespace,
       service: 'order',
     });
     await joined.ready();
-    this.book.instances++;
+    this.orderRecords.instances++;
     return async () => {
-      this.book.instances--;
+      this.orderRecords.instances--;
       await joined.close();
     };
   }
@@ -101,10 +101,10 @@ export class SeckillHarness {
   async arm(change: Partial<LaneLoad> = {}, lanes = 1): Promise<string> {
     const saleId = newSaleId();
     const loads = Array.from({ length: lanes }, (_, lane) => laneLoad(saleId, { lane, lanes, ...change }));
-    this.book.lanes.push(...loads.map((load) => ({ ...load, loadedEpoch: 0 })));
+    this.orderRecords.lanes.push(...loads.map((load) => ({ ...load, loadedEpoch: 0 })));
     await this.publisher.publish('load-lanes', { reason: 'arm', lanes: loads });
     await eventually(() => {
-      if (this.book.loaded.filter((loaded) => loaded.saleId === saleId).length < lanes)
+      if (this.orderRecords.loaded.filter((loaded) => loaded.saleId === saleId).length < lanes)
         throw new Error(`${saleId} is not loaded`);
     });
     return saleId;

@@ -46,7 +46,7 @@ const eventSchema = z.object({ id: idSchema, type: z.string(), created: z.number
 /** The payment provider Stripe. All calls share one budget, and calls that close payments are made first. */
 export class StripeProvider extends PaymentProvider {
   readonly name = 'stripe';
-  override readonly asksForMail = true;
+  override readonly needsMail = true;
   private readonly budget: CallBudget;
   private readonly clients: StripeClients;
   private readonly sessions: CheckoutSessions;

@@ -8,7 +8,7 @@ import sdk from 'wechatpay-axios-plugin';
 const { Aes, Formatter, Hash, Rsa, Transformer } = sdk;
 const [last, next, other] = [1, 2, 3].map(() => generateKeyPairSync('rsa', { modulusLength: 2_048 }));
 const webhookKeys = ['a'.repeat(32), 'b'.repeat(32)];
-const receiver = { appId: 'wx0000000000000009', merchantId: '1900000009', noticeKeys: webhookKeys };
+const receiver = { appId: 'wx0000000000000009', merchantId: '1900000009', webhookKeys };
 const http = new WalletHttp('wechat-pay', 'http://127.0.0.1:1', { perSecond: 1, perEndpoint: 1 });
 const client = new WechatPayClient(http, {
   ...receiver,

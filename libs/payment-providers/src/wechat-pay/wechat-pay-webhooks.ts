@@ -35,7 +35,7 @@ export class WechatPayWebhooks {
     private readonly client: WechatPayClient,
     private readonly trades: Pick<WalletTrades, 'find' | 'noteRefund'>,
     private readonly refunds: Pick<WechatPayRefunds, 'find'>,
-    private readonly receiver: { appId: string; merchantId: string; noticeKeys: readonly string[] },
+    private readonly receiver: { appId: string; merchantId: string; webhookKeys: readonly string[] },
   ) {}
 
   async read(headers: Record<string, string>, body: Buffer): Promise<WebhookReading> {
@@ -63,7 +63,7 @@ export class WechatPayWebhooks {
 
   /** Takes only the refund's number from the webhook, and everything else from WeChat Pay's signed answer about it. */
   private async ofDashboard(xml: string): Promise<WebhookReading> {
-    const refundNo = refundNoInWebhook(xml, this.receiver.noticeKeys);
+    const refundNo = refundNoInWebhook(xml, this.receiver.webhookKeys);
     const refund = refundNo === null ? null : await this.refunds.find(refundNo);
     if (refundNo === null || !refund) return 'bad-signature';
     if (madeRefund(refund).state === 'waiting')

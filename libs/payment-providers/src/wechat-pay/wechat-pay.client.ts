@@ -13,7 +13,7 @@ export interface WechatPayKeys {
   /** WeChat Pay's public keys or platform certificates: two while WeChat Pay changes its key. */
   publicKeys: readonly { id: string; key: KeyObject }[];
   /** The APIv3 key and the APIv2 key, which decrypt the webhooks. A key that the merchant changes is here twice. */
-  noticeKeys: readonly string[];
+  webhookKeys: readonly string[];
 }
 
 /** The highest age of a signature: https://pay.weixin.qq.com/doc/v3/merchant/4012365342 */
@@ -107,7 +107,7 @@ export class WechatPayClient {
   /** The text of an encrypted resource (AES-256-GCM). Null: none of our keys fits. */
   decrypted({ ciphertext, nonce, associated_data: data }: Encrypted): string | null {
     const bytes = Buffer.from(ciphertext, 'base64');
-    for (const key of this.keys.noticeKeys)
+    for (const key of this.keys.webhookKeys)
       try {
         const cipher = createDecipheriv('aes-256-gcm', key, nonce);
         cipher.setAuthTag(bytes.subarray(-16)).setAAD(Buffer.from(data ?? ''));

@@ -84,7 +84,7 @@ export function wechatPaySettings(config: WechatPayConfig, publicUrl: string | u
     merchantId: config.WECHAT_PAY_MERCHANT_ID,
     privateKey: config.WECHAT_PAY_PRIVATE_KEY?.[0],
     publicKeys: config.WECHAT_PAY_PUBLIC_KEYS,
-    noticeKeys: config.WECHAT_PAY_NOTICE_KEYS,
+    webhookKeys: config.WECHAT_PAY_NOTICE_KEYS,
     loginUrl: config.WECHAT_LOGIN_URL,
     identityUrl: config.WECHAT_IDENTITY_URL,
   };

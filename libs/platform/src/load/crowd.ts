@@ -107,7 +107,7 @@ export class Crowd {
   private readonly responses = new Map<number, number>();
   private readonly errors = new Map<string, number>();
   private readonly responseMs = new LatencyRecorder();
-  private readonly counts = { joined: 0, served: 0, joins: 0, early: 0, unanswered: 0 };
+  private readonly counts = { joined: 0, served: 0, joins: 0, early: 0, pending: 0 };
   private startedAtMs = 0;
   private hasLine = true;
   private isSoldOut = false;
@@ -184,10 +184,10 @@ export class Crowd {
     }
     const { joins, early } = this.counts;
     const giveUpMs = this.nowMs() + lingerMs;
-    while (this.counts.unanswered > 0 && this.nowMs() < giveUpMs && !signal.aborted) await pause(tickMs);
-    if (this.counts.unanswered > 0) {
-      this.count(0, this.counts.unanswered);
-      this.noteError('no answer', this.counts.unanswered);
+    while (this.counts.pending > 0 && this.nowMs() < giveUpMs && !signal.aborted) await pause(tickMs);
+    if (this.counts.pending > 0) {
+      this.count(0, this.counts.pending);
+      this.noteError('no answer', this.counts.pending);
     }
     return {
       answers: this.responses,
@@ -222,8 +222,8 @@ export class Crowd {
   }
 
   private isServed(): boolean {
-    const { unanswered, served, joined } = this.counts;
-    return unanswered === 0 && (this.isSoldOut || (joined > 0 && served >= joined && this.plan.late === 0));
+    const { pending, served, joined } = this.counts;
+    return pending === 0 && (this.isSoldOut || (joined > 0 && served >= joined && this.plan.late === 0));
   }
 
   private arrange(): void {
@@ -284,12 +284,12 @@ export class Crowd {
 
   private press(buyer: number): void {
     const sentAtMs = this.nowMs();
-    this.counts.unanswered++;
+    this.counts.pending++;
     this.pool.send(
       () => this.reservationRequest(buyer),
       (status, text) => {
         const nowMs = this.nowMs();
-        this.counts.unanswered--;
+        this.counts.pending--;
         this.count(status, 1);
         const isEarly = status === 429 && text.includes('"counter"');
         if (isEarly) this.counts.early++;

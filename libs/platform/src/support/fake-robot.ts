@@ -127,7 +127,7 @@ export class FakeRobot extends LocalServer {
   /** If set, the response to every request; the robot then accepts nothing. */
   broken: { status: number; body: string } | null = null;
   /** The robot answers only when this has resolved. The message is in `heard` before. */
-  answering: Promise<void> = Promise.resolve();
+  responding: Promise<void> = Promise.resolve();
   /** Moves the clock for the limits forward. Signatures are checked with the real time. */
   aheadMs = 0;
   private readonly times: number[] = [];
@@ -154,7 +154,7 @@ export class FakeRobot extends LocalServer {
   protected async serve(request: IncomingMessage, sent: Buffer, response: ServerResponse): Promise<void> {
     const url = new URL(request.url ?? '/', 'http://robot');
     const [status, body, headers = {}] = this.respond(url, request.headers, sent.toString('utf8'));
-    await this.answering;
+    await this.responding;
     response.writeHead(status, headers).end(body);
   }
 

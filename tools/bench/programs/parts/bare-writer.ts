@@ -27,11 +27,11 @@ await pool.query(
 const dir = mkdtempSync(path.join(tmpdir(), 'floodgate-copy-'));
 chmodSync(dir, 0o755); // The server reads the file as another user.
 const file = path.join(dir, 'rows');
-const { vector } = settings;
+const { batchSize } = settings;
 let next = 0;
 
 async function copy(): Promise<number> {
-  writeFileSync(file, Array.from({ length: vector }, () => `${row(next++).join('\t')}\n`).join(''));
+  writeFileSync(file, Array.from({ length: batchSize }, () => `${row(next++).join('\t')}\n`).join(''));
   return (await pool.query(`COPY bare (${columns}) FROM '${file}'`)).rowCount!;
 }
 
@@ -45,7 +45,7 @@ async function insert(): Promise<number> {
   ).rowCount!;
 }
 
-await (vector > 1 ? serveMeasurements(1, copy, end) : serveMeasurements(connections, insert, end));
+await (batchSize > 1 ? serveMeasurements(1, copy, end) : serveMeasurements(connections, insert, end));
 
 async function end(): Promise<void> {
   await pool.end();

@@ -14,7 +14,7 @@ await serveMeasurements(
   async () => {
     const orders = await at.place(
       saleId,
-      Array.from({ length: settings.vector }, () => at.reservation(saleId)),
+      Array.from({ length: settings.batchSize }, () => at.reservation(saleId)),
     );
     if (orders.some(({ state }) => state !== 'PENDING')) throw new Error('an order was refused');
     if (settings.seals) while ((await seals.sealNext(saleId)) > 0);

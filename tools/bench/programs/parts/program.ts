@@ -49,7 +49,7 @@ export const settings = {
   amqpUrl: process.env['AMQP_URL'] ?? '',
   namespace: process.env['NAMESPACE'] ?? 'bench-programs',
   /** Attempts per call. */
-  vector: Number(process.env['VECTOR'] ?? 1),
+  batchSize: Number(process.env['BATCH_SIZE'] ?? 1),
   /** Whether to write the hash chain of the ledger too. */
   seals: process.env['SEALS'] === 'true',
   /** Units on sale; 0: the sale is sold out. */

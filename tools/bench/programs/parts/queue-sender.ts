@@ -15,7 +15,7 @@ const harness = await MessagingHarness.start({
 });
 await harness.ready();
 const queue = harness.names.queue('order.place-order');
-const reservations = Array.from({ length: settings.vector }, (_, nth): Reservation => ({
+const reservations = Array.from({ length: settings.batchSize }, (_, nth): Reservation => ({
   rid: `Bench1.${String(nth).padStart(22, '0')}`,
   accountId: `bench-${String(nth).padStart(18, '0')}`,
   ipHash: '',

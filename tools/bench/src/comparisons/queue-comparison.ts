@@ -23,7 +23,7 @@ export const queue: Comparison = {
   async measure(arena, subject, options) {
     const { rabbitmq } = arena.servers;
     const batch = subjects[subject]!;
-    const env = { AMQP_URL: rabbitmq.url, NAMESPACE: 'bench-queue', VECTOR: String(batch) };
+    const env = { AMQP_URL: rabbitmq.url, NAMESPACE: 'bench-queue', BATCH_SIZE: String(batch) };
     const program = (name: string): Program => ({ name, env });
     const measured = await measurePrograms(
       { asks: program('queue-sender'), answers: [program('queue-consumer')], servers: { rabbitmq: rabbitmq.pid } },

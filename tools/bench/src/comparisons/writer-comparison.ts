@@ -4,11 +4,11 @@ import { atLeast, times, type Comparison } from './comparison.js';
 
 /** The number of orders in one transaction of a busy lane. */
 const batch = 256;
-const subjects: Readonly<Record<string, { program: string; vector: number; seals?: true }>> = {
-  'order service': { program: 'order-writer', vector: batch },
-  'with its chain': { program: 'order-writer', vector: batch, seals: true },
-  COPY: { program: 'bare-writer', vector: batch },
-  'an INSERT each': { program: 'bare-writer', vector: 1 },
+const subjects: Readonly<Record<string, { program: string; batchSize: number; seals?: true }>> = {
+  'order service': { program: 'order-writer', batchSize: batch },
+  'with its chain': { program: 'order-writer', batchSize: batch, seals: true },
+  COPY: { program: 'bare-writer', batchSize: batch },
+  'an INSERT each': { program: 'bare-writer', batchSize: 1 },
 };
 
 /** Compares the order service's writes with COPY, the fastest way, and with one transaction per row. */
@@ -26,8 +26,8 @@ export const writer: Comparison = {
   ],
   measure: (arena, subject, options) => {
     const { postgres } = arena.servers;
-    const { program, vector, seals = false } = subjects[subject]!;
-    const env = { TEST_DATABASE_URL: postgres.url, VECTOR: String(vector), SEALS: String(seals) };
+    const { program, batchSize, seals = false } = subjects[subject]!;
+    const env = { TEST_DATABASE_URL: postgres.url, BATCH_SIZE: String(batchSize), SEALS: String(seals) };
     return measurePrograms({ asks: { name: program, env }, servers: { postgres: postgres.pid } }, options);
   },
 };

@@ -26,7 +26,7 @@ describe('money that the provider has returned in all', () => {
     ['less than the failed refund', [refund(0, 50, failed)], 30, null, [], 30],
     ['besides what staff gave back in another way', [refund(0, 50, { ...made, isOutside: true })], 30, null, [], 30],
   ] as const)('%s', (_, refunds, returned, confirmed, done, unrequested) => {
-    expect(readTotal(refunds, returned, confirmed)).toEqual({ done, unasked: unrequested });
+    expect(readTotal(refunds, returned, confirmed)).toEqual({ done, unrequested });
   });
 });
 

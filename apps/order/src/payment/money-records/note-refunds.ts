@@ -53,7 +53,7 @@ export function readTotal(
   refunds: readonly KnownRefund[],
   returned: number,
   confirmed: number | null,
-): { done: number[]; unasked: number } {
+): { done: number[]; unrequested: number } {
   const atProvider = refunds.filter(({ isOutside }) => !isOutside);
   const done = atProvider.filter(({ number, state }) => state === 'WAITING' && number === confirmed);
   const known = atProvider.filter((one) => done.includes(one) || one.state === 'DONE' || !one.isFailed);
@@ -64,7 +64,7 @@ export function readTotal(
     done.push(failed);
     unrequested -= failed.amount;
   }
-  return { done: done.map(({ number }) => number), unasked: Math.max(0, unrequested) };
+  return { done: done.map(({ number }) => number), unrequested: Math.max(0, unrequested) };
 }
 
 /** Records what the providers report of refunds, and tells buyers of parts that they get back. Call these methods under the lane's lock. */
@@ -144,20 +144,20 @@ export class NoteRefunds {
     const confirmed = numberOfProviderRefund(paymentId, refundId);
     // The total of an old notice still contains a refund that has failed since.
     if (confirmed === null && refunds.some(({ failedLater }) => failedLater)) return { requested: [] };
-    const { done, unasked } = readTotal(refunds, amount, confirmed);
+    const { done, unrequested } = readTotal(refunds, amount, confirmed);
     const columns = `payment_id AS "paymentId", number, rid, amount::float8 AS amount, items, shipping::float8 AS shipping`;
     const made = await tx.query<ReturnedPart>(
       `UPDATE refund SET state = 'DONE', updated_at = clock_timestamp()
        WHERE payment_id = $1 AND number = ANY($2::int[]) RETURNING ${columns}`,
       [paymentId, numbers(done)],
     );
-    if (unasked === 0) return { requested: made };
+    if (unrequested === 0) return { requested: made };
     const next = refunds.reduce((highest, { number }) => Math.max(highest, number + 1), 0);
     const added = await tx.query<ReturnedPart>(
       `INSERT INTO refund (payment_id, number, sale_id, rid, amount, currency, reason, state, is_part)
        SELECT payment_id, $2, sale_id, rid, $3, currency, ${atProviderSql}, 'DONE', true FROM payment
        WHERE payment_id = $1 RETURNING ${columns}`,
-      [paymentId, next, unasked],
+      [paymentId, next, unrequested],
     );
     return { requested: made, unrequested: added[0] };
   }

@@ -218,6 +218,6 @@ function newPayment({ request, provider }: PaymentStart, order: OrderToPay): New
     openedFor: null,
     startKey: redirectUrl === null ? null : request.key,
     language: request.language ?? null,
-    mail: provider.asksForMail ? (request.mail ?? null) : null,
+    mail: provider.needsMail ? (request.mail ?? null) : null,
   };
 }

@@ -10,7 +10,7 @@ export interface SaleUnits {
   sold: number;
   burned: number;
   /** Free units that Redis does not offer yet, because waitlist entries get them first. */
-  forWishes: number;
+  forWaitlist: number;
   /**
    * Units held or sold beyond the quota of an item or the allotment of a lane. The database should refuse these; this
    * number shows whether it does.
@@ -52,7 +52,7 @@ export class StockGaugeStore {
             sum(greatest(0, l.held + l.sold + l.burned - l.allotment)) AS over_lane
           FROM live JOIN lane_item l USING (sale_id) GROUP BY l.sale_id, l.item_id)
         SELECT sale_id AS "saleId", sum(i.quota)::float8 AS quota, sum(p.allotment)::float8 AS allotment, sum(p.held)::float8 AS held,
-          sum(p.sold)::float8 AS sold, sum(p.burned)::float8 AS burned, sum(p.for_wishes)::float8 AS "forWishes",
+          sum(p.sold)::float8 AS sold, sum(p.burned)::float8 AS burned, sum(p.for_wishes)::float8 AS "forWaitlist",
           sum(greatest(p.over_lane, p.held + p.sold + p.burned - i.quota, 0))::float8 AS oversold
         FROM per_item p JOIN sale_item i USING (sale_id, item_id) GROUP BY sale_id`,
       values: [shownAfterCloseMs, salesMax],

@@ -122,7 +122,7 @@ export class StockGauges {
 
 const available = ({ allotment, held, sold, burned }: SaleUnits): number => allotment - held - sold - burned;
 const freeUnits = (sales: readonly SaleUnits[]): Map<string, number> =>
-  new Map(sales.map((sale) => [sale.saleId, available(sale) - sale.forWishes]));
+  new Map(sales.map((sale) => [sale.saleId, available(sale) - sale.forWaitlist]));
 
 /** What Postgres had free in two readings, less what Redis had free in between. 0 if it may have been equal at that moment. */
 export function unexplained(before: number, redis: number, after: number): number {

@@ -57,7 +57,7 @@ describe('a draw with the public beacon', () => {
   /** Moves the sale to other times, and waits until Redis has them. */
   const open = async (saleId: string, opensAfterMs: number): Promise<void> => {
     const change = { saleId, version: opensAfterMs, state: 'ARMED' as const, ...timesOf(opensAfterMs) };
-    for (const lane of seckill.book.lanes) if (lane.saleId === saleId) Object.assign(lane, change);
+    for (const lane of seckill.orderRecords.lanes) if (lane.saleId === saleId) Object.assign(lane, change);
     await seckill.publisher.publish('sale.changed', change);
     await eventually(() => {
       const lanes = seckill.stockUpdates

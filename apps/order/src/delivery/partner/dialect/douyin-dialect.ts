@@ -41,7 +41,7 @@ const bodies = {
     amount: z.object({ pay_amount: z.int().min(0).nullish() }).nullish(),
   }),
   refund: z.object({ order_id: orderIdSchema, certificates: vouchers }),
-  refundNotice: z.object({ order_id: orderIdSchema, notice_list: vouchers }),
+  refundWebhook: z.object({ order_id: orderIdSchema, notice_list: vouchers }),
   query: z.object({ order_ids: orderIdsSchema }),
 };
 
@@ -112,7 +112,7 @@ export class DouyinDialect implements Dialect {
       case 'refund':
         return readBody(request, bodies.refund, (body) => refundOf(body.order_id, body.certificates, true));
       case 'refund-notice':
-        return readBody(request, bodies.refundNotice, ({ order_id: orderId, notice_list: webhooks }) => {
+        return readBody(request, bodies.refundWebhook, ({ order_id: orderId, notice_list: webhooks }) => {
           const made = webhooks.filter(({ audit_result: result }) => result !== results.no);
           return made.length > 0 ? refundOf(orderId, made, false) : { kind: 'query', orderIds: [orderId] };
         });

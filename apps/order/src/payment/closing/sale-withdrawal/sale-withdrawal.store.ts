@@ -13,7 +13,7 @@ export interface WithdrawnSale {
   saleId: string;
   lanes: number;
   /** The buyers who keep their orders were told so. */
-  isTold: boolean;
+  isNotified: boolean;
 }
 
 export interface OpenOrder {
@@ -47,7 +47,7 @@ export class SaleWithdrawalStore {
   /** Withdrawn sales that may still have open orders. */
   async unfinished(): Promise<WithdrawnSale[]> {
     return this.database.query(
-      `SELECT sale_id AS "saleId", lanes, withdrawal_told AS "isTold" FROM sale
+      `SELECT sale_id AS "saleId", lanes, withdrawal_told AS "isNotified" FROM sale
        WHERE state = 'WITHDRAWN' AND NOT withdrawal_done ORDER BY sale_id`,
     );
   }

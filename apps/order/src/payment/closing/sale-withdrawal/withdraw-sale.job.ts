@@ -35,7 +35,7 @@ export class WithdrawSaleJob {
   }
 
   private async withdraw(sale: WithdrawnSale, stopping: AbortSignal): Promise<void> {
-    const { saleId, lanes, isTold } = sale;
+    const { saleId, lanes, isNotified } = sale;
     // A transaction that has read the sale's old state holds the lock of its lane. Once this job has held every lock,
     // all later transactions see WITHDRAWN.
     await this.database.transaction((tx) => lockAllLanes(tx, { saleId, lanes }));
@@ -48,7 +48,7 @@ export class WithdrawSaleJob {
       after = page.at(-1)?.rid;
     }
     if (seen > 0) return;
-    if (!isTold) await this.announceKept(saleId);
+    if (!isNotified) await this.announceKept(saleId);
     await this.withdrawals.noteDone(saleId);
   }
 
