@@ -16,7 +16,7 @@ export const queue: Comparison = {
   subjects: Object.keys(subjects),
   figures: 'CPU time of the broker, and the rate that is calculated from it',
   programs: true,
-  // Eight and sixteen cores of Postgres, at 74 µs an order (docs/adr/0036).
+  // Eight and sixteen cores of Postgres, at 74 µs an order.
   targets: [
     atLeast(`${perCore}, 128 a message`, extraOf('128 a message', perCore), { must: 108_000, stretch: 216_000 }),
   ],

@@ -88,6 +88,20 @@ class LoadRun {
   async connect(): Promise<void> {
     for (let at = 0; at < this.all.length; at += connectedAtOnce)
       await Promise.all(this.all.slice(at, at + connectedAtOnce).map((connection) => connection.connect()));
+    await this.untilAccepted();
+  }
+
+  /** The kernel completes a connection before the server accepts it. A response on the last ones shows that the server has them. */
+  private async untilAccepted(): Promise<void> {
+    if (this.all.length <= connectedAtOnce * 2) return;
+    const request = `GET /v1/time HTTP/1.1\r\nhost: ${this.plan.origin.host}\r\n\r\n`;
+    const responses = this.all.slice(-connectedAtOnce).map(
+      (connection) =>
+        new Promise((resolve) => {
+          connection.send(request, resolve);
+        }),
+    );
+    await Promise.all(responses);
   }
 
   async play(): Promise<LoadResult> {
