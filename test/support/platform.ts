@@ -42,6 +42,8 @@ export interface PlatformChanges {
   readonly serviceEnv?: (urls: TestInfra, stateDir: string) => Promise<AppEnv>;
   /** The data that the platform starts with. Without this option it starts empty. */
   readonly data?: PlatformData;
+  /** The folder of the built services. Without this option it is this checkout's. */
+  readonly distDir?: string;
   /** Starts a second sandbox provider, `sandbox-2`. */
   readonly secondSandbox?: boolean;
   /** Alipay and WeChat Pay, as the sandbox fakes them. */
@@ -85,6 +87,7 @@ export async function startPlatform(changes: PlatformChanges = {}): Promise<OwnP
   const shared = own.length === 2 ? null : infraUrls();
   const { platform, namespace, stateDir, logDir, stop } = await startTestPlatform({
     ...(changes.data ? { data: changes.data } : {}),
+    ...(changes.distDir ? { distDir: changes.distDir } : {}),
     secondSandbox: changes.secondSandbox ?? false,
     wallets: changes.wallets ?? false,
     mailbox: changes.mailbox ?? false,

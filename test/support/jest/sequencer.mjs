@@ -37,6 +37,7 @@ const secondsOf = {
   'observe.drill': 170,
   'broker-cluster.drill': 160,
   'new-merchant.drill': 220,
+  'rolling-update.drill': 240,
   'first-sale.drill': 150,
   'partner.drill': 155,
   'package.drill': 150,

@@ -20,7 +20,7 @@ export interface PlatformData {
 
 export interface TestPlatformOptions extends Pick<
   PlatformOptions,
-  'onChange' | 'secondSandbox' | 'wallets' | 'mailbox' | 'brokerPages'
+  'onChange' | 'secondSandbox' | 'wallets' | 'mailbox' | 'brokerPages' | 'distDir'
 > {
   /** Changed environment variables per app. Gets the folder of the platform's data, too. */
   readonly overrides?: (urls: InfraUrls, stateDir: string) => Promise<AppEnv>;
