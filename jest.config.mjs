@@ -44,7 +44,7 @@ const drills = (...names) => names.map((name) => `**/${name}.drill-spec.ts`);
 /** The drills of the main promise: no unit is sold twice, and no order is lost. `.ci/run` runs them for each change. */
 const main = drills('kills', 'chaos', 'released-data');
 /** Drills that run alone, because they measure CPU time and rates. The others run two at a time. */
-const alone = drills('bench', 'import-speed', 'line', 'locked-lane', 'raffle', 'raffle-million');
+const alone = drills('bench', 'import-speed', 'locked-lane', 'raffle', 'raffle-million', 'waiting-line');
 
 export default {
   testSequencer: '<rootDir>/test/support/jest/sequencer.mjs',

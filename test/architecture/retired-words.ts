@@ -128,7 +128,8 @@ const isBinding = (node: ts.Node): boolean =>
   ts.isClassDeclaration(node) ||
   ts.isInterfaceDeclaration(node) ||
   ts.isTypeAliasDeclaration(node) ||
-  ts.isTypeParameterDeclaration(node);
+  ts.isTypeParameterDeclaration(node) ||
+  (ts.isExportSpecifier(node) && node.propertyName !== undefined);
 
 export const ambiguousTypes = ({ text }: Source): string[] =>
   [...text.matchAll(/^export (?:class|interface|type) (\w+)/gm)]

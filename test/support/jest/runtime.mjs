@@ -20,7 +20,7 @@ const packages = new Map();
  * validators of the OpenAPI document. They may import only packages and each other; otherwise a class would exist twice.
  */
 const stateless =
-  /\/(?:libs\/contracts\/src\/.+|libs\/platform\/src\/messaging\/schema\.check|apps\/gateway\/src\/(?:openapi\/(?:openapi\.(?:document|files)|request-validator|fault-messages|text-rules)|http\/(?:json-body|json-syntax|text-encoding|streamed-body)))\.ts$/;
+  /\/(?:libs\/contracts\/src\/.+|libs\/platform\/src\/messaging\/schema-check|apps\/gateway\/src\/(?:openapi\/(?:openapi-(?:document|files)|request-validator|error-messages|text-rules)|http\/(?:json-body|json-syntax|text-encoding|streamed-body)))\.ts$/;
 const kept = new Map();
 
 /**

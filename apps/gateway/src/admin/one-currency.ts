@@ -1,5 +1,4 @@
-import { because, fieldError } from '@floodgate/contracts';
-import type { Fault } from '../http/input-error.js';
+import { because, fieldError, type FieldError } from '@floodgate/contracts';
 
 interface Priced {
   price?: { currency?: unknown } | null;
@@ -7,7 +6,7 @@ interface Priced {
 }
 
 /** A sale has one currency: all prices must use that of the first item. */
-export function oneCurrency(body: { items?: unknown } | null): Fault[] {
+export function oneCurrency(body: { items?: unknown } | null): FieldError[] {
   if (!Array.isArray(body?.items)) return [];
   const items = body.items as (Priced | null)[];
   const currency = items.find((item) => typeof item?.price?.currency === 'string')?.price?.currency;

@@ -7,17 +7,17 @@ import {
   refuseStockChange,
   type Actor,
   type Refusal,
+  type FieldError,
 } from '@floodgate/contracts';
 import { PlatformClock } from '../sale-cache/platform-clock.js';
 import { SaleCatalogue } from '../sale-cache/sale-catalogue.js';
-import type { Fault } from '../http/input-error.js';
 import { Operation, withReplayHeader, type OperationResult, type Call } from '../openapi/operation.decorator.js';
 import { Services } from '../services.js';
 
 const unitsMax = 2 ** 31 - 1;
 
 /** Refuses 0, and changes that do not fit into 32 bits. */
-function checkDelta(body: { delta?: unknown } | null): Fault[] {
+function checkDelta(body: { delta?: unknown } | null): FieldError[] {
   const delta = body?.delta;
   if (typeof delta !== 'number' || (delta !== 0 && Math.abs(delta) <= unitsMax)) return [];
   return [fieldError('/delta', delta === 0 ? 'zero-not-allowed' : because('delta-out-of-range', { max: unitsMax }))];

@@ -1,5 +1,14 @@
 import { Injectable } from '@nestjs/common';
-import { actorFor, because, hash32, refuse, type Actor, type Refusal, type SwitchName } from '@floodgate/contracts';
+import {
+  actorFor,
+  because,
+  hash32,
+  refuse,
+  type Actor,
+  type Refusal,
+  type SwitchName,
+  type FieldError,
+} from '@floodgate/contracts';
 import type { ServerResponse } from 'node:http';
 import type { FastifyReply, FastifyRequest, RouteOptions } from 'fastify';
 import QuickLRU from 'quick-lru';
@@ -13,7 +22,6 @@ import { InFlight } from '../limits/in-flight.js';
 import { limitedRoute } from '../limits/request-class.js';
 import { RequestLimits } from '../limits/request-limits.js';
 import { Turns } from './waiting-line/turns.js';
-import type { Fault } from '../http/input-error.js';
 import type { OperationRoute } from '../openapi/operation.decorator.js';
 import { document, type Operation } from '../openapi/openapi-document.js';
 import { compileRequest } from '../openapi/request-validator.js';
@@ -241,7 +249,7 @@ function readCall({ operation, ...options }: OperationRoute) {
   };
 }
 
-export const invalid = (errors: readonly Fault[]): Refusal =>
+export const invalid = (errors: readonly FieldError[]): Refusal =>
   refuse('INVALID_REQUEST', because('request-has-errors', { count: errors.length }), {
     errors,
   });

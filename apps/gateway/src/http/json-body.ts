@@ -1,6 +1,5 @@
 import { isUtf8 } from 'node:buffer';
-import { because, fieldError } from '@floodgate/contracts';
-import type { Fault } from './input-error.js';
+import { because, fieldError, type FieldError } from '@floodgate/contracts';
 import { syntaxError } from './json-syntax.js';
 import { encodingOf, lineAt, replacement } from './text-encoding.js';
 
@@ -11,7 +10,7 @@ import { encodingOf, lineAt, replacement } from './text-encoding.js';
 export interface JsonBody {
   raw: Buffer;
   value: unknown;
-  errors: Fault[];
+  errors: FieldError[];
 }
 
 const forbiddenKeys = new Set(['__proto__', 'constructor', 'prototype']);
@@ -50,8 +49,8 @@ const isSuspicious = (text: string): boolean =>
   text.includes('\\u') || text.includes('proto') || text.includes('constructor');
 
 /** Not recursive: a body may be nested deeper than the call stack. */
-function findUnstorable(root: unknown): Fault[] {
-  const errors: Fault[] = [];
+function findUnstorable(root: unknown): FieldError[] {
+  const errors: FieldError[] = [];
   const waiting: { path: string; value: unknown }[] = [{ path: '', value: root }];
   for (let next = waiting.pop(); next; next = waiting.pop()) {
     const { path, value } = next;

@@ -1,13 +1,12 @@
-import { because, fieldError, type Cause } from '@floodgate/contracts';
+import { because, fieldError, type Cause, type FieldError } from '@floodgate/contracts';
 import type { ErrorObject } from 'ajv';
-import type { Fault } from '../http/input-error.js';
 import { textRules, type TextRule } from './text-rules.js';
 
 /** Keeps the response to a hostile body small. */
 const errorsMax = 500;
 
 /** Translates Ajv's errors into the contract's messages, one per place. */
-export function toErrors(errors: readonly ErrorObject[]): Fault[] {
+export function toErrors(errors: readonly ErrorObject[]): FieldError[] {
   const problems = new Map<string, Cause>();
   for (const error of withoutBranches(errors)) {
     const path = error.instancePath + memberOf(error);

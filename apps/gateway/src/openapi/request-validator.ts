@@ -1,9 +1,8 @@
 import { Ajv2020, type ValidateFunction } from 'ajv/dist/2020.js';
 import type { DataValidationCxt } from 'ajv/dist/types/index.js';
 import formatsPlugin from 'ajv-formats';
-import { asciiAccountOf, because, fieldError, skuSchema } from '@floodgate/contracts';
+import { asciiAccountOf, because, fieldError, skuSchema, type FieldError } from '@floodgate/contracts';
 import type { IncomingCall } from '../http/incoming.js';
-import type { Fault } from '../http/input-error.js';
 import { toErrors } from './error-messages.js';
 import { isStorable, type JsonBody } from '../http/json-body.js';
 import { StreamedBody } from '../http/streamed-body.js';
@@ -20,11 +19,11 @@ export interface RequestParameters {
 export interface ReadRequest extends RequestParameters {
   body: unknown;
   /** All errors of the request; empty if it is valid. */
-  errors: Fault[];
+  errors: FieldError[];
 }
 
 /** A check that a schema cannot express, such as "no item twice". */
-export type BodyRule = (body: never) => Fault[];
+export type BodyRule = (body: never) => FieldError[];
 
 const documentId = 'floodgate';
 const ajv = new Ajv2020({ allErrors: true, verbose: true, strict: false });
@@ -70,7 +69,7 @@ const compiled = new Map<string, ValidateFunction>();
 ajv.addSchema({ ...document, $id: documentId }, documentId, false, false);
 
 /** Compiles a schema of the document, references included. The validator returns all errors. */
-export function compileSchema(schema: JsonSchema): (value: unknown) => Fault[] {
+export function compileSchema(schema: JsonSchema): (value: unknown) => FieldError[] {
   const text = JSON.stringify(schema);
   const validate = compiled.get(text) ?? ajv.compile(withDocument(text));
   compiled.set(text, validate);
@@ -87,7 +86,7 @@ export function compileRequest(
 ): (request: IncomingCall) => ReadRequest {
   const readParameters = compileParameters(operation.parameters, isStaffList(operation));
   const checkBody = operation.body && !options.raw ? compileSchema(operation.body.schema) : null;
-  const bodyErrors = (body: JsonBody | StreamedBody | undefined): Fault[] => {
+  const bodyErrors = (body: JsonBody | StreamedBody | undefined): FieldError[] => {
     if (options.raw || body instanceof StreamedBody) return [];
     if (body && body.errors.length > 0) return body.errors;
     const value = body?.value;
@@ -113,7 +112,7 @@ const isStaffList = ({ method, path, parameters }: Operation): boolean =>
 function compileParameters(
   parameters: readonly Parameter[],
   refusesUnknown: boolean,
-): (request: IncomingCall) => RequestParameters & { errors: Fault[] } {
+): (request: IncomingCall) => RequestParameters & { errors: FieldError[] } {
   const queries = parameters.filter((parameter) => parameter.in === 'query');
   const headers = parameters.filter((parameter) => parameter.in === 'header');
   const check = compileSchema({
@@ -152,7 +151,7 @@ function objectOf(parameters: readonly Parameter[], place: Parameter['in']): Jso
   };
 }
 
-function unknownQueries(parameters: readonly Parameter[], request: IncomingCall): Fault[] {
+function unknownQueries(parameters: readonly Parameter[], request: IncomingCall): FieldError[] {
   const names = parameters.map(({ name }) => name);
   return Object.keys(request.query as object)
     .filter((name) => !names.includes(name))
@@ -192,7 +191,7 @@ function readHeaders(parameters: readonly Parameter[], request: IncomingCall): R
 }
 
 /** Node joins repeated headers with a comma, which would turn two idempotency keys into one. */
-function repeatedHeaders(parameters: readonly Parameter[], request: IncomingCall): Fault[] {
+function repeatedHeaders(parameters: readonly Parameter[], request: IncomingCall): FieldError[] {
   return parameters
     .filter(({ name }) => request.headers[name]?.includes(', '))
     .filter(
@@ -202,8 +201,8 @@ function repeatedHeaders(parameters: readonly Parameter[], request: IncomingCall
     .map(({ name }) => fieldError(`/headers/${name}`, 'header-repeated'));
 }
 
-function unstorable(place: string, values: Record<string, unknown>): Fault[] {
-  const errors: Fault[] = [];
+function unstorable(place: string, values: Record<string, unknown>): FieldError[] {
+  const errors: FieldError[] = [];
   for (const name in values) {
     const value = values[name];
     if (typeof value === 'string' && !isStorable(value)) errors.push(fieldError(`/${place}/${name}`, 'null-character'));

@@ -1,6 +1,5 @@
 import { Injectable } from '@nestjs/common';
-import { fieldError, refuse, saleOfReservation } from '@floodgate/contracts';
-import type { Fault } from '../http/input-error.js';
+import { fieldError, refuse, saleOfReservation, type FieldError } from '@floodgate/contracts';
 import { MailAddresses } from '../identity/mail-addresses.js';
 import { withReplayHeader, type OperationResult, type DirectCall } from '../openapi/operation.decorator.js';
 import { Services } from '../services.js';
@@ -10,7 +9,7 @@ import { ReservationReader } from '../status/reservation-reader.js';
  * Checks the address. The schema's format `uri` cannot do that, because it refuses the placeholders of payment
  * providers.
  */
-export const returnAddress = (body: { returnUrl?: unknown } | null): Fault[] =>
+export const returnAddress = (body: { returnUrl?: unknown } | null): FieldError[] =>
   typeof body?.returnUrl === 'string' && !URL.canParse(body.returnUrl)
     ? [fieldError('/returnUrl', 'return-url-incomplete')]
     : [];

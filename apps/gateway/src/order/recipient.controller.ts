@@ -18,10 +18,10 @@ import {
   type Refusal,
   type ReservationState,
   type SaleDocument,
+  type FieldError,
 } from '@floodgate/contracts';
 import { PlatformClock } from '../sale-cache/platform-clock.js';
 import { SaleCatalogue } from '../sale-cache/sale-catalogue.js';
-import type { Fault } from '../http/input-error.js';
 import { Operation, type OperationResult, type Call } from '../openapi/operation.decorator.js';
 import { isRefusal, Services } from '../services.js';
 import { ReservationReader } from '../status/reservation-reader.js';
@@ -153,7 +153,7 @@ export class RecipientController {
 }
 
 /** What the sale needs, and the recipient lacks. */
-function missingFields({ mail, phone, lines, city, country }: Recipient, requested: RecipientKind): Fault[] {
+function missingFields({ mail, phone, lines, city, country }: Recipient, requested: RecipientKind): FieldError[] {
   if (requested === 'contact') return (mail ?? phone) ? [] : [fieldError('/mail', 'contact-needed')];
   if (requested === 'none') return [];
   return Object.entries({ lines, city, country })
@@ -161,7 +161,7 @@ function missingFields({ mail, phone, lines, city, country }: Recipient, request
     .map(([field]) => fieldError(`/${field}`, 'address-needed'));
 }
 
-function unservedCountry({ country, lines }: Recipient, served: readonly string[] | null): Fault[] {
+function unservedCountry({ country, lines }: Recipient, served: readonly string[] | null): FieldError[] {
   if (served === null || (country ? served.includes(country) : !lines)) return [];
   const why = country ? because('country-not-served', { country, served }) : because('country-needed', { served });
   return [fieldError('/country', why)];

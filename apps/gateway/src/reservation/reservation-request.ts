@@ -1,9 +1,8 @@
-import { fieldError, type ItemQuantity } from '@floodgate/contracts';
+import { fieldError, type ItemQuantity, type FieldError } from '@floodgate/contracts';
 import { DirectRoute } from '../direct/direct-route.js';
-import type { Fault } from '../http/input-error.js';
 
 /** Refuses a repeated item: it would be unclear which quantity counts. */
-export function itemsOnce(body: { items?: unknown } | null): Fault[] {
+export function itemsOnce(body: { items?: unknown } | null): FieldError[] {
   if (!Array.isArray(body?.items)) return [];
   const seen = new Set<unknown>();
   return body.items.flatMap((item: Partial<ItemQuantity> | null, index) => {

@@ -1,16 +1,15 @@
 import { Controller } from '@nestjs/common';
-import { codeSchema, codeText, fieldError, refuse, saleOfReservation } from '@floodgate/contracts';
-import type { Fault } from '../../http/input-error.js';
+import { codeSchema, codeText, fieldError, refuse, saleOfReservation, type FieldError } from '@floodgate/contracts';
 import { Operation, withReplayHeader, type OperationResult, type Call } from '../../openapi/operation.decorator.js';
 import { Services } from '../../services.js';
 
 /** Buyers' codes are typed or copied at a till, so blanks around them are ignored: see {@link codeText}. */
-function checkCodes(body: { codes?: unknown } | null): Fault[] {
+function checkCodes(body: { codes?: unknown } | null): FieldError[] {
   if (!Array.isArray(body?.codes)) return [];
   return body.codes.flatMap((code: unknown, at) => checkCode(code, `/codes/${at}`));
 }
 
-const checkCode = (code: unknown, path: string): Fault[] =>
+const checkCode = (code: unknown, path: string): FieldError[] =>
   typeof code !== 'string' || codeSchema.safeParse(codeText(code)).success ? [] : [fieldError(path, 'code-invalid')];
 
 /** Codes of orders. Their merchant redeems them, operators replace them. */

@@ -1,1 +1,0 @@
-export type { FieldError as Fault } from '@floodgate/contracts';
