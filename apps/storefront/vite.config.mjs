@@ -37,7 +37,7 @@ const inlineEntry = {
     handler(_options, bundle) {
       const { code } = Object.values(bundle).find(({ isEntry, name }) => isEntry && name === 'index');
       const [, name, file] = /^import\{([\w$]+)(?: as [\w$]+)?\}from"\.\/([^"]+)";[\w$]+\(\);\s*$/.exec(code) ?? [];
-      if (!file) this.error(`src/main.ts must only call one function, and is built as: ${code}`);
+      if (!file) this.error(`src/start-page.ts must only call one function, and is built as: ${code}`);
       // The gateway makes a path absolute if it follows `="`.
       const script = `<script>{const file="./assets/${file}";import(file).then(module=>module.${name}())}</script>`;
       const page = bundle['index.html'];

@@ -18,7 +18,8 @@ const layers: Record<string, string[][]> = {
   ],
   gateway: [
     ['warm-up'],
-    ['raffle', 'remind', 'server'],
+    ['server'],
+    ['raffle', 'remind'],
     ['admin', 'doctor', 'order', 'pages', 'partner', 'pictures', 'reservation'],
     ['direct', 'sale', 'status'],
     ['entry'],
@@ -31,7 +32,7 @@ const layers: Record<string, string[][]> = {
   notification: [
     ['staff-mails'],
     ['bulk', 'doctor', 'moved', 'samples'],
-    ['alerts', 'buyer-withdrawal', 'digest', 'login', 'remind', 'tell-buyer'],
+    ['alerts', 'buyer-withdrawal', 'digest', 'login', 'notify-buyer', 'remind'],
     ['raffle', 'team'],
     ['delivery', 'robots'],
     ['contact'],

@@ -15,7 +15,7 @@ export interface Action {
    */
   run: <N extends OperationName>(name: N, input: Input<N>) => Promise<Result<Output<N>>>;
   isBusy: boolean;
-  /** Why the last request failed. `<Fault>` has the texts. */
+  /** Why the last request failed. `<ErrorMessage>` has the texts. */
   error: Refusal | null;
   /** Removes the error, for example when somebody changes the form. */
   forget: () => void;

@@ -36,7 +36,7 @@ it.each<[string, (ParcelRequest | ParcelRequest['step'])[]]>([
 it('can be undone for five minutes, and a packed one at any time', () => {
   const shipped = (move(null, { step: 'shipped' }, 0) as { parcel: Parcel }).parcel;
   expect(move(shipped, { step: 'undo' }, undoMs - 1)).toEqual({ parcel: null });
-  expect(move(shipped, { step: 'undo' }, undoMs)).toHaveProperty('fault');
+  expect(move(shipped, { step: 'undo' }, undoMs)).toHaveProperty('error');
   const packed = (move(null, { step: 'packed' }, 0) as { parcel: Parcel }).parcel;
   expect(move(packed, { step: 'undo' }, undoMs * 99)).toEqual({ parcel: null });
 });
