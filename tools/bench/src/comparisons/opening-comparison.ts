@@ -10,13 +10,14 @@ import { atLeast, times, type Comparison, type RoundOptions } from './comparison
 
 /** Real visitors arrive over minutes, and pay more slowly. So this opening is harder than a real one with as many visitors. */
 export const openingShape: OpeningShape = {
-  units: 500,
+  // With many more, the winners alone would fill a slow core, and the result would say nothing about the crowd.
+  units: 100,
   arrivalSeconds: 30,
   drawSeconds: 5,
   thinkMs: { least: 2_000, most: 6_000 },
 };
 const warmUp = { visitors: 400, units: 200, arrivalSeconds: 3, drawSeconds: 1, thinkMs: { least: 0, most: 1_000 } };
-const firstCrowd = 4_000;
+const firstCrowd = 3_000;
 /** No step begins after this time, so that two versions are measured within ten minutes. */
 const searchMs = 200_000;
 /** Files for other things than the visitors' connections: an event stream for each winner, the provider, logs. */
