@@ -7,7 +7,8 @@ export interface Step {
 
 /** The next crowd would keep the platform's core this busy while it arrives. */
 const aimedLoad = 0.9;
-const growth = { least: 1.25, most: 3 };
+/** The least is high, because a platform under more load works in larger batches, and needs hardly more of its core. */
+const growth = { least: 1.5, most: 3 };
 /** The search ends when a crowd that failed is at most this much larger than one that was held. */
 const precision = 1.1;
 
