@@ -60,6 +60,8 @@ describe(`promise: a platform of release ${release} sells while it is updated se
       },
       { timeoutMs: 90_000 },
     );
+    // Each service has only one instance, so the gateway refuses buyers until it has heard from the new one.
+    await eventually(() => api.buyer().entryToken(sale.id));
   }
 
   /** Buys and pays a unit, and requests everything that a gateway forwards. @returns the reads that have succeeded */

@@ -94,7 +94,7 @@ describe('a path', () => {
     expect([response.statusCode, response.headers['x-request-id']]).toEqual([status, expect.any(String)]);
     if (method !== 'HEAD')
       expect([response.json().code, response.headers['content-type']]).toEqual([code, 'application/problem+json']);
-    if (status === 405) expect(response.headers.allow).toMatch(/^(GET, HEAD|POST|POST, GET, HEAD)$/);
+    if (status === 405) expect(response.headers.allow).toMatch(/^(GET, HEAD|POST|GET, HEAD, POST)$/);
   });
 
   it('with several methods lists all of them in Allow', async () => {
