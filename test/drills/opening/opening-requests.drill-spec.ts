@@ -13,6 +13,8 @@ const polls = /^GET \/v1\/sales\/\{sale\}\/(stock|line)\b/;
 const ofSlowMoments = /^GET \/v1\/(time$|reservations\/\{order\} )/;
 /** Whether a browser's copy of a file has aged depends on the speed of the machine. */
 const revalidations = /^GET (?!.*\/(stock|line) ).* if-none-match$/;
+/** A page requests these only if the ways to pay scroll into view. The bench's winners always do. */
+const afterScrolling = /^GET (\/assets\/providers\.js|\/v1\/sales\/\{sale\}\/payment-providers)$/;
 const comparedHeaders = ['authorization', 'idempotency-key', 'if-none-match'];
 
 /** The requests in a form that two buyers can share. */
@@ -27,7 +29,7 @@ function summaryOf({ requests }: Recording): string[] {
   const isCounted = (request: string, at: number): boolean => !polls.test(request) || all.indexOf(request) === at;
   return all
     .filter(isCounted)
-    .filter((request) => !ofSlowMoments.test(request) && !revalidations.test(request))
+    .filter((request) => ![ofSlowMoments, revalidations, afterScrolling].some((pattern) => pattern.test(request)))
     .toSorted();
 }
 
