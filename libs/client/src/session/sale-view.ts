@@ -61,8 +61,8 @@ export function phaseOf({ state, mode, opensAt, closesAt, items }: Sale, nowMs: 
 }
 
 /**
- * The phase for a buyer who waits in the line. Returned units are for the buyers who are called, so they do not open
- * the sale for the others.
+ * Returns the phase that a buyer in the waiting line sees. Only called buyers can get returned units, so the sale stays
+ * sold out for the others.
  */
 export const phaseInLine = (phase: SalePhase, place: Place | null): SalePhase =>
   (phase === 'open' || phase === 'sold-out') && waits(place)
