@@ -8,6 +8,7 @@ const app = process.env.APP;
 if (!app) throw new Error('set APP to the name of an app, or use: npm run build');
 const root = app === 'tools' ? 'tools/commands' : `apps/${app}`;
 const dir = process.env.BUILD_DIR ?? `dist/${app}`;
+const { version } = JSON.parse(readFileSync('package.json', 'utf8'));
 const bundled = /^(@floodgate\/|@oxc-project\/runtime|\0)/;
 
 /**
@@ -52,6 +53,7 @@ export default {
   external: (id) => !id.startsWith('.') && !path.isAbsolute(id) && !bundled.test(id),
   // Removes the import of a package that the app does not use, although a shared library imports it.
   treeshake: { moduleSideEffects: (id, isExternal) => !isExternal || id === 'reflect-metadata' },
+  transform: { define: { FLOODGATE_VERSION: JSON.stringify(version) } },
   plugins: [copyAssets],
   output: {
     dir,

@@ -1,9 +1,13 @@
+import { readFileSync } from 'node:fs';
 import { defineConfig, mergeConfig } from 'vite';
 import { pagesConfig } from '../../libs/pages/vite-pages.mjs';
 import { regions } from '../../libs/pages/vite-regions.mjs';
 
+const { version } = JSON.parse(readFileSync(new URL('../../package.json', import.meta.url), 'utf8'));
+
 export default defineConfig(({ mode }) =>
   mergeConfig(pagesConfig('console', mode), {
+    define: { FLOODGATE_VERSION: JSON.stringify(version) },
     plugins: [regions],
     build: {
       rolldownOptions: {

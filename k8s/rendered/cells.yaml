@@ -1,4 +1,4 @@
-# sources b06b4d2526af7e206d60bfdbca1e2e8a24a10873fa2d45067346c16f3801a135, rendered 4d4470e181c7f9682f93aec646d5af84fd680a2d25ae5be0a82ca76964c02f97, Kustomize v5.5.0
+# sources 0f0910d075cb7628265de8960a5b3635354b175c697df0aa2c709c25d64d07ba, rendered 530ae4c70dbb697ffd0b97ae67b5313918d17820048a760e264e386815099c05, Kustomize v5.5.0
 apiVersion: v1
 kind: Namespace
 metadata:
@@ -398,7 +398,7 @@ spec:
           value: /run/secrets/floodgate/DATABASE_URL
         - name: RECIPIENT_KEYS_FILE
           value: /run/secrets/floodgate/RECIPIENT_KEYS
-        image: registry.example.com/floodgate/fulfilment:0.1.0
+        image: registry.example.com/floodgate/fulfilment:1.0.0
         lifecycle:
           preStop:
             sleep:
@@ -569,7 +569,7 @@ spec:
           value: https://www.example.com
         - name: MERCHANT_HOST
           value: north.shop.example.com
-        image: registry.example.com/floodgate/gateway:0.1.0
+        image: registry.example.com/floodgate/gateway:1.0.0
         lifecycle:
           preStop:
             sleep:
@@ -698,7 +698,7 @@ spec:
           value: /run/secrets/floodgate/DATABASE_URL
         - name: ALERTS_SECRET_FILE
           value: /run/secrets/floodgate/ALERTS_SECRET
-        image: registry.example.com/floodgate/notification:0.1.0
+        image: registry.example.com/floodgate/notification:1.0.0
         lifecycle:
           preStop:
             sleep:
@@ -845,7 +845,7 @@ spec:
           value: http://timestamp.digicert.com,http://timestamp.sectigo.com
         - name: DATABASE_STANDBY_URL_FILE
           value: /run/secrets/floodgate/DATABASE_STANDBY_URL
-        image: registry.example.com/floodgate/order:0.1.0
+        image: registry.example.com/floodgate/order:1.0.0
         lifecycle:
           preStop:
             sleep:
@@ -982,7 +982,7 @@ spec:
           value: /run/secrets/floodgate/AMQP_URL
         - name: DATABASE_URL_FILE
           value: /run/secrets/floodgate/DATABASE_URL
-        image: registry.example.com/floodgate/promotion:0.1.0
+        image: registry.example.com/floodgate/promotion:1.0.0
         lifecycle:
           preStop:
             sleep:
@@ -1117,7 +1117,7 @@ spec:
           value: https://api.drand.sh,https://api2.drand.sh,https://drand.cloudflare.com
         - name: REDIS_CLUSTER
           value: "true"
-        image: registry.example.com/floodgate/seckill:0.1.0
+        image: registry.example.com/floodgate/seckill:1.0.0
         lifecycle:
           preStop:
             sleep:
@@ -1251,7 +1251,7 @@ spec:
           value: /run/secrets/floodgate/DATABASE_URL
         - name: RECIPIENT_KEYS_FILE
           value: /run/secrets/floodgate/RECIPIENT_KEYS
-        image: registry.example.com/floodgate/fulfilment:0.1.0
+        image: registry.example.com/floodgate/fulfilment:1.0.0
         lifecycle:
           preStop:
             sleep:
@@ -1422,7 +1422,7 @@ spec:
           value: https://www.example.com
         - name: MERCHANT_HOST
           value: south.shop.example.com
-        image: registry.example.com/floodgate/gateway:0.1.0
+        image: registry.example.com/floodgate/gateway:1.0.0
         lifecycle:
           preStop:
             sleep:
@@ -1551,7 +1551,7 @@ spec:
           value: /run/secrets/floodgate/DATABASE_URL
         - name: ALERTS_SECRET_FILE
           value: /run/secrets/floodgate/ALERTS_SECRET
-        image: registry.example.com/floodgate/notification:0.1.0
+        image: registry.example.com/floodgate/notification:1.0.0
         lifecycle:
           preStop:
             sleep:
@@ -1696,7 +1696,7 @@ spec:
           value: https://south.shop.example.com/
         - name: WITNESS_URLS
           value: http://timestamp.digicert.com,http://timestamp.sectigo.com
-        image: registry.example.com/floodgate/order:0.1.0
+        image: registry.example.com/floodgate/order:1.0.0
         lifecycle:
           preStop:
             sleep:
@@ -1831,7 +1831,7 @@ spec:
           value: /run/secrets/floodgate/AMQP_URL
         - name: DATABASE_URL_FILE
           value: /run/secrets/floodgate/DATABASE_URL
-        image: registry.example.com/floodgate/promotion:0.1.0
+        image: registry.example.com/floodgate/promotion:1.0.0
         lifecycle:
           preStop:
             sleep:
@@ -1966,7 +1966,7 @@ spec:
           value: https://api.drand.sh,https://api2.drand.sh,https://drand.cloudflare.com
         - name: REDIS_CLUSTER
           value: "true"
-        image: registry.example.com/floodgate/seckill:0.1.0
+        image: registry.example.com/floodgate/seckill:1.0.0
         lifecycle:
           preStop:
             sleep:

@@ -1,4 +1,4 @@
-# sources b06b4d2526af7e206d60bfdbca1e2e8a24a10873fa2d45067346c16f3801a135, rendered 25ea545d667c7d0c505ca13c57aff3518fc7c47008a27eefa6374df3989b63e1, Kustomize v5.5.0
+# sources 0f0910d075cb7628265de8960a5b3635354b175c697df0aa2c709c25d64d07ba, rendered 25ea545d667c7d0c505ca13c57aff3518fc7c47008a27eefa6374df3989b63e1, Kustomize v5.5.0
 apiVersion: v1
 kind: Namespace
 metadata:

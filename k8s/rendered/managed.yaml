@@ -1,4 +1,4 @@
-# sources b06b4d2526af7e206d60bfdbca1e2e8a24a10873fa2d45067346c16f3801a135, rendered 9f477f52101d7355014ce4591e68aa380814d860af0d1817510646c2c73a8cd7, Kustomize v5.5.0
+# sources 0f0910d075cb7628265de8960a5b3635354b175c697df0aa2c709c25d64d07ba, rendered 139bfae9709638ab73aefcddf23b65ee043cb48b98c92ca37c51d0133d49ce2a, Kustomize v5.5.0
 apiVersion: v1
 kind: Namespace
 metadata:
@@ -362,7 +362,7 @@ spec:
           value: /run/secrets/floodgate/DATABASE_URL
         - name: RECIPIENT_KEYS_FILE
           value: /run/secrets/floodgate/RECIPIENT_KEYS
-        image: registry.example.com/floodgate/fulfilment:0.1.0
+        image: registry.example.com/floodgate/fulfilment:1.0.0
         lifecycle:
           preStop:
             sleep:
@@ -536,7 +536,7 @@ spec:
           value: https://www.example.com
         - name: MERCHANT_HOST
           value: shop.example.com
-        image: registry.example.com/floodgate/gateway:0.1.0
+        image: registry.example.com/floodgate/gateway:1.0.0
         lifecycle:
           preStop:
             sleep:
@@ -678,7 +678,7 @@ spec:
           value: Europe/Berlin
         - name: MAIL_FROM
           value: shop@example.com
-        image: registry.example.com/floodgate/notification:0.1.0
+        image: registry.example.com/floodgate/notification:1.0.0
         lifecycle:
           preStop:
             sleep:
@@ -824,7 +824,7 @@ spec:
           value: https://shop.example.com/
         - name: WITNESS_URLS
           value: http://timestamp.digicert.com,http://timestamp.sectigo.com
-        image: registry.example.com/floodgate/order:0.1.0
+        image: registry.example.com/floodgate/order:1.0.0
         lifecycle:
           preStop:
             sleep:
@@ -959,7 +959,7 @@ spec:
           value: /run/secrets/floodgate/AMQP_URL
         - name: DATABASE_URL_FILE
           value: /run/secrets/floodgate/DATABASE_URL
-        image: registry.example.com/floodgate/promotion:0.1.0
+        image: registry.example.com/floodgate/promotion:1.0.0
         lifecycle:
           preStop:
             sleep:
@@ -1093,7 +1093,7 @@ spec:
           value: https://api.drand.sh,https://api2.drand.sh,https://drand.cloudflare.com
         - name: REDIS_CLUSTER
           value: "true"
-        image: registry.example.com/floodgate/seckill:0.1.0
+        image: registry.example.com/floodgate/seckill:1.0.0
         lifecycle:
           preStop:
             sleep:

@@ -1,4 +1,4 @@
-# sources b06b4d2526af7e206d60bfdbca1e2e8a24a10873fa2d45067346c16f3801a135, rendered 9df0da2d6eb58e361a844d56c3c2838e5b539277c14e01388b72a3ba00715561, Kustomize v5.5.0
+# sources 0f0910d075cb7628265de8960a5b3635354b175c697df0aa2c709c25d64d07ba, rendered 6ca8b2ca8bdf3fb07484eeefa87abf070807230e88cdb88448dae15d37e8b636, Kustomize v5.5.0
 apiVersion: v1
 kind: Namespace
 metadata:
@@ -4275,7 +4275,7 @@ spec:
           value: /run/secrets/floodgate/ca.crt
         - name: PGSSLMODE
           value: verify-full
-        image: registry.example.com/floodgate/fulfilment:0.1.0
+        image: registry.example.com/floodgate/fulfilment:1.0.0
         lifecycle:
           preStop:
             sleep:
@@ -4445,7 +4445,7 @@ spec:
           value: operators.example.com
         - name: CORS_ORIGINS
           value: https://www.example.com
-        image: registry.example.com/floodgate/gateway:0.1.0
+        image: registry.example.com/floodgate/gateway:1.0.0
         lifecycle:
           preStop:
             sleep:
@@ -4585,7 +4585,7 @@ spec:
           value: verify-full
         - name: RUNBOOK_LINK
           value: https://git.example.com/floodgate/blob/main/{page}
-        image: registry.example.com/floodgate/notification:0.1.0
+        image: registry.example.com/floodgate/notification:1.0.0
         lifecycle:
           preStop:
             sleep:
@@ -4733,7 +4733,7 @@ spec:
           value: https://shop.example.com/
         - name: WITNESS_URLS
           value: http://timestamp.digicert.com,http://timestamp.sectigo.com
-        image: registry.example.com/floodgate/order:0.1.0
+        image: registry.example.com/floodgate/order:1.0.0
         lifecycle:
           preStop:
             sleep:
@@ -4873,7 +4873,7 @@ spec:
           value: /run/secrets/floodgate/ca.crt
         - name: PGSSLMODE
           value: verify-full
-        image: registry.example.com/floodgate/promotion:0.1.0
+        image: registry.example.com/floodgate/promotion:1.0.0
         lifecycle:
           preStop:
             sleep:
@@ -5009,7 +5009,7 @@ spec:
           value: /run/secrets/floodgate/ca.crt
         - name: BEACON_URLS
           value: https://api.drand.sh,https://api2.drand.sh,https://drand.cloudflare.com
-        image: registry.example.com/floodgate/seckill:0.1.0
+        image: registry.example.com/floodgate/seckill:1.0.0
         lifecycle:
           preStop:
             sleep:

@@ -1,4 +1,4 @@
-# sources b06b4d2526af7e206d60bfdbca1e2e8a24a10873fa2d45067346c16f3801a135, rendered 405b1774db679c0acd90e87d85e5b834714b0f07755378dd5eb8842a68307913, Kustomize v5.5.0
+# sources 0f0910d075cb7628265de8960a5b3635354b175c697df0aa2c709c25d64d07ba, rendered 0ec669600e87d4bb98349ca3a39195ea3f01d8349f8d93e1a8feecbf1d6fbbf2, Kustomize v5.5.0
 apiVersion: v1
 kind: Namespace
 metadata:
@@ -484,7 +484,7 @@ spec:
           value: /run/secrets/floodgate/ca.crt
         - name: PGSSLMODE
           value: verify-full
-        image: registry.example.com/floodgate/fulfilment:0.1.0
+        image: registry.example.com/floodgate/fulfilment:1.0.0
         lifecycle:
           preStop:
             sleep:
@@ -654,7 +654,7 @@ spec:
           value: operators.staging.example.com
         - name: CORS_ORIGINS
           value: https://www.staging.example.com
-        image: registry.example.com/floodgate/gateway:0.1.0
+        image: registry.example.com/floodgate/gateway:1.0.0
         lifecycle:
           preStop:
             sleep:
@@ -791,7 +791,7 @@ spec:
           value: /run/secrets/floodgate/ca.crt
         - name: PGSSLMODE
           value: verify-full
-        image: registry.example.com/floodgate/notification:0.1.0
+        image: registry.example.com/floodgate/notification:1.0.0
         lifecycle:
           preStop:
             sleep:
@@ -939,7 +939,7 @@ spec:
           value: https://shop.staging.example.com/
         - name: WITNESS_URLS
           value: http://timestamp.digicert.com,http://timestamp.sectigo.com
-        image: registry.example.com/floodgate/order:0.1.0
+        image: registry.example.com/floodgate/order:1.0.0
         lifecycle:
           preStop:
             sleep:
@@ -1078,7 +1078,7 @@ spec:
           value: /run/secrets/floodgate/ca.crt
         - name: PGSSLMODE
           value: verify-full
-        image: registry.example.com/floodgate/promotion:0.1.0
+        image: registry.example.com/floodgate/promotion:1.0.0
         lifecycle:
           preStop:
             sleep:
@@ -1214,7 +1214,7 @@ spec:
           value: /run/secrets/floodgate/ca.crt
         - name: BEACON_URLS
           value: https://api.drand.sh,https://api2.drand.sh,https://drand.cloudflare.com
-        image: registry.example.com/floodgate/seckill:0.1.0
+        image: registry.example.com/floodgate/seckill:1.0.0
         lifecycle:
           preStop:
             sleep:

@@ -1,4 +1,4 @@
-# sources b06b4d2526af7e206d60bfdbca1e2e8a24a10873fa2d45067346c16f3801a135, rendered d46dd6ba5781619170cab77c363a891fe3e22769ffa49c6b6d7aee49bc8a4c83, Kustomize v5.5.0
+# sources 0f0910d075cb7628265de8960a5b3635354b175c697df0aa2c709c25d64d07ba, rendered f0c4ea73db84b581863c332b4301a04e54511b9ca84130c4ac4e1f350ed764b7, Kustomize v5.5.0
 apiVersion: v1
 kind: Namespace
 metadata:
@@ -4002,7 +4002,7 @@ spec:
           value: /run/secrets/floodgate/DATABASE_URL
         - name: RECIPIENT_KEYS_FILE
           value: /run/secrets/floodgate/RECIPIENT_KEYS
-        image: registry.example.com/floodgate/fulfilment:0.1.0
+        image: registry.example.com/floodgate/fulfilment:1.0.0
         lifecycle:
           preStop:
             sleep:
@@ -4161,7 +4161,7 @@ spec:
           value: 198.51.100.0/24
         - name: CORS_ORIGINS
           value: https://www.example.com
-        image: registry.example.com/floodgate/gateway:0.1.0
+        image: registry.example.com/floodgate/gateway:1.0.0
         lifecycle:
           preStop:
             sleep:
@@ -4310,7 +4310,7 @@ spec:
           value: shop@example.com
         - name: RUNBOOK_LINK
           value: https://git.example.com/floodgate/blob/main/{page}
-        image: registry.example.com/floodgate/notification:0.1.0
+        image: registry.example.com/floodgate/notification:1.0.0
         lifecycle:
           preStop:
             sleep:
@@ -4455,7 +4455,7 @@ spec:
           value: https://shop.example.com/
         - name: WITNESS_URLS
           value: http://timestamp.digicert.com,http://timestamp.sectigo.com
-        image: registry.example.com/floodgate/order:0.1.0
+        image: registry.example.com/floodgate/order:1.0.0
         lifecycle:
           preStop:
             sleep:
@@ -4596,7 +4596,7 @@ spec:
           value: /run/secrets/floodgate/AMQP_URL
         - name: DATABASE_URL_FILE
           value: /run/secrets/floodgate/DATABASE_URL
-        image: registry.example.com/floodgate/promotion:0.1.0
+        image: registry.example.com/floodgate/promotion:1.0.0
         lifecycle:
           preStop:
             sleep:
@@ -4729,7 +4729,7 @@ spec:
           value: "false"
         - name: BEACON_URLS
           value: https://api.drand.sh,https://api2.drand.sh,https://drand.cloudflare.com
-        image: registry.example.com/floodgate/seckill:0.1.0
+        image: registry.example.com/floodgate/seckill:1.0.0
         lifecycle:
           preStop:
             sleep:

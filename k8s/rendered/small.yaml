@@ -1,4 +1,4 @@
-# sources b06b4d2526af7e206d60bfdbca1e2e8a24a10873fa2d45067346c16f3801a135, rendered 5a5e567ceab99a3127618b9531b9ed23721065919990daae7d29113e8d802192, Kustomize v5.5.0
+# sources 0f0910d075cb7628265de8960a5b3635354b175c697df0aa2c709c25d64d07ba, rendered b5cbba0e0917ebb7a478775df867adc9ac8986f91aa1e062c14510a4dbb7522d, Kustomize v5.5.0
 apiVersion: v1
 kind: Namespace
 metadata:
@@ -219,7 +219,7 @@ spec:
           value: /run/secrets/floodgate/DATABASE_URL
         - name: RECIPIENT_KEYS_FILE
           value: /run/secrets/floodgate/RECIPIENT_KEYS
-        image: registry.example.com/floodgate/fulfilment:0.1.0
+        image: registry.example.com/floodgate/fulfilment:1.0.0
         lifecycle:
           preStop:
             sleep:
@@ -392,7 +392,7 @@ spec:
           value: 198.51.100.0/24
         - name: CORS_ORIGINS
           value: https://www.example.com
-        image: registry.example.com/floodgate/gateway:0.1.0
+        image: registry.example.com/floodgate/gateway:1.0.0
         lifecycle:
           preStop:
             sleep:
@@ -525,7 +525,7 @@ spec:
           value: /run/secrets/floodgate/DATABASE_URL
         - name: ALERTS_SECRET_FILE
           value: /run/secrets/floodgate/ALERTS_SECRET
-        image: registry.example.com/floodgate/notification:0.1.0
+        image: registry.example.com/floodgate/notification:1.0.0
         lifecycle:
           preStop:
             sleep:
@@ -668,7 +668,7 @@ spec:
           value: https://shop.example.com/
         - name: WITNESS_URLS
           value: http://timestamp.digicert.com,http://timestamp.sectigo.com
-        image: registry.example.com/floodgate/order:0.1.0
+        image: registry.example.com/floodgate/order:1.0.0
         lifecycle:
           preStop:
             sleep:
@@ -809,7 +809,7 @@ spec:
           value: /run/secrets/floodgate/AMQP_URL
         - name: DATABASE_URL_FILE
           value: /run/secrets/floodgate/DATABASE_URL
-        image: registry.example.com/floodgate/promotion:0.1.0
+        image: registry.example.com/floodgate/promotion:1.0.0
         lifecycle:
           preStop:
             sleep:
@@ -942,7 +942,7 @@ spec:
           value: "false"
         - name: BEACON_URLS
           value: https://api.drand.sh,https://api2.drand.sh,https://drand.cloudflare.com
-        image: registry.example.com/floodgate/seckill:0.1.0
+        image: registry.example.com/floodgate/seckill:1.0.0
         lifecycle:
           preStop:
             sleep:

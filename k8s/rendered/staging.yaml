@@ -1,4 +1,4 @@
-# sources b06b4d2526af7e206d60bfdbca1e2e8a24a10873fa2d45067346c16f3801a135, rendered 8bbb6846fd5da45c4035681f14b4cf1a81b349d1e31169d9427aaa5c07c1b257, Kustomize v5.5.0
+# sources 0f0910d075cb7628265de8960a5b3635354b175c697df0aa2c709c25d64d07ba, rendered c9a1d0491ab12820b285797da1b7ddb15a05ac52de549ec30fc0e1b70f14d221, Kustomize v5.5.0
 apiVersion: v1
 kind: Namespace
 metadata:
@@ -484,7 +484,7 @@ spec:
           value: /run/secrets/floodgate/ca.crt
         - name: PGSSLMODE
           value: verify-full
-        image: registry.example.com/floodgate/fulfilment:0.1.0
+        image: registry.example.com/floodgate/fulfilment:1.0.0
         lifecycle:
           preStop:
             sleep:
@@ -654,7 +654,7 @@ spec:
           value: operators.staging.example.com
         - name: CORS_ORIGINS
           value: https://www.staging.example.com
-        image: registry.example.com/floodgate/gateway:0.1.0
+        image: registry.example.com/floodgate/gateway:1.0.0
         lifecycle:
           preStop:
             sleep:
@@ -791,7 +791,7 @@ spec:
           value: /run/secrets/floodgate/ca.crt
         - name: PGSSLMODE
           value: verify-full
-        image: registry.example.com/floodgate/notification:0.1.0
+        image: registry.example.com/floodgate/notification:1.0.0
         lifecycle:
           preStop:
             sleep:
@@ -939,7 +939,7 @@ spec:
           value: https://shop.staging.example.com/
         - name: WITNESS_URLS
           value: http://timestamp.digicert.com,http://timestamp.sectigo.com
-        image: registry.example.com/floodgate/order:0.1.0
+        image: registry.example.com/floodgate/order:1.0.0
         lifecycle:
           preStop:
             sleep:
@@ -1078,7 +1078,7 @@ spec:
           value: /run/secrets/floodgate/ca.crt
         - name: PGSSLMODE
           value: verify-full
-        image: registry.example.com/floodgate/promotion:0.1.0
+        image: registry.example.com/floodgate/promotion:1.0.0
         lifecycle:
           preStop:
             sleep:
@@ -1214,7 +1214,7 @@ spec:
           value: /run/secrets/floodgate/ca.crt
         - name: BEACON_URLS
           value: https://api.drand.sh,https://api2.drand.sh,https://drand.cloudflare.com
-        image: registry.example.com/floodgate/seckill:0.1.0
+        image: registry.example.com/floodgate/seckill:1.0.0
         lifecycle:
           preStop:
             sleep:

@@ -87,6 +87,7 @@ export type { Attempt, AttemptResult, BuyerAttempt, Gate, SaleAttempts } from '.
 export type { SoldOrder, SoldSale, SoldSum } from './requests/sold-order-requests.js';
 export type { CreatedSale } from './requests/sale-requests.js';
 export { audienceChunkMax, foundMax, saleActions } from './requests/sale-requests.js';
+export * from './version.js';
 export * from './waves.js';
 export * from './without-blanks.js';
 export * from './doctor.js';

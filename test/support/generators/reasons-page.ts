@@ -36,7 +36,7 @@ export function reasonsSchema(): string {
   const rows = sorted.map((reason) => `        ${reason}: [${Object.keys(exampleOf(reason) ?? {}).join(', ')}]`);
   return `# Generated from libs/contracts/src/reasons by \`npm run docs\`.
 openapi: 3.1.0
-info: { title: Reasons, version: 1.0.0 }
+info: { title: Reasons, version: see package.json }
 
 components:
   schemas:

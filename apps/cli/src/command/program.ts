@@ -1,3 +1,4 @@
+import { floodgateVersion } from '@floodgate/contracts';
 import { CommanderError, Command as Commander, Help, Option as CommanderOption } from 'commander';
 import { commands, groups } from '../commands.js';
 import { exitCodes } from '../exit-codes.js';
@@ -74,6 +75,7 @@ export function makeProgram(writers: Writers, found: (invocation: Invocation) =>
     )
     .option('--json', 'print JSON for programs')
     .option('-y, --yes', 'do not ask for confirmation')
+    .version(floodgateVersion, '--version', 'print the version of this command')
     .addHelpText('after', helpFooter);
   for (const row of commands) {
     const [first = '', second] = row.name.split(' ');

@@ -4,7 +4,7 @@ export const shells = ['bash', 'zsh'] as const;
 export type Shell = (typeof shells)[number];
 export const isShell = (text: string): text is Shell => (shells as readonly string[]).includes(text);
 
-const globalFlags = ['--url', '--token-file', '--allow-http', '--timeout', '--json', '--yes', '--help'];
+const globalFlags = ['--url', '--token-file', '--allow-http', '--timeout', '--json', '--yes', '--version', '--help'];
 const globalWithValue = ['--url', '--token-file', '--timeout'];
 /** Flags that take a file. */
 const withFile = ['--token-file', '--out'];

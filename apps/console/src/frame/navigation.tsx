@@ -1,3 +1,4 @@
+import { floodgateVersion } from '@floodgate/contracts/version';
 import type { JSX } from 'preact';
 import { useLanguage } from '../parts/values.js';
 import { say } from '../parts/toast.js';
@@ -61,7 +62,7 @@ export function Navigation({ areas, current, me, onLanguage, onDialog }: Props):
   );
 }
 
-/** Who is logged in, with the other language and the logout. */
+/** Who is logged in, with the other language, the logout and the version. */
 function Account({ me, onLanguage, onDialog }: Pick<Props, 'me' | 'onLanguage' | 'onDialog'>): JSX.Element {
   const t = useFrameTexts();
   const name = logins.current?.name ?? me.accountId;
@@ -84,6 +85,7 @@ function Account({ me, onLanguage, onDialog }: Pick<Props, 'me' | 'onLanguage' |
         </button>
         <button onClick={logOut}>{t.logOut}</button>
         {isMailLogin() && <button onClick={() => void leaveEverywhere()}>{t.logOutEverywhere}</button>}
+        <small>Floodgate {floodgateVersion}</small>
       </div>
     </>
   );

@@ -28,6 +28,7 @@ interface FeatureFile {
   components?: Components;
 }
 interface RootFile {
+  info: Members;
   components: Components;
   'x-features': string[];
   'x-common-headers': Members;
@@ -35,9 +36,10 @@ interface RootFile {
 }
 
 const readSource = (name: string): string => readFileSync(new URL(name, import.meta.url), 'utf8');
+const readVersion = (): string => (JSON.parse(readSource('../../../../package.json')) as { version: string }).version;
 
 /**
- * Joins openapi.yaml and the files of its features into one document, and adds what they say only once.
+ * Joins openapi.yaml and the files of its features into one document, and adds the version and what they say only once.
  * @throws Error if two files declare the same name, or if a reference names the wrong file
  */
 export function joinDocument(read: (name: string) => string = readSource): unknown {
@@ -67,7 +69,7 @@ export function joinDocument(read: (name: string) => string = readSource): unkno
   const paths = features.flatMap((feature) =>
     Object.entries(mapValues(feature.paths, (item) => mapValues(item, (node) => complete(node, feature)))),
   );
-  return { ...head, paths: Object.fromEntries(paths), components };
+  return { ...head, info: { ...head.info, version: readVersion() }, paths: Object.fromEntries(paths), components };
 }
 
 function withHeaders({ 'x-without': without = [], ...response }: ResponseNode, common: Members): ResponseNode {

@@ -1,3 +1,4 @@
+import { floodgateVersion } from '@floodgate/contracts';
 import { Counter, Gauge, Histogram, Registry, collectDefaultMetrics } from 'prom-client';
 
 /** The process's metrics. Apps register their own here; the internal listener serves them. */
@@ -5,11 +6,16 @@ export const metrics = new Registry();
 
 let started = false;
 
-/** Adds the metrics of Node (event loop lag, garbage collection, memory, handles), and the service's name as a label. */
+/**
+ * Adds the version, the metrics of Node (event loop lag, garbage collection, memory, handles), and the service's name
+ * as a label.
+ */
 export function startDefaultMetrics(service: string): void {
   if (started) return;
   started = true;
   metrics.setDefaultLabels({ service });
+  const buildInfo = gauge('floodgate_build_info', 'Always 1. The label has the version of this process.', 'version');
+  buildInfo.set({ version: floodgateVersion }, 1);
   // The default measures the event loop a hundred times a second, which is most of the work of an idle process.
   collectDefaultMetrics({ register: metrics, eventLoopMonitoringPrecision: 50 });
 }

@@ -94,7 +94,7 @@ export const scenes: Scenes = {
     at: '#/start',
     answers: calm,
     act: (page) => page.locator('.account').click(),
-    shows: '#account button',
+    shows: '#account small:text-matches("^Floodgate [0-9]")',
   },
   'no-role': { roles: ['buyer'], at: '', shows: 'main .primary' },
   'no-page': { roles: ['merchant'], at: '#/nothing', answers: calm, shows: 'main .empty' },

@@ -1,5 +1,5 @@
 openapi: 3.1.0
-info: { title: "The caller's account", version: 1.0.0 }
+info: { title: "The caller's account", version: see package.json }
 tags: [{ name: Buyer }]
 
 paths:

@@ -1,5 +1,5 @@
 openapi: 3.1.0
-info: { title: Audiences and the block list, version: 1.0.0 }
+info: { title: Audiences and the block list, version: see package.json }
 tags: [{ name: Admin }]
 
 paths:

@@ -1,5 +1,5 @@
 openapi: 3.1.0
-info: { title: Buyers who withdraw from a purchase, version: 1.0.0 }
+info: { title: Buyers who withdraw from a purchase, version: see package.json }
 tags: [{ name: Buyer }]
 
 paths:

@@ -1,5 +1,5 @@
 openapi: 3.1.0
-info: { title: Parts that several features use, version: 1.0.0 }
+info: { title: Parts that several features use, version: see package.json }
 
 components:
   parameters:

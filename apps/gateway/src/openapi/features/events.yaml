@@ -1,5 +1,5 @@
 openapi: 3.1.0
-info: { title: Events for shops, version: 1.0.0 }
+info: { title: Events for shops, version: see package.json }
 tags: [{ name: Admin }]
 
 paths:

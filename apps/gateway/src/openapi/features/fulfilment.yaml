@@ -1,5 +1,5 @@
 openapi: 3.1.0
-info: { title: Parcels and files of orders, version: 1.0.0 }
+info: { title: Parcels and files of orders, version: see package.json }
 tags: [{ name: Admin }]
 
 paths:

@@ -1,5 +1,5 @@
 openapi: 3.1.0
-info: { title: Development and health, version: 1.0.0 }
+info: { title: Development and health, version: see package.json }
 tags: [{ name: Development }]
 
 paths:

@@ -1,5 +1,5 @@
 openapi: 3.1.0
-info: { title: Login by a code in a mail, version: 1.0.0 }
+info: { title: Login by a code in a mail, version: see package.json }
 tags: [{ name: Buyer }]
 
 paths:

@@ -1,5 +1,5 @@
 openapi: 3.1.0
-info: { title: The money of an order, version: 1.0.0 }
+info: { title: The money of an order, version: see package.json }
 tags: [{ name: Buyer }]
 
 paths: {}

@@ -1,5 +1,5 @@
 openapi: 3.1.0
-info: { title: "A buyer's orders and payments", version: 1.0.0 }
+info: { title: "A buyer's orders and payments", version: see package.json }
 tags: [{ name: Buyer }]
 
 paths:

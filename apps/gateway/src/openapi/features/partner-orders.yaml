@@ -1,5 +1,5 @@
 openapi: 3.1.0
-info: { title: Orders of sales partners, version: 1.0.0 }
+info: { title: Orders of sales partners, version: see package.json }
 tags: [{ name: Partners }]
 
 paths:

@@ -1,5 +1,5 @@
 openapi: 3.1.0
-info: { title: Sales partners, version: 1.0.0 }
+info: { title: Sales partners, version: see package.json }
 tags: [{ name: Admin }]
 
 paths:

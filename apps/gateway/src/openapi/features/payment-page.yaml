@@ -1,5 +1,5 @@
 openapi: 3.1.0
-info: { title: The payment page, version: 1.0.0 }
+info: { title: The payment page, version: see package.json }
 tags: [{ name: Buyer }]
 
 paths:

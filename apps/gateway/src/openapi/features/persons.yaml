@@ -1,5 +1,5 @@
 openapi: 3.1.0
-info: { title: The audit log and personal data, version: 1.0.0 }
+info: { title: The audit log and personal data, version: see package.json }
 tags: [{ name: Admin }]
 
 paths:

@@ -1,5 +1,5 @@
 openapi: 3.1.0
-info: { title: Refusals, version: 1.0.0 }
+info: { title: Refusals, version: see package.json }
 
 components:
   responses:

@@ -1,6 +1,6 @@
 # Generated from libs/contracts/src/reasons by `npm run docs`.
 openapi: 3.1.0
-info: { title: Reasons, version: 1.0.0 }
+info: { title: Reasons, version: see package.json }
 
 components:
   schemas:

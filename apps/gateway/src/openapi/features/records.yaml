@@ -1,5 +1,5 @@
 openapi: 3.1.0
-info: { title: 'Audits, reports and records of a sale', version: 1.0.0 }
+info: { title: 'Audits, reports and records of a sale', version: see package.json }
 tags: [{ name: Admin }]
 
 paths:

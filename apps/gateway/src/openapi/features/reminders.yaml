@@ -1,5 +1,5 @@
 openapi: 3.1.0
-info: { title: Reminders, version: 1.0.0 }
+info: { title: Reminders, version: see package.json }
 tags: [{ name: Buyer }]
 
 paths:

@@ -1,5 +1,5 @@
 openapi: 3.1.0
-info: { title: Reservations and the waitlist, version: 1.0.0 }
+info: { title: Reservations and the waitlist, version: see package.json }
 tags: [{ name: Buyer }]
 
 paths:

@@ -1,5 +1,5 @@
 openapi: 3.1.0
-info: { title: Results of sales, version: 1.0.0 }
+info: { title: Results of sales, version: see package.json }
 tags: [{ name: Admin }]
 
 paths:

@@ -1,5 +1,5 @@
 openapi: 3.1.0
-info: { title: 'What a sale lacks, and what can still change', version: 1.0.0 }
+info: { title: 'What a sale lacks, and what can still change', version: see package.json }
 tags: [{ name: Admin }]
 
 paths:

@@ -1,5 +1,5 @@
 openapi: 3.1.0
-info: { title: Publishing without a second person, version: 1.0.0 }
+info: { title: Publishing without a second person, version: see package.json }
 tags: [{ name: Admin }]
 
 paths:

@@ -1,5 +1,5 @@
 openapi: 3.1.0
-info: { title: Channels and switches, version: 1.0.0 }
+info: { title: Channels and switches, version: see package.json }
 tags: [{ name: Admin }]
 
 paths:

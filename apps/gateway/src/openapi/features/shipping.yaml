@@ -1,5 +1,5 @@
 openapi: 3.1.0
-info: { title: Shipping fees and countries, version: 1.0.0 }
+info: { title: Shipping fees and countries, version: see package.json }
 
 components:
   schemas:

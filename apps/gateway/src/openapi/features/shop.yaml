@@ -1,5 +1,5 @@
 openapi: 3.1.0
-info: { title: "A merchant's shop", version: 1.0.0 }
+info: { title: "A merchant's shop", version: see package.json }
 tags: [{ name: Admin }]
 
 paths:

@@ -1,5 +1,5 @@
 openapi: 3.1.0
-info: { title: The staff list and its logins, version: 1.0.0 }
+info: { title: The staff list and its logins, version: see package.json }
 tags: [{ name: Admin }]
 
 paths:
