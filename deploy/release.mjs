@@ -1,15 +1,104 @@
-// Makes a release: one version for the commit, its tag, the npm packages, the chart and the images.
-//   npm run release -- 0.2.0                                     tag and packages
-//   npm run release -- 0.2.0 registry.example.com/floodgate      also builds and pushes the images, with the options of images.mjs
-// First it runs all tests and all drills, and stops if one fails.
+// Makes a release: it tags a commit that has passed `npm run release-check`, and packs the npm packages of that commit.
+//   npm run release -- 1.2.3
+//   npm run release -- 1.2.3 registry.example.com/floodgate   also builds and pushes the images; see images.mjs
+// If the files have another version, it first commits the new one. If the check fails or is interrupted, call the same
+// command again: the check goes on where it has stopped, unless there is a new commit.
 // It changes nothing outside of this clone but the registry of images. At the end it prints what is left to publish.
-import { execFileSync } from 'node:child_process';
-import { existsSync, mkdirSync, readdirSync, readFileSync, realpathSync, rmSync, writeFileSync } from 'node:fs';
+import { execFileSync, spawnSync } from 'node:child_process';
+import {
+  copyFileSync,
+  existsSync,
+  mkdirSync,
+  readdirSync,
+  readFileSync,
+  realpathSync,
+  rmSync,
+  writeFileSync,
+} from 'node:fs';
 import path from 'node:path';
 import { fileURLToPath } from 'node:url';
+import { placeOf, withVersion } from './version.mjs';
 
 const root = path.resolve(import.meta.dirname, '..');
+const folder = path.join(root, 'dist', 'release');
 const headings = { feat: 'New', fix: 'Corrected', perf: 'Faster' };
+const firstNotes = 'The first release with a version. See README.md, and UPGRADING.md if you run an earlier commit.';
+
+const git = (...args) => execFileSync('git', args, { cwd: root, encoding: 'utf8' }).trim();
+const read = (file) => readFileSync(path.join(root, file), 'utf8');
+
+function main() {
+  const [version, registry, ...options] = process.argv.slice(2);
+  if (!/^(0|[1-9]\d*)(\.(0|[1-9]\d*)){2}$/.test(version ?? ''))
+    throw new Error('name the version, for example: npm run release -- 1.2.3');
+  if (git('status', '--porcelain') !== '') throw new Error('there are changes that are not committed');
+  const tags = git('tag', '--list', '--sort=-version:refname').split('\n');
+  const last = tags.find((tag) => /^v\d+\.\d+\.\d+$/.test(tag));
+  if (last && !isHigher(version, last.slice(1)))
+    throw new Error(`${version} must be higher than the last release, ${last}`);
+
+  if (JSON.parse(read('package.json')).version !== version) commitVersion(version);
+  const commit = git('rev-parse', 'HEAD');
+  run('npm', ['run', 'release-check']);
+  requireUnchanged(commit);
+
+  rmSync(folder, { recursive: true, force: true });
+  mkdirSync(folder, { recursive: true });
+  // Not `npm run package`, which would set INIT_CWD, the folder for the packages, to its own folder.
+  run(process.execPath, ['tools/bootstrap.mjs', 'package'], { INIT_CWD: folder });
+  if (registry) pushImages(registry, options);
+  requireUnchanged(commit);
+
+  const notes = last ? notesOf(git('log', '--format=%s', `${last}..${commit}`).split('\n')) : firstNotes;
+  writeFileSync(path.join(folder, 'notes.txt'), `${notes}\n`);
+  git('tag', '--annotate', '--cleanup=verbatim', `--message=Floodgate ${version}\n\n${notes}\n`, `v${version}`, commit);
+  printNextSteps(version);
+}
+
+/** Writes the version into all files that repeat it, and commits them. After a failure, the files are as before. */
+function commitVersion(version) {
+  // Rendering needs the packages, and this installs them.
+  if (!existsSync(path.join(root, 'node_modules'))) run('npm', ['run', 'build']);
+  try {
+    for (const file of git('ls-files').split('\n').filter(placeOf))
+      writeFileSync(path.join(root, file), withVersion(file, read(file), version));
+    run(process.execPath, ['k8s/render.mjs']);
+    git('commit', '--all', '--message', `chore(release): ${version}`);
+  } catch (error) {
+    git('restore', '--staged', '--worktree', '.');
+    throw error;
+  }
+}
+
+/** The check takes hours, and somebody may work in the clone meanwhile. */
+function requireUnchanged(commit) {
+  if (git('rev-parse', 'HEAD') !== commit || git('status', '--porcelain') !== '')
+    throw new Error(`the clone has changed since the check of ${commit.slice(0, 9)} began`);
+}
+
+/** The digests go into a copy of the overlay's file, because the release must not differ from the checked commit. */
+function pushImages(registry, options) {
+  const manifests = path.join(folder, 'kustomization.yaml');
+  copyFileSync(path.join(root, 'k8s/overlays/prod/kustomization.yaml'), manifests);
+  run(process.execPath, ['deploy/images.mjs', registry, '--manifests', manifests, ...options]);
+}
+
+function printNextSteps(version) {
+  console.log(`v${version} is tagged. To publish it:`);
+  console.log('  git push --follow-tags');
+  console.log('On GitHub, the workflow `publish` then publishes the image, the chart and the packages.');
+  console.log('Elsewhere, also run:');
+  for (const file of readdirSync(folder).filter((name) => name.endsWith('.tgz')))
+    console.log(`  npm publish --access public ${path.join(folder, file)}`);
+}
+
+/** Runs a program, and shows its output. */
+function run(program, args, env = {}) {
+  const { status, error } = spawnSync(program, args, { cwd: root, stdio: 'inherit', env: { ...process.env, ...env } });
+  if (error) throw error;
+  const command = [path.basename(program), ...args].join(' ');
+  if (status !== 0) throw new Error(`\`${command}\` failed, so nothing is tagged. To go on, call the release again`);
+}
 
 /** Writes the notes of a release from the subjects of its commits, such as `fix(order): a late payment is refunded`. */
 export function notesOf(subjects) {
@@ -29,58 +118,6 @@ export function isHigher(version, last) {
   const [a, b] = [version, last].map((text) => text.split('.').map(Number));
   const at = a.findIndex((part, index) => part !== b[index]);
   return at >= 0 && a[at] > b[at];
-}
-
-/** Writes a version into the text of Chart.yaml, for the chart and for its image. */
-export const chartWithVersion = (text, version) => text.replaceAll(/^(version|appVersion): .*$/gm, `$1: ${version}`);
-
-function main() {
-  const [version, registry, ...options] = process.argv.slice(2);
-  const run = (program, args) => execFileSync(program, args, { cwd: root, encoding: 'utf8' }).trim();
-  const show = (program, args) => execFileSync(program, args, { cwd: root, stdio: 'inherit' });
-  if (!/^\d+\.\d+\.\d+$/.test(version ?? ''))
-    throw new Error('name the new version, for example: npm run release -- 0.2.0');
-  if (run('git', ['status', '--porcelain']) !== '') throw new Error('there are changes that are not committed');
-  const last = run('git', ['tag', '--list', 'v*', '--sort=-version:refname']).split('\n')[0];
-  if (last && !isHigher(version, last.slice(1)))
-    throw new Error(`${version} must be higher than the last release, ${last}`);
-
-  show('npm', ['test']);
-  show('npm', ['run', 'drills']);
-
-  const notes = notesOf(run('git', ['log', '--format=%s', last ? `${last}..HEAD` : 'HEAD']).split('\n'));
-  const folder = path.join(root, 'dist', 'release');
-  rmSync(folder, { recursive: true, force: true });
-  mkdirSync(folder, { recursive: true });
-  try {
-    const same = ['--no-git-tag-version', '--allow-same-version', '--ignore-scripts'];
-    run('npm', ['version', version, ...same]);
-    run('npm', ['version', version, ...same, '--workspace', 'libs/client']);
-    const chartFile = path.join(root, 'k8s/chart/Chart.yaml');
-    writeFileSync(chartFile, chartWithVersion(readFileSync(chartFile, 'utf8'), version));
-    execFileSync('npm', ['run', 'package'], { cwd: root, stdio: 'inherit', env: { ...process.env, INIT_CWD: folder } });
-    if (registry) show(process.execPath, ['deploy/images.mjs', registry, '--tag', version, ...options]);
-    writeFileSync(path.join(folder, 'notes.txt'), `${notes}\n`);
-    run('git', ['commit', '--all', '--allow-empty', '--message', `chore(release): ${version}`]);
-    run('git', [
-      'tag',
-      '--annotate',
-      `v${version}`,
-      '--cleanup=verbatim',
-      '--message',
-      `Floodgate ${version}\n\n${notes}`,
-    ]);
-  } catch (error) {
-    run('git', ['restore', '--staged', '--worktree', '.']); // Nothing is half released.
-    throw error;
-  }
-  console.log(`v${version} is tagged. To publish it:`);
-  console.log('  git push --follow-tags');
-  console.log(
-    'On GitHub, the workflow `publish` then publishes the image, the chart and the packages. Elsewhere, also run:',
-  );
-  for (const file of readdirSync(folder).filter((name) => name.endsWith('.tgz')))
-    console.log(`  npm publish ${path.relative(process.cwd(), path.join(folder, file))}`);
 }
 
 // The real path, because the script may be called through a symbolic link.

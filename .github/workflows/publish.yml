@@ -1,5 +1,6 @@
 # Publishes a version when its tag is pushed: the image and the chart at ghcr.io, and the packages at npm.
-# `npm run release` has run all tests and drills before it made the tag. The environment `npm` needs the secret NPM_TOKEN.
+# `npm run release` tags only a commit that has passed `npm run release-check`, so no test runs here.
+# The environment `npm` needs the secret NPM_TOKEN.
 name: publish
 
 on:

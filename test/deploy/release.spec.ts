@@ -1,11 +1,9 @@
-import { readFileSync } from 'node:fs';
 import path from 'node:path';
 import { describe, expect, it } from '@jest/globals';
-import { parse } from 'yaml';
 import { root } from './manifests.js';
 
 const load = (name: string): Promise<any> => import(name);
-const { chartWithVersion, isHigher, notesOf } = await load(path.join(root, 'deploy/release.mjs'));
+const { isHigher, notesOf } = await load(path.join(root, 'deploy/release.mjs'));
 
 describe('the command that makes a release', () => {
   it('writes notes from what users notice', () => {
@@ -26,13 +24,6 @@ Corrected:
 
 Faster:
 - gateway: a refusal costs half`);
-  });
-
-  it('gives the chart and its image the version of the packages', () => {
-    const { version } = JSON.parse(readFileSync(path.join(root, 'package.json'), 'utf8'));
-    const text = readFileSync(path.join(root, 'k8s/chart/Chart.yaml'), 'utf8');
-    expect(parse(text)).toMatchObject({ version, appVersion: version });
-    expect(parse(chartWithVersion(text, '9.8.7'))).toEqual({ ...parse(text), version: '9.8.7', appVersion: '9.8.7' });
   });
 
   it.each([
