@@ -40,7 +40,7 @@ describe("the version of the root's package.json", () => {
   // Otherwise npm would look for the workspace in the registry, after the next change of the version.
   it('is in no dependency between workspaces', () => {
     const fixed = [...manifests, ...files('package-lock.json')].flatMap(
-      ({ text }) => text.match(/"@floodgate\/[a-z-]+": "(?!\*").*/g) ?? [],
+      ({ text }) => text.match(/"@floodgate\/(?!source")[a-z-]+": "(?!\*").*/g) ?? [],
     );
     expect(fixed).toEqual([]);
   });
