@@ -1,0 +1,26 @@
+import { expect, it } from '@jest/globals';
+import * as client from '../../libs/client/src/index.js';
+import * as lean from '../../libs/client/src/lean.js';
+import * as cryptography from '../../libs/client/src/raffle/cryptography.js';
+import * as timeStamp from '../../libs/client/src/raffle/time-stamp/time-stamp.js';
+import * as react from '../../libs/client/src/react.js';
+import { releasedMetricNames } from '../../libs/platform/src/telemetry/released-metrics.js';
+import { files, root } from '../architecture/source.js';
+import { interfaceOf } from './interface.js';
+
+const entries = {
+  '.': client,
+  './lean': lean,
+  './react': react,
+  './time-stamp': timeStamp,
+  './cryptography': cryptography,
+};
+
+it.each(files('test/released/*/interface.txt'))('every name in $path still exists', ({ text }) => {
+  const renamedMetrics = [...releasedMetricNames.values()].map((name) => `metric ${name}`);
+  const today = new Set([...interfaceOf(root, entries), ...renamedMetrics]);
+  const released = text.trimEnd().split('\n');
+  const kinds = new Set(released.map((name) => name.split(' ')[0]));
+  expect([...kinds]).toEqual(['client', 'command', 'element', 'metric', 'setting']);
+  expect(released.filter((name) => !today.has(name))).toEqual([]);
+});
