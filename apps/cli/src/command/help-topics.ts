@@ -1,7 +1,7 @@
 /** The paragraphs at the end of `floodgate --help`, by title. They are Markdown, because docs/reference/cli.md has them too. */
 export const helpTopics: Readonly<Record<string, readonly string[]>> = {
   Installation: [
-    'In a clone, run `npm ci` and `npm run build`. Elsewhere, use `npm install git+https://...`, or install the `.tgz` file that `npm run package` writes in a clone. Then call `npx floodgate` in the same folder.',
+    'Floodgate is not published at npm. In a clone, run `npm ci` and `npm run build`. Elsewhere, use `npm install git+https://...`, or install the `.tgz` file that `npm run package` writes in a clone. Then call `npx floodgate` in the same folder.',
   ],
   'A platform on this machine': [
     '`floodgate start` plays a demo sale, `floodgate up` starts a platform of your own, and `floodgate down` stops it. They need Node 20.19, and root on Debian or Ubuntu or the three servers. Their options are in docs/reference/commands.md. All other commands use this platform if you give no address and no token.',

@@ -74,7 +74,7 @@ export function makeProgram(writers: Writers, found: (invocation: Invocation) =>
         .default(responseSeconds),
     )
     .option('--json', 'print JSON for programs')
-    .option('-y, --yes', 'do not ask for confirmation')
+    .option('-y, --yes', 'do not ask for confirmation; a dry run never asks')
     .version(floodgateVersion, '--version', 'print the version of this command')
     .addHelpText('after', helpFooter);
   for (const row of commands) {
