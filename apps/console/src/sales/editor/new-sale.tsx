@@ -12,12 +12,11 @@ import { errorsIn } from '../terms/sale-form.js';
 import { isMapped, type Assortment } from './assortment.js';
 import { EarlierSales } from './earlier-sales.js';
 import { useEditorTexts } from './editor-texts.js';
-import { ProductsStep, type ProductsPage } from './products-step.js';
-import { Steps, steps, type Step } from './steps.js';
+import { pageOf, steps, type Page, type Step } from './page-of.js';
+import { ProductsStep } from './products-step.js';
+import { Steps } from './steps.js';
 import { useCreation, type Creation } from './use-creation.js';
 import { useNewSale } from './use-new-sale.js';
-
-type Page = Step | ProductsPage;
 
 /** A new sale in four short steps. It starts from the shop's defaults, and what was typed survives a reload. */
 export function NewSalePage(props: PageProps): JSX.Element {
@@ -79,16 +78,6 @@ function NewSale({ defaults, ...props }: PageProps & { defaults: Schemas['SaleDe
       {page === 'kind' && <EarlierSales {...props} />}
     </>
   );
-}
-
-/** The page for a part of the address. No link leads past an open question about a file. */
-function pageOf(part: string | undefined, assortment: Assortment): Page {
-  if (part === 'file') return part;
-  const isOfFile = part === 'columns' || part === 'check';
-  const wanted = isOfFile ? 'products' : (steps.find((one) => one === part) ?? 'kind');
-  if (wanted === 'kind' || assortment.file === null) return wanted;
-  if (part === 'columns' || !isMapped(assortment)) return 'columns';
-  return wanted === 'products' ? 'check' : wanted;
 }
 
 interface NextProps {

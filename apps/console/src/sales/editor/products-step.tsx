@@ -15,11 +15,9 @@ import { CheckStep } from './check-step.js';
 import { CurrencySelect, ProductColumns } from './columns-step.js';
 import { useEditorTexts } from './editor-texts.js';
 import { FileStep } from './file-step.js';
+import type { ProductsPage } from './page-of.js';
 import type { CheckedRows } from './use-checked.js';
 import type { NewSale } from './use-new-sale.js';
-
-/** Products are typed, or they come from a file in three pages. */
-export type ProductsPage = 'products' | 'file' | 'columns' | 'check';
 
 interface Props extends PageProps {
   page: ProductsPage;

@@ -2,9 +2,7 @@ import type { JSX } from 'preact';
 import { useLayoutEffect, useRef } from 'preact/hooks';
 import { useIsUploading } from '../../pictures/use-upload.js';
 import { useEditorTexts } from './editor-texts.js';
-
-export const steps = ['kind', 'products', 'details', 'checkout'] as const;
-export type Step = (typeof steps)[number];
+import type { Step } from './page-of.js';
 
 interface Props {
   shown: readonly Step[];
