@@ -171,6 +171,14 @@ export const personalDataMutants: readonly Mutant[] = [
     test: { path: 'apps/order/src/records/person/spellings.int-spec.ts', name: 'an erasure covers all spellings' },
   },
   {
+    name: 'erasure-misses-raffle-result',
+    guard: 'an erasure also removes what other services stored while it ran, for a person without orders too',
+    file: 'apps/order/src/records/person/person.controller.ts',
+    find: 'const elsewhere = await this.eraseElsewhere(buyer, pseudonym, further);',
+    replace: 'const elsewhere = first;',
+    test: { path: 'apps/order/src/records/person/person.controller.spec.ts', name: 'is published while it runs' },
+  },
+  {
     name: 'withdrawal-keeps-reason',
     guard: 'an erasure removes the reason of a withdrawal',
     file: 'apps/order/src/records/person/personal-columns.ts',

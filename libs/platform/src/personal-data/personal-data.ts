@@ -63,7 +63,7 @@ export class PersonalData {
     return joinRemainders(left);
   }
 
-  /** Gives the messages about the person a moment to leave the outbox. Call it before the transaction of the erasure. */
+  /** Gives the messages about the person a moment to leave the outbox. Call it outside of the erasure's transaction. */
   async awaitOutbox(database: Database, person: Person): Promise<void> {
     const waiting = bindPerson(statementOf('outbox', this.tables['outbox']!.rules![0]!), person);
     const untilMs = performance.now() + outboxWait.totalMs;

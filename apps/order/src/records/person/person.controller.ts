@@ -83,8 +83,9 @@ export class PersonController {
       if ('ok' in first) return first;
       const here = await this.persons.erase(buyer, pseudonym, further);
       if (typeof here === 'string') return refused(here);
-      // Until the commit, a new file with orders or a rebuilt lane could copy the account again.
-      const elsewhere = buyer.orders.length > 0 ? await this.eraseElsewhere(buyer, pseudonym, further) : first;
+      // Until the commit, a new file with orders, a rebuilt lane or a raffle's result could copy the account again.
+      await this.persons.awaitOutbox(buyer);
+      const elsewhere = await this.eraseElsewhere(buyer, pseudonym, further);
       return 'ok' in elsewhere ? elsewhere : accept(joinRemainders([here, elsewhere]));
     });
   }
