@@ -22,11 +22,11 @@ RUN --mount=type=secret,id=npmrc,target=/root/.npmrc --mount=type=secret,id=ca,t
   if [ -f /run/secrets/ca.pem ]; then export NODE_EXTRA_CA_CERTS=/run/secrets/ca.pem; fi; npm ci --omit=dev --ignore-scripts --no-audit --no-fund --cache /tmp/npm && rm -rf /tmp/npm node_modules/node-linux-*
 
 FROM packages AS build
+COPY rolldown.config.mjs rolldown.packages.config.mjs tsconfig.base.json ./
+RUN node_modules/.bin/rolldown -c rolldown.packages.config.mjs
 # Scanners cannot recognise bundled packages, so the image lists them.
 COPY deploy/image/sbom.mjs ./
 RUN node sbom.mjs > sbom.cdx.json && mkdir data
-COPY rolldown.config.mjs rolldown.packages.config.mjs tsconfig.base.json ./
-RUN node_modules/.bin/rolldown -c rolldown.packages.config.mjs
 COPY libs libs
 COPY apps apps
 RUN for app in gateway promotion seckill order fulfilment notification sandbox-payment cli; do APP=$app node_modules/.bin/rolldown -c rolldown.config.mjs || exit; done

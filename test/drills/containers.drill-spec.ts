@@ -1,190 +1,88 @@
-import { cpSync, mkdirSync, mkdtempSync, readFileSync, writeFileSync } from 'node:fs';
-import { homedir } from 'node:os';
+/**
+ * @seconds 600
+ * @concerns deploy/Dockerfile deploy/image deploy/images.mjs deploy/compose.yaml k8s/rendered/prod.yaml k8s/rendered/chart-minimal.yaml test/drills/containers test/drills/production test/support/servers/containers.ts
+ */
+import { cpSync, mkdirSync, mkdtempSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import { parse } from 'yaml';
 
-import { floodgateDir, loadToolsConfig, repositoryRoot } from '../../tools/local-platform/src/config.js';
-import { PrivateInfra } from '../../tools/local-platform/src/infra/private-infra.js';
-import { loadSecrets } from '../../tools/local-platform/src/infra/secrets.js';
-import { freePort } from '../../tools/local-platform/src/process/free-port.js';
-import { Production } from './production/production.js';
-import { productionTests } from './production/sale.js';
-import { Api, expectStatus } from '../support/api.js';
+import { floodgateDir, repositoryRoot } from '../../tools/local-platform/src/config.js';
 import { Containers } from '../support/servers/containers.js';
-import { eventually } from '../support/eventually.js';
-import { uploadPicture } from '../support/samples/picture-upload.js';
+import { chartTests, oneImage } from './containers/chart.js';
+import { composeTests } from './containers/compose.js';
+import { productionTests } from './production/sale.js';
 
 const root = repositoryRoot();
 const load = (name: string): Promise<any> => import(name);
 const { apps }: { apps: string[] } = await load(path.join(root, 'deploy/images.mjs'));
-const { secretFiles } = await load(path.join(root, 'deploy/make-secrets.mjs'));
+const { version } = JSON.parse(readFileSync(path.join(root, 'package.json'), 'utf8'));
 
-interface Service {
-  image: string;
-  environment: Record<string, string>;
-  secrets: string[];
-  command?: string[];
-  volumes?: string[];
-  tmpfs?: string[];
-  cap_drop: string[];
-  security_opt: string[];
-  mem_limit: string;
-  healthcheck?: { test: string[] };
-}
-const services = parse(readFileSync(path.join(root, 'deploy/compose.yaml'), 'utf8'), { merge: true })
-  .services as Record<string, Service>;
+/** A build needs this machine's certificate authorities, because it may reach the registry only through a company's proxy. */
+const authorities = ['--secret', 'id=ca,src=/etc/ssl/certs/ca-certificates.crt'];
+const buildMs = 900_000;
 
-const imageOf = (app: string): string => services[app]!.image;
-
+// Both Dockerfiles begin with the same steps. With one engine, these run only once.
 describe('promise: the platform sells from its container images', () => {
   let folder: string;
   let containers: Containers;
-  let infra: PrivateInfra;
-  let production: Production;
-  let secrets: Record<string, string>;
-  const manifests = (): string => path.join(folder, 'kustomization.yaml');
 
   beforeAll(async () => {
     mkdirSync(floodgateDir(), { recursive: true });
     folder = mkdtempSync(path.join(floodgateDir(), `test-${process.pid}-containers-`));
     containers = await Containers.prepare(folder);
-    // Debian's packages come from the network, so the servers can start meanwhile.
-    [production] = await Promise.all([
-      Production.prepare(path.join(folder, 'production'), containers),
-      startServers(),
-      containers.makeBaseImage(),
-    ]);
-    cpSync(path.join(root, 'k8s/overlays/prod/kustomization.yaml'), manifests());
+    await containers.makeBaseImage();
   }, 600_000);
 
-  afterAll(async () => {
-    await Promise.all([infra?.stop(), production?.stop()]);
-    await containers?.remove();
-  }, 120_000);
+  afterAll(() => containers?.remove(), 120_000);
 
-  it('one command builds and pushes the images, and writes their digests into the manifests', async () => {
-    // The build needs this machine's certificate authorities, because it may reach the registry only through a company's proxy.
-    const options = ['--secret', 'id=ca,src=/etc/ssl/certs/ca-certificates.crt'];
-    await containers.run(process.execPath, [
-      'deploy/images.mjs',
-      `oci:${folder}/pushed`,
-      ...['--tag', 'dev', '--engine', 'buildah', '--manifests', manifests(), '--', ...options],
-    ]);
-    const written = parse(readFileSync(manifests(), 'utf8')).images as { name: string; digest: string }[];
-    expect(written.map(({ name }) => path.basename(name)).toSorted()).toEqual(
-      apps.filter((app) => app !== 'sandbox-payment'),
-    );
-    const { manifests: pushed } = JSON.parse(readFileSync(path.join(folder, 'pushed/index.json'), 'utf8'));
-    for (const { name, digest } of written)
-      expect(pushed).toContainEqual(
-        expect.objectContaining({
-          digest,
-          annotations: { 'org.opencontainers.image.ref.name': `${path.basename(name)}-dev` },
-        }),
+  it(
+    'one command builds and pushes the images, and writes their digests into the manifests',
+    async () => {
+      const manifests = path.join(folder, 'kustomization.yaml');
+      cpSync(path.join(root, 'k8s/overlays/prod/kustomization.yaml'), manifests);
+      await containers.run(process.execPath, [
+        'deploy/images.mjs',
+        `oci:${folder}/pushed`,
+        ...['--tag', 'dev', '--engine', 'buildah', '--manifests', manifests, '--', ...authorities],
+      ]);
+      const written = parse(readFileSync(manifests, 'utf8')).images as { name: string; digest: string }[];
+      expect(written.map(({ name }) => path.basename(name)).toSorted()).toEqual(
+        apps.filter((app) => app !== 'sandbox-payment'),
       );
-  }, 900_000);
+      const { manifests: pushed } = JSON.parse(readFileSync(path.join(folder, 'pushed/index.json'), 'utf8'));
+      for (const { name, digest } of written)
+        expect(pushed).toContainEqual(
+          expect.objectContaining({
+            digest,
+            annotations: { 'org.opencontainers.image.ref.name': `${path.basename(name)}-dev` },
+          }),
+        );
+    },
+    buildMs,
+  );
 
-  it('the images have no empty folders, and each app lists what is wrong with its configuration', async () => {
-    const images = apps.map(imageOf);
-    const folders = (await containers.run('podman', ['image', 'mount', ...images])).split('\n');
-    expect(folders).toHaveLength(images.length);
-    const inside = folders.map((line) => path.join(line.split(/\s+/).at(-1)!, 'app'));
-    expect(await containers.run('find', [...inside, '-type', 'd', '-empty'])).toBe('');
-    await containers.run('podman', ['image', 'unmount', ...images]);
-    // Not with `--rm`: podman then waits for up to 20 s if several containers end at the same time.
-    const faults = await Promise.all(
-      images.map((image) => containers.run('podman', ['run', image]).catch((error: Error) => error.message)),
-    );
-    const expected = /failed: the configuration has \d+ problem\(s\):(\n {2}(?:[A-Z_]+|\(environment\)): .+)+\n$/;
-    expect(faults).toEqual(apps.map(() => expect.stringMatching(expected)));
-  });
+  it(
+    'the one image is built from its Dockerfile, and has the command line and the setup',
+    async () => {
+      await containers.run('buildah', [
+        ...['build', '--layers', '--pull-never', '--file', 'deploy/image/Dockerfile', '--tag', oneImage],
+        ...['--ignorefile', 'deploy/image/Dockerfile.dockerignore', ...authorities, '.'],
+      ]);
+      const [printed, help, sbom] = await Promise.all([
+        containers.run('podman', ['run', oneImage, '--version']),
+        containers.run('podman', ['run', oneImage, 'setup', '--help']),
+        containers.run('podman', ['run', '--entrypoint', 'cat', oneImage, 'sbom.cdx.json']),
+      ]);
+      expect(printed).toBe(version);
+      expect(help).toContain('--test-payments');
+      expect(JSON.parse(sbom).components).toContainEqual(expect.objectContaining({ name: 'amqplib' }));
+    },
+    buildMs,
+  );
 
-  it('the platform starts from the images as in Compose, and sells its only unit once', async () => {
-    const ports = Object.fromEntries(
-      await Promise.all(['gateway', 'sandbox-payment'].map(async (name) => [name, await freePort()])),
-    ) as Record<string, number>;
-    await Promise.all(
-      Object.keys(services)
-        .filter((one) => one.startsWith('migrate-'))
-        .map(async (name) => containers.run('podman', ['run', ...(await settingsOf(name, ports))])),
-    );
-    for (const app of apps)
-      await containers.run('podman', ['run', '--detach', '--name', app, ...(await settingsOf(app, ports))]);
-    for (const app of apps) {
-      const [, ...check] = services[app]!.healthcheck!.test;
-      await eventually(() => containers.run('podman', ['exec', app, ...check]));
-    }
-    const api = new Api({ gatewayUrl: `http://127.0.0.1:${ports['gateway']}`, jwtSecret: secrets['JWT_SECRET']! });
-    await sellOneUnit(api);
-    await uploadPicture(api, 'm-test');
-    await Promise.all(apps.map((app) => containers.run('podman', ['stop', '--time', '30', app])));
-    const codes = await containers.run('podman', ['inspect', '--format', '{{.State.ExitCode}}', ...apps]);
-    expect(codes.split('\n')).toEqual(apps.map(() => '0'));
-  }, 300_000);
-
-  describe('as the manifests for production say', () => {
-    productionTests(() => production);
-  });
-
-  /** Starts Redis, RabbitMQ and Postgres without containers, because this test has no images of them. */
-  async function startServers(): Promise<void> {
-    const stateDir = path.join(folder, 'servers');
-    infra = new PrivateInfra({
-      stateDir,
-      logDir: path.join(stateDir, 'logs'),
-      config: loadToolsConfig({ PATH: process.env['PATH'], HOME: homedir() }),
-      passwords: loadSecrets(stateDir),
-      note: () => undefined,
-      onEvent: () => undefined,
-    });
-    await infra.start();
-    const { redis, rabbitmq, postgres } = infra.urls;
-    secrets = { ...secretFiles(), REDIS_URL: redis, AMQP_URL: rabbitmq, DATABASE_URL: postgres };
-    mkdirSync(path.join(folder, 'secrets'));
-    for (const [name, text] of Object.entries(secrets)) writeFileSync(path.join(folder, 'secrets', name), text);
-  }
-
-  /** The options of `podman run` for a service of compose.yaml. Addresses differ, because all containers share the machine's network. */
-  async function settingsOf(name: string, ports: Record<string, number>): Promise<string[]> {
-    const service = services[name]!;
-    const local = (port: number | undefined): string => `http://127.0.0.1:${port}`;
-    const addresses: Record<string, string> = {
-      HOST: '127.0.0.1',
-      INTERNAL_HOST: '127.0.0.1',
-      INTERNAL_PORT: String(await freePort()),
-      PORT: String(ports[name]),
-      PUBLIC_URL: local(ports['sandbox-payment']),
-      SANDBOX_URL: local(ports['sandbox-payment']),
-      CALLBACK_URL: `${local(ports['gateway'])}/v1/payments/callbacks/sandbox`,
-    };
-    const environment = Object.entries(service.environment).map(([key, value]) => `${key}=${addresses[key] ?? value}`);
-    const mounts = [
-      ...service.secrets.map((secret) => `${folder}/secrets/${secret}:/run/secrets/${secret}:ro`),
-      ...(service.volumes ?? []),
-    ];
-    return [
-      '--read-only',
-      ...['--memory', service.mem_limit],
-      ...(service.tmpfs ?? []).flatMap((target) => ['--tmpfs', target]),
-      ...service.cap_drop.flatMap((capability) => ['--cap-drop', capability]),
-      ...service.security_opt.flatMap((option) => ['--security-opt', option.replace(':true', '')]),
-      ...environment.flatMap((variable) => ['--env', variable]),
-      ...mounts.flatMap((mount) => ['--volume', mount]),
-      service.image,
-      ...(service.command ?? []),
-    ];
-  }
+  describe('as the manifests for production say', () => productionTests(() => containers));
+  describe('as the Compose file says', () => composeTests(() => containers));
+  describe('as the chart says', () => chartTests(() => containers));
 });
-
-async function sellOneUnit(api: Api): Promise<void> {
-  const sale = await api.armedSale([{ quota: 1 }]);
-  const items = [{ itemId: sale.items[0]!.id, quantity: 1 }];
-  const buyer = api.buyer();
-  const { reservationId } = expectStatus(202, await buyer.reserve(sale.id, items));
-  await buyer.until(reservationId, ['ORDERED']);
-  await buyer.pay(reservationId);
-  expect((await api.buyer().reserve(sale.id, items)).body.code).toBe('SOLD_OUT');
-  await eventually(async () => expect(await api.audit(sale.id)).toMatchObject({ verdict: 'clean' }));
-}

@@ -1,3 +1,7 @@
+/**
+ * @seconds 60
+ * @concerns k8s/chart docs/operate/helm.md test/drills/chart
+ */
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';

@@ -2,7 +2,7 @@ import { chmodSync, chownSync, mkdirSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
 import { named, type Manifest } from '../../deploy/manifests.js';
-import type { Containers } from '../../support/servers/containers.js';
+import { ownCpuShare, type Containers } from '../../support/servers/containers.js';
 import { eventually } from '../../support/eventually.js';
 import type { Secret } from './rendered-secrets.js';
 
@@ -47,7 +47,7 @@ export class Pods {
     writeFileSync(this.inside(`${name}.hosts`), `127.0.0.1 localhost\n${this.options.hostsOf(name).join('\n')}\n`);
     for (const container of pod.template.containers) {
       this.names.push(containerName(name, container));
-      await this.containers.run('podman', ['run', '--detach', ...this.optionsOf(pod, container)]);
+      await this.containers.run('podman', ['run', '--detach', ...ownCpuShare, ...this.optionsOf(pod, container)]);
     }
     return pod;
   }

@@ -74,7 +74,7 @@ export class Production {
   }
 
   /**
-   * Starts everything that runs without containers, so the images are not needed yet.
+   * Starts everything that runs without containers.
    * @param folder for its data, which {@link Containers.remove} removes
    */
   static async prepare(folder: string, containers: Containers): Promise<Production> {
@@ -88,8 +88,8 @@ export class Production {
     await this.startRedis();
     const wanted = apps(this.manifests).flatMap(({ app }) => Array.from({ length: instances[app] ?? 1 }, () => app));
     const starts = await Promise.allSettled(wanted.map((app) => this.startService(app)));
-    const faults = starts.flatMap((start) => (start.status === 'rejected' ? [(start.reason as Error).message] : []));
-    if (faults.length > 0) throw new Error(faults.join('\n'));
+    const errors = starts.flatMap((start) => (start.status === 'rejected' ? [(start.reason as Error).message] : []));
+    if (errors.length > 0) throw new Error(errors.join('\n'));
   }
 
   async stop(): Promise<void> {

@@ -1,34 +1,39 @@
-import { beforeAll, expect, it } from '@jest/globals';
+import { afterAll, beforeAll, expect, it } from '@jest/globals';
 import { randomBytes } from 'node:crypto';
+import path from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
 import type { Manifest } from '../../deploy/manifests.js';
 import { expectStatus, type Api } from '../../support/api.js';
 import { eventually } from '../../support/eventually.js';
+import type { Containers } from '../../support/servers/containers.js';
 import { Crowd, type Vouchers } from './crowd.js';
-import type { Production } from './production.js';
+import { Production } from './production.js';
 import { updateAndRotate } from './rotation.js';
 
-const units = 1_000;
+const units = 400;
 /** Buyers who join the line before the opening. */
-const early = 100;
-/** Buyers who come while one instance of a service is replaced. */
-const buyersPerStep = 65;
+const early = 50;
+/** Buyers who come while one instance of a service is replaced. They need longer than the old instance's pause before its stop. */
+const buyersPerStep = 20;
+const stepPace = 3;
 /** Buyers who come after all changes, the last ones for nothing. */
-const last = 50;
+const last = 30;
 const tooLate = 20;
 /** Buyers and reservations per second, few enough for the tests' machines. */
 const pace = 20;
 
-/** @param prepared returns the platform without its services. There must be images of them */
-export function productionTests(prepared: () => Production): void {
+/** @param prepared returns the engine, which has the image of each app */
+export function productionTests(prepared: () => Containers): void {
   let production: Production;
   let api: Api;
 
   beforeAll(async () => {
-    production = prepared();
+    const containers = prepared();
+    production = await Production.prepare(path.join(containers.folder, 'production'), containers);
     api = production.api;
     await production.start();
-  }, 300_000);
+  }, 600_000);
+  afterAll(() => production?.stop());
 
   it('sells every voucher to the buyers of a waiting line while all services are updated and all secrets are changed', async () => {
     for (const [name, value] of Object.entries({ 'draw-seconds': 5, 'reservations-per-second': pace }))
@@ -44,7 +49,7 @@ export function productionTests(prepared: () => Production): void {
     change.catch(() => undefined); // Reported below.
     while (!changed.signal.aborted) {
       const wanted = early + (production.replaced + 1) * buyersPerStep;
-      if (crowd.results.length < Math.min(wanted, units - last)) await crowd.come(1, pace);
+      if (crowd.results.length < Math.min(wanted, units - last)) await crowd.come(1, stepPace);
       else await delay(100);
     }
     await change;

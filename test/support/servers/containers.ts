@@ -1,13 +1,28 @@
 import { execFile, type ExecFileException } from 'node:child_process';
-import { cpSync, existsSync, mkdirSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
+import { cpSync, existsSync, mkdirSync, readFileSync, renameSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
+import { homedir } from 'node:os';
 import path from 'node:path';
 
-import { floodgateDir, repositoryRoot } from '../../../tools/local-platform/src/config.js';
+import { repositoryRoot } from '../../../tools/local-platform/src/config.js';
 import { canInstall, install } from '../../../tools/local-platform/src/infra/apt.js';
 import { findBinary } from '../../../tools/local-platform/src/process/find-binary.js';
 
 const programs = ['buildah', 'podman', 'runc', 'conmon', 'debootstrap'];
 const root = repositoryRoot();
+/** What Debian's slim images leave out. Each push would compress it again. */
+const notInSlim = [
+  './var/cache/apt/*',
+  './var/lib/apt/lists/*',
+  './usr/share/doc',
+  './usr/share/locale',
+  './usr/share/man',
+];
+
+/**
+ * For `podman run`: gives the container as much CPU as any process has. By default, all containers together get that much, so
+ * their services would time out beside a busy drill.
+ */
+export const ownCpuShare = ['--cgroup-parent', '/'];
 
 /**
  * Builds and runs containers as root on Debian, without a daemon or a registry. They use the machine's network. The settings also
@@ -15,7 +30,8 @@ const root = repositoryRoot();
  */
 export class Containers {
   private constructor(
-    private readonly folder: string,
+    /** {@link remove} deletes it, also the files that others keep in it. */
+    readonly folder: string,
     /** Environment variables for podman and buildah. */
     readonly env: NodeJS.ProcessEnv,
   ) {}
@@ -56,20 +72,13 @@ tmp_dir = "${folder}/engine"
     });
   }
 
-  /** Builds the base image of deploy/Dockerfile from Debian, the pinned Node, and npm. Keeps Debian's files for the next run. */
+  /** Builds the base image of deploy/Dockerfile from Debian, the pinned Node, and npm. */
   async makeBaseImage(): Promise<void> {
     const image = /^ARG NODE=(\S+)$/m.exec(readFileSync(path.join(root, 'deploy/Dockerfile'), 'utf8'))![1]!;
     const suite = /-([a-z]+)-slim$/.exec(image)![1]!;
-    const kept = path.join(floodgateDir(), 'containers', `${suite}.tar`);
     const files = path.join(this.folder, 'base');
     mkdirSync(files);
-    if (existsSync(kept)) await this.run('tar', ['--extract', '--file', kept, '--directory', files]);
-    else {
-      await this.run('debootstrap', ['--variant=minbase', '--include=ca-certificates', suite, files]);
-      mkdirSync(path.dirname(kept), { recursive: true });
-      await this.run('tar', ['--create', '--file', `${kept}.new`, '--directory', files, '.']);
-      await this.run('mv', [`${kept}.new`, kept]);
-    }
+    await this.run('tar', ['--extract', '--file', await this.provideDebian(suite), '--directory', files]);
     const npm = path.dirname(
       path.dirname(await this.run('readlink', ['--canonicalize', await this.run('which', ['npm'])])),
     );
@@ -89,6 +98,20 @@ tmp_dir = "${folder}/engine"
     // Podman mounts this folder on itself, and does not always unmount it.
     await this.run('umount', ['--recursive', path.join(this.folder, 'images/overlay')]).catch(() => undefined);
     rmSync(this.folder, { recursive: true, force: true, maxRetries: 5 });
+  }
+
+  /** Installs a small Debian into the user's cache, once for each machine. @returns its archive */
+  private async provideDebian(suite: string): Promise<string> {
+    const archive = path.join(homedir(), '.cache/floodgate-programs', `debian-${suite}.tar`);
+    if (existsSync(archive)) return archive;
+    const files = path.join(this.folder, 'debian');
+    await this.run('debootstrap', ['--variant=minbase', '--include=ca-certificates', suite, files]);
+    mkdirSync(path.dirname(archive), { recursive: true });
+    const unfinished = `${archive}.${process.pid}`;
+    const exclusions = notInSlim.map((pattern) => `--exclude=${pattern}`);
+    await this.run('tar', ['--create', '--file', unfinished, ...exclusions, '--directory', files, '.']);
+    renameSync(unfinished, archive);
+    return archive;
   }
 }
 

@@ -1,74 +1,51 @@
 import { randomInt, randomUUID } from 'node:crypto';
-import { mkdirSync, mkdtempSync } from 'node:fs';
+import { mkdirSync } from 'node:fs';
 import { connect, createServer, type AddressInfo, type Server } from 'node:net';
-import { homedir } from 'node:os';
 import path from 'node:path';
 import { pipeline } from 'node:stream';
 
-import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
+import { afterAll, beforeAll, expect, it } from '@jest/globals';
 
-import { floodgateDir, loadToolsConfig } from '../../../tools/local-platform/src/config.js';
-import { PrivateInfra } from '../../../tools/local-platform/src/infra/private-infra.js';
-import { loadSecrets } from '../../../tools/local-platform/src/infra/secrets.js';
+import type { PrivateInfra } from '../../../tools/local-platform/src/infra/private-infra.js';
 import { exampleFile, template } from '../../deploy/chart.js';
 import { named, ofKind } from '../../deploy/manifests.js';
 import { Api, expectStatus } from '../../support/api.js';
-import { Containers } from '../../support/servers/containers.js';
+import type { Containers } from '../../support/servers/containers.js';
 import { eventually } from '../../support/eventually.js';
 import { uploadPicture } from '../../support/samples/picture-upload.js';
 import { Outside } from '../production/outside.js';
 import { Pods, type Pod } from '../production/pods.js';
 import { RenderedSecrets, type Secret } from '../production/rendered-secrets.js';
+import { secretsOf, serversIn } from './servers.js';
 
-const image = 'localhost/floodgate:dev';
+export const oneImage = 'localhost/floodgate:dev';
 /** All pods share the machine's network. So each has an address of its own, and uses the ports of the chart. */
 const network = `127.${randomInt(128, 192)}.${randomInt(1, 255)}`;
 const services = ['gateway', 'promotion', 'seckill', 'order', 'fulfilment', 'notification'];
 const addressOf = (name: string): string => `${network}.${[...services, 'identity', 'stripe'].indexOf(name) + 1}`;
 
-describe("promise: the one image sells with the chart's settings", () => {
+/** @param prepared returns the engine, which has {@link oneImage} */
+export function chartTests(prepared: () => Containers): void {
   const outside = new Outside();
   let folder: string;
   let containers: Containers;
-  let infra: PrivateInfra;
+  let servers: PrivateInfra;
   let forward: Server | undefined;
 
   beforeAll(async () => {
-    mkdirSync(floodgateDir(), { recursive: true });
-    folder = mkdtempSync(path.join(floodgateDir(), `test-${process.pid}-chart-`));
-    containers = await Containers.prepare(folder);
-    const stateDir = path.join(folder, 'servers');
-    infra = new PrivateInfra({
-      stateDir,
-      logDir: path.join(stateDir, 'logs'),
-      config: loadToolsConfig({ PATH: process.env['PATH'], HOME: homedir() }),
-      passwords: loadSecrets(stateDir),
-      note: () => undefined,
-      onEvent: () => undefined,
-    });
-    await Promise.all([infra.start(), containers.makeBaseImage()]);
-  }, 600_000);
+    containers = prepared();
+    folder = path.join(containers.folder, 'chart');
+    mkdirSync(folder);
+    servers = serversIn(folder);
+    await servers.start();
+  });
 
   afterAll(async () => {
     forward?.close();
-    await Promise.all([infra?.stop(), outside.stop()]);
-    await containers?.remove();
-  }, 120_000);
+    await Promise.all([servers?.stop(), outside.stop()]);
+  });
 
-  it('the image is built from its Dockerfile, and has the command line and the setup', async () => {
-    await containers.run('buildah', [
-      ...['build', '--layers', '--pull-never', '--file', 'deploy/image/Dockerfile', '--tag', image],
-      ...['--ignorefile', 'deploy/image/Dockerfile.dockerignore'],
-      // The machine may reach the registry only through a company's proxy.
-      ...['--secret', 'id=ca,src=/etc/ssl/certs/ca-certificates.crt', '.'],
-    ]);
-    expect(await containers.run('podman', ['run', image, '--help'])).toContain('doctor');
-    expect(await containers.run('podman', ['run', image, 'setup', '--help'])).toContain('--test-payments');
-    const sbom = await containers.run('podman', ['run', '--entrypoint', 'cat', image, 'sbom.cdx.json']);
-    expect(JSON.parse(sbom).components).toContainEqual(expect.objectContaining({ name: 'amqplib' }));
-  }, 900_000);
-
-  it('starts as the first installation says, takes a picture, sells its only unit once, and stops cleanly', async () => {
+  it('the one image starts as the first installation says, takes a picture, sells its only unit once, and stops cleanly', async () => {
     const { pods, jwtSecret } = await install();
     const running = await Promise.all(services.map((name) => pods.start(`Deployment/${name}`, name, addressOf(name))));
     await Promise.all(running.map((pod) => pods.untilReady(pod)));
@@ -100,11 +77,9 @@ describe("promise: the one image sells with the chart's settings", () => {
     await outside.start(certificate, { identity: addressOf('identity'), stripe: addressOf('stripe') });
     const encoded: Secret = named(manifests, 'Secret/floodgate-keys').data;
     const keys = Object.fromEntries(Object.entries(encoded).map(([name, text]) => [name, atob(text)]));
-    const { redis, rabbitmq, postgres } = infra.urls;
-    const servers = { REDIS_URL: redis, AMQP_URL: rabbitmq, DATABASE_URL: postgres };
     const secrets: Record<string, Secret> = {
       // Pods can look up only the names below, so no mail leaves.
-      floodgate: { ...servers, ...outside.secrets, SMTP_URL: 'smtps://mail.example.com' },
+      floodgate: { ...secretsOf(servers), ...outside.secrets, SMTP_URL: 'smtps://mail.example.com' },
       'floodgate-keys': keys,
       'stripe-ca': certificate,
     };
@@ -112,7 +87,7 @@ describe("promise: the one image sells with the chart's settings", () => {
       folder: path.join(folder, 'pods'),
       hostsOf: () => [...services.map((name) => `${addressOf(name)} ${name}`), `${addressOf('stripe')} api.stripe.com`],
       secretOf: (name) => secrets[name]!,
-      imageOf: () => [image],
+      imageOf: () => [oneImage],
     });
     return { pods, jwtSecret: keys['JWT_SECRET']! };
   }
@@ -124,4 +99,4 @@ describe("promise: the one image sells with the chart's settings", () => {
     await new Promise<void>((resolve) => server.listen(0, '127.0.0.1', resolve));
     return `http://localhost:${(server.address() as AddressInfo).port}`;
   }
-});
+}
