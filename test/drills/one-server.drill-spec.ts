@@ -1,3 +1,7 @@
+/**
+ * @seconds 500
+ * @concerns deploy/server deploy/image docs/operate/one-server.md test/drills/one-server
+ */
 import { randomUUID } from 'node:crypto';
 import { mkdirSync, mkdtempSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
@@ -24,6 +28,7 @@ const checksOfTheInstallation =
   'services postgres redis broker public-url certificate streams uploads mail-server alerts backup'.split(' ');
 /** For a command that starts all containers, once or twice. */
 const startMs = 900_000;
+const untilAlert = { timeoutMs: 150_000 };
 
 /** The lines of the first block of code below a heading of the manual. */
 function commandsOf(heading: string): string[] {
@@ -73,12 +78,12 @@ describe('promise: a shop runs on one server, and survives the loss of that serv
       expect([image, others]).toEqual([expect.stringMatching(/^image=/), [expect.stringMatching(/ doctor$/)]]);
       const { mailUser, secrets } = server.internet;
       const longAfterTheDrill = new Date(Date.now() + 12 * 3_600_000).toISOString().slice(11, 16);
-      const responses = `--host ${shopHost} --owner ${owner} --mail-server ${Internet.hosts.mail}:587 --mail-user ${mailUser} \
+      const options = `--host ${shopHost} --owner ${owner} --mail-server ${Internet.hosts.mail}:587 --mail-user ${mailUser} \
       --mail-from "Ann's Shop <sales@shop.example>" --payments stripe \
       --set STRIPE_API_URL=https://${Internet.hosts.stripe} --set BEACON_URLS= --set WITNESS_URLS= \
       --set BACKUP_TIME=${longAfterTheDrill}`;
       const variables = Object.keys(secrets).map((name) => `--env ${name}`);
-      const line = `image=${versions.first}; ${setup!.replace('-it', variables.join(' '))} ${responses} && ${start!}`;
+      const line = `image=${versions.first}; ${setup!.replace('-it', variables.join(' '))} ${options} && ${start!}`;
       expect(await server.shell(line, { env: secrets })).toEqual({
         code: 0,
         output: expect.stringContaining(`Log in as ${owner} at https://${shopHost}/console/`),
@@ -148,11 +153,10 @@ describe('promise: a shop runs on one server, and survives the loss of that serv
   }, 600_000);
 
   it(
-    'alerts reach the owner by mail, also while Postgres is away',
+    'an alert reaches the owner by mail while Postgres is away, and a failed backup raises another',
     async () => {
       await server.containers.run('podman', ['stop', 'postgres']);
-      const patiently = { timeoutMs: 150_000 };
-      await eventually(() => expect(subjectsTo(owner)).toContain('FIRING page: PostgresAway'), patiently);
+      await eventually(() => expect(subjectsTo(owner)).toContain('FIRING page: PostgresAway'), untilAlert);
       expect(await server.shell('/opt/floodgate/floodgate-server backup')).toMatchObject({ code: 1 });
       const query =
         'http://127.0.0.1:9090/api/v1/query?query=ALERTS{alertname="BackupFailed"} and on() up{job="backup"}==1';
@@ -160,9 +164,7 @@ describe('promise: a shop runs on one server, and survives the loss of that serv
         server.containers.run('podman', ['exec', 'prometheus', 'wget', '-qO-', query]);
       await eventually(async () => expect(await alerts()).toContain('BackupFailed'));
       await server.command('restart postgres');
-      await server.containers.run('podman', ['stop', 'fulfilment']);
-      await eventually(() => expect(subjectsTo(owner).join('\n')).toContain('FIRING page: ServiceDown'), patiently);
-      await server.command('restart fulfilment');
+      await eventually(() => orderOf(orderId));
     },
     startMs,
   );
@@ -249,8 +251,11 @@ describe('promise: a shop runs on one server, and survives the loss of that serv
   );
 
   it(
-    'development logins and test payments in its files keep it from starting',
+    'development logins and test payments in its files keep it from starting, and the owner gets an alert',
     async () => {
+      const outages = (): string[] =>
+        subjectsTo(owner).filter((subject) => subject.includes('FIRING page: ServiceDown'));
+      const before = outages().length;
       const restartAfter = (edit: string, service: string) =>
         server.shell(`cd /opt/floodgate && cp .env env.before && ${edit} && ./floodgate-server restart ${service}
         code=$?; cp env.before .env; exit $code`);
@@ -258,6 +263,7 @@ describe('promise: a shop runs on one server, and survives the loss of that serv
       expect(login).toEqual({ code: 1, output: expect.stringContaining('DEV_LOGIN: ') });
       const payments = await restartAfter('sed -i s/_live_/_test_/ secrets/payments/STRIPE_SECRET_KEY', 'order');
       expect(payments).toEqual({ code: 1, output: expect.stringContaining('lets buyers pay without money') });
+      await eventually(() => expect(outages().length).toBeGreaterThan(before), untilAlert);
     },
     startMs,
   );
@@ -270,7 +276,7 @@ describe('promise: a shop runs on one server, and survives the loss of that serv
       const ending = await server.shell(`/opt/floodgate/floodgate-server update ${versions.broken} --force`);
       expect(ending).toEqual({
         code: 1,
-        output: expect.stringMatching(/this version is broken[^]*1\.1\.0 runs again/),
+        output: expect.stringMatching(`this version is broken[^]*${versions.second} runs again`),
       });
       await eventually(async () => expect(await orderOf(orderId)).toMatchObject(withCode));
     },

@@ -56,7 +56,7 @@ const otherKeys = 'image entrypoint command profiles depends_on healthcheck netw
 
 const machine = JSON.parse(readFileSync(process.env['FAKE_DOCKER']!, 'utf8')) as Machine;
 const rootfs = ['--rootfs', '/:O'];
-const podman = (...args: string[]): Promise<unknown> => promisify(execFile)('podman', args);
+const podman = (...args: string[]): Promise<{ stdout: string }> => promisify(execFile)('podman', args);
 const flag = { type: 'boolean' } as const;
 const text = { type: 'string' } as const;
 const texts = { type: 'string', multiple: true } as const;
@@ -164,31 +164,59 @@ function remove(names: readonly string[]): void {
   run('podman', ['rm', ...names]);
 }
 
-/** Starts each service as soon as those that it depends on are healthy. */
+/** Whether a server listens in the network of this process. */
+function listens(pid: string): boolean {
+  try {
+    return ['tcp', 'tcp6'].some((name) =>
+      /^ *\d+: \S+ \S+ 0A /m.test(readFileSync(`/proc/${pid}/net/${name}`, 'utf8')),
+    );
+  } catch {
+    return false; // It has just ended.
+  }
+}
+
+/** A health check costs as much CPU time as the start that it waits for, so none runs before the service listens. */
+async function untilHealthy(name: string, service: Service, signal: AbortSignal): Promise<void> {
+  const pid = (await podman('inspect', '--format', '{{.State.Pid}}', name)).stdout.trim();
+  for (; ; await delay(200)) {
+    if (!existsSync(`/proc/${pid}`)) throw new Error(`container ${name} exited`);
+    if (signal.aborted) throw new Error(`container ${name} is not healthy`);
+    if (service.healthcheck && !listens(pid)) continue;
+    if ((await healthOf(name, service)) !== 'starting') return;
+    await delay(2_000);
+  }
+}
+
+/** Starts each service as soon as those that it depends on are healthy. After the first failure, it starts no more. */
 async function up(args: string[]): Promise<void> {
   const known = { detach: flag, wait: flag, 'wait-timeout': text, 'force-recreate': flag, 'no-recreate': flag };
   const { values, rest } = optionsOf(args, { ...known, 'no-deps': flag });
   const project = readProject();
-  const needs = (name: string): string[] =>
-    values['no-deps'] ? [] : Object.keys(project.services[name]!.depends_on ?? {});
-  const waiting = new Set(rest.length > 0 ? rest : Object.keys(project.services));
-  for (const name of waiting) for (const other of needs(name)) waiting.add(other);
   if (values['force-recreate']) remove(rest.filter((name) => states().has(name)));
-  const deadline = Date.now() + Number(values['wait-timeout']) * 1_000;
-  while (waiting.size > 0) {
-    const found = states();
-    const due = [...waiting].filter((name) => !needs(name).some((other) => waiting.has(other)));
-    for (const name of due) if (found.get(name) === 'exited') fail(`container ${name} exited`);
-    const step = async (name: string): Promise<void> => {
-      if (!found.has(name)) {
-        const { options, command } = containerOf(project, name);
-        await podman('run', '--detach', '--name', name, '--label', 'service', ...options, ...command);
-      } else if ((await healthOf(name, project.services[name]!)) !== 'starting') waiting.delete(name);
-    };
-    await Promise.all(due.map(step));
-    if (Date.now() > deadline) fail(`not healthy: ${[...waiting].join(', ')}`);
-    if (waiting.size > 0) await delay(3_000);
-  }
+  const existing = states();
+  const failure = new AbortController();
+  const signal = AbortSignal.any([failure.signal, AbortSignal.timeout(Number(values['wait-timeout']) * 1_000)]);
+  const starts = new Map<string, Promise<void>>();
+  const startOnce = (name: string): Promise<void> => {
+    if (!starts.has(name))
+      starts.set(
+        name,
+        start(name).catch((error: Error) => failure.abort(error.message)),
+      );
+    return starts.get(name)!;
+  };
+  const start = async (name: string): Promise<void> => {
+    const service = project.services[name]!;
+    if (!values['no-deps']) await Promise.all(Object.keys(service.depends_on ?? {}).map(startOnce));
+    signal.throwIfAborted();
+    if (!existing.has(name)) {
+      const { options, command } = containerOf(project, name);
+      await podman('run', '--detach', '--name', name, '--label', 'service', ...options, ...command);
+    }
+    await untilHealthy(name, service, signal);
+  };
+  await Promise.all((rest.length > 0 ? rest : Object.keys(project.services)).map(startOnce));
+  if (failure.signal.aborted) fail(failure.signal.reason as string);
 }
 
 /** Stops the services before those that they depend on. */

@@ -2,6 +2,7 @@ import { cpSync, mkdirSync, readdirSync, readFileSync, symlinkSync, writeFileSyn
 import path from 'node:path';
 
 import { repositoryRoot } from '../../../tools/local-platform/src/config.js';
+import { ownCpuShare } from '../../support/servers/containers.js';
 
 const root = repositoryRoot();
 const load = (name: string): Promise<any> => import(name);
@@ -16,7 +17,7 @@ export interface Image {
 }
 
 /** Versions of our image. The second has another file for the server, and in the third the order service does not start. */
-export const versions = { first: 'floodgate:1.0.0', second: 'floodgate:1.1.0', broken: 'floodgate:1.2.0' } as const;
+export const versions = { first: 'floodgate:first', second: 'floodgate:second', broken: 'floodgate:broken' } as const;
 export const lineOfSecondVersion = '# A line of the second version.\n';
 
 /** Like the official images, these begin as root, take over their folder, and go on as the server's user. */
@@ -49,7 +50,7 @@ export function prepareImages(
     uid,
     entrypoint,
     options: [
-      ...['--http-proxy=false', '--log-driver', 'k8s-file'],
+      ...['--http-proxy=false', '--log-driver', 'k8s-file', ...ownCpuShare],
       ...['--env', `PATH=/app/bin:/opt/bin:/usr/lib/postgresql/${postgresVersion}/bin:/usr/sbin:/usr/bin:/bin`],
       ...mount(authorities, '/etc/ssl/certs/ca-certificates.crt'),
       ...options,
