@@ -1,3 +1,7 @@
+/**
+ * @seconds 60
+ * @concerns libs/client docs/build/client.md test/support/shops/shop.ts
+ */
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import { gzipSync } from 'node:zlib';
 import type { Browser, Page } from 'playwright-core';

@@ -57,10 +57,9 @@ export async function buildShop(): Promise<Shop> {
   }
 }
 
+/** Packs what `npm run build` has made of the client. */
 async function installClient(root: string, folder: string): Promise<void> {
   const modules = path.join(root, 'node_modules');
-  const project = path.join(root, 'libs/client/tsconfig.package.json');
-  await run(process.execPath, [path.join(modules, 'typescript/bin/tsc'), '-p', project]);
   await run('npm', ['pack', '--workspace', '@floodgate/client', '--pack-destination', folder], { cwd: root });
   const file = readdirSync(folder).find((name) => name.endsWith('.tgz'))!;
   await run('npm', ['install', `./${file}`, '--offline', '--no-audit', '--no-fund'], { cwd: folder });
