@@ -1,3 +1,8 @@
+/**
+ * @seconds 180
+ * @concerns apps/order/src/migrations apps/promotion/src/migrations apps/fulfilment/src/migrations apps/notification/src/migrations apps/seckill/src/stock test/released
+ * @main
+ */
 import { cpSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';

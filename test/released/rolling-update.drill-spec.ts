@@ -1,16 +1,20 @@
+/**
+ * @seconds 150
+ * @concerns libs/contracts/src/messages.ts libs/contracts/src/topology.ts libs/contracts/src/requests apps/gateway/src/openapi libs/platform/src/messaging
+ */
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import { execFileSync } from 'node:child_process';
-import { existsSync, mkdirSync, mkdtempSync, rmSync, symlinkSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { existsSync, mkdirSync, mkdtempSync, renameSync, rmSync, symlinkSync } from 'node:fs';
+import { homedir, tmpdir } from 'node:os';
 import path from 'node:path';
 import { forwardedOperations, operationRoles, operationRoutes } from '@floodgate/contracts/api';
 import { buildCheckout } from '../../tools/bench/src/other-checkout.js';
 import { repositoryRoot } from '../../tools/local-platform/src/config.js';
-import { floodgateDir } from '../../tools/local-platform/src/supervisor/clone-platform.js';
 import { sandboxName, serviceNames } from '../../tools/local-platform/src/supervisor/services.js';
 import { Api, expectStatus } from '../support/api.js';
 import { eventually } from '../support/eventually.js';
 import { startPlatform, type Platform } from '../support/platform.js';
+import { machineCertificates } from '../support/servers/machine-certificates.js';
 
 const release = '986c9e1';
 type Version = 'released' | 'new';
@@ -22,16 +26,27 @@ const steps: readonly (readonly [service: string, Version])[] = [
   ['gateway', 'new'],
 ];
 
-/** Builds the release from the repository's history. Later runs use the same folder. @returns its `dist` */
-async function buildRelease(): Promise<string> {
-  const stateDir = path.join(floodgateDir(), 'released');
-  const folder = path.join(stateDir, release);
+/** A commit never changes, so the release is built only once on each machine, into the user's cache. @returns its `dist` */
+async function provideRelease(): Promise<string> {
+  const folder = path.join(homedir(), '.cache/floodgate-releases', release);
+  if (!existsSync(folder)) await buildRelease(folder);
+  return path.join(folder, 'dist');
+}
+
+/** Builds the release from the repository's history. The folder appears only when the build is complete. */
+async function buildRelease(folder: string): Promise<void> {
+  const stateDir = `${folder}.${process.pid}`;
+  const clone = path.join(stateDir, 'clone');
   mkdirSync(path.join(stateDir, 'logs'), { recursive: true });
-  if (!existsSync(folder)) {
-    execFileSync('git', ['clone', '--quiet', '--no-checkout', repositoryRoot(), folder]);
-    execFileSync('git', ['checkout', '--quiet', release], { cwd: folder });
+  if (machineCertificates) process.env['NODE_EXTRA_CA_CERTS'] = machineCertificates; // For npm.
+  try {
+    execFileSync('git', ['clone', '--quiet', '--no-checkout', repositoryRoot(), clone]);
+    execFileSync('git', ['checkout', '--quiet', release], { cwd: clone });
+    await buildCheckout(clone, { stateDir, signal: AbortSignal.timeout(500_000), note: () => undefined });
+    if (!existsSync(folder)) renameSync(clone, folder);
+  } finally {
+    rmSync(stateDir, { recursive: true });
   }
-  return buildCheckout(folder, { stateDir, signal: AbortSignal.timeout(500_000), note: () => undefined });
 }
 
 describe(`promise: a platform of release ${release} sells while it is updated service by service`, () => {
@@ -86,7 +101,7 @@ describe(`promise: a platform of release ${release} sells while it is updated se
   }
 
   beforeAll(async () => {
-    distOf.released = await buildRelease();
+    distOf.released = await provideRelease();
     for (const service of [...serviceNames, sandboxName]) install(service, 'released');
     platform = await startPlatform({ distDir: mixedDist });
     api = new Api(platform.run);
