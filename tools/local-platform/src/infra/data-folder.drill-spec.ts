@@ -1,9 +1,13 @@
+/**
+ * @seconds 70
+ * @concerns tools/local-platform/src/infra tools/local-platform/src/process/kept-ports.ts
+ */
 import { cpSync, existsSync, mkdtempSync, renameSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 
 import amqp from 'amqplib';
-import { afterAll, afterEach, beforeAll, describe, expect, it } from '@jest/globals';
+import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import { Redis } from 'ioredis';
 import { Client } from 'pg';
 
@@ -90,13 +94,16 @@ beforeAll(async () => {
   await write(infra, 'one');
   await stopAll();
 }, 120_000);
-afterEach(stopAll, 60_000);
-afterAll(() => {
+afterAll(async () => {
+  await stopAll();
   for (const dir of [parent, ...[first, renamed, copy].map((one) => releasedDataDir(one))])
     rmSync(dir, { recursive: true, force: true });
 });
 
+// Each test continues with the folders and servers that the one before has left.
 describe('the data folder', () => {
+  let original: PrivateInfra;
+
   it('has all data after it was renamed, also the database that the first release kept elsewhere', async () => {
     const place = returnToFirstRelease(first);
     // Only for root the first release used another folder.
@@ -122,25 +129,26 @@ describe('the data folder', () => {
   }, 120_000);
 
   it('can be copied, and the copy runs beside the original without touching it', async () => {
+    await stopAll();
     cpSync(renamed, copy, { recursive: true });
-    const [original, second] = await Promise.all([start(renamed), start(copy)]);
+    const [again, second] = await Promise.all([start(renamed), start(copy)]);
+    original = again.infra;
     expect(second.notes).toContain(`this is a copy of ${renamed}: it gets ports of its own`);
     await write(second.infra, 'two');
-    expect([await read(original.infra), await read(second.infra)]).toEqual([
-      everywhere('one'),
-      everywhere('one', 'two'),
-    ]);
-    expect(portsOf(original.infra)).toEqual(ports);
+    expect([await read(original), await read(second.infra)]).toEqual([everywhere('one'), everywhere('one', 'two')]);
+    expect(portsOf(original)).toEqual(ports);
     expect(new Set([...ports, ...portsOf(second.infra)]).size).toBe(6);
   }, 120_000);
 
   it('has all acknowledged data after a SIGKILL of its servers, which restart at the same addresses', async () => {
-    const { infra } = await start(renamed);
-    await write(infra, 'three');
-    const before = serverNames.map((name) => infra.pid(name)!);
+    await write(original, 'three');
+    const before = serverNames.map((name) => original.pid(name)!);
     for (const pid of before) process.kill(pid, 'SIGKILL');
-    await eventually(() => expect(serverNames.filter((name) => before.includes(infra.pid(name)!))).toEqual([]), slowly);
-    await Promise.all(serverNames.map((name) => infra.untilReady(name)));
-    await eventually(async () => expect(await read(infra)).toEqual(everywhere('one', 'three')), slowly);
+    await eventually(
+      () => expect(serverNames.filter((name) => before.includes(original.pid(name)!))).toEqual([]),
+      slowly,
+    );
+    await Promise.all(serverNames.map((name) => original.untilReady(name)));
+    await eventually(async () => expect(await read(original)).toEqual(everywhere('one', 'three')), slowly);
   }, 200_000);
 });

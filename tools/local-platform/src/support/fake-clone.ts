@@ -1,7 +1,8 @@
-import { spawn, type ChildProcess } from 'node:child_process';
+import { execFileSync, spawn, type ChildProcess } from 'node:child_process';
 import { randomInt } from 'node:crypto';
 import {
   cpSync,
+  globSync,
   mkdirSync,
   mkdtempSync,
   readdirSync,
@@ -31,6 +32,12 @@ if (process.env.PORT) listen(process.env.PORT);
 process.on('SIGTERM', () => process.exit(0));
 `;
 
+/** Records a build that makes nothing. Otherwise the first command in each clone would start Nx, which takes seconds. */
+const recordBuild = `
+import { build } from './tools/bootstrap-build.mjs';
+await build(process.cwd(), 'all', () => undefined);
+`;
+
 /** All fake clones have the same secrets, because they use the same servers, one after the other. */
 const secrets = Object.fromEntries(
   ['jwt', 'entryToken', 'code', 'codeFingerprint'].map((name) => [name, `${name}-of-all-fake-clones`]),
@@ -45,15 +52,8 @@ export class FakeClone {
     const root = repositoryRoot();
     const manifest = JSON.parse(readFileSync(path.join(root, 'package.json'), 'utf8')) as object;
     writeFileSync(path.join(this.dir, 'package.json'), JSON.stringify({ ...manifest, workspaces: [] }));
-    for (const file of [
-      'package-lock.json',
-      'nx.json',
-      'tools/bootstrap.mjs',
-      'tools/bootstrap-build.mjs',
-      'tools/bootstrap-rules.mjs',
-      'dist/tools',
-      'scenarios',
-    ])
+    const scripts = globSync('tools/bootstrap*.mjs', { cwd: root });
+    for (const file of ['package-lock.json', 'nx.json', ...scripts, 'dist/tools', 'scenarios'])
       cpSync(path.join(root, file), path.join(this.dir, file), { recursive: true });
     mkdirSync(path.join(this.dir, '.floodgate'), { mode: 0o700 });
     const data = path.join(this.dir, '.floodgate');
@@ -67,6 +67,7 @@ export class FakeClone {
       mkdirSync(path.join(this.dir, 'dist', app), { recursive: true });
       writeFileSync(path.join(this.dir, 'dist', app, 'main.js'), fakeApp);
     }
+    execFileSync(process.execPath, ['--input-type=module', '--eval', recordBuild], { cwd: this.dir });
   }
 
   /** Runs a script of package.json through npm. */
