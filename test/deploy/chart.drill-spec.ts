@@ -1,3 +1,7 @@
+/**
+ * @seconds 20
+ * @concerns k8s/chart k8s/rendered k8s/render-chart.mjs .github/workflows
+ */
 import { spawnSync } from 'node:child_process';
 import { mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';

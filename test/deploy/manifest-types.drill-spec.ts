@@ -1,3 +1,7 @@
+/**
+ * @seconds 15
+ * @concerns k8s/rendered test/deploy/typed.ts
+ */
 import { expect, it } from '@jest/globals';
 import { chartExamples, named, overlays, readManifests } from './manifests.js';
 import { typeErrors } from './typed.js';

@@ -1,3 +1,7 @@
+/**
+ * @seconds 25
+ * @concerns k8s/components/redis k8s/components/redis-cluster
+ */
 import { afterAll, beforeAll, expect, it, jest } from '@jest/globals';
 import { eventually } from '@floodgate/platform/testing';
 import { Redis } from 'ioredis';
@@ -18,8 +22,8 @@ const children = new Set<ChildProcess>();
 /** The zones of the six servers. In the sequence of their names, two masters would share a zone. */
 const zones = ['a', 'a', 'b', 'b', 'c', 'c'];
 
-/** A pod keeps its name and volume after a restart, but gets another address. */
-const addressOf = (start: number, number: number): string => `127.77.${start}.${10 + number}`;
+/** A pod keeps its name and volume after a restart, but gets another address. The drill `containers` uses 127.64.0.0 and above. */
+const addressOf = (start: number, number: number): string => `127.33.${start}.${10 + number}`;
 
 beforeAll(() => {
   mkdirSync(path.join(dir, 'bin'));

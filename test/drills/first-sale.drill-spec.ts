@@ -1,3 +1,7 @@
+/**
+ * @seconds 150
+ * @concerns docs/start/first-sale.md docs/zh-CN/first-sale.md apps/console/src/sales apps/console/src/orders test/drills/tutorial
+ */
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
