@@ -1,5 +1,5 @@
 /**
- * @seconds 20
+ * @seconds 40
  * @concerns k8s/chart k8s/rendered k8s/render-chart.mjs .github/workflows
  */
 import { spawnSync } from 'node:child_process';

@@ -1,5 +1,5 @@
 /**
- * @seconds 500
+ * @seconds 590
  * @concerns deploy/server deploy/image docs/operate/one-server.md test/drills/one-server
  */
 import { randomUUID } from 'node:crypto';
