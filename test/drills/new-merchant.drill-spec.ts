@@ -1,3 +1,7 @@
+/**
+ * @seconds 170
+ * @concerns apps/console/src/sales apps/console/src/start apps/promotion/src/picture apps/promotion/src/sale
+ */
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
@@ -223,7 +227,7 @@ describe('promise: one person gets from an empty platform to the results of a sa
     }
   });
 
-  step("the sale ends early, and the money of its result equals the provider's book", async () => {
+  step("the sale ends early, and the money of its result equals the provider's statement", async () => {
     await confirm(page, 'End now');
     const statement = await new Sandbox(platform.run.sandboxPayment.url, secretsOf(platform).sandboxApiKey).statement(
       saleId,

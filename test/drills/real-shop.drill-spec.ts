@@ -1,3 +1,7 @@
+/**
+ * @seconds 240
+ * @concerns apps/storefront/src libs/pages/src apps/notification/src libs/payment-providers/src/stripe
+ */
 import { randomBytes, randomUUID } from 'node:crypto';
 import { mkdirSync } from 'node:fs';
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
@@ -7,7 +11,9 @@ import { MailServer } from '../../apps/notification/src/support/mail-server.js';
 import { readMail, type MailContent } from '../../tools/local-platform/src/mailbox/read-mail.js';
 import { serviceNames } from '../../tools/local-platform/src/supervisor/services.js';
 import type { AppEnv } from '../../tools/local-platform/src/supervisor/test-platform.js';
-import { layoutErrors } from '../browser/scene-tabs.js';
+import { shop as demoShop } from '../../tools/scenario/src/plan/presentation.js';
+import { shoeSale } from '../../tools/scenario/src/plan/shoe-sale.js';
+import { layoutErrors, looks } from '../browser/scene-tabs.js';
 import { verifierOutput } from '../e2e/walk/proofs.js';
 import { Api, expectStatus } from '../support/api.js';
 import { startBrowser } from '../support/browser/browser.js';
@@ -17,28 +23,22 @@ import { takePicture, withPicturesOnFailure } from '../support/browser/picture.j
 import { startPlatform, type Platform } from '../support/platform.js';
 import { makeCertificate, TlsFront } from '../support/servers/tls-front.js';
 
-/** Pages offer a reminder until five minutes before the opening, and an opening cannot be moved closer. */
-const opensInMs = 5.5 * 60_000;
+/** Pages offer a reminder until five minutes before the opening. So the reminder is for a later sale than the order. */
+const laterOpensInMs = 9 * 60_000;
+const opensInMs = 30_000;
+const drawSeconds = 15;
+const othersInLine = 60;
 const buyer = 'ann@buyer.example';
+const shoe = 'Trail Runner (Ember, 42)';
+const phone = { ...looks[0], timezoneId: 'Europe/Berlin', deviceScaleFactor: 2 };
 const eur = (amount: number) => ({ amount, currency: 'EUR' });
 const shop = {
-  name: 'Runners',
-  legalName: 'Runners GmbH',
+  ...demoShop,
+  legalName: 'Hearth & Home GmbH',
   address: ['Hof 1', '01067 Dresden'],
   taxNumber: 'DE123456789',
-  termsUrl: 'https://runners.example/terms',
   termsVersion: '2026-11',
-  privacyUrl: 'https://runners.example/privacy',
-  returnsUrl: 'https://runners.example/returns',
 };
-const shoes = ['41', '42', '43'].map((size) => ({
-  title: undefined,
-  product: 'Runner',
-  options: [{ name: 'Size', value: size }],
-  price: eur(11_900),
-  taxRate: 19,
-  quota: 5,
-}));
 const shipping = { fee: eur(595), taxRate: 19, countries: ['DE', 'AT'] };
 
 const stripe = new StripeAccount();
@@ -49,7 +49,6 @@ let api: Api;
 let browser: Browser;
 let page: Page;
 let saleId: string;
-let opensAtMs: number;
 /** What the printed receipt says, in cents. */
 let printed: { shipping: number; total: number; net: number; tax: number };
 
@@ -70,7 +69,7 @@ async function productionSettings(stateDir: string): Promise<AppEnv> {
     notification: {
       SMTP_URL: (await front.start()).replace('smtp:', 'smtps:'),
       NODE_EXTRA_CA_CERTS: certificate.file,
-      MAIL_FROM: 'Runners <sales@runners.example>',
+      MAIL_FROM: 'Hearth <sales@hearth.example>',
       BUYER_MAIL: '{accountId}',
     },
   };
@@ -83,17 +82,8 @@ beforeAll(async () => {
   api = new Api(platform.run);
   stripe.sendEventsTo(platform.run.gatewayUrl);
   browser = await startBrowser();
-  const context = await browser.newContext({ locale: 'en-GB', timezoneId: 'Europe/Berlin' });
-  page = await context.newPage();
+  page = await browser.newPage(phone);
   expectStatus(200, await api.admin('merchant', 'PUT', '/shop', shop));
-  opensAtMs = Date.now() + opensInMs;
-  const times = { opensAt: new Date(opensAtMs).toISOString(), closesAt: new Date(opensAtMs + 3_600_000).toISOString() };
-  ({ id: saleId } = await api.armedSale(shoes, {
-    title: 'Runner, first run',
-    recipient: 'address',
-    shipping,
-    ...times,
-  }));
 }, 300_000);
 afterAll(async () => {
   await browser?.close();
@@ -111,8 +101,25 @@ const step = (run: () => Promise<void>) => async (): Promise<void> => {
   isUnfinished = false;
 };
 const button = (name: string | RegExp) => page.getByRole('button', { name });
-const look = async (name: string): Promise<void> => expect(await layoutErrors(page, `real-shop-${name}`)).toEqual([]);
 const cents = (text = ''): number => Number(text.replaceAll(/\D/g, ''));
+
+const setSwitch = async (name: string, value: boolean | number): Promise<unknown> =>
+  expectStatus(200, await api.admin('operator', 'PUT', `/switches/${name}`, { value }));
+
+/** Checks the layout at both widths, and returns to the phone's. */
+async function look(name: string, shown: Page = page): Promise<void> {
+  await shown.evaluate('scrollTo(0, 0)');
+  expect(await layoutErrors(shown, `real-shop-${name}`)).toEqual([]);
+  await shown.setViewportSize(phone.viewport);
+}
+
+/** The demo's shoe, with prices whose tax needs no rounding. */
+async function armShoes(title: string, inMs: number): Promise<string> {
+  const opensAtMs = Date.now() + inMs;
+  const sale = shoeSale({ merchantId: 'm-test', currency: 'EUR' }, opensAtMs, opensAtMs + 3_600_000);
+  const items = sale.items.map((item) => ({ ...item, price: eur(11_900), listPrice: eur(14_900) }));
+  return (await api.armedSale([], { ...sale, title, shipping, items })).id;
+}
 
 /** Waits for the buyer's mail with this subject. */
 async function mailAbout(subject: RegExp, name: string): Promise<MailContent> {
@@ -135,7 +142,10 @@ describe('promise: a shop with only a mail server and a payment provider can sel
   it(
     'a buyer asks for a reminder, logs in by the code, and gets the reminder',
     step(async () => {
-      await page.goto(`${platform.run.gatewayUrl}/sale/${saleId}`);
+      const laterId = await armShoes('Trail Runner, second run', laterOpensInMs);
+      await page.goto(`${platform.run.gatewayUrl}/sale/${laterId}`);
+      await button('Remind me').waitFor();
+      await look('0-before');
       await button('Remind me').click();
       await page.getByLabel('Email address').fill(buyer);
       await button('Send code').click();
@@ -147,18 +157,41 @@ describe('promise: a shop with only a mail server and a payment provider can sel
       const [link = ''] = /http\S+\/sale\/\S+/.exec((await mailAbout(/^Opening soon/, 'reminder')).text) ?? [];
       await page.goto(link);
       await button('Cancel reminder').waitFor();
-      expect(Date.now()).toBeLessThan(opensAtMs);
     }),
     120_000,
   );
 
   it(
-    'at the opening, the buyer orders a size, gives an address, and pays at Stripe',
+    'before an opening, the buyer gets a place in the waiting line',
     step(async () => {
+      await setSwitch('line.draw-seconds', drawSeconds);
+      // The page then shows the place for as long as the test needs, also if the sale opens meanwhile.
+      await setSwitch('line.calling', false);
+      saleId = await armShoes('Trail Runner launch', opensInMs);
+      await page.goto(`${platform.run.gatewayUrl}/sale/${saleId}`);
+      const join = async (): Promise<unknown> => {
+        const request = { token: api.buyer().token, body: { join: true } };
+        return expectStatus(200, await api.call('POST', `/v1/sales/${saleId}/entry-token`, request));
+      };
+      await Promise.all(Array.from({ length: othersInLine }, join));
       await page.getByRole('radio', { name: '42' }).check({ force: true });
-      await button(/^Buy /).waitFor({ timeout: opensInMs });
-      for (const text of ['incl. VAT', 'Shipping: €5.95 per order']) await page.getByText(text).first().waitFor();
-      await look('3-open');
+      await page.locator('.place b').waitFor({ timeout: 90_000 });
+      await look('3-line');
+      await setSwitch('line.calling', true);
+    }),
+    180_000,
+  );
+
+  it(
+    'when the number is called, the buyer orders a size, gives an address, and pays at Stripe',
+    step(async () => {
+      await button(/^Buy /).waitFor({ timeout: 90_000 });
+      await look('3-turn');
+      const guest = await browser.newPage(phone);
+      await guest.goto(page.url());
+      for (const text of ['incl. VAT', 'Shipping: €5.95 per order']) await guest.getByText(text).first().waitFor();
+      await look('3-open', guest);
+      await guest.close();
       await button(/^Buy /).click();
       await page.getByLabel('Country or region').selectOption('Germany');
       const address = { 'Full name': 'Ann Lund', 'Street and number': 'Weg 1', 'Postal code': '10115', City: 'Berlin' };
@@ -175,9 +208,9 @@ describe('promise: a shop with only a mail server and a payment provider can sel
       await button('View receipt').waitFor();
       await look('5-paid');
       const { text } = await mailAbout(/^Paid|^Payment/, 'paid');
-      for (const part of ['Runner (42)', '€124.95', '€5.95', '€19.95', shop.termsUrl]) expect(text).toContain(part);
+      for (const part of [shoe, '€124.95', '€5.95', '€19.95', shop.termsUrl]) expect(text).toContain(part);
     }),
-    opensInMs + 120_000,
+    240_000,
   );
 
   it(
@@ -196,7 +229,7 @@ describe('promise: a shop with only a mail server and a payment provider can sel
       await page.emulateMedia({ media: 'print' });
       await takePicture(page, 'real-shop-8-printed');
       expect(await page.getByRole('heading', { name: 'My orders' }).isVisible()).toBe(false);
-      expect(await receipt.innerText()).toMatch(/Runners GmbH.*DE123456789.*Runner \(42\)/s);
+      expect(await receipt.innerText()).toMatch(/Hearth & Home GmbH.*DE123456789.*Trail Runner \(Ember, 42\)/s);
       const cellsOf = (name: RegExp) => receipt.getByRole('row', { name }).getByRole('cell').allInnerTexts();
       const [[fee], [total], [net, tax]] = await Promise.all([
         cellsOf(/^Shipping/),
@@ -219,7 +252,7 @@ describe('promise: a shop with only a mail server and a payment provider can sel
       const read = async (role: string, place: string) => expectStatus(200, await api.admin(role, 'GET', place));
       await eventually(async () => expect((await read('merchant', file)).state).toBe('DONE'), { timeoutMs: 90_000 });
       const rows = parse<Record<string, string>>(await read('merchant', `${file}/file`), { columns: true, bom: true });
-      expect(rows).toMatchObject([{ item: 'Runner (42)', account: buyer, city: 'Berlin', 'terms version': '2026-11' }]);
+      expect(rows).toMatchObject([{ item: shoe, account: buyer, city: 'Berlin', 'terms version': '2026-11' }]);
       const [row = {}] = rows;
       const [fee, total, net, tax] = ['shipping', 'amount', 'net', 'tax'].map((column) => cents(row[column]));
       expect({ shipping: fee, total, net, tax }).toEqual(printed);
@@ -251,7 +284,9 @@ describe('promise: a shop with only a mail server and a payment provider can sel
       await button('Confirm withdrawal').click();
       await page.getByText('Withdrawal received').waitFor();
       await look('9-withdrawn');
-      expect((await mailAbout(/your withdrawal/, 'withdrawal')).text).toMatch(/1 × Runner \(42\).*Too small/s);
+      expect((await mailAbout(/your withdrawal/, 'withdrawal')).text).toMatch(
+        /1 × Trail Runner \(Ember, 42\).*Too small/s,
+      );
       const open = async () =>
         expectStatus(200, await api.admin('merchant', 'GET', '/orders?buyerWithdrawal=open')).items;
       const [order] = await open();

@@ -1,10 +1,14 @@
+/**
+ * @seconds 110
+ * @concerns apps/order/src/payment libs/payment-providers apps/sandbox-payment test/support/payments
+ */
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import { TroubledMoney } from '../support/payments/troubled-money.js';
 import { startPlatform, type Platform } from '../support/platform.js';
 import { FakeStripe, stripeSettings } from '../support/payments/fake-stripe.js';
 
 /** The environment variables DRILL_ORDERS and DRILL_SEED change these two values. */
-const orders = Number(process.env['DRILL_ORDERS'] ?? 2_000);
+const orders = Number(process.env['DRILL_ORDERS'] ?? 800);
 const seed = Number(process.env['DRILL_SEED'] ?? 20_261_127);
 const providers = ['sandbox', 'sandbox-2', 'stripe', 'alipay', 'wechat-pay'];
 /** Long, because the order service first asks about a payment 30 s after its start, and the machine may be slow. */

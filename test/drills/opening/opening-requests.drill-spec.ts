@@ -1,3 +1,7 @@
+/**
+ * @seconds 56
+ * @concerns apps/storefront/src libs/client/src tools/bench/src/opening test/drills/opening
+ */
 import { describe, expect, it } from '@jest/globals';
 
 import { loadStorefront, withoutHash } from '../../../tools/bench/src/opening/storefront.js';

@@ -1,3 +1,7 @@
+/**
+ * @seconds 45
+ * @concerns libs/payment-providers/src/stripe apps/order/src/payment/provider
+ */
 import { metrics } from '@floodgate/platform';
 import { eventually } from '@floodgate/platform/testing';
 import { afterAll, beforeAll, expect, it } from '@jest/globals';

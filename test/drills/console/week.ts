@@ -2,12 +2,10 @@ import { once } from 'node:events';
 import { readFile } from 'node:fs/promises';
 import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
-import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
-import type { Browser, Page } from 'playwright-core';
-import { Stage } from '../browser/console/walk/stage.js';
-import { Api, expectStatus } from '../support/api.js';
-import { startBrowser } from '../support/browser/browser.js';
-import { startPlatform, type Platform } from '../support/platform.js';
+import { beforeAll, expect, it } from '@jest/globals';
+import type { Page } from 'playwright-core';
+import type { Stage } from '../../browser/console/walk/stage.js';
+import { expectStatus } from '../../support/api.js';
 
 const press = (page: Page, name: string) => page.getByRole('button', { name, exact: true }).click();
 /** Presses the main button of the dialog, and waits until that has worked. */
@@ -16,17 +14,10 @@ async function confirm(page: Page): Promise<void> {
   await page.locator('dialog').waitFor({ state: 'detached' });
 }
 
-describe('promise: nothing of a merchant’s week needs a terminal', () => {
-  let platform: Platform;
-  let browser: Browser;
+export function weekTests(stageOf: () => Stage): void {
   let stage: Stage;
-  beforeAll(async () => {
-    [platform, browser] = await Promise.all([startPlatform(), startBrowser()]);
-    stage = new Stage(platform, new Api(platform.run), browser);
-  });
-  afterAll(async () => {
-    await browser?.close();
-    await platform?.stop();
+  beforeAll(() => {
+    stage = stageOf();
   });
 
   async function admin(status: number, method: 'GET' | 'POST', path: string, body?: object) {
@@ -117,4 +108,4 @@ describe('promise: nothing of a merchant’s week needs a terminal', () => {
     expect((await admin(200, 'GET', '/partners')).items).toMatchObject([{ skuIds: ['lunch', 'dinner'] }]);
     await changeAndRemove();
   });
-});
+}

@@ -1,21 +1,20 @@
 import { readFileSync } from 'node:fs';
 import { request, type ClientRequest } from 'node:http';
-import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
+import { beforeAll, expect, it } from '@jest/globals';
 import { megabyte, pictureBytesMax } from '@floodgate/contracts';
-import { Api } from '../support/api.js';
-import { eventually } from '../support/eventually.js';
-import { newJpeg, uploadPicture } from '../support/samples/picture-upload.js';
-import { startPlatform, type Platform } from '../support/platform.js';
+import { Api } from '../../support/api.js';
+import { eventually } from '../../support/eventually.js';
+import { newJpeg, uploadPicture } from '../../support/samples/picture-upload.js';
+import type { Platform } from '../../support/platform.js';
 
-describe('promise: uploads cannot fill the memory of a gateway', () => {
+export function uploadTests(platformOf: () => Platform): void {
   const file = newJpeg(pictureBytesMax);
   let platform: Platform;
   let api: Api;
-  beforeAll(async () => {
-    platform = await startPlatform();
+  beforeAll(() => {
+    platform = platformOf();
     api = new Api(platform.run);
   });
-  afterAll(() => platform?.stop());
 
   function gatewayMegabytes(): number {
     const { pid } = platform.run.services.find(({ name }) => name === 'gateway')!;
@@ -60,4 +59,4 @@ describe('promise: uploads cannot fill the memory of a gateway', () => {
     expect(grown).toBeLessThanOrEqual(100);
     await eventually(() => uploadPicture(api, 'merchant-0', file));
   });
-});
+}

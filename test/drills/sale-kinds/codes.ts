@@ -1,17 +1,16 @@
-import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
-import { CodeDrill } from '../../tools/commands/src/codes/drill.js';
-import { Api, expectStatus, type ApiResponse } from '../support/api.js';
-import { placesWith } from '../support/inspection/leaks.js';
-import { sharedPlatform, type Platform } from '../support/platform.js';
+import { beforeAll, expect, it } from '@jest/globals';
+import { CodeDrill } from '../../../tools/commands/src/codes/drill.js';
+import { Api, expectStatus, type ApiResponse } from '../../support/api.js';
+import { placesWith } from '../../support/inspection/leaks.js';
+import type { Platform } from '../../support/platform.js';
 
-describe('promise: large files of codes are imported, and buyers who paid but got no code are refunded', () => {
+export function codeImportTests(platformOf: () => Platform): void {
   let platform: Platform;
   let api: Api;
-  beforeAll(async () => {
-    platform = await sharedPlatform();
+  beforeAll(() => {
+    platform = platformOf();
     api = new Api(platform.run);
   });
-  afterAll(() => platform?.stop());
 
   const codes = (count: number, name: string) => Array.from({ length: count }, (_, index) => `CODE-${name}-${index}`);
 
@@ -63,8 +62,11 @@ describe('promise: large files of codes are imported, and buyers who paid but go
       expectStatus(200, await api.admin('merchant', 'GET', `/sales/${sale.id}/items/${sale.items[0].id}/code-pool`)),
     ).toMatchObject({ total: 120_000, free: 120_000 });
   }, 600_000);
+}
 
+export function codeShortageTests(platformOf: () => Platform): void {
   it('90 codes for 150 paid orders, Redis emptied half-way: each code is issued once, all other orders are refunded once', async () => {
+    const platform = platformOf();
     const result = await new CodeDrill(platform.run, () => undefined).play({
       orders: 150,
       codes: 90,
@@ -81,9 +83,9 @@ describe('promise: large files of codes are imported, and buyers who paid but go
       verdict: 'clean',
       findings: [],
     });
-    expect(await api.audit(result.saleId)).toMatchObject({
+    expect(await new Api(platform.run).audit(result.saleId)).toMatchObject({
       items: [{ quota: 150, sold: 90, burned: 60, held: 0, available: 0, redisAvailable: 0 }],
     });
     expect(await placesWith(platform, 'CANARY')).toEqual([]);
   }, 600_000);
-});
+}

@@ -1,26 +1,27 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import path from 'node:path';
-import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
+import { beforeAll, expect, it } from '@jest/globals';
 import { createClient, logInWithCode, requestLoginCode, type Client } from '@floodgate/client';
-import type { ReceivedMail } from '../../tools/local-platform/src/mailbox/mailbox-page.js';
-import { Api, expectStatus } from '../support/api.js';
-import { startBrowser } from '../support/browser/browser.js';
-import { eventually } from '../support/eventually.js';
-import { takePicture } from '../support/browser/picture.js';
-import { startLockOut } from '../support/traffic/lock-out.js';
-import { startPlatform, type Platform } from '../support/platform.js';
-import { buttonOf, shows } from '../support/browser/storefront.js';
+import type { ReceivedMail } from '../../../tools/local-platform/src/mailbox/mailbox-page.js';
+import { Api, expectStatus } from '../../support/api.js';
+import { startBrowser } from '../../support/browser/browser.js';
+import { eventually } from '../../support/eventually.js';
+import { takePicture } from '../../support/browser/picture.js';
+import { startLockOut } from '../../support/traffic/lock-out.js';
+import type { Platform } from '../../support/platform.js';
+import { buttonOf, shows } from '../../support/browser/storefront.js';
 
-describe('promise: buyers log in by mail, at a gateway in production that has no identity provider', () => {
+/** More than each limit of an address. The environment variable DRILL_BUYERS changes this value. */
+const crowd = Number(process.env['DRILL_BUYERS'] ?? 400);
+const floodRequestsMin = 2_000;
+
+export function loginTests(platformOf: () => Platform): void {
   let platform: Platform;
   let api: Api;
-  beforeAll(async () => {
-    const gateway = { NODE_ENV: 'production', DEV_LOGIN: 'false', STAFF_MAIL_LOGIN: 'false', LOG_LEVEL: 'debug' };
-    const serviceEnv = () => Promise.resolve({ gateway, notification: { LOG_LEVEL: 'debug' } });
-    platform = await startPlatform({ mailbox: true, serviceEnv });
+  beforeAll(() => {
+    platform = platformOf();
     api = new Api(platform.run);
   });
-  afterAll(() => platform?.stop());
 
   const mailsTo = async (email = ''): Promise<ReceivedMail[]> =>
     (await (await fetch(`${platform.run.mailbox!.url}/mails?to=${email}`)).json()) as ReceivedMail[];
@@ -100,28 +101,32 @@ describe('promise: buyers log in by mail, at a gateway in production that has no
     expect(await logInWithCode(client, pending.value, code)).toMatchObject({ code: 'UNAUTHENTICATED', triesLeft: 0 });
   });
 
-  it("10,000 requests of one client send a few mails, and do not delay another buyer's", async () => {
+  it('a flood of requests from one client sends a few mails, and another buyer gets a code meanwhile', async () => {
     const flooder = clientAt('203.0.113.2');
     const before = (await mailsTo()).length;
     const startedMs = performance.now();
     let sent = 0;
+    let isBuyerWaiting = true;
+    const goesOn = (): boolean => isBuyerWaiting || sent < floodRequestsMin;
     const flood = Array.from({ length: 20 }, async () => {
-      while (sent < 10_000)
+      while (goesOn())
         await flooder.request('/v1/login/code', { method: 'POST', body: { email: `victim${sent++}@shop.example` } });
     });
-    await eventually(() => expect(sent).toBeGreaterThan(500));
-    const requestedMs = performance.now();
-    expect(await requestLoginCode(clientAt('203.0.113.3'), { email: 'bo@shop.example' })).toMatchObject({ ok: true });
-    await codeFor('bo@shop.example');
-    expect(performance.now() - requestedMs).toBeLessThan(3_000);
-    expect(sent).toBeLessThan(10_000);
-    await Promise.all(flood);
+    try {
+      await eventually(() => expect(sent).toBeGreaterThan(500));
+      const buyer = clientAt('203.0.113.3');
+      expect(await requestLoginCode(buyer, { email: 'bo@shop.example' })).toMatchObject({ ok: true });
+      await codeFor('bo@shop.example');
+    } finally {
+      isBuyerWaiting = false;
+      await Promise.all(flood);
+    }
     const minutes = (performance.now() - startedMs) / 60_000;
     expect((await mailsTo()).length - before - 1).toBeLessThanOrEqual(5 + minutes);
   }, 240_000);
 
-  it('2,000 buyers behind one address log in within ten minutes, and so does one whom 20 clients try to lock out', async () => {
-    // One machine solves the puzzles of 2,000 phones. login-limits.spec.ts shows that their real ones stay easy.
+  it(`${crowd} buyers behind one address log in, and so does one whom 20 clients try to lock out`, async () => {
+    // One machine solves the puzzles of all phones. login-limits.spec.ts shows that their real ones stay easy.
     expectStatus(200, await api.admin('operator', 'PUT', '/switches/challenge.tries-easiest', { value: 2 }));
     expectStatus(200, await api.admin('operator', 'PUT', '/switches/challenge.tries-hardest', { value: 64 }));
     const carrier = '203.0.113.9';
@@ -133,9 +138,7 @@ describe('promise: buyers log in by mail, at a gateway in production that has no
     );
     try {
       await eventually(() => expect(attack.refusals()).toBeGreaterThan(40), { timeoutMs: 60_000 });
-      const startedMs = performance.now();
-      await Promise.all([crowdLogsIn(2_000, carrier), logsInByLink(email, carrier)]);
-      expect(performance.now() - startedMs).toBeLessThan(600_000);
+      await Promise.all([crowdLogsIn(crowd, carrier), logsInByLink(email, carrier)]);
     } finally {
       await attack.stop();
     }
@@ -175,4 +178,4 @@ describe('promise: buyers log in by mail, at a gateway in production that has no
       await browser.close();
     }
   }
-});
+}

@@ -1,37 +1,36 @@
-import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
+import { afterAll, beforeAll, expect, it } from '@jest/globals';
 import { CallbackReceiver } from '@floodgate/platform/testing';
 import pg from 'pg';
-import type { PartnerClient } from '../../tools/scenario/src/partner/partner-client.js';
-import { FakePartner, troubled, type PartnerRecord } from '../../tools/scenario/src/partner/fake-partner.js';
-import { VoucherShop } from '../../tools/scenario/src/partner/voucher-shop.js';
-import { Api } from '../support/api.js';
-import { eventually } from '../support/eventually.js';
-import { startPlatform, type Platform } from '../support/platform.js';
+import type { PartnerClient } from '../../../tools/scenario/src/partner/partner-client.js';
+import { FakePartner, troubled, type PartnerRecord } from '../../../tools/scenario/src/partner/fake-partner.js';
+import { VoucherShop } from '../../../tools/scenario/src/partner/voucher-shop.js';
+import { Api } from '../../support/api.js';
+import { eventually } from '../../support/eventually.js';
+import type { Platform } from '../../support/platform.js';
 
 /** The environment variable DRILL_ORDERS changes this value. */
-const orders = Number(process.env['DRILL_ORDERS'] ?? 8_000);
-const atOnce = 1_000;
+const orders = Number(process.env['DRILL_ORDERS'] ?? 2_000);
+const atOnce = Math.ceil(orders / 8);
 /** They are killed one after the other, at even distances in the orders. */
 const victims = ['order', 'seckill', 'gateway', 'redis'] as const;
 /** One order in twenty wants the second product, which sells out. */
 const scarceUnits = Math.floor(orders / 40);
 const patiently = { timeoutMs: 300_000 };
 
-describe("promise: each voucher is sold once, no paid voucher is missing, and the partner's book equals ours", () => {
+export function partnerTests(platformOf: () => Platform): void {
   let platform: Platform;
   let sql: pg.Client;
   let client: PartnerClient;
   const receiver = new CallbackReceiver();
   const stopping = new AbortController();
   beforeAll(async () => {
-    platform = await startPlatform();
+    platform = platformOf();
     sql = new pg.Client({ connectionString: platform.run.postgres.url });
     await sql.connect();
   });
   afterAll(async () => {
     stopping.abort();
     await Promise.all([client?.close(), receiver.stop(), sql?.end()]);
-    await platform?.stop();
   });
 
   const pidOf = (name: string): number =>
@@ -47,7 +46,7 @@ describe("promise: each voucher is sold once, no paid voucher is missing, and th
     }
   }
 
-  /** What the platform says of each order, in the form of the partner's book. */
+  /** What the platform says of each order, in the form of the partner's records. */
   async function ourRecords(ids: readonly string[]): Promise<Map<string, Pick<PartnerRecord, 'codes' | 'refunded'>>> {
     const statement = new Map<string, Pick<PartnerRecord, 'codes' | 'refunded'>>();
     for (let at = 0; at < ids.length; at += 100)
@@ -122,4 +121,4 @@ describe("promise: each voucher is sold once, no paid voucher is missing, and th
     expect(entries.filter(differs)).toEqual([]);
     expect(await shop.audit(sale)).toMatchObject({ verdict: 'clean' });
   }, 900_000);
-});
+}

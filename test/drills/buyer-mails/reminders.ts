@@ -1,18 +1,17 @@
-import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
-import type { ReceivedMail } from '../../tools/local-platform/src/mailbox/mailbox-page.js';
-import { Api, expectStatus } from '../support/api.js';
-import { eventually } from '../support/eventually.js';
-import { startPlatform, type OwnPlatform } from '../support/platform.js';
+import { beforeAll, expect, it } from '@jest/globals';
+import type { ReceivedMail } from '../../../tools/local-platform/src/mailbox/mailbox-page.js';
+import { Api, expectStatus } from '../../support/api.js';
+import { eventually } from '../../support/eventually.js';
+import type { Platform } from '../../support/platform.js';
 
 const inMinutes = (count: number): string => new Date(Date.now() + count * 60_000).toISOString();
 const patiently = { timeoutMs: 30_000 };
 
-describe('promise: a buyer gets one reminder, and corrections until the buyer unsubscribes', () => {
-  let platform: OwnPlatform;
-  beforeAll(async () => {
-    platform = await startPlatform({ mailbox: true });
+export function reminderTests(platformOf: () => Platform): void {
+  let platform: Platform;
+  beforeAll(() => {
+    platform = platformOf();
   });
-  afterAll(() => platform?.stop());
 
   const mailsTo = async (name: string): Promise<ReceivedMail[]> =>
     (await (await fetch(`${platform.run.mailbox!.url}/mails?to=${name}@buyers.example`)).json()) as ReceivedMail[];
@@ -46,4 +45,4 @@ describe('promise: a buyer gets one reminder, and corrections until the buyer un
     await eventually(async () => expect(await subjectsOf('bob')).toEqual(toBob), patiently);
     expect(await subjectsOf('ann')).toEqual(['Opening soon: Test sale']);
   });
-});
+}

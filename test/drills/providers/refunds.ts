@@ -1,18 +1,16 @@
 import { randomUUID } from 'node:crypto';
-import { mkdtempSync, rmSync } from 'node:fs';
-import os from 'node:os';
 import path from 'node:path';
-import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
+import { beforeAll, expect, it } from '@jest/globals';
 import type { CrashPoint } from '@floodgate/platform';
-import { Crashes } from '../../tools/chaos/src/crashes.js';
-import { Chance } from '../../tools/scenario/src/plan/random.js';
-import { Api, expectStatus, nextPoll } from '../support/api.js';
-import { floodgate } from '../support/cli.js';
-import { eventually } from '../support/eventually.js';
-import { Dashboards, realProviders, type ProviderName } from '../support/payments/dashboards.js';
-import { Checkouts } from '../support/payments/checkouts.js';
-import { StripeAccount } from '../support/payments/stripe-account.js';
-import { startPlatform, type Platform } from '../support/platform.js';
+import { Crashes } from '../../../tools/chaos/src/crashes.js';
+import { Chance } from '../../../tools/scenario/src/plan/random.js';
+import { Api, expectStatus, nextPoll } from '../../support/api.js';
+import { floodgate } from '../../support/cli.js';
+import { eventually } from '../../support/eventually.js';
+import { Dashboards, realProviders, type ProviderName } from '../../support/payments/dashboards.js';
+import { Checkouts } from '../../support/payments/checkouts.js';
+import type { StripeAccount } from '../../support/payments/stripe-account.js';
+import type { Platform } from '../../support/platform.js';
 
 /** The environment variables change these two values. The number of refunds is for each provider. */
 const refunds = Number(process.env['DRILL_REFUNDS'] ?? 50);
@@ -52,29 +50,20 @@ interface PaidSale {
   returned: Map<string, number>;
 }
 
-describe(`promise: after ${refunds} refunds, whole and partial, with crashes between their steps, all records agree (seed ${seed})`, () => {
+/** @param folder the order service's `CRASH_DIR`, which also gets the exports */
+export function refundTests(platformOf: () => Platform, stripe: StripeAccount, folder: string): void {
   const chance = new Chance(seed);
-  const folder = mkdtempSync(path.join(os.tmpdir(), 'floodgate-refunds-'));
-  const stripe = new StripeAccount();
   let platform: Platform;
   let api: Api;
   let dashboards: Dashboards;
   let crashes: Crashes;
   let drawn = 0;
 
-  beforeAll(async () => {
-    const order = { ...(await stripe.start()), CRASH_DIR: folder };
-    const serviceEnv = () => Promise.resolve({ order });
-    platform = await startPlatform({ wallets: true, serviceEnv, retryDelaysMs: [250, 1_000, 3_000] });
-    stripe.sendEventsTo(platform.run.gatewayUrl);
+  beforeAll(() => {
+    platform = platformOf();
     api = new Api(platform.run);
     dashboards = new Dashboards(platform, stripe);
     crashes = new Crashes(folder, (name) => platform.run.services.find((service) => service.name === name)!.pid);
-  }, 300_000);
-  afterAll(async () => {
-    await platform?.stop();
-    await stripe.stop();
-    rmSync(folder, { recursive: true, force: true });
   });
 
   async function paidSale(provider: ProviderName): Promise<PaidSale> {
@@ -171,7 +160,7 @@ describe(`promise: after ${refunds} refunds, whole and partial, with crashes bet
 
   // One provider after the other, so that each crash meets a refund at the provider that is meant.
   it.each(['sandbox', ...realProviders] as const)(
-    'the book of %s, settlement, ledger, stock and audit agree, and the export can be verified',
+    `${refunds} refunds at %s: statement, settlement, ledger, stock, audit and export agree (seed ${seed})`,
     async (provider) => {
       const sale = await paidSale(provider);
       await refundWithCrashes(sale, pointsOf[provider] ?? providerPoints);
@@ -184,4 +173,4 @@ describe(`promise: after ${refunds} refunds, whole and partial, with crashes bet
     },
     600_000,
   );
-});
+}

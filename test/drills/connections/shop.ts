@@ -3,35 +3,29 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
 import { DatabaseSync } from 'node:sqlite';
-import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
-import { loadScenario, type Scenario } from '../../tools/scenario/src/plan/scenario-file.js';
-import { play } from '../../tools/scenario/src/play.js';
-import { Api, expectStatus } from '../support/api.js';
-import { eventually } from '../support/eventually.js';
-import { startPlatform, type Platform } from '../support/platform.js';
+import { afterAll, beforeAll, expect, it } from '@jest/globals';
+import { Api, expectStatus } from '../../support/api.js';
+import { eventually } from '../../support/eventually.js';
+import type { Platform } from '../../support/platform.js';
 
 /** What is killed, one after the other, while orders are paid, packed and refunded. */
 const victims = ['shop', 'fulfilment', 'gateway', 'shop', 'order', 'fulfilment', 'shop'] as const;
 const ordersPerKill = 8;
 const patiently = { timeoutMs: 120_000 };
 
-let platform: Platform;
-beforeAll(async () => {
-  platform = await startPlatform();
-});
-afterAll(() => platform?.stop());
-
-describe("promise: a shop's own order table equals the platform's, by events alone", () => {
+export function shopTests(platformOf: () => Platform): void {
+  let platform: Platform;
   let api: Api;
   let shop: ChildProcess;
   const folder = mkdtempSync(path.join(os.tmpdir(), 'floodgate-shop-'));
   const file = path.join(folder, 'shop.sqlite');
   const startShop = (): void => {
-    const program = path.resolve(import.meta.dirname, '../support/shops/fake-shop.ts');
+    const program = path.resolve(import.meta.dirname, '../../support/shops/fake-shop.ts');
     const place = [platform.run.gatewayUrl.replace(/\/$/, ''), api.as('m-test', 'merchant'), file];
     shop = spawn(process.execPath, ['--no-warnings', program, ...place], { stdio: 'inherit' });
   };
   beforeAll(() => {
+    platform = platformOf();
     api = new Api(platform.run);
   });
   afterAll(() => {
@@ -117,21 +111,4 @@ describe("promise: a shop's own order table equals the platform's, by events alo
       expect(here).toEqual(there);
     }, patiently);
   }, 600_000);
-});
-
-it('promise: a staff sale with payment at pickup ends clean', async () => {
-  const { scenario, csv } = loadScenario('internal-sale');
-  const small = {
-    ...scenario,
-    sale: { ...scenario.sale, paymentWindowSeconds: 15, collect: { withinSeconds: 20, missingShare: 0.3 } },
-    stock: { ...scenario.stock, items: 40, units: 200 },
-    attempts: { ...scenario.attempts, buyers: 100, seconds: 3, peakPerSecond: 60 },
-  } as Scenario;
-  const options = {
-    name: 'internal-sale',
-    run: platform.run,
-    signal: AbortSignal.timeout(240_000),
-    note: () => undefined,
-  };
-  expect((await play({ scenario: small, csv }, options)).verdict).toBe('clean');
-}, 300_000);
+}

@@ -1,10 +1,10 @@
-import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
+import { afterAll, afterEach, beforeAll, expect, it } from '@jest/globals';
 import type { Browser, BrowserContextOptions, Page } from 'playwright-core';
-import { Api } from '../support/api.js';
-import { accessibilityErrors, startBrowser } from '../support/browser/browser.js';
-import { takePicture } from '../support/browser/picture.js';
-import { startPlatform, type Platform } from '../support/platform.js';
-import { buttonOf, logIn, shows } from '../support/browser/storefront.js';
+import { Api } from '../../support/api.js';
+import { accessibilityErrors, startBrowser } from '../../support/browser/browser.js';
+import { takePicture } from '../../support/browser/picture.js';
+import type { Platform } from '../../support/platform.js';
+import { buttonOf, logIn, shows } from '../../support/browser/storefront.js';
 
 const price = { amount: 12_900, currency: 'CNY' };
 const phone: BrowserContextOptions = {
@@ -15,20 +15,19 @@ const phone: BrowserContextOptions = {
 const inWechat: BrowserContextOptions = { ...phone, userAgent: `${phone.userAgent} MicroMessenger/8.0.61` };
 const computer: BrowserContextOptions = { locale: 'en-GB', viewport: { width: 1_280, height: 800 } };
 
-describe('promise: buyers in China pay as they are used to, on every device', () => {
+export function walletTests(platformOf: () => Platform): void {
   let platform: Platform;
   let api: Api;
   let browser: Browser;
   let saleId: string;
   beforeAll(async () => {
-    [platform, browser] = await Promise.all([startPlatform({ wallets: true }), startBrowser()]);
+    platform = platformOf();
+    browser = await startBrowser();
     api = new Api(platform.run);
     saleId = (await api.armedSale([{ title: 'Lamp', quota: 20, price }])).id;
   });
-  afterAll(async () => {
-    await browser?.close();
-    await platform?.stop();
-  });
+  afterEach(() => Promise.all(browser.contexts().map((context) => context.close())));
+  afterAll(() => browser?.close());
 
   /** A buyer who has reserved the lamp, and pressed "Pay" in the storefront. */
   async function onPaymentPage(device: BrowserContextOptions): Promise<{ page: Page; isPaid: () => Promise<unknown> }> {
@@ -117,4 +116,4 @@ describe('promise: buyers in China pay as they are used to, on every device', ()
     await buttonOf(page, /^微信支付/).click();
     expect(await isPaid()).toEqual(['PAID']);
   });
-});
+}
