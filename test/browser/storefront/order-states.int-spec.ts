@@ -58,8 +58,10 @@ const expectText = (of: Locator, text: string) =>
 const wake = (page: Page) => page.evaluate("document.dispatchEvent(new Event('visibilitychange'))");
 
 async function expectShop(page: Page): Promise<void> {
-  await expectText(page.locator('footer'), 'Hearth & HomeImprintReturnsPrivacy');
-  expect(await page.getByRole('link', { name: 'Imprint' }).getAttribute('href')).toBe('https://hearth.example/imprint');
+  await expectText(page.locator('footer'), 'Hearth & HomeLegal noticeReturnsPrivacy');
+  expect(await page.getByRole('link', { name: 'Legal notice' }).getAttribute('href')).toBe(
+    'https://hearth.example/imprint',
+  );
 }
 
 describe.each(Object.entries(orderStates))('an order that is %s', (name, state) => {

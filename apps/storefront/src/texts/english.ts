@@ -21,7 +21,7 @@ export const english = {
   notLoaded: 'You have a reservation, but this page could not load it.',
 
   /** Links of the shop. */
-  imprint: 'Imprint',
+  imprint: 'Legal notice',
   returns: 'Returns',
   privacy: 'Privacy',
   shopTerms: 'Terms',
