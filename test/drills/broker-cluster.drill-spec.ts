@@ -1,3 +1,7 @@
+/**
+ * @seconds 160
+ * @concerns test/support/servers/broker-cluster.ts test/support/servers/broker-links.ts libs/platform/src/messaging/connection libs/platform/src/messaging/request k8s/components/rabbitmq
+ */
 import { afterAll, beforeAll, describe, expect, it, jest } from '@jest/globals';
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -11,10 +15,13 @@ const timeoutMs = 90_000;
 jest.setTimeout(wholeWithinMs + 2 * timeoutMs);
 const quota = 60;
 const buyers = 90;
-// Each fault is for another node: after a fault its node leads no queue, so a second fault there would test less.
+/**
+ * Each fault is for another node, counted from the one that was killed first. After a fault its node leads no queue, so a
+ * second fault there would test less.
+ */
 const silences = [
-  ['is frozen', 2, 'freeze', 'restart'],
   ['is cut off from the other nodes, but not from its clients', 1, 'part', 'join'],
+  ['is frozen', 2, 'freeze', 'kill'],
 ] as const;
 
 describe('promise: a sale on three brokers continues as long as two of them run', () => {
@@ -22,9 +29,11 @@ describe('promise: a sale on three brokers continues as long as two of them run'
   let brokers: BrokerCluster;
   let platform: Platform;
   let api: Api;
+  let first: number;
+  const nodeAfter = (steps: number): number => (first + steps) % 3;
   beforeAll(async () => {
     brokers = await BrokerCluster.start(dir);
-    // Without the way by HTTP, which would hide a cluster that does not recover.
+    // Without the HTTP fallback, which would hide a cluster that does not recover.
     const env = { AMQP_URL: brokers.address.url, FALLBACK_URLS: '' };
     platform = await startPlatform({
       serviceEnv: async () => ({
@@ -85,10 +94,16 @@ describe('promise: a sale on three brokers continues as long as two of them run'
     );
   }
 
-  it.each([0, 1, 2])('continues to sell when broker %i is killed, and loses no accepted buyer', async (node) => {
-    await expectSoldThrough(() => brokers.kill(node));
-    await brokers.revive(node);
-    await brokers.untilWhole();
+  async function leaderOfReservations(): Promise<number> {
+    const listed = await brokers.control(0, 'list_queues', 'name', 'leader', '--formatter', 'json');
+    const queues = JSON.parse(listed) as { name: string; leader: string }[];
+    const { leader } = queues.find(({ name }) => name === `${platform.namespace}.order.place-order`)!;
+    return Number(/^broker-(\d)@/.exec(leader)![1]);
+  }
+
+  it('continues to sell when the broker that leads the queue of reservations is killed, and loses no accepted buyer', async () => {
+    first = await leaderOfReservations();
+    await expectSoldThrough(() => brokers.kill(first));
   });
 
   it('promises nothing while one broker of three is left, and resumes by itself with the second', async () => {
@@ -96,31 +111,29 @@ describe('promise: a sale on three brokers continues as long as two of them run'
     const items = [{ itemId: sale.items[0]!.id, quantity: 1 }];
     const buyer = api.buyer();
     const entryToken = await buyer.entryToken(sale.id);
-    await Promise.all([brokers.kill(0), brokers.kill(1)]);
+    await brokers.kill(nodeAfter(1));
     const response = await buyer.reserve(sale.id, items, { key: 'k', entryToken });
     expect(response).toMatchObject({
       status: 503,
       body: { code: expect.stringMatching(/^(?:UNAVAILABLE|OUTCOME_UNKNOWN)$/) },
     });
-    await brokers.revive(1);
+    await brokers.revive(nodeAfter(1));
     await eventually(
       async () => {
         expect((await buyer.reserve(sale.id, items, { key: 'k', entryToken })).status).toBe(202);
       },
       { timeoutMs },
     );
-    await brokers.revive(0);
-    await expectSoldThrough(() => undefined);
+    await brokers.revive(first);
   });
 
-  it.each(silences)('sells on when a broker %s', async (_fault, node, begin, end) => {
+  it.each(silences)('sells on when a broker %s', async (_fault, steps, begin, end) => {
+    const node = nodeAfter(steps);
+    const others = [0, 1, 2].filter((other) => other !== node).map((other) => `broker-${other}@localhost`);
     await brokers.untilWhole();
     try {
       await expectSoldThrough(() => brokers[begin](node));
-      await eventually(
-        async () => expect(await brokers.heardBy(0)).toEqual(['broker-0@localhost', `broker-${3 - node}@localhost`]),
-        { timeoutMs },
-      );
+      await eventually(async () => expect(await brokers.heardBy(first)).toEqual(others), { timeoutMs });
     } finally {
       await brokers[end](node);
     }

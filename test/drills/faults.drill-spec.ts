@@ -1,31 +1,37 @@
+/**
+ * @seconds 173
+ * @concerns test/drills/faults/rolling-restart.ts apps/seckill/src/reserve apps/seckill/src/fence libs/platform/src/shutdown libs/platform/src/messaging/publish libs/platform/src/messaging/request
+ */
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import { TcpProxy } from '@floodgate/platform/testing';
 import { randomUUID } from 'node:crypto';
 import { Api, expectStatus, type ApiResponse, type Buyer } from '../support/api.js';
 import { eventually } from '../support/eventually.js';
 import { startPlatform, type Platform } from '../support/platform.js';
+import { serviceOf } from './faults/processes.js';
+import { expectRollingRestart, rollingRestartMs } from './faults/rolling-restart.js';
+
+let platform: Platform;
+let api: Api;
+let broker: TcpProxy;
+beforeAll(async () => {
+  platform = await startPlatform({
+    // Only seckill reaches the broker through the proxy, so that the test can hold back the broker's responses to seckill.
+    serviceEnv: async ({ amqpUrl }) => {
+      broker = new TcpProxy(new URL(amqpUrl));
+      // Without the HTTP fallback, a 202 can only follow a confirm.
+      return { seckill: { AMQP_URL: await broker.start(), FALLBACK_URLS: '' } };
+    },
+  });
+  api = new Api(platform.run);
+});
+afterAll(async () => {
+  broker?.release();
+  await platform?.stop();
+  await broker?.stop();
+});
 
 describe('promise: requests are refused during a fault, and an unknown outcome is reported as unknown', () => {
-  let platform: Platform;
-  let api: Api;
-  let broker: TcpProxy;
-  beforeAll(async () => {
-    platform = await startPlatform({
-      // Only seckill reaches the broker through the proxy, so that the test can hold back the broker's responses to seckill.
-      serviceEnv: async ({ amqpUrl }) => {
-        broker = new TcpProxy(new URL(amqpUrl));
-        // Without the way by HTTP, a 202 can only follow a confirm.
-        return { seckill: { AMQP_URL: await broker.start(), FALLBACK_URLS: '' } };
-      },
-    });
-    api = new Api(platform.run);
-  });
-  afterAll(async () => {
-    broker?.release();
-    await platform?.stop();
-    await broker?.stop();
-  });
-
   async function saleAndBuyer(quota = 3): Promise<{
     saleId: string;
     items: { itemId: string; quantity: number }[];
@@ -152,7 +158,7 @@ describe('promise: requests are refused during a fault, and an unknown outcome i
         return { buyer, entryToken: await buyer.entryToken(saleId) };
       }),
     );
-    const { pid } = platform.run.services.find((service) => service.name === 'seckill')!;
+    const { pid } = serviceOf(platform, 'seckill');
     process.kill(pid, 'SIGSTOP');
     let responses: ApiResponse[];
     try {
@@ -177,7 +183,7 @@ describe('promise: requests are refused during a fault, and an unknown outcome i
 
   it('without seckill a request is refused at once, and nothing is held', async () => {
     const { saleId, items, buyer, entryToken } = await saleAndBuyer();
-    const seckill = platform.run.services.find((service) => service.name === 'seckill')!;
+    const seckill = serviceOf(platform, 'seckill');
     process.kill(seckill.pid, 'SIGSTOP');
     process.kill(seckill.pid, 'SIGKILL');
     const codes = new Set<string>();
@@ -192,4 +198,12 @@ describe('promise: requests are refused during a fault, and an unknown outcome i
     codes.delete('202');
     expect([...codes].every((code) => code === 'UNAVAILABLE' || code === 'OUTCOME_UNKNOWN')).toBe(true);
   });
+});
+
+describe('promise: a restart breaks no promise to a buyer', () => {
+  it(
+    'loses no 202 and resets no connection, whichever service is restarted under load',
+    () => expectRollingRestart(platform),
+    rollingRestartMs,
+  );
 });

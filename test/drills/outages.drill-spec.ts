@@ -1,9 +1,15 @@
+/**
+ * @seconds 296
+ * @concerns test/drills/faults/acts.ts test/drills/faults/availability.ts test/drills/faults/without-broker.ts libs/platform/src/messaging/fallback libs/platform/src/outbox apps/gateway/src/sale-cache
+ */
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import { TcpProxy } from '@floodgate/platform/testing';
 import pg from 'pg';
 import { serviceNames } from '../../tools/local-platform/src/supervisor/services.js';
 import { prepareActs } from './faults/acts.js';
 import { actNames, outages, type Act, type Part } from './faults/availability.js';
+import { serviceOf } from './faults/processes.js';
+import { expectSaleWithoutBroker } from './faults/without-broker.js';
 import { Api, expectStatus } from '../support/api.js';
 import { eventually } from '../support/eventually.js';
 import { startPlatform, type Platform } from '../support/platform.js';
@@ -30,7 +36,9 @@ beforeAll(async () => {
         REDIS_URL: await links.redis.start(),
         DATABASE_URL: await links.postgres.start(),
       };
-      return Object.fromEntries(serviceNames.map((name) => [name, env]));
+      // At this level, the log has each message to a buyer, also those of large batches.
+      const notification = { ...env, LOG_LEVEL: 'debug' };
+      return { ...Object.fromEntries(serviceNames.map((name) => [name, env])), notification };
     },
   });
   api = new Api(platform.run);
@@ -43,7 +51,6 @@ afterAll(async () => {
   await Promise.all(Object.values(links ?? {}).map((link) => link.stop()));
 });
 
-const service = (name: string) => platform.run.services.find((one) => one.name === name)!;
 const setFallback = async (value: boolean) =>
   expectStatus(200, await api.admin('operator', 'PUT', '/switches/fallback.enabled', { value }));
 
@@ -61,14 +68,14 @@ async function takeAway(part: Part): Promise<() => unknown> {
     links[part].refuse();
     return () => links[part].accept();
   }
-  const { pid } = part === 'provider' ? platform.run.sandboxPayment : service(part);
+  const { pid } = part === 'provider' ? platform.run.sandboxPayment : serviceOf(platform, part);
   process.kill(pid, 'SIGSTOP');
   return () => process.kill(pid, 'SIGCONT');
 }
 
 async function untilTransport(transport: string, timeoutMs: number): Promise<void> {
   const hasTransport = async (name: string) =>
-    expect(await (await fetch(`${service(name).internalUrl}/metrics`)).text()).toContain(
+    expect(await (await fetch(`${serviceOf(platform, name).internalUrl}/metrics`)).text()).toContain(
       `floodgate_transport{transport="${transport}",service="${name}"} 1`,
     );
   await Promise.all(serviceNames.map((name) => eventually(() => hasTransport(name), { timeoutMs })));
@@ -114,4 +121,11 @@ describe.each(outages)('promise: the table of outages is true for $name', ({ awa
   it('afterwards, everything works again', async () => {
     await Promise.all(stops.map((act) => eventually(acts[act], patiently)));
   }, 120_000);
+});
+
+describe('promise: the sale goes on while the broker is away', () => {
+  it('a minute without RabbitMQ, killed services: nothing is lost, oversold or duplicated', async () => {
+    await untilTransport('broker', patiently.timeoutMs);
+    await expectSaleWithoutBroker({ platform, sql, broker: links.rabbitmq });
+  }, 480_000);
 });

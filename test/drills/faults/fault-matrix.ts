@@ -88,9 +88,9 @@ export const faultMatrix: Readonly<Record<string, readonly FaultRow[]>> = {
       tests: messaging('publish/publisher', 'brings the topology back after the broker lost it'),
     },
     {
-      fault: 'any one of three brokers killed',
+      fault: 'one of three brokers killed',
       holds: 'the sale continues with the other two',
-      tests: brokers('continues to sell when broker %i is killed'),
+      tests: brokers('continues to sell when the broker that leads the queue of reservations is killed'),
     },
     {
       fault: 'one of three brokers cut off from the others',
@@ -137,7 +137,7 @@ export const faultMatrix: Readonly<Record<string, readonly FaultRow[]>> = {
     {
       fault: 'services are killed',
       holds: 'they become ready again, and the sale goes on',
-      tests: at('test/drills/without-broker.drill-spec.ts', 'two minutes without RabbitMQ, killed services'),
+      tests: at('test/drills/outages.drill-spec.ts', 'a minute without RabbitMQ, killed services'),
     },
     {
       fault: 'the HTTP fallback is off',
@@ -343,7 +343,7 @@ export const faultMatrix: Readonly<Record<string, readonly FaultRow[]>> = {
     {
       fault: 'SIGTERM under load, one service after the other',
       holds: 'no 202 is lost, no connection in use is reset',
-      tests: at('test/drills/rolling-restart.drill-spec.ts', 'loses no 202 and resets no connection'),
+      tests: at('test/drills/faults.drill-spec.ts', 'loses no 202 and resets no connection'),
     },
     {
       fault: 'SIGTERM while messages are processed',
