@@ -2,13 +2,13 @@ import { existsSync, readFileSync, renameSync, watchFile, writeFileSync } from '
 
 /**
  * Preloaded into a service (`NODE_OPTIONS=--import=...`) to make its clock wrong: every `new Date()` and `Date.now()`, also in libraries.
- * Timers and `performance.now()` stay correct, as on a host whose clock was set wrong. CLOCK_SKEW_MS sets an error that stays the same.
+ * Timers and `performance.now()` stay correct, as on a host whose clock was set wrong.
  * CLOCK_SKEW_FILE names a file with milliseconds that may change at any time; the process writes the value that it uses to the same name
  * with `.seen`.
  */
 const pollMs = 100;
-const { CLOCK_SKEW_MS: fixed, CLOCK_SKEW_FILE: file } = process.env;
-let skewMs = Number(fixed ?? 0);
+const { CLOCK_SKEW_FILE: file } = process.env;
+let skewMs = 0;
 const trueNow = Date.now;
 const skewedNow = () => trueNow() + skewMs;
 
