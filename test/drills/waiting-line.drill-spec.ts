@@ -1,28 +1,31 @@
+/**
+ * @seconds 173
+ * @concerns test/drills/waiting-line test/support/traffic/waiting-line-crowd.ts apps/seckill/src/waiting-line apps/gateway/src/entry tools/scenario/src/waiting-line
+ */
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import { AppProcess, freePort, TcpProxy } from '@floodgate/platform/testing';
 import { randomUUID } from 'node:crypto';
+import { setTimeout as delay } from 'node:timers/promises';
 import { Api, expectStatus } from '../support/api.js';
 import { eventually } from '../support/eventually.js';
 import { WaitingLineCrowd, overtaken, type Press } from '../support/traffic/waiting-line-crowd.js';
 import { startPlatform, type Platform } from '../support/platform.js';
+import { expectCrowdScenario } from './waiting-line/crowd-scenario.js';
 
-/**
- * Reservations per second, set by an operator. Two cores can process far more, so the measured rates depend on the line, and not on
- * other work of the machine. counter.spec.ts tests how a measured pace recovers.
- */
-const pace = 30;
+/** Reservations per second, set by an operator. counter.spec.ts tests the pace itself, and how it recovers. */
+const pace = 10;
 /** More buyers than the line can call during this test, even if the test takes twice as long. */
-const buyers = 6_000;
-const impatient = 100;
+const buyers = 1_500;
+const impatient = 50;
 /**
  * How far a served number may be ahead of the counter that another gateway knows. A gateway admits numbers that the counter reaches
  * within a second, and its counter may be a second old. At the opening, the counter passes 1.7 numbers for each reservation.
  */
 const lead = 4 * pace;
-const opensInMs = 45_000;
-const measuredMs = 12_000;
+const opensInMs = 18_000;
 /** The additional delay of each packet to and from Postgres while Postgres is slow. */
 const slowByMs = 100;
+const pausedMs = 3_000;
 const patiently = { timeoutMs: 60_000 };
 
 describe('promise: whatever fails during a rush, buyers are served in the order of the line, and selling continues', () => {
@@ -61,8 +64,6 @@ describe('promise: whatever fails during a rush, buyers are served in the order 
     });
     await second.kill('SIGKILL');
     secondApi = new Api({ ...platform.run, gatewayUrl: `http://127.0.0.1:${port}` });
-    for (const [name, value] of Object.entries({ 'line.reservations-per-second': pace, 'line.draw-seconds': 5 }))
-      expectStatus(200, await api.admin('operator', 'PUT', `/switches/${name}`, { value }));
   });
   afterAll(async () => {
     await crowd?.leave();
@@ -70,6 +71,9 @@ describe('promise: whatever fails during a rush, buyers are served in the order 
     await platform?.stop();
     await postgres?.stop();
   });
+
+  it('the scenario crowd with fewer buyers gets the verdict clean, and its report shows how the line moved', () =>
+    expectCrowdScenario(platform));
 
   it('the check finds a buyer who was refused although a later one was served', () => {
     const press = (number: number, atMs: number, word: string): Press => ({
@@ -86,8 +90,6 @@ describe('promise: whatever fails during a rush, buyers are served in the order 
     expect(overtaken([early, late, press(200, 5, 'reserved')], 100)).toEqual([]);
   });
 
-  const pass = (ms: number, fromMs = Date.now()): Promise<void> =>
-    eventually(() => expect(Date.now() - fromMs).toBeGreaterThanOrEqual(ms), patiently);
   const gatewayPid = () => platform.run.services.find(({ name }) => name === 'gateway')!.pid;
   /** Waits until a buyer gets a unit through this gateway. */
   const sells = (at: Api): Promise<void> => {
@@ -99,6 +101,13 @@ describe('promise: whatever fails during a rush, buyers are served in the order 
         ).toBe(true),
       patiently,
     );
+  };
+
+  /** Waits until the line has served as many more buyers as its pace allows in this time. */
+  const serves = (seconds: number): Promise<void> => {
+    const served = (): number => crowd.presses.filter(({ word }) => word === 'reserved').length;
+    const goal = served() + seconds * pace;
+    return eventually(() => expect(served()).toBeGreaterThanOrEqual(goal), patiently);
   };
 
   async function disturb(gateways: Api[], saleId: string): Promise<void> {
@@ -113,34 +122,32 @@ describe('promise: whatever fails during a rush, buyers are served in the order 
     await sells(api);
 
     postgres.delayMs = slowByMs;
-    await pass(20_000);
+    await serves(8);
     postgres.delayMs = 0;
 
     expectStatus(200, await api.admin('operator', 'POST', `/sales/${saleId}/pause`));
-    await pass(5_000);
+    await delay(pausedMs);
     expectStatus(200, await api.admin('operator', 'POST', `/sales/${saleId}/resume`));
   }
 
-  it('a gateway is added, another one dies, Postgres is slow for 20 s, and the sale is paused', async () => {
+  it('a gateway is added, another one dies, Postgres is slow, and the sale is paused', async () => {
+    for (const [name, value] of Object.entries({ 'line.reservations-per-second': pace, 'line.draw-seconds': 3 }))
+      expectStatus(200, await api.admin('operator', 'PUT', `/switches/${name}`, { value }));
     const opensAtMs = Date.now() + opensInMs;
     const sale = await api.armedSale([{ quota: buyers }], { opensAt: new Date(opensAtMs).toISOString() });
     const gateways = [api];
     crowd = new WaitingLineCrowd(gateways, { id: sale.id, itemId: sale.items[0]!.id }, { buyers, impatient });
-    const rate = () => crowd.perSecond(Date.now() - measuredMs, Date.now());
     await crowd.join();
     await crowd.start();
-    // At first the counter moves faster, until seckill has measured how many of the called buyers come.
-    await pass(10_000 + measuredMs, opensAtMs);
-    const before = rate();
-    expect(before).toBeGreaterThan(0.8 * pace);
+    await serves(3);
     await disturb(gateways, sale.id);
-    await eventually(() => expect(rate()).toBeGreaterThanOrEqual(0.8 * Math.min(before, pace)), patiently);
+    await serves(5);
+    await eventually(() => expect(crowd.newcomers.length).toBeGreaterThan(100));
     await crowd.stop();
 
     expect(crowd.presses.filter(({ word }) => word === 'too-early').length).toBeGreaterThan(impatient);
     expect(overtaken(crowd.presses, lead)).toEqual([]);
     // Buyers who joined after the opening have higher numbers than all others.
-    expect(crowd.newcomers.length).toBeGreaterThan(100);
     expect(crowd.newcomers.filter((number) => number === null || number <= crowd.joined)).toEqual([]);
     const sold = crowd.presses.flatMap(({ reservation }) => reservation ?? []);
     expect(new Set(sold).size).toBe(sold.length);

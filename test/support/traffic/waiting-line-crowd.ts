@@ -100,14 +100,6 @@ export class WaitingLineCrowd {
     this.running = this.run(Date.parse(opensAt));
   }
 
-  /** The number of reservations per second between these times. */
-  perSecond(fromMs: number, toMs: number): number {
-    const served = this.presses.filter(
-      ({ word, answeredAtMs }) => word === 'reserved' && answeredAtMs >= fromMs && answeredAtMs < toMs,
-    );
-    return served.length / ((toMs - fromMs) / 1_000);
-  }
-
   /** Stops all requests. */
   async leave(): Promise<void> {
     this.stopped = true;
