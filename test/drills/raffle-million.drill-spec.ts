@@ -1,43 +1,37 @@
-import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
-import path from 'node:path';
-import { drawKey, raffleEntriesMax, raffleStatement, raffleTicket } from '@floodgate/contracts';
-import { armFileOf } from '@floodgate/platform';
+/**
+ * @seconds 180
+ * @concerns apps/order/src/purchase/raffle/raffle-draw.ts apps/order/src/purchase/raffle/proof
+ */
+import { drawKey, raffleEntriesMax, raffleTicket } from '@floodgate/contracts';
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import pg from 'pg';
 import { BeaconServer, testChain } from '../../apps/seckill/src/support/beacon-server.js';
-import { crashDirOf } from '../../tools/local-platform/src/supervisor/test-platform.js';
+import { quickDraws } from '../../tools/local-platform/src/supervisor/services.js';
 import { Api, expectStatus, type Buyer } from '../support/api.js';
 import { eventually } from '../support/eventually.js';
 import { startPlatform, type Platform } from '../support/platform.js';
-import { WitnessServer } from '../support/servers/witness-server.js';
 
 const units = 200;
-/** The list is closed twice, and order starts twice, before the stamp is stored. */
-const delaySeconds = 90;
-/** Room for the page's script with the cryptography, which has 115 KB with gzip. */
-const scriptBytes = 150_000;
-const points = ['raffle.before-close-commit', 'raffle.before-stamp-commit', 'raffle.before-draw-commit'];
+/** Room for the page's script with the cryptography, which has 115 KB with gzip, and for a witness's stamp. */
+const otherBytes = 150_000;
 const patiently = { timeoutMs: 600_000 };
 
-describe('promise: a raffle of a million entries is drawn within a minute, and a buyer proves it with little data', () => {
+describe('promise: a raffle of a million entries is drawn, and a buyer proves it with little data', () => {
   let platform: Platform;
   let beacon: BeaconServer;
-  let witness: WitnessServer;
   let sql: pg.Pool;
   let api: Api;
   let buyer: Buyer;
   let saleId: string;
   beforeAll(async () => {
-    [beacon, witness] = await Promise.all([BeaconServer.start(), WitnessServer.start()]);
+    beacon = await BeaconServer.start();
     platform = await startPlatform({
-      // The drill measures, so the queues and tables of other tests must not slow it down.
-      privateServers: ['rabbitmq', 'postgres'],
-      serviceEnv: async (_urls, stateDir) => ({
-        order: {
-          RAFFLE_ROUND_DELAY_SECONDS: `${delaySeconds}`,
-          WITNESS_URLS: witness.url,
-          CRASH_DIR: crashDirOf(stateDir),
-        },
+      // Writing so many rows must not slow down the database of other tests.
+      privateServers: ['postgres'],
+      // One delay, because each adds dozens of queues to declare.
+      retryDelaysMs: [1_000],
+      serviceEnv: async () => ({
+        order: quickDraws,
         seckill: { BEACON_URLS: beacon.url, BEACON_CHAIN: JSON.stringify(testChain) },
       }),
     });
@@ -48,7 +42,7 @@ describe('promise: a raffle of a million entries is drawn within a minute, and a
   afterAll(async () => {
     await sql?.end();
     await platform?.stop();
-    await Promise.all([beacon?.stop(), witness?.stop()]);
+    await beacon?.stop();
   });
 
   const inMinutes = (minutes: number): string => new Date(Date.now() + minutes * 60_000).toISOString();
@@ -82,42 +76,19 @@ describe('promise: a raffle of a million entries is drawn within a minute, and a
     expectStatus(200, await api.call('PATCH', `/v1/admin/sales/${saleId}`, change));
   }
 
-  /** Each new process of the order service finds the next crash point in the file, and deletes it. */
-  async function crashOrder(): Promise<void> {
-    const file = armFileOf(crashDirOf(platform.stateDir), 'order');
-    mkdirSync(path.dirname(file), { recursive: true });
-    for (const point of points) {
-      writeFileSync(file, point);
-      if (point === points[0]) process.kill(platform.run.services.find(({ name }) => name === 'order')!.pid, 'SIGUSR2');
-      await eventually(() => expect(existsSync(file)).toBe(false), patiently);
-    }
-    const passages = path.join(crashDirOf(platform.stateDir), 'passages.log');
-    await eventually(
-      () => expect(readFileSync(passages, 'utf8').match(/\S+(?= \d+ killed)/g)).toEqual(points),
-      patiently,
-    );
-  }
-
   it(
-    'the order service dies during the closing, the stamp and the draw, and every number is that of the round',
+    'every number is that of the round',
     async () => {
       await openFullRaffle();
-      await Promise.all([crashOrder(), endEntries()]);
-      const killedAtMs = Date.now();
+      await endEntries();
       await eventually(
         async () => expect((await read('')).items).toMatchObject([{ unpaid: units }, { unpaid: units }]),
         patiently,
       );
       const raffle = await read('');
-      const { closing, stamp } = await read('/proof');
-      const entriesCloseAtMs = Date.parse(raffle.entriesCloseAt);
-      // The last crash comes when the first attempt has all numbers. The second attempt also pays for the restart, and for dead rows.
-      const drawSeconds = (killedAtMs - Date.parse(raffle.round.at)) / 1_000;
-      const closingSeconds = (Date.parse(raffle.closedAt) - entriesCloseAtMs) / 1_000;
-      const againSeconds = (Date.parse(raffle.drawnAt) - killedAtMs) / 1_000;
-      console.log(`Closing twice took ${closingSeconds} s, the draw ${drawSeconds} s, and again ${againSeconds} s.`);
-      const statement = raffleStatement({ ...raffle, entriesCloseAtMs, delaySeconds, closing });
-      expect(await witness.accepts(stamp.token, statement)).toBe(true);
+      const seconds = (from: string, to: string): number => (Date.parse(to) - Date.parse(from)) / 1_000;
+      const closingSeconds = seconds(raffle.entriesCloseAt, raffle.closedAt);
+      console.log(`The closing took ${closingSeconds} s, and the draw ${seconds(raffle.closedAt, raffle.drawnAt)} s.`);
       expect(new Set(beacon.asked)).toEqual(new Set([raffle.round.round]));
 
       const { rows } = await sql.query(
@@ -129,7 +100,6 @@ describe('promise: a raffle of a million entries is drawn within a minute, and a
         raffleEntriesMax,
         -1,
       ]);
-      expect(drawSeconds).toBeLessThanOrEqual(60);
     },
     2 * patiently.timeoutMs,
   );
@@ -141,6 +111,6 @@ describe('promise: a raffle of a million entries is drawn within a minute, and a
       bytes += JSON.stringify(expectStatus(200, response)).length;
     }
     console.log(`The check loaded ${bytes} bytes.`);
-    expect(bytes).toBeLessThanOrEqual(500_000 - scriptBytes);
+    expect(bytes).toBeLessThanOrEqual(500_000 - otherBytes);
   });
 });

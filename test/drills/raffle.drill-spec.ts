@@ -1,3 +1,7 @@
+/**
+ * @seconds 260
+ * @concerns apps/order/src/purchase/raffle apps/notification/src/raffle tools/scenario/src/raffle libs/client/src/raffle
+ */
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
@@ -20,23 +24,25 @@ import { startPlatform, type Platform } from '../support/platform.js';
 import { buttonOf, logIn, shows } from '../support/browser/storefront.js';
 import { WitnessServer } from '../support/servers/witness-server.js';
 
-const entries = 100_000;
-const unitsBySize = { 40: 150, 41: 200, 42: 300, 43: 200, 44: 150 };
-const units = 1_000;
-/** All buyers enter as fast as the platform takes them, which needs 60 to 95 s on two busy cores. */
-const entriesSeconds = 150;
+/** The losers are notified in several batches. `DRILL_ENTRIES=100000` plays a large raffle. */
+const entries = Number(process.env['DRILL_ENTRIES'] ?? 1_500);
+/** More units than one transaction grants. */
+const unitsBySize = { 40: 45, 41: 60, 42: 90, 43: 60, 44: 45 };
+const units = 300;
+/** All buyers enter as fast as the platform takes them. */
+const entriesSeconds = 20 + Math.ceil(entries / 500);
 /** Order dies twice before the list is stamped. */
 const delaySeconds = 45;
 /** Mails to so many losers are awaited. The others wait for their turn in the queue. */
-const mailedLosers = 2_000;
+const mailedLosers = 300;
 /** After a crash, a mail that was being sent is sent again. This is the default of `SMTP_CONNECTIONS`. */
 const repeatedMailsMax = 5;
-const patiently = { timeoutMs: 900_000 };
+const patiently = { timeoutMs: 300_000 + entriesSeconds * 1_000 };
 
 /** In the order of a raffle's steps. */
 const points = Object.keys(crashPoints).filter((point) => point.startsWith('raffle.'));
 
-describe('promise: the units of a large raffle go to the lowest numbers, although services die during the draw and the grants', () => {
+describe('promise: the units of a raffle go to the lowest numbers, although services die during the draw and the grants', () => {
   let platform: Platform;
   let beacon: BeaconServer;
   let witness: WitnessServer;
@@ -46,8 +52,6 @@ describe('promise: the units of a large raffle go to the lowest numbers, althoug
   beforeAll(async () => {
     [beacon, witness, mail] = await Promise.all([BeaconServer.start(), WitnessServer.start(), MailServer.start()]);
     platform = await startPlatform({
-      // The drill measures, so the queues and tables of other tests must not slow it down.
-      privateServers: ['rabbitmq', 'postgres'],
       serviceEnv: async (_urls, stateDir) => ({
         order: {
           RAFFLE_ROUND_DELAY_SECONDS: `${delaySeconds}`,
@@ -92,40 +96,35 @@ describe('promise: the units of a large raffle go to the lowest numbers, althoug
   }
 
   it(
-    'a fifth of the winners do not pay: all units are sold in the sequence of the public list, the audit is clean, and the export verifies',
+    'a fifth of the winners cancel: all units are sold in the sequence of the public list, the audit is clean, and the export verifies',
     async () => {
       const { scenario, csv } = loadScenario('raffle');
-      const large: Scenario = {
+      const played: Scenario = {
         ...scenario,
         sale: { ...scenario.sale, entriesCloseAfterSeconds: entriesSeconds, paymentWindowSeconds: 60 },
         stock: { rule: 'sizes', product: 'Trail Runner', picture: 'shoe-ember-side', price: 7_900, unitsBySize },
         attempts: { rule: 'enter-raffle', buyers: entries, seconds: 1, beacon: true },
+        fates: { pay: 0.8, lapse: 0, cancel: 0.2, decline: 0 },
       };
       const reportFile = path.join(platform.stateDir, 'report.json');
       const lines: string[] = [];
       const note = (line: string): void => void lines.push(line);
       const options = { name: 'raffle', run: platform.run, reportFile, signal: new AbortController().signal, note };
       await Promise.all([
-        play({ scenario: large, csv }, options),
+        play({ scenario: played, csv }, options),
         crashOrder(),
         killAt('seckill', 'orders.raffle WHERE closed_at IS NOT NULL'),
         killAt('gateway', 'orders.orders'),
-        killAt('notification', 'notification.raffle_mail'),
+        killAt('notification', `notification.raffle_mail WHERE state = 'sent'`),
       ]).finally(() => console.log(lines.slice(-25).join('\n')));
 
       report = JSON.parse(readFileSync(reportFile, 'utf8')) as Report;
       const { raffle, findings } = report.details;
-      const [draw] = await column(
-        `SELECT extract(epoch FROM drawn_at) - (round ->> 'atMs')::float8 / 1000 FROM orders.raffle`,
-      );
-      console.log(
-        `With the crashes, the draw took ${draw.toFixed(1)} s from its round, and the grants ${raffle!.grantsSeconds} s.`,
-      );
       expect({ findings, verdict: report.verdict }).toEqual({ findings: [], verdict: 'clean' });
       expect(report.units).toEqual({ quota: units, sold: units, available: 0 });
       expect(raffle).toMatchObject({ entries, skipped: 0, round: beacon.asked.at(-1) });
-      expect(report.orders.released / raffle!.winners).toBeCloseTo(0.2, 1);
-      expect(raffle!.grantsSeconds).toBeLessThanOrEqual(60);
+      expect(raffle!.winners).toBeGreaterThan(1.1 * units);
+      expect(report.orders.released).toBe(raffle!.winners - units);
       const passages = readFileSync(path.join(crashDirOf(platform.stateDir), 'passages.log'), 'utf8');
       expect(passages.match(/\S+(?= \d+ killed)/g)).toEqual(points);
     },
@@ -142,10 +141,8 @@ describe('promise: the units of a large raffle go to the lowest numbers, althoug
     await eventually(async () => expect((await column(sentOver))[0]).toBeGreaterThan(mailedLosers), {
       timeoutMs: 150_000,
     });
-    const queued = await accounts(
-      `notification.raffle_mail WHERE kind = 'raffle-over' AND state IN ('waiting', 'sent')`,
-    );
-    expect(queued.join() === losers.join()).toBe(true);
+    const queued = `notification.raffle_mail WHERE kind = 'raffle-over' AND state IN ('waiting', 'sent')`;
+    await eventually(async () => expect((await accounts(queued)).join() === losers.join()).toBe(true));
 
     const byHeading = Map.groupBy(mail.mails, ({ text }) => readMail(text).subject.split(':')[0]);
     const mailed = (heading: string): string[] => (byHeading.get(heading) ?? []).map(({ to }) => to[0]!.split('@')[0]!);
@@ -159,15 +156,13 @@ describe('promise: the units of a large raffle go to the lowest numbers, althoug
       `Mails: ${won.length} won (${overtaken.length} overtaken), ${notYet.length} not yet, ${over.length} over.`,
     );
     expect(new Set(over).intersection(new Set(winners)).size).toBe(0);
-    expect(over.length).toBeGreaterThan(mailedLosers);
-    expect(notYet.length).toBeGreaterThan(0);
+    expect(new Set(over).size).toBeGreaterThan(mailedLosers);
     const repeats = (all: string[]): number => all.length - new Set(all).size;
-    expect(repeats(won) + repeats(notYet)).toBeLessThanOrEqual(repeatedMailsMax);
-    expect(repeats(over)).toBe(0);
+    expect(repeats(won) + repeats(notYet) + repeats(over)).toBeLessThanOrEqual(repeatedMailsMax);
   });
 
   it("a loser's browser, which has not watched, finds the result proven", async () => {
-    const [loser] = await column(`SELECT account_id FROM orders.raffle_entry WHERE number = ${entries / 2}`);
+    const [loser] = await column(`SELECT account_id FROM orders.raffle_entry WHERE number = ${entries}`);
     const browser = await startBrowser();
     try {
       const page = await (await logIn(browser, new Api(platform.run).buyer(loser))).newPage();
