@@ -1,6 +1,10 @@
+/**
+ * @seconds 190
+ * @concerns tools/bench tools/commands/src/commands/bench-command.ts
+ */
 import { describe, expect, it } from '@jest/globals';
 import { execFile } from 'node:child_process';
-import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
+import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import type { BenchReport } from '../../tools/bench/src/bench-report.js';
@@ -27,6 +31,23 @@ function bench(...args: string[]): Promise<{ code: number; output: string }> {
   });
 }
 
+/**
+ * Makes a checkout whose build only links to the services of this one. A build of this checkout would replace the files from which other
+ * drills start their services.
+ */
+function otherCheckout(folder: string): string {
+  const checkout = path.join(folder, 'other');
+  const files = {
+    'package.json': { name: 'floodgate', scripts: { build: `ln -s '${path.resolve('dist')}' dist` } },
+    'package-lock.json': { packages: {} },
+    'node_modules/.package-lock.json': { packages: {} },
+  };
+  mkdirSync(path.join(checkout, 'node_modules'), { recursive: true });
+  for (const [name, content] of Object.entries(files))
+    writeFileSync(path.join(checkout, name), JSON.stringify(content));
+  return checkout;
+}
+
 describe('promise: accepting or refusing a reservation costs at most a fixed multiple of a bare HTTP request', () => {
   it(
     'npm run bench measures all subjects, and finds clean audits and no gross regression',
@@ -49,6 +70,7 @@ describe('promise: accepting or refusing a reservation costs at most a fixed mul
         expect(report.comparisons.map(({ name }) => name)).toEqual(['accepted', 'refused']);
         for (const { name, subjects } of report.comparisons) {
           const cpu = new Map(subjects.map((subject) => [subject.name, subject.cpuUsPerOperation.median]));
+          console.log(`${name}, µs: ${JSON.stringify(Object.fromEntries(cpu))}`);
           expect([...cpu.keys()]).toEqual(['floodgate', 'tutorial', 'tuned', 'floor']);
           for (const us of cpu.values()) expect(us).toBeGreaterThan(0);
           expect(cpu.get('floodgate')! / cpu.get('floor')!).toBeLessThan(
@@ -72,8 +94,9 @@ describe('promise: the bench compares two versions under the same load', () => {
       const folder = mkdtempSync(path.join(tmpdir(), 'floodgate-bench-'));
       try {
         const file = path.join(folder, 'bench.json');
+        const against = ['--against', otherCheckout(folder)];
         const short = ['--rounds', '1', '--seconds', '0.5'];
-        const { code, output } = await bench(...short, '--only', 'accepted', '--against', '.', '--report', file);
+        const { code, output } = await bench(...short, '--only', 'accepted', ...against, '--report', file);
         expect([output, code]).toEqual([expect.stringContaining('other version: redis, rabbitmq, postgres ready'), 0]);
         const { subjects, versions } = (JSON.parse(readFileSync(file, 'utf8')) as BenchReport).comparisons[0]!;
         expect(subjects.map(({ audits }) => audits)).toEqual([['clean'], ['clean']]);

@@ -1,3 +1,8 @@
+/**
+ * @seconds 233
+ * @concerns tools/chaos apps/seckill/src apps/order/src/purchase libs/platform/src/messaging
+ * @main
+ */
 import { expect, it } from '@jest/globals';
 import { rmSync } from 'node:fs';
 import path from 'node:path';

@@ -1,3 +1,8 @@
+/**
+ * @seconds 148
+ * @concerns apps/seckill/src/reserve apps/order/src/purchase libs/platform/src/messaging libs/platform/src/outbox
+ * @main
+ */
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import os from 'node:os';

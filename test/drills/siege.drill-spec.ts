@@ -1,3 +1,7 @@
+/**
+ * @seconds 40
+ * @concerns tools/scenario/src/bots tools/scenario/src/siege.ts tools/scenario/src/report/siege-report.ts scenarios/bots.json
+ */
 import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
@@ -9,8 +13,11 @@ import { play } from '../../tools/scenario/src/play.js';
 import type { Report } from '../../tools/scenario/src/report/report.js';
 import { loadScenario, type SiegeRules } from '../../tools/scenario/src/plan/scenario-file.js';
 
+/** The bots run in another process, which needs time to start, and must send requests before the opening. */
+const opensInSeconds = 12;
+
 /** The scenario `bots` with fewer people. The platform in memory has no realistic response times, so the rules accept any. */
-function smallSiege(rules: Partial<SiegeRules>, opensInSeconds: number): Parameters<typeof play>[0] {
+function smallSiege(rules: Partial<SiegeRules>): Parameters<typeof play>[0] {
   const { scenario, csv } = loadScenario('bots');
   return {
     csv,
@@ -53,15 +60,14 @@ describe('the scenario in which bots attack a sale, against a platform in memory
   async function besiege(
     trouble: Trouble,
     rules: Partial<SiegeRules> = {},
-    opensInSeconds = 3,
   ): Promise<{ verdict: string; report: Report; lines: string; findings: string; switched: [string, unknown][] }> {
     const platform = new FakePlatform(trouble);
     const gatewayUrl = await platform.start();
     const lines: string[] = [];
-    const reportFile = path.join(folder, 'report.json');
+    const reportFile = path.join(mkdtempSync(path.join(folder, 'play-')), 'report.json');
     const server = { url: '', pid: null };
     try {
-      const { verdict } = await play(smallSiege(rules, opensInSeconds), {
+      const { verdict } = await play(smallSiege(rules), {
         name: 'small',
         reportFile,
         signal: new AbortController().signal,
@@ -90,9 +96,8 @@ describe('the scenario in which bots attack a sale, against a platform in memory
     }
   }
 
-  it('gives a platform that resists the bots the verdict clean, reports what they tried, and resets the switches', async () => {
-    // The bots run in another process, which needs time to start, and must send requests before the opening.
-    const { verdict, report, lines, findings, switched } = await besiege({}, {}, 8);
+  it.concurrent('gives a platform that resists the bots the verdict clean, reports what they tried, and resets the switches', async () => {
+    const { verdict, report, lines, findings, switched } = await besiege({});
     expect({ verdict, findings }).toEqual({ verdict: 'clean', findings: '' });
     const { sales, answers, timesTraffic } = report.details.siege!;
     expect(sales.map(({ besieged }) => besieged)).toEqual([false, true]);
@@ -126,7 +131,7 @@ describe('the scenario in which bots attack a sale, against a platform in memory
     ]);
   });
 
-  it.each([
+  it.concurrent.each([
     [
       'that lets bots in without work',
       { lie: 'open-entry' },

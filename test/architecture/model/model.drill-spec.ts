@@ -1,3 +1,7 @@
+/**
+ * @seconds 40
+ * @concerns test/architecture/model test/support/generators/model-page.ts docs/reference/model.md
+ */
 import { writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { describe, expect, it } from '@jest/globals';

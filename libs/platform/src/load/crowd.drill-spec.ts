@@ -1,3 +1,7 @@
+/**
+ * @seconds 28
+ * @concerns libs/platform/src/load
+ */
 import { createSecretKey } from 'node:crypto';
 import { once } from 'node:events';
 import { createServer, type IncomingMessage, type Server, type ServerResponse } from 'node:http';
