@@ -45,6 +45,7 @@ function windows(trouble: Trouble): (key: string) => number {
   return (key) => (plan.fateOf(key).name === 'lapse' ? 3_000 : 60_000);
 }
 
+// One play at a time: the polls of a thousand buyers would fill one event loop, and their payments would come too late.
 describe('the player of scenarios, against a platform in memory', () => {
   const folder = mkdtempSync(path.join(os.tmpdir(), 'floodgate-play-'));
   afterAll(() => rmSync(folder, { recursive: true, force: true }));
@@ -90,7 +91,7 @@ describe('the player of scenarios, against a platform in memory', () => {
     }
   }
 
-  it.concurrent('gives a correct platform the verdict clean, and writes a report with the specified fields', async () => {
+  it('gives a correct platform the verdict clean, and writes a report with the specified fields', async () => {
     const { verdict, report, lines, history } = await playAgainst({});
     expect({ verdict, findings: report.details.findings }).toEqual({ verdict: 'clean', findings: [] });
     const { sold, available, quota } = report.units;
@@ -129,7 +130,7 @@ describe('the player of scenarios, against a platform in memory', () => {
     expect(history.filter((line) => line.includes('"record":"attempt"'))).toHaveLength(150);
   });
 
-  it.concurrent('gives a correct platform the verdict clean although answers get lost, and counts the unknown outcomes', async () => {
+  it('gives a correct platform the verdict clean although answers get lost, and counts the unknown outcomes', async () => {
     const { verdict, report } = await playAgainst({ loseResponses: 0.1, outcomeUnknown: 0.1, unavailable: 0.1 });
     expect({ verdict, findings: report.details.findings }).toEqual({ verdict: 'clean', findings: [] });
     expect(report.unknown.seen).toBeGreaterThan(20);
@@ -137,7 +138,7 @@ describe('the player of scenarios, against a platform in memory', () => {
     expect(report.details.answers['UNAVAILABLE']).toBeGreaterThan(10);
   });
 
-  it.concurrent.each([
+  it.each([
     ['oversell', 'oversold'],
     ['forget-key', 'duplicated'],
     ['take-back', 'lost'],
@@ -151,7 +152,7 @@ describe('the player of scenarios, against a platform in memory', () => {
     },
   );
 
-  it.concurrent('gives the verdict unknown if it is stopped early', async () => {
+  it('gives the verdict unknown if it is stopped early', async () => {
     const stop = new AbortController();
     expect((await playAgainst({ unavailable: 1, whenTried: () => stop.abort() }, stop.signal)).verdict).toBe('unknown');
   });

@@ -1,5 +1,6 @@
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import { virtualBuyerKey, virtualBuyerToken, type SaleDocument } from '@floodgate/contracts';
+import { RequestLimits } from '../limits/request-limits.js';
 import { operations } from '../openapi/openapi-document.js';
 import { Switches } from '../switches/switches.js';
 import { callOperation, type Got } from '../testing/contract.js';
@@ -57,6 +58,9 @@ describe('a virtual buyer', () => {
   });
 
   it('does not count for the limit of its address, unlike a request with a forged token', async () => {
+    // Earlier tests have taken tokens of this address. An hour later, its bucket is full again.
+    const laterMs = performance.now() + 3_600_000;
+    fixture.gateway.app.get(RequestLimits, { strict: false }).now = () => laterMs;
     const switches = fixture.gateway.app.get(Switches, { strict: false });
     switches.apply({ version: 1, values: { 'limits.ip.requests-per-minute': 1, 'limits.ip.burst': 1 } });
     const statuses = async (headers: Record<string, string>) => [

@@ -2,7 +2,7 @@ import { afterAll, beforeAll, beforeEach, describe, expect, it, jest } from '@je
 import { eventually } from '@floodgate/platform/testing';
 import type { Redis } from 'ioredis';
 import { LaneFixture, laneLoad } from '../support/lane-fixture.js';
-import { PrivateRedis } from '../support/private-redis.js';
+import { connectRedis, PrivateRedis } from '../support/private-redis.js';
 
 jest.setTimeout(60_000);
 
@@ -12,8 +12,9 @@ let redis: Redis;
 let lane: LaneFixture;
 
 beforeAll(async () => {
-  server = await PrivateRedis.start('--appendonly', 'yes', '--appendfsync', 'always');
-  redis = await server.connect();
+  // Redis writes its file before it responds, so a kill loses nothing. With fsync, each command would wait for the disk.
+  server = await PrivateRedis.start('--appendonly', 'yes', '--appendfsync', 'no');
+  redis = await connectRedis(server.url);
 });
 beforeEach(() => {
   lane = new LaneFixture(redis);
