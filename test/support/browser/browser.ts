@@ -1,12 +1,14 @@
-import { mkdirSync } from 'node:fs';
+import { mkdirSync, readFileSync } from 'node:fs';
+import { createRequire } from 'node:module';
 import path from 'node:path';
-import { AxeBuilder } from '@axe-core/playwright';
 import { chromium, type Browser, type Page } from 'playwright-core';
 
 import { loadToolsConfig } from '../../../tools/local-platform/src/config.js';
 import { canInstall, install } from '../../../tools/local-platform/src/infra/apt.js';
 import { findBinary } from '../../../tools/local-platform/src/process/find-binary.js';
 import { floodgateDir } from '../../../tools/local-platform/src/supervisor/clone-platform.js';
+
+const axeScript = readFileSync(createRequire(import.meta.url).resolve('axe-core/axe.min.js'), 'utf8');
 
 /**
  * Starts Chromium without a window. It reaches only this machine.
@@ -25,15 +27,29 @@ export async function startBrowser(hosts: Readonly<Record<string, string>> = {})
   });
 }
 
-/**
- * What axe finds wrong on a page. It needs a quarter of its usual time, because it lists only faults, and opens no
- * other page for its work.
- */
+/** What axe finds wrong on a page, and in its frames. */
 export async function accessibilityErrors(page: Page): Promise<string[]> {
-  const axe = new AxeBuilder({ page }).options({ resultTypes: ['violations'] }).setLegacyMode();
-  const { violations } = await axe.analyze();
-  return violations.flatMap(({ id, nodes }) =>
-    nodes.map(({ target, failureSummary }) => `${id} ${target.join(' ')} ${failureSummary}`),
+  if (!(await page.evaluate(() => 'axe' in globalThis))) await loadAxe(page);
+  for (const frame of page.mainFrame().childFrames()) {
+    const isSandboxed = (await (await frame.frameElement()).getAttribute('sandbox')) !== null;
+    if (!isSandboxed) await frame.evaluate(axeScript);
+  }
+  return page.evaluate(findViolations);
+}
+
+/** A tab keeps the compiled code of this script for its later pages. With `page.evaluate`, each page would compile it. */
+async function loadAxe(page: Page): Promise<void> {
+  const session = await page.context().newCDPSession(page);
+  await session.send('Runtime.evaluate', { expression: axeScript });
+  await session.detach();
+}
+
+/** Runs in the browser. It returns only texts, because axe's whole result is large. */
+async function findViolations(): Promise<string[]> {
+  const { axe, document } = globalThis as any;
+  const { violations } = await axe.run(document, { resultTypes: ['violations'] });
+  return violations.flatMap(({ id, nodes }: any) =>
+    nodes.map(({ target, failureSummary }: any) => `${id} ${target.join(' ')} ${failureSummary}`),
   );
 }
 
