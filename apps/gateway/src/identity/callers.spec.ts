@@ -4,7 +4,7 @@ import { RequestLimits } from '../limits/request-limits.js';
 import { operations } from '../openapi/openapi-document.js';
 import { Switches } from '../switches/switches.js';
 import { callOperation, type Got } from '../testing/contract.js';
-import { aSale, bearer } from '../testing/gateway-fixture.js';
+import { aLane, aSale, bearer } from '../testing/gateway-fixture.js';
 import { codeOf, ReservationFixture } from '../testing/reservation-fixture.js';
 
 let fixture: ReservationFixture;
@@ -17,6 +17,8 @@ beforeAll(async () => {
   past = fixture.publish(aSale({ saleId: 'rehearsal0000003', closesAtMs: Date.now() - 1 }));
   other = fixture.publish(aSale({ saleId: 'rehearsal0000002' }));
   rehearsal = fixture.publish(aSale({ saleId: 'rehearsal0000001' }));
+  // The gateway trusts a lane for three seconds, and then requests it from seckill.
+  fixture.client.on('get-board', () => ({ atMs: Date.now(), lanes: [aLane(rehearsal)] }));
 });
 afterAll(() => fixture.gateway.close());
 
