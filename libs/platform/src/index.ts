@@ -31,6 +31,7 @@ export { LeasedRows, neverSql } from './jobs/leased-rows.js';
 export { AmqpServerParts } from './messaging/consume/amqp-server.js';
 export { deadLinkMs } from './messaging/connection/amqp-connection.js';
 export { Broker } from './messaging/connection/broker.js';
+export { BrokerNames } from './messaging/connection/topology-declaration.js';
 export { ConsumerProbes } from './messaging/consume/consumer-probes.js';
 export { readReplay, type DeadLetter } from './messaging/failed/dead-letters.js';
 export { Fallback, type Transport } from './messaging/fallback/fallback.js';

@@ -2,9 +2,11 @@ import { randomBytes } from 'node:crypto';
 import { mkdirSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 
+import { BrokerNames } from '@floodgate/platform';
 import { escapeIdentifier } from 'pg';
-import { inPostgres } from '../infra/in-servers.js';
 
+import { deleteNamespace } from '../infra/delete-namespace.js';
+import { inPostgres } from '../infra/in-servers.js';
 import type { InfraUrls } from '../infra/private-infra.js';
 import { floodgateDir } from './clone-platform.js';
 import { Platform, type PlatformOptions, type RestoreAddresses } from './platform.js';
@@ -60,9 +62,10 @@ export async function startTestPlatform({
     mkdirSync(stateDir, { recursive: true });
     writeFileSync(path.join(stateDir, 'secrets.json'), JSON.stringify(data.secrets));
   }
+  let env: AppEnv = {};
   const platform = new Platform({
     ...options,
-    ...(overrides ? { overrides: (urls) => overrides(urls, stateDir) } : {}),
+    ...(overrides ? { overrides: async (urls) => (env = await overrides(urls, stateDir)) } : {}),
     ...(data ? { restore: (addresses) => data.restore(stateDir, addresses) } : {}),
     stateDir,
     logDir,
@@ -84,6 +87,7 @@ export async function startTestPlatform({
     stop: async () => {
       await platform.stop();
       await database?.drop();
+      if (shared.rabbitmq) await deleteNamespace(shared.rabbitmq, new BrokerNames(namespace, retryDelaysOf(env)));
       for (const name of readdirSync(stateDir))
         if (name !== path.basename(logDir)) rmSync(path.join(stateDir, name), { recursive: true, force: true });
     },
@@ -100,6 +104,9 @@ export function withRetryDelays(env: AppEnv, delaysMs: readonly number[]): AppEn
   const RETRY_DELAYS_MS = delaysMs.join(',');
   return { ...env, ...Object.fromEntries(messagingApps.map((app) => [app, { ...env[app], RETRY_DELAYS_MS }])) };
 }
+
+/** Undefined: the default delays. */
+const retryDelaysOf = ({ order }: AppEnv): number[] | undefined => order?.['RETRY_DELAYS_MS']?.split(',').map(Number);
 
 /** Where the order service of a shared platform looks for crash points. */
 export const crashDirOf = (stateDir: string): string => path.join(stateDir, 'crashes');
