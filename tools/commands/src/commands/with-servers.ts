@@ -28,7 +28,7 @@ export async function withServers<T>(
   if (existing) return await use(() => Promise.resolve(existing));
   const stateDir = path.join(floodgateDir(), `test-${process.pid}-servers`);
   mkdirSync(stateDir, { recursive: true, mode: 0o700 });
-  const infra = privateServers(stateDir, note, noteTrouble(note));
+  const infra = privateServers(stateDir, note, noteTrouble(note), { isTemporary: true });
   const starting = infra.start();
   starting.catch(() => undefined); // Awaited by `ready`.
   try {
@@ -47,8 +47,9 @@ export function privateServers(
   stateDir: string,
   note: InfraOptions['note'],
   onEvent: InfraOptions['onEvent'],
+  options: Pick<InfraOptions, 'isTemporary'> = {},
 ): PrivateInfra {
   const logDir = path.join(stateDir, 'logs');
   const passwords = loadSecrets(stateDir);
-  return new PrivateInfra({ stateDir, logDir, config: loadToolsConfig(), passwords, note, onEvent });
+  return new PrivateInfra({ stateDir, logDir, config: loadToolsConfig(), passwords, note, onEvent, ...options });
 }

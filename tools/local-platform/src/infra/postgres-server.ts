@@ -20,6 +20,8 @@ export interface PostgresOptions {
   readonly env: Readonly<Record<string, string>>;
   /** The user to run as if this process is root, which Postgres refuses. */
   readonly runAs?: Account;
+  /** Commits do not wait for the disk. The data then survives a kill of the server, but not a crash of the machine. */
+  readonly withoutFsync?: boolean;
 }
 
 /**
@@ -34,7 +36,7 @@ const folderOf = ({ dataDir, runAs }: PostgresOptions): { folder: string; handOv
 
 const sslRequest = Buffer.from([0, 0, 0, 8, 4, 210, 22, 47]);
 
-/** A private Postgres. All settings for durable commits stay on. */
+/** A private Postgres. By default, all settings for durable commits are on. */
 export function postgresServer(options: PostgresOptions): ServerSpec {
   const { binDir, port, dataDir, logFile, env, runAs } = options;
   const cluster = path.join(dataDir, 'data');
@@ -45,6 +47,7 @@ export function postgresServer(options: PostgresOptions): ServerSpec {
     // Only used pages take memory. With the default of 128 MB, the draw of a million entries rereads and rewrites an index page for each.
     shared_buffers: '512MB',
     log_min_messages: 'warning',
+    ...(options.withoutFsync ? { fsync: 'off' } : {}),
   };
   return {
     name: 'postgres',

@@ -35,6 +35,8 @@ export interface InfraOptions {
   readonly externalUrls?: Partial<InfraUrls>;
   /** Starts the private broker with its management page and its metrics. */
   readonly brokerPages?: boolean;
+  /** The servers of one test run, which removes their data afterwards. They save work that only a real shop needs. */
+  readonly isTemporary?: boolean;
   readonly note: (line: string) => void;
   readonly onEvent: (event: ProcessEvent, server: SupervisedProcess, detail: string) => void;
 }
@@ -163,6 +165,7 @@ export class PrivateInfra {
       dataDir: path.join(stateDir, 'rabbitmq'),
       logDir,
       env: this.environment(),
+      ...(this.options.isTemporary ? { queueStatisticsEveryMs: 60_000 } : {}),
       ...(this.options.brokerPages
         ? {
             pages: {
@@ -191,6 +194,7 @@ export class PrivateInfra {
       logFile: path.join(logDir, 'postgres.log'),
       env: this.environment(),
       ...(runAs ? { runAs } : {}),
+      ...(this.options.isTemporary ? { withoutFsync: true } : {}),
     };
     this.found.postgres = postgresUrl(options);
     await this.run(postgresServer(options));

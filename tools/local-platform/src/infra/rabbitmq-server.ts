@@ -27,6 +27,8 @@ export interface RabbitmqOptions {
   readonly settings?: readonly string[];
   /** Ports of the management page and of the broker's metrics; absent: neither. */
   readonly pages?: { readonly management: number; readonly metrics: number };
+  /** How often each quorum queue updates its statistics. At the default of 5 s, a thousand idle queues need a tenth of a core. */
+  readonly queueStatisticsEveryMs?: number;
 }
 
 /** A NAMES_REQ message, which epmd always answers. */
@@ -163,6 +165,7 @@ function environment({
   epmdPort,
   env,
   nodeName = 'floodgate@localhost',
+  queueStatisticsEveryMs,
 }: RabbitmqOptions): Record<string, string> {
   const inside = (name: string): string => path.join(rabbitmqFolder(dataDir), name);
   return {
@@ -186,5 +189,8 @@ function environment({
     // No busy waiting of idle schedulers, which would use a fifth of a core, and only one scheduler: several wake each
     // other up all the time.
     RABBITMQ_SERVER_ADDITIONAL_ERL_ARGS: `-kernel inet_dist_use_interface {127,0,0,1} +sbwt none +sbwtdcpu none +sbwtdio none +S 1:1 +SDcpu 1:1 -eval ${withoutEpmdStarter}`,
+    ...(queueStatisticsEveryMs
+      ? { RABBITMQ_SERVER_START_ARGS: `-rabbit quorum_tick_interval ${queueStatisticsEveryMs}` }
+      : {}),
   };
 }
