@@ -237,8 +237,10 @@ const switchedOff = (): Refusal => refuse('UNAVAILABLE', 'switched-off');
 
 /** Validates parameters, headers and body, and sets `request.call` for the controller. */
 function readCall({ operation, ...options }: OperationRoute) {
-  const read = compileRequest(operation, options);
+  // Buyers must not wait for the compiler. The operations of staff are compiled at their first call, which shortens the start.
+  let read = limitedRoute(operation).kind === 'staff' ? undefined : compileRequest(operation, options);
   return (request: FastifyRequest, reply: FastifyReply, done: Done): void => {
+    read ??= compileRequest(operation, options);
     const { errors, ...given } = read(request);
     if (errors.length > 0) {
       sendProblem(reply, invalid(errors));

@@ -26,7 +26,8 @@ export interface ReadRequest extends RequestParameters {
 export type BodyRule = (body: never) => FieldError[];
 
 const documentId = 'floodgate';
-const ajv = new Ajv2020({ allErrors: true, verbose: true, strict: false });
+/** Does not check the schemas themselves, for which each start would compile the meta-schema. */
+const ajv = new Ajv2020({ allErrors: true, verbose: true, strict: false, validateSchema: false });
 // The package is CommonJS: Node's loader puts its function into `default`.
 (formatsPlugin as unknown as { default: (into: Ajv2020) => void }).default(ajv);
 ajv.addKeyword({
