@@ -1,6 +1,7 @@
 import { describe, expect, it } from '@jest/globals';
 import path from 'node:path';
-import { files, findAll, functions, isTest, withoutComments, type SourceFile } from './source.js';
+import { functions } from './functions.js';
+import { files, findAll, isTest, withoutComments, type SourceFile } from './source.js';
 
 const code = files('{apps,libs,tools,test}/**/*.{ts,tsx,mjs}').filter(
   (file) => !/\.(d|generated)\.ts$/.test(file.path),

@@ -1,19 +1,10 @@
 import { globSync, readFileSync } from 'node:fs';
 import path from 'node:path';
-import ts from 'typescript';
 
 /** A file of this repository. `path` is relative to its root, with slashes. */
 export interface SourceFile {
   path: string;
   text: string;
-}
-
-export interface FunctionShape {
-  path: string;
-  line: number;
-  lines: number;
-  name: string;
-  constructorParams: number;
 }
 
 export const root = path.resolve(import.meta.dirname, '../..');
@@ -46,31 +37,8 @@ export function findAll(sources: readonly SourceFile[], pattern: RegExp): { path
 
 export const exists = (name: string): boolean => globSync(name, { cwd: root }).length > 0;
 
-/** Every function with its length in lines and, for constructors, its parameters. */
-export const functions = once((file): FunctionShape[] => {
-  const tree = ts.createSourceFile(file.path, file.text, ts.ScriptTarget.Latest, true);
-  const found: FunctionShape[] = [];
-  const visit = (node: ts.Node): void => {
-    if (ts.isFunctionLike(node) && 'body' in node && node.body) {
-      const first = tree.getLineAndCharacterOfPosition(node.getStart(tree)).line;
-      const last = tree.getLineAndCharacterOfPosition(node.end).line;
-      const name = node.name?.getText(tree) ?? (ts.isConstructorDeclaration(node) ? 'constructor' : 'anonymous');
-      found.push({
-        path: file.path,
-        line: first + 1,
-        lines: last - first + 1,
-        name,
-        constructorParams: ts.isConstructorDeclaration(node) ? node.parameters.length : 0,
-      });
-    }
-    ts.forEachChild(node, visit);
-  };
-  visit(tree);
-  return found;
-});
-
 /** Caches a result per file, because several rules need it. */
-function once<T>(compute: (file: SourceFile) => T): (file: SourceFile) => T {
+export function once<T>(compute: (file: SourceFile) => T): (file: SourceFile) => T {
   const known = new WeakMap<SourceFile, T>();
   return (file) => {
     if (!known.has(file)) known.set(file, compute(file));

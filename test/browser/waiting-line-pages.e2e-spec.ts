@@ -101,8 +101,9 @@ describe("promise: a page shows the buyer's real place in the waiting line, and 
 
     await set('calling', true);
     await Promise.all([first, second, late].map((page) => shows(page, texts.toPay)));
-    // Later test files need not pay for the steps of this line.
+    // Later tests need not pay for the steps of this line, and for the polls of its pages.
     expectStatus(200, await api.admin('operator', 'POST', `/sales/${saleId}/close`));
+    await Promise.all([context.close(), crowded.close()]);
   });
 
   /** Opens the sale's link for a new buyer. `own` gets the requests to the gateway whose responses no shared cache may keep. */

@@ -23,11 +23,11 @@ export interface Workload {
 
 export const renderedFile = (name: Rendering): string => path.join(root, 'k8s/rendered', `${name}.yaml`);
 const parse = (text: string): Manifest[] => parseAllDocuments(text).map((document) => document.toJS());
-const read = Object.fromEntries(
-  [...overlays, ...chartExamples].map((name) => [name, parse(readFileSync(renderedFile(name), 'utf8'))]),
-);
+/** Each is parsed at its first use, because all together take seconds. */
+const read: Partial<Record<Rendering, Manifest[]>> = {};
 /** Returns a copy, so that callers can change it. */
-export const readManifests = (name: Rendering): Manifest[] => structuredClone(read[name]!);
+export const readManifests = (name: Rendering): Manifest[] =>
+  structuredClone((read[name] ??= parse(readFileSync(renderedFile(name), 'utf8'))));
 export const envOf = (container: Manifest): Record<string, string> =>
   Object.fromEntries((container.env ?? []).map(({ name, value }: Manifest) => [name, value]));
 

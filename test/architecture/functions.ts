@@ -1,0 +1,34 @@
+// Not in source.ts, which many tests import: loading the compiler takes longer than most of them.
+import ts from 'typescript';
+import { once } from './source.js';
+
+export interface FunctionShape {
+  path: string;
+  line: number;
+  lines: number;
+  name: string;
+  constructorParams: number;
+}
+
+/** Every function with its length in lines and, for constructors, its parameters. */
+export const functions = once((file): FunctionShape[] => {
+  const tree = ts.createSourceFile(file.path, file.text, ts.ScriptTarget.Latest, true);
+  const found: FunctionShape[] = [];
+  const visit = (node: ts.Node): void => {
+    if (ts.isFunctionLike(node) && 'body' in node && node.body) {
+      const first = tree.getLineAndCharacterOfPosition(node.getStart(tree)).line;
+      const last = tree.getLineAndCharacterOfPosition(node.end).line;
+      const name = node.name?.getText(tree) ?? (ts.isConstructorDeclaration(node) ? 'constructor' : 'anonymous');
+      found.push({
+        path: file.path,
+        line: first + 1,
+        lines: last - first + 1,
+        name,
+        constructorParams: ts.isConstructorDeclaration(node) ? node.parameters.length : 0,
+      });
+    }
+    ts.forEachChild(node, visit);
+  };
+  visit(tree);
+  return found;
+});
