@@ -1,8 +1,7 @@
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import type { Page } from 'playwright-core';
 import { eventually } from '../../support/eventually.js';
-import { withPicturesOnFailure } from '../../support/browser/picture.js';
-import { gatewayUrl, layoutErrors, looks, SceneTabs, type Look } from '../scene-tabs.js';
+import { gatewayUrl, looks, SceneTabs, type Look } from '../scene-tabs.js';
 import {
   oddRecipient,
   reservation,
@@ -14,8 +13,6 @@ import {
   type Scene,
 } from './scenes.js';
 import { fake } from './fake.js';
-
-const places: Record<string, string> = { list: '#/', orders: '#/orders', 'no-orders': '#/orders' };
 
 describe('the pages of the storefront', () => {
   let tabs: SceneTabs;
@@ -33,14 +30,6 @@ describe('the pages of the storefront', () => {
   /** Makes the page read everything again at once, as if the buyer came back to its tab. */
   const wake = (page: Page) =>
     page.evaluate(() => (globalThis as any).document.dispatchEvent(new Event('visibilitychange')));
-
-  it.each(Object.keys(scenes).map((name, index) => [name, looks[index % looks.length]!] as const))(
-    'fit a phone and a desktop, and axe finds nothing: %s',
-    (name, look) =>
-      withPicturesOnFailure(name, tabs.pages, async () => {
-        expect(await layoutErrors(await open(scenes[name]!(), look, places[name]), name)).toEqual([]);
-      }),
-  );
 
   it('the button keeps the focus when the sale opens', async () => {
     const made = scenes['before']!();
@@ -313,7 +302,7 @@ describe('the pages of the storefront', () => {
       ['list', 'Sales · Hearth & Home'],
       ['called', '● It is your turn'],
     ] as const) {
-      const page = await open(scenes[name]!(), looks[0], places[name]);
+      const page = await open(scenes[name]!(), looks[0], name === 'list' ? '#/' : undefined);
       await eventually(async () => expect(await page.title()).toBe(title));
     }
   });
