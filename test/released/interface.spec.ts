@@ -3,10 +3,13 @@ import * as client from '../../libs/client/src/index.js';
 import * as lean from '../../libs/client/src/lean.js';
 import * as cryptography from '../../libs/client/src/raffle/cryptography.js';
 import * as timeStamp from '../../libs/client/src/raffle/time-stamp/time-stamp.js';
-import * as react from '../../libs/client/src/react.js';
 import { releasedMetricNames } from '../../libs/platform/src/telemetry/released-metrics.js';
 import { files, root } from '../architecture/source.js';
 import { interfaceOf } from './interface.js';
+
+// Imported by a variable name. Otherwise the compiler would give React's empty types of elements to the tests of pages.
+const load = (name: string): Promise<object> => import(name);
+const react = await load('../../libs/client/src/react.ts');
 
 const entries = {
   '.': client,
