@@ -26,13 +26,16 @@ const rules: Record<string, { broken: string; allowed: string; check: (file: Sou
     allowed: 'const [a, b] = [x, ...more]; [c, d] = [d, c];',
     check: (file) => linesWith(file, /\](?::[^=\n]+)? =\s+\[/, declaresThroughArray),
   },
+  // The tag `@concerns` of a drill is a list that commands read, and cannot be wrapped.
   'no comment has a line of more than 140 characters (wrap it at 120)': {
     broken: `// ${'word '.repeat(30)}`,
     allowed: `const text = '${'word '.repeat(30)}';`,
     check: ({ text }) =>
       text
         .split('\n')
-        .flatMap((line, index) => (line.length > 140 && /^\s*(\/\/|\/\*|\* )/.test(line) ? index + 1 : [])),
+        .flatMap((line, index) =>
+          line.length > 140 && /^\s*(\/\/|\/\*|\* (?!@concerns ))/.test(line) ? index + 1 : [],
+        ),
   },
 };
 
