@@ -5,7 +5,6 @@
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import { AppProcess, freePort, TcpProxy } from '@floodgate/platform/testing';
 import { randomUUID } from 'node:crypto';
-import { setTimeout as delay } from 'node:timers/promises';
 import { Api, expectStatus } from '../support/api.js';
 import { eventually } from '../support/eventually.js';
 import { WaitingLineCrowd, overtaken, type Press } from '../support/traffic/waiting-line-crowd.js';
@@ -126,7 +125,8 @@ describe('promise: whatever fails during a rush, buyers are served in the order 
     postgres.delayMs = 0;
 
     expectStatus(200, await api.admin('operator', 'POST', `/sales/${saleId}/pause`));
-    await delay(pausedMs);
+    const resumeAtMs = Date.now() + pausedMs;
+    await eventually(() => expect(Date.now()).toBeGreaterThan(resumeAtMs));
     expectStatus(200, await api.admin('operator', 'POST', `/sales/${saleId}/resume`));
   }
 

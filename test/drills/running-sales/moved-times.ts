@@ -1,11 +1,11 @@
 import { expect } from '@jest/globals';
-import { setTimeout as delay } from 'node:timers/promises';
 import { createClient, openSale, type SaleSession } from '@floodgate/client';
 import { expectStatus, type Api, type Buyer } from '../../support/api.js';
 import { eventually } from '../../support/eventually.js';
 
 const inMs = (ms: number): string => new Date(Date.now() + ms).toISOString();
-const untilAfter = (time: string): Promise<void> => delay(Math.max(0, Date.parse(time) + 200 - Date.now()));
+const untilAfter = (time: string): Promise<void> =>
+  eventually(() => expect(Date.now()).toBeGreaterThan(Date.parse(time) + 200), { timeoutMs: 90_000 });
 const patch = (api: Api, id: string, change: object) => api.admin('merchant', 'PATCH', `/sales/${id}`, change);
 const publicSale = async (api: Api, id: string) => expectStatus(200, await api.call('GET', `/v1/sales/${id}`));
 const entryOfNewcomer = async (api: Api, id: string) =>
