@@ -47,6 +47,15 @@ export class ClusterMonitoring {
     renameSync(this.write('pods.new', pods), path.join(this.folder, 'pods.yaml'));
   }
 
+  /** The alerts that Alertmanager does not send, because another one explains them. */
+  async suppressed(): Promise<string[]> {
+    const alerts = (await (await fetch(`${this.alertmanagerUrl}/api/v2/alerts`)).json()) as {
+      labels: { alertname: string };
+      status: { state: string };
+    }[];
+    return alerts.filter(({ status }) => status.state === 'suppressed').map(({ labels }) => labels.alertname);
+  }
+
   async stop(): Promise<void> {
     await Promise.all(this.servers.map((server) => server.stop()));
   }
@@ -68,8 +77,23 @@ export class ClusterMonitoring {
           honor_labels: endpoint.honorLabels,
           file_sd_configs: [{ files: [path.join(this.folder, 'pods.yaml')] }],
         },
+        ...this.brokerScrapes(),
       ],
     };
+  }
+
+  private brokerScrapes(): object[] {
+    const targets = [new URL(this.platform.run.rabbitmq.metricsUrl!).host];
+    return named(this.manifests, 'PodMonitor/rabbitmq').spec.podMetricsEndpoints.map(
+      (endpoint: Manifest, at: number) => ({
+        job_name: `rabbitmq-${at}`,
+        scrape_interval: endpoint.interval,
+        scrape_timeout: endpoint.scrapeTimeout,
+        metrics_path: endpoint.path,
+        params: endpoint.params,
+        static_configs: [{ targets }],
+      }),
+    );
   }
 
   /** The operator makes one route of each AlertmanagerConfig. It gets the alerts of its namespace, and hides none from the next route. */
