@@ -1,5 +1,10 @@
+/**
+ * @seconds 280
+ * @concerns deploy/prometheus/rules docs/runbooks docs/reference/on-call.md tools/local-platform/src/observe libs/platform/src/telemetry test/support/monitoring test/drills/on-call
+ */
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import { createRedis } from '@floodgate/platform';
+import { FakeRobot } from '@floodgate/platform/testing';
 import { randomUUID } from 'node:crypto';
 import { readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
@@ -34,9 +39,11 @@ describe('promise: faults show in the dashboards and raise alerts', () => {
   let sql: pg.Client;
   let redis: Redis;
   let sale: { id: string; items: { id: string }[] };
-  const notes: string[] = [];
+  let chat: FakeRobot;
+  let terminal: Terminal;
 
   beforeAll(async () => {
+    chat = await FakeRobot.start('webhook');
     platform = await startPlatform({ retryDelaysMs: [50, 50, 50, 50] });
     api = new Api(platform.run);
     sql = new pg.Client({ connectionString: platform.run.postgres.url });
@@ -44,11 +51,12 @@ describe('promise: faults show in the dashboards and raise alerts', () => {
     redis = createRedis(platform.run.redis.url, { name: 'observe-test' });
     await eventually(async () => expect(await redis.ping()).toBe('PONG'));
     await provideShellTools(platform.logDir);
-    const stateDir = path.dirname(platform.logDir);
+    const { stateDir } = platform;
+    terminal = new Terminal(path.join(stateDir, 'terminal'), () => platform.run);
     observer = await Observer.start(platform.run, {
       stateDir,
       logDir: platform.logDir,
-      note: (line) => void notes.push(line),
+      note: () => undefined,
       ruleFiles: [hastyRules(stateDir)],
       intervalSeconds: 1,
     });
@@ -59,6 +67,7 @@ describe('promise: faults show in the dashboards and raise alerts', () => {
     await sql?.end();
     await observer?.stop();
     await platform?.stop();
+    await chat?.stop();
   });
 
   /** Creates a sale of five units: two are paid, one is returned, two are unpaid. Another buyer comes too late. */
@@ -125,29 +134,29 @@ describe('promise: faults show in the dashboards and raise alerts', () => {
   it(
     'on a healthy platform, every runbook command prints the output that its page shows',
     async () => {
-      const terminal = new Terminal(path.join(path.dirname(platform.logDir), 'terminal'), () => platform.run);
       const commands = Map.groupBy(
         runbookCommands().map((one) => ({ ...one, command: one.command.replaceAll('SALE_ID', sale.id) })),
         ({ command }) => command,
       );
       expect(commands.size).toBeGreaterThan(20);
-      const wrong: string[] = [];
-      for (const [command, pages] of commands) {
-        await eventually(async () => {
-          const { out } = await terminal.type(command);
-          expect({
-            command,
-            missing: pages.flatMap(({ says }) =>
-              missingLines(
-                says.map((line) => line.replaceAll('SALE_ID', sale.id)),
-                out,
-              ),
-            ),
+      const wrong = new Map<string, object>();
+      const check = async (command: string): Promise<void> => {
+        const { out } = await terminal.type(command);
+        const missing = commands.get(command)!.flatMap(({ says }) =>
+          missingLines(
+            says.map((line) => line.replaceAll('SALE_ID', sale.id)),
             out,
-          }).toEqual({ command, missing: [], out });
-        }, patiently).catch((error: Error) => wrong.push(error.message));
-      }
-      expect(wrong.join('\n')).toBe('');
+          ),
+        );
+        if (missing.length === 0) wrong.delete(command);
+        else wrong.set(command, { missing, out });
+      };
+      for (const command of commands.keys()) await check(command);
+      // Some gauges have no value yet.
+      await eventually(async () => {
+        for (const command of wrong.keys()) await check(command);
+        expect(Object.fromEntries(wrong)).toEqual({});
+      }, patiently);
     },
     walkWithinMs,
   );
@@ -198,7 +207,9 @@ describe('promise: faults show in the dashboards and raise alerts', () => {
     }, patiently);
   });
 
-  it('alerts about wrong or stuck data fire, and resolve after the repair', async () => {
+  it('alerts about wrong or stuck data fire, reach a channel, and resolve after the repair', async () => {
+    const channel = { kind: 'webhook', url: chat.url, secret: chat.secret, hears: ['alerts'] };
+    expectStatus(200, await api.admin('operator', 'PUT', '/channels/on-call', channel));
     const alerts = [
       'Oversold',
       'RedisOffersTooMuch',
@@ -227,6 +238,7 @@ describe('promise: faults show in the dashboards and raise alerts', () => {
     await configure('allkeys-lru', String(Math.round(used * 1.25)));
     try {
       await untilFiring(alerts);
+      await eventually(() => expect(chat.texts.join('\n')).toContain('FIRING page: Oversold'), patiently);
     } finally {
       await configure('noeviction', '1gb');
       await sql.query('DELETE FROM orders.outbox WHERE id = $1', [outboxId]);
@@ -277,13 +289,10 @@ describe('promise: faults show in the dashboards and raise alerts', () => {
     it.each(walks.map(({ title, go }) => [title, go] as const))(
       '%s: every step has the result that the page shows',
       async (title, go) => {
-        const way = new Path(
-          new PrometheusClient(observer.url),
-          new Terminal(path.join(path.dirname(platform.logDir), 'terminal'), () => platform.run),
-        );
-        await go(way, { api, sql, run: platform.run });
-        sections.set(title, way.text);
-        expect(page()).toContain(`## ${title}\n\n${way.text}\n`);
+        const steps = new Path(new PrometheusClient(observer.url), terminal);
+        await go(steps, { api, sql, run: platform.run });
+        sections.set(title, steps.text);
+        expect(page()).toContain(`## ${title}\n\n${steps.text}\n`);
       },
       walkWithinMs,
     );

@@ -21,33 +21,38 @@ const commandWithinMs = 60_000;
  * `npx floodgate` runs the command that was built in this repository.
  */
 export class Terminal {
-  private readonly prelude: string;
+  /** The variables are set only once, because that takes longer than most commands. */
+  private variables: Promise<NodeJS.ProcessEnv> | undefined;
 
   /** @param dir the working folder, in which `.floodgate/run.json` is written */
   constructor(
     private readonly dir: string,
     private readonly run: () => RunFile,
-  ) {
-    const [, names] = /```sh\n([^]*?)```/.exec(
-      readFileSync(path.join(repositoryRoot(), 'docs/runbooks/README.md'), 'utf8'),
-    )!;
-    this.prelude = `npx() { shift; '${process.execPath}' '${path.join(repositoryRoot(), 'apps/cli/bin/floodgate.mjs')}' "$@"; }\n${names}\n`;
-  }
+  ) {}
 
-  type(command: string): Promise<Ran> {
+  async type(command: string): Promise<Ran> {
     const folder = path.join(this.dir, '.floodgate');
     mkdirSync(folder, { recursive: true, mode: 0o700 });
     writeFileSync(path.join(folder, 'run.json'), JSON.stringify(this.run()), { mode: 0o600 });
+    this.variables ??= this.readVariables();
+    const npx = `npx() { shift; '${process.execPath}' '${path.join(repositoryRoot(), 'apps/cli/bin/floodgate.mjs')}' "$@"; }`;
+    return this.bash(`${npx}\n${command}`, await this.variables);
+  }
+
+  private async readVariables(): Promise<NodeJS.ProcessEnv> {
+    const page = readFileSync(path.join(repositoryRoot(), 'docs/runbooks/README.md'), 'utf8');
+    const [, commands] = /```sh\n([^]*?)```/.exec(page)!;
+    const { out } = await this.bash(`set -a\n${commands}\njq -n env`, process.env);
+    return JSON.parse(out) as NodeJS.ProcessEnv;
+  }
+
+  private bash(script: string, env: NodeJS.ProcessEnv): Promise<Ran> {
+    const options = { cwd: this.dir, env, timeout: commandWithinMs, encoding: 'utf8' } as const;
     return new Promise((resolve) => {
-      execFile(
-        'bash',
-        ['-c', this.prelude + command],
-        { cwd: this.dir, timeout: commandWithinMs, encoding: 'utf8' },
-        (error, out, err) => {
-          const exit = error === null ? 0 : typeof error.code === 'number' ? error.code : -1;
-          resolve({ exit, out: out.replaceAll(/[ \t]+$/gm, '').trimEnd(), err: err.trimEnd() });
-        },
-      );
+      execFile('bash', ['-c', script], options, (error, out, err) => {
+        const exit = error === null ? 0 : typeof error.code === 'number' ? error.code : -1;
+        resolve({ exit, out: out.replaceAll(/[ \t]+$/gm, '').trimEnd(), err: err.trimEnd() });
+      });
     });
   }
 }
