@@ -82,7 +82,7 @@ const cases: Record<string, () => Promise<void>> = {
   ...apiKeyCases(() => ({ ended })),
   ...staffCases(() => ({ api, dir, ended })),
   ...deadLetterCases(() => ({ fixtures, sql, ended })),
-  // Complete rehearsals take long. rehearsal.drill-spec.ts has them.
+  // Complete rehearsals take long. sale-life.drill-spec.ts has them.
   rehearse: async () => {
     await ended(2, 'rehearse x --buyers 0');
     expect((await ended(1, 'rehearse no-such-sale')).err).toContain('NOT_FOUND');

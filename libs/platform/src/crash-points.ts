@@ -136,17 +136,17 @@ export const crashPoints = {
   'archive.after-commit': {
     service: 'order',
     means: 'an ended sale is recorded as archived; its keys are still in Redis',
-    hitBy: 'test/drills/archive.drill-spec.ts',
+    hitBy: 'test/drills/sale-life/archive.ts',
   },
   'archive.after-redis': {
     service: 'order',
     means: 'the keys of an archived sale are deleted; this is not recorded',
-    hitBy: 'test/drills/archive.drill-spec.ts',
+    hitBy: 'test/drills/sale-life/archive.ts',
   },
   'purge.after-step': {
     service: 'order',
     means: 'some rows of a purged sale are deleted, and others are not',
-    hitBy: 'test/drills/archive.drill-spec.ts',
+    hitBy: 'test/drills/sale-life/archive.ts',
   },
 } as const satisfies Record<string, CrashPointRow>;
 export type CrashPoint = keyof typeof crashPoints;

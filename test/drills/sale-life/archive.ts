@@ -1,25 +1,26 @@
-import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
+import { afterAll, beforeAll, expect, it } from '@jest/globals';
 import { randomUUID } from 'node:crypto';
 import { Redis } from 'ioredis';
 import { Client } from 'pg';
 import type { CrashPoint } from '@floodgate/platform';
-import { Crashes } from '../../tools/chaos/src/crashes.js';
-import { crashDirOf } from '../../tools/local-platform/src/supervisor/test-platform.js';
-import { Api, expectStatus } from '../support/api.js';
-import { age, certificateOf, untilArchived } from '../support/samples/archived-sale.js';
-import { eventually } from '../support/eventually.js';
-import { sharedPlatform, type Platform } from '../support/platform.js';
+import { Crashes } from '../../../tools/chaos/src/crashes.js';
+import { crashDirOf } from '../../../tools/local-platform/src/supervisor/test-platform.js';
+import { Api, expectStatus } from '../../support/api.js';
+import { age, certificateOf, untilArchived } from '../../support/samples/archived-sale.js';
+import { eventually } from '../../support/eventually.js';
+import type { Platform } from '../../support/platform.js';
 
 const patience = { timeoutMs: 90_000 };
 
-describe('promise: an ended sale leaves Redis, and nothing is lost with it', () => {
+/** @param started returns a platform whose order service has crash points */
+export function archiveTests(started: () => Platform): void {
   let platform: Platform;
   let api: Api;
   let redis: Redis;
   let database: Client;
   let crashes: Crashes;
   beforeAll(async () => {
-    platform = await sharedPlatform();
+    platform = started();
     api = new Api(platform.run);
     const pid = (): number => platform.run.services.find(({ name }) => name === 'order')!.pid;
     crashes = new Crashes(crashDirOf(platform.stateDir), pid);
@@ -30,7 +31,6 @@ describe('promise: an ended sale leaves Redis, and nothing is lost with it', () 
   afterAll(async () => {
     redis?.disconnect();
     await database?.end();
-    await platform?.stop();
   });
 
   const keysOf = (saleId: string): Promise<string[]> => redis.keys(`{${saleId}:*`);
@@ -117,4 +117,4 @@ describe('promise: an ended sale leaves Redis, and nothing is lost with it', () 
     );
     expect(expectStatus(200, await api.call('GET', `/v1/sales/${saleId}`))).toMatchObject({ state: 'ENDED' });
   }
-});
+}

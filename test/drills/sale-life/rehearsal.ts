@@ -1,33 +1,25 @@
-import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
+import { afterAll, beforeAll, expect, it } from '@jest/globals';
 import { Redis } from 'ioredis';
-import { Client } from 'pg';
-import { Api, expectStatus } from '../support/api.js';
-import { floodgate } from '../support/cli.js';
-import { eventually } from '../support/eventually.js';
-import { sharedPlatform, type Platform } from '../support/platform.js';
+import type { Client } from 'pg';
+import { inPostgres } from '../../../tools/local-platform/src/infra/in-servers.js';
+import { Api, expectStatus } from '../../support/api.js';
+import { floodgate } from '../../support/cli.js';
+import { eventually } from '../../support/eventually.js';
+import type { Platform } from '../../support/platform.js';
 
 const patience = { timeoutMs: 120_000 };
 const exits: Record<string, number> = { go: 0, 'no go': 1, unknown: 3 };
 
-describe('promise: a sale can be rehearsed on the running platform, and nothing of it remains', () => {
+/** @returns a function that waits until nothing remains of the rehearsals. A removal takes up to half a minute */
+export function rehearsalTests(started: () => Platform): () => Promise<void> {
   let platform: Platform;
   let api: Api;
-  let redis: Redis;
-  let database: Client;
   const ended: string[] = [];
-  beforeAll(async () => {
-    platform = await sharedPlatform();
+  beforeAll(() => {
+    platform = started();
     api = new Api(platform.run);
-    redis = new Redis(platform.run.redis.url);
-    database = new Client({ connectionString: platform.run.postgres.url });
-    await database.connect();
   });
-  afterAll(async () => {
-    await api?.resetSwitches();
-    redis?.disconnect();
-    await database?.end();
-    await platform?.stop();
-  });
+  afterAll(() => api?.resetSwitches());
 
   async function draft(quotas: number[], minutes = 10): Promise<string> {
     const opensAt = new Date(Date.now() + 86_400_000);
@@ -41,33 +33,6 @@ describe('promise: a sale can be rehearsed on the running platform, and nothing 
 
   const rehearse = (args: string, options = {}) =>
     floodgate(platform.run, `rehearse ${args} --beside-sales`.split(' '), { roles: ['operator'], ...options });
-
-  /**
-   * Returns the tables with a row that contains the rehearsal's id. Two tables may keep it: the audit log, and for an hour
-   * `sale_purge`, so that a late message cannot create the rehearsal again.
-   */
-  async function tablesWith(id: string): Promise<string[]> {
-    const { rows } = await database.query<{ name: string }>(
-      `SELECT format('%I.%I', schemaname, tablename) AS name FROM pg_tables
-       WHERE schemaname IN ('orders', 'promotion', 'fulfilment', 'notification')
-         AND tablename NOT IN ('audit_log', 'sale_purge') ORDER BY 1`,
-    );
-    const found: string[] = [];
-    for (const { name } of rows) {
-      const { rowCount } = await database.query(`SELECT FROM ${name} t WHERE strpos(t::text, $1) > 0 LIMIT 1`, [id]);
-      if (rowCount) found.push(name);
-    }
-    return found;
-  }
-
-  async function expectRemoved(id: string): Promise<void> {
-    await eventually(async () => expect(await tablesWith(id)).toEqual([]), patience);
-    // Pages may still request the line, so its keys expire two minutes after the end.
-    for (const key of await redis.keys(`*${id}*`)) {
-      expect(key).toMatch(/:line}:(line|numbers)$/);
-      expect(await redis.pttl(key)).toBeLessThan(180_000);
-    }
-  }
 
   it('virtual buyers wait and buy in a copy of the sale, and the command prints a verdict', async () => {
     const saleId = await draft([40, 20]);
@@ -97,9 +62,42 @@ describe('promise: a sale can be rehearsed on the running platform, and nothing 
     ended.push(/^(rehearsal\w+), a copy of/m.exec(run.out)![1]!);
   });
 
-  // Checks both rehearsals at the same time, because a removal takes up to half a minute.
-  it('nothing remains of a rehearsal, also if it was interrupted', async () => {
+  return async () => {
     expect(ended).toHaveLength(2);
-    await Promise.all(ended.map(expectRemoved));
-  });
-});
+    for (const id of ended) await expectRemoved(platform, id);
+  };
+}
+
+async function expectRemoved({ run }: Platform, id: string): Promise<void> {
+  await inPostgres(run.postgres.url, (database) =>
+    eventually(async () => expect(await tablesWith(database, id)).toEqual([]), patience),
+  );
+  const redis = new Redis(run.redis.url);
+  try {
+    // Pages may still request the line, so its keys expire two minutes after the end.
+    for (const key of await redis.keys(`*${id}*`)) {
+      expect(key).toMatch(/:line}:(line|numbers)$/);
+      expect(await redis.pttl(key)).toBeLessThan(180_000);
+    }
+  } finally {
+    redis.disconnect();
+  }
+}
+
+/**
+ * Returns the tables with a row that contains the rehearsal's id. Two tables may keep it: the audit log, and for an hour
+ * `sale_purge`, so that a late message cannot create the rehearsal again.
+ */
+async function tablesWith(database: Client, id: string): Promise<string[]> {
+  const { rows } = await database.query<{ name: string }>(
+    `SELECT format('%I.%I', schemaname, tablename) AS name FROM pg_tables
+       WHERE schemaname IN ('orders', 'promotion', 'fulfilment', 'notification')
+         AND tablename NOT IN ('audit_log', 'sale_purge') ORDER BY 1`,
+  );
+  const found: string[] = [];
+  for (const { name } of rows) {
+    const { rowCount } = await database.query(`SELECT FROM ${name} t WHERE strpos(t::text, $1) > 0 LIMIT 1`, [id]);
+    if (rowCount) found.push(name);
+  }
+  return found;
+}

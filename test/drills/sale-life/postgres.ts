@@ -1,4 +1,4 @@
-import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
+import { beforeAll, expect, it } from '@jest/globals';
 import { execFile } from 'node:child_process';
 import { existsSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -6,12 +6,13 @@ import path from 'node:path';
 import { promisify } from 'node:util';
 import { Redis } from 'ioredis';
 import pg from 'pg';
-import { loadToolsConfig } from '../../tools/local-platform/src/config.js';
-import { findPostgresDir } from '../../tools/local-platform/src/process/find-binary.js';
-import { Api, expectStatus } from '../support/api.js';
-import { eventually } from '../support/eventually.js';
-import { infraUrls } from '../support/infra.js';
-import { startPlatform, type Platform } from '../support/platform.js';
+import { loadToolsConfig } from '../../../tools/local-platform/src/config.js';
+import { inPostgres } from '../../../tools/local-platform/src/infra/in-servers.js';
+import { findPostgresDir } from '../../../tools/local-platform/src/process/find-binary.js';
+import { Api, expectStatus } from '../../support/api.js';
+import { eventually } from '../../support/eventually.js';
+import { infraUrls } from '../../support/infra.js';
+import type { Platform } from '../../support/platform.js';
 
 const patiently = { timeoutMs: 120_000 };
 /** The path of a Postgres client program: from the folder of the server, otherwise from PATH. */
@@ -20,38 +21,27 @@ const program = (name: string): string => {
   return existsSync(besideServer) ? besideServer : name;
 };
 
-describe('promise: a slow Postgres loses no accepted buyer, and the platform can be restored from its backup', () => {
+export function postgresTests(started: () => Platform): void {
   let platform: Platform;
   let api: Api;
-  beforeAll(async () => {
-    platform = await startPlatform();
+  beforeAll(() => {
+    platform = started();
     api = new Api(platform.run);
   });
-  afterAll(() => platform?.stop());
 
-  const administer = async <T>(
-    work: (client: pg.Client) => Promise<T>,
-    database = infraUrls().databaseUrl,
-  ): Promise<T> => {
-    const client = new pg.Client({ connectionString: database });
-    await client.connect();
-    try {
-      return await work(client);
-    } finally {
-      await client.end();
-    }
-  };
+  const administer = <T>(work: (client: pg.Client) => Promise<T>, database = infraUrls().databaseUrl): Promise<T> =>
+    inPostgres(database, work);
   const clean = (saleId: string, item: object) =>
     eventually(async () => {
       expect(await api.audit(saleId)).toMatchObject({ verdict: 'clean', items: [item] });
     }, patiently);
-  /** Reserves a unit for a new buyer. `told` is the response, and `again` repeats the request. */
+  /** Reserves a unit for a new buyer. `accepted` is the response, and `again` repeats the request. */
   const winner = async (sale: Awaited<ReturnType<Api['armedSale']>>, key: string) => {
     const buyer = api.buyer();
     const items = [{ itemId: sale.items[0]!.id, quantity: 1 }];
     const entryToken = await buyer.entryToken(sale.id);
     const again = () => buyer.reserve(sale.id, items, { key, entryToken });
-    return { buyer, again, told: expectStatus(202, await again()) as { reservationId: string } };
+    return { buyer, again, accepted: expectStatus(202, await again()) as { reservationId: string } };
   };
 
   it('while a table is locked, buyers get a 202, and their orders follow after the lock', async () => {
@@ -69,14 +59,16 @@ describe('promise: a slow Postgres loses no accepted buyer, and the platform can
       }, patiently);
       for (const {
         buyer,
-        told: { reservationId },
+        accepted: { reservationId },
       } of reported)
         expect(await buyer.until(reservationId, ['QUEUED'])).toMatchObject({ state: 'QUEUED' });
       await client.query('ROLLBACK');
       return reported;
     }, platform.run.postgres.url);
     await Promise.all(
-      winners.map(({ buyer, told: { reservationId } }) => buyer.until(reservationId, ['ORDERED'], patiently.timeoutMs)),
+      winners.map(({ buyer, accepted: { reservationId } }) =>
+        buyer.until(reservationId, ['ORDERED'], patiently.timeoutMs),
+      ),
     );
     await clean(sale.id, { held: 3, available: 2, redisAvailable: 2 });
   });
@@ -85,7 +77,9 @@ describe('promise: a slow Postgres loses no accepted buyer, and the platform can
     const sale = await api.armedSale([{ quota: 5 }]);
     const winners = await Promise.all(['a', 'b'].map((key) => winner(sale, key)));
     await Promise.all(
-      winners.map(({ buyer, told: { reservationId } }) => buyer.until(reservationId, ['ORDERED'], patiently.timeoutMs)),
+      winners.map(({ buyer, accepted: { reservationId } }) =>
+        buyer.until(reservationId, ['ORDERED'], patiently.timeoutMs),
+      ),
     );
     await clean(sale.id, { held: 2, available: 3, redisAvailable: 3 });
 
@@ -94,13 +88,13 @@ describe('promise: a slow Postgres loses no accepted buyer, and the platform can
     await redis.call('FLUSHALL');
     redis.disconnect();
 
-    for (const { again, told } of winners)
+    for (const { again, accepted } of winners)
       await eventually(async () => {
-        expect((await again()).body).toEqual(told);
+        expect((await again()).body).toEqual(accepted);
       }, patiently);
     const later = await eventually(() => winner(sale, 'later'), patiently);
-    await later.buyer.until(later.told.reservationId, ['ORDERED'], patiently.timeoutMs);
-    await winners[0]!.buyer.pay(winners[0]!.told.reservationId);
+    await later.buyer.until(later.accepted.reservationId, ['ORDERED'], patiently.timeoutMs);
+    await winners[0]!.buyer.pay(winners[0]!.accepted.reservationId);
     await clean(sale.id, { held: 2, sold: 1, available: 2, redisAvailable: 2 });
   });
 
@@ -135,4 +129,4 @@ describe('promise: a slow Postgres loses no accepted buyer, and the platform can
       rmSync(folder, { recursive: true, force: true });
     }
   }
-});
+}

@@ -1,29 +1,26 @@
 import { setTimeout as wait } from 'node:timers/promises';
-import { afterAll, beforeAll, describe, expect, it, jest } from '@jest/globals';
+import { afterAll, beforeAll, expect, it } from '@jest/globals';
 import { Pool } from 'undici';
-import { Api } from '../support/api.js';
-import { startBrowser } from '../support/browser/browser.js';
-import { startNginx, type Nginx } from '../support/servers/nginx.js';
-import { sharedPlatform, type Platform } from '../support/platform.js';
+import { Api } from '../../support/api.js';
+import { startBrowser } from '../../support/browser/browser.js';
+import { startNginx, type Nginx } from '../../support/servers/nginx.js';
+import type { Platform } from '../../support/platform.js';
 
-const people = 10_000;
-const seconds = 10;
+/** Enough that one more request of each would exceed the limit, also if the cache refreshes its addresses for a minute. */
+const people = 1_000;
+const seconds = 5;
 const connections = 64;
-/** Long, because the requests need both cores for half a minute, and other drills run at the same time. */
-const timeoutMs = 600_000;
-jest.setTimeout(timeoutMs);
+const opensInMs = 600_000;
+const installWithinMs = 400_000;
 
-describe('promise: a cache answers most requests of a crowd that waits for an opening', () => {
+export function cacheTests(started: () => Platform): void {
   let platform: Platform;
   let nginx: Nginx;
   beforeAll(async () => {
-    platform = await sharedPlatform();
+    platform = started();
     nginx = await startNginx(platform.run.gatewayUrl);
-  });
-  afterAll(async () => {
-    await nginx?.stop();
-    await platform?.stop();
-  });
+  }, installWithinMs);
+  afterAll(() => nginx?.stop());
 
   /** Returns the paths that a browser requests when it opens the page. */
   async function requestsOf(place: string): Promise<string[]> {
@@ -43,8 +40,8 @@ describe('promise: a cache answers most requests of a crowd that waits for an op
 
   it(`${people} people open the page, and each of them causes at most two requests to the gateway`, async () => {
     const sale = await new Api(platform.run).armedSale([{ quota: 10 }], {
-      opensAt: new Date(Date.now() + timeoutMs).toISOString(),
-      closesAt: new Date(Date.now() + 2 * timeoutMs).toISOString(),
+      opensAt: new Date(Date.now() + opensInMs).toISOString(),
+      closesAt: new Date(Date.now() + 2 * opensInMs).toISOString(),
     });
     const paths = await requestsOf(`sale/${sale.id}`);
     expect(paths.length).toBeGreaterThan(5);
@@ -52,7 +49,7 @@ describe('promise: a cache answers most requests of a crowd that waits for an op
     const pool = new Pool(nginx.url, { connections });
     const startedAtMs = performance.now();
     let next = 0;
-    /** Requests the page for one person after another: spread evenly over ten seconds, or as fast as this machine can. */
+    /** Requests the page for one person after another: spread evenly over some seconds, or as fast as this machine can. */
     const visit = async (): Promise<void> => {
       for (let person = next++; person < people; person = next++) {
         const waitMs = startedAtMs + (person / people) * seconds * 1_000 - performance.now();
@@ -78,4 +75,4 @@ describe('promise: a cache answers most requests of a crowd that waits for an op
     const ownRequests = (paths.length * (performance.now() - startedAtMs)) / 1_000;
     expect(causedBy(['MISS', 'EXPIRED'])).toBeLessThanOrEqual(2 * people + ownRequests);
   });
-});
+}
