@@ -181,7 +181,7 @@ export const ledgerProofMutants: readonly Mutant[] = [
     file: 'apps/order/src/records/standby/standby.ts',
     find: 'if (found!.hasReplayed) return;',
     replace: 'return;',
-    test: { path: 'test/drills/standby.drill-spec.ts', name: 'a standby that lags never gives an old report' },
+    test: { path: 'test/drills/servers.drill-spec.ts', name: 'exports and reports read from a standby' },
   },
   {
     name: 'audit-text-unchecked',

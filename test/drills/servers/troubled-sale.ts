@@ -21,8 +21,13 @@ interface Winner {
 /**
  * Sells out a sale, with one fault in each wave of buyers and a last wave without one. Then checks that the buyers with a 202 are exactly
  * those with an order, that there are as many as units, and that every payment has arrived.
+ * @param ordersUrl the database of the order service
  */
-export async function expectSellsOutThrough(platform: Platform, faults: readonly (() => unknown)[]): Promise<void> {
+export async function expectSellsOutThrough(
+  platform: Platform,
+  faults: readonly (() => unknown)[],
+  ordersUrl: string,
+): Promise<void> {
   const api = new Api(platform.run);
   const quota = (faults.length + 0.5) * buyersPerWave;
   const sale = await api.armedSale([{ quota }]);
@@ -31,7 +36,7 @@ export async function expectSellsOutThrough(platform: Platform, faults: readonly
 
   expect(winners).toHaveLength(quota);
   const reported = winners.map(({ rid, pays }) => `${rid} ${pays ? 'PAID' : 'PENDING'}`);
-  expect((await ordersOf(platform, sale)).toSorted()).toEqual(reported.toSorted());
+  expect((await ordersOf(ordersUrl, sale)).toSorted()).toEqual(reported.toSorted());
   for (const { rid: reservationId, again } of winners)
     expect(expectStatus(202, await again()).reservationId).toBe(reservationId);
   const sold = winners.filter(({ pays }) => pays).length;
@@ -98,8 +103,8 @@ async function pay(buyer: Buyer, reservationId: string): Promise<void> {
   await reach(buyer, reservationId, 'PAID');
 }
 
-async function ordersOf(platform: Platform, sale: Sale): Promise<string[]> {
-  const client = new pg.Client({ connectionString: platform.run.postgres.url });
+async function ordersOf(ordersUrl: string, sale: Sale): Promise<string[]> {
+  const client = new pg.Client({ connectionString: ordersUrl });
   await client.connect();
   try {
     const { rows } = await client.query('SELECT rid, state FROM orders.orders WHERE sale_id = $1', [sale.id]);

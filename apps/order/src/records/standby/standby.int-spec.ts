@@ -12,7 +12,7 @@ afterAll(() => exports.stop());
 
 const ledgerIn = (folder: string): string => readFileSync(path.join(folder, 'ledger.ndjson'), 'utf8');
 
-// test/drills/standby.drill-spec.ts has a real standby.
+// test/drills/servers.drill-spec.ts has a real standby.
 describe('a standby', () => {
   it('gives an export of a selling sale whose chain is that of the primary', async () => {
     const { at } = exports;

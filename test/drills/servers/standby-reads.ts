@@ -1,19 +1,19 @@
-import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
+import { afterAll, beforeAll, expect, it } from '@jest/globals';
 import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { Client } from 'pg';
-import { freePort } from '../../tools/local-platform/src/process/free-port.js';
-import type { SupervisedProcess } from '../../tools/local-platform/src/process/supervised-process.js';
-import { Api, expectStatus } from '../support/api.js';
-import { floodgate } from '../support/cli.js';
-import { eventually } from '../support/eventually.js';
-import { startPlatform, type Platform } from '../support/platform.js';
-import { onPort, startStandby } from '../support/servers/standby.js';
+import type { SupervisedProcess } from '../../../tools/local-platform/src/process/supervised-process.js';
+import { Api, expectStatus } from '../../support/api.js';
+import { floodgate } from '../../support/cli.js';
+import { eventually } from '../../support/eventually.js';
+import type { Platform } from '../../support/platform.js';
+import { onPort, startStandby } from '../../support/servers/standby.js';
 
 const patience = { timeoutMs: 60_000 };
 
-describe('promise: exports and reports read from a standby, and say what the primary would say', () => {
+/** @param started returns a platform with a private Postgres, and the port on which its order service expects a standby */
+export function standbyTests(started: () => { platform: Platform; standbyPort: number }): void {
   const folder = mkdtempSync(path.join(tmpdir(), 'floodgate-standby-'));
   let platform: Platform;
   let standby: SupervisedProcess;
@@ -22,11 +22,8 @@ describe('promise: exports and reports read from a standby, and say what the pri
   let sale: Awaited<ReturnType<Api['armedSale']>>;
   let files = 0;
   beforeAll(async () => {
-    const port = await freePort();
-    platform = await startPlatform({
-      privateServers: ['postgres'],
-      serviceEnv: async ({ databaseUrl }) => ({ order: { DATABASE_STANDBY_URL: onPort(databaseUrl, port) } }),
-    });
+    const port = started().standbyPort;
+    platform = started().platform;
     standby = await startStandby(platform, port);
     standbyUrl = onPort(platform.run.postgres.url, port);
     api = new Api(platform.run);
@@ -34,7 +31,6 @@ describe('promise: exports and reports read from a standby, and say what the pri
   });
   afterAll(async () => {
     await standby?.stop();
-    await platform?.stop();
     rmSync(folder, { recursive: true });
   });
 
@@ -138,4 +134,4 @@ describe('promise: exports and reports read from a standby, and say what the pri
     await (await order()).pay();
     await figures();
   });
-});
+}

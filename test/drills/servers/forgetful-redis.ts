@@ -1,30 +1,23 @@
-import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
+import { beforeAll, expect, it } from '@jest/globals';
 import { connect } from 'amqplib';
 import pg from 'pg';
-import { PrivateRedis } from '../../../apps/seckill/src/support/private-redis.js';
+import type { PrivateRedis } from '../../../apps/seckill/src/support/private-redis.js';
 import { Api, expectStatus } from '../../support/api.js';
 import { eventually } from '../../support/eventually.js';
-import { startPlatform, type Platform } from '../../support/platform.js';
+import type { Platform } from '../../support/platform.js';
 import { attemptOf, expectClean, patiently, reach, expectSellsOutThrough, untilResponse } from './troubled-sale.js';
 
-let platform: Platform;
-let api: Api;
-/** It has neither an append-only file nor snapshots. */
-let redis: PrivateRedis;
-beforeAll(async () => {
-  redis = await PrivateRedis.start();
-  const seckill = { REDIS_URL: redis.url, REDIS_AOF_REQUIRED: 'false' };
-  platform = await startPlatform({ serviceEnv: () => Promise.resolve({ seckill }) });
-  api = new Api(platform.run);
-});
-afterAll(async () => {
-  await platform?.stop();
-  await redis?.stop();
-});
+/** A platform whose Redis has neither an append-only file nor snapshots. */
+export interface ForgetfulPlatform {
+  readonly platform: Platform;
+  readonly redis: PrivateRedis;
+  /** The database of its order service. */
+  readonly ordersUrl: string;
+}
 
 /** Runs `work` while Postgres can create no order. */
-async function withoutOrders<T>(work: () => Promise<T>): Promise<T> {
-  const client = new pg.Client({ connectionString: platform.run.postgres.url });
+async function withoutOrders<T>(ordersUrl: string, work: () => Promise<T>): Promise<T> {
+  const client = new pg.Client({ connectionString: ordersUrl });
   await client.connect();
   try {
     await client.query('BEGIN; LOCK TABLE orders.orders IN SHARE MODE');
@@ -35,7 +28,7 @@ async function withoutOrders<T>(work: () => Promise<T>): Promise<T> {
 }
 
 /** Deletes the one waiting reservation from the broker. It is back in its queue only when its consumer has died. */
-async function loseMessage(): Promise<void> {
+async function loseMessage(platform: Platform): Promise<void> {
   const connection = await connect(platform.run.rabbitmq.url);
   try {
     const channel = await connection.createChannel();
@@ -48,9 +41,18 @@ async function loseMessage(): Promise<void> {
   }
 }
 
-describe('promise: the platform sells with a Redis that forgets everything at a restart', () => {
+export function forgetfulRedisTests(started: () => ForgetfulPlatform): void {
+  let platform: Platform;
+  let redis: PrivateRedis;
+  let ordersUrl: string;
+  let api: Api;
+  beforeAll(() => {
+    ({ platform, redis, ordersUrl } = started());
+    api = new Api(platform.run);
+  });
+
   it('loses and oversells nothing although Redis restarts twice in the sale', async () => {
-    await expectSellsOutThrough(platform, [() => redis.restart(), () => redis.restart()]);
+    await expectSellsOutThrough(platform, [() => redis.restart(), () => redis.restart()], ordersUrl);
   });
 
   it('a buyer whose reservation only the broker knows gets the order, and the unit is not offered again', async () => {
@@ -59,11 +61,11 @@ describe('promise: the platform sells with a Redis that forgets everything at a 
     const second = api.buyer();
     const attempt = await attemptOf(first, sale);
     const laterAttempt = await attemptOf(second, sale);
-    const { rid: reservationId, later } = await withoutOrders(async () => {
+    const { reservationId, later } = await withoutOrders(ordersUrl, async () => {
       const { reservationId } = expectStatus(202, await attempt());
       await redis.restart();
       expect((await first.reservation(reservationId)).body.code).toBe('UNAVAILABLE');
-      return { rid: reservationId, later: laterAttempt() };
+      return { reservationId, later: laterAttempt() };
     });
     await reach(first, reservationId, 'ORDERED');
     expect((await later).body.code).toBe('SOLD_OUT');
@@ -74,16 +76,16 @@ describe('promise: the platform sells with a Redis that forgets everything at a 
     const sale = await api.armedSale([{ quota: 1 }]);
     const buyer = api.buyer();
     const attempt = await attemptOf(buyer, sale);
-    const { rid: reservationId, stream } = await withoutOrders(async () => {
+    const { reservationId, stream } = await withoutOrders(ordersUrl, async () => {
       const { reservationId } = expectStatus(202, await attempt());
       const response = await fetch(new URL(`/v1/reservations/${reservationId}/events`, platform.run.gatewayUrl), {
         headers: { authorization: `Bearer ${buyer.token}` },
         signal: AbortSignal.timeout(patiently.timeoutMs),
       });
       await redis.kill();
-      await loseMessage();
+      await loseMessage(platform);
       await redis.run();
-      return { rid: reservationId, stream: response };
+      return { reservationId, stream: response };
     });
     // The text is complete only when the gateway has ended the stream.
     expect((await stream.text()).match(/"state":"\w+"/g)).toEqual(['"state":"QUEUED"']);
@@ -91,4 +93,4 @@ describe('promise: the platform sells with a Redis that forgets everything at a 
     await expectClean(api, sale, { held: 0, available: 1, redisAvailable: 1 });
     await reach(buyer, expectStatus(202, await attempt()).reservationId, 'ORDERED');
   });
-});
+}
