@@ -1,7 +1,12 @@
+/**
+ * @seconds 115
+ * @concerns libs/platform/src/telemetry libs/platform/src/messaging/request libs/payment-providers/src/stripe libs/payment-providers/src/sandbox apps/gateway/src/identity test/drills/surroundings
+ */
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import { measureTraceCost } from './surroundings/trace-cost.js';
 import { OtlpReceiver } from '../support/monitoring/otlp-receiver.js';
 import { accountTests } from './surroundings/accounts.js';
+import { rotationTests } from './surroundings/rotation.js';
 import { stripeTests } from './surroundings/stripe.js';
 import { Surroundings } from './surroundings/surroundings.js';
 import { tlsTests } from './surroundings/tls.js';
@@ -30,6 +35,9 @@ describe('with all optional external systems', () => {
   });
   describe('promise: buyers can pay with Stripe beside another payment provider', () => {
     stripeTests(world);
+  });
+  describe('promise: the secrets that are shared with a payment provider can be changed during a sale', () => {
+    rotationTests(world);
   });
 });
 

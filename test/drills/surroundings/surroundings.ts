@@ -17,6 +17,8 @@ export class Surroundings {
   api!: Api;
   /** The address of Postgres with TLS. */
   databaseUrl!: string;
+  /** Settings that tests may change. A process reads them at its next start. */
+  readonly settings = { order: {} as Record<string, string>, 'sandbox-payment': {} as Record<string, string> };
   private readonly folder = mkdtempSync(path.join(tmpdir(), 'floodgate-surroundings-'));
   private readonly fronts: TlsFront[] = [];
 
@@ -66,11 +68,8 @@ export class Surroundings {
       gateway: { ...broker, ...traced, ...this.watched('gateway'), JWT_MAIL_CLAIM: 'email' },
       seckill: { ...broker, ...traced, REDIS_URL: await withTls(urls.redisUrl) },
       promotion: { ...postgres, ...this.watched('promotion') },
-      order: {
-        ...postgres,
-        ...traced,
-        ...stripeSettings(stripeUrl),
-      },
+      order: Object.assign(this.settings.order, postgres, traced, stripeSettings(stripeUrl)),
+      'sandbox-payment': this.settings['sandbox-payment'],
       notification: {
         ...postgres,
         ...traced,
