@@ -1,3 +1,7 @@
+/**
+ * @seconds 85
+ * @concerns deploy/prometheus
+ */
 import { beforeAll, describe, expect, it } from '@jest/globals';
 import { spawnSync } from 'node:child_process';
 import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';

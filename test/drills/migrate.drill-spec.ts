@@ -1,4 +1,9 @@
+/**
+ * @seconds 17
+ * @concerns libs/platform/src/postgres apps/order/src/migrations apps/promotion/src/migrations apps/notification/src/migrations
+ */
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
+import { TcpProxy } from '@floodgate/platform/testing';
 import { spawn } from 'node:child_process';
 import { randomBytes } from 'node:crypto';
 import path from 'node:path';
@@ -99,13 +104,11 @@ describe('promise: `migrate` updates a schema completely, or changes nothing', (
   });
 
   it('a migration waits for a server that is down, until it is stopped', async () => {
-    const { code, output } = await migrate(
-      'order',
-      { DATABASE_URL: 'postgresql://floodgate@127.0.0.1:1/floodgate' },
-      (text, stop) => {
-        if (text.includes('waiting for Postgres')) stop();
-      },
-    );
+    const down = new TcpProxy(url);
+    down.refuse();
+    const { code, output } = await migrate('order', { DATABASE_URL: await down.start() }, (text, stop) => {
+      if (text.includes('waiting for Postgres')) stop();
+    }).finally(() => down.stop());
     expect([code, output]).toEqual([1, expect.stringContaining('waiting for Postgres')]);
   });
 

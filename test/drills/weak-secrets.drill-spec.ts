@@ -1,6 +1,12 @@
-import { describe, expect, it } from '@jest/globals';
+/**
+ * @seconds 15
+ * @concerns libs/platform/src/config apps/gateway/src/config.ts apps/promotion/src/config.ts apps/seckill/src/config.ts apps/order/src/config.ts apps/fulfilment/src/config.ts apps/notification/src/config.ts apps/sandbox-payment/src/config.ts
+ */
+import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import { execFile } from 'node:child_process';
 import { randomBytes } from 'node:crypto';
+import { once } from 'node:events';
+import { createServer, type AddressInfo } from 'node:net';
 import path from 'node:path';
 import { onlyHere } from '../../tools/local-platform/src/supervisor/reach.js';
 import {
@@ -15,13 +21,19 @@ const guessable = 'change-me-please';
 const isSecret = (name: string, value: string): boolean =>
   /_(SECRET|KEYS?)$/.test(name) || /^(AMQP|DATABASE|REDIS|SMTP)_URL$/.test(name) || value.includes(guessable);
 
+/** Takes the place of every server, in case a process does start. */
+const noServer = createServer((socket) => socket.destroy());
+beforeAll(() => once(noServer.listen(0, '127.0.0.1'), 'listening'));
+afterAll(() => void noServer.close());
+
 /** The environment that the supervisor gives an app, with values of `secret` for all secrets. */
 function environment(app: AppName, secret: () => string): Record<string, string> {
   const drawn = new Proxy({}, { get: () => secret() }) as Parameters<typeof serviceEnvironment>[1]['secrets'];
-  const server = (scheme: string) => `${scheme}://floodgate:${secret()}@127.0.0.1:1`;
+  const { port } = noServer.address() as AddressInfo;
+  const server = (scheme: string) => `${scheme}://floodgate:${secret()}@127.0.0.1:${port}`;
   const ports = {
-    gateway: 1,
-    sandbox: 1,
+    gateway: port,
+    sandbox: port,
     internal: Object.fromEntries([...serviceNames, sandboxName].map((name) => [name, 0])) as Record<AppName, number>,
   };
   const urls = { redis: server('redis'), rabbitmq: server('amqp'), postgres: `${server('postgres')}/floodgate` };
