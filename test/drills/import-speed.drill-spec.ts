@@ -1,5 +1,5 @@
 /**
- * @seconds 40
+ * @seconds 20
  * @concerns apps/console/src/spreadsheet apps/console/src/sales/editor
  */
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';

@@ -1,5 +1,5 @@
 /**
- * @seconds 110
+ * @seconds 205
  * @concerns apps/order/src/payment libs/payment-providers apps/sandbox-payment test/support/payments
  */
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
