@@ -155,6 +155,7 @@ describe('promise: a shop with only a mail server and a payment provider can sel
       await button('Cancel reminder').waitFor();
       await look('2-reminder');
       const [link = ''] = /http\S+\/sale\/\S+/.exec((await mailAbout(/^Opening soon/, 'reminder')).text) ?? [];
+      expect(link).toContain(laterId);
       await page.goto(link);
       await button('Cancel reminder').waitFor();
     }),
