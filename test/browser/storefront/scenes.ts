@@ -114,7 +114,7 @@ export function scene(options: Options = {}, more: Partial<Scene> = {}): Scene {
     sales: [],
     reservations: [],
     reserve: (wanted) => {
-      const reserved = reservation('ORDERED', { items: wanted });
+      const reserved = reservation('ORDERED', { items: wanted, amount: totalOf(wanted, made) });
       made.reservations.push(reserved);
       const { id, number, pollAfterMs } = reserved;
       const decidedAt = new Date().toISOString();
@@ -131,6 +131,12 @@ export function scene(options: Options = {}, more: Partial<Scene> = {}): Scene {
     ...more,
   };
   return made;
+}
+
+function totalOf(wanted: readonly ReservationItem[], { sale }: Scene): Schemas['Money'] {
+  const prices = wanted.map(({ itemId }) => sale.items.find(({ id }) => id === itemId)!.price);
+  const amount = wanted.reduce((sum, { quantity }, at) => sum + quantity * prices[at]!.amount, 0);
+  return { amount, currency: prices[0]!.currency };
 }
 
 /** A reservation of the star in the sale. */

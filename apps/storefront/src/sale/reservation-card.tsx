@@ -26,6 +26,7 @@ import { TermsNote } from '../terms/terms-note.js';
 import { useWords } from '../texts/words.js';
 import { reservationTax } from './incl-tax.js';
 import { OrderState } from './order-state.js';
+import { PriceNotice } from './price-notice.js';
 import { lacksRecipient, useOrderFacts, type SeenItems } from './use-order-facts.js';
 import type { Purchase } from './use-purchase.js';
 import { useReservationCardTexts } from './reservation-card-texts.js';
@@ -40,6 +41,7 @@ interface Props {
   client: Client;
   view: SaleView;
   purchase: Purchase;
+  lowestPrices: ReadonlyMap<string, number>;
 }
 
 /** What the buyer has reserved, its state in words, and what to do next. */
@@ -89,6 +91,7 @@ export function ReservationCard(props: Props): JSX.Element {
         {/* The form must not stand between the goods and the button that orders them. */}
         {asked && held}
         <Total {...props} />
+        {isNew && state === 'ORDERED' && !isConfirming && <PriceNotice {...props} />}
         {state === 'QUEUED' && reservation.ahead !== null && reservation.ahead > 0 && (
           <p>{t.ahead(reservation.ahead)}</p>
         )}

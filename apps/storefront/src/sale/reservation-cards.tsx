@@ -9,6 +9,7 @@ export interface ReservationsProps {
   client: Client;
   view: SaleView;
   purchase: Purchase;
+  lowestPrices: ReadonlyMap<string, number>;
 }
 
 export function ReservationCards(props: ReservationsProps): JSX.Element {

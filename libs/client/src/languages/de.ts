@@ -373,6 +373,7 @@ export const reservationList = {
 export const reservationCard = {
   cancelSure: 'Ja, stornieren',
   cancelHint: 'Die Artikel werden dann für andere frei.',
+  priceRaised: 'Der Preis ist gestiegen, während diese Seite geöffnet war. Sie können kostenlos stornieren.',
   ahead: (count: number) => `Noch ${number(count)} vor Ihnen. Ihre Artikel sind bereits reserviert.`,
 };
 
