@@ -1,7 +1,7 @@
 // Jest loads and links every module anew for every test file, which costs more CPU than most tests. Here a worker loads
 // the bundled packages once. All its test files run in one vm context (shared-environment.mjs), so that the packages
 // and the tests have the same `Error`.
-import { readFileSync, realpathSync } from 'node:fs';
+import { readFileSync, realpathSync, statSync } from 'node:fs';
 import { createRequire, isBuiltin } from 'node:module';
 import path from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
@@ -36,7 +36,7 @@ const processState = /metric|gauge|\.get\(\)\)\.values|logger|logLevel|tracer|tr
 const keptByProject = new Map();
 /** Compiled CommonJS modules, mostly Jest's own. Each test file still runs them anew. */
 const compiled = new Map();
-/** The JavaScript of each source file, and the files with their source maps. */
+/** The JavaScript of each source file with the time of its last change, and the files with their source maps. */
 const transformed = new Map();
 const sourceMaps = new Map();
 
@@ -57,11 +57,24 @@ export default class extends JestRuntime {
     cache.sourceMaps = sourceMaps;
     cache.transform = (file, options) => {
       if (!file.endsWith('.ts')) return transform(file, options);
-      if (!transformed.has(file)) transformed.set(file, transform(file, options));
-      return transformed.get(file);
+      if (!transformed.has(file))
+        transformed.set(file, { changedAtMs: changedAt(file), code: transform(file, options) });
+      return transformed.get(file).code;
     };
   }
 }
+
+/** Lets the next test file see the changes of the sources. Modules read Lua files while they load, so all are loaded anew. */
+export function forgetSources() {
+  keptByProject.clear();
+  for (const [file, { changedAtMs }] of transformed) {
+    if (changedAt(file) === changedAtMs) continue;
+    transformed.delete(file);
+    if (stateless.test(file)) kept.clear();
+  }
+}
+
+const changedAt = (file) => statSync(file).mtimeMs;
 
 /** The modules that this test file shares with others, or null if it shares none. */
 function modulesSharedWith(testPath) {

@@ -14,7 +14,7 @@ import { addTallies, jestTally, tallyLine, type JestReport, type Tally } from '.
 import { toolEnvironment } from './tool-run.js';
 
 /** The projects of jest.config.mjs. */
-export type TestKind = 'unit' | 'integration' | 'e2e' | 'e2e-own' | 'drill' | 'drill-main' | 'drill-alone';
+export type TestKind = 'unit' | 'integration' | 'e2e' | 'e2e-own' | 'drill';
 
 export interface JestOptions {
   /** The clone to test; absent: this one. */
@@ -24,8 +24,6 @@ export interface JestOptions {
   readonly patterns: readonly string[];
   /** Exactly these files; absent: those that match the patterns. */
   readonly files?: readonly string[];
-  /** Regular expressions of the tests to run; absent: all of them. */
-  readonly names?: readonly string[];
   /** The servers for integration and end-to-end tests; null if none are needed. */
   readonly urls: InfraUrls | null;
   readonly workersMax: number;
@@ -104,7 +102,6 @@ async function run({
   projects,
   patterns,
   files = [],
-  names = [],
   urls,
   workersMax,
   silent,
@@ -125,20 +122,8 @@ async function run({
     ...(workersMax === 1 ? ['--runInBand'] : [`--maxWorkers=${workersMax}`]),
     ...patterns.flatMap((pattern) => ['--testPathPatterns', pattern]),
     ...(files.length > 0 ? ['--runTestsByPath', ...files] : []),
-    ...(names.length > 0 ? ['--testNamePattern', names.join('|')] : []),
   ];
-  const servers: Record<string, string> = urls
-    ? { TEST_REDIS_URL: urls.redis, TEST_AMQP_URL: urls.rabbitmq, TEST_DATABASE_URL: urls.postgres }
-    : {};
-  const env = {
-    ...toolEnvironment(),
-    ...drillSettings(),
-    ...servers,
-    ...more,
-    TEST_CPU_LOG: cpuLog,
-    // Loading modules makes many objects. With more space for new ones, the garbage collector runs less often.
-    NODE_OPTIONS: '--experimental-vm-modules --disable-warning=ExperimentalWarning --max-semi-space-size=32',
-  };
+  const env = { ...jestEnvironment(urls), ...more, TEST_CPU_LOG: cpuLog };
   const output = silent ? { logFile: path.join(dir, 'jest.log') } : { output: 'errors' as const };
   try {
     const child = spawnOwned({ command: process.execPath, args, env, cwd: root, ...output });
@@ -149,6 +134,19 @@ async function run({
     rmSync(dir, { recursive: true, force: true });
   }
 }
+
+/** The environment of a process that runs Jest. */
+export const jestEnvironment = (urls: InfraUrls | null): Record<string, string> => ({
+  ...toolEnvironment(),
+  ...drillSettings(),
+  ...serverVariables(urls),
+  // Loading modules makes many objects. With more space for new ones, the garbage collector runs less often.
+  NODE_OPTIONS: '--experimental-vm-modules --disable-warning=ExperimentalWarning --max-semi-space-size=32',
+});
+
+/** The environment variables that tell tests where the servers are. */
+export const serverVariables = (urls: InfraUrls | null): Record<string, string> =>
+  urls ? { TEST_REDIS_URL: urls.redis, TEST_AMQP_URL: urls.rabbitmq, TEST_DATABASE_URL: urls.postgres } : {};
 
 /**
  * Environment variables that make drills and fuzz tests longer, or repeat a run: DRILL_ORDERS, DRILL_SEED, DRILL_ROUNDS, DRILL_TRACES,

@@ -1,5 +1,5 @@
 import { describe, expect, it } from '@jest/globals';
-import { describeMutants, evaluate, mutate, type Mutant, type TestReport } from './mutant.js';
+import { describeMutants, evaluate, mutate, whyNotPassed, type Mutant, type TestReport } from './mutant.js';
 
 const mutant: Mutant = {
   name: 'm',
@@ -79,5 +79,13 @@ describe('a mutant is', () => {
     ['not killed without a report', null, 'broken'],
   ])('%s', (_, jestReport, word) => {
     expect(evaluate(jestReport).word).toBe(word);
+  });
+
+  it('tried only if its own test passes with the guard in place', () => {
+    const other = { fullName: 'another one', status: 'failed', failureMessages: ['expect(1)'] };
+    expect(whyNotPassed(report(test('passed'), other), mutant)).toBeNull();
+    expect(whyNotPassed(report(test('failed', 'expect(2)')), mutant)).toContain('expect(2)');
+    expect(whyNotPassed(report(other), mutant)).toContain('no test has that name');
+    expect(whyNotPassed(null, mutant)).toContain('without a report');
   });
 });

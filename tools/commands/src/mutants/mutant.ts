@@ -13,6 +13,12 @@ export interface Mutant {
   readonly test: { readonly path: string; readonly name: string };
 }
 
+/** What the mutant's test needs: nothing, servers, or the built services and pages. */
+export function levelOf({ test }: Mutant): 'unit' | 'integration' | 'platform' {
+  if (/^test\/browser\/|\.(?:e2e|drill)-spec\.ts$/.test(test.path)) return 'platform';
+  return test.path.endsWith('.int-spec.ts') ? 'integration' : 'unit';
+}
+
 /** Returns the text without the guard. @throws Error if `find` does not occur exactly once */
 export function mutate(text: string, { name, file, find, replace }: Mutant): string {
   const pattern = patternFor(find);
@@ -77,6 +83,20 @@ export function evaluate(report: TestReport | null): Verdict {
   return detected === undefined
     ? { word: 'broken', detail: firstLine(failures[0]!) }
     : { word: 'killed', detail: firstLine(detected) };
+}
+
+/** Why the mutant's test has not passed in a run without any mutant. Null if it has. */
+export function whyNotPassed(report: TestReport | null, { test }: Mutant): string | null {
+  const { word, detail } = evaluate(
+    report && {
+      testResults: report.testResults.map((file) => ({
+        ...file,
+        message: file.assertionResults.length === 0 ? file.message : '',
+        assertionResults: file.assertionResults.filter(({ fullName }) => fullName.includes(test.name)),
+      })),
+    },
+  );
+  return word === 'survived' ? null : `the test does not pass with the guard in place: ${detail}`;
 }
 
 const firstLine = (text: string): string =>
