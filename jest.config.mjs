@@ -40,11 +40,6 @@ const shared = {
  * a busy broker lets the requests of other platforms time out.
  */
 const withOwnPlatform = ['**/walk.e2e-spec.ts', '**/counts.e2e-spec.ts'];
-const drills = (...names) => names.map((name) => `**/${name}.drill-spec.ts`);
-/** The drills of the main promise: no unit is sold twice, and no order is lost. `.ci/run` runs them for each change. */
-const main = drills('kills', 'chaos', 'released-data');
-/** Drills that run alone, because they measure CPU time and rates. The others run two at a time. */
-const alone = drills('bench', 'import-speed', 'locked-lane', 'raffle', 'raffle-million', 'waiting-line');
 
 export default {
   testSequencer: '<rootDir>/test/support/jest/sequencer.mjs',
@@ -68,12 +63,6 @@ export default {
       testMatch: ['**/*.e2e-spec.ts', ...withOwnPlatform.map((pattern) => `!${pattern}`)],
     },
     // Tests that take minutes: kills, chaos, sieges, rolling restarts, clusters. `npm run drills` runs them.
-    { ...common, displayName: 'drill-main', testMatch: main },
-    { ...common, displayName: 'drill-alone', testMatch: alone },
-    {
-      ...common,
-      displayName: 'drill',
-      testMatch: ['**/*.drill-spec.ts', ...[...main, ...alone].map((pattern) => `!${pattern}`)],
-    },
+    { ...common, displayName: 'drill', testMatch: ['**/*.drill-spec.ts'] },
   ],
 };

@@ -36,14 +36,26 @@ export function dataFolder({ root, isClone, home, env }) {
   return isClone ? `${root}/.floodgate` : `${env.XDG_DATA_HOME || `${home}/.local/share`}/floodgate`;
 }
 
+const needAllProjects = [
+  'start',
+  'up',
+  'drills',
+  'walk',
+  'chaos',
+  'bench',
+  'release-check',
+  'build',
+  'package',
+  'prepare',
+];
+
 /**
  * The projects that a command needs. Commands that only stop or query a platform need only the tools, and so do unit and
  * integration tests.
  */
 export function projectsToBuild(command, args) {
   if (command === 'package' && args[0] === 'client') return ['client'];
-  if (['start', 'up', 'drills', 'walk', 'chaos', 'bench', 'build', 'package', 'prepare'].includes(command))
-    return 'all';
+  if (needAllProjects.includes(command)) return 'all';
   if (command === 'test' && (args.length === 0 || !args.every((arg) => /(?:\.|int-)spec/.test(arg)))) return 'all';
   return ['tools'];
 }

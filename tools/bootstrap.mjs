@@ -33,6 +33,7 @@ const commands = [
   'walk',
   'chaos',
   'bench',
+  'release-check',
   'build',
   'package',
   'prepare',

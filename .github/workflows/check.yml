@@ -1,5 +1,5 @@
-# Two levels. Each push runs the tests and the drills of the main promise. Each night runs all drills and all mutants,
-# and the drills again on the newest Postgres, Valkey and RabbitMQ.
+# Two levels. Each push runs the tests and the drills that it concerns. Each night runs the release check, and the drills
+# again on the newest Postgres, Valkey and RabbitMQ.
 name: check
 
 on:
@@ -24,12 +24,22 @@ jobs:
     runs-on: ubuntu-24.04
     container:
       image: node:24-bookworm
-      options: --init --shm-size 1g
+      # One drill builds and runs the images, which needs namespaces and mounts of its own.
+      options: --init --shm-size 1g --privileged
     timeout-minutes: 45
     steps:
       - uses: actions/checkout@v5
         with:
           persist-credentials: false
+          fetch-depth: 0
+      # The container's user does not own the checkout, and git would refuse to read its history.
+      - run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
+      # The drills install helm, an API server of Kubernetes and the newest servers with it.
+      - uses: mamba-org/setup-micromamba@v2
+        with:
+          micromamba-binary-path: /usr/local/bin/micromamba
+          init-shell: none
+          generate-run-shell: false
       - run: bash .ci/run
 
   night:
@@ -37,7 +47,7 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        command: [test, drills, mutants, drills -- --newest-servers]
+        command: [release-check, drills -- --newest-servers]
     runs-on: ubuntu-24.04
     container:
       image: node:24-bookworm
@@ -48,9 +58,11 @@ jobs:
       - uses: actions/checkout@v5
         with:
           persist-credentials: false
+          fetch-depth: 0
+      # The container's user does not own the checkout, and git would refuse to read its history.
+      - run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
       # The drills install helm, an API server of Kubernetes and the newest servers with it.
-      - if: startsWith(matrix.command, 'drills')
-        uses: mamba-org/setup-micromamba@v2
+      - uses: mamba-org/setup-micromamba@v2
         with:
           micromamba-binary-path: /usr/local/bin/micromamba
           init-shell: none

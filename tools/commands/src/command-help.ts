@@ -135,6 +135,9 @@ const testing = {
     options: {
       'PART-OF-PATH…': 'Runs only the drills whose path contains one of the texts.',
       '--main': 'Runs only the drills of the main promise: kills, a short chaos, and the data of released versions.',
+      '--changed': 'Runs only the drills that the changes since the last version concern.',
+      '--within SECONDS':
+        'With `--changed`: runs as many as fit into this time, those of the newest changes first, and names the others.',
       '--newest-servers': newestServers,
     },
   },
@@ -227,6 +230,17 @@ const building = {
     call: 'npm run package',
     about: 'Builds the npm packages `floodgate` and `@floodgate/client`, and writes them into the current folder.',
     options: { client: 'Builds only `@floodgate/client`.' },
+  },
+  'release-check': {
+    call: 'npm run release-check',
+    about:
+      'Checks the commit of a clone without changes: all tests, drills and mutants, 200 walks with kills, a chaos run, the upgrade from each release, and the installation of the packages. After an interruption, it goes on with the steps that have not ended on this commit. It ends with one table, which it also writes into `.floodgate/release-check`, beside the log of each step.',
+    options: {
+      '--only NAME,NAME':
+        'Runs only these parts or steps. The parts are `tests`, `drills`, `upgrades`, `installation`, `mutants`, `walks` and `chaos`.',
+      '--again': 'Runs failed steps again, for example after a full disk. The result still names each failure.',
+    },
+    exitCodes: '0 if every chosen step has passed, otherwise 1.',
   },
   release: {
     call: 'npm run release',

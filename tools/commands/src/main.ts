@@ -16,6 +16,7 @@ import { startCommand } from './commands/start-command.js';
 import { drillsCommand, testCommand, unitCommand } from './commands/test-command.js';
 import { upCommand } from './commands/up-command.js';
 import { walkCommand } from './commands/walk-command.js';
+import { releaseCheckCommand } from './release-check/release-check-command.js';
 import { loadToolsConfig } from '@floodgate/local-platform/config.js';
 import { parseLaunchers, watchLaunchers } from '@floodgate/local-platform/process/launchers.js';
 
@@ -38,6 +39,7 @@ const commands: Readonly<Record<string, Command>> = {
   chaos: chaosCommand,
   bench: benchCommand,
   bots: botsCommand,
+  'release-check': releaseCheckCommand,
 };
 
 /** npm, its shell and bootstrap.mjs each forward the same Ctrl-C. Only a signal after this time counts as a second Ctrl-C. */

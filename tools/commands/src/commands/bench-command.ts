@@ -1,4 +1,3 @@
-import { execFileSync } from 'node:child_process';
 import { mkdirSync, readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 
@@ -17,6 +16,7 @@ import { runBench, type BenchSettings, type Measured } from '@floodgate/bench/ru
 import { repositoryRoot } from '@floodgate/local-platform/config.js';
 import { serviceNames, type ServiceName } from '@floodgate/local-platform/supervisor/services.js';
 import { floodgateDir } from '@floodgate/local-platform/supervisor/clone-platform.js';
+import { currentCommit } from '../git.js';
 import { callersPath, readOptions, text, withExtension } from './arguments.js';
 import type { CommandContext } from './command.js';
 
@@ -45,7 +45,7 @@ export interface BenchArguments extends BenchSettings {
  */
 export async function benchCommand({ args, note, stop, hurry }: CommandContext): Promise<number> {
   const options = readArguments(args);
-  const evidenceCommit = args.includes('--evidence') ? currentCommit() : null;
+  const evidenceCommit = args.includes('--evidence') ? currentCommit(repositoryRoot()) : null;
   const against = options.against === null ? null : callersPath(options.against);
   if (against !== null) requireCheckout(against);
   mkdirSync(floodgateDir(), { recursive: true, mode: 0o700 });
@@ -81,13 +81,6 @@ export async function benchCommand({ args, note, stop, hurry }: CommandContext):
   }
   return isClean(report) ? 0 : 1;
 }
-
-/** The short hash, with `-dirty` if tracked files have changed. */
-const currentCommit = (): string =>
-  execFileSync('git', ['describe', '--always', '--dirty', '--exclude=*'], {
-    cwd: repositoryRoot(),
-    encoding: 'utf8',
-  }).trim();
 
 /** Node chooses the file name, so take the newest. */
 function newestProfile(folder: string): CpuProfile {

@@ -1,14 +1,19 @@
 import { mkdirSync, readdirSync, rmSync, statSync } from 'node:fs';
 import path from 'node:path';
 
+import { repositoryRoot } from '@floodgate/local-platform/config.js';
 import { useNewestServers } from '@floodgate/local-platform/infra/newest-servers.js';
 import type { InfraUrls } from '@floodgate/local-platform/infra/private-infra.js';
 import { identify } from '@floodgate/local-platform/process/process-identity.js';
 import { floodgateDir } from '@floodgate/local-platform/supervisor/clone-platform.js';
+import { chooseDrills, drillsAtOnce } from '../drills/concerned-drills.js';
+import { changesSinceRelease } from '../drills/changed-files.js';
+import { readDrills, type Drill } from '../drills/drill-list.js';
+import { readOptions, text } from './arguments.js';
 import type { CommandContext } from './command.js';
 import { runJest, type TestKind } from './jest-run.js';
 import { startSharedPlatforms } from './shared-platforms.js';
-import { tallyLine } from './tally.js';
+import { emptyTally, tallyLine } from './tally.js';
 import { TestRun } from './test-run.js';
 import { serversAtHand, withServers } from './with-servers.js';
 
@@ -19,16 +24,16 @@ import { serversAtHand, withServers } from './with-servers.js';
 const workersMax = 4;
 /** Each of these workers has a platform. With more, requests miss their time limits on two cores. */
 const e2eAtOnce = 3;
-/** Fewer than `workersMax`, because a drill starts many processes, and needs both cores now and then. With three, drills time out. */
-const drillsAtOnce = 2;
 /** Only test runs, chaos and bench make folders with such names. */
 const testDirPattern = /^test-(\d+)-(?:servers|platforms|chaos|bench|e2e-[0-9a-f]{12})$/;
 /** The logs of a platform stay for this long, so that the next command of `.ci/run` does not remove those of a failed test. */
 const logsKeptMs = 3_600_000;
-const drillKinds: readonly TestKind[] = ['drill-alone', 'drill-main', 'drill'];
 /** With this flag, `test` and `drills` run on the newest Postgres, Valkey and RabbitMQ of conda-forge. */
 const newestFlag = '--newest-servers';
-const everyKind: readonly TestKind[] = ['unit', 'integration', 'e2e', 'e2e-own', ...drillKinds];
+const everyKind: readonly TestKind[] = ['unit', 'integration', 'e2e', 'e2e-own', 'drill'];
+const drillsUsage = 'npm run drills -- PART-OF-PATH… | --main | --changed [--within SECONDS]';
+/** The servers start and stop within this time. */
+const serversSeconds = 30;
 
 /**
  * Runs format, lint, types, unit, integration and end-to-end tests on private servers. With arguments: only the test files
@@ -39,16 +44,32 @@ export function testCommand(context: CommandContext): Promise<number> {
 }
 
 /**
- * Runs the drills, which are tests that take minutes. With `--main`: only those of the main promise. With other arguments: only those
- * whose path contains one of them.
+ * Runs the drills, which are tests that take minutes. With `--main`: only those of the main promise. With `--changed`:
+ * those that the changes concern. With other arguments: only those whose path contains one of them.
  */
-export function drillsCommand(context: CommandContext): Promise<number> {
-  if (context.args.includes('--main')) {
-    if (choiceOf(context).length > 1)
-      throw new Error('--main chooses the drills itself, and takes no further argument');
-    return runAll(context, mainDrills);
-  }
-  return choiceOf(context).length > 0 ? runNamed(context, drillKinds) : runAll(context, everyDrill);
+export async function drillsCommand(context: CommandContext): Promise<number> {
+  const choice = choiceOf(context);
+  if (choice.length > 0 && !choice.some((arg) => arg.startsWith('--'))) return await runNamed(context, ['drill']);
+  const drills = drillsOf(choice, context.note);
+  if (drills.length > 0) return await runAll(context, drillStages(drills));
+  context.note(tallyLine(emptyTally));
+  return 0;
+}
+
+function drillsOf(args: readonly string[], note: CommandContext['note']): readonly Drill[] {
+  const flag = { type: 'boolean' } as const;
+  const { main, changed, within } = readOptions(args, drillsUsage, { main: flag, changed: flag, within: text });
+  if (main && args.length > 1) throw new Error('--main chooses the drills itself, and takes no further argument');
+  if (within !== undefined && !(changed && /^\d+$/.test(within)))
+    throw new Error(`--within belongs to --changed, and needs a whole number of seconds: ${drillsUsage}`);
+  const all = readDrills(repositoryRoot());
+  if (!changed) return all.filter(({ isMain }) => isMain || !main);
+  const secondsMax = Number(within ?? Infinity) - serversSeconds;
+  const { chosen, leftOut } = chooseDrills(all, changesSinceRelease(repositoryRoot()), secondsMax);
+  const namesOf = (drills: readonly Drill[]): string => drills.map(({ name }) => name).join(', ') || 'none';
+  note(`drills that run: ${namesOf(chosen)}`);
+  note(`drills left out for lack of time: ${namesOf(leftOut)}`);
+  return chosen;
 }
 
 /** Runs only unit and architecture tests, which need no servers. */
@@ -78,14 +99,14 @@ async function everyTest(run: TestRun, ready: () => Promise<InfraUrls>): Promise
   }
 }
 
-async function everyDrill(run: TestRun, ready: () => Promise<InfraUrls>): Promise<void> {
-  const urls = await ready();
-  await run.jest({ kinds: ['drill-alone'], urls, workersMax: 1 });
-  await run.jest({ kinds: ['drill-main', 'drill'], urls, workersMax: drillsAtOnce });
-}
-
-async function mainDrills(run: TestRun, ready: () => Promise<InfraUrls>): Promise<void> {
-  await run.jest({ kinds: ['drill-main'], urls: await ready(), workersMax: drillsAtOnce });
+function drillStages(drills: readonly Drill[]): Stages {
+  return async (run, ready) => {
+    const urls = await ready();
+    for (const [isAlone, group] of Map.groupBy(drills, (drill) => drill.isAlone)) {
+      const files = group.map(({ file }) => file);
+      await run.jest({ kinds: ['drill'], files, urls, workersMax: isAlone ? 1 : drillsAtOnce });
+    }
+  };
 }
 
 /** Runs the stages on private servers, which start in the background. */

@@ -7,7 +7,7 @@ import { runJest, type JestOptions, type TestKind } from './jest-run.js';
 import { addTallies, emptyTally, tallyLine, type Tally } from './tally.js';
 import { runTool } from './tool-run.js';
 
-export interface JestStage extends Pick<JestOptions, 'root' | 'urls' | 'workersMax' | 'env' | 'silent'> {
+export interface JestStage extends Pick<JestOptions, 'root' | 'files' | 'urls' | 'workersMax' | 'env' | 'silent'> {
   readonly kinds: readonly TestKind[];
   /** Parts of paths; absent: every file of these kinds. */
   readonly patterns?: readonly string[];

@@ -1,0 +1,46 @@
+// Jest's sequencer loads this file without a build, so it imports only Node's modules.
+import { globSync, readFileSync } from 'node:fs';
+import path from 'node:path';
+
+/** A drill, as the docblock at the top of its file describes it. */
+export interface Drill {
+  /** The file's name without `.drill-spec.ts`. */
+  readonly name: string;
+  /** From the top folder. */
+  readonly file: string;
+  /** `@seconds`: about how long it takes on two slow cores, beside another drill. */
+  readonly seconds: number;
+  /** `@concerns`: the folders and files whose change makes it worth running. */
+  readonly concerns: readonly string[];
+  /** `@alone`: it cannot share the machine with another drill. */
+  readonly isAlone: boolean;
+  /** `@main`: it tests the main promise, that no unit is sold twice and no order is lost. */
+  readonly isMain: boolean;
+}
+
+export const drillSuffix = '.drill-spec.ts';
+
+/** All drills of a clone, sorted by path. */
+export function readDrills(root: string): Drill[] {
+  return globSync(`{apps,libs,tools,test}/**/*${drillSuffix}`, { cwd: root, exclude: ['**/node_modules', '**/dist'] })
+    .sort()
+    .map((file) => drillOf(file, readFileSync(path.join(root, file), 'utf8')));
+}
+
+/** @throws if the docblock lacks `@seconds` or `@concerns` */
+export function drillOf(file: string, source: string): Drill {
+  const [docblock = ''] = /^\/\*\*[^]*?\*\//.exec(source) ?? [];
+  const tag = (name: string): string | undefined => new RegExp(String.raw`@${name}\b(.*)`).exec(docblock)?.[1]?.trim();
+  const seconds = Number(tag('seconds'));
+  const concerns = tag('concerns');
+  if (!(seconds > 0) || !concerns)
+    throw new Error(`${file} must begin with a docblock that has @seconds and @concerns`);
+  return {
+    name: path.basename(file, drillSuffix),
+    file,
+    seconds,
+    concerns: concerns.split(/\s+/),
+    isAlone: tag('alone') !== undefined,
+    isMain: tag('main') !== undefined,
+  };
+}

@@ -1,0 +1,99 @@
+import { afterEach, beforeEach, describe, expect, it } from '@jest/globals';
+import { mkdtempSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import path from 'node:path';
+import { setImmediate as nextTurn } from 'node:timers/promises';
+import { repositoryRoot } from '@floodgate/local-platform/config.js';
+import { mutants } from '../../../../test/architecture/mutants/mutants.js';
+import { readDrills } from '../drills/drill-list.js';
+import { CheckRecord } from './check-record.js';
+import { chooseSteps, openSteps } from './release-check-command.js';
+import { resultTable } from './result-table.js';
+import { runSteps } from './run-steps.js';
+import { parts, releaseSteps, type Step } from './steps.js';
+
+describe('the steps of the release check', () => {
+  const drills = readDrills(repositoryRoot());
+  const steps = releaseSteps(drills, mutants);
+  const argumentsOf = (command: string): string[] =>
+    steps.flatMap((step) => (step.command[0] === command ? step.command.slice(1) : [])).sort();
+
+  it('have each drill and each mutant once, and a step of each part', () => {
+    expect(argumentsOf('drills')).toEqual(drills.map(({ file }) => file));
+    expect(argumentsOf('mutants')).toEqual(mutants.map(({ name }) => name).sort());
+    expect(new Set(steps.map(({ part }) => part))).toEqual(new Set(parts));
+    expect(new Set(steps.map(({ name }) => name)).size).toBe(steps.length);
+  });
+
+  it('can be chosen by part or by name', () => {
+    expect(chooseSteps(steps, ['walks', 'drill-kills'])).toHaveLength(5);
+    expect(() => chooseSteps(steps, ['walks', 'kills'])).toThrow('there is no part or step "kills"');
+  });
+});
+
+describe('a run of the release check', () => {
+  const step = (name: string, isAlone = false): Step => ({
+    name,
+    part: name === 'tests' ? 'tests' : 'drills',
+    command: [],
+    seconds: 60,
+    isAlone,
+    sharesServers: false,
+  });
+  const steps = [step('tests', true), step('a'), step('b'), step('c')];
+  let folder: string;
+  beforeEach(() => void (folder = mkdtempSync(path.join(tmpdir(), 'floodgate-'))));
+  afterEach(() => rmSync(folder, { recursive: true }));
+
+  /** Runs the open steps as a new process would. @returns for each start, the steps that ran then */
+  async function check({ fails = '', stopsIn = '', throwsIn = '', again = false } = {}): Promise<string[]> {
+    const record = new CheckRecord(folder);
+    const stop = new AbortController();
+    const running = new Set<string>();
+    const starts: string[] = [];
+    await runSteps(openSteps(steps, record, again), {
+      record,
+      note: () => undefined,
+      stop: stop.signal,
+      run: async ({ name }) => {
+        starts.push([...running.add(name)].join('+'));
+        await nextTurn();
+        running.delete(name);
+        if (name === stopsIn) stop.abort();
+        if (name === throwsIn) throw new Error('files have changed');
+        return {
+          passed: name !== fails,
+          seconds: 60,
+          summary: name === fails ? '2 passed, 1 failed' : '3 passed, 0 failed',
+        };
+      },
+    });
+    return starts;
+  }
+  const table = (): string => resultTable(steps, new CheckRecord(folder)).join('\n').replaceAll(/ +/g, ' ');
+
+  it('runs two steps at a time, except those that need the whole machine', async () => {
+    expect(await check()).toEqual(['tests', 'a', 'a+b', 'b+c']);
+    expect(table()).toContain('| drills | passed | 3 of 3 | 9 | 3 |');
+  });
+
+  it('goes on after an interruption with the steps that had not ended', async () => {
+    await check({ stopsIn: 'b' });
+    expect(table()).toContain('| drills | not complete | 1 of 3 |');
+    expect(await check()).toEqual(['b', 'b+c']);
+    expect(await check()).toEqual([]);
+  });
+
+  it('repeats a failed step only on request, and never hides its failure', async () => {
+    await check({ fails: 'a' });
+    expect(await check()).toEqual([]);
+    expect(table()).toContain('| drills | FAILED | 2 of 3 |');
+    expect(await check({ again: true })).toEqual(['a']);
+    expect(table()).toContain('- a passed only after it had failed (2 passed, 1 failed)');
+  });
+
+  it('neither records a step that throws nor starts another', async () => {
+    await expect(check({ throwsIn: 'tests' })).rejects.toThrow('files have changed');
+    expect(openSteps(steps, new CheckRecord(folder), false)).toEqual(steps);
+  });
+});

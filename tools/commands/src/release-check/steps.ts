@@ -1,0 +1,103 @@
+import path from 'node:path';
+
+import { drillSuffix, type Drill } from '../drills/drill-list.js';
+import { levelOf, type Mutant } from '../mutants/mutant.js';
+
+/** The rows of the result's table. */
+export const parts = ['tests', 'drills', 'upgrades', 'installation', 'mutants', 'walks', 'chaos'] as const;
+export type Part = (typeof parts)[number];
+
+/** One command of the release check. After an interruption, the check goes on with the steps that have not ended. */
+export interface Step {
+  /** Unique, and usable as the name of a file. */
+  readonly name: string;
+  readonly part: Part;
+  /** A command of this repository, with its arguments. */
+  readonly command: readonly string[];
+  /** About how long it takes on two slow cores. */
+  readonly seconds: number;
+  /** It needs the whole machine. Other steps run two at a time. */
+  readonly isAlone: boolean;
+  /** It uses the check's servers. Other steps start their own, because they kill them or change their settings. */
+  readonly sharesServers: boolean;
+}
+
+const walks = { count: 200, perStep: 50, secondsEach: 8 };
+/** The shortest run that has every kind of fault and every crash point. */
+const chaosMinutes = 6;
+const secondsOfTests = 1_500;
+const secondsPerMutant = { unit: 1, integration: 2, platform: 45 };
+
+/** Everything that must pass before a release, in the order in which it starts. */
+export function releaseSteps(drills: readonly Drill[], mutants: readonly Mutant[]): Step[] {
+  const tests: Step = {
+    name: 'tests',
+    part: 'tests',
+    command: ['test'],
+    seconds: secondsOfTests,
+    isAlone: true,
+    sharesServers: false,
+  };
+  const others = [...drills.map(drillStep), ...mutantSteps(mutants), ...walkSteps(), chaosStep()];
+  // The longest first, so that no core waits for a long step at the end.
+  return [tests, ...others.sort((a, b) => +b.isAlone - +a.isAlone || b.seconds - a.seconds)];
+}
+
+function drillStep({ file, seconds, isAlone }: Drill): Step {
+  const name = file.replace(drillSuffix, '').replace(/^test\/(?:drills\/)?/, '');
+  return {
+    name: `drill-${name.replaceAll('/', '-')}`,
+    part: partOfDrill(file),
+    command: ['drills', file],
+    seconds,
+    isAlone,
+    sharesServers: true,
+  };
+}
+
+function partOfDrill(file: string): Part {
+  if (file.startsWith('test/released/')) return 'upgrades';
+  return file.endsWith(`package${drillSuffix}`) ? 'installation' : 'drills';
+}
+
+/** Mutants whose tests need a build take a minute each, so each of their test files is a step. */
+function mutantSteps(mutants: readonly Mutant[]): Step[] {
+  const groups = Map.groupBy(mutants, (mutant) =>
+    levelOf(mutant) === 'platform' ? path.basename(mutant.test.path, '-spec.ts') : levelOf(mutant),
+  );
+  return [...groups].map(([name, group]) => {
+    const level = levelOf(group[0]!);
+    return {
+      name: `mutants-${name}`,
+      part: 'mutants',
+      command: ['mutants', ...group.map((mutant) => mutant.name)],
+      seconds: (group.length + 1) * secondsPerMutant[level],
+      isAlone: level !== 'platform',
+      sharesServers: true,
+    };
+  });
+}
+
+function walkSteps(): Step[] {
+  return Array.from({ length: walks.count / walks.perStep }, (_, at) => {
+    const firstSeed = at * walks.perStep + 1;
+    return {
+      name: `walks-from-${firstSeed}`,
+      part: 'walks',
+      command: ['walk', '--seed', `${firstSeed}`, '--seeds', `${walks.perStep}`, '--kills', '--shrink', '0'],
+      seconds: walks.perStep * walks.secondsEach,
+      isAlone: false,
+      sharesServers: false,
+    };
+  });
+}
+
+const chaosStep = (): Step => ({
+  name: 'chaos',
+  part: 'chaos',
+  command: ['chaos', '--minutes', `${chaosMinutes}`],
+  // Each fault waits for the recovery from the last one.
+  seconds: 2 * chaosMinutes * 60,
+  isAlone: false,
+  sharesServers: false,
+});
