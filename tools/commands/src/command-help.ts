@@ -245,9 +245,9 @@ const building = {
   release: {
     call: 'npm run release',
     about:
-      'Makes a release in a clone without changes. Runs all tests and drills, gives the packages, the images and the tag one version, and writes the notes from the commits since the last release. At the end it prints the commands that publish the result.',
+      'Makes a release in a clone without changes. If the files have another version, it first commits the new one. Then it runs `npm run release-check`, packs the packages into `dist/release`, and tags the checked commit. If the check fails or is interrupted, the same command goes on. At the end it prints the commands that publish the result.',
     options: {
-      VERSION: 'The new version, such as `0.2.0`.',
+      VERSION: 'The version, such as `1.2.3`.',
       'VERSION REGISTRY': 'Also builds the images, and pushes them to the registry.',
     },
   },
