@@ -15,7 +15,7 @@ const errors = {
 const files = {
   'test/e2e/oversell.e2e-spec.ts': [errors.comparison],
   'test/e2e/payment.e2e-spec.ts': [errors.timeOut],
-  'test/browser/console/scenes.int-spec.ts': [errors.timeOut, errors.browserTimeOut],
+  'test/browser/console/scenes.drill-spec.ts': [errors.timeOut, errors.browserTimeOut],
   'test/browser/storefront/scenes.int-spec.ts': [errors.timeOut, errors.comparison],
 };
 

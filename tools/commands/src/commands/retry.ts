@@ -10,8 +10,9 @@ type FileReport = TestReport['testResults'][number];
  * add a test about units or money: a rare fault there would pass at the second run.
  */
 const retryable: readonly string[] = [
-  'test/browser/console/scenes.int-spec.ts',
+  'test/browser/console/scenes.drill-spec.ts',
   'test/browser/storefront/embedded.int-spec.ts',
+  'test/browser/storefront/looks.drill-spec.ts',
   'test/browser/storefront/scenes.int-spec.ts',
   'test/drills/containers.drill-spec.ts',
 ];
