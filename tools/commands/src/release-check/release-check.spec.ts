@@ -4,13 +4,15 @@ import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { setImmediate as nextTurn } from 'node:timers/promises';
 import { repositoryRoot } from '@floodgate/local-platform/config.js';
-import { mutants } from '../../../../test/architecture/mutants/mutants.js';
 import { readDrills } from '../drills/drill-list.js';
+import { readMutants } from '../mutants/mutant-table.js';
 import { CheckRecord } from './check-record.js';
 import { chooseSteps, openSteps } from './release-check-command.js';
 import { resultTable } from './result-table.js';
 import { runSteps } from './run-steps.js';
 import { parts, releaseSteps, type Step } from './steps.js';
+
+const mutants = await readMutants(repositoryRoot());
 
 describe('the steps of the release check', () => {
   const drills = readDrills(repositoryRoot());
