@@ -16,7 +16,6 @@ const reasons: Record<string, string> = {
   nx: 'that plugin reads the graph of the projects from it',
   '@swc/jest': 'jest.config.mjs compiles the tests with it',
   '@swc/core': '@swc/jest needs it as a peer',
-  jest: 'a command: it runs the tests',
   oxfmt: 'a command: it formats the files',
   oxlint: 'a command: it lints the code',
   'oxlint-tsgolint': 'oxlint needs it for --type-aware',

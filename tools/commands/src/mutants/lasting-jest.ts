@@ -38,12 +38,12 @@ export class LastingJest {
     const { child } = this;
     const testNamePattern = names.map((name) => RegExp.escape(name)).join('|');
     child.send(['run', { file, testNamePattern, outputFile }]);
-    const answered = new AbortController();
-    const { signal } = answered;
+    const listening = new AbortController();
+    const { signal } = listening;
     const memoryBytes = await Promise.race([
       once(child, 'message', { signal }).then(([bytes]) => bytes as number),
       once(child, 'exit', { signal }).then(() => Infinity),
-    ]).finally(() => answered.abort());
+    ]).finally(() => listening.abort());
     if (memoryBytes > memoryMaxBytes) this.end();
     return existsSync(outputFile) ? (JSON.parse(readFileSync(outputFile, 'utf8')) as TestReport) : null;
   }
