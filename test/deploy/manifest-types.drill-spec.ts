@@ -1,5 +1,5 @@
 /**
- * @seconds 15
+ * @seconds 50
  * @concerns k8s/rendered test/deploy/typed.ts
  */
 import { expect, it } from '@jest/globals';

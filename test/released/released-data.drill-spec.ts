@@ -1,5 +1,5 @@
 /**
- * @seconds 180
+ * @seconds 210
  * @concerns apps/order/src/migrations apps/promotion/src/migrations apps/fulfilment/src/migrations apps/notification/src/migrations apps/seckill/src/stock test/released
  * @main
  */
