@@ -82,7 +82,15 @@ describe('promise: the platform sells from its container images', () => {
     buildMs,
   );
 
-  describe('as the manifests for production say', () => productionTests(() => containers));
-  describe('as the Compose file says', () => composeTests(() => containers));
-  describe('as the chart says', () => chartTests(() => containers));
+  describe('as the manifests for production say', () => {
+    productionTests(() => containers);
+  });
+
+  describe('as the Compose file says', () => {
+    composeTests(() => containers);
+  });
+
+  describe('as the chart says', () => {
+    chartTests(() => containers);
+  });
 });
