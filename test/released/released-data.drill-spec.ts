@@ -9,6 +9,7 @@ import path from 'node:path';
 import { fileURLToPath } from 'node:url';
 
 import type { OrderLineView } from '@floodgate/contracts';
+import { BrokerNames } from '@floodgate/platform';
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import pg from 'pg';
 
@@ -20,6 +21,7 @@ import { read, type ReadResponse } from './reads.js';
 import { Api, expectStatus } from '../support/api.js';
 import { eventually } from '../support/eventually.js';
 import { loadToolsConfig } from '../../tools/local-platform/src/config.js';
+import { deleteNamespace } from '../../tools/local-platform/src/infra/delete-namespace.js';
 import { PrivateInfra } from '../../tools/local-platform/src/infra/private-infra.js';
 import { loadSecrets } from '../../tools/local-platform/src/infra/secrets.js';
 import { Platform } from '../../tools/local-platform/src/supervisor/platform.js';
@@ -112,6 +114,7 @@ describe.each(releases)(
     }, 300_000);
     afterAll(async () => {
       await platform?.stop();
+      await deleteNamespace(infraUrls().amqpUrl, new BrokerNames(path.basename(parent)));
       rmSync(parent, { recursive: true, force: true });
     });
 
