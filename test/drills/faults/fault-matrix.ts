@@ -65,7 +65,7 @@ export const faultMatrix: Readonly<Record<string, readonly FaultRow[]>> = {
     },
     {
       fault: 'nack',
-      holds: 'only that publish fails',
+      holds: 'only that publish fails; after three in a row, the channel is replaced',
       tests: messaging(
         'publish/publisher',
         'says NACKED when the broker refuses',

@@ -83,7 +83,7 @@ export class ConfirmedPublisher {
     const sinceMs = performance.now();
     const timer = setTimeout(() => {
       this.settle(sequence, 'TIMEOUT');
-      if (this.silent.timedOut(place, sinceMs, performance.now())) this.replaceChannel(options.what);
+      if (this.silent.failed(place, sinceMs, performance.now())) this.replaceChannel(options.what);
     }, options.timeoutMs ?? publishTimeoutMs);
     this.pending.set(sequence, { outcome, timer, what: options.what, sinceMs });
     publishesPending.set(this.pending.size);
@@ -97,9 +97,12 @@ export class ConfirmedPublisher {
         (error: Error | null) => {
           crashPoint('confirm.before');
           const failure = error === null ? null : error.message === 'message nacked' ? 'NACKED' : 'CLOSED';
-          if (failure !== 'CLOSED') this.silent.responded(place);
+          if (failure === null) this.silent.confirmed(place);
+          // A publish that has timed out is counted already.
+          const isRefused = failure === 'NACKED' && this.pending.has(sequence);
           // A return arrives before its confirm, so messages still pending here were routed.
           this.settle(sequence, failure);
+          if (isRefused && this.silent.failed(place, sinceMs, performance.now())) this.replaceChannel(options.what);
         },
       );
     } catch {

@@ -97,7 +97,7 @@ describe('Publisher', () => {
     expect(service.publisher.pendingCount).toBe(0);
   });
 
-  it('says NACKED when the broker refuses', async () => {
+  it('says NACKED when the broker refuses, and opens a new channel after three in a row', async () => {
     const queue = `${service.namespace}.small`;
     await withChannel(async (channel) => {
       await channel.assertQueue(queue, {
@@ -107,7 +107,11 @@ describe('Publisher', () => {
         arguments: { 'x-max-length': 1, 'x-overflow': 'reject-publish' },
       });
       await raw(service.publisher.confirmed, '', queue);
-      expect(await failure(raw(service.publisher.confirmed, '', queue))).toBe('NACKED, unknown');
+      for (const state of ['up', 'up', 'down']) {
+        expect(await failure(raw(service.publisher.confirmed, '', queue))).toBe('NACKED, unknown');
+        expect(service.publisher.state).toBe(state);
+      }
+      await eventually(() => publish());
       await channel.deleteQueue(queue);
     });
   });
