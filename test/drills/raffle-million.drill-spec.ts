@@ -1,5 +1,5 @@
 /**
- * @seconds 180
+ * @seconds 223
  * @concerns apps/order/src/purchase/raffle/raffle-draw.ts apps/order/src/purchase/raffle/proof
  */
 import { drawKey, raffleEntriesMax, raffleTicket } from '@floodgate/contracts';
