@@ -58,11 +58,12 @@ export class Backlog {
     if (leftMs > 0) return Math.ceil(leftMs);
     this.turn();
     const neededMs = (this.waiting() / (this.perSecond || perSecondFirst)) * 1_000;
-    const waitMs = Math.min(this.retryMs.max, Math.max(this.retryMs.min, neededMs)) * (1 + Math.random() / 2);
+    const leastMs = Math.min(this.retryMs.max, Math.max(this.retryMs.min, neededMs));
+    const waitMs = Math.round(leastMs * (1 + Math.random() / 2));
     const second = Math.floor((this.now() + waitMs) / 1_000);
     this.away.set(second, (this.away.get(second) ?? 0) + 1);
     if (client !== '' && client.length <= rememberedCharactersMax) this.due.set(client, this.now() + waitMs);
-    return Math.round(waitMs);
+    return waitMs;
   }
 
   /** Whether some refused buyers have not retried yet. */
