@@ -52,7 +52,7 @@ describe('a test command whose tests fail only in their first run', () => {
 
   it('runs only a listed file again, only after time-outs, and names it in the summary', () => {
     expect(lines.filter((line) => line.includes('ran again'))).toEqual([
-      expect.stringMatching(/^ran again: test\/browser\/console\/scenes\.int-spec\.ts: .*timeout of 50 ms/),
+      expect.stringMatching(/^ran again: test\/browser\/console\/scenes\.drill-spec\.ts: .*timeout of 50 ms/),
     ]);
   });
 });
