@@ -26,7 +26,7 @@ import { TermsNote } from '../terms/terms-note.js';
 import { useWords } from '../texts/words.js';
 import { reservationTax } from './incl-tax.js';
 import { OrderState } from './order-state.js';
-import { PriceWarning } from './price-warning.js';
+import { ReservationPriceWarning } from './reservation-price-warning.js';
 import { lacksRecipient, useOrderFacts, type SeenItems } from './use-order-facts.js';
 import type { Purchase } from './use-purchase.js';
 import { useReservationCardTexts } from './reservation-card-texts.js';
@@ -91,7 +91,7 @@ export function ReservationCard(props: Props): JSX.Element {
         {/* The form must not stand between the goods and the button that orders them. */}
         {asked && held}
         <Total {...props} />
-        {isNew && state === 'ORDERED' && !isConfirming && <PriceWarning {...props} />}
+        {isNew && state === 'ORDERED' && !isConfirming && <ReservationPriceWarning {...props} />}
         {state === 'QUEUED' && reservation.ahead !== null && reservation.ahead > 0 && (
           <p>{t.ahead(reservation.ahead)}</p>
         )}

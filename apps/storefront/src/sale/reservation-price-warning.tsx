@@ -11,7 +11,7 @@ interface Props {
  * Warns if the items of a new order cost more than this page has shown. In a crowd a page polls seldom, so its buyer can
  * press a price that the merchant has raised meanwhile.
  */
-export function PriceWarning({ reservation, lowestPrices }: Props): JSX.Element | null {
+export function ReservationPriceWarning({ reservation, lowestPrices }: Props): JSX.Element | null {
   const t = useReservationCardTexts();
   const { items, amount, charges, shipping } = reservation;
   const shown = sum(items.map(({ itemId, quantity }) => quantity * (lowestPrices.get(itemId) ?? Infinity)));
