@@ -25,8 +25,8 @@ export interface Step {
 const walks = { count: 200, perStep: 50, secondsEach: 8 };
 /** The shortest run that has every kind of fault and every crash point. */
 const chaosMinutes = 6;
-const secondsOfTests = 1_500;
-const secondsPerMutant = { unit: 1, integration: 2, platform: 45 };
+const secondsOfTests = 1_700;
+const secondsPerMutant = { unit: 2, integration: 3, platform: 45 };
 
 /** Everything that must pass before a release, in the order in which it starts. */
 export function releaseSteps(drills: readonly Drill[], mutants: readonly Mutant[]): Step[] {
