@@ -118,7 +118,7 @@ describe('a gateway', () => {
       saleId: sale.saleId,
       accountId: 'late',
       notBeforeMs: 0,
-      expiresMs: Date.now() - 1,
+      expiresMs: gateway.clock.nowOrLocalMs() - 1,
     });
     expect((await reserve('late', expired)).json.code).toBe('ENTRY_TOKEN_INVALID');
     client.fail('report-refusals', 'TIMEOUT');

@@ -40,7 +40,7 @@ describe('an entry token', () => {
     );
     expect(got.status).toBe(200);
     expect(gateway.entryTokens.check(got.json.token, 'Sale000001', 'buyer-1', Date.now())).toBe('valid');
-    expect(Math.abs(Date.parse(got.json.expiresAt) - Date.now() - 120_000)).toBeLessThan(5_000);
+    expect(Date.parse(got.json.expiresAt) - gateway.clock.nowOrLocalMs()).toBe(120_000);
   });
 
   it('is issued at the opening if it was requested a moment before', async () => {

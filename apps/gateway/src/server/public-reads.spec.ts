@@ -29,6 +29,7 @@ let stoppedMs = performance.now();
 function stopTime(): void {
   stoppedMs = Math.max(stoppedMs, performance.now()) + 10_000;
   jest.spyOn(performance, 'now').mockReturnValue(stoppedMs);
+  gateway.clock.see(gateway.clock.nowOrLocalMs() + 10_000);
 }
 
 it.each(['stock', 'line', 'description', 'description?revision=unknown'])(

@@ -60,6 +60,7 @@ async function start(client: FakeClient, config: GatewayConfig, serves: 'all' | 
     logger: false,
   });
   if (serves === 'buyers') removeStaffControllers(app);
+  stopBetweenReadings(app.get(PlatformClock, { strict: false }));
   configureServer(app);
   await app.init();
   await app.getHttpAdapter().getInstance().ready();
@@ -77,6 +78,14 @@ async function start(client: FakeClient, config: GatewayConfig, serves: 'all' | 
       await app.close();
     },
   };
+}
+
+/**
+ * The platform's time then moves only when the test gives the gateway a newer reading. Otherwise the stock that a test
+ * has published would be too old after a second, which a busy machine can spend between two requests.
+ */
+function stopBetweenReadings(clock: PlatformClock): void {
+  clock.localMs = () => 0;
 }
 
 /** Fastify's own `inject` bypasses the server's `request` event, and so the rush listener. */

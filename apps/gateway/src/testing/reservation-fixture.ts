@@ -40,7 +40,8 @@ export class ReservationFixture {
   }
 
   entryToken(saleId: string, expiresInMs = 60_000, accountId = buyer): string {
-    return this.gateway.entryTokens.issue({ saleId, accountId, notBeforeMs: 0, expiresMs: Date.now() + expiresInMs });
+    const { entryTokens, clock } = this.gateway;
+    return entryTokens.issue({ saleId, accountId, notBeforeMs: 0, expiresMs: clock.nowOrLocalMs() + expiresInMs });
   }
 
   reserve(sale: SaleDocument, changes: Given = {}): Promise<Got> {
