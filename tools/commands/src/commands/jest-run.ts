@@ -8,9 +8,9 @@ import type { InfraUrls } from '@floodgate/local-platform/infra/private-infra.js
 import type { TestReport } from '../mutants/mutant.js';
 import { signalIfRunning, spawnOwned } from '@floodgate/local-platform/process/owned-process.js';
 import type { CommandContext } from './command.js';
+import { failedTests } from './failed-tests.js';
 import { fileTimes, type FileTime, type TimedReport } from './file-times.js';
-import { filesToRetry, reasonOf } from './retry.js';
-import { addTallies, jestTally, tallyLine, type JestReport, type Tally } from './tally.js';
+import { jestTally, tallyLine, type JestReport, type Tally } from './tally.js';
 import { toolEnvironment } from './tool-run.js';
 
 /** The projects of jest.config.mjs. */
@@ -44,8 +44,8 @@ const pollMs = 250;
 export interface JestResult {
   readonly tally: Tally;
   readonly times: readonly FileTime[];
-  /** The files that ran again, each with its time-out. */
-  readonly retried: readonly string[];
+  /** One line for each failure. */
+  readonly failures: readonly string[];
 }
 
 interface JestRun {
@@ -54,25 +54,17 @@ interface JestRun {
   readonly times: readonly FileTime[];
 }
 
-/**
- * Runs Jest and counts the results in its JSON report. If Jest does not end, or ends without a report, this counts as one failure.
- * Files that {@link filesToRetry} names run once more, alone, and count with their second result. All other failures are final.
- */
+/** Runs Jest and counts the results in its JSON report. If Jest does not end, or ends without a report, this counts as one failure. */
 export async function runJest(options: JestOptions & { note: (line: string) => void }): Promise<JestResult> {
-  const { note, stop, root = repositoryRoot() } = options;
-  note(`tests: ${options.projects.join(' and ')}`);
-  const first = await run(options);
-  const tally = tallyOf(first, note);
-  const files = first.report && !stop.aborted ? filesToRetry(first.report, root) : [];
-  if (files.length === 0) return { tally, times: first.times, retried: [] };
-
-  const retried = files.map((file) => `${path.relative(root, file.name)}: ${reasonOf(file)}`);
-  for (const line of retried) note(`running again after a time-out: ${line}`);
-  const second = await run({ ...options, patterns: [], files: files.map(({ name }) => name), workersMax: 1 });
-  const replaced = files.flatMap((file) => file.assertionResults);
-  const count = (status: string): number => replaced.filter((test) => test.status === status).length;
-  const others = { passed: tally.passed - count('passed'), failed: tally.failed - count('failed') };
-  return { tally: addTallies(others, tallyOf(second, note)), times: [...first.times, ...second.times], retried };
+  const { note, projects, root = repositoryRoot() } = options;
+  note(`tests: ${projects.join(' and ')}`);
+  const { report, ended, times } = await run(options);
+  const tally = report ? jestTally(report) : { passed: 0, failed: 1 };
+  const failures = report ? failedTests(report, root) : ['Jest ended without a report'];
+  if (ended !== 'hung') return { tally, times, failures };
+  const hung = 'Jest did not end after its last test: a test leaves a timer, a socket or a process behind';
+  note(hung);
+  return { tally: { ...tally, failed: tally.failed + 1 }, times, failures: [...failures, hung] };
 }
 
 /** Runs files that need no servers, one after the other, and prints the tally. @returns the exit code */
@@ -83,13 +75,6 @@ export async function runJestAlone(
   const { tally } = await runJest({ ...options, urls: null, workersMax: 1, stop, note });
   note(tallyLine(tally));
   return tally.failed === 0 && tally.passed > 0 ? 0 : 1;
-}
-
-function tallyOf({ report, ended }: JestRun, note: (line: string) => void): Tally {
-  const tally = report ? jestTally(report) : { passed: 0, failed: 1 };
-  if (ended !== 'hung') return tally;
-  note('Jest did not end after its last test: a test leaves a timer, a socket or a process behind');
-  return { ...tally, failed: tally.failed + 1 };
 }
 
 /** Runs Jest once, and returns its whole report, or null if there is none. */

@@ -1,22 +1,14 @@
-import { mkdirSync, mkdtempSync, realpathSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
+import { mkdtempSync, realpathSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import { repositoryRoot } from '@floodgate/local-platform/config.js';
 import { TestRun } from './test-run.js';
 
-const errors = {
-  comparison: `expect(Array(41).fill('sold')).toHaveLength(40)`,
-  timeOut: 'await new Promise(() => {})',
-  browserTimeOut: `throw Object.assign(new Error('locator.click: Timeout 30000ms exceeded.'), { name: 'TimeoutError' })`,
-};
-
 /** Test files whose tests fail only in their first run. */
 const files = {
-  'test/e2e/oversell.e2e-spec.ts': [errors.comparison],
-  'test/e2e/payment.e2e-spec.ts': [errors.timeOut],
-  'test/browser/console/scenes.drill-spec.ts': [errors.timeOut, errors.browserTimeOut],
-  'test/browser/storefront/scenes.int-spec.ts': [errors.timeOut, errors.comparison],
+  'oversell.spec.ts': [`expect(41).toBe(40)`],
+  'payment.spec.ts': ['await new Promise(() => {})', ''],
 };
 
 const testThatFailsOnce = (error: string, number: number): string => `it('${number}', async () => {
@@ -24,10 +16,10 @@ const testThatFailsOnce = (error: string, number: number): string => `it('${numb
   if (fs.existsSync(mark)) return;
   fs.writeFileSync(mark, '');
   ${error};
-}, 50);`;
+}, ${error.includes('Promise') ? 50 : 60_000});`;
 
 describe('a test command whose tests fail only in their first run', () => {
-  const root = realpathSync(mkdtempSync(path.join(tmpdir(), 'floodgate-retry-')));
+  const root = realpathSync(mkdtempSync(path.join(tmpdir(), 'floodgate-test-run-')));
   const lines: string[] = [];
   let exitCode: number;
 
@@ -35,10 +27,9 @@ describe('a test command whose tests fail only in their first run', () => {
     symlinkSync(path.join(repositoryRoot(), 'node_modules'), path.join(root, 'node_modules'));
     const project = { displayName: 'unit', testMatch: ['**/*spec.ts'], transform: {} };
     writeFileSync(path.join(root, 'jest.config.json'), JSON.stringify(project));
-    for (const [file, ofFile] of Object.entries(files)) {
-      mkdirSync(path.dirname(path.join(root, file)), { recursive: true });
+    for (const [file, ofFile] of Object.entries(files))
       writeFileSync(path.join(root, file), ofFile.map(testThatFailsOnce).join('\n'));
-    }
+    writeFileSync(path.join(root, 'unable.spec.ts'), `throw new Error('no such server');`);
     const { signal } = new AbortController();
     const run = new TestRun({ args: [], note: (line) => void lines.push(line), stop: signal, hurry: signal });
     await run.jest({ root, kinds: ['unit'], urls: null, workersMax: 1, silent: true });
@@ -46,13 +37,15 @@ describe('a test command whose tests fail only in their first run', () => {
   });
   afterAll(() => rmSync(root, { recursive: true, force: true }));
 
-  it('counts each failed comparison, and each time-out of a file that is not on the list', () => {
-    expect([exitCode, lines.at(-1)]).toEqual([1, '2 passed, 4 failed']);
+  it('runs no test again', () => {
+    expect([exitCode, lines.at(-1)]).toEqual([1, '1 passed, 3 failed']);
   });
 
-  it('runs only a listed file again, only after time-outs, and names it in the summary', () => {
-    expect(lines.filter((line) => line.includes('ran again'))).toEqual([
-      expect.stringMatching(/^ran again: test\/browser\/console\/scenes\.drill-spec\.ts: .*timeout of 50 ms/),
+  it('names each failure with its reason, just before the totals', () => {
+    expect(lines.slice(-4, -1).toSorted()).toEqual([
+      expect.stringMatching(/^failed: oversell\.spec\.ts: 0: .* Expected: 40 Received: 41$/),
+      expect.stringMatching(/^failed: payment\.spec\.ts: 0: .*timeout of 50 ms/),
+      expect.stringMatching(/^failed: unable\.spec\.ts: .*no such server/),
     ]);
   });
 });

@@ -18,41 +18,44 @@ export class TestRun {
   private tally = emptyTally;
   private readonly machineAtStart = machineCpuSeconds();
   private readonly times: FileTime[] = [];
-  private readonly retried: string[] = [];
+  private readonly failures: string[] = [];
 
   constructor(private readonly context: CommandContext) {}
 
   /** Runs one of the project's tools as one check. */
   async tool(title: string, program: string, args: readonly string[]): Promise<void> {
     const { stop, note } = this.context;
-    if (!stop.aborted) this.add(await runTool(title, program, args, stop, note));
+    if (stop.aborted) return;
+    const tally = await runTool(title, program, args, stop, note);
+    this.add(tally);
+    if (tally.failed > 0) this.failures.push(title);
   }
 
   /** Runs test files. */
   async jest({ kinds, patterns = [], ...stage }: JestStage): Promise<void> {
     const { stop, note } = this.context;
     if (stop.aborted) return;
-    const { tally, times, retried } = await runJest({ projects: kinds, patterns, ...stage, stop, note });
+    const { tally, times, failures } = await runJest({ projects: kinds, patterns, ...stage, stop, note });
     this.add(tally);
     this.times.push(...times);
-    this.retried.push(...retried);
+    this.failures.push(...failures);
   }
 
   /** Counts a stage that could not start as one failure. */
   failed(reason: string): void {
     this.context.note(reason);
+    this.failures.push(reason.split('\n', 1)[0]!);
     this.add({ passed: 0, failed: 1 });
   }
 
-  /** Prints the costs, the files that ran again and, as the last line, `N passed, N failed`. @returns the exit code */
+  /** Prints the costs, each failure and, as the last line, `N passed, N failed`. @returns the exit code */
   finish(): number {
     const { note, stop } = this.context;
     if (this.times.length > 0) for (const line of timeLines(this.times)) note(line);
     const own = process.platform === 'linux' ? `${ownCpuSeconds()} s with servers and tools, ` : '';
     note(`CPU time: ${own}${Math.round(machineCpuSeconds() - this.machineAtStart)} s on the whole machine`);
-    for (const line of this.retried) note(`ran again: ${line}`);
-    if (this.retried.length === 0) note('no file ran again');
     if (stop.aborted) this.failed('interrupted');
+    for (const line of this.failures) note(`failed: ${line}`);
     note(tallyLine(this.tally));
     return this.tally.failed === 0 && this.tally.passed > 0 ? 0 : 1;
   }
