@@ -33,7 +33,8 @@ export async function mutantsCommand(context: CommandContext): Promise<number> {
     tryMutants(mutants, { root, urls: await ready(), stop, onVerdict }),
   );
   const killed = words.filter((word) => word === 'killed').length;
-  note(`${killed} killed, ${mutants.length - killed} survived`);
+  if (words.length < mutants.length) note(`interrupted: ${mutants.length - words.length} mutants were not tried`);
+  note(`${killed} killed, ${words.length - killed} survived`);
   return killed === mutants.length ? 0 : 1;
 }
 
