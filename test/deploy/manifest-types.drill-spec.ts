@@ -1,5 +1,5 @@
 /**
- * @seconds 50
+ * @seconds 12
  * @concerns k8s/rendered test/deploy/typed.ts
  */
 import { expect, it } from '@jest/globals';

@@ -1,5 +1,5 @@
 /**
- * @seconds 233
+ * @seconds 105
  * @concerns tools/chaos apps/seckill/src apps/order/src/purchase libs/platform/src/messaging
  * @main
  */

@@ -1,5 +1,5 @@
 /**
- * @seconds 80
+ * @seconds 35
  * @concerns libs/client docs/build/client.md test/support/shops/shop.ts
  */
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';

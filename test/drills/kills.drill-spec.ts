@@ -1,5 +1,5 @@
 /**
- * @seconds 148
+ * @seconds 170
  * @concerns apps/seckill/src/reserve apps/order/src/purchase libs/platform/src/messaging libs/platform/src/outbox
  * @main
  */

@@ -1,5 +1,5 @@
 /**
- * @seconds 40
+ * @seconds 15
  * @concerns test/architecture/model test/support/generators/model-page.ts docs/reference/model.md
  */
 import { writeFileSync } from 'node:fs';

@@ -1,5 +1,5 @@
 /**
- * @seconds 80
+ * @seconds 50
  * @concerns k8s/chart docs/operate/helm.md test/drills/chart
  */
 import { mkdtempSync, rmSync } from 'node:fs';

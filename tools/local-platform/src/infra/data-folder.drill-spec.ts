@@ -1,5 +1,5 @@
 /**
- * @seconds 100
+ * @seconds 120
  * @concerns tools/local-platform/src/infra tools/local-platform/src/process/kept-ports.ts
  */
 import { cpSync, existsSync, mkdtempSync, renameSync, rmSync } from 'node:fs';
