@@ -28,7 +28,7 @@ describe('the steps of the release check', () => {
   });
 
   it('can be chosen by part or by name', () => {
-    expect(chooseSteps(steps, ['walks', 'drill-kills'])).toHaveLength(5);
+    expect(chooseSteps(steps, ['walks', 'drill-kills'])).toHaveLength(3);
     expect(() => chooseSteps(steps, ['walks', 'kills'])).toThrow('there is no part or step "kills"');
   });
 });

@@ -22,10 +22,12 @@ export interface Step {
   readonly sharesServers: boolean;
 }
 
-const walks = { count: 200, perStep: 50, secondsEach: 8 };
+const walks = { count: 200, perStep: 100, secondsEach: 6 };
 /** The shortest run that has every kind of fault and every crash point. */
 const chaosMinutes = 6;
-const secondsOfTests = 1_700;
+/** Each fault waits for the recovery from the last one, so a run takes longer than its schedule. */
+const secondsOfChaos = 1_500;
+const secondsOfTests = 1_600;
 const secondsPerMutant = { unit: 2, integration: 3, platform: 45 };
 
 /** Everything that must pass before a release, in the order in which it starts. */
@@ -86,7 +88,8 @@ function walkSteps(): Step[] {
       part: 'walks',
       command: ['walk', '--seed', `${firstSeed}`, '--seeds', `${walks.perStep}`, '--kills', '--shrink', '0'],
       seconds: walks.perStep * walks.secondsEach,
-      isAlone: false,
+      // Kills come by the clock. Beside another step, the walks are slower, and so get more kills, which slow them further.
+      isAlone: true,
       sharesServers: false,
     };
   });
@@ -96,8 +99,8 @@ const chaosStep = (): Step => ({
   name: 'chaos',
   part: 'chaos',
   command: ['chaos', '--minutes', `${chaosMinutes}`],
-  // Each fault waits for the recovery from the last one.
-  seconds: 2 * chaosMinutes * 60,
-  isAlone: false,
+  seconds: secondsOfChaos,
+  // Its buyers come by the clock, and would take the CPU from any other step.
+  isAlone: true,
   sharesServers: false,
 });
