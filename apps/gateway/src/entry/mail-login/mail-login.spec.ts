@@ -7,7 +7,7 @@ import { FakeClient } from '../../testing/fake.client.js';
 import { startBuyersGateway, testConfig, type Gateway } from '../../testing/gateway-fixture.js';
 import { solve } from '../../testing/solve.js';
 import { issueJwt, JwtVerifier } from '../../identity/jwt.js';
-import { writePart } from '../../identity/signature.js';
+import { readPart, writePart } from '../../identity/signature.js';
 import { MailLoginTokens } from '../../identity/mail-login-tokens.js';
 import { LoginLimits } from './login-limits.js';
 
@@ -166,8 +166,9 @@ describe('a token of the login by mail', () => {
   });
 
   it('cannot be changed, and its secret makes no token of staff', () => {
-    const [header, , signature] = token.split('.');
-    const changed = `${header}.${writePart({ sub: 'bob@shop.example', exp: 1e10 })}.${signature}`;
+    const [header, payload, signature] = token.split('.');
+    const claims = { ...(readPart(payload!) as object), sub: 'bob@shop.example' };
+    const changed = `${header}.${writePart(claims)}.${signature}`;
     expect(verifier(secret).verify(changed, 0)).toBeNull();
     expect(verifier(secret).verify(issueJwt(secret, { ...buyer, roles: ['operator'] }, 0, day), 0)).toBeNull();
   });
