@@ -1,5 +1,3 @@
-import path from 'node:path';
-
 import { drillSuffix, type Drill } from '../drills/drill-list.js';
 import { levelOf, type Mutant } from '../mutants/mutant.js';
 
@@ -28,7 +26,7 @@ const chaosMinutes = 6;
 /** Each fault waits for the recovery from the last one, so a run takes longer than its schedule. */
 const secondsOfChaos = 1_500;
 const secondsOfTests = 1_600;
-const secondsPerMutant = { unit: 2, integration: 3, platform: 45 };
+const secondsPerMutant = { unit: 1.2, integration: 3, platform: 30 };
 
 /** Everything that must pass before a release, in the order in which it starts. */
 export function releaseSteps(drills: readonly Drill[], mutants: readonly Mutant[]): Step[] {
@@ -62,23 +60,16 @@ function partOfDrill(file: string): Part {
   return file.endsWith(`package${drillSuffix}`) ? 'installation' : 'drills';
 }
 
-/** Mutants whose tests need a build take a minute each, so each of their test files is a step. */
-function mutantSteps(mutants: readonly Mutant[]): Step[] {
-  const groups = Map.groupBy(mutants, (mutant) =>
-    levelOf(mutant) === 'platform' ? path.basename(mutant.test.path, '-spec.ts') : levelOf(mutant),
-  );
-  return [...groups].map(([name, group]) => {
-    const level = levelOf(group[0]!);
-    return {
-      name: `mutants-${name}`,
-      part: 'mutants',
-      command: ['mutants', ...group.map((mutant) => mutant.name)],
-      seconds: (group.length + 1) * secondsPerMutant[level],
-      isAlone: level !== 'platform',
-      sharesServers: true,
-    };
-  });
-}
+/** One step for each level. Each step tries several mutants at once. */
+const mutantSteps = (mutants: readonly Mutant[]): Step[] =>
+  [...Map.groupBy(mutants, levelOf)].map(([level, group]) => ({
+    name: `mutants-${level}`,
+    part: 'mutants',
+    command: ['mutants', ...group.map((mutant) => mutant.name)],
+    seconds: Math.round(group.length * secondsPerMutant[level]),
+    isAlone: true,
+    sharesServers: true,
+  }));
 
 function walkSteps(): Step[] {
   return Array.from({ length: walks.count / walks.perStep }, (_, at) => {
