@@ -136,7 +136,10 @@ describe('promise: order, mail, receipt, events, export and report have the same
     const { items } = await read(`/sales/${sale.id}`);
     const change = (shoe: object) =>
       asMerchant('PATCH', `/sales/${sale.id}`, { items: [{ ...items[0], ...shoe }, items[1]] });
-    expect(expectStatus(409, await change({ taxRate: 7 })).detail).toContain('taxRate');
+    expect(await change({ taxRate: 7 })).toMatchObject({
+      status: 409,
+      body: { detail: expect.stringContaining('taxRate') },
+    });
     expect(expectStatus(400, await change({ taxRate: 119 })).errors).toMatchObject([{ path: '/items/0/taxRate' }]);
     const { proposal } = expectStatus(200, await change({ price: eur(5_950) }));
     expectStatus(
