@@ -1,6 +1,6 @@
 import { beforeEach, describe, expect, it } from '@jest/globals';
 import type { OrderCounts, OrderEvent } from '@floodgate/contracts';
-import type { RequestClient } from '@floodgate/platform';
+import { RequestError, type RequestClient } from '@floodgate/platform';
 import { Services } from '../services.js';
 import { FakeClient } from '../testing/fake.client.js';
 import { OrderTotals } from './order-totals.js';
@@ -20,6 +20,26 @@ beforeEach(() => {
 const event = (changes: Partial<OrderEvent>): OrderEvent =>
   ({ state: 'ORDERED', amount: 100, payByMs: 9_000, updatedAtMs: 2_000, ...changes }) as OrderEvent;
 const hear = (changes: Partial<OrderEvent>): void => totals.hear({ saleId: 'S', orders: [event(changes)] });
+
+async function countsAfter(ms: number) {
+  nowMs += ms;
+  await totals.ready('S');
+  return client.count('count-orders');
+}
+
+function countsTake(ms: number) {
+  client.on('count-orders', () => {
+    nowMs += ms;
+    return { ok: true, value: { ...counted, asOfMs: 1_000 } };
+  });
+}
+
+function countsTimeOut() {
+  client.on('count-orders', () => {
+    nowMs += 10_000;
+    throw new RequestError('TIMEOUT', 'count-orders');
+  });
+}
 
 describe('the orders of a watched sale', () => {
   it('are unknown until Postgres has counted them', async () => {
@@ -50,11 +70,6 @@ describe('the orders of a watched sale', () => {
   });
 
   it('are counted again when it is quiet, and not while nothing changes', async () => {
-    const countsAfter = async (ms: number) => {
-      nowMs += ms;
-      await totals.ready('S');
-      return client.count('count-orders');
-    };
     expect([await countsAfter(0), await countsAfter(3_600_000)]).toEqual([1, 1]);
     hear({});
     expect([await countsAfter(900), await countsAfter(200), await countsAfter(5_000)]).toEqual([1, 2, 2]);
@@ -63,6 +78,34 @@ describe('the orders of a watched sale', () => {
       await countsAfter(900);
     }
     expect(client.count('count-orders')).toBe(3);
+  });
+
+  it.each([
+    [200, 20_000],
+    [9_000, 60_000],
+  ])('are counted again, after a count of %d ms, when %d ms have passed', async (tookMs, pauseMs) => {
+    countsTake(tookMs);
+    await totals.ready('S');
+    hear({});
+    expect([await countsAfter(pauseMs - 1), await countsAfter(1)]).toEqual([1, 2]);
+  });
+
+  it('are known ten seconds after the first count has timed out', async () => {
+    countsTimeOut();
+    await totals.ready('S');
+    countsTake(0);
+    expect([await countsAfter(9_999), await countsAfter(1)]).toEqual([1, 2]);
+    expect(totals.of('S')).toEqual(counted);
+  });
+
+  it('are corrected after a later count has timed out, although no order changes any more', async () => {
+    await totals.ready('S');
+    hear({});
+    countsTimeOut();
+    await countsAfter(1_000);
+    countsTake(0);
+    await countsAfter(10_000);
+    expect(totals.of('S')).toEqual(counted);
   });
 
   it('are forgotten a minute after the last look', async () => {

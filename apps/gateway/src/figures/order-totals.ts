@@ -5,6 +5,8 @@ import { isRefusal, Services } from '../services.js';
 /** A count reads all orders of the sale, so the next one waits this many times as long as the last one took. */
 const pausePerCount = 100;
 const pauseMinMs = 1_000;
+/** A count also takes long if it only waits for a service that restarts. */
+const pauseMaxMs = 60_000;
 /** The sums are counted again when no order has changed for a second, or after this time. */
 const quietMs = 1_000;
 const driftMaxMs = 60_000;
@@ -91,7 +93,6 @@ export class OrderTotals {
 
   private count(saleId: string, totals: Totals): Promise<void> {
     totals.meanwhile = [];
-    totals.changed = null;
     totals.counting = this.request(saleId, totals).finally(() => {
       totals.counting = null;
       totals.meanwhile = null;
@@ -100,11 +101,18 @@ export class OrderTotals {
   }
 
   private async request(saleId: string, totals: Totals): Promise<void> {
+    const { changed } = totals;
+    totals.changed = null;
     const startedMs = this.now();
     const response = await this.services.request('count-orders', { saleId }, countTimeoutMs);
     const tookMs = this.now() - startedMs;
-    totals.nextMs = this.now() + Math.max(pauseMinMs, tookMs * pausePerCount);
-    if (isRefusal(response)) return;
+    if (isRefusal(response)) {
+      // Operators need the figures most after an outage, so the pause is only as long as the wait was.
+      totals.nextMs = this.now() + Math.max(pauseMinMs, tookMs);
+      totals.changed ??= changed;
+      return;
+    }
+    totals.nextMs = this.now() + Math.min(pauseMaxMs, Math.max(pauseMinMs, tookMs * pausePerCount));
     const { asOfMs, ...counts } = response.value;
     for (const order of totals.meanwhile ?? []) apply(counts, order, asOfMs);
     Object.assign(totals, { counts, asOfMs });
