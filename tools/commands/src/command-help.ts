@@ -206,7 +206,7 @@ const testing = {
       '--report FILE':
         'The report as JSON, with a Markdown and an HTML page beside it. Default: `.floodgate/bench.json`. It is written after each round, so Ctrl-C keeps the complete rounds.',
       '--evidence':
-        'Runs the comparisons that the manual shows, and writes their figures and the plot into it. Takes about ten minutes, and no other option. `--evidence --only opening` writes the largest crowd instead, and may have `--against`.',
+        'Runs the comparisons that the manual shows, and writes their figures and the plot into it. Takes about 15 minutes, and no other option. `--evidence --only opening` writes the largest crowd instead, and may have `--against`.',
     },
     exitCodes: '0 if the audit of every sale is clean, otherwise 1.',
   },

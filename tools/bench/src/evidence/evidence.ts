@@ -11,7 +11,7 @@ const operations = {
 type Operation = keyof typeof operations;
 const operationNames = Object.keys(operations) as Operation[];
 
-/** The options of `npm run bench -- --evidence`. On two cores the run takes about ten minutes. */
+/** The options of `npm run bench -- --evidence`. On two cores the run takes about 15 minutes. */
 export const evidenceArguments = ['--only', operationNames.join(','), '--rounds', '3', '--seconds', '4'] as const;
 
 /** The part of one report that the manual shows. docs/understand/bench.json stores it. */

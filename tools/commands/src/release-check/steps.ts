@@ -24,7 +24,7 @@ const walks = { count: 200, perStep: 100, secondsEach: 6 };
 /** The shortest run that has every kind of fault and every crash point. */
 const chaosMinutes = 6;
 /** Each fault waits for the recovery from the last one, so a run takes longer than its schedule. */
-const secondsOfChaos = 1_500;
+const secondsOfChaos = 950;
 const secondsOfTests = 1_600;
 const secondsPerMutant = { unit: 1.2, integration: 3, platform: 30 };
 
