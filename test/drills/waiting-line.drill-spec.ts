@@ -123,6 +123,8 @@ describe('promise: whatever fails during a rush, buyers are served in the order 
     postgres.delayMs = slowByMs;
     await serves(8);
     postgres.delayMs = 0;
+    // Requests from the slow time still wait for connections, and a pause behind them would get a 503.
+    await eventually(async () => expectStatus(200, await api.admin('operator', 'GET', `/sales/${saleId}`)), patiently);
 
     expectStatus(200, await api.admin('operator', 'POST', `/sales/${saleId}/pause`));
     const resumeAtMs = Date.now() + pausedMs;
