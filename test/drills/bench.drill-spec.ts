@@ -1,6 +1,7 @@
 /**
- * @seconds 190
+ * @seconds 240
  * @concerns tools/bench tools/commands/src/commands/bench-command.ts
+ * @alone Its load takes all the CPU time that it can get.
  */
 import { describe, expect, it } from '@jest/globals';
 import { execFile } from 'node:child_process';
