@@ -215,6 +215,17 @@ export const deliveryMutants: readonly Mutant[] = [
     },
   },
   {
+    name: 'closing-order-refuses-its-till',
+    guard: 'a till that has taken the money is not told that the order has ended',
+    file: 'apps/order/src/delivery/hand-over/hand-over.controller.ts',
+    find: " || (!isNew && order.state === 'CLOSING')",
+    replace: '',
+    test: {
+      path: 'apps/order/src/delivery/hand-over/hand-over.int-spec.ts',
+      name: 'is handed over if its time ends between a request that broke off and its repetition',
+    },
+  },
+  {
     name: 'refunded-voucher-gets-code',
     guard: 'a voucher that was refunded before its code was issued gets none',
     file: 'apps/order/src/delivery/issue/issue-codes.ts',

@@ -10,7 +10,7 @@ import {
 } from '@floodgate/contracts';
 import type { PaymentProvider } from '@floodgate/payment-providers';
 import { FakeProvider } from '@floodgate/payment-providers/testing';
-import { Database, setLogLevel } from '@floodgate/platform';
+import { Database, setLogLevel, type Transaction } from '@floodgate/platform';
 import { eventually, MessagingHarness, startService, type RunningService } from '@floodgate/platform/testing';
 import { expect } from '@jest/globals';
 import type { Type } from '@nestjs/common';
@@ -180,10 +180,7 @@ export class OrderHarness {
     return placed;
   }
 
-  /**
-   * An order in the given state. Creates a new sale unless `sale` is given. A CLOSING order closes for
-   * `payment-timeout`, and the sweeper ignores it for a minute.
-   */
+  /** An order in the given state. Creates a new sale unless `sale` is given. For CLOSING, see {@link startClosing}. */
   async orderIn(
     state: OrderState,
     { sale, reason = 'payment-timeout' }: { sale?: SaleDocument; reason?: ReleaseReason } = {},
@@ -200,14 +197,18 @@ export class OrderHarness {
       if (state === 'FULFILLED') await this.orders.fulfil(tx, saleId, [reservationId]);
       if (state === 'REFUNDING') await this.orders.startRefunding(tx, saleId, [reservationId], 'sale-withdrawn');
       if (state === 'CLOSED') await this.purchaseService.closeOrders(tx, saleId, [reservationId], reason);
-      if (state !== 'CLOSING') return;
-      await this.orders.startClosing(tx, saleId, [reservationId], 'payment-timeout');
-      await tx.query(`UPDATE orders SET next_attempt_at = clock_timestamp() + interval '1 minute' WHERE rid = $1`, [
-        reservationId,
-      ]);
+      if (state === 'CLOSING') await this.startClosing(tx, placed);
     });
     expect((await this.row(placed)).state).toBe(state);
     return placed;
+  }
+
+  /** The order closes for `payment-timeout`, and the sweeper ignores it for a minute. */
+  async startClosing(tx: Transaction, { saleId, rid: reservationId }: Placed): Promise<void> {
+    await this.orders.startClosing(tx, saleId, [reservationId], 'payment-timeout');
+    await tx.query(`UPDATE orders SET next_attempt_at = clock_timestamp() + interval '1 minute' WHERE rid = $1`, [
+      reservationId,
+    ]);
   }
 
   async row({ rid: reservationId }: Pick<Placed, 'rid'>): Promise<OrderRow> {

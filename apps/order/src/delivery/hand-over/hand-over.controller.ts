@@ -88,7 +88,9 @@ export class HandOverController {
     // A request without a receipt is refused after a refund, because it may be a second pickup and no repetition.
     if (!isNew && reference !== undefined && isRefunded(order)) return { order };
     if (isLive(order) && missing.length > 0 && !replacement) return refuseField('/missing', 'missing-units-paid');
-    const isToPay = found.sale.collectByMs !== null && order.state === 'PENDING';
+    // The order may begin to close after an earlier request has taken the money. That money still pays it.
+    const isPayable = order.state === 'PENDING' || (!isNew && order.state === 'CLOSING');
+    const isToPay = found.sale.collectByMs !== null && isPayable;
     if (!isLive(order) && !isToPay) return notPaid(order);
     // The withdrawal closes unpaid orders a moment later.
     if (isToPay && isNew && found.sale.state === 'WITHDRAWN')

@@ -8,9 +8,10 @@ import {
   type View,
 } from '@floodgate/contracts';
 import { callOf, eventually } from '@floodgate/platform/testing';
-import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
+import { afterAll, beforeAll, describe, expect, it, jest } from '@jest/globals';
 import { OutsideMoneyStore } from '../../payment/money-records/outside-money.store.js';
 import { OutsideProvider } from '../../payment/provider/outside-provider.js';
+import { PaymentWebhookHandler } from '../../payment/race/payment-webhook-handler.js';
 import { addMoves } from '../../purchase/order/order-lines.store.js';
 import { itemErrors } from '../../records/reconcile/compare.js';
 import { PostgresRecordsStore } from '../../records/reconcile/postgres-records.store.js';
@@ -160,6 +161,23 @@ describe('an order that is paid at pickup', () => {
       payments: [{ provider: 'outside', state: 'CAPTURED', reference: 'pickup' }],
       refunds: [],
     });
+  });
+
+  it('is handed over if its time ends between a request that broke off and its repetition', async () => {
+    const placed = await at.order(await pickupSale());
+    const handling = jest.spyOn(at.service.get(PaymentWebhookHandler), 'handleResponse');
+    handling.mockRejectedValueOnce(new Error('the service ends here'));
+    await expect(handOver(placed, { reference: 'till-1' })).rejects.toMatchObject({ code: 'FAILED' });
+    handling.mockRestore();
+    await at.database.transaction((tx) => at.startClosing(tx, placed));
+
+    expect(await handOver(placed, { reference: 'till-1' })).toMatchObject({ value: { state: 'FULFILLED' } });
+    expect(await at.entries(placed)).toEqual(['HOLD', 'SELL']);
+  });
+
+  it('is refused while it closes, if its goods have not left', async () => {
+    const placed = await at.orderIn('CLOSING', { sale: await pickupSale() });
+    expect(await handOver(placed)).toMatchObject({ code: 'INVALID_TRANSITION' });
   });
 
   it('is given to one of two tills. The other learns when, and its receipt is not recorded', async () => {
