@@ -27,13 +27,15 @@ it('promise: a staff sale with payment at pickup ends clean', async () => {
     stock: { ...scenario.stock, items: 40, units: 200 },
     attempts: { ...scenario.attempts, buyers: 100, seconds: 3, peakPerSecond: 60 },
   } as Scenario;
+  const report: string[] = [];
   const options = {
     name: 'internal-sale',
     run: platform.run,
     signal: AbortSignal.timeout(240_000),
-    note: () => undefined,
+    note: (line: string) => void report.push(line),
   };
-  expect((await play({ scenario: small, csv }, options)).verdict).toBe('clean');
+  const { verdict } = await play({ scenario: small, csv }, options);
+  expect(verdict === 'clean' ? verdict : report.join('\n')).toBe('clean');
 }, 300_000);
 
 describe('promise: large files of codes are imported', () => {

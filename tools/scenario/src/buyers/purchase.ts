@@ -96,7 +96,8 @@ async function collect({ stage, record, fate }: Scene, { sender }: Caller, until
   const { method, url } = requestOf('handOverOrder', { path: { id: record.rid } });
   const call = { method, path: url, ...sender, body };
   record.payment = 'clicked';
-  const response = await persist(() => stage.till.call(call), { pauses: stage.pauses, untilMs });
+  // Only the response tells the till whether it has sold the goods, so it asks on after the time to collect them.
+  const response = await persist(() => stage.till.call(call), { pauses: stage.pauses, untilMs: untilMs + settleMs });
   if (response?.status === 200) {
     record.payment = 'captured';
     if (isShort) record.collected = String(response.body['orderId']);
