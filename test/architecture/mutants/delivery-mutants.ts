@@ -226,6 +226,14 @@ export const deliveryMutants: readonly Mutant[] = [
     },
   },
   {
+    name: 'tills-fill-the-pool',
+    guard: 'the tills of one sale leave connections to other sales',
+    file: 'apps/order/src/purchase/staff/sale-turns.ts',
+    find: 'turns.running < turnsPerSale',
+    replace: 'turns.running < Infinity',
+    test: { path: 'apps/order/src/purchase/staff/sale-turns.spec.ts', name: 'wait in their order' },
+  },
+  {
     name: 'refunded-voucher-gets-code',
     guard: 'a voucher that was refunded before its code was issued gets none',
     file: 'apps/order/src/delivery/issue/issue-codes.ts',

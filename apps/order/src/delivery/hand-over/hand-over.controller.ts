@@ -36,8 +36,8 @@ export class HandOverController {
   ) {}
 
   /**
-   * Repeated with the same `reference`, it returns the same. Refusals: INVALID_REQUEST, NOT_FOUND, INSUFFICIENT_STOCK, and
-   * INVALID_TRANSITION, with `handedOverAt` if another till was first.
+   * Repeated with the same `reference`, it returns the same. Refusals: INVALID_REQUEST, NOT_FOUND, INSUFFICIENT_STOCK,
+   * OVERLOADED, and INVALID_TRANSITION, with `handedOverAt` if another till was first.
    */
   @Answers('handOverOrder')
   async give({
@@ -46,7 +46,7 @@ export class HandOverController {
     body: request,
   }: RequestOf<'handOverOrder'>): Promise<ResponseOf<'handOverOrder'>> {
     const begun = await orRefusal(() =>
-      this.database.transaction((tx) => this.begin(tx, actor, reservationId, request)),
+      this.staffOrders.inTurn(reservationId, (tx) => this.begin(tx, actor, reservationId, request)),
     );
     if ('ok' in begun) return begun;
     if (begun.payment) await this.webhooks.handleResponse(outsideName, begun.payment);

@@ -13,6 +13,9 @@ import { OutsideMoneyStore } from '../../payment/money-records/outside-money.sto
 import { OutsideProvider } from '../../payment/provider/outside-provider.js';
 import { PaymentWebhookHandler } from '../../payment/race/payment-webhook-handler.js';
 import { addMoves } from '../../purchase/order/order-lines.store.js';
+import { noSuchOrder } from '../../purchase/order/order-row.js';
+import { turnsPerSale } from '../../purchase/staff/sale-turns.js';
+import { StaffOrders } from '../../purchase/staff/staff-orders.js';
 import { itemErrors } from '../../records/reconcile/compare.js';
 import { PostgresRecordsStore } from '../../records/reconcile/postgres-records.store.js';
 import { accepted } from '../../support/accepted.js';
@@ -115,6 +118,34 @@ describe('goods that are handed over', () => {
     const sale = await at.sale({ saleId, items: [{ ...voucher, price, listPrice: null, quota: 1, perAccount: null }] });
     expect(await handOver(await at.orderIn('PAID', { sale }))).toMatchObject({ code: 'INVALID_TRANSITION' });
   });
+});
+
+it('hand-overs and reports of money that wait for one sale leave connections to other sales', async () => {
+  const crowded = await at.orderIn('PAID');
+  const other = await at.orderIn('PAID');
+  const staffOrders = at.service.get(StaffOrders);
+  const lock = staffOrders.lock.bind(staffOrders);
+  const free = Promise.withResolvers<void>();
+  let waiting = 0;
+  const locking = jest.spyOn(staffOrders, 'lock').mockImplementation(async (tx, actor, reservationId) => {
+    if (reservationId !== crowded.rid) return lock(tx, actor, reservationId);
+    waiting++;
+    await free.promise;
+    return noSuchOrder();
+  });
+  const body = { state: 'captured', reference: 'r-1' } as const;
+  const report = () =>
+    at.service.client.request('reportMoney', callOf({ actor: merchant, path: { id: crowded.rid }, body }));
+  const burst = Promise.allSettled(Array.from({ length: turnsPerSale }, () => [handOver(crowded), report()]).flat());
+  try {
+    await eventually(() => expect(waiting).toBeGreaterThanOrEqual(turnsPerSale));
+    await handedOver(other);
+    expect(waiting).toBe(turnsPerSale);
+  } finally {
+    free.resolve();
+    await burst;
+    locking.mockRestore();
+  }
 });
 
 describe('an order that is paid at pickup', () => {

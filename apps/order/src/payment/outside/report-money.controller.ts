@@ -1,5 +1,5 @@
 import { accept, because, merchantOf, refuseField, type ResponseOf, type RequestOf } from '@floodgate/contracts';
-import { Answers, Database } from '@floodgate/platform';
+import { Answers } from '@floodgate/platform';
 import { Controller } from '@nestjs/common';
 import { noSuchOrder } from '../../purchase/order/order-row.js';
 import { StaffOrders } from '../../purchase/staff/staff-orders.js';
@@ -11,7 +11,6 @@ import { ShopMoney } from './shop-money.js';
 @Controller()
 export class ReportMoneyController {
   constructor(
-    private readonly database: Database,
     private readonly staffOrders: StaffOrders,
     private readonly money: ShopMoney,
     private readonly webhooks: PaymentWebhookHandler,
@@ -30,7 +29,7 @@ export class ReportMoneyController {
         '/paid/amount',
         because('integer-needed', { min: 0, max: Number.MAX_SAFE_INTEGER, orNull: false }),
       );
-    const recorded = await this.database.transaction(async (tx) => {
+    const recorded = await this.staffOrders.inTurn(reservationId, async (tx) => {
       const found = await this.staffOrders.lock(tx, actor, reservationId);
       if ('ok' in found) return found;
       if (found.sale.merchantId !== merchantOf(actor)) return noSuchOrder();

@@ -6,6 +6,7 @@ import { findPurge } from '../../stock/sale/sale-purge.js';
 import { SaleStore, type SaleCopy } from '../../stock/sale/sale.store.js';
 import { noSuchOrder, type OrderRow } from '../order/order-row.js';
 import { OrderStore } from '../order/order.store.js';
+import { SaleTurns } from './sale-turns.js';
 import { SupportLimit } from './support-limit.js';
 
 export interface FoundOrder {
@@ -16,6 +17,8 @@ export interface FoundOrder {
 /** Finds the orders that staff want to change. */
 @Injectable()
 export class StaffOrders {
+  private readonly turns = new SaleTurns();
+
   constructor(
     private readonly database: Database,
     private readonly orders: OrderStore,
@@ -25,6 +28,11 @@ export class StaffOrders {
 
   find(actor: Actor, reservationId: string): Promise<FoundOrder | Refusal> {
     return this.database.transaction((tx) => this.lock(tx, actor, reservationId));
+  }
+
+  /** A transaction for a request that a shop's servers or tills may send for many orders at once. Refusal: OVERLOADED. */
+  inTurn<T>(reservationId: string, work: (tx: Transaction) => Promise<T>): Promise<T | Refusal> {
+    return this.turns.take(saleOfReservation(reservationId) ?? '', () => this.database.transaction(work));
   }
 
   /** Locks the order's lane, so that its sale is not purged meanwhile. Another merchant's order is NOT_FOUND. */
