@@ -1,5 +1,5 @@
 import { homePath } from '@floodgate/pages';
-import { useEffect, useState } from 'preact/hooks';
+import { useLayoutEffect, useState } from 'preact/hooks';
 
 /** A page of the storefront. */
 export type Route =
@@ -57,7 +57,8 @@ function follow(event: MouseEvent): void {
 
 export function useRoute(): Route {
   const [route, setRoute] = useState(currentRoute);
-  useEffect(() => {
+  // `useEffect` runs only after the first paint, and would miss a change until then.
+  useLayoutEffect(() => {
     // Browsers also send this event when the part after `#` changes.
     const changed = (): void => setRoute(currentRoute());
     addEventListener('popstate', changed);
