@@ -1,6 +1,7 @@
 import type { Browser, Page, Route } from 'playwright-core';
 import { accessibilityErrors, startBrowser } from '../support/browser/browser.js';
 import { takePicture } from '../support/browser/picture.js';
+import { eventually } from '../support/eventually.js';
 
 /** Pages of `localhost` may use web cryptography and locks, as pages with https may. */
 export const gatewayUrl = 'http://localhost:8080';
@@ -50,7 +51,7 @@ export class SceneTabs {
   /** Ends the current scene, and opens a new one. @param place such as `/#/orders` */
   async open(gateway: FakeGateway, place: string, { locale, colorScheme, viewport }: Look): Promise<Page> {
     // Leave the page first. Playwright hands a request that is under way when its route is removed to the context's route twice.
-    await this.current?.page.goto(blankUrl);
+    if (this.current) await leave(this.current.page);
     await this.current?.page.unrouteAll({ behavior: 'ignoreErrors' });
     const page = this.tabs.get(locale) ?? (await this.newTab(locale));
     await page.evaluate((stored) => {
@@ -86,6 +87,13 @@ export class SceneTabs {
     this.tabs.set(locale, page);
     return page;
   }
+}
+
+/** A page may be about to leave by itself, as the page of a paid payment does. That would abort the way to the blank page, or follow it. */
+async function leave(page: Page): Promise<void> {
+  // The script fails if the page has just left. Then it stops the next one.
+  await eventually(() => page.evaluate('navigation.onnavigate = (event) => event.preventDefault(), stop()'));
+  await page.goto(blankUrl);
 }
 
 /**

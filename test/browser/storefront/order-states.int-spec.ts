@@ -34,7 +34,8 @@ function open(made: Scene, place: string, look: Look = looks[0], payPage: OrderS
     paymentId: 'pay-1',
     provider: 'stripe',
     providers: ['stripe'],
-    returnUrl: null,
+    // A paid page goes there after 1.5 s. With this address it stays, however slowly the test reads.
+    returnUrl: '#shop',
     way: null,
     amount: { amount: 1999, currency: 'GBP' },
     expiresAt: new Date(Date.now() + 600_000).toISOString(),
