@@ -1,9 +1,6 @@
 import path from 'node:path';
-import { stripVTControlCharacters } from 'node:util';
 
-import type { TestReport } from '../mutants/mutant.js';
-
-const reasonCharactersMax = 300;
+import { reasonOf, type TestReport } from '../mutants/mutant.js';
 
 /** One line for each failed test of a report, and for each file that could not run: where it is, and why it has failed. */
 export function failedTests({ testResults }: TestReport, root: string): string[] {
@@ -14,11 +11,3 @@ export function failedTests({ testResults }: TestReport, root: string): string[]
     return failed.map(({ fullName, failureMessages }) => `${file}: ${fullName}: ${reasonOf(failureMessages[0] ?? '')}`);
   });
 }
-
-/** The start of a message, without its stack. */
-const reasonOf = (message: string): string =>
-  stripVTControlCharacters(message)
-    .split(/\n\s+at /, 1)[0]!
-    .replaceAll(/\s+/g, ' ')
-    .trim()
-    .slice(0, reasonCharactersMax);

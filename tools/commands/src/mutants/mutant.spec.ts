@@ -81,6 +81,13 @@ describe('a mutant is', () => {
     expect(evaluate(jestReport).word).toBe(word);
   });
 
+  it('reported as broken with the name of the failed test, and with what that waited for', () => {
+    const message = "Timeout 30000ms exceeded.\nCall log:\n  - waiting for locator('h1')\n    at f.spec.ts:1";
+    expect(evaluate(report(test('failed', message))).detail).toBe(
+      "it works: Timeout 30000ms exceeded. Call log: - waiting for locator('h1')",
+    );
+  });
+
   it('tried only if its own test passes with the guard in place', () => {
     const other = { fullName: 'another one', status: 'failed', failureMessages: ['expect(1)'] };
     expect(whyNotPassed(report(test('passed'), other), mutant)).toBeNull();

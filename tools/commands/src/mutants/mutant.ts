@@ -65,7 +65,7 @@ export interface TestReport {
 /** `broken`: no result, because no test reached an assertion. */
 export interface Verdict {
   readonly word: 'killed' | 'survived' | 'broken';
-  /** The first line of the failure, or why there is no result. */
+  /** The failed test with its reason, or why there is no result. */
   readonly detail: string;
 }
 
@@ -75,14 +75,15 @@ export function evaluate(report: TestReport | null): Verdict {
   const tests = report.testResults.flatMap((file) => file.assertionResults);
   const ran = tests.filter(({ status }) => status === 'passed' || status === 'failed');
   const unable = report.testResults.find((file) => file.assertionResults.length === 0 && file.message !== '');
-  if (unable) return { word: 'broken', detail: firstLine(unable.message) };
+  if (unable) return { word: 'broken', detail: reasonOf(unable.message) };
   if (ran.length === 0) return { word: 'broken', detail: 'no test has that name' };
-  const failures = ran.flatMap((test) => test.failureMessages);
+  const failures = ran.flatMap(({ fullName, failureMessages }) =>
+    failureMessages.map((message) => ({ fullName, message })),
+  );
   if (failures.length === 0) return { word: 'survived', detail: '' };
-  const detected = failures.find((message) => stripVTControlCharacters(message).includes('expect('));
-  return detected === undefined
-    ? { word: 'broken', detail: firstLine(failures[0]!) }
-    : { word: 'killed', detail: firstLine(detected) };
+  const detected = failures.find(({ message }) => stripVTControlCharacters(message).includes('expect('));
+  const { fullName, message } = detected ?? failures[0]!;
+  return { word: detected ? 'killed' : 'broken', detail: `${fullName}: ${reasonOf(message)}` };
 }
 
 /** Why the mutant's test has not passed in a run without any mutant. Null if it has. */
@@ -99,9 +100,12 @@ export function whyNotPassed(report: TestReport | null, { test }: Mutant): strin
   return word === 'survived' ? null : `the test does not pass with the guard in place: ${detail}`;
 }
 
-const firstLine = (text: string): string =>
-  stripVTControlCharacters(text)
-    .split('\n')
-    .find((line) => line.trim() !== '')
-    ?.trim()
-    .slice(0, 200) ?? '';
+const reasonCharactersMax = 300;
+
+/** The start of a failure's message in one line, without its stack. */
+export const reasonOf = (message: string): string =>
+  stripVTControlCharacters(message)
+    .split(/\n\s+at /, 1)[0]!
+    .replaceAll(/\s+/g, ' ')
+    .trim()
+    .slice(0, reasonCharactersMax);
