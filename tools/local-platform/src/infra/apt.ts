@@ -51,7 +51,7 @@ export function canInstall(): boolean {
  */
 export async function install(packages: readonly string[], logName: string): Promise<void> {
   mkdirSync(path.dirname(logName), { recursive: true });
-  const before = packages.includes('rabbitmq-server') ? await epmdPids() : null;
+  const before = packages.includes('rabbitmq-server') ? await epmdDaemons() : null;
   const code = await run('/bin/sh', ['-c', script, 'apt', ...packages], logName);
   if (code !== 0)
     throw new Error(`apt-get could not install ${packages.join(', ')} (exit ${String(code)}); see ${logName}`);
@@ -62,9 +62,8 @@ export async function install(packages: readonly string[], logName: string): Pro
       ['-c', 'command -v systemctl >/dev/null || exit 0; systemctl disable "$@"', 'units', ...units],
       logName,
     );
-  // Installing rabbitmq-server runs its command line once, which starts a system-wide epmd. End that. After other packages, a new epmd
-  // belongs to a broker that has started meanwhile.
-  if (before) for (const pid of await epmdPids()) if (!before.has(pid)) process.kill(pid, 'SIGKILL');
+  // Installing rabbitmq-server runs its command line once, which starts a system-wide epmd. End that.
+  if (before) for (const pid of await epmdDaemons()) if (!before.has(pid)) process.kill(pid, 'SIGKILL');
 }
 
 function run(command: string, args: readonly string[], logName: string): Promise<number | null> {
@@ -78,12 +77,14 @@ function run(command: string, args: readonly string[], logName: string): Promise
   });
 }
 
-async function epmdPids(): Promise<Set<number>> {
+/** Only Erlang starts epmd as a daemon. The epmd of a platform, which another command may have started meanwhile, is none. */
+async function epmdDaemons(): Promise<Set<number>> {
   const found = new Set<number>();
   for (const entry of await readdir('/proc')) {
     if (!/^\d+$/.test(entry)) continue;
-    const name = await readFile(path.join('/proc', entry, 'comm'), 'utf8').catch(() => ''); // It has just ended.
-    if (name.trim() === 'epmd') found.add(Number(entry));
+    const line = await readFile(path.join('/proc', entry, 'cmdline'), 'utf8').catch(() => ''); // It has just ended.
+    const [program = '', ...args] = line.split('\0');
+    if (path.basename(program) === 'epmd' && args.includes('-daemon')) found.add(Number(entry));
   }
   return found;
 }
