@@ -1,5 +1,5 @@
 import { because, fieldError, unitsOfWaves, type Cause, type SaleItemView } from '@floodgate/contracts';
-import type { InputError, SaleInput } from './draft/sale-input-schema.js';
+import type { InputError, SaleInput, StoredInput } from './draft/sale-input-schema.js';
 
 type WaveView = NonNullable<SaleItemView['waves']>[number];
 
@@ -20,21 +20,18 @@ export function moveWaves(items: SaleInput['items'], byMs: number): SaleInput['i
 
 /**
  * Checks the waves of all items, and that each item has a quota.
- * @param stored the items of the sale before this change. After its approval, staff may have changed a quota, which then is no longer the
+ * @param stored the sale before this change. After its approval, staff may have changed a quota, which then is no longer the
  * sum of the waves
  */
-export function waveErrors(
-  { items = [], opensAt, closesAt }: Partial<SaleInput>,
-  stored: SaleInput['items'] = [],
-): InputError[] {
-  const before = new Map(stored.map((item) => [item.skuId, item]));
+export function waveErrors({ items = [], opensAt, closesAt }: Partial<SaleInput>, stored?: StoredInput): InputError[] {
+  const before = new Map(stored?.items.map((item) => [item.skuId, item]));
   return items.flatMap((item, index) => {
     const path = `/items/${index}`;
     if (!item.waves?.length) return item.quota === undefined ? [fieldError(`${path}/quota`, 'quota-needed')] : [];
     const sum = unitsOfWaves(item.waves);
     const known = before.get(item.skuId);
     const isStored = known !== undefined && known.quota === item.quota && unitsText(known) === unitsText(item);
-    const isWrong = item.quota !== undefined && item.quota !== sum && !isStored;
+    const isWrong = item.quota !== undefined && item.quota !== sum && !isStored && !stored?.hasFixedUnits;
     return [
       ...(isWrong
         ? [fieldError(`${path}/quota`, because('waves-sum-differs', { quota: item.quota!, skuId: item.skuId, sum }))]

@@ -83,7 +83,7 @@ async function correctItem(scene: Scene, session: Session, die: number): Promise
   const at = [session.id];
   const before = await readOffer(scene, session);
   const itemId = pick([...session.itemIds.values()], die);
-  // The request has all items with their units, so it is refused if a wave has just changed them.
+  // The request has all items with their units, so it is refused if staff have just changed them.
   await caller.until(async () => {
     const { items } = await caller.read(cast.merchant, 'getAdminSale', { at });
     const item = items.find(({ id }: any) => id === itemId);

@@ -189,6 +189,23 @@ describe('a change of a sale', () => {
     expect(editSale({ ...sale, isCopied: true }, patchOf('items.quota'), merchant, nowMs)).toMatchObject({ ok: false });
   });
 
+  it('is refused for its quota if staff have changed that since the merchant read it, also with waves', () => {
+    const waves = [{ afterMs: 0, units: 5 }];
+    const patch = ofItem({ title: 'Lamp', quota: 9, waves: [{ at: iso(opensAtMs), units: 5 }] });
+    const changeIn = (state: SaleState) => {
+      const { sale, nowMs } = saleIn(state);
+      const items = sale.items.with(0, { ...sale.items[0]!, quota: 11, waves });
+      return editSale({ ...sale, items }, patch, merchant, nowMs);
+    };
+    for (const state of ['ARMED', 'OPEN', 'PAUSED'] as const)
+      expect(changeIn(state)).toMatchObject({
+        code: 'INVALID_TRANSITION',
+        detail: expect.stringContaining('quota cannot be changed any more'),
+      });
+    // Until the arming, the merchant can change both, so they must agree.
+    expect(changeIn('APPROVED')).toMatchObject({ extra: { errors: [{ reason: 'waves-sum-differs' }] } });
+  });
+
   it('is approved only by another person with the role', () => {
     const { sale, nowMs } = saleIn('ARMED');
     const outcome = editSale(sale, patches.opensAtMs, merchant, nowMs);

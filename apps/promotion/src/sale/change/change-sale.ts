@@ -47,7 +47,8 @@ export const leadTimeMs = {
  * `INVALID_REQUEST` and `errors`, or with `INVALID_TRANSITION` and `state`.
  */
 export function changeSale(sale: Sale, patch: unknown, actor: Actor, nowMs: number): Outcome<Partial<Sale>> {
-  const content = patchedContent(sale, patch, merchantOf(actor));
+  const hasFixedUnits = allTerms['items.quota'].change[ruledAs(sale, nowMs)] === 'refused';
+  const content = patchedContent(sale, patch, merchantOf(actor), { hasFixedUnits });
   if (!content.ok) return content;
   const { audience } = content.value;
   const changes = changedFields(sale, {

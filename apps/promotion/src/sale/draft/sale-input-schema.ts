@@ -53,4 +53,10 @@ const ignoredInSale = {
 export const saleInputSchema = z.strictObject({ ...saleFields, ...ignoredInSale });
 export type SaleInput = z.infer<typeof saleInputSchema>;
 
+/** The sale that a request changes. */
+export interface StoredInput extends SaleInput {
+  /** No request can change a quota or a wave any more. One that tries is refused for that reason, whatever their sums are. */
+  hasFixedUnits?: boolean;
+}
+
 export type InputError = FieldError;

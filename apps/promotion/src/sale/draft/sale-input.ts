@@ -16,7 +16,7 @@ import {
   type Why,
 } from '@floodgate/contracts';
 import { z } from 'zod';
-import { saleInputSchema, type InputError, type SaleInput } from './sale-input-schema.js';
+import { saleInputSchema, type InputError, type SaleInput, type StoredInput } from './sale-input-schema.js';
 import { errorsOf } from './schema-errors.js';
 import type { Sale, SaleContent } from '../sale.js';
 import { termsOf } from '../sale-view.js';
@@ -29,7 +29,7 @@ import { movedTime, moveWaves } from '../waves.js';
  * @param merchantId the merchant who sends the request, because merchants create only their own sales
  * @param stored the sale that this body changes
  */
-export function readSaleInput(raw: unknown, merchantId: string, stored?: SaleInput): Outcome<SaleContent> {
+export function readSaleInput(raw: unknown, merchantId: string, stored?: StoredInput): Outcome<SaleContent> {
   const parsed = saleInputSchema.safeParse(raw);
   const errors = [
     ...(parsed.success ? [] : parsed.error.issues.flatMap(errorsOf)),
@@ -49,7 +49,7 @@ export function readSalePatch(
   draft: SaleInput,
   patch: unknown,
   merchantId: string,
-  stored: SaleInput = draft,
+  stored: StoredInput = draft,
 ): Outcome<SaleContent> {
   const fields = z.record(z.string(), z.unknown()).safeParse(patch);
   if (!fields.success) return refuseField('', 'body-not-object');
@@ -71,10 +71,15 @@ export function readSalePatch(
 }
 
 /** As {@link readSalePatch}, for a patch of the sale itself. It knows the former titles of the variants, which a copy does not have. */
-export function patchedContent(sale: Sale, patch: unknown, merchantId: string): Outcome<SaleContent> {
+export function patchedContent(
+  sale: Sale,
+  patch: unknown,
+  merchantId: string,
+  facts: Pick<StoredInput, 'hasFixedUnits'> = {},
+): Outcome<SaleContent> {
   const draft = inputOf(sale);
   const items = draft.items.map((item, index) => ({ ...item, formerTitles: sale.items[index]!.formerTitles }));
-  return readSalePatch(draft, patch, merchantId, { ...draft, items });
+  return readSalePatch(draft, patch, merchantId, { ...draft, items, ...facts });
 }
 
 function movedTimes(draft: Record<string, unknown>, byMs: number): object {

@@ -1,6 +1,6 @@
 import { apiName, because, correctedCountry, fieldError, namesOf, saleTerms } from '@floodgate/contracts';
 import { isoTime } from '@floodgate/platform';
-import type { InputError, SaleInput } from '../draft/sale-input-schema.js';
+import type { InputError, SaleInput, StoredInput } from '../draft/sale-input-schema.js';
 import type { Sale } from '../sale.js';
 import { variantErrors } from '../variants.js';
 import { waveErrors } from '../waves.js';
@@ -10,7 +10,7 @@ import { raffleErrors } from './raffle-errors.js';
 export interface Surroundings {
   merchantId: string;
   /** The sale before this change. */
-  stored?: SaleInput | undefined;
+  stored?: StoredInput | undefined;
   /** The currency in which the sale was approved. */
   currency?: string | undefined;
   /** Whether it belongs to an activity. */
@@ -44,7 +44,7 @@ export function saleErrors(
     ...countryRateErrors(sale),
     ...itemErrors(sale.items ?? []),
     ...variantErrors(sale.items ?? [], stored?.items),
-    ...waveErrors(sale, stored?.items),
+    ...waveErrors(sale, stored),
     ...(sessions ? sessionErrors(sale, sessions) : []),
   ];
 }
