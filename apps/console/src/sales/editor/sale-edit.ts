@@ -47,10 +47,25 @@ export function patchOf(edit: SaleEdit, products: readonly Product[], newest: Sa
   return { ...fields, items: mergeItems(inputsOf(opened.items), mine, inputsOf(newest.items)) };
 }
 
+/** A change of the stock makes no new version of the sale. */
+export const isNewer = (sale: Sale, known: Sale): boolean =>
+  sale.version !== known.version || stockVersionsOf(sale) !== stockVersionsOf(known);
+
+const stockVersionsOf = ({ items }: Sale): string => String(items.map(({ stockVersion }) => stockVersion));
+
+/** The items of a sale, without the changes of the stock since `opened`. The editor cannot change the units of such a sale. */
+function withStockOf(opened: Sale, { items }: Sale): SaleItem[] {
+  const before = new Map(opened.items.map((item) => [item.skuId, item]));
+  return items.map((item) => {
+    const known = before.get(item.skuId);
+    return known && known.stockVersion !== item.stockVersion ? { ...item, quota: known.quota } : item;
+  });
+}
+
 /** What another person has changed since `edit` began. */
 export function conflictOf(edit: SaleEdit, mine: Schemas['SalePatch'], theirs: Sale): Conflict {
   const { opened } = edit;
-  const isSame = JSON.stringify(inputsOf(opened.items)) === JSON.stringify(inputsOf(theirs.items));
+  const isSame = JSON.stringify(inputsOf(opened.items)) === JSON.stringify(inputsOf(withStockOf(opened, theirs)));
   const fields = [...Object.keys(changedFields(formOf(opened), formOf(theirs))), ...(isSame ? [] : ['items'])];
   return { theirs, fields, both: fields.filter((field) => field in mine) };
 }

@@ -4,7 +4,7 @@ import { call } from '../../frame/api.js';
 import { useAction } from '../../parts/action.js';
 import type { Product } from '../../spreadsheet/products/check.js';
 import { keepWarnings } from '../sale-warnings.js';
-import { conflictOf, patchOf, type Conflict, type SaleEdit } from './sale-edit.js';
+import { conflictOf, isNewer, patchOf, type Conflict, type SaleEdit } from './sale-edit.js';
 
 type Sale = Schemas['Sale'];
 
@@ -39,10 +39,10 @@ export function useSaving(edit: SaleEdit, products: readonly Product[]): Saving 
     if (response.ok) return response.value;
     if (response.status !== 409) return null;
     const theirs = await call('getAdminSale', { path });
-    if (!theirs.ok || theirs.value.version === newest.version) return null;
+    if (!theirs.ok || !isNewer(theirs.value, newest)) return null;
     const found = conflictOf(edit, patch, theirs.value);
     forget();
-    // The platform itself also makes new versions, for example when the sale gets ready.
+    // Not every change is a conflict: the platform makes a new version when the sale gets ready, and staff add units.
     if (found.fields.length === 0) return save(theirs.value, isSure);
     setConflict(found);
     return null;
