@@ -59,6 +59,15 @@ describe('the pages of the storefront', () => {
     await eventually(async () => expect(await current.getAttribute('href')).toBe('#/sale/S2'));
   });
 
+  it('a link leads to the top of its page, with the header of the shop, and the page gets the focus', async () => {
+    const page = await open(scenes['list']!(), looks[0], '#/');
+    await page.locator('.sales a').first().waitFor();
+    await page.evaluate('scrollTo(0, 200)');
+    await page.locator('.sales a[href="#/sale/S1"]').dispatchEvent('click');
+    await page.locator('main:focus floodgate-sale h1').waitFor();
+    expect(await page.evaluate('scrollY')).toBe(0);
+  });
+
   it('the list has only the current session of an activity', async () => {
     const made = scenes['session']!();
     for (const [state, shown] of [

@@ -30,12 +30,16 @@ export function Storefront(props: StorefrontProps): JSX.Element {
   );
 }
 
-/** After a click on a link, the focus moves to the new page, for keyboards and screen readers. */
+/** After a click on a link, the new page is shown from its top. It gets the focus, for keyboards and screen readers. */
 function useFocusOfNewPage(place: string, texts: object): RefObject<HTMLElement | null> {
   const main = useRef<HTMLElement>(null);
   const firstPlace = useRef(place);
   useEffect(() => {
-    if (place !== firstPlace.current) main.current?.focus();
+    if (place !== firstPlace.current) {
+      scrollTo(0, 0);
+      // The browser would scroll the shop's header out of view.
+      main.current?.focus({ preventScroll: true });
+    }
     firstPlace.current = '';
   }, [place, texts]);
   return main;
