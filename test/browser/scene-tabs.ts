@@ -89,7 +89,7 @@ export class SceneTabs {
   }
 }
 
-/** A page may be about to leave by itself, as the page of a paid payment does. That would abort the way to the blank page, or follow it. */
+/** Stops the page, and then opens the blank one. Some pages redirect by themselves, and that would race with this navigation. */
 async function leave(page: Page): Promise<void> {
   // The script fails if the page has just left. Then it stops the next one.
   await eventually(() => page.evaluate('navigation.onnavigate = (event) => event.preventDefault(), stop()'));

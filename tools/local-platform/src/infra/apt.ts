@@ -77,7 +77,7 @@ function run(command: string, args: readonly string[], logName: string): Promise
   });
 }
 
-/** Only Erlang starts epmd as a daemon. The epmd of a platform, which another command may have started meanwhile, is none. */
+/** The processes that Erlang has started as `epmd -daemon`. A platform starts its epmd without that flag, so it is not among them. */
 async function epmdDaemons(): Promise<Set<number>> {
   const found = new Set<number>();
   for (const entry of await readdir('/proc')) {
