@@ -241,7 +241,8 @@ describe('the pages of the storefront', () => {
     made.recipient = undefined;
     await page.reload();
     await page.getByText('Goes to').waitFor();
-    expect(made.recipient).toEqual(oddRecipient);
+    // The page shows a remembered address at once, while it sends it.
+    await eventually(() => expect(made.recipient).toEqual(oddRecipient));
   });
 
   it('the buyer can pay while addresses cannot be stored, and what was typed is sent later', async () => {
