@@ -79,7 +79,7 @@ describe('attempts of one lane', () => {
     ['buyers who come when nobody waits', false, batching.paceMs],
     ['buyers from a waiting line', true, batching.paceFromWaitingLineMs],
   ])('of %s wait for a short time after a batch, and are sent together', async (_, fromWaitingLine, paceMs) => {
-    jest.useFakeTimers({ doNotFake: ['setImmediate', 'performance'] });
+    jest.useFakeTimers({ doNotFake: ['setImmediate'] });
     try {
       const { batches, client } = startClient();
       const sizes = () => batches.map(({ request }) => request.attempts.length);
@@ -191,7 +191,7 @@ describe('attempts of one lane', () => {
   });
 
   it('are refused at once if too many wait, and after a time-out if seckill does not answer; sent ones are not', async () => {
-    jest.useFakeTimers({ doNotFake: ['setImmediate', 'performance'] });
+    jest.useFakeTimers({ doNotFake: ['setImmediate'] });
     try {
       const { batches, client } = startClient();
       const results: (AttemptResult['word'] | undefined)[] = [];
@@ -208,10 +208,7 @@ describe('attempts of one lane', () => {
       await settled();
       expect(results[9_999]).toBe('overloaded');
       expect(results[sent]).toBeUndefined();
-      const laterMs = performance.now() + batching.waitingMaxMs + 1;
-      const now = jest.spyOn(performance, 'now').mockReturnValue(laterMs);
       await jest.advanceTimersByTimeAsync(batching.waitingMaxMs + 1);
-      now.mockRestore();
       expect([results[sent], results.at(batching.attemptsWaitingMax + sent - 1)]).toEqual(['overloaded', 'overloaded']);
       expect([results[0], results[sent - 1], batches.length]).toEqual([undefined, undefined, 2]);
       batches[0]?.answer();
