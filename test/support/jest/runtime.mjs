@@ -26,8 +26,10 @@ const kept = new Map();
 /**
  * The test files of one service share its modules and those of its libraries. Loading them takes longer than most tests, and code that has
  * run before is faster. Each service has its own set, because their metrics may have the same names. Test helpers are loaded for each file.
+ *
+ * Not the notification service: it imports languages on demand, so its mails would have only those that the first test file has loaded.
  */
-const sharingProjects = /^(?:apps\/(?:fulfilment|gateway|notification|order|promotion|seckill)|libs\/platform)(?=\/)/;
+const sharingProjects = /^(?:apps\/(?:fulfilment|gateway|order|promotion|seckill)|libs\/platform)(?=\/)/;
 // Not the sandbox provider: it imports packages on demand, and such an import belongs to the test file that loaded the module first.
 const sharedSource =
   /\/(?:apps\/(?!sandbox-payment)[^/]+|libs\/(?:platform|payment-providers))\/src\/(?!support\/|testing\/).+(?<!spec)\.ts$/;
