@@ -55,7 +55,7 @@ export type SaleInput = z.infer<typeof saleInputSchema>;
 
 /** The sale that a request changes. */
 export interface StoredInput extends SaleInput {
-  /** No request can change a quota or a wave any more. One that tries is refused for that reason, whatever their sums are. */
+  /** Quotas and waves can no longer be changed. Their sums are then not compared, so that a refusal names the real cause. */
   hasFixedUnits?: boolean;
 }
 
