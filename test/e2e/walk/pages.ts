@@ -22,12 +22,16 @@ export interface Pressed {
 
 /** Chooses a provider on our payment page. Null: the payment has ended, or the provider shows no page. */
 export async function openPage(
-  { caller }: Scene,
+  scene: Scene,
   paymentId: string,
   provider: ProviderName,
   device: 'computer' | 'phone',
 ): Promise<Page | null> {
-  const { way } = (await caller.send(null, 'usePaymentPage', { at: [paymentId], body: { provider, device } })).body;
+  const { caller } = scene;
+  const choice = { at: [paymentId], body: { provider, device } };
+  const { way, replacedBy } = (await caller.send(null, 'usePaymentPage', choice)).body;
+  // If the response to a change of the provider was lost, the page follows the new payment, and the buyer chooses again.
+  if (replacedBy) return openPage(scene, replacedBy, provider, device);
   if (!way) return null;
   if (provider !== 'alipay') return { provider, url: way.text ?? way.url };
   // Alipay's own page shows the code. It makes the trade only when the buyer scans it.
