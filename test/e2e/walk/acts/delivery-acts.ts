@@ -85,7 +85,7 @@ export const deliveryActs = [
   act({
     does: 'the buyer shows a code of % at the till',
     weight: 7,
-    sends: ['redeemAtTill', 'redeemCodes'],
+    sends: ['redeemAtTill', 'redeemCodes', 'lookUpCode'],
     on: orders((order) => codesOf(order).length > 0),
     play: (scene, order, die) => redeem(scene, order, ...pick(codesOf(order), Math.floor(die / 3)), die),
   }),
@@ -160,9 +160,12 @@ export async function redeem(
     : caller.send(cast.merchant, 'redeemAtTill', { body }));
   const rule = 'the till accepts a code once, and only if its buyer still has it and wants it';
   demand(response.acceptances <= Number(mayWork), rule, `${code.text} of ${order.name}`);
-  // After a lost response, this refusal says that the till's own request has succeeded.
-  if (response.isAccepted || (mayWork && response.isRepeated && response.body.state === 'REDEEMED'))
-    code.state = 'redeemed';
+  if (response.isAccepted) code.state = 'redeemed';
+  else if (mayWork && response.isRepeated) {
+    // The till's own request may have succeeded, with a lost response. The refusal does not say so if the order has ended since.
+    const seen = await caller.must(cast.merchant, 'lookUpCode', { body: { code: code.text } });
+    if (seen.state === 'redeemed') code.state = 'redeemed';
+  }
   return `${item.product.name}, ${outcomeOf(response)}`;
 }
 
