@@ -78,18 +78,29 @@ export const queues = {
 export type QueueName = keyof typeof queues;
 
 /**
- * The queues whose messages go by HTTP while the broker is away: those that a sale needs to go on, or to stop. Never add the queues that
- * load lanes. Only the broker knows some of the buyers who were promised units, so a lane that Redis has lost must stay closed without it.
+ * The queues whose messages go by HTTP while the broker is away: those that a sale needs to go on or to stop, and those from which orders
+ * get their offer. Never add the queues that load lanes. Only the broker knows some of the buyers who were promised units, so a lane that
+ * Redis has lost must stay closed without it.
  */
 export const fallbackQueues: readonly QueueName[] = [
   'order.place-order',
   'order.book-take-back',
   'seckill.sync-stock',
   'order.copy-sale',
+  'order.note-offer',
+  'order.note-terms',
   'seckill.change-sale',
 ];
 /** The messages that go to these queues by HTTP. Other queues get them when the broker is back. */
-export const fallbackMessages: readonly MessageName[] = ['place-order', 'book-take-back', 'sync-stock', 'sale.changed'];
+export const fallbackMessages: readonly MessageName[] = [
+  'place-order',
+  'book-take-back',
+  'sync-stock',
+  'sale.changed',
+  'sale.reworded',
+  'seller.changed',
+  'shop.saved',
+];
 
 /** Queues of which every instance has its own. They end with its connection, so messages may get lost. */
 export const instanceQueues = {

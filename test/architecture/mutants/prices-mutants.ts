@@ -161,6 +161,14 @@ export const pricesMutants: readonly Mutant[] = [
     test: { path: 'apps/order/src/stock/offer/offer.int-spec.ts', name: 'also if their news came after the order' },
   },
   {
+    name: 'new-words-wait-for-the-broker',
+    guard: 'an order names a corrected title, also while the broker is away',
+    file: 'libs/contracts/src/topology.ts',
+    find: "  'sale.reworded',\n",
+    replace: '',
+    test: { path: 'libs/platform/src/outbox/outbox-by-http.int-spec.ts', name: 'the order service gets new words' },
+  },
+  {
     name: 'closed-raffle-gets-dearer',
     guard: 'no price rises after the entries of a raffle have closed',
     file: 'apps/promotion/src/sale/change/worse-for-entrants.ts',

@@ -3,7 +3,7 @@ import { Controller } from '@nestjs/common';
 import { FastifyAdapter, type NestFastifyApplication } from '@nestjs/platform-fastify';
 import { Test } from '@nestjs/testing';
 import { AmqpServer, AmqpServerParts } from '../messaging/consume/amqp-server.js';
-import { Consume } from '../messaging/consume/handler-decorators.js';
+import { Consume, type DeliveryOf } from '../messaging/consume/handler-decorators.js';
 import { PlatformMessagingModule } from '../messaging/messaging.module.js';
 import { Database } from '../postgres/database.js';
 import { PostgresModule } from '../postgres/postgres.module.js';
@@ -26,6 +26,8 @@ const createOutbox: Migration = { name: 'CreateOutbox1700000000000', sql: [outbo
 /** The queue of each message that has arrived. */
 const seen: string[] = [];
 let syncFails = false;
+/** The names of the messages that have brought new words, sellers or terms. */
+const offerChanges: string[] = [];
 
 @Controller()
 class Listener {
@@ -43,6 +45,16 @@ class Listener {
   @Consume('order.copy-sale')
   async copy(): Promise<void> {
     seen.push('copy-sale');
+  }
+
+  @Consume('order.note-offer')
+  async noteOffer([message]: DeliveryOf<'order.note-offer'>[]): Promise<void> {
+    offerChanges.push(message!.name);
+  }
+
+  @Consume('order.note-terms')
+  async noteTerms([message]: DeliveryOf<'order.note-terms'>[]): Promise<void> {
+    offerChanges.push(message!.name);
   }
 
   @Consume('notification.note-sale')
@@ -91,6 +103,16 @@ afterAll(async () => {
   await app.get(Shutdown).run('drain');
   await app.close();
   await Promise.all([proxy.stop(), listeners.stop(), borrowed.giveBack(), disposable.drop()]);
+});
+
+it('without the broker, the order service gets new words, sellers and terms, because its orders must name them', async () => {
+  const outbox = app.get(Outbox);
+  await app.get(Database).transaction(async (tx) => {
+    await outbox.add(tx, 'sale.reworded', [{ saleId: 'sale1', version: 2, fromMs: 1, title: 'Autumn', items: [] }]);
+    await outbox.add(tx, 'seller.changed', [{ merchantId: 'shop1', fromMs: 1, seller: { name: 'Hearth' } }]);
+    await outbox.add(tx, 'shop.saved', [{ merchantId: 'shop1', terms: null, savedAtMs: 1 }]);
+  });
+  await eventually(() => expect(offerChanges.toSorted()).toEqual(['sale.reworded', 'seller.changed', 'shop.saved']));
 });
 
 it('without the broker, the outbox posts what a sale needs, and keeps each message until all its consumers have it', async () => {
