@@ -14,6 +14,8 @@ export interface Stage {
   readonly mailServer: MailServer;
   /** How long the platform may take to answer, or to finish its work in the background. */
   readonly patienceMs: number;
+  /** Whether services and the broker are killed during the walks. */
+  readonly hasKills: boolean;
 
   /** Ends the walk at its next request. */
   readonly stop?: AbortSignal;

@@ -5,6 +5,7 @@ import { hasAccount, priceOf } from './records.js';
 import type { Offer, OfferChange, Order, Session } from './records.js';
 import { feeOf } from './fate.js';
 import type { Scene } from './purchase.js';
+import { connected } from './time-travel.js';
 import { awaited, same } from './waiting.js';
 import type { World } from './world.js';
 
@@ -25,13 +26,35 @@ export async function readOffer({ caller }: Scene, { id }: Session): Promise<Off
 }
 
 /** Waits until the page shows a change, so that it is certain what the next buyer sees. */
-export function awaitNewOffer(scene: Scene, session: Session, before: Offer): Promise<Offer> {
-  return scene.caller.until(async () => {
-    const after = await readOffer(scene, session);
-    const isNew = !isDeepStrictEqual({ ...after, seenAtMs: 0 }, { ...before, seenAtMs: 0 });
+export async function awaitNewOffer(scene: Scene, session: Session, before: Offer): Promise<Offer> {
+  const after = await scene.caller.until(async () => {
+    const shown = await readOffer(scene, session);
+    const isNew = !isDeepStrictEqual({ ...shown, seenAtMs: 0 }, { ...before, seenAtMs: 0 });
     awaited(isNew, 'the page shows a change of its sale or shop', session.name);
-    session.changes.push({ before, after });
-    return after;
+    return shown;
+  });
+  session.changes.push({ before, after });
+  // A kill can hold the change back in a queue. Orders do not wait for it, and so have the earlier offer (ADR 0056).
+  if (scene.hasKills) await scene.caller.until(() => compareStoredOffer(scene, session, after));
+  return after;
+}
+
+/** Compares with the newest offer in the database of the order service. No request shows it before there is an order. */
+function compareStoredOffer(world: World, session: Session, { items, seller, termsUrl }: Offer): Promise<void> {
+  return connected(world, async (sql) => {
+    const { rows } = await sql.query(
+      `SELECT i.item_id AS id, i.price::int,
+         coalesce((SELECT title FROM orders.offer_item WHERE sale_id = $1 AND item_id = i.item_id ORDER BY version DESC LIMIT 1),
+           i.title) AS title,
+         (SELECT seller->>'legalName' FROM orders.offer_seller WHERE merchant_id = $2 ORDER BY from_at DESC LIMIT 1) AS seller,
+         (SELECT terms->>'url' FROM orders.shop_terms WHERE merchant_id = $2) AS "termsUrl"
+       FROM orders.sale_item i WHERE i.sale_id = $1`,
+      [session.id, world.name],
+    );
+    for (const { id, ...stored } of rows) {
+      const shown = { ...items.get(id), seller: seller ?? null, termsUrl: termsUrl ?? null };
+      same('a change of an offer reaches the order service', `an item of ${session.name}`, stored, shown);
+    }
   });
 }
 

@@ -57,7 +57,7 @@ export async function ageSession(world: World, { id }: Session): Promise<void> {
 
 const dayMs = 86_400_000;
 
-async function connected(world: World, work: (sql: pg.Client) => Promise<unknown>): Promise<void> {
+export async function connected(world: World, work: (sql: pg.Client) => Promise<unknown>): Promise<void> {
   const sql = new pg.Client({ connectionString: world.postgresUrl });
   await sql.connect();
   await work(sql).finally(() => sql.end());

@@ -29,6 +29,7 @@ export interface World {
   readonly stripe: StripeAccount;
   readonly mailServer: MailServer;
   readonly postgresUrl: string;
+  readonly hasKills: boolean;
   readonly reached: Reached[];
 }
 
@@ -74,10 +75,10 @@ export async function openWorld(stage: Stage, features: Features, reached: Reach
     entries: [],
     shopVersion: 0,
   };
-  const { platform, stripe, mailServer } = stage;
+  const { platform, stripe, mailServer, hasKills } = stage;
   const dashboards = new Dashboards(platform, stripe);
   const postgresUrl = platform.run.postgres.url;
-  const world = { name, features, cast, records, dashboards, stripe, mailServer, postgresUrl, reached };
+  const world = { name, features, cast, records, dashboards, stripe, mailServer, postgresUrl, hasKills, reached };
   const caller = new Caller({ ...stage, patienceMs: openingPatienceMs });
 
   if (features.terms) await saveShop(caller, world);
