@@ -239,6 +239,14 @@ export const fairLineMutants: readonly Mutant[] = [
     },
   },
   {
+    name: 'place-shown-before-its-phase',
+    guard: 'the view of a buyer who waits never offers to reserve now',
+    file: 'libs/client/src/session/sale-session.ts',
+    find: 'this.set({ place: shown, ...this.phaseAt(shown) });',
+    replace: 'this.set({ place: shown }); this.showPhase();',
+    test: { path: 'libs/client/src/waiting-line/waiting-line.spec.ts', name: 'is never told to reserve now' },
+  },
+  {
     name: 'waitlist-not-verified',
     guard: 'no waitlist entry is passed over',
     file: 'tools/verify.mjs',

@@ -265,19 +265,23 @@ class Session implements SaleSession {
     const before = this.view.place?.state;
     // Units that come back go to the list, so nobody has to wait in the line for them.
     const isOver = this.view.sale?.returns === 'list' && place?.state === 'sold-out' && !place.nextUnitsAt;
-    this.set({ place: isOver ? null : place });
-    this.showPhase();
+    const shown = isOver ? null : place;
+    // In one change, because subscribers act on each view that they see.
+    this.set({ place: shown, ...this.phaseAt(shown) });
     // The stock of a waiting buyer may be old, and decides what the page offers after the wait.
     const state = this.view.place?.state;
     if (before && state !== before && (!state || state === 'called' || state === 'over')) void this.look();
   };
 
-  private readonly showPhase = (): void => {
-    const { place } = this.view;
-    const phase = phaseInLine(this.stockPhase, place);
-    const canReserve = canReserveIn(phase, place);
+  private showPhase(): void {
+    const { phase, canReserve } = this.phaseAt(this.view.place);
     if (phase !== this.view.phase || canReserve !== this.view.canReserve) this.set({ phase, canReserve });
-  };
+  }
+
+  private phaseAt(place: Place | null): Pick<SaleView, 'phase' | 'canReserve'> {
+    const phase = phaseInLine(this.stockPhase, place);
+    return { phase, canReserve: canReserveIn(phase, place) };
+  }
 
   /** Prepares the entry token for the opening, once for each login and each change of the times. */
   private async prepare(sale: Sale): Promise<void> {

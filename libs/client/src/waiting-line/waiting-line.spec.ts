@@ -326,6 +326,16 @@ describe('a buyer in the line', () => {
     expect([lastParts(), session.view.canReserve]).toEqual([['line', 'stock'], 'now']);
   });
 
+  it('is never told to reserve now while waiting, not even for a moment at the opening', async () => {
+    opensAtMs = Date.now() + 30 * second;
+    line = lineAt({ opensAt: new Date(opensAtMs).toISOString(), state: 'drawn', counter: 0, validFrom: 1 });
+    const session = open();
+    const whileWaiting = new Set();
+    session.subscribe(() => session.view.place?.state === 'waiting' && whileWaiting.add(session.view.canReserve));
+    await after(minute);
+    expect([...whileWaiting]).toEqual(['at-turn']);
+  });
+
   it('on a hidden page, reads only the line, seldom, and looks once when the page is shown', async () => {
     const page = Object.assign(new EventTarget(), { visibilityState: 'visible' });
     Object.assign(globalThis, { document: page, addEventListener: () => {}, removeEventListener: () => {} });
