@@ -12,7 +12,7 @@ let sent: RequestOf<'record-attempts'>[];
 let isAway: boolean;
 
 beforeEach(() => {
-  jest.useFakeTimers();
+  jest.useFakeTimers({ doNotFake: ['nextTick'] });
   sent = [];
   isAway = false;
   shutdown = new Shutdown();
@@ -34,13 +34,22 @@ describe('the tally of a sale', () => {
     for (let nth = 0; nth < 1_000; nth++) counts.count('S1', null);
     counts.count('invented', null);
     await jest.advanceTimersByTimeAsync(5_000);
-    expect(jest.getTimerCount()).toBe(0);
     counts.count('S1', refuse('RATE_LIMITED', 'account-rate-limited', { scope: 'ip' }));
     await jest.advanceTimersByTimeAsync(60_000);
     expect(sent).toMatchObject([
       { saleId: 'S1', attempts: 1_000 },
       { tallyId: sent[0]!.tallyId, attempts: 1_001, refused: { 'RATE_LIMITED ip': 1 } },
     ]);
+  });
+
+  it('has one timer while there are attempts to store, and none afterwards', async () => {
+    // Connections of earlier test files use the same clock while they close. They cannot run before the next tick.
+    jest.clearAllTimers();
+    for (let nth = 0; nth < 3; nth++) counts.count('S1', null);
+    expect(jest.getTimerCount()).toBe(1);
+    jest.advanceTimersByTime(5_000);
+    await new Promise((resolve) => process.nextTick(resolve));
+    expect([sent.length, jest.getTimerCount()]).toEqual([1, 0]);
   });
 
   it('counts for an item only the attempts that asked for it and found no unit', async () => {
