@@ -240,10 +240,18 @@ export const fairLineMutants: readonly Mutant[] = [
   },
   {
     name: 'place-shown-before-its-phase',
-    guard: 'the view of a buyer who waits never offers to reserve now',
+    guard: "a page does not offer to reserve before the buyer's turn",
     file: 'libs/client/src/session/sale-session.ts',
     find: 'this.set({ place: shown, ...this.phaseAt(shown) });',
     replace: 'this.set({ place: shown }); this.showPhase();',
+    test: { path: 'libs/client/src/waiting-line/waiting-line.spec.ts', name: 'is never told to reserve now' },
+  },
+  {
+    name: 'drawn-place-may-reserve',
+    guard: 'a page does not offer to reserve while the place is still that of the draw',
+    file: 'libs/client/src/session/sale-view.ts',
+    find: "if (isAhead(place)) return 'at-turn';",
+    replace: "if (waits(place)) return 'at-turn';",
     test: { path: 'libs/client/src/waiting-line/waiting-line.spec.ts', name: 'is never told to reserve now' },
   },
   {

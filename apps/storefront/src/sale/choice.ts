@@ -14,11 +14,9 @@ export const noChoice: Choice = { items: [] };
 /** What the buyer waits for. Null if there is nothing to wait for. */
 export type Later = 'opening' | 'turn' | null;
 
-export function laterIn({ phase, canReserve, place }: SaleView): Later {
+export function laterIn({ phase, canReserve }: SaleView): Later {
   if (phase === 'upcoming') return 'opening';
-  // Just after the opening, the page has not read the line again yet.
-  const isDrawn = phase !== 'ended' && (place?.state === 'draw' || place?.state === 'drawn');
-  return canReserve === 'at-turn' || isDrawn ? 'turn' : null;
+  return canReserve === 'at-turn' ? 'turn' : null;
 }
 
 /** The most items of one order. */

@@ -1,5 +1,5 @@
 import type { Refusal } from '../http/refusal.js';
-import { waits, type Place } from '../waiting-line/place.js';
+import { isAhead, waits, type Place } from '../waiting-line/place.js';
 import type { MyReservation, ReservationItem, Sale } from '../types.js';
 
 /** Everything that a sale's page shows. Each change makes a new object. */
@@ -73,7 +73,7 @@ export const phaseInLine = (phase: SalePhase, place: Place | null): SalePhase =>
 
 export function canReserveIn(phase: SalePhase, place: Place | null): SaleView['canReserve'] {
   if (phase === 'loading' || phase === 'upcoming' || phase === 'ended') return null;
-  if (waits(place)) return 'at-turn';
+  if (isAhead(place)) return 'at-turn';
   return phase === 'open' ? 'now' : null;
 }
 

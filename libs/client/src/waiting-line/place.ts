@@ -39,6 +39,10 @@ export interface Place {
 export const waits = (place: Place | null): boolean =>
   ['joining', 'waiting', 'paused', 'sold-out'].includes(place?.state ?? '');
 
+/** Whether the buyer's turn is still to come. Just after the opening, the place can still be that of the draw. */
+export const isAhead = (place: Place | null): boolean =>
+  waits(place) || place?.state === 'draw' || place?.state === 'drawn';
+
 /**
  * @param number null before the draw
  * @param before the state that the page shows. After a sale has sold out, single units return and are gone within moments. The page shows

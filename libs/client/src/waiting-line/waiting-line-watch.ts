@@ -6,7 +6,7 @@ import type { Result } from '../http/refusal.js';
 import { perClient } from '../per-client.js';
 import type { SaleLine } from '../types.js';
 import { nextLineLookMs, spread } from './pace.js';
-import { numberOf, placeOf, placeOfNewcomer, waits, type Place, type PlaceState } from './place.js';
+import { isAhead, numberOf, placeOf, placeOfNewcomer, type Place, type PlaceState } from './place.js';
 
 /** The pause between requests while the platform does not answer. */
 const retryMs = 5_000;
@@ -75,9 +75,6 @@ export async function isSoldOutInLine(client: Client, saleId: string): Promise<b
 
 /** The value, or null if it takes long. */
 const soon = <T>(value: Promise<T>): Promise<T | null> => Promise.race([value, pause(numberWithinMs).then(() => null)]);
-
-/** Whether the buyer's number may still be called. */
-const isAhead = (place: Place | null): boolean => waits(place) || place?.state === 'draw' || place?.state === 'drawn';
 
 const untilAborted = (signal: AbortSignal): Promise<void> =>
   new Promise((resolve) => {

@@ -326,14 +326,20 @@ describe('a buyer in the line', () => {
     expect([lastParts(), session.view.canReserve]).toEqual([['line', 'stock'], 'now']);
   });
 
-  it('is never told to reserve now while waiting, not even for a moment at the opening', async () => {
-    opensAtMs = Date.now() + 30 * second;
-    line = lineAt({ opensAt: new Date(opensAtMs).toISOString(), state: 'drawn', counter: 0, validFrom: 1 });
+  it.each([
+    { who: 'has a number before the opening', opensInMs: 30 * second, own: 300, state: 'drawn', last: 'waiting' },
+    { who: 'waits for a late draw', opensInMs: 30 * second, own: null, state: 'joining', last: 'draw' },
+    { who: 'comes after the opening', opensInMs: -minute, own: 300, state: 'calling', last: 'waiting' },
+  ] as const)('is never told to reserve now beside a place that is not called: $who', async (one) => {
+    opensAtMs = Date.now() + one.opensInMs;
+    number = one.own;
+    const opensAt = new Date(opensAtMs).toISOString();
+    line = lineAt({ opensAt, state: one.state, draw: one.own ? draw : null, counter: 0, validFrom: 1 });
     const session = open();
-    const whileWaiting = new Set();
-    session.subscribe(() => session.view.place?.state === 'waiting' && whileWaiting.add(session.view.canReserve));
+    const told = new Set();
+    session.subscribe(() => session.view.place && session.view.phase === 'open' && told.add(session.view.canReserve));
     await after(minute);
-    expect([...whileWaiting]).toEqual(['at-turn']);
+    expect([[...told], session.view.place?.state]).toEqual([['at-turn'], one.last]);
   });
 
   it('on a hidden page, reads only the line, seldom, and looks once when the page is shown', async () => {
