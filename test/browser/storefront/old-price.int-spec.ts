@@ -4,7 +4,7 @@ import { layoutErrors, looks, SceneTabs } from '../scene-tabs.js';
 import { fake } from './fake.js';
 import { scene, type Scene } from './scenes.js';
 
-const warning = 'The price has gone up';
+const warning = 'The price is higher';
 const pounds = (amount: number) => ({ amount, currency: 'GBP' });
 
 let tabs: SceneTabs;

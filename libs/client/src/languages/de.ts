@@ -373,7 +373,7 @@ export const reservationList = {
 export const reservationCard = {
   cancelSure: 'Ja, stornieren',
   cancelHint: 'Die Artikel werden dann für andere frei.',
-  priceRaised: 'Der Preis ist gestiegen, während diese Seite geöffnet war. Sie können kostenlos stornieren.',
+  priceRaised: 'Der Preis ist höher als auf dieser Seite angezeigt. Sie können kostenlos stornieren.',
   ahead: (count: number) => `Noch ${number(count)} vor Ihnen. Ihre Artikel sind bereits reserviert.`,
 };
 
