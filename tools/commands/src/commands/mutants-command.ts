@@ -9,7 +9,8 @@ import { serversAtHand, withServers } from './with-servers.js';
 
 /**
  * Removes one guard after another from a copy of the code, and runs the test that must then fail. With arguments: only
- * the mutants of these names. The last line is `N killed, N survived`. `--list` only prints the mutants.
+ * the mutants of these names. The last line is `N killed, N survived`, and `N broken` if some could not be tried.
+ * `--list` only prints the mutants.
  */
 export async function mutantsCommand(context: CommandContext): Promise<number> {
   const { args, note, stop } = context;
@@ -32,10 +33,11 @@ export async function mutantsCommand(context: CommandContext): Promise<number> {
   await withServers(context, serversAtHand(), async (ready) =>
     tryMutants(mutants, { root, urls: await ready(), stop, onVerdict }),
   );
-  const killed = words.filter((word) => word === 'killed').length;
+  const count = (wanted: Verdict['word']): number => words.filter((word) => word === wanted).length;
   if (words.length < mutants.length) note(`interrupted: ${mutants.length - words.length} mutants were not tried`);
-  note(`${killed} killed, ${words.length - killed} survived`);
-  return killed === mutants.length ? 0 : 1;
+  const broken = count('broken') > 0 ? `, ${count('broken')} broken` : '';
+  note(`${count('killed')} killed, ${count('survived')} survived${broken}`);
+  return count('killed') === mutants.length ? 0 : 1;
 }
 
 function list(mutants: readonly Mutant[], words: readonly string[], note: CommandContext['note']): number {
