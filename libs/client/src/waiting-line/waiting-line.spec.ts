@@ -336,10 +336,10 @@ describe('a buyer in the line', () => {
     const opensAt = new Date(opensAtMs).toISOString();
     line = lineAt({ opensAt, state: one.state, draw: one.own ? draw : null, counter: 0, validFrom: 1 });
     const session = open();
-    const told = new Set();
-    session.subscribe(() => session.view.place && session.view.phase === 'open' && told.add(session.view.canReserve));
+    const seen = new Set();
+    session.subscribe(() => session.view.place && session.view.phase === 'open' && seen.add(session.view.canReserve));
     await after(minute);
-    expect([[...told], session.view.place?.state]).toEqual([['at-turn'], one.last]);
+    expect([[...seen], session.view.place?.state]).toEqual([['at-turn'], one.last]);
   });
 
   it('on a hidden page, reads only the line, seldom, and looks once when the page is shown', async () => {
