@@ -92,12 +92,11 @@ beforeAll(async () => {
   const closed = await harness.exported(raffle.saleId);
   accepted(await raffle.withdraw(accounts[0]!));
   await drawAtRound(raffle);
-  const [{ rid: reservationId }] = (await at.database.query(
-    'SELECT rid FROM raffle_entry WHERE item_id = $1 AND rid IS NOT NULL',
-    [raffle.item(2)],
-  )) as [{ rid: string }];
+  const [{ rid }] = (await at.database.query('SELECT rid FROM raffle_entry WHERE item_id = $1 AND rid IS NOT NULL', [
+    raffle.item(2),
+  ])) as [{ rid: string }];
   await at.database.transaction((tx) =>
-    at.purchaseService.closeOrders(tx, raffle.saleId, [reservationId], 'cancelled-by-buyer', 'cancelled-by-staff'),
+    at.purchaseService.closeOrders(tx, raffle.saleId, [rid], 'cancelled-by-buyer', 'cancelled-by-staff'),
   );
   await raffle.run();
   dirs = { closed, drawn: await harness.exported(raffle.saleId) };

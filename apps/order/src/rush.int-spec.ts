@@ -51,7 +51,7 @@ async function paidOrder(sale: SaleDocument): Promise<Placed> {
 const copiesAtOnce = 1_000;
 
 /** Adds copies of an order and of its payment and refund. They belong to other buyers, and no job has to do anything with them yet. */
-async function copy({ rid: reservationId }: Placed, mark: string, copies: number): Promise<void> {
+async function copy({ rid }: Placed, mark: string, copies: number): Promise<void> {
   const later = `'next_attempt_at', now() + interval '1 day', 'next_ask_at', now() + interval '1 day'`;
   const keys = `'rid', '${mark}.' || n, 'payment_id', '${mark}-' || n, 'account_id', '${mark}-' || n, 'number', n`;
   // A statement has a time limit, which all copies at once exceed on a busy machine.
@@ -60,7 +60,7 @@ async function copy({ rid: reservationId }: Placed, mark: string, copies: number
       await at.database.query(
         `INSERT INTO ${table} SELECT (jsonb_populate_record(t, jsonb_build_object(${keys}, ${later}))).*
          FROM ${table} t, generate_series(${from}, ${Math.min(copies, from + copiesAtOnce - 1)}) AS n WHERE rid = $1`,
-        [reservationId],
+        [rid],
       );
 }
 

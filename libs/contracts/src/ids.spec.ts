@@ -4,7 +4,7 @@ import {
   holderOf,
   isStockAccount,
   laneAccount,
-  reservationId,
+  deriveRid,
   stockAccount,
   stockChangeId,
 } from './ids.js';
@@ -37,7 +37,7 @@ describe('the holder of units in Redis', () => {
 
 it('no account has the reservation id of a stock change', () => {
   const secret = 'ab'.repeat(16);
-  expect(reservationId('Sale000001', secret, `${stockAccount} Sale000001-1 ops`, 'key')).not.toBe(
+  expect(deriveRid('Sale000001', secret, `${stockAccount} Sale000001-1 ops`, 'key')).not.toBe(
     stockChangeId('Sale000001', secret, 'Sale000001-1', 'ops', 'key'),
   );
 });

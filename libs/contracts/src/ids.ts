@@ -12,7 +12,7 @@ export interface ItemQuantity {
  * Redis, so a retry after Redis lost all data finds the same Postgres row.
  * @param secretHex the sale's `ridSecret`, hex
  */
-export const reservationId = (saleId: string, secretHex: string, accountId: string, idempotencyKey: string): string =>
+export const deriveRid = (saleId: string, secretHex: string, accountId: string, idempotencyKey: string): string =>
   idOfHolder(saleId, secretHex, holderOf(accountId), idempotencyKey);
 
 /** The id of an operator's stock change, and of the units that it takes back. */
@@ -47,12 +47,12 @@ export function saleKey(secretHex: string): KeyObject {
  * buyer can make this id, because an idempotency key has no line break.
  */
 export function reacquiredId(saleId: string, secretHex: string, accountId: string, orderId: string): string {
-  return reservationId(saleId, secretHex, accountId, `\nreacquire\n${orderId}`);
+  return deriveRid(saleId, secretHex, accountId, `\nreacquire\n${orderId}`);
 }
 
 /** The sale in the id of a reservation or order, or null if the id is malformed. */
-export function saleOfReservation(reservationId: string): string | null {
-  return /^([A-Za-z0-9]{1,16})\.[A-Za-z0-9_-]{22}$/.exec(reservationId)?.[1] ?? null;
+export function saleOfReservation(rid: string): string | null {
+  return /^([A-Za-z0-9]{1,16})\.[A-Za-z0-9_-]{22}$/.exec(rid)?.[1] ?? null;
 }
 
 /** The holder of units that an operator takes back. */

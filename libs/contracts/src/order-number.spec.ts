@@ -1,8 +1,8 @@
 import { describe, expect, it } from '@jest/globals';
-import { reservationId } from './ids.js';
+import { deriveRid } from './ids.js';
 import { idEndIn, orderNumber } from './order-number.js';
 
-const ids = Array.from({ length: 500 }, (_, key) => reservationId('S1', 'ab'.repeat(32), 'ann', String(key)));
+const ids = Array.from({ length: 500 }, (_, key) => deriveRid('S1', 'ab'.repeat(32), 'ann', String(key)));
 
 describe("an order's number", () => {
   it('never changes, because buyers have it in their mails', () => {

@@ -30,9 +30,9 @@ export function idEndIn(text: string): string | null {
 
 /**
  * The end of an id, as {@link idEndIn} returns it. An index of the list of paid orders has this expression.
- * @param reservationId an SQL expression
+ * @param rid an SQL expression
  */
-export const idEndSql = (reservationId: string): string => `lower(right(${reservationId}, ${endLength}) COLLATE "C")`;
+export const idEndSql = (rid: string): string => `lower(right(${rid}, ${endLength}) COLLATE "C")`;
 
 function endOf(value: number): string | null {
   const base = characters.length;

@@ -1,5 +1,5 @@
 import { describe, expect, it } from '@jest/globals';
-import { reservationId, saleOfReservation } from './ids.js';
+import { deriveRid, saleOfReservation } from './ids.js';
 import {
   accountOfVirtualBuyer,
   isRehearsal,
@@ -15,7 +15,7 @@ const other = 'cd'.repeat(32);
 const id = rehearsalId('aB3dE6g');
 
 it('a rehearsal is known by its id, and by those of its reservations', () => {
-  const orderId = reservationId(id, secret, 'a buyer', 'key');
+  const orderId = deriveRid(id, secret, 'a buyer', 'key');
   expect(saleOfReservation(orderId)).toBe(id);
   expect([id, orderId, 'aB3dE6gH1j'].map(isRehearsal)).toEqual([true, true, false]);
 });

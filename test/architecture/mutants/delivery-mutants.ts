@@ -45,7 +45,7 @@ export const deliveryMutants: readonly Mutant[] = [
     guard: 'the order service judges every parcel that leaves',
     file: 'apps/fulfilment/src/parcel/parcel.controller.ts',
     find: 'this.doubts.announce(wanted.leaving)',
-    replace: 'this.doubts.announce(new Map(firstShipped(orders, wanted).map((reservationId) => [reservationId, 1])))',
+    replace: 'this.doubts.announce(new Map(firstShipped(orders, wanted).map((rid) => [rid, 1])))',
     test: { path: 'test/integration/fulfilment/goods-to-ship.int-spec.ts', name: 'two requests ship an order at once' },
   },
   {

@@ -100,7 +100,7 @@ export const personalDataMutants: readonly Mutant[] = [
     name: 'erased-buyer-is-told',
     guard: 'an event that was on its way makes no message to an erased buyer',
     file: 'apps/notification/src/notify-buyer/buyer-data.controller.ts',
-    find: ": reservationIds }: RequestOf<'erase-buyer-messages'>): Promise<ResponseOf<'erase-buyer-messages'>> { await this.messages.noteErased(reservationIds); return this.database.transaction((tx) => personalData.erase(tx, { rids: reservationIds",
+    find: "}: RequestOf<'erase-buyer-messages'>): Promise<ResponseOf<'erase-buyer-messages'>> { await this.messages.noteErased(rids); return this.database.transaction((tx) => personalData.erase(tx, { rids",
     replace:
       "}: RequestOf<'erase-buyer-messages'>): Promise<ResponseOf<'erase-buyer-messages'>> {return this.database.transaction((tx) => personalData.erase(tx, { rids",
     test: {

@@ -76,7 +76,7 @@ export const refundsMutants: readonly Mutant[] = [
     name: 'partner-refund-beside-till',
     guard: 'a refund waits for a till that redeems the same voucher',
     file: 'apps/order/src/delivery/partner/order/voucher-recorder.ts',
-    find: 'await this.orders.lockAll(tx, saleId, reservationIds);',
+    find: 'await this.orders.lockAll(tx, saleId, rids);',
     replace: '',
     test: {
       path: 'test/integration/partner/orders.int-spec.ts',
@@ -245,8 +245,8 @@ export const refundsMutants: readonly Mutant[] = [
     name: 'withdrawal-refunds-shipped-order',
     guard: 'a withdrawal looks again which orders are shipped, after it has locked them',
     file: 'apps/order/src/payment/closing/sale-withdrawal/withdraw-orders.ts',
-    find: 'reservationIds.filter((reservationId) => !keeping.has(reservationId))',
-    replace: 'reservationIds',
+    find: 'rids.filter((rid) => !keeping.has(rid))',
+    replace: 'rids',
     test: {
       path: 'apps/order/src/delivery/shipment/shipment.int-spec.ts',
       name: 'a withdrawal refunds no order that is shipped while it runs',

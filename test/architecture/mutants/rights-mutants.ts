@@ -177,8 +177,8 @@ export const rightsMutants: readonly Mutant[] = [
     name: 'mails-of-another-merchant',
     guard: "a merchant sees and repeats only the mails about their own sales' orders",
     file: 'apps/notification/src/staff-mails/buyer-mail.controller.ts',
-    find: '{ rids: [reservationId], actor }',
-    replace: '{ rids: [reservationId], actor: null }',
+    find: '{ rids: [rid], actor }',
+    replace: '{ rids: [rid], actor: null }',
     test: {
       path: 'apps/notification/src/staff-mails/staff-mails.int-spec.ts',
       name: 'are hidden from another merchant',
@@ -256,8 +256,8 @@ export const rightsMutants: readonly Mutant[] = [
     name: 'paid-order-cancelled-by-anybody',
     guard: 'only its buyer cancels a paid order',
     file: 'apps/order/src/payment/closing/cancel/cancel-paid.controller.ts',
-    find: 'this.orders.find(reservationId, accountId)',
-    replace: 'this.orders.find(reservationId)',
+    find: 'this.orders.find(rid, accountId)',
+    replace: 'this.orders.find(rid)',
     test: { path: 'apps/order/src/purchase/country/order-country.int-spec.ts', name: 'is refused' },
   },
   {

@@ -41,7 +41,7 @@ export const stockMutants: readonly Mutant[] = [
     name: 'handed-over-and-sold-again',
     guard: 'goods that were handed over are not sold again',
     file: 'apps/order/src/delivery/hand-over/hand-over-order.ts',
-    find: "await addMoves(tx, saleId, [{ rid: reservationId, kind: 'out', cause: 'receipt', causeId: receipt, items }]);",
+    find: "await addMoves(tx, saleId, [{ rid, kind: 'out', cause: 'receipt', causeId: receipt, items }]);",
     replace: '',
     test: {
       path: 'apps/order/src/delivery/hand-over/hand-over.int-spec.ts',
@@ -124,7 +124,7 @@ export const stockMutants: readonly Mutant[] = [
     guard: 'a refunded unit that staff call missing is written off',
     file: 'apps/order/src/purchase/ending/drop-units.ts',
     find: 'areMissing ? []',
-    replace: 'areMissing && !reservationId ? []',
+    replace: 'areMissing && !rid ? []',
     test: {
       path: 'apps/order/src/purchase/ending/refund-stock.int-spec.ts',
       name: 'is written off once if staff say that it is missing',
@@ -135,7 +135,7 @@ export const stockMutants: readonly Mutant[] = [
     guard: 'a refunded unit that never left is free again',
     file: 'apps/order/src/purchase/ending/drop-units.ts',
     find: 'const freed = areMissing ?',
-    replace: 'const freed = areMissing || reservationId ?',
+    replace: 'const freed = areMissing || rid ?',
     test: { path: 'test/e2e/walk/walk.e2e-spec.ts', name: 'the platform agrees with the records of scripted walks' },
   },
   {
@@ -183,7 +183,7 @@ export const stockMutants: readonly Mutant[] = [
     name: 'judged-twice',
     guard: 'a reservation that has a row is not decided again',
     file: 'apps/order/src/purchase/place-order/purchase.service.ts',
-    find: 'for (const order of existing) byReservationId.delete(order.rid);',
+    find: 'for (const order of existing) byRid.delete(order.rid);',
     replace: '',
     test: {
       path: 'apps/order/src/purchase/place-order/purchase.saga.int-spec.ts',

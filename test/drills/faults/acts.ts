@@ -16,7 +16,7 @@ export const notifiedBuyers = (logDir: string, kind: string): string[] =>
     ...readFileSync(path.join(logDir, 'notification.log'), 'utf8').matchAll(
       new RegExp(`"rid":"([^"]+)","kind":"${kind}"`, 'g'),
     ),
-  ].map(([, reservationId]) => reservationId!);
+  ].map(([, rid]) => rid!);
 
 /**
  * Prepares the sales and orders for all acts, while the platform is whole.

@@ -1,6 +1,6 @@
 import { expect } from '@jest/globals';
 import { randomUUID } from 'node:crypto';
-import { packItems, reservationId, retryDelaysMs } from '@floodgate/contracts';
+import { packItems, deriveRid, retryDelaysMs } from '@floodgate/contracts';
 import { MessagingHarness } from '@floodgate/platform/testing';
 import type { Client } from 'pg';
 import { inPostgres } from '../../../tools/local-platform/src/infra/in-servers.js';
@@ -75,7 +75,7 @@ async function sellOut(api: Api, sale: Sale): Promise<void> {
 async function flood({ namespace, run }: Platform, { id: saleId, items }: Sale): Promise<void> {
   const gateway = await (await MessagingHarness.start({ url: run.rabbitmq.url, namespace, retryDelaysMs })).ready();
   const attempt = (accountId: string) => ({
-    rid: reservationId(saleId, 'secret', accountId, 'key'),
+    rid: deriveRid(saleId, 'secret', accountId, 'key'),
     accountId,
     ipHash: '',
     gate: 'clear' as const,

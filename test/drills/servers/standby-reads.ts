@@ -37,9 +37,9 @@ export function standbyTests(started: () => { platform: Platform; standbyPort: n
   async function order() {
     const buyer = api.buyer();
     const response = await buyer.reserve(sale.id, [{ itemId: sale.items[0]!.id, quantity: 1 }]);
-    const reservationId = expectStatus(202, response).reservationId as string;
-    await buyer.until(reservationId, ['ORDERED']);
-    return { pay: () => buyer.pay(reservationId) };
+    const rid = expectStatus(202, response).reservationId as string;
+    await buyer.until(rid, ['ORDERED']);
+    return { pay: () => buyer.pay(rid) };
   }
 
   async function expectRuns(...args: string[]): Promise<void> {

@@ -37,8 +37,7 @@ export async function expectSellsOutThrough(
   expect(winners).toHaveLength(quota);
   const reported = winners.map(({ rid, pays }) => `${rid} ${pays ? 'PAID' : 'PENDING'}`);
   expect((await ordersOf(ordersUrl, sale)).toSorted()).toEqual(reported.toSorted());
-  for (const { rid: reservationId, again } of winners)
-    expect(expectStatus(202, await again()).reservationId).toBe(reservationId);
+  for (const { rid, again } of winners) expect(expectStatus(202, await again()).reservationId).toBe(rid);
   const sold = winners.filter(({ pays }) => pays).length;
   await expectClean(api, sale, { sold, held: quota - sold, available: 0, redisAvailable: 0 });
   expect(expectStatus(200, await api.admin('operator', 'GET', '/dead-letter-groups')).items).toEqual([]);
@@ -66,12 +65,12 @@ export async function attemptOf(buyer: Buyer, sale: Sale): Promise<() => Promise
 }
 
 /** Fails at once if the platform says meanwhile that the reservation does not exist, or is released. */
-export async function reach(buyer: Buyer, reservationId: string, wanted: string): Promise<void> {
+export async function reach(buyer: Buyer, rid: string, wanted: string): Promise<void> {
   for (const startedAtMs = Date.now(); ; await nextPoll(startedAtMs)) {
-    const { state } = expectStatus(200, await untilResponse(() => buyer.reservation(reservationId)));
+    const { state } = expectStatus(200, await untilResponse(() => buyer.reservation(rid)));
     if (state === wanted) return;
     if (state === 'RELEASED' || Date.now() - startedAtMs > patiently.timeoutMs)
-      throw new Error(`${reservationId} is ${state}, not ${wanted}`);
+      throw new Error(`${rid} is ${state}, not ${wanted}`);
   }
 }
 
@@ -95,12 +94,12 @@ async function wave(api: Api, sale: Sale, fault: () => unknown): Promise<Winner[
   return winners;
 }
 
-async function pay(buyer: Buyer, reservationId: string): Promise<void> {
-  const started = await untilResponse(() => buyer.startPayment(reservationId, 'k'));
+async function pay(buyer: Buyer, rid: string): Promise<void> {
+  const started = await untilResponse(() => buyer.startPayment(rid, 'k'));
   // If the first response was lost, the payment exists already, and the status is 200.
   const { redirectUrl } = expectStatus(started.status === 200 ? 200 : 201, started);
   expect(await buyer.settle(redirectUrl, { outcome: 'capture' })).toBe(202);
-  await reach(buyer, reservationId, 'PAID');
+  await reach(buyer, rid, 'PAID');
 }
 
 async function ordersOf(ordersUrl: string, sale: Sale): Promise<string[]> {

@@ -63,8 +63,8 @@ async function measureRound({ api, sale, platform }: Candidate): Promise<TraceCo
   const buy = async (): Promise<void> => {
     while (left-- > 0) {
       const buyer = api.buyer(randomUUID());
-      const reservationId = await reserve(buyer, sale);
-      if (left === 0) await buyer.until(reservationId, ['ORDERED'], 120_000);
+      const rid = await reserve(buyer, sale);
+      if (left === 0) await buyer.until(rid, ['ORDERED'], 120_000);
     }
   };
   await Promise.all(Array.from({ length: buyersAtOnce }, buy));

@@ -22,9 +22,9 @@ export function traceTests(world: () => Surroundings): void {
   });
 
   const one = () => [{ itemId: sale.items[0]!.id, quantity: 1 }];
-  const rootOf = (reservationId: string): ReceivedSpan => {
-    const root = collector.spans.find((span) => span.attributes['floodgate.rid'] === reservationId);
-    if (!root) throw new Error(`no span of ${reservationId} yet`);
+  const rootOf = (rid: string): ReceivedSpan => {
+    const root = collector.spans.find((span) => span.attributes['floodgate.rid'] === rid);
+    if (!root) throw new Error(`no span of ${rid} yet`);
     return root;
   };
 

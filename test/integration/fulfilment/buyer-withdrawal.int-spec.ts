@@ -102,8 +102,8 @@ const withdraw = (order: Ordered, { accountId = order.accountId, key = randomUUI
   );
 const refund = ({ rid, actor }: Ordered, more: Partial<RequestOf<'refund-order'>>) =>
   client().request('refund-order', { actor, rid, key: randomUUID(), reason: 'withdrawn', ...more });
-const documentOf = async ({ rid: reservationId }: Ordered): Promise<OrderDocumentView> =>
-  (await client().request('describe-orders', { rids: [reservationId], actor: null })).orders[0]!;
+const documentOf = async ({ rid }: Ordered): Promise<OrderDocumentView> =>
+  (await client().request('describe-orders', { rids: [rid], actor: null })).orders[0]!;
 const statesOf = async (order: Ordered) => (await documentOf(order)).buyerWithdrawals?.map(({ state }) => state);
 async function listed(
   { actor }: Ordered,
@@ -137,7 +137,7 @@ describe("a buyer's withdrawal", () => {
     const sale = await saleWith();
     const order = await bought(sale);
     const other = await bought(sale);
-    const { rid: reservationId, mug, plate, actor } = order;
+    const { rid, mug, plate, actor } = order;
     await Promise.all([inList(order), inList(other)]);
     const row = await orders.row(order);
     const entries = await orders.entries(order);
@@ -154,7 +154,7 @@ describe("a buyer's withdrawal", () => {
     expect([await orders.row(order), await orders.entries(order)]).toEqual([row, entries]);
     expect(await documentOf(order)).toMatchObject({ refunds: [], lines: [{ owed: 2 }, { owed: 1 }] });
 
-    expect(await listed(order)).toEqual([reservationId]);
+    expect(await listed(order)).toEqual([rid]);
     expect(await listed(order, { buyerWithdrawal: 'open', search: other.rid })).toEqual([]);
     expect((await cellsOf(order, 'buyer withdrawal', 'units withdrawn'))[0]).toEqual([
       'open',
@@ -163,13 +163,13 @@ describe("a buyer's withdrawal", () => {
     const events = `SELECT FROM (SELECT type, subject FROM event UNION ALL SELECT type, subject FROM new_event) AS e
       WHERE subject = $1 AND type = 'order.buyer-withdrew'`;
     await eventually(
-      async () => expect(await fulfilment.get(Database).query(events, [reservationId])).toHaveLength(2),
+      async () => expect(await fulfilment.get(Database).query(events, [rid])).toHaveLength(2),
       patienceMs,
     );
-    expect(JSON.stringify(await client().request('tell-order', { actor, rid: reservationId }))).toContain(
+    expect(JSON.stringify(await client().request('tell-order', { actor, rid }))).toContain(
       'purchase of 1 x Mug: Too small',
     );
-    const parcels = [{ rid: reservationId }, { rid: other.rid }];
+    const parcels = [{ rid }, { rid: other.rid }];
     expect(await client().request('move-parcels', { actor, step: 'shipped', parcels })).toEqual({
       ok: true,
       value: {
@@ -253,12 +253,12 @@ describe("a buyer's withdrawal", () => {
 
   it('keeps its order from being erased or purged until it is answered, and then loses its reason', async () => {
     const order = await bought(await saleWith());
-    const { rid: reservationId, actor, saleId } = order;
-    await client().request('handOverOrder', callOf({ actor, path: { id: reservationId }, body: {} }));
+    const { rid, actor, saleId } = order;
+    await client().request('handOverOrder', callOf({ actor, path: { id: rid }, body: {} }));
     await withdraw(order, { reason: 'My husband has one' });
-    expect(await unfinishedOrders(orders.database, 'sale_id', saleId)).toEqual([reservationId]);
+    expect(await unfinishedOrders(orders.database, 'sale_id', saleId)).toEqual([rid]);
     const respond = (number: number, by = actor) =>
-      client().request('answerBuyerWithdrawal', callOf({ actor: by, path: { id: reservationId }, body: { number } }));
+      client().request('answerBuyerWithdrawal', callOf({ actor: by, path: { id: rid }, body: { number } }));
     expect(await respond(1, { ...actor, accountId: 'stranger' })).toMatchObject({ code: 'NOT_FOUND' });
     expect(await respond(2)).toMatchObject({ code: 'NOT_FOUND' });
     const responded = await respond(1);
@@ -268,7 +268,7 @@ describe("a buyer's withdrawal", () => {
 
     await orders.database.query(`UPDATE sale SET state = 'ENDED' WHERE sale_id = $1`, [saleId]);
     await orders.database.query(`UPDATE orders SET updated_at = updated_at - interval '2 minutes' WHERE rid = $1`, [
-      reservationId,
+      rid,
     ]);
     const persons = orders.service.get(PersonStore);
     const buyer = await persons.find(order.accountId);

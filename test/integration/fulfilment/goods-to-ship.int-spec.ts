@@ -47,8 +47,7 @@ async function page({ actor: caller = actor, ...filters }: Filters) {
   return response.value;
 }
 const listed = async (filters: Filters) => (await page(filters)).items.map(({ id }) => id);
-const documentOf = async (reservationId: string) =>
-  (await page({ search: reservationId })).items[0] as OrderDocumentView;
+const documentOf = async (rid: string) => (await page({ search: rid })).items[0] as OrderDocumentView;
 
 /** A sale of mugs. */
 function saleOf(more: Partial<SaleDocument> = {}): Promise<SaleDocument> {
@@ -82,20 +81,20 @@ async function move(
   const moved = await orders.service.client.request('move-parcels', { actor, step, parcels: [parcel], ...more });
   return moved.ok ? moved.value.results[0] : moved;
 }
-const refund = (reservationId: string, more: Partial<RequestOf<'refund-order'>>) =>
+const refund = (rid: string, more: Partial<RequestOf<'refund-order'>>) =>
   orders.service.client.request('refund-order', {
     actor,
-    rid: reservationId,
-    key: reservationId,
+    rid,
+    key: rid,
     reason: 'called',
     ...more,
   });
 /** Numbered or not. */
-const eventsOf = async (reservationId: string): Promise<string[]> =>
+const eventsOf = async (rid: string): Promise<string[]> =>
   (
     await database.query<{ type: string }>(
       'SELECT type FROM event WHERE subject = $1 UNION ALL SELECT type FROM new_event WHERE subject = $1 ORDER BY 1',
-      [reservationId],
+      [rid],
     )
   ).map(({ type }) => type);
 
@@ -109,84 +108,78 @@ it('goods are to ship while they are owed, whatever the state, also in rows of a
     ).toMatchObject({
       value: { items: [counts] },
     });
-  const reservationId = await bought(sale);
-  await refund(reservationId, { items: [{ itemId: mug, quantity: 1 }] });
+  const rid = await bought(sale);
+  await refund(rid, { items: [{ itemId: mug, quantity: 1 }] });
   await eventually(() => counted({ sold: 2, open: 2, refunded: 1 }), patienceMs);
-  await eventually(async () => expect((await documentOf(reservationId)).money.returned.amount).toBe(250), patienceMs);
+  await eventually(async () => expect((await documentOf(rid)).money.returned.amount).toBe(250), patienceMs);
 
   // As if the order had got voucher codes, and an earlier release had listed it.
   const fulfil = `SET state = 'FULFILLED', version = version + 1`;
-  await orders.database.query(`UPDATE orders ${fulfil} WHERE rid = $1`, [reservationId]);
+  await orders.database.query(`UPDATE orders ${fulfil} WHERE rid = $1`, [rid]);
   await database.query(
     `UPDATE sold_order ${fulfil}, lines = NULL, lines_version = -1, owes_goods = false WHERE rid = $1`,
-    [reservationId],
+    [rid],
   );
-  await database.query('INSERT INTO recipient (rid, delivered_at) VALUES ($1, now())', [reservationId]);
-  const part = reservationId[saleId.length + 1]!;
+  await database.query('INSERT INTO recipient (rid, delivered_at) VALUES ($1, now())', [rid]);
+  const part = rid[saleId.length + 1]!;
   expect(await fulfilment.get(ListRepair).run(saleId, part, new AbortController().signal)).toBe(0);
-  expect(
-    await database.query('SELECT FROM recipient WHERE rid = $1 AND delivered_at IS NULL', [reservationId]),
-  ).toHaveLength(1);
+  expect(await database.query('SELECT FROM recipient WHERE rid = $1 AND delivered_at IS NULL', [rid])).toHaveLength(1);
   const paidBeforeMs = Date.now() + 60_000;
   const { sums } = await orders.service.client.request('sum-sold-orders', { saleId, paidBeforeMs });
   expect(await fulfilment.get(SoldOrderStore).sums(saleId, paidBeforeMs)).toEqual(sums);
-  expect(await page({ saleId, ...toShip, total: true })).toMatchObject({ items: [{ id: reservationId }], total: 1 });
+  expect(await page({ saleId, ...toShip, total: true })).toMatchObject({ items: [{ id: rid }], total: 1 });
   await counted({ sold: 2, open: 2, refunded: 1 });
 
-  await orders.service.client.request('handOverOrder', callOf({ actor, path: { id: reservationId }, body: {} }));
+  await orders.service.client.request('handOverOrder', callOf({ actor, path: { id: rid }, body: {} }));
   await eventually(async () => expect(await listed({ saleId, ...toShip })).toEqual([]), patienceMs);
-  expect(await documentOf(reservationId)).toHaveProperty('handedOverAt');
+  expect(await documentOf(rid)).toHaveProperty('handedOverAt');
   for (const step of ['packed', 'shipped'] as const)
-    expect(await move(step, { rid: reservationId })).toMatchObject({ message: 'was handed over to its buyer' });
+    expect(await move(step, { rid })).toMatchObject({ message: 'was handed over to its buyer' });
 });
 
 it('two requests ship an order at once, each parcel has its event, and none follows a refund', async () => {
-  const reservationId = await bought(await saleOf());
-  const ship = (trackingNumber: string) => move('shipped', { rid: reservationId, trackingNumber, isFurther: true });
+  const rid = await bought(await saleOf());
+  const ship = (trackingNumber: string) => move('shipped', { rid, trackingNumber, isFurther: true });
   expect(await Promise.all([ship('A'), ship('B')])).toEqual([{ result: 'moved' }, { result: 'moved' }]);
   const owing = 'SELECT FROM sold_order WHERE rid = $1 AND owes_goods';
-  await eventually(async () => expect(await database.query(owing, [reservationId])).toEqual([]), patienceMs);
-  expect(await eventsOf(reservationId)).toEqual(['order.paid', 'order.shipped', 'order.shipped']);
+  await eventually(async () => expect(await database.query(owing, [rid])).toEqual([]), patienceMs);
+  expect(await eventsOf(rid)).toEqual(['order.paid', 'order.shipped', 'order.shipped']);
 
-  expect(await refund(reservationId, { units: 'missing' })).toMatchObject({ ok: true });
+  expect(await refund(rid, { units: 'missing' })).toMatchObject({ ok: true });
   expect(await ship('C')).toMatchObject({ message: expect.stringMatching(/refunded/) });
-  expect(await move('delivered', { rid: reservationId })).toEqual({ result: 'moved' });
+  expect(await move('delivered', { rid })).toEqual({ result: 'moved' });
 });
 
 it('the order service takes back a parcel that was announced before a crash', async () => {
-  const reservationId = await bought(await saleOf());
+  const rid = await bought(await saleOf());
   const doubts = fulfilment.get(ShipmentDoubts);
-  await doubts.announce(new Map([[reservationId, 1]]));
-  expect((await documentOf(reservationId)).lines).toMatchObject([{ out: 3 }]);
-  await doubts.add(database, [reservationId], 0);
-  await eventually(
-    async () => expect((await documentOf(reservationId)).lines).toMatchObject([{ owed: 3 }]),
-    patienceMs,
-  );
+  await doubts.announce(new Map([[rid, 1]]));
+  expect((await documentOf(rid)).lines).toMatchObject([{ out: 3 }]);
+  await doubts.add(database, [rid], 0);
+  await eventually(async () => expect((await documentOf(rid)).lines).toMatchObject([{ owed: 3 }]), patienceMs);
 });
 
 it('an order without an address is named or held back, and its buyer can give the address once', async () => {
   const sale = await saleOf();
-  const reservationId = await bought(sale);
+  const rid = await bought(sale);
   const { client, publisher } = orders.service;
   await publisher.publish('sale.changed', { saleId: sale.saleId, version: 9, state: 'ARMED', recipient: 'address' });
   await eventually(
-    async () => expect(await listed({ saleId: sale.saleId, recipient: 'missing' })).toEqual([reservationId]),
+    async () => expect(await listed({ saleId: sale.saleId, recipient: 'missing' })).toEqual([rid]),
     patienceMs,
   );
   const text = 'has no address yet';
-  expect(await move('shipped', { rid: reservationId }, { needsAddress: true })).toEqual({
+  expect(await move('shipped', { rid }, { needsAddress: true })).toEqual({
     result: 'refused',
     message: text,
     reason: 'parcel-has-no-address',
   });
-  expect(await move('packed', { rid: reservationId })).toEqual({
+  expect(await move('packed', { rid })).toEqual({
     result: 'moved',
     warning: text,
     reason: 'parcel-has-no-address',
   });
-  const give = () =>
-    client.request('set-recipient', { rid: reservationId, recipient: { name: 'Ann' }, isReplaceable: false });
+  const give = () => client.request('set-recipient', { rid, recipient: { name: 'Ann' }, isReplaceable: false });
   expect([await give(), await give()]).toMatchObject([{ ok: true }, { ok: false }]);
 });
 

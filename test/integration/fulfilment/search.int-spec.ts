@@ -43,8 +43,8 @@ async function found(search: string, { actor = merchantOf(own), ...more }: Filte
   const response = await fulfilment.client.request('listSoldOrders', callOf(request));
   return response.ok ? response.value.items.map(({ id }) => id) : response.detail;
 }
-async function expectFound(searches: readonly string[], { rid: reservationId }: Placed, more = {}): Promise<void> {
-  for (const search of searches) expect([search, await found(search, more)]).toEqual([search, [reservationId]]);
+async function expectFound(searches: readonly string[], { rid }: Placed, more = {}): Promise<void> {
+  for (const search of searches) expect([search, await found(search, more)]).toEqual([search, [rid]]);
 }
 
 /** A paid order that the list has. */

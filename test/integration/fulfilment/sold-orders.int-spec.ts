@@ -53,8 +53,8 @@ async function pay(items: readonly { itemId: string; quantity: number }[], accou
   return one;
 }
 
-const refund = async ({ rid: reservationId }: Placed): Promise<void> => {
-  const request = { actor: operator, rid: reservationId, key: reservationId, reason: 'called', units: 'sell' } as const;
+const refund = async ({ rid }: Placed): Promise<void> => {
+  const request = { actor: operator, rid, key: rid, reason: 'called', units: 'sell' } as const;
   expect(await orders.service.client.request('refund-order', request)).toMatchObject({ ok: true });
 };
 
@@ -93,11 +93,11 @@ afterAll(async () => {
   await orders?.stop();
 });
 
-const reservationIds = () => [placed.mixed, placed.refunding, placed.refunded, placed.paid].map(({ rid }) => rid);
+const rids = () => [placed.mixed, placed.refunding, placed.refunded, placed.paid].map(({ rid }) => rid);
 
 describe('the list of paid orders', () => {
   it('has every order that was ever paid, the newest payment first, with its whole document', async () => {
-    await eventually(async () => expect(idsOf(await list({ saleId: sale.saleId }))).toEqual(reservationIds()), 20_000);
+    await eventually(async () => expect(idsOf(await list({ saleId: sale.saleId }))).toEqual(rids()), 20_000);
     const { items } = (await list({ saleId: sale.saleId })) as { items: OrderDocumentView[] };
     expect(items[0]).toMatchObject({
       sale: { id: sale.saleId, title: 'Mugs', merchantId: 'm-7' },
@@ -129,12 +129,12 @@ describe('the list of paid orders', () => {
       found.push(...page.items.map(({ id }) => id));
       cursor = page.nextCursor;
     }
-    expect(found).toEqual(reservationIds());
+    expect(found).toEqual(rids());
     expect(await list({ cursor: 'nonsense' })).toMatchObject({ code: 'INVALID_REQUEST' });
   });
 
   it('is filtered by each filter, and by all together', async () => {
-    const [mixed, refunding, refunded, paid] = reservationIds();
+    const [mixed, refunding, refunded, paid] = rids();
     const [one, two] = sale.items.map((item) => item.itemId) as [string, string];
     const paidAt = async ({ rid }: Placed) => (await orders.row({ rid })).paidAt!.getTime();
     const cases: [Filters, (string | undefined)[]][] = [
@@ -160,30 +160,30 @@ describe('the list of paid orders', () => {
   });
 
   it('is searched by the number of an order or payment, an account, and a reference, also a new one', async () => {
-    const { rid: reservationId } = placed.paid;
+    const { rid } = placed.paid;
     const [payment] = await orders.database.query<{ id: string }>(
       'SELECT payment_id AS id FROM payment WHERE rid = $1',
-      [reservationId],
+      [rid],
     );
-    const receipt = `rc1.${Buffer.from(JSON.stringify([reservationId, 'ann', '', 1, 1])).toString('base64url')}.x`;
-    for (const search of [reservationId, payment!.id, 'Ann@x.example', receipt])
-      expect([search, idsOf(await list({ search }))]).toEqual([search, [reservationId]]);
+    const receipt = `rc1.${Buffer.from(JSON.stringify([rid, 'ann', '', 1, 1])).toString('base64url')}.x`;
+    for (const search of [rid, payment!.id, 'Ann@x.example', receipt])
+      expect([search, idsOf(await list({ search }))]).toEqual([search, [rid]]);
     for (const reference of ['SHOP 1', 'SHOP 2']) {
-      await orders.service.client.request('set-reference', { actor: merchant('m-7'), rid: reservationId, reference });
-      await eventually(async () => expect(idsOf(await list({ search: reference }))).toEqual([reservationId]));
+      await orders.service.client.request('set-reference', { actor: merchant('m-7'), rid, reference });
+      await eventually(async () => expect(idsOf(await list({ search: reference }))).toEqual([rid]));
     }
     expect(idsOf(await list({ search: 'SHOP 1' }))).toEqual([]);
-    expect(idsOf(await list({ search: reservationId, actor: merchant('m-8') }))).toEqual([]);
-    expect(idsOf(await list({ search: reservationId, state: 'RELEASED' }))).toEqual([]);
+    expect(idsOf(await list({ search: rid, actor: merchant('m-8') }))).toEqual([]);
+    expect(idsOf(await list({ search: rid, state: 'RELEASED' }))).toEqual([]);
   });
 
   it('has the recipients, finds orders by them, and knows which orders of a sale lack one', async () => {
-    const { rid: reservationId } = placed.paid;
+    const { rid } = placed.paid;
     const recipient = { name: 'Zoë Lund', phone: '+49 30 1234567', postalCode: '01067' };
     const { client, publisher } = orders.service;
-    await client.request('set-recipient', { rid: reservationId, recipient, isReplaceable: false });
+    await client.request('set-recipient', { rid, recipient, isReplaceable: false });
     for (const search of ['lund', 'ZOE LUND', '030 123 45 67'])
-      expect(await list({ search })).toMatchObject({ items: [{ id: reservationId, recipient }] });
+      expect(await list({ search })).toMatchObject({ items: [{ id: rid, recipient }] });
     expect(idsOf(await list({ search: 'lund', actor: merchant('m-8') }))).toEqual([]);
 
     const { saleId } = sale;
@@ -196,23 +196,21 @@ describe('the list of paid orders', () => {
   });
 
   it('finds the orders whose refunds have failed, and says since when', async () => {
-    const { rid: reservationId } = placed.refunding;
+    const { rid } = placed.refunding;
     expect(idsOf(await list({ refund: 'failed' }))).toEqual([]);
     const refunds = orders.service.get(RefundStore);
     await eventually(async () => {
       const keys = await orders.database.query<{ paymentId: string; number: number }>(
         'SELECT payment_id AS "paymentId", number FROM refund WHERE rid = $1',
-        [reservationId],
+        [rid],
       );
       for (const key of keys) await refunds.leaveToStaff(key, 'the card is closed');
       expect(await list({ refund: 'failed', actor: merchant('m-7') })).toMatchObject({
-        items: [{ id: reservationId, refunds: [{ failedAt: expect.any(String) }] }],
+        items: [{ id: rid, refunds: [{ failedAt: expect.any(String) }] }],
       });
     });
     expect(idsOf(await list({ refund: 'failed', actor: merchant('m-8') }))).toEqual([]);
-    await orders.database.query('UPDATE refund SET failed_at = NULL, next_attempt_at = now() WHERE rid = $1', [
-      reservationId,
-    ]);
+    await orders.database.query('UPDATE refund SET failed_at = NULL, next_attempt_at = now() WHERE rid = $1', [rid]);
   });
 
   it('counts the units of each item', async () => {
@@ -278,10 +276,10 @@ describe('rows that were changed by hand', () => {
 });
 
 it('an order can have several parcels, and is delivered with the last one', async () => {
-  const { rid: reservationId } = placed.mixed;
+  const { rid } = placed.mixed;
   const { client } = orders.service;
   const move = async (step: 'packed' | 'shipped' | 'delivered' | 'undo', ...parcels: object[]) => {
-    const request = { actor: merchant('m-7'), step, parcels: parcels.map((one) => ({ rid: reservationId, ...one })) };
+    const request = { actor: merchant('m-7'), step, parcels: parcels.map((one) => ({ rid, ...one })) };
     const previewed = await client.request('move-parcels', { ...request, isPreview: true });
     const moved = await client.request('move-parcels', request);
     expect(previewed).toEqual(moved);
@@ -295,7 +293,7 @@ it('an order can have several parcels, and is delivered with the last one', asyn
     (await list({ search, saleId: sale.saleId })) as { items: OrderDocumentView[] };
   expect((await found('T2')).items).toMatchObject([
     {
-      id: reservationId,
+      id: rid,
       parcel: { number: 1, state: 'shipped', trackingNumber: 'T1' },
       parcels: [
         { number: 1, carrier: 'DHL' },
@@ -303,7 +301,7 @@ it('an order can have several parcels, and is delivered with the last one', asyn
       ],
     },
   ]);
-  expect(idsOf(await list({ delivery: 'shipped' }))).toContain(reservationId);
+  expect(idsOf(await list({ delivery: 'shipped' }))).toContain(rid);
 
   // Each parcel on its way has a message. The one about the delivery comes with the last parcel.
   const reported = async (name: 'order.shipped' | 'order.delivered', expected: string[]) => {

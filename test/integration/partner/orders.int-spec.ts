@@ -191,10 +191,10 @@ describe("a partner's refund", () => {
   it('waits for a till that redeems its code at this moment', async () => {
     const one = (await stage.selling()).order();
     await one.issue();
-    const [reservationId] = await one.rids();
+    const [rid] = await one.rids();
     const { refund } = await stage.services.order.database.transaction(async (tx) => {
-      await stage.services.order.orders.lock(tx, reservationId!);
-      await tx.query(`UPDATE code SET state = 'REDEEMED' WHERE owner = $1`, [reservationId]);
+      await stage.services.order.orders.lock(tx, rid!);
+      await tx.query(`UPDATE code SET state = 'REDEEMED' WHERE owner = $1`, [rid]);
       const started = one.refund();
       const waiting = `SELECT FROM pg_stat_activity WHERE datname = current_database() AND wait_event = 'transactionid'`;
       await eventually(async () => expect(await stage.sql(waiting)).not.toEqual([]));
@@ -269,27 +269,27 @@ describe('a callback', () => {
 
   it('says what is left to return after a partial refund, whose own report is still awaited', async () => {
     const one = (await stage.selling()).order(1);
-    const [{ orderId: reservationId, refundable }] = (await one.issue()).vouchers;
+    const [{ orderId: rid, refundable }] = (await one.issue()).vouchers;
     const part = { ...refundable, amount: 100 };
     await stage.request('refund-order', {
       actor: merchant,
       key: 'k',
       reason: 'late',
-      rid: reservationId,
+      rid,
       amount: part,
     });
     const rest = { ...refundable, amount: refundable.amount - 100 };
     expect((await one.refund()).vouchers).toMatchObject([{ state: 'REFUNDING', refundable: rest }]);
     expect((await one.refund({ made: true })).vouchers).toMatchObject([{ state: 'REFUNDED', refundable: rest }]);
     const { orders } = await stage.services.order.service.client.request('describe-orders', {
-      rids: [reservationId],
+      rids: [rid],
       actor: null,
     });
     const { money, refunds } = orders[0]!;
     expect(money).toMatchObject({ returned: rest, waiting: part });
     const report = {
       actor: merchant,
-      path: { id: reservationId },
+      path: { id: rid },
       body: { state: 'refunded', reference: one.id, refundId: refunds[0]!.id },
     } as const;
     expect(await stage.request('reportMoney', callOf(report))).toMatchObject({ state: 'RELEASED', refunds: [] });

@@ -46,53 +46,53 @@ const cases: Record<string, Case> = {
     kind: 'no-order',
     mend: 'operator',
     cause: async (sale) => {
-      const reservationId = await at.loseMessage(sale, longAgoMs);
-      await at.rewrite(sale, reservationId, { version: 2 });
-      return [`no-order ${reservationId} operator`, available(sale, 'with-others')];
+      const rid = await at.loseMessage(sale, longAgoMs);
+      await at.rewrite(sale, rid, { version: 2 });
+      return [`no-order ${rid} operator`, available(sale, 'with-others')];
     },
   },
   'a released order whose message to Redis was lost': {
     kind: 'held-in-redis',
     mend: 'resend',
     cause: async (sale) => {
-      const reservationId = await at.buy(sale);
+      const rid = await at.buy(sale);
       await at.settled(sale);
       const then = await at.picture(sale);
-      await at.close(sale, reservationId);
+      await at.close(sale, rid);
       await at.settled(sale);
       await at.forgetSince(sale, then);
-      return [`held-in-redis ${reservationId} resend`, available(sale, 'with-others')];
+      return [`held-in-redis ${rid} resend`, available(sale, 'with-others')];
     },
   },
   'a released order that Redis keeps under the same version': {
     kind: 'held-in-redis',
     mend: 'reload',
     cause: async (sale) => {
-      const reservationId = await at.buy(sale);
-      await at.close(sale, reservationId);
+      const rid = await at.buy(sale);
+      await at.close(sale, rid);
       await at.settled(sale);
-      await at.rewrite(sale, reservationId, { holds: true });
-      return [`held-in-redis ${reservationId} reload`, available(sale, 'with-others')];
+      await at.rewrite(sale, rid, { holds: true });
+      return [`held-in-redis ${rid} reload`, available(sale, 'with-others')];
     },
   },
   'an order whose units Redis has released': {
     kind: 'held-in-postgres',
     mend: 'resend',
     cause: async (sale) => {
-      const reservationId = await at.buy(sale);
+      const rid = await at.buy(sale);
       await at.settled(sale);
-      await at.rewrite(sale, reservationId, { holds: false, version: 0 });
-      return [`held-in-postgres ${reservationId} resend`, available(sale, 'with-others')];
+      await at.rewrite(sale, rid, { holds: false, version: 0 });
+      return [`held-in-postgres ${rid} resend`, available(sale, 'with-others')];
     },
   },
   'an order whose units Redis has released under the same version': {
     kind: 'held-in-postgres',
     mend: 'reload',
     cause: async (sale) => {
-      const reservationId = await at.buy(sale);
+      const rid = await at.buy(sale);
       await at.settled(sale);
-      await at.rewrite(sale, reservationId, { holds: false });
-      return [`held-in-postgres ${reservationId} reload`, available(sale, 'with-others')];
+      await at.rewrite(sale, rid, { holds: false });
+      return [`held-in-postgres ${rid} reload`, available(sale, 'with-others')];
     },
   },
   'an order that Redis has lost': {
@@ -100,10 +100,10 @@ const cases: Record<string, Case> = {
     mend: 'resend',
     cause: async (sale) => {
       const then = await at.picture(sale);
-      const reservationId = await at.buy(sale);
+      const rid = await at.buy(sale);
       await at.settled(sale);
       await at.forgetSince(sale, then);
-      return [`not-in-redis ${reservationId} resend`, available(sale, 'with-others')];
+      return [`not-in-redis ${rid} resend`, available(sale, 'with-others')];
     },
   },
   'added units whose message to Redis was lost': {
@@ -141,15 +141,15 @@ const cases: Record<string, Case> = {
     mend: 'reload',
     lanes: 2,
     cause: async (sale) => {
-      const reservationId = await at.buy(sale, 0);
+      const rid = await at.buy(sale, 0);
       await at.settled(sale);
-      const record = (await at.redis.hget(at.keys(sale, 0).resv, reservationId))!;
+      const record = (await at.redis.hget(at.keys(sale, 0).resv, rid))!;
       await at.redis
         .multi()
-        .hset(at.keys(sale, 1).resv, reservationId, record)
+        .hset(at.keys(sale, 1).resv, rid, record)
         .hincrby(at.keys(sale, 1).stock, sale.items[0]!.itemId, -1)
         .exec();
-      return [`in-two-lanes ${reservationId} reload`, available(sale, 'with-others')];
+      return [`in-two-lanes ${rid} reload`, available(sale, 'with-others')];
     },
   },
 };
@@ -222,13 +222,13 @@ describe('reconciling a sale', () => {
 
   it('the audit log records each repair with its account, reason, differences and messages, also if nothing differs', async () => {
     const sale = await at.sale();
-    const reservationId = await at.loseMessage(sale, longAgoMs);
-    expect(await at.fix(sale)).toMatchObject({ mended: [{ subject: reservationId }], differences: [] });
+    const rid = await at.loseMessage(sale, longAgoMs);
+    expect(await at.fix(sale)).toMatchObject({ mended: [{ subject: rid }], differences: [] });
     const first = {
       accountId: 'o-reconcile',
       reason: 'a test',
       before: { differences: { 'no-order': 1, available: 1 } },
-      after: { resend: { count: 0 }, republish: { count: 1, subjects: [reservationId] } },
+      after: { resend: { count: 0 }, republish: { count: 1, subjects: [rid] } },
     };
     await eventually(() => expect(acts(sale)).toMatchObject([first]), 60_000);
     await at.fix(sale);
@@ -244,11 +244,11 @@ describe('reconciling a sale', () => {
 
   it('later changes in Postgres still reach Redis after a repair', async () => {
     const sale = await at.sale();
-    const reservationId = await at.buy(sale);
+    const rid = await at.buy(sale);
     await at.settled(sale);
-    await at.rewrite(sale, reservationId, { holds: false, version: 0 });
+    await at.rewrite(sale, rid, { holds: false, version: 0 });
     expect(await at.fix(sale)).toMatchObject({ mended: [{ kind: 'held-in-postgres' }], differences: [] });
-    await at.close(sale, reservationId);
+    await at.close(sale, rid);
     await at.settled(sale);
     expect(await at.redis.hget(at.keys(sale).stock, sale.items[0]!.itemId)).toBe('10');
   });
@@ -257,13 +257,13 @@ describe('reconciling a sale', () => {
     const sale = await at.sale({ limits: { perAccount: 3, perIp: null } });
     const { itemId } = sale.items[0]!;
     const beforeOrder = await at.picture(sale);
-    const reservationId = await at.buy(sale, 0, 3);
-    const { accountId } = (await at.order.orders.find(reservationId))!;
-    await payOrder(at.order, { saleId: sale.saleId, rid: reservationId, accountId });
+    const rid = await at.buy(sale, 0, 3);
+    const { accountId } = (await at.order.orders.find(rid))!;
+    await payOrder(at.order, { saleId: sale.saleId, rid, accountId });
     const refund = async (what: Pick<RequestOf<'refund-order'>, 'items' | 'units'>) => {
       const request = {
         actor: { accountId: 'o-1', roles: ['operator'] },
-        rid: reservationId,
+        rid,
         key: randomUUID(),
         reason: 'r',
       };
@@ -290,10 +290,7 @@ describe('reconciling a sale', () => {
     await expectRepair(beforeOrder, '8');
     const beforeEnd = await at.picture(sale);
     await refund({ units: 'sell' });
-    await eventually(
-      async () => expect(await at.order.orders.find(reservationId)).toMatchObject({ state: 'CLOSED' }),
-      60_000,
-    );
+    await eventually(async () => expect(await at.order.orders.find(rid)).toMatchObject({ state: 'CLOSED' }), 60_000);
     await expectRepair(beforeEnd, '10');
   });
 
@@ -302,10 +299,10 @@ describe('reconciling a sale', () => {
     const first = await at.buy(sale);
     const lost = await at.loseMessage(sale, longAgoMs);
     const selling = Array.from({ length: 12 }, async () => {
-      const reservationId = await at.buy(sale);
-      await at.close(sale, reservationId);
+      const rid = await at.buy(sale);
+      await at.close(sale, rid);
     });
-    const paying = at.buy(sale).then((reservationId) => at.pay(sale, reservationId));
+    const paying = at.buy(sale).then((rid) => at.pay(sale, rid));
     const fixes = Array.from({ length: 4 }, () => at.fix(sale));
     await Promise.all([...selling, paying, ...fixes, at.close(sale, first)]);
     await at.fix(sale);

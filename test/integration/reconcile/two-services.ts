@@ -1,6 +1,6 @@
 import { randomUUID } from 'node:crypto';
 import { expect } from '@jest/globals';
-import { packItems, reservationId, type ReconciliationView, type SaleDocument } from '@floodgate/contracts';
+import { packItems, deriveRid, type ReconciliationView, type SaleDocument } from '@floodgate/contracts';
 import { metrics } from '@floodgate/platform';
 import { eventually, startService, type RunningService } from '@floodgate/platform/testing';
 import type { Redis } from 'ioredis';
@@ -64,7 +64,7 @@ export class TwoServices {
   /** Reserves units like a gateway does. Resolves when the order exists. */
   async buy(sale: SaleDocument, lane = 0, quantity = 1): Promise<string> {
     const accountId = `buyer-${randomUUID()}`;
-    const orderId = reservationId(sale.saleId, sale.ridSecret, accountId, randomUUID());
+    const orderId = deriveRid(sale.saleId, sale.ridSecret, accountId, randomUUID());
     const attempt = {
       rid: orderId,
       accountId,
@@ -86,16 +86,14 @@ export class TwoServices {
     return orderId;
   }
 
-  close(sale: SaleDocument, ...reservationIds: string[]): Promise<unknown> {
+  close(sale: SaleDocument, ...rids: string[]): Promise<unknown> {
     return this.order.database.transaction((tx) =>
-      this.order.purchaseService.closeOrders(tx, sale.saleId, reservationIds, 'payment-timeout'),
+      this.order.purchaseService.closeOrders(tx, sale.saleId, rids, 'payment-timeout'),
     );
   }
 
-  pay(sale: SaleDocument, reservationId: string): Promise<unknown> {
-    return this.order.database.transaction((tx) =>
-      this.order.purchaseService.markPaid(tx, sale.saleId, [reservationId]),
-    );
+  pay(sale: SaleDocument, rid: string): Promise<unknown> {
+    return this.order.database.transaction((tx) => this.order.purchaseService.markPaid(tx, sale.saleId, [rid]));
   }
 
   async list({ saleId }: SaleDocument): Promise<ReconciliationView> {
@@ -157,7 +155,7 @@ export class TwoServices {
   async loseMessage(sale: SaleDocument, ageMs: number, lane = 0): Promise<string> {
     const { keys, itemId } = { keys: this.keys(sale, lane), itemId: sale.items[0]!.itemId };
     const accountId = `buyer-${randomUUID()}`;
-    const orderId = reservationId(sale.saleId, sale.ridSecret, accountId, randomUUID());
+    const orderId = deriveRid(sale.saleId, sale.ridSecret, accountId, randomUUID());
     const [load, seconds] = await Promise.all([this.redis.hget(keys.sale, 'load'), this.redis.time()]);
     const number = await this.redis.hincrby(keys.sale, 'seq', 1);
     await this.redis
@@ -187,12 +185,12 @@ export class TwoServices {
   /** Changes a reservation's record and its counters, like a faulty script would. */
   async rewrite(
     sale: SaleDocument,
-    reservationId: string,
+    rid: string,
     change: { version?: number; holds?: boolean },
     lane = 0,
   ): Promise<void> {
     const { keys, itemId } = { keys: this.keys(sale, lane), itemId: sale.items[0]!.itemId };
-    const record = (await this.redis.hget(keys.resv, reservationId))!.split('|');
+    const record = (await this.redis.hget(keys.resv, rid))!.split('|');
     const before = record[1];
     const after = change.holds === undefined ? record[1] : change.holds ? '1' : '0';
     record[0] = String(change.version ?? record[0]);
@@ -200,7 +198,7 @@ export class TwoServices {
     const released = Number(before) - Number(after);
     await this.redis
       .multi()
-      .hset(keys.resv, reservationId, record.join('|'))
+      .hset(keys.resv, rid, record.join('|'))
       .hincrby(keys.stock, itemId, released)
       .hincrby(keys.stock, `${itemId}|unsettled`, record[2] === '0' ? -released : 0)
       .exec();

@@ -70,10 +70,10 @@ class TestSale {
   }
 
   async hold(lane: number, key: number, quantity: number): Promise<void> {
-    const reservationId = changeId(this.saleId, this.item, 'ab'.repeat(16), actor, `k${key}-${lane}`);
+    const rid = changeId(this.saleId, this.item, 'ab'.repeat(16), actor, `k${key}-${lane}`);
     const row = await changes.request({
       saleId: this.saleId,
-      rid: reservationId,
+      rid,
       lane,
       itemId: this.item,
       delta: -quantity,
@@ -81,8 +81,7 @@ class TestSale {
       reason: 'test',
     });
     if (row.delta !== -quantity || row.state === 'BOOKED' || row.state === 'REJECTED') return;
-    if ((await this.take(lane, reservationId, stockAccount, quantity)) === 'sold-out')
-      await changes.refuse(this.saleId, reservationId);
+    if ((await this.take(lane, rid, stockAccount, quantity)) === 'sold-out') await changes.refuse(this.saleId, rid);
   }
 
   /** Moves units from a lane to the next one. */
@@ -99,13 +98,13 @@ class TestSale {
 
   private async take(
     lane: number,
-    reservationId: string,
+    rid: string,
     accountId: string,
     quantity: number,
     to: { toLane?: number } = {},
   ): Promise<string> {
     const attempt: ReserveAttempt = {
-      rid: reservationId,
+      rid,
       accountId,
       ipHash: '',
       gate: to.toLane === undefined ? 'operator' : 'transfer',
@@ -115,9 +114,9 @@ class TestSale {
     const { word } = results[0]!;
     if (word === 'reserved') {
       const { number, reservedAtMs } = unconfirmed[0]!;
-      this.takeBacks.set(reservationId, {
+      this.takeBacks.set(rid, {
         lane,
-        rid: reservationId,
+        rid,
         itemId: this.item,
         quantity,
         number,
@@ -146,13 +145,13 @@ class TestSale {
   }
 
   async add(key: number, units: number): Promise<void> {
-    const reservationId = changeId(this.saleId, this.item, 'ab'.repeat(16), actor, `add-${key}`);
+    const rid = changeId(this.saleId, this.item, 'ab'.repeat(16), actor, `add-${key}`);
     await at.tx((tx) =>
       recorder.add(
         tx,
         {
           saleId: this.saleId,
-          rid: reservationId,
+          rid,
           lane: 0,
           itemId: this.item,
           delta: units,
@@ -265,13 +264,13 @@ it('never promises a unit twice, keeps every promise, and ends with equal stock 
         else if (step.do === 'place') await sale.place(step.of);
         else if (step.do === 'book') await sale.record(step.of);
         else {
-          const reservationId = sale.rid(step.of);
-          if (reservationId === undefined) continue;
-          if (step.do === 'pay') await at.pay(sale.saleId, reservationId);
-          if (step.do === 'cancel') await at.close(sale.saleId, [reservationId], 'cancelled-by-buyer');
+          const rid = sale.rid(step.of);
+          if (rid === undefined) continue;
+          if (step.do === 'pay') await at.pay(sale.saleId, rid);
+          if (step.do === 'cancel') await at.close(sale.saleId, [rid], 'cancelled-by-buyer');
           if (step.do === 'refund') {
-            await at.tx((tx) => at.orders.startRefunding(tx, sale.saleId, [reservationId], 'sale-withdrawn'));
-            await at.close(sale.saleId, [reservationId], 'sale-withdrawn');
+            await at.tx((tx) => at.orders.startRefunding(tx, sale.saleId, [rid], 'sale-withdrawn'));
+            await at.close(sale.saleId, [rid], 'sale-withdrawn');
           }
         }
         await sale.check();
@@ -280,8 +279,8 @@ it('never promises a unit twice, keeps every promise, and ends with equal stock 
       await sale.check();
       await sale.checkEqual();
       // Redis lost no data in this test, so no acknowledged reservation may be rejected.
-      for (const reservationId of sale.acknowledged.keys())
-        expect((await at.orders.find(reservationId))?.reason).not.toBe('order-rejected');
+      for (const rid of sale.acknowledged.keys())
+        expect((await at.orders.find(rid))?.reason).not.toBe('order-rejected');
       for (const lane of sale.lanes) await lane.drop();
     }),
     { numRuns: 20, seed },

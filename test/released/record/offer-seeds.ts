@@ -18,13 +18,10 @@ export async function waitlistSeed(scene: Scene): Promise<void> {
     );
   }
   expectStatus(202, await unpaid.buyer.cancel(unpaid.id));
-  const { rid: reservationId } = await scene.untilFound(
-    'SELECT rid FROM orders.wish WHERE sale_id = $1 AND rid IS NOT NULL',
-    [shop.saleId],
-  );
-  await scene
-    .name('wish-served', { buyer: api.buyer('wish-served'), id: reservationId })
-    .buyer.until(reservationId, ['ORDERED']);
+  const { rid } = await scene.untilFound('SELECT rid FROM orders.wish WHERE sale_id = $1 AND rid IS NOT NULL', [
+    shop.saleId,
+  ]);
+  await scene.name('wish-served', { buyer: api.buyer('wish-served'), id: rid }).buyer.until(rid, ['ORDERED']);
 }
 
 /** Creates an activity whose first session has ended, and has passed goods and vouchers on to the second. */

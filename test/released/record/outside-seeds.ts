@@ -57,11 +57,11 @@ export async function partnerSeeds(scene: Scene): Promise<void> {
       if (response.state !== 'ISSUED') throw new Error(`${id} is ${response.state}`);
       return response.vouchers;
     }, patience);
-    const { rid: reservationId, account } = await scene.untilFound(
+    const { rid, account } = await scene.untilFound(
       'SELECT rid, account_id AS account FROM orders.orders WHERE rid = $1',
       [vouchers[0]!.orderId],
     );
-    scene.name(id, { buyer: scene.api.buyer(account), id: reservationId });
+    scene.name(id, { buyer: scene.api.buyer(account), id: rid });
     return vouchers.map(({ code }) => code);
   };
   await issue(mall, 'partner-issued', 2);

@@ -45,12 +45,12 @@ export const recordCases = (stage: () => RecordsStage): Record<string, () => Pro
     expect((await ended(0, `reconcile ${id}`, { roles: ['auditor'] })).out).toMatch(/^nothing differs as of /);
     const redis = createRedis(redisUrl, { name: 'test', commandTimeoutMs: 10_000 });
     try {
-      const [reservationId] = await eventually(() => redis.hkeys(`{${id}:0}:resv`), patiently);
+      const [rid] = await eventually(() => redis.hkeys(`{${id}:0}:resv`), patiently);
       // Removes the paid order from Redis, which then offers its unit again.
-      await redis.multi().hdel(`{${id}:0}:resv`, reservationId!).hincrby(`{${id}:0}:stock`, `${id}-1`, 1).exec();
+      await redis.multi().hdel(`{${id}:0}:resv`, rid!).hincrby(`{${id}:0}:stock`, `${id}-1`, 1).exec();
       expect((await ended(1, `reconcile ${id}`)).out).toMatch(
         new RegExp(
-          `^not-in-redis +0 +${reservationId} +nothing +version \\d+, holds 1, .* resend$[^]*^2 differences as of `,
+          `^not-in-redis +0 +${rid} +nothing +version \\d+, holds 1, .* resend$[^]*^2 differences as of `,
           'm',
         ),
       );
@@ -58,7 +58,7 @@ export const recordCases = (stage: () => RecordsStage): Record<string, () => Pro
       await ended(2, `reconcile ${id} --reason forgotten`);
       expect((await ended(0, `reconcile ${id} --fix --reason forgotten --json`)).json()).toMatchObject({
         saleId: id,
-        mended: [{ kind: 'not-in-redis', subject: reservationId }],
+        mended: [{ kind: 'not-in-redis', subject: rid }],
         differences: [],
         more: 0,
       });

@@ -106,7 +106,7 @@ export class FakePlatform {
 
   private respond(call: string, caller: Caller, request: IncomingMessage): Reply {
     this.expire();
-    const reservationId = /S\.\w+/.exec(call)?.[0] ?? '';
+    const rid = /S\.\w+/.exec(call)?.[0] ?? '';
     if (call === 'GET /v1/time') return [200, { now: new Date().toISOString() }];
     if (call === 'POST /v1/dev/login') return [404, {}];
     if (call === 'POST /v1/admin/sales') return this.create(caller.body);
@@ -116,11 +116,10 @@ export class FakePlatform {
     if (call.endsWith('/entry-token')) return this.enter(caller);
     if (call.endsWith('/reservations')) return this.reserve(caller);
     if (call.startsWith('GET /v1/reservations/'))
-      return this.rows.has(reservationId) ? [200, this.view(this.rows.get(reservationId)!)] : [404, {}];
-    if (call.endsWith('/payments'))
-      return [201, { redirectUrl: `http://${request.headers.host}/checkout/${reservationId}` }];
-    if (call.startsWith('POST /checkout/')) return this.pay(reservationId, caller.body.outcome);
-    if (call.endsWith('/cancel')) return this.release(reservationId, 'cancelled-by-buyer');
+      return this.rows.has(rid) ? [200, this.view(this.rows.get(rid)!)] : [404, {}];
+    if (call.endsWith('/payments')) return [201, { redirectUrl: `http://${request.headers.host}/checkout/${rid}` }];
+    if (call.startsWith('POST /checkout/')) return this.pay(rid, caller.body.outcome);
+    if (call.endsWith('/cancel')) return this.release(rid, 'cancelled-by-buyer');
     if (call.endsWith('/audit')) return [200, this.audit()];
     if (call.endsWith('/orders'))
       return [200, { items: [...this.rows.values()].map((row) => this.order(row)), nextCursor: null }];
@@ -181,7 +180,7 @@ export class FakePlatform {
     const reply = this.decide({ account, network, key }, body.items);
     if (dice < unavailable + loseResponses) return [0, {}];
     if (dice < unavailable + loseResponses + outcomeUnknown)
-      return [503, { code: 'OUTCOME_UNKNOWN', retryAfterMs: 20, reservationId: this.reservationIdOf(account, key) }];
+      return [503, { code: 'OUTCOME_UNKNOWN', retryAfterMs: 20, reservationId: this.ridOf(account, key) }];
     return reply;
   }
 
@@ -204,7 +203,7 @@ export class FakePlatform {
         return [409, { code: 'SOLD_OUT', itemId, remaining }];
     }
     const row: Row = {
-      rid: known ? `${known.rid}x${this.rows.size}` : this.reservationIdOf(account, key),
+      rid: known ? `${known.rid}x${this.rows.size}` : this.ridOf(account, key),
       buyer: account,
       network,
       items: requested,
@@ -225,13 +224,13 @@ export class FakePlatform {
     return [...this.rows.values()].filter((row) => row[field] === value && row.state !== 'RELEASED').length;
   }
 
-  private reservationIdOf(account: string, key: string): string {
+  private ridOf(account: string, key: string): string {
     return `S.${Buffer.from(`${account}|${key}`).toString('hex')}`;
   }
 
-  private pay(reservationId: string, outcome: string): Reply {
-    const row = this.rows.get(reservationId)!;
-    if (outcome === 'decline') return this.release(reservationId, 'payment-declined');
+  private pay(rid: string, outcome: string): Reply {
+    const row = this.rows.get(rid)!;
+    if (outcome === 'decline') return this.release(rid, 'payment-declined');
     if (row.state === 'PAID') return [202, {}];
     if (row.state !== 'ORDERED') return [409, {}];
     this.count(row, 'held', -1);
@@ -241,8 +240,8 @@ export class FakePlatform {
     return [202, {}];
   }
 
-  private release(reservationId: string, reason: string): Reply {
-    const row = this.rows.get(reservationId)!;
+  private release(rid: string, reason: string): Reply {
+    const row = this.rows.get(rid)!;
     if (row.state === 'RELEASED' && row.reason === reason) return [202, {}];
     if (row.state !== 'ORDERED') return [409, { code: 'INVALID_TRANSITION' }];
     this.count(row, 'held', -1);
@@ -260,14 +259,14 @@ export class FakePlatform {
       this.items.find((item) => item.id === itemId)![field] += sign * quantity;
   }
 
-  private view({ rid: reservationId, items, state, reason, payByMs, version, number }: Row): {
+  private view({ rid, items, state, reason, payByMs, version, number }: Row): {
     version: number;
     [field: string]: unknown;
   } {
     const terminal = state !== 'ORDERED';
     return {
       version,
-      id: reservationId,
+      id: rid,
       items,
       state,
       reason,

@@ -74,9 +74,9 @@ export class KillRush {
       .filter((attempt) => outcomeOf(attempt).word === 'unknown')
       .map(({ key }) => key);
     await this.send([...before.keys(), ...uncertain].map((key) => this.presses.get(key)!));
-    const same = [...before].filter(([key, reservationId]) => {
+    const same = [...before].filter(([key, rid]) => {
       const last = this.stage.attempts.get(key)!.exchanges.at(-1);
-      return last?.word === 'ACCEPTED' && last.rid === reservationId;
+      return last?.word === 'ACCEPTED' && last.rid === rid;
     });
     return { asked: before.size, same: same.length };
   }
@@ -109,12 +109,12 @@ export class KillRush {
 
   private purchases(): Map<string, Purchase> {
     const winners = [...this.stage.attempts.values()].flatMap(({ key, buyer, items, exchanges }) => {
-      const reservationId = exchanges.find(({ word }) => word === 'ACCEPTED')?.rid;
-      return reservationId === undefined
+      const rid = exchanges.find(({ word }) => word === 'ACCEPTED')?.rid;
+      return rid === undefined
         ? []
         : [
             {
-              rid: reservationId,
+              rid,
               key,
               buyer,
               items,

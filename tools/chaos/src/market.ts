@@ -150,18 +150,18 @@ export class Market {
 
   private press(what: Press, dueAtMs: number): void {
     this.running.push(
-      press({ stage: this.stage, sale: this.sale, entry: this.entry }, what, dueAtMs, (attempt, reservationId) =>
-        this.accepted(attempt, reservationId),
+      press({ stage: this.stage, sale: this.sale, entry: this.entry }, what, dueAtMs, (attempt, rid) =>
+        this.accepted(attempt, rid),
       ),
     );
   }
 
-  private accepted(attempt: Attempt, reservationId: string): void {
+  private accepted(attempt: Attempt, rid: string): void {
     const { sentAtMs, answeredAtMs, replayed } = attempt.exchanges.at(-1)!;
     if (!replayed) this.sold.push({ sentAtMs, answeredAtMs });
-    if (this.stage.purchases.has(reservationId)) return; // The buyer already follows it.
+    if (this.stage.purchases.has(rid)) return; // The buyer already follows it.
     this.stage.tally.accepted++;
-    this.running.push(purchase(this.stage, attempt, reservationId, this.terms.paymentWindowSeconds * 1_000));
+    this.running.push(purchase(this.stage, attempt, rid, this.terms.paymentWindowSeconds * 1_000));
   }
 
   /** Purchases start while attempts are awaited, so repeat until none is left. */

@@ -15,9 +15,9 @@ export const scopeValues = ({ merchantId, saleId }: SearchScope): (string | null
 /**
  * A condition for the id of an order. It goes by the order's sale, because orders that wait for their pickup are not in the list. A sale
  * that has opened seconds ago may be unknown here. Its orders pass, and the list decides about them.
- * @param reservationId an SQL expression
+ * @param rid an SQL expression
  */
-export const inScopeSql = (reservationId: string): string =>
-  `($2::text IS NULL OR split_part(${reservationId}, '.', 1) = $2) AND ($1::text IS NULL OR NOT EXISTS (
-     SELECT FROM sold_sale s JOIN merchant m USING (merchant_no) WHERE s.sale_id = split_part(${reservationId}, '.', 1)
+export const inScopeSql = (rid: string): string =>
+  `($2::text IS NULL OR split_part(${rid}, '.', 1) = $2) AND ($1::text IS NULL OR NOT EXISTS (
+     SELECT FROM sold_sale s JOIN merchant m USING (merchant_no) WHERE s.sale_id = split_part(${rid}, '.', 1)
        AND m.merchant_id <> $1))`;

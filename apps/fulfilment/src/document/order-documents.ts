@@ -20,11 +20,11 @@ export class OrderDocuments {
    * In the sequence of `rids`. Orders whose records were deleted meanwhile are left out.
    * @param purpose for an export, the order service may read from its standby
    */
-  async of(reservationIds: readonly string[], purpose: { isExport?: true } = {}): Promise<OrderDocumentView[]> {
+  async of(rids: readonly string[], purpose: { isExport?: true } = {}): Promise<OrderDocumentView[]> {
     const documents: OrderDocumentView[] = [];
-    for (let at = 0; at < reservationIds.length; at += ordersMax) {
+    for (let at = 0; at < rids.length; at += ordersMax) {
       const { orders } = await this.client.request('describe-orders', {
-        rids: reservationIds.slice(at, at + ordersMax),
+        rids: rids.slice(at, at + ordersMax),
         actor: null,
         ...purpose,
       });

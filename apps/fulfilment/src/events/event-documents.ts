@@ -25,11 +25,11 @@ export class EventDocuments {
     const about = (kind: string): string[] => [
       ...new Set(events.filter(({ type }) => type.startsWith(kind)).map(({ subject }) => subject)),
     ];
-    const reservationIds = [...about('order.'), ...about('refund.')];
+    const rids = [...about('order.'), ...about('refund.')];
     const saleIds = about('sale.');
     const itemIds = about('item.');
     const [orders, sales] = await Promise.all([
-      this.orders.of([...new Set(reservationIds)]),
+      this.orders.of([...new Set(rids)]),
       this.sales([...new Set([...saleIds, ...itemIds.map(saleOfItem)])]),
     ]);
     const documents = new Map<string, OrderDocumentView | EventSaleView | EventItemView>([

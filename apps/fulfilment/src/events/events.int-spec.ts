@@ -26,12 +26,12 @@ const publish = (name: MessageName, body: object) => at.publisher.publish(name, 
 /** Waits for these events after a number. */
 const expectTypes = (after: number, types: string[]) =>
   eventually(async () => expect((await page(after)).items.map(({ type }) => type)).toEqual(types));
-const reservationIdOf = (saleId: string, letter = 'a') => `${saleId}.${letter.repeat(22)}`;
+const ridOf = (saleId: string, letter = 'a') => `${saleId}.${letter.repeat(22)}`;
 
 describe('an order', () => {
   it('has an event for each change of its document, with the document as it is now', async () => {
     const { after } = await page(null);
-    const reservationId = reservationIdOf('Life');
+    const rid = ridOf('Life');
     const steps: [MessageName, object, string][] = [
       ['order.paid', {}, 'order.paid'],
       ['order.changed', { reference: 'SHOP 1' }, 'order.changed'],
@@ -47,7 +47,7 @@ describe('an order', () => {
     ];
     const types: string[] = [];
     for (const [name, more, type] of steps) {
-      await publish(name, orderEventOf(reservationId, more));
+      await publish(name, orderEventOf(rid, more));
       await expectTypes(after, [...types, type]);
       types.push(type);
     }
@@ -55,18 +55,18 @@ describe('an order', () => {
     expect(items.map(({ number }) => number)).toEqual(items.map((_, index) => after + index + 1));
     expect(items[0]).toMatchObject({
       timestamp: expect.stringMatching(/Z$/),
-      data: { id: reservationId, recipient: null },
+      data: { id: rid, recipient: null },
     });
     expect(await page(next)).toEqual({ items: [], after: next });
   });
 
   it('has events of its parcel and its recipient', async () => {
     const { after } = await page(null);
-    const reservationId = reservationIdOf('Parcel');
-    await publish('order.paid', orderEventOf(reservationId));
+    const rid = ridOf('Parcel');
+    await publish('order.paid', orderEventOf(rid));
     await expectTypes(after, ['order.paid']);
-    await at.client.request('set-recipient', { rid: reservationId, recipient: { name: 'Ann' }, isReplaceable: false });
-    await at.client.request('move-parcels', { actor: merchant, step: 'packed', parcels: [{ rid: reservationId }] });
+    await at.client.request('set-recipient', { rid, recipient: { name: 'Ann' }, isReplaceable: false });
+    await at.client.request('move-parcels', { actor: merchant, step: 'packed', parcels: [{ rid }] });
     await expectTypes(after, ['order.paid', 'order.changed', 'order.packed']);
     expect((await page(after)).items[0]!.data).toMatchObject({
       recipient: { name: 'Ann' },
@@ -76,31 +76,28 @@ describe('an order', () => {
 
   it('is announced as paid, also if it is known only in a later state', async () => {
     const { after } = await page(null);
-    await publish('order.fulfilled', orderEventOf(reservationIdOf('Late'), { version: 3, state: 'FULFILLED' }));
+    await publish('order.fulfilled', orderEventOf(ridOf('Late'), { version: 3, state: 'FULFILLED' }));
     await expectTypes(after, ['order.paid', 'order.fulfilled']);
   });
 
   it('is no news if it was paid before there were events: the list of an earlier release is filled with such orders', async () => {
     const { after } = await page(null);
-    await publish('order.paid', orderEventOf(reservationIdOf('Old'), { paidAtMs: Date.now() - 3_600_000 }));
-    await publish('order.paid', orderEventOf(reservationIdOf('New')));
+    await publish('order.paid', orderEventOf(ridOf('Old'), { paidAtMs: Date.now() - 3_600_000 }));
+    await publish('order.paid', orderEventOf(ridOf('New')));
     await expectTypes(after, ['order.paid']);
-    expect((await page(after)).items[0]!.data).toMatchObject({ id: reservationIdOf('New') });
+    expect((await page(after)).items[0]!.data).toMatchObject({ id: ridOf('New') });
   });
 
   it('whose refund only the shop can make has an event, also if it was paid too late', async () => {
     const { after } = await page(null);
-    await publish(
-      'refund.wanted',
-      orderEventOf(reservationIdOf('Outside'), { state: 'RELEASED', paidAtMs: undefined }),
-    );
+    await publish('refund.wanted', orderEventOf(ridOf('Outside'), { state: 'RELEASED', paidAtMs: undefined }));
     await expectTypes(after, ['refund.wanted']);
-    expect((await page(after)).items[0]!.data).toMatchObject({ id: reservationIdOf('Outside') });
+    expect((await page(after)).items[0]!.data).toMatchObject({ id: ridOf('Outside') });
   });
 
   it('whose records were deleted has no document', async () => {
     const { after } = await page(null);
-    await publish('order.paid', orderEventOf(reservationIdOf('Gone')));
+    await publish('order.paid', orderEventOf(ridOf('Gone')));
     await expectTypes(after, ['order.paid']);
     others.purged.add('Gone');
     expect((await page(after)).items).toMatchObject([{ type: 'order.paid', data: null }]);
@@ -159,7 +156,7 @@ describe('the numbers', () => {
 
   it('that cannot be continued from are refused, and so are the events of others', async () => {
     const { after } = await page(null);
-    await publish('order.paid', orderEventOf(reservationIdOf('Last')));
+    await publish('order.paid', orderEventOf(ridOf('Last')));
     await expectTypes(after, ['order.paid']);
     const last = after + 1;
     expect(await request(last + 1)).toMatchObject({ code: 'NOT_FOUND', detail: expect.stringContaining('no event') });

@@ -96,14 +96,14 @@ export class OrderExportStore {
   /** Adds an export, or returns the incomplete one that the same person has already asked for. Null: too many are incomplete. */
   async add(wanted: NewExport, unfinishedMax: number): Promise<StoredExport | null> {
     const { actor, format, query, earlier, ordersExpected, coversUntil } = wanted;
-    const { merchantId = null, rids: reservationIds = null, changedSince: _since, ...filters } = query;
+    const { merchantId = null, rids = null, changedSince: _since, ...filters } = query;
     return this.database.transaction(async (tx) => {
       await tx.query('SELECT pg_advisory_xact_lock(hashtextextended($1, 46400))', [actor.accountId]);
       const unfinished = await tx.query<StoredExport & { isSame: boolean }>(
         `SELECT ${columns}, format = $2 AND merchant_id IS NOT DISTINCT FROM $3 AND filters = $4
            AND rids IS NOT DISTINCT FROM $5::text[] AND since IS NOT DISTINCT FROM $6 AS "isSame"
          FROM order_export WHERE state = 'WAITING' AND account_id = $1`,
-        [actor.accountId, format, merchantId, JSON.stringify(filters), reservationIds, earlier?.id ?? null],
+        [actor.accountId, format, merchantId, JSON.stringify(filters), rids, earlier?.id ?? null],
       );
       const same = unfinished.find(({ isSame }) => isSame);
       if (same) return same;
@@ -113,7 +113,7 @@ export class OrderExportStore {
            orders_expected, covers_until)
          VALUES ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10) RETURNING ${columns}`,
         [
-          ...[randomUUID(), actor.accountId, merchantId, format, JSON.stringify(filters), reservationIds],
+          ...[randomUUID(), actor.accountId, merchantId, format, JSON.stringify(filters), rids],
           ...[earlier?.id ?? null, earlier?.coversUntil ?? null, ordersExpected, coversUntil],
         ],
       );

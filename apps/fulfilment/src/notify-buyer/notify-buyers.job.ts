@@ -22,16 +22,16 @@ export class NotifyBuyersJob {
   @Job({ name: 'tell-buyers', everyMs: 2_000, watches: ['parcel'] })
   async run(stopping: AbortSignal): Promise<void> {
     for (let left = ordersMax; left === ordersMax && !stopping.aborted;) {
-      const reservationIds = await this.parcels.toNotify(ordersMax);
-      left = reservationIds.length;
-      if (left > 0) await this.notify(reservationIds);
+      const rids = await this.parcels.toNotify(ordersMax);
+      left = rids.length;
+      if (left > 0) await this.notify(rids);
     }
   }
 
-  private async notify(reservationIds: readonly string[]): Promise<void> {
-    const documents = new Map((await this.documents.of(reservationIds)).map((order) => [order.id, order]));
+  private async notify(rids: readonly string[]): Promise<void> {
+    const documents = new Map((await this.documents.of(rids)).map((order) => [order.id, order]));
     await this.database.transaction(async (tx) => {
-      const notified = await this.parcels.markNotified(tx, reservationIds);
+      const notified = await this.parcels.markNotified(tx, rids);
       const shipped = notified.filter(({ parcel }) => parcel.state === 'shipped');
       // Of several parcels, the last one that arrives completes the order.
       const delivered = notified.filter(
@@ -51,8 +51,8 @@ function eventsOf(
   documents: ReadonlyMap<string, OrderDocumentView>,
   notified: readonly NotifiedParcel[],
 ): MessageBody<'order.shipped'>[] {
-  const known = notified.flatMap(({ rid: reservationId, parcel }) => {
-    const order = documents.get(reservationId);
+  const known = notified.flatMap(({ rid, parcel }) => {
+    const order = documents.get(rid);
     return order ? [{ saleId: order.saleId, notice: parcelEventOf(order, parcel) }] : [];
   });
   return [...Map.groupBy(known, ({ saleId }) => saleId)].map(([saleId, ofSale]) => ({

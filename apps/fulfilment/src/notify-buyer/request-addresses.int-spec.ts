@@ -21,8 +21,7 @@ beforeAll(async () => {
   service = await startFulfilment((builder) => builder.overrideProvider(RequestAddressesJob).useValue({}));
   database = service.get(Database);
   const documents = {
-    of: async (reservationIds: string[]) =>
-      reservationIds.map((id) => ({ id, state: 'PAID', amount: {}, items: [], ...update[id] })),
+    of: async (rids: string[]) => rids.map((id) => ({ id, state: 'PAID', amount: {}, items: [], ...update[id] })),
   };
   const outbox = {
     add: async (_tx: unknown, _name: string, bodies: MessageBody<'order.address-requested'>[]) =>
@@ -37,11 +36,11 @@ beforeAll(async () => {
 });
 afterAll(() => service?.stop());
 
-const paid = (reservationIds: string[], ago: string, state = 'PAID') =>
+const paid = (rids: string[], ago: string, state = 'PAID') =>
   database.query(
     `INSERT INTO sold_order (rid, sale_id, merchant_no, version, paid_at, state, items)
      SELECT rid, split_part(rid, '.', 1), merchant_no, 1, now() - $2::interval, $3, '[]' FROM unnest($1::text[]) AS rid, merchant`,
-    [reservationIds, ago, state],
+    [rids, ago, state],
   );
 
 it('asks once for an address that is still missing 15 minutes after the payment', async () => {
@@ -61,8 +60,8 @@ it('asks once for an address that is still missing 15 minutes after the payment'
 });
 
 it('asks each buyer of a rush once, also if two instances run', async () => {
-  const reservationIds = Array.from({ length: 1_001 }, (_, at) => `B.${at}`);
-  await paid(reservationIds, '20 minutes');
+  const rids = Array.from({ length: 1_001 }, (_, at) => `B.${at}`);
+  await paid(rids, '20 minutes');
   await Promise.all([job.run(neverStopping), job.run(neverStopping)]);
-  expect(requested.splice(0).toSorted()).toEqual(reservationIds.toSorted());
+  expect(requested.splice(0).toSorted()).toEqual(rids.toSorted());
 });

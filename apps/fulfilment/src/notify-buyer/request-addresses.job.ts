@@ -52,7 +52,7 @@ export class RequestAddressesJob {
 
   /** @param due orders of one sale, the last payment last */
   private async request(due: readonly DueOrder[]): Promise<void> {
-    const { saleId, checkedRid, rid: reservationId } = due.at(-1)!;
+    const { saleId, checkedRid, rid } = due.at(-1)!;
     const documents = await this.documents.of(due.filter(({ isMissing }) => isMissing).map((order) => order.rid));
     const orders = documents.filter(stillLacksAddress).map(eventOf);
     await this.database.transaction(async (tx) => {
@@ -60,7 +60,7 @@ export class RequestAddressesJob {
       const moved = await tx.query(
         `UPDATE sale_recipient s SET checked_paid_at = o.paid_at, checked_rid = o.rid FROM sold_order o
          WHERE s.sale_id = $1 AND s.checked_rid = $2 AND o.rid = $3 RETURNING s.sale_id`,
-        [saleId, checkedRid, reservationId],
+        [saleId, checkedRid, rid],
       );
       if (moved.length === 0) return;
       for (let at = 0; at < orders.length; at += webhooksMax)

@@ -31,8 +31,8 @@ export class ParcelController {
   ) {}
 
   @Answers('get-parcels')
-  async get({ rids: reservationIds }: RequestOf<'get-parcels'>): Promise<ResponseOf<'get-parcels'>> {
-    return { parcels: Object.fromEntries(await this.parcels.parcelsOf(reservationIds)) };
+  async get({ rids }: RequestOf<'get-parcels'>): Promise<ResponseOf<'get-parcels'>> {
+    return { parcels: Object.fromEntries(await this.parcels.parcelsOf(rids)) };
   }
 
   @Answers('move-parcels')
@@ -46,9 +46,9 @@ export class ParcelController {
       if (request.isPreview)
         return accept({ results: moveOrders(request, own, await this.doubts.foresee(sending), withdrawn).results });
       const wanted = moveOrders(request, own, new Map(), withdrawn);
-      const reservationIds = own.map(({ rid }) => rid);
+      const rids = own.map(({ rid }) => rid);
       await this.doubts.note(firstShipped(own, wanted));
-      const results = await this.database.transaction((tx) => this.moveLocked(tx, request, reservationIds, withdrawn));
+      const results = await this.database.transaction((tx) => this.moveLocked(tx, request, rids, withdrawn));
       if (results) return accept({ results });
     }
     throw new Error('other requests keep changing the parcels of these orders');
@@ -58,10 +58,10 @@ export class ParcelController {
   private async moveLocked(
     tx: Transaction,
     request: RequestOf<'move-parcels'>,
-    reservationIds: readonly string[],
+    rids: readonly string[],
     withdrawn: readonly string[],
   ): Promise<MovedParcelView[] | null> {
-    const orders = await this.parcels.lock(tx, reservationIds);
+    const orders = await this.parcels.lock(tx, rids);
     const wanted = moveOrders(request, orders, new Map(), withdrawn);
     if (!(await this.doubts.hasAll(tx, firstShipped(orders, wanted)))) return null;
     const { withheld, withBuyerWithdrawal } =
@@ -83,17 +83,17 @@ export class ParcelController {
     await this.parcels.put(tx, orders, changed);
     /** The orders that have become so, or are so no longer. */
     const turned = (isSo: (parcels: Parcels) => boolean, now: boolean): string[] =>
-      orders.flatMap(({ rid: reservationId, parcels }) => {
-        const next = changed.get(reservationId);
-        return next && isSo(next) === now && isSo(parcels) !== now ? [reservationId] : [];
+      orders.flatMap(({ rid, parcels }) => {
+        const next = changed.get(rid);
+        return next && isSo(next) === now && isSo(parcels) !== now ? [rid] : [];
       });
     await this.doubts.add(tx, turned(isShipped, false), 0);
     await this.recipients.deliver(tx, turned(isDelivered, true));
     await this.recipients.deliver(tx, turned(isDelivered, false), false);
     // The audit log gets an entry about one order, or about several of a sale.
-    const acts = [...Map.groupBy(changed.keys(), saleOfReservation)].map(([saleId, reservationIds]) =>
-      adminAct(actor, 'move-parcels', reservationIds.length === 1 ? reservationIds[0]! : saleId!, {
-        after: { step, orders: reservationIds.length },
+    const acts = [...Map.groupBy(changed.keys(), saleOfReservation)].map(([saleId, rids]) =>
+      adminAct(actor, 'move-parcels', rids.length === 1 ? rids[0]! : saleId!, {
+        after: { step, orders: rids.length },
       }),
     );
     await this.outbox.add(tx, 'admin.acted', acts);

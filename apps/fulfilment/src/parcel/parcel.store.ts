@@ -24,8 +24,8 @@ export interface NotifiedParcel {
 }
 
 /** How far the delivery of the order `rid` is: as far as the parcel that is least far. */
-export const deliverySql = (reservationId: string): string =>
-  `coalesce((SELECT p.parcel->>'state' FROM parcel p WHERE p.rid = ${reservationId}
+export const deliverySql = (rid: string): string =>
+  `coalesce((SELECT p.parcel->>'state' FROM parcel p WHERE p.rid = ${rid}
      ORDER BY array_position('{packed,shipped,delivered}', p.parcel->>'state') LIMIT 1), 'open')`;
 
 /** The parcels of the orders. */
@@ -34,14 +34,14 @@ export class ParcelStore {
   constructor(private readonly database: Database) {}
 
   /** The parcels by order. Orders without one are missing. */
-  async parcelsOf(reservationIds: readonly string[]): Promise<Map<string, ParcelView[]>> {
+  async parcelsOf(rids: readonly string[]): Promise<Map<string, ParcelView[]>> {
     const rows = await this.database.query<{ rid: string; number: number; parcel: Parcel }>({
       name: 'parcel-read',
       text: 'SELECT rid, number, parcel FROM parcel WHERE rid = ANY ($1::text[]) ORDER BY rid, number',
-      values: [texts(reservationIds)],
+      values: [texts(rids)],
     });
     const ofOrders = Map.groupBy(rows, ({ rid }) => rid);
-    return new Map([...ofOrders].map(([reservationId, own]) => [reservationId, own.map(viewOf)]));
+    return new Map([...ofOrders].map(([rid, own]) => [rid, own.map(viewOf)]));
   }
 
   /** Letter case, blanks, dashes and dots do not matter. */
@@ -55,23 +55,18 @@ export class ParcelStore {
   }
 
   /** The paid orders among these. Locks them until the transaction ends. */
-  async lock(tx: Transaction, reservationIds: readonly string[]): Promise<DeliveredOrder[]> {
-    await tx.query('SELECT FROM sold_order WHERE rid = ANY ($1::text[]) ORDER BY rid FOR NO KEY UPDATE', [
-      texts(reservationIds),
-    ]);
-    return this.read(reservationIds, tx);
+  async lock(tx: Transaction, rids: readonly string[]): Promise<DeliveredOrder[]> {
+    await tx.query('SELECT FROM sold_order WHERE rid = ANY ($1::text[]) ORDER BY rid FOR NO KEY UPDATE', [texts(rids)]);
+    return this.read(rids, tx);
   }
 
   /** The paid orders among these. */
-  async read(
-    reservationIds: readonly string[],
-    from: Database | Transaction = this.database,
-  ): Promise<DeliveredOrder[]> {
+  async read(rids: readonly string[], from: Database | Transaction = this.database): Promise<DeliveredOrder[]> {
     const rows = await from.query<Omit<DeliveredOrder, 'parcels'> & { parcels: Record<string, Parcel> | null }>(
       `SELECT o.rid, o.state, m.merchant_id AS "merchantId", o.owes_goods AS "owesGoods", ${awaitsAddressSql} AS "awaitsAddress",
          (SELECT jsonb_object_agg(p.number, p.parcel) FROM parcel p WHERE p.rid = o.rid) AS parcels
        FROM sold_order o JOIN merchant m USING (merchant_no) WHERE o.rid = ANY ($1::text[])`,
-      [texts(reservationIds)],
+      [texts(rids)],
     );
     return rows.map(({ parcels, ...order }) => ({
       ...order,
@@ -81,11 +76,9 @@ export class ParcelStore {
 
   /** Stores all parcels of locked orders, and their events. @param before these orders as they were locked */
   async put(tx: Transaction, before: readonly DeliveredOrder[], orders: ReadonlyMap<string, Parcels>): Promise<void> {
-    const reservationIds = texts([...orders.keys()]);
-    const all = [...orders].flatMap(([reservationId, own]) =>
-      [...own].map(([number, parcel]) => ({ rid: reservationId, number, parcel })),
-    );
-    await tx.query('DELETE FROM parcel WHERE rid = ANY ($1::text[])', [reservationIds]);
+    const rids = texts([...orders.keys()]);
+    const all = [...orders].flatMap(([rid, own]) => [...own].map(([number, parcel]) => ({ rid, number, parcel })));
+    await tx.query('DELETE FROM parcel WHERE rid = ANY ($1::text[])', [rids]);
     await tx.query(
       `INSERT INTO parcel (rid, number, parcel, tell_at) SELECT n.rid, n.number, n.parcel, (n.parcel->>'tellAt')::timestamptz
        FROM unnest($1::text[], $2::int[], $3::jsonb[]) AS n (rid, number, parcel)`,
@@ -99,12 +92,10 @@ export class ParcelStore {
     await tx.query(`SET LOCAL floodgate.own_events = 'on'`);
     await tx.query(
       `UPDATE sold_order o SET changed_at = now(), delivery = ${deliverySql('o.rid')} WHERE rid = ANY ($1::text[])`,
-      [reservationIds],
+      [rids],
     );
-    const events = before.flatMap(({ rid: reservationId, parcels }) =>
-      orders.has(reservationId)
-        ? eventsOf(parcels, orders.get(reservationId)!).map((type) => ({ rid: reservationId, type }))
-        : [],
+    const events = before.flatMap(({ rid, parcels }) =>
+      orders.has(rid) ? eventsOf(parcels, orders.get(rid)!).map((type) => ({ rid, type })) : [],
     );
     await tx.query(
       `INSERT INTO new_event (merchant_no, type, subject) SELECT o.merchant_no, n.type, n.rid
@@ -123,11 +114,11 @@ export class ParcelStore {
   }
 
   /** Notes that the buyers are told, which ends the time for an undo. Returns the parcels about which no other instance tells them. */
-  markNotified(tx: Transaction, reservationIds: readonly string[]): Promise<NotifiedParcel[]> {
+  markNotified(tx: Transaction, rids: readonly string[]): Promise<NotifiedParcel[]> {
     return tx.query<NotifiedParcel>(
       `UPDATE parcel SET tell_at = NULL, parcel = parcel || '{"tellAt": null, "before": null}'
        WHERE rid = ANY ($1::text[]) AND tell_at <= clock_timestamp() RETURNING rid, parcel`,
-      [texts(reservationIds)],
+      [texts(rids)],
     );
   }
 }

@@ -26,25 +26,25 @@ export class ShipmentDoubts {
   ) {}
 
   /** Commits a doubt about each order, before its parcel is announced. */
-  note(reservationIds: readonly string[]): Promise<void> {
-    return this.add(this.database, reservationIds, doubtSeconds);
+  note(rids: readonly string[]): Promise<void> {
+    return this.add(this.database, rids, doubtSeconds);
   }
 
   /** @param seconds after which the job looks at these orders */
-  async add(place: Database | Transaction, reservationIds: readonly string[], seconds: number): Promise<void> {
-    if (reservationIds.length === 0) return;
+  async add(place: Database | Transaction, rids: readonly string[], seconds: number): Promise<void> {
+    if (rids.length === 0) return;
     await place.query(
       `INSERT INTO shipment_doubt (rid, check_at) SELECT unnest($1::text[]), clock_timestamp() + make_interval(secs => $2) ORDER BY 1
        ON CONFLICT (rid) DO UPDATE SET check_at = excluded.check_at`,
-      [texts(reservationIds), seconds],
+      [texts(rids), seconds],
     );
   }
 
   /** Whether each of these locked orders has its doubt. The job or another request may have removed one before the lock. */
-  async hasAll(tx: Transaction, reservationIds: readonly string[]): Promise<boolean> {
-    if (reservationIds.length === 0) return true;
-    const found = await tx.query('SELECT FROM shipment_doubt WHERE rid = ANY ($1::text[])', [texts(reservationIds)]);
-    return found.length === reservationIds.length;
+  async hasAll(tx: Transaction, rids: readonly string[]): Promise<boolean> {
+    if (rids.length === 0) return true;
+    const found = await tx.query('SELECT FROM shipment_doubt WHERE rid = ANY ($1::text[])', [texts(rids)]);
+    return found.length === rids.length;
   }
 
   /**
@@ -63,9 +63,9 @@ export class ShipmentDoubts {
   async foresee(orders: readonly DeliveredOrder[]): Promise<Map<string, string>> {
     const ended = orders.filter(({ state }) => state !== 'PAID' && state !== 'FULFILLED');
     const states = new Map(ended.map(({ rid, state }) => [rid, state]));
-    const reservationIds = orders.filter(({ rid, owesGoods }) => !owesGoods && !states.has(rid)).map(({ rid }) => rid);
-    if (reservationIds.length === 0) return states;
-    const described = await this.client.request('describe-orders', { rids: reservationIds, actor: null });
+    const rids = orders.filter(({ rid, owesGoods }) => !owesGoods && !states.has(rid)).map(({ rid }) => rid);
+    if (rids.length === 0) return states;
+    const described = await this.client.request('describe-orders', { rids, actor: null });
     for (const { id, handedOverAt, lines } of described.orders) {
       // An older order service sends no lines.
       const goods = lines?.filter(({ kind }) => kind === 'goods') ?? [];
@@ -83,9 +83,8 @@ export class ShipmentDoubts {
     return (await this.client.request('find-buyer-withdrawals', request)).rids;
   }
 
-  async remove(tx: Transaction, reservationIds: readonly string[]): Promise<void> {
-    if (reservationIds.length > 0)
-      await tx.query('DELETE FROM shipment_doubt WHERE rid = ANY ($1::text[])', [texts(reservationIds)]);
+  async remove(tx: Transaction, rids: readonly string[]): Promise<void> {
+    if (rids.length > 0) await tx.query('DELETE FROM shipment_doubt WHERE rid = ANY ($1::text[])', [texts(rids)]);
   }
 
   @Job({ name: 'shipment-doubts', everyMs: 2_000, watches: ['shipment_doubt'] })
@@ -106,8 +105,8 @@ export class ShipmentDoubts {
         [texts(due.map(({ rid }) => rid))],
       );
       for (const isShipped of [true, false]) {
-        const reservationIds = rows.filter((row) => row.isShipped === isShipped).map(({ rid }) => rid);
-        if (reservationIds.length > 0) await this.client.request('note-shipments', { rids: reservationIds, isShipped });
+        const rids = rows.filter((row) => row.isShipped === isShipped).map(({ rid }) => rid);
+        if (rids.length > 0) await this.client.request('note-shipments', { rids, isShipped });
       }
       await this.remove(
         tx,

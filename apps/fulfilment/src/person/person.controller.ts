@@ -19,8 +19,8 @@ export class PersonController {
     const recipients = await this.recipients.recipientOf(person.rids);
     return {
       ...(await personalData.read(this.database, person)),
-      'fulfilment.recipient': [...recipients].map(([reservationId, recipient]) => ({
-        rid: reservationId,
+      'fulfilment.recipient': [...recipients].map(([rid, recipient]) => ({
+        rid,
         ...recipient,
       })),
     };

@@ -22,14 +22,14 @@ export class RecipientCipher {
     this.hashes = new Map(keys.map(({ id, secret }) => [id, new KeyedHash(secret, 'floodgate recipient search')]));
   }
 
-  seal(reservationId: string, recipient: Recipient): SealedText & { hashes: string } {
-    const sealed = this.texts.seal(JSON.stringify(recipient), reservationId);
+  seal(rid: string, recipient: Recipient): SealedText & { hashes: string } {
+    const sealed = this.texts.seal(JSON.stringify(recipient), rid);
     return { ...sealed, hashes: this.storedHashes(sealed.keyId, recipient) };
   }
 
   /** Stored recipients may have `UK`, or a code that is no country. */
-  open(reservationId: string, sealed: SealedText): Recipient {
-    return withCorrectedCountry(JSON.parse(this.texts.open(sealed, reservationId)) as Recipient);
+  open(rid: string, sealed: SealedText): Recipient {
+    return withCorrectedCountry(JSON.parse(this.texts.open(sealed, rid)) as Recipient);
   }
 
   /** The array of hashes for the row of a recipient who was encrypted with this key. */

@@ -13,22 +13,22 @@ export class RecipientController {
   ) {}
 
   @Answers('get-recipient')
-  async get({ rid: reservationId }: RequestOf<'get-recipient'>): Promise<ResponseOf<'get-recipient'>> {
-    const known = await this.recipients.recipientOf([reservationId]);
-    const { isPacked } = await this.database.transaction((tx) => this.recipients.lockOrder(tx, reservationId));
-    const requested = await this.recipients.kindRequestedBy(saleOfReservation(reservationId) ?? '');
-    return { recipient: known.get(reservationId) ?? null, isPacked, ...(requested !== null && { asked: requested }) };
+  async get({ rid }: RequestOf<'get-recipient'>): Promise<ResponseOf<'get-recipient'>> {
+    const known = await this.recipients.recipientOf([rid]);
+    const { isPacked } = await this.database.transaction((tx) => this.recipients.lockOrder(tx, rid));
+    const requested = await this.recipients.kindRequestedBy(saleOfReservation(rid) ?? '');
+    return { recipient: known.get(rid) ?? null, isPacked, ...(requested !== null && { asked: requested }) };
   }
 
   @Answers('set-recipient')
   set({
-    rid: reservationId,
+    rid,
     recipient,
     isReplaceable,
     isTaxedByCountry,
   }: RequestOf<'set-recipient'>): Promise<ResponseOf<'set-recipient'>> {
     return this.database.transaction(async (tx) => {
-      const { isPacked, isErased } = await this.recipients.lockOrder(tx, reservationId);
+      const { isPacked, isErased } = await this.recipients.lockOrder(tx, rid);
       // Released answers cannot get a new `state`, and `packed` is the nearest one.
       if (isErased)
         return refuse('INVALID_TRANSITION', 'buyer-erased', {
@@ -38,12 +38,11 @@ export class RecipientController {
         return refuse('INVALID_TRANSITION', 'order-packed', {
           state: 'packed',
         });
-      if (!(await this.recipients.put(tx, reservationId, recipient, isReplaceable)))
+      if (!(await this.recipients.put(tx, rid, recipient, isReplaceable)))
         return refuse('INVALID_TRANSITION', 'order-released', { state: 'RELEASED' });
       // The recipient's row is locked, so the order service gets the countries in the order of their addresses. If it does not
       // respond, the address is not stored.
-      if (isTaxedByCountry)
-        await this.client.request('set-order-country', { rid: reservationId, country: recipient.country ?? null });
+      if (isTaxedByCountry) await this.client.request('set-order-country', { rid, country: recipient.country ?? null });
       return accept(null);
     });
   }

@@ -27,18 +27,17 @@ beforeAll(async () => {
 });
 afterAll(() => at?.stop());
 
-const set = (reservationId: string, recipient: Recipient = odd, isReplaceable = false) =>
-  at.client.request('set-recipient', { rid: reservationId, recipient, isReplaceable });
-const get = async (reservationId: string) =>
-  (await at.client.request('get-recipient', { rid: reservationId })).recipient;
+const set = (rid: string, recipient: Recipient = odd, isReplaceable = false) =>
+  at.client.request('set-recipient', { rid, recipient, isReplaceable });
+const get = async (rid: string) => (await at.client.request('get-recipient', { rid })).recipient;
 const publish = (name: MessageName, body: object) => at.publisher.publish(name, body as never);
 
 /** What the order service says about an order. */
-const event = (reservationId: string, more: object = {}) => ({
-  saleId: reservationId.split('.')[0]!,
+const event = (rid: string, more: object = {}) => ({
+  saleId: rid.split('.')[0]!,
   orders: [
     {
-      rid: reservationId,
+      rid,
       accountId: 'ann',
       version: 3,
       state: 'RELEASED' as const,
@@ -55,8 +54,8 @@ const event = (reservationId: string, more: object = {}) => ({
 });
 
 /** An order in the list of paid orders. */
-async function sold(reservationId: string, delivery = 'open'): Promise<void> {
-  const saleId = reservationId.split('.')[0]!;
+async function sold(rid: string, delivery = 'open'): Promise<void> {
+  const saleId = rid.split('.')[0]!;
   await database.query(`INSERT INTO merchant (merchant_id) VALUES ('m') ON CONFLICT DO NOTHING`);
   await database.query(
     'INSERT INTO sold_sale (sale_id, merchant_no) SELECT $1, merchant_no FROM merchant ON CONFLICT DO NOTHING',
@@ -65,7 +64,7 @@ async function sold(reservationId: string, delivery = 'open'): Promise<void> {
   await database.query(
     `INSERT INTO sold_order (rid, sale_id, merchant_no, version, paid_at, state, delivery, items)
      SELECT $1, sale_id, merchant_no, 1, clock_timestamp(), 'PAID', $3, '[]' FROM sold_sale WHERE sale_id = $2`,
-    [reservationId, saleId, delivery],
+    [rid, saleId, delivery],
   );
 }
 
@@ -100,9 +99,9 @@ it('goes over to the order that a late payment has bought', async () => {
 });
 
 it('is kept for 180 days from the end of a paid order, and no longer than the records of the sale', async () => {
-  const reservationIds = ['a', 'b', 'c'].map((name) => `D.${name.repeat(22)}`);
-  const [refunded, fulfilled, open] = reservationIds as [string, string, string];
-  for (const reservationId of reservationIds) await set(reservationId);
+  const rids = ['a', 'b', 'c'].map((name) => `D.${name.repeat(22)}`);
+  const [refunded, fulfilled, open] = rids as [string, string, string];
+  for (const rid of rids) await set(rid);
   await sold(open);
   const lamp = { itemId: 'S-1', kind: 'goods', ordered: 1, out: 0, dropped: 0, owed: 1 };
   await publish('order.fulfilled', event(open, { state: 'FULFILLED', paidAtMs: 1, lines: [lamp] }));
@@ -110,15 +109,15 @@ it('is kept for 180 days from the end of a paid order, and no longer than the re
   await publish('order.fulfilled', event(fulfilled, { state: 'FULFILLED', paidAtMs: 1 }));
   const counted = 'SELECT rid FROM recipient WHERE delivered_at IS NOT NULL ORDER BY rid';
   await eventually(async () => expect(await database.query(counted)).toEqual([{ rid: refunded }, { rid: fulfilled }]));
-  expect((await recipients.recipientOf([...reservationIds, 'D.none'])).size).toBe(3);
+  expect((await recipients.recipientOf([...rids, 'D.none'])).size).toBe(3);
   await publish('sale.purged', { saleId: 'D', atMs: 1 });
-  await eventually(async () => expect((await recipients.recipientOf(reservationIds)).size).toBe(0));
+  await eventually(async () => expect((await recipients.recipientOf(rids)).size).toBe(0));
 });
 
 it('is missing in paid orders of sales that ask for it, until the buyer gives it', async () => {
   await publish('sale.changed', { saleId: 'E', version: 2, state: 'ARMED', recipient: 'address' });
   await publish('sale.changed', { saleId: 'E', version: 1, state: 'APPROVED', recipient: 'none' });
-  for (const reservationId of ['E.1', 'E.2', 'F.1']) await sold(reservationId);
+  for (const rid of ['E.1', 'E.2', 'F.1']) await sold(rid);
   await set('E.1');
   const waiting = `SELECT rid FROM sold_order o WHERE ${awaitsRecipientSql} AND rid > 'E'`;
   await eventually(async () => expect(await database.query(waiting)).toEqual([{ rid: 'E.2' }]));

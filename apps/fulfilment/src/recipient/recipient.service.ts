@@ -34,24 +34,23 @@ export class RecipientService {
 
   private replace({ orders }: MessageBody<'order.replaced'>): Promise<void> {
     return this.database.transaction(async (tx) => {
-      for (const { rid: reservationId, replacedBy } of orders)
-        await this.recipients.replace(tx, reservationId, replacedBy);
+      for (const { rid, replacedBy } of orders) await this.recipients.replace(tx, rid, replacedBy);
     });
   }
 
   /** The orders are over: handed over, given back, or released without a payment. */
   private settle({ orders }: MessageBody<'order.closed'>): Promise<void> {
-    const reservationIdsOf = (isUnpaid: boolean): string[] =>
+    const ridsOf = (isUnpaid: boolean): string[] =>
       orders.filter((order) => !owesGoods(order) && wasNeverPaid(order) === isUnpaid).map(({ rid }) => rid);
     return this.database.transaction(async (tx) => {
       // Units were missing at a pickup, and the buyer has got the others as a new order.
-      for (const { rid: reservationId, replacedBy } of orders) {
+      for (const { rid, replacedBy } of orders) {
         if (replacedBy === undefined) continue;
-        await this.recipients.replace(tx, reservationId, replacedBy);
+        await this.recipients.replace(tx, rid, replacedBy);
         await this.recipients.deliver(tx, [replacedBy]);
       }
-      await this.recipients.release(tx, reservationIdsOf(true));
-      await this.recipients.deliver(tx, reservationIdsOf(false));
+      await this.recipients.release(tx, ridsOf(true));
+      await this.recipients.deliver(tx, ridsOf(false));
     });
   }
 

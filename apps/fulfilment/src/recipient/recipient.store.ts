@@ -26,11 +26,11 @@ export class RecipientStore {
   ) {}
 
   /** The recipients by order. Orders without one are missing. */
-  async recipientOf(reservationIds: readonly string[]): Promise<Map<string, Recipient>> {
+  async recipientOf(rids: readonly string[]): Promise<Map<string, Recipient>> {
     const rows = await this.database.query<SealedRow>({
       name: 'recipient-read',
       text: `SELECT ${sealedColumns} FROM recipient WHERE rid = ANY ($1::text[]) AND sealed IS NOT NULL`,
-      values: [texts(reservationIds)],
+      values: [texts(rids)],
     });
     return new Map(rows.map((row) => [row.rid, this.cipher.open(row.rid, row)]));
   }
@@ -48,27 +48,27 @@ export class RecipientStore {
    * Until the transaction ends, the order cannot be packed. `isPacked`: the recipient is fixed. A missing one can be
    * given until the delivery.
    */
-  async lockOrder(tx: Transaction, reservationId: string): Promise<{ isPacked: boolean; isErased: boolean }> {
+  async lockOrder(tx: Transaction, rid: string): Promise<{ isPacked: boolean; isErased: boolean }> {
     const [order] = await tx.query<{ delivery: string; isMissing: boolean; isErased: boolean }>(
       `SELECT delivery, is_erased AS "isErased", delivery <> 'delivered' AND ${awaitsRecipientSql} AS "isMissing"
        FROM sold_order o WHERE rid = $1 FOR NO KEY UPDATE`,
-      [reservationId],
+      [rid],
     );
     const isPacked = order !== undefined && order.delivery !== 'open' && !order.isMissing;
     return { isPacked, isErased: order?.isErased ?? false };
   }
 
   /** Stores the recipient of an order. Returns false, and changes nothing, if the order was released. */
-  async put(tx: Transaction, reservationId: string, recipient: Recipient, isReplaceable: boolean): Promise<boolean> {
-    const { keyId, sealed, hashes } = this.cipher.seal(reservationId, recipient);
+  async put(tx: Transaction, rid: string, recipient: Recipient, isReplaceable: boolean): Promise<boolean> {
+    const { keyId, sealed, hashes } = this.cipher.seal(rid, recipient);
     const rows = await tx.query(
       `INSERT INTO recipient AS r (rid, key_id, sealed, hashes, is_replaceable) VALUES ($1, $2, $3, $4, $5)
        ON CONFLICT (rid) DO UPDATE SET key_id = $2, sealed = $3, hashes = $4, is_replaceable = $5
        WHERE r.released_at IS NULL RETURNING rid`,
-      [reservationId, keyId, sealed, hashes, isReplaceable],
+      [rid, keyId, sealed, hashes, isReplaceable],
     );
     // An export of what is new since an earlier one has this order.
-    if (rows.length > 0) await tx.query('UPDATE sold_order SET changed_at = now() WHERE rid = $1', [reservationId]);
+    if (rows.length > 0) await tx.query('UPDATE sold_order SET changed_at = now() WHERE rid = $1', [rid]);
     return rows.length > 0;
   }
 
@@ -76,36 +76,34 @@ export class RecipientStore {
    * Deletes the recipients of orders that were released unpaid. Those that a late payment may need stay until the retention deletes them.
    * An order without a recipient gets a row too, so that a late request cannot store one.
    */
-  async release(tx: Transaction, reservationIds: readonly string[]): Promise<void> {
+  async release(tx: Transaction, rids: readonly string[]): Promise<void> {
     await tx.query(
       `INSERT INTO recipient AS r (rid, released_at) SELECT unnest($1::text[]), clock_timestamp() ORDER BY 1
        ON CONFLICT (rid) DO UPDATE SET released_at = coalesce(r.released_at, excluded.released_at),
          key_id = CASE WHEN r.is_replaceable THEN r.key_id END, sealed = CASE WHEN r.is_replaceable THEN r.sealed END, hashes = '{}'`,
-      [texts(reservationIds)],
+      [texts(rids)],
     );
   }
 
   /** A late payment has bought the units of an order again, as another order for the same recipient. */
-  async replace(tx: Transaction, reservationId: string, newReservationId: string): Promise<void> {
+  async replace(tx: Transaction, rid: string, newRid: string): Promise<void> {
     const [row] = await tx.query<SealedRow>(
       `SELECT ${sealedColumns} FROM recipient WHERE rid = $1 AND sealed IS NOT NULL FOR UPDATE`,
-      [reservationId],
+      [rid],
     );
     if (!row) return;
     // The buyer may have given the new order another recipient already.
-    const [known] = await tx.query('SELECT rid FROM recipient WHERE rid = $1 AND sealed IS NOT NULL', [
-      newReservationId,
-    ]);
-    if (!known) await this.put(tx, newReservationId, this.cipher.open(reservationId, row), false);
-    await tx.query('UPDATE recipient SET is_replaceable = false WHERE rid = $1', [reservationId]);
-    await this.release(tx, [reservationId]);
+    const [known] = await tx.query('SELECT rid FROM recipient WHERE rid = $1 AND sealed IS NOT NULL', [newRid]);
+    if (!known) await this.put(tx, newRid, this.cipher.open(rid, row), false);
+    await tx.query('UPDATE recipient SET is_replaceable = false WHERE rid = $1', [rid]);
+    await this.release(tx, [rid]);
   }
 
   /** From the delivery on, recipients are kept for a limited time. @param isDelivered false: the delivery was undone */
-  async deliver(tx: Transaction, reservationIds: readonly string[], isDelivered = true): Promise<void> {
+  async deliver(tx: Transaction, rids: readonly string[], isDelivered = true): Promise<void> {
     await tx.query(
       `UPDATE recipient SET delivered_at = CASE WHEN $2 THEN coalesce(delivered_at, clock_timestamp()) END WHERE rid = ANY ($1::text[])`,
-      [texts(reservationIds), isDelivered],
+      [texts(rids), isDelivered],
     );
   }
 }

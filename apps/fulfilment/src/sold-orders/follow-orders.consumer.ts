@@ -45,7 +45,7 @@ export class FollowOrdersConsumer {
     const wanted = all.flatMap(({ name, body }) => (name === 'refund.wanted' ? [body.saleId] : []));
     await this.finder.learn([
       ...wanted,
-      ...[...newest.keys(), ...changed.keys()].map((reservationId) => saleOfReservation(reservationId)!),
+      ...[...newest.keys(), ...changed.keys()].map((rid) => saleOfReservation(rid)!),
     ]);
     await this.orders.follow([...newest.values()], [...changed.values()], [...moved.values()]);
     await this.recipients.follow(all);
@@ -56,20 +56,10 @@ export class FollowOrdersConsumer {
 
 /** Ignores an order that was never paid. */
 function keepNewest(orders: Map<string, SoldOrder>, event: OrderEvent): void {
-  const {
-    rid: reservationId,
-    state,
-    refunding,
-    version,
-    paidAtMs,
-    items,
-    reference = null,
-    lines,
-    linesVersion,
-  } = event;
+  const { rid, state, refunding, version, paidAtMs, items, reference = null, lines, linesVersion } = event;
   if (paidAtMs === undefined || state === 'QUEUED' || state === 'ORDERED') return;
-  const known = orders.get(reservationId);
+  const known = orders.get(rid);
   if (known && (version - known.version || (linesVersion ?? 0) - (known.linesVersion ?? 0)) < 0) return;
-  const order = { rid: reservationId, version, paidAtMs, items, reference, lines, linesVersion };
-  orders.set(reservationId, { ...order, state: refunding ? 'REFUNDING' : state });
+  const order = { rid, version, paidAtMs, items, reference, lines, linesVersion };
+  orders.set(rid, { ...order, state: refunding ? 'REFUNDING' : state });
 }

@@ -36,13 +36,13 @@ export class OrderList {
 
   private async waiting(query: SoldOrderQuery): Promise<ResponseOf<'list-waiting-orders'>> {
     if (!wantsWaiting(query)) return { orders: [], total: 0 };
-    const { merchantId, saleId, itemId, rids: reservationIds, changedSince, after, limit } = query;
+    const { merchantId, saleId, itemId, rids, changedSince, after, limit } = query;
     return this.client.request('list-waiting-orders', {
       merchantId,
       saleId,
       itemId,
       limit,
-      rids: reservationIds && [...reservationIds],
+      rids: rids && [...rids],
       // A stored query has the time as text.
       changedSinceMs: changedSince && new Date(changedSince).getTime(),
       after: after && { atMs: after.paidAtMs, rid: after.rid },
@@ -51,14 +51,7 @@ export class OrderList {
 }
 
 /** Only their own state and a search find waiting orders, because programs take every order of the plain list for paid. */
-function wantsWaiting({
-  state,
-  rids: reservationIds,
-  delivery,
-  recipient,
-  paidFromMs,
-  paidUntilMs,
-}: SoldOrderQuery): boolean {
+function wantsWaiting({ state, rids, delivery, recipient, paidFromMs, paidUntilMs }: SoldOrderQuery): boolean {
   if ((delivery ?? 'open') !== 'open' || recipient || typeof (paidFromMs ?? paidUntilMs) === 'number') return false;
-  return state === 'ORDERED' || (!state && !delivery && Boolean(reservationIds?.length));
+  return state === 'ORDERED' || (!state && !delivery && Boolean(rids?.length));
 }

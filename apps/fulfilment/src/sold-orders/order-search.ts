@@ -47,13 +47,13 @@ export class OrderSearch {
     if (filters.recipient && filters.state === 'ORDERED')
       return refuseField(`${place}/recipient`, 'recipient-filter-needs-paid');
     const merchantId = scopeOf(actor);
-    const reservationIds = search ? await this.find(search, { merchantId, saleId: filters.saleId ?? null }) : undefined;
-    if (reservationIds === null) return refuseField(`${place}/search`, because('search-too-wide', { max: foundMax }));
+    const rids = search ? await this.find(search, { merchantId, saleId: filters.saleId ?? null }) : undefined;
+    if (rids === null) return refuseField(`${place}/search`, because('search-too-wide', { max: foundMax }));
     const saleId = filters.saleId ?? null;
     const open = buyerWithdrawal ? await this.client.request('find-buyer-withdrawals', { merchantId, saleId }) : null;
     const failed = refund ? await this.client.request('find-failed-refunds', { merchantId }) : null;
     const paid = { paidFromMs: parseTime(paidFrom), paidUntilMs: parseTime(paidUntil) };
-    return { ...filters, ...paid, merchantId, rids: inBoth(inBoth(reservationIds, open?.rids), failed?.rids) };
+    return { ...filters, ...paid, merchantId, rids: inBoth(inBoth(rids, open?.rids), failed?.rids) };
   }
 
   /** Null: the text fits too many recipients. */
@@ -67,7 +67,7 @@ export class OrderSearch {
       this.recipients.find(text, scope),
       this.parcels.withTrackingNumber(text, scope),
     ]);
-    return found.includes(null) ? null : [...new Set(found.flatMap((reservationIds) => reservationIds ?? []))];
+    return found.includes(null) ? null : [...new Set(found.flatMap((rids) => rids ?? []))];
   }
 }
 
@@ -75,7 +75,7 @@ export class OrderSearch {
 function inBoth(one: string[] | undefined, other: string[] | undefined): string[] | undefined {
   if (!one || !other) return one ?? other;
   const known = new Set(one);
-  return other.filter((reservationId) => known.has(reservationId));
+  return other.filter((rid) => known.has(rid));
 }
 
 /** The merchant whose orders this person gets. Null: those of all. */

@@ -239,7 +239,7 @@ function statesSql({ state, delivery }: Pick<SoldOrderQuery, 'state' | 'delivery
 
 /** An `AND` for each filter of the query. Adds their parameters to `values`. */
 function filtersSql(query: Omit<SoldOrderQuery, 'limit' | 'after'>, values: unknown[]): string {
-  const { merchantId, itemId, rids: reservationIds, paidFromMs, paidUntilMs, changedSince } = query;
+  const { merchantId, itemId, rids, paidFromMs, paidUntilMs, changedSince } = query;
   // An item's id begins with the id of its sale.
   const saleId = query.saleId ?? itemId?.replace(/-\d+$/, '');
   const all: [string, unknown][] = [
@@ -248,7 +248,7 @@ function filtersSql(query: Omit<SoldOrderQuery, 'limit' | 'after'>, values: unkn
     ['o.items @> ?::jsonb', itemId && JSON.stringify([{ itemId }])],
     ['o.paid_at >= to_timestamp(?::float8 / 1000)', paidFromMs],
     ['o.paid_at < to_timestamp(?::float8 / 1000)', paidUntilMs],
-    ['o.rid = ANY (?::text[])', reservationIds],
+    ['o.rid = ANY (?::text[])', rids],
     [`?::text = 'missing' AND ${awaitsRecipientSql}`, query.recipient],
     ['o.changed_at >= ?::timestamptz', changedSince],
   ];

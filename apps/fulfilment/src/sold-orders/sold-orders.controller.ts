@@ -55,8 +55,6 @@ export class SoldOrdersController {
 
 /** Undefined if the cursor was not made by us. */
 function positionIn(cursor: string): Position | undefined {
-  const [paidAtMs, reservationId] = unpackCursor(cursor, 2) ?? [];
-  return typeof paidAtMs === 'number' && typeof reservationId === 'string'
-    ? { paidAtMs, rid: reservationId }
-    : undefined;
+  const [paidAtMs, rid] = unpackCursor(cursor, 2) ?? [];
+  return typeof paidAtMs === 'number' && typeof rid === 'string' ? { paidAtMs, rid } : undefined;
 }

@@ -34,8 +34,8 @@ class FakeOthers {
   }
 
   @Answers('describe-orders')
-  describe({ rids: reservationIds }: RequestOf<'describe-orders'>): ResponseOf<'describe-orders'> {
-    const known = reservationIds.filter((reservationId) => !others.purged.has(saleOfReservation(reservationId)!));
+  describe({ rids }: RequestOf<'describe-orders'>): ResponseOf<'describe-orders'> {
+    const known = rids.filter((rid) => !others.purged.has(saleOfReservation(rid)!));
     return { orders: known.map((id) => ({ id }) as OrderDocumentView), purged: [] };
   }
 
@@ -99,11 +99,11 @@ export const startBesideOthers = (beside?: RunningService['place']): Promise<Run
   );
 
 /** What the order service says of a paid order. */
-export const orderEventOf = (reservationId: string, more: object = {}) => ({
-  saleId: saleOfReservation(reservationId)!,
+export const orderEventOf = (rid: string, more: object = {}) => ({
+  saleId: saleOfReservation(rid)!,
   orders: [
     {
-      rid: reservationId,
+      rid,
       accountId: 'ann',
       version: 2,
       state: 'PAID' as const,

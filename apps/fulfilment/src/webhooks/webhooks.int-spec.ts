@@ -180,8 +180,8 @@ describe('events', () => {
   it('are limited to the types that a server wants', async () => {
     const { numbers } = await receive('tills', undefined, ['order.changed']);
     await sell(3);
-    const reservationId = `Sale.${String(orders).padStart(22, '0')}`;
-    await at.publisher.publish('order.changed', orderEventOf(reservationId, { reference: 'R' }));
+    const rid = `Sale.${String(orders).padStart(22, '0')}`;
+    await at.publisher.publish('order.changed', orderEventOf(rid, { reference: 'R' }));
     await eventually(() => expect(numbers()).toHaveLength(1));
   });
 });

@@ -9,9 +9,9 @@ const client = new FakeClient();
 let gateway: Gateway;
 beforeAll(async () => {
   gateway = await startGateway(client);
-  client.on('refund-order', ({ rid: reservationId }) => ({
+  client.on('refund-order', ({ rid }) => ({
     ok: true,
-    value: { replayed: false, refund: { orderId: reservationId, amount, left: amount } },
+    value: { replayed: false, refund: { orderId: rid, amount, left: amount } },
   }));
 });
 afterAll(() => gateway.close());

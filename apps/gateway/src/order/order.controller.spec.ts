@@ -5,7 +5,7 @@ import { callOperation, type Given } from '../testing/contract.js';
 import { aSale, bearer, startGateway, type Gateway } from '../testing/gateway-fixture.js';
 import { FakeClient } from '../testing/fake.client.js';
 
-const reservationId = `${aSale().saleId}.${'r'.repeat(22)}`;
+const rid = `${aSale().saleId}.${'r'.repeat(22)}`;
 const notFound = { ok: false as const, code: 'NOT_FOUND' as const, detail: 'no row' };
 let gateway: Gateway;
 const client = new FakeClient();
@@ -20,7 +20,7 @@ afterAll(() => gateway.close());
 
 const call = (id: string, given: Given = {}) =>
   callOperation(gateway.app, id, {
-    path: { id: reservationId },
+    path: { id: rid },
     ...given,
     headers: { ...bearer('buyer-1', 'buyer'), 'idempotency-key': 'key-1', ...given.headers },
   });
@@ -29,7 +29,7 @@ describe('an order', () => {
   it("is requested for the caller's account, and only if the id is well-formed", async () => {
     client.on('get-order', () => notFound).on('find-reservation', () => ({ found: null, sure: true }));
     expect((await call('getOrder')).json.code).toBe('NOT_FOUND');
-    expect(client.bodies('get-order')).toEqual([{ rid: reservationId, accountId: 'buyer-1' }]);
+    expect(client.bodies('get-order')).toEqual([{ rid, accountId: 'buyer-1' }]);
     const before = client.asked.length;
     for (const id of ['getOrder', 'cancelOrder'])
       expect((await call(id, { path: { id: 'nothing' } })).status).toBe(404);
@@ -47,7 +47,7 @@ describe('an order', () => {
 
   it('that does not exist yet cannot be paid', async () => {
     const held = {
-      rid: reservationId,
+      rid,
       accountId: 'buyer-1',
       ipHash: '',
       items: [{ itemId: 'a', quantity: 1 }],
@@ -94,7 +94,7 @@ describe('a payment', () => {
       ]);
       expect(client.bodies('start-payment')).toEqual([
         {
-          rid: reservationId,
+          rid,
           accountId: 'buyer-1',
           key: 'key-1',
           provider: 'sandbox',
@@ -137,7 +137,7 @@ describe('a payment', () => {
 
 describe('a cancellation', () => {
   const reservation = {
-    rid: reservationId,
+    rid,
     accountId: 'buyer-1',
     ipHash: '',
     items: [{ itemId: 'a', quantity: 1 }],
@@ -147,15 +147,13 @@ describe('a cancellation', () => {
   };
   const cancelled: ResponseOf<'cancel-order'> = {
     ok: true,
-    value: { replayed: false, cancelled: { id: reservationId, state: 'RELEASED' } },
+    value: { replayed: false, cancelled: { id: rid, state: 'RELEASED' } },
   };
 
   it('is sent to the order service', async () => {
     client.on('cancel-order', () => cancelled);
-    expect((await call('cancelOrder')).json).toEqual({ id: reservationId, state: 'RELEASED' });
-    expect(client.bodies('cancel-order')).toEqual([
-      { rid: reservationId, accountId: 'buyer-1', key: 'key-1', reservation: null },
-    ]);
+    expect((await call('cancelOrder')).json).toEqual({ id: rid, state: 'RELEASED' });
+    expect(client.bodies('cancel-order')).toEqual([{ rid, accountId: 'buyer-1', key: 'key-1', reservation: null }]);
   });
 
   it('is sent with the reservation from Redis if the order does not exist yet', async () => {
@@ -181,7 +179,7 @@ describe('a cancellation', () => {
   it('that repeats an earlier request gets the header `idempotency-replayed`', async () => {
     client.on('cancel-order', () => ({
       ok: true,
-      value: { replayed: true, cancelled: { id: reservationId, state: 'RELEASED' } },
+      value: { replayed: true, cancelled: { id: rid, state: 'RELEASED' } },
     }));
     expect((await call('cancelOrder')).headers['idempotency-replayed']).toBe('true');
   });

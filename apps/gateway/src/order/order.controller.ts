@@ -27,13 +27,13 @@ export class OrderController {
 
   @Operation('getOrder')
   async getOrder({ path, actor }: Call<'getOrder'>): Promise<OperationResult> {
-    const reservationId = path.id;
-    if (!isOrderId(reservationId)) return notFound();
-    const order = await this.services.request('get-order', { rid: reservationId, accountId: actor.accountId });
+    const rid = path.id;
+    if (!isOrderId(rid)) return notFound();
+    const order = await this.services.request('get-order', { rid, accountId: actor.accountId });
     if (order.ok) return accept((await this.parcels.addTo([order.value]))[0]);
     if (order.code !== 'NOT_FOUND') return order;
     // The order may not exist yet, or its state may be unknown (503). In both cases a 404 would be wrong.
-    const held = await this.reader.findHeld(reservationId, actor.accountId);
+    const held = await this.reader.findHeld(rid, actor.accountId);
     return held.ok ? order : held;
   }
 
@@ -55,9 +55,9 @@ export class OrderController {
 
   @Operation('cancelOrder')
   async cancelOrder({ path, headers, actor }: Call<'cancelOrder'>): Promise<OperationResult> {
-    const reservationId = path.id;
-    if (!isOrderId(reservationId)) return notFound();
-    const cancelled = await this.cancel(reservationId, actor.accountId, headers['idempotency-key'] ?? '');
+    const rid = path.id;
+    if (!isOrderId(rid)) return notFound();
+    const cancelled = await this.cancel(rid, actor.accountId, headers['idempotency-key'] ?? '');
     return cancelled.ok ? withReplayHeader(cancelled.value.cancelled, cancelled.value.replayed) : cancelled;
   }
 
@@ -65,36 +65,32 @@ export class OrderController {
    * Asks the order service first. If the order does not exist yet, sends the reservation from Redis too, so that it is
    * cancelled before it becomes an order.
    */
-  private async cancel(
-    reservationId: string,
-    accountId: string,
-    key: string,
-  ): Promise<OperationResponse<'cancel-order'>> {
+  private async cancel(rid: string, accountId: string, key: string): Promise<OperationResponse<'cancel-order'>> {
     const known = await this.services.request('cancel-order', {
-      rid: reservationId,
+      rid,
       accountId,
       key,
       reservation: null,
     });
     if (known.ok) return known;
     if (isPaid(known)) {
-      const lacksAddress = await this.lacksAddress(reservationId);
+      const lacksAddress = await this.lacksAddress(rid);
       if (lacksAddress !== true) return lacksAddress || known;
-      return this.services.request('cancel-paid-order', { rid: reservationId, accountId, key });
+      return this.services.request('cancel-paid-order', { rid, accountId, key });
     }
     if (known.code !== 'NOT_FOUND') return known;
-    const held = await this.reader.findHeld(reservationId, accountId);
+    const held = await this.reader.findHeld(rid, accountId);
     if (!held.ok && held.code !== 'NOT_FOUND') return held;
-    const reservation = held.ok ? { rid: reservationId, accountId, ...recordOf(held.value) } : null;
-    return this.services.request('cancel-order', { rid: reservationId, accountId, key, reservation });
+    const reservation = held.ok ? { rid, accountId, ...recordOf(held.value) } : null;
+    return this.services.request('cancel-order', { rid, accountId, key, reservation });
   }
 
   /** Whether the order's sale asks for an address, and the order has none. Other sales do not need the fulfilment service for this. */
-  private async lacksAddress(reservationId: string): Promise<boolean | Refusal> {
-    const sale = await this.catalogue.find(saleOfReservation(reservationId)!);
+  private async lacksAddress(rid: string): Promise<boolean | Refusal> {
+    const sale = await this.catalogue.find(saleOfReservation(rid)!);
     const isKnown = !isRefusal(sale);
     if (isKnown && sale.recipient !== 'address') return false;
-    const stored = await this.services.request('get-recipient', { rid: reservationId });
+    const stored = await this.services.request('get-recipient', { rid });
     if (isRefusal(stored)) return stored;
     // The catalogue forgets a sale some days after its end.
     return (isKnown || stored.asked === 'address') && stored.recipient === null && !stored.isPacked;
@@ -108,5 +104,5 @@ function recordOf({ ipHash, items, number, reservedAtMs, lane }: Held) {
   return { ipHash, items, number, reservedAtMs, lane };
 }
 
-const isOrderId = (reservationId: string): boolean => saleOfReservation(reservationId) !== null;
+const isOrderId = (rid: string): boolean => saleOfReservation(rid) !== null;
 const notFound = () => refuse('NOT_FOUND', 'order-not-found');

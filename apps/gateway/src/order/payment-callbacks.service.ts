@@ -36,9 +36,9 @@ export class PaymentCallbacksService {
     return reply === undefined ? response : (replySchema.safeParse(reply).data ?? response);
   }
 
-  private async passOn(webhooks: RequestOf<'payment-notice'>[]): Promise<OperationResponse<'payment-notice'>[]> {
-    if (webhooks.length === 1) return [await this.services.request('payment-notice', webhooks[0]!)];
-    const response = await this.services.request('payment-notices', { notices: webhooks });
-    return isRefusal(response) ? webhooks.map(() => response) : response.all;
+  private async passOn(notices: RequestOf<'payment-notice'>[]): Promise<OperationResponse<'payment-notice'>[]> {
+    if (notices.length === 1) return [await this.services.request('payment-notice', notices[0]!)];
+    const response = await this.services.request('payment-notices', { notices });
+    return isRefusal(response) ? notices.map(() => response) : response.all;
   }
 }

@@ -24,10 +24,10 @@ export class PaymentsService {
   ) {}
 
   async start({ path, headers, body, actor }: DirectCall<'startPayment'>): Promise<OperationResult> {
-    const reservationId = path.id;
-    if (saleOfReservation(reservationId) === null) return refuse('NOT_FOUND', 'order-not-found');
+    const rid = path.id;
+    if (saleOfReservation(rid) === null) return refuse('NOT_FOUND', 'order-not-found');
     const started = await this.services.request('start-payment', {
-      rid: reservationId,
+      rid,
       accountId: actor.accountId,
       key: headers['idempotency-key'] ?? '',
       provider: body.provider ?? '',
@@ -35,20 +35,20 @@ export class PaymentsService {
       language: body.language,
       mail: this.addresses.of(actor.accountId) ?? undefined,
     });
-    if (!started.ok) return started.code === 'NOT_FOUND' ? this.notPayableYet(reservationId, actor.accountId) : started;
+    if (!started.ok) return started.code === 'NOT_FOUND' ? this.notPayableYet(rid, actor.accountId) : started;
     const { status, payment, replayed } = started.value;
     return { ...withReplayHeader(payment, replayed), status };
   }
 
   async check({ path, actor }: DirectCall<'checkPayment'>): Promise<OperationResult> {
-    const reservationId = path.id;
-    if (saleOfReservation(reservationId) === null) return refuse('NOT_FOUND', 'order-not-found');
-    const progress = await this.services.request('check-payment', { rid: reservationId, accountId: actor.accountId });
-    return progress.ok || progress.code !== 'NOT_FOUND' ? progress : this.notPayableYet(reservationId, actor.accountId);
+    const rid = path.id;
+    if (saleOfReservation(rid) === null) return refuse('NOT_FOUND', 'order-not-found');
+    const progress = await this.services.request('check-payment', { rid, accountId: actor.accountId });
+    return progress.ok || progress.code !== 'NOT_FOUND' ? progress : this.notPayableYet(rid, actor.accountId);
   }
 
-  private async notPayableYet(reservationId: string, accountId: string): Promise<OperationResult> {
-    const held = await this.reader.findHeld(reservationId, accountId);
+  private async notPayableYet(rid: string, accountId: string): Promise<OperationResult> {
+    const held = await this.reader.findHeld(rid, accountId);
     return held.ok ? refuse('INVALID_TRANSITION', 'order-queued', { state: 'QUEUED' }) : held;
   }
 }

@@ -24,8 +24,8 @@ const orderIn = (requested?: RecipientKind): string => {
   gateway.catalogue.approved(aSale({ saleId, ...(requested ? { recipient: requested } : {}) }));
   return `${saleId}.${'r'.repeat(22)}`;
 };
-const put = (reservationId: string, body: object, account = 'ann', role = 'buyer') =>
-  callOperation(gateway.app, 'setRecipient', { path: { id: reservationId }, headers: bearer(account, role), body });
+const put = (rid: string, body: object, account = 'ann', role = 'buyer') =>
+  callOperation(gateway.app, 'setRecipient', { path: { id: rid }, headers: bearer(account, role), body });
 
 beforeAll(async () => {
   gateway = await startGateway(client);
@@ -50,23 +50,23 @@ afterAll(() => gateway.close());
 
 describe('the recipient of an order', () => {
   it('comes from its buyer or the shop, unchanged, and from no other account', async () => {
-    const reservationId = orderIn('address');
+    const rid = orderIn('address');
     for (const [account, role] of [
       ['ann', 'buyer'],
       ['shop', 'merchant'],
     ] as const)
-      expect((await put(reservationId, address, account, role)).json).toEqual({
-        orderId: reservationId,
+      expect((await put(rid, address, account, role)).json).toEqual({
+        orderId: rid,
         asked: 'address',
         mayChange: true,
         recipient: address,
       });
-    expect(client.bodies('set-recipient')[0]).toEqual({ rid: reservationId, recipient: address, isReplaceable: false });
+    expect(client.bodies('set-recipient')[0]).toEqual({ rid, recipient: address, isReplaceable: false });
     for (const [account, role] of [
       ['bob', 'buyer'],
       ['bob', 'merchant'],
     ] as const)
-      expect((await put(reservationId, address, account, role)).json.code).toBe('NOT_FOUND');
+      expect((await put(rid, address, account, role)).json.code).toBe('NOT_FOUND');
     expect(client.count('set-recipient')).toBe(2);
   });
 
@@ -132,12 +132,12 @@ describe('the recipient of an order', () => {
       ]);
     expect((await put(goods, { ...address, country: undefined })).json.errors).toMatchObject([{ path: '/country' }]);
     expect(client.count('set-recipient')).toBe(0);
-    for (const [reservationId, body] of [
+    for (const [rid, body] of [
       [goods, { ...address, country: 'UK' }],
       [goods, { name: 'Ann' }],
       [voucher, address],
     ] as const)
-      expect((await put(reservationId, body)).json.orderId).toBe(reservationId);
+      expect((await put(rid, body)).json.orderId).toBe(rid);
   });
 
   it('decides the tax only in a sale with rates by country', async () => {
@@ -159,32 +159,32 @@ describe('the recipient of an order', () => {
       items: [{ id: 'ordered', kind: 'goods' }],
     } as SaleView;
     client.on('get-sale', () => ({ ok: true, value: sale }));
-    const reservationId = `Forgotten.${'r'.repeat(22)}`;
-    expect((await put(reservationId, { ...address, country: 'FR' })).json.errors).toMatchObject([{ path: '/country' }]);
-    expect((await put(reservationId, address)).json).toMatchObject({ asked: 'address', recipient: address });
+    const rid = `Forgotten.${'r'.repeat(22)}`;
+    expect((await put(rid, { ...address, country: 'FR' })).json.errors).toMatchObject([{ path: '/country' }]);
+    expect((await put(rid, address)).json).toMatchObject({ asked: 'address', recipient: address });
   });
 
   it('says that the records of a purged sale were deleted', async () => {
-    const reservationId = orderIn('address');
+    const rid = orderIn('address');
     client.on('find-sold-sales', ({ saleIds }) => ({ sales: [], purged: saleIds }));
     const read = await callOperation(gateway.app, 'getRecipient', {
-      path: { id: reservationId },
+      path: { id: rid },
       headers: bearer('bob', 'buyer'),
     });
-    for (const { json } of [read, await put(reservationId, address, 'bob')])
+    for (const { json } of [read, await put(rid, address, 'bob')])
       expect(json).toMatchObject({ status: 404, detail: 'The records of this sale were deleted.' });
   });
 
   it('cannot change after the release of the order, and is unavailable without the fulfilment service', async () => {
-    const reservationId = orderIn('contact');
+    const rid = orderIn('contact');
     const read = () =>
-      callOperation(gateway.app, 'getRecipient', { path: { id: reservationId }, headers: bearer('ann', 'buyer') });
+      callOperation(gateway.app, 'getRecipient', { path: { id: rid }, headers: bearer('ann', 'buyer') });
     expect((await read()).json.code).toBe('UNAVAILABLE');
     client.on('get-recipient', () => ({ recipient: null, isPacked: false }));
-    expect((await read()).json).toEqual({ orderId: reservationId, asked: 'contact', mayChange: true, recipient: null });
+    expect((await read()).json).toEqual({ orderId: rid, asked: 'contact', mayChange: true, recipient: null });
     state = 'RELEASED';
     expect((await read()).json.mayChange).toBe(false);
-    expect((await put(reservationId, { name: 'Ann', phone: '1' })).json).toMatchObject({
+    expect((await put(rid, { name: 'Ann', phone: '1' })).json).toMatchObject({
       code: 'INVALID_TRANSITION',
       state,
     });

@@ -91,10 +91,10 @@ export class RecipientController {
   }
 
   /** The order, if it is the caller's own, or one of the caller's sales. */
-  private async find(reservationId: string, actor: Actor): Promise<Outcome<RecipientRules>> {
-    const saleId = saleOfReservation(reservationId);
+  private async find(rid: string, actor: Actor): Promise<Outcome<RecipientRules>> {
+    const saleId = saleOfReservation(rid);
     if (saleId === null) return notFound();
-    const order = await this.read(reservationId, saleId, actor);
+    const order = await this.read(rid, saleId, actor);
     if (isRefusal(order)) return order.code === 'NOT_FOUND' ? this.missing(saleId, order) : order;
     const sale = await this.deliveryTerms(saleId);
     if (isRefusal(sale)) return sale;
@@ -133,17 +133,17 @@ export class RecipientController {
     return isPurged ? refuse('NOT_FOUND', 'records-deleted') : refusal;
   }
 
-  private async read(reservationId: string, saleId: string, actor: Actor): Promise<FoundOrder | Refusal> {
+  private async read(rid: string, saleId: string, actor: Actor): Promise<FoundOrder | Refusal> {
     const isMerchant = hasRight(actor, 'sell');
     if (hasRight(actor, 'buy')) {
-      const own = await this.reader.read(reservationId, actor.accountId);
+      const own = await this.reader.read(rid, actor.accountId);
       if (own.ok) return own.value;
       if (own.code !== 'NOT_FOUND' || !isMerchant) return own;
     }
     const found = await this.services.request('list-sale-orders', {
       actor,
       saleId,
-      id: reservationId,
+      id: rid,
       limit: 1,
       cursor: null,
     });

@@ -1,6 +1,6 @@
 import type { IncomingMessage } from 'node:http';
 import { afterEach, beforeEach, describe, expect, it } from '@jest/globals';
-import { reservationId, type AttemptResult, type SaleDocument } from '@floodgate/contracts';
+import { deriveRid, type AttemptResult, type SaleDocument } from '@floodgate/contracts';
 import type { Given } from '../testing/contract.js';
 import { aLane, aSale, bearer, hour, startBuyersGateway } from '../testing/gateway-fixture.js';
 import { buyer, buyerHash, codeOf, ReservationFixture } from '../testing/reservation-fixture.js';
@@ -34,7 +34,7 @@ describe('an admitted attempt', () => {
     const got = await test.reserve(sale);
     expect(got.status).toBe(202);
     expect(got.headers['idempotency-replayed']).toBeUndefined();
-    const orderId = reservationId(sale.saleId, sale.ridSecret, buyer, 'key-1');
+    const orderId = deriveRid(sale.saleId, sale.ridSecret, buyer, 'key-1');
     expect(got.json).toMatchObject({
       reservationId: orderId,
       state: 'QUEUED',

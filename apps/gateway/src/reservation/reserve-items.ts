@@ -8,7 +8,7 @@ import {
   refuseField,
   refuseProductLimit,
   refuseUnpaid,
-  reservationId,
+  deriveRid,
   type AttemptResult,
   type BuyerAttempt,
   type ItemQuantity,
@@ -50,10 +50,8 @@ export class Receipts {
     this.key = signingKey(secret);
   }
 
-  write({ rid: reservationId, accountId, items, number, reservedAtMs }: ReceiptContent): string {
-    return this.signed(
-      `rc1.${writePart([reservationId, accountId, items.split(',').sort().join(), number, reservedAtMs])}`,
-    );
+  write({ rid, accountId, items, number, reservedAtMs }: ReceiptContent): string {
+    return this.signed(`rc1.${writePart([rid, accountId, items.split(',').sort().join(), number, reservedAtMs])}`);
   }
 
   /** The receipt of an entry in a raffle begins with `re1`. */
@@ -161,7 +159,7 @@ export class ReserveItems {
   ): BuyerAttempt {
     const { saleId, ridSecret } = document;
     return {
-      rid: reservationId(saleId, ridSecret, actor.accountId, headers['idempotency-key'] ?? ''),
+      rid: deriveRid(saleId, ridSecret, actor.accountId, headers['idempotency-key'] ?? ''),
       accountId: actor.accountId,
       ipHash: document.limits.perIp === null ? '' : this.addresses.hashOf(request, ridSecret),
       gate,
@@ -202,7 +200,7 @@ const decided: ReadonlySet<AttemptResult['word']> = new Set(['reserved', 'replay
 
 const unitsOf = (items: readonly ItemQuantity[]): number => items.reduce((sum, { quantity }) => sum + quantity, 0);
 
-const statusUrl = (reservationId: string): string => `/v1/reservations/${reservationId}`;
+const statusUrl = (rid: string): string => `/v1/reservations/${rid}`;
 
 const itemNotFound = (itemId: string): Refusal => refuse('ITEM_NOT_FOUND', 'item-not-in-sale', { itemId });
 

@@ -25,9 +25,9 @@ function startClient() {
           request,
           answer: (
             response = {
-              results: request.attempts.map(({ rid: reservationId }) => ({
+              results: request.attempts.map(({ rid }) => ({
                 word: 'reserved',
-                number: Number(reservationId.slice(1)),
+                number: Number(rid.slice(1)),
                 reservedAtMs: 1,
               })),
             },

@@ -38,11 +38,9 @@ export class WaitlistController {
     const found = await this.services.request('get-wish', { saleId: path.saleId, accountId });
     if (!found.ok) return found;
     const { wish, order } = found.value;
-    const reservationId = wish.reservationId;
+    const rid = wish.reservationId;
     const receipt =
-      reservationId && order
-        ? this.receipts.write({ rid: reservationId, accountId, items: packItems(wish.items), ...order })
-        : undefined;
+      rid && order ? this.receipts.write({ rid, accountId, items: packItems(wish.items), ...order }) : undefined;
     return { ok: true, value: { ...wish, ...(receipt ? { receipt } : {}) } };
   }
 

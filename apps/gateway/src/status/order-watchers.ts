@@ -9,17 +9,16 @@ export class OrderWatchers {
   private readonly listeners = new Map<string, Set<Listener>>();
 
   /** Calls the listener with the version of each event about this order. @returns removes the listener */
-  watch(reservationId: string, listener: Listener): () => void {
-    const watching = this.listeners.get(reservationId) ?? new Set();
-    this.listeners.set(reservationId, watching.add(listener));
+  watch(rid: string, listener: Listener): () => void {
+    const watching = this.listeners.get(rid) ?? new Set();
+    this.listeners.set(rid, watching.add(listener));
     return () => {
       watching.delete(listener);
-      if (watching.size === 0 && this.listeners.get(reservationId) === watching) this.listeners.delete(reservationId);
+      if (watching.size === 0 && this.listeners.get(rid) === watching) this.listeners.delete(rid);
     };
   }
 
   hear({ orders }: MessageBody<'order.created'>): void {
-    for (const { rid: reservationId, version } of orders)
-      for (const listener of this.listeners.get(reservationId) ?? []) listener(version);
+    for (const { rid, version } of orders) for (const listener of this.listeners.get(rid) ?? []) listener(version);
   }
 }

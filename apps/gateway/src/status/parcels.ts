@@ -10,9 +10,9 @@ export class Parcels {
   constructor(private readonly services: Services) {}
 
   async addTo(orders: readonly OrderView[]): Promise<OrderView[]> {
-    const reservationIds = orders.filter(({ state }) => state === 'PAID' || state === 'FULFILLED').map(({ id }) => id);
-    if (reservationIds.length === 0) return [...orders];
-    const response = await this.services.request('get-parcels', { rids: reservationIds }, timeoutMs);
+    const rids = orders.filter(({ state }) => state === 'PAID' || state === 'FULFILLED').map(({ id }) => id);
+    if (rids.length === 0) return [...orders];
+    const response = await this.services.request('get-parcels', { rids }, timeoutMs);
     if (isRefusal(response)) return [...orders];
     return orders.map((order) => ({ ...order, ...parcelsOfOrder(response.parcels[order.id]) }));
   }

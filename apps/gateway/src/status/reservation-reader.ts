@@ -37,7 +37,7 @@ const together = { sizeMax: readsMax, batchesInFlightMax: 80, paceMs: () => 25 }
 @Injectable()
 export class ReservationReader {
   private readonly orders = new Batcher((wanted: RequestOf<'get-reservation'>[]) => this.readOrders(wanted), together);
-  private readonly records = new Batcher((reservationIds: string[]) => this.findRecords(reservationIds), together);
+  private readonly records = new Batcher((rids: string[]) => this.findRecords(rids), together);
 
   constructor(
     private readonly services: Services,
@@ -50,29 +50,29 @@ export class ReservationReader {
    * Accounts that do not own the reservation get NOT_FOUND. The result is UNAVAILABLE while the state is unknown, as
    * during a rebuild of Redis.
    */
-  async read(reservationId: string, accountId: string): Promise<Outcome<ReservationView>> {
-    if (saleOfReservation(reservationId) === null) return notFound();
-    const order = await this.readOrder(reservationId, accountId);
+  async read(rid: string, accountId: string): Promise<Outcome<ReservationView>> {
+    if (saleOfReservation(rid) === null) return notFound();
+    const order = await this.readOrder(rid, accountId);
     // The gateway that saw the address in a token may have missed the event of the order.
     if (order.ok) this.addresses.haveOrdered([accountId]);
     if (order.ok || order.code !== 'NOT_FOUND') return order;
-    const held = await this.findHeld(reservationId, accountId);
+    const held = await this.findHeld(rid, accountId);
     if (held.ok) return this.queuedView(held.value);
     if (held.code !== 'NOT_FOUND') return held;
     // The reservation may have become an order between the two requests.
-    return this.readOrder(reservationId, accountId);
+    return this.readOrder(rid, accountId);
   }
 
   /** The reservation in Redis. NOT_FOUND only if seckill is certain. */
-  async findHeld(reservationId: string, accountId: string): Promise<Outcome<Held>> {
-    const response = await this.records.request(reservationId);
+  async findHeld(rid: string, accountId: string): Promise<Outcome<Held>> {
+    const response = await this.records.request(rid);
     if (isRefusal(response)) return response;
     if (response.found) return response.found.accountId === accountId ? accept(response.found) : notFound();
     return response.sure ? notFound() : refuse('UNAVAILABLE', 'reservation-unknown');
   }
 
-  private readOrder(reservationId: string, accountId: string): Promise<Outcome<ReservationView>> {
-    return this.orders.request({ rid: reservationId, accountId });
+  private readOrder(rid: string, accountId: string): Promise<Outcome<ReservationView>> {
+    return this.orders.request({ rid, accountId });
   }
 
   private async readOrders(wanted: RequestOf<'get-reservation'>[]): Promise<Outcome<ReservationView>[]> {
@@ -81,11 +81,10 @@ export class ReservationReader {
     return isRefusal(response) ? wanted.map(() => response) : response.all;
   }
 
-  private async findRecords(reservationIds: string[]): Promise<(ResponseOf<'find-reservation'> | Refusal)[]> {
-    if (reservationIds.length === 1)
-      return [await this.services.request('find-reservation', { rid: reservationIds[0]! })];
-    const response = await this.services.request('find-reservations', { rids: reservationIds });
-    return isRefusal(response) ? reservationIds.map(() => response) : response.all;
+  private async findRecords(rids: string[]): Promise<(ResponseOf<'find-reservation'> | Refusal)[]> {
+    if (rids.length === 1) return [await this.services.request('find-reservation', { rid: rids[0]! })];
+    const response = await this.services.request('find-reservations', { rids });
+    return isRefusal(response) ? rids.map(() => response) : response.all;
   }
 
   private async queuedView(held: Reservation): Promise<Outcome<ReservationView>> {

@@ -9,15 +9,15 @@ import { EndedLogins } from '../identity/logout/ended-logins.js';
 import { OrderEvents } from './order-events.js';
 
 const sale = aSale();
-const reservationId = `${sale.saleId}.${'r'.repeat(22)}`;
+const rid = `${sale.saleId}.${'r'.repeat(22)}`;
 const view = (version: number, changes: Partial<ReservationView> = {}): ReservationView => ({
-  id: reservationId,
+  id: rid,
   saleId: sale.saleId,
   items: [],
   state: 'ORDERED',
   terminal: false,
   reason: null,
-  orderId: reservationId,
+  orderId: rid,
   amount: null,
   payBy: null,
   number: 1,
@@ -40,7 +40,7 @@ afterEach(() => gateway.close());
 
 const event = (version: number): OrderEvent => ({
   ...view(version),
-  rid: reservationId,
+  rid,
   accountId: 'buyer-1',
   amount: 0,
   charges: undefined,
@@ -60,7 +60,7 @@ function move(next: ReservationView): void {
 
 async function open(headers: Record<string, string> = {}) {
   const response = await gateway.app.inject({
-    url: `/v1/reservations/${reservationId}/events`,
+    url: `/v1/reservations/${rid}/events`,
     headers: { ...bearer('buyer-1', 'buyer'), ...headers },
     payloadAsStream: true,
   });
@@ -181,7 +181,7 @@ describe('the stream of a reservation', () => {
     current = view(1);
     const { statusCode, headers, body } = await gateway.app.inject({
       method: 'HEAD',
-      url: `/v1/reservations/${reservationId}/events`,
+      url: `/v1/reservations/${rid}/events`,
       headers: bearer('buyer-1', 'buyer'),
     });
     expect([statusCode, headers['content-type'], body]).toEqual([200, 'text/event-stream; charset=utf-8', '']);
@@ -257,7 +257,7 @@ describe('the stream of a reservation', () => {
     await gateway.app.get(Shutdown, { strict: false }).run('intake');
     await stream.ended;
     const refused = await callOperation(gateway.app, 'streamReservation', {
-      path: { id: reservationId },
+      path: { id: rid },
       headers: bearer('buyer-1', 'buyer'),
     });
     expect(refused.json.code).toBe('UNAVAILABLE');
@@ -270,7 +270,7 @@ describe('the stream of a reservation', () => {
     expect(
       (
         await callOperation(gateway.app, 'streamReservation', {
-          path: { id: reservationId },
+          path: { id: rid },
           headers: bearer('buyer-1', 'buyer'),
         })
       ).json.code,
@@ -284,7 +284,7 @@ describe('the stream of a reservation', () => {
     );
     const one = () =>
       callOperation(gateway.app, 'streamReservation', {
-        path: { id: reservationId },
+        path: { id: rid },
         headers: bearer('buyer-1', 'buyer'),
       });
     expect((await one()).json).toMatchObject({ code: 'RATE_LIMITED', scope: 'account' });

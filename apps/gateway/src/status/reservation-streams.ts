@@ -40,15 +40,15 @@ export class ReservationStreams implements OnModuleInit, OnModuleDestroy {
 
   /** Opens a stream on the reply's socket. @returns the refusal, if there is nothing to follow */
   async open({ path, headers, actor, reply }: Call<'streamReservation'>): Promise<Refusal | null> {
-    const reservationId = path.id;
+    const rid = path.id;
     const { accountId } = actor;
     if (this.stopped) return refuse('UNAVAILABLE', 'gateway-stopping');
     if (this.streams.size >= this.switches.values['streams.open-max']) return refuse('OVERLOADED', 'too-many-streams');
     if ((this.perAccount.get(accountId) ?? 0) >= this.switches.values['streams.per-account-max'])
       return refuse('RATE_LIMITED', 'too-many-account-streams', { scope: 'account' });
-    const stream = new ReservationStream(accountId, () => this.reader.read(reservationId, accountId));
+    const stream = new ReservationStream(accountId, () => this.reader.read(rid, accountId));
     // Listens before the first read, so that a change in between is sent twice instead of never.
-    const unwatch = this.watchers.watch(reservationId, (version) => stream.hint(version));
+    const unwatch = this.watchers.watch(rid, (version) => stream.hint(version));
     this.count(accountId, 1);
     stream.onEnd = () => {
       unwatch();

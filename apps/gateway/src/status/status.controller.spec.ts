@@ -7,10 +7,10 @@ import { OrderEvents } from './order-events.js';
 import { ReservationReader } from './reservation-reader.js';
 
 const sale = aSale();
-const reservationId = `${sale.saleId}.${'r'.repeat(22)}`;
+const rid = `${sale.saleId}.${'r'.repeat(22)}`;
 const notFound = { ok: false as const, code: 'NOT_FOUND' as const, detail: 'no row' };
 const held: NonNullable<Extract<ResponseOf<'find-reservation'>, { sure: boolean }>['found']> = {
-  rid: reservationId,
+  rid,
   accountId: 'buyer-1',
   ipHash: '',
   items: [
@@ -36,13 +36,13 @@ beforeEach(async () => {
 afterEach(() => gateway.close());
 
 const ordered: ReservationView = {
-  id: reservationId,
+  id: rid,
   saleId: sale.saleId,
   items: held.items,
   state: 'ORDERED',
   terminal: false,
   reason: null,
-  orderId: reservationId,
+  orderId: rid,
   amount: { amount: 400, currency: 'GBP' },
   payBy: '2026-01-01T00:10:00.000Z',
   number: 7,
@@ -52,7 +52,7 @@ const ordered: ReservationView = {
   pollAfterMs: 5_000,
 };
 
-const get = (id = reservationId, account = 'buyer-1') =>
+const get = (id = rid, account = 'buyer-1') =>
   callOperation(gateway.app, 'getReservation', { path: { id }, headers: bearer(account, 'buyer') });
 
 describe('a reservation', () => {
@@ -89,9 +89,7 @@ describe('a reservation', () => {
     const { amount: _, shipping: _fee, charges: _charges, ...event } = { ...ordered, number: 4 };
     gateway.app.get(OrderEvents, { strict: false }).receive({
       saleId: sale.saleId,
-      orders: [
-        { ...event, rid: reservationId, accountId: 'a', amount: 1, currency: 'GBP', payByMs: null, updatedAtMs: 0 },
-      ],
+      orders: [{ ...event, rid, accountId: 'a', amount: 1, currency: 'GBP', payByMs: null, updatedAtMs: 0 }],
     });
     expect((await get()).json.ahead).toBe(2);
   });
@@ -108,7 +106,7 @@ describe('a reservation', () => {
     client.on('get-reservation', () => notFound).on('find-reservation', () => ({ found: null, sure: true }));
     expect((await get()).json.code).toBe('NOT_FOUND');
     client.on('find-reservation', () => ({ found: held, sure: true }));
-    expect((await get(reservationId, 'buyer-2')).json.code).toBe('NOT_FOUND');
+    expect((await get(rid, 'buyer-2')).json.code).toBe('NOT_FOUND');
   });
 
   it('is unavailable while its state is uncertain', async () => {
@@ -142,7 +140,7 @@ describe('a reservation', () => {
     );
     expect(client.count('get-reservation') + client.count('get-reservations')).toBeLessThan(buyers.length / 2);
     client.fail('get-reservation', 'TIMEOUT').fail('get-reservations', 'TIMEOUT');
-    const lost = await Promise.all(buyers.map((accountId) => reader.read(reservationId, accountId)));
+    const lost = await Promise.all(buyers.map((accountId) => reader.read(rid, accountId)));
     expect(new Set(lost.map((response) => (response.ok ? '' : response.code)))).toEqual(new Set(['UNAVAILABLE']));
   });
 
@@ -155,7 +153,7 @@ describe('a reservation', () => {
   it("gets the shop's reference from its buyer or merchant, once it is an order", async () => {
     const put = (reference: unknown, ...roles: string[]) =>
       callOperation(gateway.app, 'setReservationReference', {
-        path: { id: reservationId },
+        path: { id: rid },
         headers: bearer('buyer-1', ...roles),
         body: { reference },
       });
@@ -164,7 +162,7 @@ describe('a reservation', () => {
     for (const role of ['buyer', 'merchant']) expect((await put(reference, role)).json.reference).toBe(reference);
     expect(client.bodies('set-reference')[1]).toEqual({
       actor: { accountId: 'buyer-1', roles: ['merchant'] },
-      rid: reservationId,
+      rid,
       reference,
     });
     for (const wrong of ['', 'x'.repeat(501), 'a\u0000b', '\ud800', 7, undefined])
@@ -186,17 +184,17 @@ describe('a reservation', () => {
   it('is explained with its ledger entries, or as queued', async () => {
     const explain = () =>
       callOperation(gateway.app, 'explainReservation', {
-        path: { id: reservationId },
+        path: { id: rid },
         headers: bearer('buyer-1', 'buyer'),
       });
     client.on('explain-reservation', () => ({
       ok: true,
-      value: { id: reservationId, state: 'ORDERED', reason: null, number: 7, entries: [] },
+      value: { id: rid, state: 'ORDERED', reason: null, number: 7, entries: [] },
     }));
     expect((await explain()).json.state).toBe('ORDERED');
     client.on('explain-reservation', () => notFound).on('find-reservation', () => ({ found: held, sure: true }));
     expect((await explain()).json).toEqual({
-      id: reservationId,
+      id: rid,
       state: 'QUEUED',
       reason: null,
       number: 7,
@@ -204,7 +202,7 @@ describe('a reservation', () => {
     });
     // Another role takes nothing away from a buyer.
     client.on('tell-order', () => notFound);
-    const asMerchantToo = { path: { id: reservationId }, headers: bearer('buyer-1', 'buyer', 'merchant') };
+    const asMerchantToo = { path: { id: rid }, headers: bearer('buyer-1', 'buyer', 'merchant') };
     expect((await callOperation(gateway.app, 'explainReservation', asMerchantToo)).json.state).toBe('QUEUED');
     client.on('find-reservation', () => ({ found: null, sure: true }));
     expect((await explain()).json.code).toBe('NOT_FOUND');

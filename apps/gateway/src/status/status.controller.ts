@@ -51,48 +51,45 @@ export class StatusController {
 
   @Operation('explainReservation')
   async explainReservation({ path, actor }: Call<'explainReservation'>): Promise<OperationResult> {
-    const reservationId = path.id;
-    if (saleOfReservation(reservationId) === null) return refuse('NOT_FOUND', 'reservation-not-found');
+    const rid = path.id;
+    if (saleOfReservation(rid) === null) return refuse('NOT_FOUND', 'reservation-not-found');
     const explained = await this.services.request('explain-reservation', {
-      rid: reservationId,
+      rid,
       accountId: actor.accountId,
     });
     if (explained.ok)
-      return { ok: true, value: { ...explained.value, ...(await this.waitingLineOf(reservationId, actor.accountId)) } };
+      return { ok: true, value: { ...explained.value, ...(await this.waitingLineOf(rid, actor.accountId)) } };
     if (explained.code !== 'NOT_FOUND') return explained;
     if (hasRight(actor, 'see')) {
-      const reported = await this.explainToStaff(reservationId, actor);
+      const reported = await this.explainToStaff(rid, actor);
       // Staff who also buy may ask about their own reservation, which has no order yet.
       if (reported.ok || reported.code !== 'NOT_FOUND' || !hasRight(actor, 'buy')) return reported;
     }
-    const held = await this.reader.findHeld(reservationId, actor.accountId);
+    const held = await this.reader.findHeld(rid, actor.accountId);
     // The order does not exist yet, so the ledger has no entries.
     return held.ok
       ? {
           ok: true,
-          value: { id: reservationId, state: 'QUEUED', reason: null, number: held.value.number, entries: [] },
+          value: { id: rid, state: 'QUEUED', reason: null, number: held.value.number, entries: [] },
         }
       : held;
   }
 
   /** Staff also read in words what happened to the order. */
-  private async explainToStaff(reservationId: string, actor: Actor): Promise<OperationResult> {
-    const reported = await this.services.request('tell-order', { actor, rid: reservationId });
+  private async explainToStaff(rid: string, actor: Actor): Promise<OperationResult> {
+    const reported = await this.services.request('tell-order', { actor, rid });
     if (!reported.ok) return reported;
     const { accountId, events } = reported.value;
-    const explained = await this.services.request('explain-reservation', { rid: reservationId, accountId });
+    const explained = await this.services.request('explain-reservation', { rid, accountId });
     if (!explained.ok) return explained;
-    const line = await this.waitingLineOf(reservationId, accountId);
+    const line = await this.waitingLineOf(rid, accountId);
     return { ok: true, value: { ...explained.value, ...line, accountId, events } };
   }
 
   /** Returns the account's place in the waiting line. If no response comes, the explanation lacks only this part. */
-  private async waitingLineOf(
-    reservationId: string,
-    accountId: string,
-  ): Promise<{ line?: WaitingLineExplanationView }> {
+  private async waitingLineOf(rid: string, accountId: string): Promise<{ line?: WaitingLineExplanationView }> {
     const found = await this.services.request('explain-line', {
-      saleId: saleOfReservation(reservationId) ?? '',
+      saleId: saleOfReservation(rid) ?? '',
       accountId,
     });
     return 'place' in found && found.place ? { line: found.place } : {};
@@ -100,11 +97,11 @@ export class StatusController {
 
   @Operation('setReservationReference')
   async setReservationReference({ path, body, actor }: Call<'setReservationReference'>): Promise<OperationResult> {
-    const reservationId = path.id;
-    if (saleOfReservation(reservationId) === null) return refuse('NOT_FOUND', 'reservation-not-found');
-    const set = await this.services.request('set-reference', { actor, rid: reservationId, reference: body.reference });
+    const rid = path.id;
+    if (saleOfReservation(rid) === null) return refuse('NOT_FOUND', 'reservation-not-found');
+    const set = await this.services.request('set-reference', { actor, rid, reference: body.reference });
     if (set.ok || set.code !== 'NOT_FOUND') return set;
-    const held = await this.reader.findHeld(reservationId, actor.accountId);
+    const held = await this.reader.findHeld(rid, actor.accountId);
     return held.ok ? refuse('INVALID_TRANSITION', 'order-queued', { state: 'QUEUED' }) : held;
   }
 

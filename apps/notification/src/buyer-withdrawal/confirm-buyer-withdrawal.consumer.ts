@@ -27,17 +27,15 @@ export class ConfirmBuyerWithdrawalConsumer {
   async confirm([message]: DeliveryOf<'notification.confirm-withdrawal'>[]): Promise<void> {
     const { saleId, order, withdrawal } = message!.body;
     if (isRehearsal(saleId)) return;
-    const { rid: reservationId, accountId } = order;
+    const { rid, accountId } = order;
     const channel = this.channel.of(accountId);
-    const sale = (await this.offers.salesOf([{ saleId, rid: reservationId }], { isForLog: channel.isInstant })).get(
-      reservationId,
-    );
+    const sale = (await this.offers.salesOf([{ saleId, rid }], { isForLog: channel.isInstant })).get(rid);
     const reader = (await this.contacts.settingsOf([accountId])).get(accountId) ?? this.settings.reader;
     // An instant channel is a log, and the reason is personal.
     const notified = channel.isInstant ? { ...withdrawal, reason: null } : withdrawal;
     const content = confirmationOf({ saleId, order, withdrawal: notified }, sale, reader, this.settings.orderLink);
     const update: BuyerUpdate = {
-      rid: reservationId,
+      rid,
       accountId,
       language: reader.language,
       mail: null,

@@ -23,12 +23,12 @@ export class MailChannel extends Channel {
   }
 
   override async deliver(message: BuyerMessage, until: AbortSignal): Promise<void> {
-    const { rid: reservationId, kind, body, letter, language, resentAtMs } = message;
+    const { rid, kind, body, letter, language, resentAtMs } = message;
     const to = mailboxFor(this.template, message);
     // A message of an earlier release is one short sentence.
     const content = letter === null ? { subject: body, text: body } : await this.composer.compose(letter, language);
     // Mailboxes hide a mail whose id they know, so a mail that staff send again gets a new one.
-    const id = resentAtMs ? `${reservationId}.${kind}.${resentAtMs}` : `${reservationId}.${kind}`;
+    const id = resentAtMs ? `${rid}.${kind}.${resentAtMs}` : `${rid}.${kind}`;
     await this.mailer.send({
       ...content,
       to,

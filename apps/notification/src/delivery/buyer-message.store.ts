@@ -42,8 +42,7 @@ export class BuyerMessageStore {
     });
     const kinds = new Set(known.map(({ rid, kind }) => `${rid} ${kind}`));
     const newest = new Map<string, number>();
-    for (const { rid: reservationId, version } of known)
-      newest.set(reservationId, Math.max(version, newest.get(reservationId) ?? 0));
+    for (const { rid, version } of known) newest.set(rid, Math.max(version, newest.get(rid) ?? 0));
     return updates.flatMap((one) => {
       const key = `${one.rid} ${one.kind}`;
       if (kinds.has(key) || kinds.has(`${one.rid} ${erasedKind}`)) return [];
@@ -72,11 +71,11 @@ export class BuyerMessageStore {
   }
 
   /** Events about these orders may still be on their way, with the account in them. From now on they make no message. */
-  async noteErased(reservationIds: readonly string[]): Promise<void> {
+  async noteErased(rids: readonly string[]): Promise<void> {
     await this.database.query(
       `INSERT INTO buyer_message (rid, kind, account_id, version, state, claimed_until)
        SELECT unnest($1::text[]), '${erasedKind}', '', 0, 'superseded', clock_timestamp() ON CONFLICT DO NOTHING`,
-      [texts(reservationIds)],
+      [texts(rids)],
     );
   }
 
@@ -95,8 +94,8 @@ export class BuyerMessageStore {
     return rows.length > 0;
   }
 
-  async noteDelivered({ rid: reservationId, kind }: BuyerMessage): Promise<void> {
-    await this.database.query({ name: 'buyer-message-delivered', text: deliveredSql, values: [reservationId, kind] });
+  async noteDelivered({ rid, kind }: BuyerMessage): Promise<void> {
+    await this.database.query({ name: 'buyer-message-delivered', text: deliveredSql, values: [rid, kind] });
   }
 
   /**

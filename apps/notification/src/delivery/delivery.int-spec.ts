@@ -47,7 +47,7 @@ const query = <T>(sql: string, ...values: unknown[]) =>
 const sendOrders = () => service.get(DeliverJob).run(neverStopping);
 const sendBulk = () => service.get(BulkJob).run(neverStopping);
 const isDown = (stream: 'transactional' | 'bulk' = 'transactional') => service.get(OutageStore).isDown(stream);
-const historyOf = (...reservationIds: string[]) => service.get(MailHistoryStore).ofOrders(reservationIds);
+const historyOf = (...rids: string[]) => service.get(MailHistoryStore).ofOrders(rids);
 const receivers = (from = server) => from.mails.map(({ to }) => to[0]!.split('@')[0]!).toSorted();
 const passWaits = () =>
   query("UPDATE mail_outage SET probe_at = now(); UPDATE buyer_message SET claimed_until = now() - interval '1 ms'");
@@ -134,9 +134,7 @@ describe('a server that takes no mails', () => {
     await query("UPDATE buyer_message SET created_at = now() - interval '29 days'");
     await query("UPDATE buyer_message SET created_at = now() - interval '31 days' WHERE rid = $1", old);
     await service.get(DeliverJob).tidy();
-    const states = await Promise.all(
-      [waiting!, old!, update!].map(async (reservationId) => (await historyOf(reservationId))[0]!.state),
-    );
+    const states = await Promise.all([waiting!, old!, update!].map(async (rid) => (await historyOf(rid))[0]!.state));
     expect(states).toEqual(['pending', 'given-up', 'given-up']);
   });
 });
@@ -185,7 +183,7 @@ describe('a mail', () => {
   });
 
   it('is kept, so that support can send it again with a new Message-ID, until the buyer is erased', async () => {
-    const [reservationId] = (await addMails(1, 'buyer-withdrew 1')) as [string];
+    const [rid] = (await addMails(1, 'buyer-withdrew 1')) as [string];
     const content: MailContent = {
       subject: 'Hello',
       heading: 'Hi',
@@ -195,22 +193,22 @@ describe('a mail', () => {
       button: null,
     };
     await query('UPDATE buyer_message SET letter = $1', JSON.stringify(content));
-    const sendAgain = () => service.get(MailHistoryStore).sendAgain(reservationId, 'buyer-withdrew 1', support);
+    const sendAgain = () => service.get(MailHistoryStore).sendAgain(rid, 'buyer-withdrew 1', support);
     expect(await sendAgain()).toBe('waiting');
     await sendOrders();
-    expect(await historyOf(reservationId)).toMatchObject([{ state: 'delivered', subject: 'Hello', obstacle: null }]);
+    expect(await historyOf(rid)).toMatchObject([{ state: 'delivered', subject: 'Hello', obstacle: null }]);
     expect(await sendAgain()).toBe('queued');
     await sendOrders();
     const ids = server.mails.map(({ text }) => /^Message-ID:\s+(<\S+>)\r$/m.exec(text)?.[1]);
-    expect(ids).toEqual([`<${reservationId}.buyer-withdrew%201@shop.example>`, expect.stringMatching(/%201\.\d+@/)]);
-    await service.client.request('erase-buyer-messages', { rids: [reservationId] });
-    expect([await historyOf(reservationId), await sendAgain()]).toEqual([[], 'not-found']);
+    expect(ids).toEqual([`<${rid}.buyer-withdrew%201@shop.example>`, expect.stringMatching(/%201\.\d+@/)]);
+    await service.client.request('erase-buyer-messages', { rids: [rid] });
+    expect([await historyOf(rid), await sendAgain()]).toEqual([[], 'not-found']);
   });
 
   it('of a released version has no text to send again', async () => {
-    const [reservationId] = (await addMails(1)) as [string];
+    const [rid] = (await addMails(1)) as [string];
     await sendOrders();
-    expect(await service.get(MailHistoryStore).sendAgain(reservationId, 'paid', support)).toBe('no-text');
+    expect(await service.get(MailHistoryStore).sendAgain(rid, 'paid', support)).toBe('no-text');
   });
 });
 

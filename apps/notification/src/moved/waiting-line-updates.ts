@@ -59,9 +59,9 @@ export class WaitingLineUpdates {
     const { saleId, version, kind } = update;
     const content = saleMailOf(update, reader, link);
     const account = createHash('sha256').update(accountId).digest('base64url').slice(0, 22);
-    const reservationId = `${saleId}.${version}.${account}`;
+    const rid = `${saleId}.${version}.${account}`;
     return {
-      rid: reservationId,
+      rid,
       kind,
       accountId,
       language: reader.language,

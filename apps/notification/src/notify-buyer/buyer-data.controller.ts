@@ -20,11 +20,9 @@ export class BuyerDataController {
   }
 
   @Answers('erase-buyer-messages')
-  async erase({
-    rids: reservationIds,
-  }: RequestOf<'erase-buyer-messages'>): Promise<ResponseOf<'erase-buyer-messages'>> {
-    await this.messages.noteErased(reservationIds);
-    return this.database.transaction((tx) => personalData.erase(tx, { rids: reservationIds }));
+  async erase({ rids }: RequestOf<'erase-buyer-messages'>): Promise<ResponseOf<'erase-buyer-messages'>> {
+    await this.messages.noteErased(rids);
+    return this.database.transaction((tx) => personalData.erase(tx, { rids }));
   }
 
   @Answers('find-buyer-contact')

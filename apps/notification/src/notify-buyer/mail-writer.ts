@@ -36,11 +36,11 @@ export class MailWriter implements OnModuleInit {
     const accounts = isPersonal ? changes.map(({ order }) => order.accountId) : [];
     const chosen = await this.contacts.settingsOf(accounts);
     return changes.map(({ kind, order }) => {
-      const { rid: reservationId, accountId, version } = order;
+      const { rid, accountId, version } = order;
       const reader = chosen.get(accountId) ?? this.settings.reader;
-      const content = mailOf(kind, order, sales.get(reservationId), reader, this.settings.orderLink);
+      const content = mailOf(kind, order, sales.get(rid), reader, this.settings.orderLink);
       return {
-        rid: reservationId,
+        rid,
         kind: storedKind(kind, order),
         accountId,
         language: reader.language,

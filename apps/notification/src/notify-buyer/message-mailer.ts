@@ -25,12 +25,12 @@ export class MessageMailer {
   }
 
   private mailOf(message: ClaimedMessage): ClaimedMail {
-    const { rid: reservationId, kind, attempts } = message;
+    const { rid, kind, attempts } = message;
     return {
-      key: [reservationId, kind],
+      key: [rid, kind],
       kind,
       attempts,
-      about: { rid: reservationId },
+      about: { rid },
       send: async (until) => {
         await this.channel.deliver(message, until);
         return 'sent';

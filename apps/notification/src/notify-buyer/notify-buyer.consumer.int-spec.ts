@@ -74,14 +74,14 @@ const publish = (
   name: 'order.created' | 'order.paid' | 'order.address-requested' | 'order.fulfilled' | 'order.closed',
   ...orders: OrderEvent[]
 ) => service.publisher.publish(name, { saleId: 'Sale000001', orders });
-const sentTo = (reservationId: string) =>
-  channel.delivered.filter((message) => message.rid === reservationId).map((message) => message.body);
-const stateOf = async (reservationId: string) =>
+const sentTo = (rid: string) =>
+  channel.delivered.filter((message) => message.rid === rid).map((message) => message.body);
+const stateOf = async (rid: string) =>
   (
     await service
       .get(Database)
       .query<{ kind: string; state: string }>('SELECT kind, state FROM buyer_message WHERE rid = $1 ORDER BY version', [
-        reservationId,
+        rid,
       ])
   ).map((row) => `${row.kind} ${row.state}`);
 

@@ -109,11 +109,11 @@ async function sent(): Promise<string[]> {
   return mails.map(({ to, text }) => `${to[0]!.split('@')[0]}: ${/^Subject: ([^:\r]*)/m.exec(text)![1]}`).toSorted();
 }
 
-const addOrderMail = (reservationId: string, dueAt: string, version = 1) =>
+const addOrderMail = (rid: string, dueAt: string, version = 1) =>
   query(
     `INSERT INTO buyer_message (rid, kind, account_id, version, body, state, claimed_until)
      VALUES ($1, 'kind ${version}', 'b1', ${version}, 'Paid.', 'pending', ${dueAt})`,
-    reservationId,
+    rid,
   );
 
 describe('a reminder', () => {

@@ -33,26 +33,26 @@ export class OfferClient {
     const wanted = orders.filter(({ saleId }) => !purpose.isForLog || sales.get(saleId)?.isReworded);
     const offers = await this.describe([...new Set(wanted.map(({ rid }) => rid))]);
     const found = new Map<string, OfferedSale>();
-    for (const { saleId, rid: reservationId } of orders) {
+    for (const { saleId, rid } of orders) {
       const sale = sales.get(saleId);
-      const offer = offers.get(reservationId);
+      const offer = offers.get(rid);
       if (offer)
-        found.set(reservationId, {
+        found.set(rid, {
           saleId,
           title: offer.saleTitle,
           goods: sale?.goods ?? null,
           isPickup: offer.isPickup,
           offer,
         });
-      else if (sale) found.set(reservationId, sale);
+      else if (sale) found.set(rid, sale);
     }
     return found;
   }
 
-  private async describe(reservationIds: readonly string[]): Promise<Map<string, OrderOffer>> {
+  private async describe(rids: readonly string[]): Promise<Map<string, OrderOffer>> {
     const found = new Map<string, OrderOffer>();
-    for (let from = 0; from < reservationIds.length; from += ordersPerRequest) {
-      const request = { rids: reservationIds.slice(from, from + ordersPerRequest) };
+    for (let from = 0; from < rids.length; from += ordersPerRequest) {
+      const request = { rids: rids.slice(from, from + ordersPerRequest) };
       const { offers } = await this.client.request('describe-offers', request, { timeoutMs });
       for (const offer of offers) found.set(offer.rid, offer);
     }

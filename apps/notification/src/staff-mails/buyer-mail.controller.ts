@@ -33,12 +33,9 @@ export class BuyerMailController {
   ) {}
 
   @Answers('listOrderMails')
-  async listOfOrder({
-    actor,
-    path: { id: reservationId },
-  }: RequestOf<'listOrderMails'>): Promise<ResponseOf<'listOrderMails'>> {
-    const buyer = await this.buyerOf(reservationId, actor);
-    return buyer.ok ? accept(await this.mails.aboutOrder(reservationId, buyer.value)) : buyer;
+  async listOfOrder({ actor, path: { id: rid } }: RequestOf<'listOrderMails'>): Promise<ResponseOf<'listOrderMails'>> {
+    const buyer = await this.buyerOf(rid, actor);
+    return buyer.ok ? accept(await this.mails.aboutOrder(rid, buyer.value)) : buyer;
   }
 
   @Answers('listPersonMails')
@@ -49,22 +46,20 @@ export class BuyerMailController {
   @Answers('sendMailAgain')
   async sendAgain({
     actor,
-    path: { id: reservationId },
+    path: { id: rid },
     body: { mailId },
   }: RequestOf<'sendMailAgain'>): Promise<ResponseOf<'sendMailAgain'>> {
-    const buyer = await this.buyerOf(reservationId, actor);
+    const buyer = await this.buyerOf(rid, actor);
     if (!buyer.ok) return buyer;
-    const result = await this.history.sendAgain(reservationId, mailId, actor);
+    const result = await this.history.sendAgain(rid, mailId, actor);
     if (result === 'not-found') return refuse('NOT_FOUND', 'mail-not-found');
     if (result !== 'queued') return refuse('INVALID_TRANSITION', obstacles[result], { reason: result });
-    return accept(await this.mails.aboutOrder(reservationId, buyer.value));
+    return accept(await this.mails.aboutOrder(rid, buyer.value));
   }
 
   /** The order service decides whether the actor may see the order. */
-  private async buyerOf(reservationId: string, actor: Actor): Promise<Outcome<string>> {
-    const found = await unlessSilent(
-      this.client.request('describe-orders', { rids: [reservationId], actor }, { timeoutMs }),
-    );
+  private async buyerOf(rid: string, actor: Actor): Promise<Outcome<string>> {
+    const found = await unlessSilent(this.client.request('describe-orders', { rids: [rid], actor }, { timeoutMs }));
     if (!found) return refuse('UNAVAILABLE', 'order-service-unavailable');
     const [order] = found.orders;
     return order ? accept(order.accountId) : refuse('NOT_FOUND', 'order-not-found');

@@ -22,8 +22,8 @@ export class BuyerMails {
     private readonly outages: OutageStore,
   ) {}
 
-  async aboutOrder(reservationId: string, accountId: string): Promise<Mails> {
-    const records = await this.history.ofOrders([reservationId]);
+  async aboutOrder(rid: string, accountId: string): Promise<Mails> {
+    const records = await this.history.ofOrders([rid]);
     return this.viewOf(records.map(orderMailOf), accountId, 'transactional');
   }
 
@@ -51,12 +51,12 @@ export class BuyerMails {
 }
 
 function orderMailOf(record: MailRecord): Mail {
-  const { rid: reservationId, kind, subject, deliveredAtMs, resends } = record;
+  const { rid, kind, subject, deliveredAtMs, resends } = record;
   const problem = record.state === 'pending' && record.isBehind ? 'earlier-mail' : record.problem;
   return {
     id: kind,
     kind: kindName(kind),
-    saleId: saleOfReservation(reservationId)!,
+    saleId: saleOfReservation(rid)!,
     ...(subject !== null && { subject }),
     state: states[record.state],
     ...(problem !== null && { problem }),

@@ -50,21 +50,21 @@ export class MailHistoryStore {
   ) {}
 
   /** The oldest first. */
-  ofOrders(reservationIds: readonly string[]): Promise<MailRecord[]> {
-    return this.database.query<MailRecord>(historySql, [texts(reservationIds)]);
+  ofOrders(rids: readonly string[]): Promise<MailRecord[]> {
+    return this.database.query<MailRecord>(historySql, [texts(rids)]);
   }
 
   /** Queues the mail with its first text, for the buyer's present address. */
-  sendAgain(reservationId: string, kind: string, actor: Actor): Promise<'queued' | 'not-found' | Obstacle> {
+  sendAgain(rid: string, kind: string, actor: Actor): Promise<'queued' | 'not-found' | Obstacle> {
     return this.database.transaction(async (tx) => {
       const [mail] = await tx.query<{ obstacle: Obstacle | null; letter: MailContent }>(
         `SELECT ${obstacleSql} AS obstacle, letter FROM buyer_message AS mail WHERE rid = $1 AND kind = $2 AND ${isMail} FOR UPDATE`,
-        [reservationId, kind],
+        [rid, kind],
       );
       if (!mail) return 'not-found';
       if (mail.obstacle !== null) return mail.obstacle;
-      await tx.query(sendAgainSql, [reservationId, kind, plainText(mail.letter)]);
-      const act = { action: 'send-mail-again', subject: reservationId, after: { kind: kindName(kind) } };
+      await tx.query(sendAgainSql, [rid, kind, plainText(mail.letter)]);
+      const act = { action: 'send-mail-again', subject: rid, after: { kind: kindName(kind) } };
       await this.outbox.add(tx, 'admin.acted', [actOf(actor, act)]);
       return 'queued';
     });

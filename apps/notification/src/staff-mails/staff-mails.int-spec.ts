@@ -26,14 +26,14 @@ const rival = person('rival', 'merchant');
 const support = person('sue', 'support');
 const operator = person('otto', 'operator');
 const sale = { ...potterySale, id: 'Pottery001', title: 'Kiln opening', merchantId: 'potter' };
-const reservationId = `${sale.id}.${'a'.repeat(22)}`;
+const rid = `${sale.id}.${'a'.repeat(22)}`;
 
 /** Promotion and order, with one shop, one sale and one order. */
 @Controller()
 class FakeServices {
   @Answers('describe-orders')
-  orders({ rids: reservationIds, actor }: RequestOf<'describe-orders'>): ResponseOf<'describe-orders'> {
-    const isFound = reservationIds.includes(reservationId) && (!actor || maySeeSale(actor, sale));
+  orders({ rids, actor }: RequestOf<'describe-orders'>): ResponseOf<'describe-orders'> {
+    const isFound = rids.includes(rid) && (!actor || maySeeSale(actor, sale));
     return { orders: isFound ? [{ accountId: 'ann' } as OrderDocumentView] : [], purged: [] };
   }
 
@@ -96,7 +96,7 @@ describe('the mails about an order', () => {
     query(
       `INSERT INTO buyer_message (rid, kind, account_id, version, body, letter, state, claimed_until)
        VALUES ($1, $2, 'ann', $3, 'Hi', $4, 'pending', now())`,
-      ...[reservationId, kind, version, JSON.stringify(content)],
+      ...[rid, kind, version, JSON.stringify(content)],
     );
   const setAddress = (mail: string) =>
     query(
@@ -110,10 +110,9 @@ describe('the mails about an order', () => {
       await deliver();
     }
   }
-  const list = (actor = support) =>
-    service.client.request('listOrderMails', callOf({ actor, path: { id: reservationId } }));
+  const list = (actor = support) => service.client.request('listOrderMails', callOf({ actor, path: { id: rid } }));
   const sendAgain = (mailId: string, actor = support) =>
-    service.client.request('sendMailAgain', callOf({ actor, path: { id: reservationId }, body: { mailId } }));
+    service.client.request('sendMailAgain', callOf({ actor, path: { id: rid }, body: { mailId } }));
 
   it("show a refused address, and go again to the buyer's new one, with an audit entry", async () => {
     server.answers.set('ann@buyers.example', { code: 550, text: '5.1.1 <ann@buyers.example> user unknown' });
@@ -130,9 +129,7 @@ describe('the mails about an order', () => {
     const times = { createdAt: expect.any(String), sentAt: expect.any(String) };
     expect(valueOf(await list()).items).toEqual([{ ...mail, ...times, state: 'sent', timesSentAgain: 1 }]);
     await eventually(() =>
-      expect(actsOf('send-mail-again')).toMatchObject([
-        { accountId: 'sue', subject: reservationId, after: { kind: 'shipped' } },
-      ]),
+      expect(actsOf('send-mail-again')).toMatchObject([{ accountId: 'sue', subject: rid, after: { kind: 'shipped' } }]),
     );
   });
 

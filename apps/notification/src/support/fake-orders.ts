@@ -19,8 +19,8 @@ export class FakeOrders {
   };
 
   @Answers('describe-offers')
-  describe({ rids: reservationIds }: RequestOf<'describe-offers'>): ResponseOf<'describe-offers'> {
+  describe({ rids }: RequestOf<'describe-offers'>): ResponseOf<'describe-offers'> {
     const { offer } = this;
-    return { offers: offer ? reservationIds.map((reservationId) => ({ rid: reservationId, ...offer })) : [] };
+    return { offers: offer ? rids.map((rid) => ({ rid, ...offer })) : [] };
   }
 }

@@ -107,23 +107,19 @@ const saleIdOf = (orderId: string): string => orderId.split('.', 1)[0]!;
 type Sender = Pick<MailContent, 'saleId' | 'seller' | 'termsUrl'>;
 
 /** The shop that sends a mail about this order, and the seller and the terms of its offer. */
-export function senderOf({ rid: reservationId, terms }: OrderUpdate, sale: OfferedSale | undefined): Sender {
+export function senderOf({ rid, terms }: OrderUpdate, sale: OfferedSale | undefined): Sender {
   const seller = sale?.offer?.seller;
   return {
-    saleId: saleIdOf(reservationId),
+    saleId: saleIdOf(rid),
     ...(seller && { seller }),
     termsUrl: (sale?.offer?.terms ?? terms)?.url ?? null,
   };
 }
 
 /** What each mail about an order names. */
-export function orderDetails(
-  { rid: reservationId, reference }: OrderUpdate,
-  sale: OfferedSale | undefined,
-  reader: Reader,
-): Detail[] {
+export function orderDetails({ rid, reference }: OrderUpdate, sale: OfferedSale | undefined, reader: Reader): Detail[] {
   const { names } = mailTexts(reader.language);
-  const number = orderNumber(reservationId);
+  const number = orderNumber(rid);
   const order: Detail = [names.order, reference ? `${oneLine(reference)} (${number})` : number];
   return sale ? [order, [names.sale, oneLine(sale.title)]] : [order];
 }

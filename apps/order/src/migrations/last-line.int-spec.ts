@@ -25,11 +25,11 @@ async function order(): Promise<string> {
   return reservation.rid;
 }
 
-async function payment(reservationId: string, state: string, pays = false): Promise<string> {
+async function payment(rid: string, state: string, pays = false): Promise<string> {
   const paymentId = `pay-${randomUUID()}`;
   await at.database.query(
     `INSERT INTO payment (payment_id, sale_id, rid, provider, amount, currency, state, pays) VALUES ($1, $2, $3, 'sandbox', 250, 'GBP', $4, $5)`,
-    [paymentId, sale, reservationId, state, pays],
+    [paymentId, sale, rid, state, pays],
   );
   return paymentId;
 }

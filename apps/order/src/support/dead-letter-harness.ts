@@ -74,8 +74,8 @@ export class DeadLetterHarness {
     return (await this.page(100, null)).items;
   }
 
-  async lettersOf({ rid: reservationId }: Placed): Promise<DeadLetterView[]> {
-    return (await this.letters()).filter((one) => one.reservationIds.includes(reservationId));
+  async lettersOf({ rid }: Placed): Promise<DeadLetterView[]> {
+    return (await this.letters()).filter((one) => one.reservationIds.includes(rid));
   }
 
   async page(limit: number, cursor: string | null): Promise<{ items: DeadLetterView[]; nextCursor: string | null }> {

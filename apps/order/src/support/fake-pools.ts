@@ -26,20 +26,20 @@ export class FakePools {
   issue({ orders }: RequestOf<'issue-codes'>): ResponseOf<'issue-codes'> {
     if (pools.away) return refuse('UNAVAILABLE', 'codes-unavailable');
     return accept(
-      orders.map(({ rid: reservationId, items }): DispensedCodes => {
-        const before = pools.given.get(reservationId);
-        if (before) return { rid: reservationId, word: 'issued', items: before };
+      orders.map(({ rid, items }): DispensedCodes => {
+        const before = pools.given.get(rid);
+        if (before) return { rid, word: 'issued', items: before };
         const short = items.find(({ itemId, quantity }) => poolOf(itemId).free.length < quantity);
         if (short) {
           const { load, upTo } = poolOf(short.itemId);
-          return { rid: reservationId, word: 'short', itemId: short.itemId, pool: { load, upTo } };
+          return { rid, word: 'short', itemId: short.itemId, pool: { load, upTo } };
         }
         const given = items.map(({ itemId, quantity }) => ({
           itemId,
           codeIds: poolOf(itemId).free.splice(0, quantity),
         }));
-        pools.given.set(reservationId, given);
-        return { rid: reservationId, word: 'issued', items: given };
+        pools.given.set(rid, given);
+        return { rid, word: 'issued', items: given };
       }),
     );
   }
@@ -55,10 +55,10 @@ export class FakePools {
 
   @Answers('settle-codes')
   settle({ orders }: RequestOf<'settle-codes'>): ResponseOf<'settle-codes'> {
-    for (const { rid: reservationId, what } of orders) {
+    for (const { rid, what } of orders) {
       if (what === 'return')
-        for (const { itemId, codeIds } of pools.given.get(reservationId) ?? []) poolOf(itemId).free.unshift(...codeIds);
-      pools.given.delete(reservationId);
+        for (const { itemId, codeIds } of pools.given.get(rid) ?? []) poolOf(itemId).free.unshift(...codeIds);
+      pools.given.delete(rid);
     }
     return accept('settled');
   }

@@ -38,18 +38,18 @@ export class FakeSeckill {
   }
 
   @Answers('hold-take-back')
-  hold({ saleId, rid: reservationId, itemId, quantity }: RequestOf<'hold-take-back'>): ResponseOf<'hold-take-back'> {
+  hold({ saleId, rid, itemId, quantity }: RequestOf<'hold-take-back'>): ResponseOf<'hold-take-back'> {
     const lane = fakeLanes.get(saleId);
     if (!lane) return { result: { word: 'unavailable' } };
     if (lane.holding === 'lost-before') return { result: { word: 'outcome-unknown' } };
-    const known = lane.rows.get(reservationId);
+    const known = lane.rows.get(rid);
     const admission = { number: known?.number ?? lane.rows.size + 1, reservedAtMs: known?.reservedAtMs ?? Date.now() };
     const remaining = (lane.allotments.get(itemId) ?? 0) - heldOf(lane, itemId);
     if (known && known.items[0]?.quantity !== quantity) return { result: { word: 'key-reused' } };
     if (!known && remaining < quantity) return { result: { word: 'sold-out', itemId, remaining, mayReturn: false } };
     if (!known)
-      lane.rows.set(reservationId, {
-        rid: reservationId,
+      lane.rows.set(rid, {
+        rid,
         accountId: stockAccount,
         ipHash: '',
         items: [{ itemId, quantity }],

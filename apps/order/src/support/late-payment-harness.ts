@@ -145,10 +145,10 @@ export class LatePaymentHarness {
   }
 
   /** The order's entries in the messages of this name. */
-  announced(name: string, reservationId: string): { rid: string }[] {
+  announced(name: string, rid: string): { rid: string }[] {
     return this.at.service.heard
       .flatMap((message) => (message.name === name ? (message.body as { orders: { rid: string }[] }).orders : []))
-      .filter((order) => order.rid === reservationId);
+      .filter((order) => order.rid === rid);
   }
 
   async audit(saleId: string): Promise<AuditView> {

@@ -1,7 +1,7 @@
 import { randomBytes, randomUUID } from 'node:crypto';
 import {
   itemId,
-  reservationId,
+  deriveRid,
   type RequestOf,
   type ReleaseReason,
   type Reservation,
@@ -160,7 +160,7 @@ export class OrderHarness {
 
   /** A reservation as Redis would make it. Nothing is written yet. */
   reserved(sale: SaleDocument, accountId: string = randomUUID()): Placed {
-    const orderId = reservationId(sale.saleId, sale.ridSecret, accountId, randomUUID());
+    const orderId = deriveRid(sale.saleId, sale.ridSecret, accountId, randomUUID());
     const reservation: Reservation = {
       rid: orderId,
       accountId,
@@ -191,12 +191,12 @@ export class OrderHarness {
       return placed;
     }
     const placed = await this.order(sale);
-    const { saleId, rid: reservationId } = placed;
+    const { saleId, rid } = placed;
     await this.database.transaction(async (tx) => {
-      if (isSold(state)) await this.purchaseService.markPaid(tx, saleId, [reservationId]);
-      if (state === 'FULFILLED') await this.orders.fulfil(tx, saleId, [reservationId]);
-      if (state === 'REFUNDING') await this.orders.startRefunding(tx, saleId, [reservationId], 'sale-withdrawn');
-      if (state === 'CLOSED') await this.purchaseService.closeOrders(tx, saleId, [reservationId], reason);
+      if (isSold(state)) await this.purchaseService.markPaid(tx, saleId, [rid]);
+      if (state === 'FULFILLED') await this.orders.fulfil(tx, saleId, [rid]);
+      if (state === 'REFUNDING') await this.orders.startRefunding(tx, saleId, [rid], 'sale-withdrawn');
+      if (state === 'CLOSED') await this.purchaseService.closeOrders(tx, saleId, [rid], reason);
       if (state === 'CLOSING') await this.startClosing(tx, placed);
     });
     expect((await this.row(placed)).state).toBe(state);
@@ -204,16 +204,14 @@ export class OrderHarness {
   }
 
   /** The order closes for `payment-timeout`, and the sweeper ignores it for a minute. */
-  async startClosing(tx: Transaction, { saleId, rid: reservationId }: Placed): Promise<void> {
-    await this.orders.startClosing(tx, saleId, [reservationId], 'payment-timeout');
-    await tx.query(`UPDATE orders SET next_attempt_at = clock_timestamp() + interval '1 minute' WHERE rid = $1`, [
-      reservationId,
-    ]);
+  async startClosing(tx: Transaction, { saleId, rid }: Placed): Promise<void> {
+    await this.orders.startClosing(tx, saleId, [rid], 'payment-timeout');
+    await tx.query(`UPDATE orders SET next_attempt_at = clock_timestamp() + interval '1 minute' WHERE rid = $1`, [rid]);
   }
 
-  async row({ rid: reservationId }: Pick<Placed, 'rid'>): Promise<OrderRow> {
-    const row = await this.orders.find(reservationId);
-    if (!row) throw new Error(`there is no order ${reservationId}`);
+  async row({ rid }: Pick<Placed, 'rid'>): Promise<OrderRow> {
+    const row = await this.orders.find(rid);
+    if (!row) throw new Error(`there is no order ${rid}`);
     return row;
   }
 
@@ -232,10 +230,10 @@ export class OrderHarness {
   }
 
   /** The ledger entries of an order, oldest first. */
-  async entries({ rid: reservationId }: Pick<Placed, 'rid'>): Promise<string[]> {
+  async entries({ rid }: Pick<Placed, 'rid'>): Promise<string[]> {
     const rows = await this.database.query<{ entry: string }>(
       'SELECT entry FROM ledger WHERE operation_id = $1 ORDER BY seq',
-      [reservationId],
+      [rid],
     );
     return rows.map((row) => row.entry);
   }

@@ -4,7 +4,7 @@ import { currency, price, type Placed } from './order-harness.js';
 
 /** The webhook that a provider would send about a payment of this order. `type` without `payment.`. */
 export function paymentWebhook(
-  { rid: reservationId }: Pick<Placed, 'rid'>,
+  { rid }: Pick<Placed, 'rid'>,
   paymentId: string,
   type: string,
   changes: Partial<ProviderWebhook> = {},
@@ -13,7 +13,7 @@ export function paymentWebhook(
     id: randomUUID(),
     type: `payment.${type}`,
     paymentId,
-    orderId: reservationId,
+    orderId: rid,
     amount: { amount: price, currency },
     occurredAt: new Date().toISOString(),
     ...changes,

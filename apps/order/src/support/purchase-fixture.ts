@@ -199,14 +199,14 @@ export class PurchaseFixture {
 
   close(
     saleId: string,
-    reservationIds: string[],
+    rids: string[],
     reason: NonNullable<OrderRow['reason']> = 'payment-timeout',
   ): Promise<OrderRow[]> {
-    return this.tx((tx) => this.purchaseService.closeOrders(tx, saleId, reservationIds, reason));
+    return this.tx((tx) => this.purchaseService.closeOrders(tx, saleId, rids, reason));
   }
 
-  async pay(saleId: string, reservationId: string): Promise<OrderRow | null> {
-    return (await this.tx((tx) => this.purchaseService.markPaid(tx, saleId, [reservationId])))[0] ?? null;
+  async pay(saleId: string, rid: string): Promise<OrderRow | null> {
+    return (await this.tx((tx) => this.purchaseService.markPaid(tx, saleId, [rid])))[0] ?? null;
   }
 
   /** State and reason of each order, such as `PENDING` or `CLOSED order-rejected`; `none` if there is no row. */
@@ -227,10 +227,10 @@ export class PurchaseFixture {
   }
 
   /** The ledger entries of a reservation, oldest first, such as `HOLD 1`. */
-  async entries(saleId: string, reservationId: string): Promise<string[]> {
+  async entries(saleId: string, rid: string): Promise<string[]> {
     const rows = await this.database.query<{ text: string }>(
       `SELECT entry || ' ' || quantity AS text FROM ledger WHERE sale_id = $1 AND operation_id = $2 ORDER BY seq`,
-      [saleId, reservationId],
+      [saleId, rid],
     );
     return rows.map((row) => row.text);
   }

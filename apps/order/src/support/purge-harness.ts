@@ -96,12 +96,12 @@ export class PurgeHarness {
   async ended({ hasEntry = true } = {}): Promise<EndedSale> {
     const { at } = this;
     const orders = await exportableSale(at);
-    const { saleId, rid: reservationId } = orders.open;
+    const { saleId, rid } = orders.open;
     const { paymentId } = await at.payment(orders.open);
     at.provider.settle(paymentId, 'closed');
     await at.database.transaction(async (tx) => {
       await tx.query(`UPDATE payment SET state = 'CLOSED' WHERE payment_id = $1`, [paymentId]);
-      await at.purchaseService.closeOrders(tx, saleId, [reservationId], 'payment-timeout');
+      await at.purchaseService.closeOrders(tx, saleId, [rid], 'payment-timeout');
     });
     for (const statement of hasEntry ? [...moreRows, entryRow] : moreRows)
       await at.database.query(statement, statement.includes('$1') ? [saleId] : []);

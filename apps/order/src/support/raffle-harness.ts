@@ -208,9 +208,9 @@ export class TestRaffle {
 
   /** The order of a winner is not paid in time. */
   async expire(accountId: string): Promise<void> {
-    const reservationId = (await this.entry(accountId)).reservationId!;
+    const rid = (await this.entry(accountId)).reservationId!;
     await this.at.database.transaction((tx) =>
-      this.at.purchaseService.closeOrders(tx, this.saleId, [reservationId], 'payment-timeout'),
+      this.at.purchaseService.closeOrders(tx, this.saleId, [rid], 'payment-timeout'),
     );
   }
 

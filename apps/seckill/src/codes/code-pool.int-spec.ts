@@ -33,8 +33,8 @@ const load = (number: number, from: number, to: number, change: Partial<Paramete
     codeIds: range(from, to),
     ...change,
   });
-const request = (reservationId: string, ...wants: [number, number][]) => ({
-  rid: reservationId,
+const request = (rid: string, ...wants: [number, number][]) => ({
+  rid,
   items: wants.map(([number, quantity]) => ({ itemId: item(number), quantity })),
 });
 const left = (number: number) => redis.lrange(`{${saleId}:codes}:free:${item(number)}`, 0, -1);

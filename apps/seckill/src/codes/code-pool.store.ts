@@ -21,8 +21,8 @@ export class CodePoolStore {
     const itemIds = [...new Set(orders.flatMap(({ items }) => items.map((item) => item.itemId)))];
     const position = new Map(itemIds.map((itemId, index) => [itemId, index + 1]));
     const args: (string | number)[] = [itemIds.length, ...itemIds];
-    for (const { rid: reservationId, items } of orders)
-      args.push(reservationId, items.map(({ itemId, quantity }) => `${position.get(itemId)}:${quantity}`).join(','));
+    for (const { rid, items } of orders)
+      args.push(rid, items.map(({ itemId, quantity }) => `${position.get(itemId)}:${quantity}`).join(','));
     const keys = keysOf(saleId);
     const responses = await scripts.issueCodes.run<string[]>(
       this.redis,
@@ -69,12 +69,11 @@ function keysOf(saleId: string): { given: string; cursors: string; free: (itemId
   return { given: `${tag}:given`, cursors: `${tag}:cursors`, free: (itemId) => `${tag}:free:${itemId}` };
 }
 
-function readResponse(reservationId: string, response: string): DispensedCodes {
+function readResponse(rid: string, response: string): DispensedCodes {
   const [word, ...rest] = response.split('|') as ['issued' | 'short', ...string[]];
-  if (word === 'short')
-    return { rid: reservationId, word, itemId: rest[0] ?? '', pool: readCursor(rest[1] ?? '', rest[2]) };
+  if (word === 'short') return { rid, word, itemId: rest[0] ?? '', pool: readCursor(rest[1] ?? '', rest[2]) };
   return {
-    rid: reservationId,
+    rid,
     word,
     items: (rest[0] ?? '').split(',').map((part) => {
       const at = part.lastIndexOf(':');

@@ -28,10 +28,10 @@ export class RecallController {
   async recall({
     saleId,
     lane: number,
-    rids: reservationIds,
+    rids,
   }: RequestOf<'recall-reservations'>): Promise<ResponseOf<'recall-reservations'>> {
     return this.reader.withLane(saleId, number, async ({ keys }) => {
-      const rows = await this.records.findMany(keys, reservationIds);
+      const rows = await this.records.findMany(keys, rids);
       const allotments = await this.records.allotments(keys);
       const nowMs = this.clock.now();
       return accept({ rows: rows.map((row) => ({ ...row, overdue: isOverdue(row, nowMs) })), allotments });

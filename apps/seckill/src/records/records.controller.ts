@@ -26,15 +26,13 @@ export class RecordsController {
    * there is none.
    */
   @Answers('find-reservation')
-  async findReservation({
-    rid: reservationId,
-  }: RequestOf<'find-reservation'>): Promise<ResponseOf<'find-reservation'>> {
-    const saleId = saleOfReservation(reservationId);
+  async findReservation({ rid }: RequestOf<'find-reservation'>): Promise<ResponseOf<'find-reservation'>> {
+    const saleId = saleOfReservation(rid);
     if (saleId === null) return { found: null, sure: true };
     try {
       const lanes = await this.fence.findLanes(saleId);
       for (const lane of lanes) {
-        const row = await this.records.find(lane.keys, reservationId);
+        const row = await this.records.find(lane.keys, rid);
         if (!row) continue;
         const { settled: _settled, ...found } = row;
         return { found: { ...ofAccount(found), lane: lane.lane }, sure: true };
@@ -51,11 +49,9 @@ export class RecordsController {
   }
 
   @Answers('find-reservations')
-  async findReservations({
-    rids: reservationIds,
-  }: RequestOf<'find-reservations'>): Promise<ResponseOf<'find-reservations'>> {
+  async findReservations({ rids }: RequestOf<'find-reservations'>): Promise<ResponseOf<'find-reservations'>> {
     return {
-      all: await Promise.all(reservationIds.map((reservationId) => this.findReservation({ rid: reservationId }))),
+      all: await Promise.all(rids.map((rid) => this.findReservation({ rid }))),
     };
   }
 

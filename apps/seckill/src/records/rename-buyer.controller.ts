@@ -16,9 +16,9 @@ export class RenameBuyerController {
   constructor(private readonly stock: StockStore) {}
 
   @Answers('rename-buyer')
-  rename({ saleId, lane, rids: reservationIds, name }: RequestOf<'rename-buyer'>): Promise<ResponseOf<'rename-buyer'>> {
+  rename({ saleId, lane, rids, name }: RequestOf<'rename-buyer'>): Promise<ResponseOf<'rename-buyer'>> {
     return this.respond(async () => {
-      await this.stock.renameBuyer(keysOf(saleId, lane), reservationIds, name);
+      await this.stock.renameBuyer(keysOf(saleId, lane), rids, name);
       return null;
     });
   }

@@ -50,9 +50,9 @@ export function ofAccount<R extends Reservation>(reservation: R): R {
   return accountId === reservation.accountId ? reservation : { ...reservation, accountId };
 }
 
-function takeBackOf({ rid: reservationId, accountId, items: [item], number, reservedAtMs }: Reservation): TakeBack {
-  if (!item) throw new Error(`${reservationId} takes nothing back`);
+function takeBackOf({ rid, accountId, items: [item], number, reservedAtMs }: Reservation): TakeBack {
+  if (!item) throw new Error(`${rid} takes nothing back`);
   const toLane = laneOfAccount(accountId);
   const { itemId, quantity } = item;
-  return { rid: reservationId, itemId, quantity, number, reservedAtMs, ...(toLane === undefined ? {} : { toLane }) };
+  return { rid, itemId, quantity, number, reservedAtMs, ...(toLane === undefined ? {} : { toLane }) };
 }

@@ -44,7 +44,7 @@ const reserve = (...attempts: Attempt[]): Promise<AttemptResult[]> =>
   harness.get(LaneReserver).reserve({ saleId: lane.saleId, lane: 0, deadlineAtMs: Date.now() + 60_000, attempts });
 const words = async (...attempts: Attempt[]): Promise<string[]> => (await reserve(...attempts)).map(({ word }) => word);
 const placed = (attempt: Attempt): number =>
-  harness.orderRecords.placedReservationIds.filter((reservationId) => reservationId === attempt.rid).length;
+  harness.orderRecords.placedRids.filter((rid) => rid === attempt.rid).length;
 
 describe('a request with several attempts', () => {
   it('gets one result per attempt, in the same order', async () => {
@@ -204,9 +204,9 @@ describe('a reservation that was never published', () => {
   async function lost(...attempts: Attempt[]): Promise<void> {
     await lane.decide(...attempts);
     await redis.del(lane.keys.relay);
-    for (const { rid: reservationId } of attempts) {
-      const record = (await redis.hget(lane.keys.resv, reservationId))!.split('|');
-      await redis.hset(lane.keys.resv, reservationId, record.with(4, String(Date.now() - 61_000)).join('|'));
+    for (const { rid } of attempts) {
+      const record = (await redis.hget(lane.keys.resv, rid))!.split('|');
+      await redis.hset(lane.keys.resv, rid, record.with(4, String(Date.now() - 61_000)).join('|'));
     }
   }
   async function reap(): Promise<void> {

@@ -115,9 +115,9 @@ export class LaneTransfer {
    * buyer.
    */
   private async take(from: Lane, to: Lane, itemId: string, quantity: number): Promise<Transfer | null> {
-    const reservationId = `${from.saleId}.${randomBytes(16).toString('base64url')}`;
+    const rid = `${from.saleId}.${randomBytes(16).toString('base64url')}`;
     const attempt = {
-      rid: reservationId,
+      rid,
       accountId: laneAccount(to.lane),
       ipHash: '',
       gate: 'transfer' as const,
@@ -130,7 +130,7 @@ export class LaneTransfer {
       attempts: [attempt],
     });
     if (result?.word === 'reserved') unitsMoved.inc(quantity);
-    return result?.word === 'reserved' || result?.word === 'outcome-unknown' ? { from, rid: reservationId } : null;
+    return result?.word === 'reserved' || result?.word === 'outcome-unknown' ? { from, rid } : null;
   }
 
   /**

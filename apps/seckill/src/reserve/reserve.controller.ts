@@ -21,20 +21,20 @@ export class ReserveController {
    */
   @Answers('hold-take-back')
   async holdTakeBack({
-    rid: reservationId,
+    rid,
     itemId,
     quantity,
     ...batch
   }: RequestOf<'hold-take-back'>): Promise<ResponseOf<'hold-take-back'>> {
     const attempt = {
-      rid: reservationId,
+      rid,
       accountId: stockAccount,
       ipHash: '',
       gate: 'operator' as const,
       items: `${itemId}:${quantity}`,
     };
     const [result] = await this.sale.reserve({ ...batch, attempts: [attempt] });
-    if (!result) throw new Error(`no result for ${reservationId}`);
+    if (!result) throw new Error(`no result for ${rid}`);
     return { result };
   }
 }

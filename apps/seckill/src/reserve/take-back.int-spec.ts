@@ -31,13 +31,13 @@ beforeEach(async () => {
   await eventually(() => expect(harness.get(LaneRegistry).get(lane.saleId, 0)?.open).toBe(true));
 });
 
-const reservationId = (key: string) => lane.attempt('operator', key).rid;
+const rid = (key: string) => lane.attempt('operator', key).rid;
 const hold = async (key: string, quantity: number, item = 1) =>
   (
     await harness.client.request('hold-take-back', {
       saleId: lane.saleId,
       lane: 0,
-      rid: reservationId(key),
+      rid: rid(key),
       itemId: lane.item(item),
       quantity,
       deadlineAtMs: Date.now() + 60_000,
@@ -62,7 +62,7 @@ describe('units that an operator takes back', () => {
           lane: 0,
           epoch: 1,
           takeBacks: [
-            { rid: reservationId('a'), itemId: lane.item(1), quantity: 2, number: 1, reservedAtMs: expect.any(Number) },
+            { rid: rid('a'), itemId: lane.item(1), quantity: 2, number: 1, reservedAtMs: expect.any(Number) },
           ],
         },
       ]),
@@ -132,7 +132,7 @@ describe('a changed allotment', () => {
   it('that is smaller is applied together with the release of the units that were taken back', async () => {
     await hold('a', 2);
     const row: SyncRow = {
-      rid: reservationId('a'),
+      rid: rid('a'),
       accountId: stockAccount,
       ipHash: '',
       items: [{ itemId: lane.item(1), quantity: 2 }],

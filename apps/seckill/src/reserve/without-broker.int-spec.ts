@@ -50,8 +50,7 @@ async function reserve(attempt: Attempt): Promise<string> {
   const batch = { saleId: lane.saleId, lane: 0, deadlineAtMs: Date.now() + 60_000, attempts: [attempt] };
   return (await harness.get(LaneReserver).reserve(batch))[0]!.word;
 }
-const placed = ({ rid }: Attempt): number =>
-  harness.orderRecords.placedReservationIds.filter((one) => one === rid).length;
+const placed = ({ rid }: Attempt): number => harness.orderRecords.placedRids.filter((one) => one === rid).length;
 
 describe('while the broker is away', () => {
   it('a buyer gets a unit only after the commit, and a lost response undoes nothing', async () => {
@@ -95,8 +94,8 @@ describe('while the broker is away', () => {
     harness.orderRecords.beforePlacing = () => Promise.reject(new Error('refused'));
     expect([await reserve(bad), await reserve(good)]).toEqual(['outcome-unknown', 'outcome-unknown']);
     await eventually(() => expect(known().relay.length).toBe(2));
-    harness.orderRecords.beforePlacing = (reservationIds) =>
-      reservationIds.includes(bad.rid) ? Promise.reject(new Error('refused')) : Promise.resolve();
+    harness.orderRecords.beforePlacing = (rids) =>
+      rids.includes(bad.rid) ? Promise.reject(new Error('refused')) : Promise.resolve();
     await eventually(() => expect(known().relay.length).toBe(1), 15_000);
     expect([placed(bad), placed(good) > 0]).toEqual([0, true]);
   });

@@ -183,8 +183,8 @@ describe('the stock update of a lane', () => {
     expect(
       await harness.client.request('find-reservation', { rid: new LaneFixture(redis).attempt('bob', 'k').rid }),
     ).toEqual({ found: null, sure: true });
-    const reservationIds = [lane.attempt('bob', 'k').rid, attempt.rid];
-    expect(await harness.client.request('find-reservations', { rids: reservationIds })).toEqual({
+    const rids = [lane.attempt('bob', 'k').rid, attempt.rid];
+    expect(await harness.client.request('find-reservations', { rids })).toEqual({
       all: [
         { found: null, sure: true },
         { found: { ...row, lane: 0 }, sure: true },

@@ -9,8 +9,8 @@ const reserved = async (at: LaneFixture, ...accounts: string[]) => {
   return attempts.map(({ rid }) => rid);
 };
 /** The versions of the reservations, in the order of their numbers. */
-const versions = async (at: LaneFixture, reservationIds: string[]) =>
-  (await at.records.findMany(at.keys, reservationIds))
+const versions = async (at: LaneFixture, rids: string[]) =>
+  (await at.records.findMany(at.keys, rids))
     .toSorted((one, other) => one.number - other.number)
     .map(({ version }) => version);
 
@@ -18,11 +18,11 @@ describe('the numbers that Postgres has decided', () => {
   beforeEach(() => lane.load({ perAccount: null }));
 
   it('belong to reservations of version 1; the others still wait for a decision', async () => {
-    const reservationIds = await reserved(lane, 'ada', 'ben', 'cem', 'dan', 'eve');
-    expect(await versions(lane, reservationIds)).toEqual([0, 0, 0, 0, 0]);
+    const rids = await reserved(lane, 'ada', 'ben', 'cem', 'dan', 'eve');
+    expect(await versions(lane, rids)).toEqual([0, 0, 0, 0, 0]);
     expect(await lane.stock.noteDecided(lane.keys, { epoch: 1, numbers: [4] })).toBe('noted');
     await lane.stock.noteDecided(lane.keys, { epoch: 1, numbers: [1, 2] });
-    expect(await versions(lane, reservationIds)).toEqual([1, 1, 0, 1, 0]);
+    expect(await versions(lane, rids)).toEqual([1, 1, 0, 1, 0]);
     expect((await lane.records.list(lane.keys, null, 100)).rows.filter(({ version }) => version === 1)).toHaveLength(3);
     await lane.stock.noteDecided(lane.keys, { epoch: 1, numbers: [2, 3] });
     expect(await redis.hget(lane.keys.sale, 'decided')).toBe('1-4');
@@ -31,10 +31,10 @@ describe('the numbers that Postgres has decided', () => {
   it('take one range per lane, although a lane gives only every eighth number', async () => {
     const third = new LaneFixture(redis, undefined, 2);
     await third.load({ perAccount: null, lanes: 8 });
-    const reservationIds = await reserved(third, 'ada', 'ben', 'cem');
+    const rids = await reserved(third, 'ada', 'ben', 'cem');
     await third.stock.noteDecided(third.keys, { epoch: 1, numbers: [3, 11] });
     expect(await redis.hget(third.keys.sale, 'decided')).toBe('3-11');
-    expect(await versions(third, reservationIds)).toEqual([1, 1, 0]);
+    expect(await versions(third, rids)).toEqual([1, 1, 0]);
   });
 
   it('do not include the transfer to another lane that shares the first number', async () => {
@@ -50,12 +50,12 @@ describe('the numbers that Postgres has decided', () => {
   });
 
   it('are forgotten when the lane is loaded again, and cannot be noted for another epoch', async () => {
-    const reservationIds = await reserved(lane, 'ada', 'ben');
+    const rids = await reserved(lane, 'ada', 'ben');
     await lane.stock.noteDecided(lane.keys, { epoch: 1, numbers: [1, 2] });
     await lane.load({ perAccount: null });
-    expect(await versions(lane, reservationIds)).toEqual([0, 0]);
+    expect(await versions(lane, rids)).toEqual([0, 0]);
     expect(await lane.stock.noteDecided(lane.keys, { epoch: 1, numbers: [1, 2] })).toBe('other-epoch');
-    expect(await versions(lane, reservationIds)).toEqual([0, 0]);
+    expect(await versions(lane, rids)).toEqual([0, 0]);
   });
 
   it('have a limited number of ranges; those with the highest numbers are left out', async () => {

@@ -5,13 +5,13 @@ import { isStockAccount, unpackItems, type RedisRow, type Reservation } from '@f
  * has the form that `holderOf` writes.
  * @param isDecided see {@link readDecided}
  */
-export function readRecord(reservationId: string, record: string, isDecided?: (number: number) => boolean): RedisRow {
+export function readRecord(rid: string, record: string, isDecided?: (number: number) => boolean): RedisRow {
   const [version, holds, settled, number, reservedAtMs, , , accountId, ipHash, items] = record.split('|');
-  if (items === undefined) throw new Error(`the record of ${reservationId} is broken: ${record}`);
+  if (items === undefined) throw new Error(`the record of ${rid} is broken: ${record}`);
   // Only a reservation as the reserve script made it. Transfers to other lanes share a number with a buyer.
   const isNoted = record.startsWith('0|1|0|') && isDecided?.(Number(number)) && !isStockAccount(accountId as string);
   return {
-    rid: reservationId,
+    rid,
     version: isNoted ? 1 : Number(version),
     holds: holds === '1',
     settled: settled === '1',

@@ -20,19 +20,18 @@ export class RecordStore {
   constructor(private readonly redis: Redis) {}
 
   /** @throws InfrastructureError */
-  async find(keys: LaneKeys, reservationId: string): Promise<RedisRow | null> {
-    return (await this.findMany(keys, [reservationId]))[0] ?? null;
+  async find(keys: LaneKeys, rid: string): Promise<RedisRow | null> {
+    return (await this.findMany(keys, [rid]))[0] ?? null;
   }
 
   /** Those of the given reservations that the lane has. @throws InfrastructureError */
-  async findMany(keys: LaneKeys, reservationIds: readonly string[]): Promise<RedisRow[]> {
-    if (reservationIds.length === 0) return [];
-    const [records, isDecided] = await Promise.all([
-      this.redis.hmget(keys.resv, ...reservationIds),
-      this.decided(keys),
-    ]).catch(outage('recall'));
+  async findMany(keys: LaneKeys, rids: readonly string[]): Promise<RedisRow[]> {
+    if (rids.length === 0) return [];
+    const [records, isDecided] = await Promise.all([this.redis.hmget(keys.resv, ...rids), this.decided(keys)]).catch(
+      outage('recall'),
+    );
     return records.flatMap((record, at) =>
-      record === null ? [] : [readRecord(reservationIds[at] as string, record, isDecided)],
+      record === null ? [] : [readRecord(rids[at] as string, record, isDecided)],
     );
   }
 

@@ -189,12 +189,8 @@ export class StockStore {
    * Replaces the account in one buyer's reservations by another name, and removes the hash of the IP address.
    * @throws InfrastructureError
    */
-  renameBuyer(keys: LaneKeys, reservationIds: readonly string[], name: string): Promise<'renamed' | 'no-lane'> {
-    return scripts.renameBuyer.run(
-      this.redis,
-      [keys.resv, keys.buyer, keys.admitted, keys.sale],
-      [name, ...reservationIds],
-    );
+  renameBuyer(keys: LaneKeys, rids: readonly string[], name: string): Promise<'renamed' | 'no-lane'> {
+    return scripts.renameBuyer.run(this.redis, [keys.resv, keys.buyer, keys.admitted, keys.sale], [name, ...rids]);
   }
 
   /** Writes the state and the times of the sale, if the version is newer. @throws InfrastructureError */
@@ -241,12 +237,12 @@ function readDecided(
     const isReplayed = result.word === 'replayed';
     if (isReplayed ? details[3] !== '1' : result.word !== 'reserved') continue;
     waiting.push(at);
-    const { rid: reservationId, accountId, ipHash, items } = attempts[at] as ReserveAttempt;
+    const { rid, accountId, ipHash, items } = attempts[at] as ReserveAttempt;
     // If a request contains the same attempt twice, both wait for the same message.
-    if (named.has(reservationId)) continue;
-    named.add(reservationId);
+    if (named.has(rid)) continue;
+    named.add(rid);
     unconfirmed.push({
-      rid: reservationId,
+      rid,
       accountId,
       ipHash: isReplayed ? (details[4] ?? '') : ipHash,
       items: unpackItems(items),

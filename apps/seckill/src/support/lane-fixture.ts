@@ -1,7 +1,7 @@
 import { randomBytes } from 'node:crypto';
 import {
   packItems,
-  reservationId,
+  deriveRid,
   type Attempt,
   type ItemQuantity,
   type LaneLoad,
@@ -100,7 +100,7 @@ export class LaneFixture {
       items.map(([number, quantity]): ItemQuantity => ({ itemId: this.item(number), quantity })),
     );
     return {
-      rid: reservationId(this.saleId, secret, accountId, key),
+      rid: deriveRid(this.saleId, secret, accountId, key),
       accountId,
       ipHash: '',
       gate: 'clear',

@@ -20,7 +20,7 @@ export class FakeOrderRecords {
   /** Whether the order service books transfers to another lane. */
   recordsTransfers = true;
   /** Runs before reservations count as placed. It may wait, or fail. */
-  beforePlacing: (reservationIds: string[]) => Promise<void> = () => Promise.resolve();
+  beforePlacing: (rids: string[]) => Promise<void> = () => Promise.resolve();
   /** How often a load has asked for the undecided reservations. */
   counts = 0;
   readonly placed: MessageBody<'place-order'>[] = [];
@@ -30,7 +30,7 @@ export class FakeOrderRecords {
   readonly failures: MessageBody<'sale.arm-failed'>[] = [];
 
   /** The reservation ids of all published reservations. A reservation id is repeated if its reservation was published several times. */
-  get placedReservationIds(): string[] {
+  get placedRids(): string[] {
     return this.placed.flatMap(({ reservations }) => reservations.map(({ rid }) => rid));
   }
 }

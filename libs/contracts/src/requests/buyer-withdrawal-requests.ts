@@ -1,6 +1,6 @@
 import { z } from 'zod';
 import type * as View from '../views.js';
-import { actor, listOf, reservationId, saleId } from './fields.js';
+import { actor, listOf, rid, saleId } from './fields.js';
 import { parcelsMax } from './parcel-requests.js';
 import { toOrder } from './row.js';
 
@@ -9,7 +9,7 @@ export const buyerWithdrawalRequests = {
   /** `dayMax`: how many orders a person of the support may change a day. */
   'settle-buyer-withdrawal': toOrder({
     actor,
-    rid: reservationId,
+    rid,
     number: z.int().min(1),
     units: z.enum(['sell', 'missing']).optional(),
     dryRun: z.boolean().optional(),
@@ -19,8 +19,8 @@ export const buyerWithdrawalRequests = {
   'find-buyer-withdrawals': toOrder({
     merchantId: z.string().nullable(),
     saleId: saleId.nullable(),
-    rids: listOf(reservationId, parcelsMax).optional(),
+    rids: listOf(rid, parcelsMax).optional(),
   }).checkedResponse({
-    rids: z.array(reservationId),
+    rids: z.array(rid),
   }),
 };

@@ -1,7 +1,7 @@
 import { z } from 'zod';
 import { itemQuantitySchema } from '../message-fields.js';
 import type * as View from '../views.js';
-import { accountId, actor, itemId, listOf, reason, reservationId, saleId } from './fields.js';
+import { accountId, actor, itemId, listOf, reason, rid, saleId } from './fields.js';
 import { toOrder, toSeckill } from './row.js';
 
 /** The most vouchers in one `find-short-vouchers` request. */
@@ -64,14 +64,14 @@ export const codeRequests = {
   }).response<View.CodePoolView>(),
   'reissue-codes': toOrder({
     actor,
-    rid: reservationId,
+    rid,
     key: z.string(),
     codes: listOf(codeSchema, 100),
     reason,
   }).outcome<{ replayed: boolean; reissued: View.ReissueView }>(),
   'redeem-codes': toOrder({
     actor,
-    rid: reservationId,
+    rid,
     codes: listOf(codeSchema, 100),
     despiteWithdrawal: z.boolean().optional(),
   }).outcome<View.RedemptionView>(),
@@ -92,7 +92,7 @@ export const codeRequests = {
    */
   'issue-codes': toSeckill({
     saleId,
-    orders: listOf(z.object({ rid: reservationId, items: z.array(itemQuantitySchema).min(1) }), 256),
+    orders: listOf(z.object({ rid, items: z.array(itemQuantitySchema).min(1) }), 256),
   }).outcome<DispensedCodes[]>(),
   /**
    * Adds free ids to the pool in Redis: those after `after`, up to and including `upTo`. `stale`: the pool was loaded up to another
@@ -113,7 +113,7 @@ export const codeRequests = {
    */
   'settle-codes': toSeckill({
     saleId,
-    orders: listOf(z.object({ rid: reservationId, what: z.enum(['forget', 'return']), itemIds: z.array(itemId) }), 256),
+    orders: listOf(z.object({ rid, what: z.enum(['forget', 'return']), itemIds: z.array(itemId) }), 256),
   }).outcome<'settled'>(),
 };
 

@@ -38,7 +38,7 @@ export const saleId = idSchema;
 export const itemId = idSchema;
 export const accountId = accountSchema;
 /** A reservation, and its order. */
-export const reservationId = idSchema;
+export const rid = idSchema;
 /** The number of a lane in its sale. */
 export const lane = z.int().min(0);
 /** Why staff do something, for the audit log. */

@@ -4,7 +4,7 @@ import { idSchema } from '../message-fields.js';
 import { laneLoadSchema, syncRowSchema, type Allotment, type Reservation } from '../messages.js';
 import { skuSchema } from '../sku.js';
 import type { ProductLimit } from '../terms/product-limit.js';
-import { lane, listOf, readsMax, reservationId, saleId } from './fields.js';
+import { lane, listOf, readsMax, rid, saleId } from './fields.js';
 import { toOrder, toSeckill } from './row.js';
 
 /** The most reservations in one `recall-reservations` or `republish-reservations` request. */
@@ -46,9 +46,9 @@ export const laneRequests = {
     instances: z.int(),
     consumes: z.boolean(),
   }),
-  'find-reservation': toSeckill({ rid: reservationId }).response<FoundReservation>(),
+  'find-reservation': toSeckill({ rid }).response<FoundReservation>(),
   /** The same for many reservations. The responses are in the order of the ids. */
-  'find-reservations': toSeckill({ rids: listOf(reservationId, readsMax) }).response<{ all: FoundReservation[] }>(),
+  'find-reservations': toSeckill({ rids: listOf(rid, readsMax) }).response<{ all: FoundReservation[] }>(),
   'audit-lane': toSeckill({ saleId, lane: z.int() }).outcome<LaneRecord>(),
   /** The free units in Redis. Sales without all of their lanes in Redis are left out. Refused while Redis is away. */
   'count-free-units': toSeckill({ saleIds: z.array(saleId).max(1_000) }).outcome<{ saleId: string; units: number }[]>(),
@@ -65,12 +65,12 @@ export const laneRequests = {
    * The records of these reservations in Redis, and the allotment of each item of the lane there. Reservations without a record are left
    * out.
    */
-  'recall-reservations': toSeckill({ saleId, lane, rids: z.array(reservationId).max(recallMax) }).outcome<{
+  'recall-reservations': toSeckill({ saleId, lane, rids: z.array(rid).max(recallMax) }).outcome<{
     rows: RecalledRow[];
     allotments: Allotment[];
   }>(),
   /** Publishes those of these reservations again that are overdue. `republished` has the reservations that the broker has confirmed. */
-  'republish-reservations': toSeckill({ saleId, lane, rids: z.array(reservationId).max(recallMax) }).outcome<{
+  'republish-reservations': toSeckill({ saleId, lane, rids: z.array(rid).max(recallMax) }).outcome<{
     republished: string[];
   }>(),
 };

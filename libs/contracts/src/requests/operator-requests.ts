@@ -4,7 +4,7 @@ import { idSchema, itemQuantitySchema } from '../message-fields.js';
 import { reservationStates } from '../sale-state.js';
 import type * as View from '../views.js';
 import type { ReconciliationView } from '../views.js';
-import { actor, listOf, nowMs, page, reason, reservationId, saleId } from './fields.js';
+import { actor, listOf, nowMs, page, reason, rid, saleId } from './fields.js';
 import { toOrder } from './row.js';
 
 /** How many orders a person of the support may refund or cancel a day. */
@@ -33,7 +33,7 @@ export const operatorRequests = {
     saleId,
     state: z.enum(reservationStates).nullish(),
     accountId: accountSchema.nullish(),
-    id: reservationId.nullish(),
+    id: rid.nullish(),
     reference: z.string().nullish(),
     ...page,
   }).outcome<View.Page<View.OrderView> & { merchantId?: string }>(),
@@ -51,7 +51,7 @@ export const operatorRequests = {
    */
   'refund-order': toOrder({
     actor,
-    rid: reservationId,
+    rid,
     key: z.string(),
     reason,
     units: z.enum(['sell', 'missing']).optional(),
@@ -63,13 +63,13 @@ export const operatorRequests = {
     dayMax,
   }).outcome<{ replayed: boolean; refund: View.RefundedOrderView }>(),
   /** What happened to an order, in words. */
-  'tell-order': toOrder({ actor, rid: reservationId }).outcome<View.TimelineView>(),
+  'tell-order': toOrder({ actor, rid }).outcome<View.TimelineView>(),
   /** What happened to a person, in one sale or in the newest orders. */
   'tell-person': toOrder({ accountId: accountSchema, saleId: saleId.nullable() }).outcome<View.TimelineView>(),
   /** Cancels an unpaid order for its buyer. */
   'cancel-buyers-order': toOrder({
     actor,
-    rid: reservationId,
+    rid,
     reason,
     dayMax,
     paymentFailed: z.boolean().optional(),

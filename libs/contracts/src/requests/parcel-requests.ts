@@ -1,6 +1,6 @@
 import { z } from 'zod';
 import type * as View from '../views.js';
-import { actor, listOf, reservationId } from './fields.js';
+import { actor, listOf, rid } from './fields.js';
 import { toFulfilment, toOrder } from './row.js';
 
 /** The most orders in one request about parcels. */
@@ -17,7 +17,7 @@ export const parcelRequests = {
    * WITHDRAWN, HANDED_OVER or NOTHING_OWED; null: there is no such order.
    */
   'note-shipments': toOrder({
-    rids: listOf(reservationId, parcelsMax),
+    rids: listOf(rid, parcelsMax),
     isShipped: z.boolean(),
     parcels: z.record(z.string(), z.int().min(1)).optional(),
   }).response<{
@@ -40,7 +40,7 @@ export const parcelRequests = {
     holdsWithdrawn: z.boolean().optional(),
     parcels: listOf(
       z.object({
-        rid: reservationId,
+        rid,
         parcel: z.int().min(1).nullish(),
         carrier: z.string().nullish(),
         trackingNumber: z.string().nullish(),
@@ -57,7 +57,7 @@ export const parcelRequests = {
     rids: string[][];
   }>(),
   /** For the buyers of these orders. The gateway has checked who asks. */
-  'get-parcels': toFulfilment({ rids: listOf(reservationId, parcelsMax) }).response<{
+  'get-parcels': toFulfilment({ rids: listOf(rid, parcelsMax) }).response<{
     parcels: Record<string, View.ParcelView[]>;
   }>(),
 };

@@ -1,9 +1,9 @@
 import { z } from 'zod';
 import type { PersonalRecords, Remainders } from '../personal-data.js';
-import { accountId, actor, lane, reservationId, saleId, unfinished } from './fields.js';
+import { accountId, actor, lane, rid, saleId, unfinished } from './fields.js';
 import { toFulfilment, toNotification, toOrder, toPromotion, toSeckill } from './row.js';
 
-const reservationIds = z.array(reservationId).max(1_000);
+const rids = z.array(rid).max(1_000);
 /** The ids of a person's orders, payments, refunds and dead letters. */
 const subjects = z.array(z.string().min(1)).max(1_000);
 
@@ -19,15 +19,15 @@ export const personRequests = {
   'find-buyer': toOrder({ accountId, match }).outcome<PersonalRecords>(),
   /** INVALID_TRANSITION with the reason in `state` while the law or the sale still needs the data. */
   'erase-buyer': toOrder({ accountId, unfinished, actor: actor.optional() }).outcome<Erased | null>(),
-  'rename-buyer': toSeckill({ saleId, lane, rids: reservationIds, name: accountId }).outcome<null>(),
-  'find-buyer-messages': toNotification({ rids: reservationIds }).response<PersonalRecords>(),
-  'erase-buyer-messages': toNotification({ rids: reservationIds }).response<Erased>(),
+  'rename-buyer': toSeckill({ saleId, lane, rids, name: accountId }).outcome<null>(),
+  'find-buyer-messages': toNotification({ rids }).response<PersonalRecords>(),
+  'erase-buyer-messages': toNotification({ rids }).response<Erased>(),
   /** Who gets these orders, and all else that fulfilment has about them. */
   'find-recipients': toFulfilment({
-    rids: reservationIds,
+    rids,
     accountId: accountId.optional(),
   }).response<PersonalRecords>(),
-  'erase-recipients': toFulfilment({ rids: reservationIds, accountId: accountId.optional() }).response<Erased>(),
+  'erase-recipients': toFulfilment({ rids, accountId: accountId.optional() }).response<Erased>(),
   'find-buyer-contact': toNotification({ accountId, match }).response<PersonalRecords>(),
   'erase-buyer-contact': toNotification({ accountId }).response<Erased>(),
   /** The reasons and references in the audit log's entries about these subjects. */

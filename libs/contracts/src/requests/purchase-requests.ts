@@ -4,22 +4,22 @@ import type { Outcome } from '../errors.js';
 import { itemQuantitySchema } from '../message-fields.js';
 import { reservationSchema } from '../messages.js';
 import type * as View from '../views.js';
-import { accountId, actor, listOf, webhooksMax, readsMax, reservationId, saleId } from './fields.js';
+import { accountId, actor, listOf, webhooksMax, readsMax, rid, saleId } from './fields.js';
 import { toOrder } from './row.js';
 
 const paymentWebhook = z.object({ provider: z.string(), headers: z.record(z.string(), z.string()), body: z.string() });
 
 /** A buyer's reservations, orders and payments. */
 export const purchaseRequests = {
-  'get-reservation': toOrder({ rid: reservationId, accountId }).outcome<View.ReservationView>(),
+  'get-reservation': toOrder({ rid, accountId }).outcome<View.ReservationView>(),
   /** The same for many buyers at once. The responses are in the order of the questions. */
-  'get-reservations': toOrder({ wanted: listOf(z.object({ rid: reservationId, accountId }), readsMax) }).response<{
+  'get-reservations': toOrder({ wanted: listOf(z.object({ rid, accountId }), readsMax) }).response<{
     all: Outcome<View.ReservationView>[];
   }>(),
   'list-reservations': toOrder({ accountId, saleId: saleId.nullable() }).page<View.ReservationView>(),
-  'get-order': toOrder({ rid: reservationId, accountId }).outcome<View.OrderView>(),
+  'get-order': toOrder({ rid, accountId }).outcome<View.OrderView>(),
   'list-orders': toOrder({ accountId }).page<View.OrderView>(),
-  'explain-reservation': toOrder({ rid: reservationId, accountId }).outcome<View.ExplanationView>(),
+  'explain-reservation': toOrder({ rid, accountId }).outcome<View.ExplanationView>(),
   /**
    * The place of an account in the waiting line of a sale, and how it follows from the draw. Null: the account had no place, or the place
    * is not recorded yet.
@@ -55,12 +55,12 @@ export const purchaseRequests = {
   /** Sets the shop's own reference of an order, for the buyer or the merchant of the sale. Null removes it. */
   'set-reference': toOrder({
     actor,
-    rid: reservationId,
+    rid,
     reference: z.string().nullable(),
   }).outcome<View.ReservationView>(),
   /** An empty `provider` is the first configured one. */
   'start-payment': toOrder({
-    rid: reservationId,
+    rid,
     accountId,
     key: z.string(),
     provider: z.string(),
@@ -72,7 +72,7 @@ export const purchaseRequests = {
   /** The payment providers that buyers can choose for this currency. */
   'list-payment-providers': toOrder({ currency: z.string() }).checkedResponse({ providers: z.array(z.string()) }),
   /** Asks the payment provider, for a buyer who returns before the provider's webhook. */
-  'check-payment': toOrder({ rid: reservationId, accountId }).outcome<{ state: View.PaymentProgress }>(),
+  'check-payment': toOrder({ rid, accountId }).outcome<{ state: View.PaymentProgress }>(),
   /**
    * What the payment page shows. With a `provider`, the buyer pays there from now on, and the response says how. The id of the payment is
    * secret, so it needs no account.
@@ -86,7 +86,7 @@ export const purchaseRequests = {
   }).outcome<View.PaymentPageView>(),
   /** `reservation` is the record of Redis, for an order that does not exist yet. */
   'cancel-order': toOrder({
-    rid: reservationId,
+    rid,
     accountId,
     key: z.string(),
     reservation: reservationSchema.extend({ lane: z.int() }).nullable(),

@@ -1,12 +1,12 @@
 import { z } from 'zod';
 import { recipientSchema, type Recipient, type RecipientKind } from '../recipient.js';
-import { accountId, reservationId } from './fields.js';
+import { accountId, rid } from './fields.js';
 import { toFulfilment, toOrder } from './row.js';
 
 /** Who gets an order. The gateway has asked the order service whether the caller may know or change this. */
 export const recipientRequests = {
   /** `asked`: what the order's sale asks for. Absent if the sale is unknown, or an earlier release responds. */
-  'get-recipient': toFulfilment({ rid: reservationId }).response<{
+  'get-recipient': toFulfilment({ rid }).response<{
     recipient: Recipient | null;
     isPacked: boolean;
     asked?: RecipientKind;
@@ -16,17 +16,15 @@ export const recipientRequests = {
    * under another order for the same recipient. `isTaxedByCountry`: the recipient is stored only if the order service has its country.
    */
   'set-recipient': toFulfilment({
-    rid: reservationId,
+    rid,
     recipient: recipientSchema,
     isReplaceable: z.boolean(),
     isTaxedByCountry: z.boolean().optional(),
   }).outcome<null>(),
   /** Sets the country from which the tax of an order follows. The order may still be queued. Null: its recipient has no country. */
-  'set-order-country': toOrder({ rid: reservationId, country: z.string().nullable() }).response<
-    Record<string, never>
-  >(),
+  'set-order-country': toOrder({ rid, country: z.string().nullable() }).response<Record<string, never>>(),
   /** Refunds a paid order for its buyer. The gateway has checked that it lacks the address that its sale asks for. */
-  'cancel-paid-order': toOrder({ rid: reservationId, accountId, key: z.string() }).outcome<{
+  'cancel-paid-order': toOrder({ rid, accountId, key: z.string() }).outcome<{
     replayed: boolean;
     cancelled: { id: string; state: string };
   }>(),

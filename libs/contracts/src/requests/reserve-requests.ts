@@ -2,7 +2,7 @@ import { z } from 'zod';
 import { laneUpdateSchema, waitingLineSchema } from '../stock-update.js';
 import { accountSchema } from '../account.js';
 import { idSchema } from '../message-fields.js';
-import { lane, listOf, nowMs, reservationId, saleId } from './fields.js';
+import { lane, listOf, nowMs, rid, saleId } from './fields.js';
 import { toReserver, toSeckill } from './row.js';
 
 /**
@@ -23,7 +23,7 @@ export type Gate = (typeof gates)[number];
 
 /** One attempt to reserve. A request contains a batch of attempts. `items` has the format of {@link packItems}. */
 const attemptSchema = z.object({
-  rid: reservationId,
+  rid,
   accountId: accountSchema,
   ipHash: z.string().max(64),
   /**
@@ -170,7 +170,7 @@ export const reserveRequests = {
   'hold-take-back': toSeckill({
     saleId,
     lane,
-    rid: reservationId,
+    rid,
     itemId: idSchema,
     quantity: z.int().min(1),
     deadlineAtMs: nowMs,

@@ -4,14 +4,14 @@ import type { OrderOffer } from '../offer.js';
 import { orderLineSchema } from '../order-lines.js';
 import { soldStates } from '../sold-order.js';
 import type * as View from '../views.js';
-import { actor, itemId, listOf, reservationId, saleId } from './fields.js';
+import { actor, itemId, listOf, rid, saleId } from './fields.js';
 import { toOrder } from './row.js';
 
 const timeMs = z.int().min(0);
 
 /** A paid order as the order service stores it, for the list of fulfilment. */
 const soldOrderSchema = z.object({
-  rid: reservationId,
+  rid,
   state: z.enum(soldStates),
   version: z.int().min(1),
   paidAtMs: timeMs,
@@ -44,7 +44,7 @@ export const soldOrderRequests = {
    * person may not see. `purged`: those whose sale's records were deleted. With `isExport`, a standby may answer.
    */
   'describe-orders': toOrder({
-    rids: listOf(reservationId, 200),
+    rids: listOf(rid, 200),
     actor: actor.nullable(),
     isExport: z.boolean().optional(),
   }).response<{
@@ -52,7 +52,7 @@ export const soldOrderRequests = {
     purged: string[];
   }>(),
   /** The offers of these orders, for mails. Orders that do not exist are left out. Two statements answer it, so it fits into a rush. */
-  'describe-offers': toOrder({ rids: listOf(reservationId, 200) }).response<{
+  'describe-offers': toOrder({ rids: listOf(rid, 200) }).response<{
     offers: (OrderOffer & { rid: string })[];
   }>(),
   /**
@@ -63,7 +63,7 @@ export const soldOrderRequests = {
     text: z.string(),
     merchantId: z.string().nullish(),
     saleId: saleId.nullish(),
-  }).checkedResponse({ rids: z.array(reservationId) }),
+  }).checkedResponse({ rids: z.array(rid) }),
   /**
    * Unpaid orders of sales that are paid at pickup, the newest first. `atMs`: when the order was created. `total`: all that fit the
    * filters, on all pages.
@@ -79,7 +79,7 @@ export const soldOrderRequests = {
   }).response<{ orders: { rid: string; atMs: number }[]; total: number }>(),
   /** The orders with a refund that waits for staff: at most 10,000, those that have waited longest. */
   'find-failed-refunds': toOrder({ merchantId: z.string().nullable() }).checkedResponse({
-    rids: z.array(reservationId),
+    rids: z.array(rid),
   }),
   /** Sales that have opened, by id. `archived`: also those that have left Redis. */
   'list-sold-sales': toOrder({ archived: z.boolean(), after: z.string() }).response<{

@@ -132,12 +132,12 @@ export async function dropNamespace(namespace: string): Promise<void> {
 
 export const laneLoaded = (epoch: number): MessageBody<'lane.loaded'> => ({ saleId: 'sale1', lane: 0, epoch });
 
-export const placeOrder = (...reservationIds: string[]): MessageBody<'place-order'> => ({
+export const placeOrder = (...rids: string[]): MessageBody<'place-order'> => ({
   saleId: 'sale1',
   lane: 0,
   epoch: 1,
-  reservations: reservationIds.map((reservationId, index) => ({
-    rid: reservationId,
+  reservations: rids.map((rid, index) => ({
+    rid,
     accountId: `account-${index}`,
     ipHash: '',
     items: [{ itemId: 'sale1-1', quantity: 1 }],

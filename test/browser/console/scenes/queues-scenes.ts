@@ -46,7 +46,7 @@ const queues = {
     queue('notification.tell-buyer', { deadLetters: 12 }),
   ],
 };
-const reservationId = (end: string): string => `Autumn2026.x8cdefghijklmnopqr${end}`;
+const rid = (end: string): string => `Autumn2026.x8cdefghijklmnopqr${end}`;
 const letter = {
   id: 'dl-1',
   queue: place.queue,
@@ -56,13 +56,13 @@ const letter = {
   firstError: 'error: canceling statement due to lock timeout',
   lastError: place.error,
   state: 'waiting',
-  reservationIds: [reservationId('7Q2K')],
+  reservationIds: [rid('7Q2K')],
   occurredAt: inMinutes(-10),
   body: null,
 };
 const stuck = (kind: string, changes: object = {}) => ({
   kind,
-  orderId: reservationId('aaaa'),
+  orderId: rid('aaaa'),
   saleId: 'Autumn2026',
   paymentId: 'pay-1',
   orderState: 'REFUNDING',
@@ -97,7 +97,7 @@ const responses = {
   'GET /v1/admin/sagas': page(
     stuck('refunding'),
     stuck('refunding', {
-      orderId: reservationId('bbbb'),
+      orderId: rid('bbbb'),
       refundId: 'pay-2',
       nextAttemptAt: null,
       lastError: 'the account is closed',

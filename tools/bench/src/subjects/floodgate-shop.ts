@@ -17,7 +17,7 @@ export function floodgateShop({ stage, sale, audit, closeSale }: BenchSale, data
   const as = Array.from({ length: buyers }, (_, buyer) => stage.as(`${sale.id}-${buyer}`));
   const items = [{ itemId: sale.items[0]!.id, quantity: 1 }];
   const entryTokens: unknown[] = [];
-  const reservationIds: string[] = [];
+  const rids: string[] = [];
   const pages: string[] = [];
   const post = (status: number, buyer: number, path: string, body: object, key?: string) =>
     browsers.demand(status, { method: 'POST', path, ...as[buyer], body, ...(key ? { key } : {}) });
@@ -28,17 +28,15 @@ export function floodgateShop({ stage, sale, audit, closeSale }: BenchSale, data
       },
       'reservation and order': async (buyer) => {
         const body = { entryToken: entryTokens[buyer], items };
-        reservationIds[buyer] = String(
+        rids[buyer] = String(
           (await post(202, buyer, `/v1/sales/${sale.id}/reservations`, body, 'buy'))['reservationId'],
         );
       },
       'state of the order': (buyer) =>
-        browsers.untilOrdered({ method: 'GET', path: `/v1/reservations/${reservationIds[buyer]}`, ...as[buyer] }),
+        browsers.untilOrdered({ method: 'GET', path: `/v1/reservations/${rids[buyer]}`, ...as[buyer] }),
       'start of the payment': async (buyer) => {
         pages[buyer] = String(
-          (await post(201, buyer, `/v1/orders/${reservationIds[buyer]}/payments`, { provider: 'sandbox' }, 'pay'))[
-            'redirectUrl'
-          ],
+          (await post(201, buyer, `/v1/orders/${rids[buyer]}/payments`, { provider: 'sandbox' }, 'pay'))['redirectUrl'],
         );
       },
       'notice of the provider': (buyer) => browsers.pay(pages[buyer]!),

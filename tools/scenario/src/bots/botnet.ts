@@ -135,10 +135,10 @@ export class Botnet {
     const { stage, sale } = this.scene;
     const what = { atMs: 0, key, buyer: account, items: [{ item: 0, quantity: 1 }] };
     const attempt = stage.attemptOf(what, sale);
-    const won = (reservationId: string): void => {
-      if (stage.purchases.has(reservationId)) return;
+    const won = (rid: string): void => {
+      if (stage.purchases.has(rid)) return;
       this.hoarded++;
-      this.followed.push(purchase(stage, attempt, reservationId, sale.paymentWindowMs));
+      this.followed.push(purchase(stage, attempt, rid, sale.paymentWindowMs));
     };
     if (word === '202') {
       const { reservationId, number } = JSON.parse(text) as { reservationId: string; number: number };
@@ -146,7 +146,7 @@ export class Botnet {
       won(reservationId);
     } else {
       attempt.exchanges.push({ sentAtMs, answeredAtMs, word, ...(word === 'LOST' && { reached: 'maybe' as const }) });
-      this.followed.push(press(this.scene, what, Date.now(), (_, reservationId) => won(reservationId)));
+      this.followed.push(press(this.scene, what, Date.now(), (_, rid) => won(rid)));
     }
   }
 }

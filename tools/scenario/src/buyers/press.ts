@@ -20,7 +20,7 @@ export async function press(
   scene: { stage: Stage; sale: StagedSale; entry: Admission },
   what: Press,
   meantAtMs: number,
-  onAccepted: (attempt: Attempt, reservationId: string) => void,
+  onAccepted: (attempt: Attempt, rid: string) => void,
 ): Promise<void> {
   const { stage, sale, entry } = scene;
   const attempt = stage.attemptOf(what, sale);

@@ -23,11 +23,11 @@ export class Purchases {
   ) {}
 
   /** Call this with each 202. */
-  readonly begin = (attempt: Attempt, reservationId: string): void => {
-    if (this.stage.purchases.has(reservationId)) return; // A replay: the buyer already follows this reservation.
+  readonly begin = (attempt: Attempt, rid: string): void => {
+    if (this.stage.purchases.has(rid)) return; // A replay: the buyer already follows this reservation.
     this.stage.tally.accepted++;
     const { paymentWindowMs, isPickup, merchant } = this.sale;
-    this.running.push(purchase(this.stage, attempt, reservationId, paymentWindowMs, isPickup ? merchant : null));
+    this.running.push(purchase(this.stage, attempt, rid, paymentWindowMs, isPickup ? merchant : null));
   };
 
   /** Resolves when all buyers have finished. */
@@ -44,12 +44,12 @@ export class Purchases {
 export async function purchase(
   stage: Stage,
   attempt: Attempt,
-  reservationId: string,
+  rid: string,
   paymentWindowMs: number,
   counter: Caller | null = null,
 ): Promise<void> {
   const record: Purchase = {
-    rid: reservationId,
+    rid,
     key: attempt.key,
     buyer: attempt.buyer,
     items: attempt.items,
@@ -58,7 +58,7 @@ export async function purchase(
     cancelled: false,
     missing: 0,
   };
-  stage.purchases.set(reservationId, record);
+  stage.purchases.set(rid, record);
   const fate = stage.plan.fateOf(attempt.key);
   const client = buyerClient(stage, record.buyer, fate.byEvents);
   if (fate.name === 'cancel' && fate.early) await cancel(client, record);

@@ -64,8 +64,8 @@ export class Hoarders {
     const { stage, sale } = this.scene;
     const what = { atMs: 0, key: `${buyer}-${++this.keys}`, buyer, items: [{ item: 0, quantity: 1 }] };
     const kept: Promise<void>[] = [];
-    await press(this.scene, what, Date.now(), (attempt, reservationId) =>
-      kept.push(purchase(stage, attempt, reservationId, sale.paymentWindowMs)),
+    await press(this.scene, what, Date.now(), (attempt, rid) =>
+      kept.push(purchase(stage, attempt, rid, sale.paymentWindowMs)),
     );
     await Promise.all(kept);
     return kept.length > 0;

@@ -124,10 +124,10 @@ async function awaitTurns(
     const read = () => buyer.call('getRaffleEntry', { path: { saleId: sale.id } });
     const entry = await stage.pauses.poll(read, ({ state }) => state !== 'WAITING', { everyMs });
     entrant.number = entry.number;
-    const reservationId = entry.reservationId;
-    if (reservationId === null) return;
+    const rid = entry.reservationId;
+    if (rid === null) return;
     const attempt = stage.attemptOf(entrant.press, sale);
-    attempt.exchanges.push({ word: 'ACCEPTED', rid: reservationId, sentAtMs: Date.now(), answeredAtMs: Date.now() });
-    purchases.begin(attempt, reservationId);
+    attempt.exchanges.push({ word: 'ACCEPTED', rid, sentAtMs: Date.now(), answeredAtMs: Date.now() });
+    purchases.begin(attempt, rid);
   }
 }

@@ -23,8 +23,7 @@ export const responseOf = (word: string, more: Partial<Exchange> = {}): Exchange
   word,
   ...more,
 });
-export const accepted = (reservationId: string, number: number): Exchange =>
-  responseOf('ACCEPTED', { rid: reservationId, number });
+export const accepted = (rid: string, number: number): Exchange => responseOf('ACCEPTED', { rid, number });
 
 /**
  * A sale without violations: one order was paid (its buyer sent the key twice), one was not paid in time (a response was lost), and one
@@ -138,7 +137,7 @@ export function attempt(
 export function bought(
   sale: SaleRecords,
   key: string,
-  reservationId: string,
+  rid: string,
   end: { state: View.OrderView['state']; reason?: View.OrderView['reason']; payment?: Purchase['payment'] },
 ): void {
   const { buyer, items } = sale.attempts.get(key)!;
@@ -146,8 +145,8 @@ export function bought(
     { version: 1, state: 'ORDERED', reason: null, terminal: false },
     { version: 2, state: end.state, reason: end.reason ?? null, terminal: true },
   ] as Purchase['shown'];
-  sale.purchases.set(reservationId, {
-    rid: reservationId,
+  sale.purchases.set(rid, {
+    rid,
     key,
     buyer,
     items,
@@ -156,7 +155,7 @@ export function bought(
     cancelled: false,
     missing: 0,
   });
-  sale.orders.push(order(reservationId, items, end.state, end.reason ?? null));
+  sale.orders.push(order(rid, items, end.state, end.reason ?? null));
 }
 
 export function order(
@@ -189,12 +188,12 @@ export function order(
 
 /** The number of an account in the line. */
 export const lineNumberOf = ({ line }: SaleRecords, buyer: string): number => numberOf(line, line.places.get(buyer)!)!;
-export const orderOf = (sale: SaleRecords, reservationId: string): View.OrderView =>
-  sale.orders.find((one) => one.reservationId === reservationId)!;
+export const orderOf = (sale: SaleRecords, rid: string): View.OrderView =>
+  sale.orders.find((one) => one.reservationId === rid)!;
 export const addResponses = (sale: SaleRecords, key: string, ...exchanges: Exchange[]): unknown =>
   sale.attempts.get(key)!.exchanges.push(...exchanges);
-export const setOrder = (sale: SaleRecords, reservationId: string, change: Partial<View.OrderView>): void => {
-  Object.assign(orderOf(sale, reservationId), change);
+export const setOrder = (sale: SaleRecords, rid: string, change: Partial<View.OrderView>): void => {
+  Object.assign(orderOf(sale, rid), change);
 };
 export const setItem = (sale: SaleRecords, index: number, change: Partial<View.AuditView['items'][number]>): void => {
   Object.assign(sale.audit.items[index]!, change);

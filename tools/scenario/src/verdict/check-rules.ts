@@ -29,15 +29,10 @@ export const rules: readonly Rule[] = [
 
 export function* eachKeyHasOneReservation({ attempts }: Evidence): Iterable<Violation> {
   for (const { key, exchanges } of attempts.values()) {
-    const reservationIds = new Set(exchanges.flatMap((exchange) => exchange.rid ?? []));
+    const rids = new Set(exchanges.flatMap((exchange) => exchange.rid ?? []));
     const numbers = new Set(exchanges.flatMap((exchange) => exchange.number ?? []));
-    if (reservationIds.size > 1)
-      yield violation(
-        'duplicated',
-        key,
-        `key ${key} was given reservations ${[...reservationIds].join(' and ')}`,
-        reservationIds.size - 1,
-      );
+    if (rids.size > 1)
+      yield violation('duplicated', key, `key ${key} was given reservations ${[...rids].join(' and ')}`, rids.size - 1);
     else if (numbers.size > 1)
       yield violation('duplicated', key, `key ${key} was admitted as numbers ${[...numbers].join(' and ')}`);
   }
@@ -62,9 +57,9 @@ export function* acceptedKeyIsNotRefused({ attempts }: Evidence): Iterable<Viola
 export function* eachReservationHasOneKey({ attempts }: Evidence): Iterable<Violation> {
   const owner = new Map<string | number, string>();
   for (const { key, exchanges } of attempts.values()) {
-    for (const { rid: reservationId, number, word } of exchanges) {
+    for (const { rid, number, word } of exchanges) {
       if (word !== 'ACCEPTED') continue;
-      for (const id of [reservationId, number]) {
+      for (const id of [rid, number]) {
         if (id === undefined) continue;
         const other = owner.get(id);
         if (other !== undefined && other !== key)
@@ -93,13 +88,11 @@ export function* soldOutOnlyIfTooFewLeft({ attempts }: Evidence): Iterable<Viola
 export function* eachReservationHasOneOrder({ purchases, orders }: Evidence): Iterable<Violation> {
   const listed = new Map<string, number>();
   for (const order of orders) listed.set(order.reservationId, (listed.get(order.reservationId) ?? 0) + 1);
-  for (const reservationId of purchases.keys()) {
-    if (!listed.has(reservationId))
-      yield violation('lost', reservationId, `reservation ${reservationId} was answered 202 and has no order`);
+  for (const rid of purchases.keys()) {
+    if (!listed.has(rid)) yield violation('lost', rid, `reservation ${rid} was answered 202 and has no order`);
   }
-  for (const [reservationId, count] of listed) {
-    if (count > 1)
-      yield violation('duplicated', reservationId, `reservation ${reservationId} has ${count} orders`, count - 1);
+  for (const [rid, count] of listed) {
+    if (count > 1) yield violation('duplicated', rid, `reservation ${rid} has ${count} orders`, count - 1);
   }
 }
 
@@ -161,31 +154,31 @@ export function* eachOrderHasABuyer({
   for (const attempt of attempts.values()) {
     const outcome = outcomeOf(attempt);
     if (outcome.word === 'accepted') continue;
-    const reservationId = attempt.exchanges.find((exchange) => exchange.rid !== undefined)?.rid;
-    if (reservationId !== undefined) hinted.set(reservationId, outcome.word);
+    const rid = attempt.exchanges.find((exchange) => exchange.rid !== undefined)?.rid;
+    if (rid !== undefined) hinted.set(rid, outcome.word);
     else if (outcome.word === 'unknown') lostForGood++;
     else if (attempt.exchanges.some(isUncertain)) lostThenRefused++;
   }
   for (const order of orders) {
-    const reservationId = order.reservationId;
-    if (purchases.has(reservationId) || hinted.get(reservationId) === 'unknown') continue;
-    if (visitors === true && !hinted.has(reservationId)) continue;
+    const rid = order.reservationId;
+    if (purchases.has(rid) || hinted.get(rid) === 'unknown') continue;
+    if (visitors === true && !hinted.has(rid)) continue;
     if (
       order.replaces !== undefined &&
-      orders.some((one) => one.replacedBy === reservationId && one.reservationId === order.replaces)
+      orders.some((one) => one.replacedBy === rid && one.reservationId === order.replaces)
     )
       continue; // Created for a late payment.
     const released = order.state === 'RELEASED';
-    if (released && boughtAgain?.has(reservationId)) continue;
-    if (released && hinted.has(reservationId)) continue;
-    if (!hinted.has(reservationId) && released && lostThenRefused-- > 0) continue;
-    if (!hinted.has(reservationId) && lostForGood-- > 0) continue;
+    if (released && boughtAgain?.has(rid)) continue;
+    if (released && hinted.has(rid)) continue;
+    if (!hinted.has(rid) && released && lostThenRefused-- > 0) continue;
+    if (!hinted.has(rid) && lostForGood-- > 0) continue;
     yield violation(
       'unexplained',
-      reservationId,
-      hinted.has(reservationId)
-        ? `order ${reservationId} is ${order.state}, and its buyer was refused`
-        : `order ${reservationId} is ${order.state}, but no buyer knows of it`,
+      rid,
+      hinted.has(rid)
+        ? `order ${rid} is ${order.state}, and its buyer was refused`
+        : `order ${rid} is ${order.state}, but no buyer knows of it`,
     );
   }
 }

@@ -27,7 +27,7 @@ export interface WaitingLineScene {
   sale: StagedSale;
   line: WaitingLineRecords;
   /** Called for each 202. */
-  onAccepted: (attempt: Attempt, reservationId: string) => void;
+  onAccepted: (attempt: Attempt, rid: string) => void;
 }
 
 /**

@@ -19,10 +19,10 @@ export class OrderCodesController {
 
   @Operation('redeemCodes', { rule: checkCodes })
   async redeemCodes({ actor, path, body }: Call<'redeemCodes'>): Promise<OperationResult> {
-    const reservationId = path.id;
-    return saleOfReservation(reservationId) === null
+    const rid = path.id;
+    return saleOfReservation(rid) === null
       ? notFound()
-      : this.services.request('redeem-codes', { ...body, actor, rid: reservationId, codes: body.codes.map(codeText) });
+      : this.services.request('redeem-codes', { ...body, actor, rid, codes: body.codes.map(codeText) });
   }
 
   @Operation('redeemAtTill', { rule: checkCodes })
@@ -37,11 +37,11 @@ export class OrderCodesController {
 
   @Operation('reissueCodes', { rule: checkCodes })
   async reissueCodes({ actor, path, headers, body }: Call<'reissueCodes'>): Promise<OperationResult> {
-    const reservationId = path.id;
-    if (saleOfReservation(reservationId) === null) return notFound();
+    const rid = path.id;
+    if (saleOfReservation(rid) === null) return notFound();
     const response = await this.services.request('reissue-codes', {
       actor,
-      rid: reservationId,
+      rid,
       key: headers['idempotency-key'] ?? '',
       codes: body.codes.map(codeText),
       reason: body.reason,

@@ -1,5 +1,5 @@
 import { afterAll, beforeEach, describe, expect, it } from '@jest/globals';
-import { reservationId, type SaleState, type SaleView } from '@floodgate/contracts';
+import { deriveRid, type SaleState, type SaleView } from '@floodgate/contracts';
 import { callOperation } from '../../testing/contract.js';
 import { bearer, startGateway } from '../../testing/gateway-fixture.js';
 import { FakeClient } from '../../testing/fake.client.js';
@@ -82,7 +82,7 @@ describe('codes typed at a till', () => {
     client.on('redeem-codes', () => ({ ok: false, code: 'NOT_FOUND', detail: 'none' }));
     const redeem = (code: string) =>
       callOperation(gateway.app, 'redeemCodes', {
-        path: { id: reservationId('Sale000001', 'ab'.repeat(32), 'buyer', 'key') },
+        path: { id: deriveRid('Sale000001', 'ab'.repeat(32), 'buyer', 'key') },
         body: { codes: [code] },
         headers: bearer('merchant', 'merchant'),
       });

@@ -14,9 +14,9 @@ export async function findOrders(
   const found = names.length === 0 ? { rids: [] } : await services.request('find-named-orders', { actor, names });
   if (isRefusal(found)) return found;
   return all.map((name) => {
-    const [reservationId = name, other] = found.rids[names.indexOf(name)] ?? [];
+    const [rid = name, other] = found.rids[names.indexOf(name)] ?? [];
     if (other !== undefined) return { error: 'order-name-ambiguous' };
     // The step itself refuses an id that is unknown.
-    return idSchema.safeParse(reservationId).success ? { rid: reservationId } : { error: 'parcel-order-unknown' };
+    return idSchema.safeParse(rid).success ? { rid } : { error: 'parcel-order-unknown' };
   });
 }

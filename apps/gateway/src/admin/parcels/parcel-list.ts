@@ -147,10 +147,10 @@ export class ParcelList implements UploadedList<ParcelInput> {
     const { step, preview = false, further = false, needsAddress = false, untracked = false } = this.options;
     // In a file with tracking numbers, an empty cell usually means that the parcel has not left.
     const needsNumber = this.hasNumbers && !untracked && step === 'shipped';
-    const parcels = items.map(({ orderId: reservationId, line: _line, ...parcel }) => ({
-      rid: reservationId,
+    const parcels = items.map(({ orderId: rid, line: _line, ...parcel }) => ({
+      rid,
       ...parcel,
-      isFurther: this.isNamed(reservationId) || further,
+      isFurther: this.isNamed(rid) || further,
     }));
     const moved = await this.services.request('move-parcels', {
       actor: this.actor,

@@ -83,11 +83,11 @@ export class ManageCodes {
   @Answers('redeem-codes')
   async redeem({
     actor,
-    rid: reservationId,
+    rid,
     codes,
     despiteWithdrawal,
   }: RequestOf<'redeem-codes'>): Promise<ResponseOf<'redeem-codes'>> {
-    return this.withOrder(reservationId, async (tx, order) => {
+    return this.withOrder(rid, async (tx, order) => {
       const sale = await this.codes.sales.read(tx, order.saleId);
       if (sale?.merchantId !== merchantOf(actor)) return noSuchOrder();
       const found = await this.codes.pick(tx, order, codes);
@@ -101,7 +101,7 @@ export class ManageCodes {
       if (refused) return refused.refusal;
       const left = found.owned.filter(({ state }) => state === 'ISSUED').length - found.picked.length;
       return accept({
-        orderId: reservationId,
+        orderId: rid,
         redeemed: found.picked.length,
         left,
         redeemedAt: isoTime(sale.readAtMs),
@@ -114,19 +114,13 @@ export class ManageCodes {
    * too few.
    */
   @Answers('reissue-codes')
-  async reissue({
-    actor,
-    rid: reservationId,
-    key,
-    codes,
-    reason,
-  }: RequestOf<'reissue-codes'>): Promise<ResponseOf<'reissue-codes'>> {
-    const scope: KeyScope = { accountId: actor.accountId, route: 'reissue-codes', subject: reservationId, key };
+  async reissue({ actor, rid, key, codes, reason }: RequestOf<'reissue-codes'>): Promise<ResponseOf<'reissue-codes'>> {
+    const scope: KeyScope = { accountId: actor.accountId, route: 'reissue-codes', subject: rid, key };
     // Store only a digest of the request: the idempotency record must not show the codes.
     const fingerprint = createHash('sha256')
       .update(JSON.stringify([codes.map(codeText).toSorted(), reason]))
       .digest('base64url');
-    return this.withOrder(reservationId, async (tx, order) => {
+    return this.withOrder(rid, async (tx, order) => {
       const [bound] = await this.keys.findAll(tx, [scope]);
       if (bound && bound.fingerprint !== fingerprint) return refuse('IDEMPOTENCY_KEY_REUSED', 'key-reused');
       const replaced = bound
@@ -137,9 +131,9 @@ export class ManageCodes {
       return accept({
         replayed: Boolean(bound),
         reissued: {
-          orderId: reservationId,
+          orderId: rid,
           replaced,
-          codes: (await this.codes.reader.codesOf(reservationId, tx)).map(({ code }) => code),
+          codes: (await this.codes.reader.codesOf(rid, tx)).map(({ code }) => code),
         },
       });
     });
@@ -169,12 +163,12 @@ export class ManageCodes {
   }
 
   private async withOrder<T>(
-    reservationId: string,
+    rid: string,
     work: (tx: Transaction, order: OrderRow) => Promise<Outcome<T>>,
   ): Promise<Outcome<T>> {
     return orRefusal(() =>
       this.database.transaction(async (tx) => {
-        const order = await this.orders.lock(tx, reservationId);
+        const order = await this.orders.lock(tx, rid);
         return order ? work(tx, order) : noSuchOrder();
       }),
     );

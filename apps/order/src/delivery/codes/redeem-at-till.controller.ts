@@ -60,16 +60,16 @@ export class RedeemAtTillController {
     return this.database.transaction(async (tx) => {
       const [exact] = await this.finder.owners(tx, merchantOf(actor), [typed]);
       const similar = !exact && fuzzy ? await this.finder.onlySimilar(tx, merchantOf(actor), typed) : null;
-      const reservationId = exact ?? similar?.owner;
-      if (!reservationId) return unknown;
+      const rid = exact ?? similar?.owner;
+      if (!rid) return unknown;
       const text = similar?.code ?? typed;
-      const order = await this.orders.lock(tx, reservationId);
+      const order = await this.orders.lock(tx, rid);
       if (!order) return spent;
-      const code = reader.match(await owners.ofOwners(tx, [reservationId], true), text);
+      const code = reader.match(await owners.ofOwners(tx, [rid], true), text);
       if (!code) return unknown;
       const { skuId, title } = itemOf(await readOffer(tx, order), code.itemId);
       const facts = {
-        orderId: reservationId,
+        orderId: rid,
         itemId: code.itemId,
         skuId,
         title,
@@ -107,9 +107,9 @@ export class RedeemAtTillController {
 
   /** Locks the orders in the same sequence as every other transaction. */
   private async lock(tx: Transaction, owners: readonly (string | null)[]): Promise<Map<string, OrderRow>> {
-    const reservationIds = [...new Set(owners.filter((owner) => owner !== null))].sort();
+    const rids = [...new Set(owners.filter((owner) => owner !== null))].sort();
     const locked = new Map<string, OrderRow>();
-    for (const [saleId, ofSale] of Map.groupBy(reservationIds, saleOfReservation))
+    for (const [saleId, ofSale] of Map.groupBy(rids, saleOfReservation))
       if (saleId !== null)
         for (const order of await this.orders.lockAll(tx, saleId, ofSale)) locked.set(order.rid, order);
     return locked;

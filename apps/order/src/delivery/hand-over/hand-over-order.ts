@@ -30,31 +30,26 @@ export class HandOverOrder {
   async shorten(tx: Transaction, order: OrderRow, missing: readonly ItemQuantity[]): Promise<OrderRow | Refusal> {
     const error = errorOf(order, missing);
     if (error) return error;
-    const reservationId = `${order.saleId}.${randomBytes(16).toString('base64url')}`;
-    const shorter = await this.purchaseService.shorten(tx, order, reservationId, missing);
+    const rid = `${order.saleId}.${randomBytes(16).toString('base64url')}`;
+    const shorter = await this.purchaseService.shorten(tx, order, rid, missing);
     if (shorter && shorter.state !== 'CLOSED') return shorter;
     throw new Refused(refuse('INSUFFICIENT_STOCK', 'other-units-gone'));
   }
 
   /** Connects the two orders, as after a late payment: `replacedBy` and `replaces`. */
-  async link(
-    tx: Transaction,
-    before: OrderRow,
-    { saleId, rid: reservationId }: OrderRow,
-    paymentId: string,
-  ): Promise<void> {
+  async link(tx: Transaction, before: OrderRow, { saleId, rid }: OrderRow, paymentId: string): Promise<void> {
     await tx.query(
       `INSERT INTO reacquisition (payment_id, sale_id, rid, new_rid, state) VALUES ($1, $2, $3, $4, 'REACQUIRED')`,
-      [paymentId, saleId, before.rid, reservationId],
+      [paymentId, saleId, before.rid, rid],
     );
   }
 
   /** The order that has replaced this one, or null. */
-  async replacementOf(tx: Transaction, { saleId, rid: reservationId }: OrderRow): Promise<OrderRow | null> {
+  async replacementOf(tx: Transaction, { saleId, rid }: OrderRow): Promise<OrderRow | null> {
     const [row] = await tx.query<{ newRid: string }>(
       `SELECT new_rid AS "newRid" FROM reacquisition WHERE sale_id = $1 AND rid = $2 AND state = 'REACQUIRED'
        UNION SELECT cause_id FROM move WHERE sale_id = $1 AND rid = $2 AND cause = 'missing' AND cause_id IS NOT NULL`,
-      [saleId, reservationId],
+      [saleId, rid],
     );
     return row ? this.orders.lock(tx, row.newRid) : null;
   }
@@ -76,7 +71,7 @@ export class HandOverOrder {
 
   /** Records that the goods leave. At a pickup this comes before the payment is handled, so that a second till is refused. */
   async takeOut(tx: Transaction, accountId: string, order: OrderRow, receipt: string | null): Promise<Refusal | null> {
-    const { saleId, rid: reservationId, state } = order;
+    const { saleId, rid, state } = order;
     const before = await readOrderLinesOf(tx, order);
     if (state === 'PAID' && before.lines.some(({ kind }) => kind === 'voucher'))
       return refuse('INVALID_TRANSITION', 'order-has-only-codes', { state });
@@ -86,9 +81,9 @@ export class HandOverOrder {
         state,
       });
     // The goods may have come to the counter in a parcel. From now on, undoing that parcel takes nothing back.
-    await addMoves(tx, saleId, undoParcels(reservationId, before.moves));
+    await addMoves(tx, saleId, undoParcels(rid, before.moves));
     const items = state === 'PENDING' ? order.items : owedGoods((await readOrderLinesOf(tx, order)).lines);
-    await addMoves(tx, saleId, [{ rid: reservationId, kind: 'out', cause: 'receipt', causeId: receipt, items }]);
+    await addMoves(tx, saleId, [{ rid, kind: 'out', cause: 'receipt', causeId: receipt, items }]);
     // An order with codes is FULFILLED already, so only its lines change.
     if (state !== 'FULFILLED' || items.length === 0) return null;
     await this.announcer.changed(tx, [order]);
@@ -107,20 +102,15 @@ export class HandOverOrder {
     return handedOver!;
   }
 
-  private async noteAct(tx: Transaction, accountId: string, { rid: reservationId, state }: OrderRow): Promise<void> {
-    const act = { accountId, action: 'hand-over-order', subject: reservationId };
+  private async noteAct(tx: Transaction, accountId: string, { rid, state }: OrderRow): Promise<void> {
+    const act = { accountId, action: 'hand-over-order', subject: rid };
     await this.acts.note(tx, { ...act, before: { state }, after: { state: 'FULFILLED' } });
   }
 
   /** An earlier release has stored the receipt only with the payment. */
-  private async wasPaidWith(
-    tx: Transaction,
-    { rid: reservationId }: OrderRow,
-    receipt: string | null,
-  ): Promise<boolean> {
+  private async wasPaidWith(tx: Transaction, { rid }: OrderRow, receipt: string | null): Promise<boolean> {
     return (
-      (await tx.query('SELECT FROM payment WHERE payment_id = $1', [shopPaymentId(reservationId, receipt ?? '')]))
-        .length > 0
+      (await tx.query('SELECT FROM payment WHERE payment_id = $1', [shopPaymentId(rid, receipt ?? '')])).length > 0
     );
   }
 }

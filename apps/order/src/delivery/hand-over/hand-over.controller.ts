@@ -42,12 +42,10 @@ export class HandOverController {
   @Answers('handOverOrder')
   async give({
     actor,
-    path: { id: reservationId },
+    path: { id: rid },
     body: request,
   }: RequestOf<'handOverOrder'>): Promise<ResponseOf<'handOverOrder'>> {
-    const begun = await orRefusal(() =>
-      this.staffOrders.inTurn(reservationId, (tx) => this.begin(tx, actor, reservationId, request)),
-    );
+    const begun = await orRefusal(() => this.staffOrders.inTurn(rid, (tx) => this.begin(tx, actor, rid, request)));
     if ('ok' in begun) return begun;
     if (begun.payment) await this.webhooks.handleResponse(outsideName, begun.payment);
     return this.database.transaction(async (tx) => {
@@ -63,7 +61,7 @@ export class HandOverController {
       const hasWithdrawn = openOf(order, (await readOrderLinesOf(tx, order)).declared).length > 0;
       const more = {
         ...(hasWithdrawn ? { warning: 'The buyer has withdrawn from this purchase, and waits for a refund.' } : {}),
-        ...(order.rid === reservationId ? {} : { replaces: reservationId }),
+        ...(order.rid === rid ? {} : { replaces: rid }),
         ...(typeof at === 'string' ? { handedOverAt: at } : {}),
       };
       return accept({ orderId: order.rid, state: 'FULFILLED', amount: { amount, currency }, ...more });
@@ -74,10 +72,10 @@ export class HandOverController {
   private async begin(
     tx: Transaction,
     actor: Actor,
-    reservationId: string,
+    rid: string,
     { missing = [], reference }: HandOverRequest,
   ): Promise<{ order: OrderRow; payment?: ProviderPayment } | Refusal> {
-    const found = await this.find(tx, actor, reservationId);
+    const found = await this.find(tx, actor, rid);
     if ('ok' in found) return found;
     // An earlier request has replaced the order, but its response may be lost.
     const replacement = found.order.state === 'CLOSED' ? await this.handOver.replacementOf(tx, found.order) : null;
@@ -110,8 +108,8 @@ export class HandOverController {
     return { order: whole, payment: recorded.payment };
   }
 
-  private async find(tx: Transaction, actor: Actor, reservationId: string): Promise<FoundOrder | Refusal> {
-    const found = await this.staffOrders.lock(tx, actor, reservationId);
+  private async find(tx: Transaction, actor: Actor, rid: string): Promise<FoundOrder | Refusal> {
+    const found = await this.staffOrders.lock(tx, actor, rid);
     if ('ok' in found || found.sale.merchantId === merchantOf(actor)) return found;
     return noSuchOrder();
   }

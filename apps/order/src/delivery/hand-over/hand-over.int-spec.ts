@@ -127,8 +127,8 @@ it('hand-overs and reports of money that wait for one sale leave connections to 
   const lock = staffOrders.lock.bind(staffOrders);
   const free = Promise.withResolvers<void>();
   let waiting = 0;
-  const locking = jest.spyOn(staffOrders, 'lock').mockImplementation(async (tx, actor, reservationId) => {
-    if (reservationId !== crowded.rid) return lock(tx, actor, reservationId);
+  const locking = jest.spyOn(staffOrders, 'lock').mockImplementation(async (tx, actor, rid) => {
+    if (rid !== crowded.rid) return lock(tx, actor, rid);
     waiting++;
     await free.promise;
     return noSuchOrder();

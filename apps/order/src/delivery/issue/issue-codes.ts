@@ -43,20 +43,20 @@ export class IssueCodes {
 
   /** One transaction for claims of one sale. Locks orders, then codes. */
   async commit(saleId: string, claims: readonly CodeClaim[], dispensed: Dispensed): Promise<Map<string, ClaimOutcome>> {
-    const reservationIds = claims.map(({ rid }) => rid);
+    const rids = claims.map(({ rid }) => rid);
     const outcomes = await this.database.transaction(async (tx) => {
-      const locked = await this.orders.lockAll(tx, saleId, reservationIds);
+      const locked = await this.orders.lockAll(tx, saleId, rids);
       const paid = new Set(locked.filter(({ state }) => state === 'PAID').map(({ rid }) => rid));
       const found = new Map<string, ClaimOutcome>(claims.map(({ rid }) => [rid, paid.has(rid) ? 'later' : 'void']));
       const open = claims.filter(({ rid }) => paid.has(rid));
       const withCodes = open.filter(({ rid }) => dispensed.issued.has(rid));
       await this.give(tx, withCodes, withoutRefunded(dispensed, locked), found);
-      for (const { rid: reservationId, items } of open) {
-        const itemId = dispensed.short.get(reservationId);
+      for (const { rid, items } of open) {
+        const itemId = dispensed.short.get(rid);
         const needed = items.find((item) => item.itemId === itemId)?.quantity;
         if (itemId === undefined || needed === undefined) continue;
         const free = await this.stores.pools.countFree(tx, saleId, itemId, needed);
-        found.set(reservationId, free < needed ? 'short' : 'behind');
+        found.set(rid, free < needed ? 'short' : 'behind');
       }
       const withoutCodes = open.filter(({ rid }) => found.get(rid) === 'short');
       await this.refund(tx, saleId, withoutCodes);
@@ -76,26 +76,25 @@ export class IssueCodes {
     { issued }: Dispensed,
     found: Map<string, ClaimOutcome>,
   ): Promise<void> {
-    const idsOf = (reservationId: string) => (issued.get(reservationId) ?? []).flatMap(({ codeIds }) => codeIds);
+    const idsOf = (rid: string) => (issued.get(rid) ?? []).flatMap(({ codeIds }) => codeIds);
     const wanted = claims.flatMap(({ rid }) => idsOf(rid).map((codeId) => ({ codeId, owner: rid })));
     const given = Map.groupBy(await this.stores.owners.give(tx, wanted), ({ owner }) => owner);
-    for (const { rid: reservationId } of claims) {
-      const got = (given.get(reservationId) ?? []).map(({ codeId }) => codeId);
-      const isComplete = got.length === idsOf(reservationId).length;
+    for (const { rid } of claims) {
+      const got = (given.get(rid) ?? []).map(({ codeId }) => codeId);
+      const isComplete = got.length === idsOf(rid).length;
       if (!isComplete) await this.stores.owners.free(tx, got);
-      found.set(reservationId, isComplete ? 'issued' : 'owned');
+      found.set(rid, isComplete ? 'issued' : 'owned');
     }
   }
 
   /** An order without all of its codes is refunded as a whole. Only the units without a code are written off. */
   private async refund(tx: Transaction, saleId: string, claims: readonly CodeClaim[]): Promise<void> {
-    const reservationIds = claims.map(({ rid }) => rid);
-    await this.announcer.sync(tx, await this.ending.begin(tx, saleId, reservationIds, 'codes-missing'));
+    const rids = claims.map(({ rid }) => rid);
+    await this.announcer.sync(tx, await this.ending.begin(tx, saleId, rids, 'codes-missing'));
   }
 
   private async write(tx: Transaction, saleId: string, found: ReadonlyMap<string, ClaimOutcome>): Promise<void> {
-    const those = (outcome: ClaimOutcome) =>
-      [...found].filter(([, each]) => each === outcome).map(([reservationId]) => reservationId);
+    const those = (outcome: ClaimOutcome) => [...found].filter(([, each]) => each === outcome).map(([rid]) => rid);
     const fulfilled = await this.orders.fulfil(tx, saleId, those('issued'));
     await this.announcer.sync(tx, fulfilled);
     await this.announcer.notify(tx, fulfilled);

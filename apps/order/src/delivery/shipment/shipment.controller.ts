@@ -34,11 +34,8 @@ export class ShipmentController {
   @Answers('note-shipments')
   async note(request: RequestOf<'note-shipments'>): Promise<ResponseOf<'note-shipments'>> {
     const noted: Noted[] = [];
-    for (const [saleId, reservationIds] of Map.groupBy(
-      new Set(request.rids),
-      (reservationId) => saleOfReservation(reservationId) ?? '',
-    ))
-      noted.push(await this.database.transaction((tx) => this.move(tx, saleId, { ...request, rids: reservationIds })));
+    for (const [saleId, rids] of Map.groupBy(new Set(request.rids), (rid) => saleOfReservation(rid) ?? ''))
+      noted.push(await this.database.transaction((tx) => this.move(tx, saleId, { ...request, rids })));
     const refused = noted.flatMap((one) => one.refused);
     const withBuyerWithdrawal = noted.flatMap((one) => one.withBuyerWithdrawal);
     return { refused, ...(withBuyerWithdrawal.length > 0 && { withBuyerWithdrawal }) };
@@ -50,20 +47,20 @@ export class ShipmentController {
     const found = await readOrderLines(tx, [...orders.values()]);
     const isWithdrawn = (await this.sales.read(tx, saleId))?.state === 'WITHDRAWN';
     const refused: Noted['refused'] = [];
-    const moves = request.rids.flatMap((reservationId): NewMove[] => {
-      const order = orders.get(reservationId);
-      const own = found.get(reservationId);
-      if (!request.isShipped) return undoParcels(reservationId, own?.moves ?? []);
+    const moves = request.rids.flatMap((rid): NewMove[] => {
+      const order = orders.get(rid);
+      const own = found.get(rid);
+      if (!request.isShipped) return undoParcels(rid, own?.moves ?? []);
       const state = order && own ? errorOf(order, own, isWithdrawn) : null;
-      if (state !== undefined) refused.push({ rid: reservationId, state });
+      if (state !== undefined) refused.push({ rid, state });
       const items = state === undefined ? owedGoods(own!.lines) : [];
       return items.length > 0
         ? [
             {
-              rid: reservationId,
+              rid,
               kind: 'out',
               cause: 'parcel',
-              causeId: `${request.parcels?.[reservationId] ?? 1}`,
+              causeId: `${request.parcels?.[rid] ?? 1}`,
               items,
             },
           ]
@@ -79,8 +76,8 @@ export class ShipmentController {
   }
 
   /** A withdrawal waits for these locks before it reads the orders. So it sees an undo, or the undo sees the withdrawal. */
-  private async lockLanes(tx: Transaction, saleId: string, reservationIds: readonly string[]): Promise<void> {
-    const orders = await this.orders.read(tx, saleId, reservationIds);
+  private async lockLanes(tx: Transaction, saleId: string, rids: readonly string[]): Promise<void> {
+    const orders = await this.orders.read(tx, saleId, rids);
     if (orders.length > 0) await lockStock(tx, saleId, new Map(orders.map(({ lane }) => [lane, []])));
   }
 }

@@ -33,12 +33,10 @@ export class DeadLetterTimer {
       if (stopping.aborted) return;
       await this.alone({ id }, () => this.service.discard(id, 'system', 'no operator decided in time'));
     }
-    for (const reservationId of await this.letters.withoutLetter(parkedMaxMinutes, batchMax)) {
+    for (const rid of await this.letters.withoutLetter(parkedMaxMinutes, batchMax)) {
       if (stopping.aborted) return;
-      this.log.error({ rid: reservationId }, 'an order is parked without a dead letter; it is closed');
-      await this.alone({ rid: reservationId }, () =>
-        this.database.transaction((tx) => this.parked.close(tx, [reservationId])),
-      );
+      this.log.error({ rid }, 'an order is parked without a dead letter; it is closed');
+      await this.alone({ rid }, () => this.database.transaction((tx) => this.parked.close(tx, [rid])));
     }
     const counts = [...(await this.letters.waitingByQueue()).values()];
     waitingGauge.set(counts.reduce((sum, count) => sum + count, 0));

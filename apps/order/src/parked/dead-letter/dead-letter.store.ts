@@ -81,7 +81,7 @@ export class DeadLetterStore {
         letter.attempts,
         new Date(letter.occurredAtMs),
         reservationIds,
-        [...new Set(reservationIds.map((reservationId) => reservationId.split('.')[0]))],
+        [...new Set(reservationIds.map((rid) => rid.split('.')[0]))],
         waitMinutes,
         saleId,
         causeOf(clean(letter.lastError)),
@@ -149,15 +149,15 @@ export class DeadLetterStore {
   /** Returns which of these orders are parked, with their lanes. Lock the lanes first if the result must not change. */
   async parked(
     from: Transaction | Database,
-    reservationIds: readonly string[],
+    rids: readonly string[],
   ): Promise<{ saleId: string; rid: string; lane: number }[]> {
-    if (reservationIds.length === 0) return [];
+    if (rids.length === 0) return [];
     return from.query<{ saleId: string; rid: string; lane: number }>({
       name: 'dead-letter-parked',
       text: `SELECT o.sale_id AS "saleId", o.rid, o.lane FROM orders o JOIN unnest($1::text[]) AS w (rid)
           ON o.sale_id = split_part(w.rid, '.', 1) AND o.rid = w.rid
         WHERE o.state = 'STUCK' ORDER BY o.sale_id, o.rid`,
-      values: [reservationIds],
+      values: [rids],
     });
   }
 

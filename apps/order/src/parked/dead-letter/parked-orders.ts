@@ -32,17 +32,17 @@ export class ParkedOrders {
   }
 
   /** Closes those of the orders that are still parked. Orders that have left STUCK meanwhile are not changed. */
-  async close(tx: Transaction, reservationIds: readonly string[]): Promise<number> {
-    const seen = await this.letters.parked(tx, reservationIds);
+  async close(tx: Transaction, rids: readonly string[]): Promise<number> {
+    const seen = await this.letters.parked(tx, rids);
     let closed = 0;
     for (const [saleId, group] of Map.groupBy(seen, (order) => order.saleId)) {
       await lockStock(tx, saleId, new Map(group.map((order) => [order.lane, []])));
       // Read again: an order can leave STUCK until its lane is locked.
-      const parked = await this.letters.parked(tx, reservationIdsOf(group));
-      closed += (await this.purchaseService.closeOrders(tx, saleId, reservationIdsOf(parked), 'order-rejected')).length;
+      const parked = await this.letters.parked(tx, ridsOf(group));
+      closed += (await this.purchaseService.closeOrders(tx, saleId, ridsOf(parked), 'order-rejected')).length;
     }
     return closed;
   }
 }
 
-const reservationIdsOf = (orders: readonly { rid: string }[]): string[] => orders.map(({ rid }) => rid);
+const ridsOf = (orders: readonly { rid: string }[]): string[] => orders.map(({ rid }) => rid);

@@ -81,15 +81,13 @@ export class ReplayRehearsal {
 
   /** The state changes that placing these reservations would cause. Throws the error that would stop it. */
   private async place({ saleId, lane }: PlaceOrder, reservations: readonly Reservation[]): Promise<string[]> {
-    const reservationIds = reservations.map(({ rid }) => rid);
+    const rids = reservations.map(({ rid }) => rid);
     try {
       return await this.database.transaction(async (tx): Promise<never> => {
-        const before = new Map(
-          (await this.orders.read(tx, saleId, reservationIds)).map((order) => [order.rid, order.state]),
-        );
+        const before = new Map((await this.orders.read(tx, saleId, rids)).map((order) => [order.rid, order.state]));
         await this.purchaseService.place(tx, saleId, lane, reservations);
         await tx.query('SET CONSTRAINTS ALL IMMEDIATE'); // check now what COMMIT would check
-        const after = await this.orders.read(tx, saleId, reservationIds);
+        const after = await this.orders.read(tx, saleId, rids);
         throw new Rehearsed(
           after
             .filter((order) => order.state !== before.get(order.rid))

@@ -79,10 +79,10 @@ export class StuckSagaStore {
   }
 }
 
-const viewOf = ({ rid: reservationId, refundId, nextAttemptAt, since, ...row }: Row): View.StuckSagaView => ({
+const viewOf = ({ rid, refundId, nextAttemptAt, since, ...row }: Row): View.StuckSagaView => ({
   ...row,
   ...(refundId === null ? {} : { refundId }),
-  orderId: reservationId,
+  orderId: rid,
   nextAttemptAt: nextAttemptAt && isoTime(nextAttemptAt.getTime()),
   since: isoTime(since.getTime()),
 });

@@ -31,11 +31,11 @@ export class CheckPayment {
   ) {}
 
   @Answers('check-payment')
-  async check({ rid: reservationId, accountId }: RequestOf<'check-payment'>): Promise<ResponseOf<'check-payment'>> {
-    const order = await this.orders.find(reservationId, accountId);
+  async check({ rid, accountId }: RequestOf<'check-payment'>): Promise<ResponseOf<'check-payment'>> {
+    const order = await this.orders.find(rid, accountId);
     if (!order) return refuse('NOT_FOUND', 'own-order-not-found');
-    const requested = this.recent.get(reservationId) ?? this.progressOf(order);
-    this.recent.set(reservationId, requested);
+    const requested = this.recent.get(rid) ?? this.progressOf(order);
+    this.recent.set(rid, requested);
     try {
       return accept({ state: await requested });
     } catch (error) {

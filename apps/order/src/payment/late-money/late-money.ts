@@ -76,8 +76,8 @@ export class LateMoney {
   }
 
   private bury(tx: Transaction, late: Reacquisition): Promise<'written' | 'existed'> {
-    const { newRid: reservationId, accountId, ipHash, items, number, reservedAt } = late;
-    const reservation = { rid: reservationId, accountId, ipHash, items, number, reservedAtMs: reservedAt.getTime() };
+    const { newRid: rid, accountId, ipHash, items, number, reservedAt } = late;
+    const reservation = { rid, accountId, ipHash, items, number, reservedAtMs: reservedAt.getTime() };
     return this.purchaseService.tombstone(tx, late.saleId, late.lane, [reservation], 'order-rejected');
   }
 }

@@ -258,7 +258,7 @@ describe('late money (captured after its order was closed) in a sale that reserv
     // A delayed job that read the payment before it was settled changes nothing either.
     const {
       rid,
-      renewed: { rid: newReservationId },
+      renewed: { rid: newRid },
       reservation,
     } = { ...all, ...all.old };
     const delayed = {
@@ -266,7 +266,7 @@ describe('late money (captured after its order was closed) in a sale that reserv
       paymentId: all.paymentId,
       saleId: all.sale.saleId,
       rid,
-      newRid: newReservationId,
+      newRid,
       lane: 0,
       reservedAt: new Date(),
       captured: true,

@@ -35,8 +35,8 @@ const columns = `payment_id AS "paymentId", order_id AS "orderId", amount::float
 const pageSize = 500;
 
 /** Follows from the shop's reference, so that a repeated report finds the same payment. */
-export const shopPaymentId = (reservationId: string, reference: string): string =>
-  `shop-${createHash('sha256').update(`${reservationId}\n${reference}`).digest('base64url').slice(0, 22)}`;
+export const shopPaymentId = (rid: string, reference: string): string =>
+  `shop-${createHash('sha256').update(`${rid}\n${reference}`).digest('base64url').slice(0, 22)}`;
 
 /** The statement of the money that shops took and returned themselves. */
 @Injectable()
@@ -56,13 +56,13 @@ export class OutsideMoneyStore {
    * The payment of this order that has the shop's reference. Late money keeps its id when it moves to a new order. After an erasure, only
    * the id still follows from the reference.
    */
-  async idOf(tx: Transaction, { saleId, rid: reservationId }: OrderRef, reference: string): Promise<string | null> {
+  async idOf(tx: Transaction, { saleId, rid }: OrderRef, reference: string): Promise<string | null> {
     const rows = await tx.query<{ paymentId: string; orderId: string; reference: string }>({
       name: 'outside-money-id',
       text: `SELECT p.payment_id AS "paymentId", m.order_id AS "orderId", m.reference FROM payment p,
           LATERAL (SELECT order_id, reference FROM outside_money WHERE payment_id = p.payment_id OFFSET 0) AS m
         WHERE p.sale_id = $1 AND p.rid = $2 ORDER BY p.pays DESC`,
-      values: [saleId, reservationId],
+      values: [saleId, rid],
     });
     const found = rows.find(
       (row) => row.reference === reference || row.paymentId === shopPaymentId(row.orderId, reference),

@@ -62,10 +62,10 @@ export class ReacquisitionStore {
        WHERE o.sale_id = $1 AND o.rid = ANY($2)`,
       [saleId, ...columnsOf(payments, 'rid')],
     );
-    const newReservationIds = new Map(
+    const newRids = new Map(
       rows.map(({ rid, accountId, secret }) => [rid, reacquiredId(saleId, secret, accountId, rid)]),
     );
-    const late = payments.map(({ paymentId, rid }) => ({ paymentId, rid, newRid: newReservationIds.get(rid)! }));
+    const late = payments.map(({ paymentId, rid }) => ({ paymentId, rid, newRid: newRids.get(rid)! }));
     await tx.query(
       `INSERT INTO reacquisition (payment_id, sale_id, rid, new_rid, state)
        SELECT n.payment_id, $1, n.rid, n.new_rid, 'WAITING'

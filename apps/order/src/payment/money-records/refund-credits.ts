@@ -14,5 +14,5 @@ export interface OtherRefund {
  */
 export abstract class RefundCredits {
   /** Call it under the lane's lock, in the transaction that has stored the refund. */
-  abstract credit(tx: Transaction, reservationId: string, refund: OtherRefund): Promise<void>;
+  abstract credit(tx: Transaction, rid: string, refund: OtherRefund): Promise<void>;
 }

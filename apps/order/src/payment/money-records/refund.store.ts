@@ -85,14 +85,11 @@ export class RefundStore {
   }
 
   /** The units of an order for which money was refunded, and whether its shipping fee was. */
-  async namedIn(
-    tx: Transaction,
-    { saleId, rid: reservationId }: OrderRef,
-  ): Promise<{ items: ItemQuantity[]; hasShipping: boolean }> {
+  async namedIn(tx: Transaction, { saleId, rid }: OrderRef): Promise<{ items: ItemQuantity[]; hasShipping: boolean }> {
     const rows = await tx.query<{ items: ItemQuantity[] | null; hasShipping: boolean }>(
       `SELECT r.items, r.shipping IS NOT NULL AS "hasShipping" FROM payment p JOIN refund r USING (payment_id)
        WHERE p.sale_id = $1 AND p.rid = $2 AND p.pays`,
-      [saleId, reservationId],
+      [saleId, rid],
     );
     return { items: rows.flatMap(({ items }) => items ?? []), hasShipping: rows.some((row) => row.hasShipping) };
   }

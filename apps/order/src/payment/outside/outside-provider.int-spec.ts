@@ -44,12 +44,12 @@ afterAll(() => at.stop());
 
 type Changes = Partial<RequestOf<'reportMoney'>['body']> & { actor?: Actor; rid?: string };
 
-const report = (placed: Placed, { actor = merchant, rid: reservationId = placed.rid, ...changes }: Changes = {}) =>
+const report = (placed: Placed, { actor = merchant, rid = placed.rid, ...changes }: Changes = {}) =>
   at.service.client.request(
     'reportMoney',
     callOf({
       actor,
-      path: { id: reservationId },
+      path: { id: rid },
       body: { state: 'captured', reference: 'till-7', ...changes },
     }),
   );
@@ -268,8 +268,8 @@ describe('a refund that only the shop can make', () => {
   });
 
   const inEuros = (amount: number) => ({ amount, currency });
-  const documentOf = async ({ rid: reservationId }: Placed) =>
-    (await at.service.client.request('describe-orders', { rids: [reservationId], actor: null })).orders[0]!;
+  const documentOf = async ({ rid }: Placed) =>
+    (await at.service.client.request('describe-orders', { rids: [rid], actor: null })).orders[0]!;
   const settle = (refundId: string) =>
     at.service.client.request(
       'settleRefund',

@@ -20,7 +20,7 @@ export class ReportMoneyController {
   @Answers('reportMoney')
   async report({
     actor,
-    path: { id: reservationId },
+    path: { id: rid },
     body: report,
   }: RequestOf<'reportMoney'>): Promise<ResponseOf<'reportMoney'>> {
     // The API has no maximum, but a larger amount could not be stored exactly.
@@ -29,8 +29,8 @@ export class ReportMoneyController {
         '/paid/amount',
         because('integer-needed', { min: 0, max: Number.MAX_SAFE_INTEGER, orNull: false }),
       );
-    const recorded = await this.staffOrders.inTurn(reservationId, async (tx) => {
-      const found = await this.staffOrders.lock(tx, actor, reservationId);
+    const recorded = await this.staffOrders.inTurn(rid, async (tx) => {
+      const found = await this.staffOrders.lock(tx, actor, rid);
       if ('ok' in found) return found;
       if (found.sale.merchantId !== merchantOf(actor)) return noSuchOrder();
       const written = await this.money.record(tx, actor, found.order, report);

@@ -66,7 +66,7 @@ export class ShopMoney {
   }
 
   /** The money after a report was handled, and its order. This is the new order, if late money has bought the units again. */
-  async view({ rid: reservationId }: OrderRow, paymentId: string): Promise<View.ReportedMoneyView> {
+  async view({ rid }: OrderRow, paymentId: string): Promise<View.ReportedMoneyView> {
     const [row] = await this.database.query<
       Pick<OrderRow, 'rid' | 'state' | 'payBy'> & {
         money: 'CAPTURED' | 'REFUNDED';
@@ -82,7 +82,7 @@ export class ShopMoney {
       [paymentId],
     );
     const { rid: orderId, state, payBy, money, refunds } = row!;
-    const replaces = orderId === reservationId ? {} : { replaces: reservationId };
+    const replaces = orderId === rid ? {} : { replaces: rid };
     return { orderId, paymentId, state: publicState(state, payBy), money, refunds, ...replaces };
   }
 
@@ -92,18 +92,18 @@ export class ShopMoney {
     order: OrderRow,
     { paymentId, reference, paid }: Report & { paymentId: string },
   ): Promise<Refusal | null> {
-    const { saleId, rid: reservationId, state, amount, currency } = order;
+    const { saleId, rid, state, amount, currency } = order;
     if (amount === 0) return refuse('INVALID_TRANSITION', 'order-is-free', { state: 'PAID' });
     const known = await this.records.find(paymentId, tx);
     if (!known) {
-      const money = { paymentId, saleId, orderId: reservationId, amount, currency, reference, reportedBy: accountId };
+      const money = { paymentId, saleId, orderId: rid, amount, currency, reference, reportedBy: accountId };
       // Without an open payment, the order could end before the capture is handled.
       const isOpen = state === 'PENDING';
       if (isOpen) await this.replaced.replaceLive(tx, [order]);
       await this.records.addAll(tx, [{ ...money, paid: paid ?? null }], isOpen ? 'OPEN' : 'CLOSED');
       const after = { payment: paymentId, reference, ...(paid ? { paid: moneyText(paid) } : {}) };
       await this.acts.note(tx, {
-        ...actOf(accountId, reservationId),
+        ...actOf(accountId, rid),
         action: 'report-payment',
         before: { state },
         after,
@@ -119,7 +119,7 @@ export class ShopMoney {
   private async returned(
     tx: Transaction,
     { accountId }: Actor,
-    { rid: reservationId, state, currency }: OrderRow,
+    { rid, state, currency }: OrderRow,
     { paymentId, reference, refundId }: Report & { paymentId: string },
   ): Promise<Refusal | null> {
     if (!(await this.records.find(paymentId, tx)))
@@ -129,7 +129,7 @@ export class ShopMoney {
     const part = refund && { id: atProvider(refundId!), amount: refund.amount };
     if (!(await this.records.noteReturned(tx, paymentId, part))) return null;
     const after = { payment: paymentId, returned: part ? moneyText({ amount: part.amount, currency }) : 'all' };
-    await this.acts.note(tx, { ...actOf(accountId, reservationId), action: 'report-refund', before: { state }, after });
+    await this.acts.note(tx, { ...actOf(accountId, rid), action: 'report-refund', before: { state }, after });
     return null;
   }
 }

@@ -79,9 +79,9 @@ describe('a refund that is pending', () => {
         [paymentId],
       )
     )[0];
-  const closings = (reservationId: string) =>
+  const closings = (rid: string) =>
     harness.at.service.heard.flatMap(({ name, body }) =>
-      name === 'order.closed' ? body.orders.filter((order) => order.rid === reservationId) : [],
+      name === 'order.closed' ? body.orders.filter((order) => order.rid === rid) : [],
     );
 
   it('ends the order and tells the buyer only when it has succeeded', async () => {

@@ -48,24 +48,21 @@ export class PaymentEffects {
 
   /** Staff have returned a part at the provider, or in the shop's own checkout. It counts for the buyer's open withdrawals. */
   async applyUnrequestedPart(tx: Transaction, saleId: string, part: ReturnedPart): Promise<void> {
-    const { rid: reservationId, paymentId, amount } = part;
+    const { rid, paymentId, amount } = part;
     // Money of a second payment is no refund of the order.
-    if ((await readPayingPayments(tx, [{ saleId, rid: reservationId }])).get(reservationId)?.paymentId !== paymentId)
-      return;
-    await this.credits.credit(tx, reservationId, { refundId: refundIdOf(part), plainAmount: amount });
+    if ((await readPayingPayments(tx, [{ saleId, rid }])).get(rid)?.paymentId !== paymentId) return;
+    await this.credits.credit(tx, rid, { refundId: refundIdOf(part), plainAmount: amount });
   }
 
   private async applyOne(tx: Transaction, saleId: string, action: RaceAction, payments: Standings): Promise<void> {
-    const reservationIds = reservationIdsOf(payments);
+    const rids = ridsOf(payments);
     switch (action) {
       case 'mark-paid': {
         // Only a shop's own checkout can take another amount than the price.
         const arePaidExactly = payments.every(({ provider }) => provider !== outsideName);
         const paid = await this.purchaseService.markKnownPaid(tx, saleId, payments, { arePaidExactly });
-        if (paid.length < reservationIds.length)
-          throw new Error(
-            `${reservationIds.length - paid.length} of ${reservationIds.length} orders can no longer be paid`,
-          );
+        if (paid.length < rids.length)
+          throw new Error(`${rids.length - paid.length} of ${rids.length} orders can no longer be paid`);
         // An order has at most one live payment. So there can be another only if the paying one had ended.
         const paidByEnded = payments.filter((one) => !isLive(one)).map(({ rid }) => ({ saleId, rid }));
         await this.replaced.replaceLive(tx, paidByEnded);
@@ -82,15 +79,15 @@ export class PaymentEffects {
       }
       case 'decline': {
         const released = payments.filter(({ afterDecline }) => afterDecline === 'release');
-        await this.purchaseService.closeOrders(tx, saleId, reservationIdsOf(released), 'payment-declined');
+        await this.purchaseService.closeOrders(tx, saleId, ridsOf(released), 'payment-declined');
         return;
       }
       case 'close':
-        await this.purchaseService.closeOrders(tx, saleId, reservationIds, 'payment-declined');
+        await this.purchaseService.closeOrders(tx, saleId, rids, 'payment-declined');
         return;
       case 'finish-refund':
         // The order's own reason (why it is being refunded) takes precedence over this one.
-        await this.purchaseService.closeOrders(tx, saleId, reservationIds, 'sale-withdrawn');
+        await this.purchaseService.closeOrders(tx, saleId, rids, 'sale-withdrawn');
         return;
       case 'end-refunded':
         return this.endRefunded(tx, saleId, payments);
@@ -123,17 +120,15 @@ export class PaymentEffects {
       refunded.map(({ paymentId }) => paymentId),
     );
     const payments = refunded.filter(({ paymentId }) => !goingOn.has(paymentId));
-    const reservationIds = reservationIdsOf(payments);
+    const rids = ridsOf(payments);
     for (const [isShop, group] of Map.groupBy(payments, ({ provider }) => provider === outsideName)) {
       const cause = isShop ? 'refunded-by-shop' : 'refunded-at-provider';
-      await this.purchaseService.ending.begin(tx, saleId, reservationIdsOf(group), cause, group[0]!.saleWithdrawn);
+      await this.purchaseService.ending.begin(tx, saleId, ridsOf(group), cause, group[0]!.saleWithdrawn);
     }
     // Each order has its reason now, and keeps it.
-    const closed = await this.purchaseService.closeOrders(tx, saleId, reservationIds, 'cancelled-by-buyer');
-    if (closed.length < reservationIds.length)
-      throw new Error(
-        `${reservationIds.length - closed.length} of ${reservationIds.length} refunded orders have changed meanwhile`,
-      );
+    const closed = await this.purchaseService.closeOrders(tx, saleId, rids, 'cancelled-by-buyer');
+    if (closed.length < rids.length)
+      throw new Error(`${rids.length - closed.length} of ${rids.length} refunded orders have changed meanwhile`);
   }
 
   private async giveBack(tx: Transaction, saleId: string, payments: Standings): Promise<void> {
@@ -143,4 +138,4 @@ export class PaymentEffects {
   }
 }
 
-const reservationIdsOf = (payments: Standings): string[] => payments.map(({ rid }) => rid);
+const ridsOf = (payments: Standings): string[] => payments.map(({ rid }) => rid);

@@ -51,13 +51,13 @@ export class PaymentWebhookHandler {
    * Resolves with the outcome after the commit, also if the webhook is refused. Throws only if the database is
    * unavailable, or because of a bug.
    */
-  async handle(provider: string, webhook: ProviderWebhook): Promise<WebhookOutcome> {
-    const payment = await this.finder.request(webhook.paymentId);
+  async handle(provider: string, notice: ProviderWebhook): Promise<WebhookOutcome> {
+    const payment = await this.finder.request(notice.paymentId);
     const outcome =
       payment?.provider === provider
-        ? await this.lanes.request([payment.saleId, payment.lane], { provider, notice: webhook, payment })
-        : await this.noteUnknown(provider, webhook);
-    const { id, type, paymentId } = webhook;
+        ? await this.lanes.request([payment.saleId, payment.lane], { provider, notice, payment })
+        : await this.noteUnknown(provider, notice);
+    const { id, type, paymentId } = notice;
     this.log[isAlarming(outcome) ? 'warn' : 'debug'](
       { provider, notice: id, type, paymentId, outcome },
       'a payment notice was handled',
@@ -82,14 +82,14 @@ export class PaymentWebhookHandler {
     if (payment.state !== 'captured' || returned === 0)
       return this.handle(provider, webhookOf(payment, payment.state, refundId));
     // Another refund may have been made since the last response, so the total belongs to the event's id.
-    const webhook = webhookOf(payment, 'partly-refunded', `${refundId}.${returned}`);
-    return this.handle(provider, { ...webhook, amount: { ...amount, amount: returned }, refundId });
+    const notice = webhookOf(payment, 'partly-refunded', `${refundId}.${returned}`);
+    return this.handle(provider, { ...notice, amount: { ...amount, amount: returned }, refundId });
   }
 
-  private async noteUnknown(provider: string, webhook: ProviderWebhook): Promise<WebhookOutcome> {
-    const outcome = await this.orderless.settle(provider, webhook);
+  private async noteUnknown(provider: string, notice: ProviderWebhook): Promise<WebhookOutcome> {
+    const outcome = await this.orderless.settle(provider, notice);
     return this.database.transaction(async (tx) => {
-      const { fresh, altered } = await this.events.receive(tx, [{ provider, notice: webhook }]);
+      const { fresh, altered } = await this.events.receive(tx, [{ provider, notice }]);
       const [received] = fresh;
       if (!received) return altered.length > 0 ? 'altered' : 'repeated';
       await this.events.noteOutcomes(tx, new Map([[received, outcome]]));

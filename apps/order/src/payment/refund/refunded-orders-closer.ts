@@ -21,14 +21,11 @@ export class RefundedOrdersCloser {
 
   /** Closes each order in its own transaction, so that an order that cannot be closed does not block the others. */
   async close(): Promise<void> {
-    for (const { saleId, rid: reservationId, reason } of await this.refunds.ordersPaidBack(ordersMax)) {
+    for (const { saleId, rid, reason } of await this.refunds.ordersPaidBack(ordersMax)) {
       try {
-        await this.database.transaction((tx) => this.purchaseService.closeOrders(tx, saleId, [reservationId], reason));
+        await this.database.transaction((tx) => this.purchaseService.closeOrders(tx, saleId, [rid], reason));
       } catch (error) {
-        this.log.error(
-          { rid: reservationId, err: error },
-          'a refunded order could not be closed, it will be tried again',
-        );
+        this.log.error({ rid, err: error }, 'a refunded order could not be closed, it will be tried again');
       }
     }
   }

@@ -94,17 +94,17 @@ export class PaymentClaims {
     const payments = Map.groupBy(await this.payments.ofOrders(tx, [...orders.values()]), ({ rid }) => rid);
     // A response is stored only for a payment, and payments leave only orders that have ended. So the first start of an
     // order has no stored answer.
-    const isFirst = ({ request: { rid: reservationId } }: PaymentStart): boolean =>
-      orders.get(reservationId)?.state === 'PENDING' && !payments.has(reservationId);
+    const isFirst = ({ request: { rid } }: PaymentStart): boolean =>
+      orders.get(rid)?.state === 'PENDING' && !payments.has(rid);
     const bound = await this.storedResponses(
       tx,
       starts.filter((start) => !isFirst(start)),
     );
     const open = starts.filter((start) => !bound.get(start));
     const live = new Map<string, PaymentRow>();
-    for (const [reservationId, ofOrder] of payments) {
+    for (const [rid, ofOrder] of payments) {
       const payment = ofOrder.find(isLive);
-      if (payment && isPayable(orders.get(reservationId)!)) live.set(reservationId, payment);
+      if (payment && isPayable(orders.get(rid)!)) live.set(rid, payment);
     }
     const startedBy = ({ request }: PaymentStart): PaymentRow | undefined =>
       payments.get(request.rid)?.find(({ startKey }) => startKey === request.key);
@@ -120,7 +120,7 @@ export class PaymentClaims {
       makers.add(start);
     }
     if (mayReplace) await this.replaced.replaceLive(tx, [...fresh.values()]);
-    for (const reservationId of fresh.keys()) live.delete(reservationId);
+    for (const rid of fresh.keys()) live.delete(rid);
     for (const payment of await this.payments.insert(tx, [...fresh.values()])) {
       live.set(payment.rid, payment);
       payments.set(payment.rid, [...(payments.get(payment.rid) ?? []), payment]);
@@ -147,8 +147,8 @@ export class PaymentClaims {
     return new Map(starts.map((start, index) => [start, responses[index] ?? null]));
   }
 
-  private async lock(tx: Transaction, reservationIds: readonly string[]): Promise<Map<string, OrderToPay>> {
-    const sales = Map.groupBy(new Set(reservationIds), saleOfReservation);
+  private async lock(tx: Transaction, rids: readonly string[]): Promise<Map<string, OrderToPay>> {
+    const sales = Map.groupBy(new Set(rids), saleOfReservation);
     const found = new Map<string, OrderToPay>();
     for (const saleId of [...sales.keys()].filter((id) => id !== null).sort()) {
       for (const order of await this.orders.lockToPay(tx, saleId, sales.get(saleId) ?? [])) found.set(order.rid, order);

@@ -31,11 +31,11 @@ async function start(placed: Placed, provider: string, key: string = randomUUID(
 }
 
 /** The payments of an order, oldest first, as `provider STATE`. */
-const rowsOf = async ({ rid: reservationId }: Placed): Promise<string[]> =>
+const rowsOf = async ({ rid }: Placed): Promise<string[]> =>
   (
     await at.database.query<{ row: string }>(
       `SELECT provider || ' ' || state AS row FROM payment WHERE rid = $1 ORDER BY created_at`,
-      [reservationId],
+      [rid],
     )
   ).map(({ row }) => row);
 

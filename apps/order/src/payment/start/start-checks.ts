@@ -33,10 +33,10 @@ export class StartChecks {
   }
 
   /** The first provider. Alipay and WeChat Pay take only yuan, so other orders get the first one that takes their amount. */
-  private async usualProvider(reservationId: string): Promise<string> {
+  private async usualProvider(rid: string): Promise<string> {
     const [first] = this.providers.all;
     if (!(first instanceof WalletProvider)) return first?.name ?? '';
-    const order = await this.orders.find(reservationId);
+    const order = await this.orders.find(rid);
     return (order && takersOf(this.providers.all, moneyOf(order))[0]) ?? first.name;
   }
 }

@@ -85,8 +85,8 @@ export class StartPayment {
     }
   }
 
-  private async closedMeanwhile({ rid: reservationId }: RequestOf<'start-payment'>): Promise<Outcome<never>> {
-    const order = await this.orders.find(reservationId);
+  private async closedMeanwhile({ rid }: RequestOf<'start-payment'>): Promise<Outcome<never>> {
+    const order = await this.orders.find(rid);
     return refuse(
       'INVALID_TRANSITION',
       order?.state === 'PENDING' ? 'other-payment-started' : 'order-closed-or-paid',

@@ -31,11 +31,11 @@ export class AnswerBuyerWithdrawalController {
   @Answers('answerBuyerWithdrawal')
   answer({
     actor,
-    path: { id: reservationId },
+    path: { id: rid },
     body: { number },
   }: RequestOf<'answerBuyerWithdrawal'>): Promise<ResponseOf<'answerBuyerWithdrawal'>> {
     return this.database.transaction(async (tx) => {
-      const found = await this.staffOrders.lock(tx, actor, reservationId);
+      const found = await this.staffOrders.lock(tx, actor, rid);
       if ('ok' in found) return found;
       const { order } = found;
       const declared = (await readOrderLinesOf(tx, order)).declared.find((one) => one.number === number);
@@ -47,7 +47,7 @@ export class AnswerBuyerWithdrawalController {
         await this.acts.note(tx, {
           accountId,
           action: 'answer-buyer-withdrawal',
-          subject: reservationId,
+          subject: rid,
           after: { number },
         });
       }

@@ -71,8 +71,8 @@ export class DeclareBuyerWithdrawalController {
   }
 
   private async addOnce(tx: Transaction, order: OrderRow, request: Declaration): Promise<Refusal | null> {
-    const { accountId, rid: reservationId, key, reason } = request;
-    const scope: KeyScope = { accountId, route: 'declare-buyer-withdrawal', subject: reservationId, key };
+    const { accountId, rid, key, reason } = request;
+    const scope: KeyScope = { accountId, route: 'declare-buyer-withdrawal', subject: rid, key };
     const fingerprint = createHash('sha256')
       .update(JSON.stringify([request.items, reason]))
       .digest('base64url');

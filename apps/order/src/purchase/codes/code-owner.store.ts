@@ -136,11 +136,11 @@ export class CodeOwnerStore {
   }
 
   /** Whether all money of an order has been returned, or is being returned. After partial refunds, the buyer keeps the other codes. */
-  async isPaidBack(tx: Transaction, { saleId, rid: reservationId }: { saleId: string; rid: string }): Promise<boolean> {
+  async isPaidBack(tx: Transaction, { saleId, rid }: { saleId: string; rid: string }): Promise<boolean> {
     const rows = await tx.query(
       `SELECT FROM payment p WHERE p.sale_id = $1 AND p.rid = $2 AND p.pays AND NOT ${isRefundedByItemSql}
          AND (p.state = 'REFUNDED' OR EXISTS (SELECT FROM refund r WHERE r.payment_id = p.payment_id AND NOT r.is_part))`,
-      [saleId, reservationId],
+      [saleId, rid],
     );
     return rows.length > 0;
   }

@@ -9,8 +9,8 @@ export class OrderCountryController {
   constructor(private readonly database: Database) {}
 
   @Answers('set-order-country')
-  async set({ rid: reservationId, country }: RequestOf<'set-order-country'>): Promise<ResponseOf<'set-order-country'>> {
-    await setCountry(this.database, saleOfReservation(reservationId)!, reservationId, country);
+  async set({ rid, country }: RequestOf<'set-order-country'>): Promise<ResponseOf<'set-order-country'>> {
+    await setCountry(this.database, saleOfReservation(rid)!, rid, country);
     return {};
   }
 }

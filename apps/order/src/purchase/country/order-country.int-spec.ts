@@ -50,15 +50,13 @@ async function paid(sale: SaleDocument, country?: string): Promise<Placed> {
   return placed;
 }
 
-const documentOf = async ({ rid: reservationId }: Placed) =>
-  (await at.service.client.request('describe-orders', { rids: [reservationId], actor: null })).orders[0]!;
+const documentOf = async ({ rid }: Placed) =>
+  (await at.service.client.request('describe-orders', { rids: [rid], actor: null })).orders[0]!;
 const grossOf = (rows: readonly TaxRow[] = []): string =>
   rows.map(({ country = '', rate, charged }) => `${country}${rate}: ${charged.gross}`).join(', ');
 const taxOf = async (placed: Placed): Promise<string> => grossOf((await documentOf(placed)).tax);
-const heard = (name: string, { rid: reservationId }: Placed): string =>
-  JSON.stringify(
-    at.service.heard.filter((one) => one.name === name && JSON.stringify(one.body).includes(reservationId)),
-  );
+const heard = (name: string, { rid }: Placed): string =>
+  JSON.stringify(at.service.heard.filter((one) => one.name === name && JSON.stringify(one.body).includes(rid)));
 
 describe('the tax of an order', () => {
   it('follows a country that was given while it was queued, in its items, its message and the report', async () => {

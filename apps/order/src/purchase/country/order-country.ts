@@ -8,27 +8,22 @@ import type { Database, Transaction } from '@floodgate/platform';
 export async function setCountry(
   database: Database,
   saleId: string,
-  reservationId: string,
+  rid: string,
   country: string | null,
 ): Promise<void> {
   await (country === null
-    ? database.query('DELETE FROM order_country WHERE sale_id = $1 AND rid = $2', [saleId, reservationId])
+    ? database.query('DELETE FROM order_country WHERE sale_id = $1 AND rid = $2', [saleId, rid])
     : database.query(
         'INSERT INTO order_country (sale_id, rid, country) VALUES ($1, $2, $3) ON CONFLICT (sale_id, rid) DO UPDATE SET country = $3',
-        [saleId, reservationId, country],
+        [saleId, rid, country],
       ));
 }
 
 /** An order that replaces another one gets its recipient, and so its country, unless it has its own. */
-export async function inheritCountry(
-  tx: Transaction,
-  saleId: string,
-  reservationId: string,
-  newReservationId: string,
-): Promise<void> {
+export async function inheritCountry(tx: Transaction, saleId: string, rid: string, newRid: string): Promise<void> {
   await tx.query(
     `INSERT INTO order_country (sale_id, rid, country) SELECT sale_id, $3, country FROM order_country WHERE sale_id = $1 AND rid = $2
      ON CONFLICT DO NOTHING`,
-    [saleId, reservationId, newReservationId],
+    [saleId, rid, newRid],
   );
 }

@@ -32,14 +32,14 @@ export class DropUnits {
    * code is left for them. The others have left or were given up before, so they are written off. Call it under the lane's
    * lock.
    */
-  async refund(tx: Transaction, reservationId: string, { areMissing, ...move }: UnitsRefund): Promise<RefundedUnits> {
+  async refund(tx: Transaction, rid: string, { areMissing, ...move }: UnitsRefund): Promise<RefundedUnits> {
     if (move.items.length === 0) return { freed: [], writtenOff: [] };
-    const order = (await this.orders.lock(tx, reservationId))!;
+    const order = (await this.orders.lock(tx, rid))!;
     const work = await this.stock.lock(tx, order);
     const owed = owedUnits((await readOrderLinesOf(tx, order)).lines);
     const inStock = atMost(move.items, owed);
-    await addMoves(tx, order.saleId, [{ rid: reservationId, kind: 'dropped', ...move }]);
-    const withoutCode = await this.codes.takeSpare(work, reservationId, minus(owed, inStock), inStock);
+    await addMoves(tx, order.saleId, [{ rid, kind: 'dropped', ...move }]);
+    const withoutCode = await this.codes.takeSpare(work, rid, minus(owed, inStock), inStock);
     const freed = areMissing ? [] : minus(inStock, withoutCode);
     // The withdrawal of a sale may have freed units that staff refund later.
     const units = { freed, writtenOff: minus(atMost(move.items, keptUnits(order)), freed) };
@@ -49,12 +49,12 @@ export class DropUnits {
   }
 
   /** Staff give up the goods that an order still owes. The buyer gets no refund, so they stay sold. Returns these goods. */
-  async dropOwedGoods(tx: Transaction, reservationId: string): Promise<ItemQuantity[]> {
-    const order = await this.orders.lock(tx, reservationId);
+  async dropOwedGoods(tx: Transaction, rid: string): Promise<ItemQuantity[]> {
+    const order = await this.orders.lock(tx, rid);
     if (!order) return [];
     const items = owedGoods((await readOrderLinesOf(tx, order)).lines);
     if (items.length === 0) return [];
-    await addMoves(tx, order.saleId, [{ rid: reservationId, kind: 'dropped', cause: 'missing', items }]);
+    await addMoves(tx, order.saleId, [{ rid, kind: 'dropped', cause: 'missing', items }]);
     await this.announcer.changed(tx, [order]);
     return items;
   }

@@ -39,12 +39,12 @@ export class OrderEnding {
   begin(
     tx: Transaction,
     saleId: string,
-    reservationIds: readonly string[],
+    rids: readonly string[],
     cause: keyof typeof reasons,
     isWithdrawn = false,
   ): Promise<OrderRow[]> {
     const reason = isWithdrawn ? 'sale-withdrawn' : reasons[cause];
-    return this.orders.startRefunding(tx, saleId, reservationIds, reason, ['PAID', 'FULFILLED'], cause);
+    return this.orders.startRefunding(tx, saleId, rids, reason, ['PAID', 'FULFILLED'], cause);
   }
 
   /**
@@ -62,23 +62,18 @@ export class OrderEnding {
     await this.store(work, new Map(known.map(({ rid }) => [rid, gone.get(rid)!])));
     const rests = orders.map((order) => ({ order, rest: freedAtEnd(order, gone.get(order.rid)!) }));
     const lost = [...(await this.codes.giveBack(work, rests))].filter(([, units]) => units.length > 0);
-    await this.store(
-      work,
-      new Map(lost.map(([reservationId, units]) => [reservationId, plus(gone.get(reservationId)!, units)])),
-    );
+    await this.store(work, new Map(lost.map(([rid, units]) => [rid, plus(gone.get(rid)!, units)])));
   }
 
-  /** Writes off units of a locked unpaid order, because staff did not find them. The order `newReservationId` replaces it. */
+  /** Writes off units of a locked unpaid order, because staff did not find them. The order `newRid` replaces it. */
   async dropMissing(
     work: PurchaseWork,
-    { rid: reservationId }: OrderRow,
+    { rid }: OrderRow,
     items: readonly ItemQuantity[],
-    newReservationId: string,
+    newRid: string,
   ): Promise<void> {
-    await addMoves(work.tx, work.sale.saleId, [
-      { rid: reservationId, kind: 'dropped', cause: 'missing', causeId: newReservationId, items },
-    ]);
-    await this.store(work, new Map([[reservationId, items]]));
+    await addMoves(work.tx, work.sale.saleId, [{ rid, kind: 'dropped', cause: 'missing', causeId: newRid, items }]);
+    await this.store(work, new Map([[rid, items]]));
   }
 
   private async store({ tx, sale }: PurchaseWork, units: ReadonlyMap<string, readonly ItemQuantity[]>): Promise<void> {

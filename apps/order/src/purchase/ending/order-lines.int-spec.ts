@@ -71,10 +71,10 @@ async function buy({ tickets = 0, mugs = 0, ticketPrice = 250, codes = 20 }): Pr
 }
 
 const client = () => vouchers.at.service.client;
-const ship = async ({ rid: reservationId }: Placed, isShipped = true) =>
-  (await client().request('note-shipments', { rids: [reservationId], isShipped })).refused.map(({ state }) => state);
-const handOver = ({ sale, rid: reservationId }: Bought) =>
-  client().request('handOverOrder', callOf({ actor: merchantOf(sale), path: { id: reservationId }, body: {} }));
+const ship = async ({ rid }: Placed, isShipped = true) =>
+  (await client().request('note-shipments', { rids: [rid], isShipped })).refused.map(({ state }) => state);
+const handOver = ({ sale, rid }: Bought) =>
+  client().request('handOverOrder', callOf({ actor: merchantOf(sale), path: { id: rid }, body: {} }));
 const redeem = ({ sale }: Bought, codes: string[]) =>
   client().request('redeem-at-till', { actor: merchantOf(sale), codes });
 const refund = ({ sale, rid }: Bought, request: Pick<RequestOf<'refund-order'>, 'items' | 'units'>) =>

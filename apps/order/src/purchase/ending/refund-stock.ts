@@ -62,14 +62,10 @@ async function addToOrder(tx: Transaction, order: OrderRow, units: RefundedUnits
   return { ...order, refundedUnits };
 }
 
-const entriesOf = (
-  { lane, rid: reservationId }: OrderRow,
-  entry: 'RELEASE' | 'BURN',
-  units: readonly ItemQuantity[],
-): LedgerEntry[] =>
+const entriesOf = ({ lane, rid }: OrderRow, entry: 'RELEASE' | 'BURN', units: readonly ItemQuantity[]): LedgerEntry[] =>
   units.map(({ itemId, quantity }) => ({
     lane,
-    operationId: reservationId,
+    operationId: rid,
     itemId,
     entry,
     quantity,

@@ -40,19 +40,19 @@ async function paidAtTill(placed: Placed, amount: number): Promise<Placed> {
 
 const refund = async ({ rid }: Placed, what: Pick<RequestOf<'refund-order'>, 'amount' | 'items' | 'units'>) =>
   accepted(await at.service.client.request('refund-order', { actor, rid, key: randomUUID(), reason: 'why', ...what }));
-const documentOf = async ({ rid: reservationId }: Placed) =>
-  (await at.service.client.request('describe-orders', { rids: [reservationId], actor: null })).orders[0]!;
+const documentOf = async ({ rid }: Placed) =>
+  (await at.service.client.request('describe-orders', { rids: [rid], actor: null })).orders[0]!;
 const reportOf = async (saleId: string) =>
   accepted(await at.service.client.request('get-sale-report', { actor, saleId }));
-const eventOf = (name: string, { rid: reservationId }: Placed): OrderEvent | undefined =>
+const eventOf = (name: string, { rid }: Placed): OrderEvent | undefined =>
   at.service.heard
     .filter((message) => message.name === name)
     .flatMap(({ body }) => (body as { orders: OrderEvent[] }).orders)
-    .find((order) => order.rid === reservationId);
+    .find((order) => order.rid === rid);
 
 it("shows a shop's discount alike to the buyer and to staff, in the receipt, the message and the report", async () => {
   const placed = await paidAtTill(await at.order(await at.sale({ shipping })), price + fee - 70);
-  const { rid: reservationId, accountId, saleId } = placed;
+  const { rid, accountId, saleId } = placed;
   const figures = {
     items: money(price),
     charges: [{ kind: 'shipping', amount: money(fee) }],
@@ -67,11 +67,11 @@ it("shows a shop's discount alike to the buyer and to staff, in the receipt, the
     left: money(price + fee - 70),
   };
   const views = [
-    accepted(await at.service.client.request('get-order', { rid: reservationId, accountId })),
+    accepted(await at.service.client.request('get-order', { rid, accountId })),
     accepted(
       await at.service.client.request(
         'getReceipt',
-        callOf({ actor: { accountId, roles: ['buyer'] }, path: { id: reservationId } }),
+        callOf({ actor: { accountId, roles: ['buyer'] }, path: { id: rid } }),
       ),
     ),
     await documentOf(placed),
@@ -151,7 +151,7 @@ describe('after a till has taken more than twice the price', () => {
 
   /** The shop makes the refunds that wait for it. Then the order has kept this much, and audit, settlement and export agree. */
   async function expectKept(placed: Placed, kept: number, state = 'PAID'): Promise<void> {
-    const { rid: reservationId, saleId } = placed;
+    const { rid, saleId } = placed;
     const report = { state: 'refunded', reference: 'till-1' } as const;
     await eventually(async () => {
       for (const { id: refundId, madeAt } of (await documentOf(placed)).refunds)
@@ -159,7 +159,7 @@ describe('after a till has taken more than twice the price', () => {
           accepted(
             await at.service.client.request(
               'reportMoney',
-              callOf({ actor, path: { id: reservationId }, body: { ...report, refundId } }),
+              callOf({ actor, path: { id: rid }, body: { ...report, refundId } }),
             ),
           );
       expect(await documentOf(placed)).toMatchObject({ state, money: { kept: money(kept), waiting: money(0) } });
@@ -172,24 +172,22 @@ describe('after a till has taken more than twice the price', () => {
     const compared = await at.service.client.request('compareSettlement', callOf({ path: { provider: 'outside' } }), {
       timeoutMs: 20_000,
     });
-    expect(accepted(compared).differences.filter(({ orderId }) => orderId === reservationId)).toEqual([]);
+    expect(accepted(compared).differences.filter(({ orderId }) => orderId === rid)).toEqual([]);
   }
 
   it('staff return the surplus, refund an item and settle a withdrawal, and the buyer keeps the rest', async () => {
     const placed = await threeLamps();
-    const { rid: reservationId, accountId } = placed;
+    const { rid, accountId } = placed;
     await refund(placed, { amount: money(surplus) });
     await refund(placed, { items: lamps(placed, 1) });
     const withdrawal = {
       actor: { accountId, roles: ['buyer'] },
-      path: { id: reservationId },
+      path: { id: rid },
       headers: { 'idempotency-key': randomUUID() },
       body: { items: lamps(placed, 1) },
     };
     accepted(await at.service.client.request('declareBuyerWithdrawal', callOf(withdrawal)));
-    accepted(
-      await at.service.client.request('settle-buyer-withdrawal', { actor, rid: reservationId, number: 1, dayMax: 10 }),
-    );
+    accepted(await at.service.client.request('settle-buyer-withdrawal', { actor, rid, number: 1, dayMax: 10 }));
     await expectKept(placed, price);
     await refund(placed, { units: 'sell' });
     await expectKept(placed, 0, 'RELEASED');

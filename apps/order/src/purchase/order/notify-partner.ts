@@ -23,7 +23,7 @@ const reporter = 'partner:';
 export const reporterOf = (partner: string): string => `${reporter}${partner}`;
 
 /** If a partner has sold this order, it gets a callback. Call it in the transaction that redeems, replaces or refunds the voucher. */
-export async function notifyPartner(tx: Transaction, reservationId: string): Promise<void> {
+export async function notifyPartner(tx: Transaction, rid: string): Promise<void> {
   await tx.query({
     name: 'partner-task-of-voucher',
     text: addTasksSql(
@@ -31,6 +31,6 @@ export async function notifyPartner(tx: Transaction, reservationId: string): Pro
         WHERE order_id = $1 AND starts_with(reported_by, '${reporter}') LIMIT 1)`,
       'voucher-changed',
     ),
-    values: [reservationId],
+    values: [rid],
   });
 }

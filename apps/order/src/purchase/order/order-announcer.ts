@@ -177,10 +177,10 @@ export class OrderAnnouncer {
     ]);
   }
 
-  /** Sends order.replaced: the buyer's late payment bought the units again, as order `newReservationId`. */
-  async replaced(tx: Transaction, order: OrderRow, newReservationId: string): Promise<void> {
+  /** Sends order.replaced: the buyer's late payment bought the units again, as order `newRid`. */
+  async replaced(tx: Transaction, order: OrderRow, newRid: string): Promise<void> {
     await this.outbox.add(tx, 'order.replaced', [
-      { saleId: order.saleId, orders: [{ ...orderEvent(order), replacedBy: newReservationId }] },
+      { saleId: order.saleId, orders: [{ ...orderEvent(order), replacedBy: newRid }] },
     ]);
   }
 
@@ -239,9 +239,9 @@ export class OrderAnnouncer {
   private async moneyOf(tx: Transaction, orders: readonly OrderRow[]): Promise<Map<string, EventMoney>> {
     const paid = orders.filter(({ paidAt }) => paidAt !== null);
     const found = new Map<string, EventMoney>();
-    for (const [reservationId, money] of await readOrderMoney(tx, paid, await this.taxedItemsOf(tx, paid))) {
+    for (const [rid, money] of await readOrderMoney(tx, paid, await this.taxedItemsOf(tx, paid))) {
       const { discount, surplus, taken, tax } = money;
-      found.set(reservationId, { money, ...(discount + surplus === 0 ? {} : { taken }), ...(tax && { tax }) });
+      found.set(rid, { money, ...(discount + surplus === 0 ? {} : { taken }), ...(tax && { tax }) });
     }
     return found;
   }
@@ -250,7 +250,7 @@ export class OrderAnnouncer {
   private async taxOf(tx: Transaction, orders: readonly OrderRow[]): Promise<Map<string, EventMoney>> {
     const hasTaxedItem = await this.taxedItemsOf(tx, orders);
     const wanted = orders.filter((order) => mayHaveTax(order, hasTaxedItem));
-    return new Map([...(await taxOfOrders(tx, wanted))].map(([reservationId, tax]) => [reservationId, { tax }]));
+    return new Map([...(await taxOfOrders(tx, wanted))].map(([rid, tax]) => [rid, { tax }]));
   }
 
   /** Tells for each of these orders whether one of its items has a tax rate. */
@@ -279,9 +279,7 @@ type EventOrderLines = Pick<OrderEvent, 'lines' | 'linesVersion'>;
 async function presentLines(tx: Transaction, orders: readonly OrderRow[]): Promise<Map<string, EventOrderLines>> {
   const paid = orders.filter(({ paidAt }) => paidAt !== null);
   const found = await readOrderLines(tx, paid);
-  return new Map(
-    [...found].map(([reservationId, { lines, moves }]) => [reservationId, { lines, linesVersion: moves.length }]),
-  );
+  return new Map([...found].map(([rid, { lines, moves }]) => [rid, { lines, linesVersion: moves.length }]));
 }
 
 async function withLines(tx: Transaction, orders: readonly OrderRow[]): Promise<(order: OrderRow) => OrderEvent> {

@@ -104,10 +104,10 @@ export async function refundedByItem(tx: Transaction, paymentIds: readonly strin
 }
 
 /** The moves that take back what parcels have taken out of the house. A hand-over stays. */
-export function undoParcels(reservationId: string, moves: readonly Move[]): NewMove[] {
+export function undoParcels(rid: string, moves: readonly Move[]): NewMove[] {
   const shipped = standingOuts(moves).filter(({ cause }) => cause === 'parcel');
   return [...Map.groupBy(shipped, ({ number }) => number)].map(([undoes, parts]) => ({
-    rid: reservationId,
+    rid,
     kind: 'undone',
     cause: 'parcel',
     causeId: parts[0]!.causeId,

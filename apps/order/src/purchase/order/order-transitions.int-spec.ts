@@ -24,27 +24,27 @@ const ways: Record<OrderState, OrderState[]> = {
 };
 
 async function insert(state: OrderState, version = 1): Promise<string> {
-  const { rid: reservationId } = at.reservation(saleId);
+  const { rid } = at.reservation(saleId);
   await at.database.query(
     `INSERT INTO orders (sale_id, rid, lane, account_id, ip_hash, number, items, state, reason, version, amount,
        currency, reserved_at, created_at, updated_at)
      VALUES ($1, $2, 0, 'a', '', 1, '[]', $3, $4, $5, 0, 'GBP', now(), now(), now())`,
-    [saleId, reservationId, state, hasReason(state) ? 'payment-timeout' : null, version],
+    [saleId, rid, state, hasReason(state) ? 'payment-timeout' : null, version],
   );
-  return reservationId;
+  return rid;
 }
 
-const update = (reservationId: string, to: OrderState, versionStep = 1) =>
+const update = (rid: string, to: OrderState, versionStep = 1) =>
   at.database.query(
     'UPDATE orders SET state = $3, reason = $4, version = version + $5 WHERE sale_id = $1 AND rid = $2',
-    [saleId, reservationId, to, hasReason(to) ? 'payment-timeout' : null, versionStep],
+    [saleId, rid, to, hasReason(to) ? 'payment-timeout' : null, versionStep],
   );
 
 async function inState(state: OrderState): Promise<string> {
   const [first, ...rest] = ways[state] as [OrderState, ...OrderState[]];
-  const reservationId = await insert(first);
-  for (const next of rest) await update(reservationId, next);
-  return reservationId;
+  const rid = await insert(first);
+  for (const next of rest) await update(rid, next);
+  return rid;
 }
 
 const verdict = (work: Promise<unknown>) =>
@@ -87,10 +87,8 @@ describe('the table of transitions and the trigger', () => {
   });
 
   it('refuse to delete an order and to change a closed one', async () => {
-    const reservationId = await insert('CLOSED');
-    expect(await verdict(at.database.query('DELETE FROM orders WHERE rid = $1', [reservationId]))).toBe('FG011');
-    expect(await verdict(at.database.query('UPDATE orders SET pay_by = now() WHERE rid = $1', [reservationId]))).toBe(
-      'FG011',
-    );
+    const rid = await insert('CLOSED');
+    expect(await verdict(at.database.query('DELETE FROM orders WHERE rid = $1', [rid]))).toBe('FG011');
+    expect(await verdict(at.database.query('UPDATE orders SET pay_by = now() WHERE rid = $1', [rid]))).toBe('FG011');
   });
 });

@@ -49,43 +49,43 @@ export class OrderStore {
   ) {}
 
   /** Returns the order, or null. With `accountId`, only an order of that account. */
-  async find(reservationId: string, accountId?: string): Promise<OrderRow | null> {
-    const saleId = saleOfReservation(reservationId);
+  async find(rid: string, accountId?: string): Promise<OrderRow | null> {
+    const saleId = saleOfReservation(rid);
     if (saleId === null) return null;
-    const row = await this.finder.request({ saleId, rid: reservationId });
+    const row = await this.finder.request({ saleId, rid });
     return row && (accountId === undefined || row.accountId === accountId) ? row : null;
   }
 
   /** Locks the row until the transaction ends. Takes no other lock, so do not use it to move units. */
-  async lock(tx: Transaction, reservationId: string): Promise<OrderRow | null> {
-    const saleId = saleOfReservation(reservationId);
-    return saleId === null ? null : ((await this.lockAll(tx, saleId, [reservationId]))[0] ?? null);
+  async lock(tx: Transaction, rid: string): Promise<OrderRow | null> {
+    const saleId = saleOfReservation(rid);
+    return saleId === null ? null : ((await this.lockAll(tx, saleId, [rid]))[0] ?? null);
   }
 
   /** Locks the rows of one sale in the order of their ids. Call it after all other locks. */
-  async lockAll(tx: Transaction, saleId: string, reservationIds: readonly string[]): Promise<OrderRow[]> {
+  async lockAll(tx: Transaction, saleId: string, rids: readonly string[]): Promise<OrderRow[]> {
     return tx.query<OrderRow>({
       name: 'orders-lock',
       text: `SELECT ${orderColumns} FROM ${eachOf('$2', 'FOR UPDATE')} AS o ON true`,
-      values: [saleId, texts(inOrder(reservationIds))],
+      values: [saleId, texts(inOrder(rids))],
     });
   }
 
   /** As {@link lockAll}, but reads only what the start of a payment needs. */
-  async lockToPay(tx: Transaction, saleId: string, reservationIds: readonly string[]): Promise<OrderToPay[]> {
+  async lockToPay(tx: Transaction, saleId: string, rids: readonly string[]): Promise<OrderToPay[]> {
     return tx.query<OrderToPay>({
       name: 'orders-lock-to-pay',
       text: `SELECT ${orderToPayColumns} FROM ${eachOf('$2', 'FOR UPDATE')} AS o ON true`,
-      values: [saleId, texts(inOrder(reservationIds))],
+      values: [saleId, texts(inOrder(rids))],
     });
   }
 
   /** Reads orders of one sale without locking them. */
-  async read(tx: Transaction, saleId: string, reservationIds: readonly string[]): Promise<OrderRow[]> {
+  async read(tx: Transaction, saleId: string, rids: readonly string[]): Promise<OrderRow[]> {
     return tx.query<OrderRow>({
       name: 'orders-read',
       text: `SELECT ${orderColumns} FROM ${eachOf('$2', 'OFFSET 0')} AS o ON true`,
-      values: [saleId, texts(reservationIds)],
+      values: [saleId, texts(rids)],
     });
   }
 
@@ -96,7 +96,7 @@ export class OrderStore {
   async readWithReplaced(
     tx: Transaction,
     saleId: string,
-    reservationIds: readonly string[],
+    rids: readonly string[],
   ): Promise<{ existing: OrderRow[]; replaced: Map<string, OrderRow> }> {
     const rows = await tx.query<OrderRow & { newRid: string | null }>({
       name: 'orders-read-with-replaced',
@@ -104,7 +104,7 @@ export class OrderStore {
         UNION ALL SELECT r.new_rid, ${orderColumns} FROM reacquisition r
           JOIN LATERAL (SELECT * FROM orders WHERE sale_id = r.sale_id AND rid = r.rid OFFSET 0) AS o ON true
         WHERE r.state = 'WAITING' AND r.sale_id = $1 AND r.new_rid = ANY ($2)`,
-      values: [saleId, texts(reservationIds)],
+      values: [saleId, texts(rids)],
     });
     const existing: OrderRow[] = [];
     const replaced = new Map<string, OrderRow>();
@@ -169,14 +169,14 @@ export class OrderStore {
   async startClosing(
     tx: Transaction,
     saleId: string,
-    reservationIds: readonly string[],
+    rids: readonly string[],
     reason: ReleaseReason,
     leaseSeconds = 0,
     cause?: EndCause,
   ): Promise<OrderRow[]> {
     return this.move(tx, {
       saleId,
-      rids: reservationIds,
+      rids,
       from: ['PENDING'],
       to: 'CLOSING',
       reason,
@@ -189,8 +189,8 @@ export class OrderStore {
    * PAID → FULFILLED: the buyer has received the goods or codes. Returns the orders that changed; the caller announces
    * them (order.fulfilled).
    */
-  async fulfil(tx: Transaction, saleId: string, reservationIds: readonly string[]): Promise<OrderRow[]> {
-    return this.move(tx, { saleId, rids: reservationIds, from: ['PAID'], to: 'FULFILLED' });
+  async fulfil(tx: Transaction, saleId: string, rids: readonly string[]): Promise<OrderRow[]> {
+    return this.move(tx, { saleId, rids, from: ['PAID'], to: 'FULFILLED' });
   }
 
   /**
@@ -201,12 +201,12 @@ export class OrderStore {
   async startRefunding(
     tx: Transaction,
     saleId: string,
-    reservationIds: readonly string[],
+    rids: readonly string[],
     reason: ReleaseReason,
     from: readonly ('PAID' | 'FULFILLED')[] = ['PAID'],
     cause?: EndCause,
   ): Promise<OrderRow[]> {
-    const changed = await this.move(tx, { saleId, rids: reservationIds, from, to: 'REFUNDING', reason, cause });
+    const changed = await this.move(tx, { saleId, rids, from, to: 'REFUNDING', reason, cause });
     await this.announcer.changed(tx, changed);
     return changed;
   }
@@ -218,13 +218,13 @@ export class OrderStore {
   async close(
     tx: Transaction,
     saleId: string,
-    reservationIds: readonly string[],
+    rids: readonly string[],
     reason: ReleaseReason,
     cause?: EndCause,
   ): Promise<OrderRow[]> {
     return this.move(tx, {
       saleId,
-      rids: reservationIds,
+      rids,
       from: ['PENDING', 'CLOSING', 'STUCK', 'REFUNDING'],
       to: 'CLOSED',
       reason,
@@ -233,44 +233,32 @@ export class OrderStore {
   }
 
   /** Sets the state PAID. Only for the saga, because this does not count the units as sold. */
-  async pay(tx: Transaction, saleId: string, reservationIds: readonly string[]): Promise<PaidFields[]> {
-    const step: Step = { saleId, rids: reservationIds, from: ['PENDING', 'CLOSING'], to: 'PAID' };
+  async pay(tx: Transaction, saleId: string, rids: readonly string[]): Promise<PaidFields[]> {
+    const step: Step = { saleId, rids, from: ['PENDING', 'CLOSING'], to: 'PAID' };
     return this.move<PaidFields>(tx, step, { name: 'orders-pay', columns: paidColumns });
   }
 
   /** Gives a new order the shop's reference of the order that it replaces. */
-  async inheritReference(
-    tx: Transaction,
-    { saleId, rid: reservationId }: OrderRow,
-    reference: string | null,
-  ): Promise<void> {
+  async inheritReference(tx: Transaction, { saleId, rid }: OrderRow, reference: string | null): Promise<void> {
     if (reference !== null)
-      await tx.query('UPDATE orders SET reference = $3 WHERE sale_id = $1 AND rid = $2', [
-        saleId,
-        reservationId,
-        reference,
-      ]);
+      await tx.query('UPDATE orders SET reference = $3 WHERE sale_id = $1 AND rid = $2', [saleId, rid, reference]);
   }
 
   /** @returns the changed order, or none if it is closed */
-  setReference(
-    tx: Transaction,
-    { saleId, rid: reservationId }: OrderRow,
-    reference: string | null,
-  ): Promise<OrderRow[]> {
+  setReference(tx: Transaction, { saleId, rid }: OrderRow, reference: string | null): Promise<OrderRow[]> {
     return tx.query<OrderRow>(
       `UPDATE orders o SET reference = $3 WHERE o.sale_id = $1 AND o.rid = $2 AND o.state <> 'CLOSED' RETURNING ${orderColumns}`,
-      [saleId, reservationId, reference],
+      [saleId, rid, reference],
     );
   }
 
   /** STUCK → PENDING: the order is accepted after all, and the buyer can pay until `payBy`. */
-  async unpark(tx: Transaction, saleId: string, reservationIds: readonly string[], payBy: Date): Promise<OrderRow[]> {
-    if (reservationIds.length === 0) return [];
+  async unpark(tx: Transaction, saleId: string, rids: readonly string[], payBy: Date): Promise<OrderRow[]> {
+    if (rids.length === 0) return [];
     return tx.query<OrderRow>(
       `UPDATE orders o SET state = 'PENDING', version = version + 1, updated_at = clock_ms(), pay_by = $3
        WHERE o.sale_id = $1 AND o.rid = ANY($2) AND ${stateIs('o.state', 'STUCK')} RETURNING ${orderColumns}`,
-      [saleId, texts(reservationIds), payBy],
+      [saleId, texts(rids), payBy],
     );
   }
 
@@ -320,12 +308,12 @@ export class OrderStore {
  * whole sale for every batch, because it expects a new sale to have one order.
  * @param fence SQL that keeps the planner from reading the whole sale here too
  */
-const eachOf = (reservationIds: string, fence: string): string =>
-  `unnest(${reservationIds}::text[]) AS wanted (rid) JOIN LATERAL (SELECT * FROM orders WHERE sale_id = $1 AND rid = wanted.rid ${fence})`;
+const eachOf = (rids: string, fence: string): string =>
+  `unnest(${rids}::text[]) AS wanted (rid) JOIN LATERAL (SELECT * FROM orders WHERE sale_id = $1 AND rid = wanted.rid ${fence})`;
 
 /** Empty if no order has such a time, as in a rush. */
 const optionalTimes = (times: readonly (Date | null)[]): string =>
   texts(times.some(Boolean) ? times.map((time) => time?.toISOString() ?? null) : []);
 
 /** All transactions must lock rows in the same order, or they can deadlock. */
-const inOrder = (reservationIds: readonly string[]): string[] => [...new Set(reservationIds)].sort();
+const inOrder = (rids: readonly string[]): string[] => [...new Set(rids)].sort();

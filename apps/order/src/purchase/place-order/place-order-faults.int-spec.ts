@@ -41,18 +41,18 @@ const publish = (sale: SaleDocument, reservations: Reservation[]) =>
   at.service.publisher.publish('place-order', { saleId: sale.saleId, lane: 0, epoch: 1, reservations });
 const waiting = async () =>
   (await at.service.get(QueueInspector).queueDepths(['order.place-order']))['order.place-order'];
-const isOrdered = ({ rid: reservationId }: Placed) =>
+const isOrdered = ({ rid }: Placed) =>
   eventually(
     async () =>
       expect(
-        (await direct.query<{ state: string }>('SELECT state FROM orders WHERE rid = $1', [reservationId])).map(
+        (await direct.query<{ state: string }>('SELECT state FROM orders WHERE rid = $1', [rid])).map(
           ({ state }) => state,
         ),
       ).toEqual(['PENDING']),
     60_000,
   );
-const ledgerOf = ({ rid: reservationId }: Placed) =>
-  direct.query<{ entry: string }>('SELECT entry FROM ledger WHERE operation_id = $1', [reservationId]);
+const ledgerOf = ({ rid }: Placed) =>
+  direct.query<{ entry: string }>('SELECT entry FROM ledger WHERE operation_id = $1', [rid]);
 
 /**
  * Runs `happens` once: after the first call of `purchaseService.place`, before its transaction commits. Returns a function that

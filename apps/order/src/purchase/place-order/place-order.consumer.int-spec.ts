@@ -49,23 +49,20 @@ describe('place-order', () => {
       ...reservation,
       number: at + 1,
     }));
-    const reservationIds = (...reservations: (Reservation | undefined)[]) =>
-      reservations.map((reservation) => reservation!.rid);
+    const rids = (...reservations: (Reservation | undefined)[]) => reservations.map((reservation) => reservation!.rid);
     // The fourth gets no unit.
     await publish(sale, [one!, two!, three!, four!]);
     await eventually(() =>
       expect(reported()).toEqual([
-        { rids: reservationIds(three), numbers: [1, 2, 3] },
-        { rids: reservationIds(four), numbers: [4] },
+        { rids: rids(three), numbers: [1, 2, 3] },
+        { rids: rids(four), numbers: [4] },
       ]),
     );
     await publish(sale, [one!, two!]);
-    await eventually(() =>
-      expect(reported().slice(2)).toEqual([{ rids: reservationIds(one, two), numbers: undefined }]),
-    );
+    await eventually(() => expect(reported().slice(2)).toEqual([{ rids: rids(one, two), numbers: undefined }]));
     await at.database.query('UPDATE lane SET epoch = 2 WHERE sale_id = $1', [sale.saleId]);
     await publish(sale, [late!]);
-    await eventually(() => expect(reported().slice(3)).toEqual([{ rids: reservationIds(late), numbers: undefined }]));
+    await eventually(() => expect(reported().slice(3)).toEqual([{ rids: rids(late), numbers: undefined }]));
   });
 
   it('creates each order once when the same message arrives five times', async () => {

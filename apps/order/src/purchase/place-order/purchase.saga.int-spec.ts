@@ -11,10 +11,10 @@ beforeAll(async () => {
 });
 afterAll(() => at.drop());
 
-const recordsOf = async (reservationId: string) => ({
-  state: await at.statesOf([{ rid: reservationId }]),
+const recordsOf = async (rid: string) => ({
+  state: await at.statesOf([{ rid }]),
   counters: await at.counters(sale),
-  entries: await at.entries(sale, reservationId),
+  entries: await at.entries(sale, rid),
   usage: await at.database.query('SELECT sum(units)::int AS units FROM account_usage WHERE sale_id = $1', [sale]),
   messages: (await at.database.query('SELECT FROM outbox')).length,
 });
@@ -148,18 +148,18 @@ describe('a repeated act', () => {
   });
 
   it('does not pay a closed order', async () => {
-    const { rid: reservationId } = await live();
-    await at.close(sale, [reservationId]);
-    const before = await recordsOf(reservationId);
-    await expect(at.pay(sale, reservationId)).resolves.toBeNull();
-    expect(await recordsOf(reservationId)).toEqual(before);
+    const { rid } = await live();
+    await at.close(sale, [rid]);
+    const before = await recordsOf(rid);
+    await expect(at.pay(sale, rid)).resolves.toBeNull();
+    expect(await recordsOf(rid)).toEqual(before);
   });
 
   it('does not close a paid order', async () => {
-    const { rid: reservationId } = await live();
-    await at.pay(sale, reservationId);
-    const before = await recordsOf(reservationId);
-    await expect(at.close(sale, [reservationId])).resolves.toEqual([]);
-    expect(await recordsOf(reservationId)).toEqual(before);
+    const { rid } = await live();
+    await at.pay(sale, rid);
+    const before = await recordsOf(rid);
+    await expect(at.close(sale, [rid])).resolves.toEqual([]);
+    expect(await recordsOf(rid)).toEqual(before);
   });
 });

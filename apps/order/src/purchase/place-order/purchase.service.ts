@@ -99,9 +99,8 @@ export class PurchaseService {
       ...ordersOf(await this.decide(work, lane, valid, 'STUCK')),
       ...(await this.refuse(work, lane, invalid, 'order-rejected')),
     ];
-    const reservationIdsIn = (state: OrderState): string[] =>
-      rows.filter((row) => row.state === state).map((row) => row.rid);
-    return { parked: reservationIdsIn('STUCK'), rejected: reservationIdsIn('CLOSED') };
+    const ridsIn = (state: OrderState): string[] => rows.filter((row) => row.state === state).map((row) => row.rid);
+    return { parked: ridsIn('STUCK'), rejected: ridsIn('CLOSED') };
   }
 
   /**
@@ -125,8 +124,8 @@ export class PurchaseService {
    * Changes PENDING and CLOSING orders to PAID, which is the saga's point of no return. Ignores orders in other states,
    * and returns the changed ones.
    */
-  async markPaid(tx: Transaction, saleId: string, reservationIds: readonly string[]): Promise<OrderRow[]> {
-    return this.markKnownPaid(tx, saleId, await this.candidates(tx, saleId, reservationIds, 'pay'));
+  async markPaid(tx: Transaction, saleId: string, rids: readonly string[]): Promise<OrderRow[]> {
+    return this.markKnownPaid(tx, saleId, await this.candidates(tx, saleId, rids, 'pay'));
   }
 
   /** As {@link markPaid}, for a caller that has read the lanes and items of the orders. These never change. */
@@ -150,11 +149,11 @@ export class PurchaseService {
   async closeOrders(
     tx: Transaction,
     saleId: string,
-    reservationIds: readonly string[],
+    rids: readonly string[],
     reason: ReleaseReason,
     cause?: EndCause,
   ): Promise<OrderRow[]> {
-    const locked = await this.lockOrders(tx, saleId, reservationIds, 'close');
+    const locked = await this.lockOrders(tx, saleId, rids, 'close');
     if (!locked) return [];
     const { work, purchases } = locked;
     work.cause = cause;
@@ -181,16 +180,16 @@ export class PurchaseService {
   async shorten(
     tx: Transaction,
     { saleId, rid: before }: OrderRow,
-    reservationId: string,
+    rid: string,
     missing: readonly ItemQuantity[],
   ): Promise<OrderRow | null> {
     const locked = await this.lockOrders(tx, saleId, [before], 'close');
     const purchase = locked?.purchases[0];
     if (!locked || purchase?.order.state !== 'PENDING') return null;
-    const work: PurchaseWork = { ...locked.work, together: [], allotments: [], replacedBy: reservationId };
+    const work: PurchaseWork = { ...locked.work, together: [], allotments: [], replacedBy: rid };
     const { lane, accountId, ipHash, number, items, reservedAt, reference } = purchase.order;
     await this.saga.inventory.foundMissing(work, lane, missing);
-    await this.ending.dropMissing(work, purchase.order, missing, reservationId);
+    await this.ending.dropMissing(work, purchase.order, missing, rid);
     await this.runner.undoFrom('await payment', work, [purchase], 'out-of-inventory');
     const left = items.flatMap(({ itemId, quantity }) => {
       const rest = quantity - (missing.find((item) => item.itemId === itemId)?.quantity ?? 0);
@@ -198,7 +197,7 @@ export class PurchaseService {
     });
     const agreement = agreementOf(purchase.order);
     const reservation = {
-      rid: reservationId,
+      rid,
       accountId,
       ipHash,
       number,
@@ -302,37 +301,29 @@ export class PurchaseService {
   ): Promise<{ work: PurchaseWork; fresh: AgreedReservation[]; existing: OrderRow[] }> {
     const wanted = reservations.map(({ items }) => ({ lane, items }));
     const work = await this.lockLanes(tx, saleId, wanted);
-    const byReservationId = new Map<string, AgreedReservation>(
-      reservations.map((reservation) => [reservation.rid, reservation]),
-    );
-    const reservationIds = [...byReservationId.keys()];
+    const byRid = new Map<string, AgreedReservation>(reservations.map((reservation) => [reservation.rid, reservation]));
+    const rids = [...byRid.keys()];
     const { existing, replaced } =
       work.sale.latePayment === 'reacquire'
-        ? await this.orders.readWithReplaced(tx, saleId, reservationIds)
-        : { existing: await this.orders.read(tx, saleId, reservationIds), replaced: [] };
-    for (const [reservationId, order] of replaced)
-      byReservationId.set(reservationId, { ...byReservationId.get(reservationId)!, agreement: agreementOf(order) });
-    for (const order of existing) byReservationId.delete(order.rid);
-    return { work, fresh: [...byReservationId.values()], existing };
+        ? await this.orders.readWithReplaced(tx, saleId, rids)
+        : { existing: await this.orders.read(tx, saleId, rids), replaced: [] };
+    for (const [rid, order] of replaced) byRid.set(rid, { ...byRid.get(rid)!, agreement: agreementOf(order) });
+    for (const order of existing) byRid.delete(order.rid);
+    return { work, fresh: [...byRid.values()], existing };
   }
 
   /** Locks those of the orders that can be paid or closed. Returns null if there are none. */
   private async lockOrders(
     tx: Transaction,
     saleId: string,
-    reservationIds: readonly string[],
+    rids: readonly string[],
     to: Goal,
   ): Promise<LockedOrders | null> {
-    return this.lockCandidates(tx, saleId, await this.candidates(tx, saleId, reservationIds, to), to);
+    return this.lockCandidates(tx, saleId, await this.candidates(tx, saleId, rids, to), to);
   }
 
-  private async candidates(
-    tx: Transaction,
-    saleId: string,
-    reservationIds: readonly string[],
-    to: Goal,
-  ): Promise<Candidate[]> {
-    return (await this.orders.read(tx, saleId, reservationIds)).filter(({ state }) => startStates[to].includes(state));
+  private async candidates(tx: Transaction, saleId: string, rids: readonly string[], to: Goal): Promise<Candidate[]> {
+    return (await this.orders.read(tx, saleId, rids)).filter(({ state }) => startStates[to].includes(state));
   }
 
   private async lockCandidates(
@@ -343,8 +334,8 @@ export class PurchaseService {
   ): Promise<LockedOrders | null> {
     if (candidates.length === 0) return null;
     const work = await this.lockLanes(tx, saleId, candidates);
-    const candidateReservationIds = candidates.map((order) => order.rid);
-    const locked = await this.orders.lockAll(tx, saleId, candidateReservationIds);
+    const candidateRids = candidates.map((order) => order.rid);
+    const locked = await this.orders.lockAll(tx, saleId, candidateRids);
     return { work, purchases: locked.filter(({ state }) => startStates[to].includes(state)).map(purchaseOf) };
   }
 

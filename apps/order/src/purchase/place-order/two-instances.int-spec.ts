@@ -77,8 +77,8 @@ const flows: Record<string, { ends: string; happens: (placed: Placed) => Promise
   },
 };
 
-async function due({ rid: reservationId }: Placed): Promise<void> {
-  await a.database.query('UPDATE orders SET pay_by = clock_timestamp() WHERE rid = $1', [reservationId]);
+async function due({ rid }: Placed): Promise<void> {
+  await a.database.query('UPDATE orders SET pay_by = clock_timestamp() WHERE rid = $1', [rid]);
   await both((at) => at.service.get(Jobs).run('sweeper'));
 }
 

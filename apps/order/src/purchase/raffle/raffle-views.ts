@@ -79,8 +79,8 @@ export async function listView(
   return { page, pages: pageStarts.length, entries: rows.map(({ pseudonym, itemId }) => [pseudonym, itemId]) };
 }
 
-function stateOfEntry({ rid: reservationId, outReason, isOver, number }: RaffleEntryRow): RaffleEntryView['state'] {
-  if (reservationId !== null) return 'WON';
+function stateOfEntry({ rid, outReason, isOver, number }: RaffleEntryRow): RaffleEntryView['state'] {
+  if (rid !== null) return 'WON';
   if (outReason !== null) return 'OUT';
   if (isOver) return 'LOST';
   return number === null ? 'ENTERED' : 'WAITING';

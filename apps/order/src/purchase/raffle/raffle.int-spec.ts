@@ -279,12 +279,10 @@ describe('the units', () => {
     const raffle = await TestRaffle.open(at, [1]);
     await raffle.crowd(3);
     const drawn = await raffle.draw();
-    const reservationId = (await raffle.entry(drawn[0]!)).reservationId!;
-    await at.database.transaction((tx) => at.purchaseService.markPaid(tx, raffle.saleId, [reservationId]));
+    const rid = (await raffle.entry(drawn[0]!)).reservationId!;
+    await at.database.transaction((tx) => at.purchaseService.markPaid(tx, raffle.saleId, [rid]));
     const items = [{ itemId: raffle.item(1), quantity: 1 }];
-    await at.database.transaction((tx) =>
-      at.service.get(DropUnits).refund(tx, reservationId, { items, cause: 'refund' }),
-    );
+    await at.database.transaction((tx) => at.service.get(DropUnits).refund(tx, rid, { items, cause: 'refund' }));
     await raffle.run();
     expect(await raffle.states(drawn)).toEqual([won, won, waiting]);
   });

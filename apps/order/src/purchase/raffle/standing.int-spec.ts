@@ -20,8 +20,8 @@ const waiting = 'WAITING';
 const entriesOf = (raffle: TestRaffle, accounts: readonly string[]) =>
   Promise.all(accounts.map((account) => raffle.entry(account)));
 const orderOf = async (raffle: TestRaffle, accountId: string) => {
-  const reservationId = (await raffle.entry(accountId)).reservationId!;
-  return { saleId: raffle.saleId, rid: reservationId, accountId };
+  const rid = (await raffle.entry(accountId)).reservationId!;
+  return { saleId: raffle.saleId, rid, accountId };
 };
 
 describe('a winner', () => {
@@ -40,8 +40,8 @@ describe('a winner', () => {
     const drawn = await raffle.draw();
     await raffle.run();
     expect(await raffle.states(drawn)).toEqual([won, waiting, waiting, waiting]);
-    const { rid: reservationId } = await orderOf(raffle, drawn[0]!);
-    await at.database.transaction((tx) => at.purchaseService.markPaid(tx, saleId, [reservationId]));
+    const { rid } = await orderOf(raffle, drawn[0]!);
+    await at.database.transaction((tx) => at.purchaseService.markPaid(tx, saleId, [rid]));
     await raffle.run();
     expect(await raffle.states(drawn)).toEqual([won, waiting, waiting, waiting]);
     await upload(2);

@@ -26,23 +26,23 @@ export class StaffOrders {
     readonly limit: SupportLimit,
   ) {}
 
-  find(actor: Actor, reservationId: string): Promise<FoundOrder | Refusal> {
-    return this.database.transaction((tx) => this.lock(tx, actor, reservationId));
+  find(actor: Actor, rid: string): Promise<FoundOrder | Refusal> {
+    return this.database.transaction((tx) => this.lock(tx, actor, rid));
   }
 
   /** A transaction for a request that a shop's servers or tills may send for many orders at once. Refusal: OVERLOADED. */
-  inTurn<T>(reservationId: string, work: (tx: Transaction) => Promise<T>): Promise<T | Refusal> {
-    return this.turns.take(saleOfReservation(reservationId) ?? '', () => this.database.transaction(work));
+  inTurn<T>(rid: string, work: (tx: Transaction) => Promise<T>): Promise<T | Refusal> {
+    return this.turns.take(saleOfReservation(rid) ?? '', () => this.database.transaction(work));
   }
 
   /** Locks the order's lane, so that its sale is not purged meanwhile. Another merchant's order is NOT_FOUND. */
-  async lock(tx: Transaction, actor: Actor, reservationId: string): Promise<FoundOrder | Refusal> {
-    const saleId = saleOfReservation(reservationId);
+  async lock(tx: Transaction, actor: Actor, rid: string): Promise<FoundOrder | Refusal> {
+    const saleId = saleOfReservation(rid);
     if (saleId === null) return noSuchOrder();
-    const [found] = await this.orders.read(tx, saleId, [reservationId]);
+    const [found] = await this.orders.read(tx, saleId, [rid]);
     if (found) await lockStock(tx, saleId, new Map([[found.lane, []]]));
     if (await findPurge(tx, saleId)) return refuse('NOT_FOUND', 'records-deleted');
-    const order = await this.orders.lock(tx, reservationId);
+    const order = await this.orders.lock(tx, rid);
     const sale = await this.sales.read(tx, saleId);
     return order && sale && maySeeSale(actor, sale) ? { order, sale } : noSuchOrder();
   }

@@ -45,8 +45,8 @@ export class ClaimCodes {
   async giveBack(work: PurchaseWork, ending: readonly EndingOrder[]): Promise<Map<string, ItemQuantity[]>> {
     const vouchers = await this.vouchers.ofSale(work.sale.saleId, work.tx);
     if (vouchers.size === 0) return new Map();
-    const reservationIds = ending.map(({ order }) => order.rid);
-    await this.take(work, reservationIds);
+    const rids = ending.map(({ order }) => order.rid);
+    await this.take(work, rids);
     return this.withoutCode(work, ending, vouchers);
   }
 
@@ -57,34 +57,30 @@ export class ClaimCodes {
    */
   async takeSpare(
     work: PurchaseWork,
-    reservationId: string,
+    rid: string,
     owed: readonly ItemQuantity[],
     refunded: readonly ItemQuantity[],
   ): Promise<ItemQuantity[]> {
     const { tx, sale } = work;
-    const unused = (await this.owners.ofOwners(tx, [reservationId])).filter(({ state }) => state === 'ISSUED');
+    const unused = (await this.owners.ofOwners(tx, [rid])).filter(({ state }) => state === 'ISSUED');
     const byItem = Map.groupBy(unused, ({ itemId }) => itemId);
     const spareIds = [...byItem].flatMap(([itemId, codes]) =>
       codes.slice(quantityOf(owed, itemId)).map(({ codeId }) => codeId),
     );
     if (spareIds.length === 0) return [];
-    const burnedIds = await this.take(work, [reservationId], spareIds);
+    const burnedIds = await this.take(work, [rid], spareIds);
     // A withdrawn sale sells nothing again.
     if (sale.state === 'WITHDRAWN') return [];
     const items = refunded.map(({ itemId, quantity }) => {
       const burned = byItem.get(itemId)?.filter(({ codeId }) => burnedIds.has(codeId)) ?? [];
       return { itemId, quantity: Math.min(quantity, burned.length) };
     });
-    return (await this.missing.ofOrders(tx, sale.saleId, [{ rid: reservationId, items }])).get(reservationId)!;
+    return (await this.missing.ofOrders(tx, sale.saleId, [{ rid, items }])).get(rid)!;
   }
 
   /** Takes all issued codes of these orders, or only the named ones. Returns the ids of those that are burned. */
-  private async take(
-    { tx }: PurchaseWork,
-    reservationIds: readonly string[],
-    only?: readonly number[],
-  ): Promise<Set<number>> {
-    const taken = await this.owners.refund(tx, reservationIds, only);
+  private async take({ tx }: PurchaseWork, rids: readonly string[], only?: readonly number[]): Promise<Set<number>> {
+    const taken = await this.owners.refund(tx, rids, only);
     for (const codes of Map.groupBy(taken, ({ owner, now }) => `${owner}/${now}`).values()) {
       const { owner, now } = codes[0]!;
       const codeIds = codes.map(({ codeId }) => codeId);
@@ -99,18 +95,18 @@ export class ClaimCodes {
     ending: readonly EndingOrder[],
     vouchers: ReadonlySet<string>,
   ): Promise<Map<string, ItemQuantity[]>> {
-    const reservationIds = ending.map(({ order }) => order.rid);
-    const burned = (await this.owners.ofOwners(tx, reservationIds, true)).filter(({ state }) => state === 'BURNED');
+    const rids = ending.map(({ order }) => order.rid);
+    const burned = (await this.owners.ofOwners(tx, rids, true)).filter(({ state }) => state === 'BURNED');
     const lost = Map.groupBy(burned, ({ owner, itemId }) => `${owner}/${itemId}`);
-    const losses = ending.flatMap(({ order: { rid: reservationId, cause }, rest }) => {
+    const losses = ending.flatMap(({ order: { rid, cause }, rest }) => {
       const items = rest.filter(({ itemId }) => vouchers.has(itemId));
-      if (cause === 'codes-missing') return [{ rid: reservationId, items }];
+      if (cause === 'codes-missing') return [{ rid, items }];
       // A withdrawn sale sells nothing again.
       if (sale.state === 'WITHDRAWN') return [];
       // An order has more codes than units if staff have replaced some.
       const lostOf = ({ itemId, quantity }: ItemQuantity) =>
-        Math.min(quantity, lost.get(`${reservationId}/${itemId}`)?.length ?? 0);
-      return [{ rid: reservationId, items: items.map((item) => ({ ...item, quantity: lostOf(item) })) }];
+        Math.min(quantity, lost.get(`${rid}/${itemId}`)?.length ?? 0);
+      return [{ rid, items: items.map((item) => ({ ...item, quantity: lostOf(item) })) }];
     });
     return this.missing.ofOrders(tx, sale.saleId, losses);
   }

@@ -48,10 +48,7 @@ export class CreateOrder {
   async close(work: PurchaseWork, purchases: readonly Purchase[], reason: ReleaseReason): Promise<void> {
     const existing = purchases.filter((purchase) => purchase.hasRow);
     if (existing.length === 0) return;
-    update(
-      existing,
-      await this.orders.close(work.tx, work.sale.saleId, reservationIdsOf(existing), reason, work.cause),
-    );
+    update(existing, await this.orders.close(work.tx, work.sale.saleId, ridsOf(existing), reason, work.cause));
     // For orders with missing units, write-off.ts informs Redis, which must get the smaller allotment together with
     // these rows.
     const whole = existing.filter(({ order }) => order.missing === null);
@@ -61,7 +58,7 @@ export class CreateOrder {
 
   /** Changes the orders to PAID. A later step informs the buyers, after their voucher codes are claimed. */
   async pay(work: PurchaseWork, purchases: readonly Purchase[]): Promise<void> {
-    update(purchases, await this.orders.pay(work.tx, work.sale.saleId, reservationIdsOf(purchases)));
+    update(purchases, await this.orders.pay(work.tx, work.sale.saleId, ridsOf(purchases)));
     await this.sync(work, ordersOf(purchases));
   }
 
@@ -104,13 +101,13 @@ export class CreateOrder {
  * was locked.
  */
 function update(purchases: readonly Purchase[], rows: readonly (Partial<OrderRow> & { rid: string })[]): void {
-  const byReservationId = new Map(rows.map((row) => [row.rid, row]));
+  const byRid = new Map(rows.map((row) => [row.rid, row]));
   for (const purchase of purchases) {
-    const row = byReservationId.get(purchase.order.rid);
+    const row = byRid.get(purchase.order.rid);
     if (!row) throw new Error(`order ${purchase.order.rid} is no longer ${purchase.order.state}`);
     purchase.order = { ...purchase.order, ...row };
   }
 }
 
 const isOpen = ({ state }: OrderRow): boolean => holdsUnits(state);
-const reservationIdsOf = (purchases: readonly Purchase[]): string[] => purchases.map((purchase) => purchase.order.rid);
+const ridsOf = (purchases: readonly Purchase[]): string[] => purchases.map((purchase) => purchase.order.rid);

@@ -40,11 +40,11 @@ export class UnpaidController {
       const forgiven = await this.unpaid.forgive(tx, saleId, accountId);
       await this.announcer.sync(tx, forgiven);
       // The subject is the order, so that an erasure of the buyer finds the reason.
-      for (const { rid: reservationId } of forgiven)
+      for (const { rid } of forgiven)
         await this.acts.note(tx, {
           accountId: actor.accountId,
           action: 'forgive-unpaid',
-          subject: reservationId,
+          subject: rid,
           reason,
         });
       return responseOf(await this.unpaid.inSale(tx, saleId, accountId));

@@ -32,16 +32,16 @@ const forgive = (saleId: string, accountId: string) =>
   at.get(UnpaidController).forgive(callOf({ actor, path: { accountId }, body: { saleId, reason: 'asked' } }));
 
 /** Whether the order counts for Redis: by the last message about it, and by the rows of a rebuild and of a repair. */
-async function sentToRedis(saleId: string, reservationId: string): Promise<boolean[]> {
+async function sentToRedis(saleId: string, rid: string): Promise<boolean[]> {
   const store = new SyncRowStore(at.database);
   const sent = (await at.messages('sync-stock', saleId)).flatMap(({ rows }) => rows);
   const ways = [
     sent,
     (await store.page(saleId, 0, null, 100)).rows,
-    await store.ofReservations(at.database, saleId, [reservationId]),
+    await store.ofReservations(at.database, saleId, [rid]),
   ];
   return ways
-    .map((rows) => rows.findLast((row) => row.rid === reservationId)!)
+    .map((rows) => rows.findLast((row) => row.rid === rid)!)
     .map((row) => row.countsAsUnpaid ?? (!row.settled || row.abandoned === true));
 }
 
@@ -145,9 +145,9 @@ describe('unpaid reservations', () => {
   it('add nothing to the messages of a sale without the limit', async () => {
     const saleId = await at.sale();
     const limited = await limitedSale(3);
-    const reservationId = await order(saleId, 'ann');
-    await at.close(saleId, [reservationId]);
-    expect(await sentToRedis(saleId, reservationId)).toEqual([false, false, false]);
+    const rid = await order(saleId, 'ann');
+    await at.close(saleId, [rid]);
+    expect(await sentToRedis(saleId, rid)).toEqual([false, false, false]);
     expect(await count(saleId, 'ann')).toMatchObject({ code: 'NOT_FOUND' });
     const loads = await at.sales.laneLoads(
       at.database,
@@ -159,8 +159,8 @@ describe('unpaid reservations', () => {
   it('of all spellings are forgiven once, in one sale, without the open ones', async () => {
     const saleId = await limitedSale(3);
     const other = await limitedSale(1);
-    const reservationIds = [await order(saleId, 'Eve@shop.example'), await order(saleId, 'eve@Shop.example')];
-    await at.close(saleId, reservationIds);
+    const rids = [await order(saleId, 'Eve@shop.example'), await order(saleId, 'eve@Shop.example')];
+    await at.close(saleId, rids);
     await order(saleId, 'eve@shop.example');
     await at.close(other, [await order(other, 'eve@shop.example')]);
     expect(await count(saleId, 'EVE@shop.example')).toMatchObject({ value: { open: 1, abandoned: 2, left: 0 } });
@@ -169,12 +169,10 @@ describe('unpaid reservations', () => {
       { saleId, open: 1, abandoned: 0, left: 2 },
       { saleId: other, open: 0, abandoned: 1, left: 0 },
     ]);
-    expect(await sentToRedis(saleId, reservationIds[0]!)).toEqual([false, false, false]);
+    expect(await sentToRedis(saleId, rids[0]!)).toEqual([false, false, false]);
     const acts = await at.database.query<{ body: string }>(`SELECT body FROM outbox WHERE name = 'admin.acted'`);
     const subjects = acts.map(({ body }) => String(JSON.parse(body).subject));
-    expect(
-      subjects.filter((reservationId) => reservationId.startsWith(saleId) || reservationId.startsWith(other)).sort(),
-    ).toEqual(reservationIds);
+    expect(subjects.filter((rid) => rid.startsWith(saleId) || rid.startsWith(other)).sort()).toEqual(rids);
   });
 
   it('are not forgiven when the sale is over', async () => {

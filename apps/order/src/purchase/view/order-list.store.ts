@@ -108,8 +108,8 @@ export class OrderListStore {
       this.later(orders),
       readOrderLines(this.database, paid),
     ]);
-    const money = await readOrderMoney(this.database, orders, ({ rid: reservationId }) =>
-      offers.get(reservationId)!.items.some(({ taxRate }) => taxRate !== null),
+    const money = await readOrderMoney(this.database, orders, ({ rid }) =>
+      offers.get(rid)!.items.some(({ taxRate }) => taxRate !== null),
     );
     return orders.map((order) => {
       const offer = offers.get(order.rid)!;
@@ -165,16 +165,15 @@ export class OrderListStore {
       ],
     });
     const found = new Map<string, LaterUpdate>();
-    const note = (reservationId: string, update: LaterUpdate) =>
-      found.set(reservationId, { ...found.get(reservationId), ...update });
-    const byReservationId = new Map(orders.map((order) => [order.rid, order]));
-    for (const { rid: reservationId, newRid, amount, madeAt } of rows) {
-      const order = byReservationId.get(reservationId);
+    const note = (rid: string, update: LaterUpdate) => found.set(rid, { ...found.get(rid), ...update });
+    const byRid = new Map(orders.map((order) => [order.rid, order]));
+    for (const { rid, newRid, amount, madeAt } of rows) {
+      const order = byRid.get(rid);
       if (newRid !== null) {
-        note(reservationId, { replacedBy: newRid });
-        note(newRid, { replaces: reservationId });
+        note(rid, { replacedBy: newRid });
+        note(newRid, { replaces: rid });
       } else if (order && amount !== null) {
-        note(reservationId, { refund: refundView({ amount, currency: order.currency }, madeAt, isPaidOrder(order)) });
+        note(rid, { refund: refundView({ amount, currency: order.currency }, madeAt, isPaidOrder(order)) });
       }
     }
     return found;

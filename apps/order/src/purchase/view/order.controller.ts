@@ -49,11 +49,11 @@ export class OrderController {
   }
 
   @Answers('get-order')
-  async getOrder({ rid: reservationId, accountId }: RequestOf<'get-order'>): Promise<ResponseOf<'get-order'>> {
-    const order = await this.orders.find(reservationId, accountId);
+  async getOrder({ rid, accountId }: RequestOf<'get-order'>): Promise<ResponseOf<'get-order'>> {
+    const order = await this.orders.find(rid, accountId);
     if (!order) return noSuchOrder();
     const view = (await this.lists.views([order]))[0]!;
-    return accept(order.state === 'FULFILLED' ? withCodes(view, await this.codes.codesOf(reservationId)) : view);
+    return accept(order.state === 'FULFILLED' ? withCodes(view, await this.codes.codesOf(rid)) : view);
   }
 
   @Answers('list-orders')
@@ -79,15 +79,12 @@ export class OrderController {
   }
 
   @Answers('explain-reservation')
-  async explain({
-    rid: reservationId,
-    accountId,
-  }: RequestOf<'explain-reservation'>): Promise<ResponseOf<'explain-reservation'>> {
-    const order = await this.orders.find(reservationId, accountId);
+  async explain({ rid, accountId }: RequestOf<'explain-reservation'>): Promise<ResponseOf<'explain-reservation'>> {
+    const order = await this.orders.find(rid, accountId);
     if (!order) return noSuchOrder();
     const entries = (await this.lists.entriesOf(order)).map(explained);
     return accept({
-      id: reservationId,
+      id: rid,
       state: publicState(order.state, order.payBy),
       reason: order.state === 'CLOSED' ? order.reason : null,
       number: order.number,

@@ -21,12 +21,8 @@ export class SetReference {
   ) {}
 
   @Answers('set-reference')
-  async set({
-    actor,
-    rid: reservationId,
-    reference,
-  }: RequestOf<'set-reference'>): Promise<ResponseOf<'set-reference'>> {
-    const order = await this.orders.find(reservationId);
+  async set({ actor, rid, reference }: RequestOf<'set-reference'>): Promise<ResponseOf<'set-reference'>> {
+    const order = await this.orders.find(rid);
     if (!order || !(await this.mayRefer(actor, order))) return refuse('NOT_FOUND', 'reservation-not-found');
     const [changed] = await this.database.transaction(async (tx) => {
       const rows = await this.orders.setReference(tx, order, reference);

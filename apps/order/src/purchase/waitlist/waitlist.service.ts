@@ -156,8 +156,8 @@ function take(left: Map<string, number>, items: readonly ItemQuantity[]): void {
 
 function reservationOf({ sale, nowMs }: PurchaseWork, waitlistEntry: WaitlistEntry, number: number): AgreedReservation {
   const { accountId, ipHash, items, madeAt } = waitlistEntry;
-  const reservationId = `${sale.saleId}.${randomBytes(16).toString('base64url')}`;
-  return { rid: reservationId, accountId, ipHash, items, number, reservedAtMs: nowMs, agreement: agreementAt(madeAt) };
+  const rid = `${sale.saleId}.${randomBytes(16).toString('base64url')}`;
+  return { rid, accountId, ipHash, items, number, reservedAtMs: nowMs, agreement: agreementAt(madeAt) };
 }
 
 const unitsOf = (waitlist: readonly WaitlistEntry[]): number =>

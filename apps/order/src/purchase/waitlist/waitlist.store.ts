@@ -74,12 +74,12 @@ export class WaitlistStore {
   async orderOf(
     from: Transaction | Database,
     saleId: string,
-    reservationId: string,
+    rid: string,
   ): Promise<{ number: number; reservedAtMs: number } | null> {
     const [order] = await from.query<{ number: number; reservedAt: Date }>({
       name: 'wish-order',
       text: 'SELECT number::float8 AS number, reserved_at AS "reservedAt" FROM orders WHERE sale_id = $1 AND rid = $2',
-      values: [saleId, reservationId],
+      values: [saleId, rid],
     });
     return order ? { number: order.number, reservedAtMs: order.reservedAt.getTime() } : null;
   }

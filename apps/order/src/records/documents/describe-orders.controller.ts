@@ -49,16 +49,16 @@ export class DescribeOrdersController {
   }
 
   @Answers('describe-offers')
-  async offers({ rids: reservationIds }: RequestOf<'describe-offers'>): Promise<ResponseOf<'describe-offers'>> {
-    return { offers: await this.documents.offers(reservationIds) };
+  async offers({ rids }: RequestOf<'describe-offers'>): Promise<ResponseOf<'describe-offers'>> {
+    return { offers: await this.documents.offers(rids) };
   }
 
   @Answers('getReceipt')
   async receipt({
     actor: { accountId },
-    path: { id: reservationId },
+    path: { id: rid },
   }: RequestOf<'getReceipt'>): Promise<ResponseOf<'getReceipt'>> {
-    const [order] = (await this.describe({ rids: [reservationId], actor: null })).orders;
+    const [order] = (await this.describe({ rids: [rid], actor: null })).orders;
     if (order?.accountId !== accountId) return noSuchOrder();
     const receipt = receiptOf(order, await this.documents.seller(order));
     if (receipt?.tax) return accept({ ...receipt, chargeTaxRates: await this.documents.chargeRates(order) });
@@ -68,16 +68,14 @@ export class DescribeOrdersController {
 }
 
 async function describe(
-  { rids: reservationIds, actor }: RequestOf<'describe-orders'>,
+  { rids, actor }: RequestOf<'describe-orders'>,
   stores: Stores,
 ): Promise<ResponseOf<'describe-orders'>> {
-  const saleOf = (reservationId: string): string => saleOfReservation(reservationId) ?? '';
-  const gone = await stores.documents.purgedOf([...new Set(reservationIds.map(saleOf))]);
-  const purged = reservationIds.filter((reservationId) => gone.has(saleOf(reservationId)));
-  const kept = reservationIds.filter((reservationId) => !gone.has(saleOf(reservationId)));
-  const found = (await Promise.all(kept.map((reservationId) => stores.orders.find(reservationId)))).filter(
-    (order) => order !== null,
-  );
+  const saleOf = (rid: string): string => saleOfReservation(rid) ?? '';
+  const gone = await stores.documents.purgedOf([...new Set(rids.map(saleOf))]);
+  const purged = rids.filter((rid) => gone.has(saleOf(rid)));
+  const kept = rids.filter((rid) => !gone.has(saleOf(rid)));
+  const found = (await Promise.all(kept.map((rid) => stores.orders.find(rid)))).filter((order) => order !== null);
   const sales = await stores.documents.sales(found);
   const isVisible = (sale: SaleOfOrder | undefined): boolean =>
     sale !== undefined && (!actor || maySeeSale(actor, sale));

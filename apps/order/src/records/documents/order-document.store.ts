@@ -68,23 +68,20 @@ export class OrderDocumentStore {
   }
 
   /** Orders that do not exist are left out. */
-  async offers(reservationIds: readonly string[]): Promise<(OrderOffer & { rid: string })[]> {
+  async offers(rids: readonly string[]): Promise<(OrderOffer & { rid: string })[]> {
     const orders = await this.database.query<OrderRow & { seller: Seller | null }>({
       name: 'document-offers',
       text: `SELECT ${orderColumns}, ${sellerSql('o')} AS seller FROM unnest($1::text[], $2::text[]) AS wanted (sale_id, rid)
         JOIN LATERAL (SELECT * FROM orders WHERE sale_id = wanted.sale_id AND rid = wanted.rid OFFSET 0) AS o ON true`,
-      values: [
-        texts(reservationIds.map((reservationId) => saleOfReservation(reservationId) ?? '')),
-        texts(reservationIds),
-      ],
+      values: [texts(rids.map((rid) => saleOfReservation(rid) ?? '')), texts(rids)],
     });
     const offers = await readOffers(this.database, orders);
     return orders.map((order) => {
-      const { rid: reservationId, seller, createdAt } = order;
-      const offer = offers.get(reservationId)!;
+      const { rid, seller, createdAt } = order;
+      const offer = offers.get(rid)!;
       const { saleTitle, items, isPickup } = offer;
       return {
-        rid: reservationId,
+        rid,
         saleTitle,
         items,
         keptUnits: keptUnits(order),
@@ -163,5 +160,5 @@ const keysOf = (orders: readonly OrderRow[]): string[] => [
 
 function byOrder<R extends MoneyRow, V>(rows: readonly R[], viewOf: (row: R) => V): Map<string, V[]> {
   const groups = Map.groupBy(rows, ({ rid }) => rid);
-  return new Map([...groups].map(([reservationId, group]) => [reservationId, group.map(viewOf)]));
+  return new Map([...groups].map(([rid, group]) => [rid, group.map(viewOf)]));
 }

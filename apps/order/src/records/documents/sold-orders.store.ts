@@ -69,7 +69,7 @@ export class SoldOrdersStore {
   }
 
   async waiting(request: RequestOf<'list-waiting-orders'>): Promise<ResponseOf<'list-waiting-orders'>> {
-    const { merchantId, saleId, itemId, rids: reservationIds, changedSinceMs, after, limit } = request;
+    const { merchantId, saleId, itemId, rids, changedSinceMs, after, limit } = request;
     const [page] = await this.database.query<ResponseOf<'list-waiting-orders'>>(
       `WITH found AS (
          SELECT o.rid COLLATE "C" AS rid, floor(extract(epoch FROM o.created_at) * 1000)::float8 AS "atMs" FROM ${waitingSql}
@@ -79,9 +79,7 @@ export class SoldOrdersStore {
        SELECT (SELECT count(*)::int FROM found) AS total, (SELECT coalesce(json_agg(p ORDER BY "atMs" DESC, rid DESC), '[]') FROM (
          SELECT * FROM found WHERE $6::float8 IS NULL OR ("atMs", rid) < ($6, $7::text) ORDER BY "atMs" DESC, rid DESC
          LIMIT $8) AS p) AS orders`,
-      [merchantId, saleId, itemId, reservationIds, changedSinceMs, after?.atMs, after?.rid, limit].map(
-        (value) => value ?? null,
-      ),
+      [merchantId, saleId, itemId, rids, changedSinceMs, after?.atMs, after?.rid, limit].map((value) => value ?? null),
     );
     return page!;
   }
@@ -130,21 +128,19 @@ export class SoldOrdersStore {
       [saleId, after || `${saleId}.${part}`, `${saleId}.${part}~`],
     );
     const found = await readOrderLines(this.database, rows);
-    const orders = rows.map(
-      ({ rid: reservationId, soldState: state, version, paidAt, items, reference }): SoldOrder => {
-        const { lines, moves } = found.get(reservationId)!;
-        return {
-          rid: reservationId,
-          state,
-          version,
-          paidAtMs: paidAt!.getTime(),
-          items,
-          reference,
-          lines,
-          linesVersion: moves.length,
-        };
-      },
-    );
+    const orders = rows.map(({ rid, soldState: state, version, paidAt, items, reference }): SoldOrder => {
+      const { lines, moves } = found.get(rid)!;
+      return {
+        rid,
+        state,
+        version,
+        paidAtMs: paidAt!.getTime(),
+        items,
+        reference,
+        lines,
+        linesVersion: moves.length,
+      };
+    });
     return { orders, next: orders.length < ordersMax ? null : orders.at(-1)!.rid };
   }
 }

@@ -53,9 +53,9 @@ export class PersonController {
         await this.persons.read(buyer),
         await this.client.request('find-buyer-contact', { accountId, match }, patient),
       ];
-      for (const reservationIds of reservationIdsOf(buyer)) {
-        found.push(await this.client.request('find-buyer-messages', { rids: reservationIds }, patient));
-        found.push(await this.client.request('find-recipients', { rids: reservationIds, accountId }, patient));
+      for (const rids of ridsOf(buyer)) {
+        found.push(await this.client.request('find-buyer-messages', { rids }, patient));
+        found.push(await this.client.request('find-recipients', { rids, accountId }, patient));
       }
       for (const subjects of chunks(buyer.subjects, idsAtOnce))
         found.push(await this.client.request('find-audit-texts', { subjects }, patient));
@@ -101,9 +101,9 @@ export class PersonController {
       if (!renamed.ok) return renamed;
     }
     const left = [await this.client.request('erase-buyer-contact', { accountId }, patient)];
-    for (const reservationIds of reservationIdsOf(buyer)) {
-      left.push(await this.client.request('erase-buyer-messages', { rids: reservationIds }, patient));
-      left.push(await this.client.request('erase-recipients', { rids: reservationIds, accountId }, patient));
+    for (const rids of ridsOf(buyer)) {
+      left.push(await this.client.request('erase-buyer-messages', { rids }, patient));
+      left.push(await this.client.request('erase-recipients', { rids, accountId }, patient));
     }
     for (const subjects of chunks(buyer.subjects, idsAtOnce))
       left.push(await this.client.request('erase-audit-texts', { subjects }, patient));
@@ -114,11 +114,11 @@ export class PersonController {
 
   /** Without a recipient, the goods cannot be shipped any more. Vouchers stay valid, because the buyer may have their codes. */
   private async abandon({ accountId }: Actor, orders: readonly PersonOrder[]): Promise<void> {
-    for (const { rid: reservationId } of orders)
+    for (const { rid } of orders)
       await this.database.transaction(async (tx) => {
-        const dropped = await this.units.dropOwedGoods(tx, reservationId);
+        const dropped = await this.units.dropOwedGoods(tx, rid);
         if (dropped.length > 0)
-          await this.acts.note(tx, { accountId, action: 'abandon-order', subject: reservationId, after: { dropped } });
+          await this.acts.note(tx, { accountId, action: 'abandon-order', subject: rid, after: { dropped } });
       });
   }
 }
@@ -143,9 +143,9 @@ async function orUnavailable<T>(run: () => Promise<T>): Promise<T | Refusal> {
  * The ids of the orders, in pieces that fit into one request. A person without orders has one empty piece, because the
  * account counts too.
  */
-function reservationIdsOf({ orders }: Buyer): string[][] {
-  const reservationIds = orders.map(({ rid }) => rid);
-  return reservationIds.length === 0 ? [[]] : chunks(reservationIds, idsAtOnce);
+function ridsOf({ orders }: Buyer): string[][] {
+  const rids = orders.map(({ rid }) => rid);
+  return rids.length === 0 ? [[]] : chunks(rids, idsAtOnce);
 }
 
 /** The orders of each lane and key, in pieces that fit into one request. */

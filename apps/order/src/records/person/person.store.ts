@@ -55,8 +55,8 @@ export class PersonStore {
   async find(accountId: string, match?: Person['match'], from: Transaction | Database = this.database): Promise<Buyer> {
     const orders = await from.query<PersonOrder>(...bindPerson(ordersSql, { accountId, match }));
     const entries = await raffleEntriesOfPerson(from, accountId);
-    const reservationIds = orders.map(({ rid }) => rid);
-    const known = { accountId, match, rids: reservationIds, saleIds: [...new Set(orders.map(({ saleId }) => saleId))] };
+    const rids = orders.map(({ rid }) => rid);
+    const known = { accountId, match, rids, saleIds: [...new Set(orders.map(({ saleId }) => saleId))] };
     const idsOf = async (sql: string, values: Person): Promise<string[]> =>
       (await from.query<{ id: string }>(...bindPerson(sql, values))).map(({ id }) => id);
     const paymentIds = await idsOf(paymentsSql, known);
@@ -72,7 +72,7 @@ export class PersonStore {
     return {
       accountId,
       orders,
-      subjects: [...new Set([...reservationIds, ...paymentIds, ...refundIds, ...letterIds])],
+      subjects: [...new Set([...rids, ...paymentIds, ...refundIds, ...letterIds])],
       values: {
         ...known,
         paymentIds,

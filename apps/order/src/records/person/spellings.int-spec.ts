@@ -41,10 +41,10 @@ async function buy(sale: SaleDocument, accountId: string): Promise<string> {
 describe('the orders of several spellings', () => {
   const { plain, capital, tagged, stranger } = newPerson();
   let sale: SaleDocument;
-  let reservationIds: Record<'plain' | 'tagged', string>;
+  let rids: Record<'plain' | 'tagged', string>;
   beforeAll(async () => {
     sale = await saleWith('mailbox', 2);
-    reservationIds = { plain: await buy(sale, plain), tagged: await buy(sale, tagged) };
+    rids = { plain: await buy(sale, plain), tagged: await buy(sale, tagged) };
     await buy(sale, stranger);
   });
 
@@ -52,26 +52,26 @@ describe('the orders of several spellings', () => {
     const timeline = accepted(
       await at.service.client.request('tell-person', { accountId: capital, saleId: sale.saleId }),
     );
-    expect(new Set(timeline.events.map(({ orderId }) => orderId))).toEqual(new Set(Object.values(reservationIds)));
+    expect(new Set(timeline.events.map(({ orderId }) => orderId))).toEqual(new Set(Object.values(rids)));
     expect(timeline.otherAccounts?.toSorted()).toEqual([tagged, plain]);
     const found = await at.service.client.request('find-paid-orders', { text: ` ${capital} ` });
-    expect(new Set(found.rids)).toEqual(new Set(Object.values(reservationIds)));
+    expect(new Set(found.rids)).toEqual(new Set(Object.values(rids)));
   });
 
   it('are each seen only by their own account', async () => {
     const { client } = at.service;
     const list = accepted(await client.request('list-orders', { accountId: plain, limit: 10, cursor: null }));
-    expect(list.items.map(({ id }) => id)).toEqual([reservationIds.plain]);
-    expect(await client.request('get-order', { rid: reservationIds.tagged, accountId: plain })).toMatchObject({
+    expect(list.items.map(({ id }) => id)).toEqual([rids.plain]);
+    expect(await client.request('get-order', { rid: rids.tagged, accountId: plain })).toMatchObject({
       ok: false,
     });
 
     const { saleId, items } = sale;
     const waitlistEntry = { accountId: plain, ipHash: '', items: [{ itemId: items[0]!.itemId, quantity: 1 }] };
     await at.service.get(WaitlistStore).add(at.database, saleId, waitlistEntry);
-    await at.database.query('UPDATE wish SET rid = $2 WHERE sale_id = $1', [saleId, reservationIds.plain]);
+    await at.database.query('UPDATE wish SET rid = $2 WHERE sale_id = $1', [saleId, rids.plain]);
     expect(accepted(await client.request('get-wish', { saleId, accountId: plain })).wish.reservationId).toBe(
-      reservationIds.plain,
+      rids.plain,
     );
     for (const accountId of [capital, tagged])
       expect(await client.request('get-wish', { saleId, accountId })).toMatchObject({ code: 'NOT_FOUND' });

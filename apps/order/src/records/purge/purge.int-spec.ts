@@ -22,9 +22,8 @@ afterEach(() => {
 afterAll(() => harness.stop());
 
 const sql = (statement: string, ...values: unknown[]) => at.database.query(statement, values);
-const paymentOf = async ({ rid: reservationId }: Placed): Promise<string> =>
-  (await at.database.query<{ id: string }>('SELECT payment_id AS id FROM payment WHERE rid = $1', [reservationId]))[0]!
-    .id;
+const paymentOf = async ({ rid }: Placed): Promise<string> =>
+  (await at.database.query<{ id: string }>('SELECT payment_id AS id FROM payment WHERE rid = $1', [rid]))[0]!.id;
 
 describe('a purged sale', () => {
   it('has no records left, and its export is still accepted by the verifier', async () => {
@@ -194,7 +193,7 @@ describe('a sale is not purged', () => {
 
   it('while Douyin has not settled a redeemed voucher', async () => {
     const { saleId, orders } = await harness.ended();
-    const { rid: reservationId } = orders.paid;
+    const { rid } = orders.paid;
     await sql(
       `WITH douyin AS (INSERT INTO partner (name, merchant_id, dialect, sku_ids, saved_by) VALUES ($1, 'm-1', 'douyin', '{}', 'm-1')),
          sold AS (INSERT INTO partner_order (partner, order_id, state, quantity, rids, sale_id)
@@ -202,10 +201,10 @@ describe('a sale is not purged', () => {
          redeemed AS (UPDATE code SET state = 'REDEEMED', owner = $2, redeemed_at = now() WHERE owner = $1 || '.used')
        UPDATE orders SET state = 'FULFILLED', version = version + 1 WHERE rid = $2`,
       saleId,
-      reservationId,
+      rid,
     );
     const { proof } = await harness.export(saleId);
-    const refusal = { detail: expect.stringContaining('has not settled'), extra: { orders: [reservationId] } };
+    const refusal = { detail: expect.stringContaining('has not settled'), extra: { orders: [rid] } };
     expect(await harness.request({ saleId, proof })).toMatchObject(refusal);
     await sql('UPDATE partner_order SET settled_rids = rids WHERE sale_id = $1', saleId);
     expect(await harness.outcome({ saleId, proof })).toBe('purging');

@@ -322,8 +322,8 @@ describe('the audit, while messages are under way', () => {
   const traces: Record<string, { leave: (made: Scene) => unknown; isSettling: boolean }> = {
     'a reservation has no order yet': {
       leave: (made) => {
-        const { rid: reservationId, reservation } = at.reserved(made.sale);
-        laneOf(made).rows.set(reservationId, { ...reservation, version: 0, holds: true, settled: false });
+        const { rid, reservation } = at.reserved(made.sale);
+        laneOf(made).rows.set(rid, { ...reservation, version: 0, holds: true, settled: false });
       },
       isSettling: true,
     },
@@ -338,9 +338,9 @@ describe('the audit, while messages are under way', () => {
     'Redis may have lost reservations': { leave: (made) => (laneOf(made).epoch = 2), isSettling: true },
     'an order is parked': {
       leave: async (made) => {
-        const { rid: reservationId } = await at.orderIn('STUCK', { sale: made.sale });
+        const { rid } = await at.orderIn('STUCK', { sale: made.sale });
         await eventually(async () => {
-          expect(laneOf(made).rows.has(reservationId)).toBe(true);
+          expect(laneOf(made).rows.has(rid)).toBe(true);
           expect(await audit(made.sale.saleId)).toMatchObject({ verdict: 'clean' });
         });
       },

@@ -15,8 +15,7 @@ export function compareStatement(
   statement: readonly StatementPayment[],
 ): StatementComparison {
   const errors: StatementComparison['errors'] = [];
-  const report = (reservationId: string, error: string) =>
-    errors.push({ rid: reservationId, text: `${reservationId}: ${error}` });
+  const report = (rid: string, error: string) => errors.push({ rid, text: `${rid}: ${error}` });
   const byId = new Map(statement.map((payment) => [payment.paymentId, payment]));
   const standing = new Set<string>();
   for (const order of postgres.paid) {

@@ -73,7 +73,7 @@ export function compare(records: Records): Comparison {
   if (Array.isArray(records.redis)) compareRedis(postgres, records.redis, { lost, duplicated, differences });
   const statement =
     records.book === 'unreachable' ? { errors: [], lateWebhooks: 0 } : compareStatement(postgres, records.book);
-  for (const { rid: reservationId } of statement.errors) unexplained.add(reservationId);
+  for (const { rid } of statement.errors) unexplained.add(rid);
   const statementErrors = statement.errors.map(({ text }) => text);
   return {
     oversold: [...postgres.items.map(oversoldUnits), ...postgres.excess.map(({ units }) => units)].reduce(
@@ -152,27 +152,24 @@ function compareRedis(
     void found.differences.push({ kind, lane, subject, text });
   const seen = new Set<string>();
   for (const { lane, holds } of lanes) {
-    for (const [reservationId, holdsUnits] of holds) {
-      if (seen.has(reservationId)) {
-        found.duplicated.add(reservationId);
-        differs('in-two-lanes', lane, reservationId, `${reservationId} is in two lanes`);
+    for (const [rid, holdsUnits] of holds) {
+      if (seen.has(rid)) {
+        found.duplicated.add(rid);
+        differs('in-two-lanes', lane, rid, `${rid} is in two lanes`);
       }
-      seen.add(reservationId);
-      const ordered = postgres.holds.get(reservationId);
+      seen.add(rid);
+      const ordered = postgres.holds.get(rid);
       if (ordered === undefined && holdsUnits) {
-        found.lost.add(reservationId);
-        differs('no-order', lane, reservationId, `${reservationId} is reserved and has no order`);
+        found.lost.add(rid);
+        differs('no-order', lane, rid, `${rid} is reserved and has no order`);
       } else if (ordered !== undefined && ordered !== holdsUnits) {
-        if (holdsUnits)
-          differs('held-in-redis', lane, reservationId, `${reservationId} holds units in Redis, its order does not`);
-        else
-          differs('held-in-postgres', lane, reservationId, `${reservationId} holds no units in Redis, its order does`);
+        if (holdsUnits) differs('held-in-redis', lane, rid, `${rid} holds units in Redis, its order does not`);
+        else differs('held-in-postgres', lane, rid, `${rid} holds no units in Redis, its order does`);
       }
     }
   }
-  for (const [reservationId, holdsUnits] of postgres.holds)
-    if (holdsUnits && !seen.has(reservationId))
-      differs('not-in-redis', null, reservationId, `${reservationId} has an order and is not in Redis`);
+  for (const [rid, holdsUnits] of postgres.holds)
+    if (holdsUnits && !seen.has(rid)) differs('not-in-redis', null, rid, `${rid} has an order and is not in Redis`);
   for (const { lane, itemId, free } of postgres.free) {
     const inRedis = lanes.find((other) => other.lane === lane);
     const available = inRedis && availableIn(inRedis, itemId);

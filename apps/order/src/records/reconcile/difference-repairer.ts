@@ -53,9 +53,8 @@ export class DifferenceRepairer {
     const confirmed = new Set<string>();
     for (const [lane, differences] of Map.groupBy(republish, (one) => one.lane)) {
       if (lane === null) continue;
-      const reservationIds = differences.map(({ subject }) => subject);
-      for (const reservationId of await this.redis.republish(saleId, lane, reservationIds))
-        confirmed.add(reservationId);
+      const rids = differences.map(({ subject }) => subject);
+      for (const rid of await this.redis.republish(saleId, lane, rids)) confirmed.add(rid);
     }
     const repaired = [...resend, ...republish.filter(({ subject }) => confirmed.has(subject))];
     this.log.info(
@@ -69,11 +68,11 @@ export class DifferenceRepairer {
   private async resend(tx: Transaction, saleId: string, differences: readonly Difference[]): Promise<void> {
     if (differences.length === 0) return;
     const counters = differences.filter(({ kind }) => kind === 'available');
-    const reservationIds = differences.filter(({ kind }) => kind !== 'available').map(({ subject }) => subject);
+    const rids = differences.filter(({ kind }) => kind !== 'available').map(({ subject }) => subject);
     // The lost allotment may be that of a refund by item. Its message also had the row that frees the buyer's limits.
     const lanes = counters.flatMap(({ lane }) => lane ?? []);
     const refunded = await this.rows.withRefundedUnits(tx, saleId, lanes);
-    const rows = await this.rows.ofReservations(tx, saleId, [...reservationIds, ...refunded]);
+    const rows = await this.rows.ofReservations(tx, saleId, [...rids, ...refunded]);
     const allotments = (await this.rows.allotments(tx, saleId)).filter(({ version }) => version > 0);
     const changed = new Set(counters.map(({ lane, subject }) => `${lane}/${subject}`));
     const bodies: MessageBody<'sync-stock'>[] = [];

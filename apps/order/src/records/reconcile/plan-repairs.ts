@@ -46,14 +46,14 @@ export function planRepairs(drifts: readonly Drift[], evidence: Evidence): Diffe
 
 /** Reservations have versions: Redis accepts Postgres's state only if it is newer. */
 const plans: Record<DriftKind, (drift: Drift, evidence: Evidence, all: readonly Drift[]) => Plan | null> = {
-  'in-two-lanes': ({ subject: reservationId, lane }, evidence) => {
+  'in-two-lanes': ({ subject: rid, lane }, evidence) => {
     const held = [...evidence.redis].flatMap(([lane, { rows }]) =>
-      rows.has(reservationId) ? [`lane ${lane}: ${rowText(rows.get(reservationId))}`] : [],
+      rows.has(rid) ? [`lane ${lane}: ${rowText(rows.get(rid))}`] : [],
     );
-    const order = evidence.postgres.get(reservationId);
+    const order = evidence.postgres.get(rid);
     // The wrong lane is the one in which Postgres does not have the order.
     const wrong = order
-      ? [...evidence.redis].find(([lane, { rows }]) => lane !== order.lane && rows.has(reservationId))?.[0]
+      ? [...evidence.redis].find(([lane, { rows }]) => lane !== order.lane && rows.has(rid))?.[0]
       : lane;
     return held.length > 1
       ? {
@@ -64,17 +64,17 @@ const plans: Record<DriftKind, (drift: Drift, evidence: Evidence, all: readonly 
         }
       : null;
   },
-  'no-order': ({ subject: reservationId, lane }, evidence) => {
-    const row = redisRow(evidence, lane, reservationId);
-    const order = evidence.postgres.get(reservationId);
+  'no-order': ({ subject: rid, lane }, evidence) => {
+    const row = redisRow(evidence, lane, rid);
+    const order = evidence.postgres.get(rid);
     if (!row?.holds || order) return null;
     const repair = row.version > 0 ? 'operator' : row.overdue ? 'republish' : 'wait';
     return { mend: repair, lane, redis: rowText(row), postgres: rowText(order) };
   },
   'held-in-redis': byVersion,
   'held-in-postgres': byVersion,
-  'not-in-redis': ({ subject: reservationId }, evidence) => {
-    const order = evidence.postgres.get(reservationId);
+  'not-in-redis': ({ subject: rid }, evidence) => {
+    const order = evidence.postgres.get(rid);
     return order?.holds ? { mend: 'resend', lane: order.lane, redis: 'nothing', postgres: rowText(order) } : null;
   },
   available: ({ subject: itemId, lane }, evidence, all) => {
@@ -89,9 +89,9 @@ const plans: Record<DriftKind, (drift: Drift, evidence: Evidence, all: readonly 
   },
 };
 
-function byVersion({ subject: reservationId, lane }: Drift, evidence: Evidence): Plan | null {
-  const row = redisRow(evidence, lane, reservationId);
-  const order = evidence.postgres.get(reservationId);
+function byVersion({ subject: rid, lane }: Drift, evidence: Evidence): Plan | null {
+  const row = redisRow(evidence, lane, rid);
+  const order = evidence.postgres.get(rid);
   if (!row || !order || row.holds === order.holds) return null;
   const repair = order.version > row.version && order.lane === lane ? 'resend' : 'reload';
   return { mend: repair, lane, redis: rowText(row), postgres: rowText(order) };
@@ -115,16 +115,16 @@ function counterRepair(
 function heldMore(itemId: string, lane: number, evidence: Evidence, all: readonly Drift[]): number {
   const units = (items: readonly ItemQuantity[]): number =>
     items.reduce((sum, item) => sum + (item.itemId === itemId ? item.quantity : 0), 0);
-  const reservationIds = new Set(all.filter(({ kind }) => kind !== 'available').map(({ subject }) => subject));
-  return [...reservationIds].reduce((sum, reservationId) => {
-    const row = redisRow(evidence, lane, reservationId);
-    const order = evidence.postgres.get(reservationId);
+  const rids = new Set(all.filter(({ kind }) => kind !== 'available').map(({ subject }) => subject));
+  return [...rids].reduce((sum, rid) => {
+    const row = redisRow(evidence, lane, rid);
+    const order = evidence.postgres.get(rid);
     return sum + (row?.holds ? units(row.items) : 0) - (order?.holds && order.lane === lane ? units(order.items) : 0);
   }, 0);
 }
 
-const redisRow = (evidence: Evidence, lane: number | null, reservationId: string): RecalledRow | undefined =>
-  lane === null ? undefined : evidence.redis.get(lane)?.rows.get(reservationId);
+const redisRow = (evidence: Evidence, lane: number | null, rid: string): RecalledRow | undefined =>
+  lane === null ? undefined : evidence.redis.get(lane)?.rows.get(rid);
 
 function rowText(row: RecalledRow | LaneRow | undefined): string {
   if (!row) return 'nothing';

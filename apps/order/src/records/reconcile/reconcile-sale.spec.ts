@@ -15,11 +15,11 @@ const row = {
   holds: true,
   settled: false,
 };
-const drift = (reservationId: string): Drift => ({
+const drift = (rid: string): Drift => ({
   kind: 'not-in-redis',
   lane: null,
-  subject: reservationId,
-  text: `${reservationId} has an order and is not in Redis`,
+  subject: rid,
+  text: `${rid} has an order and is not in Redis`,
 });
 
 function reading(
@@ -39,8 +39,7 @@ function reading(
 /** A reconciler with these successive readings. Postgres has an order for each requested reservation. */
 function reconciler(...readings: (Reading | null)[]): ReconcileSale {
   const rows = {
-    ofReservations: async (_: unknown, _sale: string, reservationIds: string[]) =>
-      reservationIds.map((reservationId) => ({ ...row, rid: reservationId, lane: 0 })),
+    ofReservations: async (_: unknown, _sale: string, rids: string[]) => rids.map((rid) => ({ ...row, rid, lane: 0 })),
     allotments: async () => [],
   };
   return new ReconcileSale(

@@ -82,12 +82,10 @@ export class ReconcileSale {
     drifts: readonly Drift[],
     { records }: Reading,
   ): Promise<Evidence | 'unreachable'> {
-    const reservationIds = [
-      ...new Set(drifts.filter(({ kind }) => kind !== 'available').map(({ subject }) => subject)),
-    ];
+    const rids = [...new Set(drifts.filter(({ kind }) => kind !== 'available').map(({ subject }) => subject))];
     const redis = new Map<number, LaneEvidence>();
     for (const { lane, record } of records.redis as RedisLane[]) {
-      const recalled = await this.redis.recall(saleId, lane, reservationIds);
+      const recalled = await this.redis.recall(saleId, lane, rids);
       if (recalled === 'unreachable') return recalled;
       redis.set(lane, {
         rows: new Map(recalled.rows.map((row) => [row.rid, row])),
@@ -98,9 +96,7 @@ export class ReconcileSale {
     const free = new Map(records.postgres.free.map((one) => [`${one.lane}/${one.itemId}`, one.free]));
     return {
       redis,
-      postgres: new Map(
-        (await this.rows.ofReservations(this.database, saleId, reservationIds)).map((row) => [row.rid, row]),
-      ),
+      postgres: new Map((await this.rows.ofReservations(this.database, saleId, rids)).map((row) => [row.rid, row])),
       allotments: (await this.rows.allotments(this.database, saleId)).map((one) => ({
         ...one,
         free: free.get(`${one.lane}/${one.itemId}`) ?? 0,

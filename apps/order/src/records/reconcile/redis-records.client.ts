@@ -54,24 +54,24 @@ export class RedisRecordsClient {
   async recall(
     saleId: string,
     lane: number,
-    reservationIds: readonly string[],
+    rids: readonly string[],
   ): Promise<{ rows: RecalledRow[]; allotments: Allotment[] } | 'unreachable'> {
     return this.orUnreachable(async () => {
       const rows: RecalledRow[] = [];
       for (let from = 0; ; from += recallMax) {
-        const some = reservationIds.slice(from, from + recallMax);
+        const some = rids.slice(from, from + recallMax);
         const response = await this.client.request('recall-reservations', { saleId, lane, rids: some }, { timeoutMs });
         if (!response.ok) return 'unreachable';
         rows.push(...response.value.rows);
-        if (from + recallMax >= reservationIds.length) return { rows, allotments: response.value.allotments };
+        if (from + recallMax >= rids.length) return { rows, allotments: response.value.allotments };
       }
     });
   }
 
   /** Asks seckill to publish overdue reservations again. Returns the reservations that the broker has confirmed. */
-  async republish(saleId: string, lane: number, reservationIds: readonly string[]): Promise<string[]> {
+  async republish(saleId: string, lane: number, rids: readonly string[]): Promise<string[]> {
     const republished: string[] = [];
-    for (const some of chunks(reservationIds, recallMax)) {
+    for (const some of chunks(rids, recallMax)) {
       const response = await this.orUnreachable(() =>
         this.client.request('republish-reservations', { saleId, lane, rids: some }, { timeoutMs }),
       );

@@ -53,18 +53,14 @@ export class SyncRowStore {
   }
 
   /** The reservations that Postgres has decided. */
-  async ofReservations(
-    from: Database | Transaction,
-    saleId: string,
-    reservationIds: readonly string[],
-  ): Promise<LaneRow[]> {
+  async ofReservations(from: Database | Transaction, saleId: string, rids: readonly string[]): Promise<LaneRow[]> {
     const orders = await from.query<CountedOrder>(
       `SELECT ${orderColumns}, ${countedColumns} FROM orders o WHERE o.sale_id = $1 AND o.rid = ANY($2)`,
-      [saleId, reservationIds],
+      [saleId, rids],
     );
     const takeBacks = await from.query<TakenBack>(
       `SELECT ${takenBackColumns} FROM ${decidedTakeBacks} AND rid = ANY($2)`,
-      [saleId, reservationIds],
+      [saleId, rids],
     );
     return [
       ...orders.map((order) => ({ ...syncRow(order), lane: order.lane })),

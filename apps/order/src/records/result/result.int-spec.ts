@@ -207,10 +207,8 @@ describe('the units of a result', () => {
     const activity = { id: newId(), title: 'Hours' };
     const sale = await saleOf({ skuId: activity.id }, { activity });
     await saleOf({ skuId: activity.id }, { activity, opensAtMs: Date.now() + 60_000 });
-    const { rid: reservationId } = await orderOf(sale, 10);
-    await at.database.transaction((tx) =>
-      at.purchaseService.closeOrders(tx, sale.saleId, [reservationId], 'cancelled-by-buyer'),
-    );
+    const { rid } = await orderOf(sale, 10);
+    await at.database.transaction((tx) => at.purchaseService.closeOrders(tx, sale.saleId, [rid], 'cancelled-by-buyer'));
     await at.database.query('UPDATE sale SET armed = true, stock_freed = (sale_id = $1) WHERE activity_id = $2', [
       sale.saleId,
       activity.id,

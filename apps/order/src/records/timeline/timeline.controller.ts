@@ -23,9 +23,9 @@ export class TimelineController {
   ) {}
 
   @Answers('tell-order')
-  async ofOrder({ actor, rid: reservationId }: RequestOf<'tell-order'>): Promise<ResponseOf<'tell-order'>> {
-    const saleId = saleOfReservation(reservationId) ?? '';
-    const [sale, order] = await Promise.all([this.sales.find(saleId, actor), this.orders.find(reservationId)]);
+  async ofOrder({ actor, rid }: RequestOf<'tell-order'>): Promise<ResponseOf<'tell-order'>> {
+    const saleId = saleOfReservation(rid) ?? '';
+    const [sale, order] = await Promise.all([this.sales.find(saleId, actor), this.orders.find(rid)]);
     if (!sale || !order) return noSuchOrder();
     const { accountId } = order;
     const line = await this.timelines.inLine(saleId, accountId);

@@ -83,12 +83,12 @@ describe('the timeline of a person', () => {
       'has no order in this sale. Refused attempts leave no record',
       'Item was never sold out',
     ]);
-    const { accountId, rid: reservationId } = await at.order(sale);
+    const { accountId, rid } = await at.order(sale);
     const timeline = await getTimeline('late', sale.saleId);
     expect(timeline).toMatchObject({ value: { events: [{ at: null }, { at: expect.stringMatching(/Z$/) }] } });
     expect(textsOf(timeline)[1]).toBe('Item was sold out for the first time');
     expect(await getTimeline(accountId, null)).toMatchObject({
-      value: { accountId, events: [{ orderId: reservationId }, {}] },
+      value: { accountId, events: [{ orderId: rid }, {}] },
     });
     expect(await getTimeline('late', 'no-such-sale')).toMatchObject({ code: 'NOT_FOUND' });
   });

@@ -113,14 +113,11 @@ export class TimelineStore {
     );
     const found = new Map<string, PaymentFacts[]>();
     for (const all of Map.groupBy(rows, ({ paymentId }) => paymentId).values()) {
-      const { rid: reservationId, provider, state, pays, createdAt, updatedAt } = all[0]!;
+      const { rid, provider, state, pays, createdAt, updatedAt } = all[0]!;
       const refunds = all.flatMap(({ amount, refundState, askedAt, madeAt, ...refund }) =>
         amount === null ? [] : [{ ...refund, amount, state: refundState, createdAt: askedAt, updatedAt: madeAt }],
       );
-      found.set(reservationId, [
-        ...(found.get(reservationId) ?? []),
-        { provider, state, pays, createdAt, updatedAt, refunds },
-      ]);
+      found.set(rid, [...(found.get(rid) ?? []), { provider, state, pays, createdAt, updatedAt, refunds }]);
     }
     return found;
   }

@@ -32,7 +32,7 @@ const ordered = async (saleId: string, quantity = 1) => {
   await at.place(saleId, [reservation]);
   return reservation.rid;
 };
-const stateOf = async (reservationId: string) => (await at.statesOf([{ rid: reservationId }]))[0];
+const stateOf = async (rid: string) => (await at.statesOf([{ rid }]))[0];
 const runJob = (isSettling = async () => settling) =>
   new FreeStockJob(at.database, at.inventory, { isSettling } as unknown as AuditSale).run(new AbortController().signal);
 /** Ends the sale, and lets the job free its units. */
@@ -63,7 +63,7 @@ describe('a counted SKU', () => {
     const paid = await ordered(saleId, 2);
     const refunded = await ordered(saleId, 3);
     await ordered(saleId, 1);
-    for (const reservationId of [paid, refunded]) await at.pay(saleId, reservationId);
+    for (const rid of [paid, refunded]) await at.pay(saleId, rid);
     await count(5);
     expect(await stock()).toMatchObject({ units: 5, taken: 1, short: 0, onShelf: 5, setAside: 5, free: 0 });
     await at.tx((tx) => at.orders.startRefunding(tx, saleId, [refunded], 'sale-withdrawn'));

@@ -131,10 +131,10 @@ describe('the offer of an order', () => {
   it('describes its payment', async () => {
     const sale = await newSale();
     await changeOffer(sale, 250);
-    const reservationIds = [(await order(sale, second)).rid, (await order(sale, third)).rid];
+    const rids = [(await order(sale, second)).rid, (await order(sale, third)).rid];
     const rows = await at.database.query(
       `SELECT ${descriptionSql} AS text FROM orders n WHERE sale_id = $1 AND rid = ANY($2) ORDER BY rid`,
-      [sale, reservationIds],
+      [sale, rids],
     );
     expect(rows).toEqual([{ text: 'old: Item 1' }, { text: 'new: Runner (44)' }]);
   });

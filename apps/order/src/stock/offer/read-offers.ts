@@ -107,15 +107,11 @@ export const itemOf = (offer: Offer, itemId: string): OfferedItem =>
   offer.items.find((item) => item.itemId === itemId)!;
 
 /** The seller in the offer of an order. Null: the merchant has never had a profile. */
-export async function readSeller(
-  from: Database | Transaction,
-  saleId: string,
-  reservationId: string,
-): Promise<Seller | null> {
+export async function readSeller(from: Database | Transaction, saleId: string, rid: string): Promise<Seller | null> {
   const [row] = await from.query<{ seller: Seller | null }>({
     name: 'offer-seller',
     text: `SELECT ${sellerSql('o')} AS seller FROM orders o WHERE o.sale_id = $1 AND o.rid = $2`,
-    values: [saleId, reservationId],
+    values: [saleId, rid],
   });
   return row?.seller ?? null;
 }

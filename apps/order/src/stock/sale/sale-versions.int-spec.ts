@@ -83,11 +83,11 @@ describe('the price of an order', () => {
     await at.service.client.request('make-wish', { ...waitlistEntry, ipHash: '', items: holder.reservation.items });
     await change(sale, 5, priced(sale, 900, Date.now() + 1));
     await at.database.transaction((tx) => at.purchaseService.closeOrders(tx, saleId, [holder.rid], 'payment-timeout'));
-    const reservationId = accepted(await at.service.client.request('get-wish', waitlistEntry)).wish.reservationId!;
-    await payOrder(at, { ...holder, ...waitlistEntry, rid: reservationId });
+    const rid = accepted(await at.service.client.request('get-wish', waitlistEntry)).wish.reservationId!;
+    await payOrder(at, { ...holder, ...waitlistEntry, rid });
     const dir = await harness.exported(saleId);
     expect(linesOf(dir, 'orders.ndjson')).toContainEqual(
-      expect.objectContaining({ id: reservationId, amount: sale.items[0]!.price, pricedAt: expect.any(String) }),
+      expect.objectContaining({ id: rid, amount: sale.items[0]!.price, pricedAt: expect.any(String) }),
     );
     expect(await harness.verify(dir)).toMatchObject({ code: 0 });
     expect(JSON.parse(readFileSync(path.join(dir, 'certificate.json'), 'utf8')).format).toBe('floodgate-certificate/6');
@@ -106,15 +106,15 @@ describe('the price of an order', () => {
       title: 'Lights',
       items: [wording],
     });
-    const { rid: reservationId, accountId, ...placed } = await orderOf(sale);
-    await payOrder(at, { rid: reservationId, accountId, ...placed });
+    const { rid, accountId, ...placed } = await orderOf(sale);
+    await payOrder(at, { rid, accountId, ...placed });
     await change(sale, 5, priced(sale, 900, Date.now()));
     await eventually(async () =>
       expect(
         accepted(
           await at.service.client.request(
             'getReceipt',
-            callOf({ actor: { accountId, roles: ['buyer'] }, path: { id: reservationId } }),
+            callOf({ actor: { accountId, roles: ['buyer'] }, path: { id: rid } }),
           ),
         ),
       ).toMatchObject({

@@ -55,12 +55,12 @@ export class ChangeStock {
     const forbidden = refuseStockChange(request.actor, sale, delta);
     if (forbidden) return forbidden;
     if (!item) return refuse('NOT_FOUND', 'item-not-in-sale');
-    const reservationId = changeId(saleId, itemId, item.ridSecret, accountId, request.key);
-    const known = await this.changes.find(this.database, saleId, reservationId);
+    const rid = changeId(saleId, itemId, item.ridSecret, accountId, request.key);
+    const known = await this.changes.find(this.database, saleId, rid);
     const bound = known && known.state !== 'REFUSED' ? storedResponse(known, request) : null;
     if (bound) return bound;
     const lane = known?.lane ?? item.fullestLane;
-    const wanted: NewStockChange = { saleId, rid: reservationId, lane, itemId, delta, accountId, reason };
+    const wanted: NewStockChange = { saleId, rid, lane, itemId, delta, accountId, reason };
     // Redis may hold the units already, so the change is finished whatever the state of the sale is now.
     if (known?.state === 'ASKED') return this.takeBack(wanted, nowMs, true);
     const state = stateOf(sale, nowMs);
@@ -86,7 +86,7 @@ export class ChangeStock {
   }
 
   private async takeBack(wanted: NewStockChange, nowMs: number, wasRequested: boolean): Promise<Outcome<StockChanged>> {
-    const { saleId, rid: reservationId, lane, itemId } = wanted;
+    const { saleId, rid, lane, itemId } = wanted;
     const requested = await this.changes.request(wanted);
     // A parallel request with this key was faster, and either had another body or is finished.
     if (requested.delta !== wanted.delta || requested.state !== 'ASKED')
@@ -94,7 +94,7 @@ export class ChangeStock {
     const result = await this.hold(wanted, nowMs);
     if (result.word === 'reserved' || result.word === 'replayed') {
       const takeBack = {
-        rid: reservationId,
+        rid,
         itemId,
         quantity: -wanted.delta,
         number: result.number ?? 1,
@@ -106,7 +106,7 @@ export class ChangeStock {
     if (result.word === 'key-reused') return reused();
     // Redis was down or slow, and an earlier request may have held the units.
     if (result.word === 'outcome-unknown' || (result.word === 'unavailable' && wasRequested)) return unknown();
-    await this.changes.refuse(saleId, reservationId);
+    await this.changes.refuse(saleId, rid);
     return refusalOf(result);
   }
 

@@ -136,10 +136,10 @@ describe('the units that are left of a session', () => {
       const { first, second } = await sessions();
       for (let count = 0; count < sold; count++) await at.order(first);
       const [from, to] = [first, second].map(({ saleId }) => ({ saleId, itemId: `${saleId}-1`, lanes: 1 }));
-      const reservationId = `${second.saleId}.old`;
+      const rid = `${second.saleId}.old`;
       const reason = `10 units left of session ${first.saleId}`;
       await at.database.transaction(async (tx) => {
-        const change = { ...to!, rid: reservationId, lane: 0, delta: 10, accountId: 'platform', reason };
+        const change = { ...to!, rid, lane: 0, delta: 10, accountId: 'platform', reason };
         await at.service.get(StockRecorder).add(tx, change, 1);
         await tx.query('UPDATE sale_item SET passed_on = 10 WHERE sale_id = $1', [first.saleId]);
       });
@@ -147,7 +147,7 @@ describe('the units that are left of a session', () => {
       await end(first);
       await run();
       await run();
-      expect(await changesOf(first)).toEqual([{ id: reservationId, units: sold - 10 }]);
+      expect(await changesOf(first)).toEqual([{ id: rid, units: sold - 10 }]);
       expect([await quota(first), await quota(second)]).toEqual([sold, 20]);
     },
   );

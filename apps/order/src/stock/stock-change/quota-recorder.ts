@@ -29,7 +29,7 @@ export class QuotaRecorder {
     change: NewStockChange,
     entries: readonly LedgerEntry[],
   ): Promise<StockChangeView> {
-    const { saleId, itemId, rid: reservationId, delta, accountId, reason, isWave = false, otherSaleId } = change;
+    const { saleId, itemId, rid, delta, accountId, reason, isWave = false, otherSaleId } = change;
     const sale = await this.sales.read(tx, saleId);
     if (!sale) throw new SaleMissingError(saleId);
     await this.ledger.record(tx, stock, entries, sale.readAtMs);
@@ -44,7 +44,7 @@ export class QuotaRecorder {
         saleId,
         itemId,
         // Both sessions have the same reservation id, and the audit log has one entry for each id.
-        changeId: otherSaleId && delta < 0 ? `${reservationId}.out` : reservationId,
+        changeId: otherSaleId && delta < 0 ? `${rid}.out` : rid,
         stockVersion: item.stockVersion,
         quota: item.quota,
         quotaBefore,

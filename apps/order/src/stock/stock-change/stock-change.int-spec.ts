@@ -250,9 +250,9 @@ describe('removing units', () => {
 
   it('gives units back that Redis holds without a stored change', async () => {
     const sale = await armed();
-    const reservationId = changeId(sale.saleId, sale.items[0]!.itemId, sale.ridSecret, 'unknown', 'k');
-    lane(sale).rows.set(reservationId, {
-      rid: reservationId,
+    const rid = changeId(sale.saleId, sale.items[0]!.itemId, sale.ridSecret, 'unknown', 'k');
+    lane(sale).rows.set(rid, {
+      rid,
       accountId: stockAccount,
       ipHash: '',
       items: [{ itemId: sale.items[0]!.itemId, quantity: 4 }],
@@ -266,7 +266,7 @@ describe('removing units', () => {
       saleId: sale.saleId,
       lane: 0,
       epoch: 1,
-      takeBacks: [{ rid: reservationId, itemId: sale.items[0]!.itemId, quantity: 4, number: 1, reservedAtMs: 1 }],
+      takeBacks: [{ rid, itemId: sale.items[0]!.itemId, quantity: 4, number: 1, reservedAtMs: 1 }],
     });
     await settles(sale, 10);
     expect(await entries(sale)).toEqual(['STOCK_IN 10 10']);

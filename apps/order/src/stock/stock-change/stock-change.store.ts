@@ -64,13 +64,8 @@ interface ChangedQuota {
 const changeSql = `SELECT sale_id AS "saleId", rid, lane, item_id AS "itemId", delta, account_id AS "accountId", reason, state, answer
   FROM stock_change WHERE sale_id = $1 AND rid = $2`;
 
-export const changeId = (
-  saleId: string,
-  itemId: string,
-  reservationIdSecret: string,
-  accountId: string,
-  key: string,
-): string => stockChangeId(saleId, reservationIdSecret, itemId, accountId, key);
+export const changeId = (saleId: string, itemId: string, ridSecret: string, accountId: string, key: string): string =>
+  stockChangeId(saleId, ridSecret, itemId, accountId, key);
 
 /** Changes of stock, one row per idempotency key. */
 @Injectable()
@@ -87,14 +82,14 @@ export class StockChangeStore {
     return rows[0] ?? null;
   }
 
-  async find(from: Database | Transaction, saleId: string, reservationId: string): Promise<StockChange | null> {
-    const [row] = await from.query<StockChange>(changeSql, [saleId, reservationId]);
+  async find(from: Database | Transaction, saleId: string, rid: string): Promise<StockChange | null> {
+    const [row] = await from.query<StockChange>(changeSql, [saleId, rid]);
     return row ?? null;
   }
 
   /** Locks the row. Call it after locking lanes, stock rows and inventory rows. */
-  async lock(tx: Transaction, saleId: string, reservationId: string): Promise<StockChange | null> {
-    const [row] = await tx.query<StockChange>(`${changeSql} FOR UPDATE`, [saleId, reservationId]);
+  async lock(tx: Transaction, saleId: string, rid: string): Promise<StockChange | null> {
+    const [row] = await tx.query<StockChange>(`${changeSql} FOR UPDATE`, [saleId, rid]);
     return row ?? null;
   }
 
@@ -134,10 +129,10 @@ export class StockChangeStore {
    * Redis holds nothing for this change, so the key can be used again. Does nothing if the change was decided
    * meanwhile.
    */
-  async refuse(saleId: string, reservationId: string): Promise<void> {
+  async refuse(saleId: string, rid: string): Promise<void> {
     await this.database.query(
       `UPDATE stock_change SET state = 'REFUSED' WHERE sale_id = $1 AND rid = $2 AND state = 'ASKED'`,
-      [saleId, reservationId],
+      [saleId, rid],
     );
   }
 
@@ -166,13 +161,13 @@ export class StockChangeStore {
   async addTransfer(
     tx: Transaction,
     { saleId, lane }: Pick<StockChange, 'saleId' | 'lane'>,
-    { rid: reservationId, toLane, itemId, quantity, number, reservedAtMs }: TakeBack & { toLane: number },
+    { rid, toLane, itemId, quantity, number, reservedAtMs }: TakeBack & { toLane: number },
     state: 'BOOKED' | 'REJECTED',
   ): Promise<void> {
     await tx.query(
       `INSERT INTO stock_change (sale_id, rid, lane, to_lane, item_id, delta, account_id, reason, state, number, reserved_at, decided_at)
        VALUES ($1, $2, $3, $4, $5, $6, 'platform', 'another lane had none left', $7, $8, $9, clock_timestamp())`,
-      [saleId, reservationId, lane, toLane, itemId, -quantity, state, number, new Date(reservedAtMs)],
+      [saleId, rid, lane, toLane, itemId, -quantity, state, number, new Date(reservedAtMs)],
     );
   }
 
@@ -232,13 +227,13 @@ export class StockChangeStore {
 
 /** Creates the row with which Redis releases the units that it held for a change, after the change was decided. */
 export function takeBackRow(
-  reservationId: string,
+  rid: string,
   itemId: string,
   quantity: number,
   { number, reservedAtMs }: TakenInRedis,
 ): SyncRow {
   return {
-    rid: reservationId,
+    rid,
     accountId: stockAccount,
     ipHash: '',
     items: [{ itemId, quantity }],

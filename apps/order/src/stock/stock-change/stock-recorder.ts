@@ -41,14 +41,14 @@ export class StockRecorder {
    * for the item, the units are kept for them.
    */
   async add(tx: Transaction, change: NewStockChange, lanes: number): Promise<StockChange> {
-    const { saleId, itemId, rid: reservationId, delta } = change;
+    const { saleId, itemId, rid, delta } = change;
     const stock = await lockAllLanes(tx, { saleId, lanes }, [itemId]);
     await this.changes.write(tx, change);
-    const row = (await this.changes.lock(tx, saleId, reservationId))!;
+    const row = (await this.changes.lock(tx, saleId, rid))!;
     if (row.state !== 'ASKED' || row.delta !== delta || row.reason !== change.reason) return row;
     const entries = Array.from({ length: lanes }, (_, lane): LedgerEntry => ({
       lane,
-      operationId: operationIdOf(reservationId, lane),
+      operationId: operationIdOf(rid, lane),
       itemId,
       entry: 'STOCK_IN',
       quantity: allotmentOf(delta, lane, lanes),
@@ -72,14 +72,14 @@ export class StockRecorder {
    * @param change has the reservation id of the later session's change
    */
   async passOut(tx: Transaction, change: NewStockChange, sale: { lanes: number; isArchived: boolean }): Promise<void> {
-    const { saleId, itemId, rid: reservationId } = change;
+    const { saleId, itemId, rid } = change;
     const stock = await lockAllLanes(tx, { saleId, lanes: sale.lanes }, [itemId]);
     const entries: LedgerEntry[] = [];
     let delta = 0;
     for (let lane = 0; lane < sale.lanes; lane++) {
       const quantity = Math.min(delta - change.delta, freeUnits(stock.get(lane, itemId)));
       if (quantity > 0)
-        entries.push({ lane, operationId: operationIdOf(reservationId, lane), itemId, entry: 'STOCK_OUT', quantity });
+        entries.push({ lane, operationId: operationIdOf(rid, lane), itemId, entry: 'STOCK_OUT', quantity });
       delta -= quantity;
     }
     if (entries.length === 0) return;
@@ -96,7 +96,7 @@ export class StockRecorder {
    * booked, and Redis only releases the units. A repeated call sends the result again.
    */
   async takeBack(tx: Transaction, saleId: string, lane: number, takeBack: TakeBack): Promise<StockChange> {
-    const { rid: reservationId, itemId, quantity } = takeBack;
+    const { rid, itemId, quantity } = takeBack;
     const stock = await lockStock(tx, saleId, new Map([[lane, [itemId]]]));
     const item = stock.find(lane, itemId);
     if (!item) throw new SaleMissingError(saleId);
@@ -107,9 +107,7 @@ export class StockRecorder {
     }
     const isFree = freeUnits(item) >= quantity;
     const response = isFree
-      ? await this.quota.record(tx, stock, row, [
-          { lane, operationId: reservationId, itemId, entry: 'STOCK_OUT', quantity },
-        ])
+      ? await this.quota.record(tx, stock, row, [{ lane, operationId: rid, itemId, entry: 'STOCK_OUT', quantity }])
       : null;
     const state = isFree ? 'BOOKED' : 'REJECTED';
     await this.changes.decide(tx, row, { state, answer: response, taken: takeBack });
@@ -125,12 +123,12 @@ export class StockRecorder {
     tx: Transaction,
     saleId: string,
     lane: number,
-    { rid: reservationId, itemId, quantity, number, reservedAtMs }: TakeBack,
+    { rid, itemId, quantity, number, reservedAtMs }: TakeBack,
   ): Promise<StockChange> {
-    const row = await this.changes.lock(tx, saleId, reservationId);
+    const row = await this.changes.lock(tx, saleId, rid);
     if (row) return { ...row, lane, delta: -quantity };
     const reason = 'no record of who asked for it';
-    const lost = { saleId, rid: reservationId, lane, itemId, delta: -quantity, accountId: 'platform', reason };
+    const lost = { saleId, rid, lane, itemId, delta: -quantity, accountId: 'platform', reason };
     await this.changes.write(tx, lost);
     const written = { ...lost, state: 'ASKED', answer: null } satisfies StockChange;
     await this.changes.decide(tx, written, { state: 'REJECTED', answer: null, taken: { number, reservedAtMs } });
@@ -147,14 +145,13 @@ export class StockRecorder {
 
   /** Sends one message, because Redis has to apply the smaller allotment together with the row that held the units. */
   private async settle(tx: Transaction, { saleId, lane }: StockChange, takeBack: TakeBack): Promise<void> {
-    const { rid: reservationId, itemId, quantity } = takeBack;
+    const { rid, itemId, quantity } = takeBack;
     const allotment = await this.changes.allotment(tx, saleId, lane, itemId);
     await this.outbox.add(tx, 'sync-stock', [
-      { saleId, lane, rows: [takeBackRow(reservationId, itemId, quantity, takeBack)], allotments: [allotment] },
+      { saleId, lane, rows: [takeBackRow(rid, itemId, quantity, takeBack)], allotments: [allotment] },
     ]);
   }
 }
 
 /** The ledger takes each operation once for an item, so each lane needs an id of its own. */
-const operationIdOf = (reservationId: string, lane: number): string =>
-  lane === 0 ? reservationId : `${reservationId}#${lane}`;
+const operationIdOf = (rid: string, lane: number): string => (lane === 0 ? rid : `${rid}#${lane}`);

@@ -27,16 +27,16 @@ export class TransferRecorder {
    * repeated call changes nothing and sends the result again.
    */
   async record(tx: Transaction, saleId: string, lane: number, transfer: Transfer): Promise<'BOOKED' | 'REJECTED'> {
-    const { rid: reservationId, itemId, quantity, toLane } = transfer;
+    const { rid, itemId, quantity, toLane } = transfer;
     const stock = await lockStock(tx, saleId, new Map([lane, toLane].map((one) => [one, [itemId]])));
     const sale = await this.sales.read(tx, saleId);
     const from = stock.find(lane, itemId);
     if (!sale || !from) throw new SaleMissingError(saleId);
-    const known = await this.changes.lock(tx, saleId, reservationId);
+    const known = await this.changes.lock(tx, saleId, rid);
     const state = known ? (known.state as 'BOOKED' | 'REJECTED') : freeUnits(from) >= quantity ? 'BOOKED' : 'REJECTED';
     if (!known) {
       await this.changes.addTransfer(tx, { saleId, lane }, transfer, state);
-      const moved = { operationId: reservationId, itemId, quantity };
+      const moved = { operationId: rid, itemId, quantity };
       if (state === 'BOOKED')
         await this.ledger.record(
           tx,
@@ -56,7 +56,7 @@ export class TransferRecorder {
       {
         saleId,
         lane,
-        rows: [takeBackRow(reservationId, itemId, quantity, transfer)],
+        rows: [takeBackRow(rid, itemId, quantity, transfer)],
         allotments: [left],
         given: { lane: toLane, allotment: grown },
       },

@@ -61,8 +61,7 @@ describe('@Consume', () => {
 
   const sendLoaded = (epoch: number, messageId: string = randomUUID()) =>
     service.publisher.publish('lane.loaded', laneLoaded(epoch), { messageId });
-  const reservationIds = (messages: Placed[]) =>
-    messages.flatMap(({ body }) => body.reservations.map(({ rid }) => rid));
+  const rids = (messages: Placed[]) => messages.flatMap(({ body }) => body.reservations.map(({ rid }) => rid));
 
   async function everythingSettled(): Promise<void> {
     expect(await service.inspector.queueDepths(Object.keys(queues) as QueueName[])).toEqual(
@@ -141,16 +140,14 @@ describe('@Consume', () => {
     const begun = gate();
     const first = gate();
     onPlaced = async (messages) => {
-      if (reservationIds(messages)[0] === 'first') {
+      if (rids(messages)[0] === 'first') {
         begun.open();
         return first.opened;
       }
-      seen.push([reservationIds(messages).sort(), currentWork()?.requestId]);
+      seen.push([rids(messages).sort(), currentWork()?.requestId]);
     };
-    const place = (reservationId: string) =>
-      wholeOf(workFor(`request-${reservationId}`), () =>
-        service.publisher.publish('place-order', placeOrder(reservationId)),
-      );
+    const place = (rid: string) =>
+      wholeOf(workFor(`request-${rid}`), () => service.publisher.publish('place-order', placeOrder(rid)));
     await place('first');
     await begun.opened;
     await place('a');
@@ -259,13 +256,13 @@ describe('@Consume', () => {
   it('a failing message of a batch does not delay the others', async () => {
     const done = new Set<string>();
     onPlaced = async (messages) => {
-      if (reservationIds(messages).includes('poison')) throw new Error('poison');
-      for (const reservationId of reservationIds(messages)) done.add(reservationId);
+      if (rids(messages).includes('poison')) throw new Error('poison');
+      for (const rid of rids(messages)) done.add(rid);
     };
     const all = Array.from({ length: 15 }, (_, index) => `ok${index}`);
     await Promise.all(
-      [...all.slice(0, 7), 'poison', ...all.slice(7)].map((reservationId) =>
-        service.publisher.publish('place-order', placeOrder(reservationId)),
+      [...all.slice(0, 7), 'poison', ...all.slice(7)].map((rid) =>
+        service.publisher.publish('place-order', placeOrder(rid)),
       ),
     );
     await eventually(() => expect([...done].sort()).toEqual([...all].sort()));
@@ -276,13 +273,11 @@ describe('@Consume', () => {
     const attempts = new Map<string, number[]>();
     onPlaced = async (messages) =>
       messages.map((message) => {
-        const [reservationId] = reservationIds([message]);
-        attempts.set(reservationId!, [...(attempts.get(reservationId!) ?? []), message.attempt]);
-        return reservationId === 'again' && message.attempt === 1 ? { failed: new Error('not yet') } : 'done';
+        const [rid] = rids([message]);
+        attempts.set(rid!, [...(attempts.get(rid!) ?? []), message.attempt]);
+        return rid === 'again' && message.attempt === 1 ? { failed: new Error('not yet') } : 'done';
       });
-    await Promise.all(
-      ['fine', 'again'].map((reservationId) => service.publisher.publish('place-order', placeOrder(reservationId))),
-    );
+    await Promise.all(['fine', 'again'].map((rid) => service.publisher.publish('place-order', placeOrder(rid))));
     await eventually(() => expect(Object.fromEntries(attempts)).toEqual({ fine: [1], again: [1, 2] }));
   });
 
@@ -292,8 +287,7 @@ describe('@Consume', () => {
       const [message] = messages;
       const { body, attempt } = message!;
       const guilty = body.reservations.filter(({ rid }) => attempt === 1 && rid === 's2');
-      for (const { rid: reservationId } of body.reservations)
-        if (attempt > 1 || reservationId !== 's2') decided.push([reservationId, attempt]);
+      for (const { rid } of body.reservations) if (attempt > 1 || rid !== 's2') decided.push([rid, attempt]);
       if (guilty.length > 0)
         throw new SplitError(
           new Map(

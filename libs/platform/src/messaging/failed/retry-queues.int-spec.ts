@@ -17,9 +17,9 @@ let processed: string[];
 class Consumer {
   @Consume('order.place-order')
   async place([message]: DeliveryOf<'order.place-order'>[]): Promise<void> {
-    const { rid: reservationId } = message!.body.reservations[0]!;
-    if (refused.has(reservationId)) throw new Error('account is not on the list');
-    processed.push(reservationId);
+    const { rid } = message!.body.reservations[0]!;
+    if (refused.has(rid)) throw new Error('account is not on the list');
+    processed.push(rid);
   }
 }
 
@@ -48,15 +48,12 @@ describe('messages that wait for a retry', () => {
   });
 
   /** Publishes messages that fail, and waits until they are in the retry queue of this number. */
-  async function failing(tier: number, ...reservationIds: string[]): Promise<void> {
-    refused = new Set(reservationIds);
-    for (const reservationId of reservationIds)
-      await service.publisher.publish('place-order', placeOrder(reservationId), { messageId: reservationId });
+  async function failing(tier: number, ...rids: string[]): Promise<void> {
+    refused = new Set(rids);
+    for (const rid of rids) await service.publisher.publish('place-order', placeOrder(rid), { messageId: rid });
     const names = new BrokerNames(service.namespace, retryDelaysMs);
     await eventually(async () =>
-      expect(await service.inspector.ready(names.retry('order.place-order', retryDelaysMs[tier]!))).toBe(
-        reservationIds.length,
-      ),
+      expect(await service.inspector.ready(names.retry('order.place-order', retryDelaysMs[tier]!))).toBe(rids.length),
     );
   }
   const listed = async () => (await waiting.list(100)).map(({ messageId }) => messageId).sort();
@@ -107,8 +104,8 @@ describe('messages that wait for a retry', () => {
   });
 
   it('are not needed to measure a queue whose consumer is another service', async () => {
-    for (const reservationId of ['s1', 's2'])
-      await service.publisher.publish('sync-stock', { saleId: 's', lane: 0, rows: [] }, { messageId: reservationId });
+    for (const rid of ['s1', 's2'])
+      await service.publisher.publish('sync-stock', { saleId: 's', lane: 0, rows: [] }, { messageId: rid });
     await eventually(async () =>
       expect(await metrics.getSingleMetricAsString('floodgate_queue_messages')).toContain(
         '{queue="seckill.sync-stock",kind="ready"} 2',

@@ -113,9 +113,9 @@ describe('requests and messages go by HTTP', () => {
     await eventually(() => expect(sender.client.fallback.transport).toBe('http'), 15_000);
     expect(await wholeOf(workFor('of-a-buyer'), () => sender.client.request('list-lanes', {}))).toEqual({ lanes: [] });
     expect(requestIds.at(-1)).toBe('of-a-buyer');
-    const reservationId = `sale1.${error.replace(' ', '-')}`;
-    await sender.publisher.publish('place-order', placeOrder(reservationId));
-    expect(placed).toContain(reservationId);
+    const rid = `sale1.${error.replace(' ', '-')}`;
+    await sender.publisher.publish('place-order', placeOrder(rid));
+    expect(placed).toContain(rid);
     end();
     await restoreBroker();
   });

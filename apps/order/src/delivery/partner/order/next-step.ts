@@ -64,8 +64,8 @@ export interface RefusedReservation {
 }
 
 /** What a refused reservation changes: nothing, if the order has moved on meanwhile. */
-export function afterRefusal(order: PartnerOrder, { state, rid: reservationId, reason }: RefusedReservation): Change {
-  const isCurrent = order.state === state && order.vouchers.some((one) => one.rid === reservationId && !one.order);
+export function afterRefusal(order: PartnerOrder, { state, rid, reason }: RefusedReservation): Change {
+  const isCurrent = order.state === state && order.vouchers.some((one) => one.rid === rid && !one.order);
   if (!isCurrent || (order.renewedSecondsAgo ?? Infinity) < releaseMaxSeconds) return {};
   return { row: { state: state === 'ISSUING' ? 'FAILED' : 'REFUSED', reason } };
 }
@@ -172,5 +172,5 @@ const hasExpired = (voucher: Voucher): boolean =>
   isIn(voucher, 'CLOSED') && !voucher.money && reasonOf(voucher) === 'EXPIRED';
 
 /** The id of the reservation that replaces this one. */
-const successorOf = (reservationId: string): string =>
-  `${reservationId.split('.')[0]}.${createHash('sha256').update(reservationId).digest().subarray(0, 16).toString('base64url')}`;
+const successorOf = (rid: string): string =>
+  `${rid.split('.')[0]}.${createHash('sha256').update(rid).digest().subarray(0, 16).toString('base64url')}`;

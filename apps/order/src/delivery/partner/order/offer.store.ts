@@ -1,4 +1,4 @@
-import { isRaffleSql, isRehearsalSql, laneOf, reservationId } from '@floodgate/contracts';
+import { isRaffleSql, isRehearsalSql, laneOf, deriveRid } from '@floodgate/contracts';
 import { Batcher, Database } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
 import type { Partner } from '../account/partner.store.js';
@@ -50,7 +50,7 @@ export class OfferStore {
     type Secret = Pick<Offer, 'saleId' | 'ridSecret'>;
     // No buyer can make these ids, because an idempotency key has no line break.
     const idOf = (sale: Secret, what: string): string =>
-      reservationId(sale.saleId, sale.ridSecret, name, `\npartner\n${what}`);
+      deriveRid(sale.saleId, sale.ridSecret, name, `\npartner\n${what}`);
     // The partner's name for the buyer is not stored, only this pseudonym. It is another one in each sale, and has one spelling.
     const accountIn = (sale: Secret): string =>
       `partner:${name}:${idOf(sale, buyer === null ? `order\n${orderId}` : `buyer\n${buyer}`).slice(-22)}`;

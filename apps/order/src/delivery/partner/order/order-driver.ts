@@ -67,18 +67,16 @@ export class OrderDriver {
 
   private async reserve(order: PartnerOrder, vouchers: readonly Voucher[], held: Set<string>): Promise<void> {
     const { place, state } = order;
-    const reservationIds = vouchers.map(({ rid }) => rid).filter((reservationId) => !held.has(reservationId));
-    const responses = await Promise.all(
-      reservationIds.map((reservationId) => this.reserver.reserve(place!, reservationId, state === 'ISSUING')),
-    );
-    for (const [index, response] of responses.entries()) if (response === 'held') held.add(reservationIds[index]!);
+    const rids = vouchers.map(({ rid }) => rid).filter((rid) => !held.has(rid));
+    const responses = await Promise.all(rids.map((rid) => this.reserver.reserve(place!, rid, state === 'ISSUING')));
+    for (const [index, response] of responses.entries()) if (response === 'held') held.add(rids[index]!);
     const reason = responses.find((response) => response !== 'held' && response !== 'unknown');
     if (reason)
       await this.writer.write(order, {
         kind: 'refused',
         state,
         reason,
-        rid: reservationIds[responses.indexOf(reason)]!,
+        rid: rids[responses.indexOf(reason)]!,
       });
   }
 }

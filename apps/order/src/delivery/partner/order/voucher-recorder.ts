@@ -31,8 +31,8 @@ export class VoucherRecorder {
   ) {}
 
   /** Tills and the sweeper change orders without the lane's lock. They wait until the transaction ends. */
-  async lock(tx: Transaction, saleId: string, reservationIds: readonly string[]): Promise<void> {
-    await this.orders.lockAll(tx, saleId, reservationIds);
+  async lock(tx: Transaction, saleId: string, rids: readonly string[]): Promise<void> {
+    await this.orders.lockAll(tx, saleId, rids);
   }
 
   /** Call it under the lane's lock. */
@@ -41,14 +41,8 @@ export class VoucherRecorder {
     // The public API cannot get a new reason, and this one is the nearest.
     const reason = 'cancelled-by-buyer';
     if (all('close').length > 0)
-      await this.purchaseService.closeOrders(
-        tx,
-        saleId,
-        reservationIdsOf(all('close')),
-        reason,
-        'cancelled-by-partner',
-      );
-    await this.purchaseService.ending.begin(tx, saleId, reservationIdsOf(all('block')), 'refunded-by-partner');
+      await this.purchaseService.closeOrders(tx, saleId, ridsOf(all('close')), reason, 'cancelled-by-partner');
+    await this.purchaseService.ending.begin(tx, saleId, ridsOf(all('block')), 'refunded-by-partner');
     for (const voucher of all('giveBack')) await this.giveBack(tx, voucher, reason);
     await this.take(
       tx,
@@ -86,7 +80,7 @@ export class VoucherRecorder {
   }
 }
 
-const reservationIdsOf = (vouchers: readonly Voucher[]): string[] => vouchers.map(({ rid }) => rid);
+const ridsOf = (vouchers: readonly Voucher[]): string[] => vouchers.map(({ rid }) => rid);
 
 function moneyOf({ partner, orderId, place, paid, vouchers }: PartnerOrder, voucher: Voucher): ReportedMoney {
   const { amount, currency } = voucher.order!;

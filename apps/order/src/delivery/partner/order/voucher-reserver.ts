@@ -35,10 +35,10 @@ export class VoucherReserver {
   constructor(private readonly client: RequestClient) {}
 
   /** @param isPaid the buyer has paid, so the sale's window and a pause do not apply */
-  reserve({ saleId, lane, itemId, accountId }: Place, reservationId: string, isPaid: boolean): Promise<Reserved> {
+  reserve({ saleId, lane, itemId, accountId }: Place, rid: string, isPaid: boolean): Promise<Reserved> {
     const items = packItems([{ itemId, quantity: 1 }]);
     return this.lanes.request([saleId, lane], {
-      rid: reservationId,
+      rid,
       accountId,
       ipHash: '',
       gate: isPaid ? 'readmitted' : 'clear',

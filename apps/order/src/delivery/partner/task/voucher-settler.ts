@@ -53,9 +53,9 @@ export class VoucherSettler {
     const untilMs = performance.now() + attemptMaxMs;
     const failures: unknown[] = [];
     while (vouchers.length > 0 && performance.now() < untilMs) {
-      const { rid: reservationId, codes } = vouchers.shift()!;
+      const { rid, codes } = vouchers.shift()!;
       const settlement = { ...api, orderId: order.orderId, codes: codes.map(({ code }) => code).toReversed() };
-      await this.report(partner, settlement, reservationId).catch((error: unknown) => failures.push(error));
+      await this.report(partner, settlement, rid).catch((error: unknown) => failures.push(error));
     }
     outcomesCounter.inc({ outcome: 'failed' }, failures.length);
     if (failures.length > 0) throw failures[0];
@@ -74,11 +74,11 @@ export class VoucherSettler {
   }
 
   /** After a crash between the two steps, the next attempt learns from the partner that the voucher is settled. */
-  private async report({ name, dialect }: Partner, settlement: Settlement, reservationId: string): Promise<void> {
+  private async report({ name, dialect }: Partner, settlement: Settlement, rid: string): Promise<void> {
     await dialects.get(dialect)!.settle!(settlement, this.outbound, this.tokens);
     await this.database.query(
       'UPDATE partner_order SET settled_rids = array_append(settled_rids, $3) WHERE partner = $1 AND order_id = $2',
-      [name, settlement.orderId, reservationId],
+      [name, settlement.orderId, rid],
     );
     outcomesCounter.inc({ outcome: 'settled' });
   }

@@ -84,8 +84,8 @@ export class BuyerWithdrawalRefunds implements RefundCredits {
     return started;
   }
 
-  async credit(tx: Transaction, reservationId: string, { refundId, items, plainAmount }: OtherRefund): Promise<void> {
-    const order = (await this.orders.lock(tx, reservationId))!;
+  async credit(tx: Transaction, rid: string, { refundId, items, plainAmount }: OtherRefund): Promise<void> {
+    const order = (await this.orders.lock(tx, rid))!;
     const declared = (await readOrderLinesOf(tx, order)).declared.filter(({ refundedAtMs }) => refundedAtMs === null);
     if (declared.length === 0) return;
     if (!isLive(order)) {

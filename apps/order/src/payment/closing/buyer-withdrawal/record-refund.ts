@@ -16,7 +16,7 @@ interface RefundShare {
 /** Adds a refund to a withdrawal of a locked order. The caller announces the order. */
 export async function recordRefund(
   tx: Transaction,
-  { saleId, rid: reservationId }: OrderRow,
+  { saleId, rid }: OrderRow,
   withdrawal: Declared,
   { refundId, items = [], credit = 0, isComplete }: RefundShare,
 ): Promise<void> {
@@ -27,7 +27,7 @@ export async function recordRefund(
      WHERE sale_id = $1 AND rid = $2 AND number = $3`,
     [
       saleId,
-      reservationId,
+      rid,
       withdrawal.number,
       JSON.stringify(refundedItems),
       JSON.stringify(refundId === null ? [] : [refundId]),

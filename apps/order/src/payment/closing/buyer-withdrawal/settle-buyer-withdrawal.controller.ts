@@ -30,9 +30,9 @@ export class SettleBuyerWithdrawalController {
   /** Refusals: NOT_FOUND, INVALID_TRANSITION, RATE_LIMITED. */
   @Answers('settle-buyer-withdrawal')
   settle(request: Request): Promise<Response> {
-    const { actor, rid: reservationId, number } = request;
+    const { actor, rid, number } = request;
     return this.database.transaction(async (tx) => {
-      const found = await this.staffOrders.lock(tx, actor, reservationId);
+      const found = await this.staffOrders.lock(tx, actor, rid);
       if ('ok' in found) return found;
       const { order } = found;
       const { lines, declared } = await readOrderLinesOf(tx, order);
@@ -59,7 +59,7 @@ export class SettleBuyerWithdrawalController {
 
   private async refund(
     tx: Transaction,
-    { actor, rid: reservationId, number, units, dayMax }: Request,
+    { actor, rid, number, units, dayMax }: Request,
     found: FoundOrder,
     plan: { withdrawal: Declared; due: Due; settlement: Settlement },
   ): Promise<Response> {
@@ -83,7 +83,7 @@ export class SettleBuyerWithdrawalController {
     await this.acts.note(tx, {
       accountId: actor.accountId,
       action: 'settle-buyer-withdrawal',
-      subject: reservationId,
+      subject: rid,
       after: { number, amount: moneyText(settlement.amount), freed: refund.freed, writtenOff: refund.writtenOff },
     });
     return accept({ replayed: false, settlement });
@@ -99,19 +99,19 @@ export class SettleBuyerWithdrawalController {
 }
 
 /** The response is stored with the buyer's keys, so that all staff get it, and so that it is deleted with them. */
-const scopeOf = ({ accountId, rid: reservationId }: OrderRow, number: number): KeyScope => ({
+const scopeOf = ({ accountId, rid }: OrderRow, number: number): KeyScope => ({
   accountId,
   route: 'settle-buyer-withdrawal',
-  subject: reservationId,
+  subject: rid,
   key: `${number}`,
 });
 
 const viewOf = (
-  { rid: reservationId, currency }: OrderRow,
+  { rid, currency }: OrderRow,
   number: number,
   { items, amount, shipping, left }: Pick<Due, 'items' | 'amount' | 'shipping' | 'left'>,
 ): Settlement => ({
-  orderId: reservationId,
+  orderId: rid,
   number,
   items,
   amount: { amount, currency },

@@ -49,10 +49,9 @@ async function bought(basket: Basket, { hasFee = true } = {}) {
   const placed = at.reserved(sale);
   placed.reservation.items = units(basket);
   await at.database.transaction((tx) => at.purchaseService.place(tx, saleId, 0, [placed.reservation]));
-  const { rid: reservationId, accountId } = placed;
+  const { rid, accountId } = placed;
   const actor = merchantOf(sale);
-  const document = async () =>
-    (await client().request('describe-orders', { rids: [reservationId], actor: null })).orders[0]!;
+  const document = async () => (await client().request('describe-orders', { rids: [rid], actor: null })).orders[0]!;
   const payment = (await document()).amount.amount > 0 ? await at.payment(placed) : null;
   const notify = (type: string, amount = payment!.amount) =>
     at.service
@@ -71,29 +70,28 @@ async function bought(basket: Basket, { hasFee = true } = {}) {
     withdraw: async (some?: Basket) => {
       const request = {
         actor: { accountId, roles: ['buyer'] },
-        path: { id: reservationId },
+        path: { id: rid },
         headers: { 'idempotency-key': randomUUID() },
         body: some ? { items: units(some) } : {},
       };
       return accepted(await client().request('declareBuyerWithdrawal', callOf(request)));
     },
     answer: (number: number) =>
-      client().request('answerBuyerWithdrawal', callOf({ actor, path: { id: reservationId }, body: { number } })),
+      client().request('answerBuyerWithdrawal', callOf({ actor, path: { id: rid }, body: { number } })),
     settle: (number: number, more: Partial<RequestOf<'settle-buyer-withdrawal'>> = {}) =>
-      client().request('settle-buyer-withdrawal', { actor, rid: reservationId, number, dayMax: 0, ...more }),
+      client().request('settle-buyer-withdrawal', { actor, rid, number, dayMax: 0, ...more }),
     refund: async (what: Partial<RequestOf<'refund-order'>>) =>
       accepted(
         await client().request('refund-order', {
           actor,
-          rid: reservationId,
+          rid,
           key: randomUUID(),
           reason: 'by hand',
           ...what,
         }),
       ),
     states: async () => (await document()).buyerWithdrawals?.map(({ state }) => state),
-    isToDo: async () =>
-      (await client().request('find-buyer-withdrawals', { merchantId, saleId })).rids.includes(reservationId),
+    isToDo: async () => (await client().request('find-buyer-withdrawals', { merchantId, saleId })).rids.includes(rid),
   };
 }
 type Bought = Awaited<ReturnType<typeof bought>>;

@@ -152,10 +152,10 @@ describe('cancel-order', () => {
     const all = Array.from({ length: 12 }, () => harness.reserved(sale));
     for (let nth = 0; nth < 12; nth++) all.push(await harness.order(sale));
     // Not by a request, whose time limit would run while the lane is locked.
-    const cancel = ({ rid: reservationId, accountId, reservation }: Placed) =>
+    const cancel = ({ rid, accountId, reservation }: Placed) =>
       harness.service
         .get(CancelOrder)
-        .cancel({ rid: reservationId, accountId, key: reservationId, reservation: { ...reservation, lane: 0 } })
+        .cancel({ rid, accountId, key: rid, reservation: { ...reservation, lane: 0 } })
         .catch(String);
     const outcomes = await harness.database.transaction(async (tx) => {
       await lockStock(tx, sale.saleId, new Map([[0, []]]));

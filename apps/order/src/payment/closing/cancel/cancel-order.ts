@@ -90,25 +90,23 @@ export class CancelOrder {
     started: (tx: Transaction) => Promise<void>,
     cause?: EndCause,
   ): Promise<Refusal | null> {
-    const { saleId, rid: reservationId } = order;
+    const { saleId, rid } = order;
     switch (order.state) {
       case 'PENDING':
         await this.commit(async (tx) => {
-          const closing = await this.orders.startClosing(tx, saleId, [reservationId], reason, leaseSeconds, cause);
+          const closing = await this.orders.startClosing(tx, saleId, [rid], reason, leaseSeconds, cause);
           if (closing.length > 0) await started(tx);
         });
         return null;
       case 'CLOSING': {
-        const result = (await this.closer.finish([{ saleId, rid: reservationId, reason: order.reason ?? reason }])).get(
-          reservationId,
-        );
+        const result = (await this.closer.finish([{ saleId, rid, reason: order.reason ?? reason }])).get(rid);
         // If a capture was handled meanwhile, the next round sees the paid order.
-        if (result?.word !== 'unknown' || (await this.orders.find(reservationId))?.state !== 'CLOSING') return null;
+        if (result?.word !== 'unknown' || (await this.orders.find(rid))?.state !== 'CLOSING') return null;
         return refuse('UNAVAILABLE', 'payment-result-unknown');
       }
       case 'STUCK':
         await this.commit(async (tx) => {
-          const closed = await this.purchaseService.closeOrders(tx, saleId, [reservationId], reason, cause);
+          const closed = await this.purchaseService.closeOrders(tx, saleId, [rid], reason, cause);
           if (closed.length > 0) await started(tx);
         });
         return null;
@@ -128,9 +126,9 @@ export class CancelOrder {
    * Cancels an order that does not exist yet: writes a CLOSED row, so that the place-order message cannot create the
    * order later. Returns NOT_FOUND if Redis has no such reservation of this account either.
    */
-  private async cancelUnplaced({ rid: reservationId, accountId, reservation }: WithoutKey): Promise<Refusal | null> {
-    const saleId = saleOfReservation(reservationId);
-    if (saleId === null || reservation?.rid !== reservationId || reservation.accountId !== accountId)
+  private async cancelUnplaced({ rid, accountId, reservation }: WithoutKey): Promise<Refusal | null> {
+    const saleId = saleOfReservation(rid);
+    if (saleId === null || reservation?.rid !== rid || reservation.accountId !== accountId)
       return refuse('NOT_FOUND', 'own-order-not-found');
     const { lane, ...reserved } = reservation;
     return this.unplaced.request([saleId, lane], reserved);

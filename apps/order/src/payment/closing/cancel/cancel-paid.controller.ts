@@ -25,14 +25,14 @@ export class CancelPaidController {
 
   /** Starts the refund of all its money. Refuses with INVALID_TRANSITION if it awaits no parcel, or the buyer has got a part of it. */
   @Answers('cancel-paid-order')
-  async cancel({ rid: reservationId, accountId, key }: RequestOf<'cancel-paid-order'>): Promise<Outcome<Cancelled>> {
-    const found = await this.orders.find(reservationId, accountId);
+  async cancel({ rid, accountId, key }: RequestOf<'cancel-paid-order'>): Promise<Outcome<Cancelled>> {
+    const found = await this.orders.find(rid, accountId);
     if (!found) return noSuchOrder();
     const { saleId, lane } = found;
-    const scope: KeyScope = { accountId, route: 'cancel-order', subject: reservationId, key };
+    const scope: KeyScope = { accountId, route: 'cancel-order', subject: rid, key };
     return this.database.transaction(async (tx) => {
       await lockStock(tx, saleId, new Map([[lane, []]]));
-      const order = await this.orders.lock(tx, reservationId);
+      const order = await this.orders.lock(tx, rid);
       const sale = await this.sales.read(tx, saleId);
       if (!order || !sale) return noSuchOrder();
       const isCancelled = !isLive(order) && order.cause === 'cancelled-by-buyer';
@@ -42,10 +42,10 @@ export class CancelPaidController {
           return refuse('INVALID_TRANSITION', 'order-not-cancellable', {
             state: publicState(order.state, order.payBy),
           });
-        await this.ending.begin(tx, saleId, [reservationId], 'cancelled-by-buyer', sale.state === 'WITHDRAWN');
+        await this.ending.begin(tx, saleId, [rid], 'cancelled-by-buyer', sale.state === 'WITHDRAWN');
       }
       // Buyers see an order as PAID until its money is back.
-      const cancelled = { id: reservationId, state: 'PAID' };
+      const cancelled = { id: rid, state: 'PAID' };
       const { first } = await this.keys.bind(tx, scope, { fingerprint: '', status: 202, body: cancelled });
       return accept({ replayed: !first, cancelled });
     });

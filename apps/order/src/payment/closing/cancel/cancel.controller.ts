@@ -32,8 +32,8 @@ export class CancelController {
   /** Staff cancel an order for a buyer, or a shop's server because the payment in its own checkout has failed. */
   @Answers('cancel-buyers-order')
   async cancelForBuyer(request: RequestOf<'cancel-buyers-order'>): Promise<ResponseOf<'cancel-buyers-order'>> {
-    const { actor, rid: reservationId, reason, dayMax, paymentFailed = actor.key !== undefined } = request;
-    const found = await this.staffOrders.find(actor, reservationId);
+    const { actor, rid, reason, dayMax, paymentFailed = actor.key !== undefined } = request;
+    const found = await this.staffOrders.find(actor, rid);
     if ('ok' in found) return found;
     const { accountId, state } = found.order;
     // A repeated request gets its response also when the limit is reached.
@@ -44,13 +44,13 @@ export class CancelController {
     const refusal =
       (await this.whileBeingPaid(found.order)) ??
       (await this.cancelOrder.release(
-        { rid: reservationId, accountId, reservation: null },
+        { rid, accountId, reservation: null },
         async (tx) => {
           isStarted = true;
           await this.acts.note(tx, {
             accountId: actor.accountId,
             action: 'cancel-order',
-            subject: reservationId,
+            subject: rid,
             reason,
             before: { state },
             after: { state: 'CLOSING' },
@@ -59,7 +59,7 @@ export class CancelController {
         paymentFailed ? 'payment-declined' : 'cancelled-by-staff',
       ));
     if (isNew && !isStarted) await this.staffOrders.limit.giveBack(actor, found.sale);
-    return refusal ?? accept({ id: reservationId, state: 'RELEASED' });
+    return refusal ?? accept({ id: rid, state: 'RELEASED' });
   }
 
   private async whileBeingPaid(order: OrderRow | null): Promise<Refusal | null> {

@@ -72,8 +72,7 @@ export class OrderCloser {
       const hasResponse = responses.some(({ word }) => word !== 'unknown');
       if (hasResponse && performance.now() < untilMs) continue;
       // If the provider does not answer, further groups would only wait for the same time-out, one after the other.
-      for (const { rid: reservationId } of live.slice(at + requestsMax))
-        results.set(reservationId, hasResponse ? notRequested : responses[0]!);
+      for (const { rid } of live.slice(at + requestsMax)) results.set(rid, hasResponse ? notRequested : responses[0]!);
       break;
     }
     const closable = orders.filter((order) => results.get(order.rid)?.word === 'closed');
@@ -119,10 +118,10 @@ export class OrderCloser {
   }
 
   private async release(saleId: string, orders: readonly ClosingOrder[]): Promise<CloseResult[]> {
-    const reservationIds = [...new Set(orders.map((order) => order.rid))];
+    const rids = [...new Set(orders.map((order) => order.rid))];
     await this.database.transaction(async (tx) => {
       // The reason stored with each row since CLOSING takes precedence over this one.
-      await this.purchaseService.closeOrders(tx, saleId, reservationIds, orders[0]!.reason);
+      await this.purchaseService.closeOrders(tx, saleId, rids, orders[0]!.reason);
       crashPoint('close.before-commit');
     });
     crashPoint('close.after-commit');

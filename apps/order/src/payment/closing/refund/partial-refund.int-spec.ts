@@ -69,10 +69,10 @@ const freeUnits = async ({ saleId }: Placed) => {
   );
   return rows.map(({ free }) => free);
 };
-const heard = (name: string, { rid: reservationId }: Placed) =>
+const heard = (name: string, { rid }: Placed) =>
   vouchers.at.service.heard.flatMap((message) =>
     message.name === name
-      ? (message.body as { orders: { rid: string }[] }).orders.filter((one) => one.rid === reservationId)
+      ? (message.body as { orders: { rid: string }[] }).orders.filter((one) => one.rid === rid)
       : [],
   );
 const ended = (placed: Placed, reason = 'cancelled-by-buyer') =>

@@ -22,19 +22,19 @@ export class RefundOrderController {
   @Answers('refund-order')
   async refund({
     actor,
-    rid: reservationId,
+    rid,
     key,
     dayMax,
     ...request
   }: RequestOf<'refund-order'>): Promise<ResponseOf<'refund-order'>> {
-    const scope: KeyScope = { accountId: actor.accountId, route: 'refund-order', subject: reservationId, key };
+    const scope: KeyScope = { accountId: actor.accountId, route: 'refund-order', subject: rid, key };
     const { units, reason, amount, items, itemUnits, shipping } = request;
     const options = [shipping && 'shipping', itemUnits].filter(Boolean);
     const fingerprint = createHash('sha256')
       .update(JSON.stringify(units ? [units, reason] : [reason, amount, items, ...options]))
       .digest('base64url');
     return this.database.transaction(async (tx) => {
-      const found = await this.staffOrders.lock(tx, actor, reservationId);
+      const found = await this.staffOrders.lock(tx, actor, rid);
       if ('ok' in found) return found;
       const [bound] = await this.keys.findAll(tx, [scope]);
       if (bound)
@@ -54,7 +54,7 @@ export class RefundOrderController {
       await this.acts.note(tx, {
         accountId: actor.accountId,
         action: 'refund-order',
-        subject: reservationId,
+        subject: rid,
         reason,
         before: { state: found.order.state },
         after,

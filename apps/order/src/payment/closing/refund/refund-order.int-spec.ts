@@ -29,12 +29,10 @@ const cancel = ({ rid }: Pick<Placed, 'rid'>, actor = operator) =>
 
 const closed = (placed: Placed) =>
   eventually(async () => expect(await vouchers.at.state(placed)).toBe('CLOSED cancelled-by-buyer'), 20_000);
-const refundsOf = ({ rid: reservationId }: Placed) =>
-  vouchers.at.database.query('SELECT state, amount::int AS amount FROM refund WHERE rid = $1', [reservationId]);
-const actsOn = ({ rid: reservationId }: Placed) =>
-  vouchers.at.service.heard.flatMap(({ name, body }) =>
-    name === 'admin.acted' && body.subject === reservationId ? [body] : [],
-  );
+const refundsOf = ({ rid }: Placed) =>
+  vouchers.at.database.query('SELECT state, amount::int AS amount FROM refund WHERE rid = $1', [rid]);
+const actsOn = ({ rid }: Placed) =>
+  vouchers.at.service.heard.flatMap(({ name, body }) => (name === 'admin.acted' && body.subject === rid ? [body] : []));
 
 describe('the daily limit of the support', () => {
   it('limits a merchant who is also of the support only in the sales of other merchants', async () => {

@@ -63,8 +63,8 @@ const actor: Actor = { accountId: 'o-1', roles: ['operator'] };
 type RefundRequest = Pick<RequestOf<'refund-order'>, 'amount' | 'items' | 'units' | 'shipping'>;
 const refund = ({ rid }: Placed, request: RefundRequest, key: string = randomUUID()) =>
   at.service.client.request('refund-order', { actor, rid, key, reason: 'late', ...request });
-const documentOf = async ({ rid: reservationId }: Placed) =>
-  (await at.service.client.request('describe-orders', { rids: [reservationId], actor: null })).orders[0]!;
+const documentOf = async ({ rid }: Placed) =>
+  (await at.service.client.request('describe-orders', { rids: [rid], actor: null })).orders[0]!;
 const returned = (placed: Placed, amount: number) =>
   eventually(async () => expect((await documentOf(placed)).money.returned).toEqual(money(amount)), 20_000);
 const errorsOf = async ({ saleId }: { saleId: string }) =>

@@ -226,14 +226,14 @@ const leavesUnits = (lines: readonly OrderLineView[], items: readonly ItemQuanti
 
 /** `redeemed` tells staff that the buyer has used vouchers of the order. */
 function refundView(
-  { rid: reservationId, currency }: OrderRow,
+  { rid, currency }: OrderRow,
   lines: readonly OrderLineView[],
   amount: number,
   rest: number,
 ): View.RefundedOrderView {
   const redeemed = lines.reduce((sum, line) => sum + (line.redeemed ?? 0), 0);
   return {
-    orderId: reservationId,
+    orderId: rid,
     amount: { amount, currency },
     left: { amount: rest - amount, currency },
     ...(redeemed > 0 ? { redeemed } : {}),

@@ -70,12 +70,12 @@ export class SaleWithdrawalStore {
   }
 
   /** Those of the locked orders whose buyers keep something. */
-  async keeping(tx: Transaction, saleId: string, reservationIds: readonly string[]): Promise<Set<string>> {
+  async keeping(tx: Transaction, saleId: string, rids: readonly string[]): Promise<Set<string>> {
     const rows = await tx.query<{ rid: string }>(
       `SELECT o.rid FROM unnest($2::text[]) AS w (rid)
        JOIN LATERAL (SELECT * FROM orders WHERE sale_id = $1 AND rid = w.rid OFFSET 0) AS o ON true
        ${keptSql} WHERE k.keeps`,
-      [saleId, reservationIds],
+      [saleId, rids],
     );
     return new Set(rows.map(({ rid }) => rid));
   }

@@ -63,12 +63,12 @@ export class Sweeper {
     await this.pauses.end();
     const due = await this.closing.due(dueMax);
     for (const [saleId, group] of Map.groupBy(due, (order) => order.saleId)) {
-      const reservationIds = group.map((order) => order.rid);
+      const rids = group.map((order) => order.rid);
       await this.database.transaction(async (tx) => {
         await this.orders.startClosing(
           tx,
           saleId,
-          reservationIds,
+          rids,
           'payment-timeout',
           0,
           group[0]!.isPickup ? 'not-collected' : undefined,

@@ -50,14 +50,14 @@ export class CodeClaimStore {
   async end(
     tx: Transaction,
     saleId: string,
-    reservationIds: readonly string[],
+    rids: readonly string[],
     state: 'ISSUED' | 'SHORT' | 'VOID',
   ): Promise<void> {
-    if (reservationIds.length === 0) return;
+    if (rids.length === 0) return;
     await tx.query({
       name: 'code-claim-end',
       text: 'UPDATE code_claim SET state = $3, updated_at = clock_timestamp() WHERE sale_id = $1 AND rid = ANY($2)',
-      values: [saleId, texts(reservationIds), state],
+      values: [saleId, texts(rids), state],
     });
   }
 

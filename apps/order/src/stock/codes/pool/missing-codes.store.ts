@@ -77,8 +77,8 @@ export class MissingCodesStore {
       ...new Set(claims.flatMap(({ items }) => items.map(({ itemId }) => itemId))),
     ]);
     return new Map(
-      claims.map(({ rid: reservationId, items }) => [
-        reservationId,
+      claims.map(({ rid, items }) => [
+        rid,
         items.flatMap(({ itemId, quantity }) => {
           const missing = Math.min(quantity, left.get(itemId) ?? 0);
           left.set(itemId, (left.get(itemId) ?? 0) - missing);
