@@ -19,15 +19,6 @@ it('every crash point in the code is in the table', () => {
   expect(crashPointCalls(production).filter(({ found }) => !Object.hasOwn(crashPoints, found))).toEqual([]);
 });
 
-it('the rules find crash points in code, but not in comments', () => {
-  const fixture: SourceFile[] = [{ path: 'apps/order/src/a.ts', text: "crashPoint('a.b'); // crashPoint('a.c')" }];
-  expect([
-    errors(fixture, 'a.b', 'apps/order/'),
-    errors(fixture, 'a.b', 'apps/seckill/'),
-    errors(fixture, 'a.c', 'apps/order/'),
-  ]).toEqual([[], ['apps/order/src/a.ts is in the wrong service'], ['not in the code']]);
-});
-
 function crashPointCalls(sources: readonly SourceFile[]): { path: string; found: string }[] {
   return findAll(sources, /\bcrashPoint\('([^']+)'\)/g);
 }

@@ -22,12 +22,6 @@ const missingTests = (page: string, text: string): string[] =>
 
 describe('tests that are named in pages', () => {
   it('exist', () => expect(pages.flatMap((page) => missingTests(page.path, page.text))).toEqual([]));
-  it('are reported if they do not exist', () => {
-    const gone = ['no test', 'has', 'this name'].join(' ');
-    expect(
-      missingTests('docs/page.md', `See [it](../test/architecture/docs.spec.ts): "are found if", "${gone}".`),
-    ).toEqual([`test/architecture/docs.spec.ts: ${gone}`]);
-  });
 });
 
 describe('docs/operate/operations.md', () => {

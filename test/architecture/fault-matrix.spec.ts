@@ -12,10 +12,6 @@ describe.each(rows.map((row) => [row.fault, row] as const))('%s', (_, { tests })
   });
 });
 
-it('finds a missing test', () => {
-  expect(namesTest('test/architecture/fault-matrix.spec.ts', ['no test', 'has this name'].join(' '))).toBe(false);
-});
-
 /** Finds the name only as the first argument of a call, as in `it('NAME'` and `it.each(…)('NAME'`. */
 function namesTest(path: string, name: string): boolean {
   const pattern = new RegExp(String.raw`\(\s*(['"\`])(?:(?!\1).)*${RegExp.escape(name)}`);

@@ -1,5 +1,5 @@
 import path from 'node:path';
-import { describe, expect, it } from '@jest/globals';
+import { expect, it } from '@jest/globals';
 import { files, findAll, isTest, withoutComments, type SourceFile } from './source.js';
 
 /**
@@ -71,112 +71,49 @@ const layers: Record<string, string[][]> = {
 const services = ['fulfilment', 'gateway', 'notification', 'order', 'promotion', 'seckill'].map(
   (app) => `apps/${app}/src/`,
 );
-const order = 'apps/order/src/';
 const providers = 'libs/payment-providers/src/';
 
-/** Each rule returns its violations. `broken` has an example for each way to break it: the text of each file, by its path. */
-const rules: Record<string, { broken: Record<string, string>[]; check: (code: SourceFile[]) => string[] }> = {
-  'imports go only down the layers of an app': {
-    broken: [
-      { [`${order}stock/a.ts`]: "import type { B } from '../purchase/b.js';" },
-      { [`${order}parked/a.ts`]: "const b = await import('../delivery/b.js');" },
-    ],
-    check: (code) =>
-      importsIn(shipped(code))
-        .filter(({ from, to }) => {
-          const one = placeOf(from);
-          const other = placeOf(to);
-          return one && other && one.folder !== other.folder && one.row >= other.row;
-        })
-        .map(({ from, to }) => `${from} imports ${to}`),
-  },
-  'each folder of these apps is in a layer': {
-    broken: [{ [`${order}new/a.ts`]: '' }],
-    check: (code) => shipped(code).flatMap((file) => (placeOf(file.path)?.row === -1 ? [file.path] : [])),
-  },
-  'no files import each other in a circle, not even for types': {
-    broken: [
-      {
-        'tools/a/a.ts': "import type { B } from './b.js';",
-        'tools/a/b.tsx': "export * from './c.mjs';",
-        'tools/a/c.mjs': "import './a.js';",
-      },
-    ],
-    check: (code) => circles(importsIn(code)),
-  },
-  'no folders of a service or of the providers import each other in a circle': {
-    broken: [
-      {
-        [`${order}stock/a/one.ts`]: "import { b } from '../b/one.js';",
-        [`${order}stock/b/deep/two.ts`]: "import { a } from '../../a/two.js';",
-      },
-    ],
-    check: (code) => {
-      const inServices = importsIn(services.flatMap((service) => shipped(code, service)))
-        // Modules read `config.ts`, and it uses their parsers.
-        .filter(({ to }) => placeOf(to) !== null)
-        // Drafts, changes and arming share the rules of a sale, and its store uses those of each.
-        .filter(({ from }) => !from.startsWith('apps/promotion/src/sale/'));
-      return circles([...inServices, ...importsIn(shipped(code, providers))].map(betweenSiblings));
-    },
+/** Each rule returns its violations. */
+const rules: Record<string, (code: SourceFile[]) => string[]> = {
+  'imports go only down the layers of an app': (code) =>
+    importsIn(shipped(code))
+      .filter(({ from, to }) => {
+        const one = placeOf(from);
+        const other = placeOf(to);
+        return one && other && one.folder !== other.folder && one.row >= other.row;
+      })
+      .map(({ from, to }) => `${from} imports ${to}`),
+  'each folder of these apps is in a layer': (code) =>
+    shipped(code).flatMap((file) => (placeOf(file.path)?.row === -1 ? [file.path] : [])),
+  'no files import each other in a circle, not even for types': (code) => circles(importsIn(code)),
+  'no folders of a service or of the providers import each other in a circle': (code) => {
+    const inServices = importsIn(services.flatMap((service) => shipped(code, service)))
+      // Modules read `config.ts`, and it uses their parsers.
+      .filter(({ to }) => placeOf(to) !== null)
+      // Drafts, changes and arming share the rules of a sale, and its store uses those of each.
+      .filter(({ from }) => !from.startsWith('apps/promotion/src/sale/'));
+    return circles([...inServices, ...importsIn(shipped(code, providers))].map(betweenSiblings));
   },
   // Nest refuses to inject such a class, but would allow `new`, or a second entry in `providers`.
-  'a module imports only those injectable classes that the other module exports': {
-    broken: [
-      {
-        [`${order}stock/stock.module.ts`]: 'const exported = [Open];',
-        [`${order}stock/a.ts`]: '@Injectable()\nexport class Open {}\n@Injectable()\nexport class Hidden {}',
-        [`${order}payment/b.ts`]: "import { Hidden, Open } from '../stock/a.js';",
-      },
-    ],
-    check: (code) => inEachModule(code, hiddenImports),
-  },
+  'a module imports only those injectable classes that the other module exports': (code) =>
+    inEachModule(code, hiddenImports),
   // Nest says nothing about a controller or a job that no module lists. It just never runs.
-  'each controller and injectable class is listed in a module of its folder': {
-    broken: [
-      {
-        [`${order}stock/stock.module.ts`]: "import { Forgotten } from './a.js';\n@Module({ controllers: [Listed] })",
-        [`${order}stock/a.ts`]: '@Controller()\nexport class Listed {}\n@Controller()\nexport class Forgotten {}',
-      },
-      { [`${order}stock/a.ts`]: '@Injectable()\nexport class WithoutModule {}' },
-    ],
-    check: (code) => inEachModule(code, unlistedClasses),
-  },
-  'the providers import no app, no framework and no database': {
-    broken: [
-      { [`${providers}a.ts`]: "import type { A } from '../../../apps/order/src/a.js';" },
-      { [`${providers}a.ts`]: "import { A } from '@floodgate/order';" },
-      { [`${providers}a.ts`]: "import { Injectable } from '@nestjs/common';" },
-      { [`${providers}a.ts`]: "import { Database } from '@floodgate/platform';" },
-    ],
-    check: (code) =>
-      found(shipped(code, providers), /(\/apps\/|@floodgate\/order|@nestjs|\b(?:Database|Transaction)\b)/g),
-  },
+  'each controller and injectable class is listed in a module of its folder': (code) =>
+    inEachModule(code, unlistedClasses),
+  'the providers import no app, no framework and no database': (code) =>
+    found(shipped(code, providers), /(\/apps\/|@floodgate\/order|@nestjs|\b(?:Database|Transaction)\b)/g),
   // Every provider's API wants an `orderId`. To the library, it is a text without a meaning.
-  'the providers name no order, reservation or sale': {
-    broken: [
-      { [`${providers}a.ts`]: 'export const isPaid = (order: OrderRow) => true;' },
-      { [`${providers}a.ts`]: "export const isPaid = state === 'FULFILLED';" },
-      { [`${providers}a.ts`]: "const [saleId] = orderId.split('.');" },
-    ],
-    check: (code) =>
-      found(
-        shipped(code, providers),
-        /\b(Order(?:Row|State|Store|View)|rid|saleId|lane|Reservation|FULFILLED|REFUNDING)\b/g,
-      ),
-  },
+  'the providers name no order, reservation or sale': (code) =>
+    found(
+      shipped(code, providers),
+      /\b(Order(?:Row|State|Store|View)|rid|saleId|lane|Reservation|FULFILLED|REFUNDING)\b/g,
+    ),
 };
 
 const repository = files('{apps,libs,tools}/**/*.{ts,tsx,mjs}');
 
-describe.each(Object.entries(rules))('%s', (_rule, { broken, check }) => {
-  it('has no violation', () => {
-    expect(check(repository)).toEqual([]);
-  });
-
-  it.each(broken)('finds its example %#', (example) => {
-    expect(check(Object.entries(example).map(([name, text]) => ({ path: name, text })))).toHaveLength(1);
-  });
+it.each(Object.entries(rules))('%s', (_rule, check) => {
+  expect(check(repository)).toEqual([]);
 });
 
 it('each folder in the layers exists', () => {

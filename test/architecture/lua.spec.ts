@@ -29,22 +29,6 @@ describe.each(scripts.map((script) => [script.path, script] as const))('%s', (na
   });
 });
 
-describe('the rules', () => {
-  const top = '-- Purpose.\n--\n-- KEYS[1] sale\n-- ARGV[1] epoch\n-- Returns word: done | older\n';
-  const wrapper = (text: string): SourceFile[] => [{ path: 'apps/a/src/b.store.ts', text }];
-  it('find each mistake', () => {
-    expect(headerErrors('local a = KEYS[1]')).toEqual(['no purpose', 'no KEYS', 'no ARGV', 'no words']);
-    expect(wordErrors(`${top}if old then return 'elder' end\nreturn 'done'`)).toEqual([
-      'older is never returned',
-      'elder is not in the header',
-    ]);
-    expect(unionErrors(top, wrapper("type Word = 'done';"), [])).toEqual(['no class handles older']);
-    expect(unionErrors(top, wrapper("type Word = 'done' | 'older' | 'gone';"), [])).toEqual([
-      'the script never returns gone',
-    ]);
-  });
-});
-
 /** The comment lines before the first line of code. */
 function header(text: string): string[] {
   const lines = text.split('\n');

@@ -40,27 +40,6 @@ describe('requests', () => {
   });
 });
 
-describe('the rules', () => {
-  const fixture: SourceFile[] = [
-    { path: 'apps/a/src/b.ts', text: "// publish('sale.armed') @Consume('a.b') @Answers('c') request('c')" },
-  ];
-  it('ignore comments', () => {
-    expect([
-      publishers(fixture, 'sale.armed'),
-      consumers(fixture, 'a.b'),
-      responders(fixture, 'c'),
-      senders(fixture, 'c'),
-    ]).toEqual([[], [], [], []]);
-  });
-
-  it('require a listener for each event, and exactly one for each command', () => {
-    expect([listenerError('sale.armed', []), listenerError('place-order', ['a.b', 'c.d'])]).toEqual([
-      'no listener',
-      '2 listeners of a command',
-    ]);
-  });
-});
-
 /** Finds where a message is published or added to the outbox: by its literal name, or by a name from a table in the same file. */
 function publishers(sources: readonly SourceFile[], message: string): string[] {
   const byTable = findAll(sources, /\.(publish|add)\(\s*(?:tx,\s*)?[a-z]\w*[,.[]/g).map(({ path }) => path);

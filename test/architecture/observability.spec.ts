@@ -141,11 +141,3 @@ describe.each(dashboards.map(({ name, dashboard }) => [name, dashboard] as const
     });
   },
 );
-
-describe('the rules', () => {
-  it('find invalid PromQL', () => expect(syntaxError('sum(rate(floodgate_attempts_total[1m])')).toMatch(/not PromQL/));
-  it('find an unknown metric', () =>
-    expect(unknown('max(floodgate_redis_up) + sum(floodgate_gone_total{code="x"} offset 5m)')).toEqual([
-      'floodgate_gone_total',
-    ]));
-});

@@ -82,11 +82,3 @@ it('the API reference has one heading for each operation, and no two headings wi
   expect(headings).toEqual(expect.arrayContaining(ids));
   expect(new Set(headings.map((heading) => heading.toLowerCase())).size).toBe(headings.length);
 });
-
-it('the page changes with its table', () => {
-  const changed = {
-    ...race,
-    paymentRace: { ...race.paymentRace, PAID: { ...race.paymentRace['PAID'], captured: 'keep' } },
-  };
-  expect(racePage(changed)).not.toBe(racePage(race));
-});

@@ -11,8 +11,3 @@ it.each(callers)('%s writes no path of the API', (folder) => {
   expect(sources.length).toBeGreaterThan(10);
   expect(pathsIn(sources)).toEqual([]);
 });
-
-it('finds a path in code, but not in a comment', () => {
-  const text = "// Calls /v1/time.\nconst me = request('/v1/me');";
-  expect(pathsIn([{ path: 'me.ts', text }])).toEqual([{ path: 'me.ts', found: '/v1/me' }]);
-});

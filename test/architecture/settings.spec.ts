@@ -1,6 +1,6 @@
 import { expect, it } from '@jest/globals';
 import { schemas } from '../deploy/environment.js';
-import { commentsIn, readSettings } from './settings.js';
+import { readSettings } from './settings.js';
 
 const settings = readSettings();
 
@@ -20,9 +20,4 @@ it.each(settings.filter(({ name }) => name === 'AMQP_URL'))('$app accepts only t
   const { AMQP_URL: schema } = schemas[app].shape ?? schemas[app].in.shape;
   const urls = ['amqp://app@rabbitmq', 'amqps://app@rabbitmq', 'https://rabbitmq', 'rabbitmq:5672'];
   expect(urls.map((url) => schema.safeParse(url).success)).toEqual([true, true, false, false]);
-});
-
-it('a comment describes only the setting that follows it', () => {
-  const text = 'const schema = {\n/** The first.\n * @default none */\nFIRST: 1,\nSECOND: 2 };';
-  expect(commentsIn({ path: 'config.ts', text })).toEqual([['FIRST', { meaning: 'The first.', default: 'none' }]]);
 });

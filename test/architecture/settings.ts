@@ -45,7 +45,7 @@ export function readSettings(): Setting[] {
 }
 
 /** The doc comments of the properties whose names are in capitals. */
-export function commentsIn(file: SourceFile): [name: string, comment: Comment][] {
+function commentsIn(file: SourceFile): [name: string, comment: Comment][] {
   const found: [string, Comment][] = [];
   const textOf = ({ comment }: ts.JSDoc | ts.JSDocTag): string =>
     (ts.getTextOfJSDocComment(comment) ?? '').replaceAll(/\s+/g, ' ').trim();

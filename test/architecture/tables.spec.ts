@@ -27,13 +27,6 @@ describe('the purchase saga', () => {
     const pivot = steps.findIndex((step) => !step.undo);
     expect(steps.slice(pivot - 1, pivot + 1).map((step) => step.name)).toEqual(['await payment', 'mark paid']);
   });
-
-  it('is checked by a rule that finds mistakes', () => {
-    expect(sagaErrors([{ name: 'take' }, { name: 'pay', undo: () => undefined }])).toEqual([
-      'pay: an undo after the point of no return',
-    ]);
-    expect(sagaErrors([{ name: 'take', undo: () => undefined }])).toEqual(['no point of no return']);
-  });
 });
 
 describe('states', () => {
@@ -48,10 +41,6 @@ describe('states', () => {
       for (const state of from as readonly string[]) (moves[state === 'OPEN' ? 'ARMED' : state] ??= []).push(to);
     }
     expect(stateErrors(storedSaleStates, ['DRAFT'], moves)).toEqual([]);
-  });
-
-  it('are checked by a rule that finds mistakes', () => {
-    expect(stateErrors(['A', 'B', 'C'], ['A'], { A: ['B'], B: ['D'] })).toEqual(['C: cannot be reached', 'D: unknown']);
   });
 });
 

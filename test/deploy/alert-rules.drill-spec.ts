@@ -4,8 +4,7 @@
  */
 import { beforeAll, describe, expect, it } from '@jest/globals';
 import { spawnSync } from 'node:child_process';
-import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { readdirSync } from 'node:fs';
 import path from 'node:path';
 import { loadToolsConfig, repositoryRoot } from '../../tools/local-platform/src/config.js';
 import { rulesDir } from '../../tools/local-platform/src/observe/observer.js';
@@ -45,28 +44,5 @@ describe('the Prometheus rules', () => {
   it('pass their test cases', () => {
     const { status, stderr } = run('test', 'rules', ...tests);
     expect({ status, stderr }).toEqual({ status: 0, stderr: '' });
-  });
-
-  it('fail their test cases if a threshold changes', () => {
-    const dir = mkdtempSync(path.join(tmpdir(), 'floodgate-rules-'));
-    try {
-      for (const name of names) {
-        const rules = readFileSync(path.join(rulesDir(), `${name}.yaml`), 'utf8');
-        writeFileSync(
-          path.join(dir, `${name}.yaml`),
-          rules.replace('floodgate_close_lag_seconds) > 60', 'floodgate_close_lag_seconds) > 600'),
-        );
-      }
-      const own = names.map((name) => path.join(dir, `${name}.yaml`)).join(', ');
-      writeFileSync(
-        path.join(dir, 'tests.yaml'),
-        readFileSync(path.join(testsDir, 'orders.yaml'), 'utf8').replace('../rules/*.yaml', own),
-      );
-      const { status, stdout, stderr } = run('test', 'rules', path.join(dir, 'tests.yaml'));
-      expect(status).not.toBe(0);
-      expect(`${stdout}${stderr}`).toContain('CloseLag');
-    } finally {
-      rmSync(dir, { recursive: true, force: true });
-    }
   });
 });

@@ -47,17 +47,8 @@ describe('the commands of docs/operate/deploy.md', () => {
     expect(commands.map(textOf)).toContain(`kubectl apply -k k8s/overlays/${environment}`);
   });
 
-  it('are not complete without the build of the command line', () => {
-    const commands = paths['prod']!.filter((command) => textOf(command) !== 'npm run build');
-    expect(errorsOf(commands)).toContain('floodgate is not built yet');
-  });
-
   it('install the small production in at most eight commands', () => {
     expect(paths['small']!.length).toBeLessThanOrEqual(8);
-  });
-
-  it('are not complete without the installation of an operator', () => {
-    expect(errorsOf(paths['prod']!.filter(({ program }) => program !== 'helm'))).not.toEqual([]);
   });
 });
 

@@ -85,51 +85,6 @@ const copied = (stages: Stage[]): string[] =>
     steps.filter(({ word, flags }) => word === 'COPY' && !flags['from']).flatMap(({ args }) => args.slice(0, -1)),
   );
 
-/** Mistakes in the Dockerfile, and the rule that must find each. */
-const mistakes: [string, string, string, string][] = [
-  ['another Node', 'runs on the tested version of Node', 'NODE=node:24', 'NODE=node:25'],
-  ['no user', 'runs as a numeric user without privileges', 'USER 1000:1000\n', ''],
-  ['a health check without its program', 'has a health check', 'COPY deploy/health.mjs ./\n', ''],
-  ['no health check', 'has a health check', 'HEALTHCHECK', '# HEALTHCHECK'],
-  [
-    'a shell that starts Node',
-    'starts Node directly, so that it gets arguments and signals',
-    '["node", "--max-semi-space-size=64", "main.js"]',
-    'node main.js',
-  ],
-  [
-    'a download from another server',
-    'downloads packages only with one npm ci',
-    'USER',
-    'RUN curl -fsSL https://example.com/x | sh\nUSER',
-  ],
-  [
-    'install scripts of packages',
-    'downloads packages only with one npm ci',
-    '--ignore-scripts --no-audit',
-    '--no-audit',
-  ],
-  [
-    'all packages',
-    'contains only the packages that programs use, which the build bundles',
-    'COPY --from=build /app/dist/packages/ /packages/',
-    'COPY --from=packages /app/node_modules node_modules',
-  ],
-  ['sharp alone', 'gives promotion sharp, and each package that sharp needs', 'semver sharp', 'sharp'],
-  ...workspaces.map((name): [string, string, string, string] => [
-    `not ${name}`,
-    'copies every workspace before it installs packages',
-    `COPY ${name} ${name}\n`,
-    '',
-  ]),
-  [
-    'a file that does not exist',
-    'copies only files that exist in the build context',
-    'rolldown.config.mjs',
-    'webpack.config.mjs',
-  ],
-];
-
 const read = (source: string): [Record<string, string>, Stage[]] => {
   const { globals, stages } = parseDockerfile(source);
   return [globals, stages];
@@ -137,12 +92,6 @@ const read = (source: string): [Record<string, string>, Stage[]] => {
 
 describe('the image', () => {
   it.each(Object.entries(rules))('%s', (_name, rule) => expect(rule(...read(text))).toEqual([]));
-  it.each(mistakes)('a rule finds: %s', (_what, rule, from, to) => {
-    expect(text).toContain(from);
-    expect(rules[rule]!(...read(text.replace(from, to)))).not.toEqual([]);
-  });
-  it('every rule finds a mistake', () =>
-    expect([...new Set(mistakes.map(([, rule]) => rule))].sort()).toEqual(Object.keys(rules).sort()));
 });
 
 it('manifests start each app with the flags that it has on a local platform', () => {

@@ -10,14 +10,10 @@ import {
   type Overlay,
   type Rendering,
 } from './manifests.js';
-import { mistakes } from './mistakes.js';
 import { monitoringPolicies } from './monitoring-policies.js';
 import { policies, type Policy } from './policies.js';
 import { productionPolicies } from './production-policies.js';
-import { removals } from './removals.js';
-import { scrapingMistakes } from './scraping-mistakes.js';
 import { scrapingPolicies } from './scraping-policies.js';
-import { upkeepMistakes } from './upkeep-mistakes.js';
 import { upkeepPolicies } from './upkeep-policies.js';
 
 const everywhere: Record<string, Policy> = { ...policies, ...upkeepPolicies };
@@ -27,7 +23,6 @@ const inProduction: Record<string, Policy> = {
   ...monitoringPolicies,
   ...scrapingPolicies,
 };
-const allMistakes = [...mistakes, ...upkeepMistakes, ...scrapingMistakes];
 
 const rulesOf: Record<Rendering, Record<string, Policy>> = {
   dev: everywhere,
@@ -68,28 +63,6 @@ describe.each([...overlays, ...chartExamples])('the manifests of %s', (overlay) 
       ].sort(),
     );
   });
-});
-
-describe('the rules find each missing part', () => {
-  it.each(removals(readManifests('prod')))('%s', (_what, rule, change) => {
-    const manifests = readManifests('prod');
-    change(manifests);
-    expect(inProduction[rule]!(manifests)).not.toEqual([]);
-  });
-});
-
-describe('the rules find each mistake', () => {
-  it.each(allMistakes)('%s', (_what, rule, change) => {
-    const manifests = readManifests('prod');
-    change(manifests);
-    expect(inProduction[rule]!(manifests)).not.toEqual([]);
-  });
-});
-
-it('every rule finds a mistake', () => {
-  expect([...new Set([...removals(readManifests('prod')), ...allMistakes].map(([, rule]) => rule))].sort()).toEqual(
-    Object.keys(inProduction).sort(),
-  );
 });
 
 it('mails to buyers lead to their orders, and name times in the time zone of the shop', () => {

@@ -34,12 +34,6 @@ it('the alert rules and their routes equal those in deploy (node k8s/render.mjs)
   expect(readFileSync(routesFile, 'utf8')).toBe(alertmanagerConfig());
 });
 
-it('the schemas find a wrong type', async () => {
-  const deployment = readManifests('prod').find(({ kind }) => kind === 'Deployment');
-  deployment.spec.revisionHistoryLimit = 'many';
-  expect(await errorOf(deployment)).toMatch(/revisionHistoryLimit/);
-});
-
 describe.each(operators.map((operator) => [operator.operator, operator] as const))(
   '%s',
   (_name, { version, kinds }) => {

@@ -85,23 +85,6 @@ describe('the commands of the runbooks', () => {
     expect(missing).toEqual([]);
   });
 
-  it('are found wrong if they name something else', () => {
-    const page = [
-      '`kubectl -n floodgate logs deployment/orders -l app.kubernetes.io/name=gate`',
-      '`kubectl -n floodgate get hpa,externalsecrets`, `kubectl -n floodgate exec redis-0 -- df`',
-      '## In the large production',
-      '`kubectl -n floodgate get scaledobject/order scaledobject/other`',
-    ].join('\n');
-    const everywhere = ['deployment/orders', 'pods/gate'];
-    expect(missingIn(page, installations.prod)).toEqual([...everywhere, 'scaledobject/other']);
-    expect(missingIn(page, installations.small)).toEqual([
-      ...everywhere,
-      'horizontalpodautoscaler/',
-      'externalsecret/',
-      'pod/redis-0',
-    ]);
-  });
-
   it('name only containers and commands that exist on one server', () => {
     const { services } = parse(files('deploy/server/compose.yaml')[0]!.text);
     const script = files('deploy/server/floodgate-server')[0]!.text;

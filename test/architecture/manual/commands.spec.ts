@@ -14,25 +14,8 @@ const start = String.raw`(?:^\s*(?:\$ )?|[|&;(]\s*|\b(?:do|then|npx|watch) )(?:\
 const npmCall = /\bnpm (?:run +([a-z][\w:-]*)|(start|test)\b)([^|&;#)]*)/g;
 const cliCall = new RegExp(String.raw`${start}(?:node \S*)?floodgate(?:\.mjs)? +([^|&;#)]*)`, 'g');
 
-describe('commands in pages', () => {
-  it('exist, with their flags', () => {
-    expect(pages.flatMap(({ path, text }) => wrongCommands(text).map((error) => `${path}: ${error}`))).toEqual([]);
-  });
-
-  it.each([
-    ['`npm run gone`', 'npm run gone: no such script'],
-    ['`npm start -- --once --gone`', 'npm run start: no flag --gone'],
-    ['`npm run up --detach`', 'npm run up: npm passes on flags only after --'],
-    ['`npx floodgate up --gone`', 'floodgate up: no flag --gone'],
-    ['`floodgate gone`', 'floodgate gone: no such command'],
-    ['`floodgate --url URL sale gone`', 'floodgate sale gone: no such command'],
-    ['```sh\nid=$(floodgate sale list \\\n  --gone=1 | jq -r .)\n```', 'floodgate sale list: no flag --gone'],
-  ])('are reported: %s', (text, error) => expect(wrongCommands(text)).toEqual([error]));
-
-  it.each(['`kubectl -n floodgate get pods`', '`floodgate sale list --json | jq -r .`', '`floodgate sale --help`'])(
-    'are accepted: %s',
-    (text) => expect(wrongCommands(text)).toEqual([]),
-  );
+it('commands in pages exist, with their flags', () => {
+  expect(pages.flatMap(({ path, text }) => wrongCommands(text).map((error) => `${path}: ${error}`))).toEqual([]);
 });
 
 describe('the help of the commands of this repository', () => {

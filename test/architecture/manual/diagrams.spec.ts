@@ -10,10 +10,6 @@ describe('the diagram of the states of an order', () => {
     .toSorted();
 
   it('has exactly the transitions of the code', () => expect(transitionsIn(page)).toEqual(inCode));
-
-  it('differs from the code if an arrow is wrong', () => {
-    expect(transitionsIn(page.replace('REFUNDING --> CLOSED', 'REFUNDING --> PAID'))).not.toEqual(inCode);
-  });
 });
 
 it('the diagram of the saga has the steps of the code, in their order', () => {

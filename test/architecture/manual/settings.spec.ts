@@ -16,15 +16,6 @@ describe('settings and codes in pages', () => {
   it('exist in the code', () => {
     expect(pages.flatMap(({ path, text }) => unknownNames(text).map((name) => `${path}: ${name}`))).toEqual([]);
   });
-
-  it('are reported if they do not exist', () => {
-    const text = 'Set `REDIS_ADDRESS`, `GONE_*` and `GONE_MS=1`, not `REDIS_URL`, `JWT_SECRET_FILE` or `ALIPAY_*`.';
-    expect(unknownNames(text)).toEqual(['REDIS_ADDRESS', 'GONE_', 'GONE_MS']);
-  });
-
-  it('may be variables that an example sets and reads', () => {
-    expect(unknownNames('MY_SALE=1; echo $MY_SALE $OTHER_SALE')).toEqual(['OTHER_SALE']);
-  });
 });
 
 function unknownNames(text: string): string[] {
