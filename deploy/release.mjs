@@ -57,12 +57,9 @@ function main() {
 
 /** Writes the version into all files that repeat it, and commits them. After a failure, the files are as before. */
 function commitVersion(version) {
-  // Rendering needs the packages, and this installs them.
-  if (!existsSync(path.join(root, 'node_modules'))) run('npm', ['run', 'build']);
   try {
     for (const file of git('ls-files').split('\n').filter(placeOf))
       writeFileSync(path.join(root, file), withVersion(file, read(file), version));
-    run(process.execPath, ['k8s/render.mjs']);
     git('commit', '--all', '--message', `chore(release): ${version}`);
   } catch (error) {
     git('restore', '--staged', '--worktree', '.');

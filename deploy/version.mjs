@@ -1,7 +1,7 @@
 // The root's package.json has the version. The build reads it there, for the programs, the console and the OpenAPI
 // document. This file lists the files that must repeat it, and `npm run release` writes them.
 
-/** Each `version` matches only the version itself. k8s/render.mjs takes it from the overlays into k8s/rendered. */
+/** Each `version` matches only the version itself. */
 export const places = [
   {
     files: /^((apps|libs|tools)\/[^/]+\/)?package(-lock)?\.json$/,

@@ -1,8 +1,8 @@
 import { existsSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import { describe, expect, it } from '@jest/globals';
-import { nodeFlags, nodeFlagsOf, type AppName } from '../../tools/local-platform/src/supervisor/services.js';
-import { apps, readManifests, root } from './manifests.js';
+import { nodeFlags } from '../../tools/local-platform/src/supervisor/services.js';
+import { root } from './manifests.js';
 
 const load = (name: string): Promise<any> => import(name);
 const { parseDockerfile } = await load(path.join(root, 'deploy/dockerfile.mjs'));
@@ -92,15 +92,6 @@ const read = (source: string): [Record<string, string>, Stage[]] => {
 
 describe('the image', () => {
   it.each(Object.entries(rules))('%s', (_name, rule) => expect(rule(...read(text))).toEqual([]));
-});
-
-it('manifests start each app with the flags that it has on a local platform', () => {
-  const image = lastOf(read(text)[1], 'ENTRYPOINT')!.args;
-  for (const { app, pod } of apps(readManifests('prod')))
-    expect([app, pod.containers[0].command ?? image]).toEqual([
-      app,
-      ['node', ...nodeFlagsOf(app as AppName), 'main.js'],
-    ]);
 });
 
 it('the build context contains no packages, builds, secrets or tests', () => {

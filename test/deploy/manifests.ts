@@ -1,6 +1,8 @@
-import { readFileSync } from 'node:fs';
+import { execFileSync } from 'node:child_process';
+import { readdirSync } from 'node:fs';
 import path from 'node:path';
 import { parseAllDocuments } from 'yaml';
+import { provideProgram, type Program } from './programs.js';
 
 export const root = path.resolve(import.meta.dirname, '../..');
 export const overlays = ['dev', 'small', 'small-mail', 'staging', 'restored', 'prod', 'managed', 'cells'] as const;
@@ -21,13 +23,35 @@ export interface Workload {
   container: Manifest;
 }
 
-export const renderedFile = (name: Rendering): string => path.join(root, 'k8s/rendered', `${name}.yaml`);
-const parse = (text: string): Manifest[] => parseAllDocuments(text).map((document) => document.toJS());
-/** Each is parsed at its first use, because all together take seconds. */
-const read: Partial<Record<Rendering, Manifest[]>> = {};
-/** Returns a copy, so that callers can change it. */
-export const readManifests = (name: Rendering): Manifest[] =>
-  structuredClone((read[name] ??= parse(readFileSync(renderedFile(name), 'utf8'))));
+export const chart = path.join(root, 'k8s/chart');
+export const examples = readdirSync(path.join(chart, 'examples')).map((file) => path.basename(file, '.yaml'));
+export const exampleFile = (example: string): string => path.join(chart, 'examples', `${example}.yaml`);
+
+/** Each is rendered at its first use, because all together take seconds. */
+const rendered: Partial<Record<Rendering, Manifest[]>> = {};
+/** What `kubectl apply -k` or `helm install` would send. Returns a copy, so that callers can change it. */
+export const readManifests = (name: Rendering): Manifest[] => structuredClone((rendered[name] ??= render(name)));
+
+/** The manifests that `helm template` prints with these options. @throws with helm's message */
+export const template = (options: string[], source = chart): Manifest[] =>
+  printedBy('helm', ['template', 'floodgate', source, ...options]);
+
+/** Left out of the chart: the keys, which are random, and the copies of the overlays' files, which have tests of their own. */
+const omittedKinds = ['Secret', 'PrometheusRule', 'AlertmanagerConfig', 'ConfigMap'];
+
+function render(name: Rendering): Manifest[] {
+  if (!name.startsWith('chart-')) return printedBy('kubectl', ['kustomize', path.join(root, 'k8s/overlays', name)]);
+  const values = exampleFile(name.replace('chart-', ''));
+  return template(['--namespace', 'floodgate', '--values', values, '--set', 'image.tag=VERSION']).filter(
+    ({ kind }) => !omittedKinds.includes(kind),
+  );
+}
+
+function printedBy(program: Program, args: string[]): Manifest[] {
+  const text = execFileSync(provideProgram(program), args, { encoding: 'utf8', stdio: 'pipe', maxBuffer: 2 ** 24 });
+  return parseAllDocuments(text).flatMap((document) => document.toJS() ?? []);
+}
+
 export const envOf = (container: Manifest): Record<string, string> =>
   Object.fromEntries((container.env ?? []).map(({ name, value }: Manifest) => [name, value]));
 

@@ -10,7 +10,6 @@ const fakes: Record<string, string> = {
   'package.json': '{ "name": "floodgate", "version": "1.0.0", "type": "module" }',
   '.gitignore': 'dist\nnode_modules\nchecked\n',
   'k8s/chart/Chart.yaml': 'version: 1.0.0\nappVersion: 1.0.0\n',
-  'k8s/render.mjs': 'process.exitCode = Number(process.env.RENDER_EXIT ?? 0);',
   'k8s/overlays/prod/kustomization.yaml': 'images: []\n',
   'node_modules/npm': '#!/bin/sh\n[ "$*" = "run release-check" ] && git rev-parse HEAD >> checked && eval "$CHECK"\n',
   'deploy/images.mjs': `import { writeFileSync } from 'node:fs';
@@ -80,8 +79,9 @@ describe('npm run release', () => {
     expect(git('tag')).toBe('');
   });
 
-  it('leaves the files as they were if it cannot write the version everywhere', () => {
-    expect(release('1.1.0', { RENDER_EXIT: '1' }).status).toBe(1);
+  it('leaves the files as they were if it cannot commit the version', () => {
+    writeFileSync(path.join(clone, '.git/hooks/pre-commit'), '#!/bin/sh\nexit 1\n', { mode: 0o755 });
+    expect(release('1.1.0').status).toBe(1);
     expect([git('status', '--porcelain'), git('rev-list', '--count', 'HEAD')]).toEqual(['', '1']);
   });
 });

@@ -1,14 +1,14 @@
-import { readFileSync } from 'node:fs';
+import path from 'node:path';
 
 import { describe, expect, it } from '@jest/globals';
 
 import { startGateway } from '../../apps/gateway/src/testing/gateway-fixture.js';
 import { openapiBreaks } from './openapi-breaks.js';
-import { releases } from './released-data.js';
+import { readRecording, releases } from './released-data.js';
 import type { Node } from './schema-shapes.js';
 
 const documentOf = (release: string): Node =>
-  JSON.parse(readFileSync(new URL(`./${release}/openapi.json`, import.meta.url), 'utf8')) as Node;
+  readRecording(path.join(import.meta.dirname, release), ['openapi']).openapi;
 
 /** A small document with every feature that can change incompatibly. Each case changes its own copy. */
 const example = (): Node => ({

@@ -10,6 +10,7 @@ import type { RestoreAddresses } from '../../tools/local-platform/src/supervisor
 import type { PlatformData } from '../../tools/local-platform/src/supervisor/test-platform.js';
 import type { SaleExport } from './exports.js';
 import type { ReadResponse } from './reads.js';
+import type { Node } from './schema-shapes.js';
 
 /** The released versions, oldest first. Each has a folder with its OpenAPI document and its data. */
 export const releases = ['1b2a009', '17abfa4', '0c2b779', '986c9e1'] as const;
@@ -56,6 +57,8 @@ export interface Recording {
   names: Names;
   /** Exports that the release has made, by the name of their sale. */
   exports: Record<string, SaleExport>;
+  /** The document that the release serves at `/openapi.json`. */
+  openapi: Node;
 }
 
 const files: { [K in keyof Recording]: string } = {
@@ -67,6 +70,7 @@ const files: { [K in keyof Recording]: string } = {
   answers: 'answers.json.gz',
   names: 'names.json',
   exports: 'exports.json.gz',
+  openapi: 'openapi.json.gz',
 };
 
 /** The first two releases have no files for these parts. */

@@ -1,4 +1,5 @@
 import { readFileSync } from 'node:fs';
+import path from 'node:path';
 import { describe, expect, it } from '@jest/globals';
 import {
   callOfReleased,
@@ -9,6 +10,7 @@ import {
   type UntypedCall,
 } from '@floodgate/contracts';
 import { forwardedOperations } from '@floodgate/contracts/api';
+import { readRecording } from './released-data.js';
 
 /** A call of the API, and the request that the release's gateway made of it. */
 interface Recorded {
@@ -41,7 +43,7 @@ describe('during a rolling update from 986c9e1', () => {
   });
 
   it('each operation that the release has, and that is forwarded now, is recorded', () => {
-    const document = readFileSync(new URL('986c9e1/openapi.json', import.meta.url), 'utf8');
+    const document = JSON.stringify(readRecording(path.join(import.meta.dirname, '986c9e1'), ['openapi']).openapi);
     const released = Object.keys(forwardedOperations).filter((name) =>
       new RegExp(`"operationId": ?"${name}"`).test(document),
     );

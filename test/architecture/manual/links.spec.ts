@@ -1,6 +1,6 @@
 import path from 'node:path';
 import { describe, expect, it } from '@jest/globals';
-import { exists, files, type SourceFile } from '../source.js';
+import { exists, files, isTest, type SourceFile } from '../source.js';
 import { anchors, pages, prose, sources } from './markdown.js';
 
 const anchorsByPage = new Map(pages.map((page) => [page.path, anchors(page.text)]));
@@ -33,6 +33,7 @@ function deadLinks({ path: page, text }: SourceFile): string[] {
 function deadMentions(file: SourceFile): string[] {
   return [...file.text.matchAll(/(?<![\w-]|\.\w+\/)docs\/(?:[\w/-]+\.md(?:#[\w-]+)?|adr\/\d{4})/g)]
     .map(([name]) => name)
+    .filter((name) => !(isTest(file) && name === 'docs/page.md')) // The name of example pages in tests.
     .filter((name) => !leadsSomewhere(name.includes('.md') ? name : `${name}-*.md`))
     .map((name) => `${file.path}: ${name}`);
 }

@@ -4,7 +4,7 @@ import { once } from 'node:events';
 import { openSync, readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { freePort } from '../../../tools/local-platform/src/process/free-port.js';
-import { provideProgram } from '../../deploy/chart.js';
+import { provideProgram, type Program } from '../../deploy/programs.js';
 import { eventually } from '../../support/eventually.js';
 import { makeCertificate } from '../../support/servers/tls-front.js';
 
@@ -92,7 +92,7 @@ export class ApiServer {
     return clientUrl;
   }
 
-  private launch(program: string, flags: Record<string, string | number>): void {
+  private launch(program: Program, flags: Record<string, string | number>): void {
     const log = openSync(this.inside(`${program}.log`), 'w');
     const args = Object.entries(flags).map(([flag, value]) => `--${flag}=${value}`);
     this.processes.push(spawn(provideProgram(program), args, { env: {}, stdio: ['ignore', log, log] }));

@@ -6,9 +6,8 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
-import { chart, exampleFile } from '../../deploy/chart.js';
 import { commandsOf, scriptsOf } from '../../deploy/page-commands.js';
-import { nameOf, ofKind, type Manifest } from '../../deploy/manifests.js';
+import { chart, exampleFile, nameOf, ofKind, type Manifest } from '../../deploy/manifests.js';
 import { eventually } from '../../support/eventually.js';
 import { ApiServer } from './api-server.js';
 

@@ -7,8 +7,7 @@ import { pipeline } from 'node:stream';
 import { afterAll, beforeAll, expect, it } from '@jest/globals';
 
 import type { PrivateInfra } from '../../../tools/local-platform/src/infra/private-infra.js';
-import { exampleFile, template } from '../../deploy/chart.js';
-import { named, ofKind } from '../../deploy/manifests.js';
+import { exampleFile, named, ofKind, template } from '../../deploy/manifests.js';
 import { Api, expectStatus } from '../../support/api.js';
 import type { Containers } from '../../support/servers/containers.js';
 import { eventually } from '../../support/eventually.js';

@@ -28,7 +28,7 @@ const instances: Record<string, number> = { gateway: 2 };
 const detectedAfterMs = 2_000;
 
 /**
- * The platform as k8s/rendered/prod.yaml says, with containers of its images. Servers of this machine take the place of what is not
+ * The platform as k8s/overlays/prod says, with containers of its images. Servers of this machine take the place of what is not
  * in the cluster, and of those that operators start, under the names that the manifests use.
  */
 export class Production {

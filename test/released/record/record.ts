@@ -1,4 +1,4 @@
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 
@@ -14,6 +14,7 @@ import {
   readRecording,
   usesWallets,
   writeRecording,
+  type Recording,
   type RedisKey,
   type UnderWay,
 } from '../released-data.js';
@@ -161,9 +162,8 @@ async function recordResponses(): Promise<void> {
     const missing = missingPublicStates(responses.map(({ body }) => body));
     if (missing.length > 0) throw new Error(`no answer has ${missing.join(', ')}`);
     const addresses = { gateway: platform.run.gatewayUrl, sandbox: platform.run.sandboxPayment.url };
-    writeRecording(dir, { answers: responses }, addresses);
-    const document: unknown = await (await fetch(`${addresses.gateway}/openapi.json`)).json();
-    writeFileSync(path.join(dir, 'openapi.json'), `${JSON.stringify(document, null, 2)}\n`);
+    const openapi = (await (await fetch(`${addresses.gateway}/openapi.json`)).json()) as Recording['openapi'];
+    writeRecording(dir, { answers: responses, openapi }, addresses);
     note(`${responses.length} answers`);
   } finally {
     await sql.end();

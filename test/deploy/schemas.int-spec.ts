@@ -1,32 +1,16 @@
 import { readFileSync } from 'node:fs';
 import path from 'node:path';
 import { describe, expect, it } from '@jest/globals';
-import { nameOf, overlays, readManifests, renderedFile, root, type Manifest } from './manifests.js';
+import { nameOf, overlays, readManifests, root, type Manifest } from './manifests.js';
 import { operatorErrors, operators } from './operators.js';
 import { moduleOf } from './typed.js';
 
 const load = (name: string): Promise<any> => import(name);
-const { alertmanagerConfig, headerOf, kustomizeVersion, prometheusRules, render, routesFile, rulesFile } = await load(
-  path.join(root, 'k8s/render.mjs'),
-);
+const { alertmanagerConfig, prometheusRules, routesFile, rulesFile } = await load(path.join(root, 'k8s/render.mjs'));
 
-describe.each(overlays)('the rendering of %s', (overlay) => {
-  const [header, text] = splitFirstLine(readFileSync(renderedFile(overlay), 'utf8'));
-  const version = header.split(' ').at(-1)!;
-
-  it('is current and was not edited (node k8s/render.mjs)', () => {
-    expect(header).toBe(headerOf(text, version));
-  });
-
-  // Other versions of Kustomize format differently. Without the right one, only the digests above are checked.
-  it('equals the output of Kustomize, if it is installed', () => {
-    expect(kustomizeVersion() === version ? render(overlay) : text).toBe(text);
-  });
-
-  it('is valid by the Kubernetes schemas', async () => {
-    const errors = await Promise.all(readManifests(overlay).map(errorOf));
-    expect(errors.filter((error) => error !== null)).toEqual([]);
-  });
+it.each(overlays)('the manifests of %s are valid by the Kubernetes schemas', async (overlay) => {
+  const errors = await Promise.all(readManifests(overlay).map(errorOf));
+  expect(errors.filter((error) => error !== null)).toEqual([]);
 });
 
 it('the alert rules and their routes equal those in deploy (node k8s/render.mjs)', () => {
@@ -67,9 +51,4 @@ async function errorOf(manifest: Manifest): Promise<string | null> {
   } catch (error) {
     return `${nameOf(manifest)}: ${(error as Error).message}`;
   }
-}
-
-function splitFirstLine(text: string): [string, string] {
-  const end = text.indexOf('\n');
-  return [text.slice(0, end), text.slice(end + 1)];
 }

@@ -2,14 +2,14 @@ import { readFileSync } from 'node:fs';
 import { describe, expect, it } from '@jest/globals';
 import { parse } from 'yaml';
 import { chartServices } from './chart-schema.js';
-import { exampleFile, examples, headerOf } from './chart.js';
 import {
   chartExamples,
   envOf,
+  exampleFile,
+  examples,
   named,
   ofKind,
   readManifests,
-  renderedFile,
   type Manifest,
   type Rendering,
 } from './manifests.js';
@@ -35,15 +35,8 @@ function behaviourOf({ spec }: Manifest): Manifest {
   return { rollout, pod, container, secretMode: volumes[0].projected.defaultMode };
 }
 
-describe('the rendering of the chart', () => {
-  it('exists for every example', () => {
-    expect(new Set(examples.map((example) => `chart-${example}`))).toEqual(new Set(chartExamples));
-  });
-
-  it.each([...chartExamples])('is current and was not edited in %s (node k8s/render-chart.mjs)', (name) => {
-    const [header, ...lines] = readFileSync(renderedFile(name), 'utf8').split('\n');
-    expect(header).toBe(headerOf(lines.join('\n')));
-  });
+it('the policies check every example of the chart', () => {
+  expect(new Set(examples.map((example) => `chart-${example}`))).toEqual(new Set(chartExamples));
 });
 
 describe.each(chartServices)('%s in the chart', (service) => {

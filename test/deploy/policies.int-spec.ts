@@ -1,4 +1,5 @@
 import { describe, expect, it } from '@jest/globals';
+import { nodeFlags, nodeFlagsOf, type AppName } from '../../tools/local-platform/src/supervisor/services.js';
 import {
   apps,
   chartExamples,
@@ -63,6 +64,12 @@ describe.each([...overlays, ...chartExamples])('the manifests of %s', (overlay) 
       ].sort(),
     );
   });
+});
+
+it('manifests start each app with the flags that it has on a local platform', () => {
+  const ofImage = ['node', ...nodeFlags, 'main.js'];
+  for (const { app, container } of apps(readManifests('prod')))
+    expect([app, container.command ?? ofImage]).toEqual([app, ['node', ...nodeFlagsOf(app as AppName), 'main.js']]);
 });
 
 it('mails to buyers lead to their orders, and name times in the time zone of the shop', () => {

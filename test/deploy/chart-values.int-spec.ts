@@ -1,29 +1,27 @@
-/**
- * @seconds 40
- * @concerns k8s/chart k8s/rendered k8s/render-chart.mjs .github/workflows
- */
 import { spawnSync } from 'node:child_process';
-import { mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs';
+import { mkdtempSync, readdirSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { beforeAll, describe, expect, it } from '@jest/globals';
-import { chart, exampleFile, examples, provideProgram, renderExample, template } from './chart.js';
 import {
+  chart,
   envOf,
+  exampleFile,
+  examples,
   nameOf,
   named,
   ofKind,
   readManifests,
-  renderedFile,
   root,
+  template,
   type Manifest,
-  type Rendering,
 } from './manifests.js';
 import { monitoringPolicies } from './monitoring-policies.js';
 import { admits, mayReach } from './network.js';
+import { provideProgram, type Program } from './programs.js';
 import { scrapingPolicies } from './scraping-policies.js';
 
-function run(program: string, ...args: string[]): { status: number | null; output: string } {
+function run(program: Program, ...args: string[]): { status: number | null; output: string } {
   const { status, stdout, stderr } = spawnSync(provideProgram(program), args, { cwd: root, encoding: 'utf8' });
   return { status, output: stdout + stderr };
 }
@@ -32,15 +30,8 @@ const minimalWith = (...values: string[]): Manifest[] =>
 const settingsOf = (manifests: Manifest[], service: string): Record<string, string> =>
   envOf(named(manifests, `Deployment/${service}`).spec.template.spec.containers[0]);
 
-describe.each(examples)('the chart with the example %s', (example) => {
-  it('passes helm lint', () => {
-    expect(run('helm', 'lint', '--strict', chart, '--values', exampleFile(example))).toMatchObject({ status: 0 });
-  });
-
-  it('equals the rendering that the policy tests check (node k8s/render-chart.mjs)', () => {
-    const text = readFileSync(renderedFile(`chart-${example}` as Rendering), 'utf8');
-    expect(text.slice(text.indexOf('\n') + 1)).toBe(renderExample(example));
-  });
+it.each(examples)('the chart passes helm lint with the example %s', (example) => {
+  expect(run('helm', 'lint', '--strict', chart, '--values', exampleFile(example))).toMatchObject({ status: 0 });
 });
 
 describe('the monitoring of the packaged chart', () => {
