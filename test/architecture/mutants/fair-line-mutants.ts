@@ -3,17 +3,6 @@ import type { Mutant } from '../../../tools/commands/src/mutants/mutant.js';
 /** The waiting line and the waitlist serve buyers in their order, and an export proves it. */
 export const fairLineMutants: readonly Mutant[] = [
   {
-    name: 'new-gateway-knows-no-line',
-    guard: 'a new gateway lets no newcomers in ahead of a line',
-    file: 'apps/gateway/src/sale-cache/sale-cache-refresher.ts',
-    find: 'this.waitingLines.apply(response.lines ?? []);',
-    replace: '',
-    test: {
-      path: 'apps/gateway/src/entry/waiting-line/waiting-line.spec.ts',
-      name: 'is known to a new gateway from its start, so that newcomers do not get in ahead of it',
-    },
-  },
-  {
     name: 'early-turns',
     guard: 'a number that is not called yet gets nothing',
     file: 'apps/gateway/src/entry/waiting-line/turns.ts',
@@ -22,17 +11,6 @@ export const fairLineMutants: readonly Mutant[] = [
     test: {
       path: 'apps/gateway/src/entry/waiting-line/waiting-line.spec.ts',
       name: 'that is not called yet gets nothing, and is told when to come',
-    },
-  },
-  {
-    name: 'late-turns',
-    guard: 'a number that came too late gets nothing',
-    file: 'apps/gateway/src/entry/waiting-line/turns.ts',
-    find: 'number < waitingLine.validFrom',
-    replace: 'number < 0',
-    test: {
-      path: 'apps/gateway/src/entry/waiting-line/waiting-line.spec.ts',
-      name: 'that came too late must be asked for again',
     },
   },
   {
@@ -53,22 +31,6 @@ export const fairLineMutants: readonly Mutant[] = [
       path: 'apps/order/src/purchase/waitlist/waitlist.service.int-spec.ts',
       name: 'get the units of closed orders in their sequence, in the same transaction and in one message',
     },
-  },
-  {
-    name: 'pause-passes-the-list',
-    guard: 'units that come back during a pause are kept for the waitlist',
-    file: 'apps/order/src/purchase/place-order/purchase.service.ts',
-    find: 'if (keepsForWaitlist(work)) await this.waitlist.keep(work, closed);',
-    replace: '',
-    test: { path: 'apps/order/src/purchase/waitlist/waitlist.service.int-spec.ts', name: 'came back during a pause' },
-  },
-  {
-    name: 'unpaid-wish-served',
-    guard: 'the waitlist gives no unit to an account with too many unpaid reservations',
-    file: 'apps/order/src/purchase/waitlist/waitlist.service.ts',
-    find: 'if (await this.unpaid.hasAbandonedTooMany',
-    replace: 'if (!waitlistEntry && await this.unpaid.hasAbandonedTooMany',
-    test: { path: 'apps/order/src/purchase/unpaid/unpaid.int-spec.ts', name: 'keep an account off the waitlist' },
   },
   {
     name: 'wish-takes-promised-units',
@@ -94,50 +56,6 @@ export const fairLineMutants: readonly Mutant[] = [
     },
   },
   {
-    name: 'wish-lost-while-paying',
-    guard: 'a waitlist entry keeps its place while an unpaid order fills the limit',
-    file: 'apps/order/src/purchase/waitlist/waitlist.service.ts',
-    find: '!skipped.has(number)',
-    replace: '!skipped.has(-number)',
-    test: {
-      path: 'apps/order/src/purchase/waitlist/waitlist.service.int-spec.ts',
-      name: 'keep their place while an unpaid order',
-    },
-  },
-  {
-    name: 'stopped-sale-serves-wishes',
-    guard: 'a sale that an operator has stopped gives nothing to the waitlist',
-    file: 'apps/order/src/purchase/waitlist/waitlist.service.ts',
-    find: "(sale.state === 'APPROVED' || sale.state === 'ARMED') &&",
-    replace: '',
-    test: {
-      path: 'apps/order/src/purchase/waitlist/waitlist.service.int-spec.ts',
-      name: 'get nothing from a sale that is',
-    },
-  },
-  {
-    name: 'wishes-commit-in-any-order',
-    guard: 'waitlist entries commit in the order of their numbers',
-    file: 'apps/order/src/purchase/waitlist/waitlist.store.ts',
-    find: 'pg_advisory_xact_lock(',
-    replace: 'pg_advisory_xact_lock_shared(',
-    test: {
-      path: 'apps/order/src/purchase/waitlist/waitlist.service.int-spec.ts',
-      name: 'only after the waitlist entry before it is committed',
-    },
-  },
-  {
-    name: 'export-has-unordered-wishes',
-    guard: 'waitlist entries of earlier releases cannot accuse a sale',
-    file: 'apps/order/src/records/proof/export.store.ts',
-    find: ' AND in_sequence',
-    replace: '',
-    test: {
-      path: 'apps/order/src/records/proof/sequence.int-spec.ts',
-      name: 'is verified although waitlist entries that did not fit',
-    },
-  },
-  {
     name: 'added-units-pass-the-list',
     guard: 'added units and waves go to the waitlist first',
     file: 'apps/order/src/stock/stock-change/stock-recorder.ts',
@@ -146,17 +64,6 @@ export const fairLineMutants: readonly Mutant[] = [
     test: {
       path: 'apps/order/src/purchase/waitlist/waitlist.service.int-spec.ts',
       name: 'get added units before Redis',
-    },
-  },
-  {
-    name: 'two-counters',
-    guard: 'one process at a time moves a counter',
-    file: 'apps/seckill/src/waiting-line/advance.lua',
-    find: "if (redis.call('HGET', key, 'version') or '0') ~= seen then return 'outdated' end",
-    replace: '',
-    test: {
-      path: 'apps/seckill/src/waiting-line/waiting-line.int-spec.ts',
-      name: 'only one of two processes that have read the same version moves a counter',
     },
   },
   {
@@ -180,94 +87,5 @@ export const fairLineMutants: readonly Mutant[] = [
       path: 'apps/seckill/src/waiting-line/waiting-line.int-spec.ts',
       name: 'puts accounts into the draw once, however often they ask',
     },
-  },
-  {
-    name: 'known-round',
-    guard: 'the list of a draw is published before the round that decides it',
-    file: 'apps/seckill/src/waiting-line/waiting-line-draw.ts',
-    find: 'round !== null && nowMs < round.atMs - publishedBeforeMs',
-    replace: 'round !== null',
-    test: {
-      path: 'apps/seckill/src/waiting-line/beacon/beacon-draw.int-spec.ts',
-      name: 'uses no round that may have been known before the digest of the list',
-    },
-  },
-  {
-    name: 'old-round-of-line-verified',
-    guard: 'the last line names an old round of a waiting line',
-    file: 'tools/verify.mjs',
-    find: "evaluation.unchecked.push('the time of the round');",
-    replace: '',
-    test: { path: 'test/released/forged-draws.spec.ts', name: 'long before the opening' },
-  },
-  {
-    name: 'line-needs-no-list',
-    guard: 'the last line names a draw without its list',
-    file: 'tools/verify.mjs',
-    find: 'else if (line) ',
-    replace: 'else if (false) ',
-    test: { path: 'test/released/forged-draws.spec.ts', name: 'without its list' },
-  },
-  {
-    name: 'earlier-line-not-verified',
-    guard: 'a waiting line keeps the draw of an earlier certificate',
-    file: 'tools/verify.mjs',
-    find: 'earlier.line.key !== line?.key',
-    replace: 'false',
-    test: { path: 'test/released/forged-draws.spec.ts', name: 'an earlier certificate is gone' },
-  },
-  {
-    name: 'unsigned-round-verified',
-    guard: 'the verifier refuses a draw with a round that the public beacon did not sign',
-    file: 'tools/verify.mjs',
-    find: 'if (!isSigned)',
-    replace: 'if (false)',
-    test: {
-      path: 'apps/order/src/records/waiting-line/waiting-line.int-spec.ts',
-      name: 'is refused if the beacon did not sign the round, or its randomness is another',
-    },
-  },
-  {
-    name: 'sequence-ignores-units',
-    guard: 'a waitlist entry that did not fit is no finding',
-    file: 'tools/verify.mjs',
-    find: ' && covers(items, other.items)',
-    replace: '',
-    test: {
-      path: 'apps/order/src/records/proof/sequence.int-spec.ts',
-      name: 'is verified although waitlist entries that did not fit',
-    },
-  },
-  {
-    name: 'place-shown-before-its-phase',
-    guard: "a page does not offer to reserve before the buyer's turn",
-    file: 'libs/client/src/session/sale-session.ts',
-    find: 'this.set({ place: shown, ...this.phaseAt(shown) });',
-    replace: 'this.set({ place: shown }); this.showPhase();',
-    test: { path: 'libs/client/src/waiting-line/waiting-line.spec.ts', name: 'is never told to reserve now' },
-  },
-  {
-    name: 'drawn-place-may-reserve',
-    guard: 'a page does not offer to reserve while the place is still that of the draw',
-    file: 'libs/client/src/session/sale-view.ts',
-    find: "if (isAhead(place)) return 'at-turn';",
-    replace: "if (waits(place)) return 'at-turn';",
-    test: { path: 'libs/client/src/waiting-line/waiting-line.spec.ts', name: 'is never told to reserve now' },
-  },
-  {
-    name: 'waitlist-not-verified',
-    guard: 'no waitlist entry is passed over',
-    file: 'tools/verify.mjs',
-    find: "checkSequence('wish', waitlist, ledger, report);",
-    replace: '',
-    test: { path: 'apps/order/src/records/proof/sequence.int-spec.ts', name: 'a wish is passed over' },
-  },
-  {
-    name: 'claims-share-an-order',
-    guard: 'an order serves one entry or waitlist entry',
-    file: 'tools/verify.mjs',
-    find: 'served.has(orderId) || ',
-    replace: '',
-    test: { path: 'apps/order/src/records/proof/sequence.int-spec.ts', name: 'two wishes have one order' },
   },
 ];

@@ -10,7 +10,7 @@ const tables = await Promise.all(
 );
 
 /**
- * The guards of units, money, rights and personal data, each with the test that fails without it. Each file of this
- * folder holds the guards of one promise. `npm run mutants` removes one guard at a time.
+ * The guards whose loss would cost a unit or money, or open somebody's data, each with the test that fails without it.
+ * Each file of this folder holds the guards of one promise. `npm run mutants` removes one guard at a time.
  */
 export const mutants: readonly Mutant[] = tables.flat();

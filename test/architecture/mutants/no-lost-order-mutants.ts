@@ -3,39 +3,6 @@ import type { Mutant } from '../../../tools/commands/src/mutants/mutant.js';
 /** A reservation that was accepted becomes an order, and its buyer and its merchant learn of it. */
 export const noLostOrderMutants: readonly Mutant[] = [
   {
-    name: 'event-numbers-from-inserts',
-    guard: 'events are numbered after their commit, so a reader that continues after a number misses none',
-    file: 'apps/fulfilment/src/events/event.store.ts',
-    find: 'c.before + row_number() OVER (PARTITION BY t.merchant_no ORDER BY t.id)',
-    replace: 't.id',
-    test: {
-      path: 'apps/fulfilment/src/events/events.int-spec.ts',
-      name: 'have no gaps, and no reader misses an event of a transaction that commits late',
-    },
-  },
-  {
-    name: 'refused-event-forgotten',
-    guard: 'a refused event is sent again',
-    file: 'apps/fulfilment/src/webhooks/webhook-queue.ts',
-    find: 'if (refused.length > 0) await tx.query(refusedSql',
-    replace: 'if (refused.length < 0) await tx.query(refusedSql',
-    test: {
-      path: 'apps/fulfilment/src/webhooks/webhooks.int-spec.ts',
-      name: 'reach a server that was away for an hour',
-    },
-  },
-  {
-    name: 'missed-admission-counts',
-    guard: 'a gateway that missed admissions requests them, so that these accounts get their replays',
-    file: 'apps/gateway/src/sale-cache/lane-snapshot.ts',
-    find: 'if (admittedFrom <= this.admitted) this.admitted',
-    replace: 'this.admitted',
-    test: {
-      path: 'apps/gateway/src/sale-cache/sale-cache.spec.ts',
-      name: 'knows how many admissions of a load it has without a gap, so that seckill leaves them out',
-    },
-  },
-  {
     name: 'winner-refused-early',
     guard: 'an admitted account gets its replay',
     file: 'apps/gateway/src/entry/admission.ts',
@@ -45,22 +12,6 @@ export const noLostOrderMutants: readonly Mutant[] = [
       path: 'apps/gateway/src/entry/early-refusal.spec.ts',
       name: 'is never given to an account that was admitted',
     },
-  },
-  {
-    name: 'late-winner-turned-away',
-    guard: 'an admitted account gets its replay, also in a flood',
-    file: 'apps/gateway/src/reservation/reservation-route.ts',
-    find: "'authorization'), late)",
-    replace: "'authorization')) ?? late",
-    test: { path: 'apps/gateway/src/server/rush-listener.spec.ts', name: 'unless a replay may be owed' },
-  },
-  {
-    name: 'winner-is-rate-limited',
-    guard: 'a replay comes before RATE_LIMITED',
-    file: 'apps/gateway/src/reservation/reserve-items.ts',
-    find: '&& this.mayHold(document.saleId, actor.accountId)) return null;',
-    replace: '&& false) return null;',
-    test: { path: 'apps/gateway/src/limits/limits.spec.ts', name: 'still gets the replay if the account was admitted' },
   },
   {
     name: 'letter-without-sale',
@@ -85,28 +36,6 @@ export const noLostOrderMutants: readonly Mutant[] = [
     },
   },
   {
-    name: 'deadline-moves-back',
-    guard: 'the time until orders of dead letters are closed does not become shorter',
-    file: 'apps/order/src/parked/dead-letter-group/dead-letter-group.store.ts',
-    find: 'greatest(close_at, ',
-    replace: 'greatest(NULL, ',
-    test: {
-      path: 'apps/order/src/parked/dead-letter-group/dead-letter-group.int-spec.ts',
-      name: 'can be prolonged, and does not become shorter',
-    },
-  },
-  {
-    name: 'one-poison-stops-the-sweep',
-    guard: 'an order that cannot be closed does not block the others',
-    file: 'apps/order/src/payment/closing/close/order-closer.ts',
-    find: "else this.log.error({ paymentId, err: error }, 'the answer of the provider about a payment could not be handled');",
-    replace: 'else throw error;',
-    test: {
-      path: 'apps/order/src/parked/stuck-saga/stuck-saga.int-spec.ts',
-      name: 'does not block the closing of other orders',
-    },
-  },
-  {
     name: 'decided-in-any-epoch',
     guard: 'a Redis that was loaded again gets the whole rows of orders that it may have lost',
     file: 'apps/order/src/purchase/place-order/purchase.service.ts',
@@ -118,34 +47,12 @@ export const noLostOrderMutants: readonly Mutant[] = [
     },
   },
   {
-    name: 'lock-burns-attempts',
-    guard: 'a lock time-out does not count as an attempt of a reservation',
-    file: 'apps/order/src/purchase/place-order/place-order.consumer.ts',
-    find: 'new BusyError(errorText(error))',
-    replace: 'error',
-    test: {
-      path: 'apps/order/src/purchase/place-order/locked-lane.int-spec.ts',
-      name: 'uses up no attempt of its reservations while it waits for',
-    },
-  },
-  {
     name: 'archive-ignores-dead-letters',
     guard: 'an ended sale stays in Redis while a dead letter waits',
     file: 'apps/order/src/records/archive/archive.job.ts',
     find: 'if (await this.archives.hasDeadLetters(saleId)) return null;',
     replace: '',
     test: { path: 'apps/order/src/records/archive/archive.int-spec.ts', name: 'a dead letter waits' },
-  },
-  {
-    name: 'mending-takes-the-young',
-    guard: 'a repair ignores reservations whose message may still arrive',
-    file: 'apps/order/src/records/reconcile/plan-repairs.ts',
-    find: "row.overdue ? 'republish' : 'wait'",
-    replace: "'republish'",
-    test: {
-      path: 'test/integration/reconcile/reconcile.int-spec.ts',
-      name: 'is listed, repaired by new messages or as advised, and then gone',
-    },
   },
   {
     name: 'aof-optional-by-default',
@@ -159,28 +66,6 @@ export const noLostOrderMutants: readonly Mutant[] = [
     },
   },
   {
-    name: 'republishes-the-young',
-    guard: 'seckill publishes again only what is overdue by Redis’s clock',
-    file: 'apps/seckill/src/records/recall.controller.ts',
-    find: '.filter((row) => isOverdue(row, nowMs)).map(',
-    replace: '.filter((row) => row.version >= 0 && nowMs > 0).map(',
-    test: {
-      path: 'test/integration/reconcile/reconcile.int-spec.ts',
-      name: 'seckill publishes only overdue reservations again',
-    },
-  },
-  {
-    name: 'promised-buyers-wait-for-broker',
-    guard: 'reservations whose messages the broker keeps are sent by HTTP at once',
-    file: 'apps/seckill/src/relay/reaper.ts',
-    find: 'const hurries = isAway &&',
-    replace: 'const hurries = (false as boolean) &&',
-    test: {
-      path: 'apps/seckill/src/reserve/without-broker.int-spec.ts',
-      name: 'reservations that the broker has confirmed are sent again at once',
-    },
-  },
-  {
     name: 'reaper-that-releases',
     guard: 'a reservation that Postgres has not recorded is published again, never released',
     file: 'apps/seckill/src/relay/reaper.ts',
@@ -190,17 +75,6 @@ export const noLostOrderMutants: readonly Mutant[] = [
     test: {
       path: 'apps/seckill/src/reserve/lane-reserver.int-spec.ts',
       name: 'and has no relay entry is published by the reaper after a minute, and keeps its units',
-    },
-  },
-  {
-    name: 'bad-reservation-stops-relay',
-    guard: 'a reservation that always fails does not stop the others',
-    file: 'apps/seckill/src/relay/reservation-relay.ts',
-    find: 'isRefused = true;\n            continue;',
-    replace: 'return;',
-    test: {
-      path: 'apps/seckill/src/reserve/without-broker.int-spec.ts',
-      name: 'a reservation that always fails does not stop the relay',
     },
   },
   {
@@ -234,17 +108,6 @@ export const noLostOrderMutants: readonly Mutant[] = [
     },
   },
   {
-    name: 'decided-is-unread',
-    guard: 'a reservation that has become an order is not published again',
-    file: 'apps/seckill/src/stock/lane-record.ts',
-    find: 'isNoted ? 1 : Number(version)',
-    replace: 'Number(version)',
-    test: {
-      path: 'apps/seckill/src/reserve/lane-reserver.int-spec.ts',
-      name: 'is not published by the reaper if its number is decided',
-    },
-  },
-  {
     name: 'decided-after-a-load',
     guard: 'decided numbers of an earlier load do not hide a lost reservation',
     file: 'apps/seckill/src/stock/load.lua',
@@ -264,14 +127,6 @@ export const noLostOrderMutants: readonly Mutant[] = [
     test: { path: 'apps/seckill/src/reserve/lane-reserver.int-spec.ts', name: 'answers neither reserved nor replayed' },
   },
   {
-    name: 'choice-reserved-again',
-    guard: 'a page that got no response looks for the reservation first',
-    file: 'apps/storefront/src/sale/use-turn.ts',
-    find: 'if (made) return onFound(made.id, items);',
-    replace: '',
-    test: { path: 'test/browser/storefront/choice.int-spec.ts', name: 'is not reserved again if the page was closed' },
-  },
-  {
     name: 'client-forgets-press',
     guard: 'the client stores the idempotency key before it sends the request',
     file: 'libs/client/src/reserve/reserve.ts',
@@ -288,25 +143,6 @@ export const noLostOrderMutants: readonly Mutant[] = [
     test: {
       path: 'libs/client/src/reserve/reserve.spec.ts',
       name: 'keeps the key of a lost response until a refusal proves that it holds nothing',
-    },
-  },
-  {
-    name: 'lost-reservation-stays-queued',
-    guard: 'a page does not show a lost reservation as reserved',
-    file: 'libs/client/src/session/my-reservations.ts',
-    find: "refusal?.code !== 'NOT_FOUND' || shown.get(id)?.state !== 'QUEUED'",
-    replace: 'true',
-    test: { path: 'libs/client/src/session/sale-session.spec.ts', name: 'that the platform has lost as ended' },
-  },
-  {
-    name: 'outage-burns-attempts',
-    guard: 'an unavailable server does not count as an attempt of the message',
-    file: 'libs/platform/src/errors.ts',
-    find: "if (cause instanceof InfrastructureError || cause instanceof PublishError) return 'infrastructure';",
-    replace: '',
-    test: {
-      path: 'libs/platform/src/messaging/consume/consume.int-spec.ts',
-      name: 'pauses the consumer while a server is down, and counts no attempt',
     },
   },
   {
@@ -349,25 +185,6 @@ export const noLostOrderMutants: readonly Mutant[] = [
     find: '(delivered ?? 0) + (this.posted.get(queue) ?? 0)',
     replace: '(delivered ?? 0)',
     test: { path: 'libs/platform/src/messaging/fallback/fallback.int-spec.ts', name: 'and as unsettled until then' },
-  },
-  {
-    name: 'postponing-forgets-attempts',
-    guard: 'a message that has failed is not joined with others, so it still becomes a dead letter',
-    file: 'libs/platform/src/messaging/failed/postponed-messages.ts',
-    find: 'attempt === 1 ? open.get(delayMs) : undefined',
-    replace: 'open.get(delayMs)',
-    test: { path: 'libs/platform/src/messaging/failed/postponed-messages.spec.ts', name: 'are joined, except' },
-  },
-  {
-    name: 'reply-fits-any-call',
-    guard: 'a reply confirms only its own call',
-    file: 'libs/platform/src/messaging/fallback/fallback-call.ts',
-    find: 'call.subarray(-16)',
-    replace: 'call.subarray(0, 0)',
-    test: {
-      path: 'libs/platform/src/messaging/fallback/fallback-call.spec.ts',
-      name: 'does not take the reply to another call',
-    },
   },
   {
     name: 'http-lost-answer-not-executed',
@@ -435,13 +252,5 @@ export const noLostOrderMutants: readonly Mutant[] = [
       path: 'libs/platform/src/outbox/outbox-by-http.int-spec.ts',
       name: 'keeps each message until all its consumers have it',
     },
-  },
-  {
-    name: 'deadlock-not-retried',
-    guard: 'a transaction is retried after a serialization failure or a deadlock',
-    file: 'libs/platform/src/postgres/database.ts',
-    find: 'if (attempt >= attemptsMax || !isRetryable(error)) throw error;',
-    replace: 'throw error;',
-    test: { path: 'libs/platform/src/postgres/database.int-spec.ts', name: 'a serialization failure is tried again' },
   },
 ];

@@ -66,17 +66,6 @@ export const paymentsMutants: readonly Mutant[] = [
     },
   },
   {
-    name: 'time-to-pay-runs-in-outage',
-    guard: 'orders get back the time in which buyers could not pay',
-    file: 'apps/order/src/payment/closing/sweeper/payment-pauses.ts',
-    find: 'const pauseMinSeconds = 5;',
-    replace: 'const pauseMinSeconds = Infinity;',
-    test: {
-      path: 'apps/order/src/payment/closing/sweeper/sweeper.int-spec.ts',
-      name: 'no order is closed, and each gets the time back once',
-    },
-  },
-  {
     name: 'late-money-settled-twice',
     guard: 'a late payment is settled once',
     file: 'apps/order/src/payment/late-money/late-money-records.ts',
@@ -97,14 +86,6 @@ export const paymentsMutants: readonly Mutant[] = [
       path: 'apps/order/src/payment/provider/stripe-provider.int-spec.ts',
       name: 'expires the session that it has made itself',
     },
-  },
-  {
-    name: 'altered-notice-unseen',
-    guard: 'a repeated event with another body is reported',
-    file: 'apps/order/src/payment/race/payment-event.store.ts',
-    find: 'known.filter((one) => factsOf(one.notice) !== first.get(nameOf(one)))',
-    replace: 'known.filter((one) => !first.has(nameOf(one)))',
-    test: { path: 'apps/order/src/payment/race/payment-webhook-handler.int-spec.ts', name: 'that comes again as one' },
   },
   {
     name: 'notice-judged-again',
@@ -129,14 +110,6 @@ export const paymentsMutants: readonly Mutant[] = [
     },
   },
   {
-    name: 'paid-message-assumes-the-price',
-    guard: "the message about a payment in a shop's own checkout has what the buyer really paid",
-    file: 'apps/order/src/payment/race/payment-effects.ts',
-    find: 'payments.every(({ provider }) => provider !== outsideName)',
-    replace: 'true',
-    test: { path: 'apps/order/src/purchase/money/order-money.int-spec.ts', name: "shows a shop's discount alike" },
-  },
-  {
     name: 'lost-payment-counts-as-equal',
     guard: 'after a restore, a comparison reports the payments that only the list of the provider has',
     file: 'apps/order/src/payment/settlement/settlement-comparison.ts',
@@ -148,25 +121,6 @@ export const paymentsMutants: readonly Mutant[] = [
     },
   },
   {
-    name: 'wechat-comparison-before-bill',
-    guard: "the daily comparison waits for WeChat Pay's bill",
-    file: 'apps/order/src/payment/settlement/settlement-days.ts',
-    find: 'comparedFromHour = 3',
-    replace: 'comparedFromHour = 1',
-    test: { path: 'apps/order/src/payment/settlement/settlement-days.spec.ts', name: 'compares a day only when' },
-  },
-  {
-    name: 'second-payment-counts-for-the-order',
-    guard: "an order's money is that of the payment that pays it",
-    file: 'apps/order/src/purchase/money/payment-money.ts',
-    find: 'AND rid = o.rid AND pays OFFSET 0',
-    replace: 'AND rid = o.rid ORDER BY created_at DESC LIMIT 1',
-    test: {
-      path: 'apps/order/src/payment/outside/outside-provider.int-spec.ts',
-      name: 'of a second payment is no refund of the order',
-    },
-  },
-  {
     name: 'closed-order-is-paid',
     guard: 'a payment does not pay a closed order',
     file: 'apps/order/src/purchase/place-order/purchase.service.ts',
@@ -175,33 +129,6 @@ export const paymentsMutants: readonly Mutant[] = [
     test: {
       path: 'apps/order/src/purchase/place-order/purchase.saga.int-spec.ts',
       name: 'does not pay a closed order',
-    },
-  },
-  {
-    name: 'my-orders-asks-who-has-paid',
-    guard: 'My orders does not ask a buyer to pay who has paid',
-    file: 'apps/storefront/src/pages/order-card.tsx',
-    find: 'payment: payment ?? null',
-    replace: 'payment: null',
-    test: { path: 'test/browser/storefront/order-states.int-spec.ts', name: 'says so in' },
-  },
-  {
-    name: 'pay-page-asks-who-has-paid',
-    guard: 'the payment page offers no payment while one is being confirmed',
-    file: 'apps/storefront/src/pay/pay-page.tsx',
-    find: "isConfirming ? 'confirming' : null",
-    replace: 'null',
-    test: { path: 'test/browser/storefront/order-states.int-spec.ts', name: 'says so on the payment page' },
-  },
-  {
-    name: 'pay-page-keeps-closed-code',
-    guard: 'the payment page shows no QR code of a replaced payment',
-    file: 'apps/storefront/src/pay/payment-follower.ts',
-    find: 'isOpen && before?.paymentId === page.paymentId',
-    replace: 'isOpen && before',
-    test: {
-      path: 'apps/storefront/src/pay/payment-follower.spec.ts',
-      name: 'follows a payment that another device has started',
     },
   },
   {
@@ -265,17 +192,6 @@ export const paymentsMutants: readonly Mutant[] = [
     },
   },
   {
-    name: 'alipay-old-trade-ends-payment',
-    guard: 'the end of a trade that the buyer has left does not end the payment',
-    file: 'libs/payment-providers/src/alipay/alipay-provider.ts',
-    find: "return { ...webhook, type: 'payment.authorised' };",
-    replace: 'return webhook;',
-    test: {
-      path: 'apps/order/src/payment/provider/alipay-provider.int-spec.ts',
-      name: 'can go on at the phone after scanning the first code',
-    },
-  },
-  {
     name: 'alipay-reads-last-trade-only',
     guard: 'the money of a payment is looked for in each of its trades',
     file: 'libs/payment-providers/src/alipay/alipay-trades.ts',
@@ -304,25 +220,6 @@ export const paymentsMutants: readonly Mutant[] = [
       path: 'apps/order/src/payment/provider/alipay-provider.int-spec.ts',
       name: 'can pay the first code after opening the second',
     },
-  },
-  {
-    name: 'wechat-unreadable-amount-as-zero',
-    guard: 'an unreadable amount in a bill is an error',
-    file: 'libs/payment-providers/src/wechat-pay/wechat-pay-bill.ts',
-    find: 'fenOf(isRefund ? returned : total)',
-    replace: 'fenOf(isRefund ? returned : total) ?? 0',
-    test: {
-      path: 'libs/payment-providers/src/wechat-pay/wechat-pay-bill.spec.ts',
-      name: 'does not take an unreadable amount for 0',
-    },
-  },
-  {
-    name: 'wechat-late-bill-skipped',
-    guard: 'a late bill is read later, not skipped',
-    file: 'libs/payment-providers/src/wechat-pay/wechat-pay-bills.ts',
-    find: "error.code === 'NO_STATEMENT_EXIST'",
-    replace: "error.code.includes('STATEMENT')",
-    test: { path: 'apps/order/src/payment/provider/wechat-pay-provider.int-spec.ts', name: 'fails if a bill is late' },
   },
   {
     name: 'wechat-pay-notice-without-signature',

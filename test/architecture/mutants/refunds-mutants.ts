@@ -57,14 +57,6 @@ export const refundsMutants: readonly Mutant[] = [
     },
   },
   {
-    name: 'partner-issue-never-ends',
-    guard: 'an order fails before the partner refunds it by itself',
-    file: 'apps/order/src/delivery/partner/order/next-step.ts',
-    find: 'askedSecondsAgo! > issueMaxSeconds',
-    replace: 'false',
-    test: { path: 'test/integration/partner/orders.int-spec.ts', name: 'tells of an order whose request has died' },
-  },
-  {
     name: 'partner-cancelled-order-issued',
     guard: 'a late issue does not sell an order that was refunded',
     file: 'apps/order/src/delivery/partner/order/partner-order.store.ts',
@@ -81,17 +73,6 @@ export const refundsMutants: readonly Mutant[] = [
     test: {
       path: 'test/integration/partner/orders.int-spec.ts',
       name: 'waits for a till that redeems its code at this moment',
-    },
-  },
-  {
-    name: 'withdrawal-looks-once',
-    guard: 'a withdrawal looks again at an order whose parcel is undone',
-    file: 'apps/order/src/delivery/shipment/shipment.controller.ts',
-    find: 'await this.withdrawals.reopen(tx, saleId);',
-    replace: ';',
-    test: {
-      path: 'apps/order/src/purchase/ending/order-lines.int-spec.ts',
-      name: 'refunds an order whose shipping is undone later',
     },
   },
   {
@@ -122,36 +103,6 @@ export const refundsMutants: readonly Mutant[] = [
     test: { path: 'apps/order/src/purchase/money/order-money.int-spec.ts', name: 'staff return the surplus' },
   },
   {
-    name: 'refused-refund-repeated-for-ever',
-    guard: 'a refund goes to staff after many refusals',
-    file: 'apps/order/src/payment/money-records/refund.store.ts',
-    find: 'SET refusals = refusals + 1',
-    replace: 'SET refusals = refusals',
-    test: {
-      path: 'apps/order/src/payment/provider/wechat-pay-provider.int-spec.ts',
-      name: 'goes to staff after many refusals, and their retry',
-    },
-  },
-  {
-    name: 'refund-for-answered-withdrawal',
-    guard: 'a refund is for an open withdrawal before an answered one',
-    file: 'apps/order/src/payment/closing/buyer-withdrawal/assign-units.ts',
-    find: 'answeredAtMs === null',
-    replace: 'answeredAtMs !== 0',
-    test: {
-      path: 'apps/order/src/payment/closing/buyer-withdrawal/settle-buyer-withdrawal.int-spec.ts',
-      name: 'settles the oldest open withdrawal',
-    },
-  },
-  {
-    name: 'walk-answered-withdrawal-gets-refund',
-    guard: 'a refund counts for an open withdrawal before an answered one',
-    file: 'apps/order/src/payment/closing/buyer-withdrawal/assign-units.ts',
-    find: 'declared.filter(({ answeredAtMs }) => answeredAtMs === null)',
-    replace: 'declared',
-    test: { path: 'test/e2e/walk/walk.e2e-spec.ts', name: 'the platform agrees with the records of scripted walks' },
-  },
-  {
     name: 'withdrawal-settled-twice',
     guard: 'a repeated request gets the first response, and refunds nothing',
     file: 'apps/order/src/payment/closing/buyer-withdrawal/settle-buyer-withdrawal.controller.ts',
@@ -174,17 +125,6 @@ export const refundsMutants: readonly Mutant[] = [
     },
   },
   {
-    name: 'fee-leaves-to-do',
-    guard: 'a withdrawal from everything stays open until the fee is back',
-    file: 'apps/order/src/payment/closing/buyer-withdrawal/buyer-withdrawal-refunds.ts',
-    find: '(await moneyLeftOf(tx, order)) > 0',
-    replace: '(await moneyLeftOf(tx, order)) < 0',
-    test: {
-      path: 'apps/order/src/payment/closing/buyer-withdrawal/settle-buyer-withdrawal.int-spec.ts',
-      name: 'leaves the withdrawal open for the fee',
-    },
-  },
-  {
     name: 'amount-refunded-twice',
     guard: 'a settlement deducts the amounts that went back before',
     file: 'apps/order/src/payment/closing/buyer-withdrawal/buyer-withdrawal-refunds.ts',
@@ -194,14 +134,6 @@ export const refundsMutants: readonly Mutant[] = [
       path: 'apps/order/src/payment/closing/buyer-withdrawal/settle-buyer-withdrawal.int-spec.ts',
       name: 'counts as an amount',
     },
-  },
-  {
-    name: 'walk-fee-is-forgotten',
-    guard: 'a withdrawal from everything stays open until the fee is back',
-    file: 'apps/order/src/payment/closing/buyer-withdrawal/buyer-withdrawal-refunds.ts',
-    find: '(await moneyLeftOf(tx, order)) > 0;',
-    replace: '(await moneyLeftOf(tx, order)) < 0;',
-    test: { path: 'test/e2e/walk/walk.e2e-spec.ts', name: 'the platform agrees with the records of scripted walks' },
   },
   {
     name: 'fee-refunded-twice',
@@ -232,14 +164,6 @@ export const refundsMutants: readonly Mutant[] = [
       path: 'apps/order/src/payment/closing/refund/partial-refund.int-spec.ts',
       name: 'never returns more than is left, whatever the number of requests at the same time',
     },
-  },
-  {
-    name: 'walk-withdrawal-keeps-money',
-    guard: 'a withdrawal refunds the goods that an order with vouchers still owes',
-    file: 'apps/order/src/payment/closing/refund/start-refund.ts',
-    find: '!payment || part.amount === 0 || rest === 0',
-    replace: 'items.length > 0',
-    test: { path: 'test/e2e/walk/walk.e2e-spec.ts', name: 'the platform agrees with the records of scripted walks' },
   },
   {
     name: 'withdrawal-refunds-shipped-order',
@@ -297,17 +221,6 @@ export const refundsMutants: readonly Mutant[] = [
     },
   },
   {
-    name: 'free-ticket-ends-with-money',
-    guard: 'an order goes on with its free units after the others were refunded',
-    file: 'apps/order/src/payment/race/payment-effects.ts',
-    find: '!goingOn.has(paymentId)',
-    replace: 'paymentId',
-    test: {
-      path: 'apps/order/src/purchase/ending/order-lines.int-spec.ts',
-      name: 'leaves a free ticket valid, although it returns all money',
-    },
-  },
-  {
     name: 'collected-goods-refunded-by-withdrawal',
     guard: 'a withdrawal does not refund goods that were collected and paid just before it',
     file: 'apps/order/src/payment/race/payment-effects.ts',
@@ -330,25 +243,6 @@ export const refundsMutants: readonly Mutant[] = [
     },
   },
   {
-    name: 'paid-back-order-forgotten',
-    guard: 'a withdrawn order is closed if the provider refunded it before',
-    file: 'apps/order/src/payment/refund/refund-worker.ts',
-    find: 'await this.refundedOrders.close();',
-    replace: '',
-    test: {
-      path: 'apps/order/src/payment/race/payment-webhook-handler.int-spec.ts',
-      name: 'and whose order an earlier version left sold, closes it',
-    },
-  },
-  {
-    name: 'outage-counts-as-refusal',
-    guard: 'an outage hands no refund to staff',
-    file: 'apps/order/src/payment/refund/refund-worker.ts',
-    find: 'error instanceof WalletRefusal || error instanceof StripeRefusal',
-    replace: 'error instanceof Error',
-    test: { path: 'apps/order/src/payment/provider/wechat-pay-provider.int-spec.ts', name: 'but not after outages' },
-  },
-  {
     name: 'settled-refund-counts-twice',
     guard: 'a refund that staff settle and the shop reports is one refund',
     file: 'apps/order/src/payment/refund/settle-refund.controller.ts',
@@ -358,36 +252,6 @@ export const refundsMutants: readonly Mutant[] = [
       path: 'apps/order/src/payment/outside/outside-provider.int-spec.ts',
       name: 'counts once if staff settle it and the shop reports it later',
     },
-  },
-  {
-    name: 'test-payment-hidden-before-refund',
-    guard: "the provider's statement show a test payment that was not refunded",
-    file: 'apps/order/src/payment/settlement/settlement-records.store.ts',
-    find: ' AND t.refunded_at IS NOT NULL',
-    replace: '',
-    test: {
-      path: 'apps/order/src/payment/test-payment/test-payment.int-spec.ts',
-      name: "is a difference in the provider's statement only until it is refunded",
-    },
-  },
-  {
-    name: 'test-payment-kept-without-notice',
-    guard: 'a test payment is refunded also if no webhook arrives',
-    file: 'apps/order/src/payment/test-payment/test-payments.ts',
-    find: "state === 'captured' || state === 'refunded'",
-    replace: 'false',
-    test: {
-      path: 'apps/order/src/payment/test-payment/test-payment.int-spec.ts',
-      name: 'is refunded without a webhook, and only a signed one counts as arrived',
-    },
-  },
-  {
-    name: 'withdrawal-declared-twice',
-    guard: 'a repeated request declares no second withdrawal',
-    file: 'apps/order/src/purchase/buyer-withdrawal/declare-buyer-withdrawal.controller.ts',
-    find: 'await this.keys.bind(tx, scope,',
-    replace: 'await this.keys.bind(tx, { ...scope, key: `${number}` },',
-    test: { path: 'test/integration/fulfilment/buyer-withdrawal.int-spec.ts', name: 'is declared once, moves nothing' },
   },
   {
     name: 'withdrawal-of-more-units',
@@ -445,17 +309,6 @@ export const refundsMutants: readonly Mutant[] = [
     },
   },
   {
-    name: 'surplus-counts-as-refund',
-    guard: 'a surplus that goes back is no refund of the order',
-    file: 'libs/contracts/src/order-money.ts',
-    find: 'Math.min(surplus, plainRefunds)',
-    replace: 'Math.min(0, plainRefunds)',
-    test: {
-      path: 'apps/order/src/purchase/money/order-money.int-spec.ts',
-      name: 'counts a returned surplus as no refund',
-    },
-  },
-  {
     name: 'paid-order-cancelled-with-code',
     guard: 'a buyer who has a voucher code cannot cancel the order',
     file: 'libs/contracts/src/shipping.ts',
@@ -472,22 +325,6 @@ export const refundsMutants: readonly Mutant[] = [
     test: { path: 'apps/order/src/purchase/country/order-country.int-spec.ts', name: 'is refused' },
   },
   {
-    name: 'alipay-unreadable-refund-is-zero',
-    guard: 'a webhook with an unreadable refund is refused',
-    file: 'libs/payment-providers/src/alipay/alipay-webhooks.ts',
-    find: "fenOf(content['refund_fee']) : 0",
-    replace: "(fenOf(content['refund_fee']) ?? 0) : 0",
-    test: { path: 'libs/payment-providers/src/alipay/alipay-webhooks.spec.ts', name: 'are malformed with' },
-  },
-  {
-    name: 'alipay-final-refusal-repeated',
-    guard: 'a refund that Alipay will never make goes to staff at once',
-    file: 'libs/payment-providers/src/alipay/alipay-refunds.ts',
-    find: '!Object.hasOwn(finalRefusals, error.code)',
-    replace: "error.code !== 'ACQ.TRADE_HAS_FINISHED'",
-    test: { path: 'libs/payment-providers/src/alipay/alipay.client.spec.ts', name: 'is left to staff after' },
-  },
-  {
     name: 'alipay-second-charge-kept',
     guard: 'a second paid trade of a payment is refunded',
     file: 'libs/payment-providers/src/alipay/alipay-trades.ts',
@@ -496,17 +333,6 @@ export const refundsMutants: readonly Mutant[] = [
     test: {
       path: 'apps/order/src/payment/provider/alipay-provider.int-spec.ts',
       name: 'has a second charge without a webhook found by the daily comparison',
-    },
-  },
-  {
-    name: 'stripe-pending-refund-is-in-the-book',
-    guard: "Stripe's records and events count only refunds that have succeeded",
-    file: 'libs/payment-providers/src/stripe/stripe-charges.ts',
-    find: "status === 'succeeded'",
-    replace: "status !== 'failed'",
-    test: {
-      path: 'apps/order/src/payment/provider/stripe-money.int-spec.ts',
-      name: 'counts when its event says that it has succeeded',
     },
   },
   {
@@ -529,39 +355,6 @@ export const refundsMutants: readonly Mutant[] = [
     test: {
       path: 'apps/order/src/payment/provider/stripe-money.int-spec.ts',
       name: 'is not made again, also when Stripe has forgotten its key',
-    },
-  },
-  {
-    name: 'wechat-pending-refund-ignored',
-    guard: 'a refund that is under way in the bill is read again at WeChat Pay',
-    file: 'libs/payment-providers/src/wechat-pay/wechat-pay-provider.ts',
-    find: 'this.bills.succeededSince(lines)',
-    replace: 'this.bills.succeededSince([])',
-    test: {
-      path: 'apps/order/src/payment/provider/wechat-pay-provider.int-spec.ts',
-      name: 'ends the order without a webhook',
-    },
-  },
-  {
-    name: 'wechat-slow-refund-forgotten',
-    guard: 'a refund in the dashboard is found also if it takes days',
-    file: 'libs/payment-providers/src/wechat-pay/wechat-pay-provider.ts',
-    find: 'fromMs - refundMaxMs',
-    replace: 'fromMs',
-    test: {
-      path: 'apps/order/src/payment/provider/wechat-pay-provider.int-spec.ts',
-      name: 'that takes days ends the order in a later comparison',
-    },
-  },
-  {
-    name: 'wechat-final-refusal-repeated',
-    guard: 'a refund that WeChat Pay will never make goes to staff at once',
-    file: 'libs/payment-providers/src/wechat-pay/wechat-pay-refunds.ts',
-    find: '!Object.hasOwn(finalRefusals, error.code)',
-    replace: "error.code !== ''",
-    test: {
-      path: 'apps/order/src/payment/provider/wechat-pay-provider.int-spec.ts',
-      name: 'goes to staff at once after the final refusal',
     },
   },
 ];

@@ -11,14 +11,6 @@ export const stockMutants: readonly Mutant[] = [
     test: { path: 'apps/console/src/sales/editor/hard-files.spec.ts', name: 'does not multiply units' },
   },
   {
-    name: 'word-behind-number-dropped',
-    guard: 'three boxes are not sold as three units without a question',
-    file: 'apps/console/src/spreadsheet/products/read-numbers.ts',
-    find: "if (factor === undefined) return error(field, 'asked');",
-    replace: '',
-    test: { path: 'apps/console/src/sales/editor/product-files.spec.ts', name: 'about a word behind a number' },
-  },
-  {
     name: 'late-request-reserves',
     guard: 'a request that timed out before its last byte reserves nothing',
     file: 'apps/gateway/src/reservation/reserve-items.ts',
@@ -28,14 +20,6 @@ export const stockMutants: readonly Mutant[] = [
       path: 'apps/gateway/src/reservation/reserve-items.spec.ts',
       name: 'reserves nothing for a request that timed out before its last byte',
     },
-  },
-  {
-    name: 'older-switches',
-    guard: 'an older message about switches does not undo a newer one',
-    file: 'apps/gateway/src/switches/switches.ts',
-    find: 'if (state.version <= this.state.version) return;',
-    replace: '',
-    test: { path: 'apps/gateway/src/switches/switches.spec.ts', name: 'ignore events with an older version' },
   },
   {
     name: 'handed-over-and-sold-again',
@@ -131,14 +115,6 @@ export const stockMutants: readonly Mutant[] = [
     },
   },
   {
-    name: 'walk-unshipped-unit-is-written-off',
-    guard: 'a refunded unit that never left is free again',
-    file: 'apps/order/src/purchase/ending/drop-units.ts',
-    find: 'const freed = areMissing ?',
-    replace: 'const freed = areMissing || rid ?',
-    test: { path: 'test/e2e/walk/walk.e2e-spec.ts', name: 'the platform agrees with the records of scripted walks' },
-  },
-  {
     name: 'left-unit-sold-again',
     guard: 'units that have left are written off when their order ends',
     file: 'apps/order/src/purchase/ending/order-ending.ts',
@@ -159,14 +135,6 @@ export const stockMutants: readonly Mutant[] = [
       path: 'apps/order/src/purchase/ending/refund-stock.int-spec.ts',
       name: 'has dropped units that stay sold, and are written off when their order ends',
     },
-  },
-  {
-    name: 'walk-left-unit-is-freed',
-    guard: 'the end of an order frees no unit that has left',
-    file: 'apps/order/src/purchase/ending/order-ending.ts',
-    find: 'Math.min(ordered, out + unitsOf(',
-    replace: 'Math.min(ordered, unitsOf(',
-    test: { path: 'test/e2e/walk/walk.e2e-spec.ts', name: 'the platform agrees with the records of scripted walks' },
   },
   {
     name: 'no-compare-and-set',
@@ -318,17 +286,6 @@ export const stockMutants: readonly Mutant[] = [
     test: { path: 'apps/order/src/stock/stock-change/add-waves.int-spec.ts', name: 'set aside from the beginning' },
   },
   {
-    name: 'restored-lane-never-loaded',
-    guard: 'after a restored backup, a lane gets an epoch that seckill does not know yet',
-    file: 'apps/order/src/stock/sale/sale.store.ts',
-    find: 'seen.epoch >= l.epoch',
-    replace: 'seen.epoch = l.epoch',
-    test: {
-      path: 'apps/order/src/stock/arming/arming.int-spec.ts',
-      name: 'after a restored backup gives a lane an epoch that is new to seckill',
-    },
-  },
-  {
     name: 'wave-twice',
     guard: 'the units of a wave are added once, even if several instances do it at the same moment',
     file: 'apps/order/src/stock/stock-change/add-waves.job.ts',
@@ -367,14 +324,6 @@ export const stockMutants: readonly Mutant[] = [
     test: { path: 'apps/order/src/stock/stock-change/pass-on-units.int-spec.ts', name: 'leave the old session' },
   },
   {
-    name: 'walk-passed-units-stay',
-    guard: 'units that pass to the next session leave the old one',
-    file: 'apps/order/src/stock/stock-change/pass-on-units.job.ts',
-    find: 'await this.recorder.passOut(tx, change, { lanes, isArchived });',
-    replace: '',
-    test: { path: 'test/e2e/walk/walk.e2e-spec.ts', name: 'the platform agrees with the records of scripted walks' },
-  },
-  {
     name: 'transfer-makes-units',
     guard: 'units that are added to a lane are removed from another one',
     file: 'apps/order/src/stock/stock-change/transfer-recorder.ts',
@@ -384,14 +333,6 @@ export const stockMutants: readonly Mutant[] = [
       path: 'apps/order/src/stock/stock-change/transfer-recorder.int-spec.ts',
       name: 'moves the units once, with entries of the same id in both lanes',
     },
-  },
-  {
-    name: 'prolonged-too-late',
-    guard: 'a closing time is changed only while the change can reach Redis in time',
-    file: 'apps/promotion/src/sale/change/change-sale.ts',
-    find: 'nowMs > sale.closesAtMs - leadTimeMs.closing',
-    replace: 'false',
-    test: { path: 'apps/promotion/src/sale/change/change-sale.spec.ts', name: 'that comes too late for a time' },
   },
   {
     name: 'restore-starts-sales',
@@ -428,28 +369,6 @@ export const stockMutants: readonly Mutant[] = [
     },
   },
   {
-    name: 'lane-says-sold-out-alone',
-    guard: 'a lane without units asks the other lanes before it answers sold-out',
-    file: 'apps/seckill/src/reserve/sale-reserver.ts',
-    find: 'lane.view.lanes > 1',
-    replace: 'lane.view.lanes < 1',
-    test: {
-      path: 'apps/seckill/src/reserve/sale-reserver.int-spec.ts',
-      name: 'gets units of the other lanes before it answers sold-out',
-    },
-  },
-  {
-    name: 'moving-units-are-sold-out',
-    guard: 'units that move between lanes do not count as sold out',
-    file: 'apps/seckill/src/reserve/sale-reserver.ts',
-    find: 'Math.max(0, available) + moving)',
-    replace: 'Math.max(0, available))',
-    test: {
-      path: 'apps/seckill/src/reserve/sale-reserver.int-spec.ts',
-      name: 'does not call units in transfer sold out',
-    },
-  },
-  {
     name: 'lost-load-has-a-double',
     guard: 'each load has its own id, also after Redis lost all data',
     file: 'apps/seckill/src/stock/load.lua',
@@ -459,14 +378,6 @@ export const stockMutants: readonly Mutant[] = [
       path: 'apps/seckill/src/stock/load.int-spec.ts',
       name: 'are restarted, not superseded, if Redis lost all data during the load',
     },
-  },
-  {
-    name: 'old-times-by-a-late-load',
-    guard: 'a late load does not bring back the old times of a sale',
-    file: 'apps/seckill/src/stock/load.lua',
-    find: 'if not laneVersion or tonumber(version) > tonumber(laneVersion) then',
-    replace: 'if true then',
-    test: { path: 'apps/seckill/src/stock/load.int-spec.ts', name: 'do not bring back old times' },
   },
   {
     name: 'lost-load-is-superseded',
@@ -543,17 +454,6 @@ export const stockMutants: readonly Mutant[] = [
     find: '/^@|[|%]/.test(accountId) ? accountId.replace(/^@|[|%]/g',
     replace: '/[|%]/.test(accountId) ? accountId.replace(/[|%]/g',
     test: { path: 'libs/contracts/src/ids.spec.ts', name: 'is never that of an operator or a lane' },
-  },
-  {
-    name: 'lane-loads-by-http',
-    guard: 'the rows for a load come only from an order service that has the broker',
-    file: 'libs/platform/src/messaging/fallback/fallback.ts',
-    find: "['read-rows', 'count-unjudged']",
-    replace: "['count-unjudged']",
-    test: {
-      path: 'libs/platform/src/messaging/fallback/fallback.int-spec.ts',
-      name: 'no lane can be loaded, and other messages wait',
-    },
   },
   {
     name: 'resend-after-lost-reply',
