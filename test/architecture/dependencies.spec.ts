@@ -15,7 +15,6 @@ const reasons: Record<string, string> = {
   '@nx/eslint-plugin': '.oxlintrc.json checks the borders between projects with it',
   nx: 'that plugin reads the graph of the projects from it',
   '@swc/jest': 'jest.config.mjs compiles the tests with it',
-  '@swc/core': '@swc/jest needs it as a peer',
   oxfmt: 'a command: it formats the files',
   oxlint: 'a command: it lints the code',
   'oxlint-tsgolint': 'oxlint needs it for --type-aware',

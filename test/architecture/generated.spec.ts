@@ -1,16 +1,19 @@
-import { writeFileSync } from 'node:fs';
-import path from 'node:path';
-import { expect, it } from '@jest/globals';
-import { document } from '../../apps/gateway/src/openapi/openapi-document.js';
-import { chartFiles } from '../deploy/chart-schema.js';
-import { addressCode } from '../support/generators/address-code.js';
-import { codeOf } from '../support/generators/api-code.js';
-import { files, root } from './source.js';
+import { describe, expect, it } from '@jest/globals';
+import { apiPage } from '../support/generators/api-page.js';
+import { generatedCode } from '../support/generators/generated-code.js';
+import { contract, generatedPages } from '../support/generators/generated-pages.js';
+import { files } from './source.js';
 
-const code = await codeOf(document);
-const generated = { ...code, ...addressCode(), ...chartFiles() };
+const textsOf = (name: string): string[] => files(name).map(({ text }) => text);
 
-it.each(Object.keys(generated))('the generated code is current in %s (npm run docs)', (name) => {
-  if (process.env['WRITE_PAGES'] === 'true') writeFileSync(path.join(root, name), generated[name]!);
-  expect(files(name).map((file) => file.text)).toEqual([generated[name]]);
+describe('is current (npm run docs):', () => {
+  it.each(Object.keys(generatedCode))('%s', (name) => expect(textsOf(name)).toEqual([generatedCode[name]]));
+  it.each(Object.keys(generatedPages))('%s', (name) => expect(textsOf(name)).toEqual([generatedPages[name]!()]));
+});
+
+it('the API reference has one heading for each operation, and no two headings with the same anchor', () => {
+  const headings = [...apiPage(contract).matchAll(/^#+ (.+)$/gm)].map((match) => match[1]!);
+  const ids = Object.values(contract.paths).flatMap((item) => Object.values(item).map((one) => one.operationId));
+  expect(headings).toEqual(expect.arrayContaining(ids));
+  expect(new Set(headings.map((heading) => heading.toLowerCase())).size).toBe(headings.length);
 });

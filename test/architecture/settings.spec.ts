@@ -1,6 +1,6 @@
 import { expect, it } from '@jest/globals';
 import { schemas } from '../deploy/environment.js';
-import { readSettings } from './settings.js';
+import { readSettings } from '../support/generators/settings.js';
 
 const settings = readSettings();
 

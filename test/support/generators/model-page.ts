@@ -1,11 +1,17 @@
-/** The results of test/architecture/model. */
-export interface ModelResult {
-  readonly worlds: { of: string; what: string; states: number }[];
-  readonly guards: { guard: string; world: string; breaks: string; trace: readonly string[] }[];
-}
+import { guardCases, worldCases } from '../../architecture/model/cases.js';
 
 /** The text of docs/reference/model.md. */
-export function modelPage({ worlds, guards }: ModelResult): string {
+export function modelPage(): string {
+  const worlds = worldCases.map(({ world, what, small }) => {
+    const { states, broken } = small();
+    if (broken) throw new Error(`the model "${world}" breaks "${broken.promise}": ${broken.trace.join(' → ')}`);
+    return { of: world, what, states };
+  });
+  const guards = guardCases.map(({ explored, ...one }) => {
+    const { broken } = explored();
+    if (!broken) throw new Error(`the model needs no guard "${one.guard}"`);
+    return { ...one, trace: broken.trace };
+  });
   return [
     '# The model',
     '',

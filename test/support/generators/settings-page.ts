@@ -1,5 +1,5 @@
 import type { SwitchRow } from '@floodgate/contracts';
-import type { Setting } from '../../architecture/settings.js';
+import type { Setting } from './settings.js';
 
 const introduction = `# Settings
 

@@ -1,18 +1,15 @@
+import { repositoryRoot } from '@floodgate/local-platform/config.js';
+import { exitCodeOf, spawnOwned } from '@floodgate/local-platform/process/owned-process.js';
 import type { CommandContext } from './command.js';
-import { runJestAlone } from './jest-run.js';
+import { toolEnvironment } from './tool-run.js';
 
-/**
- * Writes the pages that are generated from tables in the code. Runs the tests that compare these pages with the tables, in a mode in
- * which they write the pages instead.
- */
-export function docsCommand(context: CommandContext): Promise<number> {
-  return runJestAlone(context, {
-    projects: ['unit', 'drill'],
-    patterns: [
-      'test/architecture/pages.spec',
-      'test/architecture/generated.spec',
-      'test/architecture/model/model.drill-spec',
-    ],
-    env: { WRITE_PAGES: 'true' },
+/** Writes the pages and the code that are generated from tables in the sources, and names each file that it changes. */
+export async function docsCommand({ stop }: CommandContext): Promise<number> {
+  const child = spawnOwned({
+    command: process.execPath,
+    args: ['--conditions=@floodgate/source', 'test/support/generators/write.mjs'],
+    env: toolEnvironment(),
+    cwd: repositoryRoot(),
   });
+  return (await exitCodeOf(child, stop)) === 0 ? 0 : 1;
 }

@@ -1,8 +1,8 @@
 import { isSecret } from '@floodgate/platform';
 import ts from 'typescript';
 import { z } from 'zod';
-import { appNames, schemas, type AppName } from '../deploy/environment.js';
-import { files, type SourceFile } from './source.js';
+import { appNames, schemas, type AppName } from '../../deploy/environment.js';
+import { files, type SourceFile } from '../../architecture/source.js';
 
 /** An environment variable of one service. All texts are Markdown. */
 export interface Setting {
