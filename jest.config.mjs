@@ -1,4 +1,9 @@
+import './test/support/jest/suitable-node.mjs';
+import { createRequire } from 'node:module';
 import { bundledPackages } from './test/support/jest/bundled-packages.mjs';
+
+// Not `import`, because Node 20 would refuse TypeScript before the first line above has replaced it.
+const { withOwnPlatform } = createRequire(import.meta.url)('./tools/commands/src/commands/test-files.ts');
 
 /** Compiles decorators with metadata, as the bundler does: Nest's injection reads the types of constructor parameters. */
 const swc = {
@@ -16,9 +21,12 @@ const swc = {
 const common = {
   rootDir: import.meta.dirname,
   roots: ['<rootDir>/apps', '<rootDir>/libs', '<rootDir>/tools', '<rootDir>/test'],
+  runner: '<rootDir>/test/support/jest/runner.mjs',
   setupFiles: ['<rootDir>/test/support/jest/setup.mjs'],
   testEnvironment: '<rootDir>/test/support/jest/environment.mjs',
   testEnvironmentOptions: { customExportConditions: ['@floodgate/source', 'node', 'node-addons'] },
+  // Watch mode sees only changes of files with these endings.
+  moduleFileExtensions: ['js', 'mjs', 'cjs', 'ts', 'tsx', 'json', 'node', 'lua', 'sql', 'yaml', 'css', 'html'],
   extensionsToTreatAsEsm: ['.ts'],
   transform: { '^.+\\.ts$': ['@swc/jest', swc] },
   moduleNameMapper: {
@@ -35,11 +43,7 @@ const shared = {
   testEnvironment: '<rootDir>/test/support/jest/shared-environment.mjs',
   runtime: '<rootDir>/test/support/jest/runtime.mjs',
 };
-/**
- * End-to-end tests that start a platform of their own. They run before the shared platforms start: while a platform declares its queues,
- * a busy broker lets the requests of other platforms time out.
- */
-const withOwnPlatform = ['**/walk.e2e-spec.ts', '**/counts.e2e-spec.ts'];
+const ownPlatformPatterns = withOwnPlatform.map((name) => `**/${name}`);
 
 export default {
   testSequencer: '<rootDir>/test/support/jest/sequencer.mjs',
@@ -56,11 +60,11 @@ export default {
     // Tests with real servers. Most are beside the source files.
     { ...shared, displayName: 'integration', testMatch: ['**/*.int-spec.ts'] },
     // Tests of the whole platform. Each file tests one promise to its users.
-    { ...shared, displayName: 'e2e-own', testMatch: withOwnPlatform },
+    { ...shared, displayName: 'e2e-own', testMatch: ownPlatformPatterns },
     {
       ...shared,
       displayName: 'e2e',
-      testMatch: ['**/*.e2e-spec.ts', ...withOwnPlatform.map((pattern) => `!${pattern}`)],
+      testMatch: ['**/*.e2e-spec.ts', ...ownPlatformPatterns.map((pattern) => `!${pattern}`)],
     },
     // Tests that take minutes: kills, chaos, sieges, rolling restarts, clusters. `npm run drills` runs them.
     { ...common, displayName: 'drill', testMatch: ['**/*.drill-spec.ts'] },

@@ -22,6 +22,7 @@ export interface Lockfile {
     >
   >;
 }
+export const platformNodeMin: string;
 export function supportsTools(version: string, least: string): boolean;
 export function lacks(lockfile: Lockfile, installed: Partial<Lockfile> | null): string | null;
 export function dataFolder(options: {

@@ -1,5 +1,8 @@
 // The decisions of bootstrap.mjs, free of I/O so that they can be tested.
 
+/** The platform and the tests need this Node. The commands start on an older one, and switch to the lockfile's. */
+export const platformNodeMin = '24.9.0';
+
 /** Whether a Node version is at least the given one. */
 export function supportsTools(version, least) {
   const [a, b] = [version, least].map((text) => text.split('.').map(Number));

@@ -8,7 +8,7 @@ import path from 'node:path';
 import { fileURLToPath } from 'node:url';
 
 import { build, isBuilt, withLock } from './bootstrap-build.mjs';
-import { dataFolder, lacks, launchersOf, projectsToBuild, supportsTools } from './bootstrap-rules.mjs';
+import { dataFolder, lacks, launchersOf, platformNodeMin, projectsToBuild, supportsTools } from './bootstrap-rules.mjs';
 
 const root = path.dirname(path.dirname(fileURLToPath(import.meta.url)));
 const inRoot = (...parts) => path.join(root, ...parts);
@@ -28,6 +28,7 @@ const commands = [
   'docs',
   'codes',
   'infra',
+  'test-servers',
   'mutants',
   'model',
   'walk',
@@ -192,7 +193,7 @@ function pinnedNode() {
   for (const candidate of [...above.map((folder) => path.join(folder, name)), process.execPath]) {
     if (!existsSync(candidate)) continue;
     const response = spawnSync(candidate, ['-p', 'process.versions.node'], { encoding: 'utf8' }); // A binary for glibc does not run on musl.
-    if (response.status === 0 && supportsTools(response.stdout.trim(), '24.9.0')) return candidate;
+    if (response.status === 0 && supportsTools(response.stdout.trim(), platformNodeMin)) return candidate;
   }
   throw new Impossible(
     `Node 24.9 or newer is needed to run the platform, and there is no package of it for ${process.platform} ${process.arch}: install it and try again`,

@@ -3,14 +3,12 @@
 import path from 'node:path';
 import { runCLI } from 'jest';
 import config from '../../../jest.config.mjs';
-import { forgetSources } from './runtime.mjs';
 
 // Messages are arrays, because environment.mjs also reads them, as those of a Jest worker.
 process.on('message', ([, request]) => void run(request));
 process.on('disconnect', () => process.kill(0, 'SIGKILL'));
 
 async function run({ file, testNamePattern, outputFile }) {
-  forgetSources();
   const project = projectOf(file);
   const argv = { config: JSON.stringify(project), testNamePattern, outputFile, json: true, runInBand: true };
   await runCLI(argv, [project.rootDir]);

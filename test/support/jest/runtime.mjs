@@ -1,7 +1,7 @@
 // Jest loads and links every module anew for every test file, which costs more CPU than most tests. Here a worker loads
 // the bundled packages once. All its test files run in one vm context (shared-environment.mjs), so that the packages
 // and the tests have the same `Error`.
-import { readFileSync, realpathSync, statSync } from 'node:fs';
+import { globSync, readFileSync, realpathSync, statSync } from 'node:fs';
 import { createRequire, isBuiltin } from 'node:module';
 import path from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
@@ -22,6 +22,8 @@ const packages = new Map();
 const stateless =
   /\/(?:libs\/contracts\/src\/.+|libs\/platform\/src\/messaging\/schema-check|apps\/gateway\/src\/(?:openapi\/(?:openapi-(?:document|files)|request-validator|error-messages|text-rules)|http\/(?:json-body|json-syntax|text-encoding|streamed-body)))\.ts$/;
 const kept = new Map();
+/** The kept modules have read the OpenAPI files in this version. */
+let keptOpenApi = openApiVersion();
 
 /**
  * The test files of one service share its modules and those of its libraries. Loading them takes longer than most tests, and code that has
@@ -74,9 +76,19 @@ export function forgetSources() {
     transformed.delete(file);
     if (stateless.test(file)) kept.clear();
   }
+  const openApi = openApiVersion();
+  if (openApi !== keptOpenApi) kept.clear();
+  keptOpenApi = openApi;
 }
 
-const changedAt = (file) => statSync(file).mtimeMs;
+function openApiVersion() {
+  const files = globSync('apps/gateway/src/openapi/**/*.yaml', { cwd: root });
+  return files.map((file) => `${file} ${changedAt(path.join(root, file))}`).join();
+}
+
+function changedAt(file) {
+  return statSync(file, { throwIfNoEntry: false })?.mtimeMs;
+}
 
 /** The modules that this test file shares with others, or null if it shares none. */
 function modulesSharedWith(testPath) {

@@ -4,8 +4,9 @@ import path from 'node:path';
 import Sequencer from '@jest/test-sequencer';
 import { drillOf, drillSuffix } from '../../../tools/commands/src/drills/drill-list.ts';
 
-/** About how many seconds the slowest files take, by their names without `-spec.ts`. Drills say it in their docblocks. */
+/** About how many seconds the slowest files take, by the ends of their paths without `-spec.ts`. Drills say it in their docblocks. */
 const secondsOf = {
+  'console/scenes.int': 260,
   'scenes.int': 60,
   'choice.int': 60,
   'reacquire.int': 30,
@@ -36,7 +37,7 @@ const secondsOf = {
 export default class extends Sequencer {
   time(test) {
     if (test.path.endsWith(drillSuffix)) return drillOf(test.path, readFileSync(test.path, 'utf8')).seconds * 1_000;
-    const seconds = secondsOf[path.basename(test.path, '-spec.ts')];
+    const [, seconds] = Object.entries(secondsOf).find(([name]) => test.path.endsWith(`/${name}-spec.ts`)) ?? [];
     return seconds ? seconds * 1_000 : (super.time(test) ?? test.context.hasteFS.getSize(test.path));
   }
 }

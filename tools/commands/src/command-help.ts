@@ -117,9 +117,12 @@ const testing = {
   test: {
     call: 'npm test',
     about:
-      'Checks format, lint and types, and runs all unit, integration and end-to-end tests on private servers. It prints the CPU time of each file. The last line is `N passed, N failed`.',
+      'Checks format, lint and types. Runs all unit tests, and the integration and end-to-end tests of the core promise: no overselling, the saga, payments, and a short random walk. It prints its progress and each failure, and names a file with the time of each test file. The last line is `N passed, N failed`.',
     options: {
-      'PART-OF-PATH…': 'Runs only the test files whose path contains one of the texts, drills included.',
+      '--all': 'Also runs all other tests, except drills.',
+      '--rest': 'Runs only what `--all` adds.',
+      'PART-OF-PATH…':
+        'Runs only the test files whose path contains one of the texts, one after the other, drills included. With `--all`: several at a time, without drills.',
       '--newest-servers': newestServers,
     },
   },
@@ -135,9 +138,6 @@ const testing = {
     options: {
       'PART-OF-PATH…': 'Runs only the drills whose path contains one of the texts.',
       '--main': 'Runs only the drills of the main promise: kills, a short chaos, and the data of released versions.',
-      '--changed': 'Runs only the drills that the changes since the last version concern.',
-      '--within SECONDS':
-        'With `--changed`: runs as many as fit into this time, those of the newest changes first, and names the others.',
       '--newest-servers': newestServers,
     },
   },

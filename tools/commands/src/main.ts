@@ -14,6 +14,7 @@ import { paymentsCommand } from './commands/payments-command.js';
 import { reconcileCommand } from './commands/reconcile-command.js';
 import { startCommand } from './commands/start-command.js';
 import { drillsCommand, testCommand, unitCommand } from './commands/test-command.js';
+import { testServersCommand } from './commands/test-servers-command.js';
 import { upCommand } from './commands/up-command.js';
 import { walkCommand } from './commands/walk-command.js';
 import { releaseCheckCommand } from './release-check/release-check-command.js';
@@ -33,6 +34,7 @@ const commands: Readonly<Record<string, Command>> = {
   codes: codesCommand,
   docs: docsCommand,
   infra: infraCommand,
+  'test-servers': testServersCommand,
   mutants: mutantsCommand,
   model: modelCommand,
   walk: walkCommand,

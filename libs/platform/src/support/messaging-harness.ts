@@ -20,7 +20,8 @@ export const retryDelaysMs = [30, 60] as const;
 
 export const testUrl = (name: 'TEST_AMQP_URL' | 'TEST_DATABASE_URL' | 'TEST_REDIS_URL'): string => {
   const url = process.env[name];
-  if (!url) throw new Error(`${name} is not set: start the servers with "npm run up", or run "npm test"`);
+  if (!url)
+    throw new Error(`${name} is not set: only files named *.int-spec.ts, *.e2e-spec.ts or *.drill-spec.ts get servers`);
   return url;
 };
 

@@ -1,9 +1,9 @@
 import type { ChildProcess } from 'node:child_process';
-import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 
-import { repositoryRoot } from '@floodgate/local-platform/config.js';
+import { floodgateDir, repositoryRoot } from '@floodgate/local-platform/config.js';
 import type { InfraUrls } from '@floodgate/local-platform/infra/private-infra.js';
 import type { TestReport } from '../mutants/mutant.js';
 import { signalIfRunning, spawnOwned } from '@floodgate/local-platform/process/owned-process.js';
@@ -27,11 +27,12 @@ export interface JestOptions {
   /** The servers for integration and end-to-end tests; null if none are needed. */
   readonly urls: InfraUrls | null;
   readonly workersMax: number;
-  /** Hides the output of Jest. */
-  readonly silent?: boolean;
+  /** Prints only the progress and the failures. The output of Jest and of the tests goes to a file. */
+  readonly isQuiet?: boolean;
   /** Additional environment variables for the tests. */
   readonly env?: Record<string, string>;
   readonly stop: AbortSignal;
+  readonly note?: (line: string) => void;
 }
 
 type FullReport = JestReport & TestReport & TimedReport;
@@ -39,6 +40,8 @@ type FullReport = JestReport & TestReport & TimedReport;
 /** Jest should end this soon after writing its report. If not, a test left a timer, socket or process open, and the run fails. */
 const exitWithinMs = 15_000;
 const pollMs = 250;
+/** If Jest itself fails in a quiet run, this much of its output is shown. */
+const lastLinesMax = 60;
 
 /** What a run of Jest has found and cost. */
 export interface JestResult {
@@ -57,9 +60,13 @@ interface JestRun {
 /** Runs Jest and counts the results in its JSON report. If Jest does not end, or ends without a report, this counts as one failure. */
 export async function runJest(options: JestOptions & { note: (line: string) => void }): Promise<JestResult> {
   const { note, projects, root = repositoryRoot() } = options;
-  note(`tests: ${projects.join(' and ')}`);
+  const title = `tests (${projects.join(', ')})`;
+  const startedAtMs = Date.now();
+  if (options.isQuiet) note(options.files ? `${title}: ${options.files.length} files` : title);
   const { report, ended, times } = await run(options);
   const tally = report ? jestTally(report) : { passed: 0, failed: 1 };
+  const outcome = tally.failed === 0 ? `${tally.passed} ok` : `${tally.failed} FAILED`;
+  if (options.isQuiet) note(`${title}: ${outcome} in ${Math.round((Date.now() - startedAtMs) / 1_000)} s`);
   const failures = report ? failedTests(report, root) : ['Jest ended without a report'];
   if (ended !== 'hung') return { tally, times, failures };
   const hung = 'Jest did not end after its last test: a test leaves a timer, a socket or a process behind';
@@ -82,42 +89,70 @@ export async function jestReport(options: JestOptions): Promise<TestReport | nul
   return (await run(options)).report;
 }
 
-async function run({
-  root = repositoryRoot(),
-  projects,
-  patterns,
-  files = [],
-  urls,
-  workersMax,
-  silent,
-  stop,
-  env: more = {},
-}: JestOptions): Promise<JestRun> {
+async function run(options: JestOptions): Promise<JestRun> {
+  const { root = repositoryRoot(), urls, stop, note } = options;
   const dir = mkdtempSync(path.join(tmpdir(), 'floodgate-'));
   const file = path.join(dir, 'jest.json');
   const cpuLog = path.join(dir, 'cpu.ndjson');
-  writeFileSync(cpuLog, '');
-  const args = [
-    path.join(root, 'node_modules', 'jest', 'bin', 'jest.js'),
+  const progress = path.join(dir, 'progress');
+  for (const empty of [cpuLog, progress]) writeFileSync(empty, '');
+  const logFile = options.isQuiet ? newLogFile(options.projects) : null;
+  const env = {
+    ...jestEnvironment(urls),
+    ...options.env,
+    TEST_CPU_LOG: cpuLog,
+    ...(logFile ? { TEST_LOG: logFile, TEST_PROGRESS: progress } : {}),
+  };
+  const output = logFile ? { logFile } : { output: 'errors' as const };
+  const printProgress = follow(progress, note);
+  try {
+    const args = [path.join(root, 'node_modules', 'jest', 'bin', 'jest.js'), ...jestArguments(options, file)];
+    const child = spawnOwned({ command: process.execPath, args, env, cwd: root, ...output });
+    const ended = await watch(child, file, stop, printProgress);
+    printProgress();
+    const report = existsSync(file) ? (JSON.parse(readFileSync(file, 'utf8')) as FullReport) : null;
+    if (!report && logFile && !stop.aborted)
+      note?.(readFileSync(logFile, 'utf8').trimEnd().split('\n').slice(-lastLinesMax).join('\n'));
+    return { report, ended, times: report ? fileTimes(report, readFileSync(cpuLog, 'utf8'), root) : [] };
+  } finally {
+    rmSync(dir, { recursive: true, force: true });
+  }
+}
+
+function jestArguments({ projects, patterns, files = [], workersMax, isQuiet }: JestOptions, report: string): string[] {
+  const reporter = path.join(repositoryRoot(), 'test', 'support', 'jest', 'progress-reporter.mjs');
+  return [
     '--selectProjects',
     ...projects,
+    ...(isQuiet ? ['--reporters', reporter, '--no-verbose'] : []),
     '--json',
-    `--outputFile=${file}`,
+    `--outputFile=${report}`,
     '--passWithNoTests',
     ...(workersMax === 1 ? ['--runInBand'] : [`--maxWorkers=${workersMax}`]),
     ...patterns.flatMap((pattern) => ['--testPathPatterns', pattern]),
     ...(files.length > 0 ? ['--runTestsByPath', ...files] : []),
   ];
-  const env = { ...jestEnvironment(urls), ...more, TEST_CPU_LOG: cpuLog };
-  const output = silent ? { logFile: path.join(dir, 'jest.log') } : { output: 'errors' as const };
-  try {
-    const child = spawnOwned({ command: process.execPath, args, env, cwd: root, ...output });
-    const ended = await watch(child, file, stop);
-    const report = existsSync(file) ? (JSON.parse(readFileSync(file, 'utf8')) as FullReport) : null;
-    return { report, ended, times: report ? fileTimes(report, readFileSync(cpuLog, 'utf8'), root) : [] };
-  } finally {
-    rmSync(dir, { recursive: true, force: true });
-  }
+}
+
+/** The folder with the logs of this command's test runs. */
+export function testLogDir(): string {
+  const folder = path.join(floodgateDir(), `test-${process.pid}-logs`);
+  mkdirSync(folder, { recursive: true, mode: 0o700 });
+  return folder;
+}
+
+const newLogFile = (projects: readonly TestKind[]): string => path.join(testLogDir(), `${projects.join('-')}.log`);
+
+/** Returns a function that prints the complete lines that were added to the file since its last call. */
+function follow(file: string, note: JestOptions['note']): () => void {
+  let printed = 0;
+  return () => {
+    const text = readFileSync(file, 'utf8');
+    const end = text.lastIndexOf('\n');
+    if (end < printed) return;
+    note?.(text.slice(printed, end));
+    printed = end + 1;
+  };
 }
 
 /** The environment of a process that runs Jest. */
@@ -125,7 +160,9 @@ export const jestEnvironment = (urls: InfraUrls | null): Record<string, string> 
   ...toolEnvironment(),
   ...drillSettings(),
   ...serverVariables(urls),
-  // Loading modules makes many objects. With more space for new ones, the garbage collector runs less often.
+  // The command builds and starts servers, so test/support/jest/runner.mjs need not.
+  TEST_PREPARED: 'true',
+  // The flags of test/support/jest/suitable-node.mjs, which would otherwise start Jest a second time.
   NODE_OPTIONS: '--experimental-vm-modules --disable-warning=ExperimentalWarning --max-semi-space-size=32',
 });
 
@@ -146,12 +183,18 @@ function drillSettings(): Record<string, string> {
   );
 }
 
-async function watch(child: ChildProcess, report: string, stop: AbortSignal): Promise<'ended' | 'hung'> {
+async function watch(
+  child: ChildProcess,
+  report: string,
+  stop: AbortSignal,
+  onPoll: () => void,
+): Promise<'ended' | 'hung'> {
   let reportedAt: number | null = null;
   let result: 'ended' | 'hung' = 'ended';
   const kill = (): void => killTree(child);
   stop.addEventListener('abort', kill, { once: true });
   const timer = setInterval(() => {
+    onPoll();
     if (reportedAt === null && existsSync(report)) reportedAt = Date.now();
     if (reportedAt === null || Date.now() - reportedAt < exitWithinMs) return;
     result = 'hung';

@@ -32,13 +32,18 @@ describe('a test command whose tests fail only in their first run', () => {
     writeFileSync(path.join(root, 'unable.spec.ts'), `throw new Error('no such server');`);
     const { signal } = new AbortController();
     const run = new TestRun({ args: [], note: (line) => void lines.push(line), stop: signal, hurry: signal });
-    await run.jest({ root, kinds: ['unit'], urls: null, workersMax: 1, silent: true });
+    await run.jest({ root, kinds: ['unit'], urls: null, workersMax: 1, isQuiet: true });
     exitCode = run.finish();
   });
   afterAll(() => rmSync(root, { recursive: true, force: true }));
 
   it('runs no test again', () => {
     expect([exitCode, lines.at(-1)]).toEqual([1, '1 passed, 3 failed']);
+  });
+
+  it('prints each failure in full, and nothing about the tests that have passed', () => {
+    expect(lines.join('\n')).toMatch(/FAIL oversell\.spec\.ts\n[^]*> 5 \|\s+expect\(41\)/);
+    expect(lines.join('\n')).not.toMatch(/PASS|✓/);
   });
 
   it('names each failure with its reason, just before the totals', () => {

@@ -1,13 +1,15 @@
+import { writeFileSync } from 'node:fs';
 import { cpus } from 'node:os';
+import path from 'node:path';
 
 import { readCpu } from '@floodgate/bench/process-cpu.js';
 import type { CommandContext } from './command.js';
 import { timeLines, type FileTime } from './file-times.js';
-import { runJest, type JestOptions, type TestKind } from './jest-run.js';
+import { runJest, testLogDir, type JestOptions, type TestKind } from './jest-run.js';
 import { addTallies, emptyTally, tallyLine, type Tally } from './tally.js';
 import { runTool } from './tool-run.js';
 
-export interface JestStage extends Pick<JestOptions, 'root' | 'files' | 'urls' | 'workersMax' | 'env' | 'silent'> {
+export interface JestStage extends Pick<JestOptions, 'root' | 'files' | 'urls' | 'workersMax' | 'env' | 'isQuiet'> {
   readonly kinds: readonly TestKind[];
   /** Parts of paths; absent: every file of these kinds. */
   readonly patterns?: readonly string[];
@@ -21,6 +23,10 @@ export class TestRun {
   private readonly failures: string[] = [];
 
   constructor(private readonly context: CommandContext) {}
+
+  get isStopped(): boolean {
+    return this.context.stop.aborted;
+  }
 
   /** Runs one of the project's tools as one check. */
   async tool(title: string, program: string, args: readonly string[]): Promise<void> {
@@ -51,7 +57,11 @@ export class TestRun {
   /** Prints the costs, each failure and, as the last line, `N passed, N failed`. @returns the exit code */
   finish(): number {
     const { note, stop } = this.context;
-    if (this.times.length > 0) for (const line of timeLines(this.times)) note(line);
+    if (this.times.length > 1) {
+      const file = path.join(testLogDir(), 'times.txt');
+      writeFileSync(file, `${timeLines(this.times).join('\n')}\n`);
+      note(`the time of each file: ${path.relative(process.cwd(), file)}`);
+    }
     const own = process.platform === 'linux' ? `${ownCpuSeconds()} s with servers and tools, ` : '';
     note(`CPU time: ${own}${Math.round(machineCpuSeconds() - this.machineAtStart)} s on the whole machine`);
     if (stop.aborted) this.failed('interrupted');

@@ -10,8 +10,6 @@ export interface Drill {
   readonly file: string;
   /** `@seconds`: about how long it takes on two slow cores, beside another drill. */
   readonly seconds: number;
-  /** `@concerns`: the folders and files whose change makes it worth running. */
-  readonly concerns: readonly string[];
   /** `@alone`: it cannot share the machine with another drill. */
   readonly isAlone: boolean;
   /** `@main`: it tests the main promise, that no unit is sold twice and no order is lost. */
@@ -27,19 +25,16 @@ export function readDrills(root: string): Drill[] {
     .map((file) => drillOf(file, readFileSync(path.join(root, file), 'utf8')));
 }
 
-/** @throws if the docblock lacks `@seconds` or `@concerns` */
+/** @throws if the docblock lacks `@seconds` */
 export function drillOf(file: string, source: string): Drill {
   const [docblock = ''] = /^\/\*\*[^]*?\*\//.exec(source) ?? [];
   const tag = (name: string): string | undefined => new RegExp(String.raw`@${name}\b(.*)`).exec(docblock)?.[1]?.trim();
   const seconds = Number(tag('seconds'));
-  const concerns = tag('concerns');
-  if (!(seconds > 0) || !concerns)
-    throw new Error(`${file} must begin with a docblock that has @seconds and @concerns`);
+  if (!(seconds > 0)) throw new Error(`${file} must begin with a docblock that has @seconds`);
   return {
     name: path.basename(file, drillSuffix),
     file,
     seconds,
-    concerns: concerns.split(/\s+/),
     isAlone: tag('alone') !== undefined,
     isMain: tag('main') !== undefined,
   };

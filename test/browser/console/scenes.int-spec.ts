@@ -1,7 +1,3 @@
-/**
- * @seconds 260
- * @concerns apps/console libs/pages apps/gateway/src/pages/page-files.ts test/browser/console test/browser/scene-tabs.ts
- */
 import { readdirSync } from 'node:fs';
 import path from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
