@@ -1,4 +1,4 @@
-// Makes a release: it tags a commit that has passed `npm run release-check`, and packs the npm packages of that commit.
+// Makes a release: it packs the npm packages of a commit that has passed `npm run release-check`, and writes its notes.
 //   npm run release -- 1.2.3
 //   npm run release -- 1.2.3 registry.example.com/floodgate   also builds and pushes the images; see images.mjs
 // If the files have another version, it first commits the new one. If the check fails or is interrupted, call the same
@@ -22,7 +22,6 @@ import { placeOf, withVersion } from './version.mjs';
 const root = path.resolve(import.meta.dirname, '..');
 const folder = path.join(root, 'dist', 'release');
 const headings = { feat: 'New', fix: 'Corrected', perf: 'Faster' };
-const firstNotes = 'The first release with a version. See README.md, and UPGRADING.md if you run an earlier commit.';
 
 const git = (...args) => execFileSync('git', args, { cwd: root, encoding: 'utf8' }).trim();
 const read = (file) => readFileSync(path.join(root, file), 'utf8');
@@ -32,10 +31,10 @@ function main() {
   if (!/^(0|[1-9]\d*)(\.(0|[1-9]\d*)){2}$/.test(version ?? ''))
     throw new Error('name the version, for example: npm run release -- 1.2.3');
   if (git('status', '--porcelain') !== '') throw new Error('there are changes that are not committed');
-  const tags = git('tag', '--list', '--sort=-version:refname').split('\n');
-  const last = tags.find((tag) => /^v\d+\.\d+\.\d+$/.test(tag));
-  if (last && !isHigher(version, last.slice(1)))
-    throw new Error(`${version} must be higher than the last release, ${last}`);
+  const last = JSON.parse(read('test/released/releases.json')).at(-1);
+  const lastVersion = JSON.parse(git('show', `${last}:package.json`)).version;
+  if (!isHigher(version, lastVersion))
+    throw new Error(`${version} must be higher than the last release, ${lastVersion} (${last})`);
 
   if (JSON.parse(read('package.json')).version !== version) commitVersion(version);
   const commit = git('rev-parse', 'HEAD');
@@ -49,10 +48,9 @@ function main() {
   if (registry) pushImages(registry, options);
   requireUnchanged(commit);
 
-  const notes = last ? notesOf(git('log', '--format=%s', `${last}..${commit}`).split('\n')) : firstNotes;
+  const notes = notesOf(git('log', '--format=%s', `${last}..${commit}`).split('\n'));
   writeFileSync(path.join(folder, 'notes.txt'), `${notes}\n`);
-  git('tag', '--annotate', '--cleanup=verbatim', `--message=Floodgate ${version}\n\n${notes}\n`, `v${version}`, commit);
-  printNextSteps(version);
+  printNextSteps(version, commit.slice(0, 7));
 }
 
 /** Writes the version into all files that repeat it, and commits them. After a failure, the files are as before. */
@@ -80,13 +78,13 @@ function pushImages(registry, options) {
   run(process.execPath, ['deploy/images.mjs', registry, '--manifests', manifests, ...options]);
 }
 
-function printNextSteps(version) {
-  console.log(`v${version} is tagged. To publish it:`);
-  console.log('  git push --follow-tags');
-  console.log('On GitHub, the workflow `publish` then publishes the image, the chart and the packages.');
-  console.log('Elsewhere, also run:');
+function printNextSteps(version, commit) {
+  console.log(`${version} is the commit ${commit}. To publish it, run \`git push\`, and then on GitHub:`);
+  console.log(`  gh workflow run publish --field version=${version}`);
+  console.log('Elsewhere:');
   for (const file of readdirSync(folder).filter((name) => name.endsWith('.tgz')))
     console.log(`  npm publish --access public ${path.join(folder, file)}`);
+  console.log(`Afterwards, record ${commit} as test/released/README.md says. The next release begins there.`);
 }
 
 /** Runs a program, and shows its output. */
@@ -94,7 +92,7 @@ function run(program, args, env = {}) {
   const { status, error } = spawnSync(program, args, { cwd: root, stdio: 'inherit', env: { ...process.env, ...env } });
   if (error) throw error;
   const command = [path.basename(program), ...args].join(' ');
-  if (status !== 0) throw new Error(`\`${command}\` failed, so nothing is tagged. To go on, call the release again`);
+  if (status !== 0) throw new Error(`\`${command}\` failed, so nothing is released. To go on, call the release again`);
 }
 
 /** Writes the notes of a release from the subjects of its commits, such as `fix(order): a late payment is refunded`. */

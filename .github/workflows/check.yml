@@ -1,5 +1,4 @@
-# Two levels. Each push runs the tests and the drills that it concerns. Each night runs the release check, and the drills
-# again on the newest Postgres, Valkey and RabbitMQ.
+# Each push runs all tests. Each night runs the release check, and the drills again on the newest Postgres, Valkey and RabbitMQ.
 name: check
 
 on:
@@ -24,47 +23,33 @@ jobs:
     runs-on: ubuntu-24.04
     container:
       image: node:24-bookworm
-      # One drill builds and runs the images, which needs namespaces and mounts of its own.
+      # Some tests need network namespaces and mounts of their own.
       options: --init --shm-size 1g --privileged
-    timeout-minutes: 45
+    timeout-minutes: 60
     steps:
       - uses: actions/checkout@v5
         with:
           persist-credentials: false
           fetch-depth: 0
-      # The container's user does not own the checkout, and git would refuse to read its history.
-      - run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
-      # The drills install helm, an API server of Kubernetes and the newest servers with it.
-      - uses: mamba-org/setup-micromamba@v2
-        with:
-          micromamba-binary-path: /usr/local/bin/micromamba
-          init-shell: none
-          generate-run-shell: false
+      - uses: ./.github/actions/prepare
       - run: bash .ci/run
 
-  night:
+  release-check:
     if: github.event_name == 'schedule' || github.event_name == 'workflow_dispatch'
-    strategy:
-      fail-fast: false
-      matrix:
-        command: [release-check, drills -- --newest-servers]
+    uses: ./.github/workflows/release-check.yml
+
+  newest-servers:
+    if: github.event_name == 'schedule' || github.event_name == 'workflow_dispatch'
     runs-on: ubuntu-24.04
     container:
       image: node:24-bookworm
-      # One drill builds and runs the images, which needs namespaces and mounts of its own.
+      # Some tests need network namespaces and mounts of their own.
       options: --init --shm-size 1g --privileged
-    timeout-minutes: 180
+    timeout-minutes: 120
     steps:
       - uses: actions/checkout@v5
         with:
           persist-credentials: false
           fetch-depth: 0
-      # The container's user does not own the checkout, and git would refuse to read its history.
-      - run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
-      # The drills install helm, an API server of Kubernetes and the newest servers with it.
-      - uses: mamba-org/setup-micromamba@v2
-        with:
-          micromamba-binary-path: /usr/local/bin/micromamba
-          init-shell: none
-          generate-run-shell: false
-      - run: npm run ${{ matrix.command }}
+      - uses: ./.github/actions/prepare
+      - run: npm run drills -- --newest-servers

@@ -1,11 +1,14 @@
-# Publishes a version when its tag is pushed: the image and the chart at ghcr.io, and the packages at npm.
-# `npm run release` tags only a commit that has passed `npm run release-check`, so no test runs here.
+# Publishes the version of the chosen branch, if the release check passes: the image and the chart at ghcr.io, and the
+# packages at npm. `npm run release` prepares the commit.
 # The environment `npm` needs the secret NPM_TOKEN.
 name: publish
 
 on:
-  push:
-    tags: ['v[0-9]+.[0-9]+.[0-9]+']
+  workflow_dispatch:
+    inputs:
+      version:
+        description: The version that the branch has, such as 1.2.3
+        required: true
 
 permissions:
   contents: read
@@ -22,25 +25,35 @@ jobs:
       - uses: actions/checkout@v5
         with:
           persist-credentials: false
-      - name: Compare the tag with the packages and the chart
+      - name: Compare the version with the packages, the chart and npm
         id: names
+        env:
+          VERSION: ${{ inputs.version }}
         run: |
-          version=${GITHUB_REF_NAME#v}
           for found in "$(jq -r .version package.json)" "$(jq -r .version libs/client/package.json)" "$(yq .appVersion k8s/chart/Chart.yaml)"; do
-            if [ "$found" != "$version" ]; then
-              echo "::error::The tag says $version, but the code says $found. Make tags with npm run release."
+            if [ "$found" != "$VERSION" ]; then
+              echo "::error::You asked for $VERSION, but the code says $found. Change the version with npm run release."
               exit 1
             fi
           done
+          # The registry of images would let a later commit replace a published version.
+          if [ -n "$(npm view "floodgate@$VERSION" version 2> /dev/null)" ]; then
+            echo "::error::$VERSION is published already."
+            exit 1
+          fi
           # Registries accept only small letters.
           {
-            echo "version=$version"
+            echo "version=$VERSION"
             echo "image=ghcr.io/${GITHUB_REPOSITORY,,}"
             echo "charts=oci://ghcr.io/${GITHUB_REPOSITORY_OWNER,,}/charts"
           } >> "$GITHUB_OUTPUT"
 
-  image:
+  check:
     needs: version
+    uses: ./.github/workflows/release-check.yml
+
+  image:
+    needs: [version, check]
     runs-on: ubuntu-24.04
     timeout-minutes: 30
     permissions:

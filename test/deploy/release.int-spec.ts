@@ -44,44 +44,43 @@ beforeEach(() => {
   git('config', 'user.email', 'test@example.com');
   git('add', '.');
   git('commit', '--message', 'feat: an early feature');
+  mkdirSync(path.join(clone, 'test/released'), { recursive: true });
+  writeFileSync(path.join(clone, 'test/released/releases.json'), JSON.stringify([git('rev-parse', '--short', 'HEAD')]));
+  git('add', '.');
+  git('commit', '--message', 'fix: a later mend');
 });
 afterEach(() => rmSync(clone, { recursive: true }));
 
 describe('npm run release', () => {
-  it('tags the checked commit, packs it, and lists no commits in the notes of the first release', () => {
-    const commit = git('rev-parse', 'HEAD');
-    const { status, stdout } = release('1.0.0 registry.example.com/floodgate');
+  it('commits the version, checks and packs that commit, and writes the notes since the last recorded release', () => {
+    const { status, stdout } = release('1.1.0 registry.example.com/floodgate');
     expect([status, stdout]).toEqual([0, expect.stringContaining('dist/release/packed.tgz')]);
-    expect([read('checked').trim(), git('rev-parse', 'v1.0.0^{commit}')]).toEqual([commit, commit]);
-    expect(git('status', '--porcelain')).toBe('');
-    expect(read('dist/release/notes.txt')).not.toContain('an early feature');
-  });
-
-  it('commits another version before the check, and goes on with that commit after a failed check', () => {
-    git('tag', 'v1.0.0');
-    git('commit', '--allow-empty', '--message', 'fix: a later mend');
-    expect(release('1.1.0', { CHECK: 'false' }).status).toBe(1);
-    expect([git('tag'), existsSync(path.join(clone, 'dist'))]).toEqual(['v1.0.0', false]);
-
-    expect(release('1.1.0').status).toBe(0);
-    const tagged = git('rev-parse', 'v1.1.0^{commit}');
-    expect(read('checked')).toBe(`${tagged}\n${tagged}\n`);
-    expect(git('show', 'v1.1.0:k8s/chart/Chart.yaml')).toBe('version: 1.1.0\nappVersion: 1.1.0');
+    expect([read('checked').trim(), git('status', '--porcelain')]).toEqual([git('rev-parse', 'HEAD'), '']);
+    expect(git('show', 'HEAD:k8s/chart/Chart.yaml')).toBe('version: 1.1.0\nappVersion: 1.1.0');
     expect(read('dist/release/notes.txt')).toBe('Corrected:\n- a later mend\n');
   });
 
+  it('goes on with the same commit after a failed check', () => {
+    expect(release('1.1.0', { CHECK: 'false' }).status).toBe(1);
+    expect(existsSync(path.join(clone, 'dist'))).toBe(false);
+
+    expect(release('1.1.0').status).toBe(0);
+    expect(read('checked')).toBe(`${git('rev-parse', 'HEAD')}\n`.repeat(2));
+  });
+
   it.each([
-    ['a commit during the check', '1.0.0', { CHECK: 'git commit --allow-empty --message other' }, 'has changed'],
-    ['an edit during the check', '1.0.0', { CHECK: 'echo >> package.json' }, 'has changed'],
-    ['a wrong form of the version', 'v1.0', {}, 'name the version'],
-  ])('makes no tag after %s', (_what, version, env, message) => {
+    ['a commit during the check', '1.1.0', { CHECK: 'git commit --allow-empty --message other' }, 'has changed'],
+    ['an edit during the check', '1.1.0', { CHECK: 'echo >> package.json' }, 'has changed'],
+    ['a wrong form of the version', 'v1.1', {}, 'name the version'],
+    ['the version of the last release', '1.0.0', {}, 'higher than the last release, 1.0.0'],
+  ])('packs nothing after %s', (_what, version, env, message) => {
     expect(release(version, env)).toMatchObject({ status: 1, stderr: expect.stringContaining(message) });
-    expect(git('tag')).toBe('');
+    expect(existsSync(path.join(clone, 'dist'))).toBe(false);
   });
 
   it('leaves the files as they were if it cannot commit the version', () => {
     writeFileSync(path.join(clone, '.git/hooks/pre-commit'), '#!/bin/sh\nexit 1\n', { mode: 0o755 });
     expect(release('1.1.0').status).toBe(1);
-    expect([git('status', '--porcelain'), git('rev-list', '--count', 'HEAD')]).toEqual(['', '1']);
+    expect([git('status', '--porcelain'), git('rev-list', '--count', 'HEAD')]).toEqual(['', '2']);
   });
 });

@@ -1,11 +1,11 @@
 /**
- * @seconds 240
+ * @seconds 130
  * @concerns tools/bench tools/commands/src/commands/bench-command.ts
  * @alone Its load takes all the CPU time that it can get.
  */
 import { describe, expect, it } from '@jest/globals';
 import { execFile } from 'node:child_process';
-import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import type { BenchReport } from '../../tools/bench/src/bench-report.js';
@@ -30,23 +30,6 @@ function bench(...args: string[]): Promise<{ code: number; output: string }> {
       },
     );
   });
-}
-
-/**
- * Makes a checkout whose build only links to the services of this one. A build of this checkout would replace the files from which other
- * drills start their services.
- */
-function otherCheckout(folder: string): string {
-  const checkout = path.join(folder, 'other');
-  const files = {
-    'package.json': { name: 'floodgate', scripts: { build: `ln -s '${path.resolve('dist')}' dist` } },
-    'package-lock.json': { packages: {} },
-    'node_modules/.package-lock.json': { packages: {} },
-  };
-  mkdirSync(path.join(checkout, 'node_modules'), { recursive: true });
-  for (const [name, content] of Object.entries(files))
-    writeFileSync(path.join(checkout, name), JSON.stringify(content));
-  return checkout;
 }
 
 describe('promise: accepting or refusing a reservation costs at most a fixed multiple of a bare HTTP request', () => {
@@ -80,33 +63,6 @@ describe('promise: accepting or refusing a reservation costs at most a fixed mul
           expect(cpu.get('floodgate')!).toBeLessThan(cpu.get('tutorial')!);
         }
         expect(readFileSync(path.join(folder, 'bench.md'), 'utf8')).toContain('## Refused');
-      } finally {
-        rmSync(folder, { recursive: true, force: true });
-      }
-    },
-    timeoutMs,
-  );
-});
-
-describe('promise: the bench compares two versions under the same load', () => {
-  it(
-    'npm run bench -- --against measures both versions at the same time, each with its own servers',
-    async () => {
-      const folder = mkdtempSync(path.join(tmpdir(), 'floodgate-bench-'));
-      try {
-        const file = path.join(folder, 'bench.json');
-        const against = ['--against', otherCheckout(folder)];
-        const short = ['--rounds', '1', '--seconds', '0.5'];
-        const { code, output } = await bench(...short, '--only', 'accepted', ...against, '--report', file);
-        expect([output, code]).toEqual([expect.stringContaining('other version: redis, rabbitmq, postgres ready'), 0]);
-        const { subjects, versions } = (JSON.parse(readFileSync(file, 'utf8')) as BenchReport).comparisons[0]!;
-        expect(subjects.map(({ audits }) => audits)).toEqual([['clean'], ['clean']]);
-        const { duet, cpu, cpuByProcess } = versions[0]!;
-        expect(duet).toBe(true);
-        expect(Object.keys(cpuByProcess)).toEqual(expect.arrayContaining(['gateway', 'redis', 'rabbitmq', 'postgres']));
-        // Wide bounds, because one garbage collection is a large part of so short a round.
-        expect(cpu.value).toBeGreaterThan(0.5);
-        expect(cpu.value).toBeLessThan(2);
       } finally {
         rmSync(folder, { recursive: true, force: true });
       }

@@ -30,8 +30,11 @@ const itemCounts: Readonly<Record<string, readonly (readonly [number, number, nu
 
 /** A recorded answer as it must be today. The released version has given some wrong results, which this version corrects. */
 export function corrected(release: string, recording: Recording, response: ReadResponse): ReadResponse {
-  // Both releases called a sale sold out although a wave was still to come.
-  if (response.path === `/v1/admin/sales/${recording.names.sales['waves']}/report`) {
+  // These releases called a sale sold out although a wave was still to come.
+  if (
+    ['0c2b779', '986c9e1'].includes(release) &&
+    response.path === `/v1/admin/sales/${recording.names.sales['waves']}/report`
+  ) {
     const withoutTime = (name: string, value: unknown): unknown => (name === 'soldOutAt' ? null : value);
     return { ...response, body: JSON.parse(JSON.stringify(response.body), withoutTime) };
   }

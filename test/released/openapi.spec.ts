@@ -322,9 +322,6 @@ const harmless: Record<string, RegExp[]> = {
     // It answered with an empty stream, after which browsers reconnected for ever.
     /^GET \/v1\/reservations\/\{id\}\/events: may answer 204 now$/,
   ],
-  '17abfa4': [],
-  '0c2b779': [],
-  '986c9e1': [],
 };
 
 describe('the gateway', () => {
@@ -333,6 +330,6 @@ describe('the gateway', () => {
     const today = (await gateway.app.inject('/openapi.json')).json();
     await gateway.close();
     const breaks = openapiBreaks(documentOf(release), today);
-    expect(breaks.filter((text) => !harmless[release]!.some((known) => known.test(text)))).toEqual([]);
+    expect(breaks.filter((text) => !harmless[release]?.some((known) => known.test(text)))).toEqual([]);
   });
 });

@@ -12,8 +12,8 @@ import type { SaleExport } from './exports.js';
 import type { ReadResponse } from './reads.js';
 import type { Node } from './schema-shapes.js';
 
-/** The released versions, oldest first. Each has a folder with its OpenAPI document and its data. */
-export const releases = ['1b2a009', '17abfa4', '0c2b779', '986c9e1'] as const;
+/** The released commits, oldest first. Each has a folder with its OpenAPI document and its data. */
+export const releases = JSON.parse(readFileSync(path.join(import.meta.dirname, 'releases.json'), 'utf8')) as string[];
 
 /** A key of Redis with its value. */
 export type RedisKey =

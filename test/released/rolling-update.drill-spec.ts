@@ -15,8 +15,9 @@ import { Api, expectStatus } from '../support/api.js';
 import { eventually } from '../support/eventually.js';
 import { startPlatform, type Platform } from '../support/platform.js';
 import { machineCertificates } from '../support/servers/machine-certificates.js';
+import { releases } from './released-data.js';
 
-const release = '986c9e1';
+const release = releases.at(-1)!;
 type Version = 'released' | 'new';
 /** A new gateway meets old services, and then an old gateway meets each new service. */
 const steps: readonly (readonly [service: string, Version])[] = [

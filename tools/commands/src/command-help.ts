@@ -234,7 +234,7 @@ const building = {
   'release-check': {
     call: 'npm run release-check',
     about:
-      'Checks the commit of a clone without changes: all tests, drills and mutants, 200 walks with kills, a chaos run, the upgrade from each release, and the installation of the packages. After an interruption, it goes on with the steps that have not ended on this commit. It ends with one table, which it also writes into `.floodgate/release-check`, beside the log of each step.',
+      'Checks the commit of a clone without changes: all tests, the drills, the mutants, 100 walks with kills, a chaos run, the upgrade from each release, and the installation from the packages, the images and the chart. After an interruption, it goes on with the steps that have not ended on this commit. It ends with one table, which it also writes into `.floodgate/release-check`, beside the log of each step.',
     options: {
       '--only NAME,NAME':
         'Runs only these parts or steps. The parts are `tests`, `drills`, `upgrades`, `installation`, `mutants`, `walks` and `chaos`.',
@@ -245,7 +245,7 @@ const building = {
   release: {
     call: 'npm run release',
     about:
-      'Makes a release in a clone without changes. If the files have another version, it first commits the new one. Then it runs `npm run release-check`, packs the packages into `dist/release`, and tags the checked commit. If the check fails or is interrupted, the same command goes on. At the end it prints the commands that publish the result.',
+      'Makes a release in a clone without changes. If the files have another version, it first commits the new one. Then it runs `npm run release-check`, and writes the packages and the notes of the checked commit into `dist/release`. If the check fails or is interrupted, the same command goes on. At the end it prints how to publish and record the result.',
     options: {
       VERSION: 'The version, such as `1.2.3`.',
       'VERSION REGISTRY': 'Also builds the images, and pushes them to the registry.',

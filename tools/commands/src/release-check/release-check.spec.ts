@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, describe, expect, it } from '@jest/globals';
-import { mkdtempSync, rmSync } from 'node:fs';
+import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { setImmediate as nextTurn } from 'node:timers/promises';
@@ -10,7 +10,7 @@ import { CheckRecord } from './check-record.js';
 import { chooseSteps, openSteps } from './release-check-command.js';
 import { resultTable } from './result-table.js';
 import { runSteps } from './run-steps.js';
-import { parts, releaseSteps, type Step } from './steps.js';
+import { coveredByChaos, parts, releaseSteps, type Step } from './steps.js';
 
 const mutants = await readMutants(repositoryRoot());
 
@@ -21,14 +21,19 @@ describe('the steps of the release check', () => {
     steps.flatMap((step) => (step.command[0] === command ? step.command.slice(1) : [])).sort();
 
   it('have each drill and each mutant once, and a step of each part', () => {
-    expect(argumentsOf('drills')).toEqual(drills.map(({ file }) => file));
+    expect([...argumentsOf('drills'), ...coveredByChaos].sort()).toEqual(drills.map(({ file }) => file));
     expect(argumentsOf('mutants')).toEqual(mutants.map(({ name }) => name).sort());
     expect(new Set(steps.map(({ part }) => part))).toEqual(new Set(parts));
     expect(new Set(steps.map(({ name }) => name)).size).toBe(steps.length);
   });
 
+  it('all run in the workflow, each part as a job', () => {
+    const workflow = readFileSync(path.join(repositoryRoot(), '.github/workflows/release-check.yml'), 'utf8');
+    expect(workflow).toContain(`part: [${parts.join(', ')}]`);
+  });
+
   it('can be chosen by part or by name', () => {
-    expect(chooseSteps(steps, ['walks', 'drill-kills'])).toHaveLength(3);
+    expect(chooseSteps(steps, ['upgrades', 'drill-faults'])).toHaveLength(3);
     expect(() => chooseSteps(steps, ['walks', 'kills'])).toThrow('there is no part or step "kills"');
   });
 });

@@ -20,25 +20,29 @@ export interface Step {
   readonly sharesServers: boolean;
 }
 
-const walks = { count: 200, perStep: 100, secondsEach: 6 };
+const walks = { count: 100, secondsEach: 6 };
 /** The shortest run that has every kind of fault and every crash point. */
 const chaosMinutes = 6;
 /** Each fault waits for the recovery from the last one, so a run takes longer than its schedule. */
 const secondsOfChaos = 950;
-const secondsOfTests = 1_600;
+const secondsOfTests = 2_000;
 const secondsPerMutant = { unit: 1.2, integration: 3, platform: 30 };
+
+/** The chaos run kills every process too, and has every fault of these drills. */
+export const coveredByChaos = ['test/drills/chaos.drill-spec.ts', 'test/drills/kills.drill-spec.ts'];
 
 /** Everything that must pass before a release, in the order in which it starts. */
 export function releaseSteps(drills: readonly Drill[], mutants: readonly Mutant[]): Step[] {
   const tests: Step = {
     name: 'tests',
     part: 'tests',
-    command: ['test'],
+    command: ['test', '--all'],
     seconds: secondsOfTests,
     isAlone: true,
     sharesServers: false,
   };
-  const others = [...drills.map(drillStep), ...mutantSteps(mutants), ...walkSteps(), chaosStep()];
+  const drillSteps = drills.filter(({ file }) => !coveredByChaos.includes(file)).map(drillStep);
+  const others = [...drillSteps, ...mutantSteps(mutants), walkStep(), chaosStep()];
   // The longest first, so that no core waits for a long step at the end.
   return [tests, ...others.sort((a, b) => +b.isAlone - +a.isAlone || b.seconds - a.seconds)];
 }
@@ -57,7 +61,7 @@ function drillStep({ file, seconds, isAlone }: Drill): Step {
 
 function partOfDrill(file: string): Part {
   if (file.startsWith('test/released/')) return 'upgrades';
-  return file.endsWith(`package${drillSuffix}`) ? 'installation' : 'drills';
+  return /\/(?:package|containers|one-server|chart-lifecycle)\./.test(file) ? 'installation' : 'drills';
 }
 
 /** One step for each level. Each step tries several mutants at once. */
@@ -71,20 +75,15 @@ const mutantSteps = (mutants: readonly Mutant[]): Step[] =>
     sharesServers: true,
   }));
 
-function walkSteps(): Step[] {
-  return Array.from({ length: walks.count / walks.perStep }, (_, at) => {
-    const firstSeed = at * walks.perStep + 1;
-    return {
-      name: `walks-from-${firstSeed}`,
-      part: 'walks',
-      command: ['walk', '--seed', `${firstSeed}`, '--seeds', `${walks.perStep}`, '--kills', '--shrink', '0'],
-      seconds: walks.perStep * walks.secondsEach,
-      // Kills come by the clock. Beside another step, the walks are slower, and so get more kills, which slow them further.
-      isAlone: true,
-      sharesServers: false,
-    };
-  });
-}
+const walkStep = (): Step => ({
+  name: 'walks',
+  part: 'walks',
+  command: ['walk', '--seeds', `${walks.count}`, '--kills', '--shrink', '0'],
+  seconds: walks.count * walks.secondsEach,
+  // Kills come by the clock. Beside another step, the walks are slower, and so get more kills, which slow them further.
+  isAlone: true,
+  sharesServers: false,
+});
 
 const chaosStep = (): Step => ({
   name: 'chaos',

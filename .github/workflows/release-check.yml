@@ -1,0 +1,34 @@
+# Runs each part of `npm run release-check` as a job of its own. check.yml explains the container.
+name: release check
+
+on:
+  workflow_call:
+
+permissions:
+  contents: read
+
+jobs:
+  part:
+    strategy:
+      fail-fast: false
+      matrix:
+        part: [tests, drills, upgrades, installation, mutants, walks, chaos]
+    runs-on: ubuntu-24.04
+    container:
+      image: node:24-bookworm
+      # Some tests need network namespaces and mounts of their own.
+      options: --init --shm-size 1g --privileged
+    timeout-minutes: 90
+    steps:
+      - uses: actions/checkout@v5
+        with:
+          persist-credentials: false
+          fetch-depth: 0
+      - uses: ./.github/actions/prepare
+      - run: npm run release-check -- --only ${{ matrix.part }}
+      - if: failure()
+        uses: actions/upload-artifact@v4
+        with:
+          name: logs-${{ matrix.part }}
+          path: .floodgate/release-check
+          include-hidden-files: true
