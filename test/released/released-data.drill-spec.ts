@@ -1,5 +1,5 @@
 /**
- * @seconds 210
+ * @seconds 260
  * @concerns apps/order/src/migrations apps/promotion/src/migrations apps/fulfilment/src/migrations apps/notification/src/migrations apps/seckill/src/stock test/released
  * @main
  */

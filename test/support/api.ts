@@ -1,4 +1,7 @@
-import { createHmac, randomUUID } from 'node:crypto';
+import { randomUUID } from 'node:crypto';
+import { signToken } from '../../tools/scenario/src/buyers/sign-token.js';
+
+export { signToken };
 
 /** The part of `.floodgate/run.json` with which a test can use a running platform. */
 export interface PlatformAddress {
@@ -25,19 +28,6 @@ export interface ItemInput {
   waves?: { at: string; units: number }[];
   perAccount?: number | null;
   taxRate?: number;
-}
-
-const base64url = (value: unknown): string => Buffer.from(JSON.stringify(value)).toString('base64url');
-
-/** Signs a bearer token (HS256) for an account with these roles. */
-export function signToken(
-  secret: string,
-  accountId: string,
-  roles: string[],
-  claims: Record<string, unknown> = {},
-): string {
-  const head = `${base64url({ alg: 'HS256', typ: 'JWT' })}.${base64url({ sub: accountId, roles, exp: Math.floor(Date.now() / 1000) + 3600, ...claims })}`;
-  return `${head}.${createHmac('sha256', secret).update(head).digest('base64url')}`;
 }
 
 /** Calls the public API for tests, with methods for what merchants, operators and buyers do. */

@@ -94,7 +94,6 @@ describe('a comparison between versions', () => {
       seconds: 1,
       connections: 1,
       responsesMin: 1,
-      orders: 1,
       machines: 0,
       late: false,
       visitors: null,

@@ -195,7 +195,6 @@ const testing = {
       '--rounds N': 'How often each subject is measured. Default: 5.',
       '--seconds N': 'The length of one measurement. Default: 5.',
       '--connections N': 'The connections of the load generator. Default: 256.',
-      '--orders N': 'For `growth`: the orders that each round stores. Default: 250,000.',
       '--machines N': 'For `crowd`: the bots that send an attempt every second. Default: none.',
       '--late': 'For `crowd`: a tenth of the buyers join the waiting line after the opening.',
       '--visitors N': 'For `opening`: tries only this crowd. Default: it searches the largest, for about four minutes.',

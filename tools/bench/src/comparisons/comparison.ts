@@ -10,8 +10,6 @@ export interface RoundOptions {
   readonly connections: number;
   /** The load continues until this many requests are answered, up to a time limit. */
   readonly responsesMin: number;
-  /** Number of orders that each round of `growth` adds. */
-  readonly orders: number;
   /** For the comparison `crowd`: the number of accounts that send an attempt every second. */
   readonly machines: number;
   /** For the comparison `crowd`: whether a tenth of the buyers joins the waiting line only after the opening. */

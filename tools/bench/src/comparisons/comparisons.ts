@@ -1,9 +1,6 @@
 import { accepted } from './accepted-comparison.js';
 import type { Comparison } from './comparison.js';
 import { crowd } from './crowd-comparison.js';
-import { exported } from './export-comparison.js';
-import { found } from './found-comparison.js';
-import { growth } from './growth-comparison.js';
 import { idle } from './idle-comparison.js';
 import { lanes } from './lanes-comparison.js';
 import { opening } from './opening-comparison.js';
@@ -31,11 +28,8 @@ export const comparisons: readonly Comparison[] = [
   lanes,
   status,
   storage,
-  exported,
-  found,
   rebuild,
   overload,
   crowd,
   opening,
-  growth,
 ];

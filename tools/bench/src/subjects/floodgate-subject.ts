@@ -33,12 +33,6 @@ const rowsUntil = `SELECT array_agg((SELECT count(*)::int FROM orders.orders
   FROM unnest($2::float8[]) WITH ORDINALITY AS t (ms, nth)`;
 const delaysOfSale = `SELECT percentile_disc(ARRAY[0.5, 0.99]) WITHIN GROUP (ORDER BY extract(epoch FROM created_at
       - reserved_at) * 1000)::float8[] AS ms FROM orders.orders WHERE sale_id = $1`;
-/** Unpaid orders of yesterday, 5,000 in each of many sales. $1 and $2: the first and last number. */
-const oldOrders = `INSERT INTO orders.orders (sale_id, currency, created_at, updated_at, rid, lane, account_id, ip_hash,
-    number, items, state, reason, amount, reserved_at)
-  SELECT 'Past' || n / 5000, 'GBP', yesterday, yesterday, 'Past' || n / 5000 || '.' || md5(n::text), 0,
-    'past-' || n % 100000, '', n, '[{"itemId":"Past-1","quantity":1}]', 'CLOSED', 'payment-timeout', 100, yesterday
-  FROM generate_series($1::int, $2::int) AS n, (SELECT now() - interval '1 day' AS yesterday) AS y`;
 /** $3 unpaid orders of sale $1 and item $2. */
 const closedOrders = `INSERT INTO orders.orders (sale_id, currency, created_at, updated_at, rid, lane, account_id,
     ip_hash, number, items, state, reason, amount, reserved_at)
@@ -53,10 +47,10 @@ const unfinishedOfSale = `SELECT (SELECT $2 - count(*) FROM orders.orders WHERE 
 const payersMax = 64;
 /** More units than a crowd can buy. */
 const unlimitedUnits = 1_000_000;
-const ordersAtOnce = 50_000;
-const salesAtOnce = 50;
 /** Number of buyers who poll. With this many, each stays below the rate limit. */
 const pollersMax = 100;
+/** How long after the opening the tokens of a crowd are valid. */
+const loginSeconds = 3_600;
 const sellOutWithinMs = 30_000;
 
 /** The whole platform with production settings. */
@@ -64,7 +58,6 @@ export class FloodgateSubject implements Subject {
   readonly name = 'floodgate';
   private stage: Stage | null = null;
   private readonly offeredIds = new Set<string>();
-  private grown = 0;
 
   /** @param checkout the folder of its version */
   constructor(
@@ -140,6 +133,7 @@ export class FloodgateSubject implements Subject {
     this.stage = stage;
     const drawAtMs = sale.opensAtMs - drawSeconds * 1_000;
     await setDraw(stage, sale, drawSeconds, staff.operator);
+    const exp = Math.floor(sale.opensAtMs / 1_000) + loginSeconds;
     return {
       origin: this.origin,
       id: sale.id,
@@ -147,7 +141,7 @@ export class FloodgateSubject implements Subject {
       opensAtMs: sale.opensAtMs,
       drawAtMs,
       // Buyers log in once, so each keeps its token.
-      tokenOf: (buyer) => signToken(this.run.jwtSecret, `bench-${buyer}`, ['buyer'], sale.opensAtMs),
+      tokenOf: (buyer) => signToken(this.run.jwtSecret, `bench-${buyer}`, ['buyer'], { exp }),
       persistedUntil: (seconds) => this.rowsUntil(sale, seconds),
       audit,
       polls: (buyers) => this.polls(buyers),
@@ -157,21 +151,6 @@ export class FloodgateSubject implements Subject {
         await inRedis(this.run.redis.url, (redis) => redis.unlink(`{${sale.id}:line}:numbers`));
       },
     };
-  }
-
-  /** Stores orders and sales of earlier days. */
-  async grow({ orders, sales }: { orders: number; sales: number }, signal: AbortSignal): Promise<void> {
-    for (const until = this.grown + orders; this.grown < until && !signal.aborted; this.grown += ordersAtOnce)
-      await this.database.query(oldOrders, [this.grown, Math.min(this.grown + ordersAtOnce, until) - 1]);
-    // Do this maintenance now, so that it does not affect the measured sale.
-    for (const chore of ['VACUUM (ANALYZE) orders.orders', 'CHECKPOINT']) await this.database.query(chore);
-    for (let made = 0; made < sales && !signal.aborted; made += salesAtOnce) {
-      await Promise.all(
-        Array.from({ length: Math.min(salesAtOnce, sales - made) }, async () =>
-          (await this.makeSale(10)).stage.close(),
-        ),
-      );
-    }
   }
 
   /**
@@ -219,10 +198,6 @@ export class FloodgateSubject implements Subject {
     await closeSale();
     await stage.close();
     return grown;
-  }
-
-  staffToken(role: string, accountId: string): string {
-    return signToken(this.run.jwtSecret, accountId, [role], Date.now());
   }
 
   async close(): Promise<void> {

@@ -9,7 +9,6 @@ describe('npm run bench', () => {
       rounds: 5,
       seconds: 5,
       connections: 256,
-      orders: 250_000,
       machines: 0,
       late: false,
       visitors: null,
@@ -40,7 +39,6 @@ describe('npm run bench', () => {
       rounds: 1,
       seconds: 0.5,
       connections: 8,
-      orders: 250_000,
       machines: 500,
       late: true,
       visitors: 3_000,
@@ -58,7 +56,7 @@ describe('npm run bench', () => {
       [['floodgate', 'floodgate, other version']],
     ]);
     const all = readArguments(['--against', '../old']).comparisons.map(({ name }) => name);
-    expect(all).toContain('growth');
+    expect(all).toContain('storage');
     expect(all).not.toContain('queue');
   });
 

@@ -21,13 +21,12 @@ import { callersPath, readOptions, text, withExtension } from './arguments.js';
 import type { CommandContext } from './command.js';
 
 const usage =
-  'npm run bench -- [--rounds N] [--seconds N] [--connections N] [--orders N] [--machines N] [--late] [--visitors N] [--only NAME,NAME] [--subjects NAME,NAME] [--against FOLDER] [--report FILE] [--profile SERVICE] | --evidence [--only opening [--against FOLDER]]';
-const defaults = { rounds: 5, seconds: 5, connections: 256, orders: 250_000, machines: 0, visitors: 0 } as const;
+  'npm run bench -- [--rounds N] [--seconds N] [--connections N] [--machines N] [--late] [--visitors N] [--only NAME,NAME] [--subjects NAME,NAME] [--against FOLDER] [--report FILE] [--profile SERVICE] | --evidence [--only opening [--against FOLDER]]';
+const defaults = { rounds: 5, seconds: 5, connections: 256, machines: 0, visitors: 0 } as const;
 const maxima = {
   rounds: 100,
   seconds: 600,
   connections: 4_096,
-  orders: 50_000_000,
   machines: 50_000,
   visitors: 131_072,
 } as const;
@@ -98,7 +97,6 @@ export function readArguments(args: readonly string[]): BenchArguments {
     rounds: text,
     seconds: text,
     connections: text,
-    orders: text,
     machines: text,
     late: { type: 'boolean' },
     visitors: text,
@@ -142,7 +140,6 @@ export function readArguments(args: readonly string[]): BenchArguments {
     rounds: number('rounds'),
     seconds: number('seconds'),
     connections: number('connections'),
-    orders: number('orders'),
     machines: number('machines'),
     late: values.late ?? false,
     visitors: number('visitors') || null,

@@ -1,7 +1,3 @@
-/**
- * @seconds 35
- * @concerns libs/client docs/build/client.md test/support/shops/shop.ts
- */
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import { gzipSync } from 'node:zlib';
 import type { Browser, Page } from 'playwright-core';
