@@ -15,7 +15,8 @@ const swc = {
     keepClassNames: true,
   },
   module: { type: 'es6' },
-  sourceMaps: true,
+  // Inline, because a debugger finds only such maps.
+  sourceMaps: 'inline',
 };
 
 const common = {
@@ -49,6 +50,8 @@ export default {
   testSequencer: '<rootDir>/test/support/jest/sequencer.mjs',
   // Jest ignores the timeouts of projects, so this one is long enough for the slowest tests, which start the whole platform.
   testTimeout: 180_000,
+  // Jest's default is one worker on two cores, but tests with servers spend half of their time waiting.
+  maxWorkers: 3,
   // Jest never frees the modules of a finished test file, about 20 MB each, so workers are replaced. Not earlier,
   // because a new worker needs about five seconds of CPU time to load the packages and to compile the validators.
   workerIdleMemoryLimit: '900MB',

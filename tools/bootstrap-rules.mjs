@@ -42,6 +42,7 @@ export function dataFolder({ root, isClone, home, env }) {
 const needAllProjects = [
   'start',
   'up',
+  'dev',
   'drills',
   'walk',
   'chaos',

@@ -21,6 +21,7 @@ const commands = [
   'drills',
   'unit',
   'up',
+  'dev',
   'down',
   'audit',
   'payments',
@@ -196,7 +197,7 @@ function pinnedNode() {
     if (response.status === 0 && supportsTools(response.stdout.trim(), platformNodeMin)) return candidate;
   }
   throw new Impossible(
-    `Node 24.9 or newer is needed to run the platform, and there is no package of it for ${process.platform} ${process.arch}: install it and try again`,
+    `Node 24.9 or newer is needed to run the platform, and this is Node ${process.versions.node}. The commands bring their own only on Linux with glibc: install it and try again`,
   );
 }
 

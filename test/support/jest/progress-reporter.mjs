@@ -3,7 +3,7 @@ import path from 'node:path';
 
 const progressEveryMs = 30_000;
 /** How much of the log is shown with a failure. */
-const logBytesMax = 6_000;
+const logBytesMax = 3_000;
 
 /**
  * The reporter of long runs: a line of progress now and then, and everything about a failure. All other output of Jest and
@@ -33,6 +33,7 @@ export default class {
     if (!failureMessage) return;
     print(`\nFAIL ${this.nameOf(test.path)}\n${failureMessage}`);
     for (const { type, message } of entries) print(`console.${type}: ${message}`);
+    if (/(?:e2e|drill)-spec/.test(test.path)) print('The logs of its platform are in .floodgate/test-*-e2e-*/logs.');
     const log = logSince(logStart);
     if (log !== '')
       print(`Logged while this file ran, also by other files (all is in ${process.env.TEST_LOG}):\n${log}\n`);
@@ -61,5 +62,6 @@ function logSince(start) {
   const file = openSync(process.env.TEST_LOG);
   readSync(file, buffer, { position: end - buffer.length });
   closeSync(file);
-  return buffer.toString().trimEnd();
+  const text = buffer.toString().trimEnd();
+  return buffer.length < end - start ? text.slice(text.indexOf('\n') + 1) : text; // Without a line that was cut.
 }

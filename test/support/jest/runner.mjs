@@ -19,10 +19,14 @@ export default class extends JestRunner {
     const isWatching = this._globalConfig.watch || this._globalConfig.watchAll;
     // With --runInBand, all runs of the watch mode share this process.
     forgetSources();
+    const files = tests.map((test) => path.relative(root, test.path));
+    // The commands, such as `npm test`, prepare their runs themselves.
+    if (process.env.TEST_PREPARED) return await super.runTests(tests, watcher, { serial });
+    // A debugger sees only this process, so a single file gets no worker. Files that start platforms need the whole machine.
+    const isAlone = (files.length === 1 && !isWatching) || files.some((file) => /\.(?:e2e|drill)-spec\.ts$/.test(file));
     try {
-      if (!process.env.TEST_PREPARED) await prepare(tests.map((test) => path.relative(root, test.path)));
-      // A single file needs no worker, and a debugger sees only this process.
-      await super.runTests(tests, watcher, { serial: serial || (tests.length === 1 && !isWatching) });
+      await prepare(files);
+      await super.runTests(tests, watcher, { serial: serial || isAlone });
     } finally {
       if (!isWatching) await stopServers();
     }

@@ -52,6 +52,12 @@ const running = {
       'The start needs 200 MB of free disk. With less than 64 MB, RabbitMQ accepts no messages. A slow machine does not fail a start: time limits, such as 90 s for a service, count only time without progress. A server that uses ten times its limit in CPU time counts as stuck too. The error names what the start waited for.',
     ],
   },
+  dev: {
+    call: 'npm run dev',
+    about:
+      'Starts the platform as `npm run up` does, or uses the one that is up. When the source of a service or of a library changes, it builds and restarts the service. It prints the logs of the services, and serves the storefront and the console with Vite, which reloads them after each change.',
+    options: { 'NAME…': 'Follows only these services and pages, such as `order` or `console`.' },
+  },
   down: {
     call: 'npm run down',
     about: 'Stops the platform. The data stays. Succeeds also if nothing runs.',

@@ -17,6 +17,7 @@ import { drillsCommand, testCommand, unitCommand } from './commands/test-command
 import { testServersCommand } from './commands/test-servers-command.js';
 import { upCommand } from './commands/up-command.js';
 import { walkCommand } from './commands/walk-command.js';
+import { devCommand } from './dev/dev-command.js';
 import { releaseCheckCommand } from './release-check/release-check-command.js';
 import { loadToolsConfig } from '@floodgate/local-platform/config.js';
 import { parseLaunchers, watchLaunchers } from '@floodgate/local-platform/process/launchers.js';
@@ -27,6 +28,7 @@ const commands: Readonly<Record<string, Command>> = {
   drills: drillsCommand,
   unit: unitCommand,
   up: upCommand,
+  dev: devCommand,
   down: downCommand,
   audit: auditCommand,
   payments: paymentsCommand,

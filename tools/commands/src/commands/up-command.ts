@@ -50,10 +50,11 @@ function describe(run: RunFile, note: (line: string) => void): void {
   note(`everything else is in ${path.relative(process.cwd(), runFilePath()) || runFilePath()}`);
 }
 
-async function supervise(
+/** Runs the platform until `stop`. */
+export async function supervise(
   { note, stop, hurry }: CommandContext,
   { observe, wallets, reach }: UpOptions,
-  onReady: () => void,
+  onReady: () => Promise<void> | void,
 ): Promise<number> {
   const clone = new ClonePlatform();
   if (clone.claim() === 'taken') throw new Error(alreadyUp());
@@ -68,7 +69,7 @@ async function supervise(
       const exposed = exposure(reach, Number(new URL(platform.run.gatewayUrl).port));
       if (exposed !== null) note(exposed);
       if (observe) await clone.observe(floodgateDir(), note);
-      onReady();
+      await onReady();
       await aborted(stop);
     }
     note('stopping');

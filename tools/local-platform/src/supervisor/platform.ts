@@ -78,7 +78,12 @@ const readyWithinMs = 90_000;
 const stopWithinMs = 12_000;
 const readyTimeoutMs = 2_000;
 
-const eventWords = { died: 'died, starting it again', restarted: 'started again', killed: 'ended by force' } as const;
+const eventWords = {
+  stopped: 'stopped, starting it again',
+  died: 'died, starting it again',
+  restarted: 'started again',
+  killed: 'ended by force',
+} as const;
 
 /** A whole platform: servers, the services and the sandbox provider. All are restarted after a crash. */
 export class Platform {
@@ -285,7 +290,8 @@ export class Platform {
   }
 
   private report(event: ProcessEvent, server: SupervisedProcess, detail: string): void {
-    if (event !== 'started') this.options.note(`${server.spec.name} ${eventWords[event]} (${detail})`);
+    const words = event === 'died' && detail === 'exit 0' ? 'stopped' : event;
+    if (words !== 'started') this.options.note(`${server.spec.name} ${eventWords[words]} (${detail})`);
     this.options.onChange?.();
   }
 }
