@@ -383,6 +383,7 @@ export interface components {
         WishRequest: {
             /** @description Without repeated items. All of them must come back together. */
             items: components["schemas"]["ReservationItemInput"][];
+            maxTotal?: components["schemas"]["MaxTotal"];
         };
         Wish: {
             saleId: components["schemas"]["Id"];
@@ -405,6 +406,7 @@ export interface components {
             entryToken: string;
             /** @description Without repeated items. An idempotency key is bound to the items in any order, not to the token. */
             items: components["schemas"]["ReservationItemInput"][];
+            maxTotal?: components["schemas"]["MaxTotal"];
         };
         ReservationItemInput: {
             itemId: components["schemas"]["Id"];
@@ -451,6 +453,14 @@ export interface components {
             /** @description The released order whose late payment has bought this one. */
             replaces?: components["schemas"]["Id"];
             refund?: components["schemas"]["OrderRefund"];
+            /**
+             * @description Only if it was released as `order-rejected` because the order would have cost `total`, which is more than `maxTotal`. If the
+             *     buyer accepts that, reserve again with a new key. It does not count for `limits.unpaidReservations`.
+             */
+            priceChanged?: {
+                total: components["schemas"]["Money"];
+                maxTotal: components["schemas"]["Money"];
+            };
         };
         ReferenceInput: {
             /** @description Any text, such as the number of the order in the shop. Null removes it. */
@@ -500,6 +510,7 @@ export interface components {
             itemId: components["schemas"]["Id"];
             /** @description Needed only if the sale has a `challenge`. */
             entryToken?: string;
+            maxTotal?: components["schemas"]["MaxTotal"];
         };
         RaffleEntryPage: {
             items: components["schemas"]["RaffleEntry"][];
@@ -764,7 +775,7 @@ export interface components {
              *     `cancelled-by-staff`, `cancelled-by-partner`, `payment-declined` (in a shop's own checkout),
              *     `refunded-by-staff`, `refunded-by-shop`, `refunded-by-partner`,
              *     `refunded-at-provider`, and in old orders `refunded`. For `out-of-inventory`: `codes-missing`, `units-missing`. For
-             *     `payment-timeout`: `not-collected`. More can come.
+             *     `payment-timeout`: `not-collected`. For `order-rejected`: `price-changed`. More can come.
              */
             cause?: string;
             /** @description True: the buyer pays when collecting the goods. */
@@ -3102,8 +3113,9 @@ export interface components {
             course?: components["schemas"]["SaleSecond"][];
             /** @description Refused attempts in the last ten seconds, the most frequent reason first. */
             refusals: {
-                code: components["schemas"]["Code"];
-                /** @description Of a limit: `ip`, `account`, `sale`, `item`, `unpaid` or `session`. */
+                /** @enum {string} */
+                code: "INVALID_REQUEST" | "UNAUTHENTICATED" | "FORBIDDEN" | "ENTRY_TOKEN_INVALID" | "CHALLENGE_FAILED" | "BUYER_BLOCKED" | "NOT_ELIGIBLE" | "SALE_NOT_FOUND" | "ITEM_NOT_FOUND" | "SOLD_OUT" | "LIMIT_REACHED" | "SALE_PAUSED" | "SALE_ENDED" | "PAYLOAD_TOO_LARGE" | "UNSUPPORTED_MEDIA_TYPE" | "IDEMPOTENCY_KEY_REUSED" | "SALE_NOT_OPEN" | "RATE_LIMITED" | "INTERNAL" | "OVERLOADED" | "UNAVAILABLE" | "OUTCOME_UNKNOWN";
+                /** @description Of a limit: `ip`, `account`, `sale`, `item`, `unpaid` or `session`. `LIMIT_REACHED` with `price` counts `PRICE_CHANGED`. */
                 scope: string | null;
                 count: number;
             }[];
@@ -3558,6 +3570,14 @@ export interface components {
             amount: number;
             currency: components["schemas"]["Currency"];
         };
+        /**
+         * @description The highest total that the buyer accepts: items, shipping and tax, in minor units of the sale's currency. No order costs more.
+         *     Absent: any total. A repeated request keeps the total of the first one. See `docs/build/sales.md#the-accepted-total`.
+         */
+        MaxTotal: {
+            amount: number;
+            currency: components["schemas"]["Currency"];
+        };
         /** @description A code of ISO 4217, which also sets the number of decimals. Prices of sales need a code that exists and has a smaller unit. */
         Currency: string;
         /**
@@ -3589,7 +3609,7 @@ export interface components {
         /** @description With `order-open`: the first 100 paid orders that still owe goods, or have unused vouchers. */
         UnfinishedOrders: components["schemas"]["Id"][];
         /** @enum {string} */
-        Code: "INVALID_REQUEST" | "UNAUTHENTICATED" | "BAD_SIGNATURE" | "FORBIDDEN" | "ENTRY_TOKEN_INVALID" | "CHALLENGE_FAILED" | "BUYER_BLOCKED" | "NOT_ELIGIBLE" | "NOT_FOUND" | "SALE_NOT_FOUND" | "ITEM_NOT_FOUND" | "METHOD_NOT_ALLOWED" | "SOLD_OUT" | "NOT_SOLD_OUT" | "NO_WISHES" | "LIMIT_REACHED" | "SALE_PAUSED" | "SALE_ENDED" | "INSUFFICIENT_STOCK" | "INVALID_TRANSITION" | "PAYLOAD_TOO_LARGE" | "UNSUPPORTED_MEDIA_TYPE" | "IDEMPOTENCY_KEY_REUSED" | "SALE_NOT_OPEN" | "RATE_LIMITED" | "INTERNAL" | "OVERLOADED" | "UNAVAILABLE" | "OUTCOME_UNKNOWN";
+        Code: "INVALID_REQUEST" | "UNAUTHENTICATED" | "BAD_SIGNATURE" | "FORBIDDEN" | "ENTRY_TOKEN_INVALID" | "CHALLENGE_FAILED" | "BUYER_BLOCKED" | "NOT_ELIGIBLE" | "NOT_FOUND" | "SALE_NOT_FOUND" | "ITEM_NOT_FOUND" | "METHOD_NOT_ALLOWED" | "SOLD_OUT" | "NOT_SOLD_OUT" | "NO_WISHES" | "LIMIT_REACHED" | "SALE_PAUSED" | "SALE_ENDED" | "INSUFFICIENT_STOCK" | "INVALID_TRANSITION" | "PRICE_CHANGED" | "PAYLOAD_TOO_LARGE" | "UNSUPPORTED_MEDIA_TYPE" | "IDEMPOTENCY_KEY_REUSED" | "SALE_NOT_OPEN" | "RATE_LIMITED" | "INTERNAL" | "OVERLOADED" | "UNAVAILABLE" | "OUTCOME_UNKNOWN";
         /** @description RFC 9457. Programs should use `code` and `reason`, which never change, and not `detail`. */
         Problem: {
             /** @description Ends with the code. */
@@ -3633,6 +3653,14 @@ export interface components {
             /** @description Whether there may be units later, because unpaid orders hold some, or the sale will release more. */
             mayReturn: boolean;
             nextUnitsAt?: components["schemas"]["NextUnitsAt"];
+        };
+        PriceChangedProblem: components["schemas"]["Problem"] & {
+            /** @constant */
+            code: "PRICE_CHANGED";
+            /** @description What the order would cost. If the buyer accepts it, send it as `maxTotal`. */
+            total: components["schemas"]["Money"];
+            /** @description As in the request. */
+            maxTotal: components["schemas"]["Money"];
         };
         LimitReachedProblem: components["schemas"]["Problem"] & {
             /** @constant */

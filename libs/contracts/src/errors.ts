@@ -22,6 +22,7 @@ export const problems = {
   SALE_ENDED: { status: 409, title: 'Sale ended' },
   INSUFFICIENT_STOCK: { status: 409, title: 'Insufficient stock' },
   INVALID_TRANSITION: { status: 409, title: 'Not possible in this state' },
+  PRICE_CHANGED: { status: 412, title: 'Price changed' },
   PAYLOAD_TOO_LARGE: { status: 413, title: 'Payload too large' },
   UNSUPPORTED_MEDIA_TYPE: { status: 415, title: 'Unsupported media type' },
   IDEMPOTENCY_KEY_REUSED: { status: 422, title: 'Idempotency key reused' },
@@ -91,6 +92,13 @@ export const refuseProductLimit = (limit: number | undefined, itemId: string | u
     scope: 'item',
     productLimit: true,
     itemId,
+  });
+
+/** The order would cost `total`, which is more than its buyer accepts. Both amounts are in minor units. */
+export const refusePrice = (total: number, maxTotal: number, currency: string): Refusal =>
+  refuse('PRICE_CHANGED', 'total-not-accepted', {
+    total: { amount: total, currency },
+    maxTotal: { amount: maxTotal, currency },
   });
 
 export const refuseCursor = (): Refusal => refuseField('/query/cursor', 'cursor-invalid');

@@ -4,6 +4,9 @@ import { z } from 'zod';
 export const idSchema = z.string().regex(/^[A-Za-z0-9._~-]{1,64}$/);
 export const timeMs = z.int().min(0);
 
+/** The highest total that a buyer accepts, with all charges, in minor units. Absent: any total. */
+export const maxTotal = z.int().min(0).optional();
+
 export const itemQuantitySchema = z.object({ itemId: idSchema, quantity: z.int().min(1).max(100) });
 /** The items of one order. */
 export const items = z.array(itemQuantitySchema).min(1).max(20);

@@ -1,7 +1,7 @@
 import { z } from 'zod';
 import { accountSchema } from './account.js';
 import { changedTerms } from './changed-price.js';
-import { idSchema, items, timeMs } from './message-fields.js';
+import { idSchema, items, maxTotal, timeMs } from './message-fields.js';
 import { offerMessages } from './offer.js';
 import { orderEvents, orderEventSchema, parcelEvents } from './order-events.js';
 import { personRules } from './person.js';
@@ -109,6 +109,7 @@ export const reservationSchema = z.object({
   items,
   number: z.int().min(1),
   reservedAtMs: timeMs,
+  maxTotal,
 });
 export type Reservation = z.infer<typeof reservationSchema>;
 
@@ -118,7 +119,7 @@ const syncedItems = z.array(z.object({ itemId: idSchema, quantity: z.int().min(1
  * The decision of Postgres on one reservation: whether it holds its units, and whether that is final (paid or released).
  * An operator who takes units back reserves them too, as `stockAccount` and in any number. So `accountId` is the holder: see `holderOf`.
  */
-export const syncRowSchema = reservationSchema.extend({
+export const syncRowSchema = reservationSchema.omit({ maxTotal: true }).extend({
   accountId: holderSchema,
   items: syncedItems.min(1),
   version: z.int().min(1),
@@ -128,6 +129,8 @@ export const syncRowSchema = reservationSchema.extend({
   abandoned: z.boolean().optional(),
   /** Overrides the rule that a reservation counts for this limit while it is not settled, or is abandoned. */
   countsAsUnpaid: z.boolean().optional(),
+  /** Postgres has refused the reservation, because the order would cost more than its buyer accepts. */
+  priceChanged: z.boolean().optional(),
   /** Units that were refunded by item. The reservation still holds them, but they do not count for the buyer's limits. */
   refunded: syncedItems.optional(),
 });

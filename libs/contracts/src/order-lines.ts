@@ -36,6 +36,7 @@ export const endCauses = [
   'cancelled-by-staff',
   'cancelled-by-partner',
   'not-collected',
+  'price-changed',
   'units-missing',
   'codes-missing',
   'refunded-by-staff',

@@ -37,6 +37,8 @@ const english = {
     `you had reserved ${f.items} in “${f.sale}” on ${f.reserved}. The order was cancelled before it was paid. You were not charged.`,
   short: (f: Facts) =>
     `you had reserved ${f.items} in “${f.sale}” on ${f.reserved}, but fewer units were there than the shop had offered. We are sorry. You were not charged.`,
+  repriced: (f: Facts) =>
+    `you had reserved ${f.items} in “${f.sale}” on ${f.reserved}, but the price had changed, so nothing was ordered. You were not charged.`,
   withdrawn: (f: Facts) => `the shop has called “${f.sale}” off, so your order of ${f.items} has ended.`,
   refunding: (f: Facts) =>
     `${f.refunded} for your order of ${f.items} are on their way back to you. Banks need up to ten working days.`,
@@ -79,6 +81,7 @@ const chinese: typeof english = {
   cancelled: (f) => `您于 ${f.reserved} 在“${f.sale}”中抢到了 ${f.items}，订单在付款前已取消。您没有被扣款。`,
   short: (f) =>
     `您于 ${f.reserved} 在“${f.sale}”中抢到了 ${f.items}，但实际库存少于商家提供的数量，非常抱歉。您没有被扣款。`,
+  repriced: (f) => `您于 ${f.reserved} 在“${f.sale}”中抢到了 ${f.items}，但价格有变，因此未下单。您没有被扣款。`,
   withdrawn: (f) => `商家已取消“${f.sale}”，因此您的订单（${f.items}）已结束。`,
   refunding: (f) => `您的订单（${f.items}）的 ${f.refunded} 正在退还给您。银行最多需要十个工作日。`,
   refunded: (f) =>
@@ -113,6 +116,7 @@ type Case =
   | 'declined'
   | 'cancelled'
   | 'short'
+  | 'repriced'
   | 'withdrawn'
   | 'address'
   | 'uncollected';
@@ -128,6 +132,7 @@ const ends: Partial<Record<NonNullable<Order['reason']>, Case>> = {
 function caseOf(order: Order, needsRecipient: boolean): Case {
   const standing = standingOf(order);
   if (order.cause === 'not-collected') return 'uncollected';
+  if (order.cause === 'price-changed') return 'repriced';
   if (standing === 'released') return ends[order.reason ?? 'order-rejected'] ?? 'short';
   return (standing === 'open' || standing === 'packed') && needsRecipient ? 'address' : standing;
 }

@@ -4,6 +4,7 @@ import { SaleCatalogue } from '../sale-cache/sale-catalogue.js';
 import { ClientAddresses } from '../limits/client-address.js';
 import { Operation, type OperationResult, type Call } from '../openapi/operation.decorator.js';
 import { pageQuery } from '../openapi/page-query.js';
+import { refusalForCurrency } from '../reservation/reservation-request.js';
 import { isRefusal } from '../services.js';
 import { RaffleEntryChecks } from './raffle-entry-checks.js';
 import { Entrants } from './entrants.js';
@@ -22,11 +23,18 @@ export class RaffleEntryController {
   async enterRaffle({ path, body, actor: { accountId }, request }: Call<'enterRaffle'>): Promise<OperationResult> {
     const document = await this.catalogue.find(path.saleId);
     if (isRefusal(document)) return document;
-    const refusal = await this.checks.refusal(document, accountId, body);
+    const refusal =
+      refusalForCurrency(document, body.maxTotal) ?? (await this.checks.refusal(document, accountId, body));
     if (refusal) return refusal;
     const { saleId, limits, ridSecret } = document;
     const ipHash = limits.perIp === null ? '' : this.addresses.hashOf(request, ridSecret);
-    const entry = await this.entrants.enter({ saleId, accountId, ipHash, itemId: body.itemId });
+    const entry = await this.entrants.enter({
+      saleId,
+      accountId,
+      ipHash,
+      itemId: body.itemId,
+      maxTotal: body.maxTotal?.amount,
+    });
     return isUnknownSale(entry) ? refuse('UNAVAILABLE', 'raffle-unavailable') : entry;
   }
 

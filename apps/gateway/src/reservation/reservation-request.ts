@@ -1,4 +1,13 @@
-import { fieldError, type ItemQuantity, type FieldError } from '@floodgate/contracts';
+import {
+  because,
+  fieldError,
+  refuseField,
+  type ItemQuantity,
+  type FieldError,
+  type Money,
+  type Refusal,
+  type SaleDocument,
+} from '@floodgate/contracts';
 import { DirectRoute } from '../direct/direct-route.js';
 
 /** Refuses a repeated item: it would be unclear which quantity counts. */
@@ -14,5 +23,11 @@ export function itemsOnce(body: { items?: unknown } | null): FieldError[] {
     return [fieldError(`/items/${index}/itemId`, 'item-repeated')];
   });
 }
+
+/** Refuses a highest total in another currency than that of the sale, because the amounts could not be compared. */
+export const refusalForCurrency = ({ currency }: SaleDocument, maxTotal: Money | undefined): Refusal | null =>
+  maxTotal && maxTotal.currency !== currency
+    ? refuseField('/maxTotal/currency', because('total-in-other-currency', { currency }))
+    : null;
 
 export const reservations = new DirectRoute('createReservation', { rule: itemsOnce });

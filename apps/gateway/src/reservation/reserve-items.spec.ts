@@ -80,6 +80,58 @@ describe('an admitted attempt', () => {
   });
 });
 
+describe('an attempt that names its highest total', () => {
+  const gbp = (amount: number) => ({ amount, currency: 'GBP' });
+  const shipping = { fee: gbp(390), freeFrom: gbp(200), countries: null };
+  const reserve = (sale: SaleDocument, maxTotal: object, quantity = 2) => {
+    const items = [{ itemId: `${sale.saleId}-1`, quantity }];
+    return test.reserve(sale, { body: { entryToken: test.entryToken(sale.saleId), items, maxTotal } });
+  };
+  function reprice({ saleId }: SaleDocument, version: number, price: number, inMs: number): void {
+    const prices = [{ itemId: `${saleId}-1`, price, listPrice: null, fromMs: Date.now() + inMs }];
+    test.gateway.catalogue.changed({ saleId, version, state: 'ARMED', prices });
+  }
+  beforeEach(() => {
+    test.client.on('reserve', ({ attempts }) => ({
+      results: attempts.map(({ gate }) => ({ word: gate === 'clear' ? 'reserved' : 'gated', number: 1 })),
+    }));
+  });
+
+  it('passes it on, so that the order service has the last word', async () => {
+    expect((await reserve(test.publish(aSale({ shipping })), gbp(200))).status).toBe(202);
+    expect(test.client.bodies('reserve')[0]!.attempts).toMatchObject([{ maxTotal: 200 }]);
+  });
+
+  it('is refused with both amounts if items and shipping cost more', async () => {
+    const got = await reserve(test.publish(aSale({ shipping })), gbp(489), 1);
+    expect(codeOf(got)).toEqual([412, 'PRICE_CHANGED']);
+    expect(got.json).toMatchObject({ total: gbp(490), maxTotal: gbp(489) });
+  });
+
+  it('gets its replay although the price has risen, also from another gateway', async () => {
+    test.decide({ word: 'replayed', number: 1 });
+    expect((await reserve(test.publish(aSale()), gbp(1))).status).toBe(202);
+  });
+
+  it('is compared with the earlier price until a higher one applies', async () => {
+    const sale = test.publish(aSale());
+    reprice(sale, 5, 150, hour);
+    reprice(sale, 6, 150, hour);
+    expect((await reserve(sale, gbp(200))).status).toBe(202);
+    reprice(sale, 7, 120, -1_000);
+    expect((await reserve(sale, gbp(200))).json.total).toEqual(gbp(240));
+  });
+
+  it.each([
+    ['/maxTotal/currency', { amount: 200, currency: 'EUR' }],
+    ['/maxTotal/amount', gbp(1e300)],
+    ['/maxTotal/amount', gbp(-1)],
+  ])('is refused for a wrong %s, without asking seckill', async (path, maxTotal) => {
+    expect((await reserve(test.publish(aSale()), maxTotal)).json).toMatchObject({ status: 400, errors: [{ path }] });
+    expect(test.client.count('reserve')).toBe(0);
+  });
+});
+
 describe('a refused attempt', () => {
   /**
    * At first, everything in the request is wrong. Each step corrects one error, and gets the next refusal in the

@@ -6,6 +6,7 @@ import {
   packItems,
   refuse,
   refuseField,
+  refusePrice,
   refuseProductLimit,
   refuseUnpaid,
   deriveRid,
@@ -25,6 +26,7 @@ import { nextUnitsOf, soldOut } from '../sale-cache/next-units.js';
 import { Sales } from '../sale-cache/sales.js';
 import { withReplayHeader, type OperationResult, type DirectCall } from '../openapi/operation.decorator.js';
 import { isRefusal } from '../services.js';
+import { refusalForCurrency } from './reservation-request.js';
 import { SeckillClient } from './seckill.client.js';
 
 /** A validated request, from Fastify or from the rush listener. */
@@ -101,6 +103,7 @@ export class ReserveItems {
     const notReady = this.gates.ready(document, call.actor.accountId);
     // No `await` for null: only sales with an audience may have to wait.
     const refusal =
+      refusalForCurrency(document, call.body.maxTotal) ??
       (notReady instanceof Promise ? await notReady : notReady) ??
       this.sales.refusalWithoutLanes(document) ??
       this.sales.refusalForItems(document, call.actor.accountId, call.body.items);
@@ -110,13 +113,14 @@ export class ReserveItems {
       body: { entryToken },
       request: { limited },
     } = call;
-    const verdict = this.gates.check(document, { accountId, entryToken, limited });
-    const refusedHere = this.refusalHere(document, call, verdict);
+    const checked = this.gates.check(document, { accountId, entryToken, limited });
+    const refusedHere = this.refusalHere(document, call, checked);
     if (refusedHere) {
-      this.gates.refused(document, accountId, verdict.gate);
+      this.gates.refused(document, accountId, checked.gate);
       this.gates.cameEarly(document, call.request.headers.authorization, refusedHere);
       return refusedHere;
     }
+    const verdict = checked.gate === 'clear' ? (this.priceVerdict(document, call) ?? checked) : checked;
     const attempt = this.attemptOf(document, call, verdict);
     currentSpan()?.set({ 'floodgate.rid': attempt.rid });
     const result = await this.seckill.reserve(saleId, laneOf(document, accountId), attempt, {
@@ -146,6 +150,18 @@ export class ReserveItems {
     return unknown ? itemNotFound(unknown.itemId) : refusal;
   }
 
+  /**
+   * Returns a verdict if the order would cost more than the buyer accepts. Seckill still gets the attempt, because it may be the replay
+   * of one that was made at the earlier price. It treats it like an attempt over a rate limit, which every release knows: it takes no
+   * units, and does not use the buyer's turn.
+   */
+  private priceVerdict(document: SaleDocument, { body: { items, maxTotal } }: ReservationCall): GateVerdict | null {
+    if (!maxTotal) return null;
+    const { amount } = this.sales.catalogue.costOf(document, items);
+    if (amount <= maxTotal.amount) return null;
+    return { gate: 'rate-limited-sale', refusal: refusePrice(amount, maxTotal.amount, document.currency) };
+  }
+
   private mayHold(saleId: string, accountId: string): boolean {
     return (
       this.admittedHere.has(`${saleId}|${accountId}`) || this.sales.saleCache.isAdmitted(saleId, hash32(accountId))
@@ -164,6 +180,7 @@ export class ReserveItems {
       ipHash: document.limits.perIp === null ? '' : this.addresses.hashOf(request, ridSecret),
       gate,
       items: packItems(body.items),
+      maxTotal: body.maxTotal?.amount,
     };
   }
 

@@ -6,7 +6,7 @@ import { refusalAt } from '../entry/gates.js';
 import { ClientAddresses } from '../limits/client-address.js';
 import { Operation, type OperationResult, type Call } from '../openapi/operation.decorator.js';
 import { Services, isRefusal } from '../services.js';
-import { itemsOnce } from './reservation-request.js';
+import { itemsOnce, refusalForCurrency } from './reservation-request.js';
 import { Receipts } from './reserve-items.js';
 
 /** A buyer's waitlist entry for units that come back, in sales that give these units to a list. */
@@ -20,16 +20,23 @@ export class WaitlistController {
     private readonly receipts: Receipts,
   ) {}
 
-  /** The same people may join the waitlist as may buy. The order service checks the limits. */
+  /** The same people may join the waitlist as may buy. The order service checks the limits and the total. */
   @Operation('createWish', { rule: itemsOnce })
   async createWish({ path, body, actor, request }: Call<'createWish'>): Promise<OperationResult> {
     const document = await this.sales.catalogue.find(path.saleId);
     if (isRefusal(document)) return document;
-    const refusal = await this.refusal(document, actor.accountId, body.items);
+    const { items, maxTotal } = body;
+    const refusal = refusalForCurrency(document, maxTotal) ?? (await this.refusal(document, actor.accountId, items));
     if (refusal) return refusal;
     const { saleId, limits, ridSecret } = document;
     const ipHash = limits.perIp === null ? '' : this.addresses.hashOf(request, ridSecret);
-    return this.services.request('make-wish', { saleId, accountId: actor.accountId, ipHash, items: body.items });
+    return this.services.request('make-wish', {
+      saleId,
+      accountId: actor.accountId,
+      ipHash,
+      items,
+      maxTotal: maxTotal?.amount,
+    });
   }
 
   /** A served waitlist entry comes with a receipt, like every other reservation. */

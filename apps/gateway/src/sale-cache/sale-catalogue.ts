@@ -2,9 +2,11 @@ import { Injectable } from '@nestjs/common';
 import {
   isRaffle,
   isRehearsal,
+  priceOf,
   refuse,
   serviceActor,
   type ChangedPrice,
+  type ItemQuantity,
   type MessageBody,
   type Refusal,
   type SaleDocument,
@@ -12,6 +14,7 @@ import {
 import QuickLRU from 'quick-lru';
 import { nextSaleSeconds } from '../metrics.js';
 import { Services, isRefusal } from '../services.js';
+import { EarlierPrices } from './earlier-prices.js';
 import { PlatformClock } from './platform-clock.js';
 
 const reader = serviceActor('gateway');
@@ -43,6 +46,7 @@ export class SaleCatalogue {
   private readonly sales = new Map<string, SaleDocument>();
   private readonly pastRaffles = new QuickLRU<string, SaleDocument>({ maxSize: 100, maxAge: pastRaffleKeptMs });
   private readonly lookups = new Map<string, Promise<SaleDocument | Refusal>>();
+  private readonly earlierPrices = new EarlierPrices();
   private listing: Promise<boolean> | null = null;
   private nextListing: Promise<boolean> | null = null;
   private listedOnce = false;
@@ -86,6 +90,16 @@ export class SaleCatalogue {
 
   all(): IterableIterator<SaleDocument> {
     return this.sales.values();
+  }
+
+  /** What an order of these items costs now, as far as this gateway knows the prices. Ignores items that the sale does not have. */
+  costOf(document: SaleDocument, items: readonly ItemQuantity[]): ReturnType<typeof priceOf> {
+    const nowMs = this.clock.nowOrLocalMs();
+    const lines = items.flatMap(({ itemId, quantity }) => {
+      const item = document.items.find((one) => one.itemId === itemId);
+      return item ? { kind: item.kind, price: this.earlierPrices.priceAt(item, nowMs), quantity } : [];
+    });
+    return priceOf(document, lines);
   }
 
   /** The sales in which not everybody may buy. */
@@ -153,8 +167,10 @@ export class SaleCatalogue {
       this.wholeWantedAtMs = performance.now();
       return false;
     }
-    if (change.version > known.version)
+    if (change.version > known.version) {
+      this.earlierPrices.note(known.items, prices, this.clock.nowOrLocalMs());
       this.set({ ...known, neverOpened: false, ...change, items: withPrices(known.items, prices) });
+    }
     return !reworded;
   }
 

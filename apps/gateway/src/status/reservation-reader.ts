@@ -6,7 +6,6 @@ import {
   saleOfReservation,
   chargeFields,
   chargesOf,
-  priceOf,
   type ResponseOf,
   type RequestOf,
   type Outcome,
@@ -98,7 +97,7 @@ export class ReservationReader {
       terminal: false,
       reason: null,
       orderId: null,
-      ...(isRefusal(document) ? { amount: null } : costOf(document, held)),
+      ...(isRefusal(document) ? { amount: null } : this.costOf(document, held)),
       payBy: null,
       number: held.number,
       ahead: this.progress.ahead(saleId, held.number),
@@ -108,20 +107,16 @@ export class ReservationReader {
       reference: null,
     });
   }
-}
 
-/** Uses the sale's price, never the client's. */
-function costOf(
-  document: SaleDocument,
-  { items }: Reservation,
-): Pick<ReservationView, 'amount' | 'charges' | 'shipping'> {
-  const { currency } = document;
-  const lines = items.flatMap(({ itemId, quantity }) => {
-    const item = document.items.find((one) => one.itemId === itemId);
-    return item ? { kind: item.kind, price: item.price, quantity } : [];
-  });
-  const price = priceOf(document, lines);
-  return { amount: { amount: price.amount, currency }, ...chargeFields(chargesOf(price), currency) };
+  /** Uses the sale's price, never the client's. */
+  private costOf(
+    document: SaleDocument,
+    { items }: Reservation,
+  ): Pick<ReservationView, 'amount' | 'charges' | 'shipping'> {
+    const { currency } = document;
+    const cost = this.catalogue.costOf(document, items);
+    return { amount: { amount: cost.amount, currency }, ...chargeFields(chargesOf(cost), currency) };
+  }
 }
 
 const notFound = () => refuse('NOT_FOUND', 'reservation-not-found');

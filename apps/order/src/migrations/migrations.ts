@@ -8,6 +8,7 @@ import { addLedgerSeals } from './add-ledger-seals.migration.js';
 import { addLaneTransfers } from './add-lane-transfers.migration.js';
 import { addLetterGroups } from './add-letter-groups.migration.js';
 import { addLatePayments } from './add-late-payments.migration.js';
+import { addMaxTotals } from './add-max-totals.migration.js';
 import { addMissingUnits } from './add-missing-units.migration.js';
 import { addMoves } from './add-moves.migration.js';
 import { addPayers } from './add-payers.migration.js';
@@ -162,4 +163,5 @@ export const migrations: readonly Migration[] = [
   addEntryStanding,
   addPayers,
   createTestPaymentTable,
+  addMaxTotals,
 ];

@@ -5,7 +5,6 @@ import { RedisClock } from '../fence/redis-clock.js';
 import { republished } from '../metrics.js';
 import { isOverdue } from '../relay/overdue.js';
 import { publishReservations } from '../relay/publish-reservations.js';
-import { reservationOf } from '../stock/lane-record.js';
 import { RecordStore } from '../stock/record.store.js';
 import { LaneReader } from './lane-reader.js';
 
@@ -48,7 +47,10 @@ export class RecallController {
       const { epoch } = lane;
       const nowMs = this.clock.now();
       const rows = await this.records.findMany(lane.keys, request.rids);
-      const overdue = rows.filter((row) => isOverdue(row, nowMs)).map(reservationOf);
+      const overdue = await this.records.toPublish(
+        lane.keys,
+        rows.filter((row) => isOverdue(row, nowMs)),
+      );
       if (!lane.open || lane.epoch !== epoch) return refuse('UNAVAILABLE', 'lane-loading');
       try {
         await publishReservations(this.publisher, lane, epoch, overdue);

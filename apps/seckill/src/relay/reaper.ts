@@ -4,7 +4,6 @@ import { Injectable } from '@nestjs/common';
 import type { Lane } from '../fence/lane-registry.js';
 import { RedisClock } from '../fence/redis-clock.js';
 import { republished } from '../metrics.js';
-import { reservationOf } from '../stock/lane-record.js';
 import { RecordStore } from '../stock/record.store.js';
 import { isOverdue, overdueMs } from './overdue.js';
 import { publishUnlessRefused } from './publish-reservations.js';
@@ -68,7 +67,10 @@ export class Reaper {
     for (const row of rows) if (row.version === 0) pass.oldestMs = Math.min(pass.oldestMs, row.reservedAtMs);
     if (cursor === null) lane.unconfirmedSinceMs = pass.oldestMs === Infinity ? null : pass.oldestMs;
     const nowMs = this.clock.now();
-    const overdue = rows.filter((row) => isOverdue(row, nowMs, afterMs)).map(reservationOf);
+    const overdue = await this.records.toPublish(
+      lane.keys,
+      rows.filter((row) => isOverdue(row, nowMs, afterMs)),
+    );
     for (let from = 0; from < overdue.length; from += 256) {
       if (!lane.open || lane.epoch !== epoch) return;
       await this.publish(lane, overdue.slice(from, from + 256));

@@ -46,7 +46,20 @@ const words = async (...attempts: Attempt[]): Promise<string[]> => (await reserv
 const placed = (attempt: Attempt): number =>
   harness.orderRecords.placedRids.filter((rid) => rid === attempt.rid).length;
 
+const placedTotals = (): Set<number | undefined> =>
+  new Set(
+    harness.orderRecords.placed
+      .filter(({ saleId }) => saleId === lane.saleId)
+      .flatMap(({ reservations }) => reservations.map(({ maxTotal }) => maxTotal)),
+  );
+
 describe('a request with several attempts', () => {
+  it('publishes the highest total of each attempt that has one', async () => {
+    const maxTotal = Number.MAX_SAFE_INTEGER;
+    await reserve(lane.attempt('ada', 'k'), lane.attempt('bob', 'k', [[1, 1]], { maxTotal }));
+    await eventually(() => expect([...placedTotals()]).toEqual([undefined, maxTotal]));
+  });
+
   it('gets one result per attempt, in the same order', async () => {
     const attempts = [
       lane.attempt('ada', 'k', [[1, 1]], { ipHash: 'a1' }),
@@ -174,14 +187,20 @@ it('changes nothing in Redis while the broker blocks publishers, and sells again
 
 describe('a reservation that was never published', () => {
   it('is published by the relay after two seconds', async () => {
-    const attempts = [lane.attempt('ada', 'k', [[1, 2]], { ipHash: 'a1' }), lane.attempt('bob', 'k')];
+    const attempts = [lane.attempt('ada', 'k', [[1, 2]], { ipHash: 'a1', maxTotal: 0 }), lane.attempt('bob', 'k')];
     // Simulates that another process has reserved, but crashed before it published.
     await lane.decide(...attempts);
     await eventually(() =>
       expect(harness.orderRecords.placed.find(({ saleId }) => saleId === lane.saleId)).toMatchObject({
         epoch: 1,
         reservations: [
-          { rid: attempts[0]!.rid, ipHash: 'a1', number: 1, items: [{ itemId: lane.item(1), quantity: 2 }] },
+          {
+            rid: attempts[0]!.rid,
+            ipHash: 'a1',
+            number: 1,
+            items: [{ itemId: lane.item(1), quantity: 2 }],
+            maxTotal: 0,
+          },
           { rid: attempts[1]!.rid, number: 2 },
         ],
       }),
@@ -190,12 +209,12 @@ describe('a reservation that was never published', () => {
   });
 
   it('is published by a retry before the retry is answered', async () => {
-    const attempt = lane.attempt('ada', 'k', [[1, 1]], { ipHash: 'a1' });
+    const attempt = lane.attempt('ada', 'k', [[1, 1]], { ipHash: 'a1', maxTotal: 250 });
     await lane.reserve(attempt);
-    expect(await words({ ...attempt, ipHash: 'b2' })).toEqual(['replayed']);
+    expect(await words({ ...attempt, ipHash: 'b2', maxTotal: 900 })).toEqual(['replayed']);
     await eventually(() =>
       expect(harness.orderRecords.placed.find(({ saleId }) => saleId === lane.saleId)).toMatchObject({
-        reservations: [{ rid: attempt.rid, ipHash: 'a1' }],
+        reservations: [{ rid: attempt.rid, ipHash: 'a1', maxTotal: 250 }],
       }),
     );
   });
@@ -217,7 +236,7 @@ describe('a reservation that was never published', () => {
   }
 
   it('and has no relay entry is published by the reaper after a minute, and keeps its units', async () => {
-    const old = lane.attempt('ada', 'k');
+    const old = lane.attempt('ada', 'k', [[1, 1]], { maxTotal: 250 });
     const young = lane.attempt('bob', 'k');
     await lost(old);
     await lane.decide(young);
@@ -225,6 +244,7 @@ describe('a reservation that was never published', () => {
     // The service's own reaper may find it, too.
     await eventually(() => expect(placed(old)).toBeGreaterThan(0));
     expect(placed(young)).toBe(0);
+    expect([...placedTotals()]).toEqual([250]);
     expect(await lane.counts()).toMatchObject({ 1: [3, 2] });
   });
 

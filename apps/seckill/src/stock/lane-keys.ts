@@ -13,6 +13,11 @@ export interface LaneKeys {
   /** Hash: rid → record (lane-record.ts). */
   readonly resv: string;
   /**
+   * Hash: rid → the highest total that its buyer accepts, if the buyer has named one. It is not in the record, because the scripts of
+   * earlier releases could not read that.
+   */
+  readonly maxTotals: string;
+  /**
    * Hash: account and account|item → units held or paid. With a limit of unpaid reservations also account|#unpaid → their number, and
    * |rid → 1 while this reservation is among them, then 0.
    */
@@ -35,6 +40,7 @@ export function keysOf(saleId: string, lane: number): LaneKeys {
     stock: `${tag}:stock`,
     allotment: `${tag}:allotment`,
     resv: `${tag}:resv`,
+    maxTotals: `${tag}:max-totals`,
     buyer: `${tag}:buyer`,
     ip: `${tag}:ip`,
     relay: `${tag}:relay`,

@@ -29,7 +29,12 @@ export function readDecided(ranges: string | null): (number: number) => boolean 
   return (number) => parsed.some(([from = 0, to = 0]) => from <= number && number <= to);
 }
 
-/** The part of a record that messages carry. */
-export function reservationOf({ rid, accountId, ipHash, items, number, reservedAtMs }: RedisRow): Reservation {
-  return { rid, accountId, ipHash, items, number, reservedAtMs };
+/** Reads a stored highest total. Undefined: the buyer has named none. */
+export const readMaxTotal = (stored: string | null | undefined): number | undefined =>
+  stored ? Number(stored) : undefined;
+
+/** A reservation as messages carry it. @param maxTotal its field in the hash `maxTotals` */
+export function reservationOf(row: RedisRow, maxTotal: string | null | undefined): Reservation {
+  const { rid, accountId, ipHash, items, number, reservedAtMs } = row;
+  return { rid, accountId, ipHash, items, number, reservedAtMs, maxTotal: readMaxTotal(maxTotal) };
 }

@@ -1,8 +1,8 @@
-import type { Allotment, RedisRow } from '@floodgate/contracts';
+import type { Allotment, RedisRow, Reservation } from '@floodgate/contracts';
 import { Injectable } from '@nestjs/common';
 import { Redis } from 'ioredis';
 import type { LaneKeys } from './lane-keys.js';
-import { readDecided, readRecord } from './lane-record.js';
+import { readDecided, readRecord, reservationOf } from './lane-record.js';
 import { outage } from './redis-script.js';
 
 /** The units of one item in a lane. */
@@ -53,6 +53,21 @@ export class RecordStore {
     const rows: RedisRow[] = [];
     for (let i = 0; i < flat.length; i += 2) rows.push(readRecord(flat[i] as string, flat[i + 1] as string, isDecided));
     return { rows, cursor: next === '0' ? null : next };
+  }
+
+  /**
+   * These reservations with their highest totals, to publish them again. Leaves out those that Redis has lost since they were read,
+   * because their totals are lost too.
+   * @throws InfrastructureError
+   */
+  async toPublish(keys: LaneKeys, rows: readonly RedisRow[]): Promise<Reservation[]> {
+    if (rows.length === 0) return [];
+    const rids = rows.map(({ rid }) => rid);
+    const [maxTotals, records] = await Promise.all([
+      this.redis.hmget(keys.maxTotals, ...rids),
+      this.redis.hmget(keys.resv, ...rids),
+    ]).catch(outage('recall'));
+    return rows.flatMap((row, at) => (records[at] === null ? [] : [reservationOf(row, maxTotals[at])]));
   }
 
   /** The number of reservations and of relay entries. @throws InfrastructureError */

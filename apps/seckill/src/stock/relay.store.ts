@@ -30,7 +30,7 @@ export class RelayStore {
   async unconfirmed(keys: LaneKeys, epoch: number, ageMs: number, count: number): Promise<RelayPage> {
     const [word, length, oldestAgeMs, ...entries] = await scripts.relay.run<
       ['selling' | 'closed', number, number, ...string[][]]
-    >(this.redis, [keys.sale, keys.relay, keys.resv], [epoch, ageMs, count]);
+    >(this.redis, [keys.sale, keys.relay, keys.resv, keys.maxTotals], [epoch, ageMs, count]);
     return { word, length, oldestAgeMs, entries: entries.map(readEntry) };
   }
 
@@ -43,7 +43,7 @@ export class RelayStore {
 
 function readEntry([relayId, ...flat]: string[]): RelayEntry {
   const reservations: Reservation[] = [];
-  for (let i = 0; i < flat.length; i += 2)
-    reservations.push(reservationOf(readRecord(flat[i] as string, flat[i + 1] as string)));
+  for (let i = 0; i < flat.length; i += 3)
+    reservations.push(reservationOf(readRecord(flat[i] as string, flat[i + 1] as string), flat[i + 2]));
   return { relayId: relayId as string, reservations };
 }

@@ -2,21 +2,24 @@
 -- Decides a batch of attempts of one lane in order, then writes the new reservations, their units and one relay entry.
 -- All attempts are decided before the first write, because Lua has no rollback. Later attempts see what earlier ones took.
 --
--- KEYS[1] sale   KEYS[2] stock   KEYS[3] resv   KEYS[4] buyer   KEYS[5] ip   KEYS[6] relay   KEYS[7] admitted
+-- KEYS[1] sale   KEYS[2] stock   KEYS[3] resv   KEYS[4] buyer   KEYS[5] ip   KEYS[6] relay   KEYS[7] admitted   KEYS[8] maxTotals
 -- ARGV[1] epoch that the caller knows
 -- ARGV[2] deadlineAtMs, by Redis's clock: after it the batch is refused
 -- ARGV[3] judgedWithinMs: while Postgres is further behind than this, and by more than one batch, buyers get no new reservations
--- ARGV[4..] per attempt: rid, accountId, ipHash, gate, items (id:quantity,... in the buyer's sequence)
+-- ARGV[4] withTotals (0, 1): whether the attempts have the argument maxTotal
+-- ARGV[5..] per attempt: rid, accountId, ipHash, gate, items (id:quantity,... in the buyer's sequence), maxTotal ('' none)
+--   maxTotal is only stored: Postgres knows the prices, and compares
 --   gate `operator`: takes units out of sale; the buyers' limits, a pause and the opening time do not apply
 --   gate `transfer`: takes units for another lane; as `operator`, and also after the end, when a late payment may need them
 -- Returns { word, nowMs, epoch, relayId ('' if nothing was reserved), attempt... }
 --   word: selling | forgotten | stale-epoch | not-selling | late (only `selling` is followed by attempts)
---   attempt: reserved|number|reservedAtMs   replayed|number|reservedAtMs|unconfirmed (0, 1)|ipHash   key-reused   not-open   paused   ended
---            gated   item-not-found|itemId   limit-reached|scope|limit (scope `product`: also |itemId)
+--   attempt: reserved|number|reservedAtMs   replayed|number|reservedAtMs|unconfirmed (0, 1)|ipHash|maxTotal   key-reused   not-open   paused
+--            ended   gated   item-not-found|itemId   limit-reached|scope|limit (scope `product`: also |itemId)
 --            sold-out|itemId|remaining|mayReturn (0, 1)   overloaded   malformed
 local saleKey, stockKey, resvKey, buyerKey, ipKey, relayKey, admittedKey = KEYS[1], KEYS[2], KEYS[3], KEYS[4], KEYS[5], KEYS[6], KEYS[7]
-local epoch, deadlineAtMs, judgedWithinMs = ARGV[1], tonumber(ARGV[2]), tonumber(ARGV[3])
-local FIRST, WIDTH, ITEMS_MAX, VECTOR_MAX = 4, 5, 20, 256
+local maxTotalsKey = KEYS[8]
+local epoch, deadlineAtMs, judgedWithinMs, withTotals = ARGV[1], tonumber(ARGV[2]), tonumber(ARGV[3]), ARGV[4] == '1'
+local FIRST, WIDTH, ITEMS_MAX, VECTOR_MAX = 5, withTotals and 6 or 5, 20, 256
 local BUYER, OPERATOR = { pattern = '^([%w._~-]+):([1-9]%d?%d?)$', max = 100 }, { pattern = '^([%w._~-]+):([1-9]%d*)$', max = 2147483647 }
 local RECORD = '^(%d+)|[01]|[01]|(%d+)|(%d+)|[^|]*|([^|]*)|([^|]*)|([^|]*)|(.*)$'
 
@@ -52,7 +55,7 @@ local available, unsettled, itemLimit = {}, {}, {}
 local used, usedByIp = {}, {}
 local productOf, products = {}, {}
 local fresh, admitted, parsed = {}, {}, {}
-local moving = {}
+local moving, maxTotals = {}, {}
 local stockForgotten = false
 
 -- A product with a limit over its variants. `used` has the units of each person that this batch has looked at.
@@ -154,14 +157,15 @@ local function replay(rid, record, accountId, items)
   local earlier = fresh[rid]
   if earlier then
     if not isSame(earlier.items, items) or earlier.accountId ~= accountId then return 'key-reused' end
-    return 'replayed|' .. earlier.number .. '|' .. nowText .. '|1|' .. earlier.ipHash
+    return 'replayed|' .. earlier.number .. '|' .. nowText .. '|1|' .. earlier.ipHash .. '|' .. (maxTotals[rid] or '')
   end
   if not record then return nil end
   local version, recNumber, reservedAtMs, relayId, recAccount, recIp, recItems = string.match(record, RECORD)
   if not isSame(recItems, items) or recAccount ~= accountId then return 'key-reused' end
   -- A decision of Postgres proves that the message arrived. Before it, the relay entry exists until the broker has confirmed.
   local unconfirmed = version == '0' and relayId ~= '' and #redis.call('XRANGE', relayKey, relayId, relayId) > 0
-  return 'replayed|' .. recNumber .. '|' .. reservedAtMs .. '|' .. (unconfirmed and '1' or '0') .. '|' .. recIp
+  local maxTotal = unconfirmed and redis.call('HGET', maxTotalsKey, rid) or ''
+  return 'replayed|' .. recNumber .. '|' .. reservedAtMs .. '|' .. (unconfirmed and '1' or '0') .. '|' .. recIp .. '|' .. maxTotal
 end
 
 -- include person-key.lua
@@ -194,7 +198,7 @@ local function stockRefusal(list)
   return nil
 end
 
-local function decide(rid, record, accountId, ipHash, gate, items)
+local function decide(rid, record, accountId, ipHash, gate, items, maxTotal)
   local refusal = (gate ~= 'entry-token-forged' and replay(rid, record, accountId, items)) or stateRefusal(gate)
   if refusal then return refusal end
   local rateLimited, transfer = string.sub(gate, 1, 5) == 'rate-', gate == 'transfer'
@@ -232,13 +236,14 @@ local function decide(rid, record, accountId, ipHash, gate, items)
   local its = transfer and (number - 1) % lanes + 1 or number
   fresh[rid] = { rid = rid, number = string.format('%.0f', its), accountId = accountId, ipHash = ipHash, items = items }
   admitted[#admitted + 1] = fresh[rid]
+  if maxTotal ~= '' then maxTotals[rid] = maxTotal end
   return 'reserved|' .. fresh[rid].number .. '|' .. nowText
 end
 
 local results = { 'selling', nowText, laneEpoch, '' }
 for i = 1, count do
   local at = FIRST + (i - 1) * WIDTH
-  results[i + 4] = decide(ARGV[at], records[i], ARGV[at + 1], ARGV[at + 2], ARGV[at + 3], ARGV[at + 4])
+  results[i + 4] = decide(ARGV[at], records[i], ARGV[at + 1], ARGV[at + 2], ARGV[at + 3], ARGV[at + 4], withTotals and ARGV[at + 5] or '')
 end
 -- The sale exists but its stock was deleted. Nothing has been written yet.
 if stockForgotten then return { 'forgotten', nowText, laneEpoch, '' } end
@@ -275,6 +280,7 @@ end
 setAll(stockKey, newStock)
 for itemId, quantity in pairs(moving) do redis.call('HINCRBY', stockKey, itemId .. '|moving', quantity) end
 setAll(resvKey, newRecords)
+setAll(maxTotalsKey, maxTotals)
 setAll(buyerKey, used)
 setAll(ipKey, usedByIp)
 redis.call('RPUSH', admittedKey, unpack(admittedAccounts))

@@ -3,6 +3,7 @@ import type { Allotment, Attempt, AttemptResult, Decided, Reservation, SyncRow }
 import { Injectable } from '@nestjs/common';
 import { Redis } from 'ioredis';
 import type { LaneKeys } from './lane-keys.js';
+import { readMaxTotal } from './lane-record.js';
 import { refusalOf } from './redis-script.js';
 import { scripts } from './scripts.js';
 import { syncSteps } from './sync-steps.js';
@@ -101,9 +102,12 @@ export class StockStore {
     attempts: readonly ReserveAttempt[],
     withinMs = decidedWithinMs,
   ): Promise<BatchReply> {
-    const args: (string | number)[] = [epoch, deadlineAtMs, withinMs];
-    for (const attempt of attempts)
+    const withTotals = attempts.some(({ maxTotal }) => maxTotal !== undefined);
+    const args: (string | number)[] = [epoch, deadlineAtMs, withinMs, withTotals ? 1 : 0];
+    for (const attempt of attempts) {
       args.push(attempt.rid, attempt.accountId, attempt.ipHash, attempt.gate, attempt.items);
+      if (withTotals) args.push(attempt.maxTotal ?? '');
+    }
     let reply: [string, string, string, string, ...string[]];
     try {
       // Sends only the hash of the script, never its text. If Redis does not have the script, it has restarted and may have lost
@@ -111,7 +115,7 @@ export class StockStore {
       reply = (await scripts.reserve.traced(() =>
         this.redis.evalsha(
           scripts.reserve.sha,
-          7,
+          8,
           keys.sale,
           keys.stock,
           keys.resv,
@@ -119,6 +123,7 @@ export class StockStore {
           keys.ip,
           keys.relay,
           keys.admitted,
+          keys.maxTotals,
           ...args,
         ),
       )) as typeof reply;
@@ -232,12 +237,12 @@ function readDecided(
     const details = response.split('|');
     const result = readResult(details);
     results.push(result);
-    // For a repeated attempt, the fourth field tells whether the broker's confirmation is missing, and the fifth has the hash of the
-    // original IP address.
+    // For a repeated attempt, the fourth field tells whether the broker's confirmation is missing. The next two have the hash of
+    // the IP address and the highest total of the original attempt.
     const isReplayed = result.word === 'replayed';
     if (isReplayed ? details[3] !== '1' : result.word !== 'reserved') continue;
     waiting.push(at);
-    const { rid, accountId, ipHash, items } = attempts[at] as ReserveAttempt;
+    const { rid, accountId, ipHash, items, maxTotal } = attempts[at] as ReserveAttempt;
     // If a request contains the same attempt twice, both wait for the same message.
     if (named.has(rid)) continue;
     named.add(rid);
@@ -248,6 +253,7 @@ function readDecided(
       items: unpackItems(items),
       number: result.number as number,
       reservedAtMs: result.reservedAtMs as number,
+      maxTotal: isReplayed ? readMaxTotal(details[5]) : maxTotal,
     });
   }
   return { results, unconfirmed, waiting };

@@ -22,6 +22,7 @@ interface Members {
     Schemas['LimitReachedProblem'],
     'limit' | 'scope' | 'otherSession' | 'unpaidReservations' | 'productLimit' | 'itemId'
   >;
+  PRICE_CHANGED: Pick<Schemas['PriceChangedProblem'], 'total' | 'maxTotal'>;
   SALE_NOT_OPEN: Pick<Schemas['SaleNotOpenProblem'], 'opensAt'>;
   RATE_LIMITED: Pick<Schemas['RateLimitedProblem'], 'scope' | 'number' | 'counter'> &
     Pick<Schemas['LoginLimitProblem'], 'hasLink'>;

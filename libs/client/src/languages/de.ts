@@ -2,7 +2,7 @@
  * German, for buyers' pages and mails. Each export translates the table with that section name, and a missing text is English. Pages do not
  * load the sections of mails.
  */
-import { formatCount, formatTime } from '../texts/format.js';
+import { formatCount, formatMoney, formatTime } from '../texts/format.js';
 import { roughly, secondsOf, type TranslatedTextTable } from '../texts/text-table.js';
 
 const number = (count: number): string => formatCount(count, 'de');
@@ -56,6 +56,8 @@ export const client = {
               sale: `In dieser Aktion gibt es höchstens ${limit} Stück pro Person.`,
               ip: `Pro Internetanschluss gibt es höchstens ${limit} Stück.`,
             }[scope],
+    PRICE_CHANGED: ({ total, maxTotal }) =>
+      `Der Preis hat sich geändert: Der Gesamtbetrag ist jetzt ${formatMoney(total, 'de')} statt ${formatMoney(maxTotal, 'de')}. Es wurde nichts bestellt.`,
     SALE_PAUSED: 'Die Aktion ist unterbrochen und geht in Kürze weiter.',
     SALE_ENDED: 'Die Aktion ist beendet. Was Sie reserviert haben, können Sie noch bezahlen.',
     INSUFFICIENT_STOCK: 'Der Bestand reicht nicht aus.',
@@ -169,6 +171,7 @@ export const order = {
   causes: {
     'cancelled-by-staff': 'Der Shop hat diese Bestellung storniert.',
     'cancelled-by-partner': 'Der Verkäufer hat diese Bestellung storniert.',
+    'price-changed': 'Der Preis hat sich geändert, daher wurde nichts bestellt. Ihnen entstehen keine Kosten.',
     'not-collected': 'Diese Bestellung wurde nicht rechtzeitig abgeholt.',
     'units-missing': 'Bei der Abholung fehlten einige Artikel. Die übrigen finden Sie in einer neuen Bestellung.',
     'codes-missing': 'Für diese Bestellung war kein Gutscheincode mehr verfügbar.',

@@ -27,6 +27,7 @@ const english: OrderTexts = {
   causes: {
     'cancelled-by-staff': 'The shop cancelled this order.',
     'cancelled-by-partner': 'The seller cancelled this order.',
+    'price-changed': 'The price has changed, so nothing was ordered. You do not pay anything.',
     'not-collected': 'This order was not collected in time.',
     'units-missing': 'Some items were missing at the pickup. The others are in a new order.',
     'codes-missing': 'No voucher code was left for this order.',
@@ -54,6 +55,7 @@ const chinese: OrderTexts = {
   causes: {
     'cancelled-by-staff': '商家已取消该订单。',
     'cancelled-by-partner': '销售方已取消该订单。',
+    'price-changed': '价格有变，因此未下单。您无需付款。',
     'not-collected': '未及时取货，预留已失效。',
     'units-missing': '取货时部分商品缺货，其余商品已转入新订单。',
     'codes-missing': '该订单的兑换码不足。',

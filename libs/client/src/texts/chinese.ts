@@ -1,4 +1,4 @@
-import { formatCount, formatTime } from './format.js';
+import { formatCount, formatMoney, formatTime } from './format.js';
 import { roughly, secondsOf, type TextTable } from './text-table.js';
 
 const peopleAhead = (count: number): string => (count === 0 ? '您排在最前面' : `您前面还有 ${formatCount(count)} 人`);
@@ -34,6 +34,8 @@ export const chinese: TextTable = {
               sale: `本场活动每人限购 ${limit} 件。`,
               ip: `同一网络最多可购买 ${limit} 件。`,
             }[scope],
+    PRICE_CHANGED: ({ total, maxTotal }) =>
+      `价格有变，合计现为 ${formatMoney(total, 'zh-CN')}，而非 ${formatMoney(maxTotal, 'zh-CN')}。尚未下单。`,
     SALE_PAUSED: '活动已暂停，稍后继续。',
     SALE_ENDED: '活动已结束。已抢到的商品仍可付款。',
     INSUFFICIENT_STOCK: '可用库存不足。',

@@ -1,4 +1,4 @@
-import { formatCount, formatTime } from './format.js';
+import { formatCount, formatMoney, formatTime } from './format.js';
 import { roughly, secondsOf, type TextTable } from './text-table.js';
 
 const units = (count: number): string => `${formatCount(count)} ${count === 1 ? 'unit' : 'units'}`;
@@ -38,6 +38,8 @@ export const english: TextTable = {
               sale: `Each customer can buy at most ${limit} in this sale.`,
               ip: `At most ${limit} can be bought over one internet connection.`,
             }[scope],
+    PRICE_CHANGED: ({ total, maxTotal }) =>
+      `The price has changed: the total is now ${formatMoney(total, 'en')}, not ${formatMoney(maxTotal, 'en')}. Nothing was ordered.`,
     SALE_PAUSED: 'The sale is paused. It will continue soon.',
     SALE_ENDED: 'The sale has ended. You can still pay for what you have reserved.',
     INSUFFICIENT_STOCK: 'There are not enough free units.',

@@ -380,6 +380,7 @@ export interface Schemas {
     WishRequest: {
         /** @description Without repeated items. All of them must come back together. */
         items: Schemas["ReservationItemInput"][];
+        maxTotal?: Schemas["MaxTotal"];
     };
     Wish: {
         saleId: Schemas["Id"];
@@ -402,6 +403,7 @@ export interface Schemas {
         entryToken: string;
         /** @description Without repeated items. An idempotency key is bound to the items in any order, not to the token. */
         items: Schemas["ReservationItemInput"][];
+        maxTotal?: Schemas["MaxTotal"];
     };
     ReservationItemInput: {
         itemId: Schemas["Id"];
@@ -448,6 +450,14 @@ export interface Schemas {
         /** @description The released order whose late payment has bought this one. */
         replaces?: Schemas["Id"];
         refund?: Schemas["OrderRefund"];
+        /**
+         * @description Only if it was released as `order-rejected` because the order would have cost `total`, which is more than `maxTotal`. If the
+         *     buyer accepts that, reserve again with a new key. It does not count for `limits.unpaidReservations`.
+         */
+        priceChanged?: {
+            total: Schemas["Money"];
+            maxTotal: Schemas["Money"];
+        };
     };
     ReferenceInput: {
         /** @description Any text, such as the number of the order in the shop. Null removes it. */
@@ -497,6 +507,7 @@ export interface Schemas {
         itemId: Schemas["Id"];
         /** @description Needed only if the sale has a `challenge`. */
         entryToken?: string;
+        maxTotal?: Schemas["MaxTotal"];
     };
     RaffleEntryPage: {
         items: Schemas["RaffleEntry"][];
@@ -761,7 +772,7 @@ export interface Schemas {
          *     `cancelled-by-staff`, `cancelled-by-partner`, `payment-declined` (in a shop's own checkout),
          *     `refunded-by-staff`, `refunded-by-shop`, `refunded-by-partner`,
          *     `refunded-at-provider`, and in old orders `refunded`. For `out-of-inventory`: `codes-missing`, `units-missing`. For
-         *     `payment-timeout`: `not-collected`. More can come.
+         *     `payment-timeout`: `not-collected`. For `order-rejected`: `price-changed`. More can come.
          */
         cause?: string;
         /** @description True: the buyer pays when collecting the goods. */
@@ -3099,8 +3110,9 @@ export interface Schemas {
         course?: Schemas["SaleSecond"][];
         /** @description Refused attempts in the last ten seconds, the most frequent reason first. */
         refusals: {
-            code: Schemas["Code"];
-            /** @description Of a limit: `ip`, `account`, `sale`, `item`, `unpaid` or `session`. */
+            /** @enum {string} */
+            code: "INVALID_REQUEST" | "UNAUTHENTICATED" | "FORBIDDEN" | "ENTRY_TOKEN_INVALID" | "CHALLENGE_FAILED" | "BUYER_BLOCKED" | "NOT_ELIGIBLE" | "SALE_NOT_FOUND" | "ITEM_NOT_FOUND" | "SOLD_OUT" | "LIMIT_REACHED" | "SALE_PAUSED" | "SALE_ENDED" | "PAYLOAD_TOO_LARGE" | "UNSUPPORTED_MEDIA_TYPE" | "IDEMPOTENCY_KEY_REUSED" | "SALE_NOT_OPEN" | "RATE_LIMITED" | "INTERNAL" | "OVERLOADED" | "UNAVAILABLE" | "OUTCOME_UNKNOWN";
+            /** @description Of a limit: `ip`, `account`, `sale`, `item`, `unpaid` or `session`. `LIMIT_REACHED` with `price` counts `PRICE_CHANGED`. */
             scope: string | null;
             count: number;
         }[];
@@ -3555,6 +3567,14 @@ export interface Schemas {
         amount: number;
         currency: Schemas["Currency"];
     };
+    /**
+     * @description The highest total that the buyer accepts: items, shipping and tax, in minor units of the sale's currency. No order costs more.
+     *     Absent: any total. A repeated request keeps the total of the first one. See `docs/build/sales.md#the-accepted-total`.
+     */
+    MaxTotal: {
+        amount: number;
+        currency: Schemas["Currency"];
+    };
     /** @description A code of ISO 4217, which also sets the number of decimals. Prices of sales need a code that exists and has a smaller unit. */
     Currency: string;
     /**
@@ -3586,7 +3606,7 @@ export interface Schemas {
     /** @description With `order-open`: the first 100 paid orders that still owe goods, or have unused vouchers. */
     UnfinishedOrders: Schemas["Id"][];
     /** @enum {string} */
-    Code: "INVALID_REQUEST" | "UNAUTHENTICATED" | "BAD_SIGNATURE" | "FORBIDDEN" | "ENTRY_TOKEN_INVALID" | "CHALLENGE_FAILED" | "BUYER_BLOCKED" | "NOT_ELIGIBLE" | "NOT_FOUND" | "SALE_NOT_FOUND" | "ITEM_NOT_FOUND" | "METHOD_NOT_ALLOWED" | "SOLD_OUT" | "NOT_SOLD_OUT" | "NO_WISHES" | "LIMIT_REACHED" | "SALE_PAUSED" | "SALE_ENDED" | "INSUFFICIENT_STOCK" | "INVALID_TRANSITION" | "PAYLOAD_TOO_LARGE" | "UNSUPPORTED_MEDIA_TYPE" | "IDEMPOTENCY_KEY_REUSED" | "SALE_NOT_OPEN" | "RATE_LIMITED" | "INTERNAL" | "OVERLOADED" | "UNAVAILABLE" | "OUTCOME_UNKNOWN";
+    Code: "INVALID_REQUEST" | "UNAUTHENTICATED" | "BAD_SIGNATURE" | "FORBIDDEN" | "ENTRY_TOKEN_INVALID" | "CHALLENGE_FAILED" | "BUYER_BLOCKED" | "NOT_ELIGIBLE" | "NOT_FOUND" | "SALE_NOT_FOUND" | "ITEM_NOT_FOUND" | "METHOD_NOT_ALLOWED" | "SOLD_OUT" | "NOT_SOLD_OUT" | "NO_WISHES" | "LIMIT_REACHED" | "SALE_PAUSED" | "SALE_ENDED" | "INSUFFICIENT_STOCK" | "INVALID_TRANSITION" | "PRICE_CHANGED" | "PAYLOAD_TOO_LARGE" | "UNSUPPORTED_MEDIA_TYPE" | "IDEMPOTENCY_KEY_REUSED" | "SALE_NOT_OPEN" | "RATE_LIMITED" | "INTERNAL" | "OVERLOADED" | "UNAVAILABLE" | "OUTCOME_UNKNOWN";
     /** @description RFC 9457. Programs should use `code` and `reason`, which never change, and not `detail`. */
     Problem: {
         /** @description Ends with the code. */
@@ -3630,6 +3650,14 @@ export interface Schemas {
         /** @description Whether there may be units later, because unpaid orders hold some, or the sale will release more. */
         mayReturn: boolean;
         nextUnitsAt?: Schemas["NextUnitsAt"];
+    };
+    PriceChangedProblem: Schemas["Problem"] & {
+        /** @constant */
+        code: "PRICE_CHANGED";
+        /** @description What the order would cost. If the buyer accepts it, send it as `maxTotal`. */
+        total: Schemas["Money"];
+        /** @description As in the request. */
+        maxTotal: Schemas["Money"];
     };
     LimitReachedProblem: Schemas["Problem"] & {
         /** @constant */

@@ -1,7 +1,7 @@
 import { z } from 'zod';
 import { personRules } from '../person.js';
 import type { Outcome } from '../errors.js';
-import { itemQuantitySchema } from '../message-fields.js';
+import { itemQuantitySchema, maxTotal } from '../message-fields.js';
 import { reservationSchema } from '../messages.js';
 import type * as View from '../views.js';
 import { accountId, actor, listOf, webhooksMax, readsMax, rid, saleId } from './fields.js';
@@ -46,6 +46,7 @@ export const purchaseRequests = {
     accountId,
     ipHash: z.string(),
     items: listOf(itemQuantitySchema, 20),
+    maxTotal,
   }).outcome<View.WaitlistEntryView>(),
   /** `order`: what a receipt for the served waitlist entry contains; null while it waits. */
   'get-wish': toOrder({ saleId, accountId }).outcome<{

@@ -1,5 +1,6 @@
 import { z } from 'zod';
 import { refuse, type Refusal } from '../errors.js';
+import { maxTotal } from '../message-fields.js';
 import type { DrawTerms } from '../raffle-proof.js';
 import type { Schema } from '../views/schema.js';
 import type { BeaconRound, BeaconTimes } from '../waiting-line.js';
@@ -18,7 +19,13 @@ export const refuseNoRaffle = (): Refusal => refuse('NOT_FOUND', 'not-a-raffle')
 /** Buyers enter a raffle and follow its draw. The order service answers `SALE_NOT_FOUND` until the sale is being armed. */
 export const raffleRequests = {
   /** The gateway has checked the challenge, and that the account may buy. `ipHash` is empty if the sale has no limit per address. */
-  'enter-raffle': toOrder({ saleId, accountId, ipHash: z.string().max(64), itemId }).outcome<RaffleEntryView>(),
+  'enter-raffle': toOrder({
+    saleId,
+    accountId,
+    ipHash: z.string().max(64),
+    itemId,
+    maxTotal,
+  }).outcome<RaffleEntryView>(),
   /** `order`: what the receipt of a winner's reservation contains. Null without an order, and if another spelling of the account has it. */
   'get-raffle-entry': toOrder({ saleId, accountId }).outcome<{
     entry: RaffleEntryView;

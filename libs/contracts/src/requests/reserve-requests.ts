@@ -1,7 +1,7 @@
 import { z } from 'zod';
 import { laneUpdateSchema, waitingLineSchema } from '../stock-update.js';
 import { accountSchema } from '../account.js';
-import { idSchema } from '../message-fields.js';
+import { idSchema, maxTotal } from '../message-fields.js';
 import { lane, listOf, nowMs, rid, saleId } from './fields.js';
 import { toReserver, toSeckill } from './row.js';
 
@@ -32,6 +32,7 @@ const attemptSchema = z.object({
    */
   gate: z.enum([...gates, 'readmitted']),
   items: z.string().min(3).max(2048),
+  maxTotal,
 });
 export type Attempt = z.infer<typeof attemptSchema>;
 /** An attempt that a gateway sends. */

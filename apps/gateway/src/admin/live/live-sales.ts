@@ -4,7 +4,6 @@ import {
   type LiveItemView,
   type LiveSaleView,
   type OrderCounts,
-  type ProblemCode,
   type SaleAttempts,
   type SaleDocument,
   type SaleSecond,
@@ -136,7 +135,8 @@ function ordersOf(counts: OrderCounts | null, currency: string): LiveSaleView['o
 const refusalsOf = (refused: SaleAttempts['refused']): LiveSaleView['refusals'] =>
   Object.entries(refused)
     .map(([reason, count]) => {
-      const [code, scope = null] = reason.split(' ');
-      return { code: code as ProblemCode, scope, count };
+      // Released programs read these counts, and know only the codes of their time.
+      const [code, scope = null] = reason === 'PRICE_CHANGED' ? ['LIMIT_REACHED', 'price'] : reason.split(' ');
+      return { code: code as LiveSaleView['refusals'][number]['code'], scope, count };
     })
     .toSorted((a, b) => b.count - a.count);

@@ -31,7 +31,7 @@ const crowdedFrom = 0.1;
 
 /** Refusals that a sale without an error gives too. */
 const isUsual = (reason: string): boolean =>
-  /^(SOLD_OUT|LIMIT_REACHED|RATE_LIMITED|BUYER_BLOCKED|IDEMPOTENCY_KEY_REUSED)/.test(reason);
+  /^(SOLD_OUT|LIMIT_REACHED|PRICE_CHANGED|RATE_LIMITED|BUYER_BLOCKED|IDEMPOTENCY_KEY_REUSED)/.test(reason);
 
 const countOf = ({ refused }: SaleFacts, is: (reason: string) => boolean): number =>
   Object.entries(refused).reduce((sum, [reason, count]) => sum + (is(reason) ? count : 0), 0);

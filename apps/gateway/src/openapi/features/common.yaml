@@ -150,6 +150,16 @@ components:
       properties: { amount: { type: integer, minimum: 0 }, currency: { $ref: '#/components/schemas/Currency' } }
       additionalProperties: false
       description: An amount in minor units. A sale has one currency.
+    MaxTotal:
+      type: object
+      required: [amount, currency]
+      properties:
+        amount: { type: integer, minimum: 0, maximum: 9007199254740991 }
+        currency: { $ref: '#/components/schemas/Currency' }
+      additionalProperties: false
+      description: |-
+        The highest total that the buyer accepts: items, shipping and tax, in minor units of the sale's currency. No order costs more.
+        Absent: any total. A repeated request keeps the total of the first one. See `docs/build/sales.md#the-accepted-total`.
     Currency:
       type: string
       pattern: '^[A-Z]{3}$'

@@ -161,12 +161,34 @@ components:
             type: object
             required: [code, scope, count]
             properties:
-              code: { $ref: 'problems.yaml#/components/schemas/Code' }
+              code:
+                type: string
+                enum:
+                  - INVALID_REQUEST
+                  - UNAUTHENTICATED
+                  - FORBIDDEN
+                  - ENTRY_TOKEN_INVALID
+                  - CHALLENGE_FAILED
+                  - BUYER_BLOCKED
+                  - NOT_ELIGIBLE
+                  - SALE_NOT_FOUND
+                  - ITEM_NOT_FOUND
+                  - SOLD_OUT
+                  - LIMIT_REACHED
+                  - SALE_PAUSED
+                  - SALE_ENDED
+                  - PAYLOAD_TOO_LARGE
+                  - UNSUPPORTED_MEDIA_TYPE
+                  - IDEMPOTENCY_KEY_REUSED
+                  - SALE_NOT_OPEN
+                  - RATE_LIMITED
+                  - INTERNAL
+                  - OVERLOADED
+                  - UNAVAILABLE
+                  - OUTCOME_UNKNOWN
               scope:
-                {
-                  type: [string, 'null'],
-                  description: 'Of a limit: `ip`, `account`, `sale`, `item`, `unpaid` or `session`.',
-                }
+                type: [string, 'null']
+                description: 'Of a limit: `ip`, `account`, `sale`, `item`, `unpaid` or `session`. `LIMIT_REACHED` with `price` counts `PRICE_CHANGED`.'
               count: { type: integer, minimum: 1 }
           description: 'Refused attempts in the last ten seconds, the most frequent reason first.'
         undecidedMs:

@@ -247,7 +247,7 @@ components:
             `cancelled-by-staff`, `cancelled-by-partner`, `payment-declined` (in a shop's own checkout),
             `refunded-by-staff`, `refunded-by-shop`, `refunded-by-partner`,
             `refunded-at-provider`, and in old orders `refunded`. For `out-of-inventory`: `codes-missing`, `units-missing`. For
-            `payment-timeout`: `not-collected`. More can come.
+            `payment-timeout`: `not-collected`. For `order-rejected`: `price-changed`. More can come.
         atPickup: { type: boolean, description: 'True: the buyer pays when collecting the goods.' }
         handedOverAt:
           $ref: 'common.yaml#/components/schemas/Timestamp'

@@ -190,6 +190,10 @@ components:
             allOf:
               - { $ref: '#/components/schemas/Problem' }
               - { type: object, properties: { code: { type: string, enum: [INSUFFICIENT_STOCK, INVALID_TRANSITION] } } }
+    PriceChanged:
+      description: The order would cost more than `maxTotal`. Only for requests that have this field. Nothing changed.
+      x-codes: [PRICE_CHANGED]
+      content: { application/problem+json: { schema: { $ref: '#/components/schemas/PriceChangedProblem' } } }
     PayloadTooLarge:
       description: The body is too long.
       x-codes: [PAYLOAD_TOO_LARGE]
@@ -286,6 +290,7 @@ components:
         - SALE_ENDED
         - INSUFFICIENT_STOCK
         - INVALID_TRANSITION
+        - PRICE_CHANGED
         - PAYLOAD_TOO_LARGE
         - UNSUPPORTED_MEDIA_TYPE
         - IDEMPOTENCY_KEY_REUSED
@@ -353,6 +358,19 @@ components:
               type: boolean
               description: Whether there may be units later, because unpaid orders hold some, or the sale will release more.
             nextUnitsAt: { $ref: 'common.yaml#/components/schemas/NextUnitsAt' }
+    PriceChangedProblem:
+      allOf:
+        - { $ref: '#/components/schemas/Problem' }
+        - type: object
+          required: [code, total, maxTotal]
+          properties:
+            code: { type: string, const: PRICE_CHANGED }
+            total:
+              $ref: 'common.yaml#/components/schemas/Money'
+              description: What the order would cost. If the buyer accepts it, send it as `maxTotal`.
+            maxTotal:
+              $ref: 'common.yaml#/components/schemas/Money'
+              description: As in the request.
     LimitReachedProblem:
       allOf:
         - { $ref: '#/components/schemas/Problem' }

@@ -142,6 +142,7 @@ paths:
         '403': { $ref: 'problems.yaml#/components/responses/ReservationForbidden' }
         '404': { $ref: '#/components/responses/RaffleOrItemNotFound' }
         '409': { $ref: '#/components/responses/RaffleEntryConflict' }
+        '412': { $ref: 'problems.yaml#/components/responses/PriceChanged' }
         '425': { $ref: 'problems.yaml#/components/responses/SaleNotOpen' }
     delete:
       operationId: withdrawRaffleEntry
@@ -273,6 +274,7 @@ components:
       properties:
         itemId: { $ref: 'common.yaml#/components/schemas/Id' }
         entryToken: { type: string, minLength: 1, description: Needed only if the sale has a `challenge`. }
+        maxTotal: { $ref: 'common.yaml#/components/schemas/MaxTotal' }
       additionalProperties: false
     RaffleEntryPage:
       type: object

@@ -552,6 +552,8 @@ components:
         too-many-webhooks: [max]
         too-many-withdrawn: [remaining, itemId]
         too-often: [max]
+        total-in-other-currency: [currency]
+        total-not-accepted: []
         tracking-column-ignored: [column]
         tracking-number-missing: []
         translation-unknown: [languages]

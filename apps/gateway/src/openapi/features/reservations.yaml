@@ -33,6 +33,8 @@ paths:
         - `SOLD_OUT`: fewer units are left than requested. `mayReturn` says whether there may be more later.
         - `LIMIT_REACHED`: limits count units that are held or paid. With `unpaidReservations: true`, the account has not paid
           too many reservations.
+        - `PRICE_CHANGED`: the order would cost more than `maxTotal`. If that shows only after the 202, the reservation is released with
+          `priceChanged`.
         - `RATE_LIMITED`: with `counter`, the account waits in line and is not called yet. This answer may come late
           (`docs/build/waiting-room.md#machines`).
         - `OVERLOADED`: `Retry-After` is the time in which the waiting buyers are served, 1 to 10 s and a random part.
@@ -57,6 +59,7 @@ paths:
         - NOT_ELIGIBLE
         - ITEM_NOT_FOUND
         - RATE_LIMITED
+        - PRICE_CHANGED
         - LIMIT_REACHED
         - SOLD_OUT
       x-early-refusals:
@@ -84,6 +87,7 @@ paths:
         '403': { $ref: 'problems.yaml#/components/responses/ReservationForbidden' }
         '404': { $ref: 'problems.yaml#/components/responses/SaleOrItemNotFound' }
         '409': { $ref: 'problems.yaml#/components/responses/ReservationConflict' }
+        '412': { $ref: 'problems.yaml#/components/responses/PriceChanged' }
         '422': { $ref: 'problems.yaml#/components/responses/IdempotencyKeyReused' }
         '425': { $ref: 'problems.yaml#/components/responses/SaleNotOpen' }
         '503': { $ref: 'problems.yaml#/components/responses/ReservationUnavailable' }
@@ -138,6 +142,7 @@ paths:
         '403': { $ref: 'problems.yaml#/components/responses/WishForbidden' }
         '404': { $ref: 'problems.yaml#/components/responses/SaleOrItemNotFound' }
         '409': { $ref: 'problems.yaml#/components/responses/WishConflict' }
+        '412': { $ref: 'problems.yaml#/components/responses/PriceChanged' }
         '425': { $ref: 'problems.yaml#/components/responses/SaleNotOpen' }
     delete:
       operationId: deleteWish
@@ -250,6 +255,7 @@ components:
           maxItems: 20
           items: { $ref: '#/components/schemas/ReservationItemInput' }
           description: Without repeated items. All of them must come back together.
+        maxTotal: { $ref: 'common.yaml#/components/schemas/MaxTotal' }
       additionalProperties: false
     Wish:
       type: object
@@ -278,6 +284,7 @@ components:
           maxItems: 20
           items: { $ref: '#/components/schemas/ReservationItemInput' }
           description: Without repeated items. An idempotency key is bound to the items in any order, not to the token.
+        maxTotal: { $ref: 'common.yaml#/components/schemas/MaxTotal' }
       additionalProperties: false
     ReservationItemInput:
       type: object
@@ -348,6 +355,15 @@ components:
           $ref: 'common.yaml#/components/schemas/Id'
           description: The released order whose late payment has bought this one.
         refund: { $ref: 'orders.yaml#/components/schemas/OrderRefund' }
+        priceChanged:
+          type: object
+          required: [total, maxTotal]
+          properties:
+            total: { $ref: 'common.yaml#/components/schemas/Money' }
+            maxTotal: { $ref: 'common.yaml#/components/schemas/Money' }
+          description: |-
+            Only if it was released as `order-rejected` because the order would have cost `total`, which is more than `maxTotal`. If the
+            buyer accepts that, reserve again with a new key. It does not count for `limits.unpaidReservations`.
     ReferenceInput:
       type: object
       required: [reference]

@@ -311,6 +311,7 @@ export function syncRow(order: CountedOrder): SyncRow {
     settled: isSettled(order.state),
     ...(order.refundedUnits ? { refunded: allOf(order.refundedUnits) } : {}),
     ...unpaidFields(order),
+    ...(order.cause === 'price-changed' ? { priceChanged: true } : {}),
   };
 }
 

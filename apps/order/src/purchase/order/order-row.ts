@@ -32,6 +32,8 @@ export interface OrderRow extends ChargeAmounts {
   version: number;
   /** It includes the charges. */
   amount: number;
+  /** The highest total that the buyer accepted. Only in an order that was refused because `amount` is higher. */
+  maxTotal: number | null;
   currency: string;
   /** Null for an order that never waited for payment. */
   payBy: Date | null;
@@ -61,7 +63,8 @@ export interface OrderRow extends ChargeAmounts {
 export const orderColumns = `o.sale_id AS "saleId", o.rid, o.lane, o.account_id AS "accountId", o.ip_hash AS "ipHash", o.number::float8 AS number,
   o.items, o.state, o.reason, o.cause, o.version, o.amount::float8 AS amount, ${chargeColumnsSql('o')}, o.currency, o.pay_by AS "payBy", o.reserved_at AS "reservedAt",
   o.created_at AS "createdAt", o.updated_at AS "updatedAt", o.paid_at AS "paidAt", o.closing_since AS "closingSince", o.missing, o.reference,
-  o.refunded_units AS "refundedUnits", o.offered_at AS "offeredAt", o.priced_at AS "pricedAt", o.terms`;
+  o.refunded_units AS "refundedUnits", o.offered_at AS "offeredAt", o.priced_at AS "pricedAt", o.terms,
+  o.max_total::float8 AS "maxTotal"`;
 
 /** What the start of a payment needs of its order. */
 export type OrderToPay = Pick<

@@ -1,4 +1,10 @@
-import { chargeKinds, saleOfReservation, type EndCause, type ReleaseReason } from '@floodgate/contracts';
+import {
+  chargeKinds,
+  saleOfReservation,
+  type ChargeKind,
+  type EndCause,
+  type ReleaseReason,
+} from '@floodgate/contracts';
 import { Batcher, Database, stateIs, stateIsAny, type Transaction, numbers, texts } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
 import { chargeColumn } from '../../common/charges-sql.js';
@@ -28,7 +34,7 @@ interface Step {
 const charges = {
   columns: chargeKinds.map(chargeColumn).join(', '),
   values: chargeKinds.map((kind) => `nullif(n.${chargeColumn(kind)}, -1)`).join(', '),
-  arrays: chargeKinds.map((_, index) => `$${18 + index}::bigint[]`).join(', '),
+  arrays: chargeKinds.map((_, index) => `$${20 + index}::bigint[]`).join(', '),
 };
 
 /**
@@ -126,15 +132,15 @@ export class OrderStore {
     await tx.query({
       name: 'orders-insert',
       text: `INSERT INTO orders (sale_id, currency, created_at, updated_at, rid, lane, account_id, ip_hash, number,
-          items, state, reason, amount, pay_by, reserved_at, terms, offered_at, priced_at, ${charges.columns})
+          items, state, reason, amount, pay_by, reserved_at, terms, offered_at, priced_at, cause, max_total, ${charges.columns})
         SELECT $1, $2, $3, $3, n.rid, n.lane, n.account_id, n.ip_hash, n.number, n.items, n.state, n.reason, n.amount,
           CASE WHEN n.pay_by_ms > 0 THEN to_timestamp(n.pay_by_ms / 1000) END, to_timestamp(n.reserved_at_ms / 1000), n.terms,
-          n.offered_at, n.priced_at, ${charges.values}
+          n.offered_at, n.priced_at, n.cause, nullif(n.max_total, -1), ${charges.values}
         FROM unnest($4::text[], $5::int[], $6::text[], $7::text[], $8::bigint[], $9::jsonb[], $10::text[], $11::text[],
           $12::bigint[], $13::float8[], $14::float8[], $15::jsonb[],
-            $16::timestamptz[], $17::timestamptz[], ${charges.arrays})
+            $16::timestamptz[], $17::timestamptz[], $18::text[], $19::bigint[], ${charges.arrays})
           AS n (rid, lane, account_id, ip_hash, number, items, state, reason, amount, pay_by_ms, reserved_at_ms, terms,
-            offered_at, priced_at, ${charges.columns})`,
+            offered_at, priced_at, cause, max_total, ${charges.columns})`,
       values: [
         first.saleId,
         first.currency,
@@ -154,9 +160,9 @@ export class OrderStore {
         texts(orders.some((o) => o.terms) ? orders.map((o) => o.terms && JSON.stringify(o.terms)) : []),
         optionalTimes(orders.map((o) => o.offeredAt)),
         optionalTimes(orders.map((o) => o.pricedAt)),
-        ...chargeKinds.map((kind) =>
-          numbers(orders.some((o) => o[kind] !== null) ? orders.map((o) => o[kind] ?? -1) : []),
-        ),
+        texts(orders.some((o) => o.cause) ? orders.map((o) => o.cause) : []),
+        optionalAmounts(orders, 'maxTotal'),
+        ...chargeKinds.map((kind) => optionalAmounts(orders, kind)),
       ],
     });
   }
@@ -314,6 +320,10 @@ const eachOf = (rids: string, fence: string): string =>
 /** Empty if no order has such a time, as in a rush. */
 const optionalTimes = (times: readonly (Date | null)[]): string =>
   texts(times.some(Boolean) ? times.map((time) => time?.toISOString() ?? null) : []);
+
+/** Empty if no order has this amount. -1 stands for null. */
+const optionalAmounts = (orders: readonly OrderRow[], field: ChargeKind | 'maxTotal'): string =>
+  numbers(orders.some((o) => o[field] !== null) ? orders.map((o) => o[field] ?? -1) : []);
 
 /** All transactions must lock rows in the same order, or they can deadlock. */
 const inOrder = (rids: readonly string[]): string[] => [...new Set(rids)].sort();

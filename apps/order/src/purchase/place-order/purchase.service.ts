@@ -16,7 +16,14 @@ import { OrderStore } from '../order/order.store.js';
 import type { OrderState } from '../order/order-transitions.js';
 import { SagaRunner } from '../saga/saga-runner.js';
 import { agreementOf, type AgreedReservation } from '../steps/order-offer.js';
-import { newPurchase, ordersOf, purchaseOf, type Purchase, type PurchaseWork } from '../steps/purchase.js';
+import {
+  markIfTooExpensive,
+  newPurchase,
+  ordersOf,
+  purchaseOf,
+  type Purchase,
+  type PurchaseWork,
+} from '../steps/purchase.js';
 import { keepsForWaitlist, servesWaitlist, WaitlistService } from '../waitlist/waitlist.service.js';
 import { PurchaseSaga } from './purchase.saga.js';
 
@@ -195,7 +202,6 @@ export class PurchaseService {
       const rest = quantity - (missing.find((item) => item.itemId === itemId)?.quantity ?? 0);
       return rest > 0 ? [{ itemId, quantity: rest }] : [];
     });
-    const agreement = agreementOf(purchase.order);
     const reservation = {
       rid,
       accountId,
@@ -204,7 +210,7 @@ export class PurchaseService {
       items: left,
       reservedAtMs: reservedAt.getTime(),
     };
-    const [shorter] = await this.decide(work, lane, [{ ...reservation, agreement }], 'PENDING');
+    const [shorter] = await this.decide(work, lane, [{ ...reservation, ...agreementOf(purchase.order) }], 'PENDING');
     if (shorter!.order.state === 'PENDING') await this.orders.inheritReference(tx, shorter!.order, reference);
     await this.payFree(work, [shorter!]);
     await this.saga.order.syncTogether(work);
@@ -264,7 +270,7 @@ export class PurchaseService {
     if (free.length > 0) await this.runner.happened('payment.captured', work, free);
   }
 
-  /** Runs the saga for new reservations. Reservations that fail a step get a CLOSED order with the reason. */
+  /** Runs the saga for new reservations. Those that cost more than their buyers accept, or fail a step, get a CLOSED order with the reason. */
   private async decide(
     work: PurchaseWork,
     lane: number,
@@ -273,8 +279,13 @@ export class PurchaseService {
   ): Promise<Purchase[]> {
     for (const { items } of reservations) for (const { itemId } of items) work.stock.get(lane, itemId); // throws for an unknown item
     const purchases = reservations.map((reservation) => newPurchase(work, lane, reservation, state));
-    const { undone } = await this.runner.start(work, purchases);
-    await this.saga.order.refuse(work, undone);
+    const tooExpensive = new Set(purchases.filter((purchase, at) => markIfTooExpensive(purchase, reservations[at]!)));
+    const { undone } = await this.runner.start(
+      work,
+      purchases.filter((purchase) => !tooExpensive.has(purchase)),
+    );
+    const refused = [...tooExpensive].map((subject) => ({ subject, reason: 'order-rejected' as const }));
+    await this.saga.order.refuse(work, [...refused, ...undone]);
     return purchases;
   }
 
@@ -307,7 +318,7 @@ export class PurchaseService {
       work.sale.latePayment === 'reacquire'
         ? await this.orders.readWithReplaced(tx, saleId, rids)
         : { existing: await this.orders.read(tx, saleId, rids), replaced: [] };
-    for (const [rid, order] of replaced) byRid.set(rid, { ...byRid.get(rid)!, agreement: agreementOf(order) });
+    for (const [rid, order] of replaced) byRid.set(rid, { ...byRid.get(rid)!, ...agreementOf(order) });
     for (const order of existing) byRid.delete(order.rid);
     return { work, fresh: [...byRid.values()], existing };
   }

@@ -11,14 +11,16 @@ import {
   type RequestOf,
   type Refusal,
 } from '@floodgate/contracts';
-import { Batcher, Database, isoTime, Outbox, texts, type Transaction } from '@floodgate/platform';
+import { Batcher, Database, isoTime, numbers, Outbox, texts, type Transaction } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
+import { readPricedItems, refusalForTotal } from '../../stock/offer/present-prices.js';
 import { countRaffleEntries, findRaffleEntries, type RaffleEntryRow } from './raffle-entries-sql.js';
 import { lockRaffle, readRaffle, refuseMissing, takesNoEntries, type Raffle } from './raffle-row.js';
 import { raffleEntryView } from './raffle-views.js';
 
 type Request = RequestOf<'enter-raffle'>;
 type Result = ResponseOf<'enter-raffle'>;
+type WrittenEntry = RaffleEntryRow & Pick<Request, 'ipHash' | 'maxTotal'>;
 
 /**
  * Takes entries. They are written under the raffle's lock, as the closing is, so each is either in the list or refused. Many entries
@@ -76,16 +78,22 @@ async function write(tx: Transaction, raffle: Raffle, requests: readonly Request
   const known = new Map(
     (await findRaffleEntries(tx, wanted)).flatMap((entry) => (entry ? [[entry.mailbox, entry]] : [])),
   );
-  const items = await itemsOf(tx, saleId, requests);
+  const items = await readPricedItems(
+    tx,
+    saleId,
+    requests.map(({ itemId }) => itemId),
+  );
   const ofAddress = perIp === null ? new Map<string, number>() : await entriesByAddress(tx, saleId, requests);
-  const written = new Map<string, RaffleEntryRow & { ipHash: string }>();
+  const written = new Map<string, WrittenEntry>();
   const counts: [itemId: string, entries: number][] = [];
   let total = raffle.entries;
-  const results = requests.map(({ accountId, ipHash, itemId }): Result => {
+  const results = requests.map(({ accountId, ipHash, itemId, maxTotal }): Result => {
     if (!items.has(itemId)) return refuse('ITEM_NOT_FOUND', 'item-not-in-sale', { itemId });
     const mailbox = raffleEntryKey(raffle, accountId);
     const before = written.get(mailbox) ?? known.get(mailbox);
     if (before?.accountId === accountId && before.itemId === itemId) return accept(raffleEntryView(before));
+    const tooExpensive = refusalForTotal(items, [{ itemId, quantity: 1 }], maxTotal, raffle.nowMs);
+    if (tooExpensive) return tooExpensive;
     if (before) counts.push([before.itemId, -1]);
     else {
       const used = ofAddress.get(ipHash) ?? 0;
@@ -96,7 +104,7 @@ async function write(tx: Transaction, raffle: Raffle, requests: readonly Request
     }
     counts.push([itemId, 1]);
     const entry = newEntry(raffle, mailbox, accountId, itemId);
-    written.set(mailbox, { ...entry, ipHash: written.get(mailbox)?.ipHash ?? ipHash });
+    written.set(mailbox, { ...entry, ipHash: written.get(mailbox)?.ipHash ?? ipHash, maxTotal });
     return accept(raffleEntryView(entry));
   });
   if (written.size > 0) {
@@ -130,16 +138,6 @@ const newEntry = (raffle: Raffle, mailbox: string, accountId: string, itemId: st
 const limitReached = (limit: number, scope: 'sale' | 'ip'): Refusal =>
   refuse('LIMIT_REACHED', scope === 'ip' ? 'raffle-ip-limit-reached' : 'raffle-full', { limit, scope });
 
-/** Those of the requested items that the sale has. */
-async function itemsOf(tx: Transaction, saleId: string, requests: readonly Request[]): Promise<Set<string>> {
-  const rows = await tx.query<{ itemId: string }>({
-    name: 'raffle-items',
-    text: 'SELECT item_id AS "itemId" FROM sale_item WHERE sale_id = $1 AND item_id = ANY($2)',
-    values: [saleId, texts([...new Set(requests.map(({ itemId }) => itemId))])],
-  });
-  return new Set(rows.map(({ itemId }) => itemId));
-}
-
 async function entriesByAddress(
   tx: Transaction,
   saleId: string,
@@ -155,20 +153,21 @@ async function entriesByAddress(
   return new Map(rows.map(({ ipHash, entries }) => [ipHash, entries]));
 }
 
-async function store(
-  tx: Transaction,
-  { saleId, nowMs }: Raffle,
-  entries: readonly (RaffleEntryRow & { ipHash: string })[],
-): Promise<void> {
+async function store(tx: Transaction, { saleId, nowMs }: Raffle, entries: readonly WrittenEntry[]): Promise<void> {
   const columns = (['pseudonym', 'accountId', 'mailbox', 'ipHash', 'itemId'] as const).map((name) =>
     texts(entries.map((entry) => entry[name])),
   );
   await tx.query({
     name: 'raffle-enter',
-    text: `INSERT INTO raffle_entry (sale_id, entered_at, pseudonym, account_id, mailbox, ip_hash, item_id)
-      SELECT $1, $2, n.* FROM unnest($3::text[], $4::text[], $5::text[], $6::text[], $7::text[]) AS n
+    text: `INSERT INTO raffle_entry (sale_id, entered_at, pseudonym, account_id, mailbox, ip_hash, item_id, max_total,
+        max_total_item_id)
+      SELECT $1, $2, n.pseudonym, n.account_id, n.mailbox, n.ip_hash, n.item_id, nullif(n.max_total, -1),
+        CASE WHEN n.max_total >= 0 THEN n.item_id END
+      FROM unnest($3::text[], $4::text[], $5::text[], $6::text[], $7::text[], $8::bigint[])
+        AS n (pseudonym, account_id, mailbox, ip_hash, item_id, max_total)
       ON CONFLICT (mailbox, sale_id) DO UPDATE
-        SET pseudonym = excluded.pseudonym, account_id = excluded.account_id, item_id = excluded.item_id, entered_at = excluded.entered_at`,
-    values: [saleId, new Date(nowMs), ...columns],
+        SET pseudonym = excluded.pseudonym, account_id = excluded.account_id, item_id = excluded.item_id, entered_at = excluded.entered_at,
+          max_total = excluded.max_total, max_total_item_id = excluded.max_total_item_id`,
+    values: [saleId, new Date(nowMs), ...columns, numbers(entries.map(({ maxTotal }) => maxTotal ?? -1))],
   });
 }

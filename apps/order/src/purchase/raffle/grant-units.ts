@@ -22,6 +22,7 @@ interface Winner {
   itemId: string;
   number: number;
   enteredAt: Date;
+  maxTotal: number | null;
 }
 
 /** Gives each free unit of a drawn raffle to the lowest waiting number that chose its item. A raffle has one lane. */
@@ -42,8 +43,8 @@ export class GrantUnits {
       const raffle = await lockRaffle(tx, saleId);
       if (!raffle || raffle.isOver || raffle.saleState === 'PAUSED') return 'stopped';
       const orders = await this.purchaseService.grant(tx, saleId, itemIds, (work) => this.choose(work, itemIds));
-      // An entry has only one order, so a refused one would cost its chance.
-      const refused = orders.find(({ state }) => state === 'CLOSED');
+      // An entry has only one order, so a refused one would cost its chance. But another try would not lower a price.
+      const refused = orders.find(({ state, cause }) => state === 'CLOSED' && cause !== 'price-changed');
       if (refused) throw new Error(`the order of a winner of raffle ${saleId} was refused: ${refused.reason}`);
       if (orders.length === 0) return 'none';
       crashPoint('raffle.before-grant-commit');
@@ -72,14 +73,14 @@ export class GrantUnits {
     const units = await this.withCodes(work, await this.inventory.existing(work, 0, free));
     const winners = await nextEntries(tx, sale.saleId, units);
     if (winners.length === 0) return [];
-    const reservations = winners.map(({ accountId, ipHash, itemId, enteredAt }) => ({
+    const reservations = winners.map(({ accountId, ipHash, itemId, enteredAt, maxTotal }) => ({
       rid: `${sale.saleId}.${randomBytes(16).toString('base64url')}`,
       accountId,
       ipHash,
       items: [{ itemId, quantity: 1 }],
       number: numberInRedis,
       reservedAtMs: nowMs,
-      agreement: agreementAt(enteredAt),
+      ...agreementAt(enteredAt, maxTotal),
     }));
     await tx.query(
       `UPDATE raffle_entry e SET rid = n.rid
@@ -128,7 +129,8 @@ async function stillWanted(tx: Transaction, saleId: string, itemIds: readonly st
 function nextEntries(tx: Transaction, saleId: string, units: ReadonlyMap<string, number>): Promise<Winner[]> {
   return tx.query<Winner>(
     `SELECT next.pseudonym, next.account_id AS "accountId", next.ip_hash AS "ipHash", next.item_id AS "itemId",
-       next.number, next.entered_at AS "enteredAt"
+       next.number, next.entered_at AS "enteredAt",
+       CASE WHEN next.max_total_item_id = next.item_id THEN next.max_total::float8 END AS "maxTotal"
      FROM (SELECT $1::text AS sale_id, * FROM unnest($2::text[], $3::int[]) AS m (item_id, units) OFFSET 0) AS free,
        LATERAL (${nextSql('free', 'least(free.units, $4)')}) AS next
      ORDER BY next.number LIMIT $4`,

@@ -1,6 +1,6 @@
 import { priceOf, type ChargeAmounts, type PricedUnits, type Reservation, type ShopTerms } from '@floodgate/contracts';
 import type { LaneStock } from '../../stock/ledger/lane-stock.js';
-import { priceAt, termsAt } from '../../stock/offer/offer-history.js';
+import { priceAt, termsAt, timesOfPrices } from '../../stock/offer/offer-history.js';
 import type { SaleCopy } from '../../stock/sale/sale.store.js';
 import type { OrderRow } from '../order/order-row.js';
 
@@ -17,14 +17,22 @@ export interface AgreedReservation extends Reservation {
   agreement?: Agreement | undefined;
 }
 
-/** Of a buyer who has joined a waitlist or entered a raffle at this time. */
-export const agreementAt = (time: Date): Agreement => ({ offeredAtMs: time.getTime(), pricedAtMs: time.getTime() });
+type Agreed = Pick<AgreedReservation, 'agreement' | 'maxTotal'>;
+
+/** Of a buyer who has joined a waitlist or entered a raffle at this time, and has accepted this total. */
+export const agreementAt = (time: Date, maxTotal: number | null): Agreed => ({
+  agreement: { offeredAtMs: time.getTime(), pricedAtMs: time.getTime() },
+  maxTotal: maxTotal ?? undefined,
+});
 
 /** Of an order that a new one continues: after a late payment, or after a pickup at which units were missing. */
-export const agreementOf = ({ offeredAt, pricedAt, reservedAt, terms }: OrderRow): Agreement => ({
-  offeredAtMs: (offeredAt ?? reservedAt).getTime(),
-  pricedAtMs: (pricedAt ?? reservedAt).getTime(),
-  terms,
+export const agreementOf = ({ offeredAt, pricedAt, reservedAt, terms, amount }: OrderRow): Agreed => ({
+  agreement: {
+    offeredAtMs: (offeredAt ?? reservedAt).getTime(),
+    pricedAtMs: (pricedAt ?? reservedAt).getTime(),
+    terms,
+  },
+  maxTotal: amount,
 });
 
 type OfferFields = Pick<OrderRow, 'amount' | 'offeredAt' | 'pricedAt' | 'terms'> & ChargeAmounts;
@@ -57,7 +65,7 @@ export function offerFieldsOf(work: LockedSale, lane: number, reservation: Agree
 function pricesOf(
   work: LockedSale,
   lane: number,
-  { items, agreement, reservedAtMs }: AgreedReservation,
+  { items, agreement, maxTotal = Infinity, reservedAtMs }: AgreedReservation,
 ): { lines: PricedUnits[]; pricedAt: Date | null } {
   const linesAt = (atMs: number): PricedUnits[] =>
     items.map(({ itemId, quantity }) => {
@@ -66,12 +74,16 @@ function pricesOf(
     });
   const present = linesAt(reservedAtMs);
   if (!agreement) return { lines: present, pricedAt: null };
-  const agreed = linesAt(agreement.pricedAtMs);
+  const totalAt = (atMs: number): number => priceOf(work.sale, linesAt(atMs)).amount;
+  const histories = items.map(({ itemId }) => work.stock.find(lane, itemId)?.priceHistory ?? null);
+  // A change from before the click can arrive after it. The buyer has then accepted the prices that it replaces.
+  const agreedAtMs =
+    timesOfPrices(histories, agreement.pricedAtMs).find((atMs) => totalAt(atMs) <= maxTotal) ?? agreement.pricedAtMs;
+  const agreed = linesAt(agreedAtMs);
   const isUnchanged = agreed.every(({ price }, at) => price === present[at]!.price);
-  const isCheaperNow = priceOf(work.sale, present).amount < priceOf(work.sale, agreed).amount;
-  return isUnchanged || isCheaperNow
+  return isUnchanged || totalAt(reservedAtMs) < totalAt(agreedAtMs)
     ? { lines: present, pricedAt: null }
-    : { lines: agreed, pricedAt: new Date(agreement.pricedAtMs) };
+    : { lines: agreed, pricedAt: new Date(agreedAtMs) };
 }
 
 /** It costs nothing, because a reservation of an item that the sale does not have is always refused. */

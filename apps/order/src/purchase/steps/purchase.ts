@@ -62,6 +62,7 @@ export function newPurchase(
     cause: null,
     version: 1,
     ...offerFieldsOf(work, lane, reservation),
+    maxTotal: null,
     currency: sale.currency,
     payBy: state === 'PENDING' ? payByOf(sale, nowMs) : null,
     reservedAt: new Date(reservation.reservedAtMs),
@@ -74,6 +75,13 @@ export function newPurchase(
     reference: null,
   };
   return { order, hasRow: false, holdsStock: 'no' };
+}
+
+/** Marks the order of a new purchase if it costs more than its buyer accepts. The caller must then refuse it. */
+export function markIfTooExpensive(purchase: Purchase, { maxTotal }: AgreedReservation): boolean {
+  if (maxTotal === undefined || purchase.order.amount <= maxTotal) return false;
+  purchase.order = { ...purchase.order, cause: 'price-changed', maxTotal };
+  return true;
 }
 
 /** Buyers who pay at pickup have until the sale's date. Those who come later have as long as others have to pay. */

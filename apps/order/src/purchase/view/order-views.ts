@@ -70,6 +70,9 @@ export function reservationView(order: OrderRow, vouchers: ReadonlySet<string>):
     updatedAt: isoTime(order.updatedAt.getTime()),
     pollAfterMs: terminal ? 0 : pollAfterMs[state],
     reference: order.reference,
+    ...(order.maxTotal === null
+      ? {}
+      : { priceChanged: { total: amountOf(order), maxTotal: { amount: order.maxTotal, currency: order.currency } } }),
   };
 }
 

@@ -1,3 +1,4 @@
+import { isDeepStrictEqual } from 'node:util';
 import {
   accept,
   refuse,
@@ -10,13 +11,12 @@ import {
 } from '@floodgate/contracts';
 import { Answers, Consume, Database, isoTime, type DeliveryOf, type Transaction } from '@floodgate/platform';
 import { Controller } from '@nestjs/common';
+import { readPricedItems, refusalForTotal } from '../../stock/offer/present-prices.js';
 import { SaleStore, type SaleCopy } from '../../stock/sale/sale.store.js';
 import { AccountUsageStore } from '../steps/account-usage.store.js';
 import { demandsOf, type Limits } from '../steps/purchase-limits.js';
 import { UnpaidStore } from '../unpaid/unpaid.store.js';
-import { WaitlistStore, type StoredWaitlistEntry } from './waitlist.store.js';
-
-type NewWaitlistEntry = Omit<RequestOf<'make-wish'>, 'saleId'>;
+import { WaitlistStore, type NewWaitlistEntry, type StoredWaitlistEntry } from './waitlist.store.js';
 
 /** Buyers make, see and remove their waitlist entries for units that come back. */
 @Controller()
@@ -29,14 +29,18 @@ export class WaitlistController {
     private readonly unpaid: UnpaidStore,
   ) {}
 
-  /** Refuses a waitlist entry that would break a limit, because it would never get units. */
+  /** Refuses a waitlist entry that would break a limit or cost more than its buyer accepts, because it would never get units. */
   @Answers('make-wish')
   async make({ saleId, ...waitlistEntry }: RequestOf<'make-wish'>): Promise<ResponseOf<'make-wish'>> {
     const refusal = await this.database.transaction(async (tx) => {
       const sale = await this.sales.read(tx, saleId);
-      return sale ? this.refusal(tx, sale, waitlistEntry) : refuse('SALE_NOT_FOUND', 'sale-not-found');
+      if (!sale) return refuse('SALE_NOT_FOUND', 'sale-not-found');
+      return (await this.refusal(tx, sale, waitlistEntry)) ?? refusalForPrice(tx, sale, waitlistEntry);
     });
-    if (refusal) return refusal;
+    if (refusal) {
+      const repeated = refusal.code === 'PRICE_CHANGED' && (await this.repeated(saleId, waitlistEntry));
+      return repeated ? accept(await this.view(saleId, repeated)) : refusal;
+    }
     await this.waitlist.add(this.database, saleId, waitlistEntry);
     const made = await this.waitlist.find(this.database, saleId, waitlistEntry.accountId);
     return made ? accept(await this.view(saleId, made)) : refuse('UNAVAILABLE', 'waitlist-entry-just-removed');
@@ -88,6 +92,12 @@ export class WaitlistController {
     return ofAddress + total > sale.perIp ? limitReached(sale.perIp, 'ip') : null;
   }
 
+  /** The waiting entry that a request repeats. It keeps the prices of the first request, so a later change does not concern it. */
+  private async repeated(saleId: string, { accountId, items }: NewWaitlistEntry): Promise<StoredWaitlistEntry | null> {
+    const earlier = await this.waitlist.find(this.database, saleId, accountId);
+    return earlier?.rid === null && isDeepStrictEqual(earlier.items, items) ? earlier : null;
+  }
+
   private async view(saleId: string, waitlistEntry: StoredWaitlistEntry): Promise<WaitlistEntryView> {
     return {
       saleId,
@@ -98,6 +108,16 @@ export class WaitlistController {
       madeAt: isoTime(waitlistEntry.madeAt.getTime()),
     };
   }
+}
+
+async function refusalForPrice(
+  tx: Transaction,
+  sale: SaleCopy,
+  { items, maxTotal }: NewWaitlistEntry,
+): Promise<Refusal | null> {
+  if (maxTotal === undefined) return null;
+  const itemIds = items.map(({ itemId }) => itemId);
+  return refusalForTotal(await readPricedItems(tx, sale.saleId, itemIds), items, maxTotal, sale.readAtMs);
 }
 
 const limitReached = (limit: number, scope: 'sale' | 'item' | 'ip'): Refusal =>

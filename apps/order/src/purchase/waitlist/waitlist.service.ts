@@ -155,9 +155,9 @@ function take(left: Map<string, number>, items: readonly ItemQuantity[]): void {
 }
 
 function reservationOf({ sale, nowMs }: PurchaseWork, waitlistEntry: WaitlistEntry, number: number): AgreedReservation {
-  const { accountId, ipHash, items, madeAt } = waitlistEntry;
+  const { accountId, ipHash, items, maxTotal, madeAt } = waitlistEntry;
   const rid = `${sale.saleId}.${randomBytes(16).toString('base64url')}`;
-  return { rid, accountId, ipHash, items, number, reservedAtMs: nowMs, agreement: agreementAt(madeAt) };
+  return { rid, accountId, ipHash, items, number, reservedAtMs: nowMs, ...agreementAt(madeAt, maxTotal) };
 }
 
 const unitsOf = (waitlist: readonly WaitlistEntry[]): number =>

@@ -1,4 +1,11 @@
-import { personKey, personKeyInSaleSql, personKeySql, letterCaseKeySql, type ItemQuantity } from '@floodgate/contracts';
+import {
+  personKey,
+  personKeyInSaleSql,
+  personKeySql,
+  letterCaseKeySql,
+  type ItemQuantity,
+  type RequestOf,
+} from '@floodgate/contracts';
 import { numbers, texts, type Database, type Transaction } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
 import type { ItemLimits } from '../steps/purchase-limits.js';
@@ -13,8 +20,12 @@ export interface WaitlistEntry {
   /** Empty if the sale has no limit per address. */
   ipHash: string;
   items: ItemQuantity[];
+  /** The highest total that the buyer accepts. Null: any. */
+  maxTotal: number | null;
   madeAt: Date;
 }
+
+export type NewWaitlistEntry = Omit<RequestOf<'make-wish'>, 'saleId'>;
 
 /** What a buyer sees of a waitlist entry. `rid`: the order that got the units, or null. */
 export interface StoredWaitlistEntry extends WaitlistEntry {
@@ -24,7 +35,8 @@ export interface StoredWaitlistEntry extends WaitlistEntry {
 /** Places after this one are not counted. Buyers ask for their place often, and so far back it says little. */
 const placeMax = 1_000;
 
-const columns = `number::float8 AS number, account_id AS "accountId", ip_hash AS "ipHash", items, made_at AS "madeAt"`;
+const columns = `number::float8 AS number, account_id AS "accountId", ip_hash AS "ipHash", items,
+  max_total::float8 AS "maxTotal", made_at AS "madeAt"`;
 /** The key of an account by the rule of the sale `$1`. */
 const keySql = (account: string): string =>
   personKeyInSaleSql('(SELECT person_rule FROM sale WHERE sale_id = $1)', account);
@@ -45,16 +57,16 @@ export class WaitlistStore {
   async add(
     to: Transaction | Database,
     saleId: string,
-    { accountId, ipHash, items }: Omit<WaitlistEntry, 'number' | 'madeAt'>,
+    { accountId, ipHash, items, maxTotal }: NewWaitlistEntry,
   ): Promise<void> {
     // Each part reads the one before it, which fixes their order.
     await to.query(
       `WITH turn AS (SELECT pg_advisory_xact_lock(hashtextextended('wish ' || $1, 0))),
          earlier AS (DELETE FROM wish USING turn WHERE ${waitingOfPerson} AND items <> $3 RETURNING number)
-       INSERT INTO wish (sale_id, account_id, person, items, ip_hash, item_id, in_sequence)
-       SELECT $1, $2, ${keySql('$2::text')}, $3, $4, $5, true FROM turn, (SELECT count(*) FROM earlier) AS deleted
+       INSERT INTO wish (sale_id, account_id, person, items, ip_hash, item_id, max_total, in_sequence)
+       SELECT $1, $2, ${keySql('$2::text')}, $3, $4, $5, $6, true FROM turn, (SELECT count(*) FROM earlier) AS deleted
        WHERE deleted.count >= 0 ON CONFLICT DO NOTHING`,
-      [saleId, accountId, JSON.stringify(items), ipHash, items[0]!.itemId],
+      [saleId, accountId, JSON.stringify(items), ipHash, items[0]!.itemId, maxTotal ?? null],
     );
   }
 

@@ -51,7 +51,7 @@ export function orderTimeline(
   payments: readonly PaymentFacts[],
   withdrawals: readonly Declared[],
 ): View.TimelineEvent[] {
-  const { saleId, rid: orderId, currency, amount, state, reason, payBy, paidAt } = order;
+  const { saleId, rid: orderId, currency, amount, state, payBy, paidAt } = order;
   const money = (minor: number): string => moneyText({ amount: minor, currency });
   const goods = (items: OrderRow['items']): string =>
     items.map(({ itemId, quantity }) => `${quantity} x ${titleOf(itemId)}`).join(', ');
@@ -69,16 +69,19 @@ export function orderTimeline(
       ],
     ),
     [state === 'CLOSING' || state === 'REFUNDING' ? order.closingSince : null, `the order began to end: ${why(order)}`],
-    [state === 'CLOSED' ? order.updatedAt : null, `the order ended: ${why({ reason, paidAt })}`],
+    [state === 'CLOSED' ? order.updatedAt : null, `the order ended: ${why(order)}`],
   ];
   return timeline
     .flatMap(([at, text]) => (at ? [{ at: isoTime(at.getTime()), saleId, orderId, text }] : []))
     .sort((a, b) => (a.at < b.at ? -1 : a.at > b.at ? 1 : 0));
 }
 
-/** Buyers cannot cancel a paid order, so its money was returned by staff or at the provider. */
-const why = ({ reason, paidAt }: Pick<OrderRow, 'reason' | 'paidAt'>): string =>
-  reason === 'cancelled-by-buyer' && paidAt ? 'its money was refunded' : ends[reason ?? 'order-rejected'];
+function why({ reason, paidAt, amount, maxTotal, currency }: OrderRow): string {
+  if (maxTotal !== null)
+    return `it would have cost ${moneyText({ amount, currency })}, but the buyer had accepted ${moneyText({ amount: maxTotal, currency })}`;
+  // Buyers cannot cancel a paid order, so its money was returned by staff or at the provider.
+  return reason === 'cancelled-by-buyer' && paidAt ? 'its money was refunded' : ends[reason ?? 'order-rejected'];
+}
 
 function paymentTimeline(
   { provider, state, pays, createdAt, updatedAt, refunds }: PaymentFacts,

@@ -41,5 +41,11 @@ export function priceAt(
   return item.priceHistory?.findLast(({ knownMs, fromMs }) => knownMs <= nowMs && fromMs <= atMs)?.price ?? item.price;
 }
 
+/** `atMs`, and the last moment before each earlier change of these prices, newest first. */
+export function timesOfPrices(histories: readonly (readonly PriceVersion[] | null)[], atMs: number): number[] {
+  const changes = histories.flatMap((history) => history ?? []).filter(({ fromMs }) => fromMs > 0 && fromMs <= atMs);
+  return [atMs, ...changes.map(({ fromMs }) => fromMs - 1).sort((a, b) => b - a)];
+}
+
 export const termsAt = (history: readonly TermsVersion[] | null, atMs: number): ShopTerms | null =>
   history?.findLast(({ fromMs }) => fromMs <= atMs)?.terms ?? null;

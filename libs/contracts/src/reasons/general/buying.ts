@@ -14,6 +14,11 @@ export const buyerReasons = {
   'order-queued': 'The order is still being made.',
   'entry-token-needed': 'This raffle has a challenge, so an entry needs an entry token.',
   'key-has-other-items': 'The key is bound to other items.',
+  'total-not-accepted': 'The order would cost more than `maxTotal`.',
+  'total-in-other-currency': withParams(
+    { currency: 'EUR' },
+    ({ currency }) => `must be ${currency}, the currency of the sale`,
+  ),
   'limit-reached': 'The limit is reached.',
   'raffle-has-no-waitlist': 'This sale is a raffle. Units that come back go to the next numbers.',
   'sale-has-no-waitlist': 'This sale has no list. Units that come back are on sale again.',
