@@ -1,7 +1,8 @@
-import { describe, expect, it } from '@jest/globals';
+import { afterEach, describe, expect, it, jest } from '@jest/globals';
 
 import { ResponseTimes } from './response-times.js';
 import { nextCrowd, type Step } from './search.js';
+import { SeenLine } from './seen-line.js';
 
 describe('the search for the largest crowd', () => {
   /** The crowds that are tried on a platform that holds so many visitors. */
@@ -38,5 +39,42 @@ describe('the response times of a crowd', () => {
     times.sent(request);
     times.received(request, status, text, ms);
     expect([times.requests, times.slow]).toEqual([1, slow]);
+  });
+});
+
+describe('the attempts of a crowd, for one unit', () => {
+  afterEach(() => void jest.restoreAllMocks());
+
+  /** All are called at 0 ms. Each visitor, from number 1 on, has the times of its request and response, and the status. */
+  function seen(...visitors: (readonly [sentAtMs: number, answeredAtMs: number, status: number] | 'gone')[]) {
+    const now = jest.spyOn(performance, 'now').mockReturnValue(0);
+    const times = new ResponseTimes();
+    const line = new SeenLine(times, 1);
+    for (const [nth, attempt] of visitors.entries()) {
+      const observer = line.observer(() => nth + 1);
+      observer.received({ method: 'GET', path: '/line', headers: {} }, 200, '{"counter":9}', 1);
+      if (attempt === 'gone') continue;
+      const [sentAtMs, answeredAtMs, status] = attempt;
+      const request = { method: 'POST', path: '/reservations', headers: {} };
+      now.mockReturnValue(sentAtMs);
+      observer.sent(request);
+      observer.received(request, status, '"SOLD_OUT"', answeredAtMs - sentAtMs);
+    }
+    return { ...line.end(), slow: times.slow };
+  }
+
+  it('are not slow while they wait for a lower number', () => {
+    expect(seen([2_000, 2_010, 202], [0, 2_999, 409])).toMatchObject({ slow: 0, waited: 1, overtaken: 0 });
+    expect(seen('gone', [0, 3_999, 202])).toMatchObject({ slow: 0, waited: 1, overtaken: 0, late: 1 });
+  });
+
+  it('are slow a second after the lower number has asked or let its time pass, and if no number is lower', () => {
+    expect(seen([2_000, 2_010, 202], [0, 3_000, 409]).slow).toBe(1);
+    expect(seen('gone', [0, 4_000, 202]).slow).toBe(1);
+    expect(seen([0, 1_000, 202]).slow).toBe(1);
+  });
+
+  it('show a visitor who was overtaken', () => {
+    expect(seen([2_000, 2_010, 409], [0, 10, 202]).overtaken).toBe(1);
   });
 });

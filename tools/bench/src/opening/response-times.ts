@@ -13,9 +13,9 @@ export class ResponseTimes implements Observer {
   /** The requests without a response, and when they were sent. */
   private readonly open = new Map<SentRequest, number>();
 
-  sent(request: SentRequest): void {
+  sent(request: SentRequest, agoMs = 0): void {
     this.requests++;
-    this.open.set(request, performance.now());
+    this.open.set(request, performance.now() - agoMs);
   }
 
   received(request: SentRequest, status: number, text: string, ms: number): void {

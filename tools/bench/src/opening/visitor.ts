@@ -37,6 +37,8 @@ const personal = /^\/v1\/(orders|reservations|me)\//;
  * client joins, polls and reserves, so this class has no rules about the waiting line.
  */
 export class Visitor {
+  /** In the waiting line; null until the page knows it. */
+  number: number | null = null;
   private readonly storage = memoryStorage();
   private client!: Client;
   private session: SaleSession | null = null;
@@ -74,7 +76,10 @@ export class Visitor {
     await this.request('loaded');
     if (this.hasLeft) return;
     this.session = storefront.openSale(this.client, saleId);
-    this.session.subscribe(() => this.onChange?.());
+    this.session.subscribe(() => {
+      this.number ??= this.session!.view.place?.number ?? null;
+      this.onChange?.();
+    });
   }
 
   /** @returns whether the buyer has a unit */
