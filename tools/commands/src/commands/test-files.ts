@@ -20,7 +20,7 @@ export const coreTests: readonly string[] = [
   'libs/platform/src/messaging/consume/consume.int-spec.ts',
   // Payments.
   'apps/order/src/payment/start/start-payment.int-spec.ts',
-  'apps/order/src/payment/race/',
+  'apps/order/src/payment/race/payment-webhook-handler.int-spec.ts',
   'apps/order/src/payment/closing/refund/refund-order.int-spec.ts',
   'apps/order/src/payment/closing/sweeper/',
   'test/e2e/payment.e2e-spec.ts',

@@ -94,7 +94,9 @@ export class ServiceWatcher {
       await promisify(execFile)(process.execPath, args, { cwd: root, env, signal: stop });
       return true;
     } catch (error) {
-      if (!stop.aborted) note(`${(error as Error).message.trim()}\n${name} does not build, and keeps its old code`);
+      const { stderr, message } = error as Error & { stderr?: string };
+      const reason = (stderr || message).replaceAll(/^\s+at .*\n?/gm, '').trim(); // Without the bundler's stack.
+      if (!stop.aborted) note(`${reason}\n${name} does not build, and keeps its old code`);
       return false;
     }
   }
